@@ -1,9 +1,10 @@
 // The lint rules of this project. Imports point up the list of rooms. Code that decides a run uses no clock, no
 // chance, no locale and no platform-dependent arithmetic. Code asks for features of RabbitMQ, not for versions. A
-// finished run leaves no function in V8's old space. Paths are relative to the working directory, so `oxlint` has to be
-// started at the top of the repository (npm run lint does that).
+// finished run leaves no function in V8's old space. "Why" has one name. Paths are relative to the working directory,
+// so `oxlint` has to be started at the top of the repository (npm run lint does that).
 
 import path from 'node:path';
+import { oneNameForWhy } from './because.js';
 import { determinism } from './determinism.js';
 import { runsAreForgotten } from './memory.js';
 import { importError, roomOf } from './rooms.js';
@@ -57,6 +58,7 @@ export default {
     'imports-point-up': importsPointUp,
     determinism: determinism(relativePath),
     'features-not-names': featuresNotNames(relativePath),
+    'one-name-for-why': oneNameForWhy(relativePath),
     'runs-are-forgotten': runsAreForgotten(relativePath),
   },
 };

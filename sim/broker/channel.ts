@@ -21,6 +21,7 @@ import type { ExitReason, Message, Pid } from '../erlang/message.ts';
 import { inTurn } from '../kernel/callbacks.ts';
 import { RingQueue } from '../kernel/ring-queue.ts';
 import { Priority } from '../kernel/simulation.ts';
+import type { TcpEnd } from '../network/tcp.ts';
 import { rulesByName } from '../rules/registry.ts';
 import type { BrokerNode } from './broker-node.ts';
 import { INITIAL_CREDIT, type ChannelExit } from './channel-messages.ts';
@@ -98,15 +99,15 @@ export class Channel extends ErlangProcess implements Operation {
     this.context = node.context;
     const { counters } = node.context;
     this.counters = counters === undefined ? null : new ChannelCounters(counters);
-    this.because = owner.pid.process.because;
+    this.vm.why.noteRequest(this, this.vm.why.acts(owner));
   }
 
   get connection(): Pid {
     return this.owner.pid;
   }
 
-  override get silentBecause(): number {
-    return this.owner.silentBecause;
+  override get clientSocket(): TcpEnd {
+    return this.owner.clientSocket;
   }
 
   /** Tells whether a queue has run out of credit. */
@@ -356,7 +357,7 @@ export class Channel extends ErlangProcess implements Operation {
   /** Records the loss of the messages in the mailbox, also when the VM dies and its processes cannot clean up. */
   abandonMailbox(): void {
     this.closing = true;
-    this.replies.end(this.endedBecause || this.because);
+    this.replies.end(this.vm.why.gaveUp(this));
     this.publishing.transaction?.abandon();
     for (let message = this.takeWaiting(); message !== undefined; message = this.takeWaiting()) {
       if (message.type === 'basic.publish') {

@@ -15,8 +15,8 @@ export class Confirms {
   private readonly outstanding = new IntMap<QueueNames>();
   private readonly acked = new NumberBatch();
   private readonly nacked = new NumberBatch();
-  /** The record of the cause for the latest refusal of publishes. */
-  refusedBecause = 0;
+  /** The latest refusal of publishes by a queue. */
+  readonly refusal = { because: 0 };
 
   get unconfirmed(): number {
     return this.outstanding.size;
@@ -59,7 +59,7 @@ export class Confirms {
 
   /** Notes that a queue has refused these publishes. One refusal is enough for a nack, whatever other queues answer. */
   reject(numbers: readonly number[], because = 0): void {
-    this.refusedBecause = because;
+    this.refusal.because = because;
     for (const number of numbers) if (this.outstanding.delete(number)) this.nacked.add(number);
   }
 

@@ -52,6 +52,7 @@ export function closeConnections(
   explanation: string,
   done: () => void,
 ): void {
-  const close = (vm: Vm): void => trackingOn(vm)?.closeConnections(explanation, process.because, of, name);
+  const close = (vm: Vm): void =>
+    trackingOn(vm)?.closeConnections(explanation, vm.why.acts(process), of, name);
   process.callNodes(context.database.runningNodes(), close, done);
 }

@@ -89,7 +89,7 @@ export class Connection extends ErlangProcess implements SocketReader {
   ) {
     super(node.context.vm, name);
     this.end = socket.end;
-    this.because = socket.end.remoteHost.circumstances.step;
+    this.vm.why.noteRequest(this, socket.end.remoteHost.circumstances.step);
     this.whenEnded = ended;
     socket.reader = this;
     this.later(HANDSHAKE_TIMEOUT_US, () => {
@@ -109,7 +109,7 @@ export class Connection extends ErlangProcess implements SocketReader {
   socketClosed(reason: CloseReason): void {
     // While the connection does not read, it does not notice an orderly close behind the unread data. A reset discards
     // the unread data.
-    this.endedBecause ||= this.end.because;
+    this.vm.why.noteEndUnlessKnown(this, this.end.because);
     if (reason !== 'fin') this.loseUnread();
     if (this.gate.isShut) this.socketEnd = reason;
     else this.stop('normal');
@@ -125,8 +125,8 @@ export class Connection extends ErlangProcess implements SocketReader {
     return this.end.isFull;
   }
 
-  override get silentBecause(): number {
-    return this.end.because;
+  override get clientSocket(): TcpEnd {
+    return this.end;
   }
 
   socketDrained(): void {
@@ -149,7 +149,7 @@ export class Connection extends ErlangProcess implements SocketReader {
   /** Writes a message that no queue holds any more, because it was acknowledged automatically (MIR-42). */
   writeAutoAcked(method: BasicDeliver | BasicGetOk, queue: string): void {
     const { message } = method;
-    if (!this.end.isOpen) return this.autoAcked.loseOne(this.node, message, queue, this.endedBecause);
+    if (!this.end.isOpen) return this.autoAcked.loseOne(this.node, message, queue, this.vm.why.ended(this));
     this.write(method, message.wireBytes);
     this.autoAcked.written(message, queue, this.writtenBytes, this.writtenBytes - this.end.bytesWaiting);
   }
@@ -225,8 +225,14 @@ export class Connection extends ErlangProcess implements SocketReader {
 
   watch(intervalUs: number): void {
     this.heartbeat = new HeartbeatMonitor(this.vm, this.end, intervalUs, () => {
-      const { journal } = this.vm.simulation;
-      this.endedBecause = journal.write(clientGivenUp, this.node.nodeId, BRK_48.index, this.silentBecause);
+      const { why, simulation } = this.vm;
+      const givenUp = simulation.journal.write(
+        clientGivenUp,
+        this.node.nodeId,
+        BRK_48.index,
+        why.silent(this),
+      );
+      why.noteEnd(this, givenUp);
       this.vm.markRule(BRK_48);
       this.stop('heartbeat_timeout');
     });
@@ -344,8 +350,9 @@ export class Connection extends ErlangProcess implements SocketReader {
 
   private closeForTool({ error, because = 0 }: ChannelExit): void {
     if (this.state === 'running') {
-      this.endedBecause ||= because;
-      for (const channel of this.channels) channel.because ||= because;
+      const { why } = this.vm;
+      why.noteEndUnlessKnown(this, because);
+      for (const channel of this.channels) if (why.acts(channel) === 0) why.noteRequest(channel, because);
     }
     this.closeWith(error);
   }
@@ -392,9 +399,10 @@ export class Connection extends ErlangProcess implements SocketReader {
   private stop(reason: ExitReason, closeNotice: 'farewell' | null = null): void {
     if (!this.alive) return;
     const arrivedBytes = this.writtenBytes - this.end.bytesWaiting;
-    this.endedBecause ||= this.vm.why.now.outage;
+    const { why } = this.vm;
+    why.noteEndUnlessKnown(this, why.now.outage);
     for (const channel of this.channels) {
-      channel.endedBecause ||= this.endedBecause;
+      why.noteEndUnlessKnown(channel, why.ended(this));
       channel.readerEnded();
     }
     // Written data is still sent if the socket is open and all received data has been read. If received data is unread,
@@ -404,7 +412,7 @@ export class Connection extends ErlangProcess implements SocketReader {
     if (this.end.isOpen && (isRead || closeNotice === 'farewell')) this.end.close('fin');
     else {
       this.end.close('reset');
-      this.autoAcked.lose(this.node, arrivedBytes, this.endedBecause);
+      this.autoAcked.lose(this.node, arrivedBytes, why.ended(this));
     }
     this.exit(reason);
   }
@@ -424,10 +432,12 @@ export class Connection extends ErlangProcess implements SocketReader {
   private drop(method: BasicPublish): void {
     this.vm.markRule(BRK_37);
     const { journal } = this.vm.simulation;
+    const { why } = this.vm;
     const { node } = this;
+    const channel = this.byNumber[method.channel];
     // A slow channel keeps the whole connection from reading. The cause of the slow channel is then the cause of the
     // loss.
-    const because = this.endedBecause || (this.byNumber[method.channel]?.because ?? 0);
+    const because = why.ended(this) || (channel === undefined ? 0 : why.acts(channel));
     journal.write(publishDropped, method.publisher, method.sequence, node.nodeId, BRK_37.index, because);
   }
 
@@ -438,12 +448,14 @@ export class Connection extends ErlangProcess implements SocketReader {
 
   /** Records the messages that are lost when the VM dies at this instant, because its processes cannot clean up. */
   abandon(): void {
-    this.endedBecause = this.vm.why.now.outage;
+    const { why } = this.vm;
+    const { outage } = why.now;
+    why.noteEnd(this, outage);
     for (const payload of this.socket.abandonWaiting()) this.gate.unread.push(payload as ClientMethod);
     this.loseUnread();
-    this.autoAcked.lose(this.node, this.writtenBytes - this.end.bytesWaiting, this.endedBecause);
+    this.autoAcked.lose(this.node, this.writtenBytes - this.end.bytesWaiting, outage);
     for (const channel of this.channels) {
-      channel.endedBecause = this.endedBecause;
+      why.noteEnd(channel, outage);
       channel.abandonMailbox();
     }
   }

@@ -140,7 +140,7 @@ function notifyOfCancel(channel: Channel, consumerTag: string, because = 0): voi
 export function tellTimedOut(channel: Channel, consumerTag: string): void {
   const { owner, consumers } = channel;
   if (owner.consumerCancelNotify && consumers.has(consumerTag))
-    notifyOfCancel(channel, consumerTag, owner.silentBecause);
+    notifyOfCancel(channel, consumerTag, channel.vm.why.silent(channel));
   else channel.fail(acknowledgementTimedOut(channel.channel, -1));
 }
 

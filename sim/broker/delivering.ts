@@ -67,16 +67,8 @@ export class Delivering {
     const { context, nodeId } = this.channel.node;
     const { publisher, sequence } = message;
     const { journal } = context.vm.simulation;
-    const { endedBecause } = this.channel;
-    journal.write(
-      deliveryLost,
-      publisher,
-      sequence,
-      context.queueId(queue),
-      nodeId,
-      MIR_42.index,
-      endedBecause,
-    );
+    const because = context.vm.why.ended(this.channel);
+    journal.write(deliveryLost, publisher, sequence, context.queueId(queue), nodeId, MIR_42.index, because);
   }
 
   /** Settles one delivery, or all deliveries up to the tag. An unknown tag closes the channel (BRK-31). */
@@ -140,14 +132,11 @@ export class Delivering {
     if (timeoutUs !== null && context.vm.simulation.nowUs - oldest.deliveredAtUs > timeoutUs) {
       context.vm.markRule(BRK_35);
       const { journal } = context.vm.simulation;
-      const { node, owner } = this.channel;
-      this.channel.endedBecause = journal.write(
-        clientGivenUp,
-        node.nodeId,
-        BRK_35.index,
-        owner.silentBecause,
-      );
-      this.channel.fail(acknowledgementTimedOut(this.channel.channel, Math.floor(timeoutUs / US_PER_MS)));
+      const { why } = context.vm;
+      const { channel } = this;
+      const givenUp = journal.write(clientGivenUp, channel.node.nodeId, BRK_35.index, why.silent(channel));
+      why.noteEnd(channel, givenUp);
+      channel.fail(acknowledgementTimedOut(channel.channel, Math.floor(timeoutUs / US_PER_MS)));
     } else this.startTick();
   }
 }

@@ -103,9 +103,9 @@ export function replyDirectly(
   const { publisher, sequence } = message;
   const queue = context.queueId(DIRECT_REPLY_TO);
   journal.write(routed, publisher, sequence, queue, nodeId);
-  const goneBecause = context.missingTopology?.channelsGone.get(name);
-  if (goneBecause !== undefined)
-    journal.write(deliveryLost, publisher, sequence, queue, nodeId, B4_12.index, goneBecause);
+  const because = context.missingTopology?.channelsGone.get(name);
+  if (because !== undefined)
+    journal.write(deliveryLost, publisher, sequence, queue, nodeId, B4_12.index, because);
   const reply: DirectReply = { type: 'direct_reply', message };
   from.send({ node, name }, reply, message.wireBytes);
   return true;

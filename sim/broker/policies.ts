@@ -142,7 +142,7 @@ function change(
     },
     (changed) => {
       for (const record of changed ?? [])
-        typeOf(context, record).policyChanged(context, record, caller.because);
+        typeOf(context, record).policyChanged(context, record, context.vm.why.acts(caller));
       done(changed !== null);
     },
   );

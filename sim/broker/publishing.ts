@@ -37,8 +37,8 @@ export class Publishing {
   /** The publishes until the next credit for the connection. `grantsDeferred`: grants held back by slow queues. */
   private untilGrant = MORE_CREDIT_AFTER;
   private grantsDeferred = 0;
-  /** The record of the latest reason why this node cannot reach newer metadata. Used for records only. */
-  private cutOffBecause = 0;
+  /** The latest separation from newer metadata that this channel has recorded. */
+  private readonly cutOff = { because: 0 };
 
   constructor(private readonly channel: Channel) {}
 
@@ -134,7 +134,7 @@ export class Publishing {
   private publishNowhere(message: BasicMessage, mandatory: boolean, confirmNumber: number): void {
     const { node, channel, owner, vm } = this.channel;
     const { publisher, sequence } = message;
-    const decidedBy = this.whyNowhere(message) ?? (mandatory ? BRK_9 : BRK_10);
+    const decidedBy = this.ruleOfOldMetadata(message) ?? (mandatory ? BRK_9 : BRK_10);
     vm.markRule(decidedBy);
     const { journal } = vm.simulation;
     const exchange = message.exchange === '' ? '' : shownIn(owner.vhost, message.exchange);
@@ -159,7 +159,7 @@ export class Publishing {
   }
 
   /** The rule by which a message found no queue that another node knows: the metadata here is behind. Or null. */
-  private whyNowhere({ exchange, routingKey, properties }: BasicMessage): Rule | null {
+  private ruleOfOldMetadata({ exchange, routingKey, properties }: BasicMessage): Rule | null {
     const { context, owner } = this.channel;
     const resource = resourceName(owner.vhost, exchange);
     const newer = context.router.knownElsewhere(resource, routingKey, properties.headers);
@@ -170,8 +170,8 @@ export class Publishing {
 
   /** Records that this node cannot reach newer metadata, once for each reason. */
   private noteCutOff(because: number): void {
-    if (because === this.cutOffBecause) return;
-    this.cutOffBecause = because;
+    if (because === this.cutOff.because) return;
+    this.cutOff.because = because;
     const { node } = this.channel;
     node.context.vm.simulation.journal.write(metadataOutOfReach, node.nodeId, because);
   }
@@ -186,10 +186,10 @@ export class Publishing {
   }
 
   drop(method: Pick<BasicPublish, 'publisher' | 'sequence'>, why: Rule): void {
-    const { node, vm, endedBecause, because } = this.channel;
+    const { node, vm } = this.channel;
     const { publisher, sequence } = method;
     const { journal } = vm.simulation;
-    journal.write(publishDropped, publisher, sequence, node.nodeId, why.index, endedBecause || because);
+    journal.write(publishDropped, publisher, sequence, node.nodeId, why.index, vm.why.gaveUp(this.channel));
   }
 
   // --- credit -----------------------------------------------------------------------------------------------
@@ -239,7 +239,7 @@ export class Publishing {
     if (multiple) node.context.vm.markRule(BRK_42);
     owner.write(
       refused
-        ? new BasicNack(channelNumber, number, multiple, false, this.confirms.refusedBecause)
+        ? new BasicNack(channelNumber, number, multiple, false, this.confirms.refusal.because)
         : new BasicAck(channelNumber, number, multiple),
       METHOD_BYTES,
     );

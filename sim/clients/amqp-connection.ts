@@ -97,7 +97,7 @@ export interface ConnectionOptions {
 /** A connection as its owner uses it, simulated or real. */
 export type ClientConnection = Pick<
   AmqpConnection,
-  'node' | 'isOpen' | 'bytesWaiting' | 'heldUpBecause' | 'send' | 'sendSmall' | 'close' | 'abort' | 'freeze'
+  'node' | 'isOpen' | 'bytesWaiting' | 'heldUpEnd' | 'send' | 'sendSmall' | 'close' | 'abort' | 'freeze'
 >;
 
 export function connect(
@@ -160,9 +160,9 @@ export class AmqpConnection implements TcpOwner {
     return this.end?.bytesWaiting ?? 0;
   }
 
-  /** The record of the event that silences the server, or a host to which it is connected. Used for records only. */
-  get heldUpBecause(): number {
-    return this.because || (this.end?.remoteHost.heldUpBecause ?? 0);
+  /** The socket whose fault keeps answers away: this connection's own, or else one of the server's machine. */
+  get heldUpEnd(): TcpEnd | undefined {
+    return this.because === 0 ? this.end?.remoteHost.heldUpEnd : this.end;
   }
 
   /** Writes a method. If the connection has ended, the method is lost. */

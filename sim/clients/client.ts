@@ -60,8 +60,8 @@ export abstract class Client implements ConnectionOwner {
   protected nodeId = 0;
   protected connection: ClientConnection | undefined;
   protected channel = 0;
-  /** The record of the cause for the latest loss of the connection. */
-  protected lostBecause = 0;
+  /** The latest loss of the channel. It has a cause only if the connection was lost with the channel. */
+  protected readonly channelLoss = { because: 0 };
   protected readonly library: Library;
   /** False after the end of the client. */
   protected isLive = true;
@@ -150,7 +150,7 @@ export abstract class Client implements ConnectionOwner {
       this.watchdog = 0;
       const waitedUs = this.simulation.nowUs - (sinceUs() ?? Infinity);
       if (waitedUs < patienceUs) this.watch(patienceUs, sinceUs);
-      else this.breakOff(`nothing came for ${patienceUs / 1_000_000} s`, this.connection?.heldUpBecause);
+      else this.breakOff(`nothing came for ${patienceUs / 1_000_000} s`, this.connection?.heldUpEnd?.because);
     });
   }
 
@@ -355,7 +355,7 @@ export abstract class Client implements ConnectionOwner {
   }
 
   connectionLost(code: number, text: string, because: number): void {
-    this.lostBecause = because;
+    this.channelLoss.because = because;
     this.loseChannel();
     if (this.isLive)
       this.journal.note(
@@ -410,7 +410,7 @@ export abstract class Client implements ConnectionOwner {
   private serverClosedChannel(code: number, text: string): void {
     this.send({ type: 'channel.close-ok', channel: this.channel });
     const wasClosing = this.channelState === 'closing';
-    this.lostBecause = 0;
+    this.channelLoss.because = 0;
     this.loseChannel();
     if (this.isLive) this.journal.note(records.channelClosed, this.workloadId, this.nodeId, code, text);
     if (wasClosing) this.channelState = 'closing';

@@ -273,7 +273,7 @@ export class Consumer extends Client {
       consumerTag: '',
       noAck: ack === 'auto',
       exclusive,
-      arguments: position?.ask(given, this.spec.tracksOffset === true, this.lostBecause) ?? given,
+      arguments: position?.ask(given, this.spec.tracksOffset === true, this.channelLoss.because) ?? given,
     });
   }
 

@@ -7,7 +7,7 @@
  * of a channel this happens at once on the new channel. Messages that the broker has refused wait for `reconnect`, so
  * that a broker that refuses everything is not flooded.
  */
-import { BasicPublish } from '../broker/amqp/message-methods.ts';
+import { BasicPublish, type BasicNack } from '../broker/amqp/message-methods.ts';
 import type { BasicProperties } from '../broker/amqp/basic-message.ts';
 import type { ChannelMethodFromServer } from '../broker/amqp/methods.ts';
 import type { EventHandle } from '../kernel/simulation.ts';
@@ -48,8 +48,8 @@ export class Publisher extends Client {
   private unanswered: number[] = [];
   /** Sequence numbers that the broker has refused since the last retry. */
   private refused: number[] = [];
-  /** The cause in the latest `basic.nack`. */
-  private refusedBecause = 0;
+  /** The broker's latest `basic.nack`. */
+  private nack: Pick<BasicNack, 'because'> = { because: 0 };
   /** The number of publishes of each message that was published more than once. */
   private readonly publishCounts = new Map<number, number>();
   /** Connects only to publish a message, as `RabbitTemplate` does. Without a connection the publish fails (CLI-12). */
@@ -236,7 +236,7 @@ export class Publisher extends Client {
   /** Publishes the messages again that were open on an earlier channel, as many as fit into one transaction. */
   private publishUnanswered(): void {
     while (this.unanswered.length > 0 && this.ending === null) {
-      this.publishAgain(this.unanswered.shift()!, this.lostBecause);
+      this.publishAgain(this.unanswered.shift()!, this.channelLoss.because);
       this.endTransactionIfDue();
     }
   }
@@ -250,7 +250,7 @@ export class Publisher extends Client {
         if (this.owed > 0 && this.pumpEvent === 0) this.pump();
         return;
       case 'basic.nack':
-        this.refusedBecause = method.because;
+        this.nack = method;
         this.window.settle(method.deliveryTag, method.multiple, this.onNacked, this.onNackedLate);
         if (this.refused.length > 0) this.retryRefusedLater();
         if (this.owed > 0 && this.pumpEvent === 0) this.pump();
@@ -284,12 +284,12 @@ export class Publisher extends Client {
 
   /** Records a nack. After the confirm timeout it causes no publish, because the message was already repeated. */
   private readonly onNackedLate = (sequence: number): void => {
-    this.journal.write(records.nacked, this.nameId, this.nameId, sequence, this.nodeId, this.refusedBecause);
+    this.journal.write(records.nacked, this.nameId, this.nameId, sequence, this.nodeId, this.nack.because);
   };
 
   private retryRefusedLater(): void {
     const again = this.refused;
-    const because = this.refusedBecause;
+    const { because } = this.nack;
     this.refused = [];
     this.after(this.options.reconnectUs ?? REFUSED_PAUSE_US, () => {
       if (this.hasChannel) for (const sequence of again) this.publishAgain(sequence, because);
@@ -303,7 +303,7 @@ export class Publisher extends Client {
     this.timeoutEvent = this.after(oldestUs + timeoutUs - this.simulation.nowUs, () => {
       this.timeoutEvent = 0;
       const late = this.window.abandon(this.simulation.nowUs - timeoutUs);
-      const because = this.connection?.heldUpBecause ?? 0;
+      const because = this.connection?.heldUpEnd?.because ?? 0;
       if (this.reliable) for (const sequence of late) this.publishAgain(sequence, because);
       if (this.timeoutEvent === 0) this.watchTimeouts(timeoutUs);
       if (this.owed > 0 && this.pumpEvent === 0) this.pump();
@@ -328,7 +328,7 @@ export class Publisher extends Client {
     if (this.spec.transaction === undefined) {
       const again = this.unanswered;
       this.unanswered = [];
-      for (const sequence of again) this.publishAgain(sequence, this.lostBecause);
+      for (const sequence of again) this.publishAgain(sequence, this.channelLoss.because);
     } else this.publishUnanswered();
     this.pump();
   }

@@ -10,7 +10,7 @@
  * it. The next message then waits for the answer to the commit.
  */
 import type { BasicMessage, BasicProperties } from '../broker/amqp/basic-message.ts';
-import { BasicPublish, type BasicDeliver } from '../broker/amqp/message-methods.ts';
+import { BasicPublish, type BasicDeliver, type BasicNack } from '../broker/amqp/message-methods.ts';
 import type { ChannelMethodFromServer } from '../broker/amqp/methods.ts';
 import { followed } from '../records/applications.ts';
 import { confirmed, nacked, published, publishRepeated, returned } from '../records/messages.ts';
@@ -43,8 +43,8 @@ export class Service extends Consumer {
   private readonly refused = new Map<string, { readonly sequence: number; readonly attempt: number }>();
   /** The attempts to publish the messages in `open`, if there was more than one. */
   private readonly publishAttempts = new Map<number, number>();
-  /** The cause in the latest `basic.nack`. */
-  private refusedBecause = 0;
+  /** The broker's latest `basic.nack`. */
+  private nack: Pick<BasicNack, 'because'> = { because: 0 };
   /** Work that waits for the answer to the running commit. */
   private readonly afterCommit: (() => void)[] = [];
   private isCommitting = false;
@@ -120,7 +120,7 @@ export class Service extends Consumer {
     } else {
       this.refused.delete(keyOf(cause));
       this.publishAttempts.set(sequence, attempt);
-      journal.write(publishRepeated, nameId, sequence, this.refusedBecause);
+      journal.write(publishRepeated, nameId, sequence, this.nack.because);
     }
     const { routingKey, properties } = this.outgoing(cause, sequence);
     journal.write(published, nameId, nameId, sequence, attempt, nodeId);
@@ -151,7 +151,7 @@ export class Service extends Consumer {
       case 'basic.ack':
         return this.window.settle(method.deliveryTag, method.multiple, this.onConfirmed);
       case 'basic.nack':
-        this.refusedBecause = method.because;
+        this.nack = method;
         return this.window.settle(method.deliveryTag, method.multiple, this.onNacked);
       case 'basic.return': {
         const { publisher, sequence } = method.message;
@@ -170,8 +170,8 @@ export class Service extends Consumer {
   };
 
   private readonly onNacked = (sequence: number): void => {
-    const { journal, nameId, nodeId, refusedBecause } = this;
-    journal.write(nacked, nameId, nameId, sequence, nodeId, refusedBecause);
+    const { journal, nameId, nodeId, nack } = this;
+    journal.write(nacked, nameId, nameId, sequence, nodeId, nack.because);
     this.settle(sequence, false);
   };
 

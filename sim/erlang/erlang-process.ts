@@ -8,6 +8,7 @@
  */
 import { Priority, type EventHandle } from '../kernel/simulation.ts';
 import { Process } from '../kernel/process.ts';
+import type { TcpEnd } from '../network/tcp.ts';
 import {
   MonitorRef,
   Pid,
@@ -46,14 +47,6 @@ export abstract class ErlangProcess extends Process<Message> {
   protected trapExit = false;
   readonly monitoredBy = new Set<MonitorRef>();
   readonly links = new Set<Pid>();
-  /** The record that tells why this process has ended or is about to end, for other records; 0: none. */
-  endedBecause = 0;
-  /** The record of the event behind the present work of this process, for other records; 0: none. */
-  because = 0;
-  /** The record of the event that keeps this process's client from answering, for other records; 0: none. */
-  get silentBecause(): number {
-    return 0;
-  }
   private calls: Map<object, PendingCall> | undefined;
   private suspenders: Set<object> | undefined;
 
@@ -68,6 +61,11 @@ export abstract class ErlangProcess extends Process<Message> {
 
   get nowUs(): number {
     return this.vm.simulation.nowUs;
+  }
+
+  /** The socket of the client that this process serves. Only connections and channels have one. */
+  get clientSocket(): TcpEnd | null {
+    return null;
   }
 
   protected handle(message: Message): void {
@@ -100,6 +98,12 @@ export abstract class ErlangProcess extends Process<Message> {
     this.deliverUrgent(() => this.onShutdown(reason));
   }
 
+  /** Shuts the process down for a step of `chaos`. `because` is the record of that step. */
+  shutdownFor(because: number): void {
+    this.vm.why.noteRequest(this, because);
+    this.shutdown();
+  }
+
   /** Ends the process by an exit signal that it cannot trap. */
   kill(): void {
     this.deliverUrgent(() => this.exit('killed'));
@@ -115,7 +119,7 @@ export abstract class ErlangProcess extends Process<Message> {
 
   /** Ends the process with an abnormal reason, because of an error in it. */
   crash(): void {
-    this.because = this.vm.simulation.because;
+    this.vm.why.noteRequest(this, this.vm.simulation.because);
     this.deliverUrgent(() => this.exit('crash'));
   }
 

@@ -116,10 +116,8 @@ export class NetKernel {
     return this.peers.get(node)?.state === 'up';
   }
 
-  /** The record of the fault that holds up the connection to a peer now, for other records; 0: none. */
-  heldUpBecause(node: string): number {
-    const end = this.peers.get(node)?.end;
-    return end?.isHeldUp === true ? end.because : 0;
+  socketTo(node: string): TcpEnd | undefined {
+    return this.peers.get(node)?.end;
   }
 
   /** Time at which a connected peer last sent something, small regular messages included (NET-4). */

@@ -91,7 +91,7 @@ export class Vm implements Host, DistributedVm {
     this.disk = options.disk;
     this.markRule = options.markRule;
     this.netKernel = new NetKernel(this, options);
-    this.why = new Why(this.node, this.machine.circumstances, this.netKernel);
+    this.why = new Why(this.machine, this.netKernel);
   }
 
   /**
@@ -334,7 +334,7 @@ export class Vm implements Host, DistributedVm {
 
   nodeDown(node: string, reason: string, because: number): void {
     this.markRule(NET_15);
-    this.why.lost(node, because);
+    this.why.noteLoss(node, because);
     this.connectionFailed(node);
     for (const process of this.processes) {
       for (const ref of [...process.monitoredBy]) {

@@ -1,44 +1,124 @@
 /**
- * Answers why something on a node is as it is, for records that name their cause. Each answer is the number of the
- * record behind it, or 0 if there is none. No process makes decisions based on these answers.
+ * `vm.why` answers why a process, a node or a connection is as it is. Each answer is a `because`: the number of the
+ * record of the cause, or 0 if there is none. The answers only go into other records. No process makes decisions based
+ * on them.
+ *
+ * An answer comes from the network, from the circumstances of the machine, or from one of the `note…` methods at the
+ * end of this file. A process stores no cause itself. Any node can be asked about any process, also about a dead one.
  */
+import type { NetworkHost, TcpEnd } from '../network/tcp.ts';
 import type { Circumstances } from '../records/circumstances.ts';
+import type { ErlangProcess } from './erlang-process.ts';
 import type { Pid } from './message.ts';
 
 /** The connections of the VM to other nodes. */
 interface Connections {
   isConnected(node: string): boolean;
-  /** The record of the event that holds up data between the two nodes. */
-  heldUpBecause(node: string): number;
+  socketTo(node: string): TcpEnd | undefined;
 }
 
 export class Why {
+  /** The present circumstances of the machine. */
+  readonly now: Circumstances;
+  /** The latest request or slowdown of each process of this node. */
+  private readonly motives = new WeakMap<ErlangProcess, number>();
+  /** The end of each process of this node that has ended or is about to end. */
+  private readonly ends = new WeakMap<ErlangProcess, number>();
   /** The latest loss of each other node. */
   private readonly losses = new Map<string, number>();
 
-  /** `now` has the present circumstances of the machine. */
   constructor(
-    private readonly node: string,
-    readonly now: Circumstances,
+    private readonly machine: NetworkHost,
     private readonly connections: Connections,
-  ) {}
+  ) {
+    this.now = machine.circumstances;
+  }
 
-  /**
-   * The event behind the end of a process, as far as this node can know it: the process's own end, or, if its node is
-   * dead or unreachable, the loss of that node.
-   */
+  // --- answers about processes -------------------------------------------------------------------------------
+
+  /** Why a process acts as it does now: the later one of `noteRequest` and `noteSlowdown`. */
+  acts(process: ErlangProcess): number {
+    return process.vm.why.motives.get(process) ?? 0;
+  }
+
+  /** Why a process has ended or is about to end: the record from `noteEnd` or `noteEndUnlessKnown`. */
+  ended(process: ErlangProcess): number {
+    return process.vm.why.ends.get(process) ?? 0;
+  }
+
+  /** Why a process gave up the messages that it held: its end, or else the cause of its present work. */
+  gaveUp(process: ErlangProcess): number {
+    return this.ended(process) || this.acts(process);
+  }
+
+  /** Why a process is gone for this node: its own end, or else the loss of its node, which is dead or unreachable. */
   gone({ node, process }: Pid): number {
     const wentWithNode = process.alive || !process.vm.isAlive;
-    return process.endedBecause || (wentWithNode ? (this.losses.get(node) ?? 0) : 0);
+    return this.ended(process) || (wentWithNode ? (this.losses.get(node) ?? 0) : 0);
   }
 
-  /** The event that separates this node from another one now. */
+  /** Why the client of a connection or a channel does not answer: the end or the fault of its socket. */
+  silent(process: ErlangProcess): number {
+    return process.clientSocket?.because ?? 0;
+  }
+
+  // --- answers about nodes -----------------------------------------------------------------------------------
+
+  /** Why this node is separated from another node now: a fault that holds up their connection, or else its loss. */
   apart(node: string): number {
-    const isLost = node !== this.node && !this.connections.isConnected(node);
-    return this.connections.heldUpBecause(node) || (isLost ? (this.losses.get(node) ?? 0) : 0);
+    const socket = this.connections.socketTo(node);
+    if (socket?.isHeldUp === true && socket.because !== 0) return socket.because;
+    const isLost = node !== this.machine.name && !this.connections.isConnected(node);
+    return isLost ? (this.losses.get(node) ?? 0) : 0;
   }
 
-  lost(node: string, because: number): void {
+  /** The first answer of `apart` for these nodes that is not 0. */
+  apartFromAny(nodes: readonly string[]): number {
+    for (const node of nodes) {
+      const because = this.apart(node);
+      if (because !== 0) return because;
+    }
+    return 0;
+  }
+
+  // --- notes -------------------------------------------------------------------------------------------------
+
+  /**
+   * Notes the cause of a request to a process:
+   * - A worker runs a command, or a connection and its channels serve a client, for a step of `chaos`.
+   * - A queue applies a changed policy, or is deleted.
+   * - A process is told to close, to stop or to crash.
+   */
+  noteRequest(process: ErlangProcess, because: number): void {
+    process.vm.why.motives.set(process, because);
+  }
+
+  /** Notes an exit signal as a request to end. Its cause is the reason why its sender acts. */
+  noteExitSignal(process: ErlangProcess, from: Pid): void {
+    this.noteRequest(process, this.acts(from.process));
+  }
+
+  /**
+   * Notes that a channel becomes slow, because a queue does not answer. The cause is a fault that holds up any socket
+   * of this machine, or else the separation from one of the queue's `members`.
+   */
+  noteSlowdown(channel: ErlangProcess, members: readonly string[] = []): void {
+    const heldUp = this.machine.heldUpEnd?.because ?? 0;
+    channel.vm.why.motives.set(channel, heldUp || this.apartFromAny(members));
+  }
+
+  /** Notes why a process ends. The note replaces an earlier one. */
+  noteEnd(process: ErlangProcess, because: number): void {
+    process.vm.why.ends.set(process, because);
+  }
+
+  /** Notes why a process ends, unless a cause of its end is known already. */
+  noteEndUnlessKnown(process: ErlangProcess, because: number): void {
+    if (this.ended(process) === 0) this.noteEnd(process, because);
+  }
+
+  /** Notes why this node has lost its connection to another node. */
+  noteLoss(node: string, because: number): void {
     this.losses.set(node, because);
   }
 }

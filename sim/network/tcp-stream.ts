@@ -88,9 +88,8 @@ export class TcpStream implements LinkListener {
    */
   private epoch: number;
   private stalled = false;
-  private stalledSinceUs = 0;
-  /** The step of `chaos` that had cut a link when the stall began. */
-  private stalledBecause = 0;
+  /** The beginning of the latest stall, and the step of `chaos` that had cut a link at that time. */
+  private readonly latestStall = { sinceUs: 0, because: 0 };
   private mutedSinceUs = Infinity;
   private backoffUs = RETRANSMISSION_MIN_US;
   /**
@@ -132,13 +131,13 @@ export class TcpStream implements LinkListener {
 
   /** The step of `chaos` behind the present fault of this stream; 0: none. */
   get because(): number {
-    return (this.stalled && this.stalledBecause) || this.dataLink.because || this.ackLink.because;
+    return (this.stalled && this.latestStall.because) || this.dataLink.because || this.ackLink.because;
   }
 
   /** Time at which the target last heard from this direction, if its owner looked now. */
   lastHeardUs(): number {
     const nowUs = this.stack.simulation.nowUs;
-    const heardUs = this.stalled ? this.stalledSinceUs : nowUs - this.unfinishedUs(nowUs);
+    const heardUs = this.stalled ? this.latestStall.sinceUs : nowUs - this.unfinishedUs(nowUs);
     return Math.min(heardUs, this.mutedSinceUs);
   }
 
@@ -336,8 +335,8 @@ export class TcpStream implements LinkListener {
   private stall(firstRetransmissionUs: number): void {
     if (this.stalled) return;
     this.stalled = true;
-    this.stalledSinceUs = this.stack.simulation.nowUs;
-    this.stalledBecause = this.dataLink.because || this.ackLink.because;
+    this.latestStall.sinceUs = this.stack.simulation.nowUs;
+    this.latestStall.because = this.dataLink.because || this.ackLink.because;
     this.epoch = this.stack.nextEpoch();
     this.backoffUs = RETRANSMISSION_MIN_US;
     this.retransmission = this.stack.simulation.after(firstRetransmissionUs, Priority.network, () =>
@@ -350,7 +349,7 @@ export class TcpStream implements LinkListener {
     this.untried = false;
     const { simulation } = this.stack;
     if (this.dataLink.isCut || this.ackLink.isCut || !this.target.host.powered) {
-      if (simulation.nowUs - this.stalledSinceUs >= GIVE_UP_AFTER_US)
+      if (simulation.nowUs - this.latestStall.sinceUs >= GIVE_UP_AFTER_US)
         return this.source.peerClosed('timeout');
       this.backoffUs = Math.min(2 * this.backoffUs, RETRANSMISSION_MAX_US);
       this.retransmission = simulation.after(this.backoffUs, Priority.network, () => this.retransmit());

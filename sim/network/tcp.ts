@@ -32,13 +32,10 @@ export class NetworkHost {
 
   constructor(readonly name: string) {}
 
-  /**
-   * The record of the fault that keeps this machine from getting answers now; 0 if there is none. The fault can be its
-   * own, or that of a machine that it is connected to.
-   */
-  get heldUpBecause(): number {
-    for (const end of this.ends) if (end.isHeldUp) return end.because;
-    return 0;
+  /** The first end that gets no answers now, by a fault of this machine, of a link or of the other machine. */
+  get heldUpEnd(): TcpEnd | undefined {
+    for (const end of this.ends) if (end.isHeldUp) return end;
+    return undefined;
   }
 
   listen(port: number, acceptor: Acceptor): void {
@@ -90,8 +87,8 @@ export class TcpEnd implements StreamEnd {
   private ending: CloseReason | undefined;
   /** Bytes that this end dropped when it was reset or its machine lost power. */
   private lostBytes = 0;
-  /** The record of the reason for the end of the connection, as given by the side that ended it. */
-  private toldBecause = 0;
+  /** The end of the connection, with the cause that the closing side gave. */
+  private readonly closing = { because: 0 };
   /** The end of a relay's other connection. The relay writes data from each of the two ends into the other. */
   private relayed: TcpEnd | undefined;
   /** Bytes that have arrived here and that a blocked relay has not passed on. */
@@ -146,22 +143,22 @@ export class TcpEnd implements StreamEnd {
 
   /**
    * The record of the event behind the end, or the silence, of this connection: the reason given by the side that ended
-   * it, an outage of the other machine, or a fault of the links. Only used for journal records.
+   * it, an outage of the other machine, or a fault of the links. If there is none, a relay's other connection is
+   * asked. Only used for journal records.
    */
   get because(): number {
     const { relayed = this.relayed } = this.peer;
-    return this.ownBecause || (relayed?.ownBecause ?? 0);
+    for (const { closing, outgoing, peer } of relayed === undefined ? [this] : [this, relayed]) {
+      const because =
+        closing.because || peer.host.circumstances.outage || outgoing.because || peer.outgoing.because;
+      if (because !== 0) return because;
+    }
+    return 0;
   }
 
   /** True while the other machine is unreachable or frozen. */
   get isHeldUp(): boolean {
     return this.peer.host.circumstances.outage !== 0 || this.outgoing.isHeldUp;
-  }
-
-  /** The same as `because`, without a relay's other connection. */
-  private get ownBecause(): number {
-    const { outgoing, peer } = this;
-    return this.toldBecause || peer.host.circumstances.outage || outgoing.because || peer.outgoing.because;
   }
 
   get remoteHost(): NetworkHost {
@@ -226,7 +223,7 @@ export class TcpEnd implements StreamEnd {
   /** Closes the connection. `fin` delivers the written data first; `reset` drops it. */
   close(reason: 'fin' | 'reset', because: number = this.because): void {
     if (this.state !== 'open') return;
-    this.toldBecause = because;
+    this.closing.because = because;
     if (reason === 'reset') this.giveUp();
     this.outgoing.send(ENDING, 40, reason);
     this.leave('closed');
@@ -247,7 +244,7 @@ export class TcpEnd implements StreamEnd {
   /** Ends the connection because the machine lost power: no packet leaves any more. */
   vanish(): void {
     if (this.state !== 'open') return;
-    this.toldBecause = this.host.circumstances.outage;
+    this.closing.because = this.host.circumstances.outage;
     this.giveUp();
     this.outgoing.mute(true);
     this.leave('vanished');
@@ -266,7 +263,7 @@ export class TcpEnd implements StreamEnd {
 
   peerClosed(reason: CloseReason): void {
     if (this.state !== 'open') return;
-    this.toldBecause ||= this.peer.toldBecause;
+    this.closing.because ||= this.peer.closing.because;
     this.leave('closed');
     this.ending = reason;
     this.owner.closed(reason);

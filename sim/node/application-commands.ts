@@ -57,7 +57,7 @@ export abstract class ApplicationCommands {
     const { application, vm } = this.node;
     if (application === null || vm === null) return done({ reason: 'nodedown' }, none);
     const steps = new TaskProcess(vm, 'rabbitmqctl_worker', () => done({ reason: 'metadata_timeout' }, none));
-    steps.because = this.because;
+    vm.why.noteRequest(steps, this.because);
     const answer = (value: Answer, refusal: Refusal | null = null): void => {
       steps.finish();
       done(refusal, value);

@@ -166,7 +166,7 @@ function loseMetadata(nodes: readonly VersionedNode[], because: number): void {
   if (first === undefined) return;
   const { context } = first.application!;
   const steps = new TaskProcess(first.vm!, 'khepri_mnesia_migration');
-  steps.because = because;
+  context.vm.why.noteRequest(steps, because);
   const users = first.application!.broker.users.list();
   loseVhosts(context, steps, () => {
     for (const node of running) node.application?.endQueues(() => node.eraseQueues(U_29, because));

@@ -273,7 +273,7 @@ export class RabbitStreams extends ApplicationCommands {
 function* draining(context: NodeContext, steps: TaskProcess, listener: AmqpListener): Task {
   yield* wait((marked) => setDrained(context.database, steps, context.node, true, marked));
   listener.close();
-  listener.closeConnections(EXPLANATION, steps.because);
+  listener.closeConnections(EXPLANATION, steps.vm.why.acts(steps));
   yield* wait((drained) => onEachType(context, steps, 'drain', drained));
   yield* wait((handedOver) => handOverStore(context, steps, handedOver));
 }

@@ -244,7 +244,7 @@ export class Leading extends MemberPart<
   private transfer(to: string, from: CallFrom): void {
     const { member, state } = this;
     if (to === state.node) return member.reply(from, { ok: 'already_leader', leader: state.node });
-    const error = this.whyNotTo(to);
+    const error = this.refusalOfTransfer(to);
     if (error !== null) return member.reply(from, { error });
     member.tell(to, { type: 'try_become_leader' });
     member.reply(from, { ok: 'ok', leader: state.node });
@@ -254,7 +254,7 @@ export class Leading extends MemberPart<
     );
   }
 
-  private whyNotTo(node: string): TransferRefusal | null {
+  private refusalOfTransfer(node: string): TransferRefusal | null {
     const { member, state, replicating } = this;
     const { handover } = member.rules;
     if (!state.members.includes(node)) return 'unknown_member';

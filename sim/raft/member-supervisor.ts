@@ -109,9 +109,7 @@ export class MemberSupervisor extends ErlangProcess {
   /** Ends all followers on this node, until `recover` starts them again. `because`: the step behind that. */
   stopFollowers(because: number): void {
     for (const { member } of this.members.values()) {
-      if (member.state.isLeader) continue;
-      member.because = because;
-      member.shutdown('shutdown');
+      if (!member.state.isLeader) member.shutdownFor(because);
     }
   }
 

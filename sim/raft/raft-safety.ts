@@ -21,8 +21,8 @@ class Committed {
   leader: { readonly term: number; readonly log: RaftLog } | undefined;
   /** True if a member has lost its disk or a change of members. Raft then promises nothing, so nothing is checked. */
   isUnchecked = false;
-  /** The record of the step that caused this; 0 if there is none. Only used for journal records. */
-  because = 0;
+  /** The first call of `stopChecks` that named a step of `chaos`. Only used for journal records. */
+  readonly stopOfChecks = { because: 0 };
 }
 
 export class RaftSafety {
@@ -109,7 +109,7 @@ export class RaftSafety {
    */
   stopChecks(cluster: number, { forGood = false, because = 0 } = {}): void {
     const committed = this.cluster(cluster);
-    committed.because ||= because;
+    committed.stopOfChecks.because ||= because;
     if (forGood || committed.last !== undefined) committed.isUnchecked = true;
   }
 
@@ -118,9 +118,9 @@ export class RaftSafety {
     return this.cluster(cluster).isUnchecked;
   }
 
-  /** The record of the step after which Raft's promises no longer hold for this group; 0 if there is none. */
-  whyUnchecked(cluster: number): number {
-    return this.cluster(cluster).because;
+  /** The event after which Raft's promises no longer hold for this group. */
+  stopOfChecks(cluster: number): { readonly because: number } {
+    return this.cluster(cluster).stopOfChecks;
   }
 
   private cluster(number: number): Committed {

@@ -104,7 +104,7 @@ export interface Surroundings {
 
 export class RealConnection implements ClientConnection {
   readonly node: string;
-  readonly heldUpBecause = 0;
+  readonly heldUpEnd = undefined;
   private readonly clock: Clock;
   private readonly journal: Journal;
   private state: 'opening' | 'open' | 'closed' = 'opening';

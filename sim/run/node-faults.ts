@@ -64,9 +64,7 @@ export class NodeFaults implements TargetNode {
   stopMember(queue: string): void {
     for (const record of this.queuesCalled(queue)) {
       const member = record.quorum === undefined ? undefined : this.rabbit.vm?.whereis(groupOf(record.name));
-      if (!(member instanceof Member)) continue;
-      member.because = this.rabbit.simulation.because;
-      member.shutdown('shutdown');
+      if (member instanceof Member) member.shutdownFor(this.rabbit.simulation.because);
     }
   }
 

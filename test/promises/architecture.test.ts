@@ -169,12 +169,25 @@ const memory: readonly Fixture[] = [
   ),
 ];
 
+const causes: readonly Fixture[] = [
+  refused('sim/broker/cause-field.ts', 'export class A {\n  lostBecause = 0;\n}', "'lostBecause'"),
+  refused('sim/network/cause-private.ts', 'export class A {\n  #toldBecause = 0;\n}', "'toldBecause'"),
+  refused('sim/queues/quorum/cause-function.ts', 'export function whyTaken() {\n  return 0;\n}', 'vm.why'),
+  refused('sim/clients/cause-suffix.ts', 'export const becauseOfLoss = 0;', "'becauseOfLoss'"),
+  allowed('sim/broker/cause-of-thing.ts', 'export const loss = { because: 0 };'),
+  allowed(
+    'sim/broker/cause-asked.ts',
+    'export const a = (vm: { why: { gone(): number } }) => vm.why.gone();',
+  ),
+  allowed('sim/ledger/cause-in-words.ts', "export const whyIdle = 'no messages';"),
+];
+
 const findings = new Map<string, string[]>();
 let folder = '';
 
 beforeAll(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'watership-house-'));
-  for (const { file, code } of [...imports, ...determinism, ...versions, ...memory]) {
+  for (const { file, code } of [...imports, ...determinism, ...versions, ...memory, ...causes]) {
     const target = path.join(folder, file);
     mkdirSync(path.dirname(target), { recursive: true });
     writeFileSync(target, `${code}\n`);
@@ -225,6 +238,10 @@ describe('versions are features, not names', () => {
 
 describe('finished runs are forgotten', () => {
   test.each(memory)('oxlint judges the functions in $file correctly', expectFinding);
+});
+
+describe('the record of a cause is called because', () => {
+  test.each(causes)('oxlint judges the names in $file correctly', expectFinding);
 });
 
 function expectFinding({ file, message }: Fixture): void {

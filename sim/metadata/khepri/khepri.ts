@@ -237,7 +237,7 @@ class KhepriMachine extends StateMachine {
     const { vm, node, safety, log } = this.member;
     if (reason !== 'crash') return;
     vm.markRule(K_19);
-    vm.simulation.journal.note(metadataOverruled, node, safety.whyUnchecked(log.cluster));
+    vm.simulation.journal.note(metadataOverruled, node, safety.stopOfChecks(log.cluster).because);
   }
 
   override commandBytes(_command: LogCommand): number {

@@ -169,7 +169,7 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
 
   private leave(reason: string, how: 'fin' | 'reset'): void {
     if (this.state === 'closed') return;
-    this.endedBecause = this.socket?.end.because ?? 0;
+    this.vm.why.noteEnd(this, this.socket?.end.because ?? 0);
     this.closeSocket(how);
     this.unlink(this.owner);
     const disconnected: Disconnected = { type: 'disconnected', connection: this.pid, reason };

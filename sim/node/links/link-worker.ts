@@ -264,7 +264,8 @@ export abstract class LinkWorker extends ErlangProcess {
     this.opening = undefined;
     if (this.endingBecause !== undefined) this.exitWhenClosed();
     else if (opening !== undefined) opening.failed(reason);
-    else this.terminate(this.endFor(side, reason), `${side} ${reason}`, connection.process.endedBecause);
+    else
+      this.terminate(this.endFor(side, reason), `${side} ${reason}`, this.vm.why.ended(connection.process));
   }
 
   // --- forwarding -------------------------------------------------------------------------------------------

@@ -281,7 +281,7 @@ class ClassicQueueType implements QueueType {
       () => {
         const { journal } = context.vm.simulation;
         const why = this.mirroring === null ? 'home_away' : 'abandoned';
-        journal.note(queueDeleted, context.queueId(name), context.node, why, caller.because);
+        journal.note(queueDeleted, context.queueId(name), context.node, why, context.vm.why.acts(caller));
         done({ messageCount: 0 });
       },
       () => done(QUEUE_DELETION_TIMED_OUT),
@@ -319,12 +319,12 @@ function eraseFile(context: NodeContext, queue: string, decidedBy: Rule): void {
   const ended = QueueIndex.leftBy(vm.disk, queue);
   const leadership = leadershipOf(record?.pid ?? null);
   const erased = records.journal.write(contentErased, records.queue, records.node, leadership, ended);
-  records.destroyed(content, whyErased(context, record), decidedBy, erased);
+  records.destroyed(content, lossByErasing(context, record), decidedBy, erased);
   QueueIndex.remove(vm.disk, queue);
 }
 
 /** The reason for which a node erases its copy of a queue. `record` is the queue as the node knows it. */
-function whyErased({ node, database }: NodeContext, record: QueueRecord | undefined): CopyLoss {
+function lossByErasing({ node, database }: NodeContext, record: QueueRecord | undefined): CopyLoss {
   if (record === undefined) return 'queue_unknown';
   const leader = record.pid?.node ?? node;
   return leader === node || database.isRunning(leader) ? 'erased' : 'leader_away';

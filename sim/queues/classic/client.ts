@@ -290,8 +290,9 @@ export class ClassicQueueClient implements QueueClient {
     if (rejected.length > 0) {
       // Rejected publishes were meant for the leader. If the leader ended earlier, its end is the cause, not the end of
       // the last replica.
-      const { endedBecause } = state.leader?.process ?? process;
-      this.port.rejected(state.name, rejected, endedBecause || process.endedBecause);
+      const { why } = this.port.context.vm;
+      const leader = state.leader?.process ?? process;
+      this.port.rejected(state.name, rejected, why.ended(leader) || why.ended(process));
     }
   }
 

@@ -46,7 +46,7 @@ type LeaderParts = Readonly<
   >
 > &
   MirroredLeader &
-  Pick<Leader, 'awaitsLimits' | 'unusedBecause'>;
+  Pick<Leader, 'awaitsLimits' | 'consumerLoss'>;
 
 export class LeaderLifecycle {
   /** `gone`: the end of all content is recorded, only the process is left. */
@@ -142,7 +142,7 @@ export class LeaderLifecycle {
       const { length } = backingQueue;
       leader.process.leadership = journal.write(queueRecovered, queue, node, length, ended, forcedBoot);
       // Consumers lost the queue at that end, and may never come back.
-      leader.unusedBecause = ended;
+      leader.consumerLoss.because = ended;
       journal.write(queueUp, queue, node);
     }
     const running = (): void => {
@@ -231,7 +231,7 @@ export class LeaderLifecycle {
     const { context, process, work, mirroring } = leader;
     if (this.phase !== 'running') return;
     this.phase = 'ending';
-    process.because = because;
+    context.vm.why.noteRequest(process, because);
     work.outbox.flush();
     work.confirmSafeMessages();
     const isGivenUp = leader.declared.exclusiveOwner !== null && because === 0;
@@ -332,7 +332,7 @@ export class LeaderLifecycle {
   private down(why: string): void {
     const { work, context, process } = this.leader;
     const { journal, queue, node } = work.records;
-    journal.write(queueDown, queue, node, context.intern(why), process.endedBecause);
+    journal.write(queueDown, queue, node, context.intern(why), context.vm.why.ended(process));
   }
 }
 

@@ -40,8 +40,8 @@ export class Leader implements QueueBehaviour {
   private readonly decorators: ConsumerStateTeller;
   private exclusiveConsumer: { readonly channel: Pid; readonly tag: string } | null = null;
   private hasHadConsumers = false;
-  /** The record that tells why the last consumer left; 0: it left by its own wish, or the queue has consumers. */
-  unusedBecause = 0;
+  /** The loss of the last consumer. It has no cause if the consumer left by its own wish, or if a new one came. */
+  readonly consumerLoss = { because: 0 };
   /** True after a recovery until the queue applies its limits. */
   awaitsLimits = false;
 
@@ -183,7 +183,7 @@ export class Leader implements QueueBehaviour {
         this.depth.onTimeout();
         return this.noteDepth();
       case 'policy_changed':
-        this.process.because = message.because;
+        this.context.vm.why.noteRequest(this.process, message.because);
         this.mirroring?.policyChanged(this);
         this.limit();
         break;
@@ -194,7 +194,7 @@ export class Leader implements QueueBehaviour {
         this.work.limits.onTimeout(message.version);
         break;
       case 'maybe_expire':
-        if (this.expiry.onTimeout()) this.life.delete('expired', this.unusedBecause, () => {});
+        if (this.expiry.onTimeout()) this.life.delete('expired', this.consumerLoss.because, () => {});
         break;
       case 'notify_decorators':
         this.decorators.forget();
@@ -204,7 +204,7 @@ export class Leader implements QueueBehaviour {
         break;
       case 'EXIT':
         if (this.mirroring?.handleLeaderMessage(this, message) === true) return;
-        this.process.because = message.from.process.because;
+        this.context.vm.why.noteExitSignal(this.process, message.from);
         return this.life.shutDown(message.reason, message.rule);
       default:
         if (this.mirroring?.handleLeaderMessage(this, message) !== true) {
@@ -307,7 +307,7 @@ export class Leader implements QueueBehaviour {
     }
     if (spec.exclusive) this.exclusiveConsumer = { channel, tag: spec.consumerTag };
     this.hasHadConsumers = true;
-    this.unusedBecause = 0;
+    this.consumerLoss.because = 0;
     this.work.consume(channel, spec);
     return 'ok';
   }
@@ -329,10 +329,11 @@ export class Leader implements QueueBehaviour {
       if (this.exclusiveConsumer?.channel === channel) this.exclusiveConsumer = null;
       return this.isToBeAutoDeleted();
     });
-    this.unusedBecause = this.context.vm.why.gone(channel);
+    const because = this.context.vm.why.gone(channel);
+    this.consumerLoss.because = because;
     const { journal, queue, node } = this.work.records;
-    if (this.unusedBecause !== 0) journal.write(consumerLost, queue, node, this.unusedBecause);
-    if (ends) this.life.delete('auto_delete', this.unusedBecause, then);
+    if (because !== 0) journal.write(consumerLost, queue, node, because);
+    if (ends) this.life.delete('auto_delete', because, then);
     else this.expiry.touch();
     return ends;
   }
@@ -359,10 +360,11 @@ export class Leader implements QueueBehaviour {
     const answer = (value: DeleteAnswer): void => this.process.reply(from, value);
     if (ifEmpty && messageCount > 0) return answer('not_empty');
     if (ifUnused && this.work.consumers.count > 0) return answer('in_use');
-    const { because, endedBecause } = from.pid.process;
+    const { why } = this.context.vm;
+    const caller = from.pid.process;
     this.life.delete(
       'deleted',
-      because || endedBecause,
+      why.acts(caller) || why.ended(caller),
       () => answer({ messageCount }),
       () => answer('timed_out'),
     );

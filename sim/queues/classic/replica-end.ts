@@ -40,10 +40,11 @@ export function endReplica(
   const { outage, lostPeer } = vm.why.now;
   const { journal } = vm.simulation;
   // An outdated replica on a serving node lost contact to its peers: other replicas took over meanwhile.
-  const because = outage || (kind === 'outdated' ? lostPeer : process.because);
+  const because = outage || (kind === 'outdated' ? lostPeer : vm.why.acts(process));
   const queueId = context.queueId(queue);
-  process.endedBecause = journal.note(replicaEnded, queueId, context.node, kind, leadership, because);
+  const ended = journal.note(replicaEnded, queueId, context.node, kind, leadership, because);
+  vm.why.noteEnd(process, ended);
   const role = process.leadership === 0 ? 'mirror' : 'leader';
-  QueueIndex.leave(vm.disk, queue, role, process.endedBecause, vm.simulation.nowUs);
-  return process.endedBecause;
+  QueueIndex.leave(vm.disk, queue, role, ended, vm.simulation.nowUs);
+  return ended;
 }

@@ -147,7 +147,7 @@ export class Mirror implements QueueBehaviour {
         return this.handleDown(message as DownMessage);
       case 'EXIT': {
         const { from, reason, rule: dropped } = message as DropReplica;
-        this.process.because = from.process.because;
+        this.context.vm.why.noteExitSignal(this.process, from);
         this.end(reason, dropped);
       }
     }

@@ -39,7 +39,7 @@ export function rehomeDurableQueues(
       for (const name of deleted) {
         const queue = context.queueId(name);
         const { journal } = vm.simulation;
-        journal.note(queueDeleted, queue, context.node, 'forget_cluster_node', caller.because);
+        journal.note(queueDeleted, queue, context.node, 'forget_cluster_node', vm.why.acts(caller));
       }
       done();
     },

@@ -91,8 +91,7 @@ export class FifoClient {
 
   /** A call to the leader. The last known leader is asked first, then the other members. */
   leaderCall(timeoutUs: number = this.timeoutUs): LeaderCall {
-    const { leader, servers, group } = this;
-    const members = leader === null ? servers : [leader, ...servers.filter((node) => node !== leader)];
+    const { group, members } = this;
     return { caller: this.port.process, group, members, timeoutUs };
   }
 
@@ -107,6 +106,12 @@ export class FifoClient {
 
   private get target(): string {
     return this.leader ?? this.servers[0]!;
+  }
+
+  /** The nodes of the queue's members, the last known leader first. */
+  private get members(): readonly string[] {
+    const { leader, servers } = this;
+    return leader === null ? servers : [leader, ...servers.filter((node) => node !== leader)];
   }
 
   get hasConsumers(): boolean {
@@ -158,19 +163,9 @@ export class FifoClient {
     this.waiting = [];
     const [first, ...later] = waiting;
     // Without an answer, the first message is refused. The later messages start another attempt.
-    if (status === null) this.reject(first!, QQ_10, this.membersAwayBecause);
+    if (status === null) this.reject(first!, QQ_10, this.port.context.vm.why.apartFromAny(this.members));
     else this.publish(first!);
     for (const delivery of later) this.publish(delivery);
-  }
-
-  /** The record of the event that separates this node from the queue's members, the leader first; 0: none. */
-  private get membersAwayBecause(): number {
-    const { vm } = this.port.context;
-    for (const node of [this.target, ...this.servers]) {
-      const because = vm.why.apart(node);
-      if (because !== 0) return because;
-    }
-    return 0;
   }
 
   private reject({ message, confirmNumber }: Delivery, why: Rule, because = 0): void {
@@ -189,7 +184,7 @@ export class FifoClient {
     context.vm.markRule(QQ_14);
     this.holdsBack = true;
     this.isSlow = true;
-    process.because = process.vm.machine.heldUpBecause || this.membersAwayBecause;
+    context.vm.why.noteSlowdown(process, this.members);
     this.startTimer();
     this.flowChanged();
   }
@@ -365,7 +360,7 @@ export class FifoClient {
   private noteLastSearch(leader: string): void {
     const { context } = this.port;
     const { vm, node } = context;
-    const because = this.membersAwayBecause;
+    const because = vm.why.apartFromAny(this.members);
     if (because === 0) return;
     vm.markRule(QQ_30);
     const queue = context.queueId(this.queue);

@@ -46,18 +46,15 @@ export function stopMembers(context: NodeContext, caller: ErlangProcess, done: (
   const supervisor = MemberSupervisor.running(vm, SUPERVISOR);
   const others = withoutDrained(database, database.runningNodes()).filter((other) => other !== node);
   const led = others.length === 0 ? [] : ledBy(supervisor, context);
-  for (const { name } of led) {
-    const member = supervisor!.member(groupOf(name))!;
-    member.because = caller.because;
-    member.shutdown('shutdown');
-  }
+  const because = vm.why.acts(caller);
+  for (const { name } of led) supervisor!.member(groupOf(name))!.shutdownFor(because);
   const awaitLeader = (record: QueueRecord, next: () => void): void => {
     vm.markRule(Q4_12);
     const members = memberNodes(record).filter((member) => member !== node);
     askLeader(leaderCall(caller, record, ELECTION_TIMEOUT_US, members), next);
   };
   const stopOthers = (): void => {
-    supervisor?.stopFollowers(caller.because);
+    supervisor?.stopFollowers(because);
     done();
   };
   // The supervisor answers after the members have ended. So the other members know of the end before they are asked.
@@ -77,7 +74,7 @@ export function drainMembers(context: NodeContext, caller: ErlangProcess, done: 
     else leadership.transfer(context, caller, record, random.pick([...candidates]), next);
   };
   inTurn(ledBy(supervisor, context), transfer, () => {
-    supervisor?.stopFollowers(caller.because);
+    supervisor?.stopFollowers(vm.why.acts(caller));
     done();
   });
 }

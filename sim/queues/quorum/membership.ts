@@ -105,8 +105,9 @@ function* keepOnlyThis(
   const { node } = context;
   const others = memberNodes(record).filter((each) => each !== node);
   const { journal } = context.vm.simulation;
-  journal.write(forcedToOneMember, context.queueId(record.name), context.intern(node), caller.because);
-  const force: LocalQuery = { type: 'force_shrink', because: caller.because };
+  const because = context.vm.why.acts(caller);
+  journal.write(forcedToOneMember, context.queueId(record.name), context.intern(node), because);
+  const force: LocalQuery = { type: 'force_shrink', because };
   const failure = yield* called(caller, memberOf(record.name, node), force);
   if (failure !== null) return failure;
   yield* wait((written) => writeMembers(context, caller, record, [node], written));
@@ -247,7 +248,7 @@ function deleteMember(
   then: () => void,
 ): void {
   const { cluster = 0 } = quorum ?? {};
-  const { because } = caller;
+  const because = caller.vm.why.acts(caller);
   const request: SupervisorCall = { type: 'delete_member', group: groupOf(name), cluster, why, because };
   const outcome = { reply: then, failed: then, timeoutUs: CHANGE_TIMEOUT_US };
   caller.call({ node, name: SUPERVISOR }, request, outcome);

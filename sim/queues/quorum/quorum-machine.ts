@@ -371,10 +371,11 @@ export class QuorumMachine extends StateMachine {
     this.stopTimers();
     if (workerPid !== null) DeadLetterWorker.end(member.vm, workerPid);
     if (member.log.hasDiverged) records.destroyed('uncommitted', QQ_29);
+    const because = member.vm.why.acts(member);
     if (member.state.isLeader) records.leaderEnded(reason);
-    else if (reason === 'shutdown' && member.because !== 0) {
+    else if (reason === 'shutdown' && because !== 0) {
       // If the member ends with its node, `because` is 0, and the record of the outage tells it.
-      records.note(events.memberStopped, member.because);
+      records.note(events.memberStopped, because);
     }
   }
 

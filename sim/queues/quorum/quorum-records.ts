@@ -98,26 +98,26 @@ export class QuorumRecords {
     this.fate(copyFinished, message);
   }
 
-  /** `holder` is the channel that held the message. */
-  requeued(message: BasicMessage, why: Rule, holder: Pid): void {
-    this.fate(copyRequeued, message, why.index, this.whyTaken(why, holder));
-  }
-
-  /** The record behind a consumer's loss of its messages. An unreachable or silent holder has not ended. */
-  private whyTaken(why: Rule, holder: Pid): number {
+  /** `holder` is the channel that held the message. An unreachable or silent holder has not ended. */
+  requeued(message: BasicMessage, decidedBy: Rule, holder: Pid): void {
+    if (!this.isFirst) return;
     const { state, context } = this.replica;
-    if (why === state.version.rules.lostNode) return context.vm.why.gone(holder);
-    const { endedBecause, because, silentBecause } = holder.process;
-    return endedBecause || because || (why === Q4_30 || why === Q4_31 ? silentBecause : 0);
+    const { why } = context.vm;
+    const isUnreachable = decidedBy === state.version.rules.lostNode;
+    let because = isUnreachable ? why.gone(holder) : why.gaveUp(holder.process);
+    if (decidedBy === Q4_30 || decidedBy === Q4_31) because ||= why.silent(holder.process);
+    this.fate(copyRequeued, message, decidedBy.index, because);
   }
 
   /** The queue no longer delivers to the consumers of this channel, although they were not cancelled. */
-  leftOut(holder: Pid, why: Rule): void {
+  leftOut(holder: Pid, decidedBy: Rule): void {
     if (!this.isFirst) return;
     const { context } = this.replica;
-    const because = why === Q4_31 ? this.whyTaken(why, holder) : context.vm.why.gone(holder);
+    const { why } = context.vm;
+    const { process } = holder;
+    const because = decidedBy === Q4_31 ? why.gaveUp(process) || why.silent(process) : why.gone(holder);
     const node = context.intern(holder.node);
-    this.journal.write(events.consumersLeftOut, this.queueName, node, why.index, because);
+    this.journal.write(events.consumersLeftOut, this.queueName, node, decidedBy.index, because);
   }
 
   /** A consumer that gets no more messages still holds this message, and the queue cannot take it back. */
@@ -224,7 +224,7 @@ export class QuorumRecords {
 
   leaderEnded(why: ExitReason): void {
     const { context, member } = this.replica;
-    const because = context.vm.why.now.outage || member.because;
+    const because = context.vm.why.now.outage || context.vm.why.acts(member);
     this.note(events.queueDown, context.intern(why), because);
   }
 }

@@ -102,7 +102,7 @@ export function deleteRecords(
       const { journal } = context.vm.simulation;
       const node = context.intern(context.node);
       const how = context.intern(why);
-      journal.write(queueDeleted, context.queueId(queue), node, how, caller.because);
+      journal.write(queueDeleted, context.queueId(queue), node, how, context.vm.why.acts(caller));
       if (context.counters !== undefined) context.counters.queuesDeleted += 1;
       done(true);
     },

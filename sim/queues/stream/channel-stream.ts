@@ -103,7 +103,7 @@ export class ChannelStream implements LogReaders {
     if (this.isSlow || this.open.size < SOFT_LIMIT) return;
     const { process, context } = this.port;
     context.vm.markRule(S4_4);
-    process.because = process.vm.machine.heldUpBecause;
+    context.vm.why.noteSlowdown(process);
     this.isSlow = true;
     this.flowChanged();
   }

@@ -105,7 +105,7 @@ export class CoordinatorMachine extends StateMachine {
     }
     const next = changed(moment, stream, command, caller);
     if (next === null) this.forget(stream);
-    else this.change(stream, next, moment, caller?.pid.process.because ?? 0);
+    else this.change(stream, next, moment, caller === null ? 0 : moment.vm.why.acts(caller.pid.process));
     // While one caller waits for a writer, no other caller gets an answer.
     return next !== null && next.replyTo !== null ? ANSWERED_LATER : 'ok';
   }

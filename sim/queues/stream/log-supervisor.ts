@@ -107,7 +107,7 @@ export class LogSupervisor extends ErlangProcess {
 
   private stop({ stream, queue, epoch, because }: CallOf<'stop_member'>): StoppedLog {
     const member = this.member(stream);
-    if (member !== undefined) member.because = because;
+    if (member !== undefined) this.vm.why.noteRequest(member, because);
     if (member instanceof Writer) member.isOutdated = member.epoch < epoch;
     member?.exit('shutdown');
     this.members.delete(stream);

@@ -184,6 +184,6 @@ export class Writer extends LogMember {
 
   private end(why: ExitReason): void {
     this.depth.stop();
-    if (!this.isOutdated) this.records.writerEnded(why, this.because);
+    if (!this.isOutdated) this.records.writerEnded(why, this.vm.why.acts(this));
   }
 }
