@@ -113,8 +113,8 @@ export class Publishing {
   }
 
   /** Drops a publish and closes the channel with the error. */
-  private refuse(method: BasicPublish, error: ChannelError, why = BRK_8): void {
-    this.drop(method, why);
+  private refuse(method: BasicPublish, error: ChannelError, decidedBy = BRK_8): void {
+    this.drop(method, decidedBy);
     this.channel.fail(error);
   }
 
@@ -124,10 +124,10 @@ export class Publishing {
     const { bodyBytes } = method;
     const exchange = resourceName(owner.vhost, method.exchange);
     const tooLarge = !missing && bodyBytes > node.maxMessageBytes;
-    const why = tooLarge ? BRK_47 : BRK_8;
-    vm.markRule(why);
+    const decidedBy = tooLarge ? BRK_47 : BRK_8;
+    vm.markRule(decidedBy);
     if (missing) this.refuse(method, exchangeNotFound(exchange));
-    else if (tooLarge) this.refuse(method, messageTooLarge(bodyBytes, node.maxMessageBytes), why);
+    else if (tooLarge) this.refuse(method, messageTooLarge(bodyBytes, node.maxMessageBytes), decidedBy);
     else this.refuse(method, accessRefused(`cannot publish to internal ${exchangeText(exchange)}`));
   }
 
@@ -185,11 +185,18 @@ export class Publishing {
     return queue ? context.queueId(queue) : context.intern('');
   }
 
-  drop(method: Pick<BasicPublish, 'publisher' | 'sequence'>, why: Rule): void {
+  drop(method: Pick<BasicPublish, 'publisher' | 'sequence'>, decidedBy: Rule): void {
     const { node, vm } = this.channel;
     const { publisher, sequence } = method;
     const { journal } = vm.simulation;
-    journal.write(publishDropped, publisher, sequence, node.nodeId, why.index, vm.why.gaveUp(this.channel));
+    journal.write(
+      publishDropped,
+      publisher,
+      sequence,
+      node.nodeId,
+      decidedBy.index,
+      vm.why.gaveUp(this.channel),
+    );
   }
 
   // --- credit -----------------------------------------------------------------------------------------------

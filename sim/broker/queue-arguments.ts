@@ -164,10 +164,10 @@ function refusedIn(
   return stray === undefined ? null : invalid(stray, queue, ` of queue type ${queueTypes[type].module}`);
 }
 
-function invalid(argument: string, queue: string, why: string): RefusedArgument {
+function invalid(argument: string, queue: string, reason: string): RefusedArgument {
   return {
     argument,
-    error: preconditionFailed(`invalid arg '${argument}' for ${queueText(queue)}${why}`),
+    error: preconditionFailed(`invalid arg '${argument}' for ${queueText(queue)}${reason}`),
   };
 }
 

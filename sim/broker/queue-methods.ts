@@ -89,8 +89,8 @@ function declareActively(operation: Operation, name: string, written: QueueDecla
       else declared(operation, name, statistics.messagesReady, statistics.consumers);
     });
   };
-  withQueue(operation, name, compare, (why, error) => {
-    if (why === 'not_found') create(operation, name, method, durable);
+  withQueue(operation, name, compare, (failure, error) => {
+    if (failure === 'not_found') create(operation, name, method, durable);
     else operation.refuse(error);
   });
 }
@@ -199,10 +199,10 @@ export function deleteQueue(operation: Operation, method: QueueDelete): void {
       else if ('code' in outcome) operation.refuse(outcome);
       else deleted(outcome.messageCount);
     });
-  withQueue(operation, name, ifOwn(operation, attempt), (why, error) => {
+  withQueue(operation, name, ifOwn(operation, attempt), (failure, error) => {
     // Deleting a missing queue succeeds. Of a queue without a process, only the records are deleted.
-    if (why === 'not_found') deleted(0);
-    else if (why === 'stopped' || why === 'crashed') {
+    if (failure === 'not_found') deleted(0);
+    else if (failure === 'stopped' || failure === 'crashed') {
       context.database.transaction(
         process,
         { locks: [`${rabbitQueue.name}/${name}`] },

@@ -25,21 +25,21 @@ export function withQueue(
   operation: Operation,
   name: string,
   attempt: QueueAttempt,
-  unavailable = (_why: QueueFailure, error: errors.ChannelError): void => operation.refuse(error),
+  unavailable = (_failure: QueueFailure, error: errors.ChannelError): void => operation.refuse(error),
 ): void {
   const { context } = operation;
+  const retry = (record: QueueRecord, retriesLeft: number): void => {
+    context.vm.markRule(MIR_45);
+    const hasNoSuccessor = record.state === 'stopped' && !isReplicated(context, record);
+    if (hasNoSuccessor) unavailable('stopped', errors.queueStopped(name));
+    else operation.pause(RETRY_INTERVAL_US, () => tryOnce(retriesLeft - 1));
+  };
   const tryOnce = (retriesLeft: number): void => {
     const record = context.database.read(rabbitQueue, name);
     if (record === undefined) unavailable(...absence(context, name));
     else if (record.state === 'crashed') unavailable('crashed', errors.queueCrashed(name));
-    else if (retriesLeft > 0) {
-      attempt(record, () => {
-        context.vm.markRule(MIR_45);
-        if (record.state === 'stopped' && !isReplicated(context, record)) {
-          unavailable('stopped', errors.queueStopped(name));
-        } else operation.pause(RETRY_INTERVAL_US, () => tryOnce(retriesLeft - 1));
-      });
-    } else if (record.state === 'stopped') unavailable('stopped', errors.queueStopped(name));
+    else if (retriesLeft > 0) attempt(record, () => retry(record, retriesLeft));
+    else if (record.state === 'stopped') unavailable('stopped', errors.queueStopped(name));
     else unavailable('timeout', errors.operationTimedOut(name));
   };
   tryOnce(RETRIES);

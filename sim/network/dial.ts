@@ -4,8 +4,8 @@
  * during a cut succeeds with its first repeat after the cut, or ends before that repeat.
  */
 import { getOrInsert } from '../kernel/get-or-insert.ts';
-import { Priority, type Simulation } from '../kernel/simulation.ts';
-import type { LinkListener, Network } from './network.ts';
+import { Priority, type EventHandle, type Simulation } from '../kernel/simulation.ts';
+import type { Link, LinkListener, Network } from './network.ts';
 import { TcpStack } from './tcp-stack.ts';
 import { NetworkHost, TcpEnd, type TcpOptions } from './tcp.ts';
 
@@ -36,7 +36,7 @@ export interface Dialling {
 
 /** The machines of a simulation and the connections between them. */
 export class Internet {
-  private readonly stack: TcpStack;
+  readonly stack: TcpStack;
   private readonly hosts = new Map<string, NetworkHost>();
   /** The host behind a name at this moment. Only the name of a Service stands for another host. */
   hostBehind: (name: string) => string = (name) => name;
@@ -45,7 +45,7 @@ export class Internet {
   constructor(
     readonly simulation: Simulation,
     readonly network: Network,
-    private readonly redialUs: (() => number) | null = null,
+    readonly redialUs: (() => number) | null = null,
   ) {
     this.stack = new TcpStack(simulation);
   }
@@ -55,63 +55,95 @@ export class Internet {
   }
 
   dial(request: DialRequest): Dialling {
-    const { simulation } = this;
-    const to = this.hostBehind(request.to);
-    const target = this.host(to);
-    const outward = this.network.link(request.from.name, to);
-    const homeward = this.network.link(to, request.from.name);
-    let done = false;
-    const end = (): void => {
-      done = true;
-      outward.unsubscribe(healed);
-      homeward.unsubscribe(healed);
-      simulation.cancel(timeout);
-    };
-    const fail = (reason: DialFailure): void => {
-      if (done) return;
-      end();
-      request.failed(reason);
-    };
-    const timeout = simulation.after(request.timeoutUs, Priority.timer, () => fail('timeout'));
-    let dialled = false;
-    const healed: LinkListener = {
-      linkCut: () => {},
-      linkHealed: () => {
-        if (this.redialUs === null || outward.isCut || homeward.isCut) return;
-        simulation.after(this.redialUs(), Priority.network, knock);
-      },
-    };
-    const knock = (): void => {
-      if (done || dialled || !request.from.powered) return;
-      if (outward.isCut || homeward.isCut || !target.powered) return;
-      dialled = true;
-      const outwardUs = outward.transmitUs(HANDSHAKE_BYTES);
-      const homewardUs = homeward.transmitUs(HANDSHAKE_BYTES);
-      simulation.after(outwardUs, Priority.network, () => {
-        if (done) return;
-        const acceptor = target.acceptorOf(request.port);
-        if (acceptor === undefined)
-          return simulation.after(homewardUs, Priority.network, () => fail('refused'));
-        const hosts = [request.from, target] as const;
-        const [near, far] = TcpEnd.connect(this.stack, hosts, [outward, homeward], request.options);
-        acceptor(far);
-        simulation.after(homewardUs, Priority.network, () => {
-          if (done) return near.close('reset');
-          end();
-          request.opened(near);
-          near.tellOwner();
-        });
-      });
-    };
-    const repeat = (retries: number, retryUs: number): void => {
-      knock();
-      if (done || dialled) return;
-      const nextUs = retries + 1 < EVEN_RETRIES ? retryUs : 2 * retryUs;
-      simulation.after(retryUs, Priority.network, () => repeat(retries + 1, nextUs));
-    };
-    outward.subscribe(healed);
-    homeward.subscribe(healed);
-    repeat(0, RETRY_US);
-    return { cancel: end };
+    const target = this.host(this.hostBehind(request.to));
+    return new Attempt(this, request, target);
+  }
+}
+
+/** One attempt to connect, from its first packet to the call of `opened` or `failed`. */
+class Attempt implements Dialling, LinkListener {
+  private readonly simulation: Simulation;
+  private readonly outward: Link;
+  private readonly homeward: Link;
+  private readonly timeout: EventHandle;
+  private isOver = false;
+  /** True if a first packet has got through, so that no further one is sent. */
+  private isUnderWay = false;
+
+  constructor(
+    private readonly internet: Internet,
+    private readonly request: DialRequest,
+    private readonly target: NetworkHost,
+  ) {
+    const { simulation, network } = internet;
+    this.simulation = simulation;
+    this.outward = network.link(request.from.name, target.name);
+    this.homeward = network.link(target.name, request.from.name);
+    this.timeout = simulation.after(request.timeoutUs, Priority.timer, () => this.fail('timeout'));
+    this.outward.subscribe(this);
+    this.homeward.subscribe(this);
+    this.repeat(0, RETRY_US);
+  }
+
+  /** Sends the first packet, now and after each interval, until a packet gets through. */
+  private repeat(retries: number, retryUs: number): void {
+    this.sendFirstPacket();
+    if (this.isOver || this.isUnderWay) return;
+    const nextUs = retries + 1 < EVEN_RETRIES ? retryUs : 2 * retryUs;
+    this.simulation.after(retryUs, Priority.network, () => this.repeat(retries + 1, nextUs));
+  }
+
+  linkCut(): void {}
+
+  linkHealed(): void {
+    const { redialUs } = this.internet;
+    if (redialUs === null || this.outward.isCut || this.homeward.isCut) return;
+    this.simulation.after(redialUs(), Priority.network, () => this.sendFirstPacket());
+  }
+
+  private sendFirstPacket(): void {
+    const { outward, homeward } = this;
+    if (this.isOver || this.isUnderWay || !this.request.from.powered) return;
+    if (outward.isCut || homeward.isCut || !this.target.powered) return;
+    this.isUnderWay = true;
+    const outwardUs = outward.transmitUs(HANDSHAKE_BYTES);
+    const homewardUs = homeward.transmitUs(HANDSHAKE_BYTES);
+    this.simulation.after(outwardUs, Priority.network, () => this.answer(homewardUs));
+  }
+
+  /** Accepts or refuses the connection at the target. The answer arrives after `homewardUs`. */
+  private answer(homewardUs: number): void {
+    if (this.isOver) return;
+    const { simulation, request, target } = this;
+    const acceptor = target.acceptorOf(request.port);
+    if (acceptor === undefined) {
+      simulation.after(homewardUs, Priority.network, () => this.fail('refused'));
+      return;
+    }
+    const hosts = [request.from, target] as const;
+    const links = [this.outward, this.homeward] as const;
+    const [near, far] = TcpEnd.connect(this.internet.stack, hosts, links, request.options);
+    acceptor(far);
+    simulation.after(homewardUs, Priority.network, () => this.open(near));
+  }
+
+  private open(end: TcpEnd): void {
+    if (this.isOver) return end.close('reset');
+    this.cancel();
+    this.request.opened(end);
+    end.tellOwner();
+  }
+
+  private fail(reason: DialFailure): void {
+    if (this.isOver) return;
+    this.cancel();
+    this.request.failed(reason);
+  }
+
+  cancel(): void {
+    this.isOver = true;
+    this.outward.unsubscribe(this);
+    this.homeward.unsubscribe(this);
+    this.simulation.cancel(this.timeout);
   }
 }

@@ -195,13 +195,13 @@ export class Following extends MemberPart<
   }
 
   /** Reports missing entries to the leader and accepts no others until they come. Reports again after 30 s. */
-  private waitFor(why: 'missing' | 'mismatch', answer: AppendReply): void {
+  private waitFor(reason: 'missing' | 'mismatch', answer: AppendReply): void {
     const { member, state } = this;
     const { leader } = state;
     if (leader === null) return;
     member.tell(leader, answer);
     member.waitFor(
-      (message) => this.fits(message, why),
+      (message) => this.fits(message, reason),
       () => {
         member.enter('follower');
         member.tell(leader, answer);
@@ -209,11 +209,11 @@ export class Following extends MemberPart<
     );
   }
 
-  private fits(message: Message, why: 'missing' | 'mismatch'): boolean {
+  private fits(message: Message, reason: 'missing' | 'mismatch'): boolean {
     const { log } = this.state;
     const { previousIndex, previousTerm } = message as AppendEntries;
     const term = log.termAt(previousIndex);
-    return term === previousTerm || (term !== undefined && why === 'missing');
+    return term === previousTerm || (term !== undefined && reason === 'missing');
   }
 
   // --- snapshots ---------------------------------------------------------------------------------------------

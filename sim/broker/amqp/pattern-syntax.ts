@@ -151,7 +151,9 @@ class Reader {
     const counted = /^\{(\d{1,5})(,(\d{0,5}))?\}/.exec(this.#source.slice(this.#at, this.#at + 16));
     if (!counted) return undefined;
     const least = Number(counted[1]);
-    const most = counted[2] === undefined ? least : counted[3] === '' ? null : Number(counted[3]);
+    // `{2}` means `{2,2}`, and `{2,}` has no upper bound.
+    const upperBound = counted[3] ?? counted[1];
+    const most = upperBound === '' ? null : Number(upperBound);
     if (Math.max(least, most ?? 0) > repeatLimit) this.#fail(`more than ${repeatLimit} repetitions`);
     if (most !== null && most < least) {
       const end = this.#at + counted[0].length - 1;
@@ -185,14 +187,16 @@ class Reader {
   }
 
   #group(start: number, depth: number): PatternNode {
-    const look = this.#take('?=') ? 'positive' : this.#take('?!') ? 'negative' : undefined;
-    if (!look && !this.#take('?:') && this.#source.charAt(this.#at) === '?')
+    const negated = this.#take('?!');
+    const isLook = negated || this.#take('?=');
+    if (!isLook && !this.#take('?:') && this.#source.charAt(this.#at) === '?') {
       if (!/^\?(P?<[A-Za-z_]\w{0,31}>)/.test(this.#source.slice(this.#at, this.#at + 40)))
         this.#fail('this kind of group is not supported', start);
       else this.#at = this.#source.indexOf('>', this.#at) + 1;
+    }
     const inner = this.#choice(depth + 1);
     if (!this.#take(')')) this.#broken('a ( without its )', start, 'missing closing parenthesis');
-    return look ? { kind: 'look', inner, negated: look === 'negative' } : inner;
+    return isLook ? { kind: 'look', inner, negated } : inner;
   }
 
   #escape(start: number): PatternNode {

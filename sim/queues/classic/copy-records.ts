@@ -58,17 +58,17 @@ export class CopyRecords {
   }
 
   /** Records a requeue. `because` is the record that tells why the consumer's channel ended. */
-  requeued({ publisher, sequence }: BasicMessage, why: Rule, because: number): void {
-    this.journal.write(copyRequeued, publisher, sequence, this.queue, this.node, why.index, because);
+  requeued({ publisher, sequence }: BasicMessage, decidedBy: Rule, because: number): void {
+    this.journal.write(copyRequeued, publisher, sequence, this.queue, this.node, decidedBy.index, because);
   }
 
-  ended({ publisher, sequence }: BasicMessage, how: CopyEnd, why: Rule): void {
+  ended({ publisher, sequence }: BasicMessage, how: CopyEnd, decidedBy: Rule): void {
     const { journal, queue, node } = this;
-    journal.write(copyEnded, publisher, sequence, queue, node, journal.intern(how), why.index);
+    journal.write(copyEnded, publisher, sequence, queue, node, journal.intern(how), decidedBy.index);
   }
 
-  refused({ publisher, sequence }: BasicMessage, why: Rule): void {
-    this.journal.write(publishRefused, publisher, sequence, this.queue, this.node, why.index);
+  refused({ publisher, sequence }: BasicMessage, decidedBy: Rule): void {
+    this.journal.write(publishRefused, publisher, sequence, this.queue, this.node, decidedBy.index);
   }
 
   /**
@@ -83,8 +83,8 @@ export class CopyRecords {
     because: number,
   ): void {
     for (const message of messages) {
-      const cited = !isDurable ? BRK_13 : message.properties.persistent ? decidedBy : BRK_21;
-      this.destroyed([message], why, cited, because);
+      const ofDurableQueue = message.properties.persistent ? decidedBy : BRK_21;
+      this.destroyed([message], why, isDurable ? ofDurableQueue : BRK_13, because);
     }
   }
 

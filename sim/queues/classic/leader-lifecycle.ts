@@ -38,15 +38,23 @@ const { MIR_50 } = rulesByName;
  */
 type InitMode = 'new' | 'recover' | 'restart';
 
-/** The parts of the leader that its start and end use, and the two fields that they change. */
+/** The parts of the leader that its start and end use, and the field that they change. */
 type LeaderParts = Readonly<
   Pick<
     Leader,
-    'afterMessage' | 'declared' | 'depth' | 'expiry' | 'limit' | 'mirroring' | 'schedule' | 'storage'
+    | 'afterMessage'
+    | 'consumerLoss'
+    | 'declared'
+    | 'depth'
+    | 'expiry'
+    | 'limit'
+    | 'mirroring'
+    | 'schedule'
+    | 'storage'
   >
 > &
   MirroredLeader &
-  Pick<Leader, 'awaitsLimits' | 'consumerLoss'>;
+  Pick<Leader, 'awaitsLimits'>;
 
 export class LeaderLifecycle {
   /** `gone`: the end of all content is recorded, only the process is left. */

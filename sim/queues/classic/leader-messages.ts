@@ -41,7 +41,7 @@ export type ToLeader =
       | { type: 'limit_channel'; channel: Pid; limiter: Pid | null }
       /** The policy of the queue has changed. `because` is the step of `chaos` that changed it; 0: none. */
       | { type: 'policy_changed'; because: number }
-      | { type: 'sync_timeout'; why: SyncReason }
+      | { type: 'sync_timeout'; reason: SyncReason }
       /** The head may have expired. Timers of an earlier `version` of the settings are ignored. */
       | { type: 'drop_expired'; version: number }
       | { type: 'init' | 'depth_timeout' | 'limit' | 'maybe_expire' | 'notify_decorators' }

@@ -9,12 +9,13 @@ import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 import type { CallFrom, CallMessage, DownMessage, ExitReason, Message, Pid } from '../../erlang/message.ts';
 import { fail } from '../../kernel/invariant.ts';
 import { consumerLost } from '../../records/cluster.ts';
-import { rulesByName } from '../../rules/registry.ts';
+import { rulesByName, type Rule } from '../../rules/registry.ts';
 import { ConsumerStateTeller } from '../shared/consumer-state.ts';
 import { DepthRecorder } from '../shared/depth-recorder.ts';
 import type { BackingQueue } from './backing-queue.ts';
 import { LeaderLifecycle } from './leader-lifecycle.ts';
 import type { DeleteAnswer, QueueCall, ToLeader } from './leader-messages.ts';
+import type { LeaderProcess } from './leader-process.ts';
 import type { Mirroring } from './mirroring.ts';
 import type { QueueBehaviour, QueueProcess } from './queue-process.ts';
 import { QueueExpiry } from './queue-expiry.ts';
@@ -31,7 +32,7 @@ const SETTLE_COST_US = 15;
 const SETTLE_EACH_COST_US = 5;
 const CALL_COST_US = 10;
 
-export class Leader implements QueueBehaviour {
+export class Leader implements QueueBehaviour, LeaderProcess {
   readonly work: QueueMessages;
   readonly depth: DepthRecorder;
   readonly schedule: SyncSchedule;
@@ -49,20 +50,12 @@ export class Leader implements QueueBehaviour {
   constructor(
     readonly context: NodeContext,
     readonly process: QueueProcess,
-    /** The record at the start of the process. Fields that can change are read from the metadata. */
     readonly declared: QueueRecord,
     readonly mirroring: Mirroring | null,
     backingQueue: BackingQueue,
     readonly storage: StorageTraits,
   ) {
-    this.work = new QueueMessages(
-      process,
-      context,
-      declared,
-      backingQueue,
-      (work) => this.resumeWork(work),
-      () => this.life.crash(),
-    );
+    this.work = new QueueMessages(this, backingQueue);
     this.depth = new DepthRecorder(process, this.work.records.queue, this.work.records.node);
     this.schedule = new SyncSchedule(
       process,
@@ -71,13 +64,17 @@ export class Leader implements QueueBehaviour {
       () => this.afterMessage(),
       storage,
     );
-    this.expiry = new QueueExpiry(process, () => this.work.consumers.count === 0);
+    this.expiry = new QueueExpiry(this);
     this.life = new LeaderLifecycle(this);
     this.decorators = new ConsumerStateTeller(context, process, declared.name);
   }
 
   get backingQueue(): BackingQueue {
     return this.work.backingQueue;
+  }
+
+  get hasConsumers(): boolean {
+    return this.work.consumers.count > 0;
   }
 
   /** The queue's record in the local metadata, or undefined if the record is gone. */
@@ -177,7 +174,7 @@ export class Leader implements QueueBehaviour {
         this.work.limited.set(message.channel, message.limiter);
         break;
       case 'sync_timeout':
-        this.schedule.onTimeout(message.why);
+        this.schedule.onTimeout(message.reason);
         break;
       case 'depth_timeout':
         this.depth.onTimeout();
@@ -288,8 +285,11 @@ export class Leader implements QueueBehaviour {
       this.decorators.tell(this.backingQueue.length === 0 && this.work.consumers.hasReady(0));
   }
 
-  /** Finishes the handling of a message that had to wait for an answer. */
-  private resumeWork(work: () => void): void {
+  crash(): void {
+    this.life.crash();
+  }
+
+  resumeWork(work: () => void): void {
     if (!this.life.isRunning) return;
     work();
     this.afterMessage();
@@ -324,8 +324,8 @@ export class Leader implements QueueBehaviour {
   }
 
   /** Handles the end of a channel. Returns true if the queue goes with its last consumer, and then calls `then`. */
-  private channelDown(channel: Pid, why: typeof BRK_36, then: () => void): boolean {
-    const ends = this.work.channelDown(channel, why, () => {
+  private channelDown(channel: Pid, decidedBy: Rule, then: () => void): boolean {
+    const ends = this.work.channelDown(channel, decidedBy, () => {
       if (this.exclusiveConsumer?.channel === channel) this.exclusiveConsumer = null;
       return this.isToBeAutoDeleted();
     });
@@ -340,7 +340,7 @@ export class Leader implements QueueBehaviour {
 
   /** True if the queue is to be deleted: an auto-delete queue goes with its last consumer, if it had any (BRK-17). */
   private isToBeAutoDeleted(): boolean {
-    if (!this.declared.autoDelete || !this.hasHadConsumers || this.work.consumers.count > 0) return false;
+    if (!this.declared.autoDelete || !this.hasHadConsumers || this.hasConsumers) return false;
     this.context.vm.markRule(BRK_17);
     return true;
   }
@@ -359,7 +359,7 @@ export class Leader implements QueueBehaviour {
     const messageCount = this.backingQueue.length;
     const answer = (value: DeleteAnswer): void => this.process.reply(from, value);
     if (ifEmpty && messageCount > 0) return answer('not_empty');
-    if (ifUnused && this.work.consumers.count > 0) return answer('in_use');
+    if (ifUnused && this.hasConsumers) return answer('in_use');
     const { why } = this.context.vm;
     const caller = from.pid.process;
     this.life.delete(

@@ -4,19 +4,17 @@
  */
 import type { CanSend, LimiterRegister } from '../../broker/limiter.ts';
 import type { Pid } from '../../erlang/message.ts';
+import type { LeaderProcess } from './leader-process.ts';
 import type { Consumer, QueueConsumers } from './queue-consumers.ts';
-import type { QueueProcess } from './queue-process.ts';
 
 export class LimitedChannels {
   isAsking = false;
 
   /** `run` delivers ready messages to consumers that can take them. */
   constructor(
-    private readonly process: QueueProcess,
+    private readonly leader: LeaderProcess,
     private readonly consumers: QueueConsumers,
     private readonly run: () => void,
-    /** Runs the work that had to wait for an answer, and the steps that follow every message. */
-    private readonly resumeWork: (work: () => void) => void,
   ) {}
 
   /**
@@ -25,17 +23,18 @@ export class LimitedChannels {
    */
   ask(consumer: Consumer, then: (consumer: Consumer | undefined) => void): void {
     const { limiter } = consumer.channel;
-    if (limiter === null) return this.resumeWork(() => then(consumer));
+    if (limiter === null) return this.leader.resumeWork(() => then(consumer));
     this.isAsking = true;
     const answered = (granted: boolean): void => {
       this.isAsking = false;
       if (!granted) consumer.channel.isSuspended = true;
       const next = granted ? consumer : this.consumers.next();
-      if (granted || next === undefined) this.resumeWork(() => then(next));
+      if (granted || next === undefined) this.leader.resumeWork(() => then(next));
       else this.ask(next, then);
     };
-    const request: CanSend = { type: 'can_send', queue: this.process.pid, needsAck: !consumer.noAck };
-    this.process.call<boolean>(limiter, request, { reply: answered, failed: () => answered(true) });
+    const { process } = this.leader;
+    const request: CanSend = { type: 'can_send', queue: process.pid, needsAck: !consumer.noAck };
+    process.call<boolean>(limiter, request, { reply: answered, failed: () => answered(true) });
   }
 
   /** Sets the limiter of a channel; null removes the limit. */
@@ -43,8 +42,9 @@ export class LimitedChannels {
     const before = this.consumers.limit(channel, limiter);
     if (before === undefined) return;
     const type = limiter === null ? 'limiter_unregister' : 'limiter_register';
-    const message: LimiterRegister = { type, queue: this.process.pid };
-    this.process.send((limiter ?? before)!, message);
+    const { process } = this.leader;
+    const message: LimiterRegister = { type, queue: process.pid };
+    process.send((limiter ?? before)!, message);
     if (limiter === null) this.resume(channel);
   }
 

@@ -5,7 +5,7 @@
 import type { Message } from '../../erlang/message.ts';
 import type { EventHandle } from '../../kernel/simulation.ts';
 import { rulesByName } from '../../rules/registry.ts';
-import type { QueueProcess } from './queue-process.ts';
+import type { LeaderProcess } from './leader-process.ts';
 
 const { BRK_17 } = rulesByName;
 
@@ -15,10 +15,7 @@ export class QueueExpiry {
   private expiresUs: number | null = null;
   private timer: EventHandle = 0;
 
-  constructor(
-    private readonly process: QueueProcess,
-    private readonly isUnused: () => boolean,
-  ) {}
+  constructor(private readonly leader: LeaderProcess) {}
 
   /** Sets the time that the queue may stay unused; null: for ever. */
   configure(expiresUs: number | null): void {
@@ -29,21 +26,21 @@ export class QueueExpiry {
 
   /** Starts the time again: the queue was used, or its last consumer has gone. */
   touch(): void {
-    if (this.expiresUs === null || !this.isUnused()) return;
+    if (this.expiresUs === null || this.leader.hasConsumers) return;
     this.stop();
-    this.timer = this.process.startTimer(this.expiresUs, MAYBE_EXPIRE);
+    this.timer = this.leader.process.startTimer(this.expiresUs, MAYBE_EXPIRE);
   }
 
   /** Handles the end of the time. Returns true if the queue is to be deleted. */
   onTimeout(): boolean {
     this.timer = 0;
-    if (this.expiresUs === null || !this.isUnused()) return false;
-    this.process.vm.markRule(BRK_17);
+    if (this.expiresUs === null || this.leader.hasConsumers) return false;
+    this.leader.process.vm.markRule(BRK_17);
     return true;
   }
 
   stop(): void {
-    this.process.cancelTimer(this.timer);
+    this.leader.process.cancelTimer(this.timer);
     this.timer = 0;
   }
 }

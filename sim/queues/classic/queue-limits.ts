@@ -182,14 +182,14 @@ export class QueueLimits {
   // --- dead letters -------------------------------------------------------------------------------------------
 
   /** Ends messages that a consumer rejected without requeue. */
-  reject(ackTags: readonly number[], why: Rule): void {
+  reject(ackTags: readonly number[], decidedBy: Rule): void {
     const { backingQueue } = this.limited;
     const deadLetters = this.takesDeadLetters;
     for (const ackTag of ackTags) {
       const message = backingQueue.outstanding(ackTag);
       if (message === undefined) continue;
       if (deadLetters) this.deadLetter(message, 'rejected');
-      else this.drop(message, 'rejected', why);
+      else this.drop(message, 'rejected', decidedBy);
     }
     backingQueue.ack(ackTags);
   }
@@ -199,9 +199,9 @@ export class QueueLimits {
   }
 
   /** Ends a message of a queue without dead letters. */
-  private drop(message: BasicMessage, how: keyof typeof REASONS, why: Rule): void {
+  private drop(message: BasicMessage, how: keyof typeof REASONS, decidedBy: Rule): void {
     const { context, records } = this.limited;
-    records.ended(message, how, why);
+    records.ended(message, how, decidedBy);
     context.counters?.died('classic', 'disabled', REASONS[how]);
   }
 

@@ -12,6 +12,7 @@ import type { QueueRecord } from '../../broker/queue-record.ts';
 import type { BackingQueue, MessageProperties } from './backing-queue.ts';
 import { CopyRecords } from './copy-records.ts';
 import type { DeliverToQueue, GetAnswer, SettleMessages, ToChannel } from './leader-messages.ts';
+import type { LeaderProcess } from './leader-process.ts';
 import { LimitedChannels } from './limited-channels.ts';
 import type { Promotion } from './mirroring.ts';
 import { ConfirmBatch, Outbox } from './outbox.ts';
@@ -35,6 +36,8 @@ interface AwaitingConfirm {
 }
 
 export class QueueMessages {
+  readonly process: QueueProcess;
+  readonly context: NodeContext;
   readonly consumers: QueueConsumers;
   readonly records: CopyRecords;
   readonly queue: string;
@@ -47,18 +50,17 @@ export class QueueMessages {
   private readonly awaitingConfirm = new IntMap<AwaitingConfirm>();
 
   constructor(
-    readonly process: QueueProcess,
-    readonly context: NodeContext,
-    { name: queue, durable, arguments: args }: QueueRecord,
+    private readonly leader: LeaderProcess,
     public backingQueue: BackingQueue,
-    resumeWork: (work: () => void) => void,
-    /** Called when the process finds a state that its code assumes to be impossible. */
-    private readonly failed: () => void,
   ) {
+    const { process, context } = leader;
+    const { name: queue, durable, arguments: args } = leader.declared;
+    this.process = process;
+    this.context = context;
     this.queue = queue;
     this.durable = durable;
     this.consumers = new QueueConsumers(args['x-single-active-consumer'] === true);
-    this.limited = new LimitedChannels(process, this.consumers, () => this.run(), resumeWork);
+    this.limited = new LimitedChannels(leader, this.consumers, () => this.run());
     this.outbox = new Outbox(process);
     this.records = new CopyRecords(context, queue, 'leader', ['publish', 'recover']);
   }
@@ -144,7 +146,7 @@ export class QueueMessages {
       // A consumer that became active by a cancel has not been given the ready messages. The real process assumes this
       // state to be impossible and crashes.
       this.context.vm.markRule(BRK_38);
-      this.failed();
+      this.leader.crash();
     } else {
       const ackTag = this.backingQueue.publishDelivered(message, properties, channel);
       this.records.stored(message, this.records.arrivals.publish);
@@ -306,7 +308,7 @@ export class QueueMessages {
     if (effect === 'unblocked') this.run();
   }
 
-  private requeue(ackTags: readonly number[], why: Rule, because: number): void {
+  private requeue(ackTags: readonly number[], decidedBy: Rule, because: number): void {
     if (ackTags.length === 0) {
       // The active consumer may have changed even if no message is requeued (BRK-38).
       if (this.consumers.isSingleActive) this.run();
@@ -314,7 +316,7 @@ export class QueueMessages {
     }
     for (const ackTag of ackTags) {
       const message = this.backingQueue.outstanding(ackTag);
-      if (message !== undefined) this.records.requeued(message, why, because);
+      if (message !== undefined) this.records.requeued(message, decidedBy, because);
     }
     this.backingQueue.requeue(ackTags);
     this.limits.afterRequeue();
@@ -326,8 +328,8 @@ export class QueueMessages {
    * `endsWithIt` is called in between. If it returns true, the queue is deleted with its last consumer, and nothing is
    * requeued.
    */
-  channelDown(channel: Pid, why: Rule, endsWithIt: () => boolean): boolean {
-    this.context.vm.markRule(why);
+  channelDown(channel: Pid, decidedBy: Rule, endsWithIt: () => boolean): boolean {
+    this.context.vm.markRule(decidedBy);
     const monitor = this.monitors.get(channel);
     if (monitor !== undefined) this.process.demonitor(monitor);
     this.monitors.delete(channel);
@@ -335,7 +337,7 @@ export class QueueMessages {
     const ackTags = this.consumers.erase(channel);
     if (ackTags === undefined) return false;
     if (endsWithIt()) return true;
-    this.requeue(ackTags, why, this.context.vm.why.gone(channel));
+    this.requeue(ackTags, decidedBy, this.context.vm.why.gone(channel));
     return false;
   }
 

@@ -82,31 +82,31 @@ export class SyncSchedule {
   }
 
   /** Syncs when the time is up, unless the need has changed while the timeout waited in the mailbox. */
-  onTimeout(why: SyncReason): void {
+  onTimeout(reason: SyncReason): void {
     this.handlesTimeout = true;
-    const leftUs = this.leftUs(why);
+    const leftUs = this.leftUs(reason);
     if (leftUs === undefined) return;
-    if (leftUs > 0) return this.watch(why);
-    if (why === 'idle') this.process.vm.markRule(this.storage.losing);
+    if (leftUs > 0) return this.watch(reason);
+    if (reason === 'idle') this.process.vm.markRule(this.storage.losing);
     this.sync();
   }
 
   /** Sends the process a `sync_timeout` when the time is up, if a sync is still needed then. */
-  private watch(why: SyncReason): void {
-    if (this.timers[why] !== 0) return;
-    const delayUs = Math.max(0, this.leftUs(why) ?? 0);
-    this.timers[why] = this.process.vm.simulation.after(delayUs, Priority.timer, () => {
-      this.timers[why] = 0;
-      const leftUs = this.leftUs(why);
+  private watch(reason: SyncReason): void {
+    if (this.timers[reason] !== 0) return;
+    const delayUs = Math.max(0, this.leftUs(reason) ?? 0);
+    this.timers[reason] = this.process.vm.simulation.after(delayUs, Priority.timer, () => {
+      this.timers[reason] = 0;
+      const leftUs = this.leftUs(reason);
       if (leftUs === undefined) return;
-      if (leftUs > 0) this.watch(why);
-      else this.process.deliver({ type: 'sync_timeout', why } as ToLeader);
+      if (leftUs > 0) this.watch(reason);
+      else this.process.deliver({ type: 'sync_timeout', reason } as ToLeader);
     });
   }
 
   /** Time that the sync may still wait; undefined if no sync is needed. */
-  private leftUs(why: SyncReason): number | undefined {
-    if (why === 'idle') {
+  private leftUs(reason: SyncReason): number | undefined {
+    if (reason === 'idle') {
       if (this.backingQueue().syncNeed !== 'idle') return undefined;
       return this.lastMessageUs + IDLE_FLUSH_US - this.nowUs;
     }
@@ -116,9 +116,9 @@ export class SyncSchedule {
 
   /** Cancels the timers, because the owner ends or changes its behaviour. */
   stop(): void {
-    for (const why of ['confirms', 'idle'] as const) {
-      this.process.cancelTimer(this.timers[why]);
-      this.timers[why] = 0;
+    for (const reason of ['confirms', 'idle'] as const) {
+      this.process.cancelTimer(this.timers[reason]);
+      this.timers[reason] = 0;
     }
   }
 

@@ -7,7 +7,8 @@ import type { DiskEnd } from '../../records/circumstances.ts';
 import { QueueIndex } from './queue-index.ts';
 
 export function wipeQueues(disk: Disk, journal: Journal, { cluster, node, rule, because }: DiskEnd): void {
-  const [nodeName, why] = [node, 'wiped'].map((text) => journal.intern(text));
+  const nodeName = journal.intern(node);
+  const why = journal.intern('wiped');
   for (const queue of QueueIndex.queues(disk)) {
     const name = journal.intern(queueKey(cluster, queue));
     const role = journal.intern(QueueIndex.leftAs(disk, queue));

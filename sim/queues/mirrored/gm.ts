@@ -11,6 +11,7 @@ import type { Database } from '../../metadata/database.ts';
 import { CachedCheck } from '../../metadata/cached-check.ts';
 import { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { CallFrom, DownMessage, ExitReason, Message, Pid } from '../../erlang/message.ts';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import { rulesByName } from '../../rules/registry.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { BroadcastBuffer } from './broadcast-buffer.ts';
@@ -381,21 +382,21 @@ export class Gm extends ErlangProcess {
     const dead = this.neighbours.monitoredBy(down.ref);
     if (dead === undefined || down.reason === RING_SHUTDOWN) return;
     this.vm.markRule(MIR_15);
-    this.sleep(DEATH_PAUSE_US, () =>
-      this.changeAsMember(
-        (present) => recordDead(present, dead, down.reason),
-        (group) => {
-          const view = viewOf(group);
-          if (view.members.size > 1) this.changeView(view, () => this.settle());
-          else {
-            this.heldAcks.take();
-            this.members = new Map();
-            this.takeView(view);
-            this.eraseAliases(view, () => this.settle());
-          }
-        },
-      ),
+    perform(this.removeDead(dead, down.reason), () => this.settle());
+  }
+
+  /** Marks a neighbour as dead in the ring's record, and changes to the resulting view. */
+  private *removeDead(dead: Pid, reason: ExitReason): Task {
+    yield* wait((slept) => this.sleep(DEATH_PAUSE_US, slept));
+    const group = yield* wait<RingGroup>((changed) =>
+      this.changeAsMember((present) => recordDead(present, dead, reason), changed),
     );
+    const view = viewOf(group);
+    if (view.members.size > 1) return yield* wait((changed) => this.changeView(view, changed));
+    this.heldAcks.take();
+    this.members = new Map();
+    this.takeView(view);
+    yield* wait((erased) => this.eraseAliases(view, erased));
   }
 
   /** Erases the aliases whose broadcasts all members have, then changes to the resulting view. */

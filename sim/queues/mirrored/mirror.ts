@@ -111,7 +111,8 @@ export class Mirror implements QueueBehaviour {
         return ofRing;
       case '$call': {
         const { type } = (message as CallMessage).request;
-        return type === 'info' ? 9 : type === 'gm_deaths' ? ofRing : 0;
+        if (type === 'info') return 9;
+        return type === 'gm_deaths' ? ofRing : 0;
       }
       default:
         return 0;
@@ -134,7 +135,7 @@ export class Mirror implements QueueBehaviour {
       case 'joined':
         return this.joined();
       case 'sync_timeout':
-        return this.schedule.onTimeout((message as Message & { why: SyncReason }).why);
+        return this.schedule.onTimeout((message as Message & { reason: SyncReason }).reason);
       case 'sync_start':
         this.sync = MirrorSync.begin(this, message as SyncStart);
         return;

@@ -9,6 +9,7 @@ import type { NodeContext } from '../../broker/node-context.ts';
 import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 import { DROPPED } from '../classic/exit-reasons.ts';
 import { mirrorsOf, withMirrors } from '../classic/mirror-lists.ts';
+import type { Transaction } from '../../metadata/database.ts';
 import { mirrorRemoved } from '../../records/cluster.ts';
 import { rulesByName } from '../../rules/registry.ts';
 import { actualNodes, policyOf, suggestedNodes } from './placement.ts';
@@ -50,42 +51,7 @@ export function removeFromQueue(
   context.database.transaction<Decision>(
     process,
     { locks: queueLocks(queue) },
-    (transaction) => {
-      const record = transaction.read(rabbitQueue, queue);
-      if (record === undefined) return { removal: { outcome: 'not_found' }, removed: [] };
-      const before = mirrorsOf(record);
-      const gmPids = before.gmPids.filter((pair) => !deadGms.includes(pair.gm));
-      const alive = [record.pid!, ...before.slavePids].filter((pid) =>
-        gmPids.some((pair) => pair.replica === pid),
-      );
-      // Mirrors stand in order of age. The first living replica becomes leader, synchronised or not.
-      const [leader, ...mirrors] = alive.length > 0 ? alive : [record.pid!, ...before.slavePids];
-      const decided = {
-        outcome: 'ok',
-        leader: leader!,
-        extraNodes: [],
-        written: null,
-        found: record,
-      } as const;
-      const unchanged = leader === record.pid && mirrors.length === before.slavePids.length;
-      if (unchanged) return { removal: decided, removed: [] };
-      const removed = before.slavePids.filter((pid) => !alive.includes(pid));
-      if (leader !== record.pid && leader !== self) {
-        storeUpdatedMirrors(transaction, context, withMirrors(record, { slavePids: alive, gmPids }));
-        return { removal: decided, removed };
-      }
-      if (
-        leader === self &&
-        leader !== record.pid &&
-        before.syncSlavePids.length === 0 &&
-        promoteOnFailure(record) === 'when-synced'
-      ) {
-        return { removal: { outcome: 'not_synced' }, removed: [] };
-      }
-      const next = withMirrors(record, { slavePids: mirrors, gmPids });
-      const written = storeUpdatedMirrors(transaction, context, { ...next, pid: leader });
-      return { removal: { ...decided, written }, removed };
-    },
+    (transaction) => removeWithin(transaction, context, queue, self, deadGms),
     ({ removal, removed }) => {
       const { vm } = context;
       vm.markRule(MIR_16);
@@ -96,6 +62,50 @@ export function removeFromQueue(
       done({ ...removal, extraNodes: extraNodes(context, removal.written, deadGms) });
     },
   );
+}
+
+/** Writes the record without the dead replicas, and decides which replica leads. */
+function removeWithin(
+  transaction: Transaction,
+  context: NodeContext,
+  queue: string,
+  self: Pid,
+  deadGms: readonly Pid[],
+): Decision {
+  const record = transaction.read(rabbitQueue, queue);
+  if (record === undefined) return { removal: { outcome: 'not_found' }, removed: [] };
+  const before = mirrorsOf(record);
+  const gmPids = before.gmPids.filter((pair) => !deadGms.includes(pair.gm));
+  const alive = [record.pid!, ...before.slavePids].filter((pid) =>
+    gmPids.some((pair) => pair.replica === pid),
+  );
+  // Mirrors stand in order of age. The first living replica becomes leader, synchronised or not.
+  const [leader, ...mirrors] = alive.length > 0 ? alive : [record.pid!, ...before.slavePids];
+  const decided = {
+    outcome: 'ok',
+    leader: leader!,
+    extraNodes: [],
+    written: null,
+    found: record,
+  } as const;
+  const unchanged = leader === record.pid && mirrors.length === before.slavePids.length;
+  if (unchanged) return { removal: decided, removed: [] };
+  const removed = before.slavePids.filter((pid) => !alive.includes(pid));
+  if (leader !== record.pid && leader !== self) {
+    storeUpdatedMirrors(transaction, context, withMirrors(record, { slavePids: alive, gmPids }));
+    return { removal: decided, removed };
+  }
+  if (
+    leader === self &&
+    leader !== record.pid &&
+    before.syncSlavePids.length === 0 &&
+    promoteOnFailure(record) === 'when-synced'
+  ) {
+    return { removal: { outcome: 'not_synced' }, removed: [] };
+  }
+  const next = withMirrors(record, { slavePids: mirrors, gmPids });
+  const written = storeUpdatedMirrors(transaction, context, { ...next, pid: leader });
+  return { removal: { ...decided, written }, removed };
 }
 
 /** Records that a mirror is no longer listed. `leader` is the leader's node; empty if there is none. */

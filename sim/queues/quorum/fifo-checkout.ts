@@ -122,7 +122,7 @@ export function returnOne(
   consumer: FifoConsumer,
   id: number,
   queued: QueuedMessage,
-  why: Rule,
+  decidedBy: Rule,
   isFailure = true,
 ): void {
   const { config, version } = state;
@@ -139,7 +139,7 @@ export function returnOne(
   if (waitUs === 0) state.returns.push(returned);
   else state.delayed.add(returned, context.timeUs + waitUs);
   state.readyBytes += queued.message.bodyBytes;
-  context.records.requeued(queued.message, why, consumer.id.pid);
+  context.records.requeued(queued.message, decidedBy, consumer.id.pid);
 }
 
 /** Removes a message from those that a consumer holds. */
@@ -153,11 +153,11 @@ export function returnAll(
   state: FifoState,
   context: ApplyContext,
   consumer: FifoConsumer,
-  why: Rule,
+  decidedBy: Rule,
   isFailure = true,
 ): void {
   const held = [...consumer.checkedOut].toSorted(([a], [b]) => a - b);
-  for (const [id, queued] of held) returnOne(state, context, consumer, id, queued, why, isFailure);
+  for (const [id, queued] of held) returnOne(state, context, consumer, id, queued, decidedBy, isFailure);
 }
 
 // --- limits ---------------------------------------------------------------------------------------------------
@@ -230,15 +230,15 @@ export function die(
   { records, effects }: ApplyContext,
   queued: QueuedMessage,
   reason: DeathReason,
-  why: Rule,
+  decidedBy: Rule,
 ): void {
-  records.markRule(why);
+  records.markRule(decidedBy);
   if (state.config.keepsDeadLetters) {
     state.total -= 1;
     state.deadLetters.add({ queued: { ...queued, message: withItsFailures(state, queued) }, reason });
-    return records.kept(queued.message, reason, why);
+    return records.kept(queued.message, reason, decidedBy);
   }
-  records.died(queued.message, reason, why);
+  records.died(queued.message, reason, decidedBy);
   effects.deadLetter(withItsFailures(state, queued), reason);
   forget(state, queued);
 }

@@ -168,13 +168,13 @@ export class FifoClient {
     for (const delivery of later) this.publish(delivery);
   }
 
-  private reject({ message, confirmNumber }: Delivery, why: Rule, because = 0): void {
+  private reject({ message, confirmNumber }: Delivery, decidedBy: Rule, because = 0): void {
     const { context } = this.port;
     const { journal } = context.vm.simulation;
-    context.vm.markRule(why);
+    context.vm.markRule(decidedBy);
     if (this.port.keepsPublishes !== true) {
       const node = context.intern(context.node);
-      journal.write(publishDropped, message.publisher, message.sequence, node, why.index, because);
+      journal.write(publishDropped, message.publisher, message.sequence, node, decidedBy.index, because);
     }
     if (confirmNumber > 0) this.port.rejected(this.queue, [confirmNumber], because);
   }

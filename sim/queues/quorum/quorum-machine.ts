@@ -9,6 +9,7 @@ import type { QueueStatistics } from '../../broker/queue-type.ts';
 import type { CallFrom, ExitReason, Message } from '../../erlang/message.ts';
 import { TaskProcess } from '../../erlang/task-process.ts';
 import type { EventHandle } from '../../kernel/simulation.ts';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import { UNREADABLE, type LogCommand, type LogEntry, type ReplyTo } from '../../raft/raft-messages.ts';
 import type { MemberEnd } from '../../raft/member-supervisor.ts';
 import type { Member } from '../../raft/member.ts';
@@ -411,12 +412,15 @@ export class QuorumMachine extends StateMachine {
 
 /** Deletes an unused queue (BRK-17). This needs a process of its own: the leader cannot wait for its own end. */
 function deleteUnused(context: NodeContext, queue: string): void {
-  TaskProcess.start(context.vm, `deleter of ${queue}`, (task) => {
-    const record = context.database.read(rabbitQueue, queue);
-    if (record === undefined) return task.finish();
-    context.vm.markRule(BRK_17);
-    deleteMembers(context, task, record, () =>
-      deleteRecords(context, task, queue, 'expired', () => task.finish()),
-    );
-  });
+  TaskProcess.start(context.vm, `deleter of ${queue}`, (deleter) =>
+    perform(deleteExpired(context, deleter, queue), () => deleter.finish()),
+  );
+}
+
+function* deleteExpired(context: NodeContext, deleter: TaskProcess, queue: string): Task {
+  const record = context.database.read(rabbitQueue, queue);
+  if (record === undefined) return;
+  context.vm.markRule(BRK_17);
+  yield* wait((deleted) => deleteMembers(context, deleter, record, deleted));
+  yield* wait<boolean>((deleted) => deleteRecords(context, deleter, queue, 'expired', deleted));
 }

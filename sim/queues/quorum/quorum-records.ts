@@ -78,8 +78,8 @@ export class QuorumRecords {
   stored({ publisher, sequence }: BasicMessage, how: 'publish' | 'snapshot' = 'publish'): void {
     if (this.isRepeated && how === 'publish') return;
     const { queueName, nodeName } = this;
-    const how_ = how === 'publish' ? this.publish : this.snapshot;
-    this.journal.write(copyStored, publisher, sequence, queueName, nodeName, this.role(), how_);
+    const arrival = how === 'publish' ? this.publish : this.snapshot;
+    this.journal.write(copyStored, publisher, sequence, queueName, nodeName, this.role(), arrival);
   }
 
   /** The publisher was told that the message is stored, but it is not (U-35). */
@@ -121,31 +121,32 @@ export class QuorumRecords {
   }
 
   /** A consumer that gets no more messages still holds this message, and the queue cannot take it back. */
-  lockedUp(message: BasicMessage, holder: Pid, why: Rule): void {
-    this.fate(copyLockedUp, message, why.index, this.replica.context.vm.why.gone(holder));
+  lockedUp(message: BasicMessage, holder: Pid, decidedBy: Rule): void {
+    this.fate(copyLockedUp, message, decidedBy.index, this.replica.context.vm.why.gone(holder));
   }
 
-  purgedOne(message: BasicMessage, why: Rule): void {
-    this.ended(message, 'purged', why);
+  purgedOne(message: BasicMessage, decidedBy: Rule): void {
+    this.ended(message, 'purged', decidedBy);
   }
 
   /** Records the end of a message. It becomes a dead letter if the queue has a target for dead letters. */
-  died(message: BasicMessage, reason: DeathReason, why: Rule): void {
+  died(message: BasicMessage, reason: DeathReason, decidedBy: Rule): void {
     const { context, state } = this.replica;
     const goesOn = takesDeadLetters(context, state.config.deadLetter);
-    this.ended(message, goesOn ? 'dead_lettered' : ENDS[reason], why);
+    this.ended(message, goesOn ? 'dead_lettered' : ENDS[reason], decidedBy);
     this.count(goesOn ? 'at_most_once' : 'disabled', reason);
   }
 
   /** The message has become a dead letter, which the queue keeps until its targets have confirmed it. */
-  kept(message: BasicMessage, reason: DeathReason, why: Rule): void {
-    if (this.isFirst) this.fate(deadLetterKept, message, this.replica.context.intern(reason), why.index);
+  kept(message: BasicMessage, reason: DeathReason, decidedBy: Rule): void {
+    if (this.isFirst)
+      this.fate(deadLetterKept, message, this.replica.context.intern(reason), decidedBy.index);
     this.count('at_least_once', reason);
   }
 
   /** A kept dead letter has reached its targets. */
-  passedOn(message: BasicMessage, why: Rule): void {
-    this.ended(message, 'dead_lettered', why);
+  passedOn(message: BasicMessage, decidedBy: Rule): void {
+    this.ended(message, 'dead_lettered', decidedBy);
     this.count('at_least_once', 'confirmed');
   }
 
@@ -153,8 +154,8 @@ export class QuorumRecords {
     if (this.isFirst) this.replica.context.counters?.died('quorum', strategy, reason);
   }
 
-  private ended(message: BasicMessage, how: string, why: Rule): void {
-    if (this.isFirst) this.fate(copyEnded, message, this.replica.context.intern(how), why.index);
+  private ended(message: BasicMessage, how: string, decidedBy: Rule): void {
+    if (this.isFirst) this.fate(copyEnded, message, this.replica.context.intern(how), decidedBy.index);
   }
 
   /** Records the end of all messages, because a user deleted the queue (BRK-52). */
@@ -192,8 +193,8 @@ export class QuorumRecords {
     const { outage, lostPeer } = this.replica.context.vm.why.now;
     const reason = this.replica.context.intern(why);
     const role = this.role();
-    const cause = because || outage || lostPeer;
-    journal.write(copyDestroyed, publisher, sequence, queue, node, role, reason, decidedBy.index, cause);
+    because ||= outage || lostPeer;
+    journal.write(copyDestroyed, publisher, sequence, queue, node, role, reason, decidedBy.index, because);
   }
 
   private role(): number {
@@ -212,7 +213,9 @@ export class QuorumRecords {
     const { journal, queueName: queue, nodeName: node } = this;
     const { context, member, state } = this.replica;
     const peers = member.state.peers().filter((peer) => member.vm.netKernel.isConnected(peer));
-    const [online, why, none] = [peers.join(' '), 'election', ''].map((text) => context.intern(text));
+    const online = context.intern(peers.join(' '));
+    const why = context.intern('election');
+    const none = context.intern('');
     journal.write(events.queuePromoted, queue, node, 1, state.messagesReady, why, none, online, online);
   }
 

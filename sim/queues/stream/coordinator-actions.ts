@@ -13,9 +13,14 @@ import { writerOf, type MemberRecord, type StreamCommand, type StreamRecord } fr
 import type { StoppedLog, SupervisorCall, UpdateRetention } from './log-messages.ts';
 import { isStream, LOG_SUPERVISOR, streamOf } from './stream-identity.ts';
 
-/** Pauses before another attempt: if the node is unreachable, and if its application does not run (`maybe_sleep`). */
 const NODE_DOWN_PAUSE_US = 10_000_000;
-const PAUSE_US = 5_000_000;
+const APPLICATION_DOWN_PAUSE_US = 5_000_000;
+
+/** The pause before a failed action is tried again (`maybe_sleep`). */
+function pauseUsAfter(reason: ExitReason): number {
+  if (reason === 'noconnection') return NODE_DOWN_PAUSE_US;
+  return reason === 'noproc' ? APPLICATION_DOWN_PAUSE_US : 0;
+}
 
 /** An action for a member, as the coordinator calls it while it runs. `write_record` is for the queue's record. */
 const ACTION_NAMES = {
@@ -54,7 +59,7 @@ export class CoordinatorActions {
     const spec = { stream: id, queue, epoch, retention };
     const fail = (reason: ExitReason): void => {
       const failed: StreamCommand = { kind: 'action_failed', action: ACTION_NAMES[kind], ...of };
-      const pauseUs = reason === 'noconnection' ? NODE_DOWN_PAUSE_US : reason === 'noproc' ? PAUSE_US : 0;
+      const pauseUs = pauseUsAfter(reason);
       if (pauseUs === 0) this.tell(failed);
       else this.member.vm.simulation.after(pauseUs, Priority.timer, () => this.tell(failed));
     };

@@ -6,7 +6,7 @@ import type { NodeContext } from '../../broker/node-context.ts';
 import type { QueueMembership, ReplicaStatus } from '../../broker/queue-type.ts';
 import type { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { Vm } from '../../erlang/vm.ts';
-import { inTurn } from '../../kernel/callbacks.ts';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import { rulesByName } from '../../rules/registry.ts';
 import type { StreamCommand } from './coordinator-state.ts';
 import type { StreamCoordinator } from './coordinator.ts';
@@ -57,19 +57,25 @@ export function createMembership(
 
     replicas(context, caller, record, done) {
       const { id } = streamOf(record);
-      const answers: ReplicaStatus[] = [];
-      inTurn(
-        [...(coordinatorOf(context).look(id)?.members ?? [])],
-        ([node, { isWriter }], next) => {
-          const ask = (vm: Vm): ReplicaStatus['figures'] =>
-            LogSupervisor.running({ vm })?.member(id)?.figures ?? null;
-          caller.callNode(node, ask, (figures = null) => {
-            answers.push({ node, isWriter, figures });
-            next();
-          });
-        },
-        () => done(answers.toSorted((a, b) => (a.node < b.node ? -1 : 1))),
-      );
+      perform(askReplicas(coordinatorOf(context), caller, id), done);
     },
   };
+}
+
+/** Asks the members of a stream for their figures, one after the other. Returns the answers in the order of nodes. */
+function* askReplicas(
+  coordinator: StreamCoordinator,
+  caller: ErlangProcess,
+  id: string,
+): Task<ReplicaStatus[]> {
+  type Figures = ReplicaStatus['figures'];
+  const figuresOn = (vm: Vm): Figures => LogSupervisor.running({ vm })?.member(id)?.figures ?? null;
+  const answers: ReplicaStatus[] = [];
+  for (const [node, { isWriter }] of [...(coordinator.look(id)?.members ?? [])]) {
+    const figures = yield* wait<Figures | undefined>((answered) =>
+      caller.callNode(node, figuresOn, answered),
+    );
+    answers.push({ node, isWriter, figures: figures ?? null });
+  }
+  return answers.toSorted((a, b) => (a.node < b.node ? -1 : 1));
 }

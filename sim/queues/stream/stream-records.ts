@@ -35,23 +35,33 @@ export class StreamRecords {
   }
 
   /** The stream drops a chunk. The first member records the end of the messages, the others a lost copy. */
-  givenUp(chunk: Chunk, how: 'dropped_by_limit' | 'purged', why: Rule): void {
-    if (chunk.isGivenUp) return this.destroyed(chunk, 'deleted', why);
+  givenUp(chunk: Chunk, how: 'dropped_by_limit' | 'purged', decidedBy: Rule): void {
+    if (chunk.isGivenUp) return this.destroyed(chunk, 'deleted', decidedBy);
     chunk.isGivenUp = true;
     const { journal, queue, node } = this;
-    const how_ = this.context.intern(how);
+    const howId = this.context.intern(how);
     for (const { message } of chunk.entries)
-      journal.write(copyEnded, message.publisher, message.sequence, queue, node, how_, why.index);
+      journal.write(copyEnded, message.publisher, message.sequence, queue, node, howId, decidedBy.index);
   }
 
   /** Records that this member loses a chunk. Other members may still have it. */
-  destroyed({ entries }: Chunk, how: CopyLoss, why: Rule): void {
+  destroyed({ entries }: Chunk, how: CopyLoss, decidedBy: Rule): void {
     const { journal, queue, node, role } = this;
     const { outage, lostPeer } = this.context.vm.why.now;
-    const how_ = this.context.intern(how);
-    const cause = outage || lostPeer;
+    const howId = this.context.intern(how);
+    const because = outage || lostPeer;
     for (const { message: m } of entries)
-      journal.write(copyDestroyed, m.publisher, m.sequence, queue, node, role, how_, why.index, cause);
+      journal.write(
+        copyDestroyed,
+        m.publisher,
+        m.sequence,
+        queue,
+        node,
+        role,
+        howId,
+        decidedBy.index,
+        because,
+      );
   }
 
   /** Records a new writer as a promotion. Not called for the first writer. */
@@ -73,12 +83,24 @@ export class StreamRecords {
 /** Deletes all streams of a lost data directory. Their messages are recorded as lost copies. */
 export function wipeStreams(disk: Disk, journal: Journal, end: DiskEnd): void {
   const { cluster, node, rule, because } = end;
-  const names = [node, 'member', 'wiped'].map((text) => journal.intern(text));
+  const nodeName = journal.intern(node);
+  const role = journal.intern('member');
+  const why = journal.intern('wiped');
   for (const { stream, log } of StreamLog.all(disk)) {
     const queue = journal.intern(queueKey(cluster, log.queue));
     for (const { entries } of log.chunks())
       for (const { message: m } of entries)
-        journal.write(copyDestroyed, m.publisher, m.sequence, queue, ...names, rule.index, because);
+        journal.write(
+          copyDestroyed,
+          m.publisher,
+          m.sequence,
+          queue,
+          nodeName,
+          role,
+          why,
+          rule.index,
+          because,
+        );
     StreamLog.remove(disk, stream);
   }
 }

@@ -17,8 +17,8 @@
 - rule: C4-8
   breaks: 'tries a minute long to reach a queue that was stopped in order'
   file: sim/broker/with-queue.ts
-  original: "if (record.state === 'stopped' && !isReplicated(context, record)) {"
-  replacement: "if (record.state === 'crashed' && !isReplicated(context, record)) {"
+  original: "const hasNoSuccessor = record.state === 'stopped' &&"
+  replacement: "const hasNoSuccessor = record.state === 'crashed' &&"
   noticed_by: { file: test/node/versions/classic-home.test.ts, test: 'a passive declaration fails at once if the home node was stopped' }
 
 - rule: C4-11

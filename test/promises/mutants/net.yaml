@@ -144,7 +144,7 @@
 - rule: NET-18
   breaks: 'lets a dial that is under way not profit from a healed link'
   file: sim/network/dial.ts
-  original: 'simulation.after(this.redialUs(), Priority.network, knock);'
+  original: 'this.simulation.after(redialUs(), Priority.network, () => this.sendFirstPacket());'
   replacement: ''
   noticed_by: { file: test/network/dial.test.ts, test: 'with redialUs, a dial repeats its packet that long' }
 
