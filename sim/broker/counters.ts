@@ -133,7 +133,7 @@ export class NodeCounters {
   }
 }
 
-/** Counts what happens on one channel, for the channel and for its node. */
+/** Counts the events of one channel, for the channel and for its node. */
 export class ChannelCounters {
   readonly traffic = new TrafficCounts();
   private isPublisher = false;

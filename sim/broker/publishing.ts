@@ -118,7 +118,7 @@ export class Publishing {
     this.channel.fail(error);
   }
 
-  /** Refuses a publish to a missing or internal exchange (BRK-8), or one that is too large (BRK-47). */
+  /** Refuses a publish to a missing or internal exchange (BRK-8), or a publish that is too large (BRK-47). */
   private refuseToRoute(method: BasicPublish, missing: boolean): void {
     const { node, vm, owner } = this.channel;
     const { bodyBytes } = method;

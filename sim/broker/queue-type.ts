@@ -77,7 +77,7 @@ export interface ChannelPort {
   consumersLost(queue: string, reason: string): void;
   /** The queue has taken back messages that this consumer held for too long: the client is told (Q4-30). */
   consumerTimedOut(queue: string, consumerTag: string): void;
-  /** The queue cannot do what the channel wants, which is closed. Absent: the error is not reported. */
+  /** Closes the channel, because the queue cannot serve its request. Absent: the error is not reported. */
   failed?(error: ChannelError): void;
   /** `blocked`: a replica has no credit left. Otherwise all credit is back (MIR-47). */
   flow(blocked: boolean): void;

@@ -32,7 +32,7 @@ const CLOSE_TIMEOUT_US = 2_000_000;
  * The bytes that the kernels at both ends of a connection hold for a client that does not read. Measured with a
  * consumer stopped by SIGSTOP: 3.5 MB of messages of 100 bytes, 4 to 7.6 MB of 1 kB, and 5.5 to 16 MB of 10 kB. The
  * figures are higher if the consumer had been reading before, because buffers grow. Publishing clients are not
- * affected: they keep in memory what the kernel does not accept.
+ * affected: they keep in memory the data that the kernel does not accept.
  */
 const SOCKET_BUFFER_BYTES = 4_194_304;
 
@@ -186,7 +186,7 @@ export class AmqpConnection implements TcpOwner {
 
   /**
    * Drops the connection without a method, as a killed process does. The owner gets no further calls. The kernel still
-   * sends what the process has written. But if the process had not read all that arrived, the kernel sends a reset.
+   * sends the written data. But if the process has left received data unread, the kernel sends a reset.
    */
   abort(because = 0): void {
     if (this.state === 'closed') return;

@@ -108,7 +108,7 @@ export class Consumer extends Client {
   private refusals = 0;
   /** True if the application was told to stop and is still handling its messages. */
   private isEnding = false;
-  /** Deliveries that wait for processing. `current` is the one that is being processed. */
+  /** Deliveries that wait for processing. `current` is the delivery that is being processed. */
   private readonly waiting = new RingQueue<BasicDeliver>();
   private current: BasicDeliver | undefined;
   private processing: EventHandle = 0;
@@ -347,7 +347,7 @@ export class Consumer extends Client {
     const cancelled = this.forgotten.size > 0 ? this.forgotten.get(delivery.consumerTag) : undefined;
     if (cancelled !== undefined)
       return this.breakOff(this.library.unknownConsumerText(delivery.consumerTag), cancelled);
-    // The broker has a consumer of which the library knows nothing. The library drops what comes for this consumer.
+    // The broker has a consumer of which the library knows nothing. The library drops this consumer's messages.
     if (this.library.answerTimeoutUs !== null && !this.queueIds.has(delivery.consumerTag)) return;
     const { publisher, sequence, properties } = delivery.message;
     const redelivered = delivery.redelivered ? 1 : 0;
@@ -515,7 +515,7 @@ export class Consumer extends Client {
   }
 
   /**
-   * Ends the process, as a lack of memory does. The connection breaks, and what the consumer has not acknowledged goes
+   * Ends the process, as a lack of memory does. The connection breaks, and the unacknowledged messages go
    * back. `lose` is called with the record of the death.
    */
   private die(

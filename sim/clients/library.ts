@@ -44,7 +44,7 @@ export interface Library {
   readonly failsOnSecondCancel: boolean;
   /**
    * The time that a consumer waits for the answer to a request, such as `basic.consume`. The library then goes on
-   * without the answer, and drops what the broker sends to a consumer of which the library does not know. Null: the
+   * without the answer, and drops deliveries to a consumer that the library does not know. Null: the
    * consumer waits for as long as its connection lasts.
    */
   readonly answerTimeoutUs: number | null;

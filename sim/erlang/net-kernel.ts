@@ -279,7 +279,7 @@ export class NetKernel {
     );
   }
 
-  /** Handles what arrives at a socket. `peerOf` returns undefined until the other VM is known. */
+  /** Handles the data that arrives at a socket. `peerOf` returns undefined until the other VM is known. */
   private listen(end: TcpEnd, peerOf: () => Peer | undefined, hear: (word: Handshake) => void): void {
     const { vm } = this;
     end.owner = {

@@ -22,7 +22,7 @@ export class Applying extends MemberPart<
   /** True while uncommitted entries are applied. They do not count as applied for the first time. */
   private isUncommitted = false;
 
-  /** Applies all entries up to this one. */
+  /** Applies all entries up to `index`. */
   applyTo(index: number): void {
     const { member, state } = this;
     while (state.lastApplied < index && state.role !== 'terminating') {

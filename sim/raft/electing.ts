@@ -26,7 +26,7 @@ export class Electing extends MemberPart<
   /** Number of the present vote. Answers to earlier votes are ignored. */
   private round = 0;
 
-  /** Asks whether the other members would vote for this one. */
+  /** Asks whether the other members would vote for this member. */
   callPreVote(): void {
     const { member, state } = this;
     if (!state.isVoter(state.node)) return;

@@ -11,7 +11,7 @@ export interface WalWrite extends Message {
   readonly term: number;
 }
 
-/** Answer to a member: all entries up to this one are on disk. */
+/** Answer to a member: all entries up to `index` are on disk. */
 export interface WalWritten extends Message {
   readonly type: 'written';
   readonly index: number;

@@ -36,9 +36,9 @@ export type OutageKind =
   | 'joined'
   | 'disk_lost';
 /**
- * A node stops serving. Written before its processes end, so that their records can refer to this one. `within` is the
- * outage during which this one begins. `because` is the record of the cause: a step of the scenario, the loss of a
- * peer, or a partition.
+ * A node stops serving. Written before its processes end, so that their records can refer to this record. `within` is
+ * the outage during which this outage begins. `because` is the record of the cause: a step of the scenario, the loss of
+ * a peer, or a partition.
  */
 export const outageBegan = record('outage_began', 'node kind within because');
 /** A node loads its own tables at the request of an operator, although other nodes may have newer ones (CLU-14). */

@@ -43,7 +43,7 @@ export const worked = record('worked', 'workload message queue');
 export const forgotten = record('forgotten', 'workload message queue');
 /** An idempotent consumer has dropped a repeated message. */
 export const deduplicated = record('deduplicated', 'workload message queue');
-/** A consumer has dropped a message, maybe one that it never handled, because of its redelivered flag. */
+/** A consumer has dropped a message because of its redelivered flag. The message may be unhandled. */
 export const skipped = record('skipped', 'workload message queue');
 /** The drain at the end of the run has taken a message out of a queue. */
 export const drained = record('drained', 'message queue node redelivered');

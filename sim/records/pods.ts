@@ -1,4 +1,4 @@
-/** Records about pods of Kubernetes: their states, and who holds them up. */
+/** Records about pods of Kubernetes: their states, and the obstacles that hold them up. */
 import { record } from './record.ts';
 
 /** `unready`: the container runs, and the Service sends nobody. `waiting`: the pod has no machine or volume yet. */

@@ -296,7 +296,7 @@ function isOfVersion2({ arguments: args, policy }: QueueRecord): boolean {
 
 const POLICY_CHANGED_BYTES = 120;
 
-/** Loses what was still in the journal of a queue, because a newer version converts the queue's file (U-41). */
+/** Loses the entries in a queue's journal, because a newer version converts the queue's file (U-41). */
 function loseJournal(context: NodeContext, { name: queue, pid }: QueueRecord): void {
   const { vm } = context;
   const lost = QueueIndex.loseJournal(vm.disk, queue);
@@ -308,7 +308,7 @@ function loseJournal(context: NodeContext, { name: queue, pid }: QueueRecord): v
   records.destroyed(lost, 'erased', U_41, erased);
 }
 
-/** Destroys what this disk holds under the queue's name. It is never merged with new content (MIR-23, C4-13). */
+/** Destroys the queue's content on this disk. Old content is never merged with new content (MIR-23, C4-13). */
 function eraseFile(context: NodeContext, queue: string, decidedBy: Rule): void {
   const content = QueueIndex.content(context.vm.disk, queue);
   if (content === undefined) return;

@@ -15,7 +15,7 @@ export function maxPriority({ arguments: args }: QueueRecord): number | null {
   return typeof asked === 'number' ? Math.min(asked, PRIORITY_MAX) : null;
 }
 
-/** Opens an empty store, and erases what the disk holds under the queue's name. A transient queue has no file. */
+/** Opens an empty store, and erases the queue's old content on the disk. A transient queue has no file. */
 export function createContent(vm: Vm, record: QueueRecord, storage: StorageTraits): BackingQueue {
   const { name, durable } = record;
   QueueIndex.remove(vm.disk, name);

@@ -152,7 +152,7 @@ export class QueueConsumers {
     return undefined;
   }
 
-  /** Replaces the active consumer, which has gone, by the first one that waits. */
+  /** Replaces the active consumer, which has gone, by the first waiting consumer. */
   private replaceActive(): void {
     this.active = this.groups.find(({ ring }) => ring.length > 0)?.ring.peek();
   }

@@ -135,7 +135,7 @@ export function copyOf(members: Members): Members {
 /**
  * Compares this process's state with the left neighbour's, and returns the missed messages as an activity (MIR-15).
  * - Publications of this process and its aliases: those that the left neighbour still holds have passed all members
- * before this one.
+ * before this process.
  * - Publications of other members: those that the left neighbour has forgotten are acknowledged, and those that this
  * process never saw are new.
  */

@@ -39,7 +39,7 @@ export class Consumption {
     return this.consumers.size === 0;
   }
 
-  /** Adds a consumer, or changes the settings of one that subscribes again. Its last delivery stays known. */
+  /** Adds a consumer, or changes the settings of a consumer that subscribes again. Its last delivery stays known. */
   add(tag: string, noAck: boolean): void {
     const id = this.idOf(tag);
     this.consumers.set(tag, { id, noAck, lastId: this.consumers.get(tag)?.lastId ?? -1 });

@@ -219,7 +219,7 @@ export class DeadLetterWorker extends ErlangProcess {
     });
   }
 
-  /** Publishes again what was never published or not confirmed in time. Without the exchange, nothing happens. */
+  /** Publishes dead letters that are unsent or not confirmed in time. Without the exchange, nothing happens. */
   private redeliver(): void {
     const { context, target, nowUs } = this;
     if (target === null || context.database.read(rabbitExchange, target.exchange) === undefined) return;

@@ -247,7 +247,7 @@ function giveBack(
 
 /**
  * Reports a consumer that returned its last message while one of higher priority waits. Only an acknowledgement would
- * let that one take over, and until then both get nothing.
+ * let the waiting consumer take over, and until then both get nothing.
  */
 function noteStandstill({ records }: ApplyContext, { id, status, checkedOut }: FifoConsumer): void {
   if (status === 'fading' && checkedOut.size === 0) records.leftOut(id.pid, QQ_23);

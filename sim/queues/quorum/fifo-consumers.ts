@@ -52,8 +52,8 @@ export function cancelConsumer(state: FifoState, context: ApplyContext, id: Cons
 
 /**
  * Chooses the single active consumer. If there is none, the first waiting consumer becomes active. In versions with
- * priorities (Q4-34), a waiting consumer of higher priority replaces the active one, as soon as that one holds no
- * messages. Until then the active consumer gets no new messages.
+ * priorities (Q4-34), a waiting consumer of higher priority replaces the active consumer, as soon as the active
+ * consumer holds no messages. Until then the active consumer gets no new messages.
  */
 export function activateNext(state: FifoState, context: ApplyContext): void {
   if (!state.config.singleActive) return;

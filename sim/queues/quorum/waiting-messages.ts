@@ -219,8 +219,9 @@ const IDLE_MAX = 64;
 /** Consumers that can take a message, by priority and then in the order in which they became ready (QQ-26). */
 export class ServiceQueue extends Rows<string> {
   /**
-   * True for each consumer that stands in a row; false for one that has left it. A consumer usually returns soon, so
-   * its entry is not deleted at once: a `Map` with as many deletions as insertions builds new tables all the time.
+   * True for each consumer that stands in a row; false for a consumer that has left the row. A consumer usually returns
+   * soon, so its entry is not deleted at once: a `Map` with as many deletions as insertions builds new tables all the
+   * time.
    */
   private readonly waits = new Map<string, boolean>();
   private idle = 0;

@@ -49,11 +49,11 @@ export type MemberMessage =
   | { readonly type: 'stream_write'; readonly entry: Entry }
   /** Registers the reader of a replica with the writer. The reader gets `MORE` when the log has new entries. */
   | { readonly type: 'stream_serve'; readonly reader: Pid }
-  /** To the writer: the replica on this node has all chunks up to this one. */
+  /** To the writer: the replica on this node has all chunks up to `chunk`. */
   | { readonly type: 'stream_ack'; readonly node: string; readonly chunk: number }
   /** A chunk for a replica. It comes over the replica's own connection. */
   | { readonly type: 'stream_chunk'; readonly chunk: Chunk }
-  /** To a replica: a majority has all chunks up to this one. */
+  /** To a replica: a majority has all chunks up to `chunk`. */
   | { readonly type: 'stream_committed'; readonly chunk: number }
   | Listen;
 

@@ -204,7 +204,7 @@ export class StreamLog implements SizedFile {
     return nowUs < this.writtenBackAtUs ? this.truncateAfter(this.unwrittenFrom - 1) : [];
   }
 
-  /** Deletes all chunks after this one and returns them. */
+  /** Deletes all chunks after the chunk `id` and returns them. */
   private truncateAfter(id: number): readonly Chunk[] {
     const gone: Chunk[] = [];
     const kept: Segment[] = [];
@@ -247,7 +247,9 @@ function expired(segments: readonly Segment[], retention: Retention, nowUs: numb
   return Math.max(bySize(segments, retention.maxBytes), byAge(segments, retention.maxAgeUs, nowUs));
 }
 
-/** Segments beyond the size limit: the first one that exceeds it, counted from the youngest, and all older ones. */
+/**
+ * Segments beyond the size limit: from the youngest, the first segment that exceeds the limit, and all older segments.
+ */
 function bySize(segments: readonly Segment[], maxBytes: number | null): number {
   if (maxBytes === null) return 0;
   let left = maxBytes - segments.at(-1)!.bytes;
