@@ -1,4 +1,4 @@
-/** Writes the hazard gallery as one file. Its script only filters the list. Equal reports give equal bytes. */
+/** Writes the hazard gallery as one file. The script only filters the list. Equal reports give equal bytes. */
 import type { GalleryReport, HazardDemo, ExhibitCell } from '../sim/ledger/report-data/gallery.ts';
 import { counted, formatCount } from './page/format.ts';
 import { glossarySection, Explainer } from './page/glossary.ts';
@@ -102,7 +102,7 @@ function headSection({ demos, missing }: GalleryReport): Html {
   });
 }
 
-/** The controls that filter the list. They are only visible if the script runs. */
+/** The controls that filter the list. The controls are only visible if the script runs. */
 function choices({ demos }: GalleryReport): Html {
   const kinds = Object.entries(KINDS).filter(([kind]) => demos.some(({ hazard }) => hazard.kind === kind));
   const families = Object.entries(FAMILIES).filter(([family]) =>
@@ -155,7 +155,8 @@ const FAMILIES = {
 } as const;
 
 function familyOf(id: string): keyof typeof FAMILIES {
-  return id.startsWith('HAZ4-Q') ? 'HAZ4-Q' : id.startsWith('HAZ4') ? 'HAZ4' : 'HAZ';
+  if (id.startsWith('HAZ4-Q')) return 'HAZ4-Q';
+  return id.startsWith('HAZ4') ? 'HAZ4' : 'HAZ';
 }
 
 function demoCard({ hazard, description, cells, held, prevented, file }: HazardDemo): Html {
@@ -184,7 +185,7 @@ function demoCard({ hazard, description, cells, held, prevented, file }: HazardD
     <p>${prose(withoutOwnName(description, id))}</p>
     <div class="scroll">
       <table class="cells stacks">
-        ${tableHead('configuration', 'expected', 'shown', '#messages', 'what the ledger says')}
+        ${tableHead('configuration', 'expected', 'shown', { numbers: 'messages' }, 'what the ledger says')}
         <tbody>
           ${cells.map(cellRow)}
         </tbody>
@@ -197,6 +198,7 @@ function demoCard({ hazard, description, cells, held, prevented, file }: HazardD
 function cellRow(cell: ExhibitCell): Html {
   const { values, wanted, byChance, seeds, shown, rules, sentence, held, failures } = cell;
   const entries = Object.entries(values);
+  const shows = byChance ? 'shows, by luck' : 'shows';
   const classes = `${wanted ? 'shows' : 'clear'}${held ? '' : ' missed'}`;
   return html`<tr class="${classes}">
     <td>
@@ -208,7 +210,7 @@ function cellRow(cell: ExhibitCell): Html {
             </ul>`
       }
     </td>
-    <td class="wanted">${wanted ? (byChance ? 'shows, by luck' : 'shows') : 'prevented'}</td>
+    <td class="wanted">${wanted ? shows : 'prevented'}</td>
     <td class="runs">in ${shown} of ${counted(seeds, 'run')}</td>
     <td class="n" data-head="messages">${messagesText(cell)}</td>
     <td>

@@ -5,6 +5,7 @@
 import { formatCount } from '../page/format.ts';
 import { entryAt, type Film, type FilmNode, isWithin, type PileEntry } from './film.ts';
 import { fitting, text } from './frame.ts';
+import { roleAt, STATE_WORDS, wordsAt } from './node-words.ts';
 
 /** A row of the axis: the place of its line, beside which stand the values of the chosen moment. */
 export interface AxisRow {
@@ -30,7 +31,8 @@ const ROW_MIN = 24;
 export function axisOf(film: Film, width: number, chosenUs: number | null = null): Axis {
   const { endUs, nodes, faults, waits, usual } = film;
   const isSmall = width < 700;
-  const [left, right] = [isSmall ? 76 : 112, width - (isSmall ? 12 : 150)];
+  const left = isSmall ? 76 : 112;
+  const right = width - (isSmall ? 12 : 150);
   const x = (us: number): number => rounded(left + (us / endUs) * (right - left));
   const own = new Map(nodes.map((node) => [node, ownPile(node, endUs)]));
   const most = Math.max(
@@ -61,7 +63,8 @@ export function axisOf(film: Film, width: number, chosenUs: number | null = null
     y += rowHeight + 6;
   }
   for (const { fromUs, toUs, label: words } of waits) {
-    const [from, to] = [x(fromUs), x(Math.min(toUs, endUs))];
+    const from = x(fromUs);
+    const to = x(Math.min(toUs, endUs));
     const inside = to - from > 8 * words.length;
     marks.push(
       label(0, y + 16, 'clients', 'font-weight="600"'),
@@ -97,12 +100,10 @@ function head(x: number, height: number): string {
 
 /** The role of a node at this moment, and the number of messages that wait there: `leads, 472 wait`. */
 export function valueAt(node: FilmNode, us: number): string {
-  const [, state] = entryAt(node.states, us)!;
-  if (state !== '') return state;
+  const words = wordsAt(node, us);
+  if (roleAt(node, us) !== 'leader') return words;
   const waiting = entryAt(node.pile, us)?.[1] ?? 0;
-  if (isWithin(node.leads, us)) return `leads, ${formatCount(waiting)} wait`;
-  const role = entryAt(node.roles, us)?.[1] ?? '';
-  return role === 'leads' ? '' : role;
+  return `${words}, ${formatCount(waiting)} wait`;
 }
 
 /** The messages of a node that leads, or that still has what it took in as a leader. Copies have no curve. */
@@ -162,12 +163,16 @@ function stateMarks(
 ): string {
   const line = (fromUs: number, toUs: number, colour: string): string =>
     `<path d="M${x(fromUs)} ${baseY}H${x(toUs)}" stroke="var(${colour})" stroke-width="4"/>`;
-  const spans = states.map(([fromUs, word], nth) => ({ fromUs, toUs: states[nth + 1]?.[0] ?? endUs, word }));
+  const spans = states.map(([fromUs, state], nth) => ({
+    fromUs,
+    toUs: states[nth + 1]?.[0] ?? endUs,
+    state,
+  }));
   return [
-    ...spans.map(({ fromUs, toUs, word }) => {
-      if (word === '') return line(fromUs, toUs, '--copy');
+    ...spans.map(({ fromUs, toUs, state }) => {
+      if (state === 'running') return line(fromUs, toUs, '--copy');
       const isRoomy = x(toUs) - x(fromUs) > (isSmall ? 44 : 60) && losses.length === 0;
-      return isRoomy ? text(x(fromUs) + 8, baseY + 4, word, 'fill="var(--muted)"') : '';
+      return isRoomy ? text(x(fromUs) + 8, baseY + 4, STATE_WORDS[state], 'fill="var(--muted)"') : '';
     }),
     ...leads.map(({ fromUs, toUs }) => line(fromUs, Math.min(toUs, endUs), '--ink')),
   ].join('');
@@ -210,7 +215,8 @@ function band(
   height: number,
   isSmall: boolean,
 ): string {
-  const [from, to] = [x(fromUs), x(Math.min(toUs, endUs))];
+  const from = x(fromUs);
+  const to = x(Math.min(toUs, endUs));
   // The name may go on beyond its band, up to the next one.
   const room = x(faults[nth + 1]?.fromUs ?? endUs) - from - 12;
   const letters = Math.floor(room / 7.4);

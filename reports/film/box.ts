@@ -13,7 +13,8 @@ export function filmSize(film: Film, width: number): Size {
   const { nodes } = film;
   const rows = Math.max(...[0, 1].map((side) => nodes.filter((node) => node.side === side).length));
   const high = width < 440 ? 230 : 416;
-  return { width, height: Math.round(rows > 2 ? high * 1.1 : isCalm(film) ? high * 0.6 : high) };
+  if (rows > 2) return { width, height: Math.round(high * 1.1) };
+  return { width, height: isCalm(film) ? Math.round(high * 0.6) : high };
 }
 
 export function secondsText(us: number): string {

@@ -1,10 +1,12 @@
 /**
- * The sentences below the film. They tell only what the picture shows, in words that need no knowledge of the broker.
+ * The captions below the film. A caption describes the picture in words that need no knowledge of the broker.
  */
 import type { LinkCut, QueueLane, RunReport } from '../../sim/ledger/report-data/run-report.ts';
+import type { NodeState } from '../../sim/ledger/result.ts';
 import { formatCount } from '../page/format.ts';
 import { type Box, haveSameQueue, partsAt } from './boxes.ts';
-import { entryAt, type Film, type FilmNode } from './film.ts';
+import type { Film, FilmNode } from './film.ts';
+import { stateAt } from './node-words.ts';
 
 type Drawn = Pick<Film, 'nodes' | 'links' | 'waits' | 'endUs'>;
 
@@ -58,15 +60,16 @@ function beginning({ nodes }: Drawn, lanes: readonly QueueLane[], report: RunRep
   if (lanes.length > 1) return `${names} node${names === 1 ? ' has' : 's have'} ${lanes.length} queues.`;
   const leader = nodes.find(({ leads }) => leads[0]?.fromUs === 0);
   const copies = nodes.filter(({ roles }) => roles.some(([us, role]) => us < 1_000_000 && role === 'copy'));
-  const more =
-    copies.length === 0
-      ? ''
-      : copies.length === 1
-        ? ` ${copies[0]!.name} ${isGroup(copies[0]!.name) ? 'have copies' : 'has a copy'}.`
-        : ' The others have copies.';
   return leader === undefined
     ? `${lanes[0]!.queue} has no leader yet.`
-    : `${leader.name} leads ${lanes[0]!.queue}.${more}`;
+    : `${leader.name} leads ${lanes[0]!.queue}.${copiesText(copies)}`;
+}
+
+/** The sentence about the boxes with copies, after a space; empty if there are none. */
+function copiesText([first, ...others]: readonly FilmNode[]): string {
+  if (first === undefined) return '';
+  if (others.length > 0) return ' The others have copies.';
+  return ` ${first.name} ${first.isGroup ? 'have copies' : 'has a copy'}.`;
 }
 
 function ofNetwork(
@@ -121,13 +124,13 @@ function ofNetwork(
 }
 
 /** Words for the state of a node, for one node and for several. */
-const BEGINS: Readonly<Record<string, Verb>> = {
+const BEGINS: Readonly<Record<NodeState, Verb>> = {
   paused: ['pauses, and serves nobody', 'pause, and serve nobody'],
   stopped: ['stops', 'stop'],
   down: ['is down', 'are down'],
   frozen: ['stands still', 'stand still'],
-  starts: ['starts again', 'start again'],
-  '': ['is back', 'are back'],
+  booting: ['starts again', 'start again'],
+  running: ['is back', 'are back'],
 };
 
 /** A verb after one node, and after several. */
@@ -140,17 +143,18 @@ function ofNode(
   box: Box,
   boxes: readonly Box[],
 ): readonly Told[] {
-  const { name, states, leads, roles } = node;
-  const who = isGroup(name) ? `The ${name}` : name;
-  const verb = ([one, many]: Verb): string => (isGroup(name) ? many : one);
+  const { name, isGroup, states, leads, roles } = node;
+  const who = isGroup ? `The ${name}` : name;
+  const verb = ([one, many]: Verb): string => (isGroup ? many : one);
   const own = lanes.filter(({ leaders }) => leaders.some((span) => box.nodes.includes(span.node)));
   const [only = lanes[0], ...more] = own;
   const what = more.length === 0 && only !== undefined ? only.queue : `${own.length} queues`;
   return [
-    ...states.flatMap(([atUs, word], nth): readonly Told[] => {
+    ...states.flatMap(([atUs, state], nth): readonly Told[] => {
       if (atUs === 0) return [];
-      const words = `${who} ${verb(BEGINS[word] ?? [word, word])}.`;
-      return [{ atUs, words, weight: word === 'down' ? 7 : nth === 0 ? 3 : 4 }];
+      const words = `${who} ${verb(BEGINS[state])}.`;
+      if (state === 'down') return [{ atUs, words, weight: 7 }];
+      return [{ atUs, words, weight: nth === 0 ? 3 : 4 }];
     }),
     ...leads.flatMap(({ fromUs }): readonly Told[] => {
       if (fromUs < endUs / 500) return [];
@@ -165,23 +169,22 @@ function ofNode(
         : `${who} ${verb(['leads', 'lead'])} ${what} now.`;
       return [{ atUs: fromUs, words, weight: rival ? 8 : 5 }];
     }),
-    ...roles.flatMap(([atUs, role]): readonly Told[] =>
-      entryAt(states, atUs)?.[1] !== ''
-        ? []
-        : role === 'no majority'
-          ? [{ atUs, words: `Too few members of ${what} are left. ${who} may not go on alone.`, weight: 8 }]
-          : role === 'no leader'
-            ? [{ atUs, words: `${what} has no leader any more.`, weight: 8 }]
-            : [],
-    ),
+    ...roles.flatMap(([atUs, role]): readonly Told[] => {
+      if (stateAt(node, atUs) !== 'running') return [];
+      if (role === 'no_majority')
+        return [
+          { atUs, words: `Too few members of ${what} are left. ${who} may not go on alone.`, weight: 8 },
+        ];
+      return role === 'no_leader' ? [{ atUs, words: `${what} has no leader any more.`, weight: 8 }] : [];
+    }),
   ];
 }
 
-/** The losses. Those of several nodes that fall at the same time are one sentence. */
+/** The captions of losses. Losses of several nodes at the same time share one sentence. */
 function lossesTold({ nodes }: Drawn): readonly (Told & { readonly toUs: number })[] {
   const falls: { atUs: number; toUs: number; parts: (readonly [messages: number, who: string])[] }[] = [];
-  const losses = nodes.flatMap(({ name, losses: own }) =>
-    own.map((loss) => ({ ...loss, who: isGroup(name) ? `the ${name}` : name })),
+  const losses = nodes.flatMap(({ name, isGroup, losses: own }) =>
+    own.map((loss) => ({ ...loss, who: isGroup ? `the ${name}` : name })),
   );
   for (const { atUs, fallsUs, messages, who } of losses.toSorted((a, b) => a.atUs - b.atUs)) {
     const last = falls.at(-1);
@@ -203,10 +206,6 @@ function lossesTold({ nodes }: Drawn): readonly (Told & { readonly toUs: number 
         : `${what} ${are} lost: ${each.slice(0, -1).join(', ')} and ${each.at(-1)}.`;
     return { atUs, toUs, words, weight: 10 };
   });
-}
-
-function isGroup(name: string): boolean {
-  return /^\d+ nodes$/.test(name);
 }
 
 /** Faults that change neither links nor nodes, such as a full disk. Other captions tell the rest. */

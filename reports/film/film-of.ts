@@ -3,13 +3,13 @@ import type { NodeState } from '../../sim/ledger/result.ts';
 import type { LinkCut, QueueLane, RunReport } from '../../sim/ledger/report-data/run-report.ts';
 import { type Box, boxesOf, haveSameQueue, partsAt } from './boxes.ts';
 import { captionsOf } from './captions.ts';
-import type { Film, FilmFault, FilmLoss, FilmNode, FilmStretch, FilmWait, PileEntry } from './film.ts';
+import type { Film, FilmFault, FilmLoss, FilmNode, FilmStretch, FilmWait, PileEntry, Role } from './film.ts';
 import { type Harmed, harmedMessages } from './harmed.ts';
-import { partsOf, stillsOf, worstOf } from './moments.ts';
+import { partsOf, stillsOf } from './moments.ts';
 import { leadsAt, NodePiles } from './piles.ts';
 import { splitsOf } from './splits.ts';
 
-/** The queues whose messages the picture adds up: those that came to harm, or else those with most messages. */
+/** The largest number of queues whose messages the picture adds up. Harmed queues come first, then full queues. */
 const QUEUES_MAX = 60;
 /** The number of regular points of a pile. */
 const GRID = 160;
@@ -17,7 +17,7 @@ const GRID = 160;
 const ELECTION_US = 5_000_000;
 /** The longest time that lost messages take to fall, if nothing else happens on their node. */
 const FALL_US = 1_000_000;
-/** Losses on one node that are nearer than this are one. */
+/** Losses on one node within this time count as one loss. */
 const TOGETHER_US = 1_000_000;
 /** The largest number of messages in a box that are drawn as single squares. */
 const SQUARES_MAX = 640;
@@ -53,9 +53,9 @@ export function filmOf(whole: RunReport): Film {
   };
   const captions = captionsOf(film, report, lanes, boxes, splits);
   const areRivals = (a: number, b: number): boolean => haveSameQueue(boxes[a]!, boxes[b]!, lanes);
-  const stills = stillsOf(film, result, areRivals);
+  const { stills, worstUs } = stillsOf(film, result, areRivals);
   const parts = partsOf(film, captions, stills);
-  return { ...film, captions, stills, worstUs: worstOf(film, stills), parts };
+  return { ...film, captions, stills, worstUs, parts };
 }
 
 /** 1, 2, 5, 10, 20 and so on. */
@@ -123,11 +123,12 @@ function filmNode(
   );
   return {
     name,
+    isGroup: nodes.length > 1,
     side,
     states,
     leads,
     pile,
-    roles: withoutRepeats(times.map((us): [number, string] => [us, roleAt(nodes, lanes, us)])),
+    roles: withoutRepeats(times.map((us): [number, Role] => [us, roleOf(nodes, lanes, us)])),
     losses: lost.map((loss) => ({ ...loss, fallsUs: fallsUs(loss.atUs, pile) })),
     twice: harmed
       .filter(({ outcome, node }) => outcome === 'duplicated' && nodes.includes(node))
@@ -135,32 +136,23 @@ function filmNode(
   };
 }
 
-const STATES: Readonly<Record<NodeState, string>> = {
-  running: '',
-  paused: 'paused',
-  stopped: 'stopped',
-  down: 'down',
-  frozen: 'frozen',
-  booting: 'starts',
-};
-
-/** The states of a box: what most of its nodes do. */
+/** The states of a box. A box has the state of most of its nodes, and runs if no state has a majority. */
 function statesOf(nodes: readonly string[], { nodeLanes }: RunReport): FilmNode['states'] {
   const lanes = nodeLanes.filter(({ node }) => nodes.includes(node));
   const times = [...new Set(lanes.flatMap(({ spans }) => spans.map(({ fromUs }) => fromUs)))];
-  return withoutRepeats(
-    times
-      .toSorted((a, b) => a - b)
-      .map((us): [number, string] => {
-        const words = lanes.map(({ spans }) => STATES[spans.findLast(({ fromUs }) => fromUs <= us)!.state]);
-        const word = words.find((each) => words.filter((other) => other === each).length * 2 > words.length);
-        return [us, word ?? ''];
-      }),
-  );
+  const stateAt = (us: number): NodeState =>
+    stateOfMost(lanes.map(({ spans }) => spans.findLast(({ fromUs }) => fromUs <= us)!.state));
+  return withoutRepeats(times.toSorted((a, b) => a - b).map((us): [number, NodeState] => [us, stateAt(us)]));
 }
 
-function roleAt(nodes: readonly string[], lanes: readonly QueueLane[], us: number): string {
-  if (lanes.some((lane) => nodes.some((node) => leadsAt(lane, node, us)))) return 'leads';
+function stateOfMost(states: readonly NodeState[]): NodeState {
+  const hasMajority = (state: NodeState): boolean =>
+    states.filter((other) => other === state).length * 2 > states.length;
+  return states.find(hasMajority) ?? 'running';
+}
+
+function roleOf(nodes: readonly string[], lanes: readonly QueueLane[], us: number): Role {
+  if (lanes.some((lane) => nodes.some((node) => leadsAt(lane, node, us)))) return 'leader';
   const isLive = ({ fromUs, toUs }: FilmStretch): boolean => fromUs <= us && us < toUs;
   const own = lanes.filter(({ mirrors, leaders }) =>
     [...mirrors, ...leaders].some((span) => nodes.includes(span.node) && span.fromUs <= us),
@@ -169,11 +161,12 @@ function roleAt(nodes: readonly string[], lanes: readonly QueueLane[], us: numbe
   if (headless !== undefined) {
     const nextUs = headless.leaders.find(({ fromUs }) => fromUs > us)?.fromUs ?? Infinity;
     const isLong = nextUs - us > ELECTION_US;
-    return headless.type === 'classic' ? (isLong ? 'no leader' : 'copy') : isLong ? 'no majority' : 'votes';
+    if (headless.type === 'classic') return isLong ? 'no_leader' : 'copy';
+    return isLong ? 'no_majority' : 'voter';
   }
   return own.some(({ mirrors }) => mirrors.some((span) => nodes.includes(span.node) && isLive(span)))
     ? 'copy'
-    : '';
+    : 'none';
 }
 
 /** Times at which a pile is looked at: regular ones, and each change, with the moment before it. */
@@ -190,7 +183,7 @@ function gridOf(
     ...linkCuts,
   ].flatMap(({ fromUs, toUs }) => [fromUs, toUs]);
   const own = [...new Set([...changes, ...losses.map(({ atUs }) => atUs)])].toSorted((a, b) => a - b);
-  // Many queues change at almost the same time. One look is enough for those that nobody could tell apart.
+  // Many queues change at almost the same time. One look is enough for changes that the picture cannot tell apart.
   const told = lanes.length <= 3 ? own : own.filter((us, nth) => nth === 0 || us - own[nth - 1]! > finestUs);
   const regular = Array.from({ length: GRID + 1 }, (_, nth) => Math.round((nth / GRID) * endUs));
   return [...new Set([...regular, ...told.flatMap((us) => [Math.max(0, us - 1), us])])]
@@ -230,28 +223,36 @@ function linksOf(
   linkCuts: readonly LinkCut[],
 ): Film['links'] {
   return boxes.flatMap((a, first) =>
-    boxes.slice(first + 1).map((b, nth) => {
-      const times = [...new Set(linkCuts.flatMap(({ fromUs, toUs }) => [fromUs, toUs]))].toSorted(
-        (x, y) => x - y,
-      );
-      const isApart = (us: number): boolean =>
-        a.nodes.length + b.nodes.length === 2
-          ? linkCuts.some(
-              ({ between, fromUs, toUs }) =>
-                fromUs <= us && us < toUs && between.includes(a.nodes[0]!) && between.includes(b.nodes[0]!),
-            )
-          : !partsAt(nodes, linkCuts, us).some(
-              (part) => part.includes(a.nodes[0]!) && part.includes(b.nodes[0]!),
-            );
-      const cuts = times.flatMap((fromUs, at) =>
-        isApart(fromUs) ? [{ fromUs, toUs: times[at + 1] ?? fromUs }] : [],
-      );
-      return { between: [first, first + 1 + nth] as const, cuts: joined(cuts) };
-    }),
+    boxes.slice(first + 1).map((b, nth) => ({
+      between: [first, first + 1 + nth] as const,
+      cuts: cutsBetween(a, b, nodes, linkCuts),
+    })),
   );
 }
 
-/** Stretches in order, those that touch or overlap joined. */
+/** The stretches in which two boxes do not reach each other. */
+function cutsBetween(
+  a: Box,
+  b: Box,
+  nodes: readonly string[],
+  linkCuts: readonly LinkCut[],
+): readonly FilmStretch[] {
+  const times = [...new Set(linkCuts.flatMap(({ fromUs, toUs }) => [fromUs, toUs]))].toSorted(
+    (x, y) => x - y,
+  );
+  const hasBoth = (names: readonly string[]): boolean =>
+    names.includes(a.nodes[0]!) && names.includes(b.nodes[0]!);
+  const areSingle = a.nodes.length === 1 && b.nodes.length === 1;
+  const isApart = (us: number): boolean =>
+    areSingle
+      ? linkCuts.some(({ between, fromUs, toUs }) => fromUs <= us && us < toUs && hasBoth(between))
+      : !partsAt(nodes, linkCuts, us).some(hasBoth);
+  return joined(
+    times.flatMap((fromUs, at) => (isApart(fromUs) ? [{ fromUs, toUs: times[at + 1] ?? fromUs }] : [])),
+  );
+}
+
+/** The stretches in order. Stretches that touch or overlap are joined. */
 function joined(stretches: readonly FilmStretch[]): readonly FilmStretch[] {
   const all: { fromUs: number; toUs: number }[] = [];
   for (const { fromUs, toUs } of stretches.toSorted((a, b) => a.fromUs - b.fromUs)) {
@@ -294,7 +295,7 @@ function faultsOf({ faults }: RunReport): readonly FilmFault[] {
     }));
 }
 
-/** A bar for the clients that wait to the end, and one for those that waited long. */
+/** A bar for the clients that wait to the end. If there are none, a bar for the clients that waited long. */
 function waitsOf({ result, endUs }: RunReport): readonly FilmWait[] {
   const ofClients = result.standstills.filter(({ clients }) => clients.length > 0);
   return [

@@ -1,8 +1,8 @@
 /**
  * The film of a run: the cluster over time, as far as a picture of it needs. Every picture is a function of the time
  * (`frame.ts`), so the film, the still pictures, the time axis and the picture for a README all draw from this data.
- * Types only.
  */
+import type { NodeState } from '../../sim/ledger/result.ts';
 
 /** From `fromUs` on, up to the next entry. */
 export interface FilmStretch {
@@ -20,15 +20,21 @@ export interface FilmLoss {
   readonly fallsUs: number;
 }
 
+/**
+ * The part of a node in the queues. `none`: the node has no replica. `voter`: an election is under way. `no_majority`
+ * and `no_leader`: a queue of the node stays without a leader.
+ */
+export type Role = 'leader' | 'copy' | 'voter' | 'no_majority' | 'no_leader' | 'none';
+
 /** A node, or several nodes with the same fate, which are one box of the picture. */
 export interface FilmNode {
   readonly name: string;
+  /** True if the box stands for several nodes. */
+  readonly isGroup: boolean;
   /** The side of the picture: 0 is left. */
   readonly side: 0 | 1;
-  /** The state in one or two words; empty while the node runs. */
-  readonly states: readonly (readonly [fromUs: number, word: string])[];
-  /** The part in the queues: `leads`, `copy`, `no majority`; empty if the node has no replica. */
-  readonly roles: readonly (readonly [fromUs: number, word: string])[];
+  readonly states: readonly (readonly [fromUs: number, state: NodeState])[];
+  readonly roles: readonly (readonly [fromUs: number, role: Role])[];
   readonly leads: readonly FilmStretch[];
   readonly losses: readonly FilmLoss[];
   /** Messages that this node handed out although clients had them already. */
@@ -94,7 +100,8 @@ export function entryAt<Entry extends readonly [number, ...unknown[]]>(
   entries: readonly Entry[],
   us: number,
 ): Entry | undefined {
-  let [from, to] = [0, entries.length];
+  let from = 0;
+  let to = entries.length;
   while (from < to) {
     const middle = (from + to) >> 1;
     if (entries[middle]![0] > us) to = middle;

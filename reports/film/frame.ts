@@ -5,6 +5,7 @@
 import { formatCount } from '../page/format.ts';
 import { html, printable } from '../page/markup.ts';
 import { entryAt, type Film, type FilmNode, isCalm, isWithin } from './film.ts';
+import { roleAt, stateAt, wordsAt } from './node-words.ts';
 
 export interface Size {
   readonly width: number;
@@ -71,7 +72,8 @@ function placesOf({ nodes }: Film, { width, height }: Size): readonly Place[] {
     // A single box is as high as if it had a neighbour, so that there is room below.
     const rows = Math.max(own.length, most, loses ? own.length + 1 : 1, 2);
     const boxHeight = Math.floor((height - (rows - 1) * GAP - 3) / rows);
-    const x = isAlone ? (width - boxWidth) / 2 : node.side === 0 ? 1 : width - boxWidth - 1;
+    const columnX = node.side === 0 ? 1 : width - boxWidth - 1;
+    const x = isAlone ? (width - boxWidth) / 2 : columnX;
     return { x, y: own.indexOf(node) * (boxHeight + GAP) + 1, width: boxWidth, height: boxHeight };
   });
 }
@@ -83,8 +85,7 @@ function linkOf(
   us: number,
   isSmall: boolean,
 ): string {
-  const isUp = (nth: number): boolean =>
-    ['', 'paused', 'frozen'].includes(entryAt(nodes[nth]!.states, us)![1]);
+  const isUp = (nth: number): boolean => ['running', 'paused', 'frozen'].includes(stateAt(nodes[nth]!, us));
   if (!isUp(first) || !isUp(second)) return '';
   const [a, b] = [places[first]!, places[second]!].toSorted(
     (one, other) => one.x - other.x || one.y - other.y,
@@ -99,7 +100,8 @@ function linkOf(
   const line = `<path d="M${rounded(x1)} ${rounded(y1)}L${rounded(x2)} ${rounded(y2)}" stroke="var(--muted)" stroke-width="2"${isCut ? ' stroke-dasharray="2 6"' : ''}/>`;
   if (!isCut) return line;
   const r = isSmall || !isAcross ? 5 : 8;
-  const [x, y] = [rounded((x1 + x2) / 2), rounded((y1 + y2) / 2)];
+  const x = rounded((x1 + x2) / 2);
+  const y = rounded((y1 + y2) / 2);
   return `${line}<circle cx="${x}" cy="${y}" r="${r * 1.8}" fill="var(--page)"/><path d="M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}" stroke="var(--ink)" stroke-width="3"/>`;
 }
 
@@ -112,21 +114,20 @@ function nodeOf(
   isSmall: boolean,
 ): string {
   const { x, y, width } = place;
-  const [, state] = entryAt(node.states, us)!;
-  const [, duty] = entryAt(node.roles, us) ?? [0, ''];
-  const leads = state === '' && isWithin(node.leads, us);
-  const role = state !== '' ? state : leads ? 'leads' : duty === 'leads' ? '' : duty;
-  const isLoud = leads || (state === '' && ['no majority', 'no leader'].includes(duty));
+  const runs = stateAt(node, us) === 'running';
+  const role = roleAt(node, us);
+  const leads = role === 'leader';
+  const isLoud = leads || role === 'no_majority' || role === 'no_leader';
   const pitch = pitchOf(film, place, height);
   const grid = { x: x + 12, bottom: y + place.height - 10, pitch, perRow: perRow(place, pitch) };
   const [all, lost, twice] = [1, 2, 3].map((at) =>
     squares((entryAt(node.pile, us)?.[at] as number) ?? 0, film.each),
   );
-  const box = `<rect x="${rounded(x)}" y="${rounded(y)}" width="${width}" height="${place.height}" rx="6" fill="var(--page)" stroke="var(${leads ? '--ink' : '--hairline'})" stroke-width="${leads ? 2 : 1.5}"${state === '' ? '' : ' stroke-dasharray="5 4"'}/>`;
+  const box = `<rect x="${rounded(x)}" y="${rounded(y)}" width="${width}" height="${place.height}" rx="6" fill="var(--page)" stroke="var(${leads ? '--ink' : '--hairline'})" stroke-width="${leads ? 2 : 1.5}"${runs ? '' : ' stroke-dasharray="5 4"'}/>`;
   const kept = isLoud ? '--pile' : '--copy';
   return [
     box,
-    label(node.name, role, isLoud, place, isSmall),
+    label(node.name, wordsAt(node, us), isLoud, place, isSmall),
     pile(0, Math.min(twice!, all!), grid, leads ? '--twice' : '--copy'),
     pile(twice!, all! - lost!, grid, kept),
     pile(all! - lost!, all!, grid, '--lost'),
@@ -163,14 +164,10 @@ function label(name: string, role: string, isLoud: boolean, place: Place, isSmal
   const letters = Math.floor((width - 24) / (isSmall ? 7.8 : 9.2));
   const isTight = name.length + role.length + 1 > letters;
   const look = isLoud ? 'font-weight="650"' : 'fill="var(--muted)"';
-  return (
-    text(x + 12, y + 22, fitting(name, letters), 'font-weight="650"') +
-    (role === ''
-      ? ''
-      : isTight
-        ? text(x + 12, y + (isSmall ? 38 : 41), role, look)
-        : text(x + width - 12, y + 22, role, `text-anchor="end" ${look}`))
-  );
+  const nameText = text(x + 12, y + 22, fitting(name, letters), 'font-weight="650"');
+  if (role === '') return nameText;
+  if (isTight) return nameText + text(x + 12, y + (isSmall ? 38 : 41), role, look);
+  return nameText + text(x + width - 12, y + 22, role, `text-anchor="end" ${look}`);
 }
 
 interface Grid {

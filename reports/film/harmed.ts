@@ -50,7 +50,8 @@ export function harmedMessages(report: RunReport): readonly Harmed[] {
 /** The number of messages that were there at this moment. */
 export function heldAt({ messages, cameUs, wentUs }: Harmed, us: number): number {
   const before = (times: readonly number[]): number => {
-    let [from, to] = [0, times.length];
+    let from = 0;
+    let to = times.length;
     while (from < to) {
       const middle = (from + to) >> 1;
       if (times[middle]! <= us) from = middle + 1;

@@ -1,16 +1,21 @@
 /** Chooses the moments of the still pictures, and the pace of the film. */
+import { capital } from '../../sim/ledger/words/phrases.ts';
 import type { RunResult } from '../../sim/ledger/result.ts';
 import type { Film, FilmLoss, FilmPart, FilmStill, FilmStretch } from './film.ts';
+import { STATE_WORDS } from './node-words.ts';
 
 type Drawn = Omit<Film, 'captions' | 'stills' | 'worstUs' | 'parts'>;
 
-/** `areRivals` tells whether two nodes of the film can lead the same queue. */
+/**
+ * The stills, and the moment with which the page begins: the last still, or the fault itself if the fault did no harm.
+ * `areRivals` tells whether two nodes of the film can lead the same queue.
+ */
 export function stillsOf(
   film: Drawn,
   { standstills }: Pick<RunResult, 'standstills'>,
   areRivals: (a: number, b: number) => boolean,
-): readonly FilmStill[] {
-  const { nodes, links, endUs, faults, waits } = film;
+): Pick<Film, 'stills' | 'worstUs'> {
+  const { nodes, links, endUs, faults } = film;
   const cuts = links.flatMap((link) => link.cuts);
   const changes = nodes.flatMap(({ states }) => states.filter(([us]) => us > 0));
   const leads = nodes.flatMap((node) => node.leads.filter(({ fromUs }) => fromUs > endUs / 500));
@@ -19,27 +24,43 @@ export function stillsOf(
     ...changes.map(([us]) => us),
     ...leads.map(({ fromUs }) => fromUs),
   );
-  if (beginsUs === Infinity) return [{ atUs: Math.round(endUs / 2), name: 'During the run' }];
+  if (beginsUs === Infinity) {
+    const atUs = Math.round(endUs / 2);
+    return { stills: [{ atUs, name: 'During the run' }], worstUs: atUs };
+  }
   const before = { atUs: Math.max(0, Math.round(beginsUs - endUs / 100)), name: 'Before' };
-  const losses = nodes.flatMap((node) => node.losses);
-  const worst = losses.toSorted((a, b) => b.messages - a.messages)[0];
-  const lasting = standstills.find(({ until }) => until === null);
+
   const lastUs = Math.max(
     beginsUs,
     ...cuts.map(({ toUs }) => toUs),
     ...changes.map(([us]) => us),
     ...leads.map(({ fromUs }) => fromUs),
   );
-  const after: FilmStill =
-    worst !== undefined
-      ? { atUs: fallenUs(worst, losses), name: 'After' }
-      : lasting !== undefined
-        ? { atUs: Math.round((lasting.from * 1_000_000 + endUs) / 2), name: 'Now' }
-        : waits[0] !== undefined && cuts.length + changes.length === 0
-          ? { atUs: Math.round(waits[0].fromUs + (waits[0].toUs - waits[0].fromUs) * 0.9), name: 'Waiting' }
-          : { atUs: Math.min(endUs, Math.round(lastUs + endUs / 50)), name: 'After' };
+  const harm = stillOfHarm(film, standstills, cuts.length + changes.length > 0);
+  const after = harm ?? { atUs: Math.min(endUs, Math.round(lastUs + endUs / 50)), name: 'After' };
   const middle = middleOf(film, { fromUs: beginsUs, toUs: after.atUs }, areRivals);
-  return [before, ...(middle === null ? [] : [middle]), after];
+  return {
+    stills: middle === null ? [before, after] : [before, middle, after],
+    worstUs: (harm ?? middle ?? after).atUs,
+  };
+}
+
+/**
+ * The still of the worst harm: a loss, a standstill without end, or a wait. Null if there is no harm. A wait counts
+ * only if the picture shows no cut and no failed node (`showsFault`).
+ */
+function stillOfHarm(
+  { nodes, waits: [wait], endUs }: Drawn,
+  standstills: RunResult['standstills'],
+  showsFault: boolean,
+): FilmStill | null {
+  const losses = nodes.flatMap((node) => node.losses);
+  const [worst] = losses.toSorted((a, b) => b.messages - a.messages);
+  if (worst !== undefined) return { atUs: fallenUs(worst, losses), name: 'After' };
+  const lasting = standstills.find(({ until }) => until === null);
+  if (lasting !== undefined) return { atUs: Math.round((lasting.from * 1_000_000 + endUs) / 2), name: 'Now' };
+  if (wait === undefined || showsFault) return null;
+  return { atUs: Math.round(wait.fromUs + (wait.toUs - wait.fromUs) * 0.9), name: 'Waiting' };
 }
 
 /** The moment at which the messages of this loss, and of those during its fall, are all on the ground. */
@@ -47,12 +68,6 @@ function fallenUs(worst: FilmLoss, losses: readonly FilmLoss[]): number {
   const endUs = worst.atUs + worst.fallsUs;
   const during = losses.filter(({ atUs }) => atUs >= worst.atUs && atUs <= endUs);
   return Math.max(...during.map(({ atUs, fallsUs }) => atUs + fallsUs));
-}
-
-/** The moment with which the page begins: the last picture, or the fault itself if it did no harm. */
-export function worstOf(film: Drawn, stills: readonly FilmStill[]): number {
-  const isHarmless = stills.at(-1)!.name === 'After' && film.nodes.every(({ losses }) => losses.length === 0);
-  return stills.at(isHarmless && stills.length > 2 ? 1 : -1)!.atUs;
 }
 
 /** The picture between before and after: two leaders, a cut, or a node that is gone. */
@@ -83,11 +98,11 @@ function middleOf(
   const cut = cuts.find((span) => inside(at(span)));
   if (cut !== undefined) return { atUs: at(cut), name: 'Cut off' };
   for (const { states } of nodes) {
-    for (const [nth, [us, word]] of states.entries()) {
+    for (const [nth, [us, state]] of states.entries()) {
       const toUs = Math.min(states[nth + 1]?.[0] ?? endUs, afterUs);
       const middleUs = Math.round((us + toUs) / 2);
-      if (us > 0 && word !== '' && inside(middleUs))
-        return { atUs: middleUs, name: word.slice(0, 1).toUpperCase() + word.slice(1) };
+      if (us > 0 && state !== 'running' && inside(middleUs))
+        return { atUs: middleUs, name: capital(STATE_WORDS[state]) };
     }
   }
   return null;

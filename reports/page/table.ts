@@ -5,14 +5,12 @@ import { formatCount } from './format.ts';
 const TABLE_ROWS_MAX = 600;
 
 /** A row of the table. If `labelled`, each cell carries its heading, so that a telephone can show the row as a list. */
-function rowHtml(row: readonly Content[], head: readonly string[], labelled: boolean): Html {
+function rowHtml(row: readonly Content[], head: readonly Column[], labelled: boolean): Html {
   const cells = row.map((cell, column) => {
     const kind = typeof cell === 'number' && 'n';
-    return labelled
-      ? html`<td class="${kind}" data-head="${head[column] ?? ''}"><span>${cell}</span></td>`
-      : kind === false
-        ? html`<td>${cell}</td>`
-        : html`<td class="n">${cell}</td>`;
+    if (labelled)
+      return html`<td class="${kind}" data-head="${nameOf(head[column] ?? '')}"><span>${cell}</span></td>`;
+    return kind === false ? html`<td>${cell}</td>` : html`<td class="n">${cell}</td>`;
   });
   return html`<tr>
     ${cells}
@@ -22,7 +20,7 @@ function rowHtml(row: readonly Content[], head: readonly string[], labelled: boo
 /** A table with a caption. Numbers are aligned to the right. A table without rows says that it is empty. */
 export function dataTable(
   caption: string,
-  head: readonly string[],
+  head: readonly Column[],
   rows: readonly (readonly Content[])[],
   labelled = false,
 ): Html {
@@ -51,15 +49,18 @@ export function dataTable(
   </div>`;
 }
 
-/** The head of a table. The name of a column of numbers begins with `#`, which is not shown. */
-export function tableHead(...names: readonly string[]): Html {
-  const cells = names.map((name) =>
-    name === ''
-      ? html`<td></td>`
-      : name.startsWith('#')
-        ? html`<th scope="col" class="n">${name.slice(1)}</th>`
-        : html`<th scope="col">${name}</th>`,
-  );
+/** The name of a column. Columns of numbers are aligned to the right. */
+type Column = string | { readonly numbers: string };
+
+function nameOf(column: Column): string {
+  return typeof column === 'string' ? column : column.numbers;
+}
+
+export function tableHead(...columns: readonly Column[]): Html {
+  const cells = columns.map((column) => {
+    if (typeof column !== 'string') return html`<th scope="col" class="n">${column.numbers}</th>`;
+    return column === '' ? html`<td></td>` : html`<th scope="col">${column}</th>`;
+  });
   return html`<thead>
     <tr>
       ${cells}

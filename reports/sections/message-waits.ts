@@ -17,7 +17,7 @@ export function messageWaits({ result }: RunReport): Html | false {
   return html`<div class="columns">
     ${dataTable(
       'From the publish of a message to the end of its processing',
-      ['', '', '#median', '#99 of 100 within', '#longest'],
+      ['', '', { numbers: 'median' }, { numbers: '99 of 100 within' }, { numbers: 'longest' }],
       rows.slice(0, ROWS_MAX).map(({ cells }) => cells),
     )}
   </div>`;

@@ -79,7 +79,8 @@ function legend(scene: Scene): Html {
         .map(({ type }) => REPLICA_WORDS[type]),
     ),
   ];
-  const [inSync, outOfSync] = [replicas(true), replicas(false)];
+  const inSync = replicas(true);
+  const outOfSync = replicas(false);
   const isUnreadable =
     scene.depth.some(({ points }) => points.some(({ ready }) => ready === null)) ||
     queueLanes.some(({ leaders }) => leaders.some(({ view }) => view?.length === 0));
@@ -114,7 +115,7 @@ function legend(scene: Scene): Html {
         >published, and fate decided
       </li>`
     }
-    ${phasesOf(scene).map(({ label }) => html`<li class="phase">${words.in(label.replace(' …', ''))} begins</li>`)}
+    ${phasesOf(scene).map(({ name }) => html`<li class="phase">${words.in(name)} begins</li>`)}
   </ul>`;
 }
 

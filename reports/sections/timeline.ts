@@ -24,7 +24,7 @@ export function eventsSection(report: RunReport, links: Links): Html {
     }
     <div class="scroll">
       <table class="events">
-        ${tableHead('#time', 'event', 'where', 'detail')}
+        ${tableHead({ numbers: 'time' }, 'event', 'where', 'detail')}
         <tbody>
           ${shown.map((event) => eventRow(event, links))}
         </tbody>

@@ -9,6 +9,18 @@ import { type Html, html } from '../page/markup.ts';
 import { prose } from '../page/prose.ts';
 import { cellLabel, seconds } from './label.ts';
 
+const COLUMNS = [
+  { numbers: 'seed' },
+  'configuration',
+  'outcome',
+  'expectations',
+  { numbers: 'confirmed lost' },
+  { numbers: 'others lost' },
+  { numbers: 'twice' },
+  { numbers: 'no confirm' },
+  { numbers: 'no delivery' },
+];
+
 const VERDICTS = { passed: '✓ held', failed: '✗ failed', unknown: '? not decided' } as const;
 
 function outcomeCell(kind: HeadlineKind): Html {
@@ -29,7 +41,7 @@ export function worstSection({ worst, cells }: SweepReport): Html {
       worst.length > 0 &&
       html`<div class="scroll">
         <table class="overview stacks">
-          ${tableHead('#seed', 'configuration', 'outcome', 'expectations', '#confirmed lost', '#others lost', '#twice', '#no confirm', '#no delivery')}
+          ${tableHead(...COLUMNS)}
           <tbody>
             ${worst.map((run) => worstRows(run, cells.length > 1 ? cellLabel(cells[run.cell]!, run.cell) : 'the only one'))}
           </tbody>

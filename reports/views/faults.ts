@@ -15,7 +15,6 @@ const NAMED_LINES_MAX = 5;
 const LABEL_CHARACTERS_MAX = 64;
 
 interface FaultBar extends Box {
-  /** The fault with its true end, even if the axis ends earlier. */
   readonly fault: FaultSpan;
   readonly label: string;
   /** The pixel at which the name is anchored. Near the right edge the name grows to the left. */
@@ -23,7 +22,7 @@ interface FaultBar extends Box {
   readonly leansLeft: boolean;
 }
 
-/** The chart of faults and pins. It always exists, since it carries the time axis. */
+/** The chart of faults and pins. Every report has this chart, since it carries the time axis. */
 export function faultsView(scene: Scene): View {
   const { bars, lines } = packFaults(scene);
   const pinTop = lines * LINE_HEIGHT + 2;
@@ -73,8 +72,7 @@ export interface FaultPlace {
 
 export function faultPlaces(scene: Scene): readonly FaultPlace[] {
   return packFaults(scene).bars.flatMap(({ fault: { line, fromUs, toUs }, y, y2 }) => {
-    const endUs = Math.min(toUs, scene.endUs);
-    return line === null ? [] : [{ line, fromUs, toUs: endUs, topPx: AXIS_HEIGHT + y, heightPx: y2 - y }];
+    return line === null ? [] : [{ line, fromUs, toUs, topPx: AXIS_HEIGHT + y, heightPx: y2 - y }];
   });
 }
 
@@ -93,26 +91,21 @@ function packFaults(scene: Scene): { readonly bars: readonly FaultBar[]; readonl
       // A name that is longer than its bar stands behind the bar, where no edge crosses it.
       const isBehind = endPx > startPx && endPx - startPx < widthPx && endPx + widthPx <= PLOT_WIDTH;
       const leftPx = leansLeft ? Math.min(startPx, PLOT_WIDTH - widthPx) : startPx;
-      const rightPx = leansLeft
-        ? PLOT_WIDTH
-        : isBehind
-          ? endPx + widthPx
-          : Math.max(endPx, startPx + widthPx);
+      const labelX = isBehind ? endPx : startPx;
+      const rightPx = leansLeft ? PLOT_WIDTH : Math.max(endPx, labelX + widthPx);
       let line = freeFrom.findIndex((free) => free <= leftPx);
       const full = line === -1 && freeFrom.length >= NAMED_LINES_MAX;
       if (line === -1) line = full ? NAMED_LINES_MAX : freeFrom.length;
       freeFrom[line] = full ? Infinity : rightPx + 4;
       const y = line * LINE_HEIGHT + 3;
       return {
-        fault:
-          scene.whole.faults.find((each) => each.label === fault.label && each.fromUs === fault.fromUs) ??
-          fault,
+        fault,
         x,
         x2: endPx,
         y,
         y2: y + LINE_HEIGHT - 5,
         label: full ? '' : label,
-        labelX: leansLeft ? PLOT_WIDTH : isBehind ? endPx : startPx,
+        labelX: leansLeft ? PLOT_WIDTH : labelX,
         leansLeft,
       };
     });

@@ -27,8 +27,7 @@ const DRAIN_SHARE_MAX = 0.15;
 /** The data of a run between `fromUs` and `endUs`. */
 export interface Scene extends ChartData {
   readonly fromUs: number;
-  /** The data of the whole run, in which spans have their true ends. */
-  readonly whole: ChartData;
+
   readonly pins: readonly Pin[];
   /** True if the drain continues after the end of the axis. */
   readonly drainGoesOn?: boolean;
@@ -102,7 +101,7 @@ export function sceneOf(data: ChartData, fromUs: number, endUs: number): Scene {
       .map((span) => ({ ...span, fromUs: Math.max(span.fromUs, fromUs), toUs: Math.min(span.toUs, endUs) }));
   return {
     ...data,
-    whole: data,
+
     fromUs,
     endUs,
     settleFromUs: phase(data.settleFromUs),
@@ -152,7 +151,8 @@ function linesWithin<P extends Point>(
   const inside = points.filter(({ timeUs }) => timeUs >= fromUs && timeUs <= endUs);
   const crossing = (us: number): readonly P[] => {
     const after = points.findIndex(({ timeUs }) => timeUs > us);
-    const [left, right] = [points[after - 1], points[after]];
+    const left = points[after - 1];
+    const right = points[after];
     if (left === undefined || right === undefined || left.timeUs === us) return [];
     return right.timeUs - left.timeUs > gapUs ? [] : [between(left, right, us)];
   };

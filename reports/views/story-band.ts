@@ -94,11 +94,10 @@ function pinFor(first: number, last: number, fromPx: number, toPx: number, layou
 /** The names of phases; `heightPx` is the height of the row. */
 export function phaseNames(scene: Scene, heightPx: number): string {
   const pins = pinsOf(scene, WIDE);
-  const names = phasesOf(scene).map(({ atUs, label }) => ({
-    x: besidePins(pixelOf(scene, atUs), widthOf(label), pins) + GAP,
-    y: heightPx - 8,
-    text: label,
-  }));
+  const names = phasesOf(scene).map(({ name, atUs, goesOn }) => {
+    const text = goesOn ? `${name} …` : name;
+    return { x: besidePins(pixelOf(scene, atUs), widthOf(text), pins) + GAP, y: heightPx - 8, text };
+  });
   return texts(names, { fill: colour('muted'), 'font-size': '10.5px', 'font-style': 'italic' });
 }
 

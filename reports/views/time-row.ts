@@ -81,11 +81,16 @@ export function ticksOf(scene: Scene): readonly number[] {
 
 /** The label of a moment: seconds, and minutes from ten minutes on, with as many decimals as the lines need. */
 function tickLabel(scene: Scene, seconds: number): string {
-  const step = tickStepOf(scene);
-  const decimals = step >= 1 ? 0 : step >= 0.1 ? 1 : step >= 0.01 ? 2 : 3;
+  const decimals = decimalsFor(tickStepOf(scene));
   if (scene.endUs < 600_000_000) return `${seconds.toFixed(decimals)} s`;
   const width = decimals === 0 ? 2 : decimals + 3;
   return `${Math.floor(seconds / 60)}:${(seconds % 60).toFixed(decimals).padStart(width, '0')}`;
+}
+
+function decimalsFor(stepSeconds: number): number {
+  if (stepSeconds >= 1) return 0;
+  if (stepSeconds >= 0.1) return 1;
+  return stepSeconds >= 0.01 ? 2 : 3;
 }
 
 /** The last span that covers the moment, since later spans are drawn over earlier ones. */
@@ -126,11 +131,20 @@ export function laneMarks(scene: Scene, spans: readonly LaneSpan[]): string {
   return rects(boxes, { stroke: colour('surface'), 'stroke-width': 1 }) + texts(words);
 }
 
-export function phasesOf(scene: Scene): readonly { readonly atUs: number; readonly label: string }[] {
-  return [
-    { atUs: scene.settleFromUs, label: 'settle' },
-    { atUs: scene.drainFromUs, label: scene.drainGoesOn === true ? 'drain …' : 'drain' },
-  ].flatMap(({ atUs, label }) => (atUs === null ? [] : [{ atUs, label }]));
+/** A phase of the run that begins within the scene. */
+interface Phase {
+  readonly name: 'settle' | 'drain';
+  readonly atUs: number;
+  /** True if the axis leaves out the rest of the phase. */
+  readonly goesOn: boolean;
+}
+
+export function phasesOf(scene: Scene): readonly Phase[] {
+  const { settleFromUs, drainFromUs, drainGoesOn = false } = scene;
+  const phases: Phase[] = [];
+  if (settleFromUs !== null) phases.push({ name: 'settle', atUs: settleFromUs, goesOn: false });
+  if (drainFromUs !== null) phases.push({ name: 'drain', atUs: drainFromUs, goesOn: drainGoesOn });
+  return phases;
 }
 
 /** The marks behind every row: shaded faults over the full height, and lines where the phases of the run begin. */

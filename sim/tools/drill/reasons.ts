@@ -1,4 +1,5 @@
 /** Says why an application stayed deaf: the last word of the broker, and what the application did not do then. */
+import { CLOSED_BY_APPLICATION } from '../serve/gateway/gateway.ts';
 import type { Told } from '../serve/live/live-state.ts';
 
 export type DeafBecause =
@@ -75,8 +76,6 @@ export function reasonFor(state: DeafState): Reason {
         : { because: 'not-connected', sentence: `connection lost${errorOf(first)}, and no new one` };
   }
 }
-
-const CLOSED_BY_APPLICATION = 'the application closed its socket';
 
 const ANSWERS: readonly Told['event'][] = ['connection_opened', 'consumer_started'];
 /** The events after which an application has to do something. */

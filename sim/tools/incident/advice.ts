@@ -20,9 +20,8 @@ const reasons: Readonly<Partial<Record<FaultKind, string>>> = {
 };
 
 /** The reason of a fault in sentences; empty if its name says enough. */
-export function reasonOf({ kind, because, instead }: Fault): string {
-  if (kind === 'stop')
-    return because.includes('SIGTERM') ? 'Systemd, Kubernetes or an operator sent SIGTERM.' : '';
+export function reasonOf({ kind, bySignal, instead }: Fault): string {
+  if (kind === 'stop') return bySignal ? 'Systemd, Kubernetes or an operator sent SIGTERM.' : '';
   if (instead === 'freeze')
     return 'The network between them lost their packets, or one of them stood still: the missing log tells.';
   return reasons[kind] ?? '';
@@ -38,7 +37,8 @@ export function adviceOf(incident: Incident, logs: Logs, outages: readonly Outag
   const sides = sidesOf(stillSplit(logs.events).filter(({ sinceMs }) => sinceMs >= incident.fromMs));
   const open = (kind: FaultKind): readonly string[] =>
     faults.flatMap((fault) => (fault.kind === kind && fault.untilMs === null ? [short(fault.node)] : []));
-  const [memory, disk] = [open('fill_memory'), open('fill_disk')];
+  const memory = open('fill_memory');
+  const disk = open('fill_disk');
   return [
     ...(down.length > 0 ? [`Start ${list(down)}.`] : []),
     ...(sides.length > 1 ? [joinText(sides, short)] : []),

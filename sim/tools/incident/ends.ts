@@ -103,6 +103,7 @@ function stopOf({ node, kind, endMs, bySignal }: Outage): Fault {
     atMs: bySignal ? endMs : endMs - toolMs,
     earliestMs: bySignal ? endMs - 1_000 : endMs - slowToolMs,
     latestMs: endMs,
+    bySignal,
     because: bySignal
       ? 'it was told to end (SIGTERM): by systemd, Kubernetes or an operator'
       : 'it was asked to stop, and stopped in order',

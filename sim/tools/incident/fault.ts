@@ -24,26 +24,28 @@ export type FaultKind =
 export interface Link {
   /** Two nodes; of a cut in one direction: the sender first. */
   readonly pair: readonly [string, string];
-  /** The moment at which they were connected again; null if the logs end before. */
+  /** The moment at which the nodes were connected again; null if the logs end before. */
   readonly backMs: number | null;
 }
 
 export interface Fault {
   readonly kind: FaultKind;
-  /** The node that it happened to; of a forgotten member: the node that forgot it. Empty for faults of links. */
+  /** The node of the fault; for a forgotten member: the node that forgot the member. Empty for faults of links. */
   readonly node: string;
-  /** The moment that is taken for its beginning, between `earliestMs` and `latestMs`. */
+  /** The assumed beginning of the fault, between `earliestMs` and `latestMs`. */
   readonly atMs: number;
   readonly earliestMs: number;
   readonly latestMs: number;
-  /** The moment at which it ended; null if it was over at once, or lasts to the end of the logs. */
+  /** The end of the fault; null if the fault was over at once, or lasts to the end of the logs. */
   readonly untilMs: number | null;
   /** The sides that lost each other in a partition. */
   readonly groups: readonly (readonly string[])[];
   readonly links: readonly Link[];
   /** The forgotten member, the queue whose process crashed, or the version that was started after an upgrade. */
   readonly what: string;
-  /** Why the logs tell this. */
+  /** True for a stop that began with SIGTERM. */
+  readonly bySignal: boolean;
+  /** The evidence for the fault in the logs, as a clause. */
   readonly because: string;
   /** Other faults that would have left the same lines, as a clause; empty if there are none. */
   readonly or: string;
@@ -53,7 +55,7 @@ export interface Fault {
 
 type Known = Pick<Fault, 'kind' | 'atMs' | 'because'> & Partial<Fault>;
 
-/** Makes a fault from what is known about it. */
+/** Makes a fault from its known fields. */
 export function faultOf(known: Known): Fault {
   const { atMs } = known;
   return {
@@ -64,6 +66,7 @@ export function faultOf(known: Known): Fault {
     groups: [],
     links: [],
     what: '',
+    bySignal: false,
     or: '',
     instead: null,
     ...known,

@@ -1,6 +1,7 @@
-/** The timeline of an incident in words: the faults, and what came of them according to the logs. */
+/** The timeline of an incident in words: the faults, and their effects according to the logs. */
 import type { Logs, TimedEvent } from '../../logs/log-book.ts';
-import { few, list } from '../../ledger/words/phrases.ts';
+import { few, list, QUEUES_TOLD_MAX, verb } from '../../ledger/words/phrases.ts';
+import type { Fault, FaultKind } from './fault.ts';
 import { endWords, faultWords } from './fault-words.ts';
 import type { Incident } from './incidents.ts';
 import { shortNodeNames } from './node-names.ts';
@@ -10,7 +11,7 @@ export interface TimelineRow {
   readonly atMs: number;
   /** How far the time may be off, in milliseconds. */
   readonly giveMs: number;
-  /** True for a cause. False for what followed, as the nodes themselves noted it. */
+  /** True for a fault. False for an effect that the nodes have logged. */
   readonly isFault: boolean;
   readonly text: string;
 }
@@ -19,65 +20,141 @@ export interface TimelineRow {
 const togetherMs = 3_000;
 const marginMs = 2_000;
 
+type Short = (name: string) => string;
+
+/** A row with the kind and the names of its event. Rows with the same key tell the same event again. */
+interface Entry {
+  readonly key: string;
+  readonly row: TimelineRow;
+}
+
+const CUTS: readonly FaultKind[] = ['partition', 'cut', 'cut_one_way'];
+const SHORTAGES: readonly FaultKind[] = ['fill_memory', 'fill_disk'];
+
 export function timelineOf(incident: Incident, logs: Logs): readonly TimelineRow[] {
   const short = shortNodeNames(logs.members);
-  const rows: TimelineRow[] = [];
-  for (const fault of incident.faults) {
-    const { atMs, earliestMs, latestMs, untilMs } = fault;
-    const giveMs = Math.max(latestMs - atMs, atMs - earliestMs);
-    rows.push({ atMs, giveMs, isFault: true, text: faultWords(fault, short) });
-    const end = untilMs === null ? null : endWords(fault, short);
-    if (end !== null && untilMs !== null) rows.push({ atMs: untilMs, giveMs: 0, isFault: true, text: end });
-  }
   const during = logs.events.filter(
     ({ atMs }) => atMs >= incident.fromMs - marginMs && atMs <= incident.toMs + marginMs,
   );
-  const follows = (atMs: number, text: string): void =>
-    void rows.push({ atMs, giveMs: 0, isFault: false, text });
-  for (const [atMs, events] of groupsOf(during, 'node_paused'))
-    follows(
+  const entries = [
+    ...incident.faults.flatMap((fault) => ofFault(fault, short)),
+    ...ofPartitionHandling(during, short),
+    ...takeovers(during, short),
+    ...ofQueues(during, incident),
+    ...ofBoots(during, incident, logs.members.length, short),
+    ...ofLastingSplit(incident, logs, short),
+  ];
+  return withoutRepeats(entries.toSorted((a, b) => a.row.atMs - b.row.atMs));
+}
+
+/** The beginning of a fault, and its end if the end has words of its own. */
+function ofFault(fault: Fault, short: Short): readonly Entry[] {
+  const { kind, node, what, groups, links, atMs, earliestMs, latestMs, untilMs } = fault;
+  const giveMs = Math.max(latestMs - atMs, atMs - earliestMs);
+  const sides = kind === 'partition' ? groups : links.map(({ pair }) => pair);
+  const beginning = {
+    key: JSON.stringify(['fault', kind, node, what, sides]),
+    row: { atMs, giveMs, isFault: true, text: faultWords(fault, short) },
+  };
+  const text = endWords(fault, short);
+  if (untilMs === null || text === null) return [beginning];
+  return [beginning, { key: keyOfEnd(fault), row: { atMs: untilMs, giveMs: 0, isFault: true, text } }];
+}
+
+/** All cuts end in the same way, and so do all shortages of one node. */
+function keyOfEnd({ kind, node }: Fault): string {
+  if (CUTS.includes(kind)) return JSON.stringify(['end', 'cut']);
+  return JSON.stringify(['end', SHORTAGES.includes(kind) ? 'shortage' : kind, node]);
+}
+
+/** An effect of the faults. `about` has the kind of the effect and its names. */
+function effect(atMs: number, about: readonly unknown[], text: string): Entry {
+  return { key: JSON.stringify(about), row: { atMs, giveMs: 0, isFault: false, text } };
+}
+
+/** Queues in a key. A row has only the number of many queues, so only their number tells such rows apart. */
+function namesOrNumber(queues: readonly string[]): readonly string[] | number {
+  return queues.length > QUEUES_TOLD_MAX ? queues.length : queues;
+}
+
+function ofPartitionHandling(during: readonly TimedEvent[], short: Short): readonly Entry[] {
+  const pauses = groupsOf(during, 'node_paused').map(([atMs, events]) => {
+    const nodes = nodesOf(events).map(short);
+    return effect(
       atMs,
-      `${list(nodesOf(events).map(short))} ${nodesOf(events).length === 1 ? 'pauses' : 'pause'}: too few others in sight`,
+      ['paused', nodes],
+      `${list(nodes)} ${verb(nodes, 'pauses', 'pause')}: too few others in sight`,
     );
-  for (const { atMs, peer = '', losers = [] } of during.filter(({ event }) => event === 'autoheal_winner'))
-    follows(
+  });
+  const decisions = during
+    .filter(({ event }) => event === 'autoheal_winner')
+    .map(({ atMs, peer = '', losers = [] }) => {
+      const restart = `${list(losers.map(short))} ${verb(losers, 'restarts', 'restart')}`;
+      return effect(atMs, ['autoheal', peer, losers], `autoheal: ${short(peer)} wins, ${restart}`);
+    });
+  return [...pauses, ...decisions];
+}
+
+/** Queues that went down, and queues whose processes crashed without a fault that tells it already. */
+function ofQueues(during: readonly TimedEvent[], { faults }: Incident): readonly Entry[] {
+  const outages = groupsOf(during, 'queue_down').map(([atMs, events]) => {
+    const queues = queuesOf(events);
+    const text = `${few(queues, 'queues')} ${verb(queues, 'goes', 'go')} down: no mirror was synchronised`;
+    return effect(atMs, ['down', namesOrNumber(queues)], text);
+  });
+  if (faults.some(({ kind }) => kind === 'crash_queue')) return outages;
+  const crashes = groupsOf(during, 'queue_crashed').map(([atMs, events]) => {
+    const queues = queuesOf(events);
+    const text = `the processes of ${few(queues, 'queues')} crash and start anew`;
+    return effect(atMs, ['crashed', namesOrNumber(queues)], text);
+  });
+  return [...outages, ...crashes];
+}
+
+function ofBoots(
+  during: readonly TimedEvent[],
+  { fromMs }: Incident,
+  members: number,
+  short: Short,
+): readonly Entry[] {
+  const waits = groupsOf(during, 'waiting_for_tables').map(([atMs, events]) => {
+    const nodes = nodesOf(events).map(short);
+    return effect(
       atMs,
-      `autoheal: ${short(peer)} wins, ${list(losers.map(short))} ${losers.length === 1 ? 'restarts' : 'restart'}`,
+      ['waiting', nodes],
+      `${list(nodes)} waits for the metadata of nodes that stopped later`,
     );
-  rows.push(...takeovers(during, short));
-  for (const [atMs, events] of groupsOf(during, 'queue_down'))
-    follows(
-      atMs,
-      `${few(queuesOf(events), 'queues')} ${queuesOf(events).length === 1 ? 'goes' : 'go'} down: no mirror was synchronised`,
-    );
-  const crashes = incident.faults.some(({ kind }) => kind === 'crash_queue') ? [] : during;
-  for (const [atMs, events] of groupsOf(crashes, 'queue_crashed'))
-    follows(atMs, `the processes of ${few(queuesOf(events), 'queues')} crash and start anew`);
-  for (const [atMs, events] of groupsOf(during, 'waiting_for_tables'))
-    follows(atMs, `${list(nodesOf(events).map(short))} waits for the metadata of nodes that stopped later`);
-  const afterwards = during.filter(({ atMs }) => atMs > incident.fromMs);
-  for (const [atMs, events] of groupsOf(afterwards, 'node_started'))
-    follows(atMs, servingWords(nodesOf(events).map(short), logs.members.length));
+  });
+  const afterwards = during.filter(({ atMs }) => atMs > fromMs);
+  const starts = groupsOf(afterwards, 'node_started').map(([atMs, events]) => {
+    const nodes = nodesOf(events).map(short);
+    if (nodes.length === members && members > 2)
+      return effect(atMs, ['all_started'], `all ${members} nodes serve again`);
+    return effect(atMs, ['started', nodes], `${list(nodes)} ${verb(nodes, 'serves', 'serve')} again`);
+  });
+  return [...waits, ...starts];
+}
+
+function ofLastingSplit({ fromMs, toMs }: Incident, logs: Logs, short: Short): readonly Entry[] {
   const splits = stillSplit(logs.events).filter(
-    ({ sinceMs }) => sinceMs >= incident.fromMs && sinceMs <= incident.toMs + marginMs,
+    ({ sinceMs }) => sinceMs >= fromMs && sinceMs <= toMs + marginMs,
   );
-  if (splits.length > 0) {
-    const sides = sidesOf(splits).map((side) => side.map(short).join(' '));
-    follows(splits.at(-1)!.sinceMs, `${sides.join(' | ')} have different metadata from now on`);
-  }
-  return withoutRepeats(rows.toSorted((a, b) => a.atMs - b.atMs));
+  if (splits.length === 0) return [];
+  const sides = sidesOf(splits).map((side) => side.map(short).join(' '));
+  return [
+    effect(splits.at(-1)!.sinceMs, ['split'], `${sides.join(' | ')} have different metadata from now on`),
+  ];
 }
 
 /** An event that comes again and again, such as the decision of an autoheal that never ends, is told once. */
-function withoutRepeats(rows: readonly TimelineRow[]): readonly TimelineRow[] {
-  const told: { readonly row: TimelineRow; lastMs: number; times: number }[] = [];
-  for (const row of rows) {
+function withoutRepeats(entries: readonly Entry[]): readonly TimelineRow[] {
+  const told: (Entry & { lastMs: number; times: number })[] = [];
+  for (const { key, row } of entries) {
     const last = told.at(-1);
-    if (last?.row.text !== row.text) told.push({ row, lastMs: row.atMs, times: 1 });
-    else {
+    if (last?.key === key) {
       last.lastMs = row.atMs;
       last.times += 1;
-    }
+    } else told.push({ key, row, lastMs: row.atMs, times: 1 });
   }
   return told.map(({ row, lastMs, times }) => {
     const withinS = Math.round((lastMs - row.atMs) / 1_000);
@@ -85,11 +162,6 @@ function withoutRepeats(rows: readonly TimelineRow[]): readonly TimelineRow[] {
       ? row
       : { ...row, text: `${row.text} (${times} times in ${withinS} s)` };
   });
-}
-
-function servingWords(nodes: readonly string[], members: number): string {
-  if (nodes.length === members && members > 2) return `all ${members} nodes serve again`;
-  return `${list(nodes)} ${nodes.length === 1 ? 'serves' : 'serve'} again`;
 }
 
 const nodesOf = (events: readonly TimedEvent[]): readonly string[] => [
@@ -115,7 +187,7 @@ function groupsOf(
 }
 
 /** Nodes that became leaders of queues. In a partition, the old leaders go on beside them. */
-function takeovers(during: readonly TimedEvent[], short: (name: string) => string): readonly TimelineRow[] {
+function takeovers(during: readonly TimedEvent[], short: Short): readonly Entry[] {
   const taken = during.filter(
     ({ event, term = 0 }) => event === 'queue_promoted' || (event === 'leader_elected' && term > 1),
   );
@@ -128,11 +200,10 @@ function takeovers(during: readonly TimedEvent[], short: (name: string) => strin
     else groups.push([event]);
   }
   return [...byNode].flatMap(([node, groups]) =>
-    groups.map((events) => ({
-      atMs: events.at(-1)!.atMs,
-      giveMs: 0,
-      isFault: false,
-      text: `${short(node)} now leads ${few(queuesOf(events), 'queues')}`,
-    })),
+    groups.map((events) => {
+      const queues = queuesOf(events);
+      const text = `${short(node)} now leads ${few(queues, 'queues')}`;
+      return effect(events.at(-1)!.atMs, ['leads', node, namesOrNumber(queues)], text);
+    }),
   );
 }

@@ -291,9 +291,10 @@ export class LiveCluster {
   /** The run with the advice that is known to help against its harm, if the answer has none yet. */
   private withAdvice(run: ScenarioRun): ScenarioRun {
     const { answer } = run.result;
+    if (answer.do_this !== null) return run;
     const told = answerForClients(this.identities.all(), run);
-    const advice = answer.do_this ?? told?.do_this ?? untriedAdvice(this.scenario, run);
-    if (advice === answer.do_this) return run;
+    const advice = told?.do_this ?? untriedAdvice(this.scenario, run);
+    if (advice === null) return run;
     const result = { ...run.result, answer: { ...answer, ...told, do_this: advice } };
     const { report } = run;
     return { ...run, result, report: report && ((replay) => ({ ...report(replay), result })) };

@@ -38,8 +38,6 @@ export function waysOf(calm: Scenario, subject: UpgradeSubject): readonly Way[] 
 }
 
 function waysOfPods(calm: Scenario, subject: UpgradeSubject): readonly Way[] {
-  // Kubernetes decides when the next pod stops, so the other slips are not possible.
-  const possible = /^(?:the mirroring policy|feature flags forgotten|straight to)/;
   const { crossings, statefulSet } = subject;
   const stopsAllFor = crossings.map(({ to }) => to);
   const atOnce: Way = {
@@ -62,7 +60,7 @@ function waysOfPods(calm: Scenario, subject: UpgradeSubject): readonly Way[] {
     podByPod,
     ...withCarefulClients(calm, podByPod),
     ...(statefulSet !== undefined && canStopAll(statefulSet) ? [atOnce] : []),
-    ...slipsOf(subject).filter(({ name }) => possible.test(name)),
+    ...slipsOf(subject),
     ...secondClusterWays(calm, subject),
   ];
 }
@@ -96,6 +94,8 @@ function slipsOf(subject: UpgradeSubject): readonly Way[] {
   const { crossings, cluster, order } = subject;
   const series = crossings.map(({ to }) => to);
   const last = series.at(-1)!;
+  // Kubernetes decides when and how the next pod stops, so some slips are not possible with pods.
+  const unlessPods = (way: Way): readonly Way[] => (subject.statefulSet === undefined ? [way] : []);
   const slip = (name: string, instead: string, changes: Partial<UpgradeOptions>): Way => ({
     kind: 'slip',
     name,
@@ -108,18 +108,20 @@ function slipsOf(subject: UpgradeSubject): readonly Way[] {
     ...(crossings.some((crossing) => losesMirrors(crossing, cluster))
       ? [slip('the mirroring policy is left over', 'Take mirroring out first.', { removesMirrors: false })]
       : []),
-    slip('feature flags right after the last node', 'Wait 30 s.', { flagsUs: 0 }),
+    ...unlessPods(slip('feature flags right after the last node', 'Wait 30 s.', { flagsUs: 0 })),
     ...(series.length > 1
       ? [slip('feature flags forgotten', 'Enable them after each series.', { flagsUs: null })]
       : []),
     ...(order.length > 2
-      ? [slip('a node forgotten on the way', 'Upgrade each node.', { forgets: true })]
+      ? unlessPods(slip('a node forgotten on the way', 'Upgrade each node.', { forgets: true }))
       : []),
     ...(order.length > 1
-      ? [slip('the next node too early', 'Wait 30 s between two nodes.', { pauseUs: 0 })]
+      ? unlessPods(slip('the next node too early', 'Wait 30 s between two nodes.', { pauseUs: 0 }))
       : []),
-    slip('nodes not drained', 'Drain each node.', { drains: false }),
-    slip('a node killed instead of stopped', 'Stop nodes with rabbitmqctl stop.', { kills: true }),
+    ...unlessPods(slip('nodes not drained', 'Drain each node.', { drains: false })),
+    ...unlessPods(
+      slip('a node killed instead of stopped', 'Stop nodes with rabbitmqctl stop.', { kills: true }),
+    ),
     ...(series.length > 1
       ? [
           slip(`straight to ${last}`, `Go by way of ${series.slice(0, -1).join(', ')}.`, {

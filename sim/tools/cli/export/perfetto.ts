@@ -49,7 +49,7 @@ export class PerfettoTrace implements Exporter {
       if (inPeriodsAndCounters.has(type)) return;
       const { time: _, record: name, ...fields } = namedRecord(type, timeUs, slots, journal);
       if (type.fields.some((field) => field.type === 'message'))
-        this.step(type, timeUs, String(name), fields, slots);
+        this.step(journal, type, timeUs, String(name), fields, slots);
       else this.events.instant(processOf(fields), 'events', timeUs, String(name), fields);
     });
   }
@@ -61,6 +61,7 @@ export class PerfettoTrace implements Exporter {
   }
 
   private step(
+    journal: Journal,
     type: RecordType,
     timeUs: number,
     name: string,
@@ -69,20 +70,20 @@ export class PerfettoTrace implements Exporter {
   ): void {
     const { workload, queue, node } = fields;
     const message = String(fields['message']);
-    const station = this.stationOf(type, slots);
+    // Each field before the message takes one slot.
+    const at = type.fields.findIndex((field) => field.type === 'message');
+    const publisher = slots[at] ?? 0;
+    const station = this.stationOf(type, publisher * FLOWS_OF_PUBLISHER + (slots[at + 1] ?? 0));
     if (workload !== undefined)
       return this.events.slice(CLIENTS, String(workload), timeUs, `${name} ${message}`, fields, station);
-    const client = message.slice(0, message.lastIndexOf('-'));
+
     // Routing is the work of a channel, although its record names a queue.
     const isQueues = queue !== undefined && type !== messages.routed && type !== messages.deliveryLost;
-    const thread = isQueues ? `queue ${String(queue)}` : `channel of ${client}`;
+    const thread = isQueues ? `queue ${String(queue)}` : `channel of ${journal.text(publisher)}`;
     this.events.slice(nodeProcess(String(node)), thread, timeUs, `${name} ${message}`, fields, station);
   }
 
-  private stationOf(type: RecordType, slots: readonly number[]): Station | null {
-    const at = type.fields.findIndex((field) => field.type === 'message');
-    // Each field before the message takes one slot.
-    const flow = (slots[at] ?? 0) * FLOWS_OF_PUBLISHER + (slots[at + 1] ?? 0);
+  private stationOf(type: RecordType, flow: number): Station | null {
     if (type === messages.published && !this.flows.has(flow)) {
       this.flows.add(flow);
       return { phase: 's', flow };

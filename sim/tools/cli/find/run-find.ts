@@ -164,11 +164,7 @@ export async function conduct<Answer>(
 function optionsOf({ load, seed, budget, maxOutage, duplicates, racks }: FindRequest): readonly string[] {
   const { overrides, allowUnmodelled } = load;
   return [
-    ...(budget.kind === 'clock'
-      ? ['--budget', `${budget.ms / 1_000}s`]
-      : budget.experiments === experimentsUsual
-        ? []
-        : ['--budget', String(budget.experiments)]),
+    ...budgetOption(budget),
     ...(seed === null ? [] : ['--seed', String(seed)]),
     ...(maxOutage === null ? [] : ['--max-outage', `${maxOutage}s`]),
     ...(duplicates ? ['--duplicates'] : []),
@@ -176,6 +172,12 @@ function optionsOf({ load, seed, budget, maxOutage, duplicates, racks }: FindReq
     ...(allowUnmodelled ? ['--allow-unmodelled'] : []),
     ...overrides.flatMap(([key, value]) => ['--set', `${key}=${value}`]),
   ];
+}
+
+/** The option `--budget`; none for the usual budget. */
+function budgetOption(budget: FindRequest['budget']): readonly string[] {
+  if (budget.kind === 'clock') return ['--budget', `${budget.ms / 1_000}s`];
+  return budget.experiments === experimentsUsual ? [] : ['--budget', String(budget.experiments)];
 }
 
 function checkRacks(racks: Racks, { nodes }: Scenario): void {
@@ -210,9 +212,8 @@ function clusterWithLoad({ from, load }: Source): Scenario {
 
 /** Reads a cluster from its own files, without the faults and expectations that `init` guesses. */
 function ofCluster(cluster: Parameters<typeof scenarioOfCluster>[0], load: FindRequest['load']): Scenario {
-  const { text } = scenarioOfCluster(cluster);
-  const own = text.slice(0, text.lastIndexOf('\nchaos:\n'));
-  const [scenario] = loadText(cluster.definitions ?? 'cluster', `${own}\n`, load);
+  const { withoutGuessedFault } = scenarioOfCluster(cluster);
+  const [scenario] = loadText(cluster.definitions ?? 'cluster', `${withoutGuessedFault}\n`, load);
   if (scenario === undefined) throw new Error('a cluster became no scenario');
   return scenario;
 }

@@ -1,10 +1,10 @@
-/** Puts together what the page about an incident shows. */
+/** Collects the data for the page about an incident. */
 import type { IncidentReport, StoryReport } from '../../../ledger/report-data/incident.ts';
 import { capital } from '../../../ledger/words/phrases.ts';
 import { wallClock } from '../../../logs/calendar.ts';
 import type { IncidentAnswer } from '../../incident/answer.ts';
 import { faultWords } from '../../incident/fault-words.ts';
-import type { ToldEvent } from '../../incident/same-story.ts';
+import { byKey, type ToldEvent } from '../../incident/same-story.ts';
 import { wordOf } from '../../incident/summary.ts';
 import { packageVersion } from '../../library/package.ts';
 import { printable } from '../../library/printable.ts';
@@ -45,18 +45,17 @@ export function incidentReport(
 
 function storyOf(again: Replay): StoryReport {
   const { losses, why, remedy, logged, best, fromS, readings } = again;
-  const first = (events: readonly ToldEvent[], text: string): number | null => {
-    const event = events.find((each) => each.text === text);
-    return event === undefined ? null : event.seconds - fromS;
-  };
-  const texts = [...new Set([...logged, ...best.simulated].map(({ text }) => text))];
+  const inLogs = byKey(logged);
+  const inRun = byKey(best.simulated);
+  const secondsOf = (event: ToldEvent | undefined): number | null =>
+    event === undefined ? null : event.seconds - fromS;
   return {
     likeness: `${likenessText(again)}.`,
-    events: texts
-      .map((text) => ({
+    events: [...byKey([...logged, ...best.simulated]).values()]
+      .map(({ key, text }) => ({
         text: printable(text),
-        loggedS: first(logged, text),
-        simulatedS: first(best.simulated, text),
+        loggedS: secondsOf(inLogs.get(key)),
+        simulatedS: secondsOf(inRun.get(key)),
       }))
       .toSorted((a, b) => (a.loggedS ?? a.simulatedS ?? 0) - (b.loggedS ?? b.simulatedS ?? 0)),
     harm: losses === null ? '' : `${lossText(losses)}.`,

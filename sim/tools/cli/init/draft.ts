@@ -15,7 +15,7 @@ export interface Section {
   readonly rows: readonly Row[];
 }
 
-/** File name for the loader. Its messages would use this name, but nobody reads them. */
+/** File name for the loader. The loader's messages have this name, but nobody reads them. */
 const NAME = 'draft';
 
 export class Draft {
@@ -58,7 +58,16 @@ export class Draft {
     }
   }
 
+  /** The text without the lines of `foot`. */
+  get withoutFoot(): string {
+    return `${this.lines().join('\n')}\n`;
+  }
+
   private text(): string {
+    return `${[...this.lines(), ...this.foot].join('\n')}\n`;
+  }
+
+  private lines(): readonly string[] {
     this.rowOfLine = new Map();
     const lines = [...this.head];
     for (const { key, remarks, rows, continuesHead = false } of this.sections) {
@@ -73,7 +82,7 @@ export class Draft {
       }
       lines.push(...refusedLines(shown));
     }
-    return `${[...lines, ...this.foot].join('\n')}\n`;
+    return lines;
   }
 }
 

@@ -53,6 +53,8 @@ export interface Happened {
 
 export interface FirstScenario {
   readonly text: string;
+  /** The text without the guessed fault, the time to settle and the expectations. */
+  readonly withoutGuessedFault: string;
   /** Number of rows that could not be taken over from the files. They stand in the text as comments. */
   readonly leftOut: number;
   /** Problems of settings that RabbitMQ itself refuses, by the keys of the settings. */
@@ -98,7 +100,12 @@ export function firstScenario(request: InitRequest): FirstScenario {
       '--queues PATTERN takes the queues whose names match, and what belongs to them',
     );
   const text = draft.settle();
-  return { text, leftOut: draft.leftOut, invalidSettings: draft.invalidSettings };
+  return {
+    text,
+    withoutGuessedFault: draft.withoutFoot,
+    leftOut: draft.leftOut,
+    invalidSettings: draft.invalidSettings,
+  };
 }
 
 function nodesOf(nodes: readonly string[]): readonly string[] {

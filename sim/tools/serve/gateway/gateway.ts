@@ -62,6 +62,9 @@ import { DEFAULT_LOGIN, loginOf, productOf, serverProperties } from './handshake
 /** The simulated machine on which all real clients run. */
 export const CLIENTS_HOST = 'client-applications';
 
+/** The reason in the record of a lost connection that the application has closed itself. */
+export const CLOSED_BY_APPLICATION = 'the application closed its socket';
+
 /** The part of a real client's socket that its connection uses. */
 export interface ClientSocket {
   /**
@@ -231,7 +234,7 @@ export class GatewayConnection implements TcpOwner {
 
   closedByClient(): void {
     if (this.state === 'over') return;
-    this.noteLoss(0, 'the application closed its socket');
+    this.noteLoss(0, CLOSED_BY_APPLICATION);
     this.leave('end', 'reset');
   }
 

@@ -1,12 +1,13 @@
 /**
- * The script of a live cluster's page. It draws the state that the server sends, and sends steps that are written like
- * rows of `chaos`.
+ * The script of a live cluster's page. The script draws the state that the server sends, and sends steps that are
+ * written like rows of `chaos`.
  */
 import { formatCount } from '../../../../reports/page/format.ts';
 import { partsAt } from '../../../../reports/film/boxes.ts';
 import { type Html, html } from '../../../../reports/page/markup.ts';
 import { tableHead } from '../../../../reports/page/table.ts';
 import { button, byId, element, fill, shape, whenChosen } from '../../../../reports/script/dom.ts';
+import { capital } from '../../../ledger/words/phrases.ts';
 import type { LiveState } from '../live/live-state.ts';
 
 type Step = Readonly<Record<string, unknown>>;
@@ -18,7 +19,9 @@ const PERIOD_MS = 500;
 
 /** The nodes that the menu is about; null if nothing was chosen. */
 let chosen: readonly string[] | null = null;
+/** The nodes and cuts on the map, as JSON. */
 let drawn = '';
+let nodeNames: readonly string[] = [];
 
 void refresh();
 
@@ -102,7 +105,7 @@ function answerOf({ nodes, cuts, queues, messages: { lost }, story }: LiveState)
     return [
       html`<span class="lost">${formatCount(lost)}</span> confirmed messages
         <span class="lost">are lost</span>.`,
-      cause === undefined ? '' : `${cause.text.replace(/^a/, 'A')}.`,
+      cause === undefined ? '' : `${capital(cause.text)}.`,
     ];
   }
   const apart = [...cuts, ...splits(nodes)].map((between) => ({ between, fromUs: 0, toUs: 1 }));
@@ -148,11 +151,12 @@ function table(id: string, heads: readonly string[], rows: readonly (readonly (s
   );
 }
 
-/** Draws the map. It is drawn again only after a change, so that the keyboard focus stays in place. */
+/** Draws the map. The map is drawn again only after a change, so that the keyboard focus stays in place. */
 function drawMap({ nodes, cuts }: LiveState): void {
   const now = JSON.stringify([nodes, cuts]);
   if (now === drawn) return;
   drawn = now;
+  nodeNames = nodes.map(({ name }) => name);
   const places = new Map(
     nodes.map(({ name }, index) => {
       const angle = (2 * Math.PI * index) / nodes.length - Math.PI / 2;
@@ -165,7 +169,8 @@ function drawMap({ nodes, cuts }: LiveState): void {
     isCut(a, b) || apart.some(([from, to]) => from === a && to === b);
   const links = nodes.flatMap(({ name: a }, index) =>
     nodes.slice(index + 1).flatMap(({ name: b }) => {
-      const [[x1, y1], [x2, y2]] = [places.get(a)!, places.get(b)!] as [readonly number[], readonly number[]];
+      const [x1, y1] = places.get(a)!;
+      const [x2, y2] = places.get(b)!;
       const line = { x1, y1, x2, y2 };
       const words = `link ${a} ${b}${isCut(a, b) ? ', cut' : ''}`;
       const hit = shape('line', { ...line, class: 'hit', tabindex: 0, role: 'button', 'aria-label': words });
@@ -224,6 +229,5 @@ function offersForLink(nodes: readonly string[], state: string): readonly Offer[
 }
 
 function others(name: string): readonly string[] {
-  const [nodes] = JSON.parse(drawn) as [LiveState['nodes'], unknown];
-  return nodes.map((node) => node.name).filter((each) => each !== name);
+  return nodeNames.filter((each) => each !== name);
 }
