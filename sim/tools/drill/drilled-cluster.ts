@@ -2,7 +2,7 @@
  * A live cluster with an application: the queues of the application, the messages of the drill, and the state of both.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { nodeStarted } from '../../records/cluster.ts';
+
 import { acked, delivered, published, rejectSent } from '../../records/messages.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import { shownIn } from '../../records/resource-name.ts';
@@ -44,8 +44,7 @@ export class DrilledCluster {
   private readonly settled = new Set<number>();
   /** The last message of others in each queue, by the journal's number for the name of the queue. */
   private readonly lastMessages = new Map<number, BasicMessage>();
-  /** The time of the last start of each node. */
-  private readonly startsUs = new Map<string, number>();
+
   private lastSequence = 0;
   private putting: Promise<number | null> = Promise.resolve(null);
 
@@ -59,7 +58,7 @@ export class DrilledCluster {
     const simulated = new Set(
       cluster.scenario.workloads.flatMap(clientsOf).map(({ name }) => journal.intern(name)),
     );
-    journal.on(nodeStarted, ({ node }) => this.startsUs.set(journal.text(node), cluster.simulation.nowUs));
+
     const settle = (client: number, publisher: number, sequence: number): void => {
       if (publisher === drill && !simulated.has(client)) this.settled.add(sequence);
     };
@@ -109,7 +108,9 @@ export class DrilledCluster {
   }
 
   private isDead({ node, connectedUs }: GatewayConnection): boolean {
-    return this.cluster.portOf(node) !== 'open' || connectedUs < (this.startsUs.get(node) ?? 0);
+    const { experiment, history } = this.cluster.run;
+    const startedUs = experiment.originUs + history.node(node).startedUs;
+    return this.cluster.portOf(node) !== 'open' || connectedUs < startedUs;
   }
 
   private consumers() {

@@ -2,7 +2,7 @@
  * Performs the commands of a runbook one after the other, each when the one before has ended, as an operator does. The
  * result has the time of each command.
  */
-import { faultEnded } from '../../../records/cluster.ts';
+import type { PodHistories } from '../../../history/pod-history.ts';
 import { podState } from '../../../records/pods.ts';
 import { stepByHand } from '../../../scenario/chaos/by-hand.ts';
 import type { ChaosRow } from '../../../scenario/chaos/row.ts';
@@ -38,12 +38,13 @@ export function performRunbook(
   commands: readonly RunbookCommand[],
   { seed, place }: PerformOptions,
 ): readonly Performed[] {
-  const { experiment } = new OpenRun(packageVersion(), scenario, { seed });
+  const { experiment, history } = new OpenRun(packageVersion(), scenario, { seed });
   const { journal } = experiment.simulation;
-  const ended = new Set<number>();
-  const pods = new Pods(scenario);
-  journal.on(faultEnded, ({ fault }) => void ended.add(fault));
-  journal.on(podState, ({ node, state }) => pods.changed(journal.text(node), journal.text(state)));
+  const pods = new Pods(scenario, history.pods);
+  // A pod may be gone and back between two looks at the history, which has only the present state of a pod.
+  journal.on(podState, ({ node, state }) => {
+    if (journal.text(state) === 'gone') pods.hasGone(journal.text(node));
+  });
   const waitFor = (isOver: () => boolean): boolean => {
     const untilUs = experiment.nowUs + patienceUs;
     do if (!experiment.advance(experiment.nowUs + second)) return false;
@@ -71,10 +72,11 @@ export function performRunbook(
     }
     if (task.kind === 'step') {
       const row = rowOf(command, task.step);
-      const step = journal.recordsWritten + 1;
+
       pods.begin(task.step['kubectl'] ?? '');
       experiment.chaos.step(row);
-      isOver = waitFor(() => ended.has(step) && pods.areGone);
+      const step = history.steps.latest;
+      isOver = waitFor(() => step?.untilUs !== Infinity && pods.areGone);
     }
     performed.push({ command, atUs, tookUs: isOver ? experiment.nowUs - atUs : null });
     if (!isOver) break;
@@ -84,27 +86,28 @@ export function performRunbook(
 
 /** The pods that an operator waits for. */
 class Pods {
-  private readonly states: Map<string, string>;
-  /** Pods that a command deletes: it ends when they are gone. */
+  private readonly all: readonly string[];
+  /** Pods that a command deletes. The command ends when these pods are gone. */
   private leaving = new Set<string>();
   /** Pods that an update still has to replace. */
   private old = new Set<string>();
 
-  constructor({ nodes }: Scenario) {
-    this.states = new Map(nodes.map(({ name }) => [name, 'ready']));
+  constructor(
+    { nodes }: Scenario,
+    private readonly histories: PodHistories,
+  ) {
+    this.all = nodes.map(({ name }) => name);
   }
 
   begin(command: string): void {
     const task = readTask(command.split(/\s+/));
     if (!('kind' in task)) return;
-    const all = [...this.states.keys()];
+    const { all } = this;
     if (task.kind === 'delete_pods') this.leaving = new Set(task.pods === 'all' ? all : task.pods);
     if (['restart', 'set_image', 'undo'].includes(task.kind)) this.old = new Set(all);
   }
 
-  changed(pod: string, state: string): void {
-    this.states.set(pod, state);
-    if (state !== 'gone') return;
+  hasGone(pod: string): void {
     this.leaving.delete(pod);
     this.old.delete(pod);
   }
@@ -115,7 +118,10 @@ class Pods {
 
   /** `names`: the pods in question; all pods if there are none. */
   areReady(names: readonly string[]): boolean {
-    const asked = names.length === 0 ? [...this.states.keys()] : names;
-    return asked.every((pod) => this.states.get(pod) === 'ready' && !this.old.has(pod));
+    const asked = names.length === 0 ? this.all : names;
+    const unready = new Set(
+      this.histories.all.filter(({ state }) => state !== 'ready').map(({ name }) => name),
+    );
+    return asked.every((pod) => !unready.has(pod) && !this.old.has(pod));
   }
 }
