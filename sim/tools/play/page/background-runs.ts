@@ -38,6 +38,8 @@ export class BackgroundRuns {
   private readonly tooLate: BackgroundActions['tooLate'];
   private readonly known = new SummaryCache();
   private task: Task | null = null;
+  /** Aborted when the task is stopped or replaced. */
+  private controller = new AbortController();
   private isWorking = false;
   /** The fault on the map, by its place in the file. Null: the first fault that has a length. */
   private mapped: number | null = null;
@@ -55,72 +57,72 @@ export class BackgroundRuns {
     });
     parts.harmStep.addEventListener('change', () => {
       this.mapped = Number(parts.harmStep.value);
-      if (this.task !== null) this.resume({ ...this.task });
+      if (this.task !== null) this.begin(this.task);
     });
   }
 
   stop(): void {
+    this.controller.abort();
     this.task = null;
     this.engine.drop(false);
   }
 
   begin(task: Task): void {
-    this.resume(task);
-  }
-
-  private resume(task: Task): void {
+    this.controller.abort();
+    this.controller = new AbortController();
     this.task = task;
     if (!this.isWorking) void this.work();
   }
 
   private async work(): Promise<void> {
     this.isWorking = true;
-    for (let task = this.task; task !== null; task = this.task === task ? null : this.task)
-      await this.perform(task);
+    while (this.task !== null) {
+      const { signal } = this.controller;
+      await this.perform(this.task, signal);
+      if (!signal.aborted) break;
+    }
     this.isWorking = false;
   }
 
-  /**
-   * Runs a task, beginning with the answers that people need first. Ends early if another task has replaced this one.
-   */
-  private async perform(task: Task): Promise<void> {
+  /** Runs a task, beginning with the answers that people need first. Ends early if `signal` is aborted. */
+  private async perform(task: Task, signal: AbortSignal): Promise<void> {
     const { experiment, ran, knobs, board } = task;
-    const isWanted = (): boolean => this.task === task;
+
     const seeds = Array.from({ length: SEEDS }, (_, nth) => nth + 1);
     if (!seeds.includes(ran.seed)) seeds.splice(-1, 1, ran.seed);
     this.strip.show(seeds, ran.seed);
     this.strip.put(ran.seed, ran.summary);
     const hasMap = this.layMap(task);
     if (ran.summary.gravity !== 'good')
-      await showRemedies(this.parts.why, task, (question) => this.ask(question), isWanted);
+      await showRemedies(this.parts.why, task, (question) => this.ask(question), signal);
     for (const choice of knobs.flatMap(({ choices }) => choices)) {
       if (choice.isPresent) continue;
       const changes = choice.set.map(([path, value]) => [path, JSON.stringify(value)] as const);
       const summary = await this.summary({ ask: 'summary', experiment, changes });
-      if (!isWanted()) return;
+      if (signal.aborted) return;
       board.preview(choice, summary);
     }
     const attempt: Try = async (cell) => {
-      const text = isWanted() ? this.textWith(task, cell) : null;
+      const text = signal.aborted ? null : this.textWith(task, cell);
       if (text === null) return null;
       const summary = await this.summary({
         ask: 'summary',
         experiment: { ...experiment, text },
         changes: [],
       });
-      return isWanted() ? summary : null;
+      return signal.aborted ? null : summary;
     };
     const lateUs = hasMap ? await this.map.findTooLate(attempt) : null;
     if (lateUs !== null) this.tooLate(lateUs);
     for (const seed of seeds) {
-      if (!isWanted()) return;
+      if (signal.aborted) return;
       if (seed === ran.seed) continue;
       const summary = await this.summary({
         ask: 'summary',
         experiment: { ...experiment, seed },
         changes: [],
       });
-      if (summary !== null && isWanted()) this.strip.put(seed, summary);
+      if (summary !== null && !signal.aborted) this.strip.put(seed, summary);
     }
     if (hasMap) await this.map.fillIn(attempt);
   }

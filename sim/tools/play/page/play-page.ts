@@ -89,7 +89,9 @@ class PlayPage {
   private stack: ChartStack | null = null;
   private lastMs = 0;
   private beganMs = 0;
-  private changes = 0;
+  /** Aborted by the next change of the experiment. Work for the present experiment then ends. */
+  private untilChange = new AbortController();
+  private wasChanged = false;
   private changedMs = Number.NEGATIVE_INFINITY;
   private quiet = 0;
   /** The experiment of the address to which Back or Forward has led, until it is shown. */
@@ -152,10 +154,10 @@ class PlayPage {
 
   /** Waits for the remedies, warms up the engine, and then starts the background runs, since all need the processor. */
   private async prepare(shown: ShownRun, { knobs }: DetailsAnswer): Promise<void> {
-    const { changes } = this;
+    const { signal } = this.untilChange;
     await this.remedies;
     await this.warm(shown);
-    if (this.changes !== changes) return;
+    if (signal.aborted) return;
     this.background.begin({ ...shown, knobs, board: this.knobs });
     this.reserve.fill();
   }
@@ -165,13 +167,13 @@ class PlayPage {
    * Afterwards `lastMs` is the true time of a run, and the engine has the run that the next outcome is compared with.
    */
   private async warm({ number, experiment }: NumberedExperiment): Promise<void> {
-    const { changes } = this;
+    const { signal } = this.untilChange;
     // The second run may still take twice its time.
-    while (!this.engine.isHot && this.lastMs < 2 * FLUENT_MS && this.changes === changes) {
+    while (!this.engine.isHot && this.lastMs < 2 * FLUENT_MS && !signal.aborted) {
       const compilingMs = this.engine.isWarm ? 0 : COMPILING_MS;
       const beganMs = performance.now();
       await this.ask({ ask: 'run', number, before: null, experiment });
-      if (this.changes === changes) this.lastMs = Math.max(0, performance.now() - beganMs - compilingMs);
+      if (!signal.aborted) this.lastMs = Math.max(0, performance.now() - beganMs - compilingMs);
     }
   }
 
@@ -272,7 +274,9 @@ class PlayPage {
     const now = performance.now();
     if (now - this.changedMs > REST_MS && this.shown !== null) this.before = this.shown;
     this.changedMs = now;
-    this.changes += 1;
+    this.wasChanged = true;
+    this.untilChange.abort();
+    this.untilChange = new AbortController();
     this.isStale = true;
     this.background.stop();
     this.engine.drop(this.isLong);
@@ -307,20 +311,20 @@ class PlayPage {
    */
   private async settle(): Promise<void> {
     if (this.axis.isDragging && this.isLong) return this.settleLater();
-    const { changes } = this;
+    const { signal } = this.untilChange;
     while (this.isStale || this.running !== null) {
       await this.run();
-      if (this.changes !== changes) return;
+      if (signal.aborted) return;
     }
     const { experiment } = this.editor;
-    if (changes > 0) await this.toAddress(experiment);
+    if (this.wasChanged) await this.toAddress(experiment);
     this.showProblems();
     const { shown } = this;
     if (shown === null) return;
     // The details are drawn even if the text has an error by now: all parts then show the last experiment that could
     // be run.
     const details = await this.ask({ ask: 'details', number: shown.number, experiment: shown.experiment });
-    if (details?.kind !== 'details' || this.changes !== changes) return;
+    if (details?.kind !== 'details' || signal.aborted) return;
     this.showDetails(shown, details);
     if (this.problems.length === 0) void this.prepare(shown, details);
   }
@@ -372,14 +376,14 @@ class PlayPage {
     }
     this.root.classList.remove('running');
     this.running = null;
-    const { shown, changes } = this;
+    const { shown } = this;
     if (shown === null || this.problems.length > 0 || this.isLong || this.axis.isDragging) return;
     if (shown.ran.summary.gravity !== 'good')
       this.remedies = showRemedies(
         this.parts.why,
         shown,
         (question) => this.ask(question),
-        () => this.changes === changes,
+        this.untilChange.signal,
       );
   }
 

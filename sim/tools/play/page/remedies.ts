@@ -2,12 +2,12 @@
 import { element } from '../../../../reports/script/dom.ts';
 import type { Answer, NumberedExperiment, Question } from '../engine/engine.ts';
 
-/** Fills the remedies into `reasons`. Ends early if `isWanted` returns false, or if `ask` returns null. */
+/** Fills the remedies into `reasons`. Ends early if `signal` is aborted, or if `ask` returns null. */
 export async function showRemedies(
   reasons: HTMLElement,
   { number, experiment }: NumberedExperiment,
   ask: (question: Question) => Promise<Answer | null>,
-  isWanted: () => boolean,
+  signal: AbortSignal,
 ): Promise<void> {
   // The remedies are already shown, or a search for them is in progress.
   if (reasons.querySelector('.remedies, [data-tried]') !== null) return;
@@ -15,7 +15,7 @@ export async function showRemedies(
   reasons.querySelector('.say')?.append(trying);
   for (;;) {
     const answer = await ask({ ask: 'remedies', number, experiment });
-    if (!isWanted()) return;
+    if (signal.aborted) return;
     if (answer?.kind !== 'trying' && answer?.kind !== 'remedies') return trying.remove();
     if (answer.reasons !== null) reasons.innerHTML = answer.reasons;
     if (answer.kind === 'remedies') return;
