@@ -121,6 +121,46 @@ function shovelCommands({ topology }: Scenario, uris: readonly string[]): readon
   });
 }
 
+const PLUGINS: Readonly<Record<Bridge, string>> = {
+  federation: 'rabbitmq_federation',
+  shovels: 'rabbitmq_shovel',
+};
+
+/** The command that enables the plugin of the bridge. Pods get the plugin with their manifest. */
+function enabling({ statefulSet }: Scenario, bridge: Bridge): readonly string[] {
+  return statefulSet === undefined ? [`rabbitmq-plugins enable ${PLUGINS[bridge]}`] : [];
+}
+
+function startStep(
+  calm: Scenario,
+  to: string,
+  bridge: Bridge,
+  { uris, news }: Pick<BothClusters, 'uris' | 'news'>,
+): PlannedStep {
+  const { statefulSet: set } = calm;
+  const upstream = JSON.stringify({ uri: uris, 'ack-mode': 'on-confirm' });
+  return {
+    to,
+    title: `Start a second cluster of ${to}, with the same exchanges, queues and bindings`,
+    on: news.join(', '),
+    commands: [
+      ...(set === undefined ? [] : [secondSet(set, to, PLUGINS[bridge])]),
+      'rabbitmqctl export_definitions old.json  # on the old cluster',
+      '# take the policies with ha- keys out, and make mirrored queues quorum queues',
+      'rabbitmqctl import_definitions new.json',
+      ...(bridge === 'federation'
+        ? [
+            ...enabling(calm, bridge),
+            `rabbitmqctl set_parameter federation-upstream old '${upstream}'`,
+            `rabbitmqctl set_policy --apply-to queues --priority -1000 from-old '.*' '{"federation-upstream":"old"}'`,
+          ]
+        : []),
+    ],
+    why: 'The old cluster goes on as it is, until the new one has everything.',
+    trial: [waiting(consumersMoveUs)],
+  };
+}
+
 function stepsOf(
   calm: Scenario,
   to: string,
@@ -129,8 +169,7 @@ function stepsOf(
 ): readonly PlannedStep[] {
   const [first = ''] = news;
   const { statefulSet: set } = calm;
-  const plugin = bridge === 'federation' ? 'rabbitmq_federation' : 'rabbitmq_shovel';
-  const enabling = set === undefined ? [`rabbitmq-plugins enable ${plugin}`] : [];
+
   const isPublisher = ({ kind }: Scenario['workloads'][number]): boolean =>
     kind === 'publish' || kind === 'rpc';
   const names = (wanted: boolean): string =>
@@ -138,29 +177,10 @@ function stepsOf(
       .filter((workload) => isPublisher(workload) === wanted)
       .map(({ name }) => name)
       .join(', ') || 'none';
-  const upstream = JSON.stringify({ uri: uris, 'ack-mode': 'on-confirm' });
+
   const shovels = shovelCommands(calm, uris);
   return [
-    {
-      to,
-      title: `Start a second cluster of ${to}, with the same exchanges, queues and bindings`,
-      on: news.join(', '),
-      commands: [
-        ...(set === undefined ? [] : [secondSet(set, to, plugin)]),
-        'rabbitmqctl export_definitions old.json  # on the old cluster',
-        '# take the policies with ha- keys out, and make mirrored queues quorum queues',
-        'rabbitmqctl import_definitions new.json',
-        ...(bridge === 'federation'
-          ? [
-              ...enabling,
-              `rabbitmqctl set_parameter federation-upstream old '${upstream}'`,
-              `rabbitmqctl set_policy --apply-to queues --priority -1000 from-old '.*' '{"federation-upstream":"old"}'`,
-            ]
-          : []),
-      ],
-      why: 'The old cluster goes on as it is, until the new one has everything.',
-      trial: [waiting(consumersMoveUs)],
-    },
+    startStep(calm, to, bridge, { uris, news }),
     {
       to,
       title: 'Let the consumers connect to the new cluster',
@@ -168,7 +188,7 @@ function stepsOf(
       commands:
         bridge === 'federation'
           ? ['# federation brings them what waits in the old cluster']
-          : [...enabling, ...shovels.map((command) => `rabbitmqctl ${command}`)],
+          : [...enabling(calm, bridge), ...shovels.map((command) => `rabbitmqctl ${command}`)],
       why: 'Consumers come first, so that nothing waits in two places.',
       trial: [
         ...(bridge === 'shovels' ? shovels.map((command) => typed(command, first, 'rabbitmqctl', 0)) : []),

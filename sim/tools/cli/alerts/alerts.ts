@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Scenario } from '../../../scenario/model.ts';
-import { answerOfRules } from '../../alerts/answer.ts';
+import { type AlertsAnswer, answerOfRules } from '../../alerts/answer.ts';
 import { longRun } from '../../alerts/long-run.ts';
 import { nameIn } from '../../alerts/heard.ts';
 import { judgeRules, type Surroundings } from '../../alerts/judge-rules.ts';
@@ -32,14 +32,35 @@ export async function alerts(given: ParsedArguments, context: CommandContext): P
     return ExitCode.held;
   }
   const request = requestOf(given);
-  const promtool = await findPromtool(request.promtool, terminal.environment);
+  const trial = await tryRules(request, context);
+  const again = commandLine(['alerts', ...given.operands, ...optionsOf(request)]);
+  if (request.report !== null) await writePage(request.report, trial.found, request, again);
+  print(trial, request, again, context);
+  if (trial.unevaluatedIn !== null) {
+    terminal.err(withoutPromtoolText(trial.unevaluatedIn));
+    return ExitCode.held;
+  }
+  return trial.found.silent.length > 0 ? ExitCode.failed : ExitCode.held;
+}
+
+interface Trial {
+  readonly found: AlertsAnswer;
+  /** The assumptions about labels and endpoints that the trial had to make. */
+  readonly assumed: string;
+  /** The folder with the files for promtool, if there was no promtool to evaluate them; null otherwise. */
+  readonly unevaluatedIn: string | null;
+}
+
+/** Runs the scenarios, and evaluates the user's rules and the bundled rules on their metrics. */
+async function tryRules(request: AlertsRequest, context: CommandContext): Promise<Trial> {
+  const promtool = await findPromtool(request.promtool, context.terminal.environment);
   const scenarios = scenariosOf(request);
   const own = request.rules.flatMap(({ groups: each }) => each);
   const groups = [...own, ...ruleGroups('silent-harms.yml', goodRulesText())];
   const rules = groups.flatMap((group) => group.rules);
   const ownRules = own.flatMap((group) => group.rules);
   const alertsOf = (some: readonly Rule[]): readonly Rule[] => some.filter(({ kind }) => kind === 'alert');
-  // Only the details have a table of them, and each copy costs as much as its alert.
+  // Only the details have a table of other thresholds, and each copy costs as much as its alert.
   const hasDetails = request.details || request.report !== null;
   const copies = hasDetails ? thresholdCopies(alertsOf(ownRules)) : [];
   const lookup = lookupIn(newestVersion(scenarios));
@@ -69,41 +90,41 @@ export async function alerts(given: ParsedArguments, context: CommandContext): P
     isEvaluated: promtool !== null,
     failing: folder.failing,
   });
-  const again = commandLine(['alerts', ...given.operands, ...optionsOf(request)]);
-  const inputs = [
-    ...request.rules.map(({ file }) => file),
-    ...inputFiles(request.scenarios, request.load.overrides),
-  ];
-  if (request.report !== null) {
-    const { renderAlerts } = await import('../../alerts/page.ts');
-    writeWhole(
-      request.report,
-      renderAlerts(found, {
-        names: request.rules.map(({ file }) => path.basename(file)).join(', '),
-        command: again,
-        rules: goodRulesText(),
-      }),
-      inputs,
-    );
-  }
+  return {
+    found,
+    assumed: assumptions(labels, request.labels, because),
+    unevaluatedIn: promtool === null ? folder.folder : null,
+  };
+}
+
+/** `command` repeats the trial. */
+async function writePage(
+  report: string,
+  found: AlertsAnswer,
+  request: AlertsRequest,
+  command: string,
+): Promise<void> {
+  const { renderAlerts } = await import('../../alerts/page.ts');
+  const ruleFiles = request.rules.map(({ file }) => file);
+  const names = ruleFiles.map((file) => path.basename(file)).join(', ');
+  const inputs = [...ruleFiles, ...inputFiles(request.scenarios, request.load.overrides)];
+  writeWhole(report, renderAlerts(found, { names, command, rules: goodRulesText() }), inputs);
+}
+
+function print(
+  { found, assumed }: Trial,
+  request: AlertsRequest,
+  command: string,
+  { terminal }: CommandContext,
+): void {
   if (request.json) terminal.out(`${JSON.stringify(alertsJson(found))}\n`);
   else if (request.form !== null) {
-    terminal.out(
-      answerDocument(
-        { about: request.rules[0]!.file, answer: found.answer, failures: [], command: again },
-        request.form,
-      ),
-    );
+    const about = request.rules[0]!.file;
+    terminal.out(answerDocument({ about, answer: found.answer, failures: [], command }, request.form));
   } else {
-    const assumed = assumptions(labels, request.labels, because);
     terminal.out(alertsText(found, { page: request.report, assumed }, terminal.paintOut));
     if (request.details) terminal.out(`\n${alertsDetails(found, terminal.paintOut)}`);
   }
-  if (promtool === null) {
-    terminal.err(withoutPromtoolText(folder.folder));
-    return ExitCode.held;
-  }
-  return found.silent.length > 0 ? ExitCode.failed : ExitCode.held;
 }
 
 /** The queues of all runs, and the alerts that fired in any. */

@@ -2,7 +2,7 @@
 import process from 'node:process';
 import { CommandApplication } from '../../drill/command-application.ts';
 import { containerHostFor } from '../../drill/containers.ts';
-import { drillAll, type DrillResult, type FailoverResult } from '../../drill/drill.ts';
+import { drillAll, type DrillOptions, type DrillResult, type FailoverResult } from '../../drill/drill.ts';
 import { NotWorking } from '../../drill/not-working.ts';
 import { RealTime } from '../../drill/on-real-time.ts';
 import { nodeProgramOf } from '../../drill/program/node-program.ts';
@@ -28,7 +28,7 @@ export async function drill(
   { terminal, workers }: CommandContext,
 ): Promise<ExitCode> {
   const request = drillRequestOf(given);
-  const { file, command, poke, message, waitMs, jobs, json, load, balanced } = request;
+  const { file, command, poke, json, load, balanced } = request;
   const files = { file, load, failovers: request.failovers };
   const { scenario, failovers: all } = fit(() => readDrill(files));
   const failovers = chosen(all, request.only);
@@ -39,46 +39,16 @@ export async function drill(
   return withOutputs(async (open) => {
     const junit = open(request.junit, file === null ? [] : [file]);
     const startMs = terminal.nowMs();
-    const seen: Seen = { results: [], application: null };
-    // The applications end with this process.
-    const stopListening = terminal.onInterrupt((signal) => {
-      const seconds = Math.round((terminal.nowMs() - startMs) / 1_000);
-      terminal.err(stoppedText({ ...seen, seconds, asked: failovers.length }, terminal.paintErr));
-      process.exit(signal === 'SIGINT' ? ExitCode.interrupted : ExitCode.terminated);
-    });
-    // A drill takes a minute, so it says at once what it does.
-    const say = (text: string): void => {
-      if (!json) terminal.err(terminal.paintErr('dim', `${text}\n`));
-    };
-    say('Your application starts, first without a failover.');
-    let result: DrillResult;
-    try {
-      const options = {
-        scenario,
-        message,
-        waitMs,
-        jobs,
-        failovers,
-        onCluster: realTime.onCluster,
-        application: () => (seen.application = new CommandApplication(command, poke)),
-        works: () =>
-          say(
-            `It works. Now ${failovers.length === 1 ? 'the failover' : `the ${failovers.length} failovers`}.`,
-          ),
-        done: (one: FailoverResult): void => {
-          seen.results.push(one);
-          if (!json && terminal.errIsTerminal) terminal.err(`${failoverLine(one, terminal.paintErr)}\n`);
-        },
-      };
-      result = await drillAll(options, parts);
-    } catch (error) {
-      if (!(error instanceof NotWorking)) throw error;
-      terminal.err(notWorkingText(error, terminal.paintErr));
-      return ExitCode.wrongUse;
-    } finally {
-      stopListening();
-    }
-    const seconds = Math.round((terminal.nowMs() - startMs) / 1_000);
+    const secondsSoFar = (): number => Math.round((terminal.nowMs() - startMs) / 1_000);
+    const result = await drillAloud(
+      { scenario, failovers, onCluster: realTime.onCluster },
+      parts,
+      request,
+      terminal,
+      secondsSoFar,
+    );
+    if (result === null) return ExitCode.wrongUse;
+    const seconds = secondsSoFar();
     const because = parts?.realTimeBecause ?? null;
     const time = {
       time: parts === undefined || because !== null ? 'real' : 'virtual',
@@ -93,6 +63,49 @@ export async function drill(
     junit?.commit();
     return result.verdict === 'deaf' ? ExitCode.failed : ExitCode.held;
   });
+}
+
+/** Drills the application, and tells the user of each step. Null if the application does not work at all. */
+async function drillAloud(
+  cluster: Pick<DrillOptions, 'scenario' | 'failovers' | 'onCluster'>,
+  parts: ProgramParts | undefined,
+  { command, poke, message, waitMs, jobs, json }: ReturnType<typeof drillRequestOf>,
+  terminal: CommandContext['terminal'],
+  secondsSoFar: () => number,
+): Promise<DrillResult | null> {
+  const asked = cluster.failovers.length;
+  const seen: Seen = { results: [], application: null };
+  // The applications end with this process.
+  const stopListening = terminal.onInterrupt((signal) => {
+    terminal.err(stoppedText({ ...seen, seconds: secondsSoFar(), asked }, terminal.paintErr));
+    process.exit(signal === 'SIGINT' ? ExitCode.interrupted : ExitCode.terminated);
+  });
+  // A drill takes a minute, so it says at once what it does.
+  const say = (text: string): void => {
+    if (!json) terminal.err(terminal.paintErr('dim', `${text}\n`));
+  };
+  const options = {
+    ...cluster,
+    message,
+    waitMs,
+    jobs,
+    application: () => (seen.application = new CommandApplication(command, poke)),
+    works: () => say(`It works. Now ${asked === 1 ? 'the failover' : `the ${asked} failovers`}.`),
+    done: (one: FailoverResult): void => {
+      seen.results.push(one);
+      if (!json && terminal.errIsTerminal) terminal.err(`${failoverLine(one, terminal.paintErr)}\n`);
+    },
+  };
+  say('Your application starts, first without a failover.');
+  try {
+    return await drillAll(options, parts);
+  } catch (error) {
+    if (!(error instanceof NotWorking)) throw error;
+    terminal.err(notWorkingText(error, terminal.paintErr));
+    return null;
+  } finally {
+    stopListening();
+  }
 }
 
 /** Reads a scenario. Throws UsageError if a drill cannot use it. */

@@ -96,8 +96,6 @@ function fullName(node: string): string {
 function definitionsOf({ topology, rabbitmq }: Scenario, { key }: Cluster): unknown {
   const { release } = dialectOf({ rabbitmq });
   const { vhosts, users, permissions, topicPermissions } = topology;
-  const own = <Row extends { readonly cluster?: string }>(rows: readonly Row[]): readonly Row[] =>
-    rows.filter(({ cluster = '' }) => cluster === key);
   return {
     rabbit_version: release,
     rabbitmq_version: release,
@@ -114,34 +112,26 @@ function definitionsOf({ topology, rabbitmq }: Scenario, { key }: Cluster): unkn
     ].map(vhostRow),
     permissions: permissions.map(({ line: _line, ...permission }) => permission),
     topic_permissions: (topicPermissions ?? []).map(({ line: _line, ...permission }) => permission),
-    parameters: [
-      ...own(topology.parameters).map(({ line: _line, cluster: _cluster, ...parameter }) => parameter),
-      // RabbitMQ imports the limits of a virtual host as one of its parameters.
-      ...vhosts.flatMap(({ name, limits }) =>
-        limits === undefined
-          ? []
-          : [{ component: 'vhost-limits', name: 'limits', vhost: name, value: limits }],
-      ),
-      // Operator policies are imported as parameters, too.
-      ...own(topology.operatorPolicies ?? []).map(operatorParameter),
-    ],
+    parameters: parametersOf(topology, key),
     global_parameters: [],
-    policies: own(topology.policies).map(({ name, vhost, pattern, applyTo, priority, definition }) => ({
-      vhost,
-      name,
-      pattern,
-      'apply-to': applyTo,
-      priority,
-      definition: withFullNames(definition),
-    })),
-    queues: own(topology.queues).map(({ name, vhost, durable, autoDelete, arguments: table }) => ({
+    policies: ofCluster(topology.policies, key).map(
+      ({ name, vhost, pattern, applyTo, priority, definition }) => ({
+        vhost,
+        name,
+        pattern,
+        'apply-to': applyTo,
+        priority,
+        definition: withFullNames(definition),
+      }),
+    ),
+    queues: ofCluster(topology.queues, key).map(({ name, vhost, durable, autoDelete, arguments: table }) => ({
       vhost,
       name,
       durable,
       auto_delete: autoDelete,
       arguments: table,
     })),
-    exchanges: own(topology.exchanges)
+    exchanges: ofCluster(topology.exchanges, key)
       .filter(({ name }) => !name.startsWith('amq.'))
       .map(({ name, vhost, type, durable, autoDelete, internal, arguments: table }) => ({
         vhost,
@@ -152,7 +142,7 @@ function definitionsOf({ topology, rabbitmq }: Scenario, { key }: Cluster): unkn
         ...(internal && { internal }),
         arguments: table,
       })),
-    bindings: own(topology.bindings).map(
+    bindings: ofCluster(topology.bindings, key).map(
       ({ source, vhost, destination, destinationType, routingKey, arguments: table }) => ({
         source,
         vhost,
@@ -163,6 +153,28 @@ function definitionsOf({ topology, rabbitmq }: Scenario, { key }: Cluster): unkn
       }),
     ),
   };
+}
+
+function parametersOf(topology: Scenario['topology'], key: string): readonly unknown[] {
+  return [
+    ...ofCluster(topology.parameters, key).map(
+      ({ line: _line, cluster: _cluster, ...parameter }) => parameter,
+    ),
+    // RabbitMQ imports the limits of a virtual host as one of its parameters.
+    ...topology.vhosts.flatMap(({ name, limits }) =>
+      limits === undefined ? [] : [{ component: 'vhost-limits', name: 'limits', vhost: name, value: limits }],
+    ),
+    // Operator policies are imported as parameters, too.
+    ...ofCluster(topology.operatorPolicies ?? [], key).map(operatorParameter),
+  ];
+}
+
+/** The rows that belong to the cluster with this key. */
+function ofCluster<Row extends { readonly cluster?: string }>(
+  rows: readonly Row[],
+  key: string,
+): readonly Row[] {
+  return rows.filter(({ cluster = '' }) => cluster === key);
 }
 
 /** Writes the nodes of `ha-params` with their full names. RabbitMQ accepts no others. */

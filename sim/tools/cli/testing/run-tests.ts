@@ -24,7 +24,7 @@ export interface TestOptions {
 /** Number of stories that get remedies. Reporters show as many stories in full. */
 const STORIES_WITH_REMEDIES = 5;
 
-type FindRemedies = (scenario: Scenario, run: ScenarioRun) => ScenarioRun;
+export type FindRemedies = (scenario: Scenario, run: ScenarioRun) => ScenarioRun;
 
 type GrowingFile = FileReport & { readonly cases: CaseReport[] };
 

@@ -12,11 +12,12 @@ import { runJobs } from '../pool/run-jobs.ts';
 import { Progress } from '../progress.ts';
 import { repeated, writeReport } from '../run-report.ts';
 import { inputFiles, loadFiles } from '../scenario-files.ts';
+import type { Terminal } from '../terminal.ts';
 import { sayLeftOut } from '../text/left-out-text.ts';
 import { Baseline, withBaseline } from './baseline.ts';
 import type { FileReport, RunFigures } from './report.ts';
 import { Reporters } from './reporters.ts';
-import { type TestJob, TestSession } from './run-tests.ts';
+import { type FindRemedies, type TestJob, TestSession } from './run-tests.ts';
 import { type PlannedCase, type PlannedFile, planTests } from './test-plan.ts';
 import type { TestRequest } from './test-request.ts';
 
@@ -37,11 +38,7 @@ export async function testFiles(
   const allInputs = withBaseline(inputs, request.baseline);
   const runs = planned.flatMap(({ cases }) => cases).reduce((sum, { plan }) => sum + plan.seeds, 0);
   const progress = new Progress(terminal, runs, false);
-  const clearing = (stream: 'out' | 'err') => (text: string) => {
-    progress.clear();
-    terminal[stream](text);
-  };
-  const shownOn = { ...terminal, out: clearing('out'), err: clearing('err') };
+  const shownOn = clearingFirst(terminal, progress);
   return withOutputs(async (open) => {
     const reporters = new Reporters(request.reporters, open, allInputs, shownOn);
     const baseline = request.baseline === null ? null : new Baseline(request.baseline, open, inputs, version);
@@ -68,16 +65,7 @@ export async function testFiles(
       here: ({ scenario, seed }) => progress.begin(`${scenario.name}, seed ${seed}`),
     });
     session.skipRest();
-    await session.findRemedies(async () => {
-      const { withRemedies } = await import('../../library/remedies.ts');
-      const simulate = await context.loadEngine();
-      return (scenario, run) => {
-        const { seed } = run.result;
-        const runScenario = (changed: typeof scenario, options: object) =>
-          simulate(changed, { ...options, seed });
-        return withRemedies(scenario, run, { runScenario });
-      };
-    });
+    await session.findRemedies(() => loadRemedySearch(context));
     progress.end();
     const { files: reports, durations } = session;
     durations.totalMs = terminal.nowMs() - beganMs;
@@ -92,6 +80,27 @@ export async function testFiles(
     if (page === null || shown === null) return code;
     return worse(code, await writeShown(page, shown, request, context, say));
   }).finally(() => progress.end());
+}
+
+/** A terminal that clears the line of progress before each output. */
+function clearingFirst(terminal: Terminal, progress: Progress): Terminal {
+  const clearing = (stream: 'out' | 'err') => (text: string) => {
+    progress.clear();
+    terminal[stream](text);
+  };
+  return { ...terminal, out: clearing('out'), err: clearing('err') };
+}
+
+/** Loads the engine and the search for remedies, which most tests do not need. */
+async function loadRemedySearch(context: CommandContext): Promise<FindRemedies> {
+  const { withRemedies } = await import('../../library/remedies.ts');
+  const simulate = await context.loadEngine();
+  return (scenario, run) => {
+    const { seed } = run.result;
+    const runScenario = (changed: typeof scenario, options: object) =>
+      simulate(changed, { ...options, seed });
+    return withRemedies(scenario, run, { runScenario });
+  };
 }
 
 interface CaseRun {

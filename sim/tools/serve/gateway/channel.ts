@@ -1,4 +1,4 @@
-/** A channel of a real client. It also refuses what RabbitMQ refuses and the engine does not. */
+/** A channel of a real client. The channel also makes the checks of RabbitMQ that the engine does not have. */
 import type { BasicMessage, FieldTable } from '../../../broker/amqp/basic-message.ts';
 import { BasicAck, BasicNack, BasicPublish } from '../../../broker/amqp/message-methods.ts';
 import type { ChannelMethodFromClient, ChannelMethodFromServer } from '../../../broker/amqp/methods.ts';
@@ -76,7 +76,7 @@ export class GatewayChannel {
   private isClosing = false;
   /** True after the broker has cancelled a consumer, until the client subscribes again. */
   isCancelled = false;
-  /** The queue that an empty queue name stands for: the last one that was declared. */
+  /** The queue that was declared last. */
   private lastQueue = '';
   /** The last method that has no answer. Errors name it if no method waits for an answer. */
   private lastUnanswered: MethodName = 'basic.publish';
@@ -196,8 +196,15 @@ export class GatewayChannel {
   }
 
   private pass(method: WireMethod): void {
+    const { type } = method;
+    if (type.startsWith('basic.')) this.passBasic(method);
+    else if (type.startsWith('queue.') || type.startsWith('exchange.')) this.passTopology(method);
+    else this.passControl(method);
+  }
+
+  /** Methods for messages and consumers. */
+  private passBasic(method: WireMethod): void {
     const { number: channel, connection } = this;
-    const queueOf = (queue: string): string => (queue === '' ? this.lastQueue : queue);
     switch (method.type) {
       case 'basic.publish':
         if (method.immediate) connection.refuse(540, 'immediate=true', method.type);
@@ -233,43 +240,45 @@ export class GatewayChannel {
         } else connection.refuse(540, `prefetch_size!=0 (${method.prefetchSize})`, method.type);
         return;
       case 'basic.consume':
-        return this.consume({ ...method, channel, queue: queueOf(method.queue) });
+        return this.consume({ ...method, channel, queue: this.queueOf(method.queue) });
       case 'basic.cancel':
         return this.ask({ ...method, channel }, () => this.consumers.delete(method.consumerTag));
       case 'basic.get': {
-        const queue = queueOf(method.queue);
+        const queue = this.queueOf(method.queue);
         return this.ask({ ...method, channel, queue }, (answer) => {
           if (answer.type === 'basic.get-ok')
             this.noteDelivery(answer, { queueId: connection.queueIdOf(queue), noAck: method.noAck });
         });
       }
+      default:
+        this.refuseMethod(method);
+    }
+  }
+
+  /** Methods for queues, exchanges and bindings. */
+  private passTopology(method: WireMethod): void {
+    const channel = this.number;
+    switch (method.type) {
       case 'queue.declare': {
         const name = withoutLineBreaks(method.queue);
-        const queue = method.passive ? queueOf(name) : name;
+        const queue = method.passive ? this.queueOf(name) : name;
         return this.ask({ ...method, channel, queue }, (answer) => {
           if (answer.type === 'queue.declare-ok') this.lastQueue = answer.queue;
         });
       }
       case 'queue.delete':
-        return this.ask({ ...method, channel, queue: queueOf(withoutLineBreaks(method.queue)) });
+        return this.ask({ ...method, channel, queue: this.queueOf(withoutLineBreaks(method.queue)) });
       case 'queue.purge':
-        return this.ask({ ...method, channel, queue: queueOf(method.queue) });
+        return this.ask({ ...method, channel, queue: this.queueOf(method.queue) });
       case 'queue.bind':
       case 'queue.unbind': {
-        const queue = queueOf(withoutLineBreaks(method.queue));
+        const queue = this.queueOf(withoutLineBreaks(method.queue));
         const exchange = withoutLineBreaks(method.exchange);
         // If both names are empty, the queue's name is the routing key, too.
         const routingKey = method.queue === '' && method.routingKey === '' ? queue : method.routingKey;
         return this.ask({ ...method, channel, queue, exchange, routingKey });
       }
-      case 'confirm.select':
-        connection.identity.habits.usesConfirms = true;
-        return this.ask({ ...method, channel }, () => this.publishes.beginConfirms());
-      case 'tx.select':
-        return this.ask({ ...method, channel }, () => this.publishes.beginTransactions());
-      case 'tx.commit':
-      case 'tx.rollback':
-        return this.endTransaction(method.type);
+
       case 'exchange.declare':
       case 'exchange.delete':
         return this.ask({ ...method, channel, exchange: withoutLineBreaks(method.exchange) });
@@ -279,6 +288,23 @@ export class GatewayChannel {
         const destination = withoutLineBreaks(method.destination);
         return this.ask({ ...method, channel, source, destination });
       }
+      default:
+        this.refuseMethod(method);
+    }
+  }
+
+  /** Methods that open and close the channel, or set its mode. */
+  private passControl(method: WireMethod): void {
+    const { number: channel, connection } = this;
+    switch (method.type) {
+      case 'confirm.select':
+        connection.identity.habits.usesConfirms = true;
+        return this.ask({ ...method, channel }, () => this.publishes.beginConfirms());
+      case 'tx.select':
+        return this.ask({ ...method, channel }, () => this.publishes.beginTransactions());
+      case 'tx.commit':
+      case 'tx.rollback':
+        return this.endTransaction(method.type);
       case 'channel.open':
         return this.ask({ ...method, channel });
       case 'channel.flow':
@@ -297,8 +323,17 @@ export class GatewayChannel {
       case 'access.request':
         return this.sayInTurn('access.request-ok', { ticket: 1 });
       default:
-        connection.refuse(503, 'the method is not for a server', method.type);
+        this.refuseMethod(method);
     }
+  }
+
+  private refuseMethod({ type }: WireMethod): void {
+    this.connection.refuse(503, 'the method is not for a server', type);
+  }
+
+  /** An empty name stands for the queue that was declared last. */
+  private queueOf(name: string): string {
+    return name === '' ? this.lastQueue : name;
   }
 
   private consume(request: Request & { readonly type: 'basic.consume' }): void {
