@@ -114,7 +114,8 @@ function headSection(report: SweepReport): Html {
   const drawn = order.length <= HEAPS_MAX ? order : [order[0]!, ...order.slice(1 - HEAPS_MAX)];
   const with_ = (outcome: SweepOutcome): number =>
     cells.reduce((sum, cell) => sum + runsWith(cell, outcome), 0);
-  const [failed, unknown] = [with_('failed'), with_('unknown')];
+  const failed = with_('failed');
+  const unknown = with_('unknown');
   return html`${firstScreen({
       answer,
       alert:

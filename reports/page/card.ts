@@ -50,12 +50,9 @@ function linkTo(id: string): Html | false {
 
 /** The versions of a rule, and how its behaviour is known, in one or two sentences. */
 function sureText(rule: Rule): string {
+  const known = `${KNOWN[rule.confidence]}.`;
   const versions = versionsOf(rule);
-  const since =
-    versions === null
-      ? ''
-      : versions.length === 1
-        ? `RabbitMQ ${versions[0]}. `
-        : `RabbitMQ ${versions[0]} to ${versions.at(-1)}. `;
-  return `${since}${KNOWN[rule.confidence]}.`;
+  if (versions === null) return known;
+  const range = versions.length === 1 ? versions[0] : `${versions[0]} to ${versions.at(-1)}`;
+  return `RabbitMQ ${range}. ${known}`;
 }

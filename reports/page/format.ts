@@ -53,6 +53,11 @@ export function shortenedInside(text: string, charactersMax: number): string {
 }
 
 function trimmed(value: number): string {
-  const digits = value < 10 ? 2 : value < 100 ? 1 : 0;
-  return String(Number(value.toFixed(digits)));
+  return String(Number(value.toFixed(decimalsOf(value))));
+}
+
+/** The number of decimals that gives three digits. */
+function decimalsOf(value: number): number {
+  if (value < 10) return 2;
+  return value < 100 ? 1 : 0;
 }

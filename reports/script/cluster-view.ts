@@ -75,15 +75,7 @@ export class ClusterView {
     const views = this.viewsAt(this.index);
     const disputed = disputedQueues(views);
     const sides = sidesOf(views);
-    const apart = sides.filter(({ isSplit }) => isSplit).length;
-    const word =
-      apart > 1
-        ? `The cluster is split: its nodes believe in ${apart} different ones`
-        : sides.filter(({ running }) => running !== null).length > 1
-          ? 'Each cluster is whole'
-          : [...views.values()].some(({ partitions }) => partitions.length > 0)
-            ? 'The nodes that run are connected, but some are still partitioned from others'
-            : 'All nodes that run believe in one cluster';
+    const word = unityText(sides, views);
     this.state.textContent = `${formatTime(us)}, as it was since ${formatTime(since)} (change ${this.index + 1} of ${rows.length}). ${word}${disputed.size > 0 ? `, and disagree about ${[...disputed].slice(0, 5).join(', ')}` : ''}.`;
     const nameOf = ({ nodes, running, isSplit }: Side, nth: number): string => {
       if (running === null) return 'Not running';
@@ -110,12 +102,16 @@ export class ClusterView {
    */
   get worthALookUs(): number {
     const { rows } = this.data.moments;
-    let [bestUs, mostSides, longestUs] = [0, 0, 0];
+    let bestUs = 0;
+    let mostSides = 0;
+    let longestUs = 0;
     rows.forEach(([timeUs = 0], index) => {
       const apart = sidesOf(this.viewsAt(index)).filter(({ isSplit }) => isSplit).length;
       const lastedUs = (rows[index + 1]?.[0] ?? this.data.endUs) - timeUs;
       if (apart < mostSides || apart === 0 || (apart === mostSides && lastedUs <= longestUs)) return;
-      [bestUs, mostSides, longestUs] = [timeUs, apart, lastedUs];
+      bestUs = timeUs;
+      mostSides = apart;
+      longestUs = lastedUs;
     });
     return bestUs;
   }
@@ -220,4 +216,14 @@ function queueRow(
     <td>${leader ?? 'none'}</td>
     <td>${marks}</td>
   </tr>`;
+}
+
+/** Says whether the nodes agree on their cluster, without a full stop. */
+function unityText(sides: readonly Side[], views: ReadonlyMap<string, NodeView>): string {
+  const apart = sides.filter(({ isSplit }) => isSplit).length;
+  if (apart > 1) return `The cluster is split: its nodes believe in ${apart} different ones`;
+  if (sides.filter(({ running }) => running !== null).length > 1) return 'Each cluster is whole';
+  if ([...views.values()].some(({ partitions }) => partitions.length > 0))
+    return 'The nodes that run are connected, but some are still partitioned from others';
+  return 'All nodes that run believe in one cluster';
 }

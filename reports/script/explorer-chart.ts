@@ -123,7 +123,8 @@ export function drawChart(svg: SVGSVGElement, { frame, window, lanes, momentUs, 
 }
 
 function rankOf({ eventClass }: Mark): number {
-  return eventClass === HARM ? 2 : eventClass === COMMON ? 0 : 1;
+  if (eventClass === HARM) return 2;
+  return eventClass === COMMON ? 0 : 1;
 }
 
 function middleOf({ fromUs, toUs }: Mark, x: (us: number) => number): number {

@@ -91,7 +91,8 @@ export class FilmView {
       const next = stills.find(({ atUs }) => atUs > this.us) ?? stills[0]!;
       return this.pin(next.atUs);
     }
-    const [first, last] = [parts[0]!, parts.at(-1)!];
+    const first = parts[0]!;
+    const last = parts.at(-1)!;
     if (this.us >= last.toUs || this.us < first.fromUs) this.us = first.fromUs;
     this.isPlaying = true;
     this.lastMs = null;

@@ -65,7 +65,8 @@ export function momentFragment(us: number, view: View | null = null): string {
 
 /** A stretch of time in an address, such as `from=12.5&to=17.5`; null if the address has none. */
 function stretchOf({ more }: Place): { readonly fromUs: number; readonly toUs: number } | null {
-  const [from, to] = [numberOf(more.get('from') ?? null), numberOf(more.get('to') ?? null)];
+  const from = numberOf(more.get('from') ?? null);
+  const to = numberOf(more.get('to') ?? null);
   if (from === null || to === null || from >= to) return null;
   return { fromUs: Math.round(from * 1_000_000), toUs: Math.round(to * 1_000_000) };
 }

@@ -77,11 +77,18 @@ function configuration({ configuration }: RunReport): Html {
   </details>`;
 }
 
+/** The class of a line with these expectations and faults; empty if the line has neither. */
+function lineClass(checks: RunReport['expectations'], faults: RunReport['faults']): string {
+  if (checks.some(({ held }) => !held)) return 'failed';
+  if (checks.length > 0) return 'held';
+  return faults.length > 0 ? 'fault' : '';
+}
+
 function sourceLine(report: RunReport, text: string, line: number): Html {
   const checks = report.expectations.filter((check) => check.line === line);
   const faults = report.faults.filter((fault) => fault.line === line);
   const failed = checks.filter((check) => !check.held);
-  const kind = failed.length > 0 ? 'failed' : checks.length > 0 ? 'held' : faults.length > 0 ? 'fault' : '';
+  const kind = lineClass(checks, faults);
   const notes: Content[] = [
     ...failed.map(
       (check) =>

@@ -40,7 +40,8 @@ const HEADING_PX = 20;
 export async function figureHtml(figure: Figure): Promise<Html> {
   const { heading, draw, gutter, description, note, table } = figure;
   const { spec, heightPx } = draw(WIDE);
-  const [wide, narrow] = [await drawSvg(spec), await drawSvg(draw(NARROW).spec)];
+  const wide = await drawSvg(spec);
+  const narrow = await drawSvg(draw(NARROW).spec);
   return html`<figure class="sweep-chart">
     <figcaption>
       <h3>${heading}</h3>

@@ -161,7 +161,10 @@ function stairs(best: readonly Candidate[], x: Axis, y: Axis): readonly Mark[] {
   return best.flatMap((from, nth): readonly Mark[] => {
     const to = best[nth + 1];
     if (to === undefined) return [];
-    const [x1, y1, x2, y2] = [x.at(from.downtime), y.at(from.loss), x.at(to.downtime), y.at(to.loss)];
+    const x1 = x.at(from.downtime);
+    const y1 = y.at(from.loss);
+    const x2 = x.at(to.downtime);
+    const y2 = y.at(to.loss);
     return [rule([x1, y1], [x2, y1], 'accent', 1.5), rule([x2, y1], [x2, y2], 'accent', 1.5)];
   });
 }

@@ -83,7 +83,8 @@ function drawSpread(cells: readonly SweepCell[], name: FigureName, room: Room): 
     const boxPx = Math.max(2, axis.at(upperQuartile) - axis.at(lowerQuartile));
     boxes.push(rect([axis.at(lowerQuartile), y - 6], [boxPx, 12], 'mirror'));
     if (medianInterval !== null) {
-      const [from, to] = [axis.at(medianInterval.from), axis.at(medianInterval.to)];
+      const from = axis.at(medianInterval.from);
+      const to = axis.at(medianInterval.to);
       medians.push(rule([from, y + 9], [to, y + 9], 'accent', 2));
       for (const x of [from, to]) medians.push(rule([x, y + 6.5], [x, y + 11.5], 'accent', 1.5));
     }

@@ -85,7 +85,7 @@ export function chartDataOf(report: RunReport, before: RunReport | null = null):
         kind,
         sentence,
         cause,
-        who: (queues.length > 0 ? queues : clients.length > 0 ? clients : nodesAbout).slice(0, 4).join(', '),
+        who: ([queues, clients].find((names) => names.length > 0) ?? nodesAbout).slice(0, 4).join(', '),
         fromUs: Math.round(from * 1_000_000),
         toUs: until === null ? endUs : Math.round(until * 1_000_000),
       }),

@@ -29,7 +29,8 @@ function depthView(scene: Scene, series: DepthSeries, isFirst: boolean): View {
       x: pixelOf(scene, timeUs),
       y: count === null ? null : scale.at(count),
     }));
-  const [ready, unacked] = [curveOf('ready'), curveOf('unacknowledged')];
+  const ready = curveOf('ready');
+  const unacked = curveOf('unacknowledged');
   return {
     name: 'depth',
     heading: `Depth of ${series.queue}`,

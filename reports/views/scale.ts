@@ -37,8 +37,13 @@ export function latencyScale(heightPx: number, leastMs: number, mostMs: number):
   const [lowest = 1] = decades;
   return {
     at: (ms) => placeOf(log10(ms / lowest) / (decades.length - 1), heightPx),
-    ticks: decades.map((ms) => [ms, ms < 1 ? `${ms * 1000} µs` : ms < 1000 ? `${ms} ms` : `${ms / 1000} s`]),
+    ticks: decades.map((ms) => [ms, decadeText(ms)]),
   };
+}
+
+function decadeText(ms: number): string {
+  if (ms < 1) return `${ms * 1000} µs`;
+  return ms < 1000 ? `${ms} ms` : `${ms / 1000} s`;
 }
 
 function placeOf(share: number, heightPx: number): number {
@@ -56,7 +61,8 @@ function scaleEnd(value: number): number {
 const SUFFIXES = ['', 'k', 'M', 'G', 'T'] as const;
 
 function countWord(count: number): string {
-  let [value, power] = [count, 0];
+  let value = count;
+  let power = 0;
   if (count < 10_000) return String(count);
   for (; value >= 1000 && power < SUFFIXES.length - 1; value /= 1000) power += 1;
   return `${Number(value.toFixed(3))}${SUFFIXES[power]}`;

@@ -4,9 +4,14 @@ import { answerWith } from '../../sim/ledger/answer/answer-with.ts';
 
 test('the copied answer has its three sentences, the lines to copy, and the command', () => {
   const answer = answerWith({
-    ...{ verdict: 'Lost', what_happened: '2 messages are lost.', why: 'rabbit1 was cut off.' },
+    verdict: 'Lost',
+    what_happened: '2 messages are lost.',
+    why: 'rabbit1 was cut off.',
     do_this: {
-      ...{ sentence: 'Set pause_minority.', gain: 'Then nothing is lost.', price: '', command: '' },
+      sentence: 'Set pause_minority.',
+      gain: 'Then nothing is lost.',
+      price: '',
+      command: '',
       lines: [{ place: 'rabbitmq.conf', text: 'cluster_partition_handling = pause_minority' }],
     },
   });

@@ -13,42 +13,39 @@ export function us(seconds: number): number {
 }
 
 export function perSecond(): RatePoint[] {
-  return Array.from({ length: 46 }, (_, second): RatePoint => {
-    const published = second < 1 || second >= 36 ? 0 : second === 1 ? 98 : 100;
-    // Confirms wait for the mirrors behind the cut until the cut is noticed. Then all waiting confirms arrive at
-    // once.
-    const confirmed =
-      second === 8
-        ? 4
-        : second > 8 && second < 13
-          ? 0
-          : second === 13
-            ? 590
-            : second >= 31
-              ? 0
-              : second === 30
-                ? 74
-                : published;
-    const delivered =
-      second === 8
-        ? 60
-        : second > 8 && second < 13
-          ? 0
-          : second === 13
-            ? 340
-            : second > 13 && second < 20
-              ? 50
-              : second === 20 || second === 21
-                ? 512
-                : second === 22
-                  ? 155
-                  : second === 30
-                    ? 43
-                    : second >= 31
-                      ? 0
-                      : published;
-    return { timeUs: second * S, published, confirmed, delivered };
-  });
+  return Array.from({ length: 46 }, (_, second) => ({
+    timeUs: second * S,
+    published: publishedIn(second),
+    confirmed: confirmedIn(second),
+    delivered: deliveredIn(second),
+  }));
+}
+
+function publishedIn(second: number): number {
+  if (second < 1 || second >= 36) return 0;
+  return second === 1 ? 98 : 100;
+}
+
+/** Confirms wait for the mirrors behind the cut until the cut is noticed. Then all waiting confirms arrive at once. */
+function confirmedIn(second: number): number {
+  if (second < 8) return publishedIn(second);
+  if (second === 8) return 4;
+  if (second < 13) return 0;
+  if (second === 13) return 590;
+  if (second < 30) return publishedIn(second);
+  return second === 30 ? 74 : 0;
+}
+
+function deliveredIn(second: number): number {
+  if (second < 8) return publishedIn(second);
+  if (second === 8) return 60;
+  if (second < 13) return 0;
+  if (second === 13) return 340;
+  if (second < 20) return 50;
+  if (second < 22) return 512;
+  if (second === 22) return 155;
+  if (second < 30) return publishedIn(second);
+  return second === 30 ? 43 : 0;
 }
 
 export function depth(): DepthPoint[] {

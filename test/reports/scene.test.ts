@@ -69,7 +69,8 @@ describe('the whole run', () => {
 describe('a part of the run that a reader has chosen', () => {
   test('the curves of a chosen part of the run go from edge to edge', () => {
     const data = chartDataOf(sampleReport());
-    const [fromUs, endUs] = [10_300_000, 12_700_000];
+    const fromUs = 10_300_000;
+    const endUs = 12_700_000;
     const scene = sceneOf(data, fromUs, endUs);
     for (const { points } of scene.depth) {
       expect([points[0]?.timeUs, points.at(-1)?.timeUs]).toEqual([fromUs, endUs]);

@@ -48,7 +48,8 @@ describe('windows of the event explorer', () => {
         fc.nat(1023),
         fc.integer({ min: 1, max: 40 }),
         (one, other, bits, lanes) => {
-          const [fromUs, toUs] = [Math.min(one, other), Math.max(one, other) + 1];
+          const fromUs = Math.min(one, other);
+          const toUs = Math.max(one, other) + 1;
           const passes = Uint8Array.from(index.kinds, (_, kind) => (bits >> (kind % 10)) & 1);
           const laneOf = Int32Array.from(index.kinds, (_, kind) => kind % lanes);
           const window = windowOf(index, fromUs, toUs, passes, laneOf, lanes);

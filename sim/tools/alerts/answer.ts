@@ -145,8 +145,7 @@ function adviceFor(silent: readonly HarmRow[], nameOf: (alert: HeardAlert) => st
 /** Adds that some alerts need another metric. `wrong`: the alerts that can never fire. */
 function withCorrections(advice: Advice | null, wrong: readonly string[]): Advice | null {
   if (wrong.length === 0) return advice;
-  const [them, they] = [few(wrong, 'alerts'), wrong.length === 1 ? 'it' : 'they'];
-  const sentence = `Correct ${them}: ${they} can never fire.`;
+  const sentence = `Correct ${few(wrong, 'alerts')}: ${wrong.length === 1 ? 'it' : 'they'} can never fire.`;
   if (advice === null) return { sentence, gain: '', price: '', lines: [], command: '' };
   return { ...advice, gain: `${advice.gain} ${sentence}` };
 }

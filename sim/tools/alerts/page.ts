@@ -98,7 +98,7 @@ function settingsTable(rows: readonly SettingRow[], alerts: AlertsAnswer['alerts
                 ({ value, isWritten, isAlways, harms, after, falseAlarms }) =>
                   html`<td>
                     ${isWritten ? html`<b>${value}</b>` : value}<br />
-                    ${isAlways ? 'always on' : after === null ? '–' : `${harms} × ${secondsText(after)}`}
+                    ${isAlways ? 'always on' : firingText(harms, after)}
                     ${falseAlarms > 0 && html`<small>${falseAlarms} false</small>`}
                   </td>`,
               )}
@@ -123,4 +123,9 @@ function harmItem({ incident, harm, alerts: heard, others }: HarmRow, alerts: Al
     <p>${heard.length === 0 ? 'No alert.' : `${named(heard)}.`}</p>
     ${others.length > 0 && html`<small>Rules that come along: ${named(others)}.</small>`}
   </li>`;
+}
+
+/** The number of harms for which an alert fires, and its delay. `afterSeconds` is null if the alert never fires. */
+function firingText(harms: number, afterSeconds: number | null): string {
+  return afterSeconds === null ? '–' : `${harms} × ${secondsText(afterSeconds)}`;
 }

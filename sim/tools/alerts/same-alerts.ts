@@ -35,7 +35,8 @@ export function comparedAlerts(
   return Array.from({ length: alerts }, (_, alert) => {
     const spells = (runs: readonly States[]): readonly (Spell | null)[] =>
       runs.map((run) => spellOf(alert, run));
-    const [here, there] = [spells(real), spells(simulated)];
+    const here = spells(real);
+    const there = spells(simulated);
     return {
       alert,
       real: here,
@@ -145,5 +146,5 @@ function withoutNames(book: Book): Book {
 }
 
 function sumOf(a: number | null = null, b: number | null = null): number | null {
-  return a === null ? b : b === null ? a : a + b;
+  return a === null || b === null ? (a ?? b) : a + b;
 }

@@ -181,6 +181,7 @@ function spellsText(spells: readonly (Spell | null)[]): string {
 function rangeText(values: readonly (number | null)[]): string {
   const known = values.filter((value) => value !== null);
   if (known.length === 0) return 'none';
-  const [least, most] = [Math.min(...known), Math.max(...known)];
+  const least = Math.min(...known);
+  const most = Math.max(...known);
   return `${least === most ? least : `${least}..${most}`}${known.length < values.length ? ' or none' : ''}`;
 }

@@ -13,10 +13,15 @@ const seedsLeast: Readonly<Record<RunKind, number>> = { run: 1, matrix: 20, seed
 
 export type RunRequest = ReturnType<typeof requestOf>;
 
+/** The file of the report if `--report` names none; null: no report is written. */
+function usualReportOf(kind: RunKind, files: readonly string[], open: boolean): string | null {
+  if (kind === 'matrix') return `${path.parse(files[0] ?? '').name}-matrix.html`;
+  return open ? 'report.html' : null;
+}
+
 export function requestOf({ operands: files, options }: ParsedArguments, kind: RunKind) {
   const open = options.open === true;
-  const usualReport =
-    kind === 'matrix' ? `${path.parse(files[0] ?? '').name}-matrix.html` : open ? 'report.html' : null;
+  const usualReport = usualReportOf(kind, files, open);
   return {
     kind,
     files,

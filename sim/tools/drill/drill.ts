@@ -38,10 +38,14 @@ export interface DrillResult {
 }
 
 /** Gives `work` a new cluster, and resolves with the result of the run. */
-export type OnCluster = (
-  scenario: Scenario,
-  work: (cluster: LiveCluster, urls: readonly string[], authority: string | null) => Promise<void>,
-) => Promise<RunResult>;
+export type OnCluster = (scenario: Scenario, work: ClusterWork) => Promise<RunResult>;
+
+/** The work on a cluster that is served at `urls`. */
+export type ClusterWork = (
+  cluster: LiveCluster,
+  urls: readonly string[],
+  authority: string | null,
+) => Promise<void>;
 
 export interface DrillOptions {
   readonly scenario: Scenario;

@@ -99,19 +99,18 @@ export function stuck(
 ): NotWorking {
   const text = body.toString();
   const shown = text.length > BODY_CHARACTERS ? `${text.slice(0, BODY_CHARACTERS)}…` : text;
-  const [what, hint] =
-    requeued > 0
-      ? ['puts the message back into its queue, again and again', UNDERSTOOD]
-      : taken > 0
-        ? [
-            'gets the message, and does not acknowledge it',
-            `acknowledge each message when its work is done. ${UNDERSTOOD}`,
-          ]
-        : [
-            'does not take the message from its queue',
-            'acknowledge earlier messages: the broker sends no more than the prefetch allows',
-          ];
-  return new NotWorking('stuck', `the application ${what}: ${shown}`, application.said(), hint);
+  const error = (what: string, hint: string): NotWorking =>
+    new NotWorking('stuck', `the application ${what}: ${shown}`, application.said(), hint);
+  if (requeued > 0) return error('puts the message back into its queue, again and again', UNDERSTOOD);
+  if (taken > 0)
+    return error(
+      'gets the message, and does not acknowledge it',
+      `acknowledge each message when its work is done. ${UNDERSTOOD}`,
+    );
+  return error(
+    'does not take the message from its queue',
+    'acknowledge earlier messages: the broker sends no more than the prefetch allows',
+  );
 }
 
 const BODY_CHARACTERS = 100;

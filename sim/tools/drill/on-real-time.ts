@@ -1,11 +1,12 @@
 /** Serves clusters for a drill on free ports of this machine. */
 import { rmSync } from 'node:fs';
 import type { RunResult } from '../../ledger/result.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { packageVersion } from '../library/package.ts';
 import { ServedCluster } from '../serve/served-cluster.ts';
 import { Balancer } from './balancer.ts';
 import type { ContainerHost } from './containers.ts';
-import type { OnCluster } from './drill.ts';
+import type { ClusterWork, OnCluster } from './drill.ts';
 import { FixedAddress } from './fixed-address.ts';
 
 export class RealTime {
@@ -32,7 +33,7 @@ export class RealTime {
     return result;
   };
 
-  private async serve(...[scenario, work]: Parameters<OnCluster>): Promise<RunResult> {
+  private async serve(scenario: Scenario, work: ClusterWork): Promise<RunResult> {
     const served = await ServedCluster.open(scenario, {
       version: packageVersion(),
       speed: 1,

@@ -5,6 +5,7 @@ import { isoText } from '../../logs/calendar.ts';
 import type { Logs } from '../../logs/log-book.ts';
 import { adviceOf, reasonOf } from './advice.ts';
 import { type FaultRow, faultRows } from './fault-rows.ts';
+import type { Fault } from './fault.ts';
 import { type Findings, findingsOf } from './findings.ts';
 import { type Incident, incidentsOf } from './incidents.ts';
 import type { Night } from './nights.ts';
@@ -70,16 +71,17 @@ export function answerOf(
     faults: last.faults.flatMap((fault) => faultRows(fault, short)),
     others,
     offsetMinutes,
-    why:
-      worst !== null && isDeath(worst)
-        ? `${capital(doubts[0] ?? '')}.`
-        : worst === null
-          ? ''
-          : reasonOf(worst),
+    why: whyOf(worst, doubts),
     doThis: adviceOf(last, logs, findings.outages, short),
     doubts: worst !== null && isDeath(worst) ? doubts.slice(1) : doubts,
     remarks: [...logs.remarks, ...missingLogs(logs, short), ...lateLogs(last, logs, short)],
   };
+}
+
+/** The reason for the worst fault. For a death the logs have no reason, so the first doubt stands in its place. */
+function whyOf(worst: Fault | null, doubts: readonly string[]): string {
+  if (worst === null) return '';
+  return isDeath(worst) ? `${capital(doubts[0] ?? '')}.` : reasonOf(worst);
 }
 
 function unexplainedDeaths({ faults }: Incident, short: (name: string) => string): readonly string[] {

@@ -159,6 +159,12 @@ function note(signs: Signs, event: TimedEvent): void {
   }
 }
 
+/** The line in which the partition handling decided to stop the node; null for other outages. */
+function decisionOf(kind: OutageKind, { paused, healed }: Signs): TimedEvent | null {
+  if (kind === 'paused') return paused;
+  return kind === 'autoheal' ? healed : null;
+}
+
 function outageOf(
   node: string,
   signs: Signs,
@@ -166,10 +172,10 @@ function outageOf(
   lastLineMs: number,
   version: string | null,
 ): Outage {
-  const { asked, ended, bySignal, paused, healed } = signs;
+  const { asked, ended, bySignal } = signs;
   const kind = kindOf(signs, boot);
   const toldMs = Math.min(asked?.atMs ?? Infinity, ended?.atMs ?? Infinity);
-  const decidedMs = kind === 'paused' ? paused?.atMs : kind === 'autoheal' ? healed?.atMs : undefined;
+  const decidedMs = decisionOf(kind, signs)?.atMs;
   return {
     node,
     kind,

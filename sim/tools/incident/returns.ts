@@ -30,7 +30,8 @@ export function returnText(
 ): string {
   const ending = (end: NodeEnd): readonly string[] =>
     nodes.filter((name) => (ends.get(name) ?? 'down') === end).map(short);
-  const [back, starting] = [ending('back'), ending('starting')];
+  const back = ending('back');
+  const starting = ending('starting');
   if (back.length === nodes.length) return ' and came back.';
   if (back.length > 0) return `, and only ${list(back)} came back.`;
   if (starting.length === 0) return ' and did not come back.';

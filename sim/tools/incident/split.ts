@@ -26,8 +26,7 @@ export function stillSplit(events: readonly TimedEvent[]): readonly Split[] {
     const pair = [node, peer].toSorted() as [string, string];
     const key = pair.join(' ');
     if (event === 'partition_detected' && !open.has(key)) open.set(key, { pair, sinceMs: atMs });
-    // The others see only that RabbitMQ is there again. A connection that comes back says nothing of the kind.
-    const restarted = restarts.has(event) ? node : event === 'rabbit_up' ? peer : null;
+    const restarted = restartedNode(event, node, peer);
     if (restarted === null) continue;
     for (const [each, split] of open) if (split.pair.includes(restarted)) open.delete(each);
   }
@@ -45,4 +44,11 @@ export function sidesOf(splits: readonly Split[]): readonly (readonly string[])[
     sides.push([...near.flat(), node].toSorted());
   }
   return sides.toSorted((a, b) => a.length - b.length);
+}
+
+/** The node whose restart this event tells; null for other events. */
+function restartedNode(event: TimedEvent['event'], node: string, peer: string): string | null {
+  if (restarts.has(event)) return node;
+  // Other nodes see only that RabbitMQ is there again. A connection that comes back does not prove a restart.
+  return event === 'rabbit_up' ? peer : null;
 }

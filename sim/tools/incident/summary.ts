@@ -152,7 +152,8 @@ function lastsText({ atMs, earliestMs, latestMs, untilMs }: Fault): string {
   if (untilMs === null) return '';
   const seconds = (fromMs: number): number => Math.max(0, Math.round((untilMs - fromMs) / 1_000));
   const isRough = Math.max(latestMs - atMs, atMs - earliestMs) > exactShare * (untilMs - atMs);
-  const [least, most] = [seconds(latestMs), seconds(earliestMs)];
+  const least = seconds(latestMs);
+  const most = seconds(earliestMs);
   return isRough && least !== most ? ` for ${least} to ${most} s` : ` for ${seconds(atMs)} s`;
 }
 

@@ -93,7 +93,7 @@ export function tableOf(title: string, trials: readonly TriedWay[], chosen: Trie
     title,
     columns: ['lost', 'twice', 'longest wait'],
     rows: trials.map((trial): AnswerRow => {
-      const { how, lost, duplicated, longest_wait: wait, waits_for_ever: isEndless, works } = trial;
+      const { how, lost, duplicated, longest_wait: wait, waits_for_ever: isEndless } = trial;
       const seconds = wait?.seconds ?? 0;
       return {
         name: how,
@@ -104,12 +104,17 @@ export function tableOf(title: string, trials: readonly TriedWay[], chosen: Trie
             ? { value: null, text: 'no end', mark: 'none' }
             : { value: seconds, text: secondsText(seconds), mark: 'none' },
         ],
-        role: !works ? 'in_vain' : trial === chosen ? 'advice' : 'other',
+        role: roleOf(trial, chosen),
         remark: harmOf(trial) || (trial.kind === 'other' ? trial.lost_because : ''),
         set: [],
       };
     }),
   };
+}
+
+function roleOf(trial: TriedWay, chosen: TriedWay | null): AnswerRow['role'] {
+  if (!trial.works) return 'in_vain';
+  return trial === chosen ? 'advice' : 'other';
 }
 
 /** The slips that do harm, the worst first. */

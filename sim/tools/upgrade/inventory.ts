@@ -106,9 +106,7 @@ export class Inventory {
     this.release =
       typeof rabbitmq === 'string'
         ? { name: rabbitmq, place: this.place('rabbitmq') }
-        : exported === null
-          ? null
-          : releaseIn(exported);
+        : exported && releaseIn(exported);
     this.settings = [...this.writtenSettings(), ...settings];
     this.queues = this.allQueues();
   }

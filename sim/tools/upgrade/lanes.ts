@@ -26,8 +26,10 @@ export function lanes({ served, over }: TriedWay, to: string): Html {
   const nodes = Object.entries(served);
   const hidden = nodes.length - LANES_MAX;
   const first = Object.values(served)[0]?.[0]?.rabbitmq;
-  const kindOf = ({ rabbitmq }: Service): string =>
-    rabbitmq === to ? 'new' : rabbitmq === first ? 'old' : 'between';
+  const kindOf = ({ rabbitmq }: Service): string => {
+    if (rabbitmq === to) return 'new';
+    return rabbitmq === first ? 'old' : 'between';
+  };
   const isReadable = ({ from, until }: Service): boolean => (until - from) / over > READABLE_SHARE;
   const percent = (seconds: number): string => `${((100 * seconds) / over).toFixed(2)}%`;
   return html`<figure class="lanes">

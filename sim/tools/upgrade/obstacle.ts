@@ -1,5 +1,5 @@
 /** Obstacle to an upgrade: a part of the cluster that a new version refuses or treats differently. */
-import { few } from '../../ledger/words/phrases.ts';
+import { capital, list, QUEUES_TOLD_MAX, verb } from '../../ledger/words/phrases.ts';
 import type { AdviceLine } from '../../ledger/answer/answer.ts';
 import type { Change } from '../../find/remedies/change.ts';
 import type { DeprecatedFeature } from '../../versions/version.ts';
@@ -121,7 +121,7 @@ export function wholeRemedy({ remedy, copy }: Obstacle): string {
 /** The text with a capital and a full stop. Settings and commands keep their small letter. */
 export function sentence(text: string): string {
   const isCode = /^\S*[._=/]\S|^\S+ = /.test(text);
-  return `${isCode ? text : text.slice(0, 1).toUpperCase() + text.slice(1)}.`;
+  return `${isCode ? text : capital(text)}.`;
 }
 
 /** An obstacle of one crossing. The list of all obstacles adds the series. */
@@ -158,17 +158,18 @@ export function aboutQueues(
     {
       ...obstacle,
       place: isWritten ? first.row.place(...first.at, 'arguments', argument) : first.row.place(...first.at),
-      subject:
-        names.length === 1
-          ? `queue ${names[0]}`
-          : names.length <= 3
-            ? `queues ${few(names, 'queues')}`
-            : few(names, 'queues'),
+      subject: queuesText(names),
       effect: inNumber(effect),
       remedy: inNumber(remedy),
       ...(change !== undefined && { changes: queues.map(change) }),
     },
   ];
+}
+
+/** Queues as the subject of a sentence: `queue a`, `queues a and b`, `5 queues`. */
+function queuesText(names: readonly string[]): string {
+  if (names.length > QUEUES_TOLD_MAX) return `${names.length} queues`;
+  return `${verb(names, 'queue', 'queues')} ${list(names)}`;
 }
 
 /** The change that takes an argument out of the declaration of a queue. */

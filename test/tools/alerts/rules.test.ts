@@ -141,8 +141,10 @@ test('selectorsIn finds the metrics of an expression', () => {
 
 describe('metrics and labels of an alert', () => {
   const gone: Missing = { name: 'gone', why: 'gone', replacedBy: 'here' };
-  const lookup = (name: string): Missing | null =>
-    name === 'gone' ? gone : name === 'other' ? { name, why: 'unknown', replacedBy: null } : null;
+  const lookup = (name: string): Missing | null => {
+    if (name === 'gone') return gone;
+    return name === 'other' ? { name, why: 'unknown', replacedBy: null } : null;
+  };
   const missingFor = (expr: string): readonly string[] => {
     const rules = rulesIn(
       withRules('{ record: "a:gone", expr: sum(gone) }', `{ alert: A, expr: '${expr}' }`),

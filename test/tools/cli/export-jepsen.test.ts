@@ -138,7 +138,8 @@ test('publishes without confirms have unknown outcomes in a Jepsen history', () 
 
 test('the EDN and JSON exports have the same Jepsen history', async () => {
   const file = path.join(scenarios, 'failover/kill.yaml');
-  const [edn, json] = [inFolder('history.edn'), inFolder('history.json')];
+  const edn = inFolder('history.edn');
+  const json = inFolder('history.json');
   expect(await perform(['export', file, '--format', 'jepsen', '--out', edn])).toMatchObject({
     code: 0,
     out: '',

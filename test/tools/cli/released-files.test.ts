@@ -25,10 +25,8 @@ test('new fields in a result are no difference from an older result', async () =
     standstills: [],
     notes: [],
   };
-  const [before, after] = [
-    fileWith('before.json', line),
-    fileWith('after.json', JSON.stringify({ ...known, ...told })),
-  ];
+  const before = fileWith('before.json', line);
+  const after = fileWith('after.json', JSON.stringify({ ...known, ...told }));
   expect((await perform(['compare', before, after])).code).toBe(0);
 });
 

@@ -23,7 +23,8 @@ chaos:
 
 /** The lines that differ: first the removed lines, then the new ones. */
 function difference(before: string, after: string | null): readonly (readonly string[])[] {
-  const [old, now] = [before.split('\n'), (after ?? '').split('\n')];
+  const old = before.split('\n');
+  const now = (after ?? '').split('\n');
   return [old.filter((line) => !now.includes(line)), now.filter((line) => !old.includes(line))];
 }
 

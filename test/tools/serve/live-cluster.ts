@@ -27,7 +27,12 @@ nodes: [rabbit1, rabbit2, rabbit3]
 export async function serve(more = '', speed = 1, nodes = THREE_NODES): Promise<Served> {
   const [scenario] = parse(`${nodes}${more}`, { realClients: true });
   const served = await ServedCluster.open(scenario!, {
-    ...{ version: '0', speed, forReport: false, host: null, port: 0, recording: null },
+    version: '0',
+    speed,
+    forReport: false,
+    host: null,
+    port: 0,
+    recording: null,
   });
   let run: Promise<ScenarioRun> | undefined;
   const end = (): Promise<ScenarioRun> => (run ??= served.end());

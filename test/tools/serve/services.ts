@@ -131,14 +131,18 @@ const withRabbitmqClient: Service = async (urls, seen, minutes) => {
   const endMs = Date.now() + minutes * 60_000;
   const open = (name: string, nodes: readonly string[]): Connection => {
     const connection = new Connection({
-      ...{ username: 'guest', password: 'guest', connectionName: name, heartbeat: 10 },
+      username: 'guest',
+      password: 'guest',
+      connectionName: name,
+      heartbeat: 10,
       hosts: nodes.map((url) => new URL(url).host),
     });
     connection.on('error', () => {});
     connection.on('connection', () => note(seen, `${name} is connected`));
     return connection;
   };
-  const [shop, warehouse] = [open('shop', urls), open('warehouse', urls.toReversed())];
+  const shop = open('shop', urls);
+  const warehouse = open('warehouse', urls.toReversed());
   const publisher = shop.createPublisher({ confirm: true, maxAttempts: 1_000 });
   const consumer = warehouse.createConsumer(
     { queue: 'orders', queueOptions: { passive: true }, qos: { prefetchCount: 10 } },

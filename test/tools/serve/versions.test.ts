@@ -42,7 +42,8 @@ test('each node of a mixed cluster reports its own version, and its new version 
   const told = async (node: 0 | 1): Promise<readonly unknown[]> => {
     const answer = async (path: string): Promise<{ readonly rabbitmq_version: string }> =>
       (await fetch(`http://127.0.0.1:${api.ports[node]!.port}/api/${path}`, { headers })).json() as never;
-    const [overview, definitions] = [await answer('overview'), await answer('definitions')];
+    const overview = await answer('overview');
+    const definitions = await answer('definitions');
     return [await versionForClient(urls[node]!), overview.rabbitmq_version, definitions.rabbitmq_version];
   };
   expect(await told(0)).toEqual(['4.1.8', '4.1.8', '4.1.8']);

@@ -57,11 +57,17 @@ export function messageName(journal: Journal, publisher: number, sequence: numbe
 /** Returns the names of clients that publish without confirms or transactions. */
 export function unansweredClients(workloads: Scenario['workloads']): ReadonlySet<string> {
   const names = workloads.flatMap((workload) => {
-    const { kind, name, count } = workload;
-    const spec = kind === 'service' ? workload.publish : kind === 'publish' ? workload : null;
+    const { name, count } = workload;
+    const spec = publishingOf(workload);
     const isAnswered = spec !== null && (spec.confirms || spec.transaction !== undefined);
     if (isAnswered) return [];
     return count === 1 ? [name] : Array.from({ length: count }, (_, nth) => `${name}.${nth + 1}`);
   });
   return new Set(names);
+}
+
+/** The settings with which a workload publishes; null if the workload has none. */
+function publishingOf(workload: Scenario['workloads'][number]) {
+  if (workload.kind === 'service') return workload.publish;
+  return workload.kind === 'publish' ? workload : null;
 }

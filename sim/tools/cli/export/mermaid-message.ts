@@ -97,7 +97,8 @@ export class MermaidMessage implements Exporter {
         return diagram.arrow(timeUs, replicaOn(), diagram.participant('drain'), 'is emptied');
       default: {
         const words = record.replaceAll('_', ' ') + because;
-        const place = workload !== '' ? client() : queue !== '' ? replicaOn() : channelOn();
+        const inBroker = queue === '' ? channelOn : replicaOn;
+        const place = workload === '' ? inBroker() : client();
         return diagram.note(timeUs, place, place, words);
       }
     }

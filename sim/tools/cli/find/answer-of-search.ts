@@ -47,16 +47,16 @@ function whenText(placed: readonly TimedFault[]): string {
   return placed.length === 0 ? 'without any fault' : `when ${list(placed.map(({ fault }) => fault.words))}`;
 }
 
+/** Some of the findings as the object of a sentence: `it`, `both`, `2 of 5`. */
+function shareText(some: number, findings: number): string {
+  if (findings === 1) return 'it';
+  if (some < findings) return `${some} of ${findings}`;
+  return findings === 2 ? 'both' : 'all';
+}
+
 function adviceOf(best: BestCure, findings: number, command: string): Advice {
   const { cures, left } = best;
-  const prevented =
-    findings === 1
-      ? 'it'
-      : cures.length < findings
-        ? `${cures.length} of ${findings}`
-        : findings === 2
-          ? 'both'
-          : 'all';
+  const prevented = shareText(cures.length, findings);
   return {
     sentence: `Use ${best.change}.`,
     gain: `This prevents ${prevented}.${left.length === 0 ? '' : ` With it, ${counted(left.length, 'weak point')} ${left.length === 1 ? 'is' : 'are'} left.`}`,

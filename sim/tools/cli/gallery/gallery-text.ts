@@ -61,7 +61,8 @@ function cellLines({ cells, file }: HazardDemo, paint: Paint): readonly string[]
   const names = configurationNames(cells.map(({ values }) => values));
   for (const [nth, cell] of cells.entries()) {
     const where = cells.length === 1 ? 'as the file is' : printable(names[nth]!);
-    const wanted = cell.wanted ? (cell.byChance ? 'shows by luck' : 'shows') : 'prevented';
+    const shows = cell.byChance ? 'shows by luck' : 'shows';
+    const wanted = cell.wanted ? shows : 'prevented';
     lines.push(
       `     ${paint(cell.held ? 'bold' : 'yellow', wanted.padEnd(13))}  ${cell.shown} of ${cell.seeds}  ${where}`,
     );

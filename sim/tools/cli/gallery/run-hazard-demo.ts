@@ -42,7 +42,7 @@ export function runHazardDemo(demo: HazardDemoFile, seeds: number | null, runOne
   };
 }
 
-/** True if the hazard showed as often as it should. One that depends on chance may hide from a single seed. */
+/** True if the hazard showed as often as it should. A hazard of chance may hide from a single seed. */
 function showsAsItShould({ byChance, shown, seeds }: ExhibitCell): boolean {
   return byChance ? shown > 0 || seeds === 1 : shown === seeds;
 }
@@ -68,7 +68,7 @@ function cellOf(file: string, scenario: HazardScenario, runs: readonly ScenarioR
     shown: judgements.filter(({ hazard: isShown }) => isShown === true).length,
     messagesMin: Math.min(...messages),
     messagesMax: Math.max(...messages),
-    rules: used.size > 0 ? [...used] : here ? rules : [],
+    rules: here && used.size === 0 ? rules : [...used],
     // In a cell without the hazard, the sentence may tell of any other harm.
     sentence: told.find(({ hazard }) => !here || hazard === name)?.sentence ?? '',
     held: bad.length === 0 && ofTheSet.length === 0,

@@ -41,13 +41,11 @@ export async function incident(given: ParsedArguments, context: CommandContext):
   const answer = answerOf(logs, ticktime > 0 ? ticktime * 1_000 : null, nights);
   if (answer.incident === null) {
     const isWhole = request.part.from === null && request.part.to === null;
+    const inLogs = logs.nodes.size === 1 ? 'in this log' : 'in these logs';
     terminal.out(
       request.json
         ? `${JSON.stringify(answerJson(answer))}\n`
-        : nothingText(
-            answer,
-            isWhole ? (logs.nodes.size === 1 ? 'in this log' : 'in these logs') : 'at this time',
-          ),
+        : nothingText(answer, isWhole ? inLogs : 'at this time'),
     );
     return ExitCode.held;
   }

@@ -79,16 +79,16 @@ class TermReader {
 
   private bracketed(opened: Opener, at: number): Term {
     if (++this.depth > depthMax) refuseAt(this.origin, at, 'nested too deep for settings');
-    const closer = closers[opened];
-    const read = <Item>(item: () => Item): readonly Item[] => this.items(closer, at, item);
-    const term: Term =
-      opened === '<<'
-        ? { at, kind: 'binary', text: read(() => this.binaryPart()).join('') }
-        : opened === '#{'
-          ? { at, kind: 'map', entries: read(() => this.entry()) }
-          : { at, kind: opened === '[' ? 'list' : 'tuple', items: read(() => this.term()) };
+    const term = this.contentOf(opened, at);
     this.depth--;
     return term;
+  }
+
+  private contentOf(opened: Opener, at: number): Term {
+    const read = <Item>(item: () => Item): readonly Item[] => this.items(closers[opened], at, item);
+    if (opened === '<<') return { at, kind: 'binary', text: read(() => this.binaryPart()).join('') };
+    if (opened === '#{') return { at, kind: 'map', entries: read(() => this.entry()) };
+    return { at, kind: opened === '[' ? 'list' : 'tuple', items: read(() => this.term()) };
   }
 
   private items<Item>(closer: string, openedAt: number, item: () => Item): readonly Item[] {

@@ -79,12 +79,16 @@ export function caseRemark(report: CaseReport): string {
   return [remarkOnSeeds(report), lossRemark(report)].filter((part) => part !== '').join(', ');
 }
 
+const badSeedVerbs: Partial<Record<CaseReport['status'], string>> = {
+  unknown: 'reached a limit first',
+  refused: 'could not run',
+};
+
 function remarkOnSeeds(report: CaseReport): string {
   const { status, seeds, expects } = report;
   if (status === 'skipped') return 'skipped';
   const bad = seedsNotPassed(report);
-  const verb =
-    status === 'unknown' ? 'reached a limit first' : status === 'refused' ? 'could not run' : 'failed';
+  const verb = badSeedVerbs[status] ?? 'failed';
   if (bad === 0 && status === 'failed' && (report.moved ?? []).length > 0) return 'moved';
   if (bad > 0) return seeds.count === 1 ? '' : `${bad} of ${seeds.count} seeds ${verb}`;
   const parts = seeds.count > 1 ? [`${seeds.count} seeds`] : [];

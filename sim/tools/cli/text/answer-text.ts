@@ -22,10 +22,16 @@ export function adviceText(advice: Answer['do_this']): string {
 
 type Told = Pick<Answer, 'verdict' | 'lost' | 'twice' | 'in_short' | 'why'> & { readonly do_this: string };
 
+/** Null if no message came to harm. */
+function colourOf({ lost, twice }: Told): 'red' | 'yellow' | null {
+  if (lost > 0) return 'red';
+  return twice > 0 ? 'yellow' : null;
+}
+
 /** The same lines for an answer whose advice is a text. */
 export function toldLines(answer: Told, paint: Paint): readonly string[] {
   const { verdict, lost, twice, in_short: inShort, why, do_this: advised } = answer;
-  const colour = lost > 0 ? 'red' : twice > 0 ? 'yellow' : null;
+  const colour = colourOf(answer);
   const strong: Painted = (text) => paint('bold', colour === null ? text : paint(colour, text));
   const marked = lost > 0 ? lost : twice;
   const [first = '', ...others] = labelled(verdict.toUpperCase(), inShort, strong);

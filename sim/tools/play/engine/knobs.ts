@@ -27,7 +27,8 @@ const version: MakeKnob = ({ rabbitmq, nodes, chaos }) => {
   const own = nodes.filter((node) => node.rabbitmq !== undefined);
   const others = nodes.filter((node) => node.rabbitmq === undefined).map((node) => node.name);
   const isUpgraded = chaos.some(({ action }) => action.verb === 'upgrade');
-  const who = own.length === 0 ? 'the brokers' : others.length === 0 ? 'all nodes' : listed(others);
+  const changed = others.length === 0 ? 'all nodes' : listed(others);
+  const who = own.length === 0 ? 'the brokers' : changed;
   const rest = others.length === 0 ? [] : own.map((node) => `${node.name} has ${node.rabbitmq}`);
   return {
     name: 'RabbitMQ',

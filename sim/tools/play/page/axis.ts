@@ -141,7 +141,7 @@ export class Axis {
     const percent = (us: number): string =>
       `${(100 * (Math.min(Math.max(us, scene.fromUs), endUs) - scene.fromUs)) / lengthUs}%`;
     const length = toUs > fromUs ? `, until ${timeText(rounded(toUs, 1_000))}` : '';
-    const form = toUs === fromUs ? 'hold-moment' : step.takesFor ? '' : 'hold-outage';
+    const form = formOf(held);
     // Shorter faults lie on top, so that they stay within reach over a long one.
     const layer = Math.round(100 - (99 * Math.min(toUs - fromUs, lengthUs)) / lengthUs);
     const hold = element('button', {
@@ -223,14 +223,14 @@ export class Axis {
     this.focused = { index: held.step.index, isEnd };
     let text = before;
     let hasDragged = false;
+    const draggedBy = (px: number): string | null => {
+      if (Math.abs(px) < 3) return before;
+      const byUs = (px / width) * (endUs - firstUs);
+      if (isEnd) return stretched(before, held, rounded(held.toUs + byUs, gridUs));
+      return moved(before, held, Math.min(rounded((held.step.atUs ?? 0) + byUs, gridUs), endUs));
+    };
     const follow = ({ clientX }: PointerEvent): void => {
-      const byUs = ((clientX - startX) / width) * (endUs - firstUs);
-      const changed =
-        Math.abs(clientX - startX) < 3
-          ? before
-          : isEnd
-            ? stretched(before, held, rounded(held.toUs + byUs, gridUs))
-            : moved(before, held, Math.min(rounded((held.step.atUs ?? 0) + byUs, gridUs), endUs));
+      const changed = draggedBy(clientX - startX);
       if (changed === null || changed === text) return;
       text = changed;
       hasDragged = true;
@@ -294,4 +294,10 @@ function placeOf<Fault extends { readonly line: number | null; readonly fromUs: 
   faults: readonly Fault[],
 ): Fault | undefined {
   return faults.find((fault) => fault.line === line && fault.fromUs === atUs);
+}
+
+/** The class of the handle of a fault; empty for a fault with `for`. */
+function formOf({ step, fromUs, toUs }: HeldFault): string {
+  if (toUs === fromUs) return 'hold-moment';
+  return step.takesFor ? '' : 'hold-outage';
 }

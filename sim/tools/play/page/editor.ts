@@ -287,7 +287,7 @@ function complete(context: CompletionContext): CompletionResult | null {
 
 function explain(view: EditorView, pos: number, side: -1 | 1): Tooltip | null {
   const node = nodeAt(view.state, pos, side);
-  const key = node.name === 'Key' ? node : node.parent?.name === 'Key' ? node.parent : null;
+  const key = [node, node.parent].find((each) => each?.name === 'Key');
   const meaning = key && meaningOf(pathAt(view.state, key));
   if (!meaning) return null;
   const dom = element('div', { class: 'meaning' }, element('b', {}, meaning.label), ` ${meaning.words}`);

@@ -114,7 +114,8 @@ export class HarmMap {
         : `Begun at ${timeText(atUs)}, it may last ${longest} and longer: no confirmed message is lost. The worst that comes of it: ${worst?.words}.`;
       return null;
     }
-    let [harmlessUs, tooLongUs] = [lengths[first - 1]?.forUs ?? 0, lengths[first]!.forUs];
+    let harmlessUs = lengths[first - 1]?.forUs ?? 0;
+    let tooLongUs = lengths[first]!.forUs;
     while (tooLongUs - harmlessUs > this.gridUs) {
       const forUs = rounded((harmlessUs + tooLongUs) / 2, this.gridUs);
       const summary = await attempt({ atUs, forUs });

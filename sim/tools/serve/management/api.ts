@@ -61,10 +61,15 @@ export async function answerOf(
   }
 }
 
+/** The tags that admit a user to a route. Administrators are always admitted. */
+function tagsFor(needs: Route[2]): readonly string[] {
+  if (needs === 'management') return ANY_TAG;
+  return needs === 'administrator' ? [] : [needs];
+}
+
 /** Calls the handler if the user has the tags, and a permission in the virtual host of the path. */
 async function authorised(asked: Asked, [method, , needs, handler]: Route): Promise<Answer> {
-  const tags = needs === 'management' ? ANY_TAG : needs === 'administrator' ? [] : [needs];
-  if (!asked.is(...tags)) return notAuthorised(refusals[needs]);
+  if (!asked.is(...tagsFor(needs))) return notAuthorised(refusals[needs]);
   const { vhost } = asked.words;
   if (vhost !== undefined && needs !== 'administrator' && !(await asked.visibleVhosts()).includes(vhost)) {
     if (!(await asked.questions.vhosts()).includes(vhost)) return method === 'GET' ? notFound : unknownVhost;

@@ -78,7 +78,8 @@ function compared(a: unknown, b: unknown): number {
   if (typeof a === 'number' && typeof b === 'number') return a - b;
   const first = sortKey(a);
   const second = sortKey(b);
-  return first < second ? -1 : first > second ? 1 : 0;
+  if (first === second) return 0;
+  return first < second ? -1 : 1;
 }
 
 function sortKey(value: unknown): string {

@@ -67,6 +67,11 @@ export function connectionName(connection: GatewayConnection): string {
   return `127.0.0.1:${connection.number} -> ${connection.node}:5672`;
 }
 
+function connectionState({ isBlocked, isOpen }: GatewayConnection): string {
+  if (isBlocked) return 'blocked';
+  return isOpen ? 'running' : 'starting';
+}
+
 export function connectionRow(connection: GatewayConnection): Row {
   const { clientProperties, traffic } = connection;
   const { connection_name: givenName } = clientProperties;
@@ -78,7 +83,7 @@ export function connectionRow(connection: GatewayConnection): Row {
     vhost: connection.vhost,
     protocol: 'AMQP 0-9-1',
     type: 'network',
-    state: connection.isBlocked ? 'blocked' : connection.isOpen ? 'running' : 'starting',
+    state: connectionState(connection),
     channels: connection.channels.size,
     client_properties: clientProperties,
     timeout: Math.round(connection.heartbeatUs / 1_000_000),

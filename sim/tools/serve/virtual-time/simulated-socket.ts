@@ -134,13 +134,16 @@ export class SimulatedSocket implements ClientSocket {
   }
 
   reset(): void {
-    const { host, port } = this.options;
-    const code =
-      this.failure === undefined ? 'ECONNRESET' : this.failure === 'refused' ? 'ECONNREFUSED' : 'ETIMEDOUT';
-    const syscall = this.failure === undefined ? 'read' : 'connect';
-    const text = this.failure === undefined ? `read ${code}` : `connect ${code} ${host}:${port}`;
-    const details = { code, syscall, ...(this.failure !== undefined && { address: host, port }) };
+    const { text, ...details } = this.failureDetails();
     this.later(() => this.socket.destroy(Object.assign(new Error(text), details)));
+  }
+
+  /** The message and the fields of the error that Node.js has for a reset, a refusal or a timeout. */
+  private failureDetails() {
+    if (this.failure === undefined) return { text: 'read ECONNRESET', code: 'ECONNRESET', syscall: 'read' };
+    const { host, port } = this.options;
+    const code = this.failure === 'refused' ? 'ECONNREFUSED' : 'ETIMEDOUT';
+    return { text: `connect ${code} ${host}:${port}`, code, syscall: 'connect', address: host, port };
   }
 
   read(reads: boolean): void {

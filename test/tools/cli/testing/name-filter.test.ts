@@ -1,4 +1,4 @@
-// A name filter supports plain text and two wild cards. It ends quickly for any pattern.
+// A name filter supports plain text and two wild cards. The filter ends quickly for any pattern.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { matchesName } from '../../../../sim/tools/cli/testing/test-plan.ts';
@@ -23,7 +23,7 @@ describe('a name filter', () => {
     const text = fc.array(fc.constantFrom('a', 'b'), { maxLength: 12 });
     fc.assert(
       fc.property(letters, text, (pattern, written) => {
-        const source = pattern.map((each) => (each === '*' ? '.*' : each === '?' ? '.' : each)).join('');
+        const source = pattern.join('').replaceAll('?', '.').replaceAll('*', '.*');
         expect(matchesName(pattern.join(''), written.join(''))).toBe(
           new RegExp(source).test(written.join('')),
         );

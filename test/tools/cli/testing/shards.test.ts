@@ -83,7 +83,8 @@ describe('merge', () => {
   });
 
   test('`merge` of different files keeps their order', async () => {
-    const [a, b] = [inFolder('a.json'), inFolder('b.json')];
+    const a = inFolder('a.json');
+    const b = inFolder('b.json');
     await perform(['test', good, '--reporter', `json=${a}`], { runner: byName });
     await perform(['test', flaky, '--reporter', `json=${b}`], { runner: byName });
     const { out } = await perform(['merge', b, a, '--reporter', 'tap']);

@@ -107,7 +107,8 @@ function caseTrouble(file: string, report: CaseReport, paint: Paint): readonly s
 
 function headline({ status, findings }: CaseReport): string {
   if (status === 'failed' && findings.every(({ kind }) => kind === 'moved')) return 'moved';
-  return status === 'unknown' ? 'limit reached' : status === 'defect' ? 'internal error' : 'failed';
+  if (status === 'unknown') return 'limit reached';
+  return status === 'defect' ? 'internal error' : 'failed';
 }
 
 function noteLine(where: string, note: string, paint: Paint): string {

@@ -25,7 +25,7 @@ const rowsShown = 200;
 const storiesShown = 5;
 const charactersALabel = 160;
 
-/** Signs of a job or a case. They are red if messages were lost, and green only if none were. */
+/** Signs of a job or a case. A sign is red if messages were lost, and green only if none were. */
 const signs = {
   passed: { bad: '❌', unsure: '☑️', good: '✅' },
   failed: { bad: '❌', unsure: '⚠️', good: '✅' },
@@ -52,8 +52,9 @@ export function summaryText(report: TestReport): string {
 
 function signOf({ files }: TestReport, held: boolean): string {
   const all = files.flatMap(({ cases }) => cases.flatMap((each) => gravityOfCase(each) ?? []));
-  const isBad = files.some(isWrong) || all.includes('bad');
-  return signs[held ? 'passed' : 'failed'][isBad ? 'bad' : all.includes('unsure') ? 'unsure' : 'good'];
+  const byGravity = signs[held ? 'passed' : 'failed'];
+  if (files.some(isWrong) || all.includes('bad')) return byGravity.bad;
+  return all.includes('unsure') ? byGravity.unsure : byGravity.good;
 }
 
 /** Returns the status with its sign: `⚠️ failed`. */
