@@ -99,9 +99,8 @@ function commandsSection(report: RunReport, links: Links): Html | false {
   const about = html`${counted(commands.length, 'command line')}${failed > 0 && html`, ${formatCount(failed)} of them failed`}`;
   const said = html`${commands.length > COMMANDS_MAX && html`<p class="cut">The first ${COMMANDS_MAX}.</p>`}
   ${commands.slice(0, COMMANDS_MAX).map(({ time, command, on, exit, output }) => {
-    const typed = `${String(command)} on ${String(on)}`;
-    // The label of the step also has the name of the command-line tool.
-    const line = report.faults.find(({ label }) => label.endsWith(` ${typed}`))?.label ?? typed;
+    const tool = report.commandLines.find((each) => each.command === command && each.on === on)?.tool;
+    const line = `${tool === undefined ? '' : `${tool} `}${String(command)} on ${String(on)}`;
     return html`<h3>
         ${momentLink(links, Math.round(time * 1_000_000))} <code>${line}</code>${
           exit !== 0 && html` <b class="bad">exit code ${String(exit)}</b>`

@@ -125,15 +125,8 @@ function totalOf(
 export function coursesOf(lives: readonly MessageLife[]): readonly Course[] {
   const gathered = new Map<string, { readonly steps: readonly LifeStep[]; readonly lives: MessageLife[] }>();
   for (const life of lives) {
-    // Queue names are left out of the comparison: the same way through another queue is the same course.
-    const key = JSON.stringify([
-      life.stepsLeftOut ?? 0,
-      life.steps.map(({ node, process, what, rule }) =>
-        [node, process, what, rule ?? ''].map((text) =>
-          life.queue === '' ? text : text.replaceAll(life.queue, '\0'),
-        ),
-      ),
-    ]);
+    // The same way through another queue is the same course.
+    const key = JSON.stringify([life.stepsLeftOut ?? 0, life.steps.map(({ kind }) => kind)]);
     const course = gathered.get(key);
     if (course === undefined) gathered.set(key, { steps: life.steps, lives: [life] });
     else course.lives.push(life);

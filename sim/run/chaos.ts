@@ -12,7 +12,7 @@ import * as podRecords from '../records/pods.ts';
 import { NodesOfClients } from './nodes-of-clients.ts';
 import { drawNemesis, type NemesisStep } from '../scenario/chaos/nemesis.ts';
 import type { ChaosRow, EventPattern } from '../scenario/chaos/row.ts';
-import type { ChaosTarget } from '../scenario/chaos/target.ts';
+import type { ChaosTarget, CommandLine } from '../scenario/chaos/target.ts';
 import type { ChaosAction } from '../scenario/chaos/actions.ts';
 import { verbOf } from '../scenario/chaos/verbs.ts';
 import { stepText } from '../scenario/chaos/step-text.ts';
@@ -30,6 +30,8 @@ export interface DrawnStep extends NemesisStep {
 
 export class Chaos {
   readonly drawn: DrawnStep[] = [];
+  /** The command lines of all steps so far, also of drawn steps and of steps by hand. */
+  readonly commandLines: CommandLine[] = [];
   private readonly journal: Journal;
   private readonly nodes: readonly string[];
   private readonly originUs: number;
@@ -147,6 +149,7 @@ export class Chaos {
     line: number,
   ): void {
     const action = this.nodesOfClients.named(written);
+    if ('words' in action) this.commandLines.push(action);
     const text = stepText(action, forUs);
     // The number of a step is the number of its record in the journal.
     const because = this.journal.recordsWritten + 1;

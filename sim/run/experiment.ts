@@ -17,6 +17,7 @@ import type { ChaosRow, NodePair, Scenario } from '../scenario/model.ts';
 import type { Kubernetes } from '../kubernetes/kubernetes.ts';
 import { versionOf } from '../versions/versions.ts';
 import type { LimitName } from '../scenario/results.ts';
+import type { CommandLine } from '../scenario/chaos/target.ts';
 import { problemAt, ScenarioError } from '../scenario/problem.ts';
 import { ChangeWatch } from './change-watch.ts';
 import { Chaos, type DrawnStep } from './chaos.ts';
@@ -77,6 +78,7 @@ export interface Experiment {
   /** All rows of `chaos`, with the nodes that the run found for rows such as `kill: node of shop`. */
   readonly chaos: readonly ChaosRow[];
   readonly drawnSteps: readonly DrawnStep[];
+  readonly commandLines: readonly CommandLine[];
 }
 
 /**
@@ -297,6 +299,7 @@ export class OpenExperiment {
       unmetRows: this.chaos.unmetRows(),
       chaos: this.chaos.namedRows(),
       drawnSteps: this.chaos.drawn,
+      commandLines: this.chaos.commandLines,
     };
   }
 

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { coursesOf, fateGroups } from '../../reports/fates/groups.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { simulate } from '../../sim/tools/library/simulate.ts';
 import { fatesView } from '../../reports/views/fates.ts';
 import { chartDataOf } from '../../reports/views/chart-data.ts';
 import { wholeRun } from '../../reports/views/scene.ts';
@@ -48,17 +50,30 @@ describe('groups of messages with the same fate', () => {
       return fateGroups({ ...sample, messageLives }).map((group) => [group.isOfMany, group.lives.length]);
     };
     expect(groupsOf(4)).toEqual([[true, 12]]);
-    const [life] = sample.messageLives;
-    const through = (queue: string) => {
-      const steps = life!.steps.map((step) => ({ ...step, process: `${queue} leader` }));
-      return { ...life!, queue, steps };
-    };
-    expect(coursesOf(['orders.1', 'orders.2', 'orders.3'].map(through))).toHaveLength(1);
+
     expect(groupsOf(3)).toEqual([
       [false, 4],
       [false, 4],
       [false, 4],
     ]);
+  });
+
+  test('messages that take the same way through different queues share a course, however short the names are', () => {
+    const names = ['a', 'e', 'i', 'o'];
+    const [scenario] = loadText(
+      'vowels.yaml',
+      [
+        'name: vowels',
+        'nodes: [rabbit1]',
+        `queues: [${names.map((name) => `{ name: ${name} }`).join(', ')}]`,
+        'workloads:',
+        `  - { name: shop, publish: { routing_key: [${names.join(', ')}], rate: 4/s, stop: 2s, persistent: false } }`,
+        'chaos: [{ at: 5s, kill: rabbit1 }, { at: 6s, start: rabbit1 }]',
+      ].join('\n'),
+    );
+    const { messageLives } = simulate(scenario!, { forReport: true }).report!('');
+    expect(new Set(messageLives.map(({ queue }) => queue))).toEqual(new Set(names));
+    expect(coursesOf(messageLives)).toHaveLength(1);
   });
 
   test('messages with different steps take different courses, and different times make no difference', () => {

@@ -5,6 +5,8 @@ import { printable } from '../../reports/page/markup.ts';
 import { jsonBlock } from '../../reports/page/script.ts';
 import type { RunReport } from '../../sim/ledger/report-data/run-report.ts';
 import { renderReport } from '../../reports/write-report.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { simulate } from '../../sim/tools/library/simulate.ts';
 import { sampleReport } from './sample.ts';
 import { HOSTILE, largestReport, reportWithText } from './variants.ts';
 
@@ -112,6 +114,16 @@ describe('the report', () => {
     expect(page).toContain('Error: &lt;nodedown&gt;');
     expect(page).toContain('2 command lines, 1 of them failed');
     expect(await renderReport(sample)).not.toContain('What the commands said');
+  });
+
+  test('a report names the tool of a command line, even if the label of its step is cut short', async () => {
+    const command = `list_queues${' messages'.repeat(15)}`;
+    const [scenario] = loadText(
+      'long.yaml',
+      `name: long\nnodes: [rabbit1]\nchaos: [{ at: 1s, rabbitmqctl: ${command} }]`,
+    );
+    const page = await renderReport(simulate(scenario!, { forReport: true }).report!(''));
+    expect(page).toContain(`<code>rabbitmqctl ${command} on rabbit1</code>`);
   });
 
   test('a report shows a failed expectation before the headline, and marks its line', async () => {

@@ -18,6 +18,7 @@ function life(
     cause,
     steps: steps.map(([seconds, node, process, what, rule]): LifeStep => ({
       timeUs: us(seconds),
+      kind: [node, process, what, rule].join(),
       node,
       process,
       what,

@@ -340,6 +340,7 @@ export function sampleReport(): RunReport {
         line: 17,
       },
     ],
+    commandLines: [],
     perSecond: { bucketUs: S, points: perSecond() },
     depth: [{ queue: 'ha.q', points: depth() }],
     piles: [

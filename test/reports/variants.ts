@@ -109,6 +109,7 @@ export function largestReport(): RunReport {
       },
       steps: times(LIFE_STEPS_MAX).map((timeUs, step) => ({
         timeUs: timeUs + index,
+        kind: index % 2 === 0 ? `${step} of ${index}` : `${step}`,
         node: nodes[step % 9] ?? '',
         process: 'channel 1 of the connection to shop',
         what:

@@ -27,6 +27,7 @@ import type {
   StoryStep,
   FaultSpan,
 } from './run-report.ts';
+import type { CommandLine } from '../../scenario/chaos/target.ts';
 import { Series } from './series.ts';
 import { causeSentences } from '../words/cause-list.ts';
 import * as applications from '../../records/applications.ts';
@@ -40,6 +41,7 @@ export interface ReportParts {
   readonly figures: LedgerFigures;
   readonly judgement: Judgement;
   readonly story: readonly StoryStep[];
+  readonly commandLines: readonly CommandLine[];
   readonly lives: readonly MessageLife[];
   readonly flow: MessageFlow;
   /** The end of the run, drain included. */
@@ -97,6 +99,7 @@ export class RunReportBuilder {
         ...span,
         ...toldTexts(span, scenario.chaos),
       })),
+      commandLines: parts.commandLines.map(({ verb, command, on }) => ({ tool: verb, command, on })),
       perSecond: series.perSecond(endUs),
       depth: this.depths.series(endUs),
       piles: this.piles.take(),

@@ -93,6 +93,13 @@ export interface FaultSpan extends Span {
   readonly line: number | null;
 }
 
+/** The command line of a step. The `operator` event with its output has the same `command` and `on`, but no tool. */
+export interface TypedCommand {
+  readonly tool: string;
+  readonly command: string;
+  readonly on: string;
+}
+
 /** Rates that clients saw in one bucket, in messages per second. */
 export interface RatePoint {
   readonly timeUs: number;
@@ -161,6 +168,8 @@ export interface LifeCause {
 
 export interface LifeStep {
   readonly timeUs: number;
+  /** Equal for steps that differ only in their time, their message and the queue of their message. */
+  readonly kind: string;
   /** Node or client host. */
   readonly node: string;
   /** The process or workload: `shop`, `channel 1`, `ha.orders leader`, `ha.orders mirror`. */
@@ -336,6 +345,7 @@ export interface RunReport {
   readonly nodeLanes: readonly NodeLane[];
   readonly queueLanes: readonly QueueLane[];
   readonly faults: readonly FaultSpan[];
+  readonly commandLines: readonly TypedCommand[];
   readonly perSecond: RateSeries;
   readonly depth: readonly DepthSeries[];
   readonly piles: readonly Pile[];

@@ -193,6 +193,7 @@ export class OpenRun {
             figures,
             judgement,
             story: lines,
+            commandLines: experiment.commandLines,
             ...(told ??= messagesTold(again, ledger, stepLog, {
               journal: experiment.simulation.journal,
               groups: figures.groups,

@@ -9,7 +9,7 @@ import type { InterestingId } from '../../ledger.ts';
 import { LIFE_STEPS_MAX, type LifeStep, MESSAGE_LIVES_MAX, type MessageLife } from '../run-report.ts';
 import { StepKinds } from './step-kinds.ts';
 import { type MessageFilter, StepLog } from './step-log.ts';
-import { beginnings, stepTypes, stepWords } from './step-words.ts';
+import { beginnings, lifeStepKind, stepTypes, stepWords } from './step-words.ts';
 
 /** A log of all steps that lives are made from. Create the log before anything is written to the journal. */
 export function logSteps(journal: Journal): StepLog {
@@ -42,9 +42,11 @@ export function livesOf(ids: readonly InterestingId[], log: StepLog, journal: Jo
     const told = own.map((step): LifeStep => {
       const kind = steps.kinds[step]!;
       const slots = kinds.slots(kind, publisher, sequence, steps.others.get(step));
-      const { node, process, what, other, rule: decidedBy } = stepWords(kinds.type(kind), slots, journal);
+      const type = kinds.type(kind);
+      const { node, process, what, other, rule: decidedBy } = stepWords(type, slots, journal);
       return {
         timeUs: steps.timesUs[step]!,
+        kind: lifeStepKind(type, slots, journal, group.queue),
         node,
         process,
         what: other === '' ? what : `${what} ${other}`,

@@ -149,6 +149,27 @@ export function stepWords(type: RecordType, slots: readonly number[], journal: J
   };
 }
 
+/** The fields that tell two steps of one record apart for a reader. */
+const TELLING_FIELDS =
+  'workload node queue from role attempt redelivered requeue how why reason rule delegate receivers cause'.split(
+    ' ',
+  );
+
+/** The `kind` of a `LifeStep`. `queue` is the queue of the message. */
+export function lifeStepKind(
+  type: RecordType,
+  slots: readonly number[],
+  journal: Journal,
+  queue: string,
+): string {
+  const told = tell(type, slots, journal);
+  const values = TELLING_FIELDS.filter((field) => field in told).map((field) => {
+    const isOwnQueue = (field === 'queue' || field === 'from') && told[field] === queue;
+    return isOwnQueue ? null : told[field];
+  });
+  return JSON.stringify([type.name, ...values]);
+}
+
 function tell(type: RecordType, slots: readonly number[], journal: Journal): RecordTexts {
   const told: Record<string, string> = {};
   let slot = 0;
