@@ -74,8 +74,9 @@ export const hazards: readonly Hazard[] = [haz, haz4, haz4Q, hazardsOfUpgrades, 
 const hazardsById = new Map(hazards.map((one) => [one.id, one]));
 
 const successors = new Map<string, string>();
+const replacing = rules.filter(({ replaces }) => replaces.length > 0);
 for (const version of versions)
-  for (const one of rules.filter((each) => holdsIn(version, each)))
+  for (const one of replacing.filter((each) => holdsIn(version, each)))
     for (const older of one.replaces) {
       const key = `${version.name} ${older}`;
       if (!successors.has(key)) successors.set(key, one.id);

@@ -1,9 +1,10 @@
 /** Parses the command line. Yargs' strict mode is not used: it suggests no options and swallows a lone `-`. */
-import yargs, { type Argv, type Options } from 'yargs';
+import type { Options } from 'yargs';
 import { didYouMean } from '../../scenario/suggest.ts';
 import type { Command, ParsedArguments } from './command.ts';
 import { UsageError } from './errors.ts';
 import { overviewText } from './help.ts';
+import { completionCommand, readWords, type Words } from './read-words.ts';
 
 export type CommandOrText =
   | {
@@ -18,46 +19,17 @@ const ownOptions = ['help', 'version', 'debug'];
 const helpAsked = new Set(['--help', '-h', 'help']);
 const textsAsked = new Set([...helpAsked, '--version', '-v']);
 
-const parsing = {
-  'boolean-negation': false,
-  'camel-case-expansion': false,
-  'dot-notation': false,
-  'parse-numbers': false,
-  'parse-positional-numbers': false,
-  'short-option-groups': false,
-  'populate--': true,
-};
-
-const helpWidth = 80;
-
-/** Command of yargs itself, which prints a completion script for the shell in `SHELL`. */
-const completionCommand = 'completion';
-const completionsAsked = '--get-yargs-completions';
-
-export function parseArguments(
+export async function parseArguments(
   args: readonly string[],
   commands: readonly Command[],
   version: string,
-): CommandOrText {
+): Promise<CommandOrText> {
   if (args.some((arg) => helpAsked.has(arg)) && !commands.some(({ name }) => args.includes(name)))
     return { kind: 'text', text: `${overviewText(commands, completionCommand)}\n` };
-  let parsed: { readonly argv: Values; readonly failure?: string | undefined; readonly text: string };
-  parsed = { argv: { _: [] }, text: '' };
-  // With a callback yargs neither prints nor ends the process.
-  void parserFor(args, commands, version).parse(
-    [...withStandardInput(args, commands)],
-    (error: Error | undefined | null, argv: Values, text: string) => {
-      parsed = { argv, failure: error?.message, text };
-    },
-  );
-  const { argv, failure, text } = parsed;
-  if (failure !== undefined) throw new UsageError(plainer(failure));
-  // The shell asks for completions. Often there are none because a file is expected, and the shell completes files
-  // itself.
-  if (args[0] === completionsAsked) return { kind: 'text', text: text === '' ? '' : `${text}\n` };
-  if (args[0] === completionCommand) return { kind: 'text', text: `${text.replace(byYargs, () => own)}\n` };
-  if (text !== '') return { kind: 'text', text: `${text}\n` };
-  const { _: words, $0: _program, '--': behind = [], ...options } = argv;
+  const { values, failure, text } = await read(withStandardInput(args, commands), commands, version);
+  if (failure !== null) throw new UsageError(plainer(failure));
+  if (text !== null) return { kind: 'text', text };
+  const { _: words, $0: _program, '--': behind = [], ...options } = values;
   const [name, ...before] = words.map(String);
   const command = commands.find((each) => each.name === name);
   if (command === undefined) throw noSuchCommand(name, commands);
@@ -69,6 +41,17 @@ export function parseArguments(
   return { kind: 'command', command, given, debug: options.debug === true };
 }
 
+/**
+ * Reads the words of the command line. The whole of yargs is loaded only for help, completions and unknown commands,
+ * because its start takes a twentieth of a short run.
+ */
+async function read(args: readonly string[], commands: readonly Command[], version: string): Promise<Words> {
+  const command = commands.find(({ name }) => name === args[0]);
+  if (command !== undefined && !args.some((arg) => textsAsked.has(arg))) return readWords(args, command);
+  const { readWithHelp } = await import('./read-with-help.ts');
+  return readWithHelp(args, commands, version);
+}
+
 /** Writes `--conf -` as `--conf=-`. Yargs takes a lone `-` behind a repeatable option for an operand. */
 function withStandardInput(args: readonly string[], commands: readonly Command[]): readonly string[] {
   const options = commands.find(({ name }) => name === args[0])?.options ?? {};
@@ -77,56 +60,6 @@ function withStandardInput(args: readonly string[], commands: readonly Command[]
     if (arg === '-' && isRepeatable(args[place - 1])) return [];
     return [args[place + 1] === '-' && isRepeatable(arg) ? `${arg}=-` : arg];
   });
-}
-
-/** Returns the parser. Help of all commands takes yargs 20 ms, so it usually knows the options of one only. */
-function parserFor(args: readonly string[], commands: readonly Command[], version: string): Argv {
-  const command = commands.find(({ name }) => name === args[0]);
-  return command === undefined || args.some((arg) => textsAsked.has(arg))
-    ? describingParser(commands, version)
-    : anyParser()
-        .options({ ...command.options })
-        .help(false)
-        .version(false);
-}
-
-function describingParser(commands: readonly Command[], version: string): Argv {
-  return commands
-    .reduce<Argv>(
-      (parser, command) =>
-        parser.command({
-          command: command.name,
-          describe: command.summary,
-          builder: (its: Argv) => describeCommand(its, command),
-          handler: () => {},
-        }),
-      anyParser()
-        .scriptName('watership')
-        .version(version)
-        .alias({ help: 'h', version: 'v' })
-        .wrap(Math.min(helpWidth, process.stdout.columns || helpWidth)),
-    )
-    .completion(completionCommand, 'Print a script for bash, zsh or fish that completes command lines');
-}
-
-function anyParser(): Argv {
-  return yargs()
-    .locale('en')
-    .parserConfiguration(parsing)
-    .option('debug', { type: 'boolean', describe: 'Show the stack of an internal error' });
-}
-
-type Values = {
-  readonly _: readonly (string | number)[];
-  readonly '--'?: readonly (string | number)[];
-  readonly [option: string]: unknown;
-};
-
-function describeCommand(parser: Argv, { usage, summary, options, epilogue }: Command): Argv {
-  return parser
-    .usage(`Usage: watership ${usage}\n\n${summary}`)
-    .options({ ...options })
-    .epilogue(epilogue ?? '');
 }
 
 /** Rewrites the message for the one mistake that yargs still reports itself. */
@@ -184,13 +117,3 @@ function checkOperands(
   if (extra !== undefined)
     throw new UsageError(`"${extra}" is one argument too many`, `usage: watership ${usage}`);
 }
-
-/** Completion in fish. The line that yargs prints leaves out the name of the program, and forbids files. */
-const byYargs = /^complete -f -c watership .*$/m;
-
-const own = `function __watership_completions
-    SHELL=fish watership --get-yargs-completions (commandline -opc) (commandline -ct)
-end
-# Commands come first; after one stand options and files.
-complete -c watership -n 'test (count (commandline -opc)) -eq 1' -f -a '(__watership_completions)'
-complete -c watership -n 'test (count (commandline -opc)) -gt 1' -a '(__watership_completions)'`;

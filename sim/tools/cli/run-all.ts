@@ -12,12 +12,10 @@ import type { CommandContext, ParsedArguments } from './command.ts';
 import type { RunOptions, Simulate, ScenarioRun } from './engine-types.ts';
 import { defectText, ExitCode, Interrupted, UsageError, worse } from './errors.ts';
 import { textOf } from './options.ts';
-import { openPage } from './open-page.ts';
 import { OutputError, type OutputFile, withOutputs } from './output-file.ts';
 import { cellText, type PlannedSet, planRuns } from './plan.ts';
 import type { Job, JobEnd } from './pool/job.ts';
 import { runJobs } from './pool/run-jobs.ts';
-import { writePicture } from './run-picture.ts';
 import { Progress } from './progress.ts';
 import { repeated, writeReport } from './run-report.ts';
 import { inputFiles, loadFiles } from './scenario-files.ts';
@@ -86,7 +84,8 @@ async function runAll(request: RunRequest, context: CommandContext): Promise<Exi
       `${request.files.join(', ')}: no matrix`,
       "give it one in the file or with --set, for example --set 'matrix.net_ticktime=[8s, 60s]'",
     );
-  const inputs = inputFiles(request.files, request.load.overrides);
+  const writesFiles = [request.report, request.trace, request.picture].some((file) => file !== null);
+  const inputs = writesFiles ? inputFiles(request.files, request.load.overrides) : [];
   const progress = new Progress(terminal, total, request.quiet);
   return withOutputs(async (open) => {
     const session: Session = {
@@ -106,7 +105,10 @@ async function runAll(request: RunRequest, context: CommandContext): Promise<Exi
     if (interrupted !== null) throw interrupted;
     code = worse(code, await finish(sets, shown, session));
     session.broken.tell(path.dirname(request.report ?? 'here'), 'run', context);
-    if (request.open && session.report !== null) await openPage(session.report.path, terminal);
+    if (request.open && session.report !== null) {
+      const { openPage } = await import('./open-page.ts');
+      await openPage(session.report.path, terminal);
+    }
     return code;
   }).finally(() => progress.end());
 }
@@ -229,6 +231,7 @@ async function finish(sets: readonly SeedSet[], shown: SeedSet | null, session: 
   }
   if (session.picture !== null && shown !== null && shown.shownRun !== null) {
     const { report: data } = await whole(shown, shown.shownRun, session);
+    const { writePicture } = await import('./run-picture.ts');
     await writePicture(session.picture, data!(''));
     say(`Picture ${printable(session.picture.path)}\n`);
   }

@@ -25,7 +25,7 @@ export async function watership(
 ): Promise<number> {
   let debug = terminal.environment.WATERSHIP_DEBUG === '1';
   try {
-    const parsed: CommandOrText = parseArguments(args, commands, packageVersion());
+    const parsed: CommandOrText = await parseArguments(args, commands, packageVersion());
     if (parsed.kind === 'text') {
       terminal.out(parsed.text);
       return ExitCode.held;

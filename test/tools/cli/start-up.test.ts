@@ -28,9 +28,9 @@ function loadedBy(entry: string): { readonly packages: Set<string>; readonly fil
 
 const heavy = ['zod', 'yaml', 'vega', 'vega-lite'];
 
-test('--help loads only yargs, and no engine', () => {
+test('--help loads only the parser of yargs, and no engine', () => {
   const { packages, files } = loadedBy(path.join(cli, 'program.ts'));
-  expect([...packages].filter((name) => !name.startsWith('node:'))).toEqual(['yargs']);
+  expect([...packages].filter((name) => !name.startsWith('node:'))).toEqual(['yargs-parser']);
   expect(
     [...files].filter((file) =>
       /sim\/(run|ledger(?!\/words\/(?:shell-word|shown-table)\.ts)|kernel|rules(?!\/suggestions)|node)\/|reports\//.test(

@@ -54,6 +54,20 @@ export function seldomNeededFrom(folder: string): Plugin {
 }
 
 /**
+ * Plugin that keeps `node:crypto` from `seedrandom`, which needs it only to invent a seed. Every run names its seed, and
+ * loading the module takes 5 ms.
+ */
+export const withoutInventedSeeds: Plugin = {
+  name: 'without invented seeds',
+  setup(bundling) {
+    bundling.onResolve({ filter: /^crypto$/ }, ({ importer }) =>
+      path.basename(importer) === 'seedrandom.js' ? { path: 'crypto', namespace: 'empty' } : undefined,
+    );
+    bundling.onLoad({ filter: /^crypto$/, namespace: 'empty' }, () => ({ contents: '' }));
+  },
+};
+
+/**
  * Plugin that replaces constants by their numbers. In the bundle, a constant of a module that is loaded on demand is a
  * variable, which V8 reads and checks each time. A number is part of the code. Without this plugin, the tour with its
  * report takes 6 % more processor time.

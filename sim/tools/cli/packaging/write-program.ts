@@ -3,7 +3,15 @@ import { build, type BuildOptions } from 'esbuild';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { CODE_CACHE_FILE, loadProgram, PROGRAM_FILE, WRAPPER } from '../launch/load-program.ts';
 import { processTerminal } from '../terminal.ts';
-import { common, compiled, root, seldomNeeded, seldomNeededFrom, withNumbers } from './bundling.ts';
+import {
+  common,
+  compiled,
+  root,
+  seldomNeeded,
+  seldomNeededFrom,
+  withNumbers,
+  withoutInventedSeeds,
+} from './bundling.ts';
 import path from 'node:path';
 
 const target = path.join(compiled, 'program');
@@ -23,7 +31,7 @@ export async function writeProgram(): Promise<readonly string[]> {
       ...commonJs,
       entryPoints: [path.join(compiled, 'sim/tools/cli/program.js')],
       outfile: path.join(target, PROGRAM_FILE),
-      plugins: [seldomNeededFrom('.'), withNumbers],
+      plugins: [seldomNeededFrom('.'), withNumbers, withoutInventedSeeds],
       // Code that runs through `node:vm`, like this program, can require other files but not import them.
       supported: { 'dynamic-import': false },
       banner: { js: WRAPPER.head + importMetaUrl },
