@@ -179,7 +179,7 @@ export class Ledger {
     fates.settle(this.readers.gaps);
     accounts.pool.putAllAway();
     const tally = new CauseTally();
-    tally.include(fates.tally);
+    tally.include(fates.groups);
     tally.include(this.disorder.tally);
     if (version !== undefined)
       for (const each of [tally, fates.unroutable]) each.cite((rule) => ruleIn(version, rule));

@@ -74,15 +74,20 @@ const DECISIONS_MAX = 100_000;
 const NO_NAME = -1;
 
 /**
- * Fields that only some records have, as in `Decision`. Names are interned numbers, `basis` is the index of a decision.
+ * The fields of a record that make a decision, as in `Decision`. Names are interned numbers, `rule` is an index of the
+ * registry, and `basis` is the index of a decision.
  */
-interface More {
+interface Decided {
+  readonly timeUs: number;
+  readonly node?: number;
+  readonly queue?: number;
+  readonly rule?: number;
+  readonly because?: number;
   readonly role?: number;
   readonly why?: number;
   readonly basis?: number;
   readonly state?: number;
 }
-const NO_MORE: More = {};
 
 export class Decisions {
   private readonly list: Decision[] = [];
@@ -97,19 +102,10 @@ export class Decisions {
     return this.list[index - 1] ?? null;
   }
 
-  /**
-   * The index of the decision to which a record belongs. Names are interned numbers. `rule` is an index of the
-   * registry, or -1. `because` is the number of the record that this record names.
-   */
-  add(
-    kind: DecisionKind,
-    timeUs: number,
-    node: number,
-    queue = NO_NAME,
-    rule = -1,
-    because = 0,
-    { role = NO_NAME, why = NO_NAME, basis = 0, state = 0 }: More = NO_MORE,
-  ): number {
+  /** The index of the decision to which a record belongs. */
+  add(kind: DecisionKind, record: Decided): number {
+    const { timeUs, node = NO_NAME, queue = NO_NAME, rule = -1, because = 0 } = record;
+    const { role = NO_NAME, why = NO_NAME, basis = 0, state = 0 } = record;
     const isFull = this.list.length >= DECISIONS_MAX;
     const when = isFull ? '' : `${because} ${this.history.latest}`;
     const key = `${kind} ${node} ${queue} ${role} ${why} ${rule} ${basis} ${state} ${when}`;

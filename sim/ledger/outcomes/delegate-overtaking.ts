@@ -32,7 +32,7 @@ export class DelegateOvertaking {
       const publisher = accounts.publisher(name, sequence, 'delegated');
       const nodes = getOrInsert(this.hops, publisher, () => new Map<number, StateTable>());
       if (!nodes.has(node)) this.catchUp(publisher, sequence, node);
-      const hop = decisions.add('delegated', timeUs, node, undefined, NET_13.index);
+      const hop = decisions.add('delegated', { timeUs, node, rule: NET_13.index });
       getOrInsert(nodes, node, () => new StateTable(accounts.pool)).set(sequence, hop);
     });
   }

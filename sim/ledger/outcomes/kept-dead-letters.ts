@@ -54,7 +54,12 @@ export function watchKeptLetters(journal: Journal, accounts: Accounts, history: 
     if (before < letter.total) return;
     const copies = accounts.copies(publisher, sequence, queue, 'dead_letter_routed');
     const because = history.queues.takeoverOf(from, node) || history.queues.lastGoneBy(queue);
-    const again = accounts.decisions.add('sent_again', timeUs, node, queue, QQ_25.index, because, {
+    const again = accounts.decisions.add('sent_again', {
+      timeUs,
+      node,
+      queue,
+      rule: QQ_25.index,
+      because,
       role: from,
     });
     copies.flags.set(sequence, copies.flags.get(sequence) | CopyFlag.requeued);

@@ -1,32 +1,30 @@
 /**
- * Closes the accounts: each id and each copy gets its fate, each harmed message gets its cause, and the sums are
- * checked. Messages with equal histories are handled together, so a million messages with the same fate take one step.
+ * Closes the accounts: each message and each copy gets its fate, each harmed message gets its cause, and the sums are
+ * checked. Messages are settled in stretches: ranges of messages with equal histories.
  */
+import type { History } from '../../history/history.ts';
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { fail } from '../../kernel/invariant.ts';
-import { type Accounts, type CopyAccount, type PublisherAccount, walkCopies } from './accounts.ts';
-import { type Cause, UNEXPLAINED } from '../causes/causes.ts';
 import { CauseTally } from '../causes/cause-tally.ts';
-import { causeOfLoss } from '../causes/lost/causes-lost.ts';
-import type { LostCase } from '../causes/lost/lost-case.ts';
 import { causeOfMove, causeOfRepeat } from '../causes/causes-repeated.ts';
 import {
   causeOfGap,
   causeOfLocking,
   causeOfStarving,
   causeOfSynchronising,
-  causeOfUnsent,
   causeOfWaiting,
 } from '../causes/causes-stuck.ts';
-import { type CopyFate, fateOf, holdersOf } from './copy-fate.ts';
-import type { History } from '../../history/history.ts';
-import { getOrInsert } from '../../kernel/get-or-insert.ts';
+import type { Cause } from '../causes/causes.ts';
+import { Losses } from '../causes/lost/causes-lost.ts';
+import type { UnroutableFigures } from '../result.ts';
+import type { Accounts, CopyAccount, PublisherAccount } from './accounts.ts';
+import { type CopyFate, fateOf } from './copy-fate.ts';
 import { isDirectReply, wasForNobody } from './for-nobody.ts';
 import { CopyFlag, IdFlag } from './message-flags.ts';
-import { booksOf, Stretch } from './stretch.ts';
-import type { UnroutableFigures } from '../result.ts';
 import type { QueueEnd } from './queue-end.ts';
 import type { Followed, Stays } from './stays.ts';
 import type { Gap } from './stream-readers.ts';
+import { type Copy, lastForwarding, type Stretch, walkStretches } from './stretch.ts';
 
 /** The end of the run, as far as the ledger needs it. */
 export interface EndOfRun {
@@ -44,17 +42,15 @@ const SAFE = IdFlag.delivered | IdFlag.drained | IdFlag.ended | IdFlag.returned;
 /** A copy that is delivered again and again, and never finished, has only the first of these flags. */
 const SPINNING = CopyFlag.deliveries | CopyFlag.acked | CopyFlag.autoAck | CopyFlag.ended | CopyFlag.passedOn;
 
-/** True if the messages came back to this queue as dead letters again and again, and nobody has handled them yet. */
-function isCircling(word: number, stretch: Stretch): boolean {
-  const { id, publisher } = stretch;
-  const cameBack = CopyFlag.deliveries | CopyFlag.successor;
-  if ((word & cameBack) !== cameBack || (id & IdFlag.drained) === 0) return false;
-  const handled = CopyFlag.acked | CopyFlag.autoAck;
-  return publisher.copyAccounts.every((_, index) => (stretch.copy(index) & handled) === 0);
-}
+/** A consumer has handled a copy with one of these flags. */
+const HANDLED = CopyFlag.acked | CopyFlag.autoAck;
 
 export class Outcomes {
-  readonly tally = new CauseTally();
+  /**
+   * The harmed messages, in one group for each cause and queue. `Ledger.close` returns them as `groups`, the worst
+   * first, and `toldCauses` makes the causes of the run from them.
+   */
+  readonly groups = new CauseTally();
   /** Causes of messages that no queue was meant to take. */
   readonly unroutable = new CauseTally();
   /** Causes of messages that one queue lost and another queue had. */
@@ -63,17 +59,20 @@ export class Outcomes {
     string,
     { -readonly [Key in keyof UnroutableFigures]: UnroutableFigures[Key] }
   >();
-  private readonly ends = new Map<CopyAccount, QueueEnd | null>();
+  private readonly queueEnds = new Map<CopyAccount, QueueEnd | null>();
   /** The queues that consumers of a queue consumed before they moved, by the name of the queue. */
   private readonly followers = new Map<string, readonly Followed[]>();
-  /** Causes found so far. The key holds everything on which a cause depends, so equal cases are examined once. */
-  private readonly causes = new Map<string, Cause>();
+  /** Causes of repeats. The key holds everything on which a cause depends, so equal cases are examined once. */
+  private readonly repeats = new Map<string, Cause>();
+  private readonly losses: Losses;
 
   constructor(
     private readonly accounts: Accounts,
     private readonly history: History,
     private readonly end: EndOfRun,
-  ) {}
+  ) {
+    this.losses = new Losses(accounts.decisions, history, this.queueEnds, end.endUs);
+  }
 
   /** The messages that no queue was meant to take, by exchange and client. Most messages come first. */
   get unroutableFigures(): readonly UnroutableFigures[] {
@@ -84,6 +83,140 @@ export class Outcomes {
   settle(gaps: readonly Gap[] = []): void {
     for (const publisher of this.accounts.publishers) this.settlePublisher(publisher);
     for (const gap of gaps) this.settleGap(gap);
+  }
+
+  private settlePublisher(publisher: PublisherAccount): void {
+    const { name, copyAccounts, publishedIds } = publisher;
+    for (const account of copyAccounts) this.queueEnds.set(account, this.end.queue(account.queue.name));
+    const copiesSettled = new Map<CopyAccount, number>();
+    let idsSettled = 0;
+
+    walkStretches(publisher, (stretch) => {
+      const { copies, count } = stretch;
+      const fates = copies.map((copy) => this.settleCopy(copy, stretch));
+      for (const copy of copies) this.countRepeatAfterMove(copy, stretch);
+      this.countMessages(stretch, fates);
+      this.settleMessages(stretch, fates);
+      idsSettled += count;
+      for (const { account } of copies) copiesSettled.set(account, (copiesSettled.get(account) ?? 0) + count);
+    });
+
+    if (idsSettled !== publishedIds)
+      fail(`conservation: ${name} published ${publishedIds} ids, ${idsSettled} have a fate`);
+    for (const account of copyAccounts) {
+      const { queue, routedCopies } = account;
+      const settled = copiesSettled.get(account) ?? 0;
+      if (settled !== routedCopies)
+        fail(`conservation: ${routedCopies} copies of ${name} in ${queue.name}, ${settled} have a fate`);
+    }
+  }
+
+  // --- messages --------------------------------------------------------------------------------------------------
+
+  /**
+   * Decides whether the messages are safe, out of reach or lost. `fates` has the fate of each copy. Lost messages get
+   * their cause from `Losses`.
+   */
+  private settleMessages(stretch: Stretch, fates: readonly CopyFate[]): void {
+    const { publisher, flags, count, isConfirmed, copies } = stretch;
+    const { counts } = publisher.workload;
+    if ((flags & SAFE) !== 0 || fates.includes('waiting')) return this.countLostFromQueues(stretch, fates);
+    if (this.end.brokenOff && this.isUnderWay(stretch)) return;
+    if (this.wasForNobody(stretch)) return this.countForNobody(stretch);
+    counts[isConfirmed ? 'confirmed_lost' : 'unconfirmed_lost'] += count;
+    const unreachable = copies.find((_, index) => fates[index] === 'unreachable');
+    if (unreachable !== undefined) return this.countUnreachable(unreachable, stretch);
+    for (const { cause, queue, range } of this.losses.ofMessages(stretch))
+      this.groups.add(cause, queue, range, isConfirmed);
+  }
+
+  /** Adds messages to the figures that do not depend on whether the messages are lost. */
+  private countMessages(stretch: Stretch, fates: readonly CopyFate[]): void {
+    const { publisher, flags, to, count } = stretch;
+    const isOpen = (flags & (IdFlag.confirmed | IdFlag.nacked)) === 0;
+    const isOnConnection = to - 1 > (publisher.connectionsLost.at(-1)?.highest ?? -1);
+    if (isOpen && (isOnConnection || (flags & IdFlag.republished) !== 0)) publisher.awaitsConfirm = true;
+    if ((flags & (IdFlag.drained | IdFlag.delivered)) === IdFlag.drained)
+      publisher.workload.counts.drained += count;
+    if ((flags & IdFlag.droppedLater) !== 0) countDroppedLater(stretch, fates);
+    this.countHeldBack(stretch);
+  }
+
+  /** Counts messages in a queue that no client can read. */
+  private countUnreachable({ account, endDecision }: Copy, stretch: Stretch): void {
+    const { history } = this;
+    const { endUs } = this.end;
+    const { name, nodes } = account.queue;
+    const queue = history.queue(name);
+    const erased = this.accounts.decisions.at(endDecision);
+    const cause =
+      this.queueEnds.get(account)?.heldUp === true
+        ? causeOfSynchronising(queue, history, endUs)
+        : causeOfWaiting(queue, nodes.length > 1 && queue.mirrored, erased, history, endUs);
+    stretch.publisher.workload.counts.unreachable += stretch.count;
+    this.groups.add(cause, name, stretch, stretch.isConfirmed);
+  }
+
+  /** True if no queue was meant to take the messages. */
+  private wasForNobody({ copies, publishEnd }: Stretch): boolean {
+    if (copies.length === 0) return wasForNobody(this.accounts.decisions.at(publishEnd), this.history);
+    return copies.every((copy) => isDirectReply(copy.account.queue.name) || this.cameAfterLastUser(copy));
+  }
+
+  private countForNobody(stretch: Stretch): void {
+    const { publisher, publishEnd, count, isConfirmed } = stretch;
+    const { counts, name: workload } = publisher.workload;
+    const exchange = this.accounts.decisions.at(publishEnd)?.role ?? '';
+    const none = { exchange, workload, messages: 0, confirmed: 0 };
+    const figures = getOrInsert(this.byExchange, `${workload} ${exchange}`, () => none);
+    counts.unroutable += count;
+    figures.messages += count;
+    if (isConfirmed) figures.confirmed += count;
+    for (const { cause, queue, range } of this.losses.ofMessages(stretch))
+      this.unroutable.add(cause, queue, range, isConfirmed);
+  }
+
+  /** Counts messages that are safe, but lost from one of the queues to which they came. */
+  private countLostFromQueues(stretch: Stretch, fates: readonly CopyFate[]): void {
+    if (this.end.brokenOff || !fates.includes('lost')) return;
+    const { publisher, count, copies, isConfirmed } = stretch;
+    const lost = copies.filter((copy, index) => fates[index] === 'lost' && !this.cameTooLate(copy));
+    if (lost.length > 0) publisher.workload.counts.lost_from_queue += count;
+    for (const copy of lost) {
+      copy.account.queue.counts.lost_from_queue += count;
+      const { cause, queue } = this.losses.ofCopy(copy, stretch, stretch.publishEnd);
+      this.lostFromQueues.add(cause, queue, stretch, isConfirmed);
+    }
+  }
+
+  /** Counts messages that a working queue kept from its consumers. At best a new consumer could have received them. */
+  private countHeldBack(stretch: Stretch): void {
+    const { publisher, count, isConfirmed } = stretch;
+    for (const { account, flags, endDecision } of stretch.copies) {
+      const queue = this.history.queue(account.queue.name);
+      if (queue.leftOut === null || (flags & (CopyFlag.ended | CopyFlag.passedOn)) !== 0) continue;
+      const isLocked = (flags & (CopyFlag.lockedUp | CopyFlag.finished)) === CopyFlag.lockedUp;
+      const locked = isLocked ? this.accounts.decisions.at(endDecision) : null;
+      const starves = (stretch.flags & IdFlag.delivered) === 0 ? queue.starvedBy : null;
+      if (locked === null && starves === null) continue;
+      account.queue.counts.held_back += count;
+      publisher.workload.counts.held_back += count;
+      const cause = locked
+        ? causeOfLocking(queue, locked, this.history)
+        : causeOfStarving(queue, starves!, this.history);
+      this.groups.add(cause, queue.name, stretch, isConfirmed);
+      return;
+    }
+  }
+
+  /** True if the messages were under way to a queue, or from a queue to a consumer: no record tells of their end. */
+  private isUnderWay({ flags, publishEnd, copies }: Stretch): boolean {
+    if ((flags & IdFlag.nacked) !== 0 || publishEnd !== 0) return false;
+    return copies.every(({ endDecision }) => {
+      const decision = this.accounts.decisions.at(endDecision);
+      if (decision === null || decision.kind === 'finished' || decision.kind === 'forwarded') return true;
+      return decision.kind === 'letter_sent' && decision.because === 0;
+    });
   }
 
   /** Counts the missed messages of a gap: messages that were in the stream and that the consumer has not read since. */
@@ -99,400 +232,130 @@ export class Outcomes {
       own.missed += 1;
       queue.counts.missed += 1;
       const confirmed = (publisher.ids.get(sequence) & IdFlag.confirmed) !== 0;
-      this.tally.add(cause, queue.name, { publisher, from: sequence, to: sequence + 1 }, confirmed);
+      this.groups.add(cause, queue.name, { publisher, from: sequence, to: sequence + 1 }, confirmed);
     }
   }
 
-  private settlePublisher(publisher: PublisherAccount): void {
-    const { name, copyAccounts, publishedIds } = publisher;
-    for (const copies of copyAccounts) this.ends.set(copies, this.end.queue(copies.queue.name));
-    const copiesSettled = copyAccounts.map(() => 0);
-    let idsSettled = 0;
+  // --- copies ----------------------------------------------------------------------------------------------------
 
-    walkCopies(booksOf(publisher), copyAccounts, (from, to, words) => {
-      const stretch = new Stretch(publisher, from, to, words);
-      idsSettled += stretch.count;
-      const fates = copyAccounts.map((copies, index) => {
-        const word = stretch.copy(index);
-        if (word === 0) return null;
-        copiesSettled[index]! += stretch.count;
-        const fate = this.fateOf(copies, word, stretch);
-        this.countCopies(copies, word, fate, stretch);
-        if ((word & CopyFlag.deliveries) >= 2) this.repeat(copies, index, stretch);
-        return fate;
-      });
-      for (const [index, copies] of copyAccounts.entries()) this.repeatAfterMove(copies, index, stretch);
-      this.countIds(stretch, fates);
-    });
-
-    if (idsSettled !== publishedIds)
-      fail(`conservation: ${name} published ${publishedIds} ids, ${idsSettled} have a fate`);
-    copyAccounts.forEach(({ queue, routedCopies }, index) => {
-      if (copiesSettled[index] === routedCopies) return;
-      fail(
-        `conservation: ${routedCopies} copies of ${name} in ${queue.name}, ${copiesSettled[index]} have a fate`,
-      );
-    });
+  /** Counts the copies in one queue, and returns their fate. */
+  private settleCopy(copy: Copy, stretch: Stretch): CopyFate {
+    const { account, flags } = copy;
+    const own = fateOf(flags, account, stretch.from, stretch.to, this.queueEnds.get(account)!, this.history);
+    // A dead letter is not lost while its source queue keeps it to send it again.
+    const isKept = (stretch.flags & IdFlag.letterKept) !== 0 && (flags & CopyFlag.successor) !== 0;
+    const fate = own === 'lost' && isKept ? 'passed_on' : own;
+    countCopies(copy, fate, stretch);
+    if ((flags & CopyFlag.deliveries) >= 2) this.countRepeat(copy, stretch);
+    return fate;
   }
 
-  /** The fate of a copy. A dead letter is not lost while its source queue keeps it to send it again. */
-  private fateOf(copies: CopyAccount, word: number, { id, from, to }: Stretch): CopyFate {
-    const fate = fateOf(word, copies, from, to, this.ends.get(copies)!, this.history);
-    const isKept = (id & IdFlag.letterKept) !== 0 && (word & CopyFlag.successor) !== 0;
-    return fate === 'lost' && isKept ? 'passed_on' : fate;
-  }
-
-  /** Adds copies to the figures of their queue, with the answers that the publisher received for them. */
-  private countCopies(
-    { queue, highestDelivered, highestForwarded }: CopyAccount,
-    word: number,
-    fate: CopyFate,
-    stretch: Stretch,
-  ): void {
-    const { id, from, count, isConfirmed } = stretch;
-    const { counts, isStream } = queue;
-    if (isConfirmed) counts.confirmed += count;
-    if ((id & IdFlag.nacked) !== 0) counts.nacked += count;
-    if ((id & IdFlag.returned) !== 0) counts.returned += count;
-    const isOnlyDrained = fate === 'drained' && (word & CopyFlag.deliveries) === 0;
-    if (isOnlyDrained) counts.drained += count;
-    else if (fate === 'drained' && !isStream) queue.returned += count;
-    if (fate === 'unreachable') counts.unreachable += count;
-    if (!isStream && (word & SPINNING) === CopyFlag.deliveries) queue.spinning += count;
-    if (isCircling(word, stretch)) queue.circling += count;
-    // Nobody waits for messages of a stream that its consumers have passed over.
-    const isPassedOver = isStream && from < highestDelivered;
-    if (!isPassedOver && (fate === 'waiting' || fate === 'unreachable' || isOnlyDrained)) {
-      queue.left += count;
-      if (isStream && from <= highestForwarded) queue.leftByLink += count;
-    }
-    if (fate === 'unreachable' || (fate === 'lost' && !isDirectReply(queue.name)))
-      counts[isConfirmed ? 'confirmed_lost' : 'unconfirmed_lost'] += count;
-  }
-
-  /** Adds the messages of a stretch to the causes in `tally`. */
-  private add(cause: Cause, queue: string, stretch: Stretch, tally = this.tally): void {
-    const { publisher, from, to, isConfirmed } = stretch;
-    tally.add(cause, queue, { publisher, from, to }, isConfirmed);
-  }
-
-  private repeat(copies: CopyAccount, index: number, stretch: Stretch): void {
-    const { id, publisher } = stretch;
+  private countRepeat(copy: Copy, stretch: Stretch): void {
     const { decisions } = this.accounts;
-    const queue = copies.queue.name;
-    const copy = stretch.copy(index);
-    const again = stretch.repeatDecision(index);
-    const queues = publisher.copyAccounts.filter((_, other) => stretch.copy(other) !== 0).length;
-    const forwarded = this.forwardedFrom(stretch, copies);
-    const republished = publisher.repeats.get(stretch.from);
-    const key = `repeat ${queue} ${id} ${copy} ${again} ${queues} ${forwarded} ${republished}`;
-    const cause = getOrInsert(this.causes, key, () =>
+    const queue = copy.account.queue.name;
+    const queues = stretch.copies.length;
+    const forwarded = lastForwarding(stretch, decisions, copy);
+    const republished = stretch.publisher.repeats.get(stretch.from);
+    const key = `${queue} ${stretch.flags} ${copy.flags} ${copy.repeatDecision} ${queues} ${forwarded} ${republished}`;
+    const cause = getOrInsert(this.repeats, key, () =>
       causeOfRepeat({
-        id,
-        copy,
+        id: stretch.flags,
+        copy: copy.flags,
         queues,
         queue: this.history.queue(queue),
         history: this.history,
         endUs: this.end.endUs,
-        again: decisions.at(again),
+        again: decisions.at(copy.repeatDecision),
         forwarded: decisions.at(forwarded),
         republished: decisions.at(republished),
       }),
     );
-    this.add(cause, queue, stretch);
+    this.groups.add(cause, queue, stretch, stretch.isConfirmed);
   }
 
   /** Counts messages that consumers got from a queue and again from its namesake in their new cluster. */
-  private repeatAfterMove(copies: CopyAccount, index: number, stretch: Stretch): void {
-    const { publisher, count } = stretch;
-    if (publisher.copyAccounts.length < 2 || (stretch.copy(index) & CopyFlag.deliveries) !== 1) return;
-    const { name, counts } = copies.queue;
+  private countRepeatAfterMove(copy: Copy, stretch: Stretch): void {
+    const { publisher, count, copies } = stretch;
+    if (publisher.copyAccounts.length < 2 || (copy.flags & CopyFlag.deliveries) !== 1) return;
+    const { name, counts } = copy.account.queue;
     const wasDelivered = ({ former }: Followed): boolean =>
-      publisher.copyAccounts.some(
-        ({ queue }, other) => queue.name === former && (stretch.copy(other) & CopyFlag.deliveries) !== 0,
+      copies.some(
+        ({ account, flags }) => account.queue.name === former && (flags & CopyFlag.deliveries) !== 0,
       );
-    const followed = this.followed(name).find(wasDelivered);
+    const followed = getOrInsert(this.followers, name, () => this.end.stays.followedTo(name)).find(
+      wasDelivered,
+    );
     if (followed === undefined) return;
     counts.duplicated += count;
-    this.accounts.workload(copies.lastDeliveredTo).counts.duplicated += count;
+    this.accounts.workload(copy.account.lastDeliveredTo).counts.duplicated += count;
     const { decisions } = this.accounts;
     const cause = causeOfMove(followed, {
       queue: this.history.queue(name),
       history: this.history,
-      forwarded: decisions.at(this.forwardedFrom(stretch, copies)),
+      forwarded: decisions.at(lastForwarding(stretch, decisions, copy)),
       republished: decisions.at(publisher.repeats.get(stretch.from)),
     });
-    this.add(cause, name, stretch);
-  }
-
-  private followed(queue: string): readonly Followed[] {
-    return getOrInsert(this.followers, queue, () => this.end.stays.followedTo(queue));
-  }
-
-  private countIds(stretch: Stretch, fates: readonly (CopyFate | null)[]): void {
-    const { publisher, id, to, count, isConfirmed } = stretch;
-    const { counts } = publisher.workload;
-    const isOpen = (id & (IdFlag.confirmed | IdFlag.nacked)) === 0;
-    const isOnConnection = to - 1 > (publisher.connectionsLost.at(-1)?.highest ?? -1);
-    if (isOpen && (isOnConnection || (id & IdFlag.republished) !== 0)) publisher.awaitsConfirm = true;
-    if ((id & (IdFlag.drained | IdFlag.delivered)) === IdFlag.drained) counts.drained += count;
-    if ((id & IdFlag.droppedLater) !== 0) this.countDroppedLater(stretch, fates);
-    this.holdBack(stretch);
-    if ((id & SAFE) !== 0 || fates.includes('waiting')) return this.loseFromQueues(stretch, fates);
-    if (this.end.brokenOff && this.isUnderWay(stretch)) return;
-    if (this.wasForNobody(stretch)) return this.countForNobody(stretch);
-    counts[isConfirmed ? 'confirmed_lost' : 'unconfirmed_lost'] += count;
-    const unreachable = fates.indexOf('unreachable');
-    if (unreachable === -1) return this.lose(stretch);
-    counts.unreachable += count;
-    const copies = publisher.copyAccounts[unreachable]!;
-    const { name, nodes } = copies.queue;
-    const queue = this.history.queue(name);
-    const erased = this.accounts.decisions.at(stretch.endDecision(unreachable));
-    const { endUs } = this.end;
-    const cause =
-      this.ends.get(copies)?.heldUp === true
-        ? causeOfSynchronising(queue, this.history, endUs)
-        : causeOfWaiting(queue, nodes.length > 1 && queue.mirrored, erased, this.history, endUs);
-    this.add(cause, name, stretch);
-  }
-
-  /** Counts messages that came back from consumers and were then dropped, unless somebody handled them or still can. */
-  private countDroppedLater(stretch: Stretch, fates: readonly (CopyFate | null)[]): void {
-    const { publisher, id, count } = stretch;
-    const words = fates.map((_, index) => stretch.copy(index));
-    const isHandled = words.some((word) => (word & (CopyFlag.acked | CopyFlag.autoAck)) !== 0);
-    if (isHandled || (id & IdFlag.drained) !== 0 || fates.includes('waiting')) return;
-    publisher.workload.counts.dropped_after_return += count;
-    for (const [index, { queue }] of publisher.copyAccounts.entries())
-      if ((words[index]! & CopyFlag.ended) !== 0) queue.counts.dropped_after_return += count;
-  }
-
-  /** True if no queue was meant to take the messages. */
-  private wasForNobody(stretch: Stretch): boolean {
-    const { publisher, publishEnd } = stretch;
-    const copies = [...publisher.copyAccounts.entries()].filter(([index]) => stretch.copy(index) !== 0);
-    if (copies.length === 0) return wasForNobody(this.accounts.decisions.at(publishEnd), this.history);
-    return copies.every(
-      ([index, { queue }]) => isDirectReply(queue.name) || this.cameAfterLastUser(index, stretch),
-    );
+    this.groups.add(cause, name, stretch, stretch.isConfirmed);
   }
 
   /** True if the copy was on its way when its queue went, because the last user of the queue had left in order. */
-  private cameAfterLastUser(index: number, stretch: Stretch): boolean {
-    const { deletions } = this.history.queues.get(stretch.publisher.copyAccounts[index]!.queue.name);
-    const gone = deletions.at(-1);
-    return (
-      gone !== undefined &&
-      gone.why !== 'deleted' &&
-      this.history.queues.wasLeft(gone) &&
-      this.cameTooLate(index, stretch)
-    );
-  }
-
-  private countForNobody(stretch: Stretch): void {
-    const { publisher, publishEnd, count, isConfirmed } = stretch;
-    const { counts, name: workload } = publisher.workload;
-    const exchange = this.accounts.decisions.at(publishEnd)?.role ?? '';
-    const none = { exchange, workload, messages: 0, confirmed: 0 };
-    const figures = getOrInsert(this.byExchange, `${workload} ${exchange}`, () => none);
-    counts.unroutable += count;
-    figures.messages += count;
-    if (isConfirmed) figures.confirmed += count;
-    this.lose(stretch, this.unroutable);
-  }
-
-  /** Counts messages that are safe, but lost from one of the queues to which they came. */
-  private loseFromQueues(stretch: Stretch, fates: readonly (CopyFate | null)[]): void {
-    if (this.end.brokenOff || !fates.includes('lost')) return;
-    const { publisher, count } = stretch;
-    const losing = [...publisher.copyAccounts.entries()].filter(
-      ([index]) => fates[index] === 'lost' && !this.cameTooLate(index, stretch),
-    );
-    if (losing.length > 0) publisher.workload.counts.lost_from_queue += count;
-    for (const [index, copies] of losing) {
-      copies.queue.counts.lost_from_queue += count;
-      const { cause, queue } = this.lostCopy(copies, index, stretch, stretch.publishEnd);
-      this.add(cause, queue, stretch, this.lostFromQueues);
-    }
+  private cameAfterLastUser(copy: Copy): boolean {
+    const { queues } = this.history;
+    const gone = queues.get(copy.account.queue.name).deletions.at(-1);
+    return gone !== undefined && gone.why !== 'deleted' && queues.wasLeft(gone) && this.cameTooLate(copy);
   }
 
   /**
    * True if the copy was on its way when its queue was given up (`QueueHistories.wasGivenUp`). The queue did not lose
    * such a copy, just as it did not lose messages that were published a moment later.
    */
-  private cameTooLate(index: number, stretch: Stretch): boolean {
+  private cameTooLate({ account, flags, endDecision }: Copy): boolean {
     const { queues } = this.history;
-    const isOnItsWay = (stretch.copy(index) & CopyFlag.stored) === 0 && stretch.endDecision(index) === 0;
-    return isOnItsWay && queues.wasGivenUp(queues.get(stretch.publisher.copyAccounts[index]!.queue.name));
-  }
-
-  /** Counts messages that a working queue kept from its consumers. At best a new consumer could have received them. */
-  private holdBack(stretch: Stretch): void {
-    const { publisher, id, count } = stretch;
-    for (const [index, { queue }] of publisher.copyAccounts.entries()) {
-      const history = this.history.queue(queue.name);
-      if (history.leftOut === null) continue;
-      const word = stretch.copy(index);
-      if (word === 0 || (word & (CopyFlag.ended | CopyFlag.passedOn)) !== 0) continue;
-      const isLocked = (word & (CopyFlag.lockedUp | CopyFlag.finished)) === CopyFlag.lockedUp;
-      const locked = isLocked ? this.accounts.decisions.at(stretch.endDecision(index)) : null;
-      const starves = (id & IdFlag.delivered) === 0 ? history.starvedBy : null;
-      if (locked === null && starves === null) continue;
-      queue.counts.held_back += count;
-      publisher.workload.counts.held_back += count;
-      const cause = locked
-        ? causeOfLocking(history, locked, this.history)
-        : causeOfStarving(history, starves!, this.history);
-      this.add(cause, queue.name, stretch);
-      return;
-    }
-  }
-
-  /** True if the messages were under way to a queue, or from a queue to a consumer: no record tells of their end. */
-  private isUnderWay(stretch: Stretch): boolean {
-    if ((stretch.id & IdFlag.nacked) !== 0 || stretch.publishEnd !== 0) return false;
-    return stretch.publisher.copyAccounts.every((_, index) => {
-      const end = this.accounts.decisions.at(stretch.endDecision(index));
-      if (end === null || end.kind === 'finished' || end.kind === 'forwarded') return true;
-      return end.kind === 'letter_sent' && end.because === 0;
-    });
-  }
-
-  /**
-   * Finds the causes of lost ids. If no record tells more about an unconfirmed publish, the publish was lost with the
-   * next connection that its client lost. Therefore the stretch is divided where connections were lost.
-   */
-  private lose(stretch: Stretch, tally = this.tally): void {
-    const { publisher, to, publishEnd, isConfirmed } = stretch;
-    let { from } = stretch;
-    while (from < to) {
-      const begin = from;
-      const loss = publisher.connectionsLost.find(({ highest }) => highest >= begin);
-      from = loss === undefined ? to : Math.min(to, loss.highest + 1);
-      const end = publishEnd || (isConfirmed ? 0 : (loss?.decision ?? 0));
-      const { cause, queue } = this.lost(stretch, end);
-      tally.add(cause, queue, { publisher, from: begin, to: from }, isConfirmed);
-    }
-  }
-
-  /** The cause of a loss: the cause for the copy that was lost last, or for the publish if there was no copy. */
-  private lost(stretch: Stretch, publishEnd: number): Pick<LostCopy, 'cause' | 'queue'> {
-    let worst: LostCopy | null = null;
-    for (const [index, copies] of stretch.publisher.copyAccounts.entries()) {
-      if (stretch.copy(index) === 0) continue;
-      const loss = this.lostCopy(copies, index, stretch, publishEnd);
-      if (worst === null || decidesOver(loss, worst)) worst = loss;
-    }
-    const queue = this.accounts.decisions.at(publishEnd)?.queue ?? '';
-    return worst ?? { cause: this.lostPublish(stretch, publishEnd), queue };
-  }
-
-  /** The decision by which a link last published the message from a queue other than `to`; 0 if no link did. */
-  private forwardedFrom(stretch: Stretch, to: CopyAccount | null): number {
-    if ((stretch.id & IdFlag.forwarded) === 0) return 0;
-    const { copyAccounts } = stretch.publisher;
-    const ends = copyAccounts.map((copies, index) => (copies === to ? 0 : stretch.endDecision(index)));
-    return Math.max(0, ...ends.filter((end) => this.accounts.decisions.at(end)?.kind === 'forwarded'));
-  }
-
-  /** The loss of one copy with its cause. `index` is the place of `copies` among the publisher's copy accounts. */
-  private lostCopy(copies: CopyAccount, index: number, stretch: Stretch, publishEnd: number): LostCopy {
-    const { decisions } = this.accounts;
-    const queue = copies.queue.name;
-    const copy = stretch.copy(index);
-    const isStored = (copy & CopyFlag.stored) !== 0;
-    const forwarded = this.forwardedFrom(stretch, null);
-    // A stored copy cannot be lost with the publisher's connection. A copy that a link sent was lost with the link's
-    // connection.
-    const onItsWay = isStored ? stretch.publishEnd : forwarded || publishEnd;
-    // A dead letter that was sent and has arrived did not end by being sent.
-    const last = stretch.endDecision(index);
-    const hasArrived = isStored && decisions.at(last)?.kind === 'letter_sent';
-    const end = (hasArrived ? 0 : last) || onItsWay;
-    const key = `lost ${queue} ${stretch.id} ${copy} ${end} ${forwarded}`;
-    const cause = getOrInsert(this.causes, key, () =>
-      this.causeOfStretch(stretch, end, {
-        copy,
-        forwarded: decisions.at(forwarded),
-        queue: this.history.queue(queue),
-        heldBy: holdersOf(stretch.from, copy, copies),
-        queueIsReadable: this.ends.get(copies)?.readable === true,
-      }),
-    );
-    const kind = decisions.at(end)?.kind;
-    const wasStoredElsewhere = stretch.publisher.copyAccounts.some(
-      (_, other) => other !== index && (stretch.copy(other) & CopyFlag.stored) !== 0,
-    );
-    const hasGoneOn = kind === 'dead_lettered' || (kind === 'forwarded' && wasStoredElsewhere);
-    return { cause, queue, end, hasGoneOn };
-  }
-
-  private lostPublish(stretch: Stretch, end: number): Cause {
-    const { id, publisher } = stretch;
-    const isUnsent =
-      this.accounts.decisions.at(end) === null && (id & (IdFlag.routed | IdFlag.confirmed)) === 0;
-    const key = isUnsent ? `unsent ${publisher.name}` : `publish ${publisher.name} ${id} ${end}`;
-    return getOrInsert(this.causes, key, () => {
-      const queues = publisher.copyAccounts.map((copies) => ({
-        queue: this.history.queue(copies.queue.name),
-        isReadable: this.ends.get(copies)?.readable !== false,
-      }));
-      const away = queues.find(
-        ({ queue, isReadable }) => queue.wedged !== null || queue.downSinceUs !== null || !isReadable,
-      );
-      // A channel also waits for a leader that stepped down and took its publishes in vain, and for a stream that
-      // forgot the channel when its node lost a peer.
-      const node = this.accounts.decisions.at(end)?.node ?? '';
-      const lostPeer = this.history.peers.lastOf(node) !== null;
-      const silent = queues.find(
-        ({ queue }) => queue.steppedDown !== null || (queue.type === 'stream' && lostPeer),
-      );
-      const awaited = (away ?? silent)?.queue ?? null;
-      return isUnsent
-        ? causeOfUnsent(publisher.name, awaited, this.history, this.end.endUs)
-        : this.causeOfStretch(stretch, end, { awaited, isAwaitedInVain: away === undefined });
-    });
-  }
-
-  /** The cause of a loss by the decision `end`. Without `ofCopy`, the publish never became a copy. */
-  private causeOfStretch({ id, publisher }: Stretch, end: number, ofCopy: Partial<LostCase> = {}): Cause {
-    return causeOfLoss({
-      copy: 0,
-      forwarded: null,
-      queue: null,
-      heldBy: [],
-      queueIsReadable: false,
-      ...ofCopy,
-      id,
-      decision: this.accounts.decisions.at(end),
-      blocked: this.history.blockedSince(publisher.name),
-      hasConfirms: publisher.hasConfirms,
-      history: this.history,
-      endUs: this.end.endUs,
-    });
+    const isOnItsWay = (flags & CopyFlag.stored) === 0 && endDecision === 0;
+    return isOnItsWay && queues.wasGivenUp(queues.get(account.queue.name));
   }
 }
 
-/** The loss of one copy. `end` is the decision that last took the copy away. */
-interface LostCopy {
-  readonly cause: Cause;
-  readonly queue: string;
-  readonly end: number;
-  /** The message went on to another queue, as a dead letter or over a link, and is a separate copy there. */
-  readonly hasGoneOn: boolean;
+/** Adds copies to the figures of their queue, with the answers that the publisher received for them. */
+function countCopies(copy: Copy, fate: CopyFate, stretch: Stretch): void {
+  const { queue, highestDelivered, highestForwarded } = copy.account;
+  const { from, count, isConfirmed } = stretch;
+  const { counts, isStream } = queue;
+  if (isConfirmed) counts.confirmed += count;
+  if ((stretch.flags & IdFlag.nacked) !== 0) counts.nacked += count;
+  if ((stretch.flags & IdFlag.returned) !== 0) counts.returned += count;
+  const isOnlyDrained = fate === 'drained' && (copy.flags & CopyFlag.deliveries) === 0;
+  if (isOnlyDrained) counts.drained += count;
+  else if (fate === 'drained' && !isStream) queue.returned += count;
+  if (fate === 'unreachable') counts.unreachable += count;
+  if (!isStream && (copy.flags & SPINNING) === CopyFlag.deliveries) queue.spinning += count;
+  if (isCircling(copy, stretch)) queue.circling += count;
+  // Nobody waits for messages of a stream that its consumers have passed over.
+  const isPassedOver = isStream && from < highestDelivered;
+  if (!isPassedOver && (fate === 'waiting' || fate === 'unreachable' || isOnlyDrained)) {
+    queue.left += count;
+    if (isStream && from <= highestForwarded) queue.leftByLink += count;
+  }
+  if (fate === 'unreachable' || (fate === 'lost' && !isDirectReply(queue.name)))
+    counts[isConfirmed ? 'confirmed_lost' : 'unconfirmed_lost'] += count;
 }
 
-/**
- * True if the loss `one` explains the loss of the message rather than the loss `other`. A known cause comes before an
- * unexplained one. A copy whose message did not go on to another queue comes before one whose message did. Then the
- * later loss decides.
- */
-function decidesOver(one: LostCopy, other: LostCopy): boolean {
-  const isKnown = one.cause.hazard !== UNEXPLAINED;
-  if (isKnown !== (other.cause.hazard !== UNEXPLAINED)) return isKnown;
-  if (one.hasGoneOn !== other.hasGoneOn) return other.hasGoneOn;
-  return (
-    one.cause.timeUs > other.cause.timeUs || (one.cause.timeUs === other.cause.timeUs && one.end >= other.end)
-  );
+/** True if the messages came back to this queue as dead letters again and again, and nobody has handled them yet. */
+function isCircling(copy: Copy, stretch: Stretch): boolean {
+  const cameBack = CopyFlag.deliveries | CopyFlag.successor;
+  if ((copy.flags & cameBack) !== cameBack || (stretch.flags & IdFlag.drained) === 0) return false;
+  return !isHandled(stretch);
+}
+
+function isHandled({ copies }: Stretch): boolean {
+  return copies.some(({ flags }) => (flags & HANDLED) !== 0);
+}
+
+/** Counts messages that came back from consumers and were then dropped, unless somebody handled them or still can. */
+function countDroppedLater(stretch: Stretch, fates: readonly CopyFate[]): void {
+  const { publisher, count } = stretch;
+  if (isHandled(stretch) || (stretch.flags & IdFlag.drained) !== 0 || fates.includes('waiting')) return;
+  publisher.workload.counts.dropped_after_return += count;
+  for (const { account, flags } of stretch.copies)
+    if ((flags & CopyFlag.ended) !== 0) account.queue.counts.dropped_after_return += count;
 }

@@ -70,7 +70,7 @@ export function watchPublishing(
     const why = because || history.peers.since(node, times.of(sequence)) || apart;
     // Without a new cause, the cause of the previous repetition stays.
     if (why === 0 && repeats.get(sequence) !== 0) return;
-    repeats.set(sequence, decisions.add('published_again', timeUs, -1, -1, -1, why));
+    repeats.set(sequence, decisions.add('published_again', { timeUs, because: why }));
   });
 
   journal.on(publishSkipped, ({ workload }) => {
@@ -95,7 +95,7 @@ export function watchPublishing(
     publisher.times.take(sequence);
     if (publisher.ends.get(sequence) === 0) {
       const at = brokerOf(publisher, node);
-      const end = decisions.add('nacked', timeUs, at, undefined, undefined, because);
+      const end = decisions.add('nacked', { timeUs, node: at, because });
       publisher.ends.set(sequence, end);
     }
     if ((word & IdFlag.nacked) !== 0) return;
@@ -151,7 +151,7 @@ export function watchPublishing(
     if (endDecisions.get(sequence) === 0)
       endDecisions.set(
         sequence,
-        decisions.add('letter_sent', timeUs, node, queue, -1, history.queues.goneBy(queue)),
+        decisions.add('letter_sent', { timeUs, node, queue, because: history.queues.goneBy(queue) }),
       );
   });
 
@@ -169,7 +169,7 @@ export function watchPublishing(
 
   journal.on(publishRefused, ({ timeUs, publisher, sequence, queue, node, rule }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'publish_refused');
-    copies.endDecisions.set(sequence, decisions.add('refused', timeUs, node, queue, rule));
+    copies.endDecisions.set(sequence, decisions.add('refused', { timeUs, node, queue, rule }));
   });
 
   journal.on(unroutable, ({ timeUs, publisher: name, sequence, node, rule, queue, exchange }) => {
@@ -178,13 +178,13 @@ export function watchPublishing(
     if ((word & IdFlag.unroutable) === 0) publisher.ids.set(sequence, word | IdFlag.unroutable);
     const because =
       rule === K_32.index ? history.node(journal.text(node)).cutOffBy : history.queues.goneBy(queue);
-    const end = decisions.add('unroutable', timeUs, node, queue, rule, because, { role: exchange });
+    const end = decisions.add('unroutable', { timeUs, node, queue, rule, because, role: exchange });
     publisher.ends.set(sequence, end);
   });
 
   journal.on(publishHeldUp, ({ timeUs, publisher, sequence, queue, node, rule, because }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'publish_held_up');
-    const end = decisions.add('held_up', timeUs, node, queue, rule, because);
+    const end = decisions.add('held_up', { timeUs, node, queue, rule, because });
     copies.endDecisions.set(sequence, end);
   });
 
@@ -193,7 +193,7 @@ export function watchPublishing(
     const word = known(publisher, sequence, 'publish_dropped');
     if ((word & IdFlag.dropped) === 0) publisher.ids.set(sequence, word | IdFlag.dropped);
     const why = because || (history.node(journal.text(node)).outage?.number ?? 0);
-    publisher.ends.set(sequence, decisions.add('publish_dropped', timeUs, node, undefined, rule, why));
+    publisher.ends.set(sequence, decisions.add('publish_dropped', { timeUs, node, rule, because: why }));
   });
 
   journal.on(connectionLost, ({ timeUs, node, client, because }) => {
@@ -201,9 +201,7 @@ export function watchPublishing(
     // lost next.
     const state = journal.recordsWritten;
     for (const publisher of accounts.workload(client).publishers) {
-      const decision = decisions.add('connection_lost', timeUs, node, undefined, undefined, because, {
-        state,
-      });
+      const decision = decisions.add('connection_lost', { timeUs, node, because, state });
       publisher.connectionsLost.push({ highest: publisher.highestPublished, decision });
     }
   });

@@ -73,8 +73,15 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
       const leader = history.queue(copies.queue.name).leaderships.get(journal.text(node));
       const isAnew = state !== 0 || (word & CopyFlag.recovered) !== 0;
       const since = isAnew ? (leader?.number ?? 0) : 0;
-      const more = { role: journal.intern(before), basis, state };
-      const again = decisions.add('taken_again', timeUs, node, queue, -1, since, more);
+      const again = decisions.add('taken_again', {
+        timeUs,
+        node,
+        queue,
+        because: since,
+        role: journal.intern(before),
+        basis,
+        state,
+      });
       copies.repeatDecisions.set(sequence, again);
     }
     copies.queue.lastTakenUs = timeUs;
@@ -87,7 +94,7 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
     const word = copies.routed(sequence, 'copy_requeued');
     if ((word & CopyFlag.lockedUp) !== 0) copies.endDecisions.set(sequence, 0);
     copies.flags.set(sequence, (word & ~CopyFlag.lockedUp) | CopyFlag.requeued);
-    const back = decisions.add('requeued', timeUs, node, queue, rule, because);
+    const back = decisions.add('requeued', { timeUs, node, queue, rule, because });
     copies.returnDecisions.set(sequence, back);
   });
 
@@ -95,7 +102,7 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
     const copies = accounts.copies(publisher, sequence, queue, 'copy_locked_up');
     const word = copies.routed(sequence, 'copy_locked_up');
     copies.flags.set(sequence, word | CopyFlag.lockedUp);
-    copies.endDecisions.set(sequence, decisions.add('locked_up', timeUs, node, queue, rule, because));
+    copies.endDecisions.set(sequence, decisions.add('locked_up', { timeUs, node, queue, rule, because }));
   });
 
   journal.on(copyFinished, ({ timeUs, publisher, sequence, queue, node }) => {
@@ -105,7 +112,7 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
     if ((word & HAD) === 0 && !isForwarded) {
       const back = (word & CopyFlag.requeued) === 0 ? 0 : copies.returnDecisions.get(sequence);
       const because = decisions.at(back)?.because ?? 0;
-      copies.endDecisions.set(sequence, decisions.add('finished', timeUs, node, queue, -1, because));
+      copies.endDecisions.set(sequence, decisions.add('finished', { timeUs, node, queue, because }));
     }
     const finished =
       copies.removed(sequence, word, copies.queue.slotOf(node)) |
@@ -130,7 +137,7 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
     ids.set(sequence, ids.get(sequence) | IdFlag.forwarded | again);
     copies.endDecisions.set(
       sequence,
-      decisions.add('forwarded', timeUs, node, queue, rule, back, { role: link, why: ackMode }),
+      decisions.add('forwarded', { timeUs, node, queue, rule, because: back, role: link, why: ackMode }),
     );
     copies.highestForwarded = Math.max(copies.highestForwarded, sequence);
     if ((word & CopyFlag.deliveries) === 0) copies.queue.giveUp();
@@ -163,7 +170,7 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
     copies.flags.set(sequence, copies.removed(sequence, word, copies.queue.slotOf(node)) | ended);
     if (isWord(how, 'dead_lettered')) {
       if ((word & HAD) !== 0) return;
-      copies.endDecisions.set(sequence, decisions.add('dead_lettered', timeUs, node, queue, rule));
+      copies.endDecisions.set(sequence, decisions.add('dead_lettered', { timeUs, node, queue, rule }));
       return;
     }
     const { ids } = copies.publisher;
@@ -180,7 +187,7 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
     const because = history.queues.goneBy(queue);
     endDecisions.set(
       sequence,
-      decisions.add('letter_unrouted', timeUs, node, from, rule, because, { role: queue }),
+      decisions.add('letter_unrouted', { timeUs, node, queue: from, rule, because, role: queue }),
     );
   });
 
@@ -192,7 +199,7 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
     if ((word & (HAD | CopyFlag.passedOn)) !== 0) return;
     copies.endDecisions.set(
       sequence,
-      decisions.add('destroyed', timeUs, node, queue, rule, because, { why }),
+      decisions.add('destroyed', { timeUs, node, queue, rule, because, why }),
     );
   });
 
@@ -200,7 +207,7 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
     const copies = accounts.copies(publisher, sequence, queue, 'delivery_lost');
     const word = copies.routed(sequence, 'delivery_lost');
     if ((word & (CopyFlag.deliveries | CopyFlag.drained)) !== 0) return;
-    const end = decisions.add('delivery_lost', timeUs, node, queue, rule, because);
+    const end = decisions.add('delivery_lost', { timeUs, node, queue, rule, because });
     copies.endDecisions.set(sequence, end);
   });
 }

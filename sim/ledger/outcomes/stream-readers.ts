@@ -67,7 +67,12 @@ export class StreamReaders {
       const decidedBy = isForgotten ? S4_15 : S4_10;
       const reader = this.reader(workload, queue);
       reader.jumps += 1;
-      reader.jump = accounts.decisions.add('jumped', timeUs, node, queue, decidedBy.index, because, {
+      reader.jump = accounts.decisions.add('jumped', {
+        timeUs,
+        node,
+        queue,
+        rule: decidedBy.index,
+        because,
         why: asked,
         role: workload,
         state: offset > expected ? 1 : 0,

@@ -1,66 +1,65 @@
 /**
- * A stretch is a range of one publisher's messages with equal histories. `Stretch` names the words that the publisher's
- * tables hold for these messages.
+ * A stretch is a range of one publisher's messages with equal histories. The ledger settles a stretch at once, so a
+ * million messages with the same fate take one step.
  */
-import type { PublisherAccount } from './accounts.ts';
+import type { Decisions } from '../causes/decisions.ts';
+import { type CopyAccount, type PublisherAccount, walkCopies } from './accounts.ts';
 import { IdFlag } from './message-flags.ts';
-import type { StateTable } from './state-table.ts';
 
-/** Number of tables of each publisher, and of each of its queues. */
-const OF_PUBLISHER = 2;
-const OF_QUEUE = 3;
-
-/** The tables of a publisher, in the order in which `Stretch` reads them. */
-export function booksOf({ ids, ends, copyAccounts }: PublisherAccount): readonly StateTable[] {
-  return [
-    ids,
-    ends,
-    ...copyAccounts.flatMap((copies) => [copies.flags, copies.endDecisions, copies.repeatDecisions]),
-  ];
+/** The messages [from, to) of a publisher. A decision is given by its number, 0 for none. */
+export interface Stretch {
+  readonly publisher: PublisherAccount;
+  readonly from: number;
+  readonly to: number;
+  readonly count: number;
+  /** Bits of `IdFlag`. */
+  readonly flags: number;
+  readonly isConfirmed: boolean;
+  /** The decision that ended the publish. */
+  readonly publishEnd: number;
+  /** One entry for each queue to which the messages were routed. */
+  readonly copies: readonly Copy[];
 }
 
-/**
- * The state of the messages in a stretch. A queue is given by its place among the publisher's copy accounts. A decision
- * is given by its number, 0 for none.
- */
-export class Stretch {
-  constructor(
-    readonly publisher: PublisherAccount,
-    /** The messages [from, to). */
-    readonly from: number,
-    readonly to: number,
-    private readonly words: Int32Array,
-  ) {}
-
-  get count(): number {
-    return this.to - this.from;
-  }
-
-  get isConfirmed(): boolean {
-    return (this.id & IdFlag.confirmed) !== 0;
-  }
-
-  get id(): number {
-    return this.words[0]!;
-  }
-
-  /** The decision that ended the publish; 0 if there is none. */
-  get publishEnd(): number {
-    return this.words[1]!;
-  }
-
-  /** Flags of `CopyFlag`; 0 if the messages never came to this queue. */
-  copy(queue: number): number {
-    return this.words[OF_PUBLISHER + queue * OF_QUEUE]!;
-  }
-
+/** The copies that one queue has of the messages of a stretch. */
+export interface Copy {
+  readonly account: CopyAccount;
+  /** Bits of `CopyFlag`. */
+  readonly flags: number;
   /** The decision that took the copy away last. */
-  endDecision(queue: number): number {
-    return this.words[OF_PUBLISHER + queue * OF_QUEUE + 1]!;
-  }
-
+  readonly endDecision: number;
   /** The decision behind the last repeated delivery of the copy. */
-  repeatDecision(queue: number): number {
-    return this.words[OF_PUBLISHER + queue * OF_QUEUE + 2]!;
-  }
+  readonly repeatDecision: number;
+}
+
+/** Calls `visit` with each stretch of the publisher, in the order of the messages. */
+export function walkStretches(publisher: PublisherAccount, visit: (stretch: Stretch) => void): void {
+  const { ids, ends, copyAccounts } = publisher;
+  const ofPublisher = [ids, ends];
+  const ofQueues = copyAccounts.flatMap((account) => [
+    account.flags,
+    account.endDecisions,
+    account.repeatDecisions,
+  ]);
+  // `words` has one word of each table, in the order of the tables.
+  walkCopies([...ofPublisher, ...ofQueues], copyAccounts, (from, to, words) => {
+    const copies: Copy[] = [];
+    let at = ofPublisher.length;
+    for (const account of copyAccounts) {
+      const flags = words[at]!;
+      if (flags !== 0)
+        copies.push({ account, flags, endDecision: words[at + 1]!, repeatDecision: words[at + 2]! });
+      at += 3;
+    }
+    const flags = words[0]!;
+    const isConfirmed = (flags & IdFlag.confirmed) !== 0;
+    visit({ publisher, from, to, count: to - from, flags, isConfirmed, publishEnd: words[1]!, copies });
+  });
+}
+
+/** The decision by which a link last published the messages from a queue other than that of `except`; 0 if none did. */
+export function lastForwarding({ flags, copies }: Stretch, decisions: Decisions, except?: Copy): number {
+  if ((flags & IdFlag.forwarded) === 0) return 0;
+  const ends = copies.filter((copy) => copy !== except).map(({ endDecision }) => endDecision);
+  return Math.max(0, ...ends.filter((end) => decisions.at(end)?.kind === 'forwarded'));
 }

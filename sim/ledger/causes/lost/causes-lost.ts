@@ -1,12 +1,20 @@
 /**
- * Causes of lost messages. The case is one copy (or an id that never became a copy) that no client received and that no
- * policy ended. The case includes the record that took the copy away and the records behind it: the end of the replica,
- * the outage, the leader that went on without the copy. Rows run from the particular to the general: commands of
- * operators, partition strategies, promotions, content in the memory of a VM that died, messages on a lost connection.
+ * Causes of lost messages: no client received them, and no policy ended them. `Losses` finds the decision that took
+ * the messages away. `causeOfLoss` adds the records behind the decision: the end of the replica, the outage, the leader
+ * that went on without the copy. The first row of `table` that holds for this case is the cause.
  */
-import { type Cause, causeFromTable, named } from '../causes.ts';
 import type { Leadership, ReplicaEnded } from '../../../history/fact.ts';
-import { IdFlag } from '../../outcomes/message-flags.ts';
+import type { History } from '../../../history/history.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
+import type { CopyAccount } from '../../outcomes/accounts.ts';
+import { holdersOf } from '../../outcomes/copy-fate.ts';
+import { CopyFlag, IdFlag } from '../../outcomes/message-flags.ts';
+import type { QueueEnd } from '../../outcomes/queue-end.ts';
+import { type Copy, lastForwarding, type Stretch } from '../../outcomes/stretch.ts';
+import type { IdRange } from '../cause-tally.ts';
+import { causeOfUnsent } from '../causes-stuck.ts';
+import { type Cause, causeFromTable, named, UNEXPLAINED } from '../causes.ts';
+import type { Decisions } from '../decisions.ts';
 import { inAnyQueue } from './in-any-queue.ts';
 import { inClassicQueues } from './in-classic-queues.ts';
 import { inQuorumQueues } from './in-quorum-queues.ts';
@@ -14,6 +22,10 @@ import { inStreams } from './in-streams.ts';
 import { atEnd, holdingUp, homeOf, type KnownCase, type LostCase, type Rows } from './lost-case.ts';
 import { beforeQueues, onTheWay } from './on-the-way.ts';
 
+/**
+ * Rows run from the particular to the general: commands of operators, partition strategies, promotions, content in the
+ * memory of a VM that died, messages on a lost connection.
+ */
 const table: Rows = [
   ...beforeQueues,
   ...inStreams,
@@ -34,7 +46,162 @@ const unexplained = named({
   },
 });
 
-export function causeOfLoss(lost: KnownCase): Cause {
+/** The cause of a loss, and the queue that lost the messages; empty if the messages reached no queue. */
+interface Loss {
+  readonly cause: Cause;
+  readonly queue: string;
+}
+
+interface LossOfCopy extends Loss {
+  /** The decision that last took the copy away. */
+  readonly decision: number;
+  /** The message went on to another queue, as a dead letter or over a link, and is a separate copy there. */
+  readonly hasGoneOn: boolean;
+}
+
+export class Losses {
+  /** Causes found so far. The key holds everything on which a cause depends, so equal cases are examined once. */
+  private readonly known = new Map<string, Cause>();
+
+  constructor(
+    private readonly decisions: Decisions,
+    private readonly history: History,
+    private readonly queueEnds: ReadonlyMap<CopyAccount, QueueEnd | null>,
+    private readonly endUs: number,
+  ) {}
+
+  /**
+   * The losses of the messages of a stretch. If no record tells more about an unconfirmed publish, the publish was lost
+   * with the next connection that its client lost. Therefore the stretch is divided where connections were lost.
+   */
+  *ofMessages(stretch: Stretch): Iterable<Loss & { readonly range: IdRange }> {
+    const { publisher, isConfirmed } = stretch;
+    for (let { from } = stretch; from < stretch.to;) {
+      const connection = publisher.connectionsLost.find(({ highest }) => highest >= from);
+      const to = connection === undefined ? stretch.to : Math.min(stretch.to, connection.highest + 1);
+      const byConnection = isConfirmed ? 0 : (connection?.decision ?? 0);
+      const { cause, queue } = this.deciding(stretch, stretch.publishEnd || byConnection);
+      yield { cause, queue, range: { publisher, from, to } };
+      from = to;
+    }
+  }
+
+  /** The loss that explains why the messages are lost: that of a copy, or of the publish if there was no copy. */
+  private deciding(stretch: Stretch, publishEnd: number): Loss {
+    if (stretch.copies.length === 0) return this.ofPublish(stretch, publishEnd);
+    return stretch.copies
+      .map((copy) => this.ofCopy(copy, stretch, publishEnd))
+      .reduce((deciding, loss) => (decidesOver(loss, deciding) ? loss : deciding));
+  }
+
+  /** The loss of one copy. `publishEnd` is the decision that ended the publish. */
+  ofCopy(copy: Copy, stretch: Stretch, publishEnd: number): LossOfCopy {
+    const { decisions } = this;
+    const queue = copy.account.queue.name;
+    const forwarded = lastForwarding(stretch, decisions);
+    const decision = this.lastDecision(copy, stretch, forwarded || publishEnd);
+    const key = `copy ${queue} ${stretch.flags} ${copy.flags} ${decision} ${forwarded}`;
+    const cause = getOrInsert(this.known, key, () =>
+      causeOfLoss({
+        ...this.caseOfPublish(stretch, decision),
+        copy: copy.flags,
+        forwarded: decisions.at(forwarded),
+        queue: this.history.queue(queue),
+        heldBy: holdersOf(stretch.from, copy.flags, copy.account),
+        queueIsReadable: this.queueEnds.get(copy.account)?.readable === true,
+      }),
+    );
+    const kind = decisions.at(decision)?.kind;
+    const isStoredElsewhere = stretch.copies.some((other) => other !== copy && isStored(other));
+    const hasGoneOn = kind === 'dead_lettered' || (kind === 'forwarded' && isStoredElsewhere);
+    return { cause, queue, decision, hasGoneOn };
+  }
+
+  /**
+   * The decision that last took the copy away. That is `endDecision`, for example from the record `copy_destroyed`. A
+   * copy without such a decision ended with its publish. `onItsWay` is the end of the publisher's or link's connection.
+   */
+  private lastDecision(copy: Copy, stretch: Stretch, onItsWay: number): number {
+    // A dead letter that was sent and has arrived did not end by being sent.
+    const hasArrived = isStored(copy) && this.decisions.at(copy.endDecision)?.kind === 'letter_sent';
+    if (copy.endDecision !== 0 && !hasArrived) return copy.endDecision;
+    // A stored copy cannot be lost with a connection.
+    return isStored(copy) ? stretch.publishEnd : onItsWay;
+  }
+
+  /** The loss of a publish that never became a copy. */
+  private ofPublish(stretch: Stretch, publishEnd: number): Loss {
+    const { flags, publisher } = stretch;
+    const decision = this.decisions.at(publishEnd);
+    const isUnsent = decision === null && (flags & (IdFlag.routed | IdFlag.confirmed)) === 0;
+    const key = isUnsent ? `unsent ${publisher.name}` : `publish ${publisher.name} ${flags} ${publishEnd}`;
+    const cause = getOrInsert(this.known, key, () => {
+      const { awaited, isAwaitedInVain } = this.awaitedBy(stretch, decision?.node ?? '');
+      if (isUnsent) return causeOfUnsent(publisher.name, awaited, this.history, this.endUs);
+      return causeOfLoss({ awaited, isAwaitedInVain, ...this.caseOfPublish(stretch, publishEnd) });
+    });
+    return { cause, queue: decision?.queue ?? '' };
+  }
+
+  /** The queue for which the publisher's channel on `node` still waits at the end of the run. */
+  private awaitedBy(
+    { publisher }: Stretch,
+    node: string,
+  ): Required<Pick<LostCase, 'awaited' | 'isAwaitedInVain'>> {
+    const queues = publisher.copyAccounts.map((account) => ({
+      queue: this.history.queue(account.queue.name),
+      isReadable: this.queueEnds.get(account)?.readable !== false,
+    }));
+    const away = queues.find(
+      ({ queue, isReadable }) => queue.wedged !== null || queue.downSinceUs !== null || !isReadable,
+    );
+    if (away !== undefined) return { awaited: away.queue, isAwaitedInVain: false };
+    // A channel also waits for a leader that stepped down and took its publishes in vain, and for a stream that forgot
+    // the channel when its node lost a peer.
+    const lostPeer = this.history.peers.lastOf(node) !== null;
+    const silent = queues.find(
+      ({ queue }) => queue.steppedDown !== null || (queue.type === 'stream' && lostPeer),
+    );
+    return { awaited: silent?.queue ?? null, isAwaitedInVain: true };
+  }
+
+  /** The case of messages without a copy. */
+  private caseOfPublish({ flags, publisher }: Stretch, decision: number): KnownCase {
+    return {
+      id: flags,
+      decision: this.decisions.at(decision),
+      blocked: this.history.blockedSince(publisher.name),
+      hasConfirms: publisher.hasConfirms,
+      history: this.history,
+      endUs: this.endUs,
+      copy: 0,
+      forwarded: null,
+      queue: null,
+      heldBy: [],
+      queueIsReadable: false,
+    };
+  }
+}
+
+function isStored({ flags }: Copy): boolean {
+  return (flags & CopyFlag.stored) !== 0;
+}
+
+/**
+ * True if the loss `one` explains the loss of the message rather than the loss `other`. A known cause comes before an
+ * unexplained one. A copy whose message did not go on to another queue comes before one whose message did. Then the
+ * later loss decides.
+ */
+function decidesOver(one: LossOfCopy, other: LossOfCopy): boolean {
+  const isKnown = one.cause.hazard !== UNEXPLAINED;
+  if (isKnown !== (other.cause.hazard !== UNEXPLAINED)) return isKnown;
+  if (one.hasGoneOn !== other.hasGoneOn) return other.hasGoneOn;
+  if (one.cause.timeUs !== other.cause.timeUs) return one.cause.timeUs > other.cause.timeUs;
+  return one.decision >= other.decision;
+}
+
+/** The kind, the hazard, the rule and the sentence of the first row of `table` that holds. */
+function causeOfLoss(lost: KnownCase): Cause {
   const message = examined(lost);
   const { decision, queue, forwarded, heldBy, successor } = message;
   const link = decision?.kind === 'forwarded' ? decision : forwarded;
@@ -62,7 +229,10 @@ export function causeOfLoss(lost: KnownCase): Cause {
   });
 }
 
-/** Completes a case with the records behind its last decision. */
+/**
+ * Completes a case with the records behind its last decision. `history.behind` follows the chain of `because` back to
+ * the first record of a kind.
+ */
 function examined(message: KnownCase): LostCase {
   const { history, decision, id } = message;
   const because = decision?.kind === 'destroyed' ? decision.because : 0;
