@@ -242,9 +242,10 @@ export class HarmJudge {
     const { sentence, cause, hazard, queues, clients, messages } = standstill;
     const kind = kindsOfStandstills[standstill.kind];
     const known = queues.filter((queue) => queue in result.queues);
+    const concerned = known.length > 0 ? this.classesOf(known) : clients;
     return {
       kind,
-      subjects: kind === 'cluster_split' ? [] : known.length > 0 ? this.classesOf(known) : clients,
+      subjects: kind === 'cluster_split' ? [] : concerned,
       sentence: cause === '' ? sentence : `${sentence} ${cause}.`,
       hazard,
       messages,

@@ -15,7 +15,7 @@ function planned(words: string, likelihood: number, lastsUs: number, steps: read
   return { words, likelihood, lastsUs, steps, ...USUAL };
 }
 
-function sudden(...[words, likelihood, lastsUs, steps]: Parameters<typeof planned>): Fault {
+function sudden(words: string, likelihood: number, lastsUs: number, steps: readonly Step[]): Fault {
   return { ...planned(words, likelihood, lastsUs, steps), isSudden: true };
 }
 

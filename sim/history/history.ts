@@ -15,7 +15,8 @@ import { LinkHistories } from './link-history.ts';
 import { LostPeers } from './lost-peers.ts';
 import { type NodeHistory, NodeHistories } from './node-history.ts';
 import { PodHistories } from './pod-history.ts';
-import { type QueueHistory, QueueHistories } from './queue-history.ts';
+import { QueueHistories } from './queue-histories.ts';
+import type { QueueHistory } from './queue-history.ts';
 import { type Span, Spans } from './spans.ts';
 
 const STEPS_MAX = 10_000;

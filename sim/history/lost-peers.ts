@@ -42,13 +42,21 @@ export class LostPeers {
       });
   }
 
+  /** The losses of all nodes, in the order of their records. */
+  get all(): readonly LostPeer[] {
+    return [...this.byNode.values()].flat().toSorted((a, b) => a.number - b.number);
+  }
+
   /** The first loss of a peer by `net_tick_timeout` in this period; null if there is none. */
   firstBySilence(fromUs: number, untilUs: number): LostPeer | null {
-    const losses = [...this.byNode.values()].flat();
-    const silent = losses.filter(
-      ({ reason, timeUs }) => reason === 'net_tick_timeout' && timeUs >= fromUs && timeUs <= untilUs,
+    const isSilent = ({ reason, timeUs }: LostPeer): boolean =>
+      reason === 'net_tick_timeout' && timeUs >= fromUs && timeUs <= untilUs;
+    return (
+      [...this.byNode.values()]
+        .flat()
+        .filter(isSilent)
+        .toSorted((a, b) => a.timeUs - b.timeUs)[0] ?? null
     );
-    return silent.toSorted((a, b) => a.timeUs - b.timeUs)[0] ?? null;
   }
 
   /** The losses of peers that separated this node from other nodes at this time. */

@@ -33,7 +33,7 @@ import { Stays } from './outcomes/stays.ts';
 import { watchReplicas } from './outcomes/replicas.ts';
 import type { StandstillScenario } from './standstills/reason.ts';
 import { Reasons } from './standstills/reasons.ts';
-import { findStandstills, type FoundStandstill } from './standstills/standstills.ts';
+import { findStandstills, type FoundStandstill, type StandstillFacts } from './standstills/standstills.ts';
 import { Consumers, declarationWaits, publisherWaits } from './standstills/waits.ts';
 import { spread } from './spread.ts';
 import type { AvailabilityFigures, CauseFigures, MessageFigures, UnroutableFigures } from './result.ts';
@@ -146,17 +146,14 @@ export class Ledger {
         .filter((each) => each.kind === 'consume' && each.ack === 'auto')
         .flatMap(clientNames),
     );
-    watchDeliveries(
-      journal,
-      this.accounts,
-      this.readers,
-      (timeUs, copies, sequence, word) => this.disorder.late(timeUs, copies, sequence, word),
-      (client, copies, sequence, latencyUs) => {
+    watchDeliveries(journal, this.accounts, this.readers, {
+      onLate: (timeUs, copies, sequence, word) => this.disorder.late(timeUs, copies, sequence, word),
+      onHandled: (client, copies, sequence, latencyUs) => {
         this.availability.handled(copies.publisher, client, latencyUs);
         this.urgency.handled(copies, sequence, latencyUs);
       },
-      (client) => autoAcked.has(client),
-    );
+      tellsEndOfWork: (client) => autoAcked.has(client),
+    });
   }
 
   /** The size of the accounts, for tests: distinct pages, open pages, and all memory in 4-byte words. */
@@ -168,7 +165,7 @@ export class Ledger {
   /** Settles the accounts when the drain is over. Call once. Throws InvariantError if a sum does not match. */
   close({ endUs, observation, brokenOff = false, version }: Closing): LedgerFigures {
     if (!this.hasDrained) this.workloadsAreDone();
-    const { accounts, history, consumers, scenario, reasons } = this;
+    const { accounts, history, consumers } = this;
     const { publishers, queues } = accounts;
     const fates = new Outcomes(accounts, history, {
       endUs,
@@ -192,35 +189,15 @@ export class Ledger {
     };
     const handled = queues.map(({ endToEnd }) => endToEnd);
     const { byClient, waits, ...outages } = this.availability.close(endUs, openWaits, handled);
-    const byQueue = new Map(queues.map(({ name, counts }) => [name, counts]));
-    const queueOf = (client: string): string | undefined =>
-      publishers.findLast(({ name }) => name === client)?.copyAccounts[0]?.queue.name;
+    const groups = tally.sorted();
     this.figures = {
       ...outages,
       messages: accounts.totals(),
-      standstills:
-        reasons === null || !isWhole(scenario)
-          ? []
-          : findStandstills({
-              scenario,
-              reasons,
-              endUs,
-              unserved,
-              onOneSide: this.onOneSide,
-              isDeserted: (cluster) => this.stays.isDeserted(cluster),
-              leftBehind: consumers.leftBehind(queues, endUs),
-              idleLinks: consumers.idleLinks(queues, endUs, (queue) => history.queue(queue)),
-              spinning: consumers.spinning(queues, tally.sorted()),
-              observation: brokenOff ? null : observation,
-              countsOf: (queue) => byQueue.get(queue) ?? zeroCounts(),
-              waits: [
-                ...publisherWaits(waits, endUs, queueOf),
-                ...consumers.waits(queues),
-                ...declarationWaits(scenario.workloads, endUs, (client, fromUs, untilUs) =>
-                  this.applications.longestDeclaration(client, fromUs, untilUs),
-                ),
-              ],
-            }),
+      standstills: this.standstills(
+        { endUs, observation: brokenOff ? null : observation, unserved },
+        waits,
+        groups,
+      ),
       byWorkload: this.byWorkload(byClient),
       byQueue: new Map(
         queues.map(({ name, counts, endToEnd }) => [
@@ -229,7 +206,7 @@ export class Ledger {
         ]),
       ),
       causes: tally.figures(),
-      groups: tally.sorted(),
+      groups,
       unroutable: fates.unroutableFigures,
       unroutableCauses: fates.unroutable,
       lostFromQueues: fates.lostFromQueues.sorted(),
@@ -242,6 +219,41 @@ export class Ledger {
       ),
     };
     return this.figures;
+  }
+
+  /** Clusters, queues and clients that stood still. `waits` are those of publishers. */
+  private standstills(
+    end: Pick<StandstillFacts, 'endUs' | 'observation' | 'unserved'>,
+    waits: Outages['waits'],
+    groups: readonly CauseGroup[],
+  ): readonly FoundStandstill[] {
+    const { history, consumers, scenario, reasons } = this;
+    if (reasons === null || !isWhole(scenario)) return [];
+    const { publishers, queues } = this.accounts;
+    const { endUs, observation, unserved } = end;
+    const byQueue = new Map(queues.map(({ name, counts }) => [name, counts]));
+    const queueOf = (client: string): string | undefined =>
+      publishers.findLast(({ name }) => name === client)?.copyAccounts[0]?.queue.name;
+    return findStandstills({
+      scenario,
+      reasons,
+      endUs,
+      observation,
+      unserved,
+      onOneSide: this.onOneSide,
+      isDeserted: (cluster) => this.stays.isDeserted(cluster),
+      leftBehind: consumers.leftBehind(queues, endUs),
+      idleLinks: consumers.idleLinks(queues, endUs, (queue) => history.queue(queue)),
+      spinning: consumers.spinning(queues, groups),
+      countsOf: (queue) => byQueue.get(queue) ?? zeroCounts(),
+      waits: [
+        ...publisherWaits(waits, endUs, queueOf),
+        ...consumers.waits(queues),
+        ...declarationWaits(scenario.workloads, endUs, (client, fromUs, untilUs) =>
+          this.applications.longestDeclaration(client, fromUs, untilUs),
+        ),
+      ],
+    });
   }
 
   /** The messages of all clients, counted up to now. */

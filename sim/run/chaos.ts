@@ -32,6 +32,8 @@ export class Chaos {
   readonly drawn: DrawnStep[] = [];
   /** The command lines of all steps so far, also of drawn steps and of steps by hand. */
   readonly commandLines: CommandLine[] = [];
+  /** The rows that have happened, by the number of their step in the history. The rows are those of `namedRows`. */
+  readonly rowsOfSteps = new Map<number, ChaosRow>();
   private readonly journal: Journal;
   private readonly nodes: readonly string[];
   private readonly originUs: number;
@@ -127,7 +129,8 @@ export class Chaos {
     else {
       const named = this.nodesOfClients.named(action);
       if (named !== action) this.named.set(row, { ...row, action: named });
-      this.perform(named, row.forUs, null, row.line);
+      const step = this.perform(named, row.forUs, null, row.line);
+      this.rowsOfSteps.set(step, this.named.get(row) ?? row);
     }
   }
 
@@ -142,12 +145,13 @@ export class Chaos {
     }
   }
 
+  /** Performs a step, and returns its number. */
   private perform(
     written: ChaosAction,
     forUs: number | null,
     ending: ChaosAction | null,
     line: number,
-  ): void {
+  ): number {
     const action = this.nodesOfClients.named(written);
     if ('words' in action) this.commandLines.push(action);
     const text = stepText(action, forUs);
@@ -177,6 +181,7 @@ export class Chaos {
       if (lasting === null && ending === null) ended();
       else if (forUs !== null) simulation.after(forUs, Priority.world, simulation.continued(end));
     });
+    return because;
   }
 }
 

@@ -77,6 +77,8 @@ export interface Experiment {
   readonly unmetRows: readonly ChaosRow[];
   /** All rows of `chaos`, with the nodes that the run found for rows such as `kill: node of shop`. */
   readonly chaos: readonly ChaosRow[];
+  /** The rows of `chaos` that have happened, by the number of their step in the history. */
+  readonly rowsOfSteps: ReadonlyMap<number, ChaosRow>;
   readonly drawnSteps: readonly DrawnStep[];
   readonly commandLines: readonly CommandLine[];
 }
@@ -298,6 +300,7 @@ export class OpenExperiment {
       observations: this.observations,
       unmetRows: this.chaos.unmetRows(),
       chaos: this.chaos.namedRows(),
+      rowsOfSteps: this.chaos.rowsOfSteps,
       drawnSteps: this.chaos.drawn,
       commandLines: this.chaos.commandLines,
     };

@@ -16,6 +16,8 @@ function wiped(queues: number): CauseGroup[] {
     const queue = `orders.${index}`;
     return {
       cause: {
+        kind: 'paused_unconfirmed',
+        afterOutages: null,
         outcome: 'lost',
         hazard: 'HAZ-14',
         rule: 'PAR-10',

@@ -1,10 +1,10 @@
-// Promise: docs/way-of-a-message.md names the functions through which a message goes. Runs call each of them.
+// Promise: docs/way-of-a-message.md names the functions through which a message goes. Runs call each of them,
+// and each function in its tree of calls names the functions under it.
 import { readFileSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
 import path from 'node:path';
-import { expect, test } from 'vitest';
-import { renderReport } from '../../reports/write-report.ts';
-import { parse, simulate, withRemedies } from '../../sim/tools/library/index.ts';
+import { beforeAll, expect, test } from 'vitest';
+import { htmlReport, parse, simulate, withRemedies } from '../../sim/tools/library/index.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const page = readFileSync(path.join(root, 'docs/way-of-a-message.md'), 'utf8');
@@ -12,6 +12,15 @@ const page = readFileSync(path.join(root, 'docs/way-of-a-message.md'), 'utf8');
 /** The functions in backticks that follow their file directly, each as `file function`. */
 const named = [...page.matchAll(/`((?:sim|reports)\/[\w./-]+\.ts)`((?:\s+`\w+`)*)/g)].flatMap(
   ([, file = '', names = '']) => [...names.matchAll(/`(\w+)`/g)].map(([, name = '']) => `${file} ${name}`),
+);
+
+/** The lines of the tree of calls. */
+const calls = [...page.matchAll(/^( *)(\w+) +((?:sim|reports)\/\S+\.ts)/gm)].map(
+  ([, indent = '', name = '', file = '']) => ({
+    depth: indent.length,
+    name,
+    key: `${file} ${name}`,
+  }),
 );
 
 /** The leader is cut off with its publisher, and dies later. Messages that only the leader had are lost. */
@@ -48,25 +57,44 @@ chaos:
   - { at: 2s, partition: [[rabbit1], [rabbit2, rabbit3]], for: 15s }
 `;
 
-test('runs with lost messages call every function in docs/way-of-a-message.md', async () => {
+/** The code of each function that was called, by `file function`. */
+const called = new Map<string, string>();
+
+beforeAll(async () => {
   const session = new Session();
   session.connect();
   await session.post('Profiler.enable');
   await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: false });
   const [scenario] = parse(CUT_OFF);
-  const run = withRemedies(scenario!, simulate(scenario!, { forReport: true }));
-  await renderReport(run.report!(''));
+  await htmlReport(withRemedies(scenario!, simulate(scenario!, { forReport: true })), '');
   simulate(parse(HEALED)[0]!);
   const { result: scripts } = await session.post('Profiler.takePreciseCoverage');
+  await session.post('Debugger.enable');
+  for (const { url, scriptId, functions } of scripts) {
+    const file = url.slice(url.indexOf(root) + root.length + 1);
+    if (!url.includes(root) || !page.includes(file)) continue;
+    const { scriptSource } = await session.post('Debugger.getScriptSource', { scriptId });
+    for (const { functionName, ranges } of functions) {
+      const { count, startOffset, endOffset } = ranges[0]!;
+      if (count > 0) called.set(`${file} ${functionName}`, scriptSource.slice(startOffset, endOffset));
+    }
+  }
   session.disconnect();
-  const called = new Set(
-    scripts.flatMap(({ url, functions }) => {
-      const file = url.slice(url.indexOf(root) + root.length + 1);
-      return functions
-        .filter(({ ranges }) => ranges[0]!.count > 0)
-        .map(({ functionName }) => `${file} ${functionName}`);
-    }),
-  );
+});
+
+test('runs with lost messages call every function in docs/way-of-a-message.md', () => {
   expect(named.length).toBeGreaterThan(30);
-  expect(named.filter((each) => !called.has(each))).toEqual([]);
+  expect([...named, ...calls.map(({ key }) => key)].filter((each) => !called.has(each))).toEqual([]);
+});
+
+test('each function in the tree of calls names the functions under it', () => {
+  expect(calls.length).toBeGreaterThan(10);
+  const wrong = calls.filter(({ depth, name }, line) => {
+    const caller = calls.slice(0, line).findLast((above) => above.depth < depth);
+    return (
+      caller !== undefined &&
+      !new RegExp(String.raw`\.${name}\b|\b${name}\(`).test(called.get(caller.key) ?? '')
+    );
+  });
+  expect(wrong).toEqual([]);
 });

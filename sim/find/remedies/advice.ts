@@ -179,7 +179,8 @@ function leastOf(things: string, { scenario, queues }: Setting): number {
     // A queue has no member on a node that joined after its declaration.
     const nodes = scenario.nodes.filter((node) => node.cluster === cluster && node.clustered).length;
     const size = table['x-quorum-initial-group-size'] ?? table['x-initial-cluster-size'];
-    return Math.min(nodes, typeof size === 'number' ? size : things === 'members' ? MEMBERS : nodes);
+    const usual = things === 'members' ? MEMBERS : nodes;
+    return Math.min(nodes, typeof size === 'number' ? size : usual);
   });
   return Math.min(...(sizes.length === 0 ? [scenario.nodes.length] : sizes));
 }

@@ -154,7 +154,8 @@ function moves(kind: StandstillKind, before: HarmFigures, after: HarmFigures): b
 function compareLasting(a: HarmFigures, b: HarmFigures): number {
   const rank = ({ standstills }: HarmFigures): StandstillKind | undefined =>
     standstills?.find(({ kind }) => kind !== 'not_published' && kind !== 'long_wait')?.kind;
-  const [first, second] = [rank(a), rank(b)];
+  const first = rank(a);
+  const second = rank(b);
   if (first === undefined || second === undefined)
     return Number(first !== undefined) - Number(second !== undefined);
   return -compareKinds(first, second);
@@ -211,16 +212,12 @@ function standing(figures: HarmFigures): number {
 
 /** The result as text: `0 lost, 102 delivered twice, 40.7 s without confirms (6.2 s before)`. */
 export function answerText({ outcome, standstill }: Harm, before: HarmFigures, after: HarmFigures): string {
-  const { confirmedLost, lost, heldBack, dropped, missed, duplicated, returned } = after;
+  const { lost, heldBack, dropped, missed, duplicated, returned } = after;
   const unpublished = before.published - after.published;
   const isAsBefore = standstill !== undefined && lost === before.lost;
   const parts = [
     ...(standstill === undefined ? [] : [reliefText(standstill, after)]),
-    lost === 0
-      ? '0 lost'
-      : isAsBefore
-        ? `${lost} lost as before`
-        : `${lost} lost, ${confirmedLost === 0 ? 'none' : confirmedLost} of them confirmed`,
+    lostText(after, isAsBefore),
     ...(outcome === 'dropped' || dropped > before.dropped ? [`${dropped} dropped`] : []),
     ...(heldBack > 0 || before.heldBack > 0 ? [`${heldBack} held back`] : []),
     ...(missed > 0 || before.missed > 0 ? [`${missed} passed over`] : []),
@@ -256,4 +253,10 @@ function waitText(what: string, before: number | null, after: number | null): re
   if (after === null || after - (before ?? 0) < WORTH_TELLING_SECONDS) return [];
   const known = before === null ? '' : ` (${before.toFixed(1)} s before)`;
   return [`${after.toFixed(1)} s without ${what}${known}`];
+}
+
+function lostText({ lost, confirmedLost }: HarmFigures, isAsBefore: boolean): string {
+  if (lost === 0) return '0 lost';
+  if (isAsBefore) return `${lost} lost as before`;
+  return `${lost} lost, ${confirmedLost === 0 ? 'none' : confirmedLost} of them confirmed`;
 }

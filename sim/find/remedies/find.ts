@@ -72,10 +72,12 @@ const EVENTS_SHARE = 1.25;
  */
 const OUTAGE_SHARE = 3;
 
-/** The remedies of each of the worst causes, and the answer with what was tried. */
+/** The two fields that the search puts into the result of the run. */
 export interface Sought {
-  readonly remedies: readonly CauseRemedies[];
+  /** The answer, now with `do_this` and the table of trials. The first screen shows it. */
   readonly answer: Answer;
+  /** The remedies of each of the worst causes, for `--details` and the figures of a report. */
+  readonly remedies: readonly CauseRemedies[];
 }
 
 /** A search that pauses after each run with the answer so far, so that the caller can show it or do other work. */
@@ -127,22 +129,23 @@ class Search {
     private readonly runner: ScenarioRunner,
     private readonly outage: TriedRun = run,
   ) {
-    this.harms = harmsOf(run).slice(0, CAUSES_MAX);
+    this.harms = harmsToRemedy(run).slice(0, CAUSES_MAX);
     this.before = harmFiguresOf(outage.result);
     const share = outage === run ? EVENTS_SHARE : OUTAGE_SHARE;
     this.eventsLeft = Math.max(Math.ceil(run.events * share), EVENTS_LEAST);
   }
 
+  /** Tries changes against each of the worst causes. The answer tells those against the very worst. */
   *find(): RemedySearch {
     const remedies: CauseRemedies[] = [];
-    for (const harm of this.harms) remedies.push(this.remediesOf(harm, yield* this.tryFor(harm)));
+    for (const harm of this.harms) remedies.push(this.detailsOf(harm, yield* this.tryFor(harm)));
     const [worst] = this.harms;
     if (worst === undefined) return { remedies, answer: this.run.result.answer };
     yield* this.tryAlternatives(worst);
     return { remedies, answer: this.answerWith(this.untried(worst)) };
   }
 
-  /** The answer with all changes that were tried so far against the worst harm. */
+  /** The answer with all changes that were tried so far against the worst harm. The best one becomes `do_this`. */
   private answerWith(untried: Advice | null): Answer {
     return withTried(this.run.result, this.triedAgainst(this.harms[0]!), untried);
   }
@@ -300,7 +303,8 @@ class Search {
     });
   }
 
-  private remediesOf(harm: Harm, trials: readonly Trial[]): CauseRemedies {
+  /** The entry of one cause in `result.remedies`. */
+  private detailsOf(harm: Harm, trials: readonly Trial[]): CauseRemedies {
     const good = trials
       .filter(({ figures }) => helps(harm, this.before, figures))
       .toSorted((a, b) => compareFigures(a.figures, b.figures))
@@ -363,7 +367,7 @@ function standsStill({ standstills = [] }: HarmFigures, queues: readonly string[
  * The harm of a run, the worst first. Messages that queues dropped come before repeated or late messages, if the
  * headline counts them.
  */
-export function harmsOf({ result, causes }: TriedRun): readonly Harm[] {
+export function harmsToRemedy({ result, causes }: TriedRun): readonly Harm[] {
   const isLoss = ({ outcome, standstill }: Harm): boolean =>
     outcome === 'lost' || outcome === 'stuck' || (outcome === 'stood_still' && standstill !== 'long_wait');
   const dropped = droppedIn(result.messages) > 0 ? droppedOf(result) : [];

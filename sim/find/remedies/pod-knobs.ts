@@ -24,9 +24,9 @@ function ofSet(
 /** The lines of a remedy for the file from which the pods are made. */
 function linesFor(remedy: Remedy, set: StatefulSet | undefined): readonly AdviceLine[] {
   const { kind } = set?.builtBy ?? {};
-  const dialect = kind === 'operator' ? 'RabbitmqCluster' : kind === 'chart' ? 'bitnami' : 'StatefulSet';
-  const place = kind === 'chart' ? 'values.yaml' : 'manifest';
-  return remedyLines(remedy, dialect).map((text) => ({ place, text }));
+  if (kind === 'chart') return remedyLines(remedy, 'bitnami').map((text) => ({ place: 'values.yaml', text }));
+  const dialect = kind === 'operator' ? 'RabbitmqCluster' : 'StatefulSet';
+  return remedyLines(remedy, dialect).map((text) => ({ place: 'manifest', text }));
 }
 
 export const parallel = ofSet(

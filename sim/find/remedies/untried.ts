@@ -5,13 +5,13 @@ import type { Scenario } from '../../scenario/model.ts';
 import { versionOf } from '../../versions/versions.ts';
 import { instructionFor } from './advice.ts';
 import { changeText } from './change.ts';
-import { harmsOf, type TriedRun } from './find.ts';
+import { harmsToRemedy, type TriedRun } from './find.ts';
 import { proposalsFor } from './knobs.ts';
 import { Setting } from './setting.ts';
 
 /** The change that most often prevents the worst harm of the run. Null if there was no harm, or if none is known. */
 export function untriedAdvice(scenario: Scenario, run: TriedRun): Advice | null {
-  const [worst] = harmsOf(run);
+  const [worst] = harmsToRemedy(run);
   if (run.result.headline.gravity === 'good' || worst === undefined) return null;
   const setting = new Setting(scenario, worst);
   const [proposal] = proposalsFor(setting);

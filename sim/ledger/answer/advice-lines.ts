@@ -36,7 +36,8 @@ export function adviceLines(set: readonly string[]): readonly AdviceLine[] {
   const clients = new Set<string>();
   for (const change of set) {
     const at = change.indexOf('=');
-    const [path, value] = [change.slice(0, at), change.slice(at + 1)];
+    const path = change.slice(0, at);
+    const value = change.slice(at + 1);
     const [, key = '', argument = ''] = CLIENT_KEY.exec(path) ?? [];
     if (key !== '' && key !== 'declare') {
       const words = key === 'arguments' ? `subscribe with the argument ${argument}` : ofClients[key];

@@ -14,13 +14,15 @@ export function answerOfPair(a: StoredResult, b: StoredResult, isSame: boolean):
   const kindA = headlineKindOfStored(a);
   const kindB = headlineKindOfStored(b);
   const order = compareKinds(kindA, kindB);
-  const [worse, better] = order <= 0 ? (['A', 'B'] as const) : (['B', 'A'] as const);
+  const worse = order <= 0 ? 'A' : 'B';
+  const better = order <= 0 ? 'B' : 'A';
   const happened = { A: happenedIn(a), B: happenedIn(b) };
   const sentence = isSame
     ? `On both sides: ${happened.A}`
     : `With ${better}: ${happened[better]} With ${worse}: ${happened[worse]}`;
+  const difference = order === 0 ? 'Different' : `${better} is better`;
   return answerWith({
-    verdict: isSame ? 'Same' : order === 0 ? 'Different' : `${better} is better`,
+    verdict: isSame ? 'Same' : difference,
     gravity: gravityOf(order <= 0 ? kindA : kindB),
     what_happened: sentence,
     in_short: sentence,

@@ -20,6 +20,7 @@ export interface AnswerFacts extends HarmFacts {
   readonly notes: readonly NoteFigures[];
 }
 
+/** The answer before remedies are tried. `do_this` stays null unless a note has an advice; `withTried` fills it. */
 export function answerOfRun(facts: AnswerFacts): Answer {
   const { headline, causes } = facts;
   const isExplained = headline.gravity !== 'good' && headline.kind !== 'dropped';
@@ -29,7 +30,7 @@ export function answerOfRun(facts: AnswerFacts): Answer {
     verdict: headlines[headline.kind][1],
     gravity: gravityOf(headline.kind),
     ...withMore(withMissing(whatHappened(facts), missingText(facts), headline.kind), harmsOfMove(facts)),
-    why: reason === undefined ? whyOf(facts, cause) : reasonText(reason, facts),
+    why: reason === undefined ? whyText(facts, cause) : reasonText(reason, facts),
     hazard: reason === undefined ? (cause?.hazard ?? '') : '',
     rule: reason === undefined ? (cause?.rule ?? '') : '',
     do_this: adviceOf(
@@ -58,18 +59,28 @@ function withMissing(told: Told, missing: string, kind: Headline['kind']): Told 
 }
 
 /** After a move to another cluster, users ask at once what stayed behind and what came twice. */
-function harmsOfMove({ chaos, headline, standstills, ends }: AnswerFacts): readonly string[] {
-  if (!chaos.some(({ action }) => action.verb === 'move_clients')) return [];
-  const leftBehind = standstills.filter(({ kind }) => kind === 'left_behind' && kind !== headline.kind);
-  return [...leftBehind.map(({ sentence }) => sentence), ...twiceText(ends, headline.kind)];
+function harmsOfMove(facts: AnswerFacts): readonly string[] {
+  if (!hasMove(facts)) return [];
+  const leftBehind = leftBehindByMove(facts).map(({ sentence }) => sentence);
+  return [...leftBehind, ...twiceText(facts.ends, facts.headline.kind)];
+}
+
+function hasMove({ chaos }: AnswerFacts): boolean {
+  return chaos.some(({ action }) => action.verb === 'move_clients');
+}
+
+/** The standstills of messages that stayed in the old cluster, unless the headline is about such messages. */
+function leftBehindByMove(facts: AnswerFacts): AnswerFacts['standstills'] {
+  if (!hasMove(facts) || facts.headline.kind === 'left_behind') return [];
+  return facts.standstills.filter(({ kind }) => kind === 'left_behind');
 }
 
 /** Messages that a link brings along after a move are late, although no client stands still meanwhile. */
-function lateText({ chaos, availability, standstills }: AnswerFacts): readonly string[] {
+function lateText(facts: AnswerFacts): readonly string[] {
+  const { availability, standstills } = facts;
   const late = availability.end_to_end_latency_max ?? 0;
-  const isMove = chaos.some(({ action }) => action.verb === 'move_clients');
   const isTold = standstills.some(({ from, until }) => until !== null && until - from > late / 2);
-  return isMove && !isTold && late >= LATE_SECONDS
+  return hasMove(facts) && !isTold && late >= LATE_SECONDS
     ? [`The messages of the old cluster came up to ${secondsText(late)} late.`]
     : [];
 }
@@ -108,7 +119,7 @@ function adviceOf(advice: string): Advice | null {
   return advice === '' ? null : { sentence: advice, gain: '', price: '', lines: [], command: '' };
 }
 
-function whyOf(facts: AnswerFacts, cause?: ToldCause): string {
+function whyText(facts: AnswerFacts, cause?: ToldCause): string {
   const { headline, chaos, messages, byQueue, timeline, hasClients } = facts;
   if (cause !== undefined) return causeText(cause, chaos);
   if (headline.kind === 'dropped') return droppedText(messages, byQueue);
@@ -116,20 +127,23 @@ function whyOf(facts: AnswerFacts, cause?: ToldCause): string {
   return `${calmText(chaos, timeline)}${hasClients ? '' : ' The scenario has no clients.'}`.trimStart();
 }
 
+/** The harms that `what_happened` does not tell. */
 function smallerHarms(facts: AnswerFacts): readonly string[] {
   const { headline, outcome, ends, standstills } = facts;
   const missing = missingText(facts);
-  const isTold = outcome.kind === headline.kind || gravityOf(outcome.kind) === 'good';
-  const told = harmsOfMove(facts);
-  const harms = [
-    ...(isTold || outcome.messages === 0 ? [] : [ofMessages(facts).what_happened]),
+  const isMove = hasMove(facts);
+  const isOutcomeTold =
+    outcome.kind === headline.kind || gravityOf(outcome.kind) === 'good' || outcome.messages === 0;
+  // The headline tells the first standstill of its kind.
+  const ofHeadline = standstills.find(({ kind }) => kind === headline.kind);
+  const leftBehind = leftBehindByMove(facts);
+  return [
+    ...(isOutcomeTold ? [] : [ofMessages(facts).what_happened]),
     ...lateText(facts),
-    ...twiceText(ends, outcome.kind),
+    ...(isMove ? [] : twiceText(ends, outcome.kind)),
     ...(missing === '' || headline.kind === 'long_wait' ? [] : [missing]),
-    // The headline tells the first standstill of its kind.
     ...standstills
-      .filter((each) => each !== standstills.find(({ kind }) => kind === headline.kind))
+      .filter((each) => each !== ofHeadline && !leftBehind.includes(each))
       .map(({ sentence }) => sentence),
   ];
-  return harms.filter((harm) => !told.includes(harm));
 }

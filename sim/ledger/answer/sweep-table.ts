@@ -53,11 +53,8 @@ export function comparedTable(cells: readonly SweepCell[]): AnswerTable {
     const cellOf = (value: number | null): AnswerCell => {
       if (value === null) return { value, text: '-', mark: 'none' };
       const isBest = least < most && figure.text(value) === figure.text(least);
-      return {
-        value,
-        text: figure.text(value),
-        mark: isBest ? 'better' : value > 0 ? (figure.mark ?? 'none') : 'none',
-      };
+      const mark = value > 0 ? (figure.mark ?? 'none') : 'none';
+      return { value, text: figure.text(value), mark: isBest ? 'better' : mark };
     };
     return [row(figure.name, values.map(cellOf))];
   });

@@ -24,7 +24,10 @@ export interface TriedChange {
   readonly result: RunResult;
 }
 
-/** The answer with the table of what was tried. `tried` has the best change first. `untried` counts if none helped. */
+/**
+ * The answer with its advice (`do_this`) and the table of what was tried. `tried` has the best change first. `untried`
+ * counts if none helped. Pages draw the answer with `firstScreen`.
+ */
 export function withTried(before: RunResult, tried: readonly TriedChange[], untried: Advice | null): Answer {
   const { answer, headline } = before;
   if (headline.gravity === 'good') return answer;
@@ -44,15 +47,16 @@ function adviceOf(
   before: RunResult,
   lasting?: TriedChange,
 ): Advice {
-  const tallies = [tallyOf(before), tallyOf(result)] as const;
+  const without = tallyOf(before);
+  const withChange = tallyOf(result);
   const nextTime =
     lasting === undefined
       ? ''
       : `For the next time, ${lasting.todo.charAt(0).toLowerCase()}${lasting.todo.slice(1)}.`;
   return {
     sentence: `${todo}.`,
-    gain: gainText(before.headline.kind, ...tallies),
-    price: `${priceText(...tallies)} ${nextTime}`.trim(),
+    gain: gainText(before.headline.kind, without, withChange),
+    price: `${priceText(without, withChange)} ${nextTime}`.trim(),
     lines: [...lines, ...adviceLines(set)],
     command,
   };
@@ -65,9 +69,14 @@ interface Column {
   readonly shownFor?: 'harm' | 'any';
 }
 
+/** The headline counts confirmed messages, so this column does, too. */
+const lostColumn: Column = {
+  name: 'lost',
+  cell: ({ confirmedLost, outOfReach }) => counted(confirmedLost - outOfReach, 'lost'),
+};
+
 const columns: readonly Column[] = [
-  // The headline counts confirmed messages, so this column does, too.
-  { name: 'lost', cell: ({ confirmedLost, outOfReach }) => counted(confirmedLost - outOfReach, 'lost') },
+  lostColumn,
   { name: 'out of reach', cell: ({ outOfReach }) => counted(outOfReach, 'lost'), shownFor: 'any' },
   {
     name: 'unconfirmed lost',
@@ -104,8 +113,10 @@ export function comparedTallies(title: string, sides: readonly NamedTally[]): An
     const cells = sides.map(({ tally }) => cell(tally));
     if (shownFor !== undefined && cells.every(({ value }) => value === 0)) return null;
     const values = cells.map(({ value }) => value ?? Infinity);
-    const [least, most] = [Math.min(...values), Math.max(...values)];
+    const least = Math.min(...values);
+    const most = Math.max(...values);
     const marked = cells.map((each, nth): AnswerCell => {
+      // A figure that looks like the worst one after rounding is not marked.
       const isBest = least < most && values[nth] === least && each.text !== cells[values.indexOf(most)]!.text;
       return isBest ? { ...each, mark: 'better' } : each;
     });
@@ -117,11 +128,12 @@ export function comparedTallies(title: string, sides: readonly NamedTally[]): An
 function tableOf(before: RunResult, tried: readonly TriedChange[]): AnswerTable {
   const own = tallyOf(before);
   const tallies = [own, ...tried.map(({ result }) => tallyOf(result))];
-  const shown = columns.filter(({ name, cell, shownFor }) => {
+  const shown = columns.filter((column) => {
+    const { cell, shownFor } = column;
     const counts = shownFor === 'harm' ? [own] : tallies;
     // Where only unconfirmed messages are lost, a column of zeros beside them would deny the headline.
     const isNeeded =
-      shownFor === undefined && (name !== 'lost' || before.headline.kind !== 'unconfirmed_lost');
+      shownFor === undefined && (column !== lostColumn || before.headline.kind !== 'unconfirmed_lost');
     return isNeeded || counts.some((tally) => cell(tally).value !== 0);
   });
   const cellsOf = (tally: Tally): readonly AnswerCell[] => shown.map(({ cell }) => cell(tally));
@@ -133,11 +145,15 @@ function tableOf(before: RunResult, tried: readonly TriedChange[]): AnswerTable 
       { name: 'as it is', cells: cellsOf(own), role: 'as_it_is', remark: '', set: [] },
       ...tried.map((change): AnswerRow => {
         const tally = tallyOf(change.result);
-        const role = change === advised ? 'advice' : change.helps ? 'other' : 'in_vain';
+        const role = change === advised ? 'advice' : roleBesideAdvice(change);
         return { name: change.name, cells: cellsOf(tally), role, remark: remarkOf(tally), set: change.set };
       }),
     ],
   };
+}
+
+function roleBesideAdvice({ helps }: TriedChange): AnswerRow['role'] {
+  return helps ? 'other' : 'in_vain';
 }
 
 function remarkOf({ standstills }: Tally): string {

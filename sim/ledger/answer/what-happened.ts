@@ -81,8 +81,9 @@ export function ofMessages(facts: HarmFacts): Told {
 
 /** Where the messages of a run without loss are: with their consumers, in queues, or back with their publishers. */
 function arrivedText({ confirmed, published, waiting, returned, unroutable }: Ends): string {
-  const count = unroutable > 0 ? published - unroutable : confirmed > 0 ? confirmed : published;
-  const messages = unroutable === 0 && confirmed > 0 ? 'confirmed message' : 'message';
+  const countsConfirmed = unroutable === 0 && confirmed > 0;
+  const count = countsConfirmed ? confirmed : published - unroutable;
+  const messages = countsConfirmed ? 'confirmed message' : 'message';
   const wanted = unroutable > 0 ? ' for a queue' : '';
   const all = count === 1 ? `The ${messages}${wanted}` : `All ${count} ${messages}s${wanted}`;
   const rest = count - waiting;
@@ -127,7 +128,8 @@ function ofStandstill({ kind, sentence, queues, nodes, messages, until, from }: 
   // With nodes, only the clients of these nodes cannot use the queue.
   if (kind !== 'queue_down' || nodes.length > 0) return told(sentence);
   const names = few(queues, 'queues');
-  const since = until === null ? (from < 1 ? ', from the beginning' : `, since ${secondsText(from)}`) : '';
+  const beginning = from < 1 ? ', from the beginning' : `, since ${secondsText(from)}`;
+  const since = until === null ? beginning : '';
   const waiting = `${counted(messages, 'message')} ${messages === 1 ? 'waits' : 'wait'} in ${verb(queues, 'it', 'them')}.`;
   return told(`${namedQueues(queues)} ${verb(queues, 'stands', 'stand')} still.`, {
     in_short: `${names}${since}.${messages === 0 ? '' : ` ${waiting}`}`,

@@ -7,26 +7,27 @@ import type { MessageFigures, TimelineEvent } from '../result.ts';
 import type { ToldCause } from '../words/cause-list.ts';
 import { counted, few, secondsText } from '../words/phrases.ts';
 
-/** The step behind a cause, and the cause. A cause that tells the step itself stands alone. */
-export function causeText({ text, fault }: ToldCause, chaos: readonly ChaosRow[]): string {
+/** The step behind a cause, and the cause. If the cause begins with the step, the step is told once. */
+export function causeText(cause: ToldCause, chaos: readonly ChaosRow[]): string {
+  const { kind, text, fault, afterOutages } = cause;
   const [step, ...others] = fault === null ? [] : stepsAt(fault, chaos);
   if (step === undefined) return `${text}.`;
   // Steps that share a line and a moment are told together.
   if (others.length > 0) return `${sentences([step, ...others], chaos).join(' ')} ${text}.`;
   const past = pastText(step, chaos);
-  const { began, past: deed } = stepText(step.action, null);
-  // The step is all that is known of the cause.
-  if (text.includes(began)) return `${past}.`;
-  // The cause tells the step again, for one of its nodes.
-  const [first = '', ...rest] = text.split('. ');
-  if (rest.length > 0 && deedsIn(step).includes(first)) return `${past}. ${rest.join('. ')}.`;
-  return text.startsWith(deed) ? `${text.replace(deed, past)}.` : `${past}. ${text}.`;
-}
-
-/** The step in the past tense for each of its nodes: `rabbit1 was killed`. */
-function deedsIn({ action }: ChaosRow): readonly string[] {
-  if (!('nodes' in action)) return [];
-  return action.nodes.map((node) => stepText({ ...action, nodes: [node] }, null).past);
+  // The step is all that is known of the cause. Of a nemesis, the cause names the fault that was drawn.
+  if (kind === 'beganWithStep' && step.action.verb !== 'nemesis') return `${past}.`;
+  const { outage } = stepText(step.action, null);
+  if (afterOutages === null || outage === null) return `${past}. ${text}.`;
+  const byStep = afterOutages.outages.filter(
+    ({ node, how }) => how === outage.how && outage.nodes.includes(node),
+  );
+  // The cause says all that is to be said about an outage of one node without an end.
+  const isAllTold = outage.how !== 'cut_off' && outage.nodes.length === 1 && lastingUs(step, chaos) === null;
+  if (isAllTold && byStep.length === 1) return `${text}.`;
+  return byStep.length === afterOutages.outages.length
+    ? `${past}. ${afterOutages.rest}.`
+    : `${past}. ${text}.`;
 }
 
 /**
@@ -109,7 +110,7 @@ function newLeaders(timeline: readonly TimelineEvent[], faults: readonly number[
       faultBefore(time) !== Infinity && (event === 'queue_promoted' || event === 'leader_elected'),
   );
   const byQueue = new Map(elected.toReversed().map((each) => [each['queue'], each]));
-  const [only, ...others] = [...byQueue.values()];
+  const [only, ...others] = byQueue.values();
   if (only === undefined) return [];
   const last = Math.max(...[...byQueue.values()].map(({ time }) => time - faultBefore(time)));
   return others.length === 0

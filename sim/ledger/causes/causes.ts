@@ -8,11 +8,14 @@
 import type { Moment } from '../../history/fact.ts';
 import type { History } from '../../history/history.ts';
 import type { MessageOutcome } from '../result.ts';
+import { type AfterOutages, type NodeOutage, outageText } from '../words/outages.ts';
 
 /** The hazard of messages whose fate no row explains. */
 export const UNEXPLAINED = 'unexplained';
 
 export interface Cause {
+  /** The kind of the row, such as `autoheal`. */
+  readonly kind: string;
   readonly outcome: MessageOutcome;
   /** The hazard, such as `HAZ-8`, or `unexplained`. */
   readonly hazard: string;
@@ -21,6 +24,8 @@ export interface Cause {
   /** The time of the decision; the end of the run for messages that only wait. */
   readonly timeUs: number;
   readonly sentence: string;
+  /** The parts of the sentence if it begins with the outage of a node; otherwise null. */
+  readonly afterOutages: AfterOutages | null;
   /** The kind and the names in the sentence. Causes with the same key are told together. */
   readonly key: string;
   /** The key without the name of the queue. It is equal for all queues with the same cause. */
@@ -61,6 +66,8 @@ export interface CauseWords {
   readonly hazard: string;
   /** Absent if the record behind the cause cites the rule. */
   readonly rule?: string | undefined;
+  /** The outage of `node` that is told before the sentence. */
+  readonly after?: NodeOutage['how'] | undefined;
   /** The sentence, without ids of messages. */
   readonly text: (names: CauseNames) => string;
 }
@@ -118,8 +125,8 @@ export function causeFromTable<Case>(table: readonly CauseRow<Case>[], about: Ca
   const { outcome, message, history, names, moment, otherwise } = about;
   const row = table.find(({ when }) => when(message));
   if (row === undefined) return cause(history, outcome, otherwise, names, moment);
-  const { kind, hazard, rule, text, at } = row;
-  const words = { kind, hazard, rule: typeof rule === 'function' ? rule(message) : rule, text };
+  const { kind, hazard, rule, after, text, at } = row;
+  const words = { kind, hazard, rule: typeof rule === 'function' ? rule(message) : rule, after, text };
   return cause(history, outcome, words, names, at?.(message) ?? moment);
 }
 
@@ -127,19 +134,24 @@ export function causeFromTable<Case>(table: readonly CauseRow<Case>[], about: Ca
 export function cause(
   history: History,
   outcome: MessageOutcome,
-  { kind, hazard, rule, text }: CauseWords,
+  { kind, hazard, rule, after, text }: CauseWords,
   about: Partial<CauseNames>,
   { timeUs, because, rule: cited }: CitingMoment,
 ): Cause {
   const names = { ...NOBODY, ...about };
-  const { sentence, used } = told(text, names);
+  const whole: CauseWords['text'] =
+    after === undefined ? text : (each) => `${outageText({ node: each.node, how: after })}. ${text(each)}`;
+  const { sentence, used } = told(whole, names);
   const step = history.behind(because, 'step');
   return {
+    kind,
     outcome,
     hazard,
     rule: rule ?? cited ?? '',
     timeUs,
     sentence,
+    afterOutages:
+      after === undefined ? null : { outages: [{ node: names.node, how: after }], rest: text(names) },
     key: keyOf(kind, used),
     ofAnyQueue: keyOf(kind, { ...used, queue: '' }),
     node: names.node,

@@ -91,7 +91,7 @@ function priorityOf({ workload }: Consuming): number {
 }
 
 /** The reason why these consumers of a queue are idle, as far as the settings tell. */
-function whyIdle(
+function idleReason(
   idle: readonly Consuming[],
   busiest: Consuming,
   isSingle: boolean,
@@ -119,7 +119,7 @@ function idleConsumers(
     const busiest = clients.toSorted((a, b) => b.got - a.got)[0];
     if (idle.length === 0 || busiest === undefined || busiest.got < BUSY) return [];
     const isSingle = settings.of(queue, 'single-active-consumer').some(({ value }) => value === true);
-    const why = whyIdle(idle, busiest, isSingle);
+    const why = idleReason(idle, busiest, isSingle);
     if (why === null) return [];
     const names = idle.map(({ name }) => name);
     return [{ kind: 'idle_consumers', queue, clients: names, busiest: busiest.name, why }];

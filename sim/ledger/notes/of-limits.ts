@@ -74,12 +74,8 @@ function olderThanTimeToLive(
   const messages = all.reduce((sum, each) => sum + each.countAbove(lateUs), 0) - fromBefore;
   if (messages <= 0) return [];
   const oldestUs = Math.max(...all.map(({ maxUs }) => maxUs));
-  const before =
-    life.sinceUs > 0
-      ? 'older_than_policy'
-      : hasPriorities(scenario, settings, queue)
-        ? 'more_urgent'
-        : 'longer_life';
+  const inTheWay = hasPriorities(scenario, settings, queue) ? 'more_urgent' : 'longer_life';
+  const before = life.sinceUs > 0 ? 'older_than_policy' : inTheWay;
   return [{ kind: 'older_than_time_to_live', line: life.line, queue, messages, lifeUs, oldestUs, before }];
 }
 

@@ -27,137 +27,151 @@ export type HandledListener = (
 /** Receives each first delivery that came after a later message of the same publisher. */
 export type LateListener = (timeUs: number, copies: CopyAccount, sequence: number, word: number) => void;
 
+interface DeliveryListeners {
+  readonly onLate: LateListener;
+  readonly onHandled: HandledListener;
+  /** True for clients with automatic acknowledgement that write `worked`. */
+  readonly tellsEndOfWork: (client: string) => boolean;
+}
+
 /**
  * Keeps the accounts of deliveries. Several workloads can receive the same copy, but each figure counts the copy once:
  * `delivered_unique` for the workload of the first delivery, `duplicated` for the workload of the second.
- * `tellsEndOfWork` is true for clients with automatic acknowledgement that write `worked`.
  */
 export function watchDeliveries(
   journal: Journal,
   accounts: Accounts,
   readers: StreamReaders,
-  onLate: LateListener,
-  onHandled: HandledListener,
-  tellsEndOfWork: (client: string) => boolean,
+  listeners: DeliveryListeners,
 ): void {
-  /** Publish times of messages that the broker has acknowledged by itself, and on which a client still works. */
-  const inWork = new Map<CopyAccount, Map<number, number>>();
-
-  /** Notes that a client has handled a message that was published at `sentUs`; -1 if the time is not known. */
-  const handled = (
-    timeUs: number,
-    client: number,
-    copies: CopyAccount,
-    sequence: number,
-    sentUs = copies.publisher.sendTimes.of(sequence),
-  ): void => {
-    if (sentUs === -1) return;
-    copies.queue.endToEnd.add(timeUs - sentUs);
-    onHandled(client, copies, sequence, timeUs - sentUs);
-    const { sendTimes, copyAccounts } = copies.publisher;
-    if (copyAccounts.length === 1 && !copies.queue.isStream) sendTimes.forget(sequence);
-  };
-
-  /** Counts the rarer figures. For the frequent ones, the access by a name in a variable takes 1.4 % of a run. */
-  const count = (client: number, { queue }: CopyAccount, figure: MessageFigure, by = 1): void => {
-    accounts.workload(client).counts[figure] += by;
-    queue.counts[figure] += by;
-  };
-
+  const deliveries = new Deliveries(journal, accounts, readers, listeners);
   journal.on(delivered, ({ timeUs, workload, publisher, sequence, queue, redelivered }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'delivered');
+    deliveries.deliver(timeUs, workload, copies, sequence, redelivered);
+  });
+  journal.on(acked, ({ timeUs, workload, publisher, sequence, queue }) =>
+    deliveries.acknowledge(timeUs, workload, accounts.copies(publisher, sequence, queue, 'acked'), sequence),
+  );
+  journal.on(worked, ({ timeUs, workload, publisher, sequence, queue }) =>
+    deliveries.endWork(timeUs, workload, accounts.copies(publisher, sequence, queue, 'worked'), sequence),
+  );
+  journal.on(deduplicated, ({ workload, publisher, sequence, queue }) =>
+    deliveries.deduplicate(workload, accounts.copies(publisher, sequence, queue, 'deduplicated'), sequence),
+  );
+  journal.on(forgotten, ({ workload, publisher, sequence, queue }) =>
+    deliveries.forget(workload, accounts.copies(publisher, sequence, queue, 'forgotten'), sequence),
+  );
+  journal.on(skipped, ({ workload, publisher, sequence, queue }) => {
+    const copies = accounts.copies(publisher, sequence, queue, 'skipped');
+    deliveries.takeBack(workload, copies, sequence, copies.routed(sequence, 'skipped'));
+  });
+  journal.on(drained, ({ publisher, sequence, queue }) =>
+    drain(accounts.copies(publisher, sequence, queue, 'drained'), sequence),
+  );
+}
+
+class Deliveries {
+  /** Publish times of messages that the broker has acknowledged by itself, and on which a client still works. */
+  private readonly inWork = new Map<CopyAccount, Map<number, number>>();
+
+  constructor(
+    private readonly journal: Journal,
+    private readonly accounts: Accounts,
+    private readonly readers: StreamReaders,
+    private readonly listeners: DeliveryListeners,
+  ) {}
+
+  deliver(timeUs: number, client: number, copies: CopyAccount, sequence: number, redelivered: boolean): void {
     const word = copies.routed(sequence, 'delivered');
     const deliveries = word & CopyFlag.deliveries;
-    accounts.workload(workload).counts.delivered += 1;
+    this.accounts.workload(client).counts.delivered += 1;
     copies.queue.counts.delivered += 1;
     // Dead letters are often meant to come late.
     if (copies.queue.isQuiet(timeUs) && (word & CopyFlag.successor) === 0)
       copies.queue.sentAt(copies.publisher.times.about(sequence));
     copies.queue.deliver(timeUs, deliveries === 0);
-    if (copies.queue.isStream) return read(timeUs, workload, copies, sequence, word);
-    if (redelivered) count(workload, copies, 'redelivered');
-    if ((word & CopyFlag.acked) !== 0) count(workload, copies, 'delivered_after_ack');
-    if (copies.lastDeliveredTo !== workload) {
+    if (copies.queue.isStream) return this.read(timeUs, client, copies, sequence, word);
+    if (redelivered) this.count(client, copies, 'redelivered');
+    if ((word & CopyFlag.acked) !== 0) this.count(client, copies, 'delivered_after_ack');
+    if (copies.lastDeliveredTo !== client) {
       copies.severalConsumers = copies.lastDeliveredTo !== -1;
-      copies.lastDeliveredTo = workload;
+      copies.lastDeliveredTo = client;
     }
-    if (deliveries === 0) first(timeUs, workload, copies, sequence, word);
-    if (deliveries === 1) count(workload, copies, 'duplicated');
+    if (deliveries === 0) this.first(timeUs, client, copies, sequence, word);
+    if (deliveries === 1) this.count(client, copies, 'duplicated');
     if (deliveries === 3) return;
     const isPutBack = (word & CopyFlag.finished) === 0;
     if (!isPutBack && (word & CopyFlag.requeued) !== 0) copies.returnDecisions.set(sequence, 0);
     copies.flags.set(sequence, (isPutBack ? word : word & ~CopyFlag.requeued) + 1);
-  });
+  }
 
   /** Counts a delivery from a stream. Deliveries to other consumers do not make it a repeat. */
-  function read(timeUs: number, client: number, copies: CopyAccount, sequence: number, word: number): void {
-    const { isRepeat, isAfterAck, isLate, decision } = readers.delivered(client, copies, sequence);
-    if (isAfterAck) count(client, copies, 'delivered_after_ack');
+  private read(timeUs: number, client: number, copies: CopyAccount, sequence: number, word: number): void {
+    const { isRepeat, isAfterAck, isLate, decision } = this.readers.delivered(client, copies, sequence);
+    if (isAfterAck) this.count(client, copies, 'delivered_after_ack');
     if (isLate) {
-      count(client, copies, 'out_of_order');
-      onLate(timeUs, copies, sequence, word);
+      this.count(client, copies, 'out_of_order');
+      this.listeners.onLate(timeUs, copies, sequence, word);
     }
     const deliveries = word & CopyFlag.deliveries;
     if (deliveries === 0) {
-      count(client, copies, 'delivered_unique');
-      hand(copies.publisher, sequence);
+      this.count(client, copies, 'delivered_unique');
+      this.hand(copies.publisher, sequence);
       if (sequence > copies.highestDelivered) copies.highestDelivered = sequence;
-    } else if (isRepeat && deliveries === 1) count(client, copies, 'duplicated');
+    } else if (isRepeat && deliveries === 1) this.count(client, copies, 'duplicated');
     if (isRepeat && decision !== 0) copies.repeatDecisions.set(sequence, decision);
     if (deliveries === 0 || (isRepeat && deliveries < 3)) copies.flags.set(sequence, word + 1);
   }
 
-  function hand({ ids }: PublisherAccount, sequence: number): void {
-    const id = ids.get(sequence);
-    if ((id & IdFlag.delivered) !== 0) return;
-    ids.set(sequence, id | IdFlag.delivered);
-    accounts.deliveredIds += 1;
-  }
-
-  function first(timeUs: number, client: number, copies: CopyAccount, sequence: number, word: number): void {
-    accounts.workload(client).counts.delivered_unique += 1;
+  private first(timeUs: number, client: number, copies: CopyAccount, sequence: number, word: number): void {
+    this.accounts.workload(client).counts.delivered_unique += 1;
     copies.queue.counts.delivered_unique += 1;
-    hand(copies.publisher, sequence);
+    this.hand(copies.publisher, sequence);
     // With automatic acknowledgement the leader finished the copy before the delivery. The copy has now arrived, so
     // `finished` is not its end.
     if ((word & CopyFlag.autoAck) !== 0) {
       copies.endDecisions.set(sequence, 0);
-      if (tellsEndOfWork(journal.text(client))) {
-        const ofCopies = getOrInsert(inWork, copies, () => new Map<number, number>());
+      if (this.listeners.tellsEndOfWork(this.journal.text(client))) {
+        const ofCopies = getOrInsert(this.inWork, copies, () => new Map<number, number>());
         ofCopies.set(sequence, copies.publisher.sendTimes.of(sequence));
-      } else handled(timeUs, client, copies, sequence);
+      } else this.handled(timeUs, client, copies, sequence);
     }
     if (sequence > copies.highestDelivered) {
       copies.highestDelivered = sequence;
       copies.highestDeliveredFrom = copies.taker(sequence, word);
       return;
     }
-    count(client, copies, 'out_of_order');
-    onLate(timeUs, copies, sequence, word);
+    this.count(client, copies, 'out_of_order');
+    this.listeners.onLate(timeUs, copies, sequence, word);
   }
 
-  journal.on(acked, ({ timeUs, workload, publisher, sequence, queue }) => {
-    const copies = accounts.copies(publisher, sequence, queue, 'acked');
+  private hand({ ids }: PublisherAccount, sequence: number): void {
+    const id = ids.get(sequence);
+    if ((id & IdFlag.delivered) !== 0) return;
+    ids.set(sequence, id | IdFlag.delivered);
+    this.accounts.deliveredIds += 1;
+  }
+
+  acknowledge(timeUs: number, client: number, copies: CopyAccount, sequence: number): void {
     const word = copies.routed(sequence, 'acked');
     if ((word & CopyFlag.deliveries) === 0) {
       fail(`acked of ${copies.nameOf(sequence)} in ${copies.queue.name}, which was never delivered`);
     }
-    if (copies.queue.isStream) readers.acked(workload, copies, sequence);
-    accounts.workload(workload).counts.acked += 1;
+    if (copies.queue.isStream) this.readers.acked(client, copies, sequence);
+    this.accounts.workload(client).counts.acked += 1;
     copies.queue.counts.acked += 1;
     // Each consumer of a stream handles the message for itself.
-    if ((word & CopyFlag.acked) === 0 || copies.queue.isStream) handled(timeUs, workload, copies, sequence);
+    if ((word & CopyFlag.acked) === 0 || copies.queue.isStream)
+      this.handled(timeUs, client, copies, sequence);
     if ((word & CopyFlag.acked) === 0) copies.flags.set(sequence, word | CopyFlag.acked);
-  });
+  }
 
-  journal.on(worked, ({ timeUs, workload, publisher, sequence, queue }) => {
-    const copies = accounts.copies(publisher, sequence, queue, 'worked');
-    handled(timeUs, workload, copies, sequence, inWork.get(copies)?.get(sequence) ?? -1);
-    inWork.get(copies)?.delete(sequence);
-  });
+  endWork(timeUs: number, client: number, copies: CopyAccount, sequence: number): void {
+    this.handled(timeUs, client, copies, sequence, this.inWork.get(copies)?.get(sequence) ?? -1);
+    this.inWork.get(copies)?.delete(sequence);
+  }
 
-  journal.on(deduplicated, ({ workload, publisher, sequence, queue }) => {
-    const copies = accounts.copies(publisher, sequence, queue, 'deduplicated');
+  deduplicate(client: number, copies: CopyAccount, sequence: number): void {
     const word = copies.routed(sequence, 'deduplicated');
     const deliveries = word & CopyFlag.deliveries;
     // The idempotent consumer may have handled this id from another queue. Then this was the only delivery of this
@@ -165,52 +179,67 @@ export function watchDeliveries(
     if (deliveries < 2) return;
     copies.flags.set(sequence, word - 1);
     if (deliveries > 2) return;
-    count(workload, copies, 'duplicated', -1);
-  });
+    this.count(client, copies, 'duplicated', -1);
+  }
 
-  journal.on(forgotten, ({ workload, publisher, sequence, queue }) => {
-    const copies = accounts.copies(publisher, sequence, queue, 'forgotten');
-    inWork.get(copies)?.delete(sequence);
-    takeBack(workload, copies, sequence, copies.routed(sequence, 'forgotten'));
-  });
-
-  journal.on(skipped, ({ workload, publisher, sequence, queue }) => {
-    const copies = accounts.copies(publisher, sequence, queue, 'skipped');
-    takeBack(workload, copies, sequence, copies.routed(sequence, 'skipped'));
-  });
+  forget(client: number, copies: CopyAccount, sequence: number): void {
+    this.inWork.get(copies)?.delete(sequence);
+    this.takeBack(client, copies, sequence, copies.routed(sequence, 'forgotten'));
+  }
 
   /** Takes back the last delivery of a message that the client has not handled. */
-  function takeBack(client: number, copies: CopyAccount, sequence: number, word: number): void {
+  takeBack(client: number, copies: CopyAccount, sequence: number, word: number): void {
     const deliveries = word & CopyFlag.deliveries;
     // The value 3 stands for three or more deliveries, so it cannot be counted down. A client has the message in any
     // case.
     if (deliveries === 0 || deliveries === 3) return;
     copies.flags.set(sequence, word - 1);
-    count(client, copies, deliveries === 2 ? 'duplicated' : 'delivered_unique', -1);
-    if (deliveries === 1) unhand(copies.publisher, sequence);
+    this.count(client, copies, deliveries === 2 ? 'duplicated' : 'delivered_unique', -1);
+    if (deliveries === 1) this.unhand(copies.publisher, sequence);
   }
 
   /** Clears the mark that the message was delivered, unless a client received the message from another queue. */
-  function unhand({ ids, copyAccounts }: PublisherAccount, sequence: number): void {
+  private unhand({ ids, copyAccounts }: PublisherAccount, sequence: number): void {
     if (copyAccounts.some(({ flags }) => (flags.get(sequence) & CopyFlag.deliveries) !== 0)) return;
     ids.set(sequence, ids.get(sequence) & ~IdFlag.delivered);
-    accounts.deliveredIds -= 1;
+    this.accounts.deliveredIds -= 1;
   }
 
-  journal.on(drained, ({ publisher, sequence, queue }) => {
-    const copies = accounts.copies(publisher, sequence, queue, 'drained');
-    const word = copies.routed(sequence, 'drained');
-    copies.queue.counts.drained_deliveries += 1;
-    if ((word & (CopyFlag.acked | CopyFlag.drained)) === CopyFlag.acked) copies.queue.ackedInVain += 1;
-    copies.publisher.workload.counts.drained_deliveries += 1;
-    const { ids } = copies.publisher;
-    const id = ids.get(sequence);
-    if ((word & CopyFlag.drained) === 0) copies.flags.set(sequence, word | CopyFlag.drained);
-    else if ((id & (IdFlag.republished | IdFlag.waitedTwice)) === IdFlag.republished) {
-      ids.set(sequence, id | IdFlag.waitedTwice);
-      copies.queue.counts.waiting_twice += 1;
-      copies.publisher.workload.counts.waiting_twice += 1;
-    }
-    if ((id & IdFlag.drained) === 0) ids.set(sequence, id | IdFlag.drained);
-  });
+  /** Notes that a client has handled a message that was published at `sentUs`; -1 if the time is not known. */
+  private handled(
+    timeUs: number,
+    client: number,
+    copies: CopyAccount,
+    sequence: number,
+    sentUs = copies.publisher.sendTimes.of(sequence),
+  ): void {
+    if (sentUs === -1) return;
+    copies.queue.endToEnd.add(timeUs - sentUs);
+    this.listeners.onHandled(client, copies, sequence, timeUs - sentUs);
+    const { sendTimes, copyAccounts } = copies.publisher;
+    if (copyAccounts.length === 1 && !copies.queue.isStream) sendTimes.forget(sequence);
+  }
+
+  /** Counts the rarer figures. For the frequent ones, the access by a name in a variable takes 1.4 % of a run. */
+  private count(client: number, { queue }: CopyAccount, figure: MessageFigure, by = 1): void {
+    this.accounts.workload(client).counts[figure] += by;
+    queue.counts[figure] += by;
+  }
+}
+
+/** Counts a message that the drain took out after the run. */
+function drain(copies: CopyAccount, sequence: number): void {
+  const word = copies.routed(sequence, 'drained');
+  copies.queue.counts.drained_deliveries += 1;
+  if ((word & (CopyFlag.acked | CopyFlag.drained)) === CopyFlag.acked) copies.queue.ackedInVain += 1;
+  copies.publisher.workload.counts.drained_deliveries += 1;
+  const { ids } = copies.publisher;
+  const id = ids.get(sequence);
+  if ((word & CopyFlag.drained) === 0) copies.flags.set(sequence, word | CopyFlag.drained);
+  else if ((id & (IdFlag.republished | IdFlag.waitedTwice)) === IdFlag.republished) {
+    ids.set(sequence, id | IdFlag.waitedTwice);
+    copies.queue.counts.waiting_twice += 1;
+    copies.publisher.workload.counts.waiting_twice += 1;
+  }
+  if ((id & IdFlag.drained) === 0) ids.set(sequence, id | IdFlag.drained);
 }

@@ -38,10 +38,15 @@ export function watchPublishing(
   history: History,
   onConfirm: ConfirmListener,
 ): void {
-  const { decisions } = accounts;
-  const brokerOf = ({ name }: PublisherAccount, node: number): number =>
-    history.behindProxy(node, `client-${name}`);
+  watchAttempts(journal, accounts, history);
+  watchAnswers(journal, accounts, history, onConfirm);
+  watchRouting(journal, accounts, history);
+  watchLossesOnTheWay(journal, accounts, history);
+}
 
+/** Publishes that a client writes, repeats or leaves out. */
+function watchAttempts(journal: Journal, accounts: Accounts, history: History): void {
+  const { decisions } = accounts;
   journal.on(published, ({ timeUs, workload, publisher: name, sequence, attempt, node }) => {
     const publisher = accounts.publishing(name, workload);
     publisher.node = node;
@@ -64,19 +69,28 @@ export function watchPublishing(
   journal.on(publishRepeated, ({ timeUs, publisher: name, sequence, because }) => {
     const publisher = accounts.publisher(name, sequence, 'publish_repeated');
     const { repeats, times, ids } = publisher;
-    const node = brokerOf(publisher, publisher.node);
+    const node = brokerOf(history, publisher, publisher.node);
     // A publish that was refused without another cause had its queue out of reach.
     const apart = (ids.get(sequence) & IdFlag.nacked) === 0 ? 0 : history.peers.lasting(node);
-    const why = because || history.peers.since(node, times.of(sequence)) || apart;
+    const behind = because || history.peers.since(node, times.of(sequence)) || apart;
     // Without a new cause, the cause of the previous repetition stays.
-    if (why === 0 && repeats.get(sequence) !== 0) return;
-    repeats.set(sequence, decisions.add('published_again', { timeUs, because: why }));
+    if (behind === 0 && repeats.get(sequence) !== 0) return;
+    repeats.set(sequence, decisions.add('published_again', { timeUs, because: behind }));
   });
 
   journal.on(publishSkipped, ({ workload }) => {
     accounts.workload(workload).counts.skipped_while_disconnected += 1;
   });
+}
 
+/** The answers that a publisher gets. */
+function watchAnswers(
+  journal: Journal,
+  accounts: Accounts,
+  history: History,
+  onConfirm: ConfirmListener,
+): void {
+  const { decisions } = accounts;
   journal.on(confirmed, ({ timeUs, publisher: name, sequence }) => {
     const publisher = accounts.publisher(name, sequence, 'confirmed');
     const word = known(publisher, sequence, 'confirmed');
@@ -94,7 +108,7 @@ export function watchPublishing(
     publisher.hasConfirms = true;
     publisher.times.take(sequence);
     if (publisher.ends.get(sequence) === 0) {
-      const at = brokerOf(publisher, node);
+      const at = brokerOf(history, publisher, node);
       const end = decisions.add('nacked', { timeUs, node: at, because });
       publisher.ends.set(sequence, end);
     }
@@ -116,7 +130,11 @@ export function watchPublishing(
     publisher.ids.set(sequence, known(publisher, sequence, 'rolled_back') | IdFlag.ended);
     publisher.workload.counts.rolled_back += 1;
   });
+}
 
+/** Messages and dead letters that become copies of queues. */
+function watchRouting(journal: Journal, accounts: Accounts, history: History): void {
+  const { decisions } = accounts;
   /** Counts a copy that goes to this queue. `bits` of `CopyFlag` say how the copy came. */
   const route = (
     timeUs: number,
@@ -166,7 +184,11 @@ export function watchPublishing(
     publisher.workload.counts.dropped_in_circles += 1;
     accounts.queue(queue).counts.dropped_in_circles += 1;
   });
+}
 
+/** Publishes that no queue stores. */
+function watchLossesOnTheWay(journal: Journal, accounts: Accounts, history: History): void {
+  const { decisions } = accounts;
   journal.on(publishRefused, ({ timeUs, publisher, sequence, queue, node, rule }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'publish_refused');
     copies.endDecisions.set(sequence, decisions.add('refused', { timeUs, node, queue, rule }));
@@ -192,8 +214,8 @@ export function watchPublishing(
     const publisher = accounts.publisher(name, sequence, 'publish_dropped');
     const word = known(publisher, sequence, 'publish_dropped');
     if ((word & IdFlag.dropped) === 0) publisher.ids.set(sequence, word | IdFlag.dropped);
-    const why = because || (history.node(journal.text(node)).outage?.number ?? 0);
-    publisher.ends.set(sequence, decisions.add('publish_dropped', { timeUs, node, rule, because: why }));
+    const behind = because || (history.node(journal.text(node)).outage?.number ?? 0);
+    publisher.ends.set(sequence, decisions.add('publish_dropped', { timeUs, node, rule, because: behind }));
   });
 
   journal.on(connectionLost, ({ timeUs, node, client, because }) => {
@@ -205,6 +227,11 @@ export function watchPublishing(
       publisher.connectionsLost.push({ highest: publisher.highestPublished, decision });
     }
   });
+}
+
+/** The node that serves the publisher. `node` may be a proxy before it. */
+function brokerOf(history: History, { name }: PublisherAccount, node: number): number {
+  return history.behindProxy(node, `client-${name}`);
 }
 
 function known(publisher: PublisherAccount, sequence: number, record: string): number {

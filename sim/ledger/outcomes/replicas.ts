@@ -33,32 +33,68 @@ const ENDED_FIGURES = [
   'purged',
 ] as const satisfies readonly MessageFigure[];
 
+const ENDED_AS = new Map<string, (typeof ENDED_FIGURES)[number]>(
+  ENDED_FIGURES.map((figure) => [figure, figure]),
+);
+
 /** A copy without any of these flags has not reached a client. If the copy is removed now, the queue loses it. */
 const HAD = CopyFlag.deliveries | CopyFlag.drained | CopyFlag.finished | CopyFlag.ended;
 
-/** Keeps the accounts of copies, from the records of brokers. */
+/**
+ * Keeps the accounts of copies, from the records of brokers. Words of records are compared as text: interning them here
+ * would change the numbers of all later names, and with them the trace hash.
+ */
 export function watchReplicas(journal: Journal, accounts: Accounts, history: History): void {
-  const { decisions } = accounts;
   // A queue has figures from its declaration on, even if no message comes to it.
   journal.on(queueDeclared, ({ queue, type }) => {
-    accounts.queue(queue).isStream = isWord(type, 'stream');
+    accounts.queue(queue).isStream = journal.text(type) === 'stream';
   });
-  // Words are compared as text. Interning them here would change the numbers of all later names, and with them the
-  // trace hash.
-  const isWord = (name: number, word: string): boolean => journal.text(name) === word;
-  const endedAs = new Map<string, (typeof ENDED_FIGURES)[number]>(
-    ENDED_FIGURES.map((figure) => [figure, figure]),
-  );
+  watchLosses(journal, accounts);
+  watchWaiting(journal, accounts, history);
+  watchFinishing(journal, accounts, history);
+  watchEndsBySettings(journal, accounts, history);
+}
 
+/**
+ * Copies that a replica or a connection lost. The record becomes a decision, and its number the `endDecision` of the
+ * copy. Another replica may still have the copy, so `Outcomes` decides only after the run whether the message is lost.
+ */
+function watchLosses(journal: Journal, accounts: Accounts): void {
+  const { decisions } = accounts;
+  journal.on(copyDestroyed, ({ timeUs, publisher, sequence, queue, node, why, rule, because }) => {
+    const copies = accounts.copies(publisher, sequence, queue, 'copy_destroyed');
+    const word = copies.routed(sequence, 'copy_destroyed');
+    copies.flags.set(sequence, copies.removed(sequence, word, copies.queue.slotOf(node)));
+    // A mirror may lose its copy before it hears that the leader has passed the message on.
+    if ((word & (HAD | CopyFlag.passedOn)) !== 0) return;
+    copies.endDecisions.set(
+      sequence,
+      decisions.add('destroyed', { timeUs, node, queue, rule, because, why }),
+    );
+  });
+
+  journal.on(deliveryLost, ({ timeUs, publisher, sequence, queue, node, rule, because }) => {
+    const copies = accounts.copies(publisher, sequence, queue, 'delivery_lost');
+    const word = copies.routed(sequence, 'delivery_lost');
+    if ((word & (CopyFlag.deliveries | CopyFlag.drained)) !== 0) return;
+    const end = decisions.add('delivery_lost', { timeUs, node, queue, rule, because });
+    copies.endDecisions.set(sequence, end);
+  });
+}
+
+/** Copies that are stored, handed out and put back. */
+function watchWaiting(journal: Journal, accounts: Accounts, history: History): void {
+  const { decisions } = accounts;
   journal.on(copyStored, ({ publisher, sequence, queue, node, role, how }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'copy_stored');
     const known = copies.routed(sequence, 'copy_stored');
-    const isLate = (known & CopyFlag.finished) !== 0 && isWord(role, 'leader');
+    const isLate = (known & CopyFlag.finished) !== 0 && journal.text(role) === 'leader';
     const word = isLate ? known | CopyFlag.storedAgain : known;
     const slot = copies.queue.slotOf(node);
-    const stored = isWord(how, 'recover')
-      ? copies.recovered(sequence, word, slot) | CopyFlag.recovered
-      : copies.stored(sequence, word, slot);
+    const stored =
+      journal.text(how) === 'recover'
+        ? copies.recovered(sequence, word, slot) | CopyFlag.recovered
+        : copies.stored(sequence, word, slot);
     copies.flags.set(sequence, stored);
   });
 
@@ -104,7 +140,11 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
     copies.flags.set(sequence, word | CopyFlag.lockedUp);
     copies.endDecisions.set(sequence, decisions.add('locked_up', { timeUs, node, queue, rule, because }));
   });
+}
 
+/** Copies that a consumer or a link has finished. */
+function watchFinishing(journal: Journal, accounts: Accounts, history: History): void {
+  const { decisions } = accounts;
   journal.on(copyFinished, ({ timeUs, publisher, sequence, queue, node }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'copy_finished');
     const word = copies.routed(sequence, 'copy_finished');
@@ -156,19 +196,23 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
   function wasSentAgain(copies: CopyAccount, sequence: number): boolean {
     return decisions.at(copies.returnDecisions.get(sequence))?.kind === 'sent_again';
   }
+}
 
+/** Copies that expire, are dropped, rejected or purged, or become dead letters. */
+function watchEndsBySettings(journal: Journal, accounts: Accounts, history: History): void {
+  const { decisions } = accounts;
   journal.on(copyEnded, ({ timeUs, publisher, sequence, queue, node, how, rule }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'copy_ended');
     const word = copies.routed(sequence, 'copy_ended');
     const figure =
-      endedAs.get(journal.text(how)) ??
+      ENDED_AS.get(journal.text(how)) ??
       fail(`copy_ended of ${copies.nameOf(sequence)} as ${journal.text(how)}`);
     copies.queue.counts[figure] += 1;
     copies.publisher.workload.counts[figure] += 1;
     if ((word & CopyFlag.deliveries) === 0) copies.queue.giveUp();
-    const ended = isWord(how, 'dead_lettered') ? CopyFlag.passedOn : CopyFlag.ended;
+    const ended = figure === 'dead_lettered' ? CopyFlag.passedOn : CopyFlag.ended;
     copies.flags.set(sequence, copies.removed(sequence, word, copies.queue.slotOf(node)) | ended);
-    if (isWord(how, 'dead_lettered')) {
+    if (figure === 'dead_lettered') {
       if ((word & HAD) !== 0) return;
       copies.endDecisions.set(sequence, decisions.add('dead_lettered', { timeUs, node, queue, rule }));
       return;
@@ -189,26 +233,6 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
       sequence,
       decisions.add('letter_unrouted', { timeUs, node, queue: from, rule, because, role: queue }),
     );
-  });
-
-  journal.on(copyDestroyed, ({ timeUs, publisher, sequence, queue, node, why, rule, because }) => {
-    const copies = accounts.copies(publisher, sequence, queue, 'copy_destroyed');
-    const word = copies.routed(sequence, 'copy_destroyed');
-    copies.flags.set(sequence, copies.removed(sequence, word, copies.queue.slotOf(node)));
-    // A mirror may lose its copy before it hears that the leader has passed the message on.
-    if ((word & (HAD | CopyFlag.passedOn)) !== 0) return;
-    copies.endDecisions.set(
-      sequence,
-      decisions.add('destroyed', { timeUs, node, queue, rule, because, why }),
-    );
-  });
-
-  journal.on(deliveryLost, ({ timeUs, publisher, sequence, queue, node, rule, because }) => {
-    const copies = accounts.copies(publisher, sequence, queue, 'delivery_lost');
-    const word = copies.routed(sequence, 'delivery_lost');
-    if ((word & (CopyFlag.deliveries | CopyFlag.drained)) !== 0) return;
-    const end = decisions.add('delivery_lost', { timeUs, node, queue, rule, because });
-    copies.endDecisions.set(sequence, end);
   });
 }
 

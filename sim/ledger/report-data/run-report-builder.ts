@@ -6,27 +6,17 @@ import { withForgotten } from './lanes/forgotten-leaders.ts';
 import type { History } from '../../history/history.ts';
 import type { Journal, RecordType } from '../../kernel/journal.ts';
 import * as cluster from '../../records/cluster.ts';
-import { lastingUs } from '../../scenario/chaos/endings.ts';
-import { stepText } from '../../scenario/chaos/step-text.ts';
-import type { ChaosRow, PartitionHandling, Scenario } from '../../scenario/model.ts';
+import type { PartitionHandling, Scenario } from '../../scenario/model.ts';
 import { ClusterMoments } from './cluster-moments.ts';
 import { configurationOf } from './configuration.ts';
 import { Depths } from './depths.ts';
 import type { Judgement } from '../expectations/expectations.ts';
-import { faultSpans, nodeLanes, queueLanes } from './lanes/lanes.ts';
+import { faultSpans, type PerformedChaos, nodeLanes, queueLanes } from './lanes/lanes.ts';
 import { LinkCuts } from './link-cuts.ts';
 import { Piles } from './piles.ts';
 import type { LedgerFigures } from '../ledger.ts';
 import type { RunResult } from '../result.ts';
-import type {
-  EventField,
-  EventRows,
-  MessageFlow,
-  MessageLife,
-  RunReport,
-  StoryStep,
-  FaultSpan,
-} from './run-report.ts';
+import type { EventField, EventRows, MessageFlow, MessageLife, RunReport, StoryStep } from './run-report.ts';
 import type { CommandLine } from '../../scenario/chaos/target.ts';
 import { Series } from './series.ts';
 import { causeSentences } from '../words/cause-list.ts';
@@ -39,6 +29,7 @@ import { versionOf } from '../../versions/versions.ts';
 export interface ReportParts {
   readonly result: RunResult;
   readonly figures: LedgerFigures;
+  readonly chaos: PerformedChaos;
   readonly judgement: Judgement;
   readonly story: readonly StoryStep[];
   readonly commandLines: readonly CommandLine[];
@@ -95,10 +86,7 @@ export class RunReportBuilder {
         versionOf(scenario.rabbitmq).name,
       ),
       queueLanes: queueLanes(history, endUs).map((lane) => withForgotten(lane, moments)),
-      faults: faultSpans(history, endUs).map((span) => ({
-        ...span,
-        ...toldTexts(span, scenario.chaos),
-      })),
+      faults: faultSpans(history, endUs, parts.chaos),
       commandLines: parts.commandLines.map(({ verb, command, on }) => ({ tool: verb, command, on })),
       perSecond: series.perSecond(endUs),
       depth: this.depths.series(endUs),
@@ -117,17 +105,6 @@ export class RunReportBuilder {
       version: parts.version,
     };
   }
-}
-
-/** The step of the scenario behind this fault, as sentences without full stops. */
-function toldTexts(
-  { label, line }: Pick<FaultSpan, 'label' | 'line'>,
-  chaos: readonly ChaosRow[],
-): Pick<FaultSpan, 'told' | 'now'> {
-  const step = chaos.find((row) => row.line === line && stepText(row.action, row.forUs).began === label);
-  if (step === undefined) return { told: label, now: label };
-  const { past, now } = stepText(step.action, lastingUs(step, chaos));
-  return { told: past, now };
 }
 
 function handlingText(handling: PartitionHandling): string {
@@ -183,8 +160,11 @@ export class EventLog {
 }
 
 function fieldsOf({ fields }: RecordType): EventField[] {
-  return fields.map(({ name, type }) => ({
-    name,
-    type: name === 'rule' || type === 'name' ? 'name' : type === 'flag' || type === 'us' ? type : 'int',
-  }));
+  return fields.map((field) => ({ name: field.name, type: typeInReport(field) }));
+}
+
+/** A rule is an index in its record, and a name in the report. */
+function typeInReport({ name, type }: RecordType['fields'][number]): EventField['type'] {
+  if (name === 'rule') return 'name';
+  return type === 'name' || type === 'flag' || type === 'us' ? type : 'int';
 }

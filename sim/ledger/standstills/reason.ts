@@ -3,13 +3,17 @@ import type { Step } from '../../history/fact.ts';
 import type { History } from '../../history/history.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Cause } from '../causes/causes.ts';
+import type { AfterOutages } from '../words/outages.ts';
 import type { ReasonText } from '../words/standstills.ts';
 
 /** The parts of a scenario that standstills depend on. */
 export type StandstillScenario = Pick<Scenario, 'workloads' | 'nodes' | 'partitionHandling' | 'chaos'>;
 
 export interface Reason {
+  /** The kind of the reason, such as `alarm`, or of the cause that is also the reason. */
+  readonly kind: string;
   readonly sentence: string;
+  readonly afterOutages: AfterOutages | null;
   /** The hazard, such as `HAZ-62`; empty if the registry has none for the reason. */
   readonly hazard: string;
   readonly rule: string;
@@ -31,15 +35,25 @@ export interface ReasonMoment {
 /** The reason with this text. Without `step`, the step is that behind the record `at.because`. */
 export function reasonOf(
   history: History,
-  { hazard, rule, text, key }: ReasonText,
+  { kind, hazard, rule, text, afterOutages, key }: ReasonText,
   at: ReasonMoment,
   step: Reason['step'] = history.behind(at.because ?? 0, 'step'),
 ): Reason {
-  return { sentence: text, hazard, rule, timeUs: at.timeUs ?? at.fromUs ?? 0, step, key, ofAnyQueue: key };
+  return {
+    kind,
+    sentence: text,
+    afterOutages: afterOutages ?? null,
+    hazard,
+    rule,
+    timeUs: at.timeUs ?? at.fromUs ?? 0,
+    step,
+    key,
+    ofAnyQueue: key,
+  };
 }
 
 /** The cause of messages that wait is also the reason why their queue or its consumers stand still. */
 export function reasonFrom(cause: Cause): Reason {
-  const { sentence, hazard, rule, timeUs, fault, key, ofAnyQueue } = cause;
-  return { sentence, hazard, rule, timeUs, step: fault, key, ofAnyQueue };
+  const { kind, sentence, afterOutages, hazard, rule, timeUs, fault, key, ofAnyQueue } = cause;
+  return { kind, sentence, afterOutages, hazard, rule, timeUs, step: fault, key, ofAnyQueue };
 }

@@ -14,7 +14,7 @@ import type { Workload } from '../../scenario/model.ts';
 import { clientsOf, queuesOf } from '../../scenario/workload-clients.ts';
 import { causeOfStarving, causeOfWaiting } from '../causes/causes-stuck.ts';
 import { few } from '../words/phrases.ts';
-import { type ReasonText, reasonTexts } from '../words/standstills.ts';
+import { type AfterLoss, type Citation, type ReasonText, reasonTexts } from '../words/standstills.ts';
 import { byLength } from '../outcomes/gap-meter.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { ClientWait } from './waits.ts';
@@ -205,7 +205,7 @@ export class ReasonsOfClients {
       );
     return step === undefined
       ? null
-      : this.reason(reasonTexts.after(step.label, ['HAZ-56', 'BRK-48']), step, step);
+      : this.reason(reasonTexts.beganWithStep(step.label, ['HAZ-56', 'BRK-48']), step, step);
   }
 
   /** The reason why consumers got nothing while an alarm blocked every publisher. */
@@ -320,15 +320,11 @@ export class ReasonsOfClients {
     return this.history.latestStep(fromUs, (step) => rows.some(({ line }) => line === step.line));
   }
 
-  private ofDisconnection({ name, via, reconnectUs }: Workload, trouble: Trouble): Reason {
+  private ofDisconnection(workload: Workload, trouble: Trouble): Reason {
+    const { name } = workload;
     const { node, because } = trouble;
     const outage = this.history.behind(because, 'outage');
-    const after =
-      reconnectUs === null
-        ? 'stays_away'
-        : via.length === 1 && via[0]!.kind !== 'service'
-          ? 'knows_no_other'
-          : 'goes_on';
+    const after = afterLossOf(workload);
     const text =
       outage === null
         ? reasonTexts.connectionLost(name, node, trouble.text, after)
@@ -499,21 +495,27 @@ export class ReasonsOfClients {
       untilUs > beganUs && untilUs < fromUs - OVER_US;
     const step = this.history.latestStep(fromUs + AT_ONCE_US, (each) => !isOver(each));
     if (step === null) return null;
+    return this.reason(reasonTexts.beganWithStep(step.label, this.citationOf(step)), step, step);
+  }
+
+  /** The hazard and the rule of a wait that is only known to have begun with this step. */
+  private citationOf(step: Step): Citation {
     const { nodes, chaos } = this.scenario;
-    const row = chaos.find(({ line }) => line === step.line);
+    const action = chaos.find(({ line }) => line === step.line)?.action;
+    if (action === undefined) return ['', ''];
     const isOneCluster = nodes.every(({ cluster }) => cluster === nodes[0]!.cluster);
-    const cited =
-      row !== undefined && isOneCluster && verbOf(row.action).silencesNodes
-        ? (['HAZ-45', 'NET-8'] as const)
-        : row?.action.verb === 'freeze_client'
-          ? (['HAZ-56', 'BRK-48'] as const)
-          : (['', ''] as const);
-    return this.reason(reasonTexts.after(step.label, cited), step, step);
+    if (isOneCluster && verbOf(action).silencesNodes) return ['HAZ-45', 'NET-8'];
+    return action.verb === 'freeze_client' ? ['HAZ-56', 'BRK-48'] : ['', ''];
   }
 
   private reason(text: ReasonText, at: ReasonMoment, step?: Reason['step']): Reason {
     return reasonOf(this.history, text, at, step);
   }
+}
+
+function afterLossOf({ via, reconnectUs }: Workload): AfterLoss {
+  if (reconnectUs === null) return 'stays_away';
+  return via.length === 1 && via[0]!.kind !== 'service' ? 'knows_no_other' : 'goes_on';
 }
 
 /** True if publishes were refused for most of this period. */

@@ -90,7 +90,7 @@ export class ReasonsOfNodes {
     if (tried.length > 0) return this.reason(this.bootText(tried), latest);
     if (outages.every(({ how }) => how === 'autoheal'))
       return this.reason(reasonTexts.healing(outages.map(({ node }) => node)), latest);
-    return this.reason(reasonTexts.notStarted(outages.map(({ node, how }) => [node, how])), latest);
+    return this.reason(reasonTexts.notStarted(outages.map(({ node, how }) => ({ node, how }))), latest);
   }
 
   private bootFailureOf(node: string): string | null {

@@ -1,19 +1,25 @@
 /** Sentences about causes: one for each cause of harm to messages, and one for each reason of a standstill. */
 import { grouped } from '../../kernel/get-or-insert.ts';
 import { byHarm, type CauseGroup } from '../causes/cause-tally.ts';
+import type { Reason } from '../standstills/reason.ts';
 import type { FoundStandstill } from '../standstills/standstills.ts';
 import { type Cause, UNEXPLAINED } from '../causes/causes.ts';
 import { compareKinds } from '../outcome.ts';
 import type { HeadlineKind, MessageOutcome, Standstill, StandstillKind } from '../result.ts';
+import type { AfterOutages } from './outages.ts';
 import { counted, QUEUES_TOLD_MAX, tenths } from './phrases.ts';
 
 /** A cause as the user reads it, with the queues and clients concerned. */
 export interface ToldCause {
+  /** The kind of the row that found the cause, such as `autoheal`, or of the reason of a standstill, such as `alarm`. */
+  readonly kind: string;
   readonly sentence: string;
   /** The sentence without its reference, for places where nobody can look up a code. */
   readonly plainSentence: string;
   /** The cause alone, without figures, references and full stop: `Autoheal restarted rabbit1`. */
   readonly text: string;
+  /** The parts of `text` if it begins with outages of nodes; otherwise null. */
+  readonly afterOutages: AfterOutages | null;
   /** The hazard, such as `HAZ-8`; empty if the registry has none for the cause. */
   readonly hazard: string;
   /** The rule, such as `PAR-26`; empty if none is known. */
@@ -29,23 +35,24 @@ export interface ToldCause {
   readonly publishers: readonly string[];
 }
 
-/** The causes of a run, most harm first. Many queues with the same cause make one entry. */
+/**
+ * The causes of a run, most harm first. `groups` are the harmed messages from `Outcomes`. Many queues with the same
+ * cause make one entry. The first cause becomes the `why` of the answer, and remedies are searched for the first three.
+ */
 export function toldCauses(
   groups: readonly CauseGroup[],
   standstills: readonly FoundStandstill[] = [],
 ): ToldCause[] {
   const ofMessages = acrossQueues(groups);
   const known = new Set(ofMessages.map(({ cause }) => cause.key));
-  const ofStandstills = standstills.filter(({ reason }) => {
-    if (reason === null || known.has(reason.key)) return false;
+  const ranked = ofMessages.map((group) => ({ harm: kindOf(group), cause: ofGroup(group) }));
+  for (const standstill of standstills) {
+    const { reason } = standstill;
+    if (reason === null || known.has(reason.key)) continue;
     known.add(reason.key);
-    return true;
-  });
-  const ranked: readonly (readonly [HeadlineKind, ToldCause])[] = [
-    ...ofMessages.map((group) => [kindOf(group), ofGroup(group)] as const),
-    ...ofStandstills.map((standstill) => [standstill.kind, ofStandstill(standstill)] as const),
-  ];
-  return ranked.toSorted(([a], [b]) => compareKinds(a, b)).map(([, cause]) => cause);
+    ranked.push({ harm: standstill.kind, cause: ofStandstill(standstill, reason) });
+  }
+  return ranked.toSorted((a, b) => compareKinds(a.harm, b.harm)).map(({ cause }) => cause);
 }
 
 export function causeSentences(
@@ -56,14 +63,17 @@ export function causeSentences(
 }
 
 function ofGroup(group: CauseAcrossQueues): ToldCause {
-  const { hazard, rule, outcome } = group.cause;
+  const { kind, hazard, rule, outcome, afterOutages } = group.cause;
   const others = group.queues.length - 1;
-  const sentence = `${group.cause.sentence}${others === 0 ? '' : `, as in ${others} other queues`}`;
+  const elsewhere = others === 0 ? '' : `, as in ${others} other queues`;
+  const sentence = `${group.cause.sentence}${elsewhere}`;
   const withHarm = `${sentence}: ${harmText(group)}`;
   return {
+    kind,
     sentence: `${withHarm} ${cited(hazard === UNEXPLAINED ? 'no known hazard' : hazard, rule, group.timeUs)}.`,
     plainSentence: `${withHarm}.`,
     text: sentence,
+    afterOutages: afterOutages && { outages: afterOutages.outages, rest: `${afterOutages.rest}${elsewhere}` },
     hazard,
     rule,
     fault: group.cause.fault,
@@ -74,12 +84,14 @@ function ofGroup(group: CauseAcrossQueues): ToldCause {
   };
 }
 
-function ofStandstill(standstill: Standstill): ToldCause {
+function ofStandstill(standstill: Standstill, reason: Reason): ToldCause {
   const { kind, cause, hazard, rule, from, fault, messages, queues, clients } = standstill;
   return {
+    kind: reason.kind,
     sentence: `${cause} ${cited(hazard, rule, (fault?.time ?? from) * 1_000_000)}.`,
     plainSentence: `${cause}.`,
     text: cause,
+    afterOutages: reason.afterOutages,
     hazard,
     rule,
     fault: fault === undefined ? null : { line: fault.line, timeUs: Math.round(fault.time * 1_000_000) },
@@ -93,9 +105,9 @@ function ofStandstill(standstill: Standstill): ToldCause {
 
 /** The harm of a group, such as `257 messages lost, confirmed`. */
 function harmText({ messages, confirmed, cause }: CauseGroup): string {
-  const known =
-    confirmed === 0 ? '' : confirmed === messages ? ', confirmed' : `, ${confirmed} of them confirmed`;
-  return `${counted(messages, 'message')} ${cause.outcome}${known}`;
+  const harm = `${counted(messages, 'message')} ${cause.outcome}`;
+  if (confirmed === 0) return harm;
+  return confirmed === messages ? `${harm}, confirmed` : `${harm}, ${confirmed} of them confirmed`;
 }
 
 /** The reference behind a sentence, such as `(HAZ-8, PAR-26, at 55.0 s)`. */

@@ -114,8 +114,8 @@ const sentences: Words = {
   over_limit: ({ queue, type, messages, limit, deadLetters }) =>
     `${queue} has ${messages} messages, although its limit is ${limit}. ` +
     (deadLetters > 0
-      ? `A full ${type} queue refuses only what clients publish. ${deadLetters === messages ? 'These' : `${deadLetters} of these`} are dead letters: the broker itself published them`
-      : `A full ${type} queue tells publishers a moment later, and takes what they had sent until then`),
+      ? `A full ${type} queue refuses only the messages of clients. ${deadLetters === messages ? 'These' : `${deadLetters} of these`} are dead letters: the broker itself published them`
+      : `A full ${type} queue tells publishers a moment later, and takes the messages that they have sent until then`),
   expired_behind_urgent: ({ queue, workload, messages, lifeUs, oldestUs }) =>
     `${counted(messages, 'message')} of ${workload} stayed in ${queue} for up to ${tenths(oldestUs)} s, although they live for ${tenths(lifeUs)} s: a queue ` +
     'gives up expired messages only at its head, and there stood messages of a higher priority',

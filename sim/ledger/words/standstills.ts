@@ -8,6 +8,7 @@ import { queuesOf } from '../../scenario/workload-clients.ts';
 import type { Standstill } from '../result.ts';
 import { byLength } from '../outcomes/gap-meter.ts';
 import type { ClientWait } from '../standstills/waits.ts';
+import { type AfterOutages, type NodeOutage, outageText } from './outages.ts';
 import { counted, few, list, secondsText, tenths, verb } from './phrases.ts';
 
 // --- standstills -------------------------------------------------------------------------------------------
@@ -91,8 +92,8 @@ export const standstillTexts = {
   },
   blocked: (publisher: string, fromUs: number, untilUs: number | null) =>
     untilUs === null
-      ? `The broker has read nothing of what ${publisher} publishes since ${tenths(fromUs)} s.`
-      : `The broker read nothing of what ${publisher} published for ${tenths(untilUs - fromUs)} s.`,
+      ? `The broker has read no message of ${publisher} since ${tenths(fromUs)} s.`
+      : `The broker read no message of ${publisher} for ${tenths(untilUs - fromUs)} s.`,
   /** Clients that waited for the same are told together. */
   waited: (waits: readonly ClientWait[]) => {
     const told = [...grouped(waits.toSorted(byLength), ({ wants }) => wants)].map(([wants, alike]) => {
@@ -197,37 +198,37 @@ export interface CitedText {
   readonly hazard: string;
   readonly rule: string;
   readonly text: string;
+  readonly afterOutages?: AfterOutages;
 }
 
-/** A reason in words. `key` has the kind of the reason, and everything that its sentence names. */
+/** A reason in words. */
 export interface ReasonText extends CitedText {
+  /** The name of the reason in the table below, such as `alarm`. */
+  readonly kind: string;
+  /** The kind, and everything that the sentence names. */
   readonly key: string;
 }
 
-type Citation = readonly [hazard: string, rule: string];
+export type Citation = readonly [hazard: string, rule: string];
 
 function cited(hazard: string, rule: string, text: string): CitedText {
   return { hazard, rule, text };
 }
 
-const outages: { readonly [how in OutageKind]: string } = {
-  killed: 'was killed',
-  powered_off: 'lost its power',
-  stopped: 'was stopped',
-  app_stopped: 'was stopped',
-  paused: 'paused',
-  autoheal: 'was restarted by autoheal',
-  frozen: 'was frozen',
-  boot_failed: 'could not boot',
-  reset: 'was reset',
-  joined: 'joined another cluster',
-  disk_lost: 'lost its disk',
-};
+/** A reason whose first sentence is the outage of a node. */
+function afterOutage(outage: NodeOutage, rule: string, rest: string): CitedText {
+  return {
+    hazard: '',
+    rule,
+    text: `${outageText(outage)}. ${rest}`,
+    afterOutages: { outages: [outage], rest },
+  };
+}
 
 const resources: { readonly [resource: string]: string } = { memory: 'memory', disk: 'disk space' };
 
 /** The behaviour of a client after it has lost its connection. */
-type AfterLoss = 'goes_on' | 'knows_no_other' | 'stays_away';
+export type AfterLoss = 'goes_on' | 'knows_no_other' | 'stays_away';
 
 const afterLoss: { readonly [after in AfterLoss]: string } = {
   goes_on: '',
@@ -279,12 +280,12 @@ const reasons = {
       nodes.length === 1 ? 'PAR-15' : 'PAR-8',
       `${list(nodes)} ${verb(nodes, 'sees', 'see')} no majority of the cluster, and ${verb(nodes, 'pauses', 'pause')} until ${verb(nodes, 'it does', 'they do')}`,
     ),
-  notStarted: (nodes: readonly (readonly [node: string, how: OutageKind])[]) =>
-    cited(
-      '',
-      '',
-      `${list(nodes.map(([node, how]) => `${node} ${outages[how]}`))}, and nobody started ${nodes.length === 1 ? 'it' : 'them'} again`,
-    ),
+  notStarted: (outages: readonly NodeOutage[]): CitedText => ({
+    hazard: '',
+    rule: '',
+    text: `${list(outages.map(outageText))}, and nobody started ${outages.length === 1 ? 'it' : 'them'} again`,
+    afterOutages: { outages, rest: `Nobody started ${list(outages.map(({ node }) => node))} again` },
+  }),
   healing: (nodes: readonly string[]) =>
     cited(
       '',
@@ -359,15 +360,13 @@ const reasons = {
     ),
   lettersUnwanted: (queue: string) =>
     cited('', 'QQ-25', `The dead-letter exchange of ${queue} leads to no queue`),
-  serverSilent: (client: string, node: string, how: OutageKind, heartbeatUs: number) =>
-    cited(
-      '',
-      'CLI-3',
-      `${node} ${outages[how]}. ${client} was connected to ${node}, and ` +
-        (heartbeatUs === 0
-          ? 'has no heartbeats that would tell it'
-          : `learns that only from missed heartbeats (${tenths(heartbeatUs)} s)`),
-    ),
+  serverSilent: (client: string, node: string, how: OutageKind, heartbeatUs: number) => {
+    const learns =
+      heartbeatUs === 0
+        ? 'has no heartbeats that would tell it'
+        : `learns that only from missed heartbeats (${tenths(heartbeatUs)} s)`;
+    return afterOutage({ node, how }, 'CLI-3', `${client} was connected to ${node}, and ${learns}`);
+  },
   servesOn: (strategy: string, wasFrozen: boolean) =>
     cited(
       wasFrozen ? 'HAZ-64' : 'HAZ-61',
@@ -467,13 +466,11 @@ const reasons = {
     );
   },
   nodeGone: (client: string, node: string, how: OutageKind, after: AfterLoss) =>
-    cited('', '', `${node} ${outages[how]}. ${client} was connected to ${node}${afterLoss[after]}`),
-  serverAway: (client: string, node: string, how: OutageKind, nodes: number) =>
-    cited(
-      '',
-      '',
-      `${node} ${outages[how]}. ${client} could not connect to ${node}${nodes > 1 ? ', nor to the other nodes that it knows' : afterLoss.knows_no_other}`,
-    ),
+    afterOutage({ node, how }, '', `${client} was connected to ${node}${afterLoss[after]}`),
+  serverAway: (client: string, node: string, how: OutageKind, nodes: number) => {
+    const others = nodes > 1 ? ', nor to the other nodes that it knows' : afterLoss.knows_no_other;
+    return afterOutage({ node, how }, '', `${client} could not connect to ${node}${others}`);
+  },
   connectionLost: (client: string, node: string, text: string, after: AfterLoss) =>
     cited('', '', `${client} lost its connection to ${node} (${text})${afterLoss[after]}`),
   appliesNothing: (node: string, queue: string) =>
@@ -515,7 +512,7 @@ const reasons = {
       '',
       `${few(clients, 'consumers')} moved to another cluster, and nothing brought the rest along`,
     ),
-  after: (step: string, [hazard, rule]: Citation) => cited(hazard, rule, `It began with: ${step}`),
+  beganWithStep: (step: string, [hazard, rule]: Citation) => cited(hazard, rule, `It began with: ${step}`),
 } as const;
 
 type Reasons = typeof reasons;
@@ -524,6 +521,6 @@ type Reasons = typeof reasons;
 export const reasonTexts = Object.fromEntries(
   Object.entries(reasons).map(([kind, text]: [string, (...names: never[]) => CitedText]) => [
     kind,
-    (...names: never[]): ReasonText => ({ key: `${kind} ${JSON.stringify(names)}`, ...text(...names) }),
+    (...names: never[]): ReasonText => ({ kind, key: `${kind} ${JSON.stringify(names)}`, ...text(...names) }),
   ]),
 ) as { readonly [kind in keyof Reasons]: (...names: Parameters<Reasons[kind]>) => ReasonText };

@@ -1,4 +1,5 @@
 /** `rabbitmqctl` and other tools. Loading checks that a command exists and is modelled; the tool reports the rest. */
+import type { OutageKind } from '../../records/cluster.ts';
 import { FORMATTERS } from '../../node/operator/results.ts';
 import { type ToolName, toolsFor } from '../../node/operator/tools.ts';
 import { readWords } from '../../node/operator/command-line-words.ts';
@@ -15,7 +16,7 @@ import { commandText, shortNodeName } from '../schema/values.ts';
 import { didYouMean } from '../suggest.ts';
 import { splitWords } from '../shell-words.ts';
 import type { CommandLine } from './target.ts';
-import { applicationOf, hostsOf, type Verb, verb, type VerbPlace } from './verb.ts';
+import { applicationOf, hostsOf, type Verb, verb, type StepText, type VerbPlace } from './verb.ts';
 
 export function toolVerb<Name extends ToolName>(tool: Name): Verb<CommandLine<Name>, typeof commandText> {
   return verb(tool, {
@@ -39,6 +40,7 @@ export function toolVerb<Name extends ToolName>(tool: Name): Verb<CommandLine<Na
     describe: ({ command, words, on }) => ({
       began: `${tool} ${command} on ${on}`,
       past: pastOf(tool, command, words[0] ?? '', on),
+      outage: outageOf(words[0] ?? '', on),
     }),
     begin: (commandLine, target) => target.runCommand(commandLine),
   });
@@ -47,8 +49,19 @@ export function toolVerb<Name extends ToolName>(tool: Name): Verb<CommandLine<Na
 /** Longest command line that a sentence quotes whole. Of a longer one, the sentence has only the command. */
 const QUOTED_CHARACTERS_MAX = 50;
 
+const STOPS: ReadonlyMap<string, OutageKind> = new Map([
+  ['stop', 'stopped'],
+  ['shutdown', 'stopped'],
+  ['stop_app', 'app_stopped'],
+]);
+
+function outageOf(name: string, on: string): StepText['outage'] {
+  const how = STOPS.get(name);
+  return how === undefined ? null : { nodes: [on], how };
+}
+
 function pastOf(tool: ToolName, command: string, name: string, on: string): string {
-  if (['stop', 'stop_app', 'shutdown'].includes(name)) return `${on} was stopped`;
+  if (STOPS.has(name)) return `${on} was stopped`;
   if (name === 'start_app') return `${on} was started`;
   const quoted = command.length > QUOTED_CHARACTERS_MAX ? name : command;
   return `An operator ran ${tool} ${quoted} on ${on}`;

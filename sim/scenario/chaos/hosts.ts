@@ -23,7 +23,11 @@ export const kill = verb('kill', {
   schema: oneOrMoreHosts.describe(
     'the process ends at once (`kill -9`); the other ends of its connections are told',
   ),
-  describe: ({ nodes }) => ({ began: `kill ${listed(nodes)}`, past: `${were(nodes)} killed` }),
+  describe: ({ nodes }) => ({
+    began: `kill ${listed(nodes)}`,
+    past: `${were(nodes)} killed`,
+    outage: { nodes, how: 'killed' },
+  }),
   begin({ nodes }, target) {
     for (const node of nodes) target.host(node).kill();
     target.inForce.release('freeze', nodes);
@@ -36,6 +40,7 @@ export const powerOff = verb('power_off', {
   describe: ({ nodes }) => ({
     began: `power off ${listed(nodes)}`,
     past: `${joined(nodes)} lost ${agreeing(nodes, 'its', 'their')} power`,
+    outage: { nodes, how: 'powered_off' },
   }),
   begin({ nodes }, target) {
     for (const node of nodes) target.host(node).powerOff();
@@ -53,6 +58,7 @@ export const wipeDisk = verb('wipe_disk', {
   describe: ({ nodes }) => ({
     began: `wipe the disk of ${listed(nodes)}`,
     past: `${joined(nodes)} lost ${agreeing(nodes, 'its disk', 'their disks')}`,
+    outage: { nodes, how: 'disk_lost' },
   }),
   begin({ nodes }, target) {
     for (const node of nodes) target.node(node).wipeDisk();
@@ -99,6 +105,7 @@ export const freeze = verb('freeze', {
     ended: `${listed(nodes)} ${agreeing(nodes, 'wakes', 'wake')} up`,
     past: `${were(nodes)} frozen`,
     now: `${joined(nodes)} ${agreeing(nodes, 'stands', 'stand')} still`,
+    outage: { nodes, how: 'frozen' },
   }),
   begin({ nodes }, target, step) {
     for (const node of nodes) target.host(node).freeze();

@@ -36,21 +36,22 @@ export const partition = verb('partition', {
   breaks: ({ groups }) => [...new Set(acrossGroups(groups).map(linkOf))],
   describe({ groups }) {
     const sides = groups.map((group) => group.join(' ')).join(' | ');
-    return { began: `partition: ${sides}`, ended: `the partition ${sides} ends`, past: splitText(groups) };
+    const { past, outage } = splitText(groups);
+    return { began: `partition: ${sides}`, ended: `the partition ${sides} ends`, past, outage };
   },
   begin: ({ groups }, { links }, step) => links.cut(acrossGroups(groups), step),
 });
 
 /** Tells who was cut off: the smaller groups, or the first of two equal ones. */
-function splitText(groups: Groups): string {
+function splitText(groups: Groups): Pick<StepText, 'past' | 'outage'> {
   const sizes = groups.map((group) => group.length);
   const largest = groups[sizes.indexOf(Math.max(...sizes))]!;
   const others = groups.filter((group) => group !== largest);
   const isClear = others.every((group) => group.length < largest.length);
-  if (groups.length > 2) return `The network split into ${groups.length} parts`;
-  return isClear
-    ? `${were(others.flat())} cut off`
-    : `${were(largest)} cut off from ${joined(others.flat())}`;
+  if (groups.length > 2) return { past: `The network split into ${groups.length} parts`, outage: null };
+  const nodes = isClear ? others.flat() : largest;
+  const from = isClear ? '' : ` from ${joined(others.flat())}`;
+  return { past: `${were(nodes)} cut off${from}`, outage: { nodes, how: 'cut_off' } };
 }
 
 function acrossGroups(groups: Groups): DirectedLink[] {

@@ -12,13 +12,14 @@ const CHARACTERS_MAX = 120;
  * over at once.
  */
 export function stepText(action: ChaosAction, forUs: number | null): Required<StepText> {
-  const { began, ended = '', past, now = past } = verbOf(action).describe(action);
+  const { began, ended = '', past, now = past, outage = null } = verbOf(action).describe(action);
   const limit = forUs === null || ended === '' ? '' : ` for ${durationText(forUs)}`;
   return {
     began: bounded(began, limit),
     ended: bounded(ended, ''),
     past: bounded(past, limit),
     now: bounded(now, ''),
+    outage,
   };
 }
 

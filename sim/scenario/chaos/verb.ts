@@ -1,4 +1,5 @@
 /** A verb of `chaos`: its form, checks, description and effect. It acts on a `ChaosTarget`, without the engine. */
+import type { OutageKind } from '../../records/cluster.ts';
 import * as z from 'zod';
 import type { Checker } from '../build/checker.ts';
 import type { Data } from '../document.ts';
@@ -61,6 +62,8 @@ export interface StepText {
   readonly past: string;
   /** The state that the step begins, at that moment: `the disk of rabbit1 is full`. Absent if `past` fits, too. */
   readonly now?: string;
+  /** The outage that `past` tells. A cause that begins with this outage does not tell it again. */
+  readonly outage?: { readonly nodes: readonly string[]; readonly how: OutageKind | 'cut_off' } | null;
 }
 
 /** Example of a lasting fault for `find`, which tries it for 5 s and for longer than nodes wait for a silent node. */

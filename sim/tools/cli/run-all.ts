@@ -140,12 +140,12 @@ async function runSets(
     take(outcome, set, seed, session);
     if (set.ended === set.plan.seeds) tell(set);
   };
-  const withRemedies = total === 1 && request.remedies ? await remediesOf(session) : null;
+  const seeksRemedies = total === 1 && request.remedies;
   /** The end of a single run, until its remedies are known. */
   const awaiting: (readonly [JobEnd, PlannedJob])[] = [];
   const onEnd = (outcome: JobEnd, job: PlannedJob): void => {
-    if (withRemedies === null) settle(outcome, job);
-    else awaiting.push([outcome, job]);
+    if (seeksRemedies) awaiting.push([outcome, job]);
+    else settle(outcome, job);
   };
   try {
     await runJobs(jobsOfSets(sets), onEnd, {
@@ -155,7 +155,7 @@ async function runSets(
       here,
       wantsPart: true,
     });
-    for (const [outcome, job] of awaiting) settle(await withRemedies!(outcome, job.set), job);
+    for (const [outcome, job] of awaiting) settle(await remediedEnd(outcome, job.set, session), job);
     await adviseOnWorst(sets, session);
     return { shown, interrupted: null };
   } catch (error) {
@@ -287,7 +287,7 @@ async function whole({ plan }: SeedSet, run: ScenarioRun, session: Session): Pro
 async function again(plan: PlannedSet, { result }: ScenarioRun, session: Session): Promise<ScenarioRun> {
   const simulate = await session.context.loadEngine();
   const run = repeated(simulate, plan.scenario, result);
-  return session.request.remedies ? seekRemedies(simulate, run, plan, session) : run;
+  return session.request.remedies ? remediedRun(simulate, run, plan, session) : run;
 }
 
 function replayOf({ file, scenario }: PlannedSet, seed: number, { load }: Pick<RunRequest, 'load'>): string {
@@ -305,25 +305,24 @@ function setCode(set: SeedSet): ExitCode {
 }
 
 /**
- * Returns the function that adds remedies to an outcome: changes that would have prevented its harm. If a defect in
- * Watership shows only there, it is reported and the outcome stays as it is.
+ * The end of a run with its remedies: changes that would have prevented its harm. If a defect in Watership shows only
+ * there, it is reported and the outcome stays as it is.
  */
-async function remediesOf(session: Session): Promise<(outcome: JobEnd, set: SeedSet) => Promise<JobEnd>> {
+async function remediedEnd(outcome: JobEnd, set: SeedSet, session: Session): Promise<JobEnd> {
+  if (outcome.kind !== 'ended') return outcome;
   const { context, request } = session;
+  const { verdict, seed } = outcome.run.result;
+  const isShown = !request.quiet || request.json || request.report !== null || verdict !== 'passed';
+  if (!isShown) return outcome;
   const simulate = await context.loadEngine();
-  const isShown = ({ result }: ScenarioRun): boolean =>
-    !request.quiet || request.json || request.report !== null || result.verdict !== 'passed';
-  return async (outcome, set) => {
-    if (outcome.kind !== 'ended' || !isShown(outcome.run)) return outcome;
-    try {
-      return { ...outcome, run: await seekRemedies(simulate, outcome.run, set.plan, session) };
-    } catch (error) {
-      if (error instanceof Interrupted) throw error;
-      set.defects += 1;
-      sayDefect(error, set.plan, outcome.run.result.seed, session);
-      return outcome;
-    }
-  };
+  try {
+    return { ...outcome, run: await remediedRun(simulate, outcome.run, set.plan, session) };
+  } catch (error) {
+    if (error instanceof Interrupted) throw error;
+    set.defects += 1;
+    sayDefect(error, set.plan, seed, session);
+    return outcome;
+  }
 }
 
 /** Looks for remedies in the worst run of many seeds. Configurations are compared, so they need no other advice. */
@@ -336,19 +335,20 @@ async function adviseOnWorst(sets: readonly SeedSet[], session: Session): Promis
   if (seed === null || worst === null || gravityOf(worst) === 'good') return;
   const simulate = await context.loadEngine();
   const run = simulate(plan.scenario, { seed });
-  set.worstAnswer = (await seekRemedies(simulate, run, plan, session)).result.answer;
+  set.worstAnswer = (await remediedRun(simulate, run, plan, session)).result.answer;
 }
 
-async function seekRemedies(
+/** The run with its remedies. The user can interrupt the search after each trial. */
+async function remediedRun(
   simulate: Simulate,
   run: ScenarioRun,
   { file, scenario }: PlannedSet,
   { context: { terminal }, progress }: Session,
 ): Promise<ScenarioRun> {
-  const remedies = await import('../library/remedies.ts');
+  const { withRemediesInSteps } = await import('../library/remedies.ts');
   const { seed } = run.result;
   const allowUnmodelled = scenario.source.allowUnmodelled ?? false;
-  const steps = remedies.seekRemedies(scenario, run, {
+  const steps = withRemediesInSteps(scenario, run, {
     runScenario: (changed, options) => simulate(changed, { ...options, seed }),
     command: (changes) => replayCommand({ file, seed, ...changes, allowUnmodelled }),
     ...progress.begin('trying remedies'),

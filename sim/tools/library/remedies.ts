@@ -5,7 +5,7 @@ import { loadText } from '../../scenario/load.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { ScenarioRun, SimulateOptions } from './run.ts';
 import { simulate } from './simulate.ts';
-import { searchRemedies, type ScenarioRunner } from '../../find/remedies/find.ts';
+import { searchRemedies } from '../../find/remedies/find.ts';
 
 export interface RemedyOptions {
   /** Returns the command that repeats the run with a change, for people to copy. */
@@ -22,15 +22,18 @@ export interface RemedyOptions {
  * without harm is returned as it is, without trials.
  */
 export function withRemedies(scenario: Scenario, run: ScenarioRun, options: RemedyOptions = {}): ScenarioRun {
-  const steps = seekRemedies(scenario, run, options);
+  const steps = withRemediesInSteps(scenario, run, options);
   for (;;) {
     const { done, value } = steps.next();
     if (done === true) return value;
   }
 }
 
-/** The same with a pause after each trial, with the answer so far, so that the caller can do other work. */
-export function seekRemedies(
+/**
+ * The same with a pause after each trial, with the answer so far, so that the caller can do other work. The returned
+ * run has the new answer in its result and in the data of its report. Without remedies the run is returned as it is.
+ */
+export function* withRemediesInSteps(
   scenario: Scenario,
   run: ScenarioRun,
   options: RemedyOptions = {},
@@ -38,22 +41,11 @@ export function seekRemedies(
   const { command = () => '', onProgress, runScenario = simulate } = options;
   const { file, text, allowUnmodelled = false } = scenario.source;
   const { seed } = run.result;
-  return tryRemedies(scenario, run, {
+  const { remedies, answer } = yield* searchRemedies(scenario, run, {
     read: (reading) => loadText(file, text, { overrides: overridesOf(reading), allowUnmodelled }),
     run: (changed) => runScenario(changed, { seed, ...(onProgress && { onProgress }) }),
     command,
   });
-}
-
-/**
- * Returns the run with `result.remedies`, which its report shows, too. Without remedies the run is returned as it is.
- */
-function* tryRemedies(
-  scenario: Scenario,
-  run: ScenarioRun,
-  runner: ScenarioRunner,
-): Generator<Answer, ScenarioRun> {
-  const { remedies, answer } = yield* searchRemedies(scenario, run, runner);
   if (remedies.length === 0) return run;
   const result = { ...run.result, answer, remedies };
   const { report } = run;

@@ -191,6 +191,7 @@ export class OpenRun {
           reportBuilder.build({
             result,
             figures,
+            chaos: experiment,
             judgement,
             story: lines,
             commandLines: experiment.commandLines,

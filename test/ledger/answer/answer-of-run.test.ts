@@ -41,7 +41,7 @@ test.each([
     what: 'the answer does not repeat a cause that already names its fault',
     answer: answerOf('partitions/pause-minority-leader-in-majority'),
     inShort: '50 of 680 messages are lost. None of them was confirmed.',
-    why: 'rabbit1 was cut off for 30 s, and new messages of ha.q never reached the replicas on the other side.',
+    why: 'rabbit1 was cut off for 30 s. New messages of ha.q never reached the replicas on the other side.',
   },
   {
     what: 'a loss in one queue has its own cause, even if another queue had the messages',
@@ -72,4 +72,27 @@ settle: 5s
 `).answer.smaller_harms.join(' ');
   expect(smaller('')).toContain('20 messages never left a queue.');
   expect(smaller(', x-dead-letter-exchange: "", x-dead-letter-routing-key: old')).not.toContain('never left');
+});
+
+test.each([
+  {
+    what: 'the answer tells the death of the only node once',
+    nodes: '[rabbit1]',
+    step: 'kill: rabbit1',
+    why: 'rabbit1 was killed, and nobody started it again.',
+  },
+  {
+    what: 'the answer tells the death of all nodes once',
+    nodes: '[rabbit1, rabbit2]',
+    step: 'kill: [rabbit1, rabbit2]',
+    why: 'rabbit1 and rabbit2 were killed. Nobody started rabbit1 and rabbit2 again.',
+  },
+  {
+    what: 'the answer tells the stop by an operator once',
+    nodes: '[rabbit1]',
+    step: 'rabbitmqctl: stop_app',
+    why: 'rabbit1 was stopped, and nobody started it again.',
+  },
+])('$what', ({ nodes, step, why }) => {
+  expect(resultOf(`nodes: ${nodes}\nchaos: [{ at: 1s, ${step} }]\nsettle: 20s`).answer.why).toBe(why);
 });

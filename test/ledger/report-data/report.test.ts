@@ -159,8 +159,10 @@ describe('lanes', () => {
       toUs: 40 * S,
       synchronised: false,
     });
-    expect(faultSpans(history, 40 * S)).toEqual([
-      { label: 'partition: rabbit1 | rabbit2', fromUs: 8 * S, toUs: 28 * S, line: 12 },
+    // A step without a row of `chaos` is told by its label.
+    const label = 'partition: rabbit1 | rabbit2';
+    expect(faultSpans(history, 40 * S, { chaos: [], rowsOfSteps: new Map() })).toEqual([
+      { label, told: label, now: label, fromUs: 8 * S, toUs: 28 * S, line: 12 },
     ]);
   });
 });

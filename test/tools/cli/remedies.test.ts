@@ -17,6 +17,8 @@ function losing(): { readonly runner: Simulate; readonly runs: string[] } {
     const lost = kind === 'pause_minority' ? 0 : 10;
     const sentence = 'Autoheal threw them away (HAZ-8).';
     const cause = {
+      kind: 'autoheal',
+      afterOutages: null,
       sentence,
       plainSentence: 'Autoheal threw them away.',
       text: 'Autoheal threw them away',

@@ -15,8 +15,7 @@ export const inAnyQueue: Rows = [
     kind: 'node_joined',
     when: all(destroyed, cites('CLU-2', 'K-21')),
     hazard: 'HAZ-17',
-    text: ({ node, queue }) =>
-      `${node} joined another cluster, which deletes everything that it had of ${queue}`,
+    text: ({ node, queue }) => `${node} joined another cluster, and deleted its own messages of ${queue}`,
   },
   {
     kind: 'metadata_taken',
@@ -30,20 +29,21 @@ export const inAnyQueue: Rows = [
     kind: 'disk_lost',
     when: all(destroyed, ({ outage }) => outage?.how === 'disk_lost'),
     hazard: 'HAZ-17',
-    text: ({ node, queue }) => `${node} lost its disk. No other node had these messages of ${queue}`,
+    after: 'disk_lost',
+    text: ({ queue }) => `No other node had these messages of ${queue}`,
   },
   {
     kind: 'node_reset',
     when: all(destroyed, cites('CLU-6', 'K-25')),
     hazard: 'HAZ-17',
-    text: ({ node, queue }) => `The reset of ${node} deleted everything that it had of ${queue}`,
+    text: ({ node, queue }) => `The reset of ${node} deleted its messages of ${queue}`,
   },
   {
     kind: 'forgotten_and_wiped',
     when: all(destroyed, cites('K-22')),
     hazard: 'HAZ-18',
     text: ({ node, queue }) =>
-      `${node} was forgotten by its cluster and emptied, with everything that it had of ${queue}`,
+      `${node} was forgotten by its cluster and emptied. That deleted its messages of ${queue}`,
   },
   {
     kind: 'home_forgotten',

@@ -119,7 +119,7 @@ export const whileLeaderWasLost = (message: LostCase): Moment => {
  */
 export const holdingUp = ({ decision, history, endUs, awaited = null }: LostCase): QueueHistory | null => {
   if (decision?.kind !== 'publish_dropped') return null;
-  const gone = decision.because === 0 ? null : history.queues.goneBecause(decision.because);
+  const gone = decision.because === 0 ? null : history.queues.goneThrough(decision.because);
   return gone ?? (decision.timeUs > endUs ? awaited : null);
 };
 /** True if a channel still waits for a former leader of the queue, although the queue has a leader (QQ-30). */

@@ -35,7 +35,7 @@ const autoAcked: Test = (message) =>
   endedAs('delivery_lost')(message) ||
   (endedAs('finished')(message) && (message.copy & CopyFlag.autoAck) !== 0);
 /** The reason why the queue for a publish was not there; undefined if no record tells of such a queue. */
-const whyMissed = ({ history, decision }: LostCase): string | undefined =>
+const deletionBehind = ({ history, decision }: LostCase): string | undefined =>
   history.behind(decision?.because ?? 0, 'queue_gone')?.why;
 /**
  * True if the queue was a stream that had stopped with its nodes. With Mnesia a node knows it again when its
@@ -43,7 +43,7 @@ const whyMissed = ({ history, decision }: LostCase): string | undefined =>
  */
 const isStreamWithoutRecord: Test = (message) => {
   const { history, decision } = message;
-  const why = whyMissed(message);
+  const why = deletionBehind(message);
   return history.queue(decision?.queue ?? '').type === 'stream' && (why === 'shutdown' || why === 'vm_died');
 };
 /** True if a shovel had declared the missing queue for itself, because it reads from an exchange. */
@@ -248,7 +248,7 @@ export const onTheWay: Rows = [
   },
   {
     kind: 'namesake_deleted',
-    when: all(wasMissed, (message) => whyMissed(message) === 'namesake_died'),
+    when: all(wasMissed, (message) => deletionBehind(message) === 'namesake_died'),
     hazard: 'HAZ-71',
     rule: 'BRK-57',
     text: ({ queue }) =>
@@ -274,7 +274,7 @@ export const onTheWay: Rows = [
   },
   {
     kind: 'queue_expired',
-    when: all(wasMissed, (message) => whyMissed(message) === 'expired'),
+    when: all(wasMissed, (message) => deletionBehind(message) === 'expired'),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
     text: ({ node, queue }) =>
@@ -290,7 +290,7 @@ export const onTheWay: Rows = [
   },
   {
     kind: 'queue_gone',
-    when: all(wasMissed, (message) => whyMissed(message) !== undefined),
+    when: all(wasMissed, (message) => deletionBehind(message) !== undefined),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
     text: ({ node, queue }) => `${queue} was gone, and ${node} had no queue for new messages`,
@@ -429,7 +429,7 @@ export const onTheWay: Rows = [
     hazard: 'HAZ-48',
     rule: 'MIR-30',
     text: ({ queue, node, home }) =>
-      `${queue} is on ${home} alone. While that was away, ${node} refused new messages (nack)`,
+      `${queue} is on ${home} alone. While ${home} was away, ${node} refused new messages (nack)`,
   },
   {
     kind: 'home_out_of_reach',
@@ -458,8 +458,8 @@ export const onTheWay: Rows = [
       message.history.behind(message.decision?.because ?? 0, 'outage')?.how === 'paused',
     hazard: 'HAZ-14',
     rule: 'PAR-11',
-    text: ({ node, queue }) =>
-      `${node} was cut off, and new messages of ${queue} never reached the replicas on the other side`,
+    after: 'cut_off',
+    text: ({ queue }) => `New messages of ${queue} never reached the replicas on the other side`,
   },
   {
     kind: 'never_reached_home',

@@ -2,9 +2,18 @@
 import type { History } from '../../../history/history.ts';
 import type { QueueHistory } from '../../../history/queue-history.ts';
 import type { Span as Period } from '../../../history/spans.ts';
-import type { Scenario } from '../../../scenario/model.ts';
+import type { ChaosRow, Scenario } from '../../../scenario/model.ts';
 import type { FaultSpan, NodeLane, NodeStateSpan, QueueLane, Span } from '../run-report.ts';
 import { boundedSpans, boundedStates } from './spans.ts';
+import { lastingUs } from '../../../scenario/chaos/endings.ts';
+import { stepText } from '../../../scenario/chaos/step-text.ts';
+
+/** The rows of `chaos`, and the steps that they became. */
+export interface PerformedChaos {
+  readonly chaos: readonly ChaosRow[];
+  /** The rows that have happened, by the number of their step. */
+  readonly rowsOfSteps: ReadonlyMap<number, ChaosRow>;
+}
 
 /** One lane for each node, in the scenario's order. */
 export function nodeLanes(
@@ -43,11 +52,22 @@ function queueLane({ name, type, replicas }: QueueHistory, endUs: number): Queue
   };
 }
 
-export function faultSpans(history: History, endUs: number): Omit<FaultSpan, 'told' | 'now'>[] {
-  return drawn(history.steps.all, endUs, ({ label, line, isDrawn }) => ({
-    label,
-    line: isDrawn || line === 0 ? null : line,
-  }));
+export function faultSpans(
+  history: History,
+  endUs: number,
+  { chaos, rowsOfSteps }: PerformedChaos,
+): FaultSpan[] {
+  return drawn(history.steps.all, endUs, ({ number, label, line, isDrawn }) => {
+    // Steps of a nemesis, and steps by hand, have no row.
+    const row = rowsOfSteps.get(number);
+    const text = row && stepText(row.action, lastingUs(row, chaos));
+    return {
+      label,
+      line: isDrawn || line === 0 ? null : line,
+      told: text?.past ?? label,
+      now: text?.now ?? label,
+    };
+  });
 }
 
 /** The spans of a lane in order of their beginning. Spans that last end at `endUs`. */

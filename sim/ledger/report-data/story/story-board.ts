@@ -3,10 +3,10 @@
  * make one line. A sentence that returns again and again is told once, with the number of times. Events that explain
  * losses come before events that only accompany them.
  */
+import type { History } from '../../../history/history.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Heard } from '../../../kernel/heard-record.ts';
 import type { Journal, RecordType } from '../../../kernel/journal.ts';
-import { phase } from '../../../records/cluster.ts';
 import type { StoryStep } from '../run-report.ts';
 import { type StoryKind, storySteps, type ToldLine } from './story-steps.ts';
 
@@ -99,15 +99,13 @@ export class StoryBoard {
   private readonly candidates: Candidate[] = [];
   private readonly latest = new Map<string, Candidate>();
   private namesJoined = 0;
-  private isOpen = false;
 
-  /** Subscribes to the journal. The story begins with the first phase: how the cluster formed is not part of it. */
-  constructor(private readonly journal: Journal) {
+  constructor(
+    private readonly journal: Journal,
+    private readonly history: History,
+  ) {
     const text = (name: number): string => journal.text(name);
     this.text = text;
-    journal.on(phase, () => {
-      this.isOpen = true;
-    });
   }
 
   /** Tells of each record of this type. `tellingOf` may name another kind or weight; null: nothing to tell. */
@@ -125,7 +123,8 @@ export class StoryBoard {
 
   /** Adds an event that began at `timeUs`. */
   tell(timeUs: number, telling: Telling): void {
-    if (!this.isOpen) return;
+    // The story begins with the first phase: how the cluster formed is not part of it.
+    if (this.history.phases.latest === undefined) return;
     const { kind, about = '', name, untilUs = timeUs, lastedUs = 0 } = telling;
     const key = `${kind} ${about}`;
     const known = this.latest.get(key);

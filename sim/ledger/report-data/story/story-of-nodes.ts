@@ -1,40 +1,26 @@
 /** Lines of the story about nodes: lost peers, partitions, pauses, decisions of autoheal, stops and starts. */
 import type { History } from '../../../history/history.ts';
-import type { Journal } from '../../../kernel/journal.ts';
 import * as records from '../../../records/cluster.ts';
-import type { StoryBoard, Weight } from './story-board.ts';
-import type { StoryKind } from './story-steps.ts';
+import type { StoryBoard, Telling } from './story-board.ts';
 import { few, verb } from '../../words/phrases.ts';
 
 /** Peers that a node loses within this time share one line. */
 const TOGETHER_US = 3_000_000;
 
-interface Loss {
-  readonly timeUs: number;
-  readonly node: string;
-  readonly peers: string[];
+export function watchNodes(history: History, board: StoryBoard): void {
+  watchPartitions(board);
+  watchLives(history, board);
+  watchAutoheal(board);
+  watchBoots(board);
 }
 
-/**
- * Tells about nodes. The function that is returned adds the lines about lost peers. Nodes that lost the same peers
- * share a line, so these lines can only be made at the end.
- */
-export function watchNodes(journal: Journal, history: History, board: StoryBoard): () => void {
+function watchPartitions(board: StoryBoard): void {
   const { text } = board;
-  const losses: Loss[] = [];
-  /** Nodes that a partition strategy has stopped. The stop of such a node gets no line of its own. */
-  const stoppedByStrategy = new Set<string>();
-  journal.on(records.nodedown, ({ timeUs, node, peer }) => {
-    const known = losses.findLast((loss) => loss.node === text(node));
-    if (known === undefined || timeUs - known.timeUs > TOGETHER_US)
-      losses.push({ timeUs, node: text(node), peers: [text(peer)] });
-    else if (!known.peers.includes(text(peer))) known.peers.push(text(peer));
-  });
   board.on(records.busyDistPort, 'busy', 2, ({ node, peer }) => ({
     about: `${node} ${peer}`,
     name: text(node),
     says: () =>
-      `${text(node)} has no room for more that ${text(peer)} is to get: what sends there stands still`,
+      `${text(node)} has filled its buffer for ${text(peer)}: processes that send there stand still`,
   }));
   board.on(records.partitionDetected, 'partitioned', 2, ({ node }) => ({
     name: text(node),
@@ -46,34 +32,30 @@ export function watchNodes(journal: Journal, history: History, board: StoryBoard
     name: text(node),
     says: () => `${text(node)} hears that ${text(proxy)} still sees ${text(peer)}: a partial partition`,
   }));
+}
 
-  const lives = (
-    type: typeof records.nodePaused,
-    kind: StoryKind,
-    weight: Weight,
-    one: string,
-    many: string,
-  ): void =>
-    journal.on(type, ({ timeUs, node }) => {
-      const name = text(node);
-      if (type === records.nodePaused) stoppedByStrategy.add(name);
-      if (type === records.nodeStopped && stoppedByStrategy.has(name)) return;
-      if (type === records.nodeResumed || type === records.nodeStarted) stoppedByStrategy.delete(name);
-      // The line about the fault already tells that the node was killed.
-      if (type === records.nodeKilled && timeUs === history.steps.latest?.fromUs) return;
-      board.tell(timeUs, {
-        kind,
-        weight,
-        name,
-        says: (who) => `${few(who, 'nodes')} ${verb(who, one, many)}`,
-      });
-    });
-  lives(records.nodePaused, 'node_paused', 0, 'pauses', 'pause');
-  lives(records.nodeResumed, 'node_resumed', 1, 'resumes', 'resume');
-  lives(records.nodeKilled, 'node_killed', 1, 'dies', 'die');
-  lives(records.nodeStopped, 'node_stopped', 3, 'has stopped', 'have stopped');
-  lives(records.nodeStarted, 'node_started', 1, 'is up again', 'are up again');
+function watchLives(history: History, board: StoryBoard): void {
+  const { text } = board;
+  const told = (node: number, one: string, many: string): Pick<Telling, 'name' | 'says'> => ({
+    name: text(node),
+    says: (who) => `${few(who, 'nodes')} ${verb(who, one, many)}`,
+  });
+  board.on(records.nodePaused, 'node_paused', 0, ({ node }) => told(node, 'pauses', 'pause'));
+  board.on(records.nodeResumed, 'node_resumed', 1, ({ node }) => told(node, 'resumes', 'resume'));
+  board.on(records.nodeKilled, 'node_killed', 1, ({ timeUs, node }) => {
+    // The line about the step already tells that the node was killed.
+    return timeUs === history.steps.latest?.fromUs ? null : told(node, 'dies', 'die');
+  });
+  board.on(records.nodeStopped, 'node_stopped', 3, ({ node }) => {
+    // A stop by a partition strategy is told as the pause, or as the decision of autoheal.
+    const how = history.node(text(node)).outage?.how;
+    return how === 'paused' || how === 'autoheal' ? null : told(node, 'has stopped', 'have stopped');
+  });
+  board.on(records.nodeStarted, 'node_started', 1, ({ node }) => told(node, 'is up again', 'are up again'));
+}
 
+function watchAutoheal(board: StoryBoard): void {
+  const { text } = board;
   board.on(records.autohealWinner, 'autoheal', 0, ({ winner, losers }) => {
     const names = text(losers).split(' ').filter(Boolean);
     return {
@@ -83,13 +65,15 @@ export function watchNodes(journal: Journal, history: History, board: StoryBoard
       says: () => `Autoheal: ${text(winner)} wins, ${few(names, 'nodes')} must restart`,
     };
   });
-  journal.on(records.nodeRestarting, ({ node }) => stoppedByStrategy.add(text(node)));
   board.on(records.autohealAborted, 'autoheal', 1, ({ node }) => ({
     about: 'aborted',
     name: text(node),
     says: (who) => `Autoheal is aborted on ${few(who, 'nodes')}`,
   }));
+}
 
+function watchBoots(board: StoryBoard): void {
+  const { text } = board;
   board.on(records.bootFailed, 'boot', 1, ({ node, reason }) => ({
     about: `failed ${reason}`,
     name: text(node),
@@ -105,18 +89,43 @@ export function watchNodes(journal: Journal, history: History, board: StoryBoard
     says: (who) =>
       `${few(who, 'nodes')} ${verb(who, 'hangs', 'hang')} in global:sync, out of step with ${text(peer)} since a connection broke and came back`,
   }));
+}
 
-  return () => {
-    for (const { timeUs, node, peers } of losses) {
-      const lost = peers.toSorted();
-      const says = (who: readonly string[]): string =>
-        `${few(who.toSorted(), 'nodes')} no longer ${verb(who, 'hears', 'hear')} ${few(lost, 'nodes')}`;
-      const inShort = {
-        about: '',
-        says: (who: readonly string[]) => `${few(who.toSorted(), 'nodes')} no longer hear all others`,
-      };
-      const about = lost.join(' ');
-      board.tell(timeUs, { kind: 'loses', about, weight: 2, first: true, name: node, says, inShort });
+/** Peers that a node lost at about the same time. */
+interface LostTogether {
+  readonly timeUs: number;
+  readonly node: string;
+  readonly peers: Set<string>;
+}
+
+/** Adds the lines about lost peers, after the run. Nodes that lost the same peers share a line. */
+export function tellLostPeers(history: History, board: StoryBoard): void {
+  for (const { timeUs, node, peers } of lostTogether(history)) {
+    const lost = [...peers].toSorted();
+    board.tell(timeUs, {
+      kind: 'loses',
+      about: lost.join(' '),
+      weight: 2,
+      first: true,
+      name: node,
+      says: (who) =>
+        `${few(who.toSorted(), 'nodes')} no longer ${verb(who, 'hears', 'hear')} ${few(lost, 'nodes')}`,
+      inShort: { about: '', says: (who) => `${few(who.toSorted(), 'nodes')} no longer hear all others` },
+    });
+  }
+}
+
+function lostTogether(history: History): readonly LostTogether[] {
+  const all: LostTogether[] = [];
+  const latest = new Map<string, LostTogether>();
+  for (const { timeUs, node, peer } of history.peers.all) {
+    let together = latest.get(node);
+    if (together === undefined || timeUs - together.timeUs > TOGETHER_US) {
+      together = { timeUs, node, peers: new Set() };
+      all.push(together);
+      latest.set(node, together);
     }
-  };
+    together.peers.add(peer);
+  }
+  return all;
 }

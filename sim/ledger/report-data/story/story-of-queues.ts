@@ -3,18 +3,31 @@
  * synchronisations.
  */
 import type { History } from '../../../history/history.ts';
+import type { QueueHistory } from '../../../history/queue-history.ts';
 import type { Span } from '../../../history/spans.ts';
 import * as records from '../../../records/cluster.ts';
-import type { StoryBoard } from './story-board.ts';
+import type { StoryBoard, Telling } from './story-board.ts';
 import { few, list, tenths, verb } from '../../words/phrases.ts';
 
 /** Minimum length of an outage or synchronisation with a line of its own. The cause of shorter ones says enough. */
 const NOTABLE_US = 1_000_000;
 
-/** Tells about queues. The function that is returned adds the lines about outages and synchronisations. */
-export function watchQueues(history: History, board: StoryBoard): (endUs: number) => void {
+export function watchQueues(history: History, board: StoryBoard): void {
   const { text } = board;
-
+  board.on(records.queuePromoted, 'promoted', 0, ({ queue, node, synchronised, why }) => {
+    const others = history
+      .queue(text(queue))
+      .replicas.leading()
+      .filter((name) => name !== text(node));
+    return promotion({
+      queue: text(queue),
+      node: text(node),
+      isElected: text(why) === 'election',
+      synchronised,
+      others,
+      isOtherFrozen: others.some((name) => history.node(name).states.latest?.state === 'frozen'),
+    });
+  });
   board.on(records.mirrorRemoved, 'refused', 1, ({ queue, node, why }) =>
     text(why) !== 'not_synchronised'
       ? null
@@ -41,7 +54,7 @@ export function watchQueues(history: History, board: StoryBoard): (endUs: number
         return {
           name,
           says: (which) =>
-            `${few(which, 'queues')}, declared anew, ${verb(which, 'vanishes', 'vanish')} with what the dead node left; ` +
+            `${few(which, 'queues')}, declared anew, ${verb(which, 'vanishes', 'vanish')} with the leftovers of the dead node; ` +
             `consumers are not told`,
         };
       case 'node_down':
@@ -56,68 +69,77 @@ export function watchQueues(history: History, board: StoryBoard): (endUs: number
         return null;
     }
   });
-
-  /**
-   * The part of a sentence about nodes that already lead these queues; empty if there are none. Former leaders of a
-   * quorum queue do not know of the elected leader yet.
-   */
-  const beside = (names: readonly string[], which: readonly string[], isElected: boolean): string => {
-    if (names.length === 0) return '';
-    const isFrozen = names.some((name) => history.node(name).states.latest?.state === 'frozen');
-    const their = verb(which, 'its', 'their');
-    if (isElected)
-      return `, while ${list(names)}, ${isFrozen ? 'frozen' : 'cut off'}, still ${verb(names, 'takes itself', 'take themselves')} for ${their} leader`;
-    return isFrozen
-      ? `, while ${list(names)} ${verb(names, 'is', 'are')} frozen as ${their} leader`
-      : `, while ${list(names)} ${verb(names, 'goes', 'go')} on leading ${verb(which, 'it', 'them')}, too`;
-  };
-  board.on(records.queuePromoted, 'promoted', 0, ({ queue, node, synchronised, why }) => {
-    const leading = history.queue(text(queue)).replicas.leading();
-    const others = leading.filter((name) => name !== text(node));
-    const isElected = text(why) === 'election';
-    const candidate = isElected
-      ? text(node)
-      : `${text(node)}, ${synchronised ? 'synchronised' : 'NOT synchronised'},`;
-    const becomes = isElected ? 'is elected' : 'is promoted';
-    return {
-      about: `${candidate} ${beside(others, [], isElected)}`,
-      name: text(queue),
-      actors: [text(node)],
-      says: (which) =>
-        `${candidate} ${becomes} to lead ${few(which, 'queues')}${beside(others, which, isElected)}`,
-      inShort: {
-        about: `${isElected} ${synchronised} ${others.length > 0}`,
-        says: (which) =>
-          `${few(which, 'queues')} get new leaders${isElected || synchronised ? '' : ', which are NOT synchronised'}` +
-          (others.length === 0
-            ? ''
-            : isElected
-              ? ', and their old leaders do not know of it'
-              : ', while their old leaders go on, too'),
-      },
-    };
-  });
   board.on(records.syncCancelled, 'sync', 1, ({ queue, why }) => ({
     about: `cancelled ${text(why)}`,
     name: text(queue),
     says: (which) => `Synchronisation of ${few(which, 'queues')} is broken off: ${text(why)}`,
   }));
+}
 
-  return (endUs) => {
-    const queues = history.queues.all;
-    const outages = queues.flatMap(({ name, replicas, deletions }) =>
-      replicas.states.all
-        .filter(({ state }) => state !== 'running' && state !== 'syncing')
-        // The deletion of a queue says more than the outage before it.
-        .filter(({ untilUs }) => deletions.every(({ timeUs }) => timeUs !== untilUs))
-        .map(named(name)),
-    );
-    for (const outage of notable(outages, endUs)) tellOutage(board, outage);
-    const synchronisations = queues.flatMap(({ name, synchronisations: { all } }) =>
-      all.filter(({ isFinished, untilUs }) => isFinished || untilUs === Infinity).map(named(name)),
-    );
-    for (const each of notable(synchronisations, endUs)) tellSynchronisation(board, each);
+interface Promotion {
+  readonly queue: string;
+  /** The new leader. */
+  readonly node: string;
+  readonly isElected: boolean;
+  readonly synchronised: boolean;
+  /** The nodes that lead the queue, too. Former leaders of a quorum queue do not know of the elected leader yet. */
+  readonly others: readonly string[];
+  readonly isOtherFrozen: boolean;
+}
+
+function promotion(event: Promotion): Partial<Telling> & Pick<Telling, 'name' | 'says'> {
+  const { queue, node, isElected, synchronised, others, isOtherFrozen } = event;
+  const state = synchronised ? 'synchronised' : 'NOT synchronised';
+  const becomes = isElected ? `${node} is elected` : `${node}, ${state}, is promoted`;
+  const lacking = isElected || synchronised ? '' : ', which are NOT synchronised';
+  const ofOthers = isElected
+    ? ', and their old leaders do not know of it'
+    : ', while their old leaders go on, too';
+  return {
+    about: [node, isElected, isElected || synchronised, isOtherFrozen, ...others].join(' '),
+    name: queue,
+    actors: [node],
+    says: (which) => `${becomes} to lead ${few(which, 'queues')}${besideText(event, which)}`,
+    inShort: {
+      about: `${isElected} ${synchronised} ${others.length > 0}`,
+      says: (which) =>
+        `${few(which, 'queues')} get new leaders${lacking}${others.length === 0 ? '' : ofOthers}`,
+    },
   };
+}
+
+/** The part of a sentence about nodes that already lead these queues; empty if there are none. */
+function besideText({ others, isElected, isOtherFrozen }: Promotion, queues: readonly string[]): string {
+  if (others.length === 0) return '';
+  const names = list(others);
+  const their = verb(queues, 'its', 'their');
+  if (isElected) {
+    const takes = verb(others, 'takes itself', 'take themselves');
+    return `, while ${names}, ${isOtherFrozen ? 'frozen' : 'cut off'}, still ${takes} for ${their} leader`;
+  }
+  if (isOtherFrozen) return `, while ${names} ${verb(others, 'is', 'are')} frozen as ${their} leader`;
+  return `, while ${names} ${verb(others, 'goes', 'go')} on leading ${verb(queues, 'it', 'them')}, too`;
+}
+
+/** Adds the lines about outages and synchronisations, after the run. */
+export function tellPeriodsOfQueues(history: History, board: StoryBoard, endUs: number): void {
+  const queues = history.queues.all;
+  for (const outage of notable(queues.flatMap(outagesOf), endUs)) tellOutage(board, outage);
+  for (const each of notable(queues.flatMap(synchronisationsOf), endUs)) tellSynchronisation(board, each);
+}
+
+function outagesOf({ name, replicas, deletions }: QueueHistory): readonly PeriodOfQueue[] {
+  // The deletion of a queue says more than the outage before it.
+  const deletedUs = new Set(deletions.map(({ timeUs }) => timeUs));
+  return replicas.states.all
+    .filter(({ state, untilUs }) => state !== 'running' && state !== 'syncing' && !deletedUs.has(untilUs))
+    .map(named(name));
+}
+
+function synchronisationsOf({ name, synchronisations }: QueueHistory): readonly PeriodOfQueue[] {
+  return synchronisations.all
+    .filter(({ isFinished, untilUs }) => isFinished || untilUs === Infinity)
+    .map(named(name));
 }
 
 /** A period of a queue. `untilUs` is null if the period lasts until the end. */

@@ -11,8 +11,8 @@ import { hazardsAcrossQueues } from '../../words/cause-list.ts';
 import { UNEXPLAINED } from '../../causes/causes.ts';
 import type { StoryStep } from '../run-report.ts';
 import { StoryBoard, type WeighedLine } from './story-board.ts';
-import { watchNodes } from './story-of-nodes.ts';
-import { watchQueues } from './story-of-queues.ts';
+import { tellLostPeers, watchNodes } from './story-of-nodes.ts';
+import { tellPeriodsOfQueues, watchQueues } from './story-of-queues.ts';
 import type { Silence, Stall } from '../../outcomes/availability.ts';
 import { partedPairs } from '../../words/standstills.ts';
 import { few, list, tenths, verb } from '../../words/phrases.ts';
@@ -28,16 +28,17 @@ const FATES_MAX = 4;
 
 export class Story {
   private readonly board: StoryBoard;
-  private readonly closeNodes: () => void;
-  private readonly closeQueues: (endUs: number) => void;
 
   /** Subscribes to the journal, after the history and before the first record. */
-  constructor(journal: Journal, history: History) {
-    const board = new StoryBoard(journal);
+  constructor(
+    journal: Journal,
+    private readonly history: History,
+  ) {
+    const board = new StoryBoard(journal, history);
     this.board = board;
     watchSteps(history, board);
-    this.closeNodes = watchNodes(journal, history, board);
-    this.closeQueues = watchQueues(history, board);
+    watchNodes(history, board);
+    watchQueues(history, board);
     watchProxies(board);
     watchLinks(board);
     watchApplications(board);
@@ -46,8 +47,8 @@ export class Story {
 
   /** Adds the lines about what lasted for a while. Call once, after the run. */
   close(endUs: number): void {
-    this.closeNodes();
-    this.closeQueues(endUs);
+    tellLostPeers(this.history, this.board);
+    tellPeriodsOfQueues(this.history, this.board, endUs);
   }
 
   /** At most fifteen lines in order of time, from events, harm to messages and `more`. Call once, at the end. */
@@ -180,7 +181,8 @@ function fates(groups: readonly CauseGroup[]): WeighedLine[] {
       const which = confirmed === messages && isLoss ? 'confirmed ' : '';
       const some = isLoss && confirmed > 0 && confirmed < messages ? `, ${confirmed} of them confirmed` : '';
       const what = `${messages} ${which}message${messages === 1 ? '' : 's'}`;
-      const from = queues.length > 1 ? ` of ${queues.length} queues` : queue === '' ? '' : ` of ${queue}`;
+      const owner = queues.length > 1 ? `${queues.length} queues` : queue;
+      const from = owner === '' ? '' : ` of ${owner}`;
       const verbs = messages === 1 ? FATE_VERBS[outcome][0] : FATE_VERBS[outcome][1];
       const name = hazard === UNEXPLAINED ? 'no known hazard' : hazard;
       return {

@@ -12,7 +12,7 @@ import {
   type ToldEvent,
   toldByRun,
 } from '../../incident/same-story.ts';
-import { seekRemedies } from '../../library/remedies.ts';
+import { withRemediesInSteps } from '../../library/remedies.ts';
 import type { CommandContext } from '../command.ts';
 import type { Job, JobEnd } from '../pool/job.ts';
 import { runJobs } from '../pool/run-jobs.ts';
@@ -240,7 +240,7 @@ async function remedyOf(
   const simulate = await options.context.loadEngine();
   const { nth, seed } = fits[worstNth]!;
   const scenario = load(nth, []);
-  const steps = seekRemedies(scenario, simulate(scenario, { seed }), {
+  const steps = withRemediesInSteps(scenario, simulate(scenario, { seed }), {
     runScenario: (changed, given) => simulate(changed, { ...given, seed }),
   });
   let step = steps.next();
