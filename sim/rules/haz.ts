@@ -37,7 +37,7 @@ HAZ-7 loss: A boot erases the last copy
   Follows from: MIR-49 CLU-19 CLU-20
 HAZ-8 loss: The losing side of an autoheal is wiped
   When: Under "autoheal", the side that will lose acks publishes during a partition
-  What: Autoheal empties the replicas of the losing side, and the messages acked there are lost
+  What: Autoheal empties the losing side's replicas, and those messages are lost
   Prevented by: {pause_minority}; {quorum_queue}
   Follows from: PAR-17 PAR-26 MIR-23
 HAZ-9 loss: The side restarted by hand is wiped

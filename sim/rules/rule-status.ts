@@ -33,19 +33,19 @@ export const notShown: ReadonlyMap<string, string> = new Map([
 
 /** Modelled rules that no code cites. */
 export const builtIn: ReadonlyMap<string, BuiltIn> = new Map([
-  ['OVR-1', at('these are the processes that there are', 'sim/node/application.ts')],
+  ['OVR-1', at('the simulator has the same processes', 'sim/node/application.ts')],
   [
     'U-61',
     at('each node has the limits of its own version', 'sim/broker/handshake.ts', 'sim/broker/publishing.ts'),
   ],
   ['OVR-3', at('MIR-8, MIR-10, MIR-12, MIR-30 and MIR-31 together', 'sim/queues/mirrored/copy-matcher.ts')],
   ['OVR-4', at('each process acts on its own notice of the death', 'sim/erlang/vm.ts')],
-  ['OVR-5', at('the rooms merge what it allows and nothing else', 'sim/broker/connection.ts')],
+  ['OVR-5', at('the simulator merges only the allowed processes', 'sim/broker/connection.ts')],
   ['OVR-6', at('each draw has a random stream named after its purpose', 'sim/kernel/random.ts')],
   ['NET-2', at('the ticker asks TCP when it last heard of the peer', 'sim/erlang/net-kernel.ts')],
-  ['NET-4', at('TCP knows how often brokers write: their chatter', 'sim/erlang/net-kernel.ts')],
+  ['NET-4', at('the model of TCP knows how often brokers write', 'sim/erlang/net-kernel.ts')],
   ['NET-6', at('the deaf end closes its socket, and that close travels', 'sim/network/tcp-stream.ts')],
-  ['NET-7', at('what is sent during a stall waits and arrives in order', 'sim/network/tcp-stream.ts')],
+  ['NET-7', at('data that is sent during a stall waits and arrives in order', 'sim/network/tcp-stream.ts')],
   ['NET-8', at('a stalled connection retries at doubling intervals', 'sim/network/tcp-stream.ts')],
   [
     'NET-12',
@@ -60,17 +60,18 @@ export const builtIn: ReadonlyMap<string, BuiltIn> = new Map([
   ['NET-22', at('replicas watch each other with monitors only', 'sim/queues/mirrored/gm.ts')],
   [
     'CLU-1',
-    at('three questions, three functions', 'sim/metadata/database.ts', 'sim/metadata/partitions/alive.ts'),
+    at(
+      'each of the three questions has its own function',
+      'sim/metadata/database.ts',
+      'sim/metadata/partitions/alive.ts',
+    ),
   ],
   [
     'CLU-24',
-    at('a VM that dies leaves what had been flushed, numbered anew', 'sim/queues/classic/queue-index.ts'),
+    at('a dead VM leaves its flushed entries, with new numbers', 'sim/queues/classic/queue-index.ts'),
   ],
-  [
-    'CLU-25',
-    at("the directory of a node's Mnesia is all it knows at boot", 'sim/metadata/mnesia/directory.ts'),
-  ],
-  ['PAR-11', at('before its nodedown a node knows of nothing', 'sim/erlang/net-kernel.ts')],
+  ['CLU-25', at('at boot a node knows only its Mnesia directory', 'sim/metadata/mnesia/directory.ts')],
+  ['PAR-11', at('a node learns of a cut only from its nodedown', 'sim/erlang/net-kernel.ts')],
   ['PAR-15', at('follows from PAR-13 and PAR-14', 'sim/metadata/partitions/node-monitor.ts')],
   ['PAR-31', at('the ring and the node monitor hear of a death on their own', 'sim/queues/mirrored/gm.ts')],
   ['PAR-32', at('follows from CLU-22, MIR-43 and PAR-5', 'sim/node/application.ts')],
@@ -82,20 +83,23 @@ export const builtIn: ReadonlyMap<string, BuiltIn> = new Map([
   ['MIR-52', at('follows from NET-3, NET-9, MIR-15 and MIR-16', 'sim/queues/mirrored/gm.ts')],
   ['BRK-11', at("routing reads the node's own copy of the tables", 'sim/broker/router.ts')],
   ['BRK-18', at('a channel talks to a leader wherever it is', 'sim/queues/classic/client.ts')],
-  ['BRK-20', at('one file a queue holds messages of every size', 'sim/queues/classic/queue-index.ts')],
-  ['BRK-25', at('the index keeps what no flushed ack has removed', 'sim/queues/classic/variable-queue.ts')],
-  ['BRK-49', at('the kernel closes the sockets of the dead', 'sim/network/tcp.ts', 'sim/erlang/vm.ts')],
+  ['BRK-20', at('one file for each queue holds messages of every size', 'sim/queues/classic/queue-index.ts')],
+  [
+    'BRK-25',
+    at('the index keeps each message until its ack is flushed', 'sim/queues/classic/variable-queue.ts'),
+  ],
+  ['BRK-49', at('the kernel closes the sockets of dead processes', 'sim/network/tcp.ts', 'sim/erlang/vm.ts')],
   [
     'QQ-8',
     at(
-      'no strategy knows of them; a node that stops takes its members along',
+      'no strategy knows of quorum queues; a node that stops takes its members along',
       'sim/metadata/partitions/node-monitor.ts',
     ),
   ],
   [
     'K-10',
     at(
-      'follows from K-3 and K-8: an election delays whoever asks the right one',
+      'follows from K-3 and K-8: an election only delays a request to the right member',
       'sim/metadata/khepri/request.ts',
     ),
   ],
@@ -104,19 +108,19 @@ export const builtIn: ReadonlyMap<string, BuiltIn> = new Map([
     'K-33',
     at('a channel hears of the death when the connection is given up', 'sim/queues/classic/client.ts'),
   ],
-  ['K-12', at('follows from K-8 and K-9: who votes for whom', 'sim/raft/electing.ts')],
+  ['K-12', at('follows from K-8 and K-9: the rules of voting', 'sim/raft/electing.ts')],
   ['K-23', at('follows from K-16 and K-22', 'sim/node/khepri/boot.ts')],
   ['K-34', at('the record is written before the queue closes', 'sim/queues/classic/leader-lifecycle.ts')],
   [
     'C4-10',
-    at('follows from K-31: the record of a lost node names its owner still', 'sim/broker/connection.ts'),
+    at('follows from K-31: the record of a lost node still names its owner', 'sim/broker/connection.ts'),
   ],
   [
     'K-37',
     at('the store knows of no partitions', 'sim/node/khepri/peer-monitor.ts', 'sim/node/operator/tools.ts'),
   ],
-  ['C4-12', at('the tool passes over them', 'sim/node/operator/queue-commands.ts')],
-  ['C4-24', at('a broker that has no such storage refuses it', 'sim/broker/queue-arguments.ts')],
+  ['C4-12', at('the tool skips these queues', 'sim/node/operator/queue-commands.ts')],
+  ['C4-24', at('a broker without this storage refuses it', 'sim/broker/queue-arguments.ts')],
   ['CLI-9', at('a confirm is waited for until its timeout, if there is one', 'sim/clients/publisher.ts')],
   ['CLI-16', at('a check opens the port and closes it again, no more', 'sim/clients/haproxy.ts')],
   ['CLI-21', at('these are the records about messages', 'sim/records/messages.ts')],
