@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: acknowledgement-timeout
 description: >-
-  A consumer that sits on a delivery for longer than consumer_timeout loses its channel: once a minute the channel looks at its oldest delivery (BRK-35). With a timeout of
-  90 s that is seen at the look after 120 s. What was unacknowledged is put back and delivered again, to the same consumer as it has subscribed again (HAZ-38).
+  A consumer that holds a delivery for longer than consumer_timeout loses its channel. The channel checks its oldest
+  delivery once a minute (BRK-35), so a timeout of 90 s is noticed after 120 s. The queue requeues the unacked messages.
+  The same consumer has subscribed again, and gets them a second time (HAZ-38).
 
 nodes: [rabbit1]
 config: { consumer_timeout: 90000 }

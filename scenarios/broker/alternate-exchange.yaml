@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: alternate-exchange
 description: >-
-  An exchange without a matching binding gives a message to its alternate exchange before anybody calls it unroutable (BRK-6). The alternate may be named in
-  the exchange's own arguments or, as for `audit` here, by a policy that an operator sets while the system runs: until then what is published to audit is
-  confirmed and gone (HAZ-1). A mandatory message that the alternate takes in is not returned.
+  An exchange without a matching binding passes a message to its alternate exchange, before the message counts as
+  unroutable (BRK-6). The exchange's arguments or a policy can name the alternate. Here an operator sets such a policy
+  for `audit` while the system runs. Until then, messages for audit are confirmed and lost (HAZ-1). A mandatory message
+  is not returned if the alternate routes it.
 
 nodes: [rabbit1, rabbit2]
 exchanges:

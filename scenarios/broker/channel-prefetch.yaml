@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: channel-prefetch
 description: >-
-  basic.qos with global limits all consumers of a channel together (BRK-29): of two queues with fifty messages each, a client with a limit of ten has ten out, not twenty, and a client with ten for each consumer
-  has twenty. Before each delivery the queue asks the limiter of the channel and waits for its answer. So when the node of such a client stands still, the queue stands still with it until
-  that node is declared down, and a consumer beside the queue gets nothing meanwhile; without a limit of the channel it goes on. Quorum queues know no such limit.
+  basic.qos with global limits all consumers of a channel together (BRK-29). Two queues hold fifty messages each. A
+  client with a limit of ten for its channel holds ten messages, and a client with ten for each consumer holds twenty.
+  Before each delivery the queue asks the channel's limiter and waits for the answer. So when the node of such a client
+  freezes, the queue stands still until that node is declared down. Meanwhile even a consumer on the queue's own node
+  gets nothing. Without a channel limit the queue keeps working. Quorum queues have no such limit.
 
 nodes: [rabbit1, rabbit2]
 net_ticktime: 8s

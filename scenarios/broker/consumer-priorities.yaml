@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: consumer-priorities
 description: >-
-  A consumer with a lower x-priority gets messages only while every one with a higher is busy up to its prefetch (BRK-27). `near` can do 100 a second and
-  takes all of the 50 that come before 6 s; of the 200 a second that come then, `far` gets what is too much for it.
+  A consumer with a lower x-priority gets messages only while all consumers with a higher priority have a full prefetch
+  (BRK-27). `near` can handle 100 messages a second, and takes all of the 50 a second that come before 6 s. Then 200
+  come each second, and `far` gets the messages that are too many for `near`.
 
 nodes: [rabbit1, rabbit2]
 queues:

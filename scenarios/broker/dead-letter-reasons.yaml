@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: dead-letter-reasons
 description: >-
-  Three ways into a dead-letter queue: a consumer rejects, a message expires, a queue is longer than its limit (BRK-40). The exchange and the key are
-  arguments of the queue or keys of a policy. Dead letters keep their ids, count as copies of their own and bring their history along in the headers x-death and
-  x-first-death. Without a dead-letter exchange (`hard`) the same three are simply the end, confirmed though the messages were (HAZ-26, HAZ-68).
+  A message reaches a dead-letter queue in three ways: a consumer rejects it, it expires, or its queue exceeds its limit
+  (BRK-40). The dead-letter exchange and key are arguments of the queue or keys of a policy. Dead letters keep their
+  ids, count as copies of their own, and carry their history in the headers x-death and x-first-death. Without a
+  dead-letter exchange (`hard`), the same three cases lose confirmed messages (HAZ-26, HAZ-68).
 
 nodes: [rabbit1, rabbit2]
 exchanges:

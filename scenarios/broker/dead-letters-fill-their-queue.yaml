@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: dead-letters-fill-their-queue
 description: >-
-  The price of dead-letter-strategy at-least-once (QQ-25): what the target does not take stays, counts against the limit of the queue in which it died, and one day
-  that queue is full of dead letters and refuses what is alive. Here the target takes five; twenty more fill the source, which lets one more through before all publishers know, and then refuses every publish, although nothing in it is ready. A
-  real broker confirmed 26 and refused 34 as well. With at-most-once the publishers would notice nothing, and all but five would be gone.
+  With dead-letter-strategy at-least-once, dead letters can fill the queue in which they died (QQ-25). A dead letter
+  that the target does not accept stays in the source and counts against its limit. Here the target accepts five, and
+  twenty more fill the source. The source lets one more through before all publishers know. Then it refuses every
+  publish, although it has no ready message. A real broker also confirmed 26 and refused 34. With at-most-once the
+  publishers would notice nothing, and all but five messages would be lost.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 queues:

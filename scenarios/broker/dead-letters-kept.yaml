@@ -1,9 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: dead-letters-kept
 description: >-
-  What a quorum queue gives up with dead-letter-strategy at-least-once stays in it until its target has confirmed (QQ-25). The target lives on rabbit2, which is down for ten seconds. A worker
-  beside the leader of work holds 32 dead letters at a time; those that it could route nowhere it tries again after three minutes and not before, and with them everything behind them
-  goes: nothing is lost, but a lot is late. `dead_letter_worker_publisher_confirm_timeout` under `advanced_config` says how late. dead-letters-lost.yaml is the same with a classic queue, which sends each once and forgets it (HAZ-27).
+  With dead-letter-strategy at-least-once, a quorum queue keeps each dead letter until its target has confirmed it
+  (QQ-25). The target lives on rabbit2, which is down for ten seconds. A worker on the leader's node of the queue `work`
+  holds 32 dead letters at a time. It retries unroutable dead letters only after three minutes, and all later dead
+  letters wait behind them. Nothing is lost, but many messages are late. `dead_letter_worker_publisher_confirm_timeout`
+  under `advanced_config` sets the delay. dead-letters-lost.yaml shows the same with a classic queue, which sends each
+  dead letter once and forgets it (HAZ-27).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 exchanges:

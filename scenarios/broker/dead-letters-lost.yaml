@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: dead-letters-lost
 description: >-
-  A dead letter is published by the queue itself, without a confirm and without anybody who would try again: at most once (BRK-40, HAZ-27). Here the target queue
-  lives on rabbit2. While rabbit2 is down its bindings are gone, so what expires meanwhile is routed nowhere, although every message was confirmed to its
-  publisher; what expired before and after arrives.
+  A queue publishes a dead letter at most once, without a confirm and without a retry (BRK-40, HAZ-27). Here the target
+  queue lives on rabbit2. While rabbit2 is down, the target's bindings are gone. So the messages that expire meanwhile
+  are routed nowhere, although all were confirmed to their publisher. Messages that expire before or after arrive.
 
 nodes: [rabbit1, rabbit2]
 exchanges:

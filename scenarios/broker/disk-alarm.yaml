@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: disk-alarm
 description: >-
-  The disk of rabbit1 fills up: within its interval of at most ten seconds the monitor sees that less than disk_free_limit is free, and publishers of the whole side are
-  blocked (BRK-44). Ten seconds are also what it may take to see that there is room again. rabbit2 has half a gigabyte free, which is enough until an
-  operator raises the limit to 1 GB there; that is looked at as it is set. When the node with the alarm goes down, its alarm goes with it.
+  The disk of rabbit1 fills up, and the publishers of the whole side are blocked (BRK-44). The monitor needs up to ten
+  seconds to see that less than disk_free_limit is free, and as long to see that there is room again. rabbit2 has half a
+  gigabyte free. That is enough until an operator raises its limit to 1 GB, which the monitor checks at once. When a
+  node with an alarm goes down, its alarm ends.
 
 nodes: [rabbit1, rabbit2]
 disks: { rabbit2: { free: 500MB } }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: durable-and-persistent
 description: >-
-  A message outlives a restart of its broker only if it is persistent and its queue is durable; either alone is not enough (BRK-19, BRK-21). All four combinations are
-  confirmed before rabbit1 is stopped in order: confirmed means that the queue has it, not that it will have it tomorrow (HAZ-2). A transient queue is gone with its
-  node, and with it what is published to it later (HAZ-25).
+  A message outlives a restart of its broker only if it is persistent and its queue is durable (BRK-19, BRK-21). The
+  broker confirms all four combinations before rabbit1 is stopped cleanly. A confirm means that the queue has the
+  message now, not that it will have it tomorrow (HAZ-2). A transient queue is lost with its node, and so are the
+  messages that are published to it later (HAZ-25).
 
 nodes: [rabbit1]
 queues:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: exchange-to-exchange
 description: >-
-  Exchanges can be bound to exchanges, in circles too: each is visited once for a message, and a queue that is reached along several ways gets one copy
-  (BRK-5). `inner` is internal: clients that publish to it are refused with 403 (BRK-8), other exchanges are not. `passing` deletes itself when the
-  last binding that leads out of it is gone, and then publishing to it is an error that closes the channel.
+  Exchanges can be bound to exchanges, even in circles. A message visits each exchange once, and a queue that it reaches
+  in several ways gets one copy (BRK-5). `inner` is internal: other exchanges can route to it, but clients that publish
+  to it are refused with 403 (BRK-8). `passing` deletes itself when its last outgoing binding is gone. After that, a
+  publish to `passing` closes the channel with an error.
 
 nodes: [rabbit1]
 exchanges:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fair-dispatch
 description: >-
-  Messages of uneven size, every second one takes ten times as long. Without a prefetch the queue deals them out in turn as they come (BRK-27): one worker gets all the
-  long ones, and is still at it when the other has been idle for long. With a prefetch of 1 the next message goes to whoever is free (BRK-28).
+  Two workers share messages of uneven size: every second message takes ten times as long. Without a prefetch the queue
+  deals the messages out in turn (BRK-27). One worker gets all the long messages, and is still busy long after the other
+  is idle. With a prefetch of 1 the next message goes to the worker that is free (BRK-28).
 
 nodes: [rabbit1]
 queues:

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: federated-exchange
 description: >-
-  The exchange orders of west is federated with that of east over a WAN that breaks for half a minute (BRK-54). The link has a queue of its own in east, bound as the queue in west is: while the link is down orders wait in it, and in
-  east nobody notices. What west does not ask for does not cross at all. When the link is back everything arrives, and what had arrived before the cut without its confirm having come back arrives twice (HAZ-36).
+  The exchange orders of west is federated with that of east, over a WAN that breaks for half a minute (BRK-54). The
+  link has its own queue in east, with the same bindings as the queue in west. Orders wait there while the link is down,
+  and nobody in east notices. Messages that west has no binding for do not cross at all. When the link is back, all
+  orders arrive. Orders that had arrived before the cut, but whose confirms had not come back, arrive twice (HAZ-36).
 
 nodes:
   east1: { cluster: east }

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: federated-queue
 description: >-
-  The queue orders of west is federated with that of east (BRK-55). Messages are published in east and stay there while nobody waits for them in west. As soon as a consumer in west has nothing to do, the link fetches them; consumers
-  in east come first, since the link has the lowest priority. When the consumer in west stops, the flow stops. Each message is in one of the two queues, so nothing is there twice.
+  The queue orders of west is federated with that of east (BRK-55). Messages are published in east, and stay there while
+  no consumer waits in west. As soon as a consumer in west is idle, the link fetches messages. Consumers in east come
+  first, since the link has the lowest priority. When the consumer in west stops, the flow stops. Each message is in
+  only one of the two queues, so there are no duplicates.
 
 nodes:
   east1: { cluster: east }

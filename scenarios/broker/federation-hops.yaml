@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: federation-hops
 description: >-
-  Three clusters in a ring, each downstream of the one before. A link carries no message that has come over as many links as max-hops allows, or that has been in the cluster it leads to (BRK-54); bindings are passed on
-  as far and no further. With one hop the news of a reach only b; with two they reach c; with three they still do not come home, since every link writes into the headers where it took them from.
+  Three clusters form a ring, each downstream of the one before. A link does not carry a message that has crossed as
+  many links as max-hops allows, or that has already been in the link's destination (BRK-54). Bindings are passed on
+  just as far. With one hop the news of cluster `a` reach only `b`, and with two hops they reach `c`. Even with three
+  hops they do not return to `a`, since every link writes their origin into the headers.
 
 nodes:
   a1: { cluster: a }

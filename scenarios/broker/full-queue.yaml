@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: full-queue
 description: >-
-  Three queues of at most ten messages and what they do with the rest (BRK-41). `drop-head` gives up the oldest and confirms everything. `reject-publish` keeps the
-  oldest and refuses: a publisher with confirms is told by a nack, one without hears nothing (HAZ-66). A publish to two queues of which one refuses is nacked though
-  the other has it (HAZ-69). Only what is ready counts: ten more are with a consumer that acknowledges nothing.
+  Three queues hold at most ten messages each, and handle further messages differently (BRK-41). `drop-head` drops the
+  oldest messages and confirms everything. `reject-publish` keeps the oldest messages and refuses new ones. A publisher
+  with confirms gets a nack, and a publisher without confirms is not told (HAZ-66). A publish to two queues is nacked if
+  one refuses, although the other has the message (HAZ-69). Only ready messages count: ten more are with a consumer that
+  acknowledges nothing.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: headers-exchange
 description: >-
-  A headers exchange compares the arguments of a binding with the headers of each message and does not look at the routing key (BRK-4). With x-match all
-  every argument must be there with its value, with any one is enough; arguments that begin with x- count only in the modes all-with-x and any-with-x. Each
-  of the five kinds of message below is published twenty times, and those that match nothing are returned to their publisher.
+  A headers exchange compares the arguments of a binding with the headers of each message, and ignores the routing key
+  (BRK-4). With x-match all, every argument must match. With any, one match is enough. Arguments that begin with x-
+  count only in the modes all-with-x and any-with-x. Each of the five kinds of message below is published twenty times.
+  Messages that match no binding are returned to their publisher.
 
 nodes: [rabbit1]
 exchanges:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: imported-definitions
 description: >-
-  What a real cluster exported (`rabbitmqctl export_definitions FILE`) is the topology of the scenario: its queues, exchanges, bindings and policies
-  need not be written again. The scenario adds a load and a failure, and says of one queue what no export knows: on which node it was declared.
-  When that node dies, the mirrored queue goes on elsewhere; the one without a mirror waits for its node, and its messages with it.
+  The export of a real cluster (`rabbitmqctl export_definitions FILE`) is the topology of this scenario. So its queues,
+  exchanges, bindings and policies need not be written again. The scenario adds a load, a failure, and a fact that no
+  export has: the node on which one queue was declared. When that node dies, the mirrored queue continues on another
+  node. The queue without a mirror and its messages wait for their node.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 8s

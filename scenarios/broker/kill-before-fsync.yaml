@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: kill-before-fsync
 description: >-
-  The window before the disk. Without confirms nothing makes the queue write: what it holds is flushed when it has been idle for 200 ms (BRK-23), so a VM that is killed in
-  the middle of the stream loses the tail, persistent messages in a durable queue though they are (HAZ-22). With confirms the queue syncs for its publisher (BRK-22): what
-  was confirmed is on disk, and only what nobody had promised is lost.
+  A VM is killed before its latest messages reach the disk. Without confirms a queue flushes only after 200 ms of
+  idleness (BRK-23). So a kill during a steady flow loses the latest messages, even persistent messages in a durable
+  queue (HAZ-22). With confirms the queue syncs for its publisher (BRK-22). Then all confirmed messages are on disk, and
+  only unconfirmed messages are lost.
 
 nodes: [rabbit1]
 queues:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: memory-alarm
 description: >-
-  One node of three runs out of memory, and publishers stand still on all of them (HAZ-55): an alarm is the whole side's (BRK-44). A connection is blocked at its
-  next publish, and from then on nothing of what its client says is read, heartbeats not excepted (BRK-45). Consumers on connections of their own go on. When
-  the memory is back everything that waited in the sockets is taken in, late but complete.
+  One node of three runs out of memory, and publishers stand still on all nodes (HAZ-55). An alarm applies to the whole
+  side (BRK-44). The broker blocks a connection at its next publish, and then reads nothing from that client, not even
+  heartbeats (BRK-45). Consumers on their own connections keep working. When the alarm ends, the broker reads all
+  messages that waited in the sockets, late but complete.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 queues:

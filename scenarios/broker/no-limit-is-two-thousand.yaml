@@ -2,8 +2,9 @@
 # Reported by a user: https://github.com/rabbitmq/rabbitmq-server/issues/14485
 name: no-limit-is-two-thousand
 description: >-
-  Three jobs collect the 2500 orders of a day and acknowledge them when they have the last one. From a classic queue a consumer without a prefetch limit gets them all. A quorum queue takes "no limit" for 2000: it keeps the rest, and that job waits for them for ever
-  (rabbitmq-server issue 14485). One that asks for 3000 gets its 2500.
+  Three jobs collect the 2500 orders of a day, and acknowledge them when they have the last order. A classic queue
+  delivers all orders to a consumer without a prefetch limit. A quorum queue treats "no limit" as 2000 and keeps the
+  rest, so that job waits for ever (rabbitmq-server issue 14485). A job that asks for 3000 gets its 2500.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: permissions
 description: >-
-  Users and what they may do. A permission names, by patterns, what a user may configure (declare, delete), write to (publish, bind a queue) and read from (consume, bind an
-  exchange's messages away). `shop` may only publish to orders, `warehouse` only consume from its own queues, and each tries something else as well: the channel is
-  closed with 403 before anything happens. Who has no permission in the virtual host is not let in at all. Workloads without a user are guest, who may do everything.
+  A permission says by patterns what a user may configure, write to and read from. Configuring is declaring and
+  deleting. Writing is publishing and binding a queue. Reading is consuming and binding to an exchange's messages.
+  `shop` may only publish to orders, and `warehouse` may only consume from its own queues. Each tries something else
+  too, and the broker closes the channel with 403 before anything happens. A user without a permission in the virtual
+  host cannot connect at all. Workloads without a user are guest, who may do everything.
 
 nodes: [rabbit1, rabbit2]
 users: [{ name: shop }, { name: warehouse }, { name: stranger }]

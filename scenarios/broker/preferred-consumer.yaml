@@ -2,8 +2,11 @@
 # Reported by a user: https://github.com/rabbitmq/rabbitmq-server/issues/14141
 name: preferred-consumer
 description: >-
-  One consumer works at a time, and the fast machine is preferred (`x-priority`). It is down at first, so the spare one works. When it comes, a quorum queue of 4.3 gives the spare one nothing new, lets it finish what it has in hand, and goes on with the preferred one (Q4-34): no order
-  is handled out of turn. When that one leaves, the spare one is back at once. Before 4.2.0 the queue stands still if the spare one returns its last order instead (rabbitmq-server issue 14141).
+  One consumer works at a time, and the fast machine is preferred (`x-priority`). The preferred consumer is down at
+  first, so the spare consumer works. When the preferred consumer subscribes, a quorum queue of 4.3 lets the spare
+  consumer finish its orders, gives it no new ones, and then switches (Q4-34). No order is handled out of turn. When the
+  preferred consumer leaves, the spare consumer takes over at once. Before 4.2.0 the queue stands still if the spare
+  consumer returns its last order instead (rabbitmq-server issue 14141).
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: priorities
 description: >-
-  In a queue with x-max-priority the highest waiting message goes first, and within one priority the oldest (BRK-51). What has no priority counts as 0, what
-  has more than the maximum as the maximum. Priorities order what waits: the consumer that was there from the start never leaves anything waiting and sees the order of
-  publishing, the late one a backlog sorted by priority (HAZ-44). The drop at a length limit takes from the same end: of `short` the most important go first.
+  A queue with x-max-priority delivers the highest priority first, and within one priority the oldest message (BRK-51).
+  No priority counts as 0, and a priority above the maximum counts as the maximum. Priorities only order waiting
+  messages. The early consumer never leaves a message waiting and sees the order of publishing. The late consumer finds
+  a backlog that is sorted by priority (HAZ-44). A length limit drops from the same end, so `short` loses its most
+  important messages first.
 
 nodes: [rabbit1]
 queues:
@@ -26,5 +28,6 @@ expect:
     # Twelve with 3 and twelve with 9, then 2, 1 and 0: each group of twelve comes after later messages of the one before.
     waiting: { delivered: 60, out_of_order: 36 }
     flowing: { delivered: 60, out_of_order: 0 }
-    # Whenever the 21st comes, the oldest of the highest priority goes: in the end only the twenty with none are left.
+    # Each 21st message drops the oldest message of the highest priority. In the end only the twenty messages without a
+    # priority are left.
     short: { delivered: 20, dropped_by_limit: 20, out_of_order: 0 }

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: queue-expiry
 description: >-
-  A queue with x-expires goes when nobody has used it for that long, messages and all, whatever is published to it (BRK-17). Consumers, declarations and
-  basic.get are use; publishing is not. Afterwards the publisher's messages are routed nowhere and confirmed all the same (HAZ-1).
+  A queue with x-expires is deleted with its messages when no client has used it for that long (BRK-17). Consumers,
+  declarations and basic.get count as use, but publishing does not. Afterwards the publisher's messages are routed
+  nowhere and confirmed all the same (HAZ-1).
 
 nodes: [rabbit1]
 queues:

@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: refusals
 description: >-
-  What a broker says no to, and what that costs. A refusal closes the channel on which it was asked, with a code and a text that applications match on: 404 for what is not there,
-  405 for another connection's exclusive queue, 406 for a declaration that differs from what exists, and for a message larger than max_message_size. What
-  a publisher without confirms had sent after the refused publish is dropped with the channel (BRK-8, HAZ-23). A consumer on a queue that is being deleted is cancelled.
+  A refusal by the broker closes the channel, with a code and a text that applications match on. 404 means that
+  something does not exist. 405 means that an exclusive queue belongs to another connection. 406 means that a
+  declaration differs from the existing one, or that a message is larger than max_message_size. The messages that a
+  publisher without confirms sent after a refused publish are dropped with the channel (BRK-8, HAZ-23). A consumer is
+  cancelled when its queue is deleted.
 
 nodes: [rabbit1]
 config: { max_message_size: 2000 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: retry-queue
 description: >-
-  The usual retry with a delay: what a consumer rejects goes to a queue where nobody consumes, expires there after two seconds and comes back (BRK-40). The circle
-  works because a rejection is in it; x-death counts the rounds. Take the rejection away, as with `spinning` and `partner`, which only let messages expire into
-  each other, and the broker drops what comes back to where it died before: confirmed, and lost (HAZ-74).
+  In the usual retry with a delay, a rejected message goes to a queue without consumers, expires there after two seconds
+  and comes back (BRK-40). The circle works because it contains a rejection, and x-death counts the rounds. `spinning`
+  and `partner` only let messages expire into each other, without a rejection. There the broker drops a message that
+  returns to a queue in which it died before, so confirmed messages are lost (HAZ-74).
 
 nodes: [rabbit1]
 queues:

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: shovel-failover
 description: >-
-  A shovel is one process on one node of its cluster, whatever the number of nodes (BRK-53). When that node is killed another node takes it over as soon as it has noticed, and when the node under the new one is stopped in order, a third. The source is
-  mirrored, so it goes on from where it was; what the shovels had not yet acknowledged crosses once more.
+  A shovel is one process on one node of its cluster, whatever the number of nodes (BRK-53). When that node is killed, a
+  second node takes the shovel over as soon as it notices. When the second node is stopped cleanly, a third takes over.
+  The source queue is mirrored, so the shovel continues where it was. Messages that the shovel had not yet acknowledged
+  cross once more.
 
 nodes:
   east1: { cluster: east }

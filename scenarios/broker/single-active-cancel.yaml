@@ -1,9 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: single-active-cancel
 description: >-
-  What RabbitMQ 3.10.8 does when the active consumer of a queue with x-single-active-consumer cancels while messages wait (BRK-38; found on a real broker): its successor is chosen and gets nothing. The next
-  publish meets a consumer that is free and a queue that is not empty, which the queue process takes for impossible: it crashes, is restarted from disk, and its consumers are
-  cancelled (MIR-50). With automatic acknowledgement there is no crash: what is published then overtakes what waits, which stays where it is until the channel that cancelled closes. Spring's container cancels when it stops, and closes a little later.
+  In RabbitMQ 3.10.8 the active consumer of a queue with x-single-active-consumer cancels while messages wait (BRK-38,
+  found on a real broker). The queue chooses a successor but delivers nothing. The next publish meets a free consumer
+  and a queue that is not empty, which the queue process takes for impossible. The process crashes and restarts from
+  disk, and its consumers are cancelled (MIR-50). With automatic acks there is no crash. New messages then overtake the
+  waiting messages, which stay until the channel that cancelled closes. Spring's container cancels when it stops, and
+  closes a little later.
 
 nodes: [rabbit1]
 queues:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: single-active-consumer
 description: >-
-  With x-single-active-consumer one consumer gets everything, in order, and the others wait to replace it (BRK-38). When the active one's connection dies, what
-  it had not acknowledged is put back and goes to the next in the order of registration, flagged; when it comes back it stands last in the row. An
-  exclusive consumer is something else: it keeps all others out with 403 as long as it is there.
+  With x-single-active-consumer one consumer gets all messages in order, and the other consumers wait to replace it
+  (BRK-38). When the active consumer's connection dies, its unacked messages go to the next consumer in order of
+  registration, flagged as redelivered. When the first consumer comes back, it is last in line. An exclusive consumer is
+  different: as long as it is there, other consumers are refused with 403.
 
 nodes: [rabbit1, rabbit2]
 queues:
@@ -24,7 +25,7 @@ settle: 8s
 expect:
   messages: { published: 400, confirmed: 400, confirmed_lost: 0, out_of_order: 0 }
   workloads:
-    # Five seconds of twenty messages a second, and nothing since; the other has the rest.
+    # Twenty messages a second for five seconds, and none since. The other consumer has the rest.
     first: { delivered: { min: 98, max: 102 } }
     second: { delivered: { min: 98, max: 104 } }
     owner: { delivered: { min: 118, max: 122 } }

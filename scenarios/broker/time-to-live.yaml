@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: time-to-live
 description: >-
-  Messages expire at the head of their queue only (BRK-39). In `mixed` a message without an expiration stands before messages that live for half a second: they
-  stay, and count, until the first one has been taken at 6 s, and then all of them go at once. In `uniform` everybody lives two seconds, by the queue's
-  argument or less by the message's own word, and goes in time. A message
-  that a consumer has not acknowledged does not expire: `slow` keeps its one until its connection closes, and then that goes, too.
+  Messages expire only at the head of their queue (BRK-39). In `mixed`, a message without an expiration is ahead of
+  messages that live for half a second. They stay and count until the first message is taken at 6 s, and then all expire
+  at once. In `uniform`, the queue's argument gives every message two seconds, unless its own expiration is shorter, and
+  all expire in time. An unacked message does not expire: `slow` keeps its message until its connection closes, and then
+  that message expires too.
 
 nodes: [rabbit1]
 queues:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: topic-patterns
 description: >-
-  Keys and patterns of a topic exchange are words between dots: a star stands for exactly one word, a hash for any number of them, none included (BRK-3). Each
-  key below is published ten times. `#` makes a topic exchange a fanout, a binding without wildcards makes it direct, and `#.end` matches `end` itself.
+  Keys and patterns of a topic exchange are words between dots. A star stands for exactly one word, and a hash for zero
+  or more words (BRK-3). Each key below is published ten times. `#` makes a topic exchange a fanout, a binding without
+  wildcards makes it direct, and `#.end` matches `end` itself.
 
 nodes: [rabbit1]
 exchanges:

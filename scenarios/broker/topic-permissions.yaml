@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: topic-permissions
 description: >-
-  Beside permissions on an exchange a user may have some on its routing keys, if it is a topic exchange. The sensor may publish what begins with its own name, and bind what is public; whoever says nothing about topics may use
-  every key. A publish with another key closes the channel with 403 and is dropped, and what an operator changes holds for connections that are opened afterwards.
+  A user may have permissions on the routing keys of a topic exchange, besides those on the exchange itself. The sensor
+  may publish keys that begin with its own name, and bind public keys. A user without topic permissions may use every
+  key. A publish with a forbidden key closes the channel with 403 and is dropped. An operator's change applies to
+  connections that are opened afterwards.
 
 nodes: [rabbit1]
 users: [{ name: sensor }, { name: other }]

@@ -1,9 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: transactions
 description: >-
-  AMQP's transactions (BRK-43). A publisher commits every ten messages and waits for the answer, which comes when every queue has every message; a fifth of its transactions it rolls back. Another one
-  is killed in the middle of a transaction, of which nothing arrives (HAZ-23). A commit is no atomic step: of one that goes to a full queue and to a roomy one, the roomy one keeps all, and the publisher hears
-  only "partial tx completion". A service acknowledges and publishes in one transaction; its channel has to keep to the order select, publish, acknowledge, commit, and a commit without a select is refused.
+  Several clients use AMQP's transactions (BRK-43). One publisher commits every ten messages and waits for the answer,
+  which comes when every queue has every message. It rolls back a fifth of its transactions. Another publisher is killed
+  in the middle of a transaction, and none of these messages arrives (HAZ-23). A commit is not atomic. If it goes to a
+  full queue and to a queue with room, the second queue keeps all messages, and the publisher hears only "partial tx
+  completion". A service acknowledges and publishes in one transaction. Its channel has to keep the order select,
+  publish, acknowledge, commit. A commit without a select is refused.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

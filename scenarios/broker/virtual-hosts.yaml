@@ -1,9 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: virtual-hosts
 description: >-
-  Queues of the same name in three virtual hosts have nothing to do with each other; a policy, a permission and a limit are each for one. `shop` takes three connections and two queues: whoever comes fourth is
-  refused until another one leaves, and a third queue is refused with 406. `office` is added while the cluster runs, and nobody may enter before permissions are set. When `shop` is deleted its queues go
-  first, so that consumers are cancelled, then its connections are closed with 320, and who comes back finds no such virtual host; the others notice nothing.
+  Queues of the same name in three virtual hosts have nothing to do with each other. A policy, a permission and a limit
+  each belong to one virtual host. `shop` allows three connections and two queues. A fourth client is refused until
+  another leaves, and a third queue is refused with 406. `office` is added while the cluster runs, and no user may enter
+  before permissions are set. When `shop` is deleted, its queues go first, so consumers are cancelled. Then its
+  connections are closed with 320, and clients that come back find no such virtual host. The other virtual hosts notice
+  nothing.
 
 nodes: [rabbit1, rabbit2]
 vhosts:
@@ -24,7 +27,8 @@ workloads:
   - { name: everybody, publish: { routing_key: orders, rate: 10/s, start: 1s, stop: 25s, confirms: true } }
   - { name: customers, publish: { vhost: shop, routing_key: orders, rate: 10/s, start: 1s, stop: 25s, confirms: true } }
   - { name: house, consume: { vhost: shop, user: clerk, queue: orders, via: rabbit2, prefetch: 5, fail: 20%, start: 1s } }
-  # The clerk has one connection already; the next one finds the third place, the one after it waits until that is free.
+  # The clerk has one connection already. The next client gets the third place, and the client after it waits until that
+  # place is free.
   - { name: second-clerk, consume: { vhost: shop, user: clerk, queue: orders, start: 2s } }
   - { name: third, get: { vhost: shop, queue: dead, every: 100ms, start: 3s, stop: 8s, ack: auto } }
   - { name: fourth, get: { vhost: shop, queue: dead, every: 100ms, start: 4s, ack: auto } }

@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: frozen-consumer
 description: >-
-  A consumer with automatic acknowledgement and no prefetch that stops reading: its process stands still (a long pause for garbage, a debugger), the kernel goes on answering. The broker hands
-  it its share until the sockets hold no more, some 4 MB, and 200 messages beyond that (BRK-27); then the other consumer gets everything. After two heartbeats without a sign of life
-  the connection is closed, and what lay in between is lost: some 4,000 messages of 1 kB, not half of all that was published (HAZ-20).
+  A consumer with automatic acks and no prefetch stops reading, as in a long garbage collection or in a debugger. Its
+  kernel keeps answering. The broker sends the consumer its share until the sockets are full, at some 4 MB, and 200
+  messages beyond that (BRK-27). Then the other consumer gets everything. After two heartbeats without a sign of life
+  the broker closes the connection, and the buffered messages are lost. These are some 4,000 messages of 1 kB, less than
+  half of all that were published (HAZ-20).
 
 nodes: [rabbit1]
 config: { heartbeat: 20 }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: haproxy-dead-host
 description: >-
-  A node's machine loses its power, so nothing closes its connections. HAProxy needs half a minute of silent checks to mark it down, and even then
-  leaves established connections alone: clients hang until their heartbeats give up (CLI-17). With `on-marked-down shutdown-sessions` they are cut
-  when the server is marked down, and can go elsewhere, long before their heartbeat of a minute would have told them.
+  A node's machine loses its power, so nothing closes its connections. HAProxy needs half a minute of silent checks to
+  mark the node down, and even then keeps established connections. Clients hang until their heartbeats give up (CLI-17).
+  With `on-marked-down shutdown-sessions` HAProxy cuts these connections when it marks the server down. The clients can
+  then go to another node, long before their heartbeat of a minute would have told them.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

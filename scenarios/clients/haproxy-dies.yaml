@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: haproxy-dies
 description: >-
-  The proxy itself is killed and started ten seconds later: every client loses its connection at once, though no broker has a fault, and nobody
-  gets through until it runs again. Its kernel closes both sides of each connection, so the brokers requeue what was unacknowledged, and it comes to
-  the next consumers flagged as redelivered. One proxy in front of three nodes is a single point of failure of its own.
+  The proxy itself is killed and started ten seconds later. Every client loses its connection at once, although no
+  broker has a fault, and no client gets through until the proxy runs again. The proxy's kernel closes both sides of
+  each connection. So the brokers requeue the unacked messages, and the next consumers get them flagged as redelivered.
+  One proxy in front of three nodes is a single point of failure.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

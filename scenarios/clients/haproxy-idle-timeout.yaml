@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: haproxy-idle-timeout
 description: >-
-  HAProxy with `timeout client 30s` in front of clients whose heartbeat is the usual minute. A heartbeat goes out every half of that, so a consumer of a
-  quiet queue is silent just as long as the proxy allows and is cut again and again, although nothing is broken; both sides see an abrupt end. A
-  heartbeat of 20 s keeps the other consumer connected all the time (CLI-18).
+  HAProxy has `timeout client 30s`, and its clients have the usual heartbeat of a minute. A client sends a heartbeat
+  every half minute, so the consumer of a quiet queue is silent just as long as the proxy allows. The proxy cuts this
+  consumer again and again, although nothing is broken, and both sides see an abrupt end. A heartbeat of 20 s keeps the
+  other consumer connected all the time (CLI-18).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 queues:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: libraries-node-dies
 description: >-
-  The node that everybody is connected to dies, and each client knows the other nodes. Publishers: amqplib's is back after a second. The Java client waits five
-  before its first attempt (CLI-4), then tries all addresses; publishes in between fail. Spring's template connects when there is something to publish, goes
-  down its list at once, and misses next to nothing (CLI-12). Consumers: a second, five, and five for the container (CLI-11), which had 250 messages in
-  its hands that come again.
+  The node that all clients are connected to dies, and each client knows the other nodes. The amqplib publisher is back
+  after a second. The Java publisher waits five seconds before its first attempt (CLI-4) and then tries all addresses.
+  Its publishes fail in between. Spring's template connects when it has something to publish, tries its whole list at
+  once, and misses almost nothing (CLI-12). The amqplib consumer is back after a second, and the Java consumer and
+  Spring's container after five (CLI-11). The container held 250 messages, which come again.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: rpc-late-reply
 description: >-
-  The only server stands still for ten seconds, and its callers wait for five. Calls that time out are still in the queue and are carried out all the
-  same: their replies come when nobody waits for them any more. The caller that loses its connection meanwhile gets nothing, not even late: its
-  exclusive reply queue is gone, and the server's reply to it finds no queue and vanishes without a word (BRK-10).
+  The only server stands still for ten seconds, and its callers wait for five. Calls that time out are still in the
+  queue, and the server carries them out all the same. Their replies come when no caller waits for them any more. One
+  caller loses its connection meanwhile, and does not even get a late reply. Its exclusive reply queue is gone, so the
+  broker silently drops the server's reply (BRK-10).
 
 nodes: [rabbit1, rabbit2]
 queues:

@@ -2,8 +2,11 @@
 # Reported by a user: https://github.com/rackerlabs/genestack/pull/695
 name: service-goes-deaf
 description: >-
-  A service gets its answers from a queue that goes when nobody has consumed from it for a minute (`x-expires`). The node of that queue restarts, for 15 seconds. The service is connected to another node and loses nothing but its consumer, which it does not notice (C4-11). A minute later the queue is deleted (BRK-17), and every
-  answer comes back as undeliverable, for as long as the service runs: healthy to look at, and deaf (rackerlabs/genestack pull request 695). One that subscribes again after a cancel hears on.
+  A service gets its answers from a queue that expires after a minute without a consumer (`x-expires`). The node of that
+  queue restarts, for 15 seconds. The service is connected to another node. It loses only its consumer, and does not
+  notice (C4-11). A minute later the queue is deleted (BRK-17). From then on every answer comes back as undeliverable,
+  as long as the service runs. The service looks healthy but is deaf (rackerlabs/genestack pull request 695). A service
+  that subscribes again after a cancel keeps getting its answers.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

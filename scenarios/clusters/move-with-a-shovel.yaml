@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: move-with-a-shovel
 description: >-
-  Blue-green: the consumer moves to the new cluster first, and a shovel brings it what waits in the old one. The publisher moves last. Nothing stays behind.
+  Blue-green: the consumer moves to the new cluster first, and a shovel brings the messages that wait in the old
+  cluster. The publisher moves last. Nothing stays behind.
 
 nodes:
   blue1: { cluster: blue }

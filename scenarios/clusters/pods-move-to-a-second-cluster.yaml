@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: pods-move-to-a-second-cluster
 description: >-
-  The data centre of all pods is cut off for an hour, and the clients go on in another one. When the pods are back, a shovel brings what still waited there. The consumer gets again what it had not acknowledged.
+  The data centre of all pods is cut off for an hour, and the clients continue in another data centre. When the pods are
+  back, a shovel brings the messages that still waited there. The consumer gets its unacked messages again.
 
 rabbitmq: "4.2"
 nodes:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: auto-ack-loss
 description: >-
-  A consumer with automatic acknowledgement, connected through a node that loses its power. Until the tick has told the leader, it goes on handing
-  messages to a channel that is no more, and a message handed over is a message done (BRK-33): all 100 were confirmed to their publisher and
-  nobody has seen them (HAZ-20). Change `ack: auto` to `ack: manual` and they come to the second consumer.
+  A consumer with automatic acks is connected to a node that loses its power. Until the tick finds the node dead, the
+  leader keeps handing messages to the dead channel, and each of them counts as done (BRK-33). All 100 messages were
+  confirmed to their publisher, and no consumer has seen them (HAZ-20). Change `ack: auto` to `ack: manual`, and the
+  second consumer gets them.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s

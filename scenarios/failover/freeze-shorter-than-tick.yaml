@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: freeze-shorter-than-tick
 description: >-
-  The leader's VM stands still for 3 seconds under a net_ticktime of 8. Nobody takes it for dead, its kernel keeps the connections, and what was
-  sent to it waits (NET-7, NET-9): nothing is lost or repeated, and the confirms are late by the length of the freeze.
+  The leader's VM stands still for 3 seconds under a net_ticktime of 8. No node takes it for dead. Its kernel keeps the
+  connections, and the data for it waits (NET-7, NET-9). Nothing is lost or repeated, and the confirms are late by the
+  length of the freeze.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 8s

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: freeze
 description: >-
-  The leader's VM stands still for 16 seconds (SIGSTOP, a migration of the virtual machine) and wakes up after its peers have taken it for dead
-  and promoted a mirror. It does not know that time has passed: it serves its old copy again, so all 300 messages are handled twice, and under
-  `ignore` the cluster stays in two (HAZ-64, NET-9, NET-21).
+  The leader's VM stands still for 16 seconds, as after SIGSTOP or in a migration of the virtual machine. Meanwhile its
+  peers take it for dead and promote a mirror. The old leader wakes up, does not know that time has passed, and serves
+  its old copy again. So all 300 messages are handled twice, and under `ignore` the cluster stays split (HAZ-64, NET-9,
+  NET-21).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s
@@ -38,14 +39,14 @@ expect:
     - { time: 20s, nodes: { rabbit1: frozen, rabbit2: running, rabbit3: running } }
     - time: end
       nodes: { rabbit1: running, rabbit2: running, rabbit3: running }
-      # The others had made their peace with its absence before it knew: only rabbit1 reports a partition.
+      # The other nodes had given rabbit1 up before it woke, so only rabbit1 reports a partition.
       partitions: { rabbit1: [rabbit2, rabbit3], rabbit2: [], rabbit3: [] }
       running: { rabbit1: [rabbit1], rabbit2: [rabbit2, rabbit3], rabbit3: [rabbit2, rabbit3] }
     - { time: end, seen_by: rabbit1, queues: { ha.q: { master: rabbit1 } } }
     - { time: end, seen_by: rabbit2, queues: { ha.q: { master: [rabbit2, rabbit3] } } }
   timeline:
     - { event: nodedown, peer: rabbit1, count: 2, after: 12.8s, before: 14.4s }
-    # It wakes to closed sockets, and sees everybody go down at once.
+    # rabbit1 wakes up with closed sockets, and sees all peers go down at once.
     - { event: nodedown, node: rabbit1, count: 2, after: 24s, before: 25s }
     - { event: queue_promoted, node: [rabbit2, rabbit3], synchronised: true, count: 1, before: 14.9s }
     - { event: node_paused, never: true }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: full-stop-right-order
 description: >-
-  All nodes are stopped one after another, and started again in the reverse order: the last to stop comes first. It has seen the others go, so it may
-  load its tables from its own disk without asking anybody (CLU-12, CLU-14), and it leads the queue with everything in it (MIR-49). Nobody
-  waits, nothing is lost.
+  All nodes are stopped one after another, and started again in the reverse order. The node that stopped last has seen
+  the others go, so it may load its tables from its own disk (CLU-12, CLU-14). It leads the queue, with all messages
+  (MIR-49). No node waits, and nothing is lost.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: full-stop-wrong-order
 description: >-
-  The same stop, but the node that went first is started first. It knows that others outlived it, so it may not load its own tables: it waits, with its port
-  closed, for a node that was there to the end (CLU-12, CLU-13, HAZ-54). The second waits as well. When the last one to stop is up, all three
-  go on within seconds, with every message. Had it been lost for good, the wait would end after 300 s with a failure.
+  All nodes are stopped one after another, and the node that stopped first is started first. It knows that other nodes
+  outlived it, so it may not load its own tables. It waits, with its port closed, for the node that stopped last
+  (CLU-12, CLU-13, HAZ-54). The second node waits too. When the last node is up, all three work within seconds, with
+  every message. If the last node were lost for good, the wait would fail after 300 s.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:
@@ -13,7 +14,7 @@ queues:
 
 workloads:
   - { name: load, publish: { routing_key: ha.q, via: rabbit1, rate: 200/s, messages: 600, start: 500ms, confirms: true } }
-  # Knocks at rabbit1 from before it is started until it opens.
+  # This client tries to connect to rabbit1 from before its start until its port opens.
   - { name: impatient, publish: { routing_key: ha.q, via: rabbit1, rate: 20/s, messages: 20, start: 18s, confirms: true } }
 
 chaos:

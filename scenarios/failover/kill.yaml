@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: kill
 description: >-
-  The node of the queue's leader is killed. Its sockets close at once, so nobody has to wait for a tick: a mirror is promoted within half a
-  second and the consumer, connected elsewhere, is moved over without noticing (MIR-15, MIR-43, MIR-52). What it held unacknowledged comes a second
-  time, and everything that was waiting is flagged redelivered although nobody had seen it (MIR-33, MIR-34, HAZ-31).
+  The node of the queue's leader is killed. Its sockets close at once, so no node has to wait for a tick. A mirror is
+  promoted within half a second, and the consumer on another node is moved over without noticing (MIR-15, MIR-43,
+  MIR-52). The consumer gets its unacked messages a second time. All waiting messages are flagged as redelivered,
+  although no consumer had seen them (MIR-33, MIR-34, HAZ-31).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 60s # plays no part here
@@ -14,7 +15,7 @@ queues:
 
 workloads:
   - { name: load, publish: { routing_key: ha.q, via: rabbit2, rate: 100/s, messages: 100, start: 1s, confirms: true } }
-  # One message in 100 ms: when the node dies, 50 are done, 10 are in the consumer's hands and 40 wait.
+  # A message takes 100 ms. When the node dies, 50 are done, 10 are with the consumer and 40 wait.
   - { name: slow, consume: { queue: ha.q, via: rabbit3, prefetch: 10, processing_time: 100ms, start: 3s } }
 
 chaos:
@@ -28,7 +29,7 @@ expect:
     confirmed_lost: 0
     delivered: 110
     delivered_unique: 100
-    duplicated: 10 # the prefetch: what was in the consumer's hands
+    duplicated: 10 # the prefetch: the messages that the consumer held
     redelivered: 50 # those 10, and the 40 that nobody had seen
     drained: 0
   at:

@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: maintenance-runbook
 description: >-
-  The maintenance of one node of three, line by line as an operator runs it, under load and behind HAProxy: check that the node can be spared, drain it, stop
-  it, start it, check its health, bring the leaders back. Draining closes the clients' connections and the port, and they come to the other nodes; but the
-  leaders of mirrored queues stay until the node stops (BRK-56), and nothing brings them back but `rebalance`, which here finds synchronised mirrors (MIR-51).
+  An operator takes one of three nodes through maintenance, command by command, under load and behind HAProxy. The
+  steps: check that the node can be spared, drain it, stop it, start it, check its health, bring the leaders back.
+  Draining closes the port and the client connections, and the clients move to the other nodes. But the leaders of
+  mirrored queues stay until the node stops (BRK-56). Only `rebalance` brings them back, and here it finds synchronised
+  mirrors (MIR-51).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 15s

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: power-off
 description: >-
-  The leader's node loses its power. No socket is closed, so its peers learn of it from a missing tick, 1 to 1.25 net_ticktime later (NET-3,
-  NET-9); until then nothing is confirmed and nobody gets a message (HAZ-45). Then a mirror takes over, and the acknowledgements that
-  went to the dead node meanwhile are forgotten: messages come again that the consumer had finished (MIR-41).
+  The leader's node loses its power. No socket closes, so the peers learn of the loss from a missing tick, 1 to 1.25
+  net_ticktime later (NET-3, NET-9). Until then the queue confirms and delivers nothing (HAZ-45). Then a mirror takes
+  over. The acks that went to the dead node are forgotten, so the consumer gets finished messages again (MIR-41).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s
@@ -15,7 +15,7 @@ queues:
 workloads:
   - { name: load, publish: { routing_key: ha.q, via: rabbit2, rate: 100/s, messages: 100, start: 1s, confirms: true } }
   - { name: slow, consume: { queue: ha.q, via: rabbit3, prefetch: 10, processing_time: 100ms, start: 3s } }
-  # Written while nobody answers; both mirrors keep the copies that came straight from the channel.
+  # These messages are published during the silence. Both mirrors keep the direct copies from the channel.
   - { name: patient, publish: { routing_key: ha.q, via: rabbit2, rate: 10/s, messages: 20, start: 9s, confirms: true } }
 
 chaos:
@@ -37,7 +37,7 @@ expect:
     patient: { published: 20, confirmed: 20 }
   at:
     - { time: 12s, nodes: { rabbit1: down } }
-    # The survivors still take it for a running member.
+    # The other nodes still take the dead node for a running member.
     - { time: 12s, running: { rabbit2: [rabbit1, rabbit2, rabbit3], rabbit3: [rabbit1, rabbit2, rabbit3] } }
     - time: end
       running: { rabbit2: [rabbit2, rabbit3], rabbit3: [rabbit2, rabbit3] }

@@ -1,8 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: queue-gets-a-new-member
 description: >-
-  A machine is lost for good, forgotten, and replaced by a new node. The queue is left with two members, and nobody thinks of `rabbitmq-queues grow`. Here it takes the new node in by itself, ten seconds after that has joined (Q4-3), so that the next loss stops nobody. RabbitMQ has this switched off:
-  with `--set config.quorum_queue.continuous_membership_reconciliation.enabled=false` the queue stands still from the second loss on.
+  A machine is lost for good, forgotten, and replaced by a new node. The queue is left with two members, and nobody
+  thinks of `rabbitmq-queues grow`. Here the queue adds a member by itself, ten seconds after the new node has joined
+  (Q4-3), so it survives the next loss. This feature is off by default. With `--set
+  config.quorum_queue.continuous_membership_reconciliation.enabled=false` the queue stands still from the second loss
+  on.
 
 rabbitmq: "4.3"
 nodes: { rabbit1: {}, rabbit2: {}, rabbit3: {}, rabbit4: { clustered: false } }

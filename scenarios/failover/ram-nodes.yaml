@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: ram-nodes
 description: >-
-  Two of three nodes are RAM nodes: they have the cluster's metadata in memory only and take it from another node when they boot (CLU-5). The disc node
-  stops first, and a queue is declared while it is away. Then everything stops. A RAM node that is started alone gives up at once: nobody can give
-  it the tables. The disc node waits for nobody, because no other node has them on disc, and so the cluster comes back as that node knew it: the queue that was
-  declared later is gone, and with it ten messages that were confirmed (HAZ-11). Messages are on disc on RAM nodes, too: those of the other queue are all there.
+  Two of three nodes are RAM nodes, which keep the metadata in memory only and fetch it from another node at boot
+  (CLU-5). The disc node stops first, and a queue is declared while it is away. Then all nodes stop. A RAM node that is
+  started alone gives up at once, because no node can give it the tables. The disc node does not wait, because no other
+  node has the tables on disc. So the cluster comes back as the disc node knew it. The later queue is gone, with ten
+  confirmed messages (HAZ-11). RAM nodes keep messages on disc too, so the other queue has all its messages.
 
 nodes: { rabbit1: { type: disc }, rabbit2: { type: ram }, rabbit3: { type: ram } }
 queues:

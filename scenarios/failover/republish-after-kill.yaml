@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: republish-after-kill
 description: >-
-  The publisher is connected to the leader's node when that is killed. It moves to the next node and publishes again whatever it had no answer for:
-  no message is lost, and some of those that had reached a mirror are there twice (HAZ-32). How many depends on what was on its way at that
-  instant, so look at the range over several seeds. The consumer drops what it has handled before.
+  The publisher is connected to the leader's node when that node is killed. The publisher moves to the next node and
+  sends all unanswered messages again. No message is lost, but some that had reached a mirror are there twice (HAZ-32).
+  Their number depends on the messages in flight at that instant, so look at the range over several seeds. The consumer
+  drops the messages that it has handled before.
 
 seeds: 10
 nodes: [rabbit1, rabbit2, rabbit3]
@@ -25,7 +26,7 @@ settle: 15s
 expect:
   messages:
     published: 3000
-    publishes: { min: 3000, max: 3100 } # at most what was in flight is written again
+    publishes: { min: 3000, max: 3100 } # at most the messages in flight are written again
     confirmed: 3000
     confirmed_lost: 0
     unconfirmed_lost: 0

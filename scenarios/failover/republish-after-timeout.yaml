@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: republish-after-timeout
 description: >-
-  A publisher waits one second for a confirm and then publishes again. One mirror is frozen for 4 seconds, too short for anybody to notice: the leader
-  has every message and hands it out, but the confirm waits for the mirror (MIR-30, HAZ-45). So each message is written several times, and the
-  copies look like new ones: none carries the redelivered flag (HAZ-32, CLI-19). Only a consumer that remembers ids can tell.
+  A publisher waits one second for a confirm and then publishes again. One mirror is frozen for 4 seconds, too short for
+  any node to notice. The leader has every message and delivers it, but the confirm waits for the mirror (MIR-30,
+  HAZ-45). So each message is written several times, and no copy carries the redelivered flag (HAZ-32, CLI-19). Only a
+  consumer that remembers ids can tell the copies from new messages.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 16s

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: rolling-restart
 description: >-
-  All three nodes are restarted one after another, as for an upgrade, with automatic synchronisation and clients that move on when they are thrown out.
-  Each time the leader stops, the mirror that has been up longest takes over (MIR-16), so the node that was restarted first leads in the end.
-  Nothing is lost; what was on its way to a consumer at each stop may come twice (HAZ-31).
+  All three nodes are restarted one after another, as for an upgrade. Synchronisation is automatic, and disconnected
+  clients move to the next node. Each time the leader stops, the oldest mirror takes over (MIR-16), so the node that was
+  restarted first leads in the end. Nothing is lost. Messages on their way to a consumer at each stop may come twice
+  (HAZ-31).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

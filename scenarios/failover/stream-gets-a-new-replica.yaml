@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stream-gets-a-new-replica
 description: >-
-  A machine is lost for good, forgotten, and replaced by a new node. The stream is left with two replicas, and takes no third one by itself: `rabbitmq-streams add_replica` gives it one on the new node (S4-16), so that the next loss stops nobody. Without that step nothing is confirmed any more from the second loss on.
+  A machine is lost for good, forgotten, and replaced by a new node. The stream is left with two replicas, and does not
+  add a third by itself. `rabbitmq-streams add_replica` adds a replica on the new node (S4-16), so the stream survives
+  the next loss. Without that step the stream confirms nothing from the second loss on.
 
 rabbitmq: "4.3"
 nodes: { rabbit1: {}, rabbit2: {}, rabbit3: {}, rabbit4: { clustered: false } }

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: unacked-redelivery
 description: >-
-  A consumer holds 100 messages and acknowledges none. When the leader's node dies they come to it a second time, and when its own connection ends they
-  go to somebody else, a third delivery (MIR-33, BRK-36, HAZ-31). A mirrored queue keeps no count of deliveries, so nothing ever stops
-  such a message; only the flag says that it is not new.
+  A consumer holds 100 messages and acknowledges none. When the leader's node dies, the consumer gets them a second
+  time. When its own connection ends, another consumer gets them as a third delivery (MIR-33, BRK-36, HAZ-31). A
+  mirrored queue does not count deliveries, so nothing ever stops such a message. Only the redelivered flag says that
+  the message is not new.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

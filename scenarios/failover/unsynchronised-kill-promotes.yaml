@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: unsynchronised-kill-promotes
 description: >-
-  Two mirrors that came back after 500 messages had been published hold none of them, and with `ha-sync-mode: manual` nobody copies them over. The
-  leader's node is killed, and `ha-promote-on-failure` defaults to `always`: a mirror takes over with what it has, and all 500 confirmed
+  Two mirrors restart after 500 messages were published, and stay empty under `ha-sync-mode: manual`. Then the leader's
+  node is killed. `ha-promote-on-failure` defaults to `always`, so an empty mirror takes over, and all 500 confirmed
   messages are gone (MIR-18, HAZ-3). The old leader's return does not help, since it throws its copy away (MIR-23).
 
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: unsynchronised-kill-when-synced
 description: >-
-  The same kill with `ha-promote-on-failure: when-synced`. No mirror is synchronised, so none takes over: they empty themselves and stop, and the queue
-  waits for its old leader (MIR-17, MIR-20). Publishes are refused meanwhile, with a nack each; nothing that was confirmed is lost. This is the
-  knob that trades availability for the messages (HAZ-48).
+  The leader's node is killed under `ha-promote-on-failure: when-synced`, while no mirror is synchronised. No mirror
+  takes over. The mirrors empty themselves and stop, and the queue waits for its old leader (MIR-17, MIR-20). Each
+  publish is nacked meanwhile, and no confirmed message is lost. This setting trades availability for the messages
+  (HAZ-48).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: unsynchronised-stop-when-synced
 description: >-
-  The leader's node is stopped in good order while no mirror is synchronised. `ha-promote-on-shutdown` defaults to `when-synced`: the leader stops
-  all mirrors and the queue goes down with it, rather than hand over to an empty copy (MIR-21). Publishes are refused until the node
-  is back, and nothing that was confirmed is lost (HAZ-48).
+  The leader's node is stopped cleanly while no mirror is synchronised. `ha-promote-on-shutdown` defaults to
+  `when-synced`, so the leader does not hand over to an empty mirror. It stops all mirrors, and the queue goes down
+  (MIR-21). Publishes are refused until the node is back, and no confirmed message is lost (HAZ-48).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: wedged-behind-a-delegate
 description: >-
-  Two mirrored queues with leaders on different nodes and mirrors on the same third one, and a channel that publishes in turn to both and to one of them. The leaders get their copies straight, in order; on
-  rabbit3 the copies for both mirrors come by way of a delegate, and some are overtaken by the next one (NET-13). That mirror then waits for ever for what has passed (MIR-38): it confirms nothing more of the
-  channel, and when the leader's node dies it enqueues all of it again, 1000 messages that were long acknowledged (HAZ-42, HAZ-37).
+  Two mirrored queues have their leaders on different nodes and their mirrors on rabbit3. A channel publishes in turn to
+  both queues and to only one. The leaders get their copies directly and in order. On rabbit3 a publish for both mirrors
+  goes through a delegate, and the next publish sometimes overtakes it (NET-13). The mirror then waits for ever for a
+  copy that has already passed (MIR-38), and confirms nothing more for the channel. When the leader's node dies, the
+  mirror enqueues 1000 messages again that were acknowledged long ago (HAZ-42, HAZ-37).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 exchanges:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-02-transient-content-ends-with-its-node
 description: >-
-  HAZ-2. The node of an unmirrored durable queue is stopped in good order and started again. What was published as transient is gone although it had been
-  confirmed (BRK-21); what was persistent is read back from disk. No mirror is there that could help either.
+  HAZ-2. The node of an unmirrored durable queue is stopped cleanly and started again. Transient messages are gone
+  although they were confirmed (BRK-21). Persistent messages are read back from disk. The queue has no mirror that could
+  help.
 
 nodes: [rabbit1, rabbit2]
 queues:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-03-unsynchronised-mirror-is-promoted
 description: >-
-  HAZ-3. A mirror came back empty after the messages were published. The leader's node dies and, as `ha-promote-on-failure: always` is the default, that
-  mirror takes over (MIR-18). Two knobs prevent it: automatic synchronisation, so that the mirror is not empty; and `when-synced`, so that it may not lead, at the price of
-  waiting for the old leader (HAZ-48).
+  HAZ-3. The leader's node dies after a mirror has restarted empty. The empty mirror takes over, because
+  `ha-promote-on-failure: always` is the default (MIR-18). Two settings prevent the loss. Automatic synchronisation
+  fills the mirror. `when-synced` forbids the empty mirror to lead, at the price of waiting for the old leader (HAZ-48).
 
 nodes: [rabbit1, rabbit2]
 policies:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-04-when-synced-looks-at-the-wrong-mirror
 description: >-
-  HAZ-4. `when-synced` asks whether any mirror is listed as synchronised, not whether the one that takes over is (MIR-17). rabbit2's mirror came back empty, rabbit3's has
-  everything and dies together with the leader. The empty one is promoted, in spite of the knob. Only mirrors that are all synchronised help, which automatic
-  synchronisation sees to.
+  HAZ-4. `when-synced` only asks whether any mirror is listed as synchronised, not whether the next leader is (MIR-17).
+  rabbit2's mirror came back empty. rabbit3's mirror has all messages, and dies together with the leader. The empty
+  mirror is promoted in spite of the setting. The only help is that all mirrors are synchronised, as with automatic
+  synchronisation.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

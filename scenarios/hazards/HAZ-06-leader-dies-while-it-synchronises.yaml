@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-06-leader-dies-while-it-synchronises
 description: >-
-  HAZ-6. A synchronisation begins with the mirrors emptying themselves (MIR-29). Over a slow link it takes seconds, and in the middle of it the leader's node dies:
-  what is promoted has next to nothing, and less than it had before. With `when-synced` such a mirror may not lead.
+  HAZ-6. The leader's node dies in the middle of a synchronisation, which takes seconds over a slow link. The mirrors
+  emptied themselves when it began (MIR-29). So the promoted mirror has almost no messages, fewer than before. With
+  `when-synced` such a mirror may not lead.
 
 nodes: [rabbit1, rabbit2]
 links:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-07-boot-erases-the-last-copy
 description: >-
-  HAZ-7. All nodes are down and the one that stopped last, which led the queue, is lost for good. Told offline to forget it, the other node would boot as leader of its
-  own copy (CLU-20). Booted by `force_boot` instead, it takes the dead node for the leader and erases what it has (MIR-49).
+  HAZ-7. All nodes are down, and the node that stopped last and led the queue is lost for good. If the other node is
+  told offline to forget the dead node, it boots as leader of its own copy (CLU-20). With `force_boot` instead, it takes
+  the dead node for the leader and erases its copy (MIR-49).
 
 nodes: [rabbit1, rabbit2]
 policies:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-08-losing-side-of-an-autoheal-is-wiped
 description: >-
-  HAZ-8. A partition isolates the node that leads the queue. Under `autoheal` it goes on taking and confirming messages; when the network is whole again the side
-  with fewer connections loses, is restarted, and comes back as an empty mirror (PAR-26). `pause_minority` stops both nodes of two before either can confirm anything by itself.
+  HAZ-8. A partition isolates the node that leads the queue. Under `autoheal` this node keeps accepting and confirming
+  messages. When the network heals, the side with fewer connections loses, restarts, and comes back as an empty mirror
+  (PAR-26). `pause_minority` stops both nodes of two before either can confirm anything alone.
 
-# Two nodes have one link: with three, a mesh that is healed by half may decide otherwise (PAR-25).
+# Two nodes have only one link. With three nodes, autoheal may decide otherwise while only some links are back (PAR-25).
 nodes: [rabbit1, rabbit2]
 net_ticktime: 4s
 cluster_partition_handling: autoheal
@@ -16,7 +17,7 @@ queues:
 workloads:
   # After the cut was noticed, before it heals.
   - { name: apart, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 100, start: 10s, stop: 13s, confirms: true } }
-  # Idle, but connections count: the side that has more of them wins.
+  # These consumers are idle, but the side with more connections wins.
   - { name: idle-2, count: 2, consume: { queue: ha.q, via: rabbit2, ack: never } }
 
 chaos:

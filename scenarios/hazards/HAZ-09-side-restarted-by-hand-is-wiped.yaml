@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-09-side-restarted-by-hand-is-wiped
 description: >-
-  HAZ-9. Under `ignore` a healed network leaves two leaders, each with messages of its own, until an administrator restarts one side. Whatever that side had confirmed by
-  itself goes with the restart (CLU-11). The knob here is which side he restarts; and `pause_minority` has no second side.
+  HAZ-9. Under `ignore` a healed network leaves two leaders, each with its own messages, until an administrator restarts
+  one side. The restart loses all messages that this side confirmed alone (CLU-11). The choice of the side decides which
+  messages are lost. Under `pause_minority` there is no second side.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 4s

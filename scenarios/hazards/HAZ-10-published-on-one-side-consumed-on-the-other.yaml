@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-10-published-on-one-side-consumed-on-the-other
 description: >-
-  HAZ-10. A partition under `ignore`: all publishers are on one side, all consumers on the other. The publishers' side has a leader of its own, takes and confirms everything
-  (MIR-48), and nobody reads there; after the heal nobody else can reach that leader either. Under `pause_minority` the publisher's node closes its doors instead.
+  HAZ-10. A partition under `ignore` puts all publishers on one side and all consumers on the other. The publishers'
+  side has its own leader, which accepts and confirms all messages (MIR-48). No consumer reads there, and after the heal
+  the other side still cannot reach that leader. Under `pause_minority` the publishers' node closes its port instead.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 4s

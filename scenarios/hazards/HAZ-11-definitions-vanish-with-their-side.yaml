@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-11-definitions-vanish-with-their-side
 description: >-
-  HAZ-11. A queue is declared on the side of a partition that loses. What it takes in is confirmed, and goes with the queue when that side adopts the other's metadata
-  (CLU-11, PAR-26). Under `pause_minority` nobody can declare anything on a side that will not count: the client is sent away.
+  HAZ-11. A client declares a queue on the side of a partition that will lose. The queue confirms messages. Queue and
+  messages are lost when that side adopts the other side's metadata (CLU-11, PAR-26). Under `pause_minority` the
+  minority disconnects the client, so it cannot declare anything there.
 
 nodes: [rabbit1, rabbit2]
 net_ticktime: 4s

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-12-backlog-processed-on-both-sides
 description: >-
-  HAZ-12. A partition leaves a leader on each side, and both have the backlog from before it. Each side's consumer works it off and acks it (MIR-48): every
-  message is processed twice, and neither ack is known to the other side. Under `pause_minority` only one side serves.
+  HAZ-12. A partition leaves a leader on each side, and both leaders have the earlier backlog. The consumer on each side
+  processes and acks the backlog (MIR-48). Every message is processed twice, and neither side knows the acks of the
+  other. Under `pause_minority` only one side serves.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 4s

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-14-what-a-minority-did-unnoticed-is-undone
 description: >-
-  HAZ-14. Between a cut and its detection the leader in the minority goes on taking messages. It confirms none of them, since its mirrors do not answer, and throws them away after its
-  pause (PAR-10). The window is net_ticktime. A publisher that keeps what was not confirmed and publishes it again loses nothing.
+  HAZ-14. Between a cut and its detection, the leader in the minority keeps accepting messages. It confirms none, since
+  its mirrors do not answer, and deletes them after its pause (PAR-10). This window lasts net_ticktime. A publisher that
+  sends unconfirmed messages again loses nothing.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 4s

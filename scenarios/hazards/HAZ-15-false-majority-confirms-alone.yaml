@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-15-false-majority-confirms-alone
 description: >-
-  HAZ-15. `pause_minority`, and the leader's only mirror is on rabbit2. The link to rabbit2 breaks first, the one to rabbit3 some seconds later. In between rabbit1 sees a majority that has no replica,
-  confirms by itself, and then pauses (PAR-12). The mirror that was promoted meanwhile has none of it. With a mirror on every node the confirms wait for the third.
+  HAZ-15. Under `pause_minority`, rabbit1 loses the link to its only mirror on rabbit2, and some seconds later the link
+  to rabbit3. In between, rabbit1 still sees a majority and confirms messages alone. Then it pauses (PAR-12). The mirror
+  that was promoted meanwhile has none of these messages. With a mirror on every node, the confirms wait for the third
+  node.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 4s

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-16-forced-boot-turns-back-the-clock
 description: >-
-  HAZ-16. rabbit2 stops first and rabbit1 takes a hundred more messages before it stops too. Forced to boot, rabbit2 believes what it knew when it stopped and leads the
-  queue again, and when rabbit1 joins it has to adopt that and gives up what it had (CLU-14). If rabbit1, which stopped last, is
-  started first, nothing is lost.
+  HAZ-16. rabbit2 stops first, and rabbit1 accepts a hundred more messages before it stops too. Forced to boot, rabbit2
+  trusts its old state and leads the queue again. When rabbit1 joins, it has to adopt that state and deletes its own
+  messages (CLU-14). Nothing is lost if rabbit1, which stopped last, starts first.
 
 nodes: [rabbit1, rabbit2]
 policies:

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-17-joining-or-resetting-deletes
 description: >-
-  HAZ-17. `reset` takes a node out of its cluster and deletes everything that it had, the only replica of a durable queue with it (CLU-6). A queue with a mirror elsewhere had moved there when the node was stopped.
+  HAZ-17. `reset` takes a node out of its cluster and deletes all its data, including the only replica of a durable
+  queue (CLU-6). A queue with a mirror on another node has already moved there when the node stopped.
 
 nodes: [rabbit1, rabbit2]
 policies:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-18-forgetting-a-node-forgets-its-queues
 description: >-
-  HAZ-18. A node is down, and the cluster is told to forget it. The durable queue that lived there alone is deleted, and with it the confirmed messages that would have come back with the node
-  (CLU-19). A queue with a mirror elsewhere had moved there long before.
+  HAZ-18. A node is down, and the cluster is told to forget it. The cluster deletes the durable queue that lived only on
+  that node. Its confirmed messages would have come back with the node (CLU-19). A queue with a mirror on another node
+  has moved there long before.
 
 nodes: [rabbit1, rabbit2]
 policies:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-19-leader-moves-to-an-unsynchronised-mirror
 description: >-
-  HAZ-19. All leaders are on rabbit1 after a restart of rabbit2, whose mirrors came back empty. An operator spreads them with `rabbitmq-queues rebalance`, and the queue that moves leaves its backlog behind (MIR-51). Synchronised before, it
-  takes it along.
+  HAZ-19. All leaders are on rabbit1 after a restart of rabbit2, whose mirrors came back empty. An operator spreads the
+  leaders with `rabbitmq-queues rebalance`, and the queue that moves loses its backlog (MIR-51). A queue that was
+  synchronised first keeps its backlog.
 
 nodes: [rabbit1, rabbit2]
 policies:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-20-automatic-acks-lose-what-is-on-the-way
 description: >-
-  HAZ-20. With automatic acks a message is done as soon as it is sent to its consumer (BRK-33). The consumer's process dies, and everything that was on the way to it or waited inside it
-  is gone. With manual acks it goes back to the queue.
+  HAZ-20. With automatic acks a message is done as soon as the broker sends it to its consumer (BRK-33). The consumer's
+  process dies, and all messages on the way to the consumer or inside it are lost. With manual acks they return to the
+  queue.
 
 nodes: [rabbit1]
 links:

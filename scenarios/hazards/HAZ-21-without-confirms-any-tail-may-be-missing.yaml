@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-21-without-confirms-any-tail-may-be-missing
 description: >-
-  HAZ-21. The node that a publisher is connected to dies. What was on the way to it is gone, and a publisher without confirms does not know what that was (BRK-37). One with confirms publishes
-  again what it had no answer for.
+  HAZ-21. The node that a publisher is connected to dies. The messages on their way to the node are lost, and a
+  publisher without confirms does not know which they were (BRK-37). A publisher with confirms sends the unanswered
+  messages again.
 
 nodes: [rabbit1, rabbit2]
 links:

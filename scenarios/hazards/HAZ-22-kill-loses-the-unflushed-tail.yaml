@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-22-kill-loses-the-unflushed-tail
 description: >-
-  HAZ-22. A persistent message is written to disk at the next flush, which waits for an idle moment unless somebody waits for a confirm (BRK-23). The node is killed and boots again: what came
-  after the last flush is gone. With confirms, a publisher knows what is on disk and publishes the rest again.
+  HAZ-22. A persistent message is written to disk at the next flush. Without confirms, the flush waits for an idle
+  moment (BRK-23). The node is killed and boots again, and the messages after the last flush are gone. With confirms, a
+  publisher knows which messages are on disk and publishes the rest again.
 
 nodes: [rabbit1]
 queues:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-23-abrupt-close-drops-received-publishes
 description: >-
-  HAZ-23. A client writes a burst and its process ends without closing the connection. The broker has read a part of it and not routed it yet, and the end of the connection overtakes that
-  (BRK-37, OVR-2). Whoever waits for the confirms before he ends loses nothing: here, by ending two seconds later.
+  HAZ-23. A client writes a burst of messages, and its process ends without closing the connection. The broker has read
+  some of them and not yet routed them, and the end of the connection overtakes them (BRK-37, OVR-2). A client that
+  waits for its confirms loses nothing. Here it does so by ending two seconds later.
 
 nodes: [rabbit1]
 queues:

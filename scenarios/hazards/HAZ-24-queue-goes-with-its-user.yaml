@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-24-queue-goes-with-its-user
 description: >-
-  HAZ-24. A consumer declares its queue as auto-delete and loses its connection for a moment. The queue is deleted with everything in it (BRK-17), and what is published until the consumer is back is
-  confirmed and routed nowhere (HAZ-1). A queue that does not go with its last consumer keeps all of it.
+  HAZ-24. A consumer declares its queue as auto-delete and loses its connection for a moment. The broker deletes the
+  queue with all its messages (BRK-17). Until the consumer is back, publishes are confirmed and routed nowhere (HAZ-1).
+  A queue without auto-delete keeps all these messages.
 
 nodes: [rabbit1]
 

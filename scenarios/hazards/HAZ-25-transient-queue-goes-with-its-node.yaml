@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-25-transient-queue-goes-with-its-node
 description: >-
-  HAZ-25. A transient queue's node is only cut off, not dead. As soon as the others have declared it down they delete the queue's record (BRK-15), and after the heal its messages can be reached by
-  nobody on that side. A durable queue's record is kept.
+  HAZ-25. A transient queue's node is only cut off, not dead. The other nodes declare it down and delete the queue's
+  record (BRK-15). After the heal no client on their side can reach the messages. A durable queue keeps its record.
 
 nodes: [rabbit1, rabbit2]
 net_ticktime: 4s

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-26-limits-drop-messages
 description: >-
-  HAZ-26. A queue holds at most fifty messages and drops its oldest for each that comes after (BRK-41). All had been confirmed when they came, and nobody hears of those that went. With a dead-letter exchange they
-  wait in another queue.
+  HAZ-26. A queue holds at most fifty messages, and drops its oldest message for each further one (BRK-41). All messages
+  were confirmed, and nobody is told of the drops. With a dead-letter exchange the dropped messages wait in another
+  queue.
 
 nodes: [rabbit1]
 policies:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-28-delivery-limit-is-used-up
 description: >-
-  HAZ-28. A quorum queue with a delivery limit of three and a consumer that fails on every message: each is dropped after its fourth delivery, though it had been confirmed (QQ-24). With a dead-letter exchange it waits in
-  another queue.
+  HAZ-28. A quorum queue has a delivery limit of three, and its consumer fails on every message. The queue drops each
+  confirmed message after its fourth delivery (QQ-24). With a dead-letter exchange the message waits in another queue.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-33-kill-brings-acked-messages-back
 description: >-
-  HAZ-33. Acks reach the disk with the next flush, like everything else. The node of an unmirrored queue is killed, and the persistent messages that were acked a moment before come
-  back with it, flagged (BRK-25, BRK-26). A consumer that remembers ids is not misled.
+  HAZ-33. The node of an unmirrored queue is killed before the latest acks are flushed to disk. The persistent messages
+  that were acked a moment before come back with the node, flagged as redelivered (BRK-25, BRK-26). A consumer that
+  remembers ids is not misled.
 
 nodes: [rabbit1]
 queues:

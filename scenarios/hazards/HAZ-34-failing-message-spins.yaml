@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-34-failing-message-spins
 description: >-
-  HAZ-34. A consumer that cannot handle a message refuses it with requeue, as frameworks do on an exception. It comes back at once, ahead of all others, and again and again
-  (BRK-32). Refused without requeue it is delivered once.
+  HAZ-34. A consumer that cannot handle a message refuses it with requeue, as frameworks do on an exception. The message
+  comes back at once, ahead of all others, again and again (BRK-32). A message that is refused without requeue is
+  delivered once.
 
 nodes: [rabbit1]
 queues:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-36-link-breaks-between-store-and-ack
 description: >-
-  HAZ-36. A shovel with on-confirm carries orders over a WAN, and the WAN breaks. What the other cluster had stored, but whose confirms were still on their way, the source has never seen acknowledged: it gives
-  it to the shovel's next worker, which publishes it again (BRK-53). An idempotent consumer at the destination handles each once.
+  HAZ-36. A shovel with on-confirm carries orders over a WAN, and the WAN breaks. The other cluster has stored some
+  orders whose confirms were still on their way. The source never gets their acks, so the shovel's next worker publishes
+  them again (BRK-53). An idempotent consumer at the destination handles each order once.
 
 nodes:
   east1: { cluster: east }

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-37-wedged-mirror-repeats-a-channel
 description: >-
-  HAZ-37. A full `reject-publish` queue refuses publishes of a channel without confirms. The leader tells its mirror nothing of them, and the mirror, which has the channel's own copies, waits for them for ever: everything
-  that this channel sends afterwards queues up behind (MIR-38). The leader's node dies, and the mirror enqueues it all, refused and finished ones too. With confirms the leader tells its mirrors of each refusal.
+  HAZ-37. A full `reject-publish` queue refuses publishes from a channel without confirms. The leader does not tell its
+  mirror. The mirror has the channel's direct copies and waits for ever for the leader's copies, and all later publishes
+  of this channel wait behind them (MIR-38). Then the leader's node dies, and the mirror enqueues all these messages,
+  even refused and finished ones. With confirms the leader tells its mirrors of each refusal.
 
 nodes: [rabbit1, rabbit2]
 policies:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-38-slow-client-is-taken-for-dead
 description: >-
-  HAZ-38. A consumer stands still for some seconds, for a garbage collection say. It misses its heartbeats, the broker closes its connection (BRK-48), and others get what it had in its hands.
-  With a heartbeat that is long against such pauses nothing happens.
+  HAZ-38. A consumer stands still for some seconds, for a garbage collection say. It misses its heartbeats, the broker
+  closes its connection (BRK-48), and other consumers get its unacked messages. Nothing happens if the heartbeat is much
+  longer than such pauses.
 
 nodes: [rabbit1]
 queues:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-39-skipping-flagged-messages-loses-them
 description: >-
-  HAZ-39. The leader's node dies while messages wait that nobody has had yet. The mirror that takes over cannot know, and hands all of them out flagged as redelivered (MIR-34). An application that takes the flag for proof of a repeat
-  acknowledges them unhandled (CLI-20). One that remembers ids handles each once.
+  HAZ-39. The leader's node dies while the queue holds messages that were never delivered. The mirror that takes over
+  cannot know this, and flags all of them as redelivered (MIR-34). An application that takes the flag for proof of a
+  repeat acknowledges them without handling them (CLI-20). An application that remembers ids handles each message once.
 
 nodes: [rabbit1, rabbit2]
 policies:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-41-failover-regroups-channels
 description: >-
-  HAZ-41. The leader's node dies. What was on its way to a consumer there comes again from the mirror that takes over (MIR-33), behind later messages that another consumer has
-  had already. No knob of the broker prevents that.
+  HAZ-41. The leader's node dies while messages are on their way to a consumer on that node. The mirror that takes over
+  delivers them again (MIR-33), after later messages that another consumer already got. No setting of the broker
+  prevents that.
 
 nodes: [rabbit1, rabbit2]
 links:

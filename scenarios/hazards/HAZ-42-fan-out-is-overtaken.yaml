@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-42-fan-out-is-overtaken
 description: >-
-  HAZ-42. One channel publishes in turn to two queues of another node and to one of them. What goes to both is handed to a delegate there, which hands it on; what goes to one goes straight, and sometimes
-  comes first (NET-13). A channel that always publishes to the same queues keeps its order.
+  HAZ-42. One channel publishes in turn to two queues of another node and to only one of them. A publish to both queues
+  goes through a delegate on that node. A publish to one queue goes straight there, and sometimes arrives first
+  (NET-13). A channel that always publishes to the same queues keeps its order.
 
 nodes: [rabbit1, rabbit2]
 exchanges:

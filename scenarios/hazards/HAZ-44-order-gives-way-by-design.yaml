@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-44-order-gives-way-by-design
 description: >-
-  HAZ-44. Every other message takes the way through a queue in which it waits a second before it is dead-lettered to where the others are: a delay made of a time to live, as many a retry is (BRK-40). It arrives behind messages that were published
-  after it. Published straight, all stay in order.
+  HAZ-44. Every second message waits a second in another queue, and is then dead-lettered to the queue of the other
+  messages. Many retries make their delay from a time to live in this way (BRK-40). The delayed message arrives after
+  messages that were published later. Without the detour all messages stay in order.
 
 nodes: [rabbit1]
 queues:

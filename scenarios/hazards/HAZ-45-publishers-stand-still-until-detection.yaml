@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-45-publishers-stand-still-until-detection
 description: >-
-  HAZ-45. A mirror's node loses its power. No confirm comes, since each waits for that mirror (MIR-47), until the tick tells that the node is gone: net_ticktime plus a quarter at most (NET-3).
-  The lower it is, the shorter the silence.
+  HAZ-45. A mirror's node loses its power, and every confirm waits for that mirror (MIR-47). The wait ends when the tick
+  finds the node gone, after net_ticktime plus a quarter at most (NET-3). A lower net_ticktime shortens the silence.
 
 nodes: [rabbit1, rabbit2]
 net_ticktime: 20s

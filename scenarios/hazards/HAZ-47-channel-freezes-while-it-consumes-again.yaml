@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-47-channel-freezes-while-it-consumes-again
 description: >-
-  HAZ-47. The leader's node dies and no mirror may take over. A consumer's channel tries to consume again from a leader that does not come, and stands still until it gives up (MIR-45).
-  One that asked for `x-cancel-on-ha-failover` is told at once, and decides for itself.
+  HAZ-47. The leader's node dies, and no mirror may take over. A consumer's channel tries to subscribe again, finds no
+  leader, and stands still until it gives up (MIR-45). A consumer with `x-cancel-on-ha-failover` is told at once, and
+  decides for itself.
 
 nodes: [rabbit1, rabbit2]
 policies:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-48-queue-waits-for-its-old-leader
 description: >-
-  HAZ-48. The leader's node dies, the only mirror came back empty, and with `when-synced` it may not take over (MIR-20). The queue is down until its old leader is back, and publishes are refused meanwhile,
-  one nack each. With a synchronised mirror it goes on.
+  HAZ-48. The leader's node dies after the only mirror came back empty. With `when-synced` this mirror may not take over
+  (MIR-20). The queue is down until its old leader is back, and each publish is nacked meanwhile. With a synchronised
+  mirror the queue keeps working.
 
 nodes: [rabbit1, rabbit2]
 policies:

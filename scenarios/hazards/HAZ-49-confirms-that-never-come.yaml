@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-49-confirms-that-never-come
 description: >-
-  HAZ-49. Channels on rabbit3 send every message to the leader on rabbit1 and to the mirror on rabbit2. The link to rabbit2 is cut for a while, and the mirror has their messages from the leader alone. As it heals everything arrives at once, and
-  in that moment the leader's node dies: the mirror takes over with what it knows, and drops the channels' own copies, still waiting in its mailbox, as repeats, without a confirm (MIR-37). They are in the queue, and their publishers wait for
+  HAZ-49. Channels on rabbit3 send every message to the leader on rabbit1 and to the mirror on rabbit2. Their link to
+  rabbit2 is cut for a while, so the mirror gets the messages only from the leader. When the link heals, the channels'
+  own copies arrive all at once, and in that moment the leader's node dies. The mirror takes over, and drops the copies
+  in its mailbox as repeats, without a confirm (MIR-37). The messages are in the queue, but their publishers wait for
   ever, unless they have a timeout and publish again.
 
 nodes: [rabbit1, rabbit2, rabbit3]
@@ -17,7 +19,8 @@ workloads:
   - { name: till, count: 12, publish: { routing_key: ha.q, via: rabbit3, rate: 100/s, messages: 400, start: 3s, confirms: true, republish_unconfirmed: true, confirm_timeout: never } }
 
 chaos:
-  # TCP repeats what was held up 3 s after the cut, just as the link is healed; the kill comes 0.1 s earlier, for that is how long a promotion takes.
+  # TCP sends the held data again 3 s after the cut, just as the link is healed. The kill comes 0.1 s earlier, because a
+  # promotion takes that long.
   - { at: 4s, cut: [rabbit2, rabbit3], for: 3s }
   - { at: 6900ms, kill: rabbit1 }
 settle: 12s

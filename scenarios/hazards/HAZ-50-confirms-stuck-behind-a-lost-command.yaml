@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-50-confirms-stuck-behind-a-lost-command
 description: >-
-  HAZ-50. The connection between a channel's node and a quorum queue's leader is reset for a moment. The few commands on their way are lost, and nobody sends them again while the leader stays the same and fewer than 32 are pending (QQ-13): their confirms
-  never come, nor those of what follows. A publisher with a timeout publishes again.
+  HAZ-50. The connection between a channel's node and a quorum queue's leader is reset for a moment. The few commands in
+  flight are lost. The channel does not send them again while the leader stays the same and fewer than 32 are pending
+  (QQ-13). So no confirm comes for these publishes or for later ones. A publisher with a timeout publishes again.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 links:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-51-synchronising-freezes-a-long-queue
 description: >-
-  HAZ-51. A node comes back and, with `ha-sync-mode: automatic`, gets a copy of everything that waits in the queue. Until it has it the leader does nothing else: no publish, no delivery, no ack (MIR-28). With manual
-  synchronisation the queue works on, without that mirror's protection.
+  HAZ-51. A node comes back, and with `ha-sync-mode: automatic` its mirror copies all messages of the queue. Until the
+  copy is complete, the leader handles no publish, delivery or ack (MIR-28). With manual synchronisation the queue keeps
+  working, without that mirror's protection.
 
 nodes: [rabbit1, rabbit2]
 links:

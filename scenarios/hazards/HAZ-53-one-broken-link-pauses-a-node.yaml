@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-53-one-broken-link-pauses-a-node
 description: >-
-  HAZ-53. Three nodes, and only the link between two of them breaks. Each still sees two of three, yet whoever notices first asks the third whether it sees the other. It does, and that is a partial
-  partition: the first one pauses (PAR-13, PAR-15). Under `ignore` nobody does.
+  HAZ-53. In a cluster of three nodes, only the link between two nodes breaks. Each of them still sees two of three
+  nodes. But the first to notice asks the third node, which still sees the lost peer. That is a partial partition, so
+  the first node pauses (PAR-13, PAR-15). Under `ignore` no node pauses.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 4s

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-54-started-in-the-wrong-order
 description: >-
-  HAZ-54. A cluster was stopped node by node. The one that stopped first is started alone: it waits five minutes for the tables of the other (CLU-12), gives up, and serves nobody. Started last to first, the
-  cluster is there at once.
+  HAZ-54. A cluster was stopped node by node, and the node that stopped first is started alone. It waits five minutes
+  for the tables of the other node (CLU-12), gives up, and serves no client. If the node that stopped last starts first,
+  the cluster is up at once.
 
 nodes: [rabbit1, rabbit2]
 

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-55-one-nodes-alarm-stops-all-publishers
 description: >-
-  HAZ-55. Memory runs short on rabbit2, and every connection of the cluster that publishes is blocked (BRK-44). A service that publishes on the connection on which it consumes cannot ack any more either (BRK-45), so it stands still on
-  rabbit1, which has no alarm. One that only consumes there goes on.
+  HAZ-55. Memory runs short on rabbit2, and the cluster blocks every connection that publishes (BRK-44). A service that
+  publishes and consumes on one connection cannot ack any more either (BRK-45). So it stands still on rabbit1, which has
+  no alarm. A service that only consumes on its connection keeps working.
 
 nodes: [rabbit1, rabbit2]
 queues:

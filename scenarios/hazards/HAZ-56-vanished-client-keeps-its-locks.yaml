@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-56-vanished-client-keeps-its-locks
 description: >-
-  HAZ-56. A client vanishes without a word: its machine stands still. Until its heartbeats are missed the broker keeps its connection, its exclusive consumer and what that has in its hands (BRK-48); a second client is refused. The shorter the
-  heartbeat, the sooner it is let in.
+  HAZ-56. A client's machine freezes, so the client falls silent. Until the broker misses its heartbeats, the client
+  keeps its connection, its exclusive consumer and its unacked messages (BRK-48). The broker refuses a second client. A
+  shorter heartbeat lets the second client in sooner.
 
 nodes: [rabbit1]
 queues:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-57-cancelled-consumer-that-does-not-know
 description: >-
-  HAZ-57. A queue is deleted and declared again, as a deployment does. Its consumer is told that its subscription ended (MIR-44) and does not listen: it stays connected and never gets a message again. One that handles the
-  notice subscribes anew.
+  HAZ-57. A queue is deleted and declared again, as in a deployment. The broker tells the consumer that its subscription
+  ended (MIR-44), but the consumer ignores the notice. It stays connected and never gets a message again. A consumer
+  that handles the notice subscribes again.
 
 nodes: [rabbit1]
 queues:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-58-leaders-crowd-on-the-survivors
 description: >-
-  HAZ-58. Each of two nodes leads a queue, and one of them is restarted. Its queue was taken over and does not come back (MIR-51): everything is led by rabbit2, rabbit1 idles, and the next loss hits all of it. No setting
-  moves a leader back; somebody has to (`rebalance`), once the mirrors are synchronised (HAZ-19).
+  HAZ-58. Each of two nodes leads a queue, and rabbit1 is restarted. rabbit2 takes over its queue, and the leader does
+  not move back (MIR-51). So rabbit2 leads both queues, rabbit1 is idle, and the next loss hits both queues. No setting
+  moves a leader back. An operator has to run `rebalance`, once the mirrors are synchronised (HAZ-19).
 
 nodes: [rabbit1, rabbit2]
 policies:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-59-load-balancer-trusts-an-open-port
 description: >-
-  HAZ-59. A partition under `ignore`, and HAProxy's TCP check sees a port open on every node (CLI-16): it goes on sending clients to the lone node, whose leader nobody else will ever hear of. `pause_minority` closes that
-  port, and the clients end up where the majority is.
+  HAZ-59. During a partition under `ignore`, HAProxy's TCP check finds an open port on every node (CLI-16). So HAProxy
+  keeps sending clients to the lone node, whose leader the other nodes will never hear of. `pause_minority` closes that
+  port, and the clients end up in the majority.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 4s

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-60-partition-that-never-heals
 description: >-
-  HAZ-60. Under `autoheal` nothing heals before every member is there (PAR-16). A third node stays away after the network between the other two is whole again, and those two stay apart, each side with its
-  own leaders, for as long as it does. Forgotten, or back, it no longer holds up the others.
+  HAZ-60. `autoheal` heals nothing before every member is there (PAR-16). The network between two nodes heals, but a
+  third node stays away. As long as it is away, the two nodes stay apart, each with its own leaders. They heal once the
+  third node is back or forgotten.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 4s

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-61-momentary-reset-splits-the-cluster
 description: >-
-  HAZ-61. A firewall resets the connection between two nodes. The link works, and they are connected again within a second or two; but each had declared the other down, and under `ignore` they stay apart as after any
-  partition (NET-19). A network that drops instead for as long does not even get noticed.
+  HAZ-61. A firewall resets the connection between two nodes. The link works, and the nodes reconnect within a second or
+  two. But each has declared the other down, and under `ignore` they stay apart as after any partition (NET-19). If the
+  network only drops packets for that long, the nodes do not even notice.
 
 nodes: [rabbit1, rabbit2]
 net_ticktime: 8s

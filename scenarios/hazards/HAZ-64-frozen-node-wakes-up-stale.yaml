@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-64-frozen-node-wakes-up-stale
 description: >-
-  HAZ-64. The leader's VM stands still long enough to be declared down, and a mirror takes over. When it wakes it still leads its old copy, and hands it out once more to its clients before it learns (NET-21). A freeze that
-  ends before the tick hurts nobody.
+  HAZ-64. The leader's VM stands still long enough to be declared down, and a mirror takes over. The old leader wakes up
+  and delivers its old copy of the messages once more, before it learns of the new leader (NET-21). A freeze that ends
+  before the tick does no harm.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s

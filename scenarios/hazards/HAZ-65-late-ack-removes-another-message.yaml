@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-65-late-ack-removes-another-message
 description: >-
-  HAZ-65. rabbit2's mirror joined after the first hundred messages had gone by, so it counts from another number than the leader. The leader's node dies, and a consumer acks what it got before: those numbers mean other messages to the
-  new leader, and where they are out to somebody they are removed (MIR-39). The other consumer stands still and never gets them. One that asked for `x-cancel-on-ha-failover` drops its old tags.
+  HAZ-65. rabbit2's mirror joined after the first hundred messages, so it numbers messages differently from the leader.
+  The leader's node dies, and a consumer acks messages that it got before. To the new leader these numbers mean other
+  messages, and it removes those that another consumer holds (MIR-39). That consumer stands still and never gets them. A
+  consumer with `x-cancel-on-ha-failover` drops its old tags.
 
 nodes: [rabbit1, rabbit2]
 policies:

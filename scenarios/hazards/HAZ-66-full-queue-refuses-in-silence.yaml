@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-66-full-queue-refuses-in-silence
 description: >-
-  HAZ-66. A full queue with `reject-publish` takes nothing more, and a publisher without confirms is told nothing (BRK-41). With confirms each refusal is a nack, and the publisher can try again until there is room.
+  HAZ-66. A full queue with `reject-publish` refuses messages, and a publisher without confirms is not told (BRK-41).
+  With confirms each refusal is a nack, and the publisher can try again until there is room.
 
 nodes: [rabbit1]
 policies:

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-67-link-acks-before-it-is-safe
 description: >-
-  HAZ-67. A shovel carries orders over a WAN that breaks for a while. With on-publish it acknowledges to its source what it has only written to a socket, with no-ack the source forgets a message as
-  it hands it out: until heartbeats tell, everything goes into a connection that nobody will ever read (BRK-53). With on-confirm the source keeps it until the other cluster has said that it is safe.
+  HAZ-67. A shovel carries orders over a WAN that breaks for a while. With on-publish the shovel acks an order as soon
+  as it has written it to a socket. With no-ack the source forgets an order as it delivers it. In both modes all orders
+  go into a dead connection until heartbeats reveal the break (BRK-53). With on-confirm the source keeps each order
+  until the other cluster has confirmed it.
 
 nodes:
   east1: { cluster: east }

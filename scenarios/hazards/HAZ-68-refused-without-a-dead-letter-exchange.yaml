@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-68-refused-without-a-dead-letter-exchange
 description: >-
-  HAZ-68. A consumer refuses what it cannot handle, without requeue, and its queue has no dead-letter exchange: the message is dropped (BRK-31). With one it waits in another queue for somebody to look at it.
+  HAZ-68. A consumer refuses a message without requeue, and its queue has no dead-letter exchange. The queue drops the
+  message (BRK-31). With a dead-letter exchange the message waits in another queue, where somebody can look at it.
 
 nodes: [rabbit1]
 policies:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-70-cut-that-ends-as-it-is-detected
 description: >-
-  HAZ-70. A cut that lasts about as long as its detection takes, and the leader on the lone node. It sees its mirrors go down, releases the confirms that waited for them, and then pauses, or does not since a peer is back when it
-  counts (PAR-4, PAR-10). Confirmed messages are lost, by luck. Longer cuts are safer than these.
+  HAZ-70. The leader's node is cut off alone, for about as long as the detection takes. The node sees its mirrors go
+  down and sends the confirms that waited for them. Then it pauses, or it does not pause because a peer is back when it
+  counts (PAR-4, PAR-10). Chance decides whether confirmed messages are lost. Longer cuts are safer.
 
 seeds: 16
 nodes: [rabbit1, rabbit2, rabbit3]

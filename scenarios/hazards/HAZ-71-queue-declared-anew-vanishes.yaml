@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-71-queue-declared-anew-vanishes
 description: >-
-  HAZ-71. Forty services have a transient queue each on a node that stops, and all declare their queues again at once. The two nodes that are left both clear away what the dead node had, by name, and the one that is
-  behind takes some of the new queues along (BRK-57). Their consumers are not told, and calls find no queue. Clients that come back a little later are safe.
+  HAZ-71. Forty services each have a transient queue on a node that stops, and all declare their queues again at once.
+  Both remaining nodes delete the dead node's queues by name, and the slower node deletes some new queues too (BRK-57).
+  Their consumers are not told, and calls find no queue. Clients that come back a little later are safe.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 

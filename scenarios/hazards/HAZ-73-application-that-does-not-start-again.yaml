@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-73-application-that-does-not-start-again
 description: >-
-  HAZ-73. A cut ends just when its silence is noticed: rabbit1 has given up both others, and one of them still believes in its connection. rabbit1 finds the third node first, and their name servers agree before it reaches
-  the second, which it then greets no more (NET-25). Nobody notices until the application on rabbit1 is stopped and started: it hangs in global:sync, for good on Erlang/OTP 25.1 and newer (CLU-29). A restart of the whole
-  node begins anew.
+  HAZ-73. A cut ends just when its silence is noticed. rabbit1 has given up both other nodes, but one of them still
+  believes in its connection. rabbit1 reaches the other one first, and their name servers agree. After that, rabbit1 no
+  longer greets the node that kept its connection (NET-25). Nobody notices until the application on rabbit1 is stopped
+  and started. The start hangs in global:sync, for good on Erlang/OTP 25.1 and newer (CLU-29). A restart of the whole
+  node ends the trouble.
 
 seeds: 24
 nodes: [rabbit1, rabbit2, rabbit3]

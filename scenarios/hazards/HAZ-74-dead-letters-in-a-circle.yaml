@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-74-dead-letters-in-a-circle
 description: >-
-  HAZ-74. A work queue whose messages expire into a retry queue, which sends them back after a while. The workers are down. A message that comes to the same queue a second time by expiry
-  alone goes in a circle, and RabbitMQ drops it without a word (BRK-40), although it had been confirmed. Had a worker rejected it, it would go round. Where the retry queue sends it on to a queue
-  in which it can stay, nothing is lost.
+  HAZ-74. The messages of a work queue expire into a retry queue, which sends them back after a while. The workers are
+  down. When a message comes to the same queue a second time by expiry alone, RabbitMQ sees a cycle and silently drops
+  the confirmed message (BRK-40). A message that a worker had rejected would go round. Nothing is lost if the retry
+  queue sends messages on to a queue in which they can stay.
 
 nodes: [rabbit1]
 queues:

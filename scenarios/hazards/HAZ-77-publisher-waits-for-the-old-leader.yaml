@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ-77-publisher-waits-for-the-old-leader
 description: >-
-  HAZ-77. The leader of a quorum queue is cut off for eleven seconds, and a busy shop is connected to its node. After ten seconds the shop's channel looks for the leader, finds the old one, and looks no more (QQ-30). So the shop gets no confirm any more,
-  also when all nodes are connected again, while a new connection works. A watchdog in the shop connects it anew. After a cut of nine seconds all goes on by itself, and since RabbitMQ 4.1 after every cut.
+  HAZ-77. The leader of a quorum queue is cut off for eleven seconds, and a busy shop is connected to its node. After
+  ten seconds the shop's channel looks for the leader, finds the old leader, and never looks again (QQ-30). So the shop
+  gets no more confirms, even after all nodes are connected again. A new connection works, and a watchdog in the shop
+  opens one. After a cut of nine seconds the channel recovers by itself, and since RabbitMQ 4.1 after every cut.
 
 rabbitmq: "4.0"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-01-power-loss-after-confirms
 description: >-
-  HAZ4-1. RabbitMQ 4.3 confirms a persistent message as soon as the operating system has it (C4-4). The machine loses its power ten seconds later, before the disk has heard of it: the
-  confirmed messages are gone. A quorum queue has them on the disks of a majority.
+  HAZ4-1. RabbitMQ 4.3 confirms a persistent message as soon as the operating system has it (C4-4). The machine loses
+  its power ten seconds later, before the messages have reached the disk. The confirmed messages are gone. A quorum
+  queue has them on the disks of a majority.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-03-other-node-has-not-heard
 description: >-
-  HAZ4-3. A service binds its queue by way of rabbit2. The moment it has its answer, another one publishes by way of rabbit3, which hears of the binding a few milliseconds later (K-6): the message finds no queue and is
-  confirmed all the same. By way of the node that made the binding it arrives.
+  HAZ4-3. A service binds its queue through rabbit2. As soon as it has the answer, another service publishes through
+  rabbit3, which learns of the binding a few milliseconds later (K-6). The message finds no queue and is confirmed all
+  the same. A message that is published through rabbit2 arrives.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-04-cut-off-node-routes-as-of-old
 description: >-
-  HAZ4-4. While rabbit3 is cut off, a new queue is made on the other side. Publishers on rabbit3 notice nothing of the cut: no port closes, every publish is confirmed (K-32). What is meant for the new queue alone
-  is gone; what also goes to an old one reaches only that. Clients that leave a node without a majority are spared.
+  HAZ4-4. While rabbit3 is cut off, a new queue is created on the other side. Publishers on rabbit3 do not notice the
+  cut: no port closes, and every publish is confirmed (K-32). Messages for the new queue alone are lost. Messages for
+  the new and an old queue reach only the old queue. Clients that leave a node without a majority lose nothing.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

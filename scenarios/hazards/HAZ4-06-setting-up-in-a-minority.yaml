@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-06-setting-up-in-a-minority
 description: >-
-  HAZ4-6. A consumer is connected to a node that is cut off. It loses its connection and comes back, declares its queue and binds it, as it does each time. The queue is there and is found at once, but the binding needs a majority, also one
-  that exists (K-4): half a minute later the connection is closed with 541, and all begins again. Who only declares goes on consuming.
+  HAZ4-6. A consumer on a cut-off node loses its connection and comes back. As always, it declares its queue and binds
+  it. The queue is found at once, but even a binding that exists needs a majority (K-4). Half a minute later the broker
+  closes the connection with 541, and the consumer begins again. A consumer that only declares keeps consuming.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

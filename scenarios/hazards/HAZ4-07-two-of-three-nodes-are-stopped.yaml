@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-07-two-of-three-nodes-are-stopped
 description: >-
-  HAZ4-7. For an upgrade two of three nodes are stopped at once. The third serves its clients, but nobody can declare anything (K-13): after half a minute a client is told so, and loses its connection. The check that an operator can run before the second stop had warned (K-36).
-  One node at a time harms nobody.
+  HAZ4-7. For an upgrade, two of three nodes are stopped at once. The third node serves its clients, but no client can
+  declare anything (K-13). A client that tries gets an error after half a minute, and loses its connection. The check
+  that an operator can run before the second stop had warned (K-36). Stopping one node at a time does no harm.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

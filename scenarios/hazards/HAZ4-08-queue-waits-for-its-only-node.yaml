@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-08-queue-waits-for-its-only-node
 description: >-
-  HAZ4-8. The only node of a classic queue is killed. Its consumer is connected elsewhere and subscribes again at once, but rabbit2 tries for a minute to reach the queue before it says no (C4-8), and does nothing else on that channel; publishes are
-  nacked meanwhile. A quorum queue has a new leader within a second.
+  HAZ4-8. The only node of a classic queue is killed. The consumer is connected to rabbit2 and subscribes again at once.
+  rabbit2 tries for a minute to reach the queue before it refuses (C4-8), and does nothing else on that channel.
+  Publishes are nacked meanwhile. A quorum queue has a new leader within a second.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

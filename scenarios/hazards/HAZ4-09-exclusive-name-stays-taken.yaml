@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-09-exclusive-name-stays-taken
 description: >-
-  HAZ4-9. A service reads its answers from an exclusive queue of its own. Its node crashes, it goes to the next one and declares the queue again: but the cluster keeps the old record until the node is back (K-31), and the service is refused as if it were somebody else
-  (405). After a clean stop the name is free at once.
+  HAZ4-9. A service reads its answers from its own exclusive queue. Its node crashes, so the service connects to the
+  next node and declares the queue again. But the cluster keeps the old record until the node is back (K-31), and
+  refuses the service like a stranger (405). After a clean stop the name is free at once.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-11-record-without-a-process
 description: >-
-  HAZ4-11. A queue is deleted on a node that is cut off. Its process and its messages go, but its record needs a majority and stays (C4-14): after the cut the whole cluster knows a queue that nobody serves. Publishes are nacked, and whoever looks at it waits a minute
-  for a 404. Deleted once more, it can be declared anew.
+  HAZ4-11. A queue is deleted on a node that is cut off. Its process and its messages are gone, but its record stays,
+  because deleting the record needs a majority (C4-14). After the cut the whole cluster lists a queue that no process
+  serves. Publishes are nacked, and a client that looks at the queue waits a minute for a 404. After a second delete the
+  queue can be declared again.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-13-classic-queues-go-with-a-forgotten-node
 description: >-
-  HAZ4-13. A node is down for longer, and the cluster is told to forget it. The classic queue that lived there is deleted with its bindings (K-22), though the messages are on that disk still: a node that is started by itself with
-  `force_standalone_khepri_boot` gives them back. A quorum queue has them elsewhere.
+  HAZ4-13. A node is down for a long time, and the cluster is told to forget it. The cluster deletes the node's classic
+  queue with its bindings (K-22). The messages are still on the node's disk, and come back if the node is started alone
+  with `force_standalone_khepri_boot`. A quorum queue has its messages on other nodes too.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

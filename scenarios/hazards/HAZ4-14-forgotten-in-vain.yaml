@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-14-forgotten-in-vain
 description: >-
-  HAZ4-14. The leader of the metadata is cut off. An operator there sees that rabbit3 does not run and has the cluster forget it: after a minute the command reports success, and rabbit3 is gone from the list. But nothing was ever agreed upon (K-24): after the cut it is a
-  member as before.
+  HAZ4-14. The leader of the metadata is cut off. An operator on that node sees that rabbit3 does not run, and tells the
+  cluster to forget rabbit3. After a minute the command reports success, and rabbit3 is gone from the list. But no
+  majority ever agreed (K-24), so after the cut rabbit3 is a member as before.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-16-too-few-nodes-are-started
 description: >-
-  HAZ4-16. The whole cluster was stopped. An operator starts the node that was stopped last, as he learnt it with older versions. It opens no port and waits for others (K-17); `force_boot` says that all is well and does nothing (K-18); after five minutes
-  the node ends. Any two nodes would have started.
+  HAZ4-16. After a full stop, an operator starts only the node that stopped last, as older versions required. The node
+  opens no port and waits for other nodes (K-17). `force_boot` reports success and does nothing (K-18). After five
+  minutes the node exits. Any two nodes would have started.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-18-one-link-takes-the-metadata
 description: >-
-  HAZ4-18. One link of three breaks: the leader of the metadata and rabbit3 do not reach each other, and both reach rabbit2. With its vote rabbit3 comes to lead. The old leader hears nothing of that and takes the next declaration in; half a minute later it has to
-  admit that it cannot change anything (K-12). A link between two followers is not missed.
+  HAZ4-18. The link between the leader of the metadata and rabbit3 breaks, and both still reach rabbit2. rabbit2 votes
+  for rabbit3, which becomes leader. The old leader does not learn this and accepts the next declaration. Half a minute
+  later the declaration fails (K-12). A broken link between two followers does no harm.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

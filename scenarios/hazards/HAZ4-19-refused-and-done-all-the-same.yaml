@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-19-refused-and-done-all-the-same
 description: >-
-  HAZ4-19. Both followers crash, and a binding is made on the leader of the metadata. After half a minute its client is told that this failed. But the change stands in the leader's log, and comes true as soon as a follower is back (K-5): from then
-  on an archive that nobody counts on gets a copy of each order.
+  HAZ4-19. Both followers crash, and a client creates a binding on the leader of the metadata. After half a minute the
+  client is told that this failed. But the change is in the leader's log, and takes effect as soon as a follower is back
+  (K-5). From then on an archive gets a copy of each order, which nobody expects.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

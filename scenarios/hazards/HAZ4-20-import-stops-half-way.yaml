@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-20-import-stops-half-way
 description: >-
-  HAZ4-20. A shop moves to RabbitMQ 4.3 and imports what its old cluster exported. That has a policy for mirrors, which 4.3 refuses (C4-22): the import ends there, with the exchange made and neither queue nor binding. Each order that the shop then
-  publishes is confirmed and finds nobody. From an export without the policy, and with quorum queues instead, everything is made.
+  HAZ4-20. A shop moves to RabbitMQ 4.3 and imports the export of its old cluster. The export has a policy for mirrors,
+  which 4.3 refuses (C4-22). The import ends there: the exchange exists, but no queue and no binding. Each order that
+  the shop then publishes is confirmed and reaches no queue. An export without the policy, and with quorum queues
+  instead, is imported completely.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-21-limit-for-all-becomes-one-for-each
 description: >-
-  HAZ4-21. A worker reads two queues and wants to hold ten messages in all, so it limits its channel (`global`). RabbitMQ 4.3 says yes and gives it ten of each (B4-8). Configured to permit the old feature it keeps
-  to ten.
+  HAZ4-21. A worker reads two queues and wants to hold ten messages in all, so it limits its channel (`global`).
+  RabbitMQ 4.3 accepts the limit and delivers ten messages from each queue (B4-8). If the configuration permits the old
+  feature, the worker gets ten in all.
 
 rabbitmq: "4.3"
 nodes: [rabbit1]

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-24-new-node-founds-its-own-cluster
 description: >-
-  HAZ4-24. A third node is added to a cluster, and a firewall is opened ten minutes too late. At its first boot the node asks its peers again and again whether they are there, and after nine minutes begins a cluster of its own (K-20). Nobody joins the two when the way is free: the node runs, and its clients find no queue. With the way
-  free from the start it is a member after seconds.
+  HAZ4-24. A third node is added to a cluster, and a firewall is opened ten minutes too late. At its first boot the node
+  asks for its peers again and again, and after nine minutes begins a cluster of its own (K-20). The two clusters do not
+  join when the firewall opens. The node runs, and its clients find no queue. With an open firewall the node is a member
+  after seconds.
 
 rabbitmq: "4.3"
 nodes:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-01-deleted-queue-comes-back
 description: >-
-  HAZ4-Q-1. While rabbit3 is cut off, somebody deletes a quorum queue and declares it anew. Members know each other by the name of the queue (Q4-40): what rabbit3 has of the
-  old one counts as the new one when it returns, and its clients get the deleted messages instead of the confirmed ones. Under another name nothing of that happens.
+  HAZ4-Q-1. While rabbit3 is cut off, somebody deletes a quorum queue and declares it again. Members know each other by
+  the name of the queue (Q4-40). So when rabbit3 returns, its member of the old queue counts as a member of the new
+  queue. Its clients get the deleted messages instead of the confirmed messages. A new queue with another name is safe.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-03-most-urgent-goes-first
 description: >-
-  HAZ4-Q-3. A quorum queue holds at most fifty messages and drops the next one in line for each that is too many. With priorities that is the most urgent (Q4-19): the letters stay, and the alarms go as they come, though all had been
-  confirmed. A queue that refuses publishes when it is full tells their publisher.
+  HAZ4-Q-3. A quorum queue holds at most fifty messages, and drops the next message in line for each further one. With
+  priorities that is the most urgent message (Q4-19). So the letters stay, and the alarms are dropped as they arrive,
+  although all were confirmed. A queue that refuses publishes when it is full tells the publisher.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

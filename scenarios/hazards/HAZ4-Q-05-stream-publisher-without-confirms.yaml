@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-05-stream-publisher-without-confirms
 description: >-
-  HAZ4-Q-5. Events go into a stream without confirms, and the node of its writer is killed. For a third of a second there is no writer, and what is published then reaches nobody (S4-3).
-  With confirms the channel remembers what is open, and sends it to the next writer: nothing is lost, and nothing comes twice.
+  HAZ4-Q-5. A publisher sends events to a stream without confirms, and the node of the writer is killed. For a third of
+  a second the stream has no writer, and the events of that time are lost (S4-3). With confirms the channel keeps the
+  unconfirmed events and sends them to the next writer. Then nothing is lost, and nothing comes twice.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-07-purge-takes-dead-letters
 description: >-
-  HAZ4-Q-7. The queue for late orders is away with its node, so the first queue keeps its dead letters for it. Somebody purges the first one, which looks empty: in 4.3 that deletes the dead letters as well (Q4-38); only those that are being sent at that moment may still arrive. Where it is left alone they
-  arrive.
+  HAZ4-Q-7. The queue for late orders is away with its node, so the first queue keeps its dead letters. The first queue
+  looks empty, and somebody purges it. In 4.3 a purge deletes the dead letters too (Q4-38). Only the dead letters that
+  are being sent at that moment may still arrive. Without the purge all of them arrive.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3, rabbit4]

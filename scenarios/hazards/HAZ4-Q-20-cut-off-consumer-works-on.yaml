@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-20-cut-off-consumer-works-on
 description: >-
-  HAZ4-Q-20. The node of a consumer is cut off for two minutes. The queue waits a minute for it, then gives what the consumer has to another one (Q4-32), although the first still works on it; its acknowledgements are void.
-  An idempotent consumer handles each order once, where the two remember ids together. A cut that is over within the minute does no harm.
+  HAZ4-Q-20. The node of a consumer is cut off for two minutes. The queue waits a minute, and then gives the consumer's
+  orders to another consumer (Q4-32). The first consumer still works on them, and its acks have no effect. Idempotent
+  consumers that share their memory of ids handle each order once. A cut that ends within the minute does no harm.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-21-messages-wait-too-long-in-hand
 description: >-
-  HAZ4-Q-21. A consumer needs half a minute for an order and has taken a hundred of them. Those at the end of its line would wait for longer than half an hour, so the queue takes them back and gives them to somebody else (Q4-30),
-  with the consumer itself still at work. One that takes ten at a time has each of them done in time.
+  HAZ4-Q-21. A consumer needs half a minute for an order and has prefetched a hundred orders. The last ones would wait
+  for longer than half an hour. So the queue takes them back and gives them to another consumer (Q4-30), while the first
+  consumer is still at work. A consumer that takes ten at a time finishes each order in time.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

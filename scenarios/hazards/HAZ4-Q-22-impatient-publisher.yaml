@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-22-impatient-publisher
 description: >-
-  HAZ4-Q-22. The leader of a queue is cut off with the publisher beside it. What the publisher sends waits there, and is stored when the cut is over (Q4-11); but the publisher gives up after five seconds and sends each order again, so that there are
-  two of it. One that waits for longer than a cut lasts has its confirms in the end.
+  HAZ4-Q-22. The leader of a queue is cut off together with a publisher. The publisher's orders wait there, and are
+  stored when the cut ends (Q4-11). But the publisher gives up after five seconds and sends each order again, so the
+  queue has it twice. A publisher that waits for longer than the cut gets its confirms in the end.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

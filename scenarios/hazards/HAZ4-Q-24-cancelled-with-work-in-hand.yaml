@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-24-cancelled-with-work-in-hand
 description: >-
-  HAZ4-Q-24. Of two consumers only one may be active, so that orders are handled one after the other. The active one is shut down as Spring's containers do it: it cancels, and goes on with what it has for five seconds. The queue starts the other one at
-  once (Q4-34): both work at the same time, and what the first does not finish comes after later orders. A client that closes its channel leaves nothing behind that would come late.
+  HAZ4-Q-24. Only one of two consumers may be active, so that orders are handled one after the other. The active
+  consumer shuts down as Spring's containers do: it cancels, and works on its remaining orders for five seconds. The
+  queue starts the other consumer at once (Q4-34). Both work at the same time, and the orders that the first does not
+  finish come after later orders. If the client closes its channel instead, no order comes late.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-25-dead-letters-come-twice
 description: >-
-  HAZ4-Q-25. A queue keeps its dead letters until their target has confirmed them, and the node that leads it dies while some are under way. The next leader does not know which of them had arrived and sends them again (QQ-25). An idempotent consumer
-  at the target handles each once.
+  HAZ4-Q-25. A queue keeps its dead letters until their target has confirmed them. The leader's node dies while some
+  dead letters are in flight. The next leader does not know which have arrived, and sends them again (QQ-25). An
+  idempotent consumer at the target handles each once.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-26-stream-consumer-begins-anew
 description: >-
-  HAZ4-Q-26. The node that a consumer of a stream reads from is killed. The consumer connects to the next one and asks for what it asked for at first: with `first` it reads everything once more, with `next` it misses what was published meanwhile (S4-11).
-  A consumer that keeps its offset together with its results goes on where it was.
+  HAZ4-Q-26. The node from which a consumer reads a stream is killed. The consumer connects to the next node and
+  subscribes as it did at first. With `first` it reads all messages once more. With `next` it misses the messages that
+  were published meanwhile (S4-11). A consumer that stores its offset together with its results continues where it
+  stopped.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

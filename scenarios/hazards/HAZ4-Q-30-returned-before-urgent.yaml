@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-30-returned-before-urgent
 description: >-
-  HAZ4-Q-30. A consumer takes a hundred letters and crashes. They go back into the queue ahead of everything else, whatever its priority (Q4-26): ten alarms that came meanwhile wait until the last letter has been delivered. Who takes one message
-  at a time gives back one.
+  HAZ4-Q-30. A consumer takes a hundred letters and crashes. The letters return to the queue ahead of all other
+  messages, whatever their priority (Q4-26). Ten alarms that came meanwhile wait until the last letter is delivered. A
+  consumer that takes one message at a time returns only one.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-31-letters-wait-for-ever
 description: >-
-  HAZ4-Q-31. A postman delivers forty messages a second, and forty-five alarms come in that time. As long as there are any, no letter leaves the queue (Q4-25), however old it is. With a queue for each kind both get their turn.
+  HAZ4-Q-31. A postman delivers forty messages a second, and forty-five alarms arrive each second. While any alarm
+  waits, no letter leaves the queue (Q4-25), however old the letter is. With a queue for each kind, both kinds get their
+  turn.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

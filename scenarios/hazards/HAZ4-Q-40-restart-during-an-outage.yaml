@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-40-restart-during-an-outage
 description: >-
-  HAZ4-Q-40. A node dies with a consumer that holds ten orders, and before it is back somebody restarts the node that leads their queue. The new leader reports the lost consumer a second time, and to that the queue has no answer (Q4-33): the orders
-  stay with a consumer that is no more, for half an hour, while another one waits for work. If the restart comes when the node is back, nothing of that happens.
+  HAZ4-Q-40. A node dies with a consumer that holds ten orders. Before the node is back, somebody restarts the node that
+  leads the queue. The new leader reports the lost consumer a second time, and the queue does not handle this report
+  (Q4-33). The orders stay with the dead consumer for half an hour, while another consumer waits for work. A restart
+  after the first node is back does no harm.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-41-stream-consumer-falls-silent
 description: >-
-  HAZ4-Q-41. Two nodes lose their connection for a moment. The coordinator, on one of them, strikes out the channels on the other one (S4-8), and starts the replica there anew: a consumer there is never told. All nodes are well, its connection and channel too, and it gets nothing any more.
-  A client that connects anew when nothing has come for five seconds goes on.
+  HAZ4-Q-41. Two nodes lose their connection for a moment. The coordinator runs on the first node. It forgets the
+  channels on the second node (S4-8) and restarts the replica there, so a consumer on that node is never told. All
+  nodes, the connection and the channel are healthy, but the consumer gets no more messages. A client that reconnects
+  after five seconds without a message keeps working.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

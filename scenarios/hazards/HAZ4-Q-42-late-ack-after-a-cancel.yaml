@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-42-late-ack-after-a-cancel
 description: >-
-  HAZ4-Q-42. A consumer stands still for ten seconds, longer than the queue allows for an order, and is cancelled. Its application ignores that and acknowledges when it is awake again. To the queue it is a good consumer from then on (Q4-31) and gets the
-  next order, under a tag that its library has forgotten: the library gives up the whole connection. A client that opens a new channel after the cancel has no such trouble.
+  HAZ4-Q-42. A consumer stands still for ten seconds, longer than the queue allows for an order, and is cancelled. The
+  application ignores the cancellation and acknowledges when it wakes up. From then on the queue treats the consumer as
+  healthy (Q4-31), and delivers the next order under a tag that the client library has forgotten. The library gives up
+  the whole connection. A client that opens a new channel after the cancellation has no such trouble.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-43-only-consumer-out-of-reach
 description: >-
-  HAZ4-Q-43. Of two consumers only one may be active, and its node dies. The queue keeps its place for it for a minute (Q4-34): nobody gets an order, though the other consumer is there and waits. A shorter
-  `consumer_disconnected_timeout` lets it begin earlier.
+  HAZ4-Q-43. Only one of two consumers may be active, and its node dies. The queue keeps this consumer active for a
+  minute (Q4-34). No order is delivered, although the other consumer waits. A shorter `consumer_disconnected_timeout`
+  lets the other consumer begin earlier.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-44-stream-waits-for-the-net-tick
 description: >-
-  HAZ4-Q-44. The node of a stream's writer is cut off without a word. The coordinator believes it alive until the net tick gives it up (S4-6), so that for about a minute nobody gets a confirm, while a quorum queue has its next leader after seconds.
-  A lower `net_ticktime` shortens that.
+  HAZ4-Q-44. The node of a stream's writer is cut off and falls silent. The coordinator believes that the node lives
+  until the net tick gives it up (S4-6). So for about a minute no publisher gets a confirm, while a quorum queue has its
+  next leader after seconds. A lower `net_ticktime` shortens the wait.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

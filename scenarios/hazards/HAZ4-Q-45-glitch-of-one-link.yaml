@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-45-glitch-of-one-link
 description: >-
-  HAZ4-Q-45. One link is silent for a few seconds, that between the leader of a queue and a follower. A publisher behind it gets no confirm until TCP has tried again, and TCP waits twice as long each time (NET-8): after 3, 6 and 13 seconds in all. So 3 seconds without the link are 3 without confirms, 4 are 6, and
-  7 are 13. One that is connected to the leader's node feels nothing.
+  HAZ4-Q-45. The link between the leader of a queue and a follower is silent for a few seconds. A publisher on the
+  follower's node gets no confirm until TCP has tried again. TCP doubles its wait each time (NET-8), and tries after 3,
+  6 and 13 seconds in all. So a cut of 3 seconds stops confirms for 3 seconds, a cut of 4 for 6, and a cut of 7 for 13.
+  A publisher on the leader's node notices nothing.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-46-one-queue-stops-a-channel
 description: >-
-  HAZ4-Q-46. A publisher sends orders and log lines over one channel. The queue for orders has no majority, and the first order makes the channel wait for its leader for over a minute (QQ-10): the log lines behind it wait as well, though their queue is
-  sound. Over a channel of their own they are not held up.
+  HAZ4-Q-46. A publisher sends orders and log lines over one channel. The queue for orders has no majority, so the first
+  order makes the channel wait over a minute for a leader (QQ-10). The log lines behind that order wait too, although
+  their queue is healthy. Log lines on a channel of their own are not held up.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3, rabbit4, rabbit5]

@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-47-two-of-three-away
 description: >-
-  HAZ4-Q-47. Two of three nodes are down. The third takes publishes and confirms none (QQ-3), and a new queue cannot be declared: after half a minute that ends in an error, which closes the whole connection (K-4). Of five nodes two may be away.
+  HAZ4-Q-47. Two of three nodes are down. The third node accepts publishes and confirms none (QQ-3). The declaration of
+  a new queue fails after half a minute, and the error closes the whole connection (K-4). In a cluster of five nodes,
+  two may be away.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3, rabbit4, rabbit5]

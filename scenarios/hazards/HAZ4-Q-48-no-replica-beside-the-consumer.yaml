@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-48-no-replica-beside-the-consumer
 description: >-
-  HAZ4-Q-48. A stream has two replicas, and a consumer is connected to the third node. A consumer of AMQP 0-9-1 reads the replica of its own node and no other (S4-9): it is refused with 406, comes again, and is refused again.
-  With a replica on every node, which is the default, it reads wherever it is.
+  HAZ4-Q-48. A stream has two replicas, and a consumer is connected to the third node. A consumer of AMQP 0-9-1 reads
+  only the replica on its own node (S4-9). So the node refuses the consumer with 406 each time it tries. With a replica
+  on every node, which is the default, the consumer can read on any node.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

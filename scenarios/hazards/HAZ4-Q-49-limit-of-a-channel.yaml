@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-49-limit-of-a-channel
 description: >-
-  HAZ4-Q-49. An application consumes from three queues over one channel and asks for ten messages at most for all of them together. In 4.3 each consumer gets that limit for itself (B4-8): the application holds thirty. `deprecated_features.permit.global_qos`
-  brings the old meaning back, and is refused by quorum queues.
+  HAZ4-Q-49. An application consumes from three queues over one channel, and asks for at most ten messages in all. In
+  4.3 each consumer gets that limit for itself (B4-8), so the application holds thirty.
+  `deprecated_features.permit.global_qos` brings the old meaning back, but quorum queues refuse such a limit.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

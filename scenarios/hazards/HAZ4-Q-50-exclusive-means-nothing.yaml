@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-50-exclusive-means-nothing
 description: >-
-  HAZ4-Q-50. Two consumers each ask to be the only one of a queue, so that orders are handled in turn. A quorum queue takes both and says nothing (QQ-26). A single active consumer is what does that here.
+  HAZ4-Q-50. Two consumers each ask to be the only consumer of a queue, so that orders are handled in turn. A quorum
+  queue accepts both without an error (QQ-26). For a quorum queue, the right tool is a single active consumer.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

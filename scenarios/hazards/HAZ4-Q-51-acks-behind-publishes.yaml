@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-51-acks-behind-publishes
 description: >-
-  HAZ4-Q-51. A service takes orders and publishes an invoice for each over the same channel. The node of the queue for invoices dies: with thirty-two publishes unanswered the channel reads nothing more (QQ-14), and the acknowledgements that wait behind
-  them keep their orders in the queue. Invoices for a queue that answers hold nothing up; over connections of their own they would not either.
+  HAZ4-Q-51. A service consumes orders and publishes an invoice for each over the same channel. The node of the queue
+  for invoices dies. With thirty-two publishes unanswered, the channel stops reading (QQ-14). The acks wait behind these
+  publishes, so their orders stay in the queue. Invoices hold nothing up if their queue answers, or if they use their
+  own connection.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3, rabbit4]

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-52-taken-for-a-repeat
 description: >-
-  HAZ4-Q-52. The connection between a publisher's node and the writer of its stream breaks for a moment, and what was under way is lost; later events arrive. Four seconds on the writer's node is killed. The channel sends everything that is open to the next writer,
-  which knows a higher number of that channel, takes the lost events for repeats, and confirms them (S4-3). A publisher that sends again after two seconds without a confirm loses nothing.
+  HAZ4-Q-52. The connection between a publisher's node and the writer of its stream breaks for a moment. The events in
+  flight are lost, but later events arrive. Four seconds later the writer's node is killed. The channel sends all
+  unconfirmed events to the next writer. That writer knows a higher number from this channel, takes the lost events for
+  repeats, and confirms them (S4-3). A publisher that sends again after two seconds without a confirm loses nothing.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-53-restart-stops-a-stream
 description: >-
-  HAZ4-Q-53. One of two replicas is away for a minute, and the stream confirms nothing. An operator restarts the stream instead of the node. The writer stops and waits for the other replica. When the command is sent a second time, after 30 s, the writer counts for no election any more: the stream stands
-  still for good, also when both nodes are back. With three replicas there is a majority all the time.
+  HAZ4-Q-53. One of two replicas is away for a minute, and the stream confirms nothing. An operator restarts the stream
+  instead of the node. The writer stops and waits for the other replica. After 30 s the command is sent a second time,
+  and from then on the writer counts for no election. The stream stands still for good, even when both nodes are back.
+  With three replicas there is a majority all the time.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -2,8 +2,10 @@
 # Reported by a user: https://github.com/rabbitmq/rabbitmq-server/issues/17317
 name: HAZ4-Q-54-every-consumer-was-late-once
 description: >-
-  HAZ4-Q-54. Of two workers only one may be active, and each has a bug: one job in two hundred throws, and is never answered. After a minute the queue takes that job back and cancels the worker, which does not listen (Q4-31). The other one takes over, until it has the
-  same bad luck. From then on the queue delivers to nobody, though both are connected and wait (rabbitmq-server issue 17317). Workers that subscribe anew go on.
+  HAZ4-Q-54. Only one of two workers may be active, and both have a bug: one job in two hundred throws an exception and
+  is never answered. After a minute the queue takes that job back and cancels the worker, which ignores the cancellation
+  (Q4-31). The other worker takes over, until it meets such a job too. From then on the queue delivers to nobody,
+  although both workers are connected and wait (rabbitmq-server issue 17317). Workers that subscribe again keep working.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

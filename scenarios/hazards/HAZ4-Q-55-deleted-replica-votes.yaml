@@ -1,8 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: HAZ4-Q-55-deleted-replica-votes
 description: >-
-  HAZ4-Q-55. The machine of one of two replicas fails, and an operator deletes that replica, so that the other one goes on alone. The replica can only be deleted when its node is back, and before that the stream is restarted. This brings the replica back: it copies and votes, but no confirm waits for it.
-  Then the writer is cut off, and the replica alone makes itself the next writer. What the first one has confirmed meanwhile is gone. With three replicas a second one has everything. Otherwise delete the replica once more if `rabbitmq-streams stream_status` still lists it.
+  HAZ4-Q-55. The machine of one of two replicas fails, and an operator deletes that replica, so that the other continues
+  alone. The deletion has to wait until the node is back, and before that the stream is restarted. The restart brings
+  the replica back: it copies and votes, but no confirm waits for it. Then the writer is cut off, and the replica alone
+  makes itself the next writer. The messages that the first writer has confirmed meanwhile are lost. With three replicas
+  a second replica has all messages. Otherwise delete the replica once more if `rabbitmq-streams stream_status` still
+  lists it.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

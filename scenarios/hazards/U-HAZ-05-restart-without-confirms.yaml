@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: U-HAZ-05-restart-without-confirms
 description: >-
-  U-HAZ-5. A node that is upgraded takes its classic queues away for some seconds. Publishers that ask for no confirms do not notice, and what they publish meanwhile is dropped (V40-1). With confirms they would hear of each refusal. A quorum queue has another leader after a moment.
+  U-HAZ-5. The classic queues of a node are away for some seconds while the node is upgraded. Publishers without
+  confirms do not notice, and their messages of that time are dropped (V40-1). With confirms they would hear of each
+  refusal. A quorum queue has another leader after a moment.
 
 rabbitmq: "4.1"
 nodes: [rabbit1, rabbit2, rabbit3]

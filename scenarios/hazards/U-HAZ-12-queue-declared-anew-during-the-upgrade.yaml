@@ -1,7 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: U-HAZ-12-queue-declared-anew-during-the-upgrade
 description: >-
-  U-HAZ-12. While rabbit3 is down for its upgrade, somebody deletes a quorum queue and declares it anew. Members know each other by the name of the queue (Q4-40): rabbit3 comes back with the log of the old queue, which is longer than the new one. So rabbit3 leads when the next node stops, and the others take over the old messages in place of the confirmed ones. Under another name nothing of that happens.
+  U-HAZ-12. While rabbit3 is down for its upgrade, somebody deletes a quorum queue and declares it again. Members know
+  each other by the name of the queue (Q4-40). rabbit3 comes back with the log of the old queue, which is longer than
+  the new log. So rabbit3 leads when the next node stops, and the other members replace the confirmed messages with the
+  old messages. A new queue with another name is safe.
 
 rabbitmq: "4.1"
 nodes: [rabbit1, rabbit2, rabbit3]

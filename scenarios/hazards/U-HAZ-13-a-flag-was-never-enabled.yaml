@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: U-HAZ-13-a-flag-was-never-enabled
 description: >-
-  U-HAZ-13. A cluster came to 3.13 in a hurry, and nobody enabled the feature flags of that version. The first node that is started as 4.2 ends at once: it needs them (U-2). With the flags enabled before it starts.
+  U-HAZ-13. A cluster came to 3.13 in a hurry, and nobody enabled the feature flags of that version. The first node that
+  is started as 4.2 exits at once, because it needs these flags (U-2). If the flags are enabled first, the node starts.
 
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3]

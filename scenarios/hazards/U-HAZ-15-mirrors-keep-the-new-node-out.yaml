@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: U-HAZ-15-mirrors-keep-the-new-node-out
 description: >-
-  U-HAZ-15. A cluster of 3.13 has mirrored queues, and its first node is started as 4.2. The others refuse to deny mirrored queues, since a policy makes some, and the new node ends (U-7). It would not start as 3.13 any more either (U-12). With the mirrors taken out of the policies before, the node starts.
+  U-HAZ-15. A cluster of 3.13 has mirrored queues, and its first node is started as 4.2. The other nodes refuse to
+  forbid mirrored queues while a policy makes some, so the new node exits (U-7). It would not start as 3.13 any more
+  either (U-12). If the mirrors are taken out of the policies first, the node starts.
 
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: U-HAZ-32-a-series-is-skipped
 description: >-
-  U-HAZ-32. A node of a cluster of 3.13 is started as 4.3 by mistake. It takes the metadata of the whole cluster to another store, where the old nodes cannot follow: four seconds later they have neither users nor queues, and every login is refused (U-29). With 4.2 in between nothing happens to anybody.
+  U-HAZ-32. A node of a cluster of 3.13 is started as 4.3 by mistake. It moves the metadata of the whole cluster to
+  another store, and the old nodes cannot follow. Four seconds later they have neither users nor queues, and refuse
+  every login (U-29). An upgrade by way of 4.2 does no harm.
 
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3]

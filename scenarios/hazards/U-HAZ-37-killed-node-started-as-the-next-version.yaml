@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: U-HAZ-37-killed-node-started-as-the-next-version
 description: >-
-  U-HAZ-37. A node of 3.13 is killed while somebody upgrades, and is started as 4.2 at once. Its classic queues are converted, and what was still in their journals is not found: a hundred confirmed persistent messages are gone (U-41). Started as 3.13 once more the node has all of them, and keeps them through a clean stop.
+  U-HAZ-37. A node of 3.13 is killed during an upgrade, and is started as 4.2 at once. The node converts its classic
+  queues and misses the messages in their journals. A hundred confirmed persistent messages are gone (U-41). If the node
+  is first started as 3.13 once more, it has all messages, and keeps them through a clean stop.
 
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: U-HAZ-39-no-way-back
 description: >-
-  U-HAZ-39. The first node of a cluster of 3.13 has been upgraded to 4.2, something looks wrong, and it is started as 3.13 again. No flag was touched, and yet the old version waits for a store that the new one has changed, for five minutes, and ends (U-12). As 4.2 the node would be there after seconds, with all its data.
+  U-HAZ-39. The first node of a cluster of 3.13 is upgraded to 4.2. Something looks wrong, and the node is started as
+  3.13 again. No flag was touched, but the new version has changed a store. The old version waits five minutes for that
+  store and exits (U-12). As 4.2 the node would be up after seconds, with all its data.
 
 rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3]

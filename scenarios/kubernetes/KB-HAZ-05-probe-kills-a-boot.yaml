@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: KB-HAZ-05-probe-kills-a-boot
 description: >-
-  KB-HAZ-5. The node needs five minutes to recover its queues after a crash. A liveness probe that needs a
-  booted node stops it before that, each time.
+  KB-HAZ-5. The node needs five minutes to recover its queues after a crash. Each time, a liveness probe that needs a
+  booted node stops the node before it is done.
 
 rabbitmq: "3.13"
 nodes:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: KB-HAZ-11-correction-does-not-arrive
 description: >-
-  KB-HAZ-11. An update has a readiness probe on the wrong port. The template is put right, and nothing happens:
-  the controller waits for the broken pod to be ready. A deletion of that pod ends it.
+  KB-HAZ-11. An update has a readiness probe on the wrong port. The template is corrected, but nothing happens: the
+  controller waits for the broken pod to be ready. Deleting that pod ends the wait.
 
 rabbitmq: "4.2"
 nodes:

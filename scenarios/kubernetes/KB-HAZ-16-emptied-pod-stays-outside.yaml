@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: KB-HAZ-16-emptied-pod-stays-outside
 description: >-
-  KB-HAZ-16. The volume of pod 2 goes with its claim. RabbitMQ 3.13 still lists the old member and refuses the
+  KB-HAZ-16. The volume of pod 2 is deleted with its claim. RabbitMQ 3.13 still lists the old member and refuses the
   emptied pod, which serves alone after thirty tries. Since 4.0.8 a pod has its old member removed, and joins.
 
 rabbitmq: "3.13"

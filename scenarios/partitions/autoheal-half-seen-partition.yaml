@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: autoheal-half-seen-partition
 description: >-
-  `autoheal` when the network comes back all at once. The links reconnect up to some seconds apart, and the first decision is often taken when one
-  of them is still missing: the two nodes that have just met are one side, the third is the other, and whoever is in the way is restarted
-  (PAR-16, PAR-19, PAR-20). It takes one to four rounds, some are aborted (PAR-25), and a queue can be left without any leader (MIR-26). Run it with
-  many seeds and compare winners, losses and the end of the queue.
+  The whole network comes back at once under `autoheal`, but the links reconnect up to some seconds apart. So autoheal
+  often decides while one link is still missing. It takes the two nodes that have just met for one side and the third
+  node for the other, and restarts the losers (PAR-16, PAR-19, PAR-20). Healing takes one to four rounds, and some are
+  aborted (PAR-25). A queue can be left without any leader (MIR-26). Run this file with many seeds, and compare winners,
+  losses and the final state of the queue.
 
 seeds: 20
 nodes: [rabbit1, rabbit2, rabbit3]
@@ -15,7 +16,7 @@ policies:
 queues:
   - { name: ha.q, durable: true, declare_on: rabbit1 }
 
-# Two clients on the side that is alone, two on the other: no side outweighs the other, and half of one does not either.
+# Each side has two clients, so neither side outweighs the other. Half of a side does not either.
 workloads:
   - { name: pub1, publish: { routing_key: ha.q, via: rabbit1, rate: 20/s, start: 1s, stop: 46s, confirms: true } }
   - { name: pub2, publish: { routing_key: ha.q, via: rabbit2, rate: 20/s, start: 1s, stop: 46s, confirms: true } }
@@ -40,10 +41,10 @@ expect:
     - { event: node_restarting, after: 28s }
     - { event: node_paused, never: true }
   any_of:
-    # Whole again, whoever won.
+    # The cluster is whole again, whichever side won.
     - at: [{ time: end, queues: { ha.q: { state: running } } }]
       messages: { unreachable: 0 }
-    # Every operation on the queue hangs, and what was in it is out of reach.
+    # Every operation on the queue hangs, and its messages are out of reach.
     - at: [{ time: end, queues: { ha.q: { state: [down, stopped] } } }]
   sometimes:
     timeline: [{ event: autoheal_winner, count: { min: 2 } }]

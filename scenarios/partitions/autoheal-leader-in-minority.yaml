@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: autoheal-leader-in-minority
 description: >-
-  `autoheal` is `ignore` until the network is whole again; then the side with more client connections wins
-  and every node of the other sides is restarted, empty (PAR-17, PAR-20, PAR-26). rabbit2 has four clients
-  and rabbit1 three, so rabbit1 loses, and with it the 40 messages that it had confirmed and nobody had
-  read (HAZ-8). It does not help that rabbit1 was the leader before the cut.
+  `autoheal` acts like `ignore` until the network heals. Then the side with more client connections wins, and every node
+  of the other sides restarts empty (PAR-17, PAR-20, PAR-26). rabbit2 has four clients and rabbit1 three, so rabbit1
+  loses. The 40 messages that rabbit1 confirmed and nobody read are lost (HAZ-8). It does not help that rabbit1 was the
+  leader before the cut.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s # a silent peer is declared down 5 to 6.25 s after its last byte (NET-3)
@@ -18,22 +18,23 @@ queues:
 workloads:
   # 300 messages that every replica holds before anything breaks.
   - { name: backlog, publish: { routing_key: ha.q, via: rabbit2, rate: 200/s, messages: 300, start: 1s, confirms: true } }
-  # 50 on each side between the cut and its detection.
+  # Each side gets 50 messages between the cut and its detection.
   - { name: window-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 50, start: 9s, confirms: true } }
   - { name: window-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 50, start: 9s, confirms: true } }
-  # 100 on each side after it.
+  # Each side gets 100 messages after the detection.
   - { name: apart-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 100, start: 16s, confirms: true } }
   - { name: apart-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 100, start: 16s, confirms: true } }
-  # Consumers that read what their side has, and go.
+  # These consumers read the messages of their side and leave.
   - { name: reader-left, consume: { queue: ha.q, via: rabbit1, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
   - { name: reader-right, consume: { queue: ha.q, via: rabbit3, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
-  # 40 on each side that nobody reads before the network is whole again.
+  # Each side gets 40 messages that nobody reads before the network heals.
   - { name: waiting-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 40, start: 32s, confirms: true } }
   - { name: waiting-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 40, start: 32s, confirms: true } }
 
 chaos:
-  # The links come back one at a time, rabbit1-rabbit2 last: whoever asks for an autoheal then sees the whole partition. When both
-  # come back at once, the first decision is often taken on a half of it (see autoheal-half-seen-partition).
+  # The links come back one at a time, rabbit1-rabbit2 last, so the node that asks for an autoheal sees the whole
+  # partition. If both links come back at once, autoheal often decides on half of the partition (see
+  # autoheal-half-seen-partition).
   - { at: 8s, partition: [[rabbit1], [rabbit2, rabbit3]] }
   - { at: 38s, heal: [[rabbit1, rabbit3]] }
   - { at: 52s, heal: [[rabbit1, rabbit2]] }
@@ -47,7 +48,7 @@ expect:
     unconfirmed_lost: 0
     delivered: 900
     duplicated: 300 # the messages from before the cut, on both sides (HAZ-12)
-    redelivered: 350 # what the promoted mirror held
+    redelivered: 350 # the messages of the promoted mirror
     drained: 40
   workloads:
     waiting-left: { published: 40, confirmed: 40, confirmed_lost: 40 }
@@ -65,7 +66,7 @@ expect:
       queues: { ha.q: { state: running, master: [rabbit2, rabbit3] } }
   timeline:
     - { event: autoheal_winner, before: 52s, never: true }
-    # The winner is whichever node the winning side lists first, the last to have joined as a rule.
+    # The winner is the node that the winning side lists first, usually the node that joined last.
     - { event: autoheal_winner, winner: [rabbit2, rabbit3], after: 52s }
     - { event: autoheal_winner, winner: rabbit1, never: true }
     - { event: node_restarting, node: rabbit1, by: [rabbit2, rabbit3], count: 1 }

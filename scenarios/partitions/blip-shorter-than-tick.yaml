@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: blip-shorter-than-tick
 description: >-
-  A cut of 3 seconds under a net_ticktime of 8 is never noticed: no node is declared down, no strategy runs, nothing is lost, repeated or
-  reordered (NET-7). What was sent waits in socket buffers and arrives late, once TCP tries again, which can take as long again as the
-  cut itself (NET-8). Only the confirms show that something happened.
+  No node notices a cut of 3 seconds under a net_ticktime of 8. No node is declared down, no strategy runs, and no
+  message is lost, repeated or reordered (NET-7). Data waits in socket buffers and arrives when TCP tries again, which
+  can take as long again as the cut itself (NET-8). Only the late confirms show that something happened.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 8s
@@ -36,7 +36,7 @@ expect:
     unconfirmed_lost: 0
     drained: 0
   availability:
-    # At least the cut; at most the cut and one retransmission timer that had grown as long.
+    # The wait is at least as long as the cut. At most, a retransmission timer of the same length is added.
     longest_without_confirm: { min: 2.9, max: 6.5 }
     longest_without_delivery: { min: 2.9, max: 6.5 }
   at:

@@ -1,10 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: busy-link
 description: >-
-  A cut that nobody notices, and messages of a megabyte. The leader is on rabbit1, one consumer beside it, the other on rabbit2, and the link between the
-  two breaks for 35 s, far less than it takes to be detected. The leader hands every other message to rabbit2's channel, up to 200 (BRK-27); they wait
-  in the output queue of its VM. At 128 MB the VM suspends the leader (NET-14): the near consumer, who has nothing to do with that link, gets
-  nothing any more and the publisher no confirm, until TCP has tried again. With `body: 100kB` the 200 fit, and the near consumer misses nothing.
+  Messages of a megabyte fill a link during a cut that no node notices. The leader and one consumer are on rabbit1, and
+  the other consumer is on rabbit2. The link between the two nodes breaks for 35 s, far less than detection takes. The
+  leader hands every second message to rabbit2's channel, up to 200 (BRK-27), and they wait in the output queue of its
+  VM. At 128 MB the VM suspends the leader (NET-14). Until TCP tries again, the publisher gets no confirm and the near
+  consumer gets no message, although it does not use that link. With `body: 100kB` the 200 messages fit, and the near
+  consumer misses nothing.
 
 nodes: [rabbit1, rabbit2]
 net_ticktime: 60s

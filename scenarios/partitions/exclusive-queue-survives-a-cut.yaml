@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: exclusive-queue-survives-a-cut
 description: >-
-  A service reads its answers from an exclusive queue, and its node is cut off for 40 seconds. RabbitMQ 4.3 leaves the queue alone while the node is away (K-31): the caller is refused meanwhile, and afterwards all goes on. 3.10 deletes the queue on the other side, so that the service stays connected and never
-  gets an answer again (`--set rabbitmq=3.10`), and so did 4.0 and 4.1 with Khepri (rabbitmq-server issue 12597).
+  A service reads its answers from an exclusive queue, and its node is cut off for 40 seconds. RabbitMQ 4.3 keeps the
+  queue while the node is away (K-31). The caller is refused meanwhile, and afterwards everything works again. 3.10
+  deletes the queue on the other side, so the service stays connected and never gets an answer again (`--set
+  rabbitmq=3.10`). 4.0 and 4.1 with Khepri did the same (rabbitmq-server issue 12597).
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: flapping-above-tick
 description: >-
-  The same link goes three times, now for 12 seconds each under a net_ticktime of 5: long enough to be declared down every time. Under
-  `pause_minority` rabbit1 pauses, comes back empty and copies the queue again, three times over (PAR-6, PAR-9). A publisher that
-  repeats what was not confirmed, and tries the next node when it is thrown out, loses nothing; it may write some messages twice (HAZ-32).
+  The link to rabbit1 breaks three times for 12 seconds, and under a net_ticktime of 5 the node is declared down every
+  time. Under `pause_minority` rabbit1 pauses, comes back empty and copies the queue again, three times (PAR-6, PAR-9).
+  A publisher loses nothing if it repeats unconfirmed messages and tries the next node when it is disconnected. It may
+  write some messages twice (HAZ-32).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s
@@ -43,7 +44,7 @@ expect:
       nodes: { rabbit1: running, rabbit2: running, rabbit3: running }
       partitions: {}
       running: { rabbit1: [rabbit1, rabbit2, rabbit3], rabbit2: [rabbit1, rabbit2, rabbit3], rabbit3: [rabbit1, rabbit2, rabbit3] }
-      # The first cut takes the leader from rabbit1; the others find it a mirror.
+      # The first cut takes the leader from rabbit1. In the later cuts rabbit1 has a mirror.
       queues: { ha.q: { state: running, master: [rabbit2, rabbit3] } }
   timeline:
     - { event: node_paused, node: rabbit1, after: 14.8s, before: 16.4s }

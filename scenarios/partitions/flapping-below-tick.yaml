@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: flapping-below-tick
 description: >-
-  The link to rabbit1 goes and comes back five times, 2 seconds at a time. Each gap ends long before net_ticktime, and any byte in between
-  is a sign of life (NET-2), so the cluster never notices and nothing is lost or repeated (NET-7). What suffers is the confirm latency:
-  compare p99 with p50.
+  The link to rabbit1 breaks five times, for 2 seconds each. Each gap ends long before net_ticktime, and any byte in
+  between is a sign of life (NET-2). So the cluster never notices, and nothing is lost or repeated (NET-7). Only the
+  confirm latency suffers: compare p99 with p50.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 16s

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: ignore-leader-in-minority
 description: >-
-  Under `ignore` nobody does anything about a partition: the side without the leader promotes a mirror, and
-  from then on two queues of one name serve, confirm and never meet again (PAR-5, MIR-48). The 300 messages
-  from before the cut are handed out on both sides (HAZ-12). The leader is alone on rabbit1, so rabbit2 or
-  rabbit3 is promoted; after the heal, look at who leads in whose eyes.
+  Under `ignore` no node acts on a partition. The side without the leader promotes a mirror. From then on two queues of
+  one name serve and confirm, and they never merge (PAR-5, MIR-48). Both sides deliver the 300 messages from before the
+  cut (HAZ-12). The leader is alone on rabbit1, so rabbit2 or rabbit3 is promoted. After the heal, look at which leader
+  each node sees.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s # a silent peer is declared down 5 to 6.25 s after its last byte (NET-3)
@@ -18,16 +18,16 @@ queues:
 workloads:
   # 300 messages that every replica holds before anything breaks.
   - { name: backlog, publish: { routing_key: ha.q, via: rabbit2, rate: 200/s, messages: 300, start: 1s, confirms: true } }
-  # 50 on each side between the cut and its detection.
+  # Each side gets 50 messages between the cut and its detection.
   - { name: window-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 50, start: 9s, confirms: true } }
   - { name: window-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 50, start: 9s, confirms: true } }
-  # 100 on each side after it.
+  # Each side gets 100 messages after the detection.
   - { name: apart-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 100, start: 16s, confirms: true } }
   - { name: apart-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 100, start: 16s, confirms: true } }
-  # Consumers that read what their side has, and go.
+  # These consumers read the messages of their side and leave.
   - { name: reader-left, consume: { queue: ha.q, via: rabbit1, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
   - { name: reader-right, consume: { queue: ha.q, via: rabbit3, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
-  # 40 on each side that nobody reads before the network is whole again.
+  # Each side gets 40 messages that nobody reads before the network heals.
   - { name: waiting-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 40, start: 32s, confirms: true } }
   - { name: waiting-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 40, start: 32s, confirms: true } }
 
@@ -44,7 +44,7 @@ expect:
     delivered: 900 # 300 from before the cut, 50 from the window and 100 from after it, on each side
     delivered_unique: 600
     duplicated: 300
-    redelivered: 350 # what the promoted mirror held is flagged, seen before or not (MIR-34)
+    redelivered: 350 # all messages of the promoted mirror are flagged, delivered before or not (MIR-34)
     drained: 80
     drained_deliveries: 80
   workloads:
@@ -63,7 +63,7 @@ expect:
     - { time: end, seen_by: rabbit1, queues: { ha.q: { master: rabbit1, mirrors: [] } } }
     - { time: end, seen_by: rabbit2, queues: { ha.q: { master: [rabbit2, rabbit3] } } }
   timeline:
-    # Each node counts its own ticks, and every look happens within one of them after net_ticktime.
+    # Each node counts its own ticks, and notices the cut within one tick after net_ticktime.
     - { event: nodedown, node: rabbit1, count: 2, after: 12.8s, before: 14.4s }
     - { event: nodedown, peer: rabbit1, count: 2, after: 12.8s, before: 14.4s }
     - { event: queue_promoted, count: 1 }

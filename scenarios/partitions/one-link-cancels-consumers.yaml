@@ -2,8 +2,11 @@
 # Reported by a user: https://github.com/rabbitmq/rabbitmq-dotnet-client/issues/1915
 name: one-link-cancels-consumers
 description: >-
-  The link between rabbit1 and rabbit2 is gone for 100 seconds, and both see rabbit3. No node is down or in a minority, no client loses its connection. Yet each consumer of a classic queue across that link is cancelled, once (C4-11), and one that does not listen gets nothing more when all
-  is well again, until somebody restarts it (rabbitmq-dotnet-client issue 1915). The consumer of the quorum queue stands still for as long, and then gets everything.
+  The link between rabbit1 and rabbit2 is gone for 100 seconds, and both see rabbit3. No node is down or in a minority,
+  and no client loses its connection. Yet the broker cancels each consumer of a classic queue across that link, once
+  (C4-11). A consumer that ignores this gets no more messages after the cut, until somebody restarts it
+  (rabbitmq-dotnet-client issue 1915). The consumer of the quorum queue stands still during the cut, and then gets all
+  messages.
 
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: partial-autoheal
 description: >-
-  Only the link between rabbit1 and rabbit2 is cut. The node that noticed first breaks with rabbit3, finds
-  it again a second later, and the partition is on record; yet `autoheal` does nothing, because it waits
-  until every member sees every member (PAR-15, PAR-16, HAZ-60). It acts when the last link is back, 24
-  seconds later, and what the losing side had confirmed by then is gone.
+  Only the link between rabbit1 and rabbit2 is cut. The node that notices first disconnects from rabbit3 and reconnects
+  a second later, so the partition is on record. Yet `autoheal` does nothing, because it waits until every member sees
+  every member (PAR-15, PAR-16, HAZ-60). Autoheal acts 24 seconds later, when the last link is back. The messages that
+  the losing side has confirmed by then are lost.
 seeds: 10
 
 nodes: [rabbit1, rabbit2, rabbit3]
@@ -19,16 +19,16 @@ queues:
 workloads:
   # 300 messages that every replica holds before anything breaks.
   - { name: backlog, publish: { routing_key: ha.q, via: rabbit2, rate: 200/s, messages: 300, start: 1s, confirms: true } }
-  # 50 on each side between the cut and its detection.
+  # Each side gets 50 messages between the cut and its detection.
   - { name: window-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 50, start: 9s, confirms: true } }
   - { name: window-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 50, start: 9s, confirms: true } }
-  # 100 on each side after it.
+  # Each side gets 100 messages after the detection.
   - { name: apart-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 100, start: 16s, confirms: true } }
   - { name: apart-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 100, start: 16s, confirms: true } }
-  # Consumers that read what their side has, and go.
+  # These consumers read the messages of their side and leave.
   - { name: reader-left, consume: { queue: ha.q, via: rabbit1, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
   - { name: reader-right, consume: { queue: ha.q, via: rabbit3, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
-  # 40 on each side that nobody reads before the network is whole again.
+  # Each side gets 40 messages that nobody reads before the network heals.
   - { name: waiting-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 40, start: 32s, confirms: true } }
   - { name: waiting-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 40, start: 32s, confirms: true } }
 
@@ -46,7 +46,8 @@ expect:
     - { event: nodedown, node: rabbit1, peer: rabbit2, count: 1, after: 12.8s, before: 14.4s }
     - { event: nodedown, node: rabbit2, peer: rabbit1, count: 1, after: 12.8s, before: 14.4s }
     - { event: intentional_disconnect, after: 12.8s, before: 14.6s }
-    # The broken link to rabbit3 is back after a second, and with it the partition is known; but rabbit1 and rabbit2 do not see each other.
+    # The link to rabbit3 is back after a second, so the partition is known. But rabbit1 and rabbit2 do not see each
+    # other.
     - { event: partition_detected, after: 13.8s, before: 38s }
     - { event: autoheal_winner, before: 38s, never: true }
     - { event: autoheal_winner, after: 38s }

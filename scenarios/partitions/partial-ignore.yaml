@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: partial-ignore
 description: >-
-  Only the link between rabbit1 and rabbit2 is cut, and RabbitMQ makes a full partition of it: the node
-  that noticed first closes its healthy connection to rabbit3 on purpose (PAR-13, PAR-14). The sides are
-  [rabbit1] and [rabbit2, rabbit3] or the other way round, by the luck of their tickers (PAR-15).
+  Only the link between rabbit1 and rabbit2 is cut, and RabbitMQ turns this into a full partition. The node that notices
+  first closes its healthy connection to rabbit3 on purpose (PAR-13, PAR-14). The sides are [rabbit1] and [rabbit2,
+  rabbit3], or the other way round. The phases of the tickers decide (PAR-15).
 seeds: 20
 
 nodes: [rabbit1, rabbit2, rabbit3]
@@ -18,16 +18,16 @@ queues:
 workloads:
   # 300 messages that every replica holds before anything breaks.
   - { name: backlog, publish: { routing_key: ha.q, via: rabbit2, rate: 200/s, messages: 300, start: 1s, confirms: true } }
-  # 50 on each side between the cut and its detection.
+  # Each side gets 50 messages between the cut and its detection.
   - { name: window-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 50, start: 9s, confirms: true } }
   - { name: window-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 50, start: 9s, confirms: true } }
-  # 100 on each side after it.
+  # Each side gets 100 messages after the detection.
   - { name: apart-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 100, start: 16s, confirms: true } }
   - { name: apart-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 100, start: 16s, confirms: true } }
-  # Consumers that read what their side has, and go.
+  # These consumers read the messages of their side and leave.
   - { name: reader-left, consume: { queue: ha.q, via: rabbit1, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
   - { name: reader-right, consume: { queue: ha.q, via: rabbit3, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
-  # 40 on each side that nobody reads before the network is whole again.
+  # Each side gets 40 messages that nobody reads before the network heals.
   - { name: waiting-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 40, start: 32s, confirms: true } }
   - { name: waiting-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 40, start: 32s, confirms: true } }
 
@@ -51,7 +51,7 @@ expect:
     - { event: intentional_disconnect }
     - { event: node_paused, never: true }
   any_of:
-    # The first to notice leaves rabbit3 to the other.
+    # The first node to notice disconnects from rabbit3, and the other node stays with rabbit3.
     - at:
         - time: end
           partitions: { rabbit1: [rabbit2, rabbit3], rabbit2: [rabbit1], rabbit3: [rabbit1] }
@@ -60,7 +60,7 @@ expect:
         - time: end
           partitions: { rabbit2: [rabbit1, rabbit3], rabbit1: [rabbit2], rabbit3: [rabbit2] }
           running: { rabbit1: [rabbit1, rabbit3], rabbit2: [rabbit2], rabbit3: [rabbit1, rabbit3] }
-    # Or both leave before either has heard of it: three sides.
+    # Or both nodes disconnect before either hears of the other, and there are three sides.
     - at:
         - time: end
           partitions: { rabbit1: [rabbit2, rabbit3], rabbit2: [rabbit1, rabbit3], rabbit3: [rabbit1, rabbit2] }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: partial-pause-if-all-down
 description: >-
-  Only the link between rabbit1 and rabbit2 is cut, and rabbit1 is the listed node of `pause_if_all_down`.
-  rabbit2 pauses; but if rabbit1 noticed first, it breaks with rabbit3 on purpose, and rabbit3 pauses as
-  well although its links were sound (PAR-14). The strategy that should keep one side going keeps one node.
+  Only the link between rabbit1 and rabbit2 is cut, and rabbit1 is the listed node of `pause_if_all_down`. rabbit2
+  pauses. If rabbit1 notices first, it disconnects from rabbit3 on purpose, and rabbit3 pauses too although its links
+  were healthy (PAR-14). The strategy should keep one side running, but keeps only one node.
 seeds: 20
 
 nodes: [rabbit1, rabbit2, rabbit3]
@@ -18,16 +18,16 @@ queues:
 workloads:
   # 300 messages that every replica holds before anything breaks.
   - { name: backlog, publish: { routing_key: ha.q, via: rabbit2, rate: 200/s, messages: 300, start: 1s, confirms: true } }
-  # 50 on each side between the cut and its detection.
+  # Each side gets 50 messages between the cut and its detection.
   - { name: window-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 50, start: 9s, confirms: true } }
   - { name: window-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 50, start: 9s, confirms: true } }
-  # 100 on each side after it.
+  # Each side gets 100 messages after the detection.
   - { name: apart-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 100, start: 16s, confirms: true } }
   - { name: apart-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 100, start: 16s, confirms: true } }
-  # Consumers that read what their side has, and go.
+  # These consumers read the messages of their side and leave.
   - { name: reader-left, consume: { queue: ha.q, via: rabbit1, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
   - { name: reader-right, consume: { queue: ha.q, via: rabbit3, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
-  # 40 on each side that nobody reads before the network is whole again.
+  # Each side gets 40 messages that nobody reads before the network heals.
   - { name: waiting-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 40, start: 32s, confirms: true } }
   - { name: waiting-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 40, start: 32s, confirms: true } }
 
@@ -57,14 +57,16 @@ expect:
       timeline:
         - { event: node_paused, node: rabbit3, never: true }
         - { event: intentional_disconnect, never: true }
-    # rabbit1 noticed first, hears from rabbit3 that rabbit2 is alive, and breaks with it: rabbit3 has lost the listed node, too.
+    # rabbit1 notices first, hears from rabbit3 that rabbit2 is alive, and disconnects from rabbit3. So rabbit3 has lost
+    # the listed node, too.
     - messages: { confirmed_lost: 0, unconfirmed_lost: "<= 100" }
       at: [{ time: end, queues: { ha.q: { state: running } } }]
       timeline:
         - { event: node_paused, node: rabbit3 }
         - { event: intentional_disconnect }
-    # rabbit2 noticed first and, on its way into the pause, still struck rabbit1 off the ring in tables that it shares with rabbit3
-    # (MIR-15): two leaders, of which the first to go takes the ring with it (MIR-21, MIR-26), and then none.
+    # rabbit2 notices first. Before it pauses, it removes rabbit1 from the ring, in tables that it shares with rabbit3
+    # (MIR-15). Now there are two leaders. The first leader to stop deletes the ring (MIR-21, MIR-26), and then there is
+    # no leader.
     - at: [{ time: end, queues: { ha.q: { state: [down, stopped] } } }]
       timeline:
         - { event: node_paused, node: rabbit3, never: true }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: partial-pause-minority
 description: >-
-  Only the link between rabbit1 and rabbit2 is cut; rabbit3 sees both. Nobody is in a minority, so rabbit3
-  is asked, and the node that noticed first pauses until it sees *all* members (PAR-13, PAR-14). Which one
-  that is, or whether both pause and rabbit3 serves alone, is decided by the phases of their tickers
-  (PAR-15, HAZ-53); no confirmed message is lost either way.
+  Only the link between rabbit1 and rabbit2 is cut, and rabbit3 sees both. No node is in a minority. The node that
+  notices first asks rabbit3, and then pauses until it sees *all* members (PAR-13, PAR-14). The phases of the tickers
+  decide which node pauses, or whether both pause and rabbit3 serves alone (PAR-15, HAZ-53). No confirmed message is
+  lost either way.
 seeds: 20
 
 nodes: [rabbit1, rabbit2, rabbit3]
@@ -19,16 +19,16 @@ queues:
 workloads:
   # 300 messages that every replica holds before anything breaks.
   - { name: backlog, publish: { routing_key: ha.q, via: rabbit2, rate: 200/s, messages: 300, start: 1s, confirms: true } }
-  # 50 on each side between the cut and its detection.
+  # Each side gets 50 messages between the cut and its detection.
   - { name: window-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 50, start: 9s, confirms: true } }
   - { name: window-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 50, start: 9s, confirms: true } }
-  # 100 on each side after it.
+  # Each side gets 100 messages after the detection.
   - { name: apart-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 100, start: 16s, confirms: true } }
   - { name: apart-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 100, start: 16s, confirms: true } }
-  # Consumers that read what their side has, and go.
+  # These consumers read the messages of their side and leave.
   - { name: reader-left, consume: { queue: ha.q, via: rabbit1, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
   - { name: reader-right, consume: { queue: ha.q, via: rabbit3, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
-  # 40 on each side that nobody reads before the network is whole again.
+  # Each side gets 40 messages that nobody reads before the network heals.
   - { name: waiting-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 40, start: 32s, confirms: true } }
   - { name: waiting-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 40, start: 32s, confirms: true } }
 
@@ -54,7 +54,8 @@ expect:
     - { event: partial_partition_detected, node: [rabbit1, rabbit2] }
     - { event: intentional_disconnect, never: true }
   any_of:
-    # The first to notice pauses until it sees everybody; the second finds that rabbit3 no longer vouches for the first, and stays.
+    # The first node to notice pauses until it sees all members. The second node finds that rabbit3 no longer vouches
+    # for the first, and keeps running.
     - messages: { confirmed_lost: 0, unconfirmed_lost: "<= 50" }
       at:
         - { time: 25s, nodes: { rabbit1: paused, rabbit2: running } }
@@ -65,14 +66,15 @@ expect:
         - { time: 25s, nodes: { rabbit1: running, rabbit2: paused } }
         - { time: end, queues: { ha.q: { state: running } } }
       timeline: [{ event: node_resumed, node: rabbit2, count: 1, after: 38s }]
-    # Or the second notices before the application of the first has stopped, and rabbit3 is left alone: one of three, and no reason to pause.
+    # Or the second node notices before the first has stopped its application. Then rabbit3 is left alone, but has no
+    # reason to pause.
     - messages: { confirmed_lost: 0, unconfirmed_lost: "<= 100" }
       at:
         - { time: 25s, nodes: { rabbit1: paused, rabbit2: paused } }
         - { time: end, queues: { ha.q: { state: running } } }
-    # Or rabbit2, on its way into the pause, still gets to strike rabbit1 off the ring, in tables that it shares with rabbit3 (MIR-15). rabbit3
-    # promotes its mirror beside a living leader; that leader finds itself struck off, and in stopping takes the ring of the other with it
-    # (MIR-21, MIR-26). The queue is left without a leader although all its nodes run.
+    # Or rabbit2 removes rabbit1 from the ring before it pauses, in tables that it shares with rabbit3 (MIR-15). rabbit3
+    # promotes its mirror while the old leader lives. The old leader finds itself removed, stops, and deletes the new
+    # leader's ring (MIR-21, MIR-26). The queue is left without a leader although all its nodes run.
     - at:
         - { time: 25s, nodes: { rabbit1: running, rabbit2: paused } }
         - { time: end, queues: { ha.q: { state: [down, stopped] } } }

@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: pause-if-all-down-leader-in-minority
 description: >-
-  `pause_if_all_down` with rabbit1 as the only listed node turns the count of heads around: rabbit2 and
-  rabbit3 no longer see a listed node and pause, although they are the majority, and rabbit1 serves alone
-  (PAR-28). What rabbit2 took before it noticed is never confirmed and lost, as under `pause_minority`
-  (PAR-30). The leader was on rabbit1 and stays.
+  Under `pause_if_all_down` with rabbit1 as the only listed node, the majority pauses. rabbit2 and rabbit3 no longer see
+  a listed node, and rabbit1 serves alone (PAR-28). The messages that rabbit2 accepted before it noticed are never
+  confirmed and are lost, as under `pause_minority` (PAR-30). The leader was on rabbit1 and stays there.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s # a silent peer is declared down 5 to 6.25 s after its last byte (NET-3)
@@ -18,16 +17,16 @@ queues:
 workloads:
   # 300 messages that every replica holds before anything breaks.
   - { name: backlog, publish: { routing_key: ha.q, via: rabbit2, rate: 200/s, messages: 300, start: 1s, confirms: true } }
-  # 50 on each side between the cut and its detection.
+  # Each side gets 50 messages between the cut and its detection.
   - { name: window-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 50, start: 9s, confirms: true } }
   - { name: window-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 50, start: 9s, confirms: true } }
-  # 100 on each side after it.
+  # Each side gets 100 messages after the detection.
   - { name: apart-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 100, start: 16s, confirms: true } }
   - { name: apart-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 100, start: 16s, confirms: true } }
-  # Consumers that read what their side has, and go.
+  # These consumers read the messages of their side and leave.
   - { name: reader-left, consume: { queue: ha.q, via: rabbit1, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
   - { name: reader-right, consume: { queue: ha.q, via: rabbit3, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
-  # 40 on each side that nobody reads before the network is whole again.
+  # Each side gets 40 messages that nobody reads before the network heals.
   - { name: waiting-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 40, start: 32s, confirms: true } }
   - { name: waiting-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 40, start: 32s, confirms: true } }
 
@@ -40,7 +39,7 @@ expect:
     published: 680
     confirmed: 630
     confirmed_lost: 0
-    unconfirmed_lost: 50 # what rabbit2 took between the cut and its detection
+    unconfirmed_lost: 50 # the messages that rabbit2 accepted between the cut and its detection
     delivered: 450
     duplicated: 0
     redelivered: 0 # the leader never changed
@@ -63,7 +62,7 @@ expect:
       running: { rabbit1: [rabbit1, rabbit2, rabbit3] }
       queues: { ha.q: { state: running, master: rabbit1, synchronised_mirrors: [rabbit2, rabbit3] } }
   timeline:
-    # Each node counts its own ticks, and every look happens within one of them after net_ticktime.
+    # Each node counts its own ticks, and notices the cut within one tick after net_ticktime.
     - { event: nodedown, node: rabbit1, count: 2, after: 12.8s, before: 14.4s }
     - { event: nodedown, peer: rabbit1, count: 2, after: 12.8s, before: 14.4s }
     - { event: node_paused, node: rabbit2, after: 12.8s, before: 14.4s }

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: pause-minority-leader-in-majority
 description: >-
-  Under `pause_minority` rabbit1 sees that it is one of three, stops its application and closes its port
-  until it sees a majority again (PAR-6, PAR-7). Its confirms are held back from the moment its VM has
-  noticed (PAR-10), so no confirmed message is lost; the 50 that it took before noticing are (HAZ-14). The
-  leader is on the majority and stays; it only waits a tick for the confirms of a mirror that no longer
-  answers (HAZ-45).
+  Under `pause_minority` rabbit1 sees only one of three nodes, stops its application and closes its port until it sees a
+  majority again (PAR-6, PAR-7). rabbit1 holds its confirms back once its VM has noticed the cut (PAR-10), so no
+  confirmed message is lost. The 50 messages that it accepted before are lost (HAZ-14). The leader is in the majority
+  and stays. It only waits a tick for the confirms of the silent mirror (HAZ-45).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s # a silent peer is declared down 5 to 6.25 s after its last byte (NET-3)
@@ -19,16 +18,16 @@ queues:
 workloads:
   # 300 messages that every replica holds before anything breaks.
   - { name: backlog, publish: { routing_key: ha.q, via: rabbit2, rate: 200/s, messages: 300, start: 1s, confirms: true } }
-  # 50 on each side between the cut and its detection.
+  # Each side gets 50 messages between the cut and its detection.
   - { name: window-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 50, start: 9s, confirms: true } }
   - { name: window-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 50, start: 9s, confirms: true } }
-  # 100 on each side after it.
+  # Each side gets 100 messages after the detection.
   - { name: apart-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 100, start: 16s, confirms: true } }
   - { name: apart-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 100, start: 16s, confirms: true } }
-  # Consumers that read what their side has, and go.
+  # These consumers read the messages of their side and leave.
   - { name: reader-left, consume: { queue: ha.q, via: rabbit1, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
   - { name: reader-right, consume: { queue: ha.q, via: rabbit3, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
-  # 40 on each side that nobody reads before the network is whole again.
+  # Each side gets 40 messages that nobody reads before the network heals.
   - { name: waiting-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 40, start: 32s, confirms: true } }
   - { name: waiting-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 40, start: 32s, confirms: true } }
 
@@ -41,15 +40,15 @@ expect:
     published: 680
     confirmed: 630
     confirmed_lost: 0
-    unconfirmed_lost: 50 # what rabbit1 took between the cut and its detection
+    unconfirmed_lost: 50 # the messages that rabbit1 accepted between the cut and its detection
     delivered: 450 # the majority serves: 300 from before the cut, 50 from the window and 100 from after it
     duplicated: 0
     redelivered: 0 # the leader never changed
-    drained: 180 # what the left side published after it came back, and the 40 nobody read on the right
+    drained: 180 # the messages from the left side after its return, and the 40 unread ones on the right
   workloads:
     window-left: { published: 50, confirmed: 0, unconfirmed_lost: 50 }
     window-right: { published: 50, confirmed: 50 }
-    # Its clients cannot connect to a paused node, and wait.
+    # The clients of a paused node cannot connect, and wait.
     apart-left: { published: 100, confirmed: 100 }
     reader-left: { delivered: 0 }
     reader-right: { delivered: 450 }
@@ -62,10 +61,10 @@ expect:
       nodes: { rabbit1: running, rabbit2: running, rabbit3: running }
       partitions: {}
       running: { rabbit1: [rabbit1, rabbit2, rabbit3], rabbit2: [rabbit1, rabbit2, rabbit3] }
-      # rabbit1 came back as the youngest mirror, empty, and copied what was there (PAR-9, MIR-23).
+      # rabbit1 came back as the youngest mirror, empty, and copied the queue (PAR-9, MIR-23).
       queues: { ha.q: { state: running, master: rabbit2, mirrors: [rabbit3, rabbit1], synchronised_mirrors: [rabbit1, rabbit3] } }
   timeline:
-    # Each node counts its own ticks, and every look happens within one of them after net_ticktime.
+    # Each node counts its own ticks, and notices the cut within one tick after net_ticktime.
     - { event: nodedown, node: rabbit1, count: 2, after: 12.8s, before: 14.4s }
     - { event: nodedown, peer: rabbit1, count: 2, after: 12.8s, before: 14.4s }
     - { event: node_paused, node: rabbit1, after: 12.8s, before: 14.4s }

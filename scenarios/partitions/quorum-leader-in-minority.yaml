@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: quorum-leader-in-minority
 description: >-
-  The leader of a quorum queue is cut off alone. It goes on taking what is published on its side and can commit none of it, so nobody is told
-  that it is safe (QQ-7); the other two elect a leader 5 to 11 s later, long before the net tick (QQ-6). Nothing forks and nothing confirmed is
-  lost, whatever the partition strategy. What the publisher on the wrong side had under way stays without an answer even after the heal:
-  it is sent again only on a change of leader that the channel hears of (QQ-12), and it did not hear (HAZ-77). Ten messages that the new leader
-  assigned to the consumer over there came to another one, and to it as well once its own member had caught up (HAZ-35).
+  The leader of a quorum queue is cut off alone. It keeps accepting publishes but cannot commit them, so it confirms
+  none (QQ-7). The other two members elect a leader 5 to 11 s later, long before the net tick (QQ-6). The queue does not
+  fork and loses no confirmed message, whatever the partition strategy. The publishes in flight on the cut-off side get
+  no answer, even after the heal. Their channel sends them again only when it hears of a new leader (QQ-12), and it
+  never hears (HAZ-77). The new leader assigned ten messages to the cut-off consumer. Another consumer gets them, and
+  the cut-off consumer gets them too once its own member has caught up (HAZ-35).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 10s

@@ -1,11 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: should-i-migrate
 description: >-
-  The question of everybody who has mirrored queues, as a matrix: the same load and the same partition, once on a classic queue that is mirrored
-  to all nodes and once on a quorum queue. Autoheal restarts the node that was alone, with its leader. The mirrored queue had two leaders by
-  then: the 900 messages that the losing one had confirmed are lost (HAZ-8), and with one seed in three the rest stays out of reach behind a
-  synchronisation (HAZ-51). The quorum queue had one leader: what was published on the wrong side was never confirmed, and its publisher
-  knows it (HAZ-62). Only the argument of the queue differs; policies with `ha-` keys pass quorum queues over. `--seeds 20 --json` counts.
+  The same load and the same partition hit a classic queue that is mirrored to all nodes, and a quorum queue. This
+  matrix answers the question of everybody who has mirrored queues. Autoheal restarts the node that was alone, with its
+  leader. The mirrored queue had two leaders by then. The 900 messages that the losing leader confirmed are lost
+  (HAZ-8), and with one seed in three the rest stays out of reach behind a synchronisation (HAZ-51). The quorum queue
+  had one leader. It never confirmed the messages on the wrong side, and their publisher knows that (HAZ-62). Only the
+  argument of the queue differs, since policies with `ha-` keys do not apply to quorum queues. `--seeds 20 --json`
+  counts.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 8s

@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: two-nodes-pause-if-all-down
 description: >-
-  With two nodes, `pause_if_all_down` and one listed node is what `pause_minority` cannot be: rabbit1
-  serves through the cut and only rabbit2 pauses (PAR-28). The price is that a failure of rabbit1 stops
-  everything. The 50 messages that rabbit2 took before it noticed were never confirmed and are lost
-  (PAR-30).
+  With two nodes, `pause_if_all_down` keeps one listed node running, which `pause_minority` cannot do. rabbit1 serves
+  through the cut, and only rabbit2 pauses (PAR-28). The price is that a failure of rabbit1 stops everything. The 50
+  messages that rabbit2 accepted before it noticed were never confirmed and are lost (PAR-30).
 
 nodes: [rabbit1, rabbit2]
 net_ticktime: 5s # a silent peer is declared down 5 to 6.25 s after its last byte (NET-3)
@@ -18,16 +17,16 @@ queues:
 workloads:
   # 300 messages that every replica holds before anything breaks.
   - { name: backlog, publish: { routing_key: ha.q, via: rabbit2, rate: 200/s, messages: 300, start: 1s, confirms: true } }
-  # 50 on each side between the cut and its detection.
+  # Each side gets 50 messages between the cut and its detection.
   - { name: window-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 50, start: 9s, confirms: true } }
   - { name: window-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 50, start: 9s, confirms: true } }
-  # 100 on each side after it.
+  # Each side gets 100 messages after the detection.
   - { name: apart-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 100, start: 16s, confirms: true } }
   - { name: apart-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 100, start: 16s, confirms: true } }
-  # Consumers that read what their side has, and go.
+  # These consumers read the messages of their side and leave.
   - { name: reader-left, consume: { queue: ha.q, via: rabbit1, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
   - { name: reader-right, consume: { queue: ha.q, via: rabbit2, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
-  # 40 on each side that nobody reads before the network is whole again.
+  # Each side gets 40 messages that nobody reads before the network heals.
   - { name: waiting-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 40, start: 32s, confirms: true } }
   - { name: waiting-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 40, start: 32s, confirms: true } }
 
@@ -57,7 +56,7 @@ expect:
       partitions: {}
       queues: { ha.q: { state: running, master: rabbit1, mirrors: [rabbit2], synchronised_mirrors: [rabbit2] } }
   timeline:
-    # Each node counts its own ticks, and every look happens within one of them after net_ticktime.
+    # Each node counts its own ticks, and notices the cut within one tick after net_ticktime.
     - { event: nodedown, node: rabbit1, count: 1, after: 12.8s, before: 14.4s }
     - { event: nodedown, peer: rabbit1, count: 1, after: 12.8s, before: 14.4s }
     - { event: node_paused, node: rabbit2, after: 12.8s, before: 14.4s }

@@ -17,16 +17,16 @@ queues:
 workloads:
   # 300 messages that every replica holds before anything breaks.
   - { name: backlog, publish: { routing_key: ha.q, via: rabbit2, rate: 200/s, messages: 300, start: 1s, confirms: true } }
-  # 50 on each side between the cut and its detection.
+  # Each side gets 50 messages between the cut and its detection.
   - { name: window-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 50, start: 9s, confirms: true } }
   - { name: window-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 50, start: 9s, confirms: true } }
-  # 100 on each side after it.
+  # Each side gets 100 messages after the detection.
   - { name: apart-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 100, start: 16s, confirms: true } }
   - { name: apart-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 100, start: 16s, confirms: true } }
-  # Consumers that read what their side has, and go.
+  # These consumers read the messages of their side and leave.
   - { name: reader-left, consume: { queue: ha.q, via: rabbit1, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
   - { name: reader-right, consume: { queue: ha.q, via: rabbit2, prefetch: 10, processing_time: 1ms, start: 20s, stop: 30s } }
-  # 40 on each side that nobody reads before the network is whole again.
+  # Each side gets 40 messages that nobody reads before the network heals.
   - { name: waiting-left, publish: { routing_key: ha.q, via: rabbit1, rate: 50/s, messages: 40, start: 32s, confirms: true } }
   - { name: waiting-right, publish: { routing_key: ha.q, via: rabbit2, rate: 50/s, messages: 40, start: 32s, confirms: true } }
 
@@ -56,15 +56,15 @@ expect:
       running: { rabbit1: [rabbit1, rabbit2], rabbit2: [rabbit1, rabbit2] }
       queues: { ha.q: { state: running, master: [rabbit1, rabbit2] } }
   timeline:
-    # Each node counts its own ticks, and every look happens within one of them after net_ticktime.
+    # Each node counts its own ticks, and notices the cut within one tick after net_ticktime.
     - { event: nodedown, node: rabbit1, count: 1, after: 12.8s, before: 14.4s }
     - { event: nodedown, peer: rabbit1, count: 1, after: 12.8s, before: 14.4s }
     - { event: node_paused, node: rabbit1, after: 12.8s, before: 14.4s }
     - { event: node_paused, node: rabbit2, after: 12.8s, before: 14.4s }
     - { event: node_resumed, node: rabbit1, count: 1, after: 38s }
     - { event: node_resumed, node: rabbit2, count: 1, after: 38s }
-  # The node whose Mnesia is up first defines the metadata (PAR-9), and its copy of the queue lives on with the messages that it alone had
-  # taken in the window. Those of the other side are gone.
+  # The node whose Mnesia is up first defines the metadata (PAR-9). Its copy of the queue lives on, with the messages
+  # that only this node accepted in the window. The messages of the other side are gone.
   any_of:
     - messages: { unconfirmed_lost: 50, drained: 630 }
       workloads: { window-left: { unconfirmed_lost: 50 }, window-right: { unconfirmed_lost: 0 } }

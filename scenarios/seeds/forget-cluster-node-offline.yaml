@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: forget-cluster-node-offline
 description: >-
-  Every node is stopped, and the last one, which leads the queue, is lost for good. Simply starting another would wait for it, and forcing that would erase the
-  mirror's copy (HAZ-7). `rabbitmqctl forget_cluster_node --offline rabbit1`, run on a *stopped* mirror, makes it the leader of what it holds
-  (CLU-20): the five messages from before its stop. The two that only the lost node had are lost with it.
+  Every node is stopped, and the last node, which leads the queue, is lost for good. Another node that is simply started
+  would wait for the lost node, and a forced boot would erase the mirror's copy (HAZ-7). `rabbitmqctl
+  forget_cluster_node --offline rabbit1` on a *stopped* mirror makes that mirror the leader (CLU-20). The queue has the
+  five messages from before the mirror's stop. The two messages that only the lost node had are lost.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

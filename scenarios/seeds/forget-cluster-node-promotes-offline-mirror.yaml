@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: forget-cluster-node-promotes-offline-mirror
 description: >-
-  A queue lives on rabbit1 and rabbit3 only. rabbit3 stops with five messages; rabbit1 takes two more and is lost. The cluster goes on with rabbit2, which tells
-  it to forget rabbit1: the queue is handed to the mirror that is *not running* (CLU-19), and comes back with the five messages when
-  rabbit3 boots.
+  A queue lives on rabbit1 and rabbit3 only. rabbit3 stops with five messages. rabbit1 accepts two more and is lost. The
+  cluster continues with rabbit2, and is told there to forget rabbit1. The queue passes to the mirror that is *not
+  running* (CLU-19), and comes back with the five messages when rabbit3 boots.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: ha-nodes-leader-migrates
 description: >-
-  A new `nodes` policy leaves out the leader's node. The leader stays until one of the listed nodes has a synchronised mirror, then it is dropped and that
-  mirror takes over: the queue moves without losing anything (MIR-4, MIR-25). What waits in it is flagged redelivered from then on (MIR-34).
+  A new `nodes` policy leaves out the leader's node. The leader stays until one of the listed nodes has a synchronised
+  mirror. Then the leader is dropped and that mirror takes over, so the queue moves without losing anything (MIR-4,
+  MIR-25). From then on its waiting messages are flagged as redelivered (MIR-34).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

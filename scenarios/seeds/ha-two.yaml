@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: ha-two
 description: >-
-  `ha-mode: exactly` with 2: a leader and one mirror, on a node chosen at random (MIR-3). The leader's node dies: its mirror is promoted and the third node gets a
-  new mirror at once, which copies the queue (MIR-19). When the dead node comes back its place is taken, and it stays without a copy (MIR-24).
+  `ha-mode: exactly` with 2 gives a queue a leader and one mirror, on a node chosen at random (MIR-3). The leader's node
+  dies, and the mirror is promoted. The third node gets a new mirror at once, which copies the queue (MIR-19). When the
+  dead node comes back, its place is taken, and it stays without a copy (MIR-24).
 
 seeds: 10
 nodes: [rabbit1, rabbit2, rabbit3]

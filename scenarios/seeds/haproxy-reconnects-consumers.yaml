@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: haproxy-reconnects-consumers
 description: >-
-  A node dies. The consumer that is connected to it directly, and knows no other, is cut off and stays so. The one behind HAProxy, whose connection
-  happened to go to the same node, is cut off as well, because a proxy moves no connection; but when it connects again it comes to a node that
-  lives, and goes on (CLI-14, CLI-17). Its server comes back with nobody on it: only new connections go there.
+  A node dies, and two consumers lose their connections. The first consumer was connected directly, knows no other node,
+  and stays disconnected. The second came through HAProxy, and is cut off too, because a proxy moves no connection. But
+  its next connection goes to a living node, and it keeps working (CLI-14, CLI-17). The dead node comes back without
+  clients: only new connections go there.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: haproxy-stop-app
 description: >-
-  HAProxy in front of three nodes, round robin, `check inter 5000 rise 2 fall 3`. A message is sent through it, `stop_app` ends the node it went to, a
-  second message is sent through it, and a receiver that comes later through it as well gets both: the queue is mirrored, and each new
-  connection goes to a node that is up. Until the third failed check the proxy still sends clients to the stopped node, tries it four times in
-  three seconds, and turns them away; at their next attempt they come to another one (CLI-14, CLI-15).
+  HAProxy stands in front of three nodes, with round robin and `check inter 5000 rise 2 fall 3`. A client sends a
+  message through the proxy, `stop_app` ends the node that got it, and a client sends a second message. A later
+  receiver, also through the proxy, gets both, because the queue is mirrored and each new connection goes to a node that
+  is up. Until the third failed check the proxy still sends clients to the stopped node. It tries that node four times
+  in three seconds and turns the clients away. Their next attempt reaches another node (CLI-14, CLI-15).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: join-cluster-same-cookie
 description: >-
-  rabbit3 joins the cluster of rabbit1 and rabbit2, whose cookie it shares: stop the application, join, start it again. Joining resets the node first, so
-  the two messages in the queue that it held as a cluster of its own are gone, and the queue with them (CLU-2, HAZ-17).
+  rabbit3 joins the cluster of rabbit1 and rabbit2, whose cookie it shares: stop the application, join, start it again.
+  Joining resets the node first. So the queue that rabbit3 had as a cluster of its own is gone, with its two messages
+  (CLU-2, HAZ-17).
 
 nodes:
   rabbit1: { cookie: CLUSTERCOOKIE }

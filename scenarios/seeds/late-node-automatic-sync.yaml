@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: late-node-automatic-sync
 description: >-
-  The same late node with `ha-sync-mode: automatic`: its mirror copies the five old messages as soon as it starts, and all ten survive the death of rabbit1
-  (MIR-28). For five messages the copying takes no time; for a long queue everything waits for it (see sync-over-slow-link).
+  A node joins the cluster late, under `ha-sync-mode: automatic`. Its mirror copies the five old messages as soon as it
+  starts, and all ten messages survive the death of rabbit1 (MIR-28). Five messages are copied in no time. With a long
+  queue, all clients wait for the copy (see sync-over-slow-link).
 
 nodes:
   rabbit1:

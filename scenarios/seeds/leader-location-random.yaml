@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: leader-location-random
 description: >-
-  The same five queues with `random`: each goes to any running node, independently (MIR-7). Over twenty seeds every node gets the first queue now and then;
-  in a single run nothing keeps all five from the same node.
+  Five queues are declared with the locator `random`. Each goes to any running node, independently (MIR-7). Over twenty
+  seeds every node gets the first queue now and then. In a single run all five queues can land on the same node.
 
 seeds: 20
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mirror-dies-silently-auto-ack
 description: >-
-  The same silent death, and a consumer with automatic acknowledgement is connected through the dead node. The leader hands it every message until the tick tells, and
-  what was handed over is done with (BRK-33): 100 messages are lost, and confirmed to their publisher all the same, once the dead mirror is
-  off the list (HAZ-20, MIR-42). With `ack: manual` all of them are delivered.
+  A mirror's node dies silently, and a consumer with automatic acks is connected to that node. The leader hands this
+  consumer every message until the tick finds the node dead, and each message counts as done (BRK-33). 100 messages are
+  lost. They are confirmed to their publisher all the same, once the dead mirror is off the list (HAZ-20, MIR-42). With
+  `ack: manual` all of them are delivered.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mirror-dies-silently
 description: >-
-  A mirror's node loses its power. Nobody notices for a net_ticktime: the leader serves its consumers as before, but no publisher gets a confirm, because
-  the mirror is still on the list (MIR-30, HAZ-45), and declaring a queue hangs (HAZ-46). After detection everything that waited is confirmed at
-  once. Nothing is lost; the time is.
+  A mirror's node loses its power, and no node notices for a net_ticktime. The leader serves its consumers as before.
+  But no publisher gets a confirm, because the mirror is still on the list (MIR-30, HAZ-45), and declaring a queue hangs
+  (HAZ-46). After the detection all waiting publishes are confirmed at once. Only time is lost, and no message.
 
 nodes: [rabbit1, rabbit2, rabbit3]
-net_ticktime: 5s # 60 s by default, and then so is the wait
+net_ticktime: 5s # 60 s by default, and then the wait is as long
 policies:
   - { name: ha-all, pattern: "^ha\\.", definition: { ha-mode: all, ha-sync-mode: automatic } }
 queues:
@@ -32,8 +32,8 @@ expect:
     drained: 0
   availability:
     longest_without_confirm: { min: 4.8, max: 6.6 } # 1 to 1.25 net_ticktime
-    # The leader goes on handing out. It may stop for the moment between two detections, when it asks the other mirror whether it is
-    # synchronised and that mirror waits for a transaction with the dead node (MIR-28, CLU-9).
+    # The leader keeps delivering. It may stop for the moment between two detections, when it asks the other mirror
+    # whether that mirror is synchronised, and the mirror waits for a transaction with the dead node (MIR-28, CLU-9).
     longest_without_delivery: { max: 1.7 }
   at:
     - { time: 12s, nodes: { rabbit3: down }, running: { rabbit1: [rabbit1, rabbit2, rabbit3] }, queues: { ha.q: { synchronised_mirrors: [rabbit2, rabbit3] } } }

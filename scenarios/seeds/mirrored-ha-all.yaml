@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: mirrored-ha-all
 description: >-
-  One command makes a mirrored queue of Queue1: `rabbitmqctl set_policy ha-all "Queue1" '{"ha-mode":"all"}'`. When rabbit1 stops, the oldest mirror becomes
-  the leader, and the consumer on rabbit3 gets all five messages (MIR-16). They are flagged as redelivered although nobody has had them
-  before: that is how mirrors store what they hold (MIR-34).
+  One command makes Queue1 a mirrored queue: `rabbitmqctl set_policy ha-all "Queue1" '{"ha-mode":"all"}'`. When rabbit1
+  stops, the oldest mirror becomes the leader, and the consumer on rabbit3 gets all five messages (MIR-16). They are
+  flagged as redelivered although no consumer has had them before, because mirrors store messages that way (MIR-34).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 queues:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: promote-on-shutdown-always
 description: >-
-  The same with `ha-promote-on-shutdown: always`: rabbit2 or rabbit3 takes over at once with an empty queue. The consumer is connected to a queue that works,
-  and the five messages are lost for good: when rabbit1 returns it wipes its copy (MIR-21, MIR-23, HAZ-5).
+  rabbit1 stops cleanly under `ha-promote-on-shutdown: always`, and rabbit2 or rabbit3 takes over at once with an empty
+  queue. The consumer is connected to a queue that works, but the five messages are lost for good. When rabbit1 returns,
+  it wipes its copy (MIR-21, MIR-23, HAZ-5).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 queues:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: promote-on-shutdown-when-synced
 description: >-
-  Five messages are in Queue1 before `set_policy` makes mirrors, so the mirrors hold none of them. rabbit1 stops in good order: by default
-  (`ha-promote-on-shutdown: when-synced`) no unsynchronised mirror takes over, the queue is down until rabbit1 is back, and all five are there
-  (MIR-21, HAZ-48).
+  Five messages are in Queue1 before `set_policy` makes mirrors, so the mirrors hold none of them. rabbit1 stops
+  cleanly. By default (`ha-promote-on-shutdown: when-synced`) no unsynchronised mirror takes over. The queue is down
+  until rabbit1 is back, and then has all five messages (MIR-21, HAZ-48).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 queues:

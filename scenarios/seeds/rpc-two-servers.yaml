@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: rpc-two-servers
 description: >-
-  RPC over a queue with `reply_to` and `correlation_id`: three clients, each with an exclusive queue for its replies, and two servers that share the
-  requests. One server's connection is cut off while it works: its requests go to the other, so their callers wait longer, but each call is answered once
-  and nothing is lost. What the dead server had answered already is answered a second time, and recognised by its correlation id as late.
+  Three clients call two servers over a queue, with `reply_to` and `correlation_id`. Each client has an exclusive queue
+  for its replies, and the servers share the requests. One server's connection is cut while it works, so its requests go
+  to the other server. Their callers wait longer, but each call is answered once and nothing is lost. Requests that the
+  dead server had already answered are answered a second time. The caller recognises such a reply as late by its
+  correlation id.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

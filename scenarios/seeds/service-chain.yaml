@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: service-chain
 description: >-
-  A chain of services that carries trace headers as Sleuth does: each order is paid by one service, which passes it on to two more, product and
-  shipment, over a fanout exchange; one trace from end to end, a new span at each hop. The leader of all queues is killed in the middle. Because every
-  service confirms what it publishes before it acknowledges what it got, each trace reaches the end at least once. Some may arrive twice, as new messages of the same
-  trace: a message that is handled again is passed on again.
+  A chain of services carries trace headers as Sleuth does: one trace from end to end, and a new span at each hop. One
+  service pays each order, and passes it over a fanout exchange to two more services, product and shipment. The leader
+  of all queues is killed in the middle. Every service waits for the confirm of its output before it acknowledges its
+  input, so each trace reaches the end at least once. Some orders may arrive twice, as new messages of the same trace,
+  because a service that handles a message again passes it on again.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

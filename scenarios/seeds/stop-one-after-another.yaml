@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: stop-one-after-another
 description: >-
-  Three nodes are stopped one after another while messages keep coming: five are held by three nodes, five by two, five by the last one alone. The last to
-  stop is the first to start and has all fifteen on its disk; the others come back empty and copy from it, whatever they held themselves
-  (MIR-23, MIR-49).
+  Three nodes are stopped one after another while messages keep coming. Five messages are on three nodes, five on two,
+  and five on the last node alone. The node that stopped last starts first, and has all fifteen on its disk. The other
+  nodes come back empty and copy from it, whatever they held themselves (MIR-23, MIR-49).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:

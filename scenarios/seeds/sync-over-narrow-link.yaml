@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: sync-over-narrow-link
 description: >-
-  Where the guide's warning is right after all: copying messages to a new mirror makes the nodes take each other for dead once the link needs
-  longer than `net_ticktime` for 64 KiB. A node looks at whole packets, and Erlang cuts what is longer into fragments of that size, behind which every sign of life
-  waits. On a real cluster with `net_ticktime` 1s: nodedown within 1.3 s of the first copy at 0.3 and at 0.45 Mbit/s, never at 2 Mbit/s and more. The batch size has no part in it.
+  Copying messages to a new mirror makes nodes take each other for dead if the link needs longer than `net_ticktime` for
+  64 KiB. Here the guide's warning is right after all. A node counts only whole packets. Erlang cuts longer messages
+  into fragments of that size, and every sign of life waits behind them. A real cluster with `net_ticktime` 1s had a
+  nodedown within 1.3 s of the first copy at 0.3 and at 0.45 Mbit/s, and never at 2 Mbit/s and more. The batch size
+  plays no part.
 
 nodes:
   rabbit1:

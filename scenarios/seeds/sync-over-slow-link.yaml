@@ -1,10 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: sync-over-slow-link
 description: >-
-  A guide warns that copying 50,000 messages of 1 kB to a new mirror over 30 Mbit/s with `net_ticktime` 1s makes the nodes take each other for dead, unless a batch is
-  smaller than bandwidth × ticktime / message size, here 3,750. The link is busy for more than 13 seconds, but every 64 KiB that arrive, whatever
-  they are part of, are a sign of life (NET-2), so nobody is taken for dead, whatever the batch size (sync-over-narrow-link has a link that is too narrow). What does hurt: no publish is confirmed until
-  the copy has arrived, because whatever the mirror is sent waits behind it (MIR-28, MIR-30, HAZ-51).
+  A new mirror copies 50,000 messages of 1 kB over 30 Mbit/s, with `net_ticktime` 1s. A guide warns that the nodes then
+  take each other for dead, unless a batch is smaller than bandwidth × ticktime / message size, here 3,750. The link is
+  busy for more than 13 seconds. But every 64 KiB that arrive are a sign of life (NET-2), so no node is taken for dead,
+  whatever the batch size (sync-over-narrow-link has a link that is too narrow). The real harm is that no publish is
+  confirmed until the copy has arrived, because all messages for the mirror wait behind the copy (MIR-28, MIR-30,
+  HAZ-51).
 
 nodes:
   rabbit1:

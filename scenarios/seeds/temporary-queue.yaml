@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: temporary-queue
 description: >-
-  Two screens follow a fanout exchange, each through a queue of its own that it declares and binds. One declares it exclusive: when its connection breaks
-  off the queue dies with it, takes along what it held, and what is published until the screen is back goes past it. The other's queue is durable and
-  keeps everything meanwhile. Both declare and bind again when they return, which for the durable queue changes nothing.
+  Two screens follow a fanout exchange, and each declares and binds its own queue. The first screen's queue is
+  exclusive. When that screen's connection breaks, the queue is deleted with its messages, and the screen misses all
+  messages until it is back. The second screen's queue is durable and keeps all messages meanwhile. Both screens declare
+  and bind again when they return, which changes nothing for the durable queue.
 
 nodes: [rabbit1, rabbit2]
 exchanges:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: two-nodes-split-brain
 description: >-
-  Two nodes, a mirrored queue with five messages, and the link between them is cut. Under `ignore` each node takes the other for dead and serves: a consumer on
-  either side gets all five (MIR-48, HAZ-12). An even number of nodes has no majority that could decide.
+  Two nodes share a mirrored queue with five messages, and the link between them is cut. Under `ignore` each node takes
+  the other for dead and serves clients. A consumer on each side gets all five messages (MIR-48, HAZ-12). An even number
+  of nodes has no majority that could decide.
 
 nodes: [rabbit1, rabbit2]
 net_ticktime: 5s

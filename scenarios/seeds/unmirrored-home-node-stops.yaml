@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: unmirrored-home-node-stops
 description: >-
-  The same queue, but its own node stops. The consumer on rabbit3 gets 404: the home node of Queue1 is down, and the queue can neither be read nor declared
-  anew (BRK-14). The five messages are on rabbit1's disk. When rabbit1 is back they are delivered, not even flagged, because
-  nobody had seen them and the stop was clean (CLU-23).
+  The home node of the unmirrored Queue1 stops. The consumer on rabbit3 gets 404, and the queue can neither be read nor
+  declared again (BRK-14). The five messages are on rabbit1's disk, and are delivered when rabbit1 is back. They are not
+  even flagged as redelivered, because no consumer had seen them and the stop was clean (CLU-23).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 queues:

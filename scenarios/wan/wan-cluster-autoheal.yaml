@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: wan-cluster-autoheal
 description: >-
-  One cluster stretched over a WAN that breaks for half a minute; the same workload as in the other files of this folder. Under autoheal both sites go on by themselves, and when the WAN is back the smaller one is wiped: what it had confirmed to its publishers meanwhile is gone from its queues. Available, and not consistent.
+  One cluster under autoheal stretches over a WAN that breaks for half a minute. The workload is the same as in the
+  other files of this folder. Both sites keep working alone. When the WAN is back, autoheal wipes the smaller site, and
+  the messages that this site confirmed meanwhile are gone. The cluster is available, but not consistent.
 
 nodes: [east1, east2, west1]
 net_ticktime: 8s

@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: wan-cluster-pause-minority
 description: >-
-  One cluster stretched over a WAN that breaks for half a minute; the same workload as in the other files of this folder. Under pause_minority the smaller site stops: its clients are sent away until the WAN is back, and the larger site goes on alone after it has noticed. Consistent, and not available in the west.
+  One cluster under pause_minority stretches over a WAN that breaks for half a minute. The workload is the same as in
+  the other files of this folder. The smaller site stops and refuses its clients until the WAN is back. The larger site
+  continues alone once it has noticed the cut. The cluster is consistent, but not available in the west.
 
 nodes: [east1, east2, west1]
 net_ticktime: 8s

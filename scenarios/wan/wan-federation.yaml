@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: wan-federation
 description: >-
-  Two clusters whose exchange is federated both ways over a WAN that breaks for half a minute; the same workload as in the other files of this folder. Both sites go on as if nothing were: each takes its own orders at once. What the
-  other site is to hear waits in a queue for its link. Afterwards both have everything, some of it twice: available, and consistent in the end.
+  Two clusters federate an exchange both ways over a WAN that breaks for half a minute. The workload is the same as in
+  the other files of this folder. Both sites keep working, and each accepts its own orders at once. Messages for the
+  other site wait in a queue for their link. Afterwards both sites have all messages, some of them twice. The system is
+  available, and consistent in the end.
 
 nodes:
   east1: { cluster: east }

@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: wan-shovel
 description: >-
-  Two clusters and a shovel each way over a WAN that breaks for half a minute; the same workload as in the other files of this folder. Each site has an outbox for the other, which its shovel empties with on-confirm. As with federation
-  nobody stops and nothing is lost, and what was on its way crosses twice. Unlike federation everything crosses that goes into the outbox, whether the other site has a queue for it or not.
+  Two clusters have a shovel each way over a WAN that breaks for half a minute. The workload is the same as in the other
+  files of this folder. Each site has an outbox for the other, which its shovel empties with on-confirm. As with
+  federation, no site stops, nothing is lost, and messages in flight cross twice. Unlike with federation, every message
+  in the outbox crosses, whether the other site has a queue for it or not.
 
 nodes:
   east1: { cluster: east }
