@@ -4,24 +4,24 @@ everywhere:
     - on: ["rabbit[123] queue_promoted .*"]
       answers: ["none", "0", "1", "2"]
       rules: [MIR-9, MIR-18]
-      reason: The oldest mirror takes over, and which one is the oldest depends on the order in which nodes met when the cluster was formed.
+      reason: The oldest mirror takes over. The age of the mirrors depends on the order in which nodes met when the cluster was formed.
     - on: ["at the end: .* as rabbit[123] sees it"]
       answers: ["master rabbit[123], mirrors \\[[^\\]]*\\], synchronised \\[[^\\]]*\\]"]
       rules: [MIR-9, MIR-18]
-      reason: The oldest mirror takes over, and which one is the oldest depends on the order in which nodes met when the cluster was formed.
+      reason: The oldest mirror takes over. The age of the mirrors depends on the order in which nodes met when the cluster was formed.
 experiments:
   t05-pause-minority-minority-master-on-3.13:
     chance:
       - on:
           - "rabbit[123] (rabbit_down|rabbit_up|nodedown|nodeup|partition_detected) rabbit[123]"
         rules: [V40-4]
-        reason: The node that was cut off pauses when it has called one or both of the others in vain, and the cut ends in the second in which the second call does. Which comes first decides what is logged.
+        reason: The cut-off node pauses after it has dialled one or both other nodes in vain. The cut ends in the same second as the second dial. The order of the two decides which events are logged.
     laboratory:
       - on: ["time of rabbit[123] .*"]
         within: 9
-        reason: As above; a call takes seven seconds, and the recorded runs were two.
+        reason: As above. A dial takes seven seconds, and only two runs were recorded.
   t13-quorum-delivery-limit-on-3.13:
     laboratory:
       - on: [acked, delivered_after_ack, "figure (acked|delivered_after_ack)( of .*)?"]
         within: 160
-        reason: The laboratory's consumer notes a rejection as an acknowledgement; the simulator counts the two apart, as the result format does.
+        reason: The laboratory's consumer counts a rejection as an acknowledgement. The simulator counts the two apart, as the result format does.

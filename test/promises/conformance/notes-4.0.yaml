@@ -9,8 +9,8 @@ experiments:
           - "warehouse consumer_cancelled"
           - "at the end: .*"
         rules: [V40-4]
-        reason: The cut ends in the second in which the node that was cut off has called both others in vain. Whether it pauses before it sees them again decides what the others note, and whether the cluster stays split.
+        reason: The cut ends in the same second in which the cut-off node has dialled both other nodes in vain. The node may or may not pause before it sees them again. That decides what the other nodes log, and whether the cluster stays split.
     laboratory:
       - on: ["time of rabbit[123] (partition_detected|rabbit_up) rabbit[123]", "time of rabbit1 application started"]
         within: 1.5
-        reason: An attempt to connect that is under way when the cut ends comes through with its next SYN, up to a second later; here at once. What follows is as much later.
+        reason: A real dial that is under way when the cut ends gets through with its next SYN, up to a second later. A simulated dial gets through at once. All later events are shifted as much.

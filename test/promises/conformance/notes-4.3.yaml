@@ -3,19 +3,19 @@ everywhere:
   laboratory:
     - on: ["out_of_order", "figure out_of_order"]
       within: 240
-      reason: Two consumers take from two sockets, and which the client's event loop reads first is luck for each message of a backlog; a delivery by way of another node comes a little later. The simulator carries both alike.
+      reason: Two consumers read from two sockets. For each message of a backlog, chance decides which socket the client's event loop reads first, and a delivery through another node comes a little later. The simulator treats both sockets alike.
     - on: ["confirm_latency_p99"]
       within: 1
-      reason: A stall of the client or of the single processor for some hundred milliseconds is in the slowest hundredth at once.
+      reason: If the client or the single processor stalls for some hundred milliseconds, the slowest hundredth of the confirms shows it at once.
 experiments:
   v05-metadata-leader-cut-off:
     laboratory:
       - on: ["time of queue.bind via rabbit[12] #1"]
         within: 0.7
-        reason: A command line tool starts at the same instant, an Erlang VM of its own. Binding took 0.07 to 0.50 s beside it; an exchange two seconds earlier took 0.04 s at most.
+        reason: A command line tool starts its own Erlang VM at the same instant. Meanwhile a binding took 0.07 to 0.50 s. Two seconds earlier an exchange took 0.04 s at most.
     differs:
       - on: ["(queue|exchange).declare via rabbit2 #[12]( says)?"]
-        reason: The nodes that are left elect a leader 5 to 10 s after the cut. In one seed of thirty it takes half a second longer, and what is declared just then still asks the old one; in the three recorded runs there was a leader by then.
+        reason: The remaining nodes elect a leader 5 to 10 s after the cut. In one seed of thirty they need half a second longer, and a declaration at that moment still goes to the old leader. In the three recorded runs there was a new leader by then.
   v23-what-is-refused:
     # Debian's package, which was recorded, permits what RabbitMQ's own denies.
     machine: { config.deprecated_features.permit.transient_nonexcl_queues: "true" }
@@ -28,39 +28,39 @@ experiments:
     laboratory:
       - on: [confirm_latency_p99]
         within: 20
-        reason: The laboratory counts from a message's first attempt, the simulator from the latest; 460 messages were sent to the machine without power first, and again 24 s later.
+        reason: The laboratory counts from a message's first attempt, and the simulator from the latest. 460 messages were first sent to the machine without power, and sent again 24 s later.
   v04-quorum-leader-cut-off:
     laboratory:
       - on: [confirm_latency_p99]
         within: 3
-        reason: What was sent into the cut arrives with the first retransmission after it, and the real ones come further apart the longer nothing is answered.
+        reason: Data that was sent into the cut arrives with the first retransmission after the cut. Real retransmissions come further apart the longer nothing is answered.
   v06-two-of-three-down:
     differs:
       - on: &comings ["rabbit[1-5] (rabbit_(up|down)|nodeup) rabbit[1-5]", "time of rabbit[1-5] rabbit_(up|down) rabbit[1-5]"]
-        reason: &starting The laboratory starts one node after the other on one machine, and in all six recorded runs of two such experiments the first to be started was connected first; the simulator starts both at once and draws how long each takes. Who is there first is announced once more.
+        reason: &starting The node that connects first is announced once more than the other. The laboratory starts one node after the other on one machine, and in all six recorded runs of two such experiments the first node to start connected first. The simulator starts both nodes at once, with random boot times.
       - on: ["time of basic.get via rabbit1 #1"]
-        reason: The answer comes once a second member of the queue is back. In one recorded run the queue elected a leader first, at 43.2 s; in the others the nodes took up to a second longer to boot than here.
+        reason: The answer comes when a second member of the queue is back. In one recorded run the queue elected a leader first, at 43.2 s. In the other runs the nodes took up to a second longer to boot than in the simulator.
   v12-consumer-timeout:
     laboratory:
       - on: ["time of qhold consumer_cancelled"]
         within: 1.1
-        reason: Two consumers begin within 15 ms of each other. Who asks first gets the first message, and the ten seconds of the other begin with its own first one, a second later. Here it is always the one beside the leader.
+        reason: Two consumers begin within 15 ms of each other, and the first to ask gets the first message. The ten seconds of the other consumer begin with its own first message, a second later. In the simulator the consumer on the leader's node is always first.
   v14-long-cut-pause-minority-set:
     differs:
       - on: *comings
-        reason: &healing Which link heals first decides how often each node is announced. Three recorded runs show one order or a few, the seeds show them all.
+        reason: &healing The order in which the links heal decides how often each node is announced. Three recorded runs show one order or a few, and the seeds show all orders.
   v15-forgotten-node-returns:
     differs:
       - on: ["at the end: state of rabbit3"]
-        reason: A node that waits for a leader is booting here; the laboratory's probe calls it up with its application stopped.
+        reason: The simulator reports a node that waits for a leader as booting. The laboratory's probe reports it as up, with its application stopped.
   v24-queue-from-a-failed-declaration:
     differs:
       - on: *comings
         reason: *starting
       - on: ["queue.declare via rabbit2 #3"]
-        reason: Who asks for the dead queue looks again every 30 ms. Once it is deleted, a passive declaration came before the one that creates it anew in all three recorded runs, and comes after it here.
+        reason: A request for the dead queue tries again every 30 ms. After the queue was deleted, a passive declaration came before the declaration that creates it again, in all three recorded runs. In the simulator the order is reversed.
       - on: ["queue.declare via rabbit1 #[12] says"]
-        reason: Two declarations fail within 20 ms of each other, in another order here.
+        reason: Two declarations fail within 20 ms of each other. The simulator has them in the other order.
   v30-quorum-publisher-on-a-cut-off-leader:
     differs:
       - on: *comings
@@ -70,7 +70,7 @@ experiments:
         on: ["rabbit[123] (nodedown|nodeup) rabbit[123]"]
         answers: ["1", "2"]
         rules: [NET-11]
-        reason: A node that comes back to one neighbour first can be let go once more. In one of five recorded runs this was the connection to rabbit2, here it can be the one to rabbit3, too.
+        reason: A node that reconnects to one neighbour first can lose a connection once more. In one of five recorded runs it lost the connection to rabbit2. In the simulator it can also lose the connection to rabbit3.
   v31-declaring-around-a-metadata-election:
     chance:
       - on: ["queue.declare via rabbit3 #[1-4]", "queue.declare via rabbit3 #[1-4] says", "time of queue.declare via rabbit3 #[1-4]", "at the end: q[0-9]+ as rabbit[123] sees it"]
@@ -89,7 +89,7 @@ experiments:
     laboratory:
       - on: &readers [duplicated, "duplicated of st", "figure duplicated( of st)?", delivered_after_ack, "figure delivered_after_ack"]
         within: 2100
-        reason: Each consumer of a stream reads all of it; the laboratory counts the second one's deliveries as repeats.
+        reason: Each consumer of a stream reads all messages. The laboratory counts the second consumer's deliveries as repeats.
       - on: ["confirm_latency_p50"]
         within: 3
         reason: As in v04-quorum-leader-cut-off; nearly half of the messages were sent into the cut.
@@ -114,7 +114,7 @@ experiments:
     chance:
       - on: ["figure (drained_deliveries|delivered|duplicated) of gone"]
         rules: [Q4-40]
-        reason: After the new leader has ended, the member with the deleted messages or one without them is elected.
+        reason: After the new leader has ended, the next leader is either the member with the deleted messages or a member without them.
   v39-everything-killed:
     machine: *busy
     laboratory:
@@ -123,7 +123,7 @@ experiments:
         reason: As in v33-stream-cut-off.
       - on: [confirmed_lost]
         within: 30
-        reason: &in-turn The laboratory kills one node after the other, and on a busy machine 0.2 to 0.6 s lay between the first and the last; the simulator kills them at once.
+        reason: &in-turn The laboratory kills one node after the other, within 0.2 to 0.6 s on a busy machine. The simulator kills them at once.
       - on: ["rabbit[123] (nodedown|nodeup|rabbit_up|rabbit_down) rabbit[123]"]
         reason: *in-turn
   v40-alarm-dies-with-its-node:
@@ -135,7 +135,7 @@ experiments:
     differs:
       - on: ["delivered.*", "acked", "drained_deliveries.*", "redelivered.*", "confirm_latency_p(50|99)", "rabbit[123] rabbit_(up|down) rabbit[123]"]
         rules: [NET-8, K-38]
-        reason: While nobody answers for a machine's address Linux goes on sending about once a second, and so hears within a second of its return that the old connection is no more; the simulator's pauses grow all the same. The node that boots meanwhile waits for that, here 13 s longer.
+        reason: While nobody answers for a machine's address, Linux keeps sending about once a second. So within a second of the machine's return, Linux learns that the old connection is gone. The simulator's pauses keep growing instead. A node that boots meanwhile waits for that news, here 13 s longer.
   v43-five-nodes-two-cut-off:
     differs:
       - on: *comings
@@ -151,7 +151,7 @@ experiments:
     laboratory:
       - on: [confirmed_lost, "figure confirmed_lost( of st)?"]
         within: 900
-        reason: Nobody reads the stream, and the laboratory's drain at the end reads none, so that it misses all of it.
+        reason: No consumer reads the stream, and the laboratory's drain at the end reads no streams. So the laboratory misses all its messages.
   v49-alarm-on-a-node-that-is-cut-off:
     laboratory:
       - on: ["(delivered|delivered_unique|acked|drained_deliveries)( of qq)?"]
@@ -209,6 +209,6 @@ experiments:
     laboratory:
       - on: ["(nacked|returned|unconfirmed_lost)"]
         within: 8
-        reason: What waited behind the deletion is refused until the queue's record is gone, which is a matter of a millisecond.
+        reason: Publishes that waited behind the deletion are refused until the queue's record is gone, which is a matter of a millisecond.
       - on: ["rabbit[23] queue_promoted c", "time of rabbit[23] queue_promoted c"]
-        reason: Elections of quorum queues are not compared, but the type of this one is not known any more when it is deleted.
+        reason: Elections of quorum queues are not compared. But this queue is deleted, so its type is no longer known.

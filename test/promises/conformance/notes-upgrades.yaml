@@ -49,7 +49,7 @@ experiments:
     chance: *oldest
     laboratory:
       - on: ["rabbit3 nodeup rabbit1", "live connection_lost .*", "rabbitmqctl status on rabbit1"]
-        reason: Which of three nodes that stop and start within a second of each other is connected first is luck, and a tool finds a node that waits for others ready or not.
+        reason: Three nodes stop and start within a second of each other, and chance decides which is connected first. A tool may or may not find a node ready that waits for other nodes.
   u26-consumers-that-come-while-the-flags-are-enabled:
     chance:
       - on: ["at the end: w\\d\\d as rabbit[123] sees it", "figure nacked"]
@@ -70,4 +70,4 @@ experiments:
     laboratory: *restarted
     differs:
       - on: ["(lpub|lcon|qstore|cstore) connection_lost .*"]
-        reason: Nodes of 4.0 that have lost their metadata answer one client with 541 and reset the others; here all get the words of 3.13.
+        reason: Nodes of 4.0 that have lost their metadata answer one client with 541 and reset the other clients. In the simulator all clients get the answer of 3.13.
