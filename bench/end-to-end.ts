@@ -1,15 +1,16 @@
 /**
  * Measures the cost of a mirrored message in a full run: clients, network, channels, a mirrored queue on three nodes,
- * and the ledger. A message counts when its consumer acknowledges it. By then it has been published, confirmed by
- * three replicas and delivered.
+ * and the ledger. A message counts when its consumer acknowledges it. By then the message has been published, confirmed
+ * by three replicas and delivered.
  *
- * `node end-to-end.js WAITING` first fills the queue with WAITING messages that stay there. Then it measures ten
- * seconds of virtual time in which publishers and consumers work at the same rate. It prints one line of JSON.
+ * `node end-to-end.js WAITING` first fills the queue with WAITING messages that stay there. Then the program measures
+ * ten seconds of virtual time in which publishers and consumers work at the same rate. The result is one line of JSON.
  */
 import process, { argv, stdout } from 'node:process';
 import { Ledger } from '../sim/ledger/ledger.ts';
 import type { Simulation } from '../sim/kernel/simulation.ts';
 import { Priority } from '../sim/kernel/simulation.ts';
+import { perform, wait, type Task } from '../sim/kernel/task.ts';
 import { phase, queueDepth } from '../sim/records/cluster.ts';
 import { acked } from '../sim/records/messages.ts';
 import { createCluster } from '../sim/run/create-cluster.ts';
@@ -90,27 +91,27 @@ function watch(simulation: Simulation, ledger: Ledger, fullUs: number): void {
   journal.on(phase, () => {
     if (begun) return;
     begun = true;
-    simulation.after(fullUs + WARMING_UP_US, Priority.world, () => {
-      const messagesBefore = messages;
-      const eventsBefore = simulation.eventsExecuted;
-      const cpuBefore = process.cpuUsage();
-      simulation.after(MEASURED_US, Priority.world, () => {
-        const { user, system } = process.cpuUsage(cpuBefore);
-        const measured = messages - messagesBefore;
-        stdout.write(
-          `${JSON.stringify({
-            messagesPerCpuSecond: (measured * 1_000_000) / (user + system),
-            eventsPerMessage: (simulation.eventsExecuted - eventsBefore) / measured,
-            messages: measured,
-            waiting: depth,
-            ledgerWords: ledger.size.words,
-            peakRssMiB: process.resourceUsage().maxRSS / 1_024,
-          })}\n`,
-        );
-        process.exit(0);
-      });
-    });
+    perform(takeFigures(), () => process.exit(0));
   });
+
+  function* takeFigures(): Task {
+    yield* wait((warm) => simulation.after(fullUs + WARMING_UP_US, Priority.world, warm));
+    const messagesBefore = messages;
+    const eventsBefore = simulation.eventsExecuted;
+    const cpuBefore = process.cpuUsage();
+    yield* wait((over) => simulation.after(MEASURED_US, Priority.world, over));
+    const { user, system } = process.cpuUsage(cpuBefore);
+    const measured = messages - messagesBefore;
+    const figures = {
+      messagesPerCpuSecond: (measured * 1_000_000) / (user + system),
+      eventsPerMessage: (simulation.eventsExecuted - eventsBefore) / measured,
+      messages: measured,
+      waiting: depth,
+      ledgerWords: ledger.size.words,
+      peakRssMiB: process.resourceUsage().maxRSS / 1_024,
+    };
+    stdout.write(`${JSON.stringify(figures)}\n`);
+  }
 }
 
 measure(Number(argv[2] ?? 0));

@@ -43,13 +43,14 @@ function measure(minutes: number): void {
     createCluster,
     prepare: (simulation) => {
       const ledger = new Ledger(simulation.journal, scenario!);
+      const weighHeap = (): void => {
+        globalThis.gc!();
+        live.push(process.memoryUsage().heapUsed);
+        if (ledger.size.distinctPages < 0) throw new Error('the ledger is gone');
+      };
       whenBegun(simulation, () => {
         for (const minute of [minutes / 10, minutes])
-          simulation.after(minute * US_PER_MINUTE, Priority.world, () => {
-            globalThis.gc!();
-            live.push(process.memoryUsage().heapUsed);
-            if (ledger.size.distinctPages < 0) throw new Error('the ledger is gone');
-          });
+          simulation.after(minute * US_PER_MINUTE, Priority.world, weighHeap);
       });
     },
   });

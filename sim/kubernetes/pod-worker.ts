@@ -205,7 +205,7 @@ export class PodWorker {
     );
   }
 
-  /** Runs the hook, asks the process to end, and kills it when the grace period is over (KB-23). */
+  /** Runs the hook, asks the process to end, and kills the process when the grace period is over (KB-23). */
   private stopContainer(graceSeconds: number, stopped: () => void): void {
     const { container, pod, runningSinceUs } = this;
     const { preStop } = pod.template;
@@ -213,21 +213,22 @@ export class PodWorker {
     this.whenStopped = stopped;
     this.api.markRule(KB_23);
     let isInHook = preStop !== null && graceSeconds > 0;
-    /** Acts on the process, unless it has ended meanwhile. */
-    const act = (action: () => void): void => {
-      if (this.runningSinceUs === runningSinceUs && !this.isOver) action();
+    const hasEnded = (): boolean => this.runningSinceUs !== runningSinceUs || this.isOver;
+    const kill = (): void => {
+      if (!hasEnded()) container.kill();
+    };
+    const endHook = (): void => {
+      isInHook = false;
+      if (!hasEnded()) container.terminate();
     };
     this.graceTimer = this.after(graceSeconds * 1_000_000, () => {
-      if (!isInHook) return act(() => container.kill());
-      isInHook = false;
-      act(() => container.terminate());
-      this.graceTimer = this.after(LAST_SECONDS_US, () => act(() => container.kill()));
+      if (!isInHook) return kill();
+      endHook();
+      this.graceTimer = this.after(LAST_SECONDS_US, kill);
     });
     if (!isInHook) return container.terminate();
     runScript(this.clock, container, preStop!, pod.template, () => {
-      if (!isInHook) return;
-      isInHook = false;
-      this.because(() => act(() => container.terminate()));
+      if (isInHook) this.because(endHook);
     });
   }
 

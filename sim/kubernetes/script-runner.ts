@@ -1,4 +1,5 @@
 /** Runs the commands of a probe or hook one after the other, as a shell does. */
+import { perform, wait, type Task } from '../kernel/task.ts';
 import type { Check } from '../scenario/kubernetes/stateful-set.ts';
 import { healthScript, type ScriptCommand } from '../scenario/kubernetes/script.ts';
 import { shellSeconds } from '../scenario/kubernetes/shell-seconds.ts';
@@ -16,30 +17,49 @@ export function runScript(
   facts: PageFacts,
   done: (exit: number) => void,
 ): void {
-  const step = (index: number, exit: number): void => {
-    const command = script[index];
-    if (command === undefined) return done(exit);
-    const isDue = command.when === 'always' || (command.when === 'passed') === (exit === 0);
-    if (!isDue) return step(index + 1, exit);
-    const { repeatsAfterSeconds } = command;
-    const next = (code: number): void => {
-      if (code === 0 || repeatsAfterSeconds === undefined) return step(index + 1, code);
-      clock.after(repeatsAfterSeconds * 1_000_000, () => step(index, exit));
-    };
-    const [program = '', ...rest] = command.words;
-    const name = program.replace(/^.*\//, '');
-    if (name === 'exit') return done(Number(rest[0] ?? exit));
-    if (name === 'sleep') clock.after(shellSeconds(rest.join(' ')) * 1_000_000, () => next(0));
-    else if (name === 'curl' || name === 'wget') {
-      const url =
-        rest.find((word) => /^(?:https?:\/\/)?[^\s/]+:\d+\/?/.test(word) && !word.startsWith('-')) ?? '';
-      const [, port = '15672', path = '/'] = /:(\d+)(\/.*)?$/.exec(url) ?? [];
-      container.get(path, Number(port), facts, (isGood) => next(isGood ? 0 : 22));
-    } else if (name.startsWith('rabbitmq')) container.run([name, ...rest], facts, next);
-    else if (healthScript.test(name)) container.run(['rabbitmq-diagnostics', 'check_running'], facts, next);
-    else next(name === 'false' ? 1 : 0);
-  };
-  step(0, 0);
+  perform(runCommands(clock, container, script, facts), done);
+}
+
+function* runCommands(
+  clock: Clock,
+  container: Container,
+  script: readonly ScriptCommand[],
+  facts: PageFacts,
+): Task<number> {
+  let exit = 0;
+  for (const { when, words, repeatsAfterSeconds } of script) {
+    const isDue = when === 'always' || (when === 'passed') === (exit === 0);
+    if (!isDue) continue;
+    const [path = '', ...rest] = words;
+    const program = path.replace(/^.*\//, '');
+    if (program === 'exit') return Number(rest[0] ?? exit);
+    for (;;) {
+      exit = yield* wait<number>((ended) => runProgram(clock, container, program, rest, facts, ended));
+      if (exit === 0 || repeatsAfterSeconds === undefined) break;
+      yield* wait((over) => clock.after(repeatsAfterSeconds * 1_000_000, over));
+    }
+  }
+  return exit;
+}
+
+/** Runs one program with its arguments. A program that is not modelled succeeds at once. */
+function runProgram(
+  clock: Clock,
+  container: Container,
+  program: string,
+  words: readonly string[],
+  facts: PageFacts,
+  done: (exit: number) => void,
+): void {
+  if (program === 'sleep') clock.after(shellSeconds(words.join(' ')) * 1_000_000, () => done(0));
+  else if (program === 'curl' || program === 'wget') {
+    const url =
+      words.find((word) => /^(?:https?:\/\/)?[^\s/]+:\d+\/?/.test(word) && !word.startsWith('-')) ?? '';
+    const [, port = '15672', path = '/'] = /:(\d+)(\/.*)?$/.exec(url) ?? [];
+    container.get(path, Number(port), facts, (isGood) => done(isGood ? 0 : 22));
+  } else if (program.startsWith('rabbitmq')) container.run([program, ...words], facts, done);
+  else if (healthScript.test(program)) container.run(['rabbitmq-diagnostics', 'check_running'], facts, done);
+  else done(program === 'false' ? 1 : 0);
 }
 
 export function runCheck(

@@ -1,8 +1,8 @@
 /**
- * The metadata store of a node whose version can move its cluster from Mnesia to Khepri (U-25). It begins with Mnesia.
- * One node leads the migration (`khepri_mnesia_migration`, U-26). The members form a Raft group beside Mnesia. Then the
- * tables are copied, become read-only for a moment, and are written to the new store. Without an answer from every
- * member, all members stay with Mnesia (U-28).
+ * The metadata store of a node whose version can move its cluster from Mnesia to Khepri (U-25). The node begins with
+ * Mnesia. One node leads the migration (`khepri_mnesia_migration`, U-26). The members form a Raft group beside Mnesia.
+ * Then the tables are copied, become read-only for a moment, and are written to the new store. Without an answer from
+ * every member, all members stay with Mnesia (U-28).
  */
 import { table, type Transaction } from '../metadata/database.ts';
 import { Change } from '../metadata/khepri/change.ts';
@@ -38,6 +38,13 @@ const CHANGE_TIMEOUT_US = 15_000_000;
 /** Error if a member's Mnesia does not run or cannot be reached. */
 const NODES_MISSING = 'khepri_mnesia_migration_ex,all_mnesia_nodes_must_run';
 
+interface Migration {
+  readonly steps: TaskProcess;
+  readonly members: readonly string[];
+  /** Called if a member misses a step. No other step follows. */
+  readonly giveUp: () => void;
+}
+
 /** Creates the metadata stores for the nodes of an experiment. */
 export function movingStores(safety: RaftSafety): CreateStore {
   const createKhepri = khepriStores(safety);
@@ -47,7 +54,7 @@ export function movingStores(safety: RaftSafety): CreateStore {
 
 export class MovingStore implements MetadataStore {
   store: MnesiaStore | KhepriStore;
-  /** The store in the present VM or, if the node is down, in the last one. */
+  /** The store in the present VM or, if the node is down, in the last VM. */
   latest: OpenMovingStore | undefined;
 
   constructor(
@@ -120,36 +127,24 @@ export class OpenMovingStore implements OpenStore {
         vm.remoteCall(node, () => this.storeOf(node)?.abandon(), { reply: () => {}, failed: () => {} });
       done(NODES_MISSING);
     };
-    perform(this.migration(steps, members, giveUp), () => done(null));
+    perform(this.migrate({ steps, members, giveUp }), () => done(null));
   }
 
-  /** The steps of the migration. A step that a member misses calls `giveUp`, and no other step follows. */
-  private *migration(steps: TaskProcess, members: readonly string[], giveUp: () => void): Task {
+  private *migrate(migration: Migration): Task {
+    const { steps, members, giveUp } = migration;
     const { vm, database, disk } = this;
     const running = database.runningNodes();
     if (running.length < members.length || members.some((node) => this.storeOf(node) === undefined))
       return giveUp();
-    const onEach = <T>(act: (member: OpenMovingStore) => T): Task<readonly T[]> =>
-      wait<readonly T[]>((goOn) =>
-        steps.callNodes(
-          members,
-          ({ node }) => act(this.storeOf(node)!),
-          (answers) => {
-            if (answers.size < members.length) giveUp();
-            else goOn([...answers.values()]);
-          },
-        ),
-      );
-
     const cluster = disk.safety.newCluster();
-    yield* onEach((member) => member.prepare(cluster, members));
+    yield* this.onEach(migration, (member) => member.prepare(cluster, members));
     yield* steps.pause(FORMATION_US);
     const trigger: LocalQuery = { type: 'trigger_election' };
     yield* wait((elected) =>
       steps.call(memberOn(vm.node, METADATA_GROUP), trigger, { reply: elected, failed: giveUp }),
     );
     yield* steps.pause(COPY_US);
-    yield* onEach((member) => member.database.hold());
+    yield* this.onEach(migration, (member) => member.database.hold());
     yield* steps.pause(READ_ONLY_US);
     const toLeader = {
       process: steps,
@@ -159,8 +154,26 @@ export class OpenMovingStore implements OpenStore {
     };
     const tables = new Change(copyOf(this.mnesia.database.store.snapshot()));
     yield* wait((written) => request(toLeader, tables, written, giveUp));
-    while (!(yield* onEach((member) => member.hasMetadata)).every(Boolean)) yield* steps.pause(LOOK_AGAIN_US);
-    yield* onEach((member) => member.follow(running));
+    for (;;) {
+      const answers = yield* this.onEach(migration, (member) => member.hasMetadata);
+      if (answers.every(Boolean)) break;
+      yield* steps.pause(LOOK_AGAIN_US);
+    }
+    yield* this.onEach(migration, (member) => member.follow(running));
+  }
+
+  /** Runs `act` on every member and returns the answers. */
+  private onEach<T>(
+    { steps, members, giveUp }: Migration,
+    act: (member: OpenMovingStore) => T,
+  ): Task<readonly T[]> {
+    const actOn = ({ node }: Vm): T => act(this.storeOf(node)!);
+    return wait<readonly T[]>((goOn) =>
+      steps.callNodes(members, actOn, (answers) => {
+        if (answers.size < members.length) giveUp();
+        else goOn([...answers.values()]);
+      }),
+    );
   }
 
   /** The store of a node that can move; undefined if the node has none. */

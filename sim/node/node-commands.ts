@@ -71,7 +71,7 @@ export type Answered<Answer> = (refusal: Refusal | null, answer: Answer) => void
 
 export type NodeType = 'disc' | 'ram';
 
-/** The answer of `rabbit_mnesia:status/0`, with what the tool asks from the other nodes. Node names are short. */
+/** The answer of `rabbit_mnesia:status/0`, with the answers of the other nodes to the tool. Node names are short. */
 export interface ClusterStatus {
   readonly clusterName: string;
   readonly discNodes: readonly string[];
@@ -114,7 +114,7 @@ export interface QueueInfo {
 
 /** The queues that need this node. `applies: false`: the question makes no sense, for the reason in `why`. */
 export type Critical =
-  | { readonly applies: false; readonly why: 'single node' | 'maintenance' }
+  | { readonly applies: false; readonly why: 'single_node' | 'maintenance' }
   | {
       readonly applies: true;
       readonly queues: readonly string[];

@@ -4,6 +4,7 @@ import { rabbitDurableQueue, rabbitQueue, type QueueRecord } from '../broker/que
 import type { QueueStatistics } from '../broker/queue-type.ts';
 import type { NodeContext } from '../broker/node-context.ts';
 import { inTurn } from '../kernel/callbacks.ts';
+import { perform, wait, type Task } from '../kernel/task.ts';
 import { askOnline } from '../queues/quorum/membership.ts';
 import type { QueueInfo } from './node-commands.ts';
 import type { TaskProcess } from '../erlang/task-process.ts';
@@ -71,7 +72,7 @@ function stateOf(
     : 'down';
 }
 
-/** The members of a stream, and those on running nodes. */
+/** The members of a stream, and the members on running nodes. */
 function replicasOf({ database }: NodeContext, { record }: KnownQueue): NonNullable<QueueInfo['quorum']> {
   const { nodes: members } = streamOf(record);
   return { members, online: members.filter((node) => database.isRunning(node)) };
@@ -85,24 +86,26 @@ export function askQueues(
   done: (infos: QueueInfo[]) => void,
 ): void {
   const infos: QueueInfo[] = [];
-  const work = (queue: KnownQueue, next: () => void): void => {
-    const add = (info: QueueInfo): void => {
+  const ask = (queue: KnownQueue, next: () => void): void =>
+    perform(askQueue(context, steps, queue), (info) => {
       infos.push(info);
       next();
-    };
-    const type = context.queueTypes.get(queue.record.type);
-    if (!queue.live || type === undefined) return add(queueInfo(queue, null));
-    type.statistics(context, steps, queue.record, (statistics) => {
-      const info = queueInfo(queue, statistics === 'retry' ? null : statistics);
-      const { quorum } = queue.record;
-      if (quorum === undefined)
-        return add(queue.record.type === 'stream' ? { ...info, quorum: replicasOf(context, queue) } : info);
-      askOnline(steps, queue.record, (online) => {
-        const leader = info.pid?.node;
-        const state = leader !== undefined && online.includes(leader) ? 'running' : 'down';
-        add({ ...info, state, quorum: { members: quorum.nodes, online } });
-      });
     });
-  };
-  inTurn(queues, work, () => done(infos));
+  inTurn(queues, ask, () => done(infos));
+}
+
+function* askQueue(context: NodeContext, steps: TaskProcess, queue: KnownQueue): Task<QueueInfo> {
+  const { record } = queue;
+  const type = context.queueTypes.get(record.type);
+  if (!queue.live || type === undefined) return queueInfo(queue, null);
+  const statistics = yield* wait<QueueStatistics | 'retry'>((answered) =>
+    type.statistics(context, steps, record, answered),
+  );
+  const info = queueInfo(queue, statistics === 'retry' ? null : statistics);
+  if (record.quorum === undefined)
+    return record.type === 'stream' ? { ...info, quorum: replicasOf(context, queue) } : info;
+  const online = yield* wait<readonly string[]>((answered) => askOnline(steps, record, answered));
+  const leader = info.pid?.node;
+  const state = leader !== undefined && online.includes(leader) ? 'running' : 'down';
+  return { ...info, state, quorum: { members: record.quorum.nodes, online } };
 }

@@ -1,10 +1,10 @@
-/** The commands of the maintenance tools. `queue` and `stream` are the broker's names for them. */
+/** The commands of the maintenance tools. `queue` and `stream` are the broker's names of a queue and a stream. */
 import type { AmqpListener } from '../broker/amqp-listener.ts';
 import { AMQP_PORT } from '../broker/amqp/methods.ts';
 import { compilePattern } from '../broker/amqp/pattern.ts';
 import { isBeingDrained, setDrained, withoutDrained } from '../broker/maintenance.ts';
 import type { NodeContext } from '../broker/node-context.ts';
-import { rabbitQueue } from '../broker/queue-record.ts';
+import { rabbitQueue, type QueueRecord } from '../broker/queue-record.ts';
 import type { QueueType, ReplicaStatus } from '../broker/queue-type.ts';
 import { DISTRIBUTION_PORT } from '../erlang/net-kernel.ts';
 import type { TaskProcess } from '../erlang/task-process.ts';
@@ -115,7 +115,7 @@ export class RabbitMaintenance extends ApplicationCommands {
     });
   }
 
-  /** All listeners, also suspended ones. Empty while the application does not run. */
+  /** All listeners, also suspended listeners. Empty while the application does not run. */
   listeners(): readonly Listener[] {
     if (this.node.application?.isUp !== true) return [];
     return [
@@ -130,7 +130,9 @@ export class RabbitMaintenance extends ApplicationCommands {
     return port === DISTRIBUTION_PORT ? vm !== null : vm?.machine.acceptorOf(port) !== undefined;
   }
 
-  /** The state machine's version that this node's member can run, and the one that it runs. Null: no member. */
+  /**
+   * The state machine's version that this node's member can run, and the version that the member runs. Null: no member.
+   */
   machineVersions(queue: string): { readonly own: number; readonly effective: number } | null {
     const member = this.node.vm?.whereis(groupOf(resourceName(DEFAULT_VHOST, queue)));
     return member instanceof Member ? (member.stateMachine as QuorumMachine).runs : null;
@@ -149,26 +151,20 @@ export class RabbitMaintenance extends ApplicationCommands {
   /** Mirrored queues led here that have no synchronised mirror on a running node. */
   mirrorSyncCritical(done: Answered<Critical>): void {
     this.ask(done, NOTHING_CRITICAL, (context, _steps, answer) => {
-      const { database, node } = context;
-      if (database.members().length === 1) return answer({ applies: false, why: 'single node' });
-      const queues = recordsOf(database, rabbitQueue).filter(
-        (record) =>
-          record.type === 'classic' &&
-          record.state !== 'crashed' &&
-          record.exclusiveOwner === null &&
-          record.pid?.node === node &&
-          isReplicated(context, record) &&
-          !mirrorsOf(record).syncSlavePids.some((pid) => database.isRunning(pid.node)),
+      const { database } = context;
+      if (database.members().length === 1) return answer({ applies: false, why: 'single_node' });
+      const queues = recordsOf(database, rabbitQueue).filter((record) =>
+        isMirrorSyncCritical(context, record),
       );
       answer({ applies: true, queues: queues.map(({ name }) => name) });
     });
   }
 
-  /** Queues with a replica here that would have no majority without it. */
+  /** Queues with a replica here that would have no majority without this replica. */
   quorumCritical(done: Answered<Critical>): void {
     this.ask(done, NOTHING_CRITICAL, (context, steps, answer) => {
       const { database, node } = context;
-      if (database.members().length === 1) return answer({ applies: false, why: 'single node' });
+      if (database.members().length === 1) return answer({ applies: false, why: 'single_node' });
       if (isBeingDrained(database, node)) return answer({ applies: false, why: 'maintenance' });
       if (silentNodes(context).length === 0) answer(criticalIn(context, []));
       else steps.sleep(ANSWER_LIMIT_US, () => answer(criticalIn(context, silentNodes(context))));
@@ -176,7 +172,7 @@ export class RabbitMaintenance extends ApplicationCommands {
   }
 
   rebalance(command: RebalanceCommand, done: Answered<readonly BalanceRow[]>): void {
-    this.ask(done, [], (context, steps, answer) => rebalance(context, steps, command, answer));
+    this.ask(done, [], (context, steps, answer) => perform(rebalance(context, steps, command), answer));
   }
 
   /** The status of each member of a quorum queue, as the member itself reports it. */
@@ -297,4 +293,16 @@ function onEachType(
     else type[change](context, steps, next);
   };
   inTurn([...context.queueTypes.values()], work, done);
+}
+
+function isMirrorSyncCritical(context: NodeContext, record: QueueRecord): boolean {
+  const { database, node } = context;
+  return (
+    record.type === 'classic' &&
+    record.state !== 'crashed' &&
+    record.exclusiveOwner === null &&
+    record.pid?.node === node &&
+    isReplicated(context, record) &&
+    !mirrorsOf(record).syncSlavePids.some((pid) => database.isRunning(pid.node))
+  );
 }

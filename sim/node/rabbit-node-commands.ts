@@ -145,9 +145,9 @@ export class RabbitNodeCommands extends ApplicationCommands {
         ({ definition }) => definition['ha-mode'] !== undefined,
       );
       const withoutMirrors = (policy: PolicyRecord, next: () => void): void => {
-        const others = Object.entries(policy.definition).filter(([key]) => !key.startsWith('ha-'));
-        if (others.length === 0) clearPolicy(context, steps, policy, next);
-        else setPolicy(context, steps, { ...policy, definition: Object.fromEntries(others) }, next);
+        const definition = withoutMirroringKeys(policy.definition);
+        if (Object.keys(definition).length === 0) clearPolicy(context, steps, policy, next);
+        else setPolicy(context, steps, { ...policy, definition }, next);
       };
       inTurn(mirroring, withoutMirrors, over);
     });
@@ -277,4 +277,8 @@ class RabbitLinks extends ApplicationCommands {
       { vhost },
     );
   }
+}
+
+function withoutMirroringKeys(definition: PolicyRecord['definition']): PolicyRecord['definition'] {
+  return Object.fromEntries(Object.entries(definition).filter(([key]) => !key.startsWith('ha-')));
 }

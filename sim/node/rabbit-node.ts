@@ -10,6 +10,7 @@ import { Vm } from '../erlang/vm.ts';
 import type { Journal } from '../kernel/journal.ts';
 import type { Scheduler } from '../kernel/process-execution.ts';
 import { Priority, type EventHandle, type Simulation } from '../kernel/simulation.ts';
+import { perform, wait, type Task } from '../kernel/task.ts';
 import type { Internet } from '../network/dial.ts';
 import type { AutohealMemory } from '../metadata/partitions/outside-process.ts';
 import { rabbitQueue } from '../broker/queue-record.ts';
@@ -47,7 +48,10 @@ const VM_HALT_US = 20_000;
 /** The state of a node that ends with its VM. */
 class Incarnation {
   autohealMemory: AutohealMemory = null;
-  /** Starts and stops that came while another start or stop was under way. They run when that one has ended. */
+  /**
+   * Starts and stops that came while another start or stop was under way. They run when the earlier start or stop has
+   * ended.
+   */
   settled: (() => void)[] = [];
   /** True: the VM has been told to stop and is not down yet. */
   isHalting = false;
@@ -140,15 +144,23 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     this.internet.host(this.name).powerOn();
     this.phase = 'vm_boot';
     this.note('start');
-    const { simulation } = this;
-    this.vmBoot = simulation.after(this.settings.timings.vmBootUs(), Priority.world, () => {
-      this.startVm();
-      // The VM starts the application by itself. The phase `booting` keeps `start_app` from starting it a
-      // second time.
-      this.phase = 'booting';
-      this.vmBoot = simulation.after(this.settings.timings.firstAppBootUs(), Priority.world, () => {
-        this.whenVmRuns(() => this.bootApplication('start', done));
-      });
+    perform(this.bootVm(), () => this.bootApplication('start', done));
+  }
+
+  /** Boots the VM up to the point at which it starts the application. */
+  private *bootVm(): Task {
+    yield* this.bootFor(this.settings.timings.vmBootUs());
+    this.startVm();
+    // The VM starts the application by itself. The phase `booting` keeps `start_app` from starting it a second time.
+    this.phase = 'booting';
+    yield* this.bootFor(this.settings.timings.firstAppBootUs());
+    yield* wait((running) => this.whenVmRuns(running));
+  }
+
+  /** Waits for a part of the VM's boot. If the VM dies meanwhile, the task ends here. */
+  private bootFor(durationUs: number): Task {
+    return wait((over) => {
+      this.vmBoot = this.simulation.after(durationUs, Priority.world, over);
     });
   }
 
@@ -388,7 +400,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
   }
 
   /**
-   * Replaces the disk by an empty one. A running node is killed. For its peers this is like a forced reset: they go on
+   * Replaces the disk by an empty disk. A running node is killed. The effect is that of a forced reset: the peers go on
    * listing the node (CLU-6).
    */
   loseDisk(): void {

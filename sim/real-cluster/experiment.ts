@@ -6,6 +6,7 @@
 import os from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
+import type { ClientContext } from '../clients/amqp-connection.ts';
 import type { TimelineEvent } from '../ledger/result.ts';
 import { Timeline } from '../ledger/timeline.ts';
 import { Chaos } from '../run/chaos.ts';
@@ -14,8 +15,9 @@ import { drainClusters } from '../run/drain-clusters.ts';
 import { clusterOf } from '../run/link-settings.ts';
 import { Schedule } from '../run/schedule.ts';
 import { makeClients } from '../run/workloads.ts';
-import { clustersOf } from '../scenario/clusters.ts';
+import { clustersOf, type Cluster as ScenarioCluster } from '../scenario/clusters.ts';
 import type { Scenario } from '../scenario/model.ts';
+import type { Clock } from './clock.ts';
 import type { Cluster } from './cluster.ts';
 import { hostingDefinitions, linkDefinitions } from './definitions.ts';
 import type { NodeView } from './end-state.ts';
@@ -117,15 +119,25 @@ async function declareTopology(scenario: Scenario, machines: Cluster): Promise<v
     const first = machines.node(cluster.nodes[0]!.name);
     await first.importDefinitions(hostingDefinitions(scenario, cluster.key));
     await withClients(scenario, machines.addressOf, (context, clock) =>
-      clock.until((done) =>
-        declareByClients(context, scenario.topology, cluster, (refusal) => {
-          if (refusal === null) done();
-          else clock.fail(new LaboratoryError(refusal));
-        }),
-      ),
+      declare(context, clock, scenario, cluster),
     );
   }
   await machines.enableStaticShovels();
   for (const { key, nodes } of clusters)
     await machines.node(nodes[0]!.name).importDefinitions(linkDefinitions(scenario, key));
+}
+
+/** Declares the exchanges, queues and bindings of one cluster through clients. */
+function declare(
+  context: ClientContext,
+  clock: Clock,
+  { topology }: Scenario,
+  cluster: ScenarioCluster,
+): Promise<void> {
+  return clock.until((done) =>
+    declareByClients(context, topology, cluster, (refusal) => {
+      if (refusal === null) done();
+      else clock.fail(new LaboratoryError(refusal));
+    }),
+  );
 }

@@ -49,10 +49,10 @@ export class RealTarget implements ChaosTarget {
   }
 
   host(name: string): TargetHost {
-    const signal = (signal: NodeJS.Signals) => (): void =>
+    const signal = (signal: NodeJS.Signals): void =>
       this.inTurn(name, () => this.cluster.host(name).signal(signal));
     return {
-      kill: signal('SIGKILL'),
+      kill: () => signal('SIGKILL'),
       powerOff: () => {
         const isOff = this.links.disconnect(name);
         this.inTurn(name, async () => {
@@ -60,8 +60,8 @@ export class RealTarget implements ChaosTarget {
           await this.cluster.host(name).signal('SIGKILL');
         });
       },
-      freeze: signal('SIGSTOP'),
-      unfreeze: signal('SIGCONT'),
+      freeze: () => signal('SIGSTOP'),
+      unfreeze: () => signal('SIGCONT'),
       start: () => this.inTurn(name, () => this.start(name)),
     };
   }

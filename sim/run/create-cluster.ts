@@ -1,6 +1,6 @@
 /**
  * Creates the cluster of a scenario. All members boot at the same time, with the usual protocol but without boot
- * durations. When all of them run, the topology is declared through the usual AMQP calls and commands. The experiment
+ * durations. When all members run, the topology is declared through the usual AMQP calls and commands. The experiment
  * begins when the cluster has settled after that.
  */
 import { DEFAULT_VHOST } from '../records/resource-name.ts';
@@ -12,6 +12,7 @@ import { invariant } from '../kernel/invariant.ts';
 import { isComponent } from '../node/links/parameters.ts';
 import { Scheduler } from '../kernel/process-execution.ts';
 import { Priority } from '../kernel/simulation.ts';
+import { perform, wait, type Task } from '../kernel/task.ts';
 import { RabbitNode } from '../node/rabbit-node.ts';
 import type { NodeSettings } from '../node/settings.ts';
 import { RaftSafety } from '../raft/raft-safety.ts';
@@ -74,26 +75,30 @@ export function createCluster(options: ClusterOptions): World {
   const running = rabbits.filter((_rabbit, index) => scenario.nodes[index]!.running);
   for (const rabbit of running) rabbit.start();
   const world: World = { version: versionOf(scenario.rabbitmq).name, nodes };
-
-  const begin = (): void => {
-    simulation.after(SETTLING_US, Priority.world, () => {
-      formation.over = true;
-      options.formed();
-    });
-  };
-  const look = (): void => {
-    if (running.every((rabbit) => rabbit.state === 'running'))
-      // Queues of all clusters come before the parameters: a shovel declares its queue in another cluster only if that
-      // queue is missing.
-      inTurn(
-        clusters,
-        (cluster, next) => declareTopology(options, world, cluster, next),
-        () => inTurn(clusters, (cluster, next) => setParameters(options, world, cluster, next), begin),
-      );
-    else simulation.after(LOOK_INTERVAL_US, Priority.world, look);
-  };
-  look();
+  perform(setUp(options, world, clusters, running), () => {
+    formation.over = true;
+    options.formed();
+  });
   return world;
+}
+
+/** Waits until the nodes run, declares the topology, and lets the clusters settle. */
+function* setUp(
+  options: ClusterOptions,
+  world: World,
+  clusters: readonly Cluster[],
+  rabbits: readonly RabbitNode[],
+): Task {
+  const { simulation } = options;
+  const pause = (durationUs: number): Task =>
+    wait((over) => simulation.after(durationUs, Priority.world, over));
+  while (!rabbits.every((rabbit) => rabbit.state === 'running')) yield* pause(LOOK_INTERVAL_US);
+  // Queues of all clusters come before the parameters: a shovel declares its queue in another cluster only if that
+  // queue is missing.
+  for (const cluster of clusters)
+    yield* wait((declared) => declareTopology(options, world, cluster, declared));
+  for (const cluster of clusters) yield* wait((set) => setParameters(options, world, cluster, set));
+  yield* pause(SETTLING_US);
 }
 
 function mayUpgrade({ nodes, chaos }: Scenario): boolean {
@@ -187,7 +192,7 @@ function usersOf({ users, permissions }: Topology): readonly UserSpec[] {
 
 /**
  * Members that went down before this node, as the node's disk remembers. If some members are down at time 0, the first
- * running member was the last one to stop, so that the others find the tables on that member (CLU-12).
+ * running member stopped last, so that the other members find the tables on that member (CLU-12).
  */
 function downsOf(clustered: readonly NodeSpec[], spec: NodeSpec): readonly string[] {
   if (!spec.clustered || !spec.running) return [];

@@ -1,9 +1,10 @@
 /**
- * Mnesia's log of the nodes that it saw go down (`mnesia_down`). A node reads the log when it restarts and when it
- * meets one of those nodes again (CLU-10, CLU-12). An entry counts once it is on disk.
+ * The log of the nodes that Mnesia saw go down (`mnesia_down`). A node reads the log when it restarts and when it meets
+ * one of those nodes again (CLU-10, CLU-12). An entry counts once it is on disk.
  */
 import type { Vm } from '../../erlang/vm.ts';
 import { Priority } from '../../kernel/simulation.ts';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import type { MnesiaDirectory } from './directory.ts';
 
 /**
@@ -28,18 +29,19 @@ export class DownLog {
    * ask too early; then only this node knows about the partition (`t08-freeze-master-autoheal`).
    */
   add(node: string): void {
+    this.underWay.add(node);
+    perform(this.write(node));
+  }
+
+  private *write(node: string): Task {
     const { vm, underWay, directory } = this;
-    underWay.add(node);
-    const handUs = vm.simulation.random
+    const noticeUs = vm.simulation.random
       .stream(`mnesia_down/${vm.node}`)
       .lognormalUs(LOG_DOWN_MEDIAN_US, LOG_DOWN_P99_US);
-    vm.simulation.after(handUs, Priority.timer, () =>
-      vm.disk.sync(() =>
-        vm.whenRunning(() => {
-          if (underWay.delete(node)) directory.downs.add(node);
-        }),
-      ),
-    );
+    yield* wait((noticed) => vm.simulation.after(noticeUs, Priority.timer, noticed));
+    yield* wait((flushed) => vm.disk.sync(flushed));
+    yield* wait((running) => vm.whenRunning(running));
+    if (underWay.delete(node)) directory.downs.add(node);
   }
 
   /** Removes a node that is back and has introduced itself. */
@@ -53,7 +55,7 @@ export class DownLog {
     return this.directory.downs.has(node);
   }
 
-  /** True if this node knows that the other one went down, with or without an entry on disk. */
+  /** True if this node knows that the peer went down, with or without an entry on disk. */
   knows(node: string): boolean {
     return this.has(node) || this.underWay.has(node);
   }

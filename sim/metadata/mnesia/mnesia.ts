@@ -11,6 +11,7 @@ import { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { CallFrom, DownMessage, Message, NodeMessage, Pid } from '../../erlang/message.ts';
 import type { Vm } from '../../erlang/vm.ts';
 import { allAtOnce } from '../../kernel/callbacks.ts';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import { rulesByName } from '../../rules/registry.ts';
 import type { Database, Table, Transaction, TransactionOptions } from '../database.ts';
 import { snapshotBytes, TableStore } from '../table-store.ts';
@@ -57,11 +58,14 @@ interface PartitionReport extends Message {
   readonly node: string;
 }
 
+/** Runs `then` in the process that waits for a transaction. */
+type Resume = (then: () => void) => void;
+
 export class Mnesia extends ErlangProcess implements Database {
   readonly store: TableStore;
   readonly locker = new Locker();
   private readonly coordinator: Coordinator;
-  /** The Mnesias that this one has met. It shares state with a peer when both have loaded their tables. */
+  /** The peers that this Mnesia has met. This Mnesia shares state with a peer when both have loaded their tables. */
   readonly peers = new Map<string, PeerState>();
   private readonly downs: DownLog;
   private commitsToFlush: (() => void)[] = [];
@@ -133,15 +137,22 @@ export class Mnesia extends ErlangProcess implements Database {
     done: (result: R) => void,
   ): void {
     this.vm.markRule(CLU_8);
-    if (options.suspends === false) {
-      this.coordinator.start(options, this.nowUs, body, (result) =>
-        process.deliverUrgent(() => done(result)),
-      );
-    } else {
-      process.blockUntil((resumeWith) =>
-        this.coordinator.start(options, this.nowUs, body, (result) => resumeWith(() => done(result))),
-      );
-    }
+    const start = (resumeWith: Resume): void => perform(this.coordinate(options, body, resumeWith), done);
+    if (options.suspends === false) start((then) => process.deliverUrgent(then));
+    else process.blockUntil(start);
+  }
+
+  /** Runs a transaction. The task ends in a turn of the process that began the transaction. */
+  private *coordinate<R>(
+    options: TransactionOptions,
+    body: (transaction: Transaction) => R,
+    resumeWith: Resume,
+  ): Task<R> {
+    const result = yield* wait<R>((committed) =>
+      this.coordinator.start(options, this.nowUs, body, committed),
+    );
+    yield* wait((resumed) => resumeWith(resumed));
+    return result;
   }
 
   /** Calls `done` when this node's writes to disc tables have been flushed. Commits of one instant share a flush. */
@@ -161,7 +172,7 @@ export class Mnesia extends ErlangProcess implements Database {
     return this.loading.isOver;
   }
 
-  /** Contacts the other members and loads the tables as soon as the rules allow it (CLU-12). */
+  /** Contacts the other members and loads the tables as soon as the rules allow (CLU-12). */
   start(): void {
     const others = this.members().filter((node) => node !== this.vm.node);
     this.contact(others, () => this.loading.contacted());
@@ -207,8 +218,8 @@ export class Mnesia extends ErlangProcess implements Database {
   }
 
   /**
-   * True if this node has seen the process go down, or has never met it. The process may not know that yet and may be
-   * connected again. It shares no state with this node, and nothing would release a lock that it got here.
+   * True if this node has seen the process go down, or has never met the process. The process may not know that yet and
+   * may be connected again. But the process shares no state with this node, so nothing would release its locks here.
    */
   private isStranger(pid: Pid): boolean {
     return pid !== this.pid && this.peers.get(pid.node)?.pid !== pid;
@@ -297,9 +308,9 @@ export class Mnesia extends ErlangProcess implements Database {
   }
 
   /**
-   * Contacts the nodes that a newly started node has met. If this node had lost one of them, the two are connected
-   * again by the same transaction (`announce_im_running`). Each sends the other its changes from now on, but earlier
-   * differences stay (CLU-10).
+   * Contacts the nodes that a newly started node has met. If this node had lost one of these nodes, the two are
+   * connected again by the same transaction (`announce_im_running`). Each node sends the other node its changes from
+   * now on, but earlier differences stay (CLU-10).
    */
   private meetThrough(met: readonly string[]): void {
     const strangers = met.filter((node) => node !== this.vm.node && !this.peers.has(node));

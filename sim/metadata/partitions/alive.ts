@@ -3,8 +3,10 @@
  * itself. No message is sent for this, and it does not matter whether the application of a member runs (PAR-3).
  */
 import type { ErlangProcess } from '../../erlang/erlang-process.ts';
+import type { Vm } from '../../erlang/vm.ts';
 import { inTurn } from '../../kernel/callbacks.ts';
 import { Priority } from '../../kernel/simulation.ts';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import { rulesByName } from '../../rules/registry.ts';
 import { isRabbitRunning, type MonitorPort } from './port.ts';
 
@@ -35,32 +37,35 @@ const BETWEEN_PINGS_US = 500;
 
 /** Pings all members one after the other. Each attempt can last until the connection fails (NET-17). */
 export function pingAll(port: MonitorPort, done: () => void): void {
-  const { vm } = port;
-  vm.markRule(NET_17);
-  const ping = (node: string, next: () => void): void => {
-    const later = (): void => {
-      vm.simulation.after(BETWEEN_PINGS_US, Priority.timer, () => vm.whenRunning(next));
-    };
-    vm.remoteCall(node, () => true, { reply: next, failed: later });
-  };
-  inTurn([...port.members()], ping, done);
+  port.vm.markRule(NET_17);
+  inTurn([...port.members()], (node, next) => perform(ping(port.vm, node), next), done);
+}
+
+function* ping(vm: Vm, node: string): Task {
+  const isReached = yield* wait<boolean>((answered) =>
+    vm.remoteCall(node, () => true, { reply: answered, failed: () => answered(false) }),
+  );
+  if (isReached) return;
+  yield* wait((over) => vm.simulation.after(BETWEEN_PINGS_US, Priority.timer, over));
+  yield* wait((running) => vm.whenRunning(running));
 }
 
 /**
- * Finds the members whose application runs (`alive_rabbit_nodes/0`) while `caller` stands still. Since 3.12 the node
- * monitor first tries to connect to each member, which takes seven seconds for a silent one. All other work of the node
- * monitor waits for that (V40-4).
+ * Finds the members whose application runs (`alive_rabbit_nodes/0`) while `caller` stands still. Every connected member
+ * is asked, one after the other. A silent member blocks `caller` until its connection counts as lost.
  */
-export function findWhoRuns(port: MonitorPort, caller: ErlangProcess, done: () => void): void {
-  if (!port.dialsLostNodes) return askWhoRuns(port, caller, done);
-  port.vm.markRule(V40_4);
-  caller.blockUntil((resumeWith) => pingAll(port, () => resumeWith(() => askWhoRuns(port, caller, done))));
-}
-
-/**
- * Asks every connected member, one after the other. A silent one blocks `caller` until its connection counts as lost.
- */
-function askWhoRuns(port: MonitorPort, caller: ErlangProcess, done: () => void): void {
+export function* findWhoRuns(port: MonitorPort, caller: ErlangProcess): Task {
+  if (port.dialsLostNodes) yield* wait((dialled) => dialAll(port, caller, dialled));
   const others = aliveMembers(port).filter((node) => node !== port.vm.node);
-  inTurn(others, (node, next) => caller.callNode(node, isRabbitRunning, next), done);
+  for (const node of others)
+    yield* wait<unknown>((answered) => caller.callNode(node, isRabbitRunning, answered));
+}
+
+/**
+ * Since 3.12 the node monitor first tries to connect to each member, which takes seven seconds for a silent member. All
+ * other work of the node monitor waits for these attempts (V40-4).
+ */
+function dialAll(port: MonitorPort, caller: ErlangProcess, done: () => void): void {
+  port.vm.markRule(V40_4);
+  caller.blockUntil((resumeWith) => pingAll(port, () => resumeWith(done)));
 }

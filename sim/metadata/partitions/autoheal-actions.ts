@@ -7,19 +7,25 @@ import { Priority } from '../../kernel/simulation.ts';
 import * as records from '../../records/cluster.ts';
 import { MNESIA } from '../mnesia/mnesia.ts';
 import { aliveMembers } from './alive.ts';
-import type { AutohealMessage, MonitorStatus } from './autoheal.ts';
+import type { AutohealMessage, MonitorStatus, Statuses } from './autoheal.ts';
 import type { NodeMonitor } from './node-monitor.ts';
 import { restartLoser, type AutohealMemory } from './outside-process.ts';
 import { isRabbitRunning, NODE_MONITOR, OUTSIDE_PROCESS, type MonitorPort } from './port.ts';
 
-/** The time that the winner waits for the Mnesia of the losers before it tells them again to restart (PAR-23). */
+/**
+ * The time that the winner waits for the Mnesia of the losers before the winner tells the losers again to restart
+ * (PAR-23).
+ */
 const MNESIA_WAIT_US = 60_000_000;
 
 export interface ConnectionCounter {
   countConnections(): number;
 }
 
-/** The process that counts client connections (PAR-20). `node/` registers it on every VM whose application runs. */
+/**
+ * The process that counts client connections (PAR-20). `node/` registers this process on every VM whose application
+ * runs.
+ */
 export const CONNECTION_COUNTER = 'rabbit_networking';
 
 const STATUS: Message = { type: 'status' };
@@ -63,13 +69,8 @@ export class AutohealActions {
     this.port.vm.simulation.journal.note(EVENTS[event], this.self, ...texts);
   }
 
-  /**
-   * Asks other monitors for their status, while this one stands still. `done` gets null for each that cannot answer.
-   */
-  askStatus(
-    nodes: readonly string[],
-    done: (answers: ReadonlyMap<string, MonitorStatus | null>) => void,
-  ): void {
+  /** Asks other monitors for their status. This monitor stands still meanwhile. */
+  askStatus(nodes: readonly string[], done: (answers: Statuses) => void): void {
     const { monitor } = this;
     const answers = new Map<string, MonitorStatus | null>();
     const ask = (node: string, over: () => void): void => {
@@ -79,7 +80,8 @@ export class AutohealActions {
       };
       monitor.ask({ node, name: NODE_MONITOR }, STATUS, { reply, failed: () => reply(null) });
     };
-    monitor.blockUntil((resumeWith) => allAtOnce(nodes, ask, () => resumeWith(() => done(answers))));
+    const answered = (): void => done(answers);
+    monitor.blockUntil((resumeWith) => allAtOnce(nodes, ask, () => resumeWith(answered)));
   }
 
   countConnections(nodes: readonly string[], done: (counts: ReadonlyMap<string, number>) => void): void {
@@ -97,7 +99,9 @@ export class AutohealActions {
     );
   }
 
-  /** Waits until Mnesia is down on all these nodes. Calls `again` every minute with the nodes where it is still up. */
+  /**
+   * Waits until Mnesia is down on all these nodes. Calls `again` every minute with the nodes where Mnesia is still up.
+   */
   awaitMnesiaDown(
     nodes: readonly string[],
     again: (stillUp: readonly string[]) => void,

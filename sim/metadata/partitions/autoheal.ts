@@ -4,6 +4,7 @@
  * no other work during the decision and during the wait for the losers' Mnesia.
  */
 import type { Message } from '../../erlang/message.ts';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import { rulesByName } from '../../rules/registry.ts';
 import type { AutohealActions } from './autoheal-actions.ts';
 import type { AutohealMemory } from './outside-process.ts';
@@ -27,11 +28,14 @@ export type AutohealMessage =
   | { readonly type: 'report_autoheal_status' }
   | { readonly type: 'autoheal_finished'; readonly winner: string };
 
-/** The status that a node monitor sends to another one. */
+/** The status that a node monitor sends to another node monitor. */
 export interface MonitorStatus {
   readonly partitions: readonly string[];
   readonly nodes: readonly string[];
 }
+
+/** The status of each node monitor that was asked. Null: the monitor could not answer. */
+export type Statuses = ReadonlyMap<string, MonitorStatus | null>;
 
 export class Autoheal {
   private state: State = { is: 'not_healing' };
@@ -41,7 +45,7 @@ export class Autoheal {
     memory: AutohealMemory,
   ) {
     if (memory === null) return;
-    // This node leads the healing and was a loser itself. So it asks the winner whether the healing is over.
+    // This node leads the healing and was a loser itself. So this node asks the winner whether the healing is over.
     this.state = { is: 'leader_waiting', ...memory };
     actions.tell(memory.winner, { type: 'report_autoheal_status' });
   }
@@ -65,7 +69,7 @@ export class Autoheal {
     if (this.state.is === 'restarting') return;
     switch (request.type) {
       case 'request_start':
-        if (this.state.is === 'not_healing') this.checkOthers();
+        if (this.state.is === 'not_healing') perform(this.checkOthers());
         return;
       case 'become_winner':
         return this.becomeWinner(request.losers);
@@ -86,48 +90,48 @@ export class Autoheal {
 
   // --- the leader ------------------------------------------------------------------------------------------
 
-  private checkOthers(): void {
+  private *checkOthers(): Task {
     const { actions } = this;
     actions.markRule(PAR_19);
     const members = actions.members();
     const others = members.filter((node) => node !== actions.self);
-    actions.askStatus(others, (answers) => {
-      const silent = others.filter((node) => answers.get(node) === null);
-      if (silent.length > 0) return actions.note('denied', `local nodes down: ${silent.join(' ')}`);
-      const disconnected = others.filter((node) =>
-        members.some((member) => !answers.get(node)!.nodes.includes(member)),
-      );
-      if (disconnected.length > 0)
-        return actions.note('denied', `remote nodes disconnected: ${disconnected.join(' ')}`);
-      const views: [string, readonly string[]][] = [[actions.self, actions.partitions()]];
-      for (const node of others) views.push([node, answers.get(node)!.partitions]);
-      this.decide(allPartitions(members, views));
-    });
+    const answers = yield* wait<Statuses>((answered) => actions.askStatus(others, answered));
+    const silent = others.filter((node) => answers.get(node) === null);
+    if (silent.length > 0) return actions.note('denied', `local nodes down: ${silent.join(' ')}`);
+    const disconnected = others.filter((node) =>
+      members.some((member) => !answers.get(node)!.nodes.includes(member)),
+    );
+    if (disconnected.length > 0)
+      return actions.note('denied', `remote nodes disconnected: ${disconnected.join(' ')}`);
+    const views: [string, readonly string[]][] = [[actions.self, actions.partitions()]];
+    for (const node of others) views.push([node, answers.get(node)!.partitions]);
+    yield* this.decide(allPartitions(members, views));
   }
 
-  private decide(partitions: readonly (readonly string[])[]): void {
+  private *decide(partitions: readonly (readonly string[])[]): Task {
     const { actions } = this;
     actions.markRule(PAR_20);
-    actions.countConnections(partitions.flat(), (counts) => {
-      const valued = partitions.map((nodes) => ({
-        nodes,
-        connections: nodes.reduce((sum, node) => sum + (counts.get(node) ?? 0), 0),
-      }));
-      valued.sort(
-        (a, b) =>
-          b.connections - a.connections || b.nodes.length - a.nodes.length || compareLists(b.nodes, a.nodes),
-      );
-      const winner = valued[0]!.nodes[0]!;
-      const losers = valued.slice(1).flatMap((partition) => partition.nodes);
-      if (valued.some(({ nodes }) => nodes.length > valued[0]!.nodes.length)) actions.markRule(PAR_21);
-      const shown = partitions.map((nodes) => `[${nodes.join(' ')}]`).join(' ');
-      actions.note('winner', winner, losers.join(' '), shown);
-      if (winner === actions.self) this.becomeWinner(losers);
-      else {
-        actions.tell(winner, { type: 'become_winner', losers });
-        this.state = { is: 'leader_waiting', winner, losers };
-      }
-    });
+    const counts = yield* wait<ReadonlyMap<string, number>>((counted) =>
+      actions.countConnections(partitions.flat(), counted),
+    );
+    const valued = partitions.map((nodes) => ({
+      nodes,
+      connections: nodes.reduce((sum, node) => sum + (counts.get(node) ?? 0), 0),
+    }));
+    valued.sort(
+      (a, b) =>
+        b.connections - a.connections || b.nodes.length - a.nodes.length || compareLists(b.nodes, a.nodes),
+    );
+    const winner = valued[0]!.nodes[0]!;
+    const losers = valued.slice(1).flatMap((partition) => partition.nodes);
+    if (valued.some(({ nodes }) => nodes.length > valued[0]!.nodes.length)) actions.markRule(PAR_21);
+    const shown = partitions.map((nodes) => `[${nodes.join(' ')}]`).join(' ');
+    actions.note('winner', winner, losers.join(' '), shown);
+    if (winner === actions.self) this.becomeWinner(losers);
+    else {
+      actions.tell(winner, { type: 'become_winner', losers });
+      this.state = { is: 'leader_waiting', winner, losers };
+    }
   }
 
   // --- the winner ------------------------------------------------------------------------------------------
@@ -233,7 +237,7 @@ function compareLists(a: readonly string[], b: readonly string[]): number {
 /**
  * Calculates the partitions of a cluster from the reports of all nodes about the nodes that they share no state with
  * (PAR-19): all members begin in one set, and each report splits the sets further. `views` has the reports in the order
- * of the answers. The order of the sets, and of the nodes in them, is kept, because it decides ties later.
+ * of the answers. The sets and their nodes keep their order, because the order decides ties later.
  */
 export function allPartitions(
   members: readonly string[],

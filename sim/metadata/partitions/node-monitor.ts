@@ -1,11 +1,11 @@
 /**
- * The node monitor (`rabbit_node_monitor`): it knows which nodes are up, reacts to lost nodes, and finds partial
+ * The node monitor (`rabbit_node_monitor`) knows which nodes are up, reacts to lost nodes, and finds partial
  * partitions.
  *
- * The monitor is one process that does one thing at a time. The death of a peer costs it transactions (CLU-17), a
- * forced disconnect one second, and a decision of autoheal several round trips. Other events wait in its mailbox
- * meanwhile. So a connection may be back when the monitor counts the living members after a nodedown (HAZ-64, HAZ-70).
- * Status files and keepalives are left out.
+ * The monitor is one process that does one thing at a time. The death of a peer costs the monitor transactions
+ * (CLU-17), a forced disconnect one second, and a decision of autoheal several round trips. Other events wait in its
+ * mailbox meanwhile. So a connection may be back when the monitor counts the living members after a nodedown (HAZ-64,
+ * HAZ-70). Status files and keepalives are left out.
  */
 import { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type {
@@ -17,6 +17,7 @@ import type {
   RegisteredName,
 } from '../../erlang/message.ts';
 import type { RecordType } from '../../kernel/journal.ts';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import * as records from '../../records/cluster.ts';
 import { rulesByName } from '../../rules/registry.ts';
 import { aliveMembers, allMembersAlive, findWhoRuns, pingAll } from './alive.ts';
@@ -32,8 +33,8 @@ const DOWN_PING_INTERVAL_US = 1_000_000;
 const FORCED_DISCONNECT_US = 1_000_000;
 /**
  * Processor time of the housekeeping for a dead application, without its transactions. In the recordings the message
- * "node down" waits behind "rabbit on node down". It comes 6 to 12 ms later in `t02-mirrored-master-kill`, and 9 to 16
- * ms later on a node that wakes up (`t08-freeze-mirror-pause-minority`).
+ * "node down" waits behind "rabbit on node down". "node down" comes 6 to 12 ms later in `t02-mirrored-master-kill`, and
+ * 9 to 16 ms later on a node that wakes up (`t08-freeze-mirror-pause-minority`).
  */
 const DEAD_RABBIT_COST_US = { least: 7_000, most: 14_000 } as const;
 /**
@@ -153,14 +154,14 @@ export class NodeMonitor extends ErlangProcess {
         this.creations.set(message.node, message.creation);
         return;
       case 'DOWN':
-        return this.rabbitDown((message.target as RegisteredName).node, message.reason);
+        return perform(this.rabbitDown((message.target as RegisteredName).node, message.reason));
       case 'nodeup':
         this.note(records.nodeup, message.node);
         return;
       case 'nodedown':
         return this.nodeDown(message);
       case 'inconsistent_database':
-        return this.partitionDetected(message.peer);
+        return perform(this.partitionDetected(message.peer));
       case 'check_partial_partition':
         return this.checkPartialPartition(message);
       case 'partial_partition':
@@ -191,12 +192,12 @@ export class NodeMonitor extends ErlangProcess {
     });
   }
 
-  private rabbitDown(node: string, reason: ExitReason): void {
+  private *rabbitDown(node: string, reason: ExitReason): Task {
     this.vm.markRule(CLU_17);
     this.vm.markRule(CLU_18);
     this.monitored.delete(node);
     this.note(records.rabbitDown, node);
-    // An application that stops in order ends its Mnesia last, so that this node still lists it among the running ones.
+    // An application that stops in order ends its Mnesia last, so that this node still lists the peer as running.
     const leaving = reason !== 'noconnection' && this.port.runningNodes().includes(node) ? node : null;
     const { least, most } = DEAD_RABBIT_COST_US;
     const costUs = this.vm.simulation.random.stream(`node_monitor/${this.vm.node}`).uniformUs(least, most);
@@ -204,21 +205,18 @@ export class NodeMonitor extends ErlangProcess {
     // searches for its queues. The time is random, so two survivors do not begin to clear the queues at the same
     // instant.
     const untilQueuesUs = Math.floor(costUs / 2);
-    this.sleep(untilQueuesUs, () => {
-      this.spend(costUs - untilQueuesUs);
-      this.port.deadRabbit(this, node, () =>
-        findWhoRuns(this.port, this, () => {
-          this.forgetPartitions(leaving);
-          this.ensurePingTimer();
-          this.autoheal.rabbitDown(node);
-        }),
-      );
-    });
+    yield* wait((over) => this.sleep(untilQueuesUs, over));
+    this.spend(costUs - untilQueuesUs);
+    yield* wait((cleared) => this.port.deadRabbit(this, node, cleared));
+    yield* findWhoRuns(this.port, this);
+    this.forgetPartitions(leaving);
+    this.ensurePingTimer();
+    this.autoheal.rabbitDown(node);
   }
 
   /**
-   * Empties the list of partitioned peers as a whole, when the application of each is down and no running node shares
-   * state with it (PAR-2). `leaving`: a node whose Mnesia has not stopped yet.
+   * Empties the list of partitioned peers as a whole, when the application of each peer is down and no running node
+   * shares state with that peer (PAR-2). `leaving`: a node whose Mnesia has not stopped yet.
    */
   private forgetPartitions(leaving: string | null): void {
     if (this.partitions.length === 0) return;
@@ -256,7 +254,7 @@ export class NodeMonitor extends ErlangProcess {
     this.strategy.nodeDown(node);
   }
 
-  /** Checks a peer that another node has lost. If this node still reaches it, the other node is told (PAR-13). */
+  /** Checks a peer that another node has lost. If this node still reaches the peer, the other node is told (PAR-13). */
   private checkPartialPartition(check: Extract<MonitorMessage, { type: 'check_partial_partition' }>): void {
     const { node, reporter } = check;
     if (check.ownCreation !== this.vm.creation) return;
@@ -285,7 +283,7 @@ export class NodeMonitor extends ErlangProcess {
 
   /**
    * Disconnects a node for long enough that the Mnesias of both sides notice. This VM connects to no other node
-   * meanwhile. `because` is the record of the lost connection that made the partition a partial one.
+   * meanwhile. `because` is the record of the lost connection that made the partition partial.
    */
   private disconnect(node: string, because: number): void {
     const { netKernel } = this.vm;
@@ -299,7 +297,7 @@ export class NodeMonitor extends ErlangProcess {
     this.vm.netKernel.setAutoConnect(true);
   }
 
-  private partitionDetected(peer: string): void {
+  private *partitionDetected(peer: string): Task {
     this.vm.markRule(PAR_1);
     this.vm.markRule(NET_19);
     const { now } = this.vm.why;
@@ -309,12 +307,10 @@ export class NodeMonitor extends ErlangProcess {
     const costUs = this.vm.simulation.random
       .stream(`node_monitor/returned_peer/${this.vm.node}`)
       .lognormalUs(RETURNED_PEER_MEDIAN_US, RETURNED_PEER_P99_US);
-    this.sleep(costUs, () =>
-      this.port.liveRabbit(this, peer, () => {
-        if (!this.partitions.includes(peer)) this.partitions = [...this.partitions, peer].toSorted();
-        this.maybeAutoheal();
-      }),
-    );
+    yield* wait((over) => this.sleep(costUs, over));
+    yield* wait((told) => this.port.liveRabbit(this, peer, told));
+    if (!this.partitions.includes(peer)) this.partitions = [...this.partitions, peer].toSorted();
+    this.maybeAutoheal();
   }
 
   private maybeAutoheal(): void {

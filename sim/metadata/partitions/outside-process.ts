@@ -1,11 +1,12 @@
 /**
- * The process that stops and starts the application for a pause or for autoheal. It runs outside the application, so it
- * survives the application and its node monitor. Each VM has at most one such process (PAR-6, PAR-24). The process ends
- * when the application is up again. So a node that loses its majority while it boots after a pause does not pause
- * again.
+ * The process that stops and starts the application for a pause or for autoheal. The process runs outside the
+ * application, and so survives the application and its node monitor. Each VM has at most one such process (PAR-6,
+ * PAR-24). The process ends when the application is up again. So a node that loses its majority while it boots after a
+ * pause does not pause again.
  */
 import { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { Message } from '../../erlang/message.ts';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import { pingAll } from './alive.ts';
 import { NODE_MONITOR, OUTSIDE_PROCESS, type MonitorPort } from './port.ts';
 import { rulesByName } from '../../rules/registry.ts';
@@ -42,21 +43,28 @@ class PauseProcess extends OutsideProcess {
     private readonly condition: () => boolean,
   ) {
     super(port);
-    port.stopApplication('paused', () => this.deliverUrgent(() => this.round()));
+    perform(this.pause());
   }
 
-  private round(): void {
-    this.port.vm.markRule(PAR_7);
-    pingAll(this.port, () =>
-      this.deliverUrgent(() => {
-        if (this.condition()) this.startApplication('resumed');
-        else this.sleep(ROUND_INTERVAL_US, () => this.round());
-      }),
-    );
+  private *pause(): Task {
+    const { port } = this;
+    yield* this.waitFor((stopped) => port.stopApplication('paused', stopped));
+    for (;;) {
+      port.vm.markRule(PAR_7);
+      yield* this.waitFor((pinged) => pingAll(port, pinged));
+      if (this.condition()) return this.startApplication('resumed');
+      yield* wait((over) => this.sleep(ROUND_INTERVAL_US, over));
+    }
+  }
+
+  /** Waits for work outside this process. The task goes on in a turn of this process. */
+  private *waitFor(work: (done: () => void) => void): Task {
+    yield* wait(work);
+    yield* wait((inTurn) => this.deliverUrgent(inTurn));
   }
 }
 
-/** Restarts an autoheal loser when the winner allows it, is gone, or has been silent for too long (PAR-24). */
+/** Restarts an autoheal loser when the winner allows the restart, is gone, or has been silent for too long (PAR-24). */
 class RestartProcess extends OutsideProcess {
   private stopped = false;
   private verdict: { memory: AutohealMemory } | null = null;
@@ -101,7 +109,7 @@ export function pauseUntil(port: MonitorPort, condition: () => boolean): boolean
   return new PauseProcess(port, condition).alive;
 }
 
-/** Restarts this loser's application, after another outside process if one is at work. Returns the new process. */
+/** Restarts this loser's application, after the end of any other outside process. Returns the new process. */
 export function restartLoser(port: MonitorPort, winner: string, memory: AutohealMemory): ErlangProcess {
   const current = port.vm.whereis(OUTSIDE_PROCESS);
   return current === undefined

@@ -1,11 +1,11 @@
 /**
  * The Erlang client of shovels and federation links (`amqp_connection` over the network, merged with the processes of
- * its channels). It connects from its VM, does the handshake, watches heartbeats, and passes the broker's methods on
- * channels to its owner, in order. The client and its owner are linked: if one dies, the other dies, too.
+ * its channels). The client connects from its VM, does the handshake, watches heartbeats, and passes the broker's
+ * methods on channels to its owner, in order. The client and its owner are linked: if one dies, the other dies, too.
  *
- * Left out: connections inside the node. RabbitMQ makes them without TCP for `amqp://` and for the downstream side of
- * federation. Here they go to the node's own port over a perfect link, so a drain of the listeners (BRK-56) stops them,
- * too.
+ * Left out: connections inside the node. RabbitMQ makes such connections without TCP for `amqp://` and for the
+ * downstream side of federation. Here they go to the node's own port over a perfect link, so a drain of the listeners
+ * (BRK-56) stops them, too.
  */
 import {
   AMQP_PORT,
@@ -24,7 +24,7 @@ import { Priority, type EventHandle } from '../../kernel/simulation.ts';
 import type { Dialling } from '../../network/dial.ts';
 import type { CloseReason, TcpEnd } from '../../network/tcp.ts';
 
-/** The time limit for an orderly close. After it the socket is dropped. */
+/** The time limit for an orderly close. After this time the socket is dropped. */
 const CLOSE_TIMEOUT_US = 10_000_000;
 const US_PER_S = 1_000_000;
 const US_PER_MS = 1_000;
@@ -74,15 +74,19 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
       timeoutUs: timeoutUs + 1,
       options: { chatterIntervalUs },
       opened: (end) => this.opened(end),
-      failed: () => vm.whenRunning(() => this.deliverUrgent(() => this.leave('econnrefused', 'reset'))),
+      failed: () => vm.whenRunning(() => this.refused()),
     });
+  }
+
+  private refused(): void {
+    this.deliverUrgent(() => this.leave('econnrefused', 'reset'));
   }
 
   get isOpen(): boolean {
     return this.state === 'open';
   }
 
-  /** Sends a method. A closed connection drops it. */
+  /** Sends a method. A closed connection drops the method. */
   write(method: ClientMethod): void {
     this.socket?.end.send(method, wireBytes(method));
   }

@@ -1,6 +1,6 @@
 /**
- * All shovels and federation links of one node. They start with the application and stop before its queues. If a
- * scenario has none of them, its nodes have no such processes.
+ * All shovels and federation links of one node. The links start with the application and stop before its queues. If a
+ * scenario has no links, its nodes have no such processes.
  */
 import type { FieldValue } from '../../broker/amqp/basic-message.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
@@ -11,7 +11,7 @@ import { queueKey } from '../../records/queue-key.ts';
 import { nameIn, resourceName, shownName, vhostOf } from '../../records/resource-name.ts';
 import { Federation, QUEUE_LINKS } from './federation.ts';
 import type { LinkContext, LinkStatus } from './link-context.ts';
-import { LinkSupervisor } from './link-supervisor.ts';
+import { LinkSupervisor, type LinkRestart } from './link-supervisor.ts';
 import { changeMirroredChild, MirroredSupervisor, stopSupervisor } from './mirrored-supervisor.ts';
 import {
   components,
@@ -34,7 +34,7 @@ const US_PER_S = 1_000_000;
 
 /** The settings of the node's plugins for shovels and federation. */
 export interface LinkSettings extends Omit<LinkContext, 'context' | 'statuses' | 'alarms'> {
-  /** The shovels in `advanced.config`. They are the same on every node of the cluster. */
+  /** The shovels in `advanced.config`. These shovels are the same on every node of the cluster. */
   readonly staticShovels: readonly { readonly name: string; readonly value: FieldValue }[];
 }
 
@@ -106,14 +106,11 @@ export class Links {
 
   private supervise(id: string, type: 'dynamic' | 'static', shovel: ShovelDefinition): LinkSupervisor {
     const { context } = this.home;
-    const { reconnectDelayS, source } = shovel;
-    const kind =
-      reconnectDelayS === 0 ? 'temporary' : source.deleteAfter === 'never' ? 'permanent' : 'transient';
     const recordName = queueKey(this.home.clusterOf(context.node), id);
     return new LinkSupervisor(
       context.vm,
       `supervisor of shovel ${shownName(id)}`,
-      { kind, delayUs: reconnectDelayS * US_PER_S },
+      restartOf(shovel),
       () => new ShovelWorker(this.home, { id, recordName, type }, shovel),
       (supervisor, reason) => {
         // A shovel that deletes itself after its work also deletes its parameter.
@@ -157,4 +154,10 @@ export class Links {
 
 function shovelKey(id: string): ParameterKey {
   return { vhost: vhostOf(id), component: 'shovel', name: nameIn(id) };
+}
+
+function restartOf({ reconnectDelayS, source }: ShovelDefinition): LinkRestart {
+  const delayUs = reconnectDelayS * US_PER_S;
+  if (reconnectDelayS === 0) return { kind: 'temporary', delayUs };
+  return { kind: source.deleteAfter === 'never' ? 'permanent' : 'transient', delayUs };
 }

@@ -1,6 +1,6 @@
 /**
  * A supervisor with a copy on every node (`mirrored_supervisor`). Each child runs on one node of the cluster, and a
- * table records which one. If the supervisor of this node is gone, the remaining supervisor on the node with the
+ * table records that node. If the supervisor of this node is gone, the remaining supervisor on the node with the
  * smallest name takes over its children. If nodes lose contact, each side believes that the other is gone, and a child
  * then runs on both sides.
  *
@@ -10,6 +10,7 @@ import { table, type Transaction } from '../../metadata/database.ts';
 import { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { CallFrom, DownMessage, ExitReason, Message, Pid } from '../../erlang/message.ts';
 import { allAtOnce } from '../../kernel/callbacks.ts';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import type { LinkContext } from './link-context.ts';
 import type { LinkSupervisor } from './link-supervisor.ts';
 
@@ -55,21 +56,26 @@ export class MirroredSupervisor extends ErlangProcess {
 
   /** Contacts the supervisors on the other nodes, then starts the children that do not run anywhere. */
   begin(ids: readonly string[]): void {
-    this.deliverUrgent(() => {
-      const { database, node } = this.home.context;
-      const others = database.runningNodes().filter((other) => other !== node);
-      const join: Join = { type: 'join', supervisor: this.pid };
-      const meet = (other: string, met: () => void): void =>
-        this.ask<Pid>({ node: other, name: this.group }, join, {
-          reply: (peer) => {
-            this.meet(peer);
-            met();
-          },
-          failed: met,
-        });
-      allAtOnce(others, meet, () => {
-        for (const id of ids) this.startChild(id, () => {});
-      });
+    perform(this.join(ids));
+  }
+
+  private *join(ids: readonly string[]): Task {
+    yield* wait((inTurn) => this.deliverUrgent(inTurn));
+    const { database, node } = this.home.context;
+    const others = database.runningNodes().filter((other) => other !== node);
+    yield* wait((allMet) => allAtOnce(others, (other, met) => this.greet(other, met), allMet));
+    for (const id of ids) this.startChild(id, () => {});
+  }
+
+  /** Introduces this supervisor to the supervisor on another node. */
+  private greet(node: string, done: () => void): void {
+    const join: Join = { type: 'join', supervisor: this.pid };
+    this.ask<Pid>({ node, name: this.group }, join, {
+      reply: (peer) => {
+        this.meet(peer);
+        done();
+      },
+      failed: done,
     });
   }
 
@@ -196,7 +202,7 @@ export class MirroredSupervisor extends ErlangProcess {
     if (this.whenStopped !== undefined && this.children.size === 0) this.exit(this.whenStopped.reason);
   }
 
-  /** Takes over the children of a supervisor that is gone, if this node has the smallest name of the remaining ones. */
+  /** Takes over the children of a supervisor that is gone, if no remaining node has a smaller name than this node. */
   private takeOver(gone: Pid): void {
     const nodes = [this.vm.node, ...[...this.peers].map(({ node }) => node)].toSorted();
     if (nodes[0] !== this.vm.node || this.whenStopped !== undefined) return;

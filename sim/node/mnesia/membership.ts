@@ -42,7 +42,10 @@ export class MnesiaMembership extends Membership<MnesiaStore> implements Members
     return schema.length > 1 && discNodes.length === 1 && discNodes[0]!.name === this.node.name;
   }
 
-  /** Asks a member's Mnesia for its view of the cluster. Null: it cannot be asked, or its tables are not loaded. */
+  /**
+   * Asks a member's Mnesia for its view of the cluster. Null: that Mnesia cannot be asked, or its tables are not
+   * loaded.
+   */
   private view(target: string, answer: (view: MemberView | null) => void): void {
     this.node.vm!.remoteCall(target, MembershipService.view, { reply: answer, failed: () => answer(null) });
   }
@@ -171,7 +174,9 @@ export class MnesiaMembership extends Membership<MnesiaStore> implements Members
     });
   }
 
-  /** Removes a member whose Mnesia is down. Its queues go to their mirrors, stopped mirrors included (CLU-19). */
+  /**
+   * Removes a member whose Mnesia is down. The member's queues go to their mirrors, stopped mirrors included (CLU-19).
+   */
   forget(dead: string, done: Done): void {
     const { node } = this;
     const refusal = this.refusalToForget(dead);
@@ -200,7 +205,8 @@ export class MnesiaMembership extends Membership<MnesiaStore> implements Members
     const { node } = this;
     if (node.vm !== null) return done({ reason: 'online_node_offline_flag' });
     const schema = this.store.members();
-    if (!schema.some((member) => member.name === dead)) return done({ reason: 'not_a_cluster_node' });
+    const isMember = (name: string): boolean => schema.some((member) => member.name === name);
+    if (!isMember(dead)) return done({ reason: 'not_a_cluster_node' });
     if (schema.find((member) => member.name === node.name)?.type === 'ram')
       return done({ reason: 'removing_node_from_offline_node' });
     this.by.markRule(CLU_20);
@@ -208,7 +214,7 @@ export class MnesiaMembership extends Membership<MnesiaStore> implements Members
       const left = schema.filter((member) => member.name !== dead);
       transaction.write(schemaTable, SCHEMA_KEY, left);
       // This node and all other remaining members are stopped, so each of their mirrors qualifies.
-      rehomeWithin(transaction, dead, (member) => schema.some(({ name }) => name === member));
+      rehomeWithin(transaction, dead, isMember);
     });
     this.forceBoot();
     this.noteForgotten(dead, CLU_20);

@@ -3,7 +3,10 @@
  * have types, and an operator can tell a node about the other members. With Khepri, the metadata store is a Raft group
  * (K-36), and some of these commands have no effect.
  */
+import { perform, wait, type Task } from '../../kernel/task.ts';
+import type { ClusterStatus } from '../node-commands.ts';
 import {
+  askNode,
   timeoutSeconds,
   positiveInteger,
   withoutEffect,
@@ -11,6 +14,7 @@ import {
   type Command,
   type Finish,
 } from './command.ts';
+import type { Ending } from './refusals.ts';
 import { badArguments, EXIT_DATA, EXIT_SOFTWARE, failure, fullName, shortName, success } from './results.ts';
 
 /** Joins a cluster. `already` is the output if the node is a member of that cluster already. */
@@ -97,22 +101,25 @@ export const clusterCommands: readonly Command[] = [
       `Will wait for at least ${call.arguments[0]} nodes to join the cluster of ${call.node}. ` +
       `Timeout: ${timeoutSeconds(call, WAIT_S)} seconds.`,
     check: positiveInteger,
-    run: (call, finish) => {
-      const look = (looksLeft: number): void =>
-        call.control.clusterStatus((refusal, status) => {
-          const running = status?.runningNodes.length ?? 0;
-          const text = `Error: timed out while waiting. Not enough nodes joined ${call.node}'s cluster.`;
-          if (status === null) finish(refusal ?? { reason: 'nodedown' });
-          else if (running >= Number(call.arguments[0])) finish(null);
-          else if (looksLeft === 0) finish(failure(text, EXIT_SOFTWARE));
-          else call.after(1_000_000, () => look(looksLeft - 1));
-        });
-      look(timeoutSeconds(call, WAIT_S));
-    },
+    run: (call, finish) => perform(awaitOnlineNodes(call), finish),
   },
 ];
 
 const WAIT_S = 300;
+
+/** Counts the running nodes once a second, until they are enough or the time is up. */
+function* awaitOnlineNodes(call: Call): Task<Ending | null> {
+  const timedOut = `Error: timed out while waiting. Not enough nodes joined ${call.node}'s cluster.`;
+  for (let looksLeft = timeoutSeconds(call, WAIT_S); ; looksLeft--) {
+    const { refusal, answer: status } = yield* askNode<ClusterStatus | null>((done) =>
+      call.control.clusterStatus(done),
+    );
+    if (status === null) return refusal ?? { reason: 'nodedown' };
+    if (status.runningNodes.length >= Number(call.arguments[0])) return null;
+    if (looksLeft === 0) return failure(timedOut, EXIT_SOFTWARE);
+    yield* wait((over) => call.after(1_000_000, over));
+  }
+}
 
 const BAD_NODE_TYPE = badArguments('Bad argument: The node type must be either disc or ram.', EXIT_DATA);
 

@@ -3,7 +3,7 @@ import type { Version } from '../../versions/versions.ts';
 import type { ClusterStatus, Listener } from '../node-commands.ts';
 import type { Command } from './command.ts';
 import { alarmLines, listenerValue } from './diagnostics-commands.ts';
-import { fullName, success } from './results.ts';
+import { fullName, success, type CommandResult } from './results.ts';
 
 interface Section {
   readonly title: string;
@@ -88,13 +88,16 @@ export function clusterStatus(version: Version): Command {
     banner: ({ node }) => `Cluster status of node ${node} ...`,
     run: ({ control }, finish) =>
       control.clusterStatus((refusal, status) => {
-        if (status === null) return finish(refusal ?? { reason: 'nodedown' });
-        const sections = sectionsOf(status, version);
-        const texts = sections
-          .filter(({ lines, isOptional }) => lines.length > 0 || isOptional !== true)
-          .map(({ title, lines }) => `${title}\n\n${lines.length === 0 ? '(none)' : lines.join('\n')}`);
-        const values = sections.map(({ value }) => value);
-        finish(success(texts.join('\n\n'), Object.assign({}, ...values) as Section['value']));
+        if (status === null) finish(refusal ?? { reason: 'nodedown' });
+        else finish(printed(sectionsOf(status, version)));
       }),
   };
+}
+
+function printed(sections: readonly Section[]): CommandResult {
+  const texts = sections
+    .filter(({ lines, isOptional }) => lines.length > 0 || isOptional !== true)
+    .map(({ title, lines }) => `${title}\n\n${lines.length === 0 ? '(none)' : lines.join('\n')}`);
+  const values = sections.map(({ value }) => value);
+  return success(texts.join('\n\n'), Object.assign({}, ...values) as Section['value']);
 }

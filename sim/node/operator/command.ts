@@ -2,8 +2,9 @@
  * The commands of RabbitMQ's tools. Each command is a row with its command line, the state of the node that it needs,
  * its banner, and its requests to the node.
  */
+import { wait, type Task } from '../../kernel/task.ts';
 import type { NodeCommands } from '../rabbit-node-commands.ts';
-import type { Refusal } from '../node-commands.ts';
+import type { Answered, Refusal } from '../node-commands.ts';
 import type { Words, WordsSpec } from './command-line-words.ts';
 import type { Definitions } from './definitions.ts';
 import type { Ending } from './refusals.ts';
@@ -17,7 +18,7 @@ export interface Call extends Words {
   readonly control: NodeCommands;
   /** The full name of the node. */
   readonly node: string;
-  /** The content of the definitions file, if the arguments name one. */
+  /** The content of the definitions file, if the arguments name such a file. */
   readonly definitions: Definitions | undefined;
   /** Calls `action` after a delay on the tool's host. */
   readonly after: (delayUs: number, action: () => void) => void;
@@ -39,7 +40,7 @@ export interface Command extends WordsSpec {
   readonly hasOwnTimeout?: true;
 }
 
-/** The commands by name. If two have the same name, the later one counts. */
+/** The commands by name. If two commands have the same name, the later command counts. */
 export function byName(commands: readonly Command[]): ReadonlyMap<string, Command> {
   return new Map(commands.map((command) => [command.usage.split(' ')[0]!, command]));
 }
@@ -48,6 +49,13 @@ export function byName(commands: readonly Command[]): ReadonlyMap<string, Comman
 export function timeoutSeconds({ values }: Words, otherwise: number): number {
   const seconds = Number(values.get('timeout'));
   return Number.isInteger(seconds) && seconds > 0 ? seconds : otherwise;
+}
+
+/** Asks the node a question, in a task. */
+export function askNode<Answer>(
+  ask: (done: Answered<Answer>) => void,
+): Task<{ readonly refusal: Refusal | null; readonly answer: Answer }> {
+  return wait((goOn) => ask((refusal, answer) => goOn({ refusal, answer })));
 }
 
 /** Checks that the first argument is a positive whole number. */
@@ -64,21 +72,21 @@ interface Listing<Row> extends Omit<Command, 'check' | 'run'> {
   readonly print?: typeof table;
 }
 
-/** A command that prints a table. Its arguments are the requested columns. */
+/** A command that prints a table. The arguments are the requested columns. */
 export function listing<Row>(row: Listing<Row>): Command {
   const { columns, shown = Object.keys(columns), ask, print = table, ...command } = row;
+  const printed = (call: Call, rows: readonly Row[]): Ending => {
+    const asked = call.arguments.length > 0 ? call.arguments : shown;
+    const cells = rows.map((each) => asked.map((column) => columns[column]!(each, call)));
+    return print(call, asked, cells);
+  };
   return {
     ...command,
     check: ({ arguments: asked }) => {
       const unknown = asked.filter((column) => !Object.hasOwn(columns, column));
       return unknown.length === 0 ? null : { reason: 'unknown_columns', columns: unknown };
     },
-    run: (call, finish) =>
-      ask(call, (refusal, rows) => {
-        const asked = call.arguments.length > 0 ? call.arguments : shown;
-        const cells = rows.map((each) => asked.map((column) => columns[column]!(each, call)));
-        finish(refusal ?? print(call, asked, cells));
-      }),
+    run: (call, finish) => ask(call, (refusal, rows) => finish(refusal ?? printed(call, rows))),
   };
 }
 

@@ -1,13 +1,14 @@
 /**
  * `rabbitmqctl import_definitions` adds the content of a definitions file to the cluster, one kind of object after the
  * other. Existing objects with the same name stay as they are, except policies, permissions and parameters, which are
- * replaced. An error ends the import with the kind in which it occurs: earlier kinds are imported, later ones are
+ * replaced. An error ends the import with the kind in which it occurs: earlier kinds are imported, later kinds are
  * missing (C4-22). A queue is skipped without a message if it needs a deprecated feature, or if it cannot be created in
  * time (C4-23).
  */
 import { replyText } from '../../broker/amqp/reply-codes.ts';
 import type { PatternError } from '../../broker/amqp/pattern.ts';
 import type { ChannelError } from '../../broker/errors.ts';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import { rulesByName } from '../../rules/registry.ts';
 import type { Version } from '../../versions/versions.ts';
 import { readParameterValue } from '../links/parameter-values.ts';
@@ -36,7 +37,10 @@ type ImportProblem =
       readonly name: string;
     };
 
-type Work = (done: (problem: ImportProblem | null) => void) => void;
+type Imported = (problem: ImportProblem | null) => void;
+
+/** The import of one or more objects. An import begins when a task waits for its result, the first problem. */
+type Import = Task<ImportProblem | null>;
 
 /** The number of objects that are imported at the same time: one for each processor of the host. */
 const PROCESSORS = 4;
@@ -51,7 +55,7 @@ export function importDefinitions({ toolWords }: Version): Command {
     banner: ({ arguments: [file] }) => `Importing definitions in JSON from a file at "${file}" ...`,
     run: ({ control, arguments: [file], definitions }, finish) => {
       if (definitions === undefined) return finish(failure(`File ${file} does not exist`));
-      inTurn(kindsOf(definitions, control, isOf4))((problem) => {
+      perform(inTurn(kindsOf(definitions, control, isOf4)), (problem) => {
         // These rules explain the missing objects after an import.
         const cause = problem === null ? C4_23 : C4_22;
         if (isOf4) control.declarations.noteMissing(definitions.queues, definitions.bindings, cause);
@@ -120,12 +124,12 @@ function problemIn4(problem: ImportProblem): Ending {
 // --- the import ------------------------------------------------------------------------------------------
 
 /** The steps of an import, by kind of object. `missesBindings`: a binding without an end is an error, not skipped. */
-function kindsOf(definitions: Definitions, control: NodeCommands, missesBindings: boolean): Work[] {
+function kindsOf(definitions: Definitions, control: NodeCommands, missesBindings: boolean): Import[] {
   const { virtualHosts: hosts, declarations, users } = control;
   const { vhosts, permissions, topicPermissions, exchanges, policies, parameters, queues, bindings } =
     definitions;
-  const each = <Row>(rows: readonly Row[], begin: (row: Row, done: Done) => void): Work =>
-    together(rows.map((row) => (done) => begin(row, refusing(done))));
+  const each = <Row>(rows: readonly Row[], begin: (row: Row, done: Done) => void): Import =>
+    together(rows, (row, done) => begin(row, refusing(done)));
   return [
     each(definitions.users, ({ name, tags }, done) =>
       users.add(name, (refusal) => {
@@ -145,33 +149,28 @@ function kindsOf(definitions: Definitions, control: NodeCommands, missesBindings
         : vhosts.filter((row) => row.defaultQueueType !== undefined),
       ({ name, defaultQueueType = '' }, done) => hosts.setDefaultQueueType(name, defaultQueueType, done),
     ),
-    (done) => done(tooManyQueues(definitions, control)),
+    wait((done) => done(tooManyQueues(definitions, control))),
     each(permissions, (row, done) => hosts.setPermission(row.vhost, row.user, row, done)),
-    together(exchanges.filter(isOurs).map((row) => (done) => declarations.exchange(row, declaring(done)))),
+    together(exchanges.filter(isOurs), (row, done) => declarations.exchange(row, declaring(done))),
     each(topicPermissions, (row, done) => hosts.setTopicPermission(row, done)),
-    inTurn(policies.map((policy) => (done) => setPolicy(control, policy, done))),
+    inTurn(policies.map((policy) => wait((done) => setPolicy(control, policy, done)))),
     each(
       vhosts.filter(({ limits }) => limits !== undefined),
       ({ name, limits = {} }, done) => hosts.setLimits('vhost', name, limits, done),
     ),
-    inTurn(parameters.map((parameter) => (done) => setParameter(control, parameter, done))),
-    together(
-      queues.filter(isOurs).map(
-        (row) => (done) =>
-          declarations.queue(row, (error) => {
-            // Internal errors are ignored. Only errors in the declaration itself count.
-            if (error !== null && 'code' in error && error.code === INTERNAL_ERROR) done(null);
-            else declaring(done)(error);
-          }),
-      ),
-    ),
-    together(
-      bindings.map((row) => (done) => {
-        const missing = missingEnds(control, row);
-        if (missing !== null) done(missesBindings ? missing : null);
-        else declarations.binding(row, declaring(done));
+    inTurn(parameters.map((parameter) => wait((done) => setParameter(control, parameter, done)))),
+    together(queues.filter(isOurs), (row, done) =>
+      declarations.queue(row, (error) => {
+        // Internal errors are ignored. Only errors in the declaration itself count.
+        if (error !== null && 'code' in error && error.code === INTERNAL_ERROR) done(null);
+        else declaring(done)(error);
       }),
     ),
+    together(bindings, (row, done) => {
+      const missing = missingEnds(control, row);
+      if (missing !== null) done(missesBindings ? missing : null);
+      else declarations.binding(row, declaring(done));
+    }),
   ];
 }
 
@@ -182,24 +181,18 @@ function isOurs({ name }: { readonly name: string }): boolean {
 
 const INTERNAL_ERROR = 541;
 
-function refusing(done: (problem: ImportProblem | null) => void): Done {
+function refusing(done: Imported): Done {
   return (refusal) => done(refusal === null ? null : { kind: 'refusal', refusal });
 }
 
-function declaring(
-  done: (problem: ImportProblem | null) => void,
-): (error: ChannelError | Refusal | null) => void {
+function declaring(done: Imported): (error: ChannelError | Refusal | null) => void {
   return (error) => {
     if (error === null) done(null);
     else done('code' in error ? { kind: 'declaration', error } : { kind: 'refusal', refusal: error });
   };
 }
 
-function setPolicy(
-  control: NodeCommands,
-  policy: Definitions['policies'][number],
-  done: Parameters<Work>[0],
-): void {
+function setPolicy(control: NodeCommands, policy: Definitions['policies'][number], done: Imported): void {
   const { vhost, name, pattern, definition, operator = false } = policy;
   const problem = policyComplaint(pattern, definition, operator, control.config);
   if (problem === null) control.setPolicy(policy, refusing(done));
@@ -212,7 +205,7 @@ function setPolicy(
 function setParameter(
   control: NodeCommands,
   parameter: Definitions['parameters'][number],
-  done: Parameters<Work>[0],
+  done: Imported,
 ): void {
   const { vhost, component, name, value } = parameter;
   const complaints = readParameterValue(component, value).problems.map(({ message }) => message);
@@ -220,7 +213,7 @@ function setParameter(
   else done({ kind: 'setting', problem: complaints.join('\n'), vhost, component, name });
 }
 
-/** Checks the limits for queues before the import. If one queue would be too many, RabbitMQ creates none of them. */
+/** Checks the limits for queues before the import. If one queue would be too many, RabbitMQ creates no queue. */
 function tooManyQueues({ queues }: Definitions, { declarations }: NodeCommands): ImportProblem | null {
   for (const vhost of new Set(queues.map((queue) => queue.vhost))) {
     const there = declarations.queuesIn(vhost);
@@ -252,43 +245,46 @@ function missingEnds(
   return missing.length === 0 ? null : { kind: 'missing', text: `{resources_missing,[${missing.join()}]}` };
 }
 
-/** Runs all works, several at a time, even after a problem. `done` gets the first problem. */
-function together(works: readonly Work[]): Work {
-  return (done) => {
-    let begun = 0;
-    let underWay = 0;
-    let isBeginning = false;
-    let first: ImportProblem | null = null;
-    const goOn = (): void => {
-      // A work that ends at once must not start the next one from inside this loop.
-      if (isBeginning) return;
-      isBeginning = true;
-      while (underWay < PROCESSORS && begun < works.length) {
-        const work = works[begun]!;
-        begun += 1;
-        underWay += 1;
-        work((problem) => {
-          first ??= problem;
-          underWay -= 1;
-          goOn();
-        });
-      }
-      isBeginning = false;
-      if (underWay === 0) done(first);
-    };
-    goOn();
-  };
+/** Imports all rows, several at a time, even after a problem. The result is the first problem. */
+function together<Row>(rows: readonly Row[], begin: (row: Row, done: Imported) => void): Import {
+  return wait((done) => importTogether(rows, begin, done));
 }
 
-/** Runs the works one after the other and stops at the first problem. */
-function inTurn(works: readonly Work[]): Work {
-  return (done) => {
-    const left = [...works];
-    const next = (problem: ImportProblem | null): void => {
-      const work = left.shift();
-      if (problem !== null || work === undefined) done(problem);
-      else work(next);
-    };
-    next(null);
+function importTogether<Row>(
+  rows: readonly Row[],
+  begin: (row: Row, done: Imported) => void,
+  done: Imported,
+): void {
+  let begun = 0;
+  let underWay = 0;
+  let isBeginning = false;
+  let first: ImportProblem | null = null;
+  const imported: Imported = (problem) => {
+    first ??= problem;
+    underWay -= 1;
+    goOn();
   };
+  const goOn = (): void => {
+    // A row that is imported at once must not start the next row from inside this loop.
+    if (isBeginning) return;
+    isBeginning = true;
+    while (underWay < PROCESSORS && begun < rows.length) {
+      const row = rows[begun]!;
+      begun += 1;
+      underWay += 1;
+      begin(row, imported);
+    }
+    isBeginning = false;
+    if (underWay === 0) done(first);
+  };
+  goOn();
+}
+
+/** Runs the imports one after the other and stops at the first problem. */
+function* inTurn(imports: readonly Import[]): Import {
+  for (const each of imports) {
+    const problem = yield* each;
+    if (problem !== null) return problem;
+  }
+  return null;
 }

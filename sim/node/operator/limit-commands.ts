@@ -77,7 +77,8 @@ export const limitCommands: readonly Command[] = [
       const isRelative = first === 'mem_relative';
       const wrong = wrongCount(isRelative ? 2 : 1, given);
       if (wrong !== null) return wrong;
-      return (isRelative ? FRACTION.test(value) : bytesOf(first) !== null) ? null : BAD_ARGUMENT;
+      const isValid = isRelative ? FRACTION.test(value) : bytesOf(first) !== null;
+      return isValid ? null : BAD_ARGUMENT;
     },
     run: ({ control, arguments: [first = '', value = ''] }, finish) =>
       control.setResourceLimit(

@@ -143,6 +143,10 @@ function isChosen({ control, flags }: Call, { pid, state }: QueueInfo): boolean 
 export const LISTING_S = 60;
 
 export function listQueues({ mirrorsQueues }: Version): Command {
+  const listed = (call: Call, queues: readonly QueueInfo[]): readonly QueueInfo[] => {
+    const known = mirrorsQueues ? queues : queues.flatMap((queue) => listedOnce(queue) ?? []);
+    return known.filter((queue) => isChosen(call, queue));
+  };
   return listing<QueueInfo>({
     usage:
       'list_queues [--vhost <vhost>] [--online] [--offline] [--local] [--no-table-headers] [<column> ...]',
@@ -152,12 +156,6 @@ export function listQueues({ mirrorsQueues }: Version): Command {
     shown: ['name', 'messages'],
     columns: { ...queueColumns, ...(mirrorsQueues && mirrorColumns) },
     ask: (call, done) =>
-      call.control.listQueues(call.vhost, (refusal, queues) => {
-        const listed = mirrorsQueues ? queues : queues.flatMap((queue) => listedOnce(queue) ?? []);
-        done(
-          refusal,
-          listed.filter((queue) => isChosen(call, queue)),
-        );
-      }),
+      call.control.listQueues(call.vhost, (refusal, queues) => done(refusal, listed(call, queues))),
   });
 }

@@ -1,11 +1,11 @@
 /**
- * The commands of `rabbitmq-queues`: they move leaders, change members of replicated queues, and check whether a node
- * can be stopped. Versions differ in their messages and in what they count.
+ * The commands of `rabbitmq-queues` move leaders, change members of replicated queues, and check whether a node can be
+ * stopped. Versions differ in their messages and in the queues that they count.
  */
 import { nameIn, resourceName, vhostOf } from '../../records/resource-name.ts';
 import type { QueueTypeName } from '../../records/queue-types.ts';
 import type { MemberStatus } from '../../raft/ask-status.ts';
-import type { BalanceRow, Critical, MemberChange, Refusal } from '../node-commands.ts';
+import type { BalanceRow, Critical, MemberChange } from '../node-commands.ts';
 import type { Call, Command, Finish } from './command.ts';
 import type { Words } from './command-line-words.ts';
 import { patternComplaint } from './policy-validation.ts';
@@ -29,7 +29,9 @@ const PATTERNS = ['vhost-pattern', 'queue-pattern'] as const;
 /** A pattern that no name matches. */
 const NOTHING = '(?!)';
 
-/** The patterns of a command. A pattern that does not compile matches nothing, if the version accepts it. */
+/**
+ * The patterns of a command. A pattern that does not compile matches nothing, if the version accepts such a pattern.
+ */
 function patternsOf({ values }: Words): { readonly vhostPattern: string; readonly queuePattern: string } {
   const patternOf = (name: (typeof PATTERNS)[number]): string => {
     const pattern = values.get(name) ?? '.*';
@@ -81,7 +83,7 @@ export function memberTable(
   return drawn(['Node Name', ...columns.map(([column]) => column)], rows);
 }
 
-/** Adds the queue's name to a refusal, for messages that need it. */
+/** Adds the queue's name to a refusal, for messages that name the queue. */
 function finishOfQueue({ arguments: [queue = ''], vhost }: Words, finish: Finish): Finish {
   return (ending) => {
     const isMissing = ending !== null && 'reason' in ending && ending.reason === 'not_found';
@@ -168,32 +170,35 @@ interface CriticalTexts extends Pick<Command, 'usage'> {
   readonly ask: 'mirrorSyncCritical' | 'quorumCritical';
 }
 
-function critical({ usage, banner, none, found, line, ask }: CriticalTexts): Command {
+function critical(texts: CriticalTexts): Command {
+  const { usage, banner, ask } = texts;
   return {
     usage,
     banner: ({ node }) => `Checking if node ${node} is critical for ${banner} ...`,
     run: (call, finish) =>
-      call.control.maintenance[ask]((refusal: Refusal | null, answer: Critical) => {
-        const { node } = call;
-        if (refusal !== null) finish(refusal);
-        else if (!answer.applies) {
-          const reason =
-            answer.why === 'single node' ? 'the only one in a single node cluster' : 'in maintenance mode';
-          const sentence = `seems to be ${reason}, the check does not apply`;
-          finish(passed(call, `Node ${node} ${sentence}`, `Target node ${sentence}`));
-        } else if (!isNeeded(answer)) finish(passed(call, `Node ${node} reported ${none}`));
-        else {
-          const queues = answer.queues.map((resource) => {
-            const name = nameIn(resource);
-            const vhost = vhostOf(resource);
-            return { name, readable_name: `queue '${name}' in vhost '${vhost}'`, virtual_host: vhost };
-          });
-          const things = [...queues.map(({ readable_name: name }) => name), ...(answer.components ?? [])];
-          const lines = things.map((thing) => line(thing, node));
-          finish(failed(call, lines, { queues, message: `Node ${node} reported ${found}` }));
-        }
-      }),
+      call.control.maintenance[ask]((refusal, answer) =>
+        finish(refusal ?? criticalResult(call, texts, answer)),
+      ),
   };
+}
+
+function criticalResult(call: Call, { none, found, line }: CriticalTexts, answer: Critical): CommandResult {
+  const { node } = call;
+  if (!answer.applies) {
+    const reason =
+      answer.why === 'single_node' ? 'the only one in a single node cluster' : 'in maintenance mode';
+    const sentence = `seems to be ${reason}, the check does not apply`;
+    return passed(call, `Node ${node} ${sentence}`, `Target node ${sentence}`);
+  }
+  if (!isNeeded(answer)) return passed(call, `Node ${node} reported ${none}`);
+  const queues = answer.queues.map((resource) => {
+    const name = nameIn(resource);
+    const vhost = vhostOf(resource);
+    return { name, readable_name: `queue '${name}' in vhost '${vhost}'`, virtual_host: vhost };
+  });
+  const things = [...queues.map(({ readable_name: name }) => name), ...(answer.components ?? [])];
+  const lines = things.map((thing) => line(thing, node));
+  return failed(call, lines, { queues, message: `Node ${node} reported ${found}` });
 }
 
 /** True if a queue or component needs the node. */
@@ -287,9 +292,9 @@ const OVERVIEW = /effective_machine_version.*ra:member_overview/s;
 const QUEUE = /'%2F_([^']+)'/g;
 
 /**
- * The command `eval`, limited to two expressions. One looks at the versions of state machines. The other makes the
- * member of a quorum queue on this node its only one, which repairs a queue that has lost its majority for good. No
- * other command does that.
+ * The command `eval`, limited to two expressions. The first expression reads the versions of state machines. The second
+ * expression makes this node the only member of a quorum queue, which repairs a queue that has lost its majority for
+ * good. No other command does that.
  */
 export const evaluate: Command = {
   usage: 'eval <expression>',

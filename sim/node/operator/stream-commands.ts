@@ -1,12 +1,12 @@
 /**
- * The commands of `rabbitmq-streams`: they add and remove single replicas, restart a stream with a new writer, and
- * print its status.
+ * The commands of `rabbitmq-streams` add and remove single replicas, restart a stream with a new writer, and print its
+ * status.
  */
 import type { ReplicaFigures } from '../../broker/queue-type.ts';
 import { resourceName } from '../../records/resource-name.ts';
 import type { Refusal } from '../node-commands.ts';
 import type { Call, Command, Finish } from './command.ts';
-import { drawn, failure, fullName, shortName, success } from './results.ts';
+import { drawn, failure, fullName, shortName, success, type Cell } from './results.ts';
 
 /** The tool's output for some errors: an Erlang term or a message of the tool. Other errors are printed as they are. */
 const ERRORS: Readonly<Record<string, string>> = {
@@ -88,7 +88,7 @@ export const rabbitmqStreams: readonly Command[] = [
         const rows = replicas.map(({ node, isWriter, figures }) => [
           isWriter ? 'writer' : 'replica',
           fullName(node),
-          ...FIGURES.map(([, of]) => (figures === null ? 'undefined' : of(figures))),
+          ...figureCells(figures),
         ]);
         if (refusal?.reason === 'has_no_status')
           finish(failure(`Cannot get stream status of a ${refusal.detail} queue`));
@@ -96,3 +96,7 @@ export const rabbitmqStreams: readonly Command[] = [
       }),
   },
 ];
+
+function figureCells(figures: ReplicaFigures | null): readonly Cell[] {
+  return FIGURES.map(([, of]) => (figures === null ? 'undefined' : of(figures)));
+}

@@ -1,47 +1,51 @@
 /**
- * The commands of `rabbitmq-upgrade`: they switch maintenance mode on and off, and wait until a node can be stopped
- * safely.
+ * The commands of `rabbitmq-upgrade` switch maintenance mode on and off, and wait until a node can be stopped safely.
  */
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import type { Version } from '../../versions/versions.ts';
-import { timeoutSeconds, type Call, type Command } from './command.ts';
+import type { Critical } from '../node-commands.ts';
+import { askNode, timeoutSeconds, type Call, type Command } from './command.ts';
 import type { QueueTexts } from './queue-texts.ts';
 import { balanceTable, isNeeded } from './queues-commands.ts';
+import type { Ending } from './refusals.ts';
 import { failure, success } from './results.ts';
 
 const LOOK_INTERVAL_US = 200_000;
 const WAIT_S = 120;
 
-/** Waits until no queue needs this node any more. */
-function awaiting(
-  usage: string,
-  what: string,
-  timeIsUp: string,
-  ask: 'mirrorSyncCritical' | 'quorumCritical',
-): Command {
+const ALONE = 'Target node seems to be the only one in a single node cluster, the command does not apply';
+
+type CriticalCheck = 'mirrorSyncCritical' | 'quorumCritical';
+
+/** A command that waits until no queue needs this node any more. */
+function awaiting(usage: string, what: string, timeIsUp: string, check: CriticalCheck): Command {
   return {
     usage,
     hasOwnTimeout: true,
     banner: (call) => `Will wait for ${what} for ${timeoutSeconds(call, WAIT_S)} seconds...`,
-    run: (call, finish) => {
-      const alone =
-        'Target node seems to be the only one in a single node cluster, the command does not apply';
-      const look = (looksLeft: number): void =>
-        call.control.maintenance[ask]((refusal, critical) => {
-          if (refusal !== null) finish(refusal);
-          else if (!critical.applies) finish(success(critical.why === 'single node' ? alone : ''));
-          else if (!isNeeded(critical)) finish(null);
-          else if (looksLeft === 0) finish(failure(`time is up, ${timeIsUp}`));
-          else call.after(LOOK_INTERVAL_US, () => look(looksLeft - 1));
-        });
-      look(Math.ceil((timeoutSeconds(call, WAIT_S) * 1_000_000) / LOOK_INTERVAL_US));
-    },
+    run: (call, finish) => perform(awaitNotNeeded(call, check, timeIsUp), finish),
   };
 }
 
+function* awaitNotNeeded(call: Call, check: CriticalCheck, timeIsUp: string): Task<Ending | null> {
+  const looks = Math.ceil((timeoutSeconds(call, WAIT_S) * 1_000_000) / LOOK_INTERVAL_US);
+  for (let looksLeft = looks; ; looksLeft--) {
+    const { refusal, answer: critical } = yield* askNode<Critical>((done) =>
+      call.control.maintenance[check](done),
+    );
+    if (refusal !== null) return refusal;
+    if (!critical.applies) return success(critical.why === 'single_node' ? ALONE : '');
+    if (!isNeeded(critical)) return null;
+    if (looksLeft === 0) return failure(`time is up, ${timeIsUp}`);
+    yield* wait((over) => call.after(LOOK_INTERVAL_US, over));
+  }
+}
+
 /**
- * The commands for maintenance mode. With Mnesia they need a running application. If it does not run, the message for
- * `drain` is Erlang's own error; for `revive` the real tool prints another internal error, and here the message says
- * that the application must run. With Khepri they do nothing if the application is stopped.
+ * The commands for maintenance mode. With Mnesia the commands need a running application. If the application does not
+ * run, the message for `drain` is Erlang's own error; for `revive` the real tool prints another internal error, and
+ * here the message says that the application must run. With Khepri the commands do nothing if the application is
+ * stopped.
  */
 function maintenanceMode(isKhepri: boolean): readonly Command[] {
   const isIdle = ({ control }: Call): boolean => isKhepri && !control.isAppRunning();

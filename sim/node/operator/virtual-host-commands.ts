@@ -14,7 +14,9 @@ import type { CommandRefusal, Ending } from './refusals.ts';
 import { EXIT_NO_USER, failure, success, table } from './results.ts';
 import { isTable } from '../../broker/amqp/basic-message.ts';
 
-/** Ends a command about permissions. It has its own messages for a virtual host or user that does not exist. */
+/**
+ * Ends a command about permissions. Such a command has its own messages for a virtual host or user that does not exist.
+ */
 function finishGrant(finish: Finish): Finish {
   return (ending) => {
     if (ending === null || !('reason' in ending)) finish(ending);
@@ -227,11 +229,18 @@ function limitsIn(of: Kind, text: string): Limits | CommandRefusal {
   return limits;
 }
 
-/** A command that lists limits. For one virtual host or user it prints only the limits, for all of them a table. */
+/** A command that lists limits. The output is the limits of one virtual host or user, or a table with `--global`. */
 function listLimits(usage: string, kind: Kind, banner: (subject: string | null) => string): Command {
   const subjectOf = ({ flags, values, vhost }: Words): string | null => {
     if (flags.has('global')) return null;
     return kind === 'vhost' ? vhost : (values.get('user') ?? 'guest');
+  };
+  const printed = (call: Call, limits: readonly (readonly [string, Limits])[]): Ending => {
+    const subject = subjectOf(call);
+    const rows = limits.map(([name, own]) => [name, JSON.stringify(own)]);
+    if (subject === null) return table(call, [kind, 'limits'], rows);
+    const [, own = ''] = rows.find(([name]) => name === subject) ?? [];
+    return success(own);
   };
   return {
     usage,
@@ -239,12 +248,9 @@ function listLimits(usage: string, kind: Kind, banner: (subject: string | null) 
     flags: ['global'],
     banner: (call) => banner(subjectOf(call)),
     run: (call, finish) =>
-      call.control.virtualHosts.listLimits(kind, (refusal, limits) => {
-        const subject = subjectOf(call);
-        const rows = limits.map(([name, own]) => [name, JSON.stringify(own)]);
-        const [, own = ''] = rows.find(([name]) => name === subject) ?? [];
-        finish(refusal ?? (subject === null ? table(call, [kind, 'limits'], rows) : success(own)));
-      }),
+      call.control.virtualHosts.listLimits(kind, (refusal, limits) =>
+        finish(refusal ?? printed(call, limits)),
+      ),
   };
 }
 

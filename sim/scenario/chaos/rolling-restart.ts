@@ -1,7 +1,10 @@
 /** `rolling_restart`: an operator stops each node in order and starts it again, one node after the other. */
 import * as z from 'zod';
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import { nodeName } from '../schema/values.ts';
 import { durationText, listed, were } from './phrases.ts';
+import type { ChaosAction } from './actions.ts';
+import type { ChaosTarget } from './target.ts';
 import { hostsOf, verb } from './verb.ts';
 
 /** Default pause from the start of one node to the stop of the next. A VM boots in this time. */
@@ -26,18 +29,21 @@ export const rollingRestart = verb('rolling_restart', {
     ended: 'the rolling restart is done',
     past: `${were(nodes)} restarted one after the other`,
   }),
-  begin({ nodes, downtimeUs, pauseUs }, target, step) {
-    const restart = ([node, ...left]: readonly string[]): void => {
-      if (node === undefined) step.ended();
-      else
-        target.node(node).stopInOrder(() =>
-          target.after(downtimeUs, () => {
-            target.host(node).start();
-            target.after(left.length > 0 ? pauseUs : 0, () => restart(left));
-          }),
-        );
-    };
-    restart(nodes);
+  begin(action, target, step) {
+    perform(restartInTurn(action, target), () => step.ended());
     return { end: () => {} };
   },
 });
+
+function* restartInTurn(
+  { nodes, downtimeUs, pauseUs }: ChaosAction<'rolling_restart'>,
+  target: ChaosTarget,
+): Task {
+  for (const [index, node] of nodes.entries()) {
+    yield* wait((stopped) => target.node(node).stopInOrder(stopped));
+    yield* wait((over) => target.after(downtimeUs, over));
+    target.host(node).start();
+    const isLast = index === nodes.length - 1;
+    yield* wait((over) => target.after(isLast ? 0 : pauseUs, over));
+  }
+}

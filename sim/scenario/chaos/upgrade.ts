@@ -1,8 +1,9 @@
-/** `upgrade`: an operator restarts node after node in another version. If one does not start, the others stay. */
+/** `upgrade`: an operator restarts node after node in another version. A failed start ends the upgrade. */
+import { perform, wait, type Task } from '../../kernel/task.ts';
 import { oneOrMoreNodes } from '../schema/values.ts';
 import { commandLineOf } from './command-line.ts';
 import { listed, were } from './phrases.ts';
-import type { ChaosTarget, Step } from './target.ts';
+import type { ChaosTarget } from './target.ts';
 import type { ChaosAction } from './actions.ts';
 import { hostsOf, verb } from './verb.ts';
 
@@ -56,36 +57,33 @@ export const upgrade = verb('upgrade', {
     past: `${were(nodes)} upgraded to ${to}`,
   }),
   begin(action, target, step) {
-    upgradeNext(action, action.nodes, target, step);
+    perform(upgradeInTurn(action, target), () => step.ended());
     return { end: () => {} };
   },
 });
 
-function upgradeNext(
-  action: Upgrade,
-  [node, ...left]: readonly string[],
-  target: ChaosTarget,
-  step: Step,
-): void {
-  if (node === undefined) {
-    const { followUp } = action;
-    if (followUp !== undefined) target.after(followUp.inUs, () => target.runCommand(followUp.command));
-    return step.ended();
+function* upgradeInTurn(action: Upgrade, target: ChaosTarget): Task {
+  const { nodes, pauseUs, followUp } = action;
+  for (const [index, node] of nodes.entries()) {
+    if (!target.node(node).isDown) yield* stop(action, node, target);
+    const isRunning = yield* wait<boolean>((started) => start(action, node, target, started));
+    if (!isRunning) return;
+    const isLast = index === nodes.length - 1;
+    yield* wait((over) => target.after(isLast ? 0 : pauseUs, over));
   }
-  const type = (verb: 'rabbitmqctl' | 'rabbitmq-upgrade', command: string, done: () => void): void =>
-    target.runCommand({ verb, command, words: [command], on: node }, done);
-  const begin = (): void =>
-    start(action, node, target, (isRunning) => {
-      if (!isRunning) step.ended();
-      else target.after(left.length > 0 ? action.pauseUs : 0, () => upgradeNext(action, left, target, step));
-    });
-  const replace = (): void => type('rabbitmqctl', 'stop', () => target.after(LINGERING_US, begin));
-  if (target.node(node).isDown) begin();
-  else if (action.drain)
-    type('rabbitmq-upgrade', 'await_online_quorum_plus_one', () =>
-      type('rabbitmq-upgrade', 'drain', replace),
-    );
-  else replace();
+  if (followUp !== undefined) target.after(followUp.inUs, () => target.runCommand(followUp.command));
+}
+
+/** Stops a node with the command line tools, and waits until its process has ended. */
+function* stop({ drain }: Upgrade, node: string, target: ChaosTarget): Task {
+  const run = (tool: 'rabbitmqctl' | 'rabbitmq-upgrade', command: string): Task =>
+    wait((done) => target.runCommand({ verb: tool, command, words: [command], on: node }, done));
+  if (drain) {
+    yield* run('rabbitmq-upgrade', 'await_online_quorum_plus_one');
+    yield* run('rabbitmq-upgrade', 'drain');
+  }
+  yield* run('rabbitmqctl', 'stop');
+  yield* wait((over) => target.after(LINGERING_US, over));
 }
 
 /** Starts a node in the new version. `done` is called once, also when the start fails or takes too long. */

@@ -102,7 +102,7 @@ describe('a check', () => {
 
   test('a quorum check does not apply to a single node or a node under maintenance', () => {
     const alone = run('rabbitmq-queues', 'check_if_node_is_quorum_critical', {
-      quorumCritical: (answer) => answer(null, { applies: false, why: 'single node' }),
+      quorumCritical: (answer) => answer(null, { applies: false, why: 'single_node' }),
     });
     expect(alone.output).toContain(
       'seems to be the only one in a single node cluster, the check does not apply',

@@ -53,8 +53,8 @@
 - rule: PAR-7
   breaks: 'resumes without looking whether there is a majority'
   file: sim/metadata/partitions/outside-process.ts
-  original: 'if (this.condition()) this.startApplication(''resumed'');'
-  replacement: 'if (this.port.vm.isAlive) this.startApplication(''resumed'');'
+  original: 'if (this.condition()) return this.startApplication(''resumed'');'
+  replacement: 'if (this.port.vm.isAlive) return this.startApplication(''resumed'');'
   noticed_by: { file: test/promises/rules-at-work.test.ts, test: 'PAR-7: a paused node stays down' }
 
 - rule: PAR-8
