@@ -1,8 +1,8 @@
 /**
- * `npm run conformance [-- --seeds N EXPERIMENT...]` compares the simulator with real clusters. It runs every
+ * `npm run conformance [-- --seeds N EXPERIMENT...]` compares the simulator with real clusters. The command runs every
  * experiment that a real cluster has run, over many seeds, prints the differences and writes docs/conformance.md. If
- * experiments are named, it prints every figure of them and writes nothing. The command takes minutes. It uses one
- * process per processor.
+ * experiments are named, the command prints all their figures and writes nothing. The command takes minutes and uses
+ * one process per processor.
  *
  * Exits with 1 if a row disagrees and the notes give no reason for the difference.
  */
@@ -60,8 +60,8 @@ async function main(): Promise<void> {
 
 /** Judges all recordings of one experiment by the same simulated runs. */
 function judgeExperiment(experiment: Experiment, evidence: readonly Evidence[]): readonly JudgedExperiment[] {
-  const { recordings, scenario, waitsFor, note } = experiment;
-  if (scenario === null) return recordings.map((recording) => ({ recording, waitsFor }));
+  const { recordings, scenario, unmodelled, note } = experiment;
+  if (scenario === null) return recordings.map((recording) => ({ recording, unmodelled }));
   const ratePerSecond = publishingRate(scenario.workloads);
   return recordings.map((recording, index) => ({
     recording,

@@ -74,7 +74,8 @@ function asWords(runs: readonly ReadonlySet<string>[]): string {
 }
 
 function byChapterAndNumber(a: string, b: string): number {
-  const [[chapterA = '', numberA = ''], [chapterB = '', numberB = '']] = [a.split('-'), b.split('-')];
+  const [chapterA = '', numberA = ''] = a.split('-');
+  const [chapterB = '', numberB = ''] = b.split('-');
   if (chapterA !== chapterB) return chapterA < chapterB ? -1 : 1;
   return Number(numberA) - Number(numberB);
 }

@@ -1,6 +1,6 @@
 /**
- * Reads the experiments of the conformance suite. Each has a scenario, one or two recordings of a real cluster, and
- * notes on the differences. `npm run conformance` and the suite's test use this module.
+ * Reads the experiments of the conformance suite. Each experiment has a scenario, one or two recordings of a real
+ * cluster, and notes on the differences. `npm run conformance` and the suite's test use this module.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -33,8 +33,8 @@ export interface Experiment {
   readonly recordings: readonly Recording[];
   /** The scenario. Null while the engine does not model something that the experiment needs. */
   readonly scenario: Scenario | null;
-  /** The feature that is not modelled yet; empty if there is a scenario. */
-  readonly waitsFor: string;
+  /** The messages about parts that are not modelled yet; empty if there is a scenario. */
+  readonly unmodelled: string;
 }
 
 /** The names of all experiments. */
@@ -66,15 +66,15 @@ function notesIn(file: string): Notes {
 }
 
 /** Loads the scenario with the settings that the notes give for the speed of the laboratory's machine. */
-function load(file: string, { machine }: Note): Pick<Experiment, 'scenario' | 'waitsFor'> {
+function load(file: string, { machine }: Note): Pick<Experiment, 'scenario' | 'unmodelled'> {
   try {
     const overrides = Object.entries(machine);
-    return { scenario: loadFile(file, { overrides })[0]!, waitsFor: '' };
+    return { scenario: loadFile(file, { overrides })[0]!, unmodelled: '' };
   } catch (error) {
     if (!(error instanceof ScenarioError) || error.problems.some(({ kind }) => kind !== 'unmodelled'))
       throw error;
-    const missing = error.problems.map(({ message }) => message.replace(/ (?:is|are) not modelled yet$/, ''));
-    return { scenario: null, waitsFor: [...new Set(missing)].join(', ') };
+    const missing = error.problems.map(({ message }) => message);
+    return { scenario: null, unmodelled: [...new Set(missing)].join('; ') };
   }
 }
 

@@ -91,12 +91,14 @@ async function finished(command: readonly string[], mutant: Mutant | null): Prom
 }
 
 function outcomeOf({ testResults }: Report): Outcome {
+  const tests = testResults.flatMap(({ name: file, assertionResults }) =>
+    assertionResults.map(({ status, fullName }) => ({
+      status,
+      name: `${path.relative(process.cwd(), file)}: ${fullName}`,
+    })),
+  );
   const named = (status: string): string[] =>
-    testResults.flatMap(({ name, assertionResults }) =>
-      assertionResults
-        .filter((one) => one.status === status)
-        .map((one) => `${path.relative(process.cwd(), name)}: ${one.fullName}`),
-    );
+    tests.filter((test) => test.status === status).map(({ name }) => name);
   const unloaded = testResults.filter(
     ({ status, assertionResults }) => status === 'failed' && assertionResults.length === 0,
   );

@@ -34,12 +34,10 @@ export class ControlPlane {
   constructor(private readonly folder: string) {}
 
   async start(): Promise<void> {
-    const [etcdPort, peerPort, managerPort, schedulerPort] = [
-      await freePort(),
-      await freePort(),
-      await freePort(),
-      await freePort(),
-    ];
+    const etcdPort = await freePort();
+    const peerPort = await freePort();
+    const managerPort = await freePort();
+    const schedulerPort = await freePort();
     this.apiPort = await freePort();
     const { privateKey, publicKey } = generateKeyPairSync('rsa', {
       modulusLength: 2048,

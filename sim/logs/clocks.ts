@@ -7,7 +7,7 @@ import type { TimedEvent } from './log-book.ts';
 const togetherMs = 2_000;
 /** Smaller differences are not worth a correction. */
 const shiftLeastMs = 1_500;
-/** A larger difference than this is a wrong time zone, or there are two different nights. */
+/** A larger difference means a wrong time zone, or there are two different nights. */
 const clockErrorMaxMs = 15 * 60_000;
 const zoneMaxMs = 14 * 3_600_000;
 /** Time zones differ by whole quarters of an hour. */
@@ -20,7 +20,7 @@ const momentsMax = 300;
 const mutual = new Set(['nodeup', 'rabbit_up']);
 
 export interface ClockShifts {
-  /** The node whose clock counts: most others agree with it. Null without nodes. */
+  /** The node whose clock counts: most other nodes agree with this clock. Null without nodes. */
   readonly reference: string | null;
   /** The correction for the times of each node, in milliseconds. Nodes that agree with the reference are left out. */
   readonly shifts: ReadonlyMap<string, number>;
@@ -32,7 +32,7 @@ export function clockShifts(events: readonly TimedEvent[]): ClockShifts {
   for (const { event, node, peer = '', atMs } of events) {
     nodes.add(node);
     if (!mutual.has(event)) continue;
-    // While a node starts, others can find it several times. That is one moment.
+    // While a node starts, other nodes can find the node several times. These events count as one moment.
     const its = getOrInsert(moments, `${event} ${node} ${peer}`, () => []);
     if (atMs - (its.at(-1) ?? -Infinity) > togetherMs) its.push(atMs);
   }
@@ -46,7 +46,7 @@ export function clockShifts(events: readonly TimedEvent[]): ClockShifts {
   return shiftsOf([...nodes].toSorted(), differences);
 }
 
-/** Compares node after node with those whose clocks are known, the surest comparison first. */
+/** Compares node after node with the nodes whose clocks are known, the surest comparison first. */
 function shiftsOf(
   nodes: readonly string[],
   differences: (a: string, b: string) => readonly number[],
@@ -59,19 +59,19 @@ function shiftsOf(
     }).length;
   const [first] = nodes.toSorted((a, b) => agreeing(b) - agreeing(a));
   const shifts = new Map<string, number>();
+  /** Compares a node with all nodes whose shifts are known. */
+  const compared = (node: string) => {
+    const against = [...shifts].flatMap(([known, shiftMs]) =>
+      differences(known, node).map((difference) => difference + shiftMs),
+    );
+    const agreeing = against.filter((difference) => Math.abs(difference) < shiftLeastMs).length;
+    return { node, agreeing, ...commonest(against) };
+  };
   const open = new Set(nodes);
   for (let next = first; next !== undefined;) {
     open.delete(next);
     if (!shifts.has(next)) shifts.set(next, 0);
-    const [surest] = [...open]
-      .map((node) => {
-        const against = [...shifts].flatMap(([known, shiftMs]) =>
-          differences(known, node).map((difference) => difference + shiftMs),
-        );
-        const agreeing = against.filter((difference) => Math.abs(difference) < shiftLeastMs).length;
-        return { node, agreeing, ...commonest(against) };
-      })
-      .toSorted((a, b) => b.count - a.count);
+    const [surest] = [...open].map(compared).toSorted((a, b) => b.count - a.count);
     // One pair of events may belong to two different moments. Only a whole time zone is believed from one pair.
     const isSure =
       surest !== undefined &&

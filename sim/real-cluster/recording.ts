@@ -41,7 +41,7 @@ export function recordingOf(
 }
 
 /**
- * Removes the numbers of lost messages: from outside, a lost message looks like one that a rule of the scenario
+ * Removes the numbers of lost messages: from outside, a lost message looks like a message that a rule of the scenario
  * removed.
  */
 function withoutLosses(one: Observations): Observations {
@@ -187,10 +187,12 @@ export function mayEndByRule({ topology, workloads, chaos }: Scenario): boolean 
         );
       if (!('words' in action)) return false;
       const [command = '', ...words] = action.words;
-      const names = words.flatMap((word) =>
-        [...word.matchAll(/"([^"]+)"\s*:/g)].map(([, name = '']) => name),
-      );
-      return endingCommands.has(command) || names.some((name) => ending.test(name));
+      return endingCommands.has(command) || words.flatMap(keysInJson).some((key) => ending.test(key));
     })
   );
+}
+
+/** The keys in a word of a command that is JSON, such as the definition of a policy. */
+function keysInJson(word: string): readonly string[] {
+  return [...word.matchAll(/"([^"]+)"\s*:/g)].map(([, key = '']) => key);
 }

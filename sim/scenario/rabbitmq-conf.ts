@@ -37,14 +37,12 @@ const steps = /^\{(.*)\}$/;
 
 /** Expands `a.{b,c}` to `a.b` and `a.c`. */
 function spelledOut(written: string): readonly string[] {
-  const parts = written.match(/\{[^}]*\}|[^{}]+/g) ?? [];
-  return parts.reduce<readonly string[]>(
-    (keys, part) => {
-      const choices = steps.exec(part)?.[1]?.split(',') ?? [part];
-      return keys.flatMap((key) => choices.map((choice) => key + choice));
-    },
-    [''],
-  );
+  let keys = [''];
+  for (const part of written.match(/\{[^}]*\}|[^{}]+/g) ?? []) {
+    const choices = steps.exec(part)?.[1]?.split(',') ?? [part];
+    keys = keys.flatMap((key) => choices.map((choice) => key + choice));
+  }
+  return keys;
 }
 
 /** Reads a table in `rabbitmq-keys.ts`. Each line has keys, or begins with the kind of the keys from there on. */

@@ -38,9 +38,7 @@ export function withTables(page: string): string {
     if (kind === 'keys of') return keyTable(untold(names));
     const paths = names.split(' ');
     const [first = [], ...others] = paths.map(untold);
-    const common = first.filter(({ key, words }) =>
-      others.every((rows) => rows.some((row) => row.key === key && row.words === words)),
-    );
+    const common = first.filter((row) => others.every((rows) => hasRow(rows, row)));
     for (const path of paths)
       told.set(path, new Set([...(told.get(path) ?? []), ...common.map(({ key }) => key)]));
     return keyTable(common);
@@ -48,6 +46,11 @@ export function withTables(page: string): string {
   return page.replaceAll(tablePattern, (_, kind: string, names: string) =>
     [`<!-- ${`${kind} ${names}`.trim()} -->`, '', ...table(kind, names), '', '<!-- end -->'].join('\n'),
   );
+}
+
+/** True if a table has the same key with the same description. */
+function hasRow(rows: readonly KeyRow[], { key, words }: KeyRow): boolean {
+  return rows.some((row) => row.key === key && row.words === words);
 }
 
 function keyTable(rows: readonly KeyRow[]): readonly string[] {

@@ -90,7 +90,8 @@ function simulated(experiment: KubernetesExperiment): ReadonlyMap<string, readon
 
   const wasReady = new Set(pods);
   simulation.journal.on(podState, ({ node, state }) => {
-    const [pod, now] = [simulation.journal.text(node), simulation.journal.text(state)];
+    const pod = simulation.journal.text(node);
+    const now = simulation.journal.text(state);
     if (now === 'unready' && !wasReady.has(pod)) return;
     if (now === 'ready') wasReady.add(pod);
     else wasReady.delete(pod);

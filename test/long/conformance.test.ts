@@ -25,9 +25,9 @@ test('all recorded experiments are found', () => {
   expect(experiments.length).toBeGreaterThanOrEqual(78);
 });
 
-test('experiments that wait for a missing model name what they wait for, and are at most 15', () => {
+test('at most 15 experiments use a part that is not modelled, and each of them names that part', () => {
   const waiting = experiments.filter(({ scenario }) => scenario === null);
-  expect(waiting.every(({ waitsFor }) => waitsFor.length > 0)).toBe(true);
+  expect(waiting.every(({ unmodelled }) => unmodelled.length > 0)).toBe(true);
   expect(waiting.length).toBeLessThanOrEqual(15);
 });
 

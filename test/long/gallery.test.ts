@@ -23,8 +23,7 @@ describe.each(files)('$hazard', (demo) => {
   });
 
   test('the hazard shows in the expected cells and in no other cell', () => {
-    const isByChance = demo.cells.some(({ expect: { hazard } }) => hazard.sometimes);
-    const [tried, seeds] = isWhole ? [demo, null] : isByChance ? [demo, 4] : [afterFirstSeed(demo), 2];
+    const { tried, seeds } = trialOf(demo);
     const { shown, prevented, cells } = runHazardDemo(tried, seeds, (scenario, seed) =>
       simulate(scenario, { seed }),
     );
@@ -35,6 +34,13 @@ describe.each(files)('$hazard', (demo) => {
     expect(cells.every(({ held }) => held)).toBe(true);
   });
 });
+
+/** The demo to run, and the number of its seeds. Null: all seeds of the file. */
+function trialOf(demo: HazardDemoFile): { readonly tried: HazardDemoFile; readonly seeds: number | null } {
+  if (isWhole) return { tried: demo, seeds: null };
+  const isByChance = demo.cells.some(({ expect: { hazard } }) => hazard.sometimes);
+  return isByChance ? { tried: demo, seeds: 4 } : { tried: afterFirstSeed(demo), seeds: 2 };
+}
 
 function afterFirstSeed(demo: HazardDemoFile): HazardDemoFile {
   return { ...demo, cells: demo.cells.map((scenario) => ({ ...scenario, seed: scenario.seed + 1 })) };

@@ -19,11 +19,13 @@ const run = promisify(execFile);
 
 const releases = '/usr/lib/rabbitmq/lib';
 const isWanted = process.env['CI'] !== undefined || process.env['WATERSHIP_REAL'] === '1';
-const skipped = !isWanted
-  ? ' (skipped: it starts a real broker; set WATERSHIP_REAL=1)'
-  : existsSync(releases)
-    ? ''
-    : ' (skipped: no rabbitmq-server is installed)';
+const skipped = skipNote();
+
+/** The note in the test's name if the test is skipped; empty if the test runs. */
+function skipNote(): string {
+  if (!isWanted) return ' (skipped: it starts a real broker; set WATERSHIP_REAL=1)';
+  return existsSync(releases) ? '' : ' (skipped: no rabbitmq-server is installed)';
+}
 
 async function freePort(): Promise<number> {
   const server = createServer();
@@ -46,9 +48,15 @@ async function startBroker(): Promise<(...words: readonly string[]) => Promise<s
   const program = (name: string): string => path.join(releases, release, 'sbin', name);
   const epmdPort = String(await freePort());
   const env = {
-    ...{ PATH: process.env['PATH'], HOME: at('home'), RABBITMQ_NODENAME: 'watership@localhost' },
-    ...{ ERL_EPMD_PORT: epmdPort, ERL_EPMD_ADDRESS: '127.0.0.1', RABBITMQ_DIST_PORT: `${await freePort()}` },
-    ...{ RABBITMQ_MNESIA_BASE: at('mnesia'), RABBITMQ_LOG_BASE: at('log'), RABBITMQ_PID_FILE: at('pid') },
+    PATH: process.env['PATH'],
+    HOME: at('home'),
+    RABBITMQ_NODENAME: 'watership@localhost',
+    ERL_EPMD_PORT: epmdPort,
+    ERL_EPMD_ADDRESS: '127.0.0.1',
+    RABBITMQ_DIST_PORT: `${await freePort()}`,
+    RABBITMQ_MNESIA_BASE: at('mnesia'),
+    RABBITMQ_LOG_BASE: at('log'),
+    RABBITMQ_PID_FILE: at('pid'),
     RABBITMQ_CONFIG_FILE: at('rabbitmq'),
     RABBITMQ_ADVANCED_CONFIG_FILE: at('advanced.config'),
     RABBITMQ_ENABLED_PLUGINS_FILE: at('enabled_plugins'),

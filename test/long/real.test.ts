@@ -87,7 +87,8 @@ function expectNothingLeft(): void {
  */
 function recordByProgram({ source }: Scenario): Recording {
   const folder = mkdtempSync(path.join(tmpdir(), 'watership-real-'));
-  const [file, out] = [path.join(folder, 'mirrored.yaml'), path.join(folder, 'recording.json')];
+  const file = path.join(folder, 'mirrored.yaml');
+  const out = path.join(folder, 'recording.json');
   writeFileSync(file, source.text);
   const { stderr } = spawnSync(execPath, [program, 'conform', file, '--repeat', '1', '--out', out], {
     encoding: 'utf8',

@@ -32,17 +32,18 @@ afterAll(async () => opener?.close());
 
 const found: FindReport = {
   answer: sampleReport().result.answer,
-  ...{ name: 'shop.yaml', version: '1.0.0', command: 'npx watership find shop.yaml' },
+  name: 'shop.yaml',
+  version: '1.0.0',
+  command: 'npx watership find shop.yaml',
   covered: [{ what: 'single faults', tried: 58, of: 58 }],
   findings: [
     {
-      ...{
-        word: 'LOST',
-        isLoss: true,
-        faults: 'rabbit1 is cut off for 20s',
-        sentence: 'Autoheal restarted it (HAZ-8).',
-      },
-      ...{ experiments: 5, remedy: 'Prevented by pause_minority.' },
+      word: 'LOST',
+      isLoss: true,
+      faults: 'rabbit1 is cut off for 20s',
+      sentence: 'Autoheal restarted it (HAZ-8).',
+      experiments: 5,
+      remedy: 'Prevented by pause_minority.',
       file: { text: 'name: smallest', shown: 3, of: 10, story: [{ timeUs: 1, sentence: 'It begins.' }] },
       map: { starts: [1, 2], lengths: [5], harm: [[null, 3]] },
     },
@@ -106,12 +107,17 @@ const pages: Readonly<Record<string, () => string | Promise<string>>> = {
 };
 
 const night: IncidentReport = {
-  ...{ version: '1.0.0', word: 'Split', sentence: 'mq1 was cut off for 35 s. Autoheal restarted it.' },
+  version: '1.0.0',
+  word: 'Split',
+  sentence: 'mq1 was cut off for 35 s. Autoheal restarted it.',
   why: 'The network between them lost their packets.',
   doThis: 'Start mq1.',
   day: '2026-12-22',
   timeline: Array.from({ length: 12 }, (_, at) => ({
-    ...{ time: `15:11:${10 + at}`, give: at === 0 ? '(± 2 s)' : '', isFault: at === 0, text: 'mq1 is gone' },
+    time: `15:11:${10 + at}`,
+    give: at === 0 ? '(± 2 s)' : '',
+    isFault: at === 0,
+    text: 'mq1 is gone',
   })),
   story: {
     likeness: 'All runs tell this story.',
@@ -119,8 +125,10 @@ const night: IncidentReport = {
       { text: 'mq1 is gone', loggedS: 1, simulatedS: 2 },
       { text: 'mq1 is back', loggedS: null, simulatedS: 9 },
     ],
-    ...{ harm: '260 of 2715 confirmed messages are lost.', why: 'Autoheal restarted mq1.' },
-    ...{ readings: ['It makes no difference whether mq1 was frozen.'], remedy: 'Set pause_minority.' },
+    harm: '260 of 2715 confirmed messages are lost.',
+    why: 'Autoheal restarted mq1.',
+    readings: ['It makes no difference whether mq1 was frozen.'],
+    remedy: 'Set pause_minority.',
   },
   faults: [{ text: 'mq1 was cut off', because: 'mq2 says so', or: 'mq1 was frozen' }],
   remarks: ['The clocks differ by 2 s.'],

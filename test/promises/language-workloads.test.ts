@@ -214,7 +214,8 @@ workloads:
 chaos: [{ at: 5s, kill: rabbit1 }]
 settle: 20s
 `).messages;
-    const [plain, idempotent] = [failover(false), failover(true)];
+    const plain = failover(false);
+    const idempotent = failover(true);
     expect(plain.duplicated).toBeGreaterThan(0);
     expect(idempotent.duplicated).toBeLessThan(plain.duplicated);
     expect(idempotent.delivered).toBeGreaterThan(idempotent.delivered_unique);

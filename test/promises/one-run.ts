@@ -28,20 +28,17 @@ export function complaintsAbout(text: string): readonly string[] {
 }
 
 type Event = RunResult['timeline'][number];
+type Fields = Readonly<Record<string, unknown>>;
 
 /** The events of the timeline with this name and these fields. */
-export function eventsOf(
-  result: RunResult,
-  event: string,
-  fields: { readonly [field: string]: unknown } = {},
-): readonly Event[] {
+export function eventsOf(result: RunResult, event: string, fields: Fields = {}): readonly Event[] {
   return result.timeline.filter(
     (each) => each.event === event && Object.entries(fields).every(([field, value]) => each[field] === value),
   );
 }
 
 /** The times of these events, in seconds. */
-export function timesOf(...[result, event, fields]: Parameters<typeof eventsOf>): readonly number[] {
+export function timesOf(result: RunResult, event: string, fields: Fields = {}): readonly number[] {
   return eventsOf(result, event, fields).map(({ time }) => time);
 }
 

@@ -323,7 +323,8 @@ function chaosOf(nodes: readonly string[]): fc.Arbitrary<readonly object[]> {
   const laters = fc.array(fc.option(tenths(0.5, 20)), { minLength: 5, maxLength: 5 });
   return fc.tuple(fc.array(stepOf(nodes), { maxLength: 5 }), laters).map(([steps, startedAfter]) => {
     const started = steps.flatMap((step, i) => {
-      const [node, later] = [step.kill ?? step.power_off, startedAfter[i]];
+      const node = step.kill ?? step.power_off;
+      const later = startedAfter[i];
       return node === undefined || later === undefined || later === null
         ? []
         : [{ at: sum(step.at, later), start: node }];

@@ -9,7 +9,8 @@ function listOf(folders: Readonly<Record<string, readonly string[]>>): ComputerF
   return (folder) => folders[folder] ?? [];
 }
 
-const [for310, for43] = [dialectOf({}), dialectOf({ rabbitmq: '4.3' })];
+const for310 = dialectOf({});
+const for43 = dialectOf({ rabbitmq: '4.3' });
 
 const able: ComputerFacts = {
   platform: 'linux',

@@ -134,14 +134,14 @@ test('a whole scenario loads with the right values', () => {
   ]);
   expect(scenario.expect).toMatchObject({
     messages: [
+      { figure: 'acked', bounds: [{ comparison: '<=', than: { figure: 'delivered' } }], line: 37 },
       {
         figure: 'confirmed_lost',
         bounds: [{ comparison: '>=', than: 1 }],
         text: 'confirmed_lost >= 1',
         line: 37,
       },
-      { figure: 'acked', bounds: [{ comparison: '<=', than: { figure: 'delivered' } }], line: 37 },
-    ].toSorted((a, b) => (a.figure === 'acked' ? -1 : b.figure === 'acked' ? 1 : 0)),
+    ],
     at: [
       {
         timeUs: null,

@@ -178,7 +178,8 @@ function budgetOf(values: Part, chart: string): Keys {
     const data = pdb.get(key)?.data;
     return data === undefined || data === '' ? null : data;
   };
-  const [least, most] = [limit('minAvailable'), limit('maxUnavailable')];
+  const least = limit('minAvailable');
+  const most = limit('maxUnavailable');
   let budget: Data = isFrom(chart, firstWithBudget) ? { maxUnavailable: 1 } : { minAvailable: 1 };
   if (least !== null) budget = { minAvailable: least };
   if (most !== null) budget = { maxUnavailable: most };

@@ -40,7 +40,7 @@ export interface FoundSet {
   readonly replicas: number;
   /** Keys without `kind`, `name` and `replicas`. Keys that no file gives are left to the defaults of the scenario. */
   readonly keys: readonly FoundKey[];
-  /** Place of the number of pods; null if no file gives it. */
+  /** Place of the number of pods; null if no file gives the number. */
   readonly replicasPart: Part | null;
   /** Place at which the team would write a key that is not there yet. */
   readonly home: Part;
@@ -50,11 +50,11 @@ export interface FoundSet {
   readonly losesName: boolean;
   /** Whether the pods become members of one cluster. */
   readonly clustering: Clustering;
-  /** Image of the brokers with its tag; empty if no file gives it. */
+  /** Image of the brokers with its tag; empty if no file names an image. */
   readonly image: string;
 }
 
-/** True for pods that nothing makes members of one cluster. */
+/** True if no setting makes the pods members of one cluster. */
 export function isSeparate({ clustering, replicas }: FoundSet): boolean {
   return clustering === 'separate' && replicas > 1;
 }
@@ -99,7 +99,8 @@ const versions = ['kubernetes', 'operator', 'chart'];
 function withNumbers(value: Data): Data {
   if (typeof value === 'string') {
     if (/^\d{1,9}$/.test(value)) return Number(value);
-    return value === 'true' ? true : value === 'false' ? false : value;
+    if (value === 'true' || value === 'false') return value === 'true';
+    return value;
   }
   if (!isDataMap(value)) return value;
   return Object.fromEntries(

@@ -1,6 +1,7 @@
 /**
- * Reads values of the charts of groundhog2k and CloudPirates, and of the old `stable/rabbitmq-ha`. They build plain
- * StatefulSets for the official image, so the scenario gets every key that differs from the defaults of Kubernetes.
+ * Reads values of the charts of groundhog2k and CloudPirates, and of the old `stable/rabbitmq-ha`. These charts build
+ * plain StatefulSets for the official image, so the scenario gets every key that differs from the defaults of
+ * Kubernetes.
  */
 import type { Data } from '../../scenario/document.ts';
 import { isFrom } from '../../scenario/kubernetes/version-order.ts';
@@ -120,6 +121,7 @@ export function foundOtherSet(chart: ChartValues, resources: readonly Part[]): F
     keys.add(key, value, null, `the default of ${maker}’s chart`);
   keys.add('publishNotReadyAddresses', true, null, `the default of ${maker}’s chart`);
   const replicas = values.get('replicaCount');
+  const usualReplicas = maker === 'rabbitmq-ha' ? 3 : 1;
   const tag = values.textAt('image', 'tag');
   if (tag === '') keys.add('image', defaultImage(maker, written), null, 'a guess: the image of the chart');
   const discovery = values.get(maker === 'groundhog2k' ? 'k8sPeerDiscoveryPlugin' : 'peerDiscoveryK8sPlugin');
@@ -127,7 +129,7 @@ export function foundOtherSet(chart: ChartValues, resources: readonly Part[]): F
   return {
     dialect: maker,
     name,
-    replicas: replicas === null ? (maker === 'rabbitmq-ha' ? 3 : 1) : Number(replicas.text),
+    replicas: replicas === null ? usualReplicas : Number(replicas.text),
     replicasPart: replicas,
     keys: keys.list,
     clustering: isClustered ? 'formed' : 'separate',
@@ -152,7 +154,7 @@ function probeKeys(values: Part, name: (typeof probes)[number], built: Fields): 
   return keys;
 }
 
-/** These charts stop a node in the end, whether others can spare it or not. */
+/** These charts stop a node in the end, even if other nodes need that node. */
 function hookKeys(values: Part, maker: OtherMaker): Keys {
   const keys = new Keys();
   const own = values.get('customScripts', 'preStop');

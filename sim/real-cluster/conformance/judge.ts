@@ -6,9 +6,8 @@
  * - every repeat's figure lies within the range of the seeds, widened by the stated tolerance;
  * - every outcome of a repeat is reached by some seed, and the notes explain by rules the outcomes that only seeds had;
  * - the seeds spread about as wide as the repeats. A figure is called *wide* when the middle half of the seeds spans
- * more than three times
- *   the range of the repeats, plus the tolerance. With three to six repeats, a simulator that allows every outcome does
- *   not pass this.
+ *   more than three times the range of the repeats, plus the tolerance. With three to six repeats, a simulator that
+ *   allows every outcome does not pass this criterion.
  *
  * Nothing is dropped: every disagreement has a row, with or without a reason.
  */
@@ -41,7 +40,10 @@ export interface Row {
 
 export interface Case {
   readonly recording: Recording;
-  /** True if an idle machine has repeated the recording. Figures of the busy one alone are then its effects. */
+  /**
+   * True if an idle machine has repeated the recording. Figures that only the busy machine had are then effects of its
+   * load.
+   */
   readonly isSuperseded?: boolean;
   readonly note: Note;
   readonly evidence: readonly Evidence[];
@@ -72,30 +74,42 @@ export function judge(one: Case): readonly Row[] {
 function figureRows(one: Case): readonly Row[] {
   const { recording, evidence, ratePerSecond } = one;
   const rows: Row[] = [];
-  for (const [name, real] of realFigures(recording)) {
+  for (const { name, figure, real } of realFigures(recording)) {
     const simulated = evidence.flatMap(({ figures }) => figures[name] ?? []);
     if (simulated.length === 0 || real.length === 0) continue;
-    const tolerance = toleranceOf(name, recording.machine, ratePerSecond);
+    const tolerance = toleranceOf(figure, recording.machine, ratePerSecond);
     rows.push(measured(one, { kind: 'figure', name, real, simulated, tolerance }));
   }
   return rows;
 }
 
-function realFigures(recording: Recording): [string, readonly number[]][] {
+/** The values of a figure in all repeats. */
+interface RealFigure {
+  /** The figure with its queue or workload, such as `acked of orders`. Notes and evidence use this name. */
+  readonly name: string;
+  /** The figure alone, such as `acked`. */
+  readonly figure: string;
+  readonly real: readonly number[];
+}
+
+function realFigures(recording: Recording): readonly RealFigure[] {
   const { figures, queue_figures, workload_figures = {}, confirm_latency } = recording;
-  const named = (sets: typeof queue_figures, kind: string): [string, readonly number[]][] =>
-    Object.entries(sets).flatMap(([owner, set]) =>
-      Object.entries(set).map(([name, real]): [string, number[]] => [`${name} of ${kind}${owner}`, real]),
-    );
-  return [
-    ...Object.entries(figures),
-    // With only one queue, the figures of the queue are those of the experiment.
-    ...(Object.keys(queue_figures).length < 2 ? [] : named(queue_figures, '')),
-    ...named(workload_figures, 'workload '),
-    ...Object.entries(confirm_latency).map(([name, real]): [string, number[]] => [
-      `confirm_latency_${name}`,
+  const named = (set: Recording['figures'], owner?: string): readonly RealFigure[] =>
+    Object.entries(set).map(([figure, real]) => ({
+      name: owner === undefined ? figure : `${figure} of ${owner}`,
+      figure,
       real,
-    ]),
+    }));
+  // With only one queue, the figures of the queue are those of the experiment.
+  const queues = Object.keys(queue_figures).length < 2 ? [] : Object.entries(queue_figures);
+  const latencies = Object.entries(confirm_latency).map(
+    ([name, real]) => [`confirm_latency_${name}`, real] as const,
+  );
+  return [
+    ...named(figures),
+    ...queues.flatMap(([queue, set]) => named(set, queue)),
+    ...Object.entries(workload_figures).flatMap(([workload, set]) => named(set, `workload ${workload}`)),
+    ...named(Object.fromEntries(latencies)),
   ];
 }
 
@@ -178,27 +192,26 @@ function isLogged(question: string): boolean {
 function factRow(one: Case, question: string): Row | null {
   const { recording, evidence, note, ratePerSecond, isSuperseded = false } = one;
   const real = recording.answers[question] ?? { none: recording.repeats };
-  const counts = new Map<string, number>();
+  /** The number of seeds with each answer. Null counts the seeds that differ only within the tolerance. */
+  const counts = new Map<string | null, number>();
   const agreeing = (answer: string): boolean => Object.keys(real).some((one) => isSame(one, answer));
   for (const seed of evidence) {
     const answer = seed.answers[question] ?? (isLogged(question) ? 'none' : undefined);
     if (answer === undefined) continue;
     const isClose = !agreeing(answer) && isWithinTolerance(recording, seed, question, ratePerSecond);
-    const counted = isClose ? 'about the same' : answer;
+    const counted = isClose ? null : answer;
     counts.set(counted, (counts.get(counted) ?? 0) + 1);
   }
   if (counts.size === 0) return null;
+  const answers = [...counts.keys()].filter((answer) => answer !== null);
   const unreached = Object.keys(real).filter(
-    (answer) =>
-      ![...counts.keys()].some((given) => isSame(answer, given)) && !isNearly(one, question, answer),
+    (answer) => !answers.some((given) => isSame(answer, given)) && !isNearly(one, question, answer),
   );
   // If some repeats did not answer (a node was too busy), their answers are unknown, so other answers of seeds are
   // accepted.
   const isKnown = Object.values(real).reduce((sum, count) => sum + count, 0) >= recording.repeats;
-  const beyond = isKnown
-    ? [...counts.keys()].filter((answer) => answer !== 'about the same' && !agreeing(answer))
-    : [];
-  const isClose = counts.has('about the same');
+  const beyond = isKnown ? answers.filter((answer) => !agreeing(answer)) : [];
+  const isClose = counts.has(null);
   // A few seeds do not reach every outcome if there are several, in the repeats or by the notes.
   const hasSeveral = Object.keys(real).length > 1 || speaksOf(note.chance, question, beyond) !== undefined;
   const missing = evidence.length < seedsOfAFullRange && hasSeveral ? [] : unreached;
@@ -216,7 +229,7 @@ function factRow(one: Case, question: string): Row | null {
     kind: 'fact',
     name: question,
     real: shares(Object.entries(real)),
-    simulated: shares([...counts]),
+    simulated: shares([...counts].map(([answer, count]) => [answer ?? 'about the same', count])),
     verdict,
     reason,
     isWide: false,
@@ -250,7 +263,7 @@ function isWithinTolerance(
 ): boolean {
   const behind = figureBehind(recording, question);
   if (behind === null) return false;
-  const { within } = toleranceOf(behind.name, recording.machine, ratePerSecond);
+  const { within } = toleranceOf(behind.figure, recording.machine, ratePerSecond);
   return behind.real.some((value) => Math.abs(value - (figures[behind.name] ?? 0)) <= within);
 }
 
@@ -258,22 +271,19 @@ function isWithinTolerance(
 function isNearly({ recording, evidence, ratePerSecond }: Case, question: string, answer: string): boolean {
   const behind = figureBehind(recording, question);
   if (behind === null) return false;
-  const { within } = toleranceOf(behind.name, recording.machine, ratePerSecond);
+  const { within } = toleranceOf(behind.figure, recording.machine, ratePerSecond);
   const given = behind.real.filter((value) => (value === 0) === (answer === 'zero'));
   return given.every((value) =>
     evidence.some(({ figures }) => Math.abs(value - (figures[behind.name] ?? 0)) <= within),
   );
 }
 
-function figureBehind(
-  recording: Recording,
-  question: string,
-): { readonly name: string; readonly real: readonly number[] } | null {
+function figureBehind(recording: Recording, question: string): RealFigure | null {
   const [, name] = /^figure (.*)$/.exec(question) ?? [];
   if (name === undefined) return null;
   const [figure = name, queue] = name.split(' of ');
   const real = queue === undefined ? recording.figures[figure] : recording.queue_figures[queue]?.[figure];
-  return real === undefined ? null : { name, real };
+  return real === undefined ? null : { name, figure, real };
 }
 
 function timeRows(one: Case): readonly Row[] {

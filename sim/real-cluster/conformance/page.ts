@@ -5,7 +5,7 @@
 import type { Recording } from './recording.ts';
 import type { Row, Verdict } from './judge.ts';
 
-/** An experiment with its result, or one that cannot run yet. */
+/** An experiment with its result, or an experiment that cannot run yet. */
 export type JudgedExperiment =
   | {
       readonly recording: RecordingHead;
@@ -14,7 +14,7 @@ export type JudgedExperiment =
       readonly seeds: number;
       readonly rows: readonly Row[];
     }
-  | { readonly recording: RecordingHead; readonly waitsFor: string };
+  | { readonly recording: RecordingHead; readonly unmodelled: string };
 
 /** The parts of a recording that the page shows. */
 type RecordingHead = Pick<Recording, 'name' | 'description' | 'broker' | 'machine' | 'repeats'>;
@@ -45,8 +45,8 @@ export function tableText(judged: readonly JudgedExperiment[]): string {
   const lines: string[] = [];
   for (const one of judged) {
     const { name, machine } = one.recording;
-    if ('waitsFor' in one) {
-      lines.push(`${name}: waits for ${one.waitsFor}`);
+    if ('unmodelled' in one) {
+      lines.push(`${name}: not run: ${one.unmodelled}`);
       continue;
     }
     lines.push(
@@ -153,14 +153,19 @@ function reasonsOf(rows: readonly Row[]): ReadonlyMap<string, readonly Row[]> {
 }
 
 function reasonTable(reasons: ReadonlyMap<string, readonly Row[]>): string[] {
-  const lines = [...reasons].map(([reason, rows], index) => {
-    const counts = kinds.flatMap((kind) => {
-      const count = rows.filter((row) => row.kind === kind).length;
-      return count === 0 ? [] : [`${count} ${kind}${count === 1 ? '' : 's'}`];
-    });
-    return `| ${index + 1} | ${cell(reason)} | ${counts.join(', ')} |`;
-  });
+  const lines = [...reasons].map(
+    ([reason, rows], index) => `| ${index + 1} | ${cell(reason)} | ${countsByKind(rows)} |`,
+  );
   return ['| | why | what |', '|---|---|---|', ...lines];
+}
+
+/** The number of rows of each kind, such as `2 figures, 1 fact`. */
+function countsByKind(rows: readonly Row[]): string {
+  const counts = kinds.flatMap((kind) => {
+    const count = rows.filter((row) => row.kind === kind).length;
+    return count === 0 ? [] : [`${count} ${kind}${count === 1 ? '' : 's'}`];
+  });
+  return counts.join(', ');
 }
 
 /** One table row for each experiment. An experiment with two recordings is judged by both. */
@@ -171,8 +176,8 @@ function experimentRows(judged: readonly JudgedExperiment[], reasons: readonly s
     const { description } = recordings[0]!.recording;
     const repeats = recordings.reduce((sum, { recording }) => sum + recording.repeats, 0);
     const head = `| ${name} | ${cell(description)} | ${repeats} |`;
-    const waits = recordings.flatMap((one) => ('waitsFor' in one ? [one.waitsFor] : []));
-    if (waits.length > 0) return `${head} | | | waits for ${waits[0]} |`;
+    const notRun = recordings.find((one) => 'unmodelled' in one);
+    if (notRun !== undefined) return `${head} | | | not run: ${notRun.unmodelled} |`;
     const rows = recordings.flatMap((one) => ('rows' in one ? one.rows : []));
     const why = [...reasonsOf(rows).keys()].map((reason) => reasons.indexOf(reason) + 1);
     const counts = (['agrees', 'allowed', 'differs'] as const).map((agreement) => countOf(rows, agreement));

@@ -1,7 +1,7 @@
 /**
- * Tolerances say how far a real figure may lie outside the simulator's range before the two disagree, and why. They
- * cover effects of the laboratory's clients and machine that no rule of RabbitMQ decides. Each figure has its
- * tolerance. The notes of an experiment may widen it and give the reason.
+ * Tolerances say how far a real figure may lie outside the simulator's range before the two disagree, and why.
+ * Tolerances cover effects of the laboratory's clients and machine that no rule of RabbitMQ decides. Each figure has
+ * its tolerance. The notes of an experiment may widen a tolerance and give the reason.
  */
 import type { Workload } from '../../scenario/model.ts';
 import type { Recording } from './recording.ts';
@@ -14,8 +14,8 @@ const inFlight =
   'what is in flight at a moment: the client acknowledges as it handles, the fault reaches the links one after the other within 20 to 30 ms';
 
 /**
- * Figures that express promises of the broker. On a busy machine their tolerance stays as narrow as on a quiet one. It
- * covers the messages in doubt at one fault: one burst of a publisher and one of a consumer.
+ * Figures that express promises of the broker. On a busy machine their tolerance stays as narrow as on a quiet machine.
+ * The tolerance covers the messages in doubt at one fault: one burst of a publisher and one of a consumer.
  */
 const promises = new Set([
   'confirmed_lost',
@@ -43,24 +43,33 @@ const silence =
   "a client is silent until its turn to connect again, and the laboratory's turns come up to some hundred milliseconds late";
 
 /**
- * Tolerance of a recorded figure, and its reason. `ratePerSecond` is the number of messages that the scenario publishes
- * per second.
+ * Tolerance of a recorded figure, and its reason. `figure` is a name such as `acked`, without a queue or workload.
+ * `ratePerSecond` is the number of messages that the scenario publishes per second.
  */
 export function toleranceOf(
   figure: string,
   machine: Recording['machine'],
   ratePerSecond: number,
 ): { readonly within: number; readonly reason: string } {
-  const [name = figure] = figure.split(' of ');
   const isBusy = machine === 'busy';
-  if (name.startsWith('confirm_latency'))
-    return { within: 0.01 + (isBusy ? 1 : name.endsWith('p99') ? 0.25 : 0), reason: roundTrip };
-  if (name.startsWith('longest_without')) return { within: isBusy ? 1 : 0.3, reason: silence };
-  const isPromise = promises.has(name);
-  const messages = isPromise && name !== 'nacked' ? 2 : 3;
+  if (figure.startsWith('confirm_latency'))
+    return { within: 0.01 + latencySlackS(figure, isBusy), reason: roundTrip };
+  if (figure.startsWith('longest_without')) return { within: isBusy ? 1 : 0.3, reason: silence };
+  const isPromise = promises.has(figure);
+  const messages = isPromise && figure !== 'nacked' ? 2 : 3;
   const seconds = isBusy && !isPromise ? 0.5 : 0.05;
-  const reason = isPromise ? inFlight : waiting.has(name) ? backlog : clientTimers;
-  return { within: messages + seconds * ratePerSecond, reason };
+  return { within: messages + seconds * ratePerSecond, reason: reasonOfCount(figure) };
+}
+
+/** The further tolerance of a latency on a busy machine, and of the slowest confirms. */
+function latencySlackS(figure: string, isBusy: boolean): number {
+  if (isBusy) return 1;
+  return figure.endsWith('p99') ? 0.25 : 0;
+}
+
+function reasonOfCount(figure: string): string {
+  if (promises.has(figure)) return inFlight;
+  return waiting.has(figure) ? backlog : clientTimers;
 }
 
 /** Tolerance of a time in a node's log, in seconds. */

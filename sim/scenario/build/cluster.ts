@@ -45,7 +45,10 @@ export function clusterVersion(checker: Checker, written: Written): Version {
   return onStore(versionOf(rabbitmq), storeOf({ rabbitmq, metadataStore, nodes: rows }));
 }
 
-/** Khepri needs nodes that all know it. Mnesia needs a node that keeps it, or newer ones move the metadata. */
+/**
+ * Khepri needs nodes that all know Khepri. Mnesia needs a node that keeps Mnesia, or else newer nodes move the
+ * metadata.
+ */
 function checkStore(at: Checker, store: Version['metadataStore'], versions: readonly Version[]): void {
   const isKhepri = store === 'khepri';
   const unfit = isKhepri
@@ -112,15 +115,15 @@ function nodeSpecs(checker: Checker, written: Written): readonly NodeSpec[] {
   const pods = entries.filter(([, , [list]]) => list === 'nodes').map(([name]) => name);
   const isSeeded = isKubernetes(backend);
   /** Pods of Kubernetes look for the first pod, and only that pod may begin a cluster (K-20). */
-  const withSeed = (own: BrokerConfig, name: string): BrokerConfig =>
-    set !== undefined && pods.includes(name)
-      ? {
-          ...own,
-          discovery: podDiscovery(releaseOf(set, version), name, pods, isSeeded || backend === undefined),
-        }
-      : isSeeded && own.discovery !== undefined
-        ? { ...own, discovery: { ...own.discovery, nodes: [...new Set([entries[0]![0], name])] } }
-        : own;
+  const withSeed = (own: BrokerConfig, name: string): BrokerConfig => {
+    if (set !== undefined && pods.includes(name)) {
+      const discovery = podDiscovery(releaseOf(set, version), name, pods, isSeeded || backend === undefined);
+      return { ...own, discovery };
+    }
+    if (!isSeeded || own.discovery === undefined) return own;
+    const [seed] = entries[0]!;
+    return { ...own, discovery: { ...own.discovery, nodes: [...new Set([seed, name])] } };
+  };
   for (const name of Object.keys(written.disks)) checker.in('disks', name).key.known(name, 'node');
   if (Array.isArray(nodes)) at.distinct('node', nodes);
   if (entries.length === 0) at.problem('a cluster needs a node');

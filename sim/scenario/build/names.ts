@@ -58,86 +58,135 @@ export const predeclaredExchanges = [
 
 /** Collects the names from the data. `imports` has the definitions that steps import from files. */
 export function namesIn(data: Data, imports: ReadonlyMap<string, StepImport> = new Map()): Names {
-  const rowsOf = (list: string): readonly Data[] => listOf(field(data, list));
-  const shownRows = (list: string): readonly string[] =>
-    rowsOf(list).flatMap((row) => shownNames(row, field(row, 'name')));
-  const nodes = field(data, 'nodes');
-  const others = otherClustersIn(data);
-  const pods = podNamesIn(data);
+  const { queues, numbered, exchanges, vhosts, users } = declaredIn(data, imports);
   const machines = machinesIn(data);
-  const nodeNames = Array.isArray(nodes)
-    ? nodes.map((node: Data) => (typeof node === 'string' ? node : field(node, 'name')))
-    : (pods ?? Object.keys(mapOf(nodes)));
-  const counts = new Map<string, number>();
-  const numbered = new Map<string, number>();
-  const queues = [...shownRows('queues')];
-  const exchanges = [...predeclaredExchanges, ...shownRows('exchanges')];
-  const vhosts = ['/', ...namesOf(rowsOf('vhosts'))];
-  const users = ['guest', ...namesOf(rowsOf('users'))];
-  for (const workload of rowsOf('workloads')) {
-    const name = field(workload, 'name');
-    const count = field(workload, 'count');
-    if (typeof name === 'string' && typeof count === 'number') counts.set(name, count);
-    for (const [kind, key] of [
-      ['consume', 'queue'],
-      ['service', 'queue'],
-      ['publish', 'routing_key'],
-    ] as const) {
-      const client = field(workload, kind);
-      if (field(client, 'declare') === undefined) continue;
-      for (const queue of shownNames(client, field(client, key))) {
-        if (typeof count === 'number' && queue.includes(CLIENT_NUMBER))
-          numbered.set(queue, Math.max(count, numbered.get(queue) ?? 0));
-        else queues.push(queue);
-      }
-    }
-  }
-  const commands = texts(rowsOf('chaos').map((row) => field(row, 'rabbitmqctl')));
-  for (const command of commands) {
-    const [, what, added] = /\badd_(vhost|user)\s+["']?([^"'\s]+)/.exec(command) ?? [];
-    if (added !== undefined) (what === 'vhost' ? vhosts : users).push(added);
-  }
-  for (const row of rowsOf('chaos')) {
-    const amqp = field(row, 'amqp');
-    queues.push(...shownNames(row, field(field(amqp, 'queue.declare'), 'queue')));
-    exchanges.push(...shownNames(row, field(field(amqp, 'exchange.declare'), 'exchange')));
-  }
-  for (const { definitions } of imports.values()) {
-    queues.push(...definitions.queues.map(({ vhost, name }) => shownIn(vhost, name)));
-    exchanges.push(...definitions.exchanges.map(({ vhost, name }) => shownIn(vhost, name)));
-    vhosts.push(...definitions.vhosts.map(({ name }) => name));
-    users.push(...definitions.users.map(({ name }) => name));
-  }
-  const upstream = 'federation-upstream';
-  const setsUpstream =
-    rowsOf('parameters').some((row) => field(row, 'component') === upstream) ||
-    commands.some((command) => command.includes(upstream));
+  const clusters = clustersIn(data, machines.service);
   // Queues get a name for each cluster here. `build/clusters.ts` later checks which cluster really has the queue.
-  const clusters = new Map<string, string[]>();
-  for (const [name, node] of Object.entries(mapOf(nodes))) {
-    const cluster = field(node, 'cluster');
-    if (typeof cluster === 'string') getOrInsert(clusters, cluster, () => []).push(shortNodeName(name));
-  }
-  if (pods !== undefined && machines.service !== null && others.size > 0)
-    clusters.set(machines.service, [...pods]);
-  for (const [cluster, own] of others) clusters.set(cluster, own.map(shortNodeName));
   const keys = ['', ...[...clusters.keys()].slice(1)];
   return {
-    node: new Set([...texts(nodeNames), ...[...others.values()].flat()].map(shortNodeName)),
-    proxy: new Set(namesOf(rowsOf('proxies'))),
-    workload: new Set(namesOf(rowsOf('workloads'))),
+    node: new Set(nodeNamesIn(data)),
+    proxy: new Set(namesOf(rowsOf(data, 'proxies'))),
+    workload: new Set(namesOf(rowsOf(data, 'workloads'))),
     queue: new Set(keys.flatMap((key) => queues.map((queue) => queueKey(key, queue)))),
     exchange: new Set(exchanges),
     vhost: new Set(vhosts),
     user: new Set(users),
     ...machines,
-    federates: keys.length > 1 || setsUpstream,
+    federates: keys.length > 1 || setsUpstream(data),
     clusters,
-    counts,
+    counts: countsIn(data),
     numbered: new Map(
       keys.flatMap((key) => [...numbered].map(([queue, count]) => [queueKey(key, queue), count] as const)),
     ),
   };
+}
+
+function nodeNamesIn(data: Data): readonly string[] {
+  const nodes = field(data, 'nodes');
+  const own = Array.isArray(nodes)
+    ? nodes.map((node: Data) => (typeof node === 'string' ? node : field(node, 'name')))
+    : (podNamesIn(data) ?? Object.keys(mapOf(nodes)));
+  return [...texts(own), ...[...otherClustersIn(data).values()].flat()].map(shortNodeName);
+}
+
+/** The nodes of each cluster that has a name. Pods beside other clusters have the name of their Service. */
+function clustersIn(data: Data, service: string | null): Names['clusters'] {
+  const clusters = new Map<string, string[]>();
+  for (const [name, node] of Object.entries(mapOf(field(data, 'nodes')))) {
+    const cluster = field(node, 'cluster');
+    if (typeof cluster === 'string') getOrInsert(clusters, cluster, () => []).push(shortNodeName(name));
+  }
+  const pods = podNamesIn(data);
+  const others = otherClustersIn(data);
+  if (pods !== undefined && service !== null && others.size > 0) clusters.set(service, [...pods]);
+  for (const [cluster, own] of others) clusters.set(cluster, own.map(shortNodeName));
+  return clusters;
+}
+
+function countsIn(data: Data): Names['counts'] {
+  const counts = new Map<string, number>();
+  for (const workload of rowsOf(data, 'workloads')) {
+    const name = field(workload, 'name');
+    const count = field(workload, 'count');
+    if (typeof name === 'string' && typeof count === 'number') counts.set(name, count);
+  }
+  return counts;
+}
+
+/** The names of all objects that exist at some time of a run. */
+interface DeclaredNames {
+  readonly queues: string[];
+  /** Queues that each client of a workload declares for itself, with the greatest number of clients. */
+  readonly numbered: Map<string, number>;
+  readonly exchanges: string[];
+  readonly vhosts: string[];
+  readonly users: string[];
+}
+
+function declaredIn(data: Data, imports: ReadonlyMap<string, StepImport>): DeclaredNames {
+  const shownRows = (list: string): string[] =>
+    rowsOf(data, list).flatMap((row) => shownNames(row, field(row, 'name')));
+  const declared: DeclaredNames = {
+    queues: shownRows('queues'),
+    numbered: new Map(),
+    exchanges: [...predeclaredExchanges, ...shownRows('exchanges')],
+    vhosts: ['/', ...namesOf(rowsOf(data, 'vhosts'))],
+    users: ['guest', ...namesOf(rowsOf(data, 'users'))],
+  };
+  for (const workload of rowsOf(data, 'workloads')) addOfWorkload(declared, workload);
+  for (const step of rowsOf(data, 'chaos')) addOfStep(declared, step);
+  for (const imported of imports.values()) addOfImport(declared, imported);
+  return declared;
+}
+
+/** The key that names the queue, for each kind of client that can declare a queue. */
+const queueKeys = { consume: 'queue', service: 'queue', publish: 'routing_key' };
+
+function addOfWorkload({ queues, numbered }: DeclaredNames, workload: Data): void {
+  const count = field(workload, 'count');
+  for (const [kind, key] of Object.entries(queueKeys)) {
+    const client = field(workload, kind);
+    if (field(client, 'declare') === undefined) continue;
+    for (const queue of shownNames(client, field(client, key))) {
+      if (typeof count === 'number' && queue.includes(CLIENT_NUMBER))
+        numbered.set(queue, Math.max(count, numbered.get(queue) ?? 0));
+      else queues.push(queue);
+    }
+  }
+}
+
+function addOfStep({ queues, exchanges, vhosts, users }: DeclaredNames, step: Data): void {
+  const [, kind, added] = /\badd_(vhost|user)\s+["']?([^"'\s]+)/.exec(commandOf(step)) ?? [];
+  if (added !== undefined) (kind === 'vhost' ? vhosts : users).push(added);
+  const amqp = field(step, 'amqp');
+  queues.push(...shownNames(step, field(field(amqp, 'queue.declare'), 'queue')));
+  exchanges.push(...shownNames(step, field(field(amqp, 'exchange.declare'), 'exchange')));
+}
+
+function addOfImport({ queues, exchanges, vhosts, users }: DeclaredNames, { definitions }: StepImport): void {
+  queues.push(...definitions.queues.map(({ vhost, name }) => shownIn(vhost, name)));
+  exchanges.push(...definitions.exchanges.map(({ vhost, name }) => shownIn(vhost, name)));
+  vhosts.push(...definitions.vhosts.map(({ name }) => name));
+  users.push(...definitions.users.map(({ name }) => name));
+}
+
+/** True if a parameter or a command sets an upstream of federation. */
+function setsUpstream(data: Data): boolean {
+  const upstream = 'federation-upstream';
+  return (
+    rowsOf(data, 'parameters').some((row) => field(row, 'component') === upstream) ||
+    rowsOf(data, 'chaos').some((step) => commandOf(step).includes(upstream))
+  );
+}
+
+/** The `rabbitmqctl` command of a step; empty if the step has none. */
+function commandOf(step: Data): string {
+  const command = field(step, 'rabbitmqctl');
+  return typeof command === 'string' ? command : '';
+}
+
+function rowsOf(data: Data, list: string): readonly Data[] {
+  return listOf(field(data, list));
 }
 
 /** Names as in results: `vhost/name`, or only the name in the default virtual host. */

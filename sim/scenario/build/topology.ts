@@ -25,11 +25,16 @@ import type { DeprecatedFeature } from '../../versions/version.ts';
 
 type WrittenQueue = Written['queues'][number];
 type WrittenExchange = Written['exchanges'][number];
+type WrittenBinding = Written['bindings'][number];
 
-/** A row of the file with its place, and with the cluster in which it is declared. */
-interface Declared<Row> {
+/** A row of the file with its place. */
+interface Placed<Row> {
   readonly row: Row;
   readonly at: Checker;
+}
+
+/** A row of the file with its place, and with the cluster in which the row is declared. */
+interface Declared<Row> extends Placed<Row> {
   readonly cluster: Cluster;
 }
 
@@ -47,18 +52,14 @@ const namedByServer = 'amq.gen-';
 
 /** Builds the topology. `nodes` are the nodes at time 0, on which everything is declared. */
 export function buildTopology(checker: Checker, written: Written, nodes: readonly NodeSpec[]): Topology {
-  const placed = <Row>(key: string, rows: readonly Row[]) =>
+  const placed = <Row>(key: string, rows: readonly Row[]): readonly Placed<Row>[] =>
     rows.map((row, index) => ({ row, at: checker.in(key, index) }));
-  const declared = <Row extends { readonly cluster?: readonly string[] | undefined }>(
-    key: string,
-    rows: readonly Row[],
-  ): readonly Declared<Row>[] =>
-    placed(key, rows).flatMap(({ row, at }) =>
-      clustersNamed(at, nodes, row.cluster).map((cluster) => ({ row, at, cluster })),
-    );
+  const declared = <Row extends InClusters>(key: string, rows: readonly Row[]): readonly Declared<Row>[] =>
+    placed(key, rows).flatMap((each) => inEachCluster(each, nodes));
   const vhosts = placed('vhosts', written.vhosts);
   const users = placed('users', written.users);
   const permissions = placed('permissions', written.permissions);
+  const topicPermissions = placed('topic_permissions', written.topic_permissions);
   distinctNames('vhost', vhosts);
   distinctNames('user', users);
   checker.distinct(
@@ -69,6 +70,7 @@ export function buildTopology(checker: Checker, written: Written, nodes: readonl
   for (const { row, at } of vhosts)
     if (row.default_queue_type !== undefined)
       at.in('default_queue_type').uses(`queue type ${row.default_queue_type}`);
+
   const exchanges = declared('exchanges', written.exchanges);
   const queues = placed('queues', written.queues).flatMap(({ row, at }) => {
     const typed = { ...row, arguments: typedArguments(at, row, written.vhosts, nodes) };
@@ -86,68 +88,96 @@ export function buildTopology(checker: Checker, written: Written, nodes: readonl
     distinctNames('operator policy', own(operatorPolicies));
     distinctNames('shovel', own(shovels));
   }
+
   const objectsIn = objectsByVhost(exchanges, queues);
+  // Some lists are absent if they are empty, because the trace hash covers the scenario as JSON.
   return {
     vhosts: vhosts.map(({ row, at }) => ({ ...camelCased(row), line: at.line })),
-    users: users.map(({ row: { name, tags, limits }, at }) => ({
-      name,
-      tags: tagsOf(tags),
-      ...(limits !== undefined && { limits }),
-      line: at.line,
-    })),
-    permissions: [
-      ...permissions.map(({ row, at }) => {
-        at.in('user').known(row.user, 'user');
-        at.in('vhost').known(row.vhost, 'vhost');
-        for (const key of ['configure', 'write', 'read'] as const) checkPattern(at.in(key), row[key]);
-        return { ...row, line: at.line };
-      }),
-      ...permissionsOfGuest(checker, written),
-    ],
-    ...(written.topic_permissions.length > 0 && {
-      topicPermissions: placed('topic_permissions', written.topic_permissions).map(({ row, at }) => {
-        at.in('user').known(row.user, 'user');
-        at.in('vhost').known(row.vhost, 'vhost');
-        at.in('exchange').knownIn(row.vhost, row.exchange, 'exchange');
-        for (const key of ['write', 'read'] as const)
-          checkPattern(at.in(key), row[key].replaceAll(/\{(username|vhost)\}/g, 'x'));
-        return { ...row, line: at.line };
-      }),
-    }),
-    exchanges: exchanges.map(({ row, at, cluster }) => {
-      checkExchange(at, row);
-      const { cluster: _, ...exchange } = row;
-      return { ...camelCased(exchange), ...inCluster(cluster), line: at.line };
-    }),
+    users: users.map(buildUser),
+    permissions: [...permissions.map(buildPermission), ...permissionsOfGuest(checker, written)],
+    ...(topicPermissions.length > 0 && { topicPermissions: topicPermissions.map(buildTopicPermission) }),
+    exchanges: exchanges.map(buildExchange),
     queues: queues.map((queue) => buildQueue(queue, nodes)),
-    bindings: declared('bindings', written.bindings).map(({ row, at, cluster }) => {
-      const { cluster: _, ...binding } = row;
-      const { vhost, source, destination } = binding;
-      at.in('vhost').known(vhost, 'vhost');
-      at.in('source').knownIn(vhost, source, 'exchange');
-      at.in('destination').knownIn(vhost, destination, binding.destination_type);
-      checkBindable(objectsIn(cluster, vhost), at, binding, cluster.nodes);
-      return { ...camelCased(binding), ...inCluster(cluster), line: at.line };
-    }),
+    bindings: declared('bindings', written.bindings).map((binding) =>
+      buildBinding(binding, objectsIn(binding.cluster, binding.row.vhost)),
+    ),
     policies: policies.map((policy) => buildPolicy(policy, policyDefinition)),
     ...(operatorPolicies.length > 0 && {
       operatorPolicies: operatorPolicies.map((policy) => buildPolicy(policy, operatorDefinition)),
     }),
-    // Without any shovel the field is absent, so that a file without them gives the same scenario as before `shovels`
-    // existed.
-    ...(shovels.length > 0 && {
-      shovels: shovels.map(({ row: { name, cluster: _cluster, ...value }, at, cluster }) => {
-        checkStaticShovel(at, value);
-        return { name, value, ...inCluster(cluster), line: at.line };
-      }),
-    }),
-    parameters: declared('parameters', written.parameters).map(({ row, at, cluster }) => {
-      at.in('vhost').known(row.vhost, 'vhost');
-      checkParameter(at, row);
-      const { cluster: _, ...parameter } = row;
-      return { ...parameter, ...inCluster(cluster), line: at.line };
-    }),
+    ...(shovels.length > 0 && { shovels: shovels.map(buildShovel) }),
+    parameters: declared('parameters', written.parameters).map(buildParameter),
   };
+}
+
+/** A row that may name the clusters in which it is declared. */
+interface InClusters {
+  readonly cluster?: readonly string[] | undefined;
+}
+
+function inEachCluster<Row extends InClusters>(
+  { row, at }: Placed<Row>,
+  nodes: readonly NodeSpec[],
+): readonly Declared<Row>[] {
+  return clustersNamed(at, nodes, row.cluster).map((cluster) => ({ row, at, cluster }));
+}
+
+/** One row of a list of the topology. */
+type Built<List extends keyof Topology> = NonNullable<Topology[List]>[number];
+
+function buildUser({ row: { name, tags, limits }, at }: Placed<Written['users'][number]>): Built<'users'> {
+  return { name, tags: tagsOf(tags), ...(limits !== undefined && { limits }), line: at.line };
+}
+
+function buildPermission({ row, at }: Placed<Written['permissions'][number]>): Built<'permissions'> {
+  at.in('user').known(row.user, 'user');
+  at.in('vhost').known(row.vhost, 'vhost');
+  for (const key of ['configure', 'write', 'read'] as const) checkPattern(at.in(key), row[key]);
+  return { ...row, line: at.line };
+}
+
+function buildTopicPermission({
+  row,
+  at,
+}: Placed<Written['topic_permissions'][number]>): Built<'topicPermissions'> {
+  at.in('user').known(row.user, 'user');
+  at.in('vhost').known(row.vhost, 'vhost');
+  at.in('exchange').knownIn(row.vhost, row.exchange, 'exchange');
+  for (const key of ['write', 'read'] as const)
+    checkPattern(at.in(key), row[key].replaceAll(/\{(username|vhost)\}/g, 'x'));
+  return { ...row, line: at.line };
+}
+
+function buildExchange({ row, at, cluster }: Declared<WrittenExchange>): Built<'exchanges'> {
+  checkExchange(at, row);
+  const { cluster: _, ...exchange } = row;
+  return { ...camelCased(exchange), ...inCluster(cluster), line: at.line };
+}
+
+function buildBinding(
+  { row, at, cluster }: Declared<WrittenBinding>,
+  objects: VhostObjects,
+): Built<'bindings'> {
+  const { cluster: _, ...binding } = row;
+  const { vhost, source, destination } = binding;
+  at.in('vhost').known(vhost, 'vhost');
+  at.in('source').knownIn(vhost, source, 'exchange');
+  at.in('destination').knownIn(vhost, destination, binding.destination_type);
+  checkBindable(objects, at, binding, cluster.nodes);
+  return { ...camelCased(binding), ...inCluster(cluster), line: at.line };
+}
+
+function buildShovel({ row, at, cluster }: Declared<Written['shovels'][number]>): Built<'shovels'> {
+  const { name, cluster: _, ...value } = row;
+  checkStaticShovel(at, value);
+  return { name, value, ...inCluster(cluster), line: at.line };
+}
+
+function buildParameter({ row, at, cluster }: Declared<Written['parameters'][number]>): Built<'parameters'> {
+  at.in('vhost').known(row.vhost, 'vhost');
+  checkParameter(at, row);
+  const { cluster: _, ...parameter } = row;
+  return { ...parameter, ...inCluster(cluster), line: at.line };
 }
 
 /** Tags of a user, which an export writes as one text. */
@@ -158,10 +188,7 @@ export function tagsOf(tags: string | readonly string[]): readonly string[] {
 /** Checks that names are unique, in each virtual host if the rows have one. */
 function distinctNames(
   what: string,
-  rows: readonly {
-    readonly row: { readonly name: string; readonly vhost?: string };
-    readonly at: Checker;
-  }[],
+  rows: readonly Placed<{ readonly name: string; readonly vhost?: string }>[],
 ): void {
   const names = rows.map(({ row: { name, vhost = DEFAULT_VHOST } }) => shownIn(vhost, name));
   rows[0]?.at.distinct(what, names, (index) => rows[index]!.at.in('name'));
@@ -219,7 +246,7 @@ function buildPolicy(
 function checkBindable(
   { exchanges, queues }: VhostObjects,
   at: Checker,
-  { source, destination, ...binding }: Written['bindings'][number],
+  { source, destination, ...binding }: WrittenBinding,
   nodes: readonly NodeSpec[],
 ): void {
   const { names } = at.file;

@@ -1,4 +1,4 @@
-/** Faults on links. `heal` ends them all. `reset` closes a connection, and the link keeps working. */
+/** Faults on links. `heal` ends all these faults. `reset` closes a connection, and the link keeps working. */
 import * as z from 'zod';
 import type { NodePair } from '../model-parts.ts';
 import { bandwidth, duration, loss, nodeName, nodePair, oneOrMoreNodes } from '../schema/values.ts';
@@ -42,7 +42,7 @@ export const partition = verb('partition', {
   begin: ({ groups }, { links }, step) => links.cut(acrossGroups(groups), step),
 });
 
-/** Tells who was cut off: the smaller groups, or the first of two equal ones. */
+/** Names the nodes that were cut off: the smaller groups, or the first of two equal groups. */
 function splitText(groups: Groups): Pick<StepText, 'past' | 'outage'> {
   const sizes = groups.map((group) => group.length);
   const largest = groups[sizes.indexOf(Math.max(...sizes))]!;
@@ -56,10 +56,12 @@ function splitText(groups: Groups): Pick<StepText, 'past' | 'outage'> {
 
 function acrossGroups(groups: Groups): DirectedLink[] {
   return groups.flatMap((group) =>
-    groups
-      .filter((other) => other !== group)
-      .flatMap((other) => group.flatMap((a) => other.map((b): DirectedLink => [a, b]))),
+    groups.filter((other) => other !== group).flatMap((other) => linksFromTo(group, other)),
   );
+}
+
+function linksFromTo(senders: readonly string[], receivers: readonly string[]): DirectedLink[] {
+  return senders.flatMap((from) => receivers.map((to): DirectedLink => [from, to]));
 }
 
 export const cut = verb('cut', {
