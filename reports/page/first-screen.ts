@@ -16,6 +16,7 @@ import { howCard } from './card.ts';
 import { type Content, type Html, html } from './markup.ts';
 
 export interface FirstScreen {
+  /** The answer of the command. For the report of a run, this is `result.answer`. */
   readonly answer: Answer;
   /** The picture beside the sentences: SVG, or any other markup. */
   readonly picture: Html;

@@ -72,7 +72,7 @@ const EVENTS_SHARE = 1.25;
  */
 const OUTAGE_SHARE = 3;
 
-/** The two fields that the search puts into the result of the run. */
+/** The two fields that replace those of the run's result, and so reach the terminal and the report. */
 export interface Sought {
   /** The answer, now with `do_this` and the table of trials. The first screen shows it. */
   readonly answer: Answer;

@@ -228,6 +228,10 @@ class ClassicQueueType implements QueueType {
     this.mirroring?.virtualHostUp(context);
   }
 
+  /**
+   * Erases the queues on this disk that the node does not recover, because another node leads them or they are gone.
+   * Each boot does this, also the boot after autoheal.
+   */
   eraseStale(context: NodeContext, recovering: readonly string[]): void {
     this.supervisor(context);
     const kept = new Set(recovering);
@@ -303,7 +307,7 @@ function loseJournal(context: NodeContext, { name: queue, pid }: QueueRecord): v
   if (lost.length === 0) return;
   vm.markRule(U_41);
   const records = new CopyRecords(context, queue, QueueIndex.leftAs(vm.disk, queue), ['publish', 'recover']);
-  const ended = QueueIndex.leftBy(vm.disk, queue);
+  const ended = QueueIndex.replicaEnded(vm.disk, queue);
   const erased = records.journal.write(contentErased, records.queue, records.node, leadershipOf(pid), ended);
   records.destroyed(lost, 'erased', U_41, erased);
 }
@@ -316,7 +320,8 @@ function eraseFile(context: NodeContext, queue: string, decidedBy: Rule): void {
   vm.markRule(decidedBy);
   const records = new CopyRecords(context, queue, QueueIndex.leftAs(vm.disk, queue), ['publish', 'recover']);
   const record = database.read(rabbitQueue, queue) ?? database.read(rabbitDurableQueue, queue);
-  const ended = QueueIndex.leftBy(vm.disk, queue);
+  // The number of this record was kept on the disk, so the chain of `because` leads back over the restart.
+  const ended = QueueIndex.replicaEnded(vm.disk, queue);
   const leadership = leadershipOf(record?.pid ?? null);
   const erased = records.journal.write(contentErased, records.queue, records.node, leadership, ended);
   records.destroyed(content, lossByErasing(context, record), decidedBy, erased);

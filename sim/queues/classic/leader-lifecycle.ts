@@ -133,7 +133,7 @@ export class LeaderLifecycle {
     const { vm } = context;
     const { journal, queue, node } = work.records;
     const fromDisk = mode !== 'new' && record.durable;
-    const ended = QueueIndex.leftBy(vm.disk, record.name);
+    const ended = QueueIndex.replicaEnded(vm.disk, record.name);
     work.backingQueue = fromDisk
       ? recoverContent(vm, record, leader.storage)
       : createContent(vm, record, leader.storage);

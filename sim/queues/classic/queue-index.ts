@@ -28,8 +28,8 @@ export interface RecoveryTerms {
 /** The file of a queue, with an index for each priority (BRK-51). */
 class QueueFile implements SizedFile {
   readonly indexes: QueueIndex[] = [];
-  /** The record that tells how the replica ended that left the file, its role, and its time. */
-  leftBy = 0;
+  /** The replica that left the file: the number of its record `replica_ended`, its role, and the time of its end. */
+  replicaEnded = 0;
   leftAs: ReplicaRole = 'mirror';
   leftAtUs = 0;
 
@@ -86,7 +86,7 @@ export class QueueIndex {
     const file = QueueFile.of(disk, queue);
     if (file === undefined) return;
     file.leftAs = role;
-    file.leftBy = ended;
+    file.replicaEnded = ended;
     file.leftAtUs = nowUs;
   }
 
@@ -96,9 +96,9 @@ export class QueueIndex {
     return file?.indexes.flatMap((index) => index.loseJournal(file.leftAtUs)) ?? [];
   }
 
-  /** The record that tells how the replica ended that left the queue's file; 0 if there is none. */
-  static leftBy(disk: Disk, queue: string): number {
-    return QueueFile.of(disk, queue)?.leftBy ?? 0;
+  /** The number of the record `replica_ended` of the replica that left the queue's file; 0 if there is none. */
+  static replicaEnded(disk: Disk, queue: string): number {
+    return QueueFile.of(disk, queue)?.replicaEnded ?? 0;
   }
 
   /** The role that this replica had. */

@@ -103,7 +103,7 @@ export class Losses {
     const key = `copy ${queue} ${stretch.flags} ${copy.flags} ${decision} ${forwarded}`;
     const cause = getOrInsert(this.known, key, () =>
       causeOfLoss({
-        ...this.caseOfPublish(stretch, decision),
+        ...this.plainCase(stretch, decision),
         copy: copy.flags,
         forwarded: decisions.at(forwarded),
         queue: this.history.queue(queue),
@@ -138,7 +138,7 @@ export class Losses {
     const cause = getOrInsert(this.known, key, () => {
       const { awaited, isAwaitedInVain } = this.awaitedBy(stretch, decision?.node ?? '');
       if (isUnsent) return causeOfUnsent(publisher.name, awaited, this.history, this.endUs);
-      return causeOfLoss({ awaited, isAwaitedInVain, ...this.caseOfPublish(stretch, publishEnd) });
+      return causeOfLoss({ awaited, isAwaitedInVain, ...this.plainCase(stretch, publishEnd) });
     });
     return { cause, queue: decision?.queue ?? '' };
   }
@@ -165,8 +165,8 @@ export class Losses {
     return { awaited: silent?.queue ?? null, isAwaitedInVain: true };
   }
 
-  /** The case of messages without a copy. */
-  private caseOfPublish({ flags, publisher }: Stretch, decision: number): KnownCase {
+  /** The fields that all cases have. `ofCopy` adds those of a copy. */
+  private plainCase({ flags, publisher }: Stretch, decision: number): KnownCase {
     return {
       id: flags,
       decision: this.decisions.at(decision),
@@ -200,41 +200,42 @@ function decidesOver(one: LossOfCopy, other: LossOfCopy): boolean {
   return one.decision >= other.decision;
 }
 
-/** The kind, the hazard, the rule and the sentence of the first row of `table` that holds. */
-function causeOfLoss(lost: KnownCase): Cause {
-  const message = examined(lost);
-  const { decision, queue, forwarded, heldBy, successor } = message;
+/**
+ * The cause by the first row of `table` that holds: its kind, hazard, rule and sentence. The rule of the row comes
+ * before the rule that the record cites. The `fault` of the cause is the step at the end of the chain of `because`.
+ */
+function causeOfLoss(known: KnownCase): Cause {
+  const lost = examined(known);
+  const { decision, queue, forwarded, heldBy, successor } = lost;
   const link = decision?.kind === 'forwarded' ? decision : forwarded;
   return causeFromTable(table, {
     outcome: 'lost',
-    message,
-    history: message.history,
+    message: lost,
+    history: lost.history,
     names: {
       node: decision?.node ?? '',
-      queue: queue?.name ?? (decision?.queue || holdingUp(message)?.name || 'A queue'),
+      queue: queue?.name ?? (decision?.queue || holdingUp(lost)?.name || 'A queue'),
       leader: successor?.node ?? 'A mirror',
       synchronised: successor?.listed.filter((name) => name !== '' && name !== successor.node) ?? [],
       holders: heldBy,
-      home: homeOf(message),
+      home: homeOf(lost),
       link:
-        link?.role ??
-        queue?.unacknowledgedLink?.link ??
-        message.history.queue(decision?.queue ?? '').link ??
-        '',
+        link?.role ?? queue?.unacknowledgedLink?.link ?? lost.history.queue(decision?.queue ?? '').link ?? '',
       ackMode: link?.why ?? '',
       other: decision?.kind === 'letter_unrouted' ? decision.role : '',
     },
-    moment: atEnd(message),
+    moment: atEnd(lost),
     otherwise: decision === null ? unexplained.no_record : unexplained.unknown_end,
   });
 }
 
 /**
- * Completes a case with the records behind its last decision. `history.behind` follows the chain of `because` back to
- * the first record of a kind.
+ * Completes a case with the records behind its last decision. The history keeps such records as facts, by their
+ * numbers: `outage_began` is the fact `outage`, whose `how` is `autoheal`, for example. `history.behind` follows the
+ * chain of `because` back to the first fact of a kind.
  */
-function examined(message: KnownCase): LostCase {
-  const { history, decision, id } = message;
+function examined(known: KnownCase): LostCase {
+  const { history, decision, id } = known;
   const because = decision?.kind === 'destroyed' ? decision.because : 0;
   const replica = history.behind(because, 'replica_ended');
   const outage = history.behind(because, 'outage', ({ node }) => node === decision?.node);
@@ -242,8 +243,8 @@ function examined(message: KnownCase): LostCase {
     confirmed: (id & IdFlag.confirmed) !== 0,
     replica,
     outage,
-    successor: successor(message, replica),
-    ...message,
+    successor: successor(known, replica),
+    ...known,
   };
 }
 
@@ -253,8 +254,8 @@ function examined(message: KnownCase): LostCase {
  * began with the split: the first one that rabbit1 had not followed. If a node still has the copy, the successor is the
  * latest leader on another node.
  */
-function successor(message: KnownCase, replica: ReplicaEnded | null): Leadership | null {
-  const { history, decision, heldBy, queue } = message;
+function successor(known: KnownCase, replica: ReplicaEnded | null): Leadership | null {
+  const { history, decision, heldBy, queue } = known;
   if (decision?.kind !== 'destroyed') {
     if (heldBy.length === 0 || queue === null) return null;
     const others = [...queue.leaderships.values()].filter(
