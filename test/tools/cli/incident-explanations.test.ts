@@ -51,6 +51,13 @@ test('`incident` says that a cut in one direction or in both makes no difference
   );
 });
 
+test('`incident --json` has only the time and the text of each logged and simulated event', async () => {
+  const logs = await logsOf('fields', [...cluster, '  - { at: 12s, cut: [mq1, mq3], for: 25s }']);
+  const { logged, best } = await replayed(logs());
+  const fields = new Set([...logged, ...best.simulated].flatMap((event) => Object.keys(event)));
+  expect([...fields]).toEqual(['seconds', 'text']);
+});
+
 test('`incident` compares a single log with the simulated log of the same node', async () => {
   const logs = await logsOf('split', [
     ...cluster,

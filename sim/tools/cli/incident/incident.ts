@@ -22,7 +22,7 @@ import { incidentText, nothingText } from './incident-text.ts';
 import { readLog } from './read-logs.ts';
 import type { Explained } from './explanations.ts';
 import { renamedClients, renamedDefinitions, renamedSettings } from './rename-cluster.ts';
-import { replayText } from './replay-text.ts';
+import { replayJson, replayText } from './replay-text.ts';
 import { type IncidentRequest, incidentRequestOf } from './request.ts';
 import { type ReplayScenario, replayScenario } from './write-scenario.ts';
 
@@ -65,7 +65,7 @@ export async function incident(given: ParsedArguments, context: CommandContext):
   }
   if (request.json)
     terminal.out(
-      `${JSON.stringify({ ...answerJson(answer), ...(again && { replay: again }), ...(only && { only_if: only.text }) })}\n`,
+      `${JSON.stringify({ ...answerJson(answer), ...(again && { replay: replayJson(again) }), ...(only && { only_if: only.text }) })}\n`,
     );
   else {
     if (again !== null) terminal.out(replayText(again, terminal.paintOut));

@@ -2,6 +2,7 @@
 import { excerpt } from '../../library/printable.ts';
 import type { Paint } from '../terminal.ts';
 import { quiet, toldLines } from '../text/answer-text.ts';
+import type { ToldEvent } from '../../incident/same-story.ts';
 import type { Losses, ReadingTried, Remedy, Replay } from './replay.ts';
 
 const sentenceCharacters = 300;
@@ -91,4 +92,15 @@ export function lossText(losses: Losses): string {
 function rangeText({ least, most }: Losses): string {
   if (most === 0) return 'Then none is lost.';
   return `Then ${least === most ? '' : `${least} to `}${most} are lost.`;
+}
+
+/** The replay as `--json` prints it. The keys of events are only for the comparison. */
+export function replayJson(replay: Replay): object {
+  const withoutKeys = (events: readonly ToldEvent[]) => events.map(({ key: _key, ...event }) => event);
+  const { best, logged } = replay;
+  return {
+    ...replay,
+    best: { ...best, simulated: withoutKeys(best.simulated) },
+    logged: withoutKeys(logged),
+  };
 }
