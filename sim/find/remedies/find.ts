@@ -122,16 +122,16 @@ class Search {
   /** True if a trial was left out or broken off because the run is too large. */
   private isCutShort = false;
 
-  /** `outage` is the run with which trials are compared: the whole run, or its outage alone. */
+  /** `baseline` is the run with which trials are compared: the whole run, or its outage alone. */
   constructor(
     private readonly scenario: Scenario,
     private readonly run: TriedRun,
     private readonly runner: ScenarioRunner,
-    private readonly outage: TriedRun = run,
+    private readonly baseline: TriedRun = run,
   ) {
     this.harms = harmsToRemedy(run).slice(0, CAUSES_MAX);
-    this.before = harmFiguresOf(outage.result);
-    const share = outage === run ? EVENTS_SHARE : OUTAGE_SHARE;
+    this.before = harmFiguresOf(baseline.result);
+    const share = baseline === run ? EVENTS_SHARE : OUTAGE_SHARE;
     this.eventsLeft = Math.max(Math.ceil(run.events * share), EVENTS_LEAST);
   }
 
@@ -202,7 +202,7 @@ class Search {
 
   /** After a long run, there is only one trial. Clients then make up at once for what the change does to them. */
   private asOnlyTrial(proposal: Proposal): Proposal {
-    const isOnly = this.eventsLeft < this.outage.events * 1.5;
+    const isOnly = this.eventsLeft < this.baseline.events * 1.5;
     return (
       (isOnly && proposal.closesConnections === true && clientsFailOver(this.scenario, proposal)) || proposal
     );
@@ -240,7 +240,10 @@ class Search {
     }
   }
 
-  /** All changes that were tried, judged by the worst harm. The best comes first. */
+  /**
+   * All changes that were tried, judged by the worst harm. The best comes first: it helps, an operator can make it
+   * at once, and its run has the least harm.
+   */
   private triedAgainst(harm: Harm): readonly TriedChange[] {
     return [...this.trials.values()]
       .filter((trial) => trial !== null)
@@ -278,7 +281,7 @@ class Search {
     const known = this.trials.get(key);
     if (known !== undefined) return known;
     // A run with a change rarely needs fewer events than the run without it.
-    const isTooLarge = this.eventsLeft < this.outage.events;
+    const isTooLarge = this.eventsLeft < this.baseline.events;
     if (isTooLarge) this.isCutShort = true;
     if (isTooLarge || this.trials.size >= TRIALS_MAX) return null;
     const trial = this.perform(proposal);

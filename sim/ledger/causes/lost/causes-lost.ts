@@ -53,12 +53,13 @@ interface Loss {
 }
 
 interface LossOfCopy extends Loss {
-  /** The decision that last took the copy away. */
-  readonly decision: number;
+  /** The number of the decision that last took the copy away. */
+  readonly endDecision: number;
   /** The message went on to another queue, as a dead letter or over a link, and is a separate copy there. */
   readonly hasGoneOn: boolean;
 }
 
+/** Finds the causes of losses. Decisions are passed by their numbers, 0 for none; `decisions.at` has their fields. */
 export class Losses {
   /** Causes found so far. The key holds everything on which a cause depends, so equal cases are examined once. */
   private readonly known = new Map<string, Cause>();
@@ -99,11 +100,11 @@ export class Losses {
     const { decisions } = this;
     const queue = copy.account.queue.name;
     const forwarded = lastForwarding(stretch, decisions);
-    const decision = this.lastDecision(copy, stretch, forwarded || publishEnd);
-    const key = `copy ${queue} ${stretch.flags} ${copy.flags} ${decision} ${forwarded}`;
+    const endDecision = this.lastDecision(copy, stretch, forwarded || publishEnd);
+    const key = `copy ${queue} ${stretch.flags} ${copy.flags} ${endDecision} ${forwarded}`;
     const cause = getOrInsert(this.known, key, () =>
       causeOfLoss({
-        ...this.plainCase(stretch, decision),
+        ...this.plainCase(stretch, endDecision),
         copy: copy.flags,
         forwarded: decisions.at(forwarded),
         queue: this.history.queue(queue),
@@ -111,10 +112,10 @@ export class Losses {
         queueIsReadable: this.queueEnds.get(copy.account)?.readable === true,
       }),
     );
-    const kind = decisions.at(decision)?.kind;
+    const kind = decisions.at(endDecision)?.kind;
     const isStoredElsewhere = stretch.copies.some((other) => other !== copy && isStored(other));
     const hasGoneOn = kind === 'dead_lettered' || (kind === 'forwarded' && isStoredElsewhere);
-    return { cause, queue, decision, hasGoneOn };
+    return { cause, queue, endDecision, hasGoneOn };
   }
 
   /**
@@ -166,10 +167,10 @@ export class Losses {
   }
 
   /** The fields that all cases have. `ofCopy` adds those of a copy. */
-  private plainCase({ flags, publisher }: Stretch, decision: number): KnownCase {
+  private plainCase({ flags, publisher }: Stretch, endDecision: number): KnownCase {
     return {
       id: flags,
-      decision: this.decisions.at(decision),
+      decision: this.decisions.at(endDecision),
       blocked: this.history.blockedSince(publisher.name),
       hasConfirms: publisher.hasConfirms,
       history: this.history,
@@ -197,7 +198,7 @@ function decidesOver(one: LossOfCopy, other: LossOfCopy): boolean {
   if (isKnown !== (other.cause.hazard !== UNEXPLAINED)) return isKnown;
   if (one.hasGoneOn !== other.hasGoneOn) return other.hasGoneOn;
   if (one.cause.timeUs !== other.cause.timeUs) return one.cause.timeUs > other.cause.timeUs;
-  return one.decision >= other.decision;
+  return one.endDecision >= other.endDecision;
 }
 
 /**
