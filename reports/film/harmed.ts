@@ -94,8 +94,8 @@ function stayOf(
   onlyConfirmed: boolean,
 ): Stay | null {
   const steps = [...flow.coursesOf[flow.course[message]!]!].map((kind, nth) => ({
-    ...flow.kinds[kind]!,
     timeUs: flow.timesUs[flow.start[message]! + nth]!,
+    ...flow.kinds[kind]!,
   }));
   const isConfirmed = steps.some(({ record }) => record === 'confirmed');
   const isWhole = steps.length > 1;

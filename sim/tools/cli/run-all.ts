@@ -16,6 +16,7 @@ import { OutputError, type OutputFile, withOutputs } from './output-file.ts';
 import { cellText, type PlannedSet, planRuns } from './plan.ts';
 import type { Job, JobEnd } from './pool/job.ts';
 import { runJobs } from './pool/run-jobs.ts';
+import { writePicture } from './run-picture.ts';
 import { Progress } from './progress.ts';
 import { repeated, writeReport } from './run-report.ts';
 import { inputFiles, loadFiles } from './scenario-files.ts';
@@ -231,7 +232,6 @@ async function finish(sets: readonly SeedSet[], shown: SeedSet | null, session: 
   }
   if (session.picture !== null && shown !== null && shown.shownRun !== null) {
     const { report: data } = await whole(shown, shown.shownRun, session);
-    const { writePicture } = await import('./run-picture.ts');
     await writePicture(session.picture, data!(''));
     say(`Picture ${printable(session.picture.path)}\n`);
   }

@@ -1,5 +1,4 @@
 /** Writes the still pictures of a run: before the fault, during it, and at the worst moment. */
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -47,7 +46,7 @@ export async function writePicture(output: OutputFile, report: RunReport): Promi
   const { pictureOf } = await import('../../../reports/film/picture-of.ts');
   const { svg, width, height } = pictureOf(report);
   if (output.path.endsWith('.svg')) output.write(svg);
-  else output.writeBytes(png(svg, width, height));
+  else output.writeBytes(await png(svg, width, height));
   output.commit();
 }
 
@@ -60,7 +59,9 @@ function browser(): string | null {
 }
 
 /** Lets a browser draw the picture, at twice its size for sharp screens. */
-function png(svg: string, width: number, height: number): Uint8Array {
+async function png(svg: string, width: number, height: number): Promise<Uint8Array> {
+  // `node:child_process` is loaded only here, because loading takes a while and most runs draw no PNG.
+  const { spawnSync } = await import('node:child_process');
   const folder = mkdtempSync(path.join(tmpdir(), 'watership-picture-'));
   try {
     const page = path.join(folder, 'picture.svg');

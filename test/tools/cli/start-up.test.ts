@@ -47,6 +47,11 @@ test('a run without a report loads no charts', () => {
   }
 });
 
+test('a run loads no module that starts programs', () => {
+  for (const entry of ['program.ts', 'run-all.ts', '../library/simulate.ts'])
+    expect([...loadedBy(path.join(cli, entry)).packages]).not.toContain('node:child_process');
+});
+
 test('loadedBy finds the heavy packages of the scenario loader', () => {
   const { packages } = loadedBy(path.resolve(cli, '../../scenario/load.ts'));
   expect(heavy.filter((name) => packages.has(name))).toEqual(['zod', 'yaml']);

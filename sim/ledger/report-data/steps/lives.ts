@@ -3,7 +3,7 @@
  * too many steps to keep, the run is repeated with a log of these messages alone. This works because runs are
  * deterministic.
  */
-import type { Journal } from '../../../kernel/journal.ts';
+import type { Journal, RecordType } from '../../../kernel/journal.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { InterestingId } from '../../ledger.ts';
 import { LIFE_STEPS_MAX, type LifeStep, MESSAGE_LIVES_MAX, type MessageLife } from '../run-report.ts';
@@ -34,6 +34,9 @@ export function haveLives(ids: readonly InterestingId[]): MessageFilter {
 /** The lives of these messages, in the order of the ids. `journal` is the journal from which the steps come. */
 export function livesOf(ids: readonly InterestingId[], log: StepLog, journal: Journal): MessageLife[] {
   const { steps, kinds } = log;
+  // Steps of one kind have the same words, unless they name a second message. Finding the words once for each kind
+  // saves 3 % of the tour with its report.
+  const known = new Map<string, StepInWords>();
   return ids.slice(0, MESSAGE_LIVES_MAX).map(({ publisher, sequence, id, confirmed, group }) => {
     const { outcome, hazard, rule, timeUs, sentence, ofAnyQueue } = group.cause;
     const own = steps.of(publisher, sequence);
@@ -41,19 +44,30 @@ export function livesOf(ids: readonly InterestingId[], log: StepLog, journal: Jo
     own.splice(LIFE_STEPS_MAX / 2, stepsLeftOut);
     const told = own.map((step): LifeStep => {
       const kind = steps.kinds[step]!;
-      const slots = kinds.slots(kind, publisher, sequence, steps.others.get(step));
-      const type = kinds.type(kind);
-      const { node, process, what, other, rule: decidedBy } = stepWords(type, slots, journal);
-      return {
-        timeUs: steps.timesUs[step]!,
-        kind: lifeStepKind(type, slots, journal, group.queue),
-        node,
-        process,
-        what: other === '' ? what : `${what} ${other}`,
-        ...(decidedBy !== undefined && { rule: decidedBy }),
+      const wordsOfStep = (): StepInWords => {
+        const slots = kinds.slots(kind, publisher, sequence, steps.others.get(step));
+        return inWords(kinds.type(kind), slots, journal, group.queue);
       };
+      const words = kinds.refers(kind)
+        ? wordsOfStep()
+        : getOrInsert(known, `${kind} ${group.queue}`, wordsOfStep);
+      return { timeUs: steps.timesUs[step]!, ...words };
     });
     const cause = { hazard, rule, timeUs, sentence, ofAnyQueue };
     return { id, outcome, queue: group.queue, confirmed, cause, steps: told, stepsLeftOut };
   });
+}
+
+type StepInWords = Omit<LifeStep, 'timeUs'>;
+
+/** A step of a message in this queue. */
+function inWords(type: RecordType, slots: readonly number[], journal: Journal, queue: string): StepInWords {
+  const { node, process, what, other, rule } = stepWords(type, slots, journal);
+  return {
+    kind: lifeStepKind(type, slots, journal, queue),
+    node,
+    process,
+    what: other === '' ? what : `${what} ${other}`,
+    ...(rule !== undefined && { rule }),
+  };
 }

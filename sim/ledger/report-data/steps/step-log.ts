@@ -29,16 +29,21 @@ export class StepLog {
     wanted: MessageFilter = () => true,
   ) {
     kinds.types.forEach((type, index) => {
-      const first = kinds.messageSlots[index] === 0;
+      // The message has two slots, at the beginning of the record or behind its first slot.
+      const at = kinds.messageSlots[index]!;
+      const other = at === 0 ? 2 : 0;
       const refers = kinds.referringTypes[index]!;
       journal.on(type, ({ timeUs, slots }) => {
-        const [f0 = 0, f1 = 0, f2 = 0, f3 = 0, f4 = 0, f5 = 0, f6 = 0, f7 = 0] = slots;
-        const publisher = first ? f0 : f1;
-        const sequence = first ? f1 : f2;
+        const publisher = slots[at]!;
+        const sequence = slots[at + 1]!;
         if (!wanted(publisher, sequence) || this.forgets(publisher, sequence)) return;
-        const kind = kinds.number(index, first ? f2 : f0, refers ? 0 : f3, refers ? 0 : f4, f5, f6, f7);
+        // A second message is no part of the kind.
+        const second = refers ? ([slots[3]!, slots[4]!] as const) : undefined;
+        const fourth = refers ? 0 : slots[3]!;
+        const fifth = refers ? 0 : slots[4]!;
+        const kind = kinds.number(index, slots[other]!, fourth, fifth, slots[5]!, slots[6]!, slots[7]!);
         if (kind === -1) this.isComplete = false;
-        else this.steps.add(publisher, sequence, kind, timeUs, refers ? [f3, f4] : undefined);
+        else this.steps.add(publisher, sequence, kind, timeUs, second);
         if (this.steps.count >= STEPS_MAX) this.thin();
       });
     });
