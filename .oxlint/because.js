@@ -3,7 +3,21 @@
 
 import { roomOf } from './rooms.js';
 
-const ROOMS = new Set('kernel records network erlang raft metadata broker queues clients'.split(' '));
+const ROOMS = new Set([
+  'kernel',
+  'records',
+  'history',
+  'network',
+  'erlang',
+  'raft',
+  'metadata',
+  'broker',
+  'queues',
+  'node',
+  'clients',
+  'kubernetes',
+  'run',
+]);
 
 const SECOND_NAME = /[a-z]Because|^(because|why)[A-Z]/;
 

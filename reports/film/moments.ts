@@ -29,7 +29,6 @@ export function stillsOf(
     return { stills: [{ atUs, name: 'During the run' }], worstUs: atUs };
   }
   const before = { atUs: Math.max(0, Math.round(beginsUs - endUs / 100)), name: 'Before' };
-
   const lastUs = Math.max(
     beginsUs,
     ...cuts.map(({ toUs }) => toUs),

@@ -27,7 +27,6 @@ const DRAIN_SHARE_MAX = 0.15;
 /** The data of a run between `fromUs` and `endUs`. */
 export interface Scene extends ChartData {
   readonly fromUs: number;
-
   readonly pins: readonly Pin[];
   /** True if the drain continues after the end of the axis. */
   readonly drainGoesOn?: boolean;
@@ -101,7 +100,6 @@ export function sceneOf(data: ChartData, fromUs: number, endUs: number): Scene {
       .map((span) => ({ ...span, fromUs: Math.max(span.fromUs, fromUs), toUs: Math.min(span.toUs, endUs) }));
   return {
     ...data,
-
     fromUs,
     endUs,
     settleFromUs: phase(data.settleFromUs),

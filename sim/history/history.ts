@@ -1,8 +1,8 @@
 /**
  * The history of the cluster: who led each queue, which nodes ran, which faults were active, what troubles clients had.
- * This is the only listener of the journal for all that is not a single message. Everybody who wants to know something
- * about the cluster asks here. Periods have a beginning and an end, and name the record that explains them (`because`).
- * `behind` in fact.ts follows such numbers back, for example to the step of the scenario.
+ * No other listener of the journal keeps such state. The timeline, the story and the exports pass single records on,
+ * and ask here for everything that lasts. Periods have a beginning and an end, and name the record that explains them
+ * (`because`). `behind` in fact.ts follows such numbers back, for example to the step of the scenario.
  *
  * The history grows with the events of the cluster, not with traffic.
  */

@@ -45,7 +45,7 @@ test.each<[version: string, type: QueueTypeName, argument: string, isRefused: bo
   ['4.3', 'classic', 'x-consumer-timeout', true],
   ['4.2', 'classic', 'x-consumer-timeout', false],
 ])('RabbitMQ %s: a consumer of a %s queue with %s is refused: %s', (version, type, argument, isRefused) => {
-  const value = argument === 'x-stream-offset' ? 'first' : argument === 'x-consumer-timeout' ? 1_000 : true;
+  const value = { 'x-stream-offset': 'first', 'x-consumer-timeout': 1_000 }[argument] ?? true;
   const complaint = consumeComplaint('q', type, { [argument]: value }, versionOf(version).defaults);
   expect(complaint !== null).toBe(isRefused);
 });

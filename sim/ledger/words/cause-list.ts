@@ -11,7 +11,7 @@ import { counted, QUEUES_TOLD_MAX, tenths } from './phrases.ts';
 
 /** A cause as the user reads it, with the queues and clients concerned. */
 export interface ToldCause {
-  /** The kind of the row that found the cause, such as `autoheal`, or of the reason of a standstill, such as `alarm`. */
+  /** The kind of the cause, such as `autoheal`, or of the reason of a standstill, such as `alarm`. */
   readonly kind: string;
   readonly sentence: string;
   /** The sentence without its reference, for places where nobody can look up a code. */

@@ -69,7 +69,7 @@ export abstract class LinkWorker extends ErlangProcess {
     | undefined;
   private readonly unconfirmed = new UnconfirmedMessages();
   protected isRunning = false;
-  private endingBecause: ExitReason | undefined;
+  private exitReason: ExitReason | undefined;
 
   constructor(
     protected readonly home: LinkContext,
@@ -215,13 +215,13 @@ export abstract class LinkWorker extends ErlangProcess {
   protected handleMessage(message: Message): void {
     if ('channel' in message) this.handleMethod(message as ChannelMethodFromServer);
     else if (message.type === 'disconnected') this.disconnected(message as Disconnected);
-    else if (this.endingBecause !== undefined) return;
+    else if (this.exitReason !== undefined) return;
     else if (message.type === 'connected') this.connected(message as Connected);
     else this.handleOther(message);
   }
 
   private handleMethod(method: ChannelMethodFromServer): void {
-    const isEnding = this.endingBecause !== undefined;
+    const isEnding = this.exitReason !== undefined;
     const awaited = this.awaited?.channel === method.channel ? this.awaited : undefined;
     if (awaited?.type === method.type) {
       this.awaited = undefined;
@@ -262,7 +262,7 @@ export abstract class LinkWorker extends ErlangProcess {
     delete this.connections[side];
     const { opening } = this;
     this.opening = undefined;
-    if (this.endingBecause !== undefined) this.exitWhenClosed();
+    if (this.exitReason !== undefined) this.exitWhenClosed();
     else if (opening !== undefined) opening.failed(reason);
     else
       this.terminate(this.endFor(side, reason), `${side} ${reason}`, this.vm.why.ended(connection.process));
@@ -348,8 +348,8 @@ export abstract class LinkWorker extends ErlangProcess {
 
   /** Closes all connections, in at most ten seconds per side. `why` and `because` are for the journal. */
   protected terminate(reason: ExitReason, why: string, because = 0): void {
-    if (this.endingBecause !== undefined) return;
-    this.endingBecause = reason;
+    if (this.exitReason !== undefined) return;
+    this.exitReason = reason;
     this.vm.markRule(this.options.decidedBy);
     this.awaited = undefined;
     const { linkId, nodeId, options } = this;
@@ -369,7 +369,7 @@ export abstract class LinkWorker extends ErlangProcess {
   }
 
   private exitWhenClosed(): void {
-    if (Object.keys(this.connections).length === 0) this.exit(this.endingBecause!);
+    if (Object.keys(this.connections).length === 0) this.exit(this.exitReason!);
   }
 
   protected override onShutdown(reason: ExitReason): void {

@@ -55,7 +55,7 @@ export function compileSparingly(): (run: Simulate) => Simulate {
     return Object.assign(
       (scenario: Scenario, options: RunOptions) => run(scenario, watched(scenario, options)),
       inSlices && {
-        inSlices: (...[scenario, options, isInterrupted]: Parameters<typeof inSlices>) =>
+        inSlices: (scenario: Scenario, options: RunOptions, isInterrupted: () => Promise<boolean>) =>
           inSlices(scenario, watched(scenario, options), isInterrupted),
       },
     );

@@ -2,7 +2,6 @@
  * A live cluster with an application: the queues of the application, the messages of the drill, and the state of both.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-
 import { acked, delivered, published, rejectSent } from '../../records/messages.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import { shownIn } from '../../records/resource-name.ts';
@@ -44,7 +43,6 @@ export class DrilledCluster {
   private readonly settled = new Set<number>();
   /** The last message of others in each queue, by the journal's number for the name of the queue. */
   private readonly lastMessages = new Map<number, BasicMessage>();
-
   private lastSequence = 0;
   private putting: Promise<number | null> = Promise.resolve(null);
 
@@ -58,7 +56,6 @@ export class DrilledCluster {
     const simulated = new Set(
       cluster.scenario.workloads.flatMap(clientsOf).map(({ name }) => journal.intern(name)),
     );
-
     const settle = (client: number, publisher: number, sequence: number): void => {
       if (publisher === drill && !simulated.has(client)) this.settled.add(sequence);
     };

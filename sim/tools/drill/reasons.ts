@@ -2,7 +2,7 @@
 import { CLOSED_BY_APPLICATION } from '../serve/gateway/gateway.ts';
 import type { Told } from '../serve/live/live-state.ts';
 
-export type DeafBecause =
+export type DeafReason =
   | 'ended'
   | 'not-connected'
   | 'silent'
@@ -13,7 +13,7 @@ export type DeafBecause =
   | 'does-not-publish';
 
 export interface Reason {
-  readonly because: DeafBecause;
+  readonly because: DeafReason;
   readonly sentence: string;
 }
 
@@ -90,7 +90,7 @@ function errorOf(event: Told | undefined): string {
   return ` (${event.code} ${text.length > TEXT_CHARACTERS ? `${text.slice(0, TEXT_CHARACTERS)}…` : text})`;
 }
 
-type Remedies = Partial<Record<DeafBecause, string>>;
+type Remedies = Partial<Record<DeafReason, string>>;
 
 const BUNNY =
   'end the process when channel.open? or channel.any_consumers? is false: its supervisor starts it again';

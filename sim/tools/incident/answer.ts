@@ -71,7 +71,7 @@ export function answerOf(
     faults: last.faults.flatMap((fault) => faultRows(fault, short)),
     others,
     offsetMinutes,
-    why: whyOf(worst, doubts),
+    why: whyText(worst, doubts),
     doThis: adviceOf(last, logs, findings.outages, short),
     doubts: worst !== null && isDeath(worst) ? doubts.slice(1) : doubts,
     remarks: [...logs.remarks, ...missingLogs(logs, short), ...lateLogs(last, logs, short)],
@@ -79,7 +79,7 @@ export function answerOf(
 }
 
 /** The reason for the worst fault. For a death the logs have no reason, so the first doubt stands in its place. */
-function whyOf(worst: Fault | null, doubts: readonly string[]): string {
+function whyText(worst: Fault | null, doubts: readonly string[]): string {
   if (worst === null) return '';
   return isDeath(worst) ? `${capital(doubts[0] ?? '')}.` : reasonOf(worst);
 }

@@ -2,13 +2,13 @@
 import type { CauseGroup } from '../../ledger/causes/cause-tally.ts';
 import { evidenceOf } from '../../ledger/expectations/evidence.ts';
 import { judge } from '../../ledger/expectations/expectations.ts';
-import { Ledger } from '../../ledger/ledger.ts';
+import { Ledger, type LedgerFigures } from '../../ledger/ledger.ts';
 import { haveLives, livesOf, logBeginnings, logSteps } from '../../ledger/report-data/steps/lives.ts';
 import { messageFlow } from '../../ledger/report-data/steps/message-flow.ts';
 import { NoteMoments } from '../../ledger/notes/moments.ts';
 import { isRepair, notesOfRun, waitingSteps } from '../../ledger/notes/of-run.ts';
 import type { Failure, MessageFigures } from '../../ledger/result.ts';
-import type { MessageFlow, MessageLife } from '../../ledger/report-data/run-report.ts';
+import type { MessageFlow, MessageLife, StoryStep } from '../../ledger/report-data/run-report.ts';
 import { RunReportBuilder } from '../../ledger/report-data/run-report-builder.ts';
 import { exercisedRules, runResult } from '../../ledger/run-result.ts';
 import { versionOf } from '../../versions/versions.ts';
@@ -125,7 +125,7 @@ export class OpenRun {
   close(again: RunAgain = sameSeed(this.scenario, this.seed)): RunWithHistory {
     const { version, scenario, seed, options, listeners } = this;
     const experiment = this.experiment.finish();
-    const { ledger, timeline, story, reportBuilder, stepLog } = listeners;
+    const { ledger, timeline, reportBuilder, stepLog } = listeners;
     const atEnd = experiment.observations.find(({ timeUs }) => timeUs === null) ?? null;
     const brokenOff = limitReached(scenario, experiment);
     const model = versionOf(scenario.rabbitmq).name;
@@ -165,15 +165,7 @@ export class OpenRun {
       traceHash: traceHash(scenario, seed, version, journalHash),
     });
     const { endUs } = experiment;
-    const partitions = Object.entries(atEnd?.nodes ?? {}).map(
-      ([name, node]) => [name, node.partitions] as const,
-    );
-    const parted = stillParted(experiment.durationUs, Object.fromEntries(partitions));
-    story.close(endUs);
-    // Stalls that begin together make one line, so they come in the order of time and not of clients.
-    for (const stall of figures.stalls.toSorted((a, b) => a.fromUs - b.fromUs)) story.tellStall(stall);
-    for (const silence of figures.silences) story.tellSilence(silence);
-    const lines = story.lines(figures.groups, parted);
+    const lines = storyOf(listeners.story, experiment, figures, atEnd);
     let told: MessageTexts | undefined;
     return {
       result,
@@ -205,6 +197,23 @@ export class OpenRun {
           })),
     };
   }
+}
+
+/** Completes the story with the waits of clients, the harm to messages, and partitions that are left at the end. */
+function storyOf(
+  story: Story,
+  { endUs, durationUs }: Experiment,
+  { stalls, silences, groups }: LedgerFigures,
+  atEnd: Observation | null,
+): readonly StoryStep[] {
+  story.close(endUs);
+  // Stalls that begin together make one line, so they come in the order of time and not of clients.
+  for (const stall of stalls.toSorted((a, b) => a.fromUs - b.fromUs)) story.tellStall(stall);
+  for (const silence of silences) story.tellSilence(silence);
+  const partitions = Object.entries(atEnd?.nodes ?? {}).map(
+    ([name, node]) => [name, node.partitions] as const,
+  );
+  return story.lines(groups, stillParted(durationUs, Object.fromEntries(partitions)));
 }
 
 /** Makes the run of this seed again. */

@@ -46,7 +46,7 @@ export function planUpgrade(
   const { statefulSet } = scenario;
   const order = statefulSet === undefined ? orderOfNodes(scenario) : orderOfPods(scenario);
   const obstacles = obstaclesOf(crossings, cluster);
-  const calm = withRemedies(crossings[0]!.scenario, obstacles);
+  const calm = withoutObstacles(crossings[0]!.scenario, obstacles);
   return {
     name: scenario.name,
     from,
@@ -64,7 +64,7 @@ export function planUpgrade(
  * The scenario with the remedies of its obstacles, and without its own faults and expectations. A remedy that the old
  * version does not take is left out.
  */
-function withRemedies(scenario: Scenario, obstacles: readonly Obstacle[]): Scenario {
+function withoutObstacles(scenario: Scenario, obstacles: readonly Obstacle[]): Scenario {
   const { file, text, allowUnmodelled = false } = scenario.source;
   const calm: readonly Change[] = [
     { path: 'chaos', value: [] },

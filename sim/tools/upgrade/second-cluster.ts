@@ -169,7 +169,6 @@ function stepsOf(
 ): readonly PlannedStep[] {
   const [first = ''] = news;
   const { statefulSet: set } = calm;
-
   const isPublisher = ({ kind }: Scenario['workloads'][number]): boolean =>
     kind === 'publish' || kind === 'rpc';
   const names = (wanted: boolean): string =>
@@ -177,7 +176,6 @@ function stepsOf(
       .filter((workload) => isPublisher(workload) === wanted)
       .map(({ name }) => name)
       .join(', ') || 'none';
-
   const shovels = shovelCommands(calm, uris);
   return [
     startStep(calm, to, bridge, { uris, news }),

@@ -49,7 +49,7 @@ export async function drill(
     );
     if (result === null) return ExitCode.wrongUse;
     const seconds = secondsSoFar();
-    const because = parts?.realTimeBecause ?? null;
+    const because = parts?.realTimeReason ?? null;
     const time = {
       time: parts === undefined || because !== null ? 'real' : 'virtual',
       time_because: because,

@@ -76,7 +76,6 @@ export class PerfettoTrace implements Exporter {
     const station = this.stationOf(type, publisher * FLOWS_OF_PUBLISHER + (slots[at + 1] ?? 0));
     if (workload !== undefined)
       return this.events.slice(CLIENTS, String(workload), timeUs, `${name} ${message}`, fields, station);
-
     // Routing is the work of a channel, although its record names a queue.
     const isQueues = queue !== undefined && type !== messages.routed && type !== messages.deliveryLost;
     const thread = isQueues ? `queue ${String(queue)}` : `channel of ${journal.text(publisher)}`;

@@ -54,8 +54,8 @@ export function seldomNeededFrom(folder: string): Plugin {
 }
 
 /**
- * Plugin that keeps `node:crypto` from `seedrandom`, which needs it only to invent a seed. Every run names its seed, and
- * loading the module takes 5 ms.
+ * Plugin that keeps `node:crypto` from `seedrandom`, which needs it only to invent a seed. Every run names its seed,
+ * and loading the module takes 5 ms.
  */
 export const withoutInventedSeeds: Plugin = {
   name: 'without invented seeds',

@@ -72,7 +72,6 @@ export function performRunbook(
     }
     if (task.kind === 'step') {
       const row = rowOf(command, task.step);
-
       pods.begin(task.step['kubectl'] ?? '');
       experiment.chaos.step(row);
       const step = history.steps.latest;

@@ -20,7 +20,7 @@ process.on('exit', () => {
 
 export class ProgramParts implements Parts {
   /** Why the program runs in real time. Null: it runs on virtual time. */
-  realTimeBecause: string | null = null;
+  realTimeReason: string | null = null;
 
   /** `host` is the file with which a process starts that runs a program. */
   constructor(
@@ -32,12 +32,12 @@ export class ProgramParts implements Parts {
   calm: Parts['calm'] = async (options) => {
     const answer = await this.perform(options, null);
     if (answer.kind === 'calm') return answer.calm;
-    this.realTimeBecause = answer.kind === 'real-time' ? answer.why : null;
+    this.realTimeReason = answer.kind === 'real-time' ? answer.why : null;
     return partsHere.calm(options);
   };
 
   failover: Parts['failover'] = async (failover, options, calm) => {
-    if (this.realTimeBecause !== null) return partsHere.failover(failover, options, calm);
+    if (this.realTimeReason !== null) return partsHere.failover(failover, options, calm);
     const answer = await this.perform(options, { name: failover.name, calm });
     return answer.kind === 'failover' ? answer.result : partsHere.failover(failover, options, calm);
   };

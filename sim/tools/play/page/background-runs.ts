@@ -87,7 +87,6 @@ export class BackgroundRuns {
   /** Runs a task, beginning with the answers that people need first. Ends early if `signal` is aborted. */
   private async perform(task: Task, signal: AbortSignal): Promise<void> {
     const { experiment, ran, knobs, board } = task;
-
     const seeds = Array.from({ length: SEEDS }, (_, nth) => nth + 1);
     if (!seeds.includes(ran.seed)) seeds.splice(-1, 1, ran.seed);
     this.strip.show(seeds, ran.seed);

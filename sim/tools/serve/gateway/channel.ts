@@ -278,7 +278,6 @@ export class GatewayChannel {
         const routingKey = method.queue === '' && method.routingKey === '' ? queue : method.routingKey;
         return this.ask({ ...method, channel, queue, exchange, routingKey });
       }
-
       case 'exchange.declare':
       case 'exchange.delete':
         return this.ask({ ...method, channel, exchange: withoutLineBreaks(method.exchange) });
