@@ -214,7 +214,7 @@ function cellRow(cell: ExhibitCell): Html {
     <td class="runs">in ${shown} of ${counted(seeds, 'run')}</td>
     <td class="n" data-head="messages">${messagesText(cell)}</td>
     <td>
-      ${sentence !== '' ? prose(sentence) : rules.length > 0 && prose(`seen by what happens (${rules.join(', ')})`)}
+      ${sentence !== '' ? prose(sentence) : rules.length > 0 && prose(`seen in the events of the run (${rules.join(', ')})`)}
       ${failures.map(
         ({ line, expected, observed }) =>
           html`<div class="bad">line ${line}: ${expected}, observed ${String(observed)}</div>`,

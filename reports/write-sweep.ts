@@ -76,7 +76,7 @@ export async function renderSweep(report: SweepReport): Promise<string> {
           <h2>Figures over the seeds</h2>
           <p class="lead">
             Line: from the least to the most. Box: the middle half. Bar across: the median. Diamond: the mean.
-            Bracket below: where the median of all seeds there are lies, with a confidence of 95 % or more
+            Bracket below: the range of the median of all possible seeds, with a confidence of 95 % or more
             (between order statistics); it needs six seeds.
             ${constant.length > 0 && `The same in every run: ${constant.join(', ')}.`}
           </p>
@@ -95,7 +95,7 @@ export async function renderSweep(report: SweepReport): Promise<string> {
         <p>
           Watership ${report.version}. The same files, seeds and version yield the same page on every machine;
           nothing on it was measured on a real cluster. Seeds are draws of chance within the model: their
-          shares say how much depends on luck, not how often it happens to you.
+          shares say how much depends on luck, not how often an outcome happens to you.
         </p>
       </footer>`,
   );

@@ -5,7 +5,7 @@ import { type Content, type Html, html } from './markup.ts';
 const WORDS: readonly (readonly [word: string, means: string])[] = [
   [
     'autoheal',
-    'A strategy for partitions: once the links work again, the cluster picks a winning side, and the nodes of the others restart and lose what only they had.',
+    'A strategy for partitions: once the links work again, the cluster picks a winning side, and the nodes of the other sides restart. Data that only these nodes had is lost.',
   ],
   [
     'pause_minority',
@@ -26,17 +26,17 @@ const WORDS: readonly (readonly [word: string, means: string])[] = [
   ['follower', 'A copy of a quorum queue on another node, which can take over when the leader is gone.'],
   [
     'synchronised',
-    'This copy has every message that the leader has. One that is not lacks some, and they are lost if it takes over.',
+    'This copy has every message that the leader has. A copy that is not synchronised lacks some messages. They are lost if this copy takes over.',
   ],
   ['promoted', 'A mirror became the leader of its queue because the old leader was gone.'],
   ['unacked', 'Handed to a consumer that has not yet said that it is done with them.'],
   [
     'settle',
-    'What the scenario does is over; the cluster and its consumers get time to recover and to work off what is there.',
+    'All steps of the scenario are over. The cluster gets time to recover, and its consumers get time to handle the waiting messages.',
   ],
   [
     'drain',
-    'The end of the run: what still stands in the queues is taken out, so that each message is accounted for.',
+    'The end of the run: the remaining messages are taken out of the queues, so that each message is accounted for.',
   ],
   ['virtual time', 'The clock of the simulation, not of your watch: minutes of it take seconds to compute.'],
 ];

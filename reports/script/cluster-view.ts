@@ -58,7 +58,9 @@ export class ClusterView {
       ),
       this.state,
       total > rows.length &&
-        html`<p class="cut">${rows.length} of ${total} changes are kept: those that lasted longest.</p>`,
+        html`<p class="cut">
+          ${rows.length} of ${total} changes are kept: the changes that lasted longest.
+        </p>`,
       this.sides,
       html`<h3>Around this moment</h3>`,
       this.around,
@@ -221,7 +223,7 @@ function queueRow(
 /** Says whether the nodes agree on their cluster, without a full stop. */
 function unityText(sides: readonly Side[], views: ReadonlyMap<string, NodeView>): string {
   const apart = sides.filter(({ isSplit }) => isSplit).length;
-  if (apart > 1) return `The cluster is split: its nodes believe in ${apart} different ones`;
+  if (apart > 1) return `The cluster is split: its nodes believe in ${apart} different clusters`;
   if (sides.filter(({ running }) => running !== null).length > 1) return 'Each cluster is whole';
   if ([...views.values()].some(({ partitions }) => partitions.length > 0))
     return 'The nodes that run are connected, but some are still partitioned from others';

@@ -117,9 +117,9 @@ export class ExplorerView {
         : '';
     const sample =
       flow.oneOf > 1
-        ? ` Of steps of messages without harm there are those of one message in ${formatCount(flow.oneOf)}: the run had too many for a page.`
+        ? ` The run had too many messages for a page, so the page has the steps of one in ${formatCount(flow.oneOf)} messages without harm.`
         : '';
-    return `${formatCount(this.index.total)} events: what was done to the cluster and happened in it, and each step of its messages.${left}${sample}`;
+    return `${formatCount(this.index.total)} events: the faults and commands, the changes in the cluster, and each step of its messages.${left}${sample}`;
   }
 
   private facetSelect(facet: Facet, name: string): HTMLSelectElement {

@@ -66,8 +66,11 @@ export class LifeView {
     this.outcome.addEventListener('change', () => this.listFound());
     this.input.addEventListener('input', () => this.listFound());
     const one =
-      flow.oneOf > 1 ? ` Of the others it holds one of ${formatCount(flow.oneOf)}, evenly over the run.` : '';
-    const unit = flow.quantumUs > 1 ? ` Times of steps are to ${formatDuration(flow.quantumUs)}.` : '';
+      flow.oneOf > 1
+        ? ` It holds one in ${formatCount(flow.oneOf)} of the other messages, spread evenly over the run.`
+        : '';
+    const unit =
+      flow.quantumUs > 1 ? ` Times of steps are precise to ${formatDuration(flow.quantumUs)}.` : '';
     fill(
       byId('life'),
       html`<h2>The life of a message</h2>`,
@@ -75,7 +78,7 @@ export class LifeView {
         ? html`<p class="lead">No message was published, so there is no life to tell.</p>`
         : html`<p class="lead">
             The page holds the steps of
-            ${counted(flow.messages, 'message')}${flow.oneOf > 1 ? ', among them those that came to harm, as far as they are listed.' : ', all there were.'}${one}${unit}
+            ${counted(flow.messages, 'message')}${flow.oneOf > 1 ? ', including the listed messages that came to harm.' : ', all there were.'}${one}${unit}
           </p>`,
       flow.messages > 0 && form,
       this.list,
@@ -111,7 +114,7 @@ export class LifeView {
     const { message, harm } = begin;
     const words =
       harm === null
-        ? 'No message was lost, left stuck, duplicated or reordered. This is one of those that nothing happened to:'
+        ? 'No message was lost, left stuck, duplicated or reordered. This message came to no harm, like all others:'
         : `This is one of ${counted(messagesWith(this.flow, harm, 0).total, 'message')} ${harm}, the worst that happened in this run:`;
     fill(this.told, html`<p class="lead">${words}</p>`, ...this.lifeOf(message));
   }

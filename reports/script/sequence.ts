@@ -34,7 +34,7 @@ export function drawSequence(id: string, sequence: Sequence, roomPx: number): SV
       height,
       viewBox: `0 0 ${width} ${height}`,
       role: 'img',
-      'aria-label': `What passed between ${names} in the life of ${id}; the table has the same.`,
+      'aria-label': `The steps between ${names} in the life of ${id}. The table has the same steps.`,
     },
     shape('defs', {}, arrowHead()),
     ...actors.flatMap((actor, index) => actorShapes(actor, x(index), column, height)),

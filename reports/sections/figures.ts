@@ -38,7 +38,7 @@ const GROUPS: readonly {
       ['out_of_order', 'first deliveries after a later message'],
       ['missed', 'passed over by a consumer of a stream'],
       ['drained', 'seen only by the drain at the end'],
-      ['drained_deliveries', 'everything the drain took out'],
+      ['drained_deliveries', 'all messages that the drain took out'],
       ['waiting_twice', 'still in a queue in several copies'],
     ],
   },

@@ -35,9 +35,9 @@ export function messagesSection(report: RunReport, links: Links): Html {
     <p class="lead">
       ${counted(report.messageLivesTotal, 'message')} did not simply arrive once and in
       order.${listed < report.messageLivesTotal && html` ${formatCount(listed)} of them are listed here.`}
-      Those with the same fate by the same decision are one row; open it for their life
+      Messages with the same fate and the same cause share a row. Open the row for their life
       lines.${
-        groups.length > shown.length && html` Shown are the first ${shown.length} of ${groups.length} rows.`
+        groups.length > shown.length && html` The first ${shown.length} of ${groups.length} rows are shown.`
       }
     </p>
     ${shown}

@@ -61,7 +61,7 @@ export function rulesSection(report: RunReport, links: Links): Html {
           ${counted(near.length, 'hazard')} can follow from them</small
         >
       </summary>
-      <p class="told in-print">Printed are those that decided harm in this run.</p>
+      <p class="told in-print">Only the rules that decided harm in this run are printed.</p>
       ${chapters.map(
         ({ title, rules }) =>
           rules.length > 0 &&

@@ -82,7 +82,7 @@ function frameOf(report: RunReport): FrameLine[] {
       : [
           {
             timeUs: settleFromUs,
-            sentence: `What the scenario does is over; ${published} messages are published in all, ${confirmed} confirmed`,
+            sentence: `All steps of the scenario are over; ${published} messages are published in all, ${confirmed} confirmed`,
           },
         ]),
     ...(drainFromUs === null
@@ -90,7 +90,7 @@ function frameOf(report: RunReport): FrameLine[] {
       : [
           {
             timeUs: drainFromUs,
-            sentence: 'Clients are gone; the drain takes out what the queues still hold',
+            sentence: 'Clients are gone; the drain takes the remaining messages out of the queues',
           },
         ]),
     ...(report.faults.length === 0

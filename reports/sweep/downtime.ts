@@ -66,9 +66,10 @@ export function downtime({ cells }: SweepReport): Figure {
           `${cellLabel(cell, row)}: ${percent(cell.lostShare ?? 0)}, ${seconds(cell.withoutConfirm?.mean ?? null)}`,
       )
       .join('; ')}.`,
-    note: html`Left: of all that was confirmed, what was lost. Right: the longest time in a run in which some
-    client got no confirm (dot) and some consumer no message (diamond), which is how long recovery took for
-    the one worst off; the mean over seeds on a line from the least to the most.${cutNote(cells)}`,
+    note: html`Left: the share of the confirmed messages that was lost. Right: the longest time in a run in
+    which some client got no confirm (dot) and some consumer no message (diamond). This is the recovery time
+    of the slowest client. The mark is the mean over seeds, and the line goes from the least to the
+    most.${cutNote(cells)}`,
     table: dataTable(
       'Loss and unavailability; times are means over seeds, in brackets the least and the most',
       ['configuration', 'confirmed messages lost', 'longest without a confirm', 'longest without a delivery'],

@@ -90,5 +90,5 @@ export function rowMiddle({ rowPx, isNarrow }: Room, row: number, topPx: number)
 
 /** A note that names the number of rows, if not all of them are drawn. */
 export function cutNote(cells: readonly SweepCell[]): string {
-  return cells.length > ROWS_MAX ? ` Drawn are the first ${ROWS_MAX} of ${cells.length} configurations.` : '';
+  return cells.length > ROWS_MAX ? ` The first ${ROWS_MAX} of ${cells.length} configurations are drawn.` : '';
 }

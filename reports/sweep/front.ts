@@ -63,13 +63,13 @@ export function front(report: SweepReport): Figure | null {
     draw: (room) => drawFront(candidates, best, room),
     gutter: null,
     description: `Share of confirmed messages lost against the mean of the longest time that a client was without a confirm. On the front: ${best.map(name).join('; ')}.`,
-    note: html`Down is safer, left is available sooner. Filled dots on the line are the Pareto front: nothing
-    here is better than they in both. Each hollow dot is beaten by one of them. Numbers are those of the
+    note: html`Down is safer, left is available sooner. Filled dots on the line are the Pareto front: no other
+    configuration is better in both. For each hollow dot, a filled dot is better. The numbers stand for the
     configurations:
     ${frontNames(best, name)}.${
       parted.length > 0 &&
       html` Runs of <b>${parted.map(name).join('; ')}</b> ended still partitioned${elsewhere}: each side has
-        messages that the other does not see, and they are lost when it is restarted to end the split.`
+        messages that the other side does not see. A side loses them when it is restarted to end the split.`
     }`,
     table: dataTable(
       'Safety and availability of each configuration',

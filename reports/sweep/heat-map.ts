@@ -106,7 +106,7 @@ export function heatMap({ cells, expects }: SweepReport): Figure {
           `${cellLabel(cell, row)}: ${columns.map((outcome) => `${OUTCOME_WORDS[outcome]} ${shareOf(cell, outcome).runs}`).join(', ')}`,
       )
       .join('; ')}.`,
-    note: html`Seeds that had an outcome, of those that ran; a run may have several.
+    note: html`How many of the seeds had each outcome. A run may have several outcomes.
       <b class="is-bad">■</b> confirmed messages lost or out of reach, <b class="is-unsure">■</b> other harm,
       grey: in no seed. Darker, and with a longer bar: in more seeds.${cutNote(cells)}`,
     table: dataTable(

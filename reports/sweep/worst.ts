@@ -77,7 +77,7 @@ export function configurationsSection({ cells, expects }: SweepReport): Html {
     <h2>Configurations</h2>
     <div class="scroll">
       <table class="overview stacks">
-        ${tableHead('configuration', 'worst outcome', 'expectations', 'runs', 'what only all seeds can show', 'the first run again')}
+        ${tableHead('configuration', 'worst outcome', 'expectations', 'runs', 'expectations on all seeds together', 'the first run again')}
         <tbody>
           ${cells.map(
             (cell, index) =>

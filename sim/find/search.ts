@@ -190,7 +190,7 @@ function* specimenFile(
       `Written by watership find: ${placed.map(({ fault }) => fault.words).join('; ') || 'no fault is needed'}.`,
       shown === SEEDS ? 'Every run shows it.' : `${shown} of ${SEEDS} runs with other chances show it.`,
       ...(harm.kind === 'expectation'
-        ? ['What is expected stands here as it was written: it fails as long as the cluster is weak.']
+        ? ['The expectation is copied from your scenario. It fails as long as the cluster has this weakness.']
         : []),
     ],
   );

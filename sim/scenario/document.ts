@@ -129,9 +129,7 @@ export function toData(document: SourceDocument): Data {
   };
   const convert = (node: unknown, depth: number): Data => {
     if (++nodes > nodesRepeatedMax + document.text.length + document.foreign.size)
-      throw new ScenarioError([
-        syntaxProblem(document, 0, 'too much for one scenario, with all that its aliases repeat'),
-      ]);
+      throw new ScenarioError([syntaxProblem(document, 0, 'the aliases make this scenario too large')]);
     if (node === null || node === undefined) return null;
     if (isAlias(node)) {
       const target = anchors.get(node.source);
@@ -141,7 +139,7 @@ export function toData(document: SourceDocument): Data {
           `nothing before this is called &${node.source}`,
           `a text that begins with * stands in quotes: "*${node.source}"`,
         );
-      if (open.has(target)) return report(node, `*${node.source} stands inside what it repeats`);
+      if (open.has(target)) return report(node, `*${node.source} stands inside the part that it repeats`);
       return depth > depthLimit ? report(node, 'nested too deep for a scenario') : convert(target, depth + 1);
     }
     if ((isScalar(node) || isMap(node) || isSeq(node)) && node.anchor !== undefined)

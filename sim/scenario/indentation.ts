@@ -113,8 +113,8 @@ function explained({ kind, column, name }: Entry, sibling: Entry): Omit<Misplace
     return { message: 'a space is needed behind this hyphen', hint: `write - ${name.slice(1, 60)}: ...` };
   const where = `in line ${sibling.line} stands in column ${sibling.column + 1}, this one in column ${column + 1}`;
   return kind === 'key'
-    ? { message: 'this key does not begin where the keys beside it do', hint: `"${sibling.name}" ${where}` }
-    : { message: 'this hyphen does not stand where the hyphens beside it do', hint: `the hyphen ${where}` };
+    ? { message: 'this key is not indented like the keys beside it', hint: `"${sibling.name}" ${where}` }
+    : { message: 'this hyphen is not indented like the hyphens beside it', hint: `the hyphen ${where}` };
 }
 
 /** Number of brackets that a line opens and does not close, without those in quotes and comments. */

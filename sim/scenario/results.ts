@@ -2,7 +2,7 @@
 import { REPLY_SUCCESS } from '../broker/amqp/methods.ts';
 
 const ofMessages = {
-  published: 'messages that clients published; one that is published again counts once',
+  published: 'messages that clients published; a message that is published again counts once',
   publishes: 'attempts to publish, repeats counted',
   skipped_while_disconnected: 'turns of a publisher that had no open channel',
   confirmed: 'messages that the broker confirmed (`basic.ack`)',
@@ -17,32 +17,33 @@ const ofMessages = {
   duplicated:
     'messages that were delivered more than once from the same queue; of a stream, to the same consumer',
   drained: 'messages that only the drain at the end got',
-  drained_deliveries: 'everything that the drain got',
+  drained_deliveries: 'all messages that the drain got',
   waiting_twice:
-    'messages that were published again, and of which a queue still had several copies when the drain came: the next consumer would have got them twice',
+    'messages that were published again and still had several copies in a queue at the drain. The next consumer would have got them twice',
   confirmed_lost: 'messages that were confirmed, and that nobody ever got',
   unconfirmed_lost: 'messages that were not confirmed, and that nobody ever got',
-  unreachable: 'of these two: messages in a queue that nobody could read at the end',
+  unreachable:
+    'the part of `confirmed_lost` and `unconfirmed_lost` that is in a queue that nobody could read at the end',
   unroutable:
     'messages that no queue was meant to take: nobody had subscribed to them, or the only client that wanted them had left',
   held_back:
-    'messages that were kept from consumers to the end though their queue worked: a lost consumer holds them, or the queue serves nobody any more',
+    'messages that no consumer could get until the end, although their queue worked: a lost consumer holds them, or the queue serves nobody any more',
   lost_from_queue:
-    'messages that one queue lost, and that another one had, too; not what somebody gave up with the queue, which counts as `purged`',
+    'messages that one queue lost while another queue had them, too. Messages that somebody gave up with the queue count as `purged`',
   expired: 'messages that grew older than their time to live',
   dead_lettered: 'messages that went on to a dead letter exchange',
   dropped_by_limit: 'messages that a queue dropped because it was full',
   dropped_by_delivery_limit: 'messages that a quorum queue dropped after too many deliveries',
   dropped_in_circles:
-    'messages that consumers had received and not handled, and that were dropped because, as dead letters, they would have come to the same queue again',
+    'messages that consumers had received and not handled. The broker dropped them, because they would have come back to the same queue as dead letters',
   dropped_after_return:
-    'messages that consumers had received and given back without handling them, and that the queue then dropped because it was full or they had grown too old',
+    'messages that consumers gave back unhandled. The queue then dropped them, because it was full or they had expired',
   rejected: 'messages that a consumer rejected without putting them back',
   purged:
-    'messages that were purged, or deleted with their queue; also what a client left in an exclusive queue when it closed its connection by itself',
-  out_of_order: 'messages that a consumer first got after a later one of the same publisher',
-  ahead_of_urgent: 'messages that a queue handed out while a more urgent one waited in it',
-  missed: 'messages of a stream that a consumer passed over: it got later ones of the same publisher',
+    'messages that were purged, or deleted with their queue. This includes messages that a client left in an exclusive queue when it closed its own connection',
+  out_of_order: 'messages that a consumer first got after a later message of the same publisher',
+  ahead_of_urgent: 'messages that a queue handed out while a more urgent message waited',
+  missed: 'messages of a stream that a consumer passed over: it got later messages of the same publisher',
 };
 export type MessageFigure = keyof typeof ofMessages;
 export const messageFigures = Object.keys(ofMessages) as readonly MessageFigure[];
@@ -69,10 +70,11 @@ const ofApplications = {
   late_replies: 'answers that came when nobody waited any more',
   call_latency_p50: 'from a call to its answer, in seconds: the median',
   call_latency_p99: 'the same: 99 of 100 are faster',
-  traces: 'different traces of which a message arrived',
+  traces: 'different traces with at least one message that arrived',
   highest_delivery_count:
     'the highest header `x-delivery-count` of a message from a quorum queue of 4.3: how often it had failed',
-  highest_acquired_count: 'the same of `x-acquired-count`: how often it had been handed out before',
+  highest_acquired_count:
+    'the highest header `x-acquired-count`: how often the message had been handed out before',
   declarations: 'requests of a `declare` client that were answered',
   longest_declaration: 'the longest time that such a request waited for its answer, in seconds',
 };
@@ -116,8 +118,11 @@ const messageEvent = { id: 'text', queue: 'queue', hazard: 'text', rule: 'text' 
 /** Timeline events that expectations and the real cluster share, with their fields and descriptions. */
 const events = {
   nodedown: [peerEvent, 'the Erlang VM of `node` lost its connection to `peer`'],
-  nodeup: [peerEvent, 'the two are connected'],
-  busy_dist_port: [peerEvent, 'so much waits for `peer` that `node` holds back who sends there'],
+  nodeup: [peerEvent, '`node` and `peer` are connected'],
+  busy_dist_port: [
+    peerEvent,
+    'the buffer for `peer` is full, so `node` suspends the processes that send there',
+  ],
   rabbit_down: [peerEvent, '`node` takes RabbitMQ on `peer` for down'],
   rabbit_up: [peerEvent, '`node` sees that RabbitMQ runs on `peer`'],
   node_paused: [nodeEvent, 'a node stops serving because it sees too few others'],
@@ -126,7 +131,7 @@ const events = {
   node_started: [nodeEvent, 'RabbitMQ has started'],
   node_killed: [nodeEvent, 'the process of a node has ended without being asked'],
   partition_detected: [peerEvent, '`node` finds that `peer` ran on without it (`inconsistent_database`)'],
-  partial_partition_detected: [peerEvent, '`node` finds that others still see the `peer` that it lost'],
+  partial_partition_detected: [peerEvent, '`node` lost `peer`, and finds that other nodes still see `peer`'],
   intentional_disconnect: [
     peerEvent,
     '`node` cuts its connection to `peer`, so that a partial partition becomes a full one',
@@ -168,10 +173,7 @@ const events = {
   sync_finished: [queueEvent, 'it has done so'],
   sync_cancelled: [queueEvent, 'it was broken off'],
   leader_elected: [{ queue: 'queue', node: 'node', term: 'number' }, 'a quorum queue has a new leader'],
-  connection_lost: [
-    connectionEvent,
-    'a client lost its connection; `code` and `text` are what the broker said',
-  ],
+  connection_lost: [connectionEvent, 'a client lost its connection; `code` and `text` come from the broker'],
   // An opened connection has no reply code or text.
   connection_opened: [{ workload: 'workload', node: 'via' }, 'a client has a connection'],
   channel_closed: [connectionEvent, 'the broker closed a channel, with `code` and `text`'],
@@ -200,7 +202,7 @@ const events = {
   link_running: [linkEvent, 'a shovel or a federation link works'],
   link_terminated: [{ ...linkEvent, reason: 'text' }, 'a shovel or a federation link has ended'],
   alarm_set: [{ node: 'node', resource: 'text' }, '`memory` or `disk` of a node runs short'],
-  alarm_cleared: [{ node: 'node', resource: 'text' }, 'there is enough again'],
+  alarm_cleared: [{ node: 'node', resource: 'text' }, 'a node has enough `memory` or `disk` again'],
   message_lost: [messageEvent, 'a message was lost, and why'],
   message_duplicated: [messageEvent, 'a message came twice, and why'],
   operator: [

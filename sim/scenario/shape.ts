@@ -82,7 +82,7 @@ function custom(issue: Issue): string | undefined {
   return /^(Invalid|Too|Unrecognized)/.test(issue.message) ? undefined : issue.message;
 }
 
-const noMerging = 'YAML 1.2 merges no maps: an alias repeats a whole one, and the rest is written out';
+const noMerging = 'YAML 1.2 merges no maps: repeat a whole map with an alias, or write its keys out';
 
 function unknownKey(schema: z.ZodType, path: Path, key: string): ShapeProblem {
   const map = path.slice(0, -1);

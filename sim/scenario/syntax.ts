@@ -60,7 +60,7 @@ function fenceIn(text: string, [from, to]: readonly [number, number]): SyntaxFau
   return {
     offset: start + found.index + found[0].length,
     message: 'this line is Markdown, not YAML: it marks where code begins or ends',
-    hint: 'the scenario is what stands between two such lines, without them',
+    hint: 'keep only the text between the two marks',
   };
 }
 
@@ -74,7 +74,7 @@ const keyAlone = 'a key needs a colon and a value behind it';
 const plainWords = new Map([
   ['Implicit map keys need to be followed by map values', keyAlone],
   ['Implicit keys need to be on a single line', keyAlone],
-  ['All mapping items must start at the same column', 'this key does not begin where the keys beside it do'],
+  ['All mapping items must start at the same column', 'this key is not indented like the keys beside it'],
 ]);
 
 function faultOf(text: string, error: YAMLError, isFirst: boolean): SyntaxFault {
@@ -131,7 +131,7 @@ function colonInText(text: string, offset: number): SyntaxFault | undefined {
   return isText
     ? {
         offset,
-        message: 'this text has a colon in it, and YAML takes what stands before the colon for a key',
+        message: 'this text has a colon in it, and YAML takes the part before the colon for a key',
         hint: 'a text with a colon stands in quotes',
       }
     : undefined;
@@ -251,7 +251,7 @@ export function misleading(plain: string, at: 'key' | 'value'): Omit<SyntaxFault
   if (!typographicQuotes.test(plain)) return undefined;
   return {
     message: `these quotes (${codeOf(plain)}) are none of YAML's: they would be a part of the text`,
-    hint: `write " or '; around them, too, if they are meant`,
+    hint: `write " or ' instead, or put " or ' around the whole text`,
   };
 }
 

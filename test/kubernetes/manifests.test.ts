@@ -290,7 +290,7 @@ test('check takes no values of an own chart for those of Bitnami, and asks for t
   const own = 'replicaCount: 3\nimage: { repository: rabbitmq, tag: 4.1.3 }\npersistence: { size: 8Gi }\n';
   const { code, err } = await perform(['check', fileWith('own.yaml', own)]);
   expect(code).toBe(2);
-  expect(err).toMatch(/own\.yaml:2:1: no chart that is known here takes this image[\s\S]*helm template/);
+  expect(err).toMatch(/own\.yaml:2:1: no known chart takes this image[\s\S]*helm template/);
   const mirrored = own.replace('repository: rabbitmq', 'registry: infra.example, repository: rabbitmq');
   expect((await perform(['check', fileWith('mirrored.yaml', mirrored)])).code).toBe(0);
 });

@@ -22,7 +22,7 @@ describe('policies', () => {
     const [warning, ...others] = warnings(
       `${queues}policies:\n  - { name: ha-all, pattern: "^HA-", definition: { ha-mode: all } }\n`,
     );
-    expect(warning).toMatch(/^5:30 Policy ha-all is in force for nothing.*ha\.orders/);
+    expect(warning).toMatch(/^5:30 Policy ha-all applies to nothing.*ha\.orders/);
     expect(others).toEqual([]);
   });
 
@@ -88,7 +88,7 @@ describe('routing keys', () => {
   test('a routing key that names no queue gets a warning with the name of a similar queue', () => {
     const queues = 'queues: [{ name: ha.orders }]\n';
     expect(warnings(queues + publisher('routing_key: ha.order'))).toEqual([
-      '5:43 shop publishes to "ha.order", and no queue is called so; did you mean "ha.orders"?',
+      '5:43 shop publishes to "ha.order", and no queue has this name; did you mean "ha.orders"?',
     ]);
     expect(warnings(queues + publisher('routing_key: ha.orders'))).toEqual([]);
   });
@@ -99,7 +99,7 @@ queues: [{ name: q }]
 bindings: [{ source: e, destination: q, routing_key: "order.*" }]\n`;
     expect(warnings(bound + publisher('exchange: e, routing_key: order.new'))).toEqual([]);
     expect(warnings(bound + publisher('exchange: e, routing_key: invoice.new'))).toEqual([
-      expect.stringContaining('publishes to exchange e with key "invoice.new", for which it has no binding'),
+      expect.stringContaining('publishes to exchange e with key "invoice.new", and no binding matches'),
     ]);
   });
 

@@ -166,7 +166,7 @@ workloads:
   [
     'a client never starts',
     'never_starts',
-    /reader never runs: it is to start at 30\.0 s, and the run ends at 5\.0 s/,
+    /reader never runs: it would start at 30\.0 s, and the run ends at 5\.0 s/,
     `queues: [{ name: q }]
 workloads:
   - { name: shop, publish: { routing_key: q, rate: 1/s, stop: 3s } }
@@ -224,7 +224,7 @@ workloads:
   [
     'BRK-60: a shovel without a host goes on in spite of an alarm',
     'link_passes_alarm',
-    /^copy moved 50 messages in spite of the disk alarm: it publishes within its own node/,
+    /^copy moved 50 messages in spite of the disk alarm\. It publishes within its own node/,
     `rabbitmq: "4.1"
 queues: [{ name: a }, { name: b }]
 workloads: [{ name: shop, publish: { routing_key: a, messages: 50, confirms: true, stop: 2s } }]
@@ -295,7 +295,7 @@ policies: [{ name: limit, pattern: "^event-", definition: { max-length: 10 } }]
 workloads: [{ name: app, publish: { routing_key: events.log, rate: 50/s, stop: 2s } }]
 settle: 1s
 `);
-  expect(answer.why).toMatch(/^Policy limit is in force for nothing/);
+  expect(answer.why).toMatch(/^Policy limit applies to nothing/);
   expect(answer.do_this?.sentence).toBe('Correct the pattern of limit.');
 });
 

@@ -66,7 +66,7 @@ chaos:
   - { at: 5s, rabbitmqctl: forget_cluster_node rabbit3, on: rabbit1 }
   - { at: 10s, start: rabbit3 }\n`);
   expect(kind).toBe('node_down');
-  expect(causes[0]).toMatch(/^rabbit3 was forgotten by its cluster.*HAZ-76, CLU-4/);
+  expect(causes[0]).toMatch(/^The cluster forgot rabbit3.*HAZ-76, CLU-4/);
   expect(remedies).toEqual(['What prevents it: emptying its disk, then letting it join.']);
 });
 
@@ -249,8 +249,8 @@ nodes: [rabbit1]
 chaos: [{ at: 5s, upgrade: rabbit1, to: "4.0" }]\n`);
   expect(kind).toBe('cluster_down');
   expect(remedies).toEqual([
-    'What prevents it: an upgrade to 3.11, 3.12 and 3.13 first, each time with `rabbitmqctl enable_feature_flag all` before the next version; ' +
-      'the old one still starts on this disk.',
+    'What prevents it: an upgrade to 3.11, 3.12 and 3.13 first, each time with `rabbitmqctl enable_feature_flag all` before the next version. ' +
+      'The old version still starts on this disk.',
   ]);
 });
 
@@ -355,7 +355,7 @@ workloads:
   expect(kind).toBe('not_consumed');
   expect(headline).not.toContain('again and again');
   expect(causes[0]).toMatch(
-    /^A preferred consumer of work waits for the active one, which put its messages back.*HAZ4-Q-56/,
+    /^A preferred consumer of work waits for the active consumer, which put its messages back.*HAZ4-Q-56/,
   );
 });
 

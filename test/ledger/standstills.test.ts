@@ -43,7 +43,7 @@ describe('clients', () => {
 settle: 60s\n`);
     expect(found).toMatchObject([
       {
-        sentence: 'worker has never got to consume worker-1.pidbox and worker-2.pidbox.',
+        sentence: 'worker was never able to consume worker-1.pidbox and worker-2.pidbox.',
         queues: ['worker-1.pidbox', 'worker-2.pidbox'],
       },
     ]);

@@ -50,7 +50,7 @@ expect:
 queues: [{ name: q, cluster: east }, { name: q, cluster: eats }, { name: q, cluster: east }]
 `),
     ).toEqual([
-      '2: other nodes name their cluster, this one does not',
+      '2: other nodes name their cluster, but this node does not',
       '3: no node belongs to a cluster called "eats"',
       '3: a second queue called "q"',
     ]);
@@ -72,8 +72,8 @@ proxies: [{ name: front }]
       '6: q is not declared at time 0',
       '8: queue "q" is not declared in the cluster of west1',
       '9: exchange "events" is not declared in the cluster of east1',
-      '10: these belong to several clusters: a client fails over within one',
-      '11: front has servers of several clusters: name those of one',
+      '10: these nodes belong to several clusters: a client fails over within one cluster',
+      '11: front has servers of several clusters: name the servers of one cluster',
     ]);
   });
 });

@@ -90,5 +90,5 @@ test('an event without a result or an output cannot be expected to fail or to co
   expect(about('event: node_killed, fails: true')).toEqual([
     '3: the event node_killed neither fails nor succeeds',
   ]);
-  expect(about('event: node_killed, contains: x')).toEqual(['3: the event node_killed says nothing']);
+  expect(about('event: node_killed, contains: x')).toEqual(['3: the event node_killed has no text']);
 });

@@ -78,7 +78,7 @@ describe('the page of a sweep', () => {
     const [cell] = report.cells;
     const many = Array.from({ length: 50 }, (_, nth) => ({ ...cell!, name: `n ${nth}`, values: { n: nth } }));
     const page = await renderSweep({ ...report, cells: many });
-    expect(page).toContain('Drawn are the first 40 of 50 configurations.');
+    expect(page).toContain('The first 40 of 50 configurations are drawn.');
     expect(page).toContain('50. n 49');
   });
 });

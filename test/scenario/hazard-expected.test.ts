@@ -125,7 +125,7 @@ const cases: readonly (readonly [promise: string, text: string, told: readonly s
   [
     'never with a number',
     'expect:\n  causes:\n    - { hazard: HAZ-3, never: true, messages: 4 }\n',
-    ['7:37 never is a count of 0 already'],
+    ['7:37 never already means a count of 0'],
   ],
   [
     'a matrix without cells in the expectation',

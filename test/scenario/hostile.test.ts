@@ -24,7 +24,7 @@ const cases: readonly (readonly [what: string, text: string, told: RegExp])[] = 
   ['an infinite seed', 'name: x\nnodes: [a]\nseed: .inf\n', /^3:7 not a number/],
   ['an alias of nothing', 'name: *x\nnodes: [a]\n', /^1:7 .*&x/],
   ['an alias inside what it repeats', 'name: x\nnodes: &n [a, *n]\n', /^2:15 \*n stands inside/],
-  ['an alias bomb', `${bomb}name: x\nnodes: [a]\n`, /^1:1 too much for one scenario/],
+  ['an alias bomb', `${bomb}name: x\nnodes: [a]\n`, /^1:1 the aliases make this scenario too large/],
   ['an endless flow list', '['.repeat(200_000), /nested too deep/],
   ['deep lists on many lines', `${'[\n'.repeat(3_000)}${']'.repeat(3_000)}`, /nested too deep/],
   ['deep block lists', '- '.repeat(80_000), /nested too deep/],

@@ -69,7 +69,7 @@ const cases: readonly (readonly [promise: string, addition: string, told: readon
     [
       '6:5 when? at or after is needed',
       '7:5 the row does nothing: an action is needed | such as partition, cut, cut_one_way, delay, drop, throttle, heal, reset, cut_clients, kill',
-      '8:30 a row has one action: this one has kill already | write a row of its own',
+      '8:30 a row has one action: this row has kill already | write a row of its own',
       '9:30 kill does not end by itself | a later row starts the node again: start: NODE',
       '10:30 kill takes no "via"',
     ],
@@ -110,7 +110,7 @@ const cases: readonly (readonly [promise: string, addition: string, told: readon
     'a key of rabbitmq.conf is simulated, RabbitMQ’s own, written elsewhere, or unknown',
     'config:\n  heartbeat: 30\n  frame_max: 4096\n  net_ticktime: 5\n  queue_master_locatr: random\n  channel_max: 2k\n',
     [
-      '7:3 RabbitMQ knows "frame_max", but the simulator has no model of it | with --allow-unmodelled it is left out of account',
+      '7:3 RabbitMQ knows "frame_max", but the simulator has no model of it | --allow-unmodelled ignores it',
       '8:3 "net_ticktime" has a place of its own | write net_ticktime at the top level of the scenario',
       '9:3 unknown key of rabbitmq.conf "queue_master_locatr" | did you mean "queue_master_locator"?',
       '10:16 channel_max: a whole number, 0 for no limit is needed, not "2k"',
@@ -122,9 +122,9 @@ const cases: readonly (readonly [promise: string, addition: string, told: readon
     [
       '6:3 rabbitmq.conf has no key "channel_operation_timeout" | RabbitMQ takes it in advanced.config: write it under advanced_config',
       '7:3 rabbitmq.conf has no key "quorum_tick_interval" | RabbitMQ takes it in advanced.config: write it under advanced_config',
-      '8:3 RabbitMQ 4.3 knows "default_policies.operator.a.expires", 3.10 does not, and the simulator has no model of it | with --allow-unmodelled it is left out of account',
+      '8:3 RabbitMQ 4.3 knows "default_policies.operator.a.expires", 3.10 does not, and the simulator has no model of it | --allow-unmodelled ignores it',
       '10:30 channel_operation_timeout: a whole number of milliseconds is needed, not "9s"',
-      '11:3 RabbitMQ knows "quorum_tick_interval", but the simulator has no model of it | with --allow-unmodelled it is left out of account',
+      '11:3 RabbitMQ knows "quorum_tick_interval", but the simulator has no model of it | --allow-unmodelled ignores it',
       '12:3 unknown key of advanced.config "quorum_tick" | did you mean "quorum_tick_interval"?',
       '13:3 rabbitmq.conf has a key "consumer_timeout" | write it under config',
     ],

@@ -35,7 +35,7 @@ const cases: readonly (readonly [what: string, addition: string, told: RegExp])[
   [
     'a key too far to the right',
     ' seed: 1\n',
-    /^5:2 this key does not begin where the keys beside it do \| "queues" in line 3 stands in column 1, this/,
+    /^5:2 this key is not indented like the keys beside it \| "queues" in line 3 stands in column 1, this/,
   ],
   [
     'a key too far to the left',

@@ -154,7 +154,7 @@ export function instructionFor(setting: Setting, tried: readonly Proposal[], ver
   if (told !== '') return things.has(open[0]!.kind) ? `Use ${told}.` : `This prevents it: ${told}.`;
   return harmless === null
     ? ''
-    : 'Let consumers know repeats by the id of a message. Then repeats do no harm.';
+    : 'Let consumers recognise repeats by the message id. Then repeats do no harm.';
 }
 
 /** The way in words that fit this scenario. */
@@ -210,7 +210,7 @@ function withSeries(way: string, { scenario }: Setting): string {
   if (target === undefined) return way;
   const between = upgradePath(scenario.rabbitmq ?? versionOf(undefined).name, target)?.slice(0, -1) ?? [];
   const steps = between.length === 0 ? '' : `an upgrade to ${list(between)} first, each time with `;
-  return `${steps}\`rabbitmqctl enable_feature_flag all\` before the next version; the old one still starts on this disk`;
+  return `${steps}\`rabbitmqctl enable_feature_flag all\` before the next version. The old version still starts on this disk`;
 }
 
 function isQuorum({ arguments: table }: Pick<Setting['queues'][number], 'arguments'>): boolean {

@@ -21,7 +21,7 @@ export const mandatory = ofPublishers(
 
 export const republish: Knob = ({ publishers }) => ({
   words: ways.send_again,
-  todo: 'Let publishers send again what was not confirmed',
+  todo: 'Let publishers send unconfirmed messages again',
   changes: publishers
     .filter((each) => !each.confirms || !each.republishUnconfirmed)
     .flatMap((each) => [
@@ -79,8 +79,8 @@ export const cancelOnFailover = ofConsumers(
 );
 
 export const dedupeById = ofConsumers(
-  'consumers that go by ids, not by the redelivered flag',
-  'Let consumers go by ids, not by the redelivered flag',
+  'consumers that check ids instead of the redelivered flag',
+  'Let consumers check ids instead of the redelivered flag',
   'dedupe',
   true,
   ({ skipsRedelivered }) => skipsRedelivered === true,

@@ -84,10 +84,10 @@ function lostBy({ causes }: RunResult): Readonly<Record<string, number>> {
 
 /** Ways in which queues end messages by their settings: figure, hazard without a dead-letter exchange, and text. */
 export const droppedBy = [
-  ['dropped_by_limit', 'HAZ-26', 'dropped as the queue was full'],
-  ['expired', 'HAZ-26', 'dropped as their time was up'],
-  ['dropped_by_delivery_limit', 'HAZ-28', 'dropped as they had come back too often'],
-  ['rejected', 'HAZ-68', 'dropped as a consumer had rejected them'],
+  ['dropped_by_limit', 'HAZ-26', 'dropped because the queue was full'],
+  ['expired', 'HAZ-26', 'dropped because they had expired'],
+  ['dropped_by_delivery_limit', 'HAZ-28', 'dropped because they had come back too often'],
+  ['rejected', 'HAZ-68', 'dropped because a consumer had rejected them'],
   ['purged', 'HAZ-29', 'dropped with the content of the queue'],
 ] as const;
 

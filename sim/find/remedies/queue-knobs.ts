@@ -14,8 +14,8 @@ export const durable: Knob = ({ queues }) => ({
 
 export const lastingQueue: Knob = ({ queues }) => ({
   ...(queues.some(({ autoDelete, exclusive }) => autoDelete || exclusive)
-    ? { words: 'a queue that does not go with its user', todo: 'Use a queue that does not go with its user' }
-    : { words: 'ten times the expiry of the queue', todo: 'Let the queue expire after ten times as long' }),
+    ? { words: 'a queue that outlives its client', todo: 'Use a queue that outlives its client' }
+    : { words: 'ten times the expiry of the queue', todo: 'Set the expiry of the queue ten times as long' }),
   changes: queues.flatMap(({ path, autoDelete, exclusive, arguments: { [EXPIRY]: expiry } }) => [
     ...(autoDelete ? [{ path: `${path}.auto_delete`, value: false }] : []),
     ...(exclusive ? [{ path: `${path}.exclusive`, value: false }] : []),
@@ -102,8 +102,8 @@ export const refuseWhenFull: Knob = (setting) => {
   });
   const changes = new Map(overflows.map((change) => [change.path, change]));
   return {
-    words: 'overflow: reject-publish, and publishers that send again what was refused',
-    todo: 'Set overflow to reject-publish, and let publishers send again what was refused',
+    words: 'overflow: reject-publish, and publishers that send refused messages again',
+    todo: 'Set overflow to reject-publish, and let publishers send refused messages again',
     changes: changes.size === 0 ? [] : [...changes.values(), ...republish(setting).changes],
   };
 };
@@ -133,7 +133,7 @@ export const higherDeliveryLimit: Knob = (setting) => ({
 /** Helps queues that were full for a while. */
 export const longerQueue: Knob = ({ queues }) => ({
   words: 'ten times the limit of the queue',
-  todo: 'Set a limit of the queue ten times as high',
+  todo: 'Set the limit of the queue ten times as high',
   changes: queues.flatMap(({ path, arguments: table }) => tenfoldLimits(path, table)),
 });
 

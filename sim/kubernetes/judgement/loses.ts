@@ -26,7 +26,7 @@ const updateTooEarly: Judge = ({ set, isHeldBack, waitsInStartHook }) => {
   return [
     {
       hazard: 'KB-HAZ-14',
-      sentence: `An update stops the next pod before the last one is back: ${why}`,
+      sentence: `An update stops the next pod before the previous pod is back: ${why}`,
       key: 'readinessProbe',
       remedy: set.podManagementPolicy === 'Parallel' ? 'readiness-probe' : 'readiness-probe-and-parallel',
     },
@@ -100,7 +100,7 @@ const neverDrained: Judge = ({ set }) =>
     : [
         {
           hazard: 'KB-HAZ-13',
-          sentence: 'No machine with one of the pods can ever be drained: the budget allows no pod to go',
+          sentence: 'A machine with one of the pods can never be drained: the budget allows no pod to go',
           key: 'podDisruptionBudget',
           remedy: 'budget',
         },
@@ -118,7 +118,7 @@ const updateDespiteLoss: Judge = ({ set, isHeldBack }) => {
     return [
       {
         hazard: 'KB-HAZ-19',
-        sentence: `An update goes on although a pod is down, and stops a second one: the grace period ends the wait of the preStop hook after ${grace} s`,
+        sentence: `An update goes on although a pod is down, and stops a second pod: the grace period ends the wait of the preStop hook after ${grace} s`,
         key: 'terminationGracePeriodSeconds',
         remedy: 'hook-time',
       },
@@ -127,7 +127,7 @@ const updateDespiteLoss: Judge = ({ set, isHeldBack }) => {
     {
       hazard: 'KB-HAZ-19',
       sentence:
-        'An update goes on although a pod is down, and stops a second one: with Parallel only the preStop hook can hold it',
+        'An update goes on although a pod is down, and stops a second pod: with Parallel, only the preStop hook can delay the update',
       key: 'preStop',
       remedy: 'hook',
     },

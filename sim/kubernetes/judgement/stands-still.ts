@@ -23,7 +23,7 @@ const neverStarts: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }) => 
         ...change,
         hazard: 'KB-HAZ-1',
         sentence:
-          'After all pods were deleted pod 0 can only start by force: it forgets what the others learned after it had stopped',
+          'After all pods were deleted, pod 0 can only start by force: the changes that the other pods made after its stop are lost',
       },
     ];
   if (isMnesia)
@@ -32,7 +32,7 @@ const neverStarts: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }) => 
         ...change,
         hazard: 'KB-HAZ-1',
         sentence:
-          'After all pods were deleted this cluster starts again only if pod 0 stopped last: else pod 0 waits for the others, and is not ready before they are there',
+          'After all pods were deleted, this cluster starts again only if pod 0 stopped last: otherwise pod 0 waits for the others, and is not ready before they are there',
       },
     ];
   const force = template.forceBoot ? ', and forceBoot has no effect on Khepri' : '';
@@ -40,7 +40,7 @@ const neverStarts: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }) => 
     {
       ...change,
       hazard: 'KB-HAZ-2',
-      sentence: `After all pods were deleted this cluster never starts again: pod 0 waits for the others, and is not ready before they are there${force}`,
+      sentence: `After all pods were deleted, this cluster never starts again: pod 0 waits for the others, and is not ready before they are there${force}`,
     },
   ];
 };
@@ -70,8 +70,8 @@ const noNames: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }) =>
           hazard: 'KB-HAZ-4',
           // With Mnesia, the pod that stopped last starts alone. The others give up once, and find it then.
           sentence: isMnesia
-            ? 'After all pods were down they need minutes to find each other: only a ready pod has a name'
-            : 'After all pods were down they never find each other: only a ready pod has a name, and no pod is ready before it has found the others',
+            ? 'After all pods were down, they need minutes to find each other: only a ready pod has a name'
+            : 'After all pods were down, they never find each other: only a ready pod has a name, and no pod is ready before it has found the others',
           key: 'publishNotReadyAddresses',
           remedy: 'names',
         },
@@ -86,7 +86,7 @@ const killedRecovery: Judge = ({ set: { template }, waitsInStartHook }) => {
   return [
     {
       hazard: 'KB-HAZ-5',
-      sentence: `A pod that needs more than ${seconds} s to start, as with long queues after a crash, is killed by its liveness probe again and again`,
+      sentence: `The liveness probe kills a pod again and again if it needs more than ${seconds} s to start, as with long queues after a crash`,
       key: 'livenessProbe',
       remedy: 'startup-probe',
     },
@@ -154,7 +154,7 @@ const heldForAWeek: Judge = ({ set, needsMajority, isHeldBack }) => {
   return [
     {
       hazard: 'KB-HAZ-8',
-      sentence: `A pod that is deleted, updated or drained stays Terminating for ${longText(set.template.terminationGracePeriodSeconds)}: of two pods none can be spared`,
+      sentence: `A pod that is deleted, updated or drained stays Terminating for ${longText(set.template.terminationGracePeriodSeconds)}: a cluster of two pods cannot spare a pod`,
       key: 'replicas',
       remedy: 'replicas',
     },
@@ -174,7 +174,7 @@ const alarmClosesDoor: Judge = ({ set: { template } }) =>
         {
           hazard: 'KB-HAZ-10',
           sentence:
-            'With a memory or disk alarm a pod is not ready: consumers who reconnect are refused, and the queues never get shorter',
+            'With a memory or disk alarm a pod is not ready: consumers that reconnect are refused, and the queues never get shorter',
           key: 'readinessProbe',
           remedy: 'readiness-probe',
         },
@@ -186,7 +186,7 @@ const secondPodStops: Judge = ({ set, pauses, isMnesia }) =>
     : [
         {
           hazard: 'KB-HAZ-12',
-          sentence: 'When one of the two pods is away, the other one stops to work, too',
+          sentence: 'When one of the two pods is away, the other pod stops working, too',
           key: 'replicas',
           remedy: 'replicas',
         },

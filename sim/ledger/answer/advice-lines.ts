@@ -11,9 +11,9 @@ import type { AdviceLine } from './answer.ts';
 /** Changes in the code of clients, by the key of their workload. */
 const ofClients: Readonly<Record<string, string>> = {
   via: 'know all nodes',
-  republish_unconfirmed: 'send again what was not confirmed',
+  republish_unconfirmed: 'send unconfirmed messages again',
   confirms: 'use publisher confirms',
-  confirm_timeout: 'wait only so long for a confirm',
+  confirm_timeout: 'use a timeout for confirms',
   persistent: 'publish persistent messages',
   mandatory: 'publish with the flag mandatory',
   ack: 'acknowledge by hand',
@@ -22,7 +22,7 @@ const ofClients: Readonly<Record<string, string>> = {
   reconnect: 'connect again',
   heartbeat: 'use heartbeats of 10 s',
   watchdog: 'connect anew when nothing has come for ten seconds',
-  dedupe: 'know repeats by the id of the message',
+  dedupe: 'recognise repeats by the message id',
   track_offset: 'keep their offset',
   requeue: 'refuse without requeue',
 };

@@ -68,7 +68,7 @@ function taken(choice: Recommendation, cells: readonly SweepCell[]): Choice {
 }
 
 function noChoice({ of }: Recommendation): Choice {
-  const sentence = `${of === 2 ? 'Both' : `All ${of}`} configurations are as good: nothing tells them apart.`;
+  const sentence = `${of === 2 ? 'Both' : `All ${of}`} configurations are equally good: nothing tells them apart.`;
   return {
     verdict: 'Alike',
     gravity: 'good',

@@ -26,7 +26,7 @@ export function gainOfChoice({ cell, reasons, parted }: Recommendation, cells: r
   }
   const [reason] = reasons;
   return reason === undefined
-    ? 'No other does better in anything.'
+    ? 'No other configuration is better in any figure.'
     : `${reasonTexts[reason.criterion](reason.value)}.`;
 }
 
@@ -40,19 +40,19 @@ function lossText(lossy: readonly SweepCell[]): string {
 const reasonTexts: { readonly [criterion in Criterion]: (value: number) => string } = {
   confirmed_loss: (share) => `It lost the least: ${percentText(share)} of the confirmed messages`,
   without_confirm: (seconds) => `Its publishers wait for the shortest time: ${secondsText(seconds)}`,
-  unconfirmed_loss: (count) => `It lost the fewest unconfirmed messages: ${rounded(count)} a run`,
-  passed_over: (count) => `Its consumers passed over the fewest messages: ${rounded(count)} a run`,
+  unconfirmed_loss: (count) => `It lost the fewest unconfirmed messages: ${rounded(count)} per run`,
+  passed_over: (count) => `Its consumers passed over the fewest messages: ${rounded(count)} per run`,
   without_delivery: (seconds) => `Its consumers wait for the shortest time: ${secondsText(seconds)}`,
-  duplicates: (count) => `The fewest messages came twice: ${rounded(count)} a run`,
+  duplicates: (count) => `The fewest messages came twice: ${rounded(count)} per run`,
 };
 
 const priceTexts: { readonly [criterion in Criterion]: (value: number) => string } = {
   confirmed_loss: (share) => `${percentText(share)} of the confirmed messages are lost`,
   without_confirm: (seconds) => `publishers wait ${secondsText(seconds)}`,
-  unconfirmed_loss: (count) => `${rounded(count)} unconfirmed messages are lost a run`,
-  passed_over: (count) => `consumers pass over ${rounded(count)} messages a run`,
+  unconfirmed_loss: (count) => `${rounded(count)} unconfirmed messages are lost per run`,
+  passed_over: (count) => `consumers pass over ${rounded(count)} messages per run`,
   without_delivery: (seconds) => `consumers wait ${secondsText(seconds)}`,
-  duplicates: (count) => `${rounded(count)} messages come twice a run`,
+  duplicates: (count) => `${rounded(count)} messages come twice per run`,
 };
 
 function rounded(count: number): string {

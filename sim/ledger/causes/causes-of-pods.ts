@@ -69,13 +69,13 @@ const words = named({
   liveness_probe_in_vain: {
     hazard: 'KB-HAZ-5',
     rule: 'KB-20',
-    text: ({ node }) => `The liveness probe stops ${node} before it has booted, each time`,
+    text: ({ node }) => `The liveness probe stops ${node} each time before it has booted`,
   },
   alarm_closes_service: {
     hazard: 'KB-HAZ-10',
     rule: 'KB-20',
     text: ({ node }) =>
-      `${node} has an alarm, and its readiness probe checks alarms: no consumer can come and end it`,
+      `${node} has an alarm, and its readiness probe checks alarms: no consumer can connect and end the alarm`,
   },
   readiness_probe_in_vain: {
     hazard: '',

@@ -60,13 +60,14 @@ const words = named({
   quicker_consumer: {
     hazard: 'HAZ-40',
     rule: 'BRK-50',
-    text: ({ queue }) => `Several consumers of ${queue} worked at the same time, and one was quicker`,
+    text: ({ queue }) =>
+      `Several consumers of ${queue} worked at the same time, and one consumer was quicker`,
   },
   earlier_channel: {
     hazard: 'HAZ-40',
     rule: 'QQ-12',
     text: ({ queue }) =>
-      `A publisher opened a new channel, and the last messages of the old one came to ${queue} behind the new ones`,
+      `A publisher opened a new channel, and the last messages of its old channel came to ${queue} behind the new messages`,
   },
 });
 
@@ -151,7 +152,7 @@ const ofClassic: Rows = [
     hazard: 'HAZ-42',
     rule: 'NET-13',
     text: ({ node, queue }) =>
-      `${node} got messages for several of its queues by way of a delegate, and messages for ${queue} alone overtook them`,
+      `${node} got messages for several of its queues by way of a delegate, and direct messages for ${queue} overtook them`,
   },
   {
     ...words.quicker_consumer,
@@ -163,7 +164,7 @@ const ofClassic: Rows = [
     hazard: 'HAZ-40',
     rule: 'BRK-50',
     text: ({ queue }) =>
-      `A publisher lost its connection, and its last messages came to ${queue} after those of its next connection`,
+      `A publisher lost its connection, and its last messages came to ${queue} after the messages of its next connection`,
   },
   {
     ...words.late_by_takeover,

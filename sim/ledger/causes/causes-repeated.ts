@@ -128,7 +128,7 @@ const refusedElsewhere: Rows = [
     hazard: 'HAZ-69',
     rule: 'MIR-30',
     text: ({ queue }) =>
-      `Another queue refused the same messages, so their publisher sent them again, also to ${queue}, which had them`,
+      `Another queue refused these messages, so their publisher sent them again. ${queue} already had them`,
   },
 ];
 /** Rows for consumers whose channel or connection the broker ended, because it waited in vain. */
@@ -139,7 +139,7 @@ const givenUpByBroker: Rows = [
     hazard: 'HAZ-38',
     rule: 'BRK-35',
     text: ({ other, queue }) =>
-      `A consumer of ${queue} held messages for longer than consumer_timeout allows. ${other} closed its channel, and delivered them again`,
+      `A consumer of ${queue} held messages for longer than consumer_timeout allows. ${other} closed the channel, and delivered the messages again`,
   },
   {
     kind: 'consumer_taken_for_dead',

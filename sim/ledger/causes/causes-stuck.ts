@@ -23,7 +23,7 @@ const words = named({
     hazard: 'HAZ4-Q-26',
     rule: 'S4-10',
     text: ({ other, queue, ackMode }) =>
-      `${other} began to read ${queue} anew at the offset ${ackMode || 'next'}, behind messages that it had not read`,
+      `${other} began to read ${queue} anew at the offset ${ackMode || 'next'}, and so skipped unread messages`,
   },
   no_majority_at_end: {
     hazard: 'HAZ-62',
@@ -34,7 +34,7 @@ const words = named({
     hazard: 'U-HAZ-34',
     rule: 'U-36',
     text: ({ queue }) =>
-      `${queue} runs a newer state machine than its nodes know since they went back to an older version, so none of them may lead it`,
+      `The nodes of ${queue} went back to an older version. The queue runs a newer state machine, so none of these nodes may lead it`,
   },
   erased_and_leader_gone: {
     hazard: 'HAZ-7',
@@ -46,7 +46,7 @@ const words = named({
     hazard: 'HAZ-48',
     rule: 'MIR-20',
     text: ({ queue, node }) =>
-      `No mirror had all messages of ${queue}, so none took over, and the queue waits for its last leader, on ${node}`,
+      `No mirror had all messages of ${queue}, so none took over. The queue waits for its last leader, on ${node}`,
   },
   home_away: {
     hazard: 'HAZ-48',
@@ -56,7 +56,7 @@ const words = named({
   locked_up: {
     hazard: 'HAZ4-Q-40',
     text: ({ queue, node }) =>
-      `${queue} got a new leader while ${node} was out of reach, and forgot the consumers there: nobody else gets the messages that they hold`,
+      `${queue} got a new leader while ${node} was out of reach, and forgot the consumers there. Nobody else gets the messages that they hold`,
   },
   left_out: {
     hazard: 'HAZ4-Q-40',
@@ -67,13 +67,13 @@ const words = named({
     hazard: 'HAZ4-Q-56',
     rule: 'QQ-23',
     text: ({ queue }) =>
-      `A preferred consumer of ${queue} waits for the active one, which put its messages back instead of acknowledging them. Before 4.3, the queue then serves neither`,
+      `A preferred consumer of ${queue} waits for the active consumer, which put its messages back instead of acknowledging them. Before 4.3, the queue then serves neither consumer`,
   },
   awaited_in_vain: {
     hazard: 'HAZ4-Q-56',
     rule: 'Q4-34',
     text: ({ queue, node }) =>
-      `A preferred consumer of ${queue} came while the active one, on ${node}, was out of reach. It still waits for the answers of the active one`,
+      `A preferred consumer of ${queue} came while the active consumer, on ${node}, was out of reach. It still waits for the answers of the active consumer`,
   },
   everybody_late: {
     hazard: 'HAZ4-Q-54',

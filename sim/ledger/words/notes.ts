@@ -23,16 +23,16 @@ const sentences: Words = {
   near_version: ({ asked, model }) => {
     const why =
       versionOf(model).metadataStore === 'khepri'
-        ? 'whose metadata store new clusters have'
+        ? 'which has the metadata store of new clusters'
         : 'which keeps its metadata in Mnesia, too';
     return `RabbitMQ ${asked} runs as ${model}, ${why}`;
   },
   policy_without_effect: ({ policy, keys }) =>
-    `Policy ${policy} makes no mirrors: RabbitMQ 4 has none, and refuses a new policy with ${list(keys)}; one from before its upgrade stays ` +
+    `Policy ${policy} makes no mirrors: RabbitMQ 4 has none, and refuses a new policy with ${list(keys)}. A policy from before the upgrade stays ` +
     'without effect',
-  setting_without_effect: ({ key, model }) => `RabbitMQ ${model} takes ${key} and does nothing with it`,
+  setting_without_effect: ({ key, model }) => `RabbitMQ ${model} accepts ${key} and ignores it`,
   policy_matches_nothing: ({ policy, pattern, queues }) =>
-    `Policy ${policy} is in force for nothing: its pattern ${pattern} matches no name` +
+    `Policy ${policy} applies to nothing: its pattern ${pattern} matches no name` +
     (queues.length === 0 ? '' : ` (${few(queues, 'queues')})`),
   policy_refused: ({ policy, queues, type, keys }) =>
     `Policy ${policy} is not in force for ${few(queues, 'queues')}: ${type} queues take no policy with ${list(keys)}`,
@@ -41,16 +41,16 @@ const sentences: Words = {
     `first, without ${list(keys)}`,
   key_leads_nowhere: ({ workload, exchange, key, meant, isBound }) => {
     const hint = meant === null ? '' : `; did you mean "${meant}"?`;
-    if (exchange === '') return `${workload} publishes to "${key}", and no queue is called so${hint}`;
+    if (exchange === '') return `${workload} publishes to "${key}", and no queue has this name${hint}`;
     return isBound
-      ? `${workload} publishes to exchange ${exchange} with key "${key}", for which it has no binding${hint}`
+      ? `${workload} publishes to exchange ${exchange} with key "${key}", and no binding matches${hint}`
       : `${workload} publishes to exchange ${exchange}, to which nothing is bound`;
   },
   slow_consumers: ({ queue, taken, waiting }) =>
     `${queue} grows: its consumers took ${counted(taken, 'message')}, and ${waiting} wait at the end`,
   memory_not_counted: ({ bytes, limitBytes }) =>
-    `Up to ${sizeText(bytes)} wait at the end, and the memory limit is ${sizeText(limitBytes)}: messages take up no simulated memory, so there was no ` +
-    'alarm for them. Where a real node raises one, it blocks all publishers, as after the step fill_memory',
+    `Up to ${sizeText(bytes)} wait at the end, and the memory limit is ${sizeText(limitBytes)}. Messages take up no simulated memory, so there was no ` +
+    'alarm for them. On a real node, such an alarm blocks all publishers, as after the step fill_memory',
   step_waits: ({ step, event }) =>
     `This step did not happen: ${step}. It waits for ${event}, which never came`,
   consumer_away: ({ workload, queue, code, text, sinceUs }) =>
@@ -63,8 +63,8 @@ const sentences: Words = {
     keptIn === null
       ? `${counted(messages, 'dead letter')} ${messages === 1 ? 'was' : 'were'} dropped instead of coming to ${queue} again: the broker ends ` +
         'a circle in which no consumer has rejected them'
-      : `${counted(messages, 'dead letter')} ${messages === 1 ? 'stays' : 'stay'} in ${keptIn}, which tries in vain to pass on what has died in ` +
-        `${queue} before and no consumer has rejected since`,
+      : `${counted(messages, 'dead letter')} ${messages === 1 ? 'stays' : 'stay'} in ${keptIn}. The queue cannot pass on messages that have died in ` +
+        `${queue} before, unless a consumer has rejected them since`,
   queue_waits: ({ queues, node }) =>
     `${few(queues, 'queues')} ${queues.length === 1 ? 'stays' : 'stay'} down until ${node} is back`,
   majority_missing: ({ queues, members, away, needed }) =>
@@ -77,24 +77,24 @@ const sentences: Words = {
     `Operator policy ${policy} overrules ${over} for ${few(queues, 'queues')}: ` +
     list(values.map(({ key, asked, holds }) => `${key} is ${holds}, not ${asked}`)),
   boots_as_with_few_queues: ({ nodes, queues }) =>
-    `${few(nodes, 'nodes')} booted in the time that a node with few queues takes: with ${queues} a real one takes longer (timings.app_boot sets it)`,
+    `${few(nodes, 'nodes')} booted as fast as a node with few queues. With ${queues} queues a real node takes longer (timings.app_boot sets the time)`,
   serves_alone: ({ node, sinceUs }) =>
     `${node} serves without a majority in spite of pause_minority: it started at ${tenths(sinceUs)} s without the others, and a node pauses only ` +
-    'when it sees one go down; restart it once it can reach them',
+    'when it sees another node go down. Restart it when it can reach the others',
   lost_from_queue: ({ lost: { queue, messages, confirmed, cause } }) =>
-    `${queue} is without ${counted(messages, 'message')} that another queue has, ${confirmed === 0 ? 'none' : confirmed} of them confirmed: ` +
+    `${queue} lacks ${counted(messages, 'message')} that another queue has, ${confirmed === 0 ? 'none' : confirmed} of them confirmed: ` +
     `${cause.sentence} (${cause.hazard})`,
   expires_late: ({ queue, workload, lifeUs, behind, behindUs }) =>
-    `What ${workload} publishes may stay in ${queue} longer than its ${tenths(lifeUs)} s: expired messages leave a queue only at its head, and those ` +
+    `Messages of ${workload} may stay in ${queue} longer than their ${tenths(lifeUs)} s. A queue removes expired messages only at its head, and the messages ` +
     `of ${behind} live for ${tenths(behindUs)} s. Give each time to live a queue of its own`,
   expired_late: ({ queue, workload, messages, lifeUs, oldestUs, behind, behindUs }) =>
-    `${counted(messages, 'message')} of ${workload} stayed in ${queue} for up to ${tenths(oldestUs)} s, although they live for ${tenths(lifeUs)} s: a queue ` +
-    `gives up expired messages only at its head, and there stood those of ${behind}, which live for ${tenths(behindUs)} s`,
+    `${counted(messages, 'message')} of ${workload} stayed in ${queue} for up to ${tenths(oldestUs)} s, although they live for ${tenths(lifeUs)} s. A queue ` +
+    `removes expired messages only at its head, and messages of ${behind} stood there, which live for ${tenths(behindUs)} s`,
   channel_limit_refused: ({ workload, queue, type }) =>
     `${workload} cannot consume ${queue}: a ${type === 'stream' ? 'stream' : `${type} queue`} takes no consumers with a limit for their whole channel ` +
     '(global_prefetch), and the broker closes the connection (540 NOT_IMPLEMENTED)',
   never_starts: ({ workload, startUs, endUs }) =>
-    `${workload} never runs: it is to start at ${tenths(startUs)} s, and the run ends at ${tenths(endUs)} s`,
+    `${workload} never runs: it would start at ${tenths(startUs)} s, and the run ends at ${tenths(endUs)} s`,
   disk_alarm_from_start: ({ node, freeBytes, limitBytes }) =>
     `${node} has a disk alarm from the first moment, and the alarm blocks all publishers of the cluster: ${sizeText(freeBytes)} are free, and ` +
     `disk_free_limit asks for ${sizeText(limitBytes)}`,
@@ -117,8 +117,8 @@ const sentences: Words = {
       ? `A full ${type} queue refuses only the messages of clients. ${deadLetters === messages ? 'These' : `${deadLetters} of these`} are dead letters: the broker itself published them`
       : `A full ${type} queue tells publishers a moment later, and takes the messages that they have sent until then`),
   expired_behind_urgent: ({ queue, workload, messages, lifeUs, oldestUs }) =>
-    `${counted(messages, 'message')} of ${workload} stayed in ${queue} for up to ${tenths(oldestUs)} s, although they live for ${tenths(lifeUs)} s: a queue ` +
-    'gives up expired messages only at its head, and there stood messages of a higher priority',
+    `${counted(messages, 'message')} of ${workload} stayed in ${queue} for up to ${tenths(oldestUs)} s, although they live for ${tenths(lifeUs)} s. A queue ` +
+    'removes expired messages only at its head, and messages of a higher priority stood there',
   older_than_time_to_live: ({ queue, messages, lifeUs, oldestUs, before }) =>
     `${counted(messages, 'message')} of ${queue} stayed for up to ${tenths(oldestUs)} s, although the time to live is ${tenths(lifeUs)} s. A queue removes ` +
     `expired messages only at its head, and ${HEADS[before]}`,
@@ -129,26 +129,26 @@ const sentences: Words = {
     `${message} kills each ${workload} that gets it, and comes back to ${queue}: ${workload} died ${times} times` +
     (messages === 1 ? '' : ` of ${messages} such messages`),
   publishes_come_back: ({ workload, queue, to, returned, sinceUs, deletedUs }) =>
-    `${deletedUs === null ? `No queue takes what ${workload} publishes to ${to}` : `${to} was deleted at ${tenths(deletedUs)} s`}. Since ${tenths(sinceUs)} s each ` +
+    `${deletedUs === null ? `No queue takes the messages that ${workload} publishes to ${to}` : `${to} was deleted at ${tenths(deletedUs)} s`}. Since ${tenths(sinceUs)} s each ` +
     `message of ${workload} has come back (312 NO_ROUTE), ${returned} times in all: ${workload} puts its message back into ${queue} and tries again at once`,
   link_passes_alarm: ({ link, resource, messages }) =>
-    `${link} moved ${counted(messages, 'message')} in spite of the ${resource} alarm: it publishes within its own node, without a network connection, and up to ` +
-    `RabbitMQ 4.1 an alarm blocks only those. So it can ${resource === 'disk' ? 'fill the disk' : 'use up the memory'}`,
+    `${link} moved ${counted(messages, 'message')} in spite of the ${resource} alarm. It publishes within its own node, without a network connection. Up to ` +
+    `RabbitMQ 4.1 an alarm blocks only network connections, so ${link} can ${resource === 'disk' ? 'fill the disk' : 'use up the memory'}`,
   calls_time_out: ({ workload, queue, calls, late, timeoutUs }) =>
     `${workload} gave up on ${late} of its ${counted(calls, 'call')}: no answer came within ${tenths(timeoutUs)} s. Requests that wait ` +
     `in ${queue} are handled all the same, so its servers work for callers that have given up`,
   declaration_is_no_use: ({ queue, expiresUs }) =>
-    `${queue} expired with its messages although it was declared again and again: for a quorum queue only consumers and basic.get count as use, and ` +
+    `${queue} expired with its messages although it was declared again and again. For a quorum queue only consumers and basic.get count as use, and ` +
     `there were none for ${tenths(expiresUs)} s (x-expires)`,
   urgent_waits: ({ queue, priority, waitedUs, othersUs, why, consumer, prefetch }) =>
     `Messages of priority ${priority} waited ${tenths(waitedUs)} s (median), as long as others (${tenths(othersUs)} s). ` +
     (why === 'no_priorities'
       ? `${queue} has no priorities: it was declared without x-max-priority`
       : `${consumer} takes ${prefetch === 0 ? 'as many messages as it can get' : `${prefetch} messages at a time`}, so they wait there and not in ${queue}, which ` +
-        'would give urgent ones first'),
+        'would deliver urgent messages first'),
   waits_for_slow_work: ({ workload, queue, prefetch, workUs, medianUs }) =>
     `Messages of ${queue} are handled only ${tenths(medianUs)} s after their publish (median): ${workload} takes ` +
-    `${prefetch === 0 ? 'as many as it can get' : `${prefetch} at a time`} and needs up to ${tenths(workUs)} s for each, so quick ones wait behind slow ones`,
+    `${prefetch === 0 ? 'as many as it can get' : `${prefetch} at a time`} and needs up to ${tenths(workUs)} s for each, so quick messages wait behind slow messages`,
   never_acknowledged: ({ workload, queue, messages }) =>
     `${workload} has not acknowledged ${counted(messages, 'message')} of ${queue}. The broker keeps ${messages === 1 ? 'it' : 'them'}, and delivers ` +
     `${messages === 1 ? 'it' : 'them'} again when the connection of ${workload} ends`,
@@ -159,7 +159,7 @@ const sentences: Words = {
       : 'the broker has lost the acknowledgements'),
   began_at_end: ({ workload, queue, messages }) =>
     `${workload} began at the end of ${queue}, where ${counted(messages, 'message')} ${messages === 1 ? 'was' : 'were'} already: without x-stream-offset ` +
-    'a consumer gets only what comes later',
+    'a consumer gets only later messages',
   dead_letters_lead_nowhere: ({ queue, exchange, key, why }) =>
     `The dead letters of ${queue} are dropped: ` +
     {
@@ -178,7 +178,7 @@ const sentences: Words = {
     `${workload} waited ${tenths(waitedUs)} s for the answer to its subscription to ${queue}. RabbitMQ's .NET client gives up after 20 s and then stays ` +
     'connected without a consumer',
   moved_too_early: ({ clients, queues }) =>
-    `${few(clients, 'consumers')} moved before ${few(queues, 'queues')} ${verb(queues, 'was', 'were')} empty, and nothing brought the rest along`,
+    `${few(clients, 'consumers')} moved before ${few(queues, 'queues')} ${verb(queues, 'was', 'were')} empty, and nothing moved the remaining messages`,
   load_over: ({ loadUntilUs, faultUs }) =>
     `The first fault comes at ${tenths(faultUs)} s, when no message is left to lose: the last is published at ${tenths(loadUntilUs)} s`,
 };
@@ -198,7 +198,7 @@ const advice: { readonly [Kind in Note['kind']]?: (note: NoteOf<Kind>) => string
   expired_late: () => 'Give each time to live a queue of its own.',
   expired_behind_urgent: () => 'Use a queue for urgent messages alone.',
   channel_limit_refused: ({ workload }) => `Let ${workload} use a limit for each consumer (prefetch).`,
-  never_starts: () => 'Let it start earlier, or let the run last longer (settle).',
+  never_starts: () => 'Let the client start earlier, or let the run last longer (settle).',
   disk_alarm_from_start: ({ node }) => `Set a lower disk_free_limit, or give ${node} a larger disk.`,
   memory_alarm_from_start: ({ node }) => `Set a higher vm_memory_high_watermark for ${node}.`,
   priority_without_effect: ({ queue, type }) =>
@@ -233,8 +233,8 @@ const advice: { readonly [Kind in Note['kind']]?: (note: NoteOf<Kind>) => string
   never_acknowledged: ({ workload }) => `Let ${workload} acknowledge each message that it has handled.`,
   acknowledged_in_vain: ({ workload, stopped }) =>
     stopped
-      ? `Let ${workload} wait a moment before it closes its channel, or know repeats by the id of a message.`
-      : `Let ${workload} know repeats by the id of a message.`,
+      ? `Let ${workload} wait a moment before it closes its channel, or recognise repeats by the message id.`
+      : `Let ${workload} recognise repeats by the message id.`,
   began_at_end: ({ workload }) => `Let ${workload} subscribe with x-stream-offset: first.`,
   dead_letters_lead_nowhere: ({ queue }) =>
     `Declare a queue for the dead letters of ${queue}, and bind it to their exchange.`,

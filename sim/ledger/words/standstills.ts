@@ -80,7 +80,7 @@ export const standstillTexts = {
   absentConsumer: (consumer: string, queues: readonly string[], sinceUs: number, hasConsumed: boolean) =>
     hasConsumed
       ? `${consumer} has not consumed ${few(queues, 'queues')} since ${tenths(sinceUs)} s.`
-      : `${consumer} has never got to consume ${few(queues, 'queues')}.`,
+      : `${consumer} was never able to consume ${few(queues, 'queues')}.`,
   notPublished: (waits: readonly ClientWait[]) => {
     const names = waits.map(({ workload }) => workload.name);
     const unsent = waits.reduce((sum, wait) => sum + wait.unsent, 0);
@@ -306,7 +306,7 @@ const reasons = {
     cited(
       isOnKhepri ? 'HAZ4-23' : 'HAZ-76',
       isOnKhepri ? 'K-23' : 'CLU-4',
-      `${node} was forgotten by its cluster while it was down, and boots in vain${failure === undefined ? '' : ` (${failure})`}`,
+      `The cluster forgot ${node} while it was down, so the node cannot boot${failure === undefined ? '' : ` (${failure})`}`,
     ),
   emptiedStarts: (node: string) =>
     cited(
@@ -342,13 +342,13 @@ const reasons = {
     cited(
       'HAZ-78',
       'PAR-2',
-      `Autoheal restarted two nodes in turn, and the first one had joined both sides again. So ${node} never forgot the partition`,
+      `Autoheal restarted two nodes in turn, and the first node had joined both sides again. So ${node} never forgot the partition`,
     ),
   refusesPublishes: (node: string) =>
     cited(
       'HAZ-62',
       'QQ-10',
-      `${node} looks for the leader of a quorum queue where it was last, and refuses messages while that node is away`,
+      `${node} looks for the leader of a quorum queue on its last known node, and refuses messages while that node is away`,
     ),
   linkEnded: (link: string, reason: string) =>
     cited('', 'BRK-53', `${linkName(link)} has no connection (${reasonWords(reason)}), and moves nothing`),
@@ -363,15 +363,15 @@ const reasons = {
   serverSilent: (client: string, node: string, how: OutageKind, heartbeatUs: number) => {
     const learns =
       heartbeatUs === 0
-        ? 'has no heartbeats that would tell it'
-        : `learns that only from missed heartbeats (${tenths(heartbeatUs)} s)`;
+        ? 'has no heartbeats to notice the loss'
+        : `notices the loss only by missed heartbeats (${tenths(heartbeatUs)} s)`;
     return afterOutage({ node, how }, 'CLI-3', `${client} was connected to ${node}, and ${learns}`);
   },
   servesOn: (strategy: string, wasFrozen: boolean) =>
     cited(
       wasFrozen ? 'HAZ-64' : 'HAZ-61',
       'PAR-4',
-      `${strategy} acts only when nodes count as down, and these were connected again before that`,
+      `${strategy} acts only when nodes count as down, and these nodes were connected again before that`,
     ),
   foundedCluster: (node: string) =>
     cited(
@@ -389,7 +389,7 @@ const reasons = {
     cited(
       'HAZ4-Q-41',
       'S4-8',
-      `While ${node} and ${peer} had no connection, ${queue} forgot the consumers on one of them. They do not know it, and wait`,
+      `While ${node} and ${peer} had no connection, ${queue} forgot the consumers on one of these nodes. The consumers do not know that, and wait`,
     ),
   cancelled: (consumer: string, queue: string, isForGood: boolean) =>
     cited(
@@ -498,7 +498,7 @@ const reasons = {
     cited(
       'HAZ4-Q-41',
       'S4-8',
-      `A channel was not told that the writer of ${queue} had moved, and went on publishing to the old one`,
+      `A channel was not told that the writer of ${queue} had moved, and went on publishing to the old writer`,
     ),
   outvoted: (queue: string, former: string, elected: string) =>
     cited(
@@ -510,7 +510,7 @@ const reasons = {
     cited(
       '',
       '',
-      `${few(clients, 'consumers')} moved to another cluster, and nothing brought the rest along`,
+      `${few(clients, 'consumers')} moved to another cluster, and nothing moved the remaining messages`,
     ),
   beganWithStep: (step: string, [hazard, rule]: Citation) => cited(hazard, rule, `It began with: ${step}`),
 } as const;

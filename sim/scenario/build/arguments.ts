@@ -173,7 +173,7 @@ export function withType(at: Checker, { type, arguments: table }: TypedQueue): F
   if (type === undefined) return table;
   const said = table['x-queue-type'];
   if (said !== undefined && said !== type)
-    at.in('type').problem(`x-queue-type says ${shown(said)}`, 'one of the two is enough');
+    at.in('type').problem(`x-queue-type says ${shown(said)}`, 'write the type only once');
   return { ...table, 'x-queue-type': type };
 }
 
@@ -297,7 +297,7 @@ function mirroringParams(at: Checker, definition: FieldTable): FieldValue | unde
   const { 'ha-mode': mode, 'ha-params': params } = definition;
   if (mode === undefined) {
     const stray = Object.keys(definition).find((key) => key.startsWith('ha-'));
-    if (stray !== undefined) at.in(stray).key.problem(`${stray} says nothing without ha-mode`);
+    if (stray !== undefined) at.in(stray).key.problem(`${stray} has no effect without ha-mode`);
     return params;
   }
   const place = params === undefined ? at : at.in('ha-params');

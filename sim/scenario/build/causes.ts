@@ -22,7 +22,7 @@ const unexplained = 'unexplained';
 export function buildCause(at: Checker, written: WrittenCause): CauseExpectation {
   const { hazard, messages, never } = written;
   if (hazard !== unexplained) knownId(at.in('hazard'), hazard, 'hazard', hazardOf);
-  if (never && messages !== undefined) at.in('messages').key.problem('never is a count of 0 already');
+  if (never && messages !== undefined) at.in('messages').key.problem('never already means a count of 0');
   const cause = build(at, hazard, written);
   return {
     ...cause,

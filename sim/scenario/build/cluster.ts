@@ -82,7 +82,7 @@ function checkFormation(checker: Checker, nodes: readonly NodeSpec[]): void {
     const needsMajority = checker.file.version.metadataStore === 'khepri' && members.length > 0;
     if (needsMajority && 2 * running.length <= members.length)
       at.problem(
-        `${running.length} of ${members.length} members run at time 0: without more than half of them none of them boots`,
+        `${running.length} of ${members.length} members run at time 0: no member boots unless more than half of them run`,
         'stop them with a step of chaos instead',
       );
   }

@@ -13,7 +13,7 @@ export function checkClusters(checker: Checker, nodes: readonly NodeSpec[]): voi
   if (nodes.every(({ cluster }) => cluster === undefined)) return;
   for (const { name, cluster } of nodes)
     if (cluster === undefined)
-      checker.in('nodes', name).key.problem('other nodes name their cluster, this one does not');
+      checker.in('nodes', name).key.problem('other nodes name their cluster, but this node does not');
   for (const { nodes: own, name } of clustersOf(nodes))
     if (!own.some(({ running }) => running))
       checker.in('nodes', own[0]!.name).problem(`no node of the cluster ${name} runs at time 0`);
@@ -52,7 +52,9 @@ export function checkReach(checker: Checker, nodes: readonly NodeSpec[], parts: 
     clusterKeyOf(nodes, proxies.find(({ name }) => name === host)?.servers[0] ?? host);
   proxies.forEach(({ servers, name }, index) => {
     if (servers.some((server) => clusterKeyOf(nodes, server) !== keyOf(name)))
-      checker.in('proxies', index).problem(`${name} has servers of several clusters: name those of one`);
+      checker
+        .in('proxies', index)
+        .problem(`${name} has servers of several clusters: name the servers of one cluster`);
   });
   const queues = new Set(topology.queues.map(({ cluster = '', name }) => queueKey(cluster, name)));
   const exchanges = new Set([
@@ -88,7 +90,7 @@ function checkClient(
   const [first] = via;
   const key = keyOf(first!.name);
   if (via.some(({ name }) => keyOf(name) !== key))
-    at.in('via').problem('these belong to several clusters: a client fails over within one');
+    at.in('via').problem('these nodes belong to several clusters: a client fails over within one cluster');
   const check = (what: 'queue' | 'exchange', name: string, declared: ReadonlySet<string>): void => {
     if (!declared.has(queueKey(key, name)))
       at.in(what).problem(`${what} "${name}" is not declared in the cluster of ${first!.name}`);

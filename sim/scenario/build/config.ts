@@ -182,7 +182,7 @@ function leftOut(at: Checker, key: string, value: Setting, config: BrokerConfig)
       ? `RabbitMQ 4.3 knows ${setting}, 3.10 does not, and the simulator has no model of it`
       : `RabbitMQ knows ${setting}, but the simulator has no model of it`;
   if (!at.file.allowUnmodelled)
-    at.key.unmodelled(messageOf(`"${key}"`), 'with --allow-unmodelled it is left out of account', {
+    at.key.unmodelled(messageOf(`"${key}"`), '--allow-unmodelled ignores it', {
       kind: 'unmodelled_setting',
       ofAny: messageOf('this'),
     });

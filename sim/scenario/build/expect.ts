@@ -36,7 +36,7 @@ export function buildExpect(
   const at = checker.in('expect');
   const { any_of: anyOf = [], all_reached: allReached, sometimes: blocks = [], hazard } = written;
   if (allReached && !written.any_of)
-    at.in('all_reached').key.problem('all_reached says nothing without any_of');
+    at.in('all_reached').key.problem('all_reached has no effect without any_of');
   const [sometimes = null, ...others] = blocks.map((each, index) =>
     block(blocks.length > 1 ? at.in('sometimes', index) : at.in('sometimes'), each, endUs),
   );
@@ -201,8 +201,8 @@ function buildRow(at: Checker, written: WrittenBlock['timeline'][number]): Timel
       `${[...answerCodes.keys()].join(' and ')} do`,
     );
   if (contains !== undefined && !sayingFields.some((field) => Object.hasOwn(timelineEvents[event], field)))
-    at.in('contains').key.problem(`the event ${event} says nothing`);
-  if (never && count !== undefined) at.in('count').key.problem('never is a count of 0 already');
+    at.in('contains').key.problem(`the event ${event} has no text`);
+  if (never && count !== undefined) at.in('count').key.problem('never already means a count of 0');
   if (after !== undefined && before !== undefined && before <= after)
     at.in('before').problem(`it lies before the "after" of ${formatTime(after)}`);
   const counted = count === undefined ? null : buildBounds(at.in('count'), count);

@@ -186,7 +186,7 @@ function rpc(place: WorkloadPlace, given: NonNullable<WrittenWorkload['rpc']>): 
   if (given.direct_reply_to) {
     const { key } = at.in('direct_reply_to');
     if (role === 'server')
-      key.problem('a server has no direct_reply_to', 'it answers to where the call says');
+      key.problem('a server has no direct_reply_to', 'a server answers to the address in the call');
     key.uses('direct reply-to');
   }
   return {
@@ -286,9 +286,9 @@ function consumer(place: WorkloadPlace, given: NonNullable<WrittenWorkload['cons
         : undefined,
     );
   for (const key of ['requeue', 'refuse_with'] as const)
-    if (given[key] && !fails) at.in(key).key.problem(`${key} says nothing without fail`);
+    if (given[key] && !fails) at.in(key).key.problem(`${key} has no effect without fail`);
   if (requeue === true && (refuseWith === 'nothing' || refuseWith === 'crash'))
-    at.in('requeue').key.problem('requeue says nothing where messages are not refused');
+    at.in('requeue').key.problem('requeue has no effect if the consumer refuses no messages');
   const defaults = libraryDefaults[given.client];
   const declare = given.declare ? declaration(at.in('declare'), given.declare, queue) : null;
   const bind = (given.bind ?? []).map((binding, index) => {
@@ -297,7 +297,7 @@ function consumer(place: WorkloadPlace, given: NonNullable<WrittenWorkload['cons
   });
   const { key: bindKey } = at.in('bind');
   if (bind.length > 0 && hasOthers)
-    bindKey.problem('a client binds its only queue', 'write others under bindings');
+    bindKey.problem('bind works only for a client with one queue', 'write other bindings under bindings');
   if (bind.length > 0 && declare === null) bindKey.problem('a client binds only a queue that it declares');
   const sendsNacks = refuseWith === undefined ? defaults.nacks : refuseWith === 'nack';
   return {

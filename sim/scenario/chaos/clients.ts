@@ -54,8 +54,8 @@ export const freezeClient = verb('freeze_client', {
 export const moveClients = verb('move_clients', {
   schema: z
     .strictObject({
-      to: oneOrMore(name).describe('the cluster; or nodes and proxies of it, as in `via`'),
-      clients: names.optional().describe('workloads, or single clients; without it, all move'),
+      to: oneOrMore(name).describe('the cluster, or some of its nodes and proxies, as in `via`'),
+      clients: names.optional().describe('workloads, or single clients; by default all clients move'),
     })
     .describe('applications start again with the addresses of another cluster'),
   kind: 'planned',

@@ -51,7 +51,7 @@ export const powerOff = verb('power_off', {
 export const wipeDisk = verb('wipe_disk', {
   ...down,
   schema: oneOrMoreNodes.describe(
-    'the disk is gone, as with a lost volume, and the process with it; `start` finds an empty one',
+    'the disk is gone, as with a lost volume, and the process ends; `start` finds an empty disk',
   ),
   notOnRealCluster: 'the disk of a real node is this machine’s',
   check: (nodes, place) => ({ nodes: checkedNodes(nodes, place) }),
@@ -67,7 +67,7 @@ export const wipeDisk = verb('wipe_disk', {
 });
 
 export const start = verb('start', {
-  schema: oneOrMoreHosts.describe('starts what is down; `to` may stand beside it'),
+  schema: oneOrMoreHosts.describe('starts nodes or proxies that are down; `to` may stand beside it'),
   takes: ['to'],
   kind: 'harmless',
   check: (nodes, place) => ({

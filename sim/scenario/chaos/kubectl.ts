@@ -121,7 +121,7 @@ const isAre = (names: readonly string[]): string => (names.length === 1 ? 'is' :
 
 export const replaceMachines = verb('replace_machines', {
   schema: machines.describe(
-    'a node pool at 0, spot machines, new images: the machines stop, and new ones of these names come when `for` is over',
+    'the machines stop, and new machines with the same names come when `for` is over; as with a node pool at 0, spot machines or new images',
   ),
   takesFor: true,
   notOnRealCluster,

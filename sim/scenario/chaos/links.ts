@@ -65,7 +65,7 @@ function linksFromTo(senders: readonly string[], receivers: readonly string[]): 
 }
 
 export const cut = verb('cut', {
-  schema: nodePair.describe('nothing passes between the two, in either direction'),
+  schema: nodePair.describe('nothing passes between the two nodes, in either direction'),
   takesFor: true,
   silencesNodes: true,
   onLink: {
@@ -97,7 +97,7 @@ export const cut = verb('cut', {
 });
 
 export const cutOneWay = verb('cut_one_way', {
-  schema: nodePair.describe('nothing passes from the first to the second; the other direction works'),
+  schema: nodePair.describe('nothing passes from the first node to the second; the other direction works'),
   takesFor: true,
   silencesNodes: true,
   check([from, to], { at }) {
@@ -164,7 +164,7 @@ export const delay = verb('delay', {
   ...worse,
   schema: z
     .strictObject({ ...ends, latency: duration.describe('how long a packet travels one way') })
-    .describe('packets between the two take this long, each way'),
+    .describe('packets between the two nodes take this long, each way'),
   notOnRealCluster: 'the latency of a link is fixed: that needs netem',
   check: (written, place) => checkedEnds(written, place),
   describe: ({ latency, between }) => worseText('delay', spreadText(latency), between),
@@ -175,7 +175,7 @@ export const drop = verb('drop', {
   ...worse,
   schema: z
     .strictObject({ ...ends, loss: loss.describe('the share of packets that are lost') })
-    .describe('this share of the packets between the two is lost, and sent again by TCP'),
+    .describe('this share of the packets between the two nodes is lost, and sent again by TCP'),
   check: (written, place) => checkedEnds(written, place),
   describe: ({ loss, between }) => worseText('loss', `${rounded(loss * 100)} %`, between),
   begin: ({ loss, between }, { links }, step) => links.degrade(between, { loss }, step),
@@ -185,7 +185,7 @@ export const throttle = verb('throttle', {
   ...worse,
   schema: z
     .strictObject({ ...ends, bandwidth: bandwidth.describe('how much the link carries') })
-    .describe('the link between the two carries no more than this'),
+    .describe('the link between the two nodes carries no more than this'),
   check(written, place) {
     const { between, bandwidth: bandwidthBitsPerSecond } = checkedEnds(written, place);
     return { between, bandwidthBitsPerSecond };
@@ -199,7 +199,7 @@ export const throttle = verb('throttle', {
 export const heal = verb('heal', {
   schema: z
     .union([z.literal('all'), z.array(nodePair).min(1, { error: 'the list is empty' })])
-    .describe('ends every cut, delay, loss and limit on all links, or on those between these pairs'),
+    .describe('ends every cut, delay, loss and limit on all links, or on the links between these pairs'),
   kind: 'harmless',
   check(written, { at }): { readonly pairs: readonly NodePair[] | null } {
     if (written === 'all') return { pairs: null };

@@ -19,7 +19,7 @@ const schema = z.strictObject({
     })
     .refine(([shortest, longest]) => shortest <= longest, { error: 'the shortest comes first' })
     .describe('the shortest and the longest time that a fault lasts'),
-  until: positiveTime.describe('when it draws no more'),
+  until: positiveTime.describe('when the nemesis stops drawing faults'),
 });
 
 /** Greatest number of steps, because all steps are drawn before the first one happens. */
@@ -28,11 +28,11 @@ const mostSteps = 10_000;
 export const nemesis = verb('nemesis', {
   schema: schema.describe('random faults, drawn from the seed'),
   silencesNodes: true,
-  notOnRealCluster: 'a nemesis draws from the seed, and reality has none: write the steps out',
+  notOnRealCluster: 'a nemesis draws from the seed, and a real cluster has no seed: write the steps out',
   check({ kinds, every, lasting, until }, { at, atUs }): DrawnFrom {
-    if (atUs !== null && until <= atUs) at.in('until').problem('it would end before it begins');
+    if (atUs !== null && until <= atUs) at.in('until').problem('the nemesis would end before it begins');
     if (until / every > mostSteps)
-      at.in('every').problem(`a nemesis takes at most ${mostSteps} steps, and these are more`);
+      at.in('every').problem(`a nemesis takes at most ${mostSteps} steps, and this nemesis has more`);
     return { kinds, everyUs: every, lastingUs: lasting, untilUs: until };
   },
   mayBreak: () => [EVERY_LINK, EVERY_HOST],

@@ -38,7 +38,7 @@ const verbValues = Object.fromEntries(verbNames.map((verb) => [verb, verbs[verb]
 };
 
 export const chaosRow = z.strictObject({
-  at: time.optional().describe('when it happens, counted from the start of the run'),
+  at: time.optional().describe('when the step happens, counted from the start of the run'),
   after: z
     .strictObject({
       event: eventName.describe('the event; its fields may stand beside it'),
@@ -46,8 +46,8 @@ export const chaosRow = z.strictObject({
       ...writtenEventFields,
     })
     .optional()
-    .describe('it happens after the first such event, instead of `at`'),
-  for: positiveTime.optional().describe('how long it lasts; without it, until another step ends it'),
+    .describe('the step happens after the first such event, instead of `at`'),
+  for: positiveTime.optional().describe('how long the step lasts; by default until another step ends it'),
   ...companions,
   ...verbValues,
 });
@@ -80,7 +80,7 @@ function onlyVerb(row: Checker, written: WrittenRow): ChaosVerb | undefined {
   if (verb === undefined)
     row.problem('the row does nothing: an action is needed', `such as ${verbNames.slice(0, 10).join(', ')}`);
   if (second === undefined) return verb;
-  row.in(second).key.problem(`a row has one action: this one has ${verb} already`, 'write a row of its own');
+  row.in(second).key.problem(`a row has one action: this row has ${verb} already`, 'write a row of its own');
   return undefined;
 }
 

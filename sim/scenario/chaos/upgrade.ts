@@ -19,7 +19,7 @@ const DRAINING_US = 4_000_000;
 
 export const upgrade = verb('upgrade', {
   schema: oneOrMoreNodes.describe(
-    'stops these nodes one after the other and starts them in the version that stands beside it as `to`; `pause`, `drain`, `then`, `in` and `give_up` may stand there too',
+    'stops these nodes one after the other and starts them in the version `to`; `pause`, `drain`, `then`, `in` and `give_up` may stand beside it, too',
   ),
   takes: ['to', 'pause', 'drain', 'then', 'in', 'give_up'],
   kind: 'planned',

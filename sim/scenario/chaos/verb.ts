@@ -30,13 +30,15 @@ export const companions = {
   then: name
     .max(5000)
     .optional()
-    .describe('of `upgrade`: a command line of `rabbitmqctl` for the first node, after the last one'),
+    .describe(
+      'of `upgrade`: a command line of `rabbitmqctl` that runs on the first node after the last node is upgraded',
+    ),
   in: time
     .optional()
     .meta({ description: 'of `upgrade`: how long after the last node `then` comes', default: '0s' }),
   give_up: positiveTime
     .optional()
-    .meta({ description: 'of `upgrade`: how long a start is waited for', default: '2m' }),
+    .meta({ description: 'of `upgrade`: how long the step waits for a node to start', default: '2m' }),
   tool: z.string().optional().describe('of `rabbitmqctl`: another tool that the command line is for'),
 };
 

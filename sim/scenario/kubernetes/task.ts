@@ -121,7 +121,10 @@ function readDelete(
     return names.length > 0 ? { kind: 'delete_claims', pods: names } : { problem: 'which claim?' };
   if (machineWords.includes(kind) && names[0] !== undefined)
     return { kind: 'delete_machine', machine: names[0] };
-  return { problem: `kubectl delete ${kind.slice(0, 60)} is not modelled`, hint: 'pods, pvc and nodes are' };
+  return {
+    problem: `kubectl delete ${kind.slice(0, 60)} is not modelled`,
+    hint: 'pods, pvc and nodes are modelled',
+  };
 }
 
 function afterSlash(word: string): readonly string[] {

@@ -24,25 +24,27 @@ const settings = z.record(name, z.union([z.string(), z.number(), z.boolean()])).
 const nodeSettings = z.strictObject({
   rabbitmq: rabbitmqVersion
     .optional()
-    .describe('the version that this node runs at first; without it, the scenario’s'),
+    .describe('the version that this node runs at first; by default the same as for the whole scenario'),
   type: z
     .enum(['disc', 'ram'])
     .default('disc')
     .describe('whether the node keeps its metadata on disk or in memory only'),
-  cookie: name.default('watership').describe('the Erlang cookie; nodes with different ones do not connect'),
+  cookie: name
+    .default('watership')
+    .describe('the Erlang cookie; nodes with different cookies do not connect'),
   cluster: clusterName
     .optional()
     .describe('the cluster that the node belongs to, where the scenario has several'),
   clustered: flag(
     true,
-    '`false`: the node begins on its own, until `join_cluster`; one that also does not run looks for its cluster at its first start, if `cluster_formation` is configured',
+    '`false`: the node begins on its own, until `join_cluster`. If the node is also down at first and `cluster_formation` is configured, it looks for its cluster at its first start',
   ),
   running: flag(true, '`false`: the node is down at first, until `start`'),
   feature_flags: z
     .array(name)
     .optional()
     .describe(
-      'the feature flags that the node enables at its first start (`RABBITMQ_FEATURE_FLAGS`); without it, the scenario’s',
+      'the feature flags that the node enables at its first start (`RABBITMQ_FEATURE_FLAGS`); by default the same as for the whole scenario',
     ),
   config: settings.default({}).describe('keys of `rabbitmq.conf` for this node alone'),
 });
@@ -76,7 +78,7 @@ const partitionHandling = z.union([
 const linkProperties = {
   latency: duration.optional().meta({ description: 'how long a packet travels one way', default: '100us' }),
   jitter: time.optional().describe('at most this much is added to each packet’s latency, at random'),
-  bandwidth: bandwidth.optional().describe('how much the link carries; without it, unlimited'),
+  bandwidth: bandwidth.optional().describe('how much the link carries; by default unlimited'),
   loss: loss.optional().describe('the share of packets that are lost and sent again'),
 };
 
@@ -96,7 +98,7 @@ const disk = z.strictObject({
   fsync: duration
     .optional()
     .meta({ description: 'how long the disk takes to make data safe', default: '2ms' }),
-  free: size.optional().describe('how much space is free before messages take it up; without it, unlimited'),
+  free: size.optional().describe('how much space is free before messages take it up; by default unlimited'),
 });
 
 /** Greatest length of a run: a third of the range of the clock. */
@@ -114,20 +116,22 @@ const limits = z.strictObject({
 const timings = z.strictObject({
   vm_boot: duration
     .optional()
-    .describe('from the start of the Erlang VM until RabbitMQ runs; median 5.19s, of 4.3 4.3s'),
-  app_boot: duration.optional().describe('from `start_app` until RabbitMQ runs; median 680ms, of 4.3 1.25s'),
+    .describe('from the start of the Erlang VM until RabbitMQ runs; median 5.19s, or 4.3s in version 4.3'),
+  app_boot: duration
+    .optional()
+    .describe('from `start_app` until RabbitMQ runs; median 680ms, or 1.25s in version 4.3'),
   app_stop: duration.optional().describe('how long `stop_app` takes; median 73ms'),
   cli: duration
     .optional()
-    .describe('how long a command line tool takes to start; median 337ms, of 4.3 880ms'),
+    .describe('how long a command line tool takes to start; median 337ms, or 880ms in version 4.3'),
   reconnect: duration
     .optional()
     .describe(
-      'from the end of a cut until the nodes are connected again, at most; without it the next attempt decides, mostly within 2s',
+      'from the end of a cut until the nodes are connected again, at most; by default the next attempt decides, mostly within 2s',
     ),
   answer: positiveTime
     .optional()
-    .describe('how long the client of an `amqp` step waits for its answer; 15s, of 4.3 5m'),
+    .describe('how long the client of an `amqp` step waits for its answer; 15s, or 5m in version 4.3'),
   scheduling_pause: duration.optional().describe('not modelled yet: an error'),
 });
 
@@ -152,7 +156,7 @@ export const clusterKeys = {
     .describe('how long a silent node is still taken for alive (`net_ticktime` of Erlang’s kernel)'),
   cluster_partition_handling: partitionHandling.optional().meta({
     description:
-      'what nodes do when they lose sight of each other; pods of the operator `pause_minority`, of the chart `autoheal`',
+      'how nodes react when they lose sight of each other. The default is `pause_minority` for pods of the operator, and `autoheal` for pods of the chart',
     default: 'ignore',
   }),
   metadata_store: z
@@ -162,7 +166,7 @@ export const clusterKeys = {
   feature_flags: z
     .array(name)
     .optional()
-    .describe('the feature flags that are enabled at first; without it, all that a new cluster has'),
+    .describe('the feature flags that are enabled at first; by default all flags of a new cluster'),
   metadata_leader: nodeName
     .optional()
     .meta({ description: '4.3: the node that leads the metadata store at first', default: 'the first node' }),
@@ -172,10 +176,10 @@ export const clusterKeys = {
     .describe(
       'settings of the application `rabbit` in `advanced.config`, for which `rabbitmq.conf` has no key',
     ),
-  links: rows(link, 'the network: a later row counts more than an earlier one'),
+  links: rows(link, 'the network: a later row overrides an earlier row'),
   disks: byNode(disk).default({}).describe('the disk of a node, by its name'),
-  limits: limits.default({}).describe('where a run is broken off; its verdict is then `unknown`'),
+  limits: limits.default({}).describe('limits at which a run is broken off; its verdict is then `unknown`'),
   timings: timings
     .default({})
-    .describe('how long things take that no rule fixes; the defaults were measured on a real cluster'),
+    .describe('durations that no rule fixes; the defaults were measured on a real cluster'),
 };

@@ -57,7 +57,7 @@ const queue = z.union([
     mirrors: z.array(nodeName).optional().describe('the nodes of all its mirrors'),
     synchronised_mirrors: z.array(nodeName).optional().describe('the nodes of its synchronised mirrors'),
     members: z.array(nodeName).optional().describe('the members of a quorum queue or stream'),
-    online: z.array(nodeName).optional().describe('those of them that are up'),
+    online: z.array(nodeName).optional().describe('the members that are up'),
     messages_ready: oneOrMore(bound).optional().describe('messages that wait for a consumer'),
     messages_unacknowledged: oneOrMore(bound).optional().describe('messages that a consumer holds'),
     messages_delayed: oneOrMore(bound)
@@ -95,10 +95,10 @@ const moment = z.strictObject({
 const timelineRow = z.strictObject({
   event: eventName.describe('the event; its fields stand beside it'),
   ...writtenEventFields,
-  count: bound.optional().describe('how often it happens; without it, at least once'),
-  after: time.optional().describe('only what happens from then on counts'),
-  before: time.optional().describe('only what happens until then counts'),
-  never: z.literal(true).optional().describe('it does not happen'),
+  count: bound.optional().describe('how often the event happens; by default at least once'),
+  after: time.optional().describe('only events from this time on count'),
+  before: time.optional().describe('only events until this time count'),
+  never: z.literal(true).optional().describe('the event does not happen'),
   fails: z
     .boolean()
     .optional()
@@ -107,31 +107,31 @@ const timelineRow = z.strictObject({
     ),
   contains: z
     .string()
-    .min(1, { error: 'every text contains that' })
+    .min(1, { error: 'every text contains the empty text' })
     .optional()
-    .describe('a part of what is said: of the `output`, `text` or `reason`'),
+    .describe('a part of the `output`, `text` or `reason`'),
 });
 
 /** Keys that describe a cause, as under `causes` in a result. */
 const cause = {
   rule: oneOrMore(name).optional().describe('the rule that decided, such as MIR-18, or any of several'),
-  outcome: z.enum(messageOutcomes).optional().describe('what became of the messages'),
-  messages: bound.optional().describe('how many messages met this end; without it, at least one'),
+  outcome: z.enum(messageOutcomes).optional().describe('the outcome of the messages'),
+  messages: bound.optional().describe('how many messages had this outcome; by default at least one'),
   confirmed: bound.optional().describe('how many of them the broker had confirmed'),
 };
 
 const causeRow = z.strictObject({
   hazard: name.describe('HAZ-3, or unexplained'),
   ...cause,
-  never: z.literal(true).optional().describe('no message may meet this end'),
+  never: z.literal(true).optional().describe('no message may have this outcome'),
 });
 
 const blockKeys = {
-  messages: figures(messageFigures).default({}).describe('what became of all messages together'),
+  messages: figures(messageFigures).default({}).describe('the figures of all messages together'),
   availability: figures(availabilityFigures).default({}).describe('how long clients stood still, in seconds'),
   workloads: ofWorkload.default({}).describe('the same figures for one workload, by its name'),
   queues: ofQueue.default({}).describe('the same figures for one queue, by its name'),
-  at: rows(moment, 'what an operator would see at a moment'),
+  at: rows(moment, 'the state of the cluster at a moment, as an operator would see it'),
   timeline: rows(timelineRow, 'events of the cluster and its clients'),
   causes: z.array(causeRow).optional().describe('why messages were lost, doubled, reordered or stuck'),
 };
@@ -147,11 +147,16 @@ const hazard = z.strictObject({
   cells: z
     .union([cell.transform((one) => [one]), z.array(cell).min(1, { error: 'the list is empty' })])
     .optional()
-    .describe('the cells of the matrix that show it, by their values; in all others it must not show'),
+    .describe('the cells of the matrix that show the hazard, by their values; no other cell may show it'),
   shows: block
     .optional()
-    .describe('how it shows where it is no message that comes to harm; the cells without it must not be so'),
-  sometimes: flag(false, 'it takes luck: of the seeds of a cell at least one shows it, instead of each'),
+    .describe(
+      'the signs of a hazard that harms no message; cells without the hazard must not have these signs',
+    ),
+  sometimes: flag(
+    false,
+    'the hazard depends on chance: at least one seed of a cell has to show it, not every seed',
+  ),
 });
 
 export const expect = z.strictObject({
@@ -161,13 +166,13 @@ export const expect = z.strictObject({
     .min(1, { error: 'the list is empty' })
     .optional()
     .describe('several outcomes are right: each seed has to show one of these blocks'),
-  all_reached: flag(false, 'each block of `any_of` has to be shown by some seed'),
+  all_reached: flag(false, 'some seed has to show each block of `any_of`'),
   sometimes: oneOrMore(block)
     .optional()
-    .describe('what at least one seed has to show; of a list, each block by some seed'),
+    .describe('a block that at least one seed has to show; with a list, this holds for each block'),
   hazard: hazard
     .optional()
-    .describe('the hazard that the scenario is about: where it shows, and that it shows nowhere else'),
+    .describe('the hazard that the scenario is about, and the only cells in which it shows'),
 });
 
 export type WrittenExpect = z.output<typeof expect>;

@@ -38,8 +38,10 @@ const check = z.union([
       inter: positiveTime.default(defaults.inter).describe('time between two checks'),
       fastinter: positiveTime
         .optional()
-        .describe('the same while a server changes its state; without it, as `inter`'),
-      downinter: positiveTime.optional().describe('the same while a server is down; without it, as `inter`'),
+        .describe('time between two checks while a server changes its state; by default `inter`'),
+      downinter: positiveTime
+        .optional()
+        .describe('time between two checks while a server is down; by default `inter`'),
       rise: z.int().min(1).default(defaults.rise).describe('good checks after which a server is up'),
       fall: z.int().min(1).default(defaults.fall).describe('failed checks after which a server is down'),
       'on-marked-down': z
@@ -96,16 +98,16 @@ const proxy = z.strictObject({
   balance: z
     .enum(['roundrobin', 'leastconn', 'first'])
     .default('roundrobin')
-    .describe('how it picks a server'),
+    .describe('how the proxy picks a server'),
   servers: z
     .array(nodeName)
     .min(1, { error: 'a proxy without servers' })
     .optional()
-    .describe('the nodes behind it; without it, all'),
+    .describe('the nodes behind the proxy; by default all nodes'),
   // These are HAProxy's own defaults, for settings that the file leaves out.
   check: check
     .default({ ...defaults, shutdownSessions: false })
-    .describe('how it finds out which servers are up: HAProxy’s words after `check`, or a map'),
+    .describe('how the proxy finds out which servers are up: HAProxy’s words after `check`, or a map'),
   options: rows(
     option,
     'lines of a `listen` section: `timeout connect 5s`, `timeout client 3h`, `timeout server 3h`, `retries 3`, `option redispatch`',

@@ -10,10 +10,10 @@ import { count, fieldValue, flag, name, rabbitmqVersion, rows, time } from './va
 import { workload } from './workloads.ts';
 
 export const scenario = z.strictObject({
-  name: name.describe('what the scenario is called in results and reports'),
-  description: z.string().default('').describe('what it shows, in a sentence or two'),
+  name: name.describe('the name of the scenario in results and reports'),
+  description: z.string().default('').describe('the subject of the scenario, in a sentence or two'),
   rabbitmq: rabbitmqVersion.optional().meta({
-    description: `the version of RabbitMQ: ${either(versions.map(({ name }) => name))}; others run as the nearest one`,
+    description: `the version of RabbitMQ: ${either(versions.map(({ name }) => name))}; other versions run as the nearest of these`,
     default: DEFAULT_VERSION,
   }),
   seed: z.int().default(1).describe('the seed of the first run: the same file and seed give the same run'),
@@ -29,7 +29,7 @@ export const scenario = z.strictObject({
     default: '20s',
   }),
   drain: flag(true, 'whether queues are emptied at the end, to see which messages are still there'),
-  expect: expect.optional().describe('what has to be true of the result; without it every run passes'),
+  expect: expect.optional().describe('conditions that the result has to meet; without them every run passes'),
   matrix: z
     .record(z.string(), z.array(fieldValue).min(1, { error: 'the list is empty' }))
     .optional()

@@ -51,7 +51,9 @@ const probe = z
     successThreshold: z.int().min(1).default(1).describe('successes in a row that count'),
     terminationGracePeriodSeconds: seconds(1)
       .optional()
-      .describe('the grace period when this probe stops the container; without it, the pod’s'),
+      .describe(
+        'the grace period when this probe stops the container; by default the grace period of the pod',
+      ),
   })
   .refine(({ exec, tcpSocket, httpGet }) => [exec, tcpSocket, httpGet].filter(Boolean).length === 1, {
     error: 'a probe has one check: exec, tcpSocket or httpGet',
@@ -101,7 +103,9 @@ const changeable = {
   operator: version('the cluster operator')
     .optional()
     .describe('version of the RabbitMQ cluster operator: it sets each key below that is left out'),
-  chart: version('Bitnami’s chart').optional().describe('the same for Bitnami’s chart'),
+  chart: version('Bitnami’s chart')
+    .optional()
+    .describe('version of Bitnami’s chart: it sets each key below that is left out'),
   image: z.string().optional().describe('the image, where the patch version of RabbitMQ matters'),
   podManagementPolicy: z.enum(['OrderedReady', 'Parallel']).optional().meta({
     description: '`OrderedReady`: a pod is created when all pods before it are ready',
@@ -109,7 +113,7 @@ const changeable = {
   }),
   minReadySeconds: seconds()
     .optional()
-    .meta({ description: 'a pod has to be ready for so long before the next one follows', default: '0' }),
+    .meta({ description: 'a pod has to be ready for this long before the next pod follows', default: '0' }),
   updateStrategy: z
     .strictObject({
       type: z.enum(['RollingUpdate', 'OnDelete']).default('RollingUpdate'),
@@ -132,7 +136,7 @@ const changeable = {
   startupProbe: probe
     .nullable()
     .optional()
-    .describe('until it passes, no other probe runs; its failure restarts the container'),
+    .describe('no other probe runs until this probe passes; its failure restarts the container'),
   readinessProbe: probe
     .nullable()
     .optional()
@@ -165,7 +169,7 @@ export const statefulSet = z.strictObject({
     .describe('where the data are: they follow the pod, stay on its machine, or go with the pod'),
   machines: machines
     .optional()
-    .describe('the machines under the pods, with their zones; without it, one for each pod'),
+    .describe('the machines under the pods, with their zones; by default one machine for each pod'),
   podAntiAffinity: z
     .enum(['required', 'preferred'])
     .default('preferred')

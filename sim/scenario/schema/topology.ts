@@ -16,7 +16,7 @@ import {
 const vhost = name.default('/').describe('the virtual host');
 const cluster = oneOrMore(clusterName)
   .optional()
-  .describe('the cluster or clusters in which it is declared; without it, the first one');
+  .describe('the cluster or clusters in which it is declared; by default the first cluster');
 const table = fieldTable.default({});
 
 /** A limit; -1 means no limit. */
@@ -42,22 +42,22 @@ const virtualHost = z.strictObject({
   limits: z
     .strictObject({ 'max-connections': limit, 'max-queues': limit })
     .optional()
-    .describe('connections and queues that it may have; -1 is no limit'),
+    .describe('connections and queues that the virtual host may have; -1 is no limit'),
   default_queue_type: queueType.describe(
-    'the type of queues that are declared without one, where it suits them; without it, `default_queue_type` of `config` (from 4.0 on)',
+    'the type of queues that are declared without a type, if this type suits them; by default `default_queue_type` of `config` (from 4.0 on)',
   ),
 });
 
 const permission = z.strictObject({
-  user: name.describe('whose permission it is'),
+  user: name.describe('the user who has this permission'),
   vhost,
-  configure: z.string().describe('a regular expression: what the user may declare and delete'),
-  write: z.string().describe('where the user may publish'),
-  read: z.string().describe('what the user may consume'),
+  configure: z.string().describe('a regular expression for the names that the user may declare and delete'),
+  write: z.string().describe('a regular expression for the names that the user may publish to'),
+  read: z.string().describe('a regular expression for the names that the user may consume from'),
 });
 
 const topicPermission = z.strictObject({
-  user: name.describe('whose permission it is'),
+  user: name.describe('the user who has this permission'),
   vhost,
   exchange: name.describe('the topic exchange'),
   write: z.string().describe('routing keys with which the user may publish'),
@@ -69,7 +69,7 @@ const exchange = z.strictObject({
   vhost,
   type: z.enum(['direct', 'fanout', 'topic', 'headers']).describe('how it routes'),
   durable: flag(true, 'whether it outlives a restart'),
-  auto_delete: flag(false, 'whether it goes with its last binding'),
+  auto_delete: flag(false, 'whether the exchange is deleted with its last binding'),
   internal: flag(false, 'whether only other exchanges may publish to it'),
   arguments: table.describe('optional arguments, such as `alternate-exchange`'),
   cluster,
@@ -80,11 +80,11 @@ const queue = z.strictObject({
   vhost,
   type: queueType,
   durable: flag(true, 'whether it outlives a restart'),
-  auto_delete: flag(false, 'whether it goes with its last consumer'),
+  auto_delete: flag(false, 'whether the queue is deleted with its last consumer'),
   arguments: table.describe('optional arguments, such as `x-max-length: 1000`'),
   declare_on: nodeName
     .optional()
-    .describe('the node on which it is declared; without it, the first running one'),
+    .describe('the node on which the queue is declared; by default the first running node'),
   cluster,
 });
 
@@ -95,9 +95,9 @@ const binding = z.strictObject({
   destination_type: z
     .enum(['queue', 'exchange'])
     .default('queue')
-    .describe('whether that is a queue or an exchange'),
+    .describe('whether the destination is a queue or an exchange'),
   routing_key: shortText.default('').describe('the key, or the pattern of a topic exchange'),
-  arguments: table.describe('what a headers exchange compares'),
+  arguments: table.describe('the headers that a headers exchange compares'),
   cluster,
 });
 
@@ -107,12 +107,15 @@ const policy = z.strictObject({
   pattern: z
     .string()
     .max(10_000)
-    .describe('a regular expression: names of the queues and exchanges that it is for'),
+    .describe('a regular expression: names of the queues and exchanges that the policy applies to'),
   'apply-to': z
     .enum(['all', 'queues', 'exchanges', 'classic_queues', 'quorum_queues', 'streams'])
     .default('all')
     .describe('what it is for'),
-  priority: z.int().default(0).describe('of several policies that match, the one with the highest counts'),
+  priority: z
+    .int()
+    .default(0)
+    .describe('if several policies match, the policy with the highest priority applies'),
   definition: fieldTable.describe('its keys, such as `ha-mode: all` or `max-length: 1000`'),
   cluster,
 });
@@ -125,7 +128,7 @@ const shovel = z.strictObject({
     .string()
     .optional()
     .meta({ description: '`on_confirm`, `on_publish` or `no_ack`', default: 'no_ack' }),
-  reconnect_delay: z.int().optional().describe('seconds until it connects again'),
+  reconnect_delay: z.int().optional().describe('seconds until the shovel connects again'),
   cluster,
 });
 
@@ -147,16 +150,16 @@ export const topologyKeys = {
   users: rows(user, 'users beside `guest`, who may do everything'),
   permissions: rows(
     permission,
-    'what a user may do in a virtual host; `guest` may do everything in one without a row here',
+    'the permissions of users in virtual hosts; `guest` may do everything in a virtual host without a row here',
   ),
-  topic_permissions: rows(topicPermission, 'with which routing keys a user may work'),
+  topic_permissions: rows(topicPermission, 'the routing keys that a user may use'),
   exchanges: rows(exchange, 'exchanges beside the predeclared ones'),
   queues: rows(queue, 'queues that are there from the beginning'),
   bindings: rows(binding, 'which exchange leads to which queue'),
   policies: rows(policy, 'policies, by which queues are mirrored and limited'),
   operator_policies: rows(
     policy,
-    'limits of an operator over what policies ask for: of two numbers the lower one holds',
+    'limits that an operator sets over all policies: the lower of two numbers holds',
   ),
   parameters: rows(parameter, 'dynamic shovels and federation'),
   shovels: rows(shovel, 'static shovels, as `rabbitmq_shovel` in `advanced.config`'),

@@ -71,7 +71,7 @@ function plainer(message: string): string {
 function noSuchCommand(name: string | undefined, commands: readonly Command[]): UsageError {
   const names = [...commands.map((command) => command.name), completionCommand];
   if (name === undefined)
-    return new UsageError(`name a command: ${names.join(', ')}`, 'watership --help says what each is for');
+    return new UsageError(`name a command: ${names.join(', ')}`, 'watership --help explains each command');
   const hint = /\.ya?ml$/i.test(name)
     ? `watership run ${name} runs a scenario`
     : (didYouMean(name, names) ?? `there are ${names.join(', ')}`);
@@ -90,7 +90,7 @@ function checkOptions(
       throw new UsageError(`"watership ${name}" has no option ${written}`, didYouMean(written, candidates));
     }
     if (declared.type === 'boolean' && value !== true)
-      throw new UsageError(`--${option} is on or absent and stands alone, once`);
+      throw new UsageError(`--${option} takes no value, and may be given only once`);
     if (declared.type === 'string' && Array.isArray(value) && declared.array !== true)
       throw new UsageError(`--${option} was given more than once`);
     if (value === '' && declared.requiresArg !== false) throw new UsageError(`--${option} needs a value`);
@@ -108,7 +108,7 @@ function checkOperands(
     const [option = ''] = operand.replace(dashes, '').split('=');
     if (dashes.test(operand) && Object.hasOwn(options, option))
       throw new UsageError(
-        `"${operand}" begins with a dash, an option with two hyphens`,
+        `"${operand}" begins with a dash, but an option begins with two hyphens`,
         `write --${option}`,
       );
   }

@@ -29,6 +29,8 @@ export class BrokenRuns {
     const file = writeWhole(path.join(folder, 'broken.yaml'), text, []);
     terminal.err(defectText(first.error, first.replay(file), debug, terminal.paintErr));
     const are = count === 1 ? `1 ${what} is` : `${count} ${what}s are`;
-    terminal.err(`${are} missing from the answer for such a reason: ${printable(file)} has the first\n`);
+    terminal.err(
+      `${are} missing from the answer because of internal errors: ${printable(file)} has the first scenario\n`,
+    );
   }
 }

@@ -19,7 +19,7 @@ import { inputFiles, theOnlyScenario } from './scenario-files.ts';
 
 /** Few repeats show few outcomes. If some seeds have the outcome of the real cluster, nothing contradicts it. */
 const fewRepeats: Note = {
-  chance: [{ on: ['.*'], rules: [], reason: 'some seeds do the same, others something else' }],
+  chance: [{ on: ['.*'], rules: [], reason: 'only some seeds do the same' }],
   laboratory: [],
   differs: [],
   machine: {},
@@ -35,7 +35,7 @@ export async function conform(
   const scenario = theOnlyScenario(
     file,
     load,
-    'conform takes one: set the values of the matrix in a file of their own',
+    'conform takes one scenario: set the values of the matrix in a file of their own',
   );
   const rules = textOf(options, 'rules');
   const alerts = rules === null ? null : await AlertsOfBoth.of(scenario, rules, context.terminal.environment);

@@ -5,7 +5,7 @@ const purposes: { readonly [purpose in Purpose]: string } = {
   break: 'See what a failure does',
   choose: 'Choose between settings',
   cluster: 'Look after a real cluster',
-  ci: 'Keep it so, in CI',
+  ci: 'Keep a cluster safe, in CI',
   learn: 'Learn what can go wrong',
   tools: 'Work with other tools',
 };

@@ -124,7 +124,7 @@ function refuseSwapped(definitions: string | null, conf: readonly string[]): voi
 }
 
 export const unknownClustering =
-  'how the pods find each other is in none of the files: give the ConfigMap with rabbitmq.conf, too';
+  'no file says how the pods find each other: give the ConfigMap with rabbitmq.conf, too';
 
 /** A queue for a cluster whose manifests come without definitions. */
 const guessedDefinitions: TextFile = {
@@ -162,8 +162,8 @@ export function init({ options }: ParsedArguments, { terminal }: CommandContext)
     if (leftOut > 0)
       terminal.err(
         leftOut === 1
-          ? '1 part is not modelled, or not as it is: a comment in it says which\n'
-          : `${leftOut} parts are not modelled, or not as they are: the comments in it say which\n`,
+          ? '1 part is not modelled, or not exactly: a comment in the scenario names it\n'
+          : `${leftOut} parts are not modelled, or not exactly: comments in the scenario name them\n`,
       );
     return ExitCode.held;
   });

@@ -26,7 +26,7 @@ export function flag(describe: string): Options {
 /** Options that change a scenario before it is read. All commands that read scenarios share them. */
 export const scenarioOptions = {
   set: texts('Change a value before the scenario is read: --set net_ticktime=8s; repeatable'),
-  'allow-unmodelled': flag('Let RabbitMQ settings pass that nothing models yet, without effect'),
+  'allow-unmodelled': flag('Ignore RabbitMQ settings that are not modelled yet'),
 };
 
 /** Option of all commands that have an answer. */
@@ -45,7 +45,7 @@ export function answerFormOf(options: Given): AnswerForm | null {
       didYouMean(written, answerForms),
     );
   if (options.json === true)
-    throw new UsageError('--answer and --json both take stdout for themselves', 'choose one of them');
+    throw new UsageError('--answer and --json both write to stdout', 'choose one of them');
   return form;
 }
 

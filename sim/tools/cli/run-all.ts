@@ -71,7 +71,10 @@ async function runAll(request: RunRequest, context: CommandContext): Promise<Exi
   const plans = planRuns(files, request);
   const total = plans.reduce((sum, { seeds }) => sum + seeds, 0);
   if (request.trace !== null && total > 1)
-    throw new UsageError(`--trace takes one run, and these are ${total}`, 'pick one with --seed and --set');
+    throw new UsageError(
+      `--trace takes one run, and these are ${total}`,
+      'pick one run with --seed and --set',
+    );
   let code: ExitCode = ExitCode.held;
   for (const loaded of files) {
     if (!('error' in loaded)) continue;
@@ -83,7 +86,7 @@ async function runAll(request: RunRequest, context: CommandContext): Promise<Exi
   if (request.kind === 'matrix' && plans.every(({ scenario }) => Object.keys(scenario.matrix).length === 0))
     throw new UsageError(
       `${request.files.join(', ')}: no matrix`,
-      "give it one in the file or with --set, for example --set 'matrix.net_ticktime=[8s, 60s]'",
+      "give it a matrix in the file or with --set, for example --set 'matrix.net_ticktime=[8s, 60s]'",
     );
   const writesFiles = [request.report, request.trace, request.picture].some((file) => file !== null);
   const inputs = writesFiles ? inputFiles(request.files, request.load.overrides) : [];

@@ -85,10 +85,10 @@ export async function serve(given: ParsedArguments, { terminal }: CommandContext
   if (runs > 1 && program.length === 0)
     throw new UsageError(
       `${file} is ${runs} runs, by its matrix and its seeds`,
-      'give a command to run with each, behind --, or pick one with --seed and --set',
+      'give a command for each run behind --, or pick one run with --seed and --set',
     );
   if (runs > 1 && (request.report !== null || request.record !== null))
-    throw new UsageError(`a report or a recording is of one run, and these are ${runs}`);
+    throw new UsageError(`a report or a recording takes one run, and these are ${runs}`);
   return withOutputs(async (open) => {
     const report = open(request.report, file === null ? [] : inputFiles([file], load.overrides));
     if (runs > 1) return await serveSets(sets, request, terminal);
@@ -199,7 +199,7 @@ async function open(
     });
   } catch (error) {
     if (error instanceof PortTaken)
-      throw new UsageError(error.message, 'take others with --port, for example --port 5700');
+      throw new UsageError(error.message, 'choose other ports with --port, for example --port 5700');
     throw error;
   }
 }

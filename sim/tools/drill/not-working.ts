@@ -54,7 +54,7 @@ export function idle(application: Application, { clients, hasMetClients }: Drill
       'down',
       `the application ends by itself, without a failover: ${end}`,
       said,
-      'drill a service, which goes on until somebody ends it. For a job, use: watership serve -- COMMAND',
+      'a drill is for a service that runs until somebody stops it. For a job, use: watership serve -- COMMAND',
     );
   if (end !== undefined)
     return new NotWorking(
@@ -85,10 +85,10 @@ function remedyOf(text: string): string {
   if (/vhost .* not found$/.test(text))
     return 'use the virtual host in AMQP_URL, or give the cluster yours: vhosts: [{ name: shop }]';
   if (text.startsWith('NOT_FOUND'))
-    return 'declare it in the application before you use it, or in the file of the cluster';
+    return 'declare it in the file of the cluster, or let the application declare it before the first use';
   if (text.startsWith('ACCESS_REFUSED')) return 'give the user the permission, in the file of the cluster';
   if (/inequivalent arg/.test(text)) return 'declare it with the same arguments everywhere';
-  return 'change what the broker complains about';
+  return 'correct the mistake that the broker names';
 }
 
 /** The error for an application that has not finished a message of the drill in time. */

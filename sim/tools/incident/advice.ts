@@ -23,7 +23,7 @@ const reasons: Readonly<Partial<Record<FaultKind, string>>> = {
 export function reasonOf({ kind, bySignal, instead }: Fault): string {
   if (kind === 'stop') return bySignal ? 'Systemd, Kubernetes or an operator sent SIGTERM.' : '';
   if (instead === 'freeze')
-    return 'The network between them lost their packets, or one of them stood still: the missing log tells.';
+    return 'The network between them lost their packets, or one of them stood still. The missing log would show which.';
   return reasons[kind] ?? '';
 }
 
@@ -44,10 +44,10 @@ export function adviceOf(incident: Incident, logs: Logs, outages: readonly Outag
     ...(sides.length > 1 ? [joinText(sides, short)] : []),
     ...(memory.length > 0
       ? [
-          `Let consumers empty the queues of ${list(memory)}, or give it more memory: publishers wait for that.`,
+          `Let consumers empty the queues of ${list(memory)}, or give it more memory. Publishers are blocked until then.`,
         ]
       : []),
-    ...(disk.length > 0 ? [`Free disk space on ${list(disk)}: publishers wait for that.`] : []),
+    ...(disk.length > 0 ? [`Free disk space on ${list(disk)}. Publishers are blocked until then.`] : []),
   ].join(' ');
 }
 
@@ -58,5 +58,5 @@ function joinText(sides: readonly (readonly string[])[], short: Short): string {
     sides.length === 2
       ? `${list(few.map(short))}, or on the other side`
       : `all of these nodes but one: ${list(sides.flat().map(short))}`;
-  return `Restart RabbitMQ on ${nodes}. What only the restarted nodes have is lost.`;
+  return `Restart RabbitMQ on ${nodes}. Data that only the restarted nodes have is lost.`;
 }

@@ -144,7 +144,7 @@ function deathOf(
       earliestMs: Math.min(earliestMs, toldMs - 1_000),
       latestMs: toldMs,
       because: 'its log ends without a stop, and the others lost its connection in that moment',
-      or: 'out of memory, kill -9, a crash of the VM, or a host without power that was back before the others missed it. dmesg, the journal and erl_crash.dump on the host tell',
+      or: 'out of memory, kill -9, a crash of the VM, or a host without power that was back before the others missed it. Look at dmesg, the journal and erl_crash.dump on the host',
       instead: isBackAtOnce ? 'power_off' : null,
     });
   }
@@ -155,7 +155,7 @@ function deathOf(
     atMs: endMs,
     latestMs: bootMs === null ? endMs : Math.max(endMs, bootMs - quickStartMs),
     because: 'its log ends without a stop, and begins anew',
-    or: 'the process was killed, or the host lost power. "journalctl --list-boots" on the host tells',
+    or: 'the process was killed, or the host lost power. Look at "journalctl --list-boots" on the host',
     instead: 'power_off',
   });
 }

@@ -54,7 +54,7 @@ export function endWords({ kind, node }: Fault, short: Short): string | null {
       return 'the network is back';
     case 'fill_memory':
     case 'fill_disk':
-      return `${short(node)} has enough again`;
+      return `the alarm of ${short(node)} ends`;
     default:
       return null;
   }

@@ -215,7 +215,7 @@ function networkFaults(episode: readonly Gap[], logs: Logs, ticktime: NetTicktim
         because: 'both sides waited for each other in vain, and each went on',
         or:
           logs.nodes.size < logs.members.length
-            ? 'without the log of every node, one that stood still or lost its power looks the same'
+            ? 'without the log of every node, a node that stood still or lost its power looks the same'
             : oneOrBothWays,
         instead: isUnknown ? 'freeze' : 'cut_one_way',
       }),

@@ -87,7 +87,7 @@ export function summaryOf(incident: Incident, logs: Logs, outages: readonly Outa
   if (restarted.length > 0) {
     const times = during.filter(({ event }) => event === 'node_restarting').length / restarted.length;
     const often = times >= 3 ? ' again and again' : '';
-    const rest = `Then autoheal restarted ${list(restarted)}${often}, and what only ${restarted.length === 1 ? 'it' : 'they'} had is gone.`;
+    const rest = `Then autoheal restarted ${list(restarted)}${often}. Data that only ${restarted.length === 1 ? 'this node' : 'these nodes'} had is gone.`;
     return { kind: 'split', sentence: `${sentence} ${rest}${died}` };
   }
   const paused = names('node_paused');
@@ -95,7 +95,7 @@ export function summaryOf(incident: Incident, logs: Logs, outages: readonly Outa
     const still = paused.filter((name) => isStillPaused(name, logs, short));
     const rest =
       still.length === 0
-        ? `${list(paused)} paused until enough others were in sight.`
+        ? `${list(paused)} paused until enough other nodes were in sight.`
         : `${list(paused)} paused, and ${still.length === paused.length ? '' : `${list(still)} `}did not come back.`;
     return { kind: 'paused', sentence: `${sentence} ${rest}${died}` };
   }

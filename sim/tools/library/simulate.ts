@@ -12,7 +12,9 @@ import { simulateAs, simulateInSlices as inSlicesAs } from './simulate-as.ts';
 export function simulate(scenario: Scenario, options: SimulateOptions = {}): RunWithHistory {
   // TypeScript prevents this mistake, but callers in JavaScript can make it.
   if (!Object.hasOwn(Object(scenario), 'nodes'))
-    throw new TypeError('simulate takes one scenario, and load a list: const [scenario] = load(FILE)');
+    throw new TypeError(
+      'simulate takes one scenario, but load returns a list: const [scenario] = load(FILE)',
+    );
   return simulateAs(packageVersion(), scenario, options);
 }
 

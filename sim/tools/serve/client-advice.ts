@@ -58,7 +58,7 @@ export function answerForClients(
         ? [`publish persistent messages${inCode(code?.persistent)}`]
         : []),
       ...(!usesConfirms && messages.unconfirmed_lost > 0
-        ? [`wait for confirms${inCode(code?.confirms)} and send again what got none`]
+        ? [`wait for confirms${inCode(code?.confirms)} and send unconfirmed messages again`]
         : []),
     ];
     return changes.length === 0 ? null : { do_this: advice(`Let ${publisher.name} ${changes.join(', ')}.`) };
@@ -66,7 +66,7 @@ export function answerForClients(
   const consumer = all.find(({ habits }) => habits.leftUnfinished);
   if (gravity !== 'good' || consumer === undefined) return null;
   const { name, habits } = consumer;
-  const unknown = `${name} acknowledges automatically: a message counts as handled when it is sent. Nobody knows what ${name} had not finished when its connection ended.`;
+  const unknown = `${name} acknowledges automatically: a message counts as handled when it is sent. Nobody knows which messages ${name} had not finished when its connection ended.`;
   return {
     why: `${answer.why} ${unknown}`.trimStart(),
     do_this: advice(

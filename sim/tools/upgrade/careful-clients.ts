@@ -31,7 +31,7 @@ export function withCarefulClients(calm: Scenario, usual: Way): readonly Way[] {
       steps: [
         {
           to: usual.steps[0]!.to,
-          title: 'Let clients know all nodes, and let publishers send again what was not confirmed',
+          title: 'Let clients know all nodes, and let publishers send unconfirmed messages again',
           on: `clients: ${changed.map(({ name }) => name).join(', ')}`,
           commands: [],
           why: 'While a node restarts, its clients are cut off, and its queues can refuse messages.',

@@ -154,7 +154,7 @@ function leave({ to }: Crossing, node: string, member: string, streams: readonly
       `rabbitmqctl stop  # on ${node}`,
       `rabbitmqctl forget_cluster_node rabbit@${node}`,
     ],
-    why: 'A node that is gone and not forgotten counts for every majority.',
+    why: 'Until the cluster forgets a node that is gone, this node counts for every majority.',
     trial: [
       typed(`shrink rabbit@${node}`, member, 'rabbitmq-queues', 10 * SECOND_US),
       ...removed.map((command) => typed(command, member, 'rabbitmq-streams')),
@@ -170,8 +170,8 @@ function flagsAfter({ to }: Crossing, node: string): PlannedStep {
     title: `30 s later, enable the feature flags of ${to}`,
     on: anyNode,
     commands: ['rabbitmqctl enable_feature_flag all'],
-    why: 'Quorum queues change to the new version some seconds after the last new member, and flags that come before that destroy them.',
-    no_way_back: `Flags cannot be disabled, and older nodes do not start beside those of ${to}.`,
+    why: 'Quorum queues change to the new version some seconds after the last new member, and flags that are enabled earlier destroy these queues.',
+    no_way_back: `Flags cannot be disabled, and older nodes do not start with the flags of ${to}.`,
     trial: [waiting(30 * SECOND_US), typed('enable_feature_flag all', node)],
   };
 }

@@ -30,7 +30,9 @@ export function rollout(set: StatefulSet, to: string, remarks: readonly string[]
       ...imageCommands(set, to),
       `kubectl rollout status statefulset/${name} --timeout 30m`,
       ...(builtBy?.kind === 'operator'
-        ? ['# upgrade the cluster operator after RabbitMQ: its probes can ask for what old brokers lack']
+        ? [
+            '# upgrade the cluster operator after RabbitMQ: its probes can ask for pages that old brokers lack',
+          ]
         : []),
     ],
     why: 'Kubernetes replaces the pods from the highest number down, and waits until each one is ready.',

@@ -192,7 +192,7 @@ function remedies(crossing: Crossing, subject: UpgradeSubject): readonly Planned
   return [
     {
       to,
-      title: `Change what ${to} refuses or loses`,
+      title: `Change the parts that ${to} refuses or loses`,
       on: 'each node, or the client',
       commands: found.flatMap((obstacle) => [
         remarkOn(obstacle),
@@ -214,10 +214,10 @@ function undone(crossing: Crossing, subject: UpgradeSubject): readonly PlannedSt
   return [
     {
       to,
-      title: 'Take back what was only for this upgrade',
+      title: 'Undo the temporary changes for this upgrade',
       on: anyNode,
       commands: commands.map(({ command }) => `rabbitmqctl ${command}`),
-      why: 'The next upgrade would meet it again.',
+      why: 'These changes would be in the way of the next upgrade.',
       trial: commands.map(({ command, on = subject.order[0]! }) => typed(command, on)),
     },
   ];
@@ -275,7 +275,7 @@ function nodeByNode(crossing: Crossing, subject: UpgradeSubject, options: Upgrad
       ...replacement(crossing, subject),
       'rabbitmqctl await_startup',
     ],
-    why: 'A node that goes too early takes the majority of quorum queues along.',
+    why: 'If a node stops too early, quorum queues lose their majority.',
     ...noWayBack(crossing),
     trial: [
       ...(kills ? [{ row: { kill: first }, lastsUs: SECOND_US }] : []),
@@ -315,7 +315,7 @@ function allNodes(crossing: Crossing, subject: UpgradeSubject): PlannedStep {
     title: `Stop all nodes, then start all of them as ${to}`,
     on: `stop ${order.join(', then ')}; start ${back.join(', then ')}`,
     commands: replacement(crossing, subject),
-    why: 'The node that stopped last knows what happened last, so it starts first. The others wait for it.',
+    why: 'The node that stopped last has the newest data, so it starts first. The others wait for it.',
     ...noWayBack(crossing),
     trial: [
       ...order.map((node) => typed('stop', node)),
@@ -356,8 +356,8 @@ function flags(
     title: `30 s after the last node has started, enable the feature flags of ${to}`,
     on: anyNode,
     commands: [...machineCheck(crossing), `rabbitmqctl ${enableAll}`],
-    why: 'The next upgrade wants them. Quorum queues change to the new version some seconds after the last start, and flags that come before that destroy them.',
-    no_way_back: `Flags cannot be disabled, and older nodes do not start beside those of ${to}.`,
+    why: 'The next upgrade needs these flags. Quorum queues change to the new version some seconds after the last start, and flags that are enabled earlier destroy these queues.',
+    no_way_back: `Flags cannot be disabled, and older nodes do not start with the flags of ${to}.`,
     trial: [waiting(flagsUs ?? 0), isSeparate ? typed(enableAll, order[0]!) : waiting(COMMAND_US)],
   };
 }
@@ -369,7 +369,7 @@ function leaders({ to }: Crossing, { order }: UpgradeSubject): PlannedStep {
     title: 'Spread the leaders of queues',
     on: anyNode,
     commands: [`rabbitmq-queues ${command}`],
-    why: 'Leaders are where the last restart left them, none of them on the last node.',
+    why: 'The restarts have moved the leaders, and the last node leads no queue.',
     trial: [typed(command, order[0]!, 'rabbitmq-queues', 2 * COMMAND_US)],
   };
 }

@@ -185,7 +185,7 @@ function stepsOf(
       on: `clients: ${names(false)}`,
       commands:
         bridge === 'federation'
-          ? ['# federation brings them what waits in the old cluster']
+          ? ['# federation brings them the messages that wait in the old cluster']
           : [...enabling(calm, bridge), ...shovels.map((command) => `rabbitmqctl ${command}`)],
       why: 'Consumers come first, so that nothing waits in two places.',
       trial: [
@@ -198,7 +198,7 @@ function stepsOf(
       title: 'Let the publishers connect to the new cluster',
       on: `clients: ${names(true)}`,
       commands: [],
-      why: 'What they published before still comes over the bridge.',
+      why: 'Their earlier messages still come over the bridge.',
       trial: [waiting(endUs - publishersMoveUs - COMMAND_US)],
     },
     {

@@ -17,7 +17,7 @@ export function verdictOf(plan: UpgradePlan, { how }: Way, trial: TriedWay | nul
   const first = plan.obstacles.filter(isInTheWay);
   if (first.length > 0) return changeFirst(plan, how, first, trial);
   if (trial === null) {
-    const sentence = `Nothing that is known stands in the way of ${routeOf(plan)}.`;
+    const sentence = `No known obstacle stands in the way of ${routeOf(plan)}.`;
     return {
       verdict: 'Not tried',
       gravity: 'unsure',

@@ -23,7 +23,7 @@ test.each([
     what: 'messages that return to their publisher do not count as arrived',
     answer: answerOf(`${hazard}01-acked-but-routed-nowhere`, 1),
     inShort: 'All 50 confirmed messages came back to their publishers: no queue took them.',
-    why: 'till publishes to exchange shop with key "orders.new", for which it has no binding.',
+    why: 'till publishes to exchange shop with key "orders.new", and no binding matches.',
   },
   {
     what: 'messages without a consumer count as waiting',

@@ -31,20 +31,20 @@ function told(cells: readonly SweepCell[]): string {
 describe('the recommended configuration', () => {
   test('the configuration with the smallest loss is recommended, and its longer time without confirms is the price', () => {
     expect(told([cell('autoheal', 0.1, 6), cell('pause_minority', 0, 40)])).toBe(
-      'Of 2 configurations take pause_minority: it loses no confirmed message. ' +
+      'Of 2 configurations, take pause_minority: it loses no confirmed message. ' +
         'What it costs: 40.0 s without confirms for the client that is worst off (autoheal: 6.0 s).',
     );
   });
 
   test('the configuration with the shortest time without confirms is recommended among those with equal losses', () => {
     expect(told([cell('slow', 0, 60), cell('quick', 0, 8), cell('lossy', 0.2, 9)])).toMatch(
-      /^Of 3 configurations take quick: it loses no confirmed message; of those alike in that, its clients go without confirms for the shortest time \(8\.0 s\)\.$/,
+      /^Of 3 configurations, take quick: it loses no confirmed message; among equals, its clients go without confirms for the shortest time \(8\.0 s\)\.$/,
     );
   });
 
   test('no configuration is recommended if all have the same results', () => {
     expect(told([cell('ignore', 0, 6), cell('autoheal', 0, 6), cell('pause_minority', 0, 6)])).toBe(
-      'All 3 configurations are as good: nothing tells them apart.',
+      'All 3 configurations are equally good: nothing tells them apart.',
     );
   });
 
@@ -52,7 +52,7 @@ describe('the recommended configuration', () => {
     const outcome = { outcome: 'partitioned' as const, runs: 8, interval: { from: 1, to: 1 } };
     const split = cell('ignore', 0, 1, { outcomes: [outcome] });
     expect(told([split, cell('autoheal', 0.1, 6)])).toMatch(
-      /^Of 2 configurations take autoheal: only its cluster is whole again at the end\. ignore was left out: the cluster was still partitioned/,
+      /^Of 2 configurations, take autoheal: only its cluster is whole again at the end\. ignore was left out: the cluster was still partitioned/,
     );
   });
 

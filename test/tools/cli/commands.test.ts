@@ -32,7 +32,7 @@ describe('help', () => {
     expect(code).toBe(0);
     for (const option of ['seed', 'seeds', 'json', 'report', 'trace', 'set', 'quiet', 'allow-unmodelled'])
       expect(out).toContain(`--${option} `);
-    expect(out).toContain('3 on an internal error');
+    expect(out).toContain('3 after an internal error');
     expect(out).toContain('Usage: watership run FILE...');
   });
 

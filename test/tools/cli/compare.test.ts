@@ -186,7 +186,7 @@ describe('saved results', () => {
     );
     const { code, out } = await perform(['compare', '--details', saved, other]);
     expect(code).toBe(1);
-    expect(out).toContain('All figures and the timeline are the same; the trace hashes are not');
+    expect(out).toContain('All figures and the timeline are the same, but the trace hashes differ');
   });
 
   test.each([

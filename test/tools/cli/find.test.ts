@@ -132,7 +132,7 @@ describe('find', () => {
     [['find', sound, '--max-outage', '30'], '--max-outage is a time, not "30"'],
     [['find', sound, '--rack', 'rabbit1,rabit2'], 'did you mean "rabbit2"?'],
     [['find', sound, '--rack', 'rabbit1,rabbit2', '--rack', 'rabbit2'], '--rack names rabbit2 twice'],
-    [['find', sound, '--shard', '1/2'], '--shard keeps what it finds in a file'],
+    [['find', sound, '--shard', '1/2'], '--shard needs a file for its results'],
     [['merge', sound, '--json'], '--json is for parts of a search'],
     [['find', fileWith('idle.yaml', scenarioText)], 'nobody publishes in'],
   ])('`find` and `merge` refuse %j', async (args, message) => {

@@ -282,7 +282,7 @@ describe('--answer', () => {
 
   test('--answer is refused together with --json, or with an unknown form', async () => {
     const { code, err } = await perform(['run', quiet, '--answer', 'json', '--json'], { runner: lossy });
-    expect([code, err]).toEqual([2, expect.stringContaining('--answer and --json both take stdout')]);
+    expect([code, err]).toEqual([2, expect.stringContaining('--answer and --json both write to stdout')]);
     const wrong = await perform(['run', quiet, '--answer', 'markdwon'], { runner: lossy });
     expect([wrong.code, wrong.err]).toEqual([2, expect.stringContaining('did you mean "markdown"?')]);
   });

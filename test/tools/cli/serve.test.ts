@@ -38,7 +38,7 @@ test('`serve` runs the program against each configuration of a matrix', async ()
 });
 
 test.each([
-  ['a matrix without a program', ['serve', two], 'give a command to run with each'],
+  ['a matrix without a program', ['serve', two], 'give a command for each run'],
   ['a file that is no recording', ['serve', '--replay', one], 'cannot be read as a recording'],
   ['a missing program', ['serve', one, '--port', '0', '--', './no-such-program'], 'cannot be run'],
   ['a speed of 0', ['serve', '--speed', '0'], '--speed is a number above 0'],

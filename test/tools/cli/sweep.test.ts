@@ -95,7 +95,7 @@ describe('the command `matrix`', () => {
     expect(code).toBe(3);
     expect(err).toContain('undefined is not a queue');
     expect(readFileSync(report, 'utf8')).toContain('1 with an internal error');
-    expect(err).toMatch(/2 runs are missing from the answer for such a reason: .*broken\.yaml/);
+    expect(err).toMatch(/2 runs are missing from the answer because of internal errors: .*broken\.yaml/);
     const [command, ...text] = readFileSync(inFolder('broken.yaml'), 'utf8').split('\n');
     expect(command).toMatch(/^# npx watership run broken.yaml --seed 2/);
     expect(text.join('\n')).toBe(readFileSync(matrix, 'utf8'));

@@ -58,7 +58,7 @@ test('`upgrade` rehearses five ways for a sound cluster without a loss, and writ
 });
 
 test('`upgrade` refuses an unknown version and a downgrade', async () => {
-  expect((await perform(['upgrade', shop, '--to', '9.9'])).err).toContain('no version that is known');
+  expect((await perform(['upgrade', shop, '--to', '9.9'])).err).toContain('no known version');
   const back = await perform(['upgrade', shop, '--to', '3.13']);
   expect(back.code).toBe(2);
   expect(back.err).toContain('no rolling upgrade leads from 4.2 to 3.13');

@@ -110,7 +110,7 @@ chaos:
   const { failures, notes } = (await end()).result;
   expect(failures).toHaveLength(1);
   expect(notes.map(({ sentence }) => sentence).toSorted()).toEqual([
-    'Policy typo is in force for nothing: its pattern ^odrers matches no name.',
+    'Policy typo applies to nothing: its pattern ^odrers matches no name.',
     'This step did not happen: kill rabbit1. It waits for connection_opened shop (only office connected), which never came.',
   ]);
 });

@@ -38,7 +38,7 @@ const table: Rows = [
 const unexplained = named({
   no_record: {
     hazard: 'unexplained',
-    text: ({ queue }) => `No record tells what became of these messages in ${queue}`,
+    text: ({ queue }) => `No record tells the fate of these messages in ${queue}`,
   },
   unknown_end: {
     hazard: 'unexplained',

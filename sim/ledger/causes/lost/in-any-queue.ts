@@ -43,7 +43,7 @@ export const inAnyQueue: Rows = [
     when: all(destroyed, cites('K-22')),
     hazard: 'HAZ-18',
     text: ({ node, queue }) =>
-      `${node} was forgotten by its cluster and emptied. That deleted its messages of ${queue}`,
+      `The cluster forgot ${node}. The node was emptied, which deleted its messages of ${queue}`,
   },
   {
     kind: 'home_forgotten',

@@ -147,7 +147,7 @@ export const inClassicQueues: Rows = [
     hazard: 'HAZ-14',
     rule: 'PAR-10',
     text: ({ node, queue }) =>
-      `${node} paused. When it resumed, it deleted the unconfirmed messages of ${queue} that only it had`,
+      `${node} paused. When it resumed, it deleted the unconfirmed messages of ${queue} that no other node had`,
   },
   {
     kind: 'paused_after_releasing',
@@ -155,7 +155,7 @@ export const inClassicQueues: Rows = [
     hazard: 'HAZ-70',
     rule: 'NET-11',
     text: ({ node, queue }) =>
-      `${node} confirmed messages alone when its mirrors counted as down, then paused, and deleted these messages of ${queue} when it resumed`,
+      `${node} took its mirrors for down, and confirmed messages of ${queue} alone. Then it paused, and deleted these messages when it resumed`,
   },
   {
     kind: 'paused_after_confirming_alone',
@@ -163,7 +163,7 @@ export const inClassicQueues: Rows = [
     hazard: 'HAZ-15',
     rule: 'PAR-12',
     text: ({ node }) =>
-      `${node} lost contact with one node after the other, and confirmed messages alone in between. Then it paused, and deleted them when it resumed`,
+      `${node} lost contact with one node after the other, and confirmed messages alone in between. Then it paused, and deleted these messages when it resumed`,
   },
   {
     kind: 'restarted_after_split',
@@ -184,7 +184,7 @@ export const inClassicQueues: Rows = [
     hazard: 'HAZ-64',
     rule: 'NET-21',
     text: ({ node, queue }) =>
-      `${node} stood still, and the other nodes went on. When it woke up, it deleted the messages of ${queue} that only it had`,
+      `${node} stood still, and the other nodes went on. When it woke up, it deleted the messages of ${queue} that no other node had`,
   },
   // Mirrors that take over.
   {
@@ -262,7 +262,7 @@ export const inClassicQueues: Rows = [
     hazard: 'HAZ-9',
     rule: 'CLU-11',
     text: ({ node, queue }) =>
-      `${node} replaced its copy of ${queue} by the copy from the other side of the split, and lost the messages that only its side had`,
+      `${node} replaced its copy of ${queue} by the copy from the other side of the split. Messages that only its side had are gone`,
   },
   {
     kind: 'became_empty_mirror',
@@ -296,15 +296,14 @@ export const inClassicQueues: Rows = [
     when: all(isDeadLetter, destroyed, cites('MIR-50')),
     hazard: 'HAZ-27',
     rule: 'BRK-40',
-    text: ({ queue }) =>
-      `The process of ${queue} had not yet written to disk the dead letters that came to it`,
+    text: ({ queue }) => `The process of ${queue} had not yet written the new dead letters to disk`,
   },
   {
     kind: 'dead_letter_unflushed',
     when: all(isDeadLetter, destroyed, UNFLUSHED),
     hazard: 'HAZ-27',
     rule: 'BRK-40',
-    text: ({ node, queue }) => `${node} had not yet written to disk the dead letters that came to ${queue}`,
+    text: ({ node, queue }) => `${node} had not yet written the new dead letters in ${queue} to disk`,
   },
   {
     kind: 'transient_queue_deleted',
@@ -342,7 +341,7 @@ export const inClassicQueues: Rows = [
     when: all(destroyed, cites('BRK-19', 'BRK-21')),
     hazard: 'HAZ-2',
     text: ({ node, queue }) =>
-      `Transient messages of ${queue} end with ${node}, which has them only in memory`,
+      `${node} had the transient messages of ${queue} only in memory, so they ended with the node`,
   },
   {
     kind: 'unflushed',

@@ -66,7 +66,7 @@ export const quorumWords = named({
     hazard: 'HAZ-50',
     rule: 'QQ-13',
     text: ({ queue }) =>
-      `The connection to the leader of ${queue} broke for a moment. Messages were lost with it, and too few followed to make their sender notice`,
+      `The connection to the leader of ${queue} broke for a moment. Messages were lost with it. Too few messages followed, so their sender did not notice the gap`,
   },
 });
 
@@ -126,7 +126,7 @@ export const inQuorumQueues: Rows = [
     hazard: 'HAZ4-Q-1',
     rule: 'Q4-40',
     text: ({ queue }) =>
-      `A node that had missed the end of an earlier ${queue} brought its old messages back in place of the new ones`,
+      `A node had missed the end of an earlier ${queue}, and replaced the new messages by its old messages`,
   },
   {
     kind: 'member_astray',
@@ -139,7 +139,7 @@ export const inQuorumQueues: Rows = [
     hazard: 'HAZ-75',
     rule: 'QQ-29',
     text: ({ queue }) =>
-      `A former leader of ${queue} came back with uncommitted messages in place of confirmed ones, and led it again`,
+      `A former leader of ${queue} came back with uncommitted messages in place of confirmed messages, and led the queue again`,
   },
   {
     ...quorumWords.deleted_while_published,

@@ -72,7 +72,7 @@ export const inStreams: Rows = [
     hazard: 'HAZ4-Q-52',
     rule: 'S4-3',
     text: ({ queue }) =>
-      `After a change of the writer, messages came to ${queue} in the wrong order. The new writer took the late ones for repeats, and confirmed them without storing them`,
+      `After a change of the writer, messages came to ${queue} in the wrong order. The new writer took the late messages for repeats, and confirmed them without storing them`,
   },
   {
     ...quorumWords.last_member_removed,
@@ -141,7 +141,7 @@ export const inStreams: Rows = [
     hazard: 'HAZ4-Q-41',
     rule: 'S4-8',
     text: ({ queue }) =>
-      `A channel was not told that the writer of ${queue} had moved, and went on publishing to the old one`,
+      `A channel was not told that the writer of ${queue} had moved, and went on publishing to the old writer`,
   },
   {
     ...quorumWords.not_on_majority,

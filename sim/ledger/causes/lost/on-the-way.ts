@@ -143,7 +143,7 @@ export const beforeQueues: Rows = [
     hazard: 'HAZ-67',
     rule: ({ forwarded }) => forwarded!.rule!,
     text: ({ queue, link, ackMode }) =>
-      `${link} acknowledged messages before they were safe in ${queue} (${ackMode}), which then lost them with its node`,
+      `${link} acknowledged messages before they were safe in ${queue} (${ackMode}). The queue then lost them with its node`,
   },
   {
     kind: 'taken_by_link',
@@ -208,7 +208,7 @@ export const onTheWay: Rows = [
     hazard: 'HAZ-20',
     rule: citedOr('MIR-42'),
     text: ({ queue }) =>
-      `A consumer of ${queue} acknowledges automatically: the broker deletes messages when it sends them, and these were never handled`,
+      `A consumer of ${queue} acknowledges automatically: the broker deletes messages when it sends them. The consumer never handled these messages`,
   },
   {
     kind: 'skipped_by_flag',
@@ -217,7 +217,7 @@ export const onTheWay: Rows = [
     hazard: 'HAZ-39',
     rule: 'CLI-20',
     text: ({ queue }) =>
-      `A consumer of ${queue} skips messages with the redelivered flag, and had never handled these`,
+      `A consumer of ${queue} skips messages with the redelivered flag, although it had never handled these messages`,
   },
   {
     kind: 'acked_by_mistake',
@@ -316,13 +316,13 @@ export const onTheWay: Rows = [
     when: wasMissed,
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node }) => `${node} had no queue for these messages: no binding leads to one`,
+    text: ({ node }) => `${node} had no queue for these messages: no binding matches`,
   },
   {
     kind: 'channel_closed',
     when: all(endedAs('publish_dropped'), cites('BRK-8', 'BRK-47')),
     hazard: 'HAZ-23',
-    text: ({ node }) => `${node} closed the channel because of one publish, and dropped all that followed`,
+    text: ({ node }) => `${node} closed the channel because of one publish, and dropped all later publishes`,
   },
   {
     kind: 'uncommitted_transaction',
@@ -363,7 +363,7 @@ export const onTheWay: Rows = [
     hazard: 'HAZ4-Q-41',
     rule: 'S4-8',
     text: ({ queue, node }) =>
-      `${queue} forgot its publishers on ${node} when another node was lost, so ${node} got no confirm and never read their last messages`,
+      `${queue} forgot its publishers on ${node} when another node was lost. So ${node} got no confirm, and never read the last messages of these publishers`,
   },
   {
     ...wayWords.held_up_without_majority,

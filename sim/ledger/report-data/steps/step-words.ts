@@ -94,7 +94,11 @@ const steps: readonly Step[] = [
     fromSomeChannel,
     'NET-13',
   ],
-  [records.deadLetterKept, LEADER, 'gives it up ({reason}) and keeps it until its targets have it'],
+  [
+    records.deadLetterKept,
+    LEADER,
+    'makes it a dead letter ({reason}) and keeps it until the target queues have it',
+  ],
   [records.publishRefused, LEADER, 'is full and does not take it in'],
   [records.unroutable, 'channel', 'finds no queue for it'],
   [records.publishDropped, 'channel', 'drops the publish with its connection'],

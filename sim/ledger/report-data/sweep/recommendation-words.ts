@@ -27,7 +27,7 @@ export const criteria = {
   confirmed_loss: [
     ({ lostShare }) => lostShare ?? 1,
     percent,
-    'it loses the least of what was confirmed',
+    'it loses the smallest share of the confirmed messages',
     'of the confirmed messages lost',
   ],
   without_confirm: [
@@ -40,13 +40,13 @@ export const criteria = {
     mean('unconfirmed_lost'),
     messages,
     'it loses the fewest unconfirmed messages',
-    'unconfirmed messages lost a run',
+    'unconfirmed messages lost per run',
   ],
   passed_over: [
     mean('missed'),
     messages,
     'its consumers pass over the fewest messages',
-    'messages passed over by a consumer a run',
+    'messages passed over by a consumer per run',
   ],
   without_delivery: [
     ({ withoutDelivery }) => withoutDelivery?.mean ?? 0,
@@ -58,7 +58,7 @@ export const criteria = {
     mean('duplicated'),
     messages,
     'it delivers the fewest messages twice',
-    'messages delivered twice a run',
+    'messages delivered twice per run',
   ],
 } as const satisfies Record<string, CriterionParts>;
 export type Criterion = keyof typeof criteria;
@@ -73,21 +73,21 @@ export function recommendationSentences(
   const when = where.length === 0 ? '' : `With ${list(where)}: `;
   if (equals.length + 1 === of && parted.length === 0)
     return [
-      `${when}${of === 2 ? 'Both' : `All ${of}`} configurations are as good: nothing tells them apart.`,
+      `${when}${of === 2 ? 'Both' : `All ${of}`} configurations are equally good: nothing tells them apart.`,
     ];
   const isOnlyWhole = parted.length > 0 && equals.length === 0;
   const unrivalled = isOnlyWhole
     ? 'only its cluster is whole again at the end'
-    : 'no other does better in anything';
-  const why = chosen.length === 0 ? unrivalled : chosen.join('; of those alike in that, ');
-  const sentences = [`${when}Of ${of} configurations take ${name(cell)}: ${why}.`];
+    : 'no other configuration is better in any figure';
+  const why = chosen.length === 0 ? unrivalled : chosen.join('; among equals, ');
+  const sentences = [`${when}Of ${of} configurations, take ${name(cell)}: ${why}.`];
   if (equals.length > 0)
     sentences.push(`${list(equals.map(name))} ${equals.length === 1 ? 'is' : 'are'} as good.`);
   if (prices.length > 0)
     sentences.push(`What it costs: ${prices.map((price) => priceText(price, name)).join('; ')}.`);
   if (parted.length > 0)
     sentences.push(
-      `${list(parted.map(name))} ${parted.length === 1 ? 'was' : 'were'} left out: the cluster was still partitioned at the end, and what one side has is lost when somebody ends that.`,
+      `${list(parted.map(name))} ${parted.length === 1 ? 'was' : 'were'} left out: the cluster was still partitioned at the end. When somebody ends the partition, one side loses its messages.`,
     );
   return sentences;
 }

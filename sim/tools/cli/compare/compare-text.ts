@@ -68,7 +68,7 @@ export function comparisonText(
   if (!same && figures.length === 0 && !comparison.journals && hashes.a !== hashes.b)
     parts.push(
       '',
-      'All figures and the timeline are the same; the trace hashes are not: another version of Watership, another text of the scenario, or records that results do not show.',
+      'All figures and the timeline are the same, but the trace hashes differ. The reason is another version of Watership, another text of the scenario, or records that results do not show.',
     );
   return `${parts.join('\n')}\n`;
 }

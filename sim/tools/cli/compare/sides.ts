@@ -89,7 +89,7 @@ function readResults(file: string, text: string): readonly StoredResult[] {
     if (isResult(result)) return [result];
     throw new UsageError(
       `${file}:${index + 1}: this line is no result of a run`,
-      'compare takes scenarios, or files with what "watership run --json" prints',
+      'compare takes scenarios, or files with the output of "watership run --json"',
     );
   });
 }

@@ -28,7 +28,7 @@ export function findRequestOf({ operands, options }: ParsedArguments) {
   const keep = textOf(options, 'keep');
   const shard = shardOf(textOf(options, 'shard'));
   if (shard !== null && keep === null)
-    throw new UsageError('--shard keeps what it finds in a file', 'for example --keep part-1.ndjson');
+    throw new UsageError('--shard needs a file for its results', 'for example --keep part-1.ndjson');
   return {
     from: sourceOf(options, operands[0]),
     seed: seedOf(options),
@@ -58,7 +58,7 @@ export function sourceOf(options: Given, file: string | undefined): Source {
     if (ofCluster === undefined)
       return isClusterFile(file) ? { cluster: { ...clusterFilesOf(options), conf: [file] } } : { file };
     throw new UsageError(
-      `--${ofCluster} reads a cluster, and ${file} is one already`,
+      `--${ofCluster} reads a cluster, but ${file} already describes a cluster`,
       'give a scenario or the files of a cluster',
     );
   }

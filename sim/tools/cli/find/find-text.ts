@@ -183,6 +183,6 @@ export function costText({ outage, duplicated }: Cure): string {
 
 export function outcomeText({ tried, left }: BestCure): string {
   return left.length === 0
-    ? `With it ${tried} faults do no harm.`
-    : `Tried on ${tried} faults, it leaves: ${left.map(({ harm, placed }) => `${harm.sentence} (${faultsText(placed)})`).join(' ')}`;
+    ? `With this change, ${tried} faults do no harm.`
+    : `Tried on ${tried} faults, this change does not prevent: ${left.map(({ harm, placed }) => `${harm.sentence} (${faultsText(placed)})`).join(' ')}`;
 }

@@ -89,7 +89,7 @@ export function keepIn(file: string, head: KeptHead, shard: Shard | null): Memor
     if (!isSameSearch(before.head, head))
       throw new UsageError(
         `${file} keeps another search`,
-        'another cluster, seed, budget or version: give this one a file of its own',
+        'the cluster, seed, budget or version differs: give this search a file of its own',
       );
     for (const [nth, entry] of before.known) known.set(nth, entry);
     attempt(file, () => truncateSync(file, before.bytes));
@@ -115,7 +115,7 @@ export function joinedParts(files: readonly string[]): { readonly head: KeptHead
   if (other !== undefined)
     throw new UsageError(
       `${first.file} and ${other.file} keep different searches`,
-      'parts of one have the same cluster, seed, budget and version',
+      'all parts of a search have the same cluster, seed, budget and version',
     );
   const known = new Map(parts.flatMap((part) => [...part.known]));
   return {

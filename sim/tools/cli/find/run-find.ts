@@ -85,7 +85,7 @@ export async function find(given: ParsedArguments, context: CommandContext): Pro
 }
 
 function ownFaultsText(file: string, { line, text }: ChaosRow): string {
-  return `${printable(file)}:${line}: ${excerpt(text, rowCharacters)} and what the file expects are left out: the search tries faults of its own\n`;
+  return `${printable(file)}:${line}: ${excerpt(text, rowCharacters)} and the expectations of the file are left out: the search tries faults of its own\n`;
 }
 
 export async function mergeFind(
@@ -190,7 +190,8 @@ function checkRacks(racks: Racks, { nodes }: Scenario): void {
       didYouMean(unknown, names) ?? `its nodes are ${names.join(', ')}`,
     );
   const twice = placed.find((name, nth) => placed.indexOf(name) < nth);
-  if (twice !== undefined) throw new UsageError(`--rack names ${twice} twice`, 'a node stands in one rack');
+  if (twice !== undefined)
+    throw new UsageError(`--rack names ${twice} twice`, 'a node can be in only one rack');
 }
 
 type Source = Pick<FindRequest, 'from' | 'load'>;

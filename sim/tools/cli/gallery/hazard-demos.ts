@@ -51,7 +51,7 @@ export function hazardDemoFiles(ids: readonly string[] = []): readonly HazardDem
 function readExhibit(file: string): HazardDemoFile {
   const cells = loadFile(file).filter(isAboutHazard);
   const hazard = cells[0]?.expect.hazard.id;
-  if (hazard === undefined) throw new Error(`${file} says of no hazard that it shows it (expect.hazard)`);
+  if (hazard === undefined) throw new Error(`${file} names no hazard (expect.hazard)`);
   return { file, hazard, cells };
 }
 

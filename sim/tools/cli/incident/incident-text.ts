@@ -63,7 +63,7 @@ function othersLines({ others, offsetMinutes }: IncidentAnswer | NoIncident): re
     ...others
       .slice(-othersMax)
       .map(({ fromMs, summary }) => `  ${moment(fromMs)}  ${excerpt(summary.sentence, sentenceCharacters)}`),
-    `  --to tells the last one before a time: --to "${moment(latest.fromMs + MINUTE_MS).slice(0, -3)}"`,
+    `  --to chooses the last incident before a time: --to "${moment(latest.fromMs + MINUTE_MS).slice(0, -3)}"`,
   ];
 }
 

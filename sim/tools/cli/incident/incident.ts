@@ -72,7 +72,8 @@ export async function incident(given: ParsedArguments, context: CommandContext):
     if (only !== null) terminal.out(`  The simulator tells this story only if ${only.text}\n`);
     const seed = again === null ? '' : ` --seed ${again.best.seed}`;
     const name = request.out === null ? null : printable(request.out);
-    if (name !== null) terminal.out(`\n${name} is this night     watership run ${name}${seed} --open\n`);
+    if (name !== null)
+      terminal.out(`\n${name} repeats the incident     watership run ${name}${seed} --open\n`);
   }
   return ExitCode.held;
 }
@@ -196,7 +197,7 @@ async function readLogs({ files, part, offsetMinutes }: IncidentRequest): Promis
     return `${date} ${time}`;
   };
   throw new UsageError(
-    'no line of these logs is from the time that --from and --to choose',
+    'these logs have no line between --from and --to',
     `they have lines from ${clock(book.span.fromMs)} to ${clock(book.span.toMs)}`,
   );
 }

@@ -69,7 +69,7 @@ export function readingSentences(readings: readonly ReadingTried[]): readonly st
       .map(({ text, decides, losses }) =>
         losses === null
           ? `The logs could also mean that ${text}. But no simulated run tells this story then.`
-          : `If ${text}: ${lossText(losses).replace(/^\w/, (letter) => letter.toLowerCase())}. What would tell: ${decides}.`,
+          : `If ${text}: ${lossText(losses).replace(/^\w/, (letter) => letter.toLowerCase())}. To find out, look at ${decides}.`,
       ),
   ];
 }

@@ -51,7 +51,9 @@ export function replayScenario(request: ReplayRequest): ReplayScenario {
   const lastS = Math.max(clock.secondsOf(incident.toMs), 0);
   const remarks = [
     ...(known.length > chosen.length
-      ? [`${chosen.length} of ${known.length} queues take part: those that the incident hit, and some others`]
+      ? [
+          `${chosen.length} of ${known.length} queues take part: the queues that the incident hit, and some others`,
+        ]
       : []),
     ...leftOutQueues(given, definitions),
     ...(clock.leftOutMs > 0

@@ -102,6 +102,6 @@ function included(files: string): Setting {
   return {
     key: `include ${files}`,
     value: files,
-    remark: `include ${textOf(files)}: what a file includes is not read`,
+    remark: `include ${textOf(files)}: included files are not read`,
   };
 }

@@ -106,7 +106,7 @@ class TermReader {
         isAtEnd
           ? `nothing closes this: ${closer} is missing`
           : `"," or "${closer}" is needed, not ${this.next()}`,
-        isAtEnd ? undefined : `what ${closer} closes begins in line ${line}`,
+        isAtEnd ? undefined : `the opening bracket for ${closer} is in line ${line}`,
       );
     }
   }
@@ -158,7 +158,7 @@ class TermReader {
     if (next === '"\\""' || next === `"'"`)
       return refuse('nothing ends this text: its second quote is missing');
     if (/[\]}>]/.test(next))
-      return refuse(`${needed} is needed before ${next}`, 'no comma follows the last one');
+      return refuse(`${needed} is needed before ${next}`, 'no comma may follow the last element');
     if (!/^"[\p{Lu}_]/u.test(next)) return refuse(`${needed} is needed, not ${next}`);
     const small = JSON.stringify(next.slice(1, -1).toLowerCase());
     return refuse(

@@ -65,7 +65,7 @@ function nothingIn({ first, foreignValues, resources }: ClusterFiles, files: rea
     return refuseAt(
       image.origin,
       image.offset,
-      'no chart that is known here takes this image: only the templates of the chart say which pods it makes',
+      'no known chart takes this image: only the templates of the chart say which pods it makes',
       `helm template NAME CHART --values ${image.origin.file} > pods.yaml, and take pods.yaml`,
     );
   if (resources.length > 0 && first !== null)

@@ -97,7 +97,7 @@ export function firstScenario(request: InitRequest): FirstScenario {
   if (draft.length > charactersMax)
     throw new UsageError(
       `a scenario of all this would have ${draft.length} characters: at most ${charactersMax} are read`,
-      '--queues PATTERN takes the queues whose names match, and what belongs to them',
+      '--queues PATTERN takes only the queues whose names match, with the definitions that belong to them',
     );
   const text = draft.settle();
   return {
@@ -204,7 +204,8 @@ function sectionsOf(
       rows([...definitions.users, ...invented.users]),
       'Nobody logs in with a password here: none is kept.',
       ...invented.users.map(
-        (user) => `${text(user, 'name')} is for clients whose work no user of the cluster may do.`,
+        (user) =>
+          `${text(user, 'name')} is added, because no user of the cluster may do the work of some clients.`,
       ),
     ),
     section('permissions', rows([...definitions.permissions, ...invented.permissions])),
@@ -222,7 +223,7 @@ function sectionsOf(
     ),
     section('bindings', rows(definitions.bindings)),
     section('shovels', settings.shovels),
-    section(null, [...settings.others, ...definitions.others], 'What a scenario has no words for:'),
+    section(null, [...settings.others, ...definitions.others], 'A scenario cannot express these parts:'),
     own === null
       ? section('workloads', [...publishers, ...consumers], 'Rates, sizes and prefetch are guesses.')
       : section('workloads', own),
@@ -286,7 +287,7 @@ function foot(nodes: readonly string[], lasts: string, arePods: boolean): readon
     '# seeds: 10',
     '',
     'expect:',
-    '  messages: { confirmed_lost: 0 } # what the broker had confirmed arrives',
+    '  messages: { confirmed_lost: 0 } # every confirmed message arrives',
     '  at:',
     `    - { time: end, nodes: { ${running} }, partitions: {} } # and all is well again`,
   ];

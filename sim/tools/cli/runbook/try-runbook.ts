@@ -81,7 +81,7 @@ function placesIn(file: string, text: string) {
 }
 
 function endText({ command: { task }, tookUs }: Performed): string {
-  if (task.kind === 'unknown') return 'not tried: only kubectl and the tools of RabbitMQ are';
+  if (task.kind === 'unknown') return 'not tried: only kubectl and the tools of RabbitMQ are simulated';
   if (tookUs === null) return 'does not end';
   return task.kind === 'look' ? '' : `${Math.round(tookUs / 1_000_000)} s`;
 }

@@ -109,12 +109,10 @@ export class Baseline {
       );
     }
     if (this.unknownRuns > 0)
-      notes.push(
-        `${file} does not know ${counted(this.unknownRuns, 'run')} yet: take them over with --update`,
-      );
+      notes.push(`${file} does not know ${counted(this.unknownRuns, 'run')} yet: add them with --update`);
     const gone = complete ? this.goneEntries(files).length : 0;
     if (gone > 0)
-      notes.push(`${file} has ${counted(gone, 'scenario')} that are no more: let go of them with --update`);
+      notes.push(`${file} has ${counted(gone, 'scenario')} that no longer exist: remove them with --update`);
     return notes;
   }
 
@@ -156,7 +154,7 @@ export class Baseline {
     output.write(baselineText({ version, figures: baselineFigures, tolerances: this.tolerances, entries }));
     output.commit();
     const runs = [...fresh.values()].reduce((sum, entry) => sum + entry.runs.length, 0);
-    return `${this.request.file} has the figures of ${counted(runs, 'run')} of today`;
+    return `${this.request.file} now has the figures of ${counted(runs, 'run')}`;
   }
 
   private goneEntries(files: readonly FileReport[]): readonly BaselineEntry[] {

@@ -38,7 +38,10 @@ function mergeFiles(given: ParsedArguments, { terminal }: CommandContext): Promi
       request.baseline !== null &&
       merged.files.some(({ cases }) => cases.some(({ moved }) => moved !== null))
     )
-      throw new UsageError('these results were held against a baseline already', 'leave one --baseline away');
+      throw new UsageError(
+        'these results were already compared with a baseline',
+        'leave one --baseline away',
+      );
     const baseline =
       request.baseline === null ? null : new Baseline(request.baseline, open, inputs, merged.version);
     const judged = merged.files.map((file): FileReport => {
@@ -87,7 +90,7 @@ function oneVersion(named: readonly NamedReport[]): string {
   if (other === undefined) return first.report.version;
   throw new UsageError(
     `${first.from} is by Watership ${first.report.version}, ${other.from} by ${other.report.version}`,
-    'results of one version can be merged',
+    'only results of the same version can be merged',
   );
 }
 

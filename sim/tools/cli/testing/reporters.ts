@@ -41,8 +41,8 @@ export function wantedReporters(
   const document = onStdout.find((name) => documents.has(name));
   if (document !== undefined && onStdout.length > 1)
     throw new UsageError(
-      `--reporter ${document} takes stdout for itself, and ${onStdout.find((name) => name !== document) ?? document} wants it too`,
-      `give one a file: --reporter ${document}=FILE`,
+      `--reporter ${document} needs stdout alone, but ${onStdout.find((name) => name !== document) ?? document} writes there, too`,
+      `send one reporter to a file: --reporter ${document}=FILE`,
     );
   if (onStdout.length > 0) return wanted;
   const annotates = environment.GITHUB_ACTIONS === 'true' && !wanted.some(({ name }) => name === 'github');

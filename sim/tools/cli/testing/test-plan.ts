@@ -31,7 +31,7 @@ export function planTests(
   const meant = all.map((file) => ({ ...file, cases: file.cases.filter((each) => isMeant(each, patterns)) }));
   const wanted = meant.filter(({ error, cases }) => error !== null || cases.length > 0);
   if (wanted.length === 0 && !isPart)
-    throw new UsageError(`no scenario is called like ${patterns.map((each) => `"${each}"`).join(' or ')}`);
+    throw new UsageError(`no scenario matches ${patterns.map((each) => `"${each}"`).join(' or ')}`);
   return shard === null ? wanted : partOf(wanted, shard);
 }
 

@@ -41,10 +41,7 @@ export function reportRequestOf({ options }: ParsedArguments, { environment }: T
   const file = textOf(options, 'baseline');
   for (const option of ['update', 'tolerance', 'exact'])
     if (options[option] !== undefined && file === null)
-      throw new UsageError(
-        `--${option} says nothing without --baseline`,
-        'for example --baseline baseline.json',
-      );
+      throw new UsageError(`--${option} needs --baseline`, 'for example --baseline baseline.json');
   const tolerances = tolerancesOf(textsOf(options, 'tolerance'));
   const baseline: BaselineRequest | null =
     file === null

@@ -122,7 +122,7 @@ export function expectedText({ expected, observed }: Pick<Failure, 'expected' | 
 const expectedCharacters = 200;
 
 /** Remark on an expectation that a single seed cannot answer. */
-export const NOT_JUDGED = 'not judged, it takes several seeds, as with --seeds 20';
+export const NOT_JUDGED = 'not judged: this needs several seeds, such as --seeds 20';
 
 export function notJudgedLines(expectations: readonly Failure[], file: string): readonly string[] {
   return expectations.map(

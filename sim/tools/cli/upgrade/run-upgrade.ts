@@ -69,7 +69,7 @@ export async function upgrade(given: ParsedArguments, context: CommandContext): 
   if (plan === null)
     throw new UsageError(
       `no rolling upgrade leads from ${from} to ${to}`,
-      from === to ? 'the cluster has that version already' : 'a second cluster is the way there',
+      from === to ? 'the cluster has that version already' : 'move to a second cluster instead',
     );
   const input = 'file' in request.from ? request.from.file : scenario.name;
   const answer = answerOf(plan, request.tries ? await triedWays(plan, request, context) : []);
@@ -138,10 +138,7 @@ function oldestOf({ nodes, rabbitmq: ofOthers = DEFAULT_VERSION }: Scenario): st
 function seriesOf(option: string, written: string): string {
   const series = minorVersion(written);
   if (series !== undefined) return series;
-  throw new UsageError(
-    `--${option} ${written} is no version that is known`,
-    `known are ${knownVersions.join(', ')}`,
-  );
+  throw new UsageError(`--${option} ${written} is no known version`, `known are ${knownVersions.join(', ')}`);
 }
 
 /** Reads the inventory of a real cluster from the files that `init` reads, too. */

@@ -47,7 +47,7 @@ export function upgradeDetails({ answer, plan, steps, trial, trials }: UpgradeAn
   const lines = [
     ...(answer.table === null ? [] : tableLines(answer.table, paint)),
     ...(trials.length > 0 && clients === 0
-      ? ['  Nobody publishes. Add workloads to the scenario, to see what they lose.']
+      ? ['  Nobody publishes. Add workloads to the scenario, to see which messages they lose.']
       : []),
     ...(trial === null ? [] : awayLines(trial)),
     ...(trial === null || plan.calm.statefulSet === undefined ? [] : [`  ${untriedWithPods}`]),

@@ -43,7 +43,12 @@ export function scenariosIn(
     if (content !== undefined) return definitionsText(written, content);
     const message = `this page came without ${written}`;
     throw new ScenarioError([
-      { kind: 'invalid', ...place, message, hint: 'watership play FILE takes along what the file imports' },
+      {
+        kind: 'invalid',
+        ...place,
+        message,
+        hint: 'watership play FILE puts the imported files into the page',
+      },
     ]);
   };
   return scenariosOf(file, text, { overrides: changes, allowUnmodelled, realClients, readDefinitions });

@@ -53,7 +53,7 @@ const partitionHandling: MakeKnob = ({ nodes, partitionHandling: present, rabbit
     ? null
     : {
         name: 'cluster_partition_handling',
-        words: 'what nodes do when they lose sight of each other',
+        words: 'how nodes react when they lose sight of each other',
         choices: ['ignore', 'pause_minority', 'autoheal'].map((each) => ({
           label: each,
           set: [['cluster_partition_handling', each]],

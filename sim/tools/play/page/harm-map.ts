@@ -110,7 +110,7 @@ export class HarmMap {
     const longest = timeText(lengths.at(-1)!.forUs);
     if (first === lengths.length) {
       this.words.textContent = lossy.includes(true)
-        ? `Begun at ${timeText(atUs)}, some lengths lose messages and longer ones do not.`
+        ? `Begun at ${timeText(atUs)}, some lengths lose messages, and longer faults do not.`
         : `Begun at ${timeText(atUs)}, it may last ${longest} and longer: no confirmed message is lost. The worst that comes of it: ${worst?.words}.`;
       return null;
     }
@@ -147,7 +147,7 @@ export class HarmMap {
     const [worst] = lossy.toSorted(([a], [b]) => b - a);
     this.words.textContent =
       worst === undefined
-        ? 'At none of these moments does it cost a confirmed message.'
+        ? 'It costs no confirmed message at any of these moments.'
         : `At ${lossy.length} of these ${rest.length} moments it costs confirmed messages, most of them at ${timeText(worst[1])}.`;
   }
 

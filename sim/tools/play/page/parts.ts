@@ -63,7 +63,7 @@ export function partsOf(root: HTMLElement): Parts {
       <section id="timeline" data-part="charts" data-plays aria-label="What happened, on one clock"></section>
       <div data-part="figures"></div>
       <section class="panel turn" data-plays>
-        ${titled('Turn a knob', 'each choice says what would come of it')}
+        ${titled('Turn a knob', 'each choice shows its result')}
         <div data-part="knobs"></div>
       </section>
       <div class="chance" data-plays>

@@ -287,7 +287,7 @@ class PlayPage {
     enable(restart, !isSame(experiment, this.beginning));
     if (!this.isLong) void this.run();
     else
-      was.textContent = `This one takes about ${(this.lastMs / 1000).toFixed(1)} s: it runs when you pause.`;
+      was.textContent = `This experiment takes about ${(this.lastMs / 1000).toFixed(1)} s: it runs when you pause.`;
   }
 
   /** Shows how much virtual time a long run has simulated. */

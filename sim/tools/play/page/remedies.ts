@@ -11,7 +11,7 @@ export async function showRemedies(
 ): Promise<void> {
   // The remedies are already shown, or a search for them is in progress.
   if (reasons.querySelector('.remedies, [data-tried]') !== null) return;
-  const trying = element('p', { class: 'remedies trying' }, 'Trying what would prevent it …');
+  const trying = element('p', { class: 'remedies trying' }, 'Trying remedies …');
   reasons.querySelector('.say')?.append(trying);
   for (;;) {
     const answer = await ask({ ask: 'remedies', number, experiment });

@@ -43,7 +43,7 @@ export class LiveStory {
     );
     journal.on(autohealWinner, ({ timeUs, losers }) => {
       const restarted = journal.text(losers).split(' ').join(' and ');
-      const text = `autoheal restarts ${restarted}: what only ${restarted} had is deleted`;
+      const text = `autoheal restarts ${restarted}, which deletes the data that only ${restarted} had`;
       this.tell(timeUs, text, { deletes: true });
     });
   }

@@ -182,7 +182,7 @@ const unconfirmed: Check = (crossing, cluster) => {
         subject,
         effect: `publishes without confirms, and loses messages while the node of ${few(names, 'queues')} restarts`,
         remedy:
-          'use publisher confirms, and send again what was not confirmed (confirms: true, republish_unconfirmed: true)',
+          'use publisher confirms, and send unconfirmed messages again (confirms: true, republish_unconfirmed: true)',
         hazard: 'U-HAZ-5',
       },
     ];

@@ -24,7 +24,7 @@ const featureFlags: Check = ({ isFirst, before, after, scenario, from, to }, clu
         ...about,
         kind: 'khepri_too_early',
         subject: `feature flag ${KHEPRI}`,
-        effect: `is enabled, and no node of ${to} can read what ${from} keeps in Khepri`,
+        effect: `is enabled, and no node of ${to} can read the Khepri data of ${from}`,
         remedy: `move to a second cluster of ${to}`,
         hazard: 'U-HAZ-20',
       },

@@ -288,7 +288,7 @@ const exchangeTypes: Check = (crossing, cluster) =>
           ...about,
           kind: 'delayed_exchange',
           weight: 'lost',
-          effect: 'keeps delayed messages where the move to Khepri deletes them',
+          effect: 'keeps delayed messages in tables that the move to Khepri deletes',
           remedy:
             'wait until its messages are delivered, then disable the plugin: rabbitmq-plugins disable rabbitmq_delayed_message_exchange',
           hazard: 'U-HAZ-10',
@@ -299,7 +299,7 @@ const exchangeTypes: Check = (crossing, cluster) =>
           kind: 'modulus_hash',
           weight: 'changes',
           effect: 'spreads messages in another way: the next messages of a key go to another queue',
-          remedy: 'let its queues run empty while publishers pause if the order matters',
+          remedy: 'if the order matters, pause the publishers and let its queues run empty',
         },
     ];
   });

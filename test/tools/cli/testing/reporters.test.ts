@@ -415,6 +415,6 @@ expect: { messages: { confirmed_lost: 0 } }
     const { code, out } = await perform(['test', file, '--reporter', reporter]);
     expect(code).toBe(1);
     expect(out).toMatch(/lost\W+\d+ of \d+ confirmed messages/i);
-    expect(out).toContain('line 3: Policy ha is in force for nothing');
+    expect(out).toContain('line 3: Policy ha applies to nothing');
   },
 );

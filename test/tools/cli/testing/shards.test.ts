@@ -75,7 +75,7 @@ describe('merge', () => {
     const baseline = inFolder('merged.json');
     await perform(['merge', ...parts, '--baseline', baseline, '--update']);
     const { out } = await perform(['test', ...files, '--baseline', baseline], { runner: byName });
-    expect(out).not.toMatch(/moved|does not know|that are no more/);
+    expect(out).not.toMatch(/moved|does not know|that no longer exist/);
     writeFileSync(baseline, readFileSync(baseline, 'utf8').replace('"published":50', '"published":49'));
     expect((await perform(['merge', ...parts, '--baseline', baseline])).out).toContain(
       'published was 49, is 50',
@@ -119,7 +119,7 @@ describe('merge', () => {
           readFileSync(parts[1]!, 'utf8').replace(/"version":"[^"]*"/, '"version":"0.0.9"'),
         ),
       ],
-      says: 'results of one version',
+      says: 'results of the same version',
     },
     {
       name: 'a result was changed by hand',

@@ -108,7 +108,7 @@ describe('the choice of tests', () => {
     {
       name: 'a name without a match',
       args: [good, '--grep', 'zzz'],
-      says: 'no scenario is called like "zzz"',
+      says: 'no scenario matches "zzz"',
     },
     { name: 'an unknown reporter', args: [good, '--reporter', 'jnit'], says: 'did you mean junit' },
     {
