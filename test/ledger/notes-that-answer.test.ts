@@ -184,7 +184,7 @@ workloads: [{ name: shop, publish: { routing_key: q, rate: 1/s, stop: 3s } }]`,
   [
     'messages with a short life stay behind one with a long life',
     'expired_late',
-    /5 messages of soon stayed in delay for up to \d+\.\d s, although they live for 1\.0 s.*those of late/,
+    /5 messages of soon stayed in delay for up to \d+\.\d s, although they live for 1\.0 s.*messages of late/,
     `queues: [{ name: delay, arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: work } }, { name: work }]
 workloads:
   - { name: late, publish: { routing_key: delay, messages: 1, expiration: 20s } }

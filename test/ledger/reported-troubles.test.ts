@@ -323,7 +323,7 @@ workloads:
   expect(kind).toBe('nothing_lost');
   expect(notes).toEqual([
     expect.stringMatching(/^claims grows: its consumers took \d+ messages, and \d+ wait at the end/),
-    expect.stringMatching(/^Up to \d+ MB wait at the end, and the memory limit is 200 MB: .*fill_memory\.$/),
+    expect.stringMatching(/^Up to \d+ MB wait at the end, and the memory limit is 200 MB\. .*fill_memory\.$/),
   ]);
 });
 

@@ -64,7 +64,7 @@ chaos:
     expect.objectContaining({
       kind: 'lost_from_queue',
       sentence: expect.stringMatching(
-        /^orders is without \d+ messages that another queue has, \d+ of them confirmed: orders had confirmed messages before the disk of rabbit1 had them/,
+        /^orders lacks \d+ messages that another queue has, \d+ of them confirmed: orders had confirmed messages before the disk of rabbit1 had them/,
       ),
     }),
   );

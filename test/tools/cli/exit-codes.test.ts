@@ -126,7 +126,7 @@ describe('wrong use of the command line', () => {
     { name: 'an option without its value', args: ['run', quiet, '--seed'], said: '--seed needs a value' },
     { name: 'an empty value', args: ['run', quiet, '--report='], said: '--report needs a value' },
     { name: 'an option twice', args: ['run', quiet, '--seed', '1', '--seed', '2'], said: 'more than once' },
-    { name: 'a switch with a value', args: ['run', quiet, '--quiet=maybe'], said: 'stands alone' },
+    { name: 'a switch with a value', args: ['run', quiet, '--quiet=maybe'], said: 'takes no value' },
     { name: 'a seed that is no number', args: ['run', quiet, '--seed', '1e3'], said: 'a whole number' },
     { name: 'no seeds at all', args: ['run', quiet, '--seeds', '0'], said: 'from 1 to' },
     { name: 'a --set without a value', args: ['run', quiet, '--set', 'seed'], said: 'not KEY=VALUE' },

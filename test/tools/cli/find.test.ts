@@ -42,7 +42,7 @@ describe('find', () => {
     expect(out).toMatch(/^Do this Use a quorum queue\. This prevents (?:it|both|all)\./m);
     expect(out).toMatch(/Prevented by .*quorum queue/);
     expect(out).toMatch(/Prevents all {2}a quorum queue\n/);
-    expect(out).toMatch(/With it \d+ faults do no harm/);
+    expect(out).toMatch(/With this change, \d+ faults do no harm/);
     expect(out).toMatch(/Again {2}npx watership find \S*weak.yaml --budget 4 --set /);
   });
 

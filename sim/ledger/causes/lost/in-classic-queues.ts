@@ -341,7 +341,7 @@ export const inClassicQueues: Rows = [
     when: all(destroyed, cites('BRK-19', 'BRK-21')),
     hazard: 'HAZ-2',
     text: ({ node, queue }) =>
-      `${node} had the transient messages of ${queue} only in memory, so they ended with the node`,
+      `Transient messages of ${queue} were only in the memory of ${node}, and ended with the node`,
   },
   {
     kind: 'unflushed',

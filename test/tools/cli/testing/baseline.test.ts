@@ -154,7 +154,7 @@ describe('a baseline', () => {
 
   test.each([
     { args: ['--baseline', inFolder('nowhere.json')], says: 'make it with --update' },
-    { args: ['--update'], says: 'without --baseline' },
+    { args: ['--update'], says: 'needs --baseline' },
     { args: ['--baseline', baseline, '--tolerance', 'dupilcated=3'], says: 'did you mean' },
     { args: ['--baseline', baseline, '--tolerance', 'duplicated=lots'], says: 'is no amount' },
     { args: ['--baseline', baseline, '--tolerance=-5%'], says: 'is no amount' },
