@@ -47,7 +47,7 @@ export const headlines: {
   missed: ['unsure', 'Passed over', 'lost nothing, but a consumer of a stream passed some over'],
   long_wait: ['unsure', 'Stood still', 'made clients wait for long'],
   duplicated: ['unsure', 'Duplicated', 'lost nothing and delivered some twice'],
-  unroutable: ['unsure', 'No queue', 'published only what nobody had subscribed to'],
+  unroutable: ['unsure', 'No queue', 'published only messages without a subscriber'],
   out_of_order: ['good', 'Nothing lost', 'lost nothing'],
   nothing_lost: ['good', 'Nothing lost', 'lost nothing'],
   nothing_published: ['good', 'No messages', 'published nothing'],

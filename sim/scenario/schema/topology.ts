@@ -111,7 +111,7 @@ const policy = z.strictObject({
   'apply-to': z
     .enum(['all', 'queues', 'exchanges', 'classic_queues', 'quorum_queues', 'streams'])
     .default('all')
-    .describe('what it is for'),
+    .describe('the kinds of queues or exchanges that the policy applies to'),
   priority: z
     .int()
     .default(0)

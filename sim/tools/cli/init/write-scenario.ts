@@ -127,7 +127,7 @@ function head(
 ): readonly string[] {
   const about = happened?.description ?? `${faultText(nodes, arePods)} while every queue is in use.`;
   const remarks = happened?.remarks.map((remark) => `# ${remark}`) ?? [
-    `# Written by watership init from ${sources.map(textOf).join(' and ')}. Comments say what the simulator has no model of, and why; the`,
+    `# Written by watership init from ${sources.map(textOf).join(' and ')}. Comments name the parts that are not modelled, and why. The`,
     '# load, the fault and the expectations are guesses to begin with.',
   ];
   return [
