@@ -61,6 +61,8 @@ export interface LedgerFigures extends Omit<Outages, 'byClient' | 'waits'> {
   /** How long messages of each priority waited, for queues with messages of several priorities. */
   readonly priorityWaits: readonly PriorityWait[];
   readonly ages: ReadonlyMap<string, QueueAges>;
+  /** For each stream, the number of messages that no consumer has reached. The drain does not read streams. */
+  readonly unread: ReadonlyMap<string, number>;
 }
 
 /** The ages of a queue's messages. */
@@ -211,6 +213,7 @@ export class Ledger {
       unroutableCauses: fates.unroutable,
       lostFromQueues: fates.lostFromQueues.sorted(),
       priorityWaits: this.urgency.waits(),
+      unread: new Map(queues.filter(({ isStream }) => isStream).map(({ name, left }) => [name, left])),
       ages: new Map(
         queues.map(({ name, waitingAges, leavingAges, deadLetters, ackedInVain }) => [
           name,

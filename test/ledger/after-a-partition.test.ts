@@ -3,6 +3,7 @@
  * itself, for all queue types and versions.
  */
 import { describe, expect, test } from 'vitest';
+import type { RunResult } from '../../sim/ledger/result.ts';
 import { parse } from '../../sim/tools/library/load.ts';
 import { simulate } from '../../sim/tools/library/simulate.ts';
 
@@ -51,8 +52,14 @@ const queues = [
   { version: '4.3', type: 'stream', troubles: [alarm, frozen], cuts: sides.slice(0, 2) },
 ];
 
-/** The hazards of all standstills of clients, half a minute after a partition with these sides is over. */
-function hazardsOf(cut: string, version: string, type: string, more: string, trouble: Trouble): string[] {
+/** The result of a run whose trouble comes half a minute after a partition with these sides is over. */
+function resultOf(
+  cut: string,
+  version: string,
+  type: string,
+  more: string,
+  trouble: Pick<Trouble, 'args' | 'chaos' | 'workload'>,
+): RunResult {
   const { args = '', chaos, workload } = trouble;
   const text = [
     'name: after-a-partition',
@@ -70,13 +77,24 @@ function hazardsOf(cut: string, version: string, type: string, more: string, tro
     ...(chaos === undefined ? [] : [`  - ${chaos}`]),
   ].join('\n');
   const [scenario] = parse(text);
-  const { standstills } = simulate(scenario!, { seed: 1 }).result;
+  return simulate(scenario!, { seed: 1 }).result;
+}
+
+/** The hazards of all standstills of clients. */
+function hazardsOf({ standstills }: RunResult): string[] {
   return standstills.filter(({ clients }) => clients.length > 0).map(({ hazard }) => hazard);
 }
 
 describe.each(queues)('$type queue in $version', ({ version, type, more = '', troubles, cuts = sides }) => {
   test.each(troubles)('$name', (trouble) => {
-    const hazards = cuts.map((cut) => hazardsOf(cut, version, type, more, trouble));
+    const hazards = cuts.map((cut) => hazardsOf(resultOf(cut, version, type, more, trouble)));
     expect(hazards).toEqual(cuts.map(() => [trouble.hazard]));
+  });
+
+  test('a backlog after a partition is explained by the slow consumer', () => {
+    const workload =
+      '{ name: worker, consume: { queue: orders, via: rabbit2, prefetch: 5, processing_time: 300ms, start: 54s } }';
+    const { why } = resultOf(cuts[0]!, version, type, more, { workload }).answer;
+    expect(why).toMatch(type === 'stream' ? /^The consumers of orders fall behind/ : /^orders grows/);
   });
 });

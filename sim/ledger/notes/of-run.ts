@@ -5,6 +5,7 @@ import { isLink } from '../../scenario/chaos/verb.ts';
 import { verbOf } from '../../scenario/chaos/verbs.ts';
 import { stepText } from '../../scenario/chaos/step-text.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
+import { LONG_WAIT_US } from '../outcomes/accounts.ts';
 import type { LedgerFigures } from '../ledger.ts';
 import { endsOf, worstHarm, type WorstEnd } from '../outcome.ts';
 import type { NoteMoments } from './moments.ts';
@@ -178,17 +179,25 @@ function withoutMajority({ queues }: Observation): readonly Note[] {
 
 /** Number of messages from which a backlog is worth a note. */
 const BACKLOG = 1_000;
+/** The same if consumers handled messages more than `LONG_WAIT_US` after their publish. */
+const LATE_BACKLOG = 100;
 
-/** Notes on queues that grow although their consumers work to the end. */
-function slowConsumers({ workloads }: Scenario, { byQueue, standstills }: LedgerFigures): readonly Note[] {
+/** Notes on queues that grow, and on streams whose consumers fall behind, although the consumers work to the end. */
+function slowConsumers(
+  { workloads }: Scenario,
+  { byQueue, standstills, unread }: LedgerFigures,
+): readonly Note[] {
   const served = new Set(
     workloads.flatMap((each) => (each.kind === 'consume' && each.stopUs === null ? queuesOf(each) : [])),
   );
   const troubled = new Set(standstills.flatMap(({ queues }) => queues));
-  return [...byQueue].flatMap(([queue, { drained, delivered_unique: taken }]): readonly Note[] => {
-    const isBehind = drained >= BACKLOG && drained * 4 > taken && taken > 0;
+  return [...byQueue].flatMap(([queue, figures]): readonly Note[] => {
+    const taken = figures.delivered_unique;
+    const waiting = unread.get(queue) ?? figures.drained;
+    const isLate = (figures.end_to_end_latency_max ?? 0) * 1_000_000 >= LONG_WAIT_US;
+    const isBehind = waiting >= (isLate ? LATE_BACKLOG : BACKLOG) && waiting * 4 > taken && taken > 0;
     return isBehind && served.has(nameIn(queue)) && !troubled.has(queue)
-      ? [{ kind: 'slow_consumers', queue, taken, waiting: drained }]
+      ? [{ kind: 'slow_consumers', queue, taken, waiting, isStream: unread.has(queue) }]
       : [];
   });
 }

@@ -46,8 +46,10 @@ const sentences: Words = {
       ? `${workload} publishes to exchange ${exchange} with key "${key}", and no binding matches${hint}`
       : `${workload} publishes to exchange ${exchange}, to which nothing is bound`;
   },
-  slow_consumers: ({ queue, taken, waiting }) =>
-    `${queue} grows: its consumers took ${counted(taken, 'message')}, and ${waiting} wait at the end`,
+  slow_consumers: ({ queue, taken, waiting, isStream }) =>
+    isStream
+      ? `The consumers of ${queue} fall behind: they read ${counted(taken, 'message')}, and ${waiting} are unread at the end`
+      : `${queue} grows: its consumers took ${counted(taken, 'message')}, and ${waiting} wait at the end`,
   memory_not_counted: ({ bytes, limitBytes }) =>
     `Up to ${sizeText(bytes)} wait at the end, and the memory limit is ${sizeText(limitBytes)}. Messages take up no simulated memory, so there was no ` +
     'alarm for them. On a real node, such an alarm blocks all publishers, as after the step fill_memory',
@@ -243,7 +245,10 @@ const advice: { readonly [Kind in Note['kind']]?: (note: NoteOf<Kind>) => string
   subscribed_late: () => 'Try the same with client: dotnet, if your service uses it.',
   moved_too_early: ({ clients }) =>
     `Move the publishers first, and ${few(clients, 'consumers')} when the old queues are empty. Or let a shovel bring the rest.`,
-  slow_consumers: ({ queue }) => `Give ${queue} more consumers, or quicker ones.`,
+  slow_consumers: ({ queue, isStream }) =>
+    isStream
+      ? `Make the consumers of ${queue} quicker, or divide its messages among several streams. Each consumer of a stream reads all messages.`
+      : `Give ${queue} more consumers, or quicker ones.`,
   silence_unnoticed: ({ workload }) => `Let ${workload} use heartbeats.`,
   consumer_away: ({ workload, queue, text }) => {
     if (/in exclusive use/.test(text)) return 'Let consumers share the queue (exclusive: false).';
