@@ -32,7 +32,7 @@ describe('the way of one message', () => {
     // Matches definitions only: a definition has a body, while a call ends with a semicolon before any brace.
     const defined = (name: string): boolean =>
       new RegExp(
-        `^ *(export |protected |private |override |static |async |function\\*? )*${name}(<[^(]*>)?\\([^;]*?\\{$`,
+        `^ *(export |protected |private |override |static |async |function\\*? )*\\*?${name}(<[^(]*>)?\\([^;]*?\\{$`,
         'm',
       ).test(source);
     expect(functions.filter((name) => !defined(name))).toEqual([]);
