@@ -117,7 +117,7 @@ export class Channel extends ErlangProcess implements Operation {
 
   // --- the process --------------------------------------------------------------------------------------------
 
-  /** The priority of a message, from 0 to 9. News about publishes comes before all other messages (OVR-2). */
+  /** The priority of a message, from 0 to 9. Confirms and rejections of classic queues come first (OVR-2). */
   protected override priorityOf({ type }: Message): number {
     return type === 'queue_confirm' || type === 'queue_rejection' ? CONFIRM_PRIORITY : 0;
   }

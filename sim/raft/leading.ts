@@ -87,7 +87,10 @@ export class Leading extends MemberPart<
 
   // --- commands ----------------------------------------------------------------------------------------------
 
-  /** Handles a command without a waiting caller. One of low priority waits for the messages in the mailbox. */
+  /**
+   * Handles a command without a waiting caller. A command of low priority, such as a publish, is delayed: the leader
+   * puts `FLUSH` at the end of its own mailbox, and `flushCommands` runs when `FLUSH` has its turn.
+   */
   command(command: Command): void {
     if (command.priority === 'low') {
       if (this.delayed.length === 0) this.member.deliver(FLUSH);

@@ -231,7 +231,8 @@ export const commands: readonly Command[] = [
     usage: 'alerts RULES [FILE...]',
     summary: 'Say which harm your alert rules would report, and how late',
     epilogue:
-      'RULES is a file with Prometheus rules, or - for standard input: kubectl get prometheusrule -A -o yaml | watership alerts - . FILE is a scenario of your own. Without FILE the bundled incidents run. ' +
+      'RULES is a file with Prometheus rules, or - for standard input (kubectl get prometheusrule -A -o yaml | watership alerts -). ' +
+      'FILE is a scenario of your own. Without FILE the bundled incidents run. ' +
       'promtool, a part of Prometheus, evaluates the rules. The exit code is 1 if a harm fires no alert.',
     options: {
       label: texts('A label that your Prometheus adds to each target: --label namespace=shop; repeatable'),

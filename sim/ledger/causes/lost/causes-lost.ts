@@ -62,7 +62,7 @@ interface LossOfCopy extends Loss {
 /** Finds the causes of losses. Decisions are passed by their numbers, 0 for none; `decisions.at` has their fields. */
 export class Losses {
   /** Causes found so far. The key holds everything on which a cause depends, so equal cases are examined once. */
-  private readonly known = new Map<string, Cause>();
+  private readonly causes = new Map<string, Cause>();
 
   constructor(
     private readonly decisions: Decisions,
@@ -102,7 +102,7 @@ export class Losses {
     const forwarded = lastForwarding(stretch, decisions);
     const endDecision = this.lastDecision(copy, stretch, forwarded || publishEnd);
     const key = `copy ${queue} ${stretch.flags} ${copy.flags} ${endDecision} ${forwarded}`;
-    const cause = getOrInsert(this.known, key, () =>
+    const cause = getOrInsert(this.causes, key, () =>
       causeOfLoss({
         ...this.plainCase(stretch, endDecision),
         copy: copy.flags,
@@ -119,8 +119,8 @@ export class Losses {
   }
 
   /**
-   * The decision that last took the copy away. That is `endDecision`, for example from the record `copy_destroyed`. A
-   * copy without such a decision ended with its publish. `onItsWay` is the end of the publisher's or link's connection.
+   * The decision that last took the copy away. Most copies have their own, for example from the record
+   * `copy_destroyed`. A copy that no queue stored was lost with the connection of its publisher or link: `onItsWay`.
    */
   private lastDecision(copy: Copy, stretch: Stretch, onItsWay: number): number {
     // A dead letter that was sent and has arrived did not end by being sent.
@@ -136,7 +136,7 @@ export class Losses {
     const decision = this.decisions.at(publishEnd);
     const isUnsent = decision === null && (flags & (IdFlag.routed | IdFlag.confirmed)) === 0;
     const key = isUnsent ? `unsent ${publisher.name}` : `publish ${publisher.name} ${flags} ${publishEnd}`;
-    const cause = getOrInsert(this.known, key, () => {
+    const cause = getOrInsert(this.causes, key, () => {
       const { awaited, isAwaitedInVain } = this.awaitedBy(stretch, decision?.node ?? '');
       if (isUnsent) return causeOfUnsent(publisher.name, awaited, this.history, this.endUs);
       return causeOfLoss({ awaited, isAwaitedInVain, ...this.plainCase(stretch, publishEnd) });
