@@ -13,6 +13,7 @@ describe('words for a step', () => {
       ended: 'the partition rabbit1 | rabbit2 rabbit3 ends',
       past: 'rabbit1 was cut off for 16 s',
       now: 'rabbit1 was cut off',
+      outage: { how: 'cut_off', nodes: ['rabbit1'] },
     });
   });
 
