@@ -5,7 +5,7 @@
  */
 import { harmFiguresOf, type HarmFigures } from './remedies/compare-runs.ts';
 import { changeText, ifValid, type Change } from './remedies/change.ts';
-import type { TriedRun } from './remedies/find.ts';
+import type { TriedRun } from './remedies/trials.ts';
 import { proposalsFor } from './remedies/knobs.ts';
 import { Setting, type Proposal } from './remedies/setting.ts';
 import type { Scenario } from '../scenario/model.ts';

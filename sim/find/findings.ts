@@ -4,7 +4,7 @@
  */
 import { getOrInsert } from '../kernel/get-or-insert.ts';
 import { harmFiguresOf, type HarmFigures } from './remedies/compare-runs.ts';
-import type { TriedRun } from './remedies/find.ts';
+import type { TriedRun } from './remedies/trials.ts';
 import { harmKinds, weaknessOf, type Harm, type HarmJudge } from './harm.ts';
 import type { ExperimentHarm } from './memory.ts';
 import type { TimedFault } from './stage.ts';

@@ -1,7 +1,7 @@
 /** Results of experiments as plain data, which can be stored in a file. */
 import type { Harm } from './harm.ts';
 import type { HarmFigures } from './remedies/compare-runs.ts';
-import type { TriedRun } from './remedies/find.ts';
+import type { TriedRun } from './remedies/trials.ts';
 
 export interface ExperimentHarm {
   /** The harm, the worst first. */

@@ -3,7 +3,7 @@
  * on when it has the results of all of them. So the place, the order and the speed of the runs do not change its
  * answer.
  */
-import type { TriedRun } from './remedies/find.ts';
+import type { TriedRun } from './remedies/trials.ts';
 import type { Scenario } from '../scenario/model.ts';
 
 /** A run with its story. */

@@ -4,7 +4,7 @@
  * experiments, never in time.
  */
 import type { Journal } from '../kernel/journal.ts';
-import type { TriedRun } from './remedies/find.ts';
+import type { TriedRun } from './remedies/trials.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { type BestCure, bestOf, type Cure, curesOf, withoutDisproved } from './cures.ts';
 import { type Draft, textOfDraft, withKeys } from './draft.ts';

@@ -3,7 +3,7 @@
  * simplified, as long as the run shows the weakness. Each step first removes all parts of a kind at once, then tries
  * each part alone, and then removes together all parts that are not needed.
  */
-import type { TriedRun } from './remedies/find.ts';
+import type { TriedRun } from './remedies/trials.ts';
 import type { Data } from '../scenario/document.ts';
 import { loadText } from '../scenario/load.ts';
 import type { Scenario } from '../scenario/model.ts';

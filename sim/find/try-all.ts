@@ -2,7 +2,7 @@
  * Runs the experiments of a search within its budget: first the parts that are known beforehand, then experiments that
  * are chosen by the results so far.
  */
-import type { TriedRun } from './remedies/find.ts';
+import type { TriedRun } from './remedies/trials.ts';
 import type { Fault } from './faults.ts';
 import type { Findings } from './findings.ts';
 import { Frontier, keyOf } from './frontier.ts';

@@ -25,8 +25,8 @@ export interface TriedChange {
 }
 
 /**
- * The answer with its advice (`do_this`) and the table of what was tried. `tried` has the best change first. `untried`
- * counts if none helped. Pages draw the answer with `firstScreen`.
+ * The answer with its advice (`do_this`) and the table of what was tried. `tried` has the best change first. If no
+ * change helped, `untried` is the advice. Pages draw the answer with `firstScreen`.
  */
 export function withTried(before: RunResult, tried: readonly TriedChange[], untried: Advice | null): Answer {
   const { answer, headline } = before;

@@ -118,7 +118,10 @@ function isOld({ version }: FifoState): boolean {
 
 // --- publishing -----------------------------------------------------------------------------------------------
 
-/** Stores the next message of a channel. A repeated number is only answered; one after a gap is refused (QQ-11). */
+/**
+ * Stores the next message of a channel. A repeated number is only answered. A message after a gap is not stored, and
+ * the channel's client sends it again (QQ-11).
+ */
 function enqueue(
   state: FifoState,
   context: ApplyContext,

@@ -17,9 +17,9 @@ export interface RemedyOptions {
 }
 
 /**
- * Returns the run with `result.remedies`: changes that prevent its worst causes of harm. Each change is tried in a run
- * of its own. All trials together take about as long as the run itself, or less than a second after a short run. A run
- * without harm is returned as it is, without trials.
+ * Returns the run with `result.remedies`, the changes that prevent its worst causes of harm, and with the best change
+ * as `result.answer.do_this`. Each change is tried in a run of its own. All trials together take about as long as the
+ * run itself, or less than a second after a short run. A run without harm is returned as it is, without trials.
  */
 export function withRemedies(scenario: Scenario, run: ScenarioRun, options: RemedyOptions = {}): ScenarioRun {
   const steps = withRemediesInSteps(scenario, run, options);

@@ -7,7 +7,7 @@
   noticed_by: { file: test/long/remedies.test.ts, test: 'HAZ-23 has no remedy' }
 
 - breaks: 'tries changes for as long as there are any'
-  file: sim/find/remedies/find.ts
+  file: sim/find/remedies/trials.ts
   original: 'this.eventsLeft -= run.events;'
   replacement: ''
   noticed_by: { file: test/long/remedies.test.ts, test: 'the search for remedies repeats a long run only once' }
@@ -20,6 +20,6 @@
 
 - breaks: 'lets clients live with what a remedy does to them'
   file: sim/find/remedies/find.ts
-  original: 'const more = clientsFailOver(this.scenario, trial.proposal);'
+  original: 'const more = clientsFailOver(scenario, trial.proposal);'
   replacement: 'const more = null;'
   noticed_by: { file: test/long/remedies.test.ts, test: 'pause_minority is recommended together with a failover' }

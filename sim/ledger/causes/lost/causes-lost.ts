@@ -105,7 +105,7 @@ export class Losses {
     const cause = getOrInsert(this.causes, key, () =>
       causeOfLoss({
         ...this.plainCase(stretch, endDecision),
-        copy: copy.flags,
+        copyFlags: copy.flags,
         forwarded: decisions.at(forwarded),
         queue: this.history.queue(queue),
         heldBy: holdersOf(stretch.from, copy.flags, copy.account),
@@ -169,13 +169,13 @@ export class Losses {
   /** The fields that all cases have. `ofCopy` adds those of a copy. */
   private plainCase({ flags, publisher }: Stretch, endDecision: number): KnownCase {
     return {
-      id: flags,
+      idFlags: flags,
       decision: this.decisions.at(endDecision),
       blocked: this.history.blockedSince(publisher.name),
       hasConfirms: publisher.hasConfirms,
       history: this.history,
       endUs: this.endUs,
-      copy: 0,
+      copyFlags: 0,
       forwarded: null,
       queue: null,
       heldBy: [],
@@ -236,12 +236,12 @@ function causeOfLoss(known: KnownCase): Cause {
  * chain of `because` back to the first fact of a kind.
  */
 function examined(known: KnownCase): LostCase {
-  const { history, decision, id } = known;
+  const { history, decision, idFlags } = known;
   const because = decision?.kind === 'destroyed' ? decision.because : 0;
   const replica = history.behind(because, 'replica_ended');
   const outage = history.behind(because, 'outage', ({ node }) => node === decision?.node);
   return {
-    confirmed: (id & IdFlag.confirmed) !== 0,
+    confirmed: (idFlags & IdFlag.confirmed) !== 0,
     replica,
     outage,
     successor: successor(known, replica),

@@ -118,7 +118,7 @@ export const inQuorumQueues: Rows = [
   {
     kind: 'former_queue_back',
     when: (message) =>
-      isQuorum(message) && message.queue!.formerBackUs !== null && (message.copy & CopyFlag.acked) === 0,
+      isQuorum(message) && message.queue!.formerBackUs !== null && (message.copyFlags & CopyFlag.acked) === 0,
     at: ({ queue }) => ({
       timeUs: queue!.formerBackUs!,
       because: queue!.deletions.at(-1)?.number ?? 0,

@@ -11,9 +11,10 @@ import type { History } from '../../../history/history.ts';
 import type { QueueHistory } from '../../../history/queue-history.ts';
 
 export interface LostCase {
-  /** `id` has bits of `IdFlag`. `copy` has bits of `CopyFlag`, or is 0 if there is no copy. */
-  readonly id: number;
-  readonly copy: number;
+  /** The bits of `IdFlag` that the message has. */
+  readonly idFlags: number;
+  /** The bits of `CopyFlag` that the copy has; 0 if there is no copy. */
+  readonly copyFlags: number;
   /** The decision that last took the message away; null if there is none. */
   readonly decision: Decision | null;
   readonly queue: QueueHistory | null;
@@ -71,15 +72,15 @@ export const lostBy =
   (message) =>
     destroyed(message) && ways.includes(message.decision!.why as CopyLoss);
 export const confirmed: Test = (message) => message.confirmed;
-export const isDeadLetter: Test = ({ copy }) => (copy & CopyFlag.successor) !== 0;
+export const isDeadLetter: Test = ({ copyFlags }) => (copyFlags & CopyFlag.successor) !== 0;
 export const isQuorum: Test = ({ queue }) => queue?.type === 'quorum';
 export const wasDeleted: Test = ({ queue }) => queue !== null && queue.deletions.length > 0;
 /** True if a replica stored the message. */
-export const wasStored: Test = ({ copy }) => (copy & CopyFlag.stored) !== 0;
+export const wasStored: Test = ({ copyFlags }) => (copyFlags & CopyFlag.stored) !== 0;
 /** True if a channel had routed the message, and no replica stored it. */
 export const neverArrived: Test = (message) =>
   !message.confirmed &&
-  message.copy !== 0 &&
+  message.copyFlags !== 0 &&
   !wasStored(message) &&
   ['connection_lost', 'letter_sent'].includes(message.decision?.kind ?? 'connection_lost');
 /** True if a publish was refused because a replica had ended in one of these ways. */

@@ -33,7 +33,7 @@ import {
 
 const autoAcked: Test = (message) =>
   endedAs('delivery_lost')(message) ||
-  (endedAs('finished')(message) && (message.copy & CopyFlag.autoAck) !== 0);
+  (endedAs('finished')(message) && (message.copyFlags & CopyFlag.autoAck) !== 0);
 /** The reason why the queue for a publish was not there; undefined if no record tells of such a queue. */
 const deletionBehind = ({ history, decision }: LostCase): string | undefined =>
   history.behind(decision?.because ?? 0, 'queue_gone')?.why;
@@ -123,7 +123,7 @@ export const beforeQueues: Rows = [
   },
   {
     kind: 'routed_nowhere_by_link',
-    when: all(endedAs('forwarded'), ({ id }) => (id & IdFlag.unroutable) !== 0),
+    when: all(endedAs('forwarded'), ({ idFlags }) => (idFlags & IdFlag.unroutable) !== 0),
     hazard: 'HAZ-1',
     rule: 'BRK-10',
     text: ({ link }) => `${link} published messages to an exchange that leads to no queue`,
@@ -186,7 +186,7 @@ export const onTheWay: Rows = [
   },
   {
     kind: 'full_in_silence',
-    when: all(endedAs('refused'), ({ id }) => (id & IdFlag.nacked) === 0),
+    when: all(endedAs('refused'), ({ idFlags }) => (idFlags & IdFlag.nacked) === 0),
     hazard: 'HAZ-66',
     rule: 'BRK-41',
     text: ({ queue }) => `${queue} was full and refused new messages. Its publisher was not told`,
@@ -212,7 +212,7 @@ export const onTheWay: Rows = [
   },
   {
     kind: 'skipped_by_flag',
-    when: all(endedAs('finished'), ({ copy }) => (copy & CopyFlag.acked) !== 0),
+    when: all(endedAs('finished'), ({ copyFlags }) => (copyFlags & CopyFlag.acked) !== 0),
     at: underLeader,
     hazard: 'HAZ-39',
     rule: 'CLI-20',
@@ -230,7 +230,7 @@ export const onTheWay: Rows = [
   },
   {
     kind: 'dead_letter_in_circle',
-    when: all(endedAs('dead_lettered'), ({ id }) => (id & IdFlag.circled) !== 0),
+    when: all(endedAs('dead_lettered'), ({ idFlags }) => (idFlags & IdFlag.circled) !== 0),
     hazard: 'HAZ-74',
     rule: 'BRK-40',
     text: ({ queue }) =>

@@ -14,12 +14,8 @@ import type { ScenarioRun } from '../../library/run.ts';
 import { shownTable } from '../../../ledger/words/shown-table.ts';
 import { simulateAs } from '../../library/simulate-as.ts';
 import { overridesOf } from '../../../find/remedies/change.ts';
-import {
-  type RemedySearch,
-  searchRemedies,
-  type Sought,
-  type TriedRun,
-} from '../../../find/remedies/find.ts';
+import { type RemedySearch, searchRemedies, type Sought } from '../../../find/remedies/find.ts';
+import type { TriedRun } from '../../../find/remedies/trials.ts';
 import type { FieldValue, Scenario } from '../../../scenario/model.ts';
 import { DEFAULT_VERSION, versionOf, versions as knownSeries } from '../../../versions/versions.ts';
 import type { Override } from '../../../scenario/overrides.ts';

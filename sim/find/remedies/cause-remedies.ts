@@ -1,0 +1,55 @@
+/** The remedies of one cause, as `result.remedies` has them for `--details` and the figures of a report. */
+import type { CauseRemedies, Remedy } from '../../ledger/result.ts';
+import { versionOf } from '../../versions/versions.ts';
+import { adviceFor, isByOperator } from './advice.ts';
+import { changeText } from './change.ts';
+import { answerText, compareFigures, helps } from './compare-runs.ts';
+import { type Harm, nameOf, Setting } from './setting.ts';
+import type { Trial, Trials } from './trials.ts';
+
+const REMEDIES_MAX = 2;
+
+/** `tried` has the trials against this harm. */
+export function causeRemedies(harm: Harm, tried: readonly Trial[], trials: Trials): CauseRemedies {
+  const { scenario, run, before } = trials;
+  const good = tried
+    .filter(({ figures }) => helps(harm, before, figures))
+    .toSorted((a, b) => compareFigures(a.figures, b.figures))
+    // Remedies that lose more confirmed messages than the best one are left out.
+    .filter(({ figures }, _, [best]) => figures.confirmedLost <= best!.figures.confirmedLost)
+    .slice(0, REMEDIES_MAX);
+  const place = run.causes.findIndex((cause) => cause === harm);
+  return {
+    cause: harm.sentence,
+    place: place === -1 ? null : place,
+    hazard: harm.hazard,
+    tried: tried.length,
+    remedies: good.map((trial) => remedyOf(harm, trial, trials)),
+    // Starting a node again ends the harm, and does not prevent it.
+    advice:
+      good.some(({ proposal }) => proposal.isPossibleNow !== true) && !isByOperator(harm)
+        ? ''
+        : adviceFor(
+            new Setting(scenario, harm),
+            good.length > 0 ? [] : tried.map(({ proposal }) => proposal),
+            versionOf(scenario.rabbitmq).name,
+          ),
+  };
+}
+
+function remedyOf(
+  harm: Harm,
+  { proposal, reading, run, figures }: Trial,
+  { runner, before }: Trials,
+): Remedy {
+  const { messages, availability, worst_clients } = run.result;
+  return {
+    change: nameOf(proposal),
+    set: proposal.changes.map(changeText),
+    command: runner.command(reading),
+    answer: answerText(harm, before, figures),
+    messages,
+    availability,
+    worst_clients,
+  };
+}

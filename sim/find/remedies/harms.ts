@@ -1,0 +1,59 @@
+/** The harm of a run, in the order in which remedies are searched. */
+import { endsOf } from '../../ledger/outcome.ts';
+import type { RunResult } from '../../ledger/result.ts';
+import { counted, few } from '../../ledger/words/phrases.ts';
+import { droppedBy, droppedIn } from './compare-runs.ts';
+import type { Harm } from './setting.ts';
+import type { TriedRun } from './trials.ts';
+
+/**
+ * The harm of a run, the worst first. Messages that queues dropped come before repeated or late messages, if the
+ * headline counts them.
+ */
+export function harmsToRemedy({ result, causes }: TriedRun): readonly Harm[] {
+  const isLoss = ({ outcome, standstill }: Harm): boolean =>
+    outcome === 'lost' || outcome === 'stuck' || (outcome === 'stood_still' && standstill !== 'long_wait');
+  const dropped = droppedIn(result.messages) > 0 ? droppedOf(result) : [];
+  const isTold = result.headline.kind === 'dropped';
+  const unheard = result.headline.kind === 'unroutable' ? [unroutableOf(result)] : [];
+  return [
+    ...causes.filter(isLoss),
+    ...(isTold ? dropped : []),
+    ...unheard,
+    ...causes.filter((cause) => !isLoss(cause)),
+    ...(isTold ? [] : dropped),
+  ];
+}
+
+/** Messages that no queue took. The publishers do not know, since the broker confirms such messages. */
+function unroutableOf({ messages, unroutable }: RunResult): Harm {
+  return {
+    sentence: `${counted(messages.unroutable, 'message')} had no queue (HAZ-1).`,
+    hazard: 'HAZ-1',
+    outcome: 'unroutable',
+    messages: messages.unroutable,
+    queues: [],
+    publishers: [...new Set(unroutable.map(({ workload }) => workload))],
+  };
+}
+
+/**
+ * Messages that queues dropped by their settings. Purged messages are no harm if all of them also arrived elsewhere,
+ * for example if a client deletes its own queue.
+ */
+function droppedOf({ messages, by_queue: byQueue, causes }: RunResult): readonly Harm[] {
+  const isMissed = endsOf(messages, causes).dropped > 0;
+  return droppedBy
+    .filter(([figure]) => messages[figure] > 0 && (figure !== 'purged' || isMissed))
+    .map(([figure, hazard, what]) => {
+      const queues = Object.keys(byQueue).filter((queue) => (byQueue[queue]?.[figure] ?? 0) > 0);
+      return {
+        sentence: `${counted(messages[figure], 'message')} of ${few(queues, 'queues')}: ${what} (${hazard}).`,
+        hazard,
+        outcome: 'dropped',
+        messages: messages[figure],
+        queues,
+        publishers: [],
+      };
+    });
+}
