@@ -29,12 +29,13 @@ export function harmedMessages(report: RunReport): readonly Harmed[] {
   const onlyConfirmed = kind === 'confirmed_lost';
   const showsLost = onlyConfirmed || kind === 'unconfirmed_lost' || kind === 'lost_from_queue';
   const { bytes, ...head } = report.flow;
-  const flow = unpackFlow(head, bytes);
-  return flow.fates.flatMap((fate) => {
+  let flow: Flow | undefined;
+  return head.fates.flatMap((fate) => {
     const { outcome } = fate;
     const messages = outcome === 'lost' && onlyConfirmed ? fate.confirmed : fate.messages;
     const isShown = outcome === 'duplicated' || (outcome === 'lost' && showsLost);
     if (!isShown || messages === 0) return [];
+    flow ??= unpackFlow(head, bytes);
     const stays = staysOf(flow, fate, report, onlyConfirmed);
     return shared([...grouped(stays, ({ node }) => node)], messages).map(([node, share, own]) => ({
       outcome,

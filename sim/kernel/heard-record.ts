@@ -37,6 +37,12 @@ export type HeardFields<Types extends Readonly<Record<string, FieldType>>> = Hea
 /** The record that is written at present. */
 const present = { timeUs: 0, number: 0, f0: 0, f1: 0, f2: 0, f3: 0, f4: 0, f5: 0, f6: 0, f7: 0 };
 
+/**
+ * The slots of the present record, for a listener that hears every message in records of many types. V8 cannot inline
+ * the getters of so many types. A run of ten minutes with a report takes about 3 % less time so.
+ */
+export const presentRecord: Readonly<typeof present> = present;
+
 /** Makes this record the one that all heard records show. */
 export function showRecord(
   timeUs: number,

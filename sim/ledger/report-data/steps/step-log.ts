@@ -4,6 +4,7 @@
  * publisher and number, and keeps no further steps of such messages. The rest is a fair sample of the whole run, and
  * each kept message has all its steps.
  */
+import { presentRecord } from '../../../kernel/heard-record.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import type { StepKinds } from './step-kinds.ts';
 import { MessageSteps } from './message-steps.ts';
@@ -30,18 +31,16 @@ export class StepLog {
   ) {
     kinds.types.forEach((type, index) => {
       // The message has two slots, at the beginning of the record or behind its first slot.
-      const at = kinds.messageSlots[index]!;
-      const other = at === 0 ? 2 : 0;
+      const isFirst = kinds.messageSlots[index] === 0;
       const refers = kinds.referringTypes[index]!;
-      journal.on(type, ({ timeUs, slots }) => {
-        const publisher = slots[at]!;
-        const sequence = slots[at + 1]!;
+      journal.on(type, () => {
+        const { timeUs, f0, f1, f2, f3, f4, f5, f6, f7 } = presentRecord;
+        const publisher = isFirst ? f0 : f1;
+        const sequence = isFirst ? f1 : f2;
         if (!wanted(publisher, sequence) || this.forgets(publisher, sequence)) return;
         // A second message is no part of the kind.
-        const second = refers ? ([slots[3]!, slots[4]!] as const) : undefined;
-        const fourth = refers ? 0 : slots[3]!;
-        const fifth = refers ? 0 : slots[4]!;
-        const kind = kinds.number(index, slots[other]!, fourth, fifth, slots[5]!, slots[6]!, slots[7]!);
+        const second = refers ? ([f3, f4] as const) : undefined;
+        const kind = kinds.number(index, isFirst ? f2 : f0, refers ? 0 : f3, refers ? 0 : f4, f5, f6, f7);
         if (kind === -1) this.isComplete = false;
         else this.steps.add(publisher, sequence, kind, timeUs, second);
         if (this.steps.count >= STEPS_MAX) this.thin();
