@@ -4,7 +4,7 @@
   file: sim/find/remedies/compare-runs.ts
   original: 'return saved > 0 && saved * 2 >= harm.messages;'
   replacement: 'return true;'
-  noticed_by: { file: test/long/remedies.test.ts, test: 'HAZ-23 has no remedy' }
+  noticed_by: { file: test/find/compare-runs.test.ts, test: 'a change helps only if it prevents at least half' }
 
 - breaks: 'tries changes for as long as there are any'
   file: sim/find/remedies/trials.ts
