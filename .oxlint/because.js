@@ -1,23 +1,13 @@
 // "Why" has one name. In the rooms of the broker, the number of a causing record is called `because`, and `vm.why`
 // answers questions about processes and nodes. Names such as `lostBecause` or `whyLost` would be further names for it.
 
-import { roomOf } from './rooms.js';
+import { roomOf, ROOMS } from './rooms.js';
 
-const ROOMS = new Set([
-  'kernel',
-  'records',
-  'history',
-  'network',
-  'erlang',
-  'raft',
-  'metadata',
-  'broker',
-  'queues',
-  'node',
-  'clients',
-  'kubernetes',
-  'run',
-]);
+/** Rooms that write no records. There `why` may name a sentence. */
+const WITHOUT_RECORDS = ['versions', 'rules', 'logs', 'scenario'];
+const CHECKED = new Set(
+  ROOMS.slice(0, ROOMS.indexOf('run') + 1).filter((room) => !WITHOUT_RECORDS.includes(room)),
+);
 
 const SECOND_NAME = /[a-z]Because|^(because|why)[A-Z]/;
 
@@ -26,7 +16,7 @@ export function oneNameForWhy(relativePath) {
   return {
     meta: { type: 'problem', docs: { description: 'The record of a cause is called because' } },
     create(context) {
-      if (!ROOMS.has(roomOf(relativePath(context))?.room)) return {};
+      if (!CHECKED.has(roomOf(relativePath(context))?.room)) return {};
       const reported = new Set();
       const check = (node) => {
         if (!SECOND_NAME.test(node.name) || reported.has(node.name)) return;

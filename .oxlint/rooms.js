@@ -2,7 +2,7 @@
 // rooms above it in this list; a few rooms may import less. `reports` stands above `tools` because the command line
 // calls the report, and the report never calls the command line.
 
-/** @public The test test/promises/architecture.test.ts compares this list with the folders. */
+/** The test test/promises/architecture.test.ts compares this list with the folders. */
 export const ROOMS = [
   'versions',
   'rules',
