@@ -60,7 +60,7 @@ export class Internet {
   }
 }
 
-/** One attempt to connect, from its first packet to the call of `opened` or `failed`. */
+/** An attempt to connect, from its first packet to the call of `opened` or `failed`. */
 class Attempt implements Dialling, LinkListener {
   private readonly simulation: Simulation;
   private readonly outward: Link;

@@ -48,7 +48,7 @@ export function adviceAfter(trials: Trials, harm: Harm): Advice | null {
   return plainAdvice(known === '' && run.result.answer.rule === 'BRK-53' ? LINK_RETURNS : known);
 }
 
-/** The first proposal that was tried neither alone nor with clients that fail over. It is returned with such clients. */
+/** The first proposal without a trial, together with clients that fail over. A trial with such clients counts, too. */
 function firstUntried(trials: Trials, setting: Setting): Proposal | null {
   for (const proposal of proposalsFor(setting)) {
     const whole = clientsFailOver(trials.scenario, proposal) ?? proposal;

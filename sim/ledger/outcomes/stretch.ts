@@ -17,7 +17,7 @@ export interface Stretch {
   readonly isConfirmed: boolean;
   /** The decision that ended the publish. */
   readonly publishEnd: number;
-  /** One entry for each queue to which the messages were routed. */
+  /** The copies of the messages: one for each queue to which they were routed. */
   readonly copies: readonly Copy[];
 }
 

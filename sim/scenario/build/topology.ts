@@ -122,7 +122,7 @@ function inEachCluster<Row extends InClusters>(
   return clustersNamed(at, nodes, row.cluster).map((cluster) => ({ row, at, cluster }));
 }
 
-/** One row of a list of the topology. */
+/** A row of a list in `Topology`. */
 type Built<List extends keyof Topology> = NonNullable<Topology[List]>[number];
 
 function buildUser({ row: { name, tags, limits }, at }: Placed<Written['users'][number]>): Built<'users'> {
