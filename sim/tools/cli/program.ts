@@ -1,5 +1,6 @@
 /** Program of Watership: the command line, and the work of worker processes. The build bundles it into one file. */
 import { availableParallelism } from 'node:os';
+import { collectSeldom } from './launch/v8-options.ts';
 import { processWorker } from './pool/worker.ts';
 import { compileSparingly } from './sparing-compiler.ts';
 import { processTerminal } from './terminal.ts';
@@ -14,6 +15,7 @@ export async function main(workerProgram: string): Promise<void> {
     atOnce: availableParallelism(),
     program: workerProgram,
   };
+  if (process.argv[2] === 'run') collectSeldom();
   const untilItLasts = compileSparingly();
   const load = async () => untilItLasts(await importEngine());
   process.exitCode = await watership(process.argv.slice(2), processTerminal(), { load, workers });

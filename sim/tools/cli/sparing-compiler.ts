@@ -1,29 +1,16 @@
 /**
  * Makes V8 optimise less in short runs. The defaults of V8 suit programs that run for minutes. In a run of one second,
  * a third of the processor's work went into optimised code that was hardly used before the end. This is for processes
- * that make one run. A worker of a sweep makes hundreds, and keeps the defaults. The result of a run does not depend
- * on this.
+ * that make one run. A worker of a sweep makes hundreds, and compiles for long work from its start.
  *
  * Without it, the tour with its report takes 44 % more processor time, and ten minutes of a mirrored queue take 13 %
  * more (medians of 9 runs each, in turn).
  */
 import process from 'node:process';
-import { setFlagsFromString } from 'node:v8';
 import type { Scenario } from '../../scenario/model.ts';
 import type { RunOptions, Simulate } from './engine-types.ts';
+import { compileForLongWork, compileForShortWork, isNode20 } from './launch/v8-options.ts';
 
-/** Most bytecode that a function may take in. V8's own limit of 920 makes long runs up to a twentieth faster. */
-const inlinedBytes = 230;
-
-/**
- * True for Node 20, which optimises a function after a number of bytes of bytecode. `sparingBudget` is the number at
- * first, `usualBudget` the default of Node 20. Later versions count calls, and have a cheaper compiler in between.
- */
-const countsBytecode = Number.parseInt(process.versions.v8, 10) < 12;
-const sparingBudget = 250_000;
-const usualBudget = 67_584;
-/** Optimisations that pay in loops over numbers. A simulation has few such loops. */
-const idleOptimisations = ['--no-turbo-loop-peeling', '--no-turbo-store-elimination'];
 /** Number of messages from which a run repays its optimisation at once. */
 const manyMessages = 6_000;
 /** Age of the process at which its run counts as long. */
@@ -31,14 +18,12 @@ const youngMs = 700;
 
 /** Makes V8 compile sparingly. Call this first. The returned wrapper ends this if a run takes long. */
 export function compileSparingly(): (run: Simulate) => Simulate {
-  setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${inlinedBytes}`);
-  if (!countsBytecode) return (run) => run;
-  for (const flag of idleOptimisations) setFlagsFromString(flag);
+  compileForShortWork();
+  if (!isNode20) return (run) => run;
   let isSparing = true;
-  setFlagsFromString(`--interrupt-budget=${sparingBudget}`);
   const spareNoMore = (): void => {
     isSparing = false;
-    setFlagsFromString(`--interrupt-budget=${usualBudget}`);
+    compileForLongWork();
   };
   const watched = (scenario: Scenario, options: RunOptions): RunOptions => {
     if (isSparing && messagesPlanned(scenario) >= manyMessages) spareNoMore();

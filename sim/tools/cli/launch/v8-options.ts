@@ -1,0 +1,66 @@
+/**
+ * Options for the compiler and the garbage collector of V8. The result of a run does not depend on them. The options
+ * are set after the program is loaded, because V8 would refuse the code cache otherwise. Most options were measured on
+ * Node 20, and are set only there.
+ */
+import process from 'node:process';
+import { setFlagsFromString } from 'node:v8';
+
+/**
+ * True for Node 20, which optimises a function after a number of bytes of bytecode. Later versions count calls, and
+ * have a cheaper compiler in between.
+ */
+export const isNode20 = Number.parseInt(process.versions.v8, 10) < 12;
+
+/** Most bytecode that a function may take in. V8's own limit is 920. */
+const littleInlining = '--max-inlined-bytecode-size-cumulative=230';
+/** Optimisations that pay in loops over numbers. A simulation has few such loops. */
+const noLoopOptimisations = ['--no-turbo-loop-peeling', '--no-turbo-store-elimination'];
+const noPretenuring = '--no-allocation-site-pretenuring';
+
+/** Makes V8 optimise late and little. */
+export function compileForShortWork(): void {
+  set([littleInlining]);
+  if (isNode20) set([...noLoopOptimisations, '--interrupt-budget=250000']);
+}
+
+/**
+ * Makes V8 optimise for a long run, or for many runs. Compared with the defaults of V8, a worker needs 5 % less
+ * processor time for short experiments.
+ */
+export function compileForLongWork(): void {
+  if (!isNode20) return;
+  set([
+    littleInlining,
+    ...noLoopOptimisations,
+    // The default of Node 20.
+    '--interrupt-budget=67584',
+    // Functions up to this size do not count for the limit of inlining. V8's own size of 27 covers few methods.
+    '--max-inlined-bytecode-size-small=100',
+    // A mailbox sees dozens of shapes of messages. After four shapes, V8 would look up each property in a table.
+    '--max-valid-polymorphic-map-count=32',
+  ]);
+}
+
+/**
+ * Makes V8 collect garbage seldom: young space grows at once, and a full collection waits until it is necessary. A run
+ * of a second then has no full collection, and takes 4 % less processor time. Full collections stop the process for
+ * longer, so this is not for commands that serve real clients.
+ */
+export function collectSeldom(): void {
+  if (isNode20) set(['--semi-space-growth-factor=16', '--no-incremental-marking', noPretenuring]);
+}
+
+/**
+ * Prepares V8 for a process that makes many runs. V8 creates objects that usually live long in old space (pretenuring).
+ * There, an object of a finished run would keep the whole run until the next full collection, which takes a tenth of
+ * the time of short runs.
+ */
+export function prepareForManyRuns(): void {
+  set([noPretenuring]);
+  compileForLongWork();
+}
+
+function set(options: readonly string[]): void {
+  for (const option of options) setFlagsFromString(option);
+}
