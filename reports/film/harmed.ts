@@ -2,7 +2,7 @@
  * Finds the nodes that held the harmed messages, and for how long, from the steps of the messages. A report has the
  * steps of all harmed messages, or of a fair share of them; the counts are then scaled up to the share's whole.
  */
-import type { FlowFate, RunReport } from '../../sim/ledger/report-data/run-report.ts';
+import type { FlowFate, FlowStepKind, RunReport } from '../../sim/ledger/report-data/run-report.ts';
 import { findMessage, type Flow, unpackFlow } from '../data/flow.ts';
 import { grouped } from '../data/grouped.ts';
 
@@ -87,6 +87,20 @@ function staysOf(flow: Flow, fate: FlowFate, report: RunReport, onlyConfirmed: b
   return stays;
 }
 
+interface Step extends Pick<FlowStepKind, 'record' | 'node' | 'queue' | 'peer'> {
+  readonly timeUs: number;
+}
+
+function stepsOf(flow: Flow, message: number): readonly Step[] {
+  const steps: Step[] = [];
+  const first = flow.start[message]!;
+  for (const kind of flow.coursesOf[flow.course[message]!]!) {
+    const { record, node, queue, peer } = flow.kinds[kind]!;
+    steps.push({ record, node, queue, peer, timeUs: flow.timesUs[first + steps.length]! });
+  }
+  return steps;
+}
+
 function stayOf(
   flow: Flow,
   message: number,
@@ -94,10 +108,7 @@ function stayOf(
   { queueLanes, nodes }: RunReport,
   onlyConfirmed: boolean,
 ): Stay | null {
-  const steps = [...flow.coursesOf[flow.course[message]!]!].map((kind, nth) => ({
-    timeUs: flow.timesUs[flow.start[message]! + nth]!,
-    ...flow.kinds[kind]!,
-  }));
+  const steps = stepsOf(flow, message);
   const isConfirmed = steps.some(({ record }) => record === 'confirmed');
   const isWhole = steps.length > 1;
   if (outcome === 'lost' && onlyConfirmed && isWhole && !isConfirmed) return null;

@@ -162,11 +162,14 @@ function verdictOf(isBrokenOff: boolean, failures: readonly Failure[]): Verdict 
 }
 
 function byName(figures: ReadonlyMap<string, object>): Record<string, Record<string, number>> {
-  const measured = (set: object): Record<string, number> =>
-    Object.fromEntries(
-      Object.entries(set).filter((entry): entry is [string, number] => typeof entry[1] === 'number'),
-    );
   return Object.fromEntries([...figures].map(([name, set]) => [name, measured(set)]));
+}
+
+/** The figures that have a value. */
+function measured(figures: object): Record<string, number> {
+  const numbers: Record<string, number> = {};
+  for (const [name, value] of Object.entries(figures)) if (typeof value === 'number') numbers[name] = value;
+  return numbers;
 }
 
 /** Views of queues for which nodes disagree about the leader or the state. */

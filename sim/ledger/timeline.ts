@@ -29,6 +29,12 @@ const recordTypes: readonly RecordType[] = [
   podRecords,
 ].flatMap((types) => Object.values(types));
 
+/** The records whose names are events of the timeline. */
+const eventRecords = recordTypes.flatMap((type) => {
+  const fields = fieldsOf(type.name);
+  return fields === null ? [] : [{ type, columns: columnsOf(type, fields) }];
+});
+
 interface Column {
   readonly name: string;
   readonly slot: number;
@@ -58,10 +64,7 @@ export class Timeline {
       this.kept.push(event);
       this.counts.set(event.event, this.count(event.event) + 1);
     }
-    for (const type of recordTypes) {
-      const fields = fieldsOf(type.name);
-      if (fields !== null) this.watch(journal, type, fields);
-    }
+    for (const { type, columns } of eventRecords) this.watch(journal, type, columns);
   }
 
   get events(): readonly KeptEvent[] {
@@ -89,8 +92,7 @@ export class Timeline {
     return this.kept.map(({ timeUs, event, fields }) => ({ time: timeUs / 1_000_000, event, ...fields }));
   }
 
-  private watch(journal: Journal, type: RecordType, fields: Readonly<Record<string, EventField>>): void {
-    const columns = columnsOf(type, fields);
+  private watch(journal: Journal, type: RecordType, columns: readonly Column[]): void {
     const event = type.name;
     journal.on(type, ({ timeUs, slots }) => {
       this.counts.set(event, this.count(event) + 1);

@@ -103,7 +103,8 @@ export class PagePool {
 
   /** Puts the page away. Pages with the same content are stored once. */
   private close({ words, home }: Page): void {
-    const runs = pack(words!);
+    const count = countRuns(words!);
+    const runs = count > RUNS_MAX ? null : runsOf(words!, count);
     const content = runs ?? words!;
     const alike = this.putAway.get(hashOf(content)) ?? [];
     const filed =
@@ -152,11 +153,10 @@ export class StateTable {
     page.words![number & OFFSET_MASK] = word;
   }
 
-  /** Pairs of (end offset, word) for page `place`, in order. If the page is not kept as runs, each word has a pair. */
+  /** Pairs of (end offset, word) for page `place`, in order. */
   runsOfPage(place: number): Int32Array {
     const { runs, words } = this.places[place] ?? this.pool.zero;
-    const single = (_: unknown, i: number): number => (i % 2 === 0 ? i / 2 + 1 : words![(i - 1) / 2]!);
-    return runs ?? pack(words!) ?? Int32Array.from({ length: 2 * PAGE_WORDS }, single);
+    return runs ?? runsOf(words!, countRuns(words!));
   }
 
   /** Replaces the page at this place by its stored form. Only the pool calls this method. */
@@ -204,10 +204,14 @@ export function walkTogether(
   }
 }
 
-function pack(words: Int32Array): Int32Array | null {
+function countRuns(words: Int32Array): number {
   let count = 1;
   for (let i = 1; i < PAGE_WORDS; i += 1) if (words[i] !== words[i - 1]) count += 1;
-  if (count > RUNS_MAX) return null;
+  return count;
+}
+
+/** The words as `count` pairs of (end offset, word). */
+function runsOf(words: Int32Array, count: number): Int32Array {
   const runs = new Int32Array(count * 2);
   let run = 0;
   for (let i = 1; i <= PAGE_WORDS; i += 1) {

@@ -61,8 +61,8 @@ class OpenPile {
   /** The latest point is always exact: a point replaces the one before while that one is still new. */
   change(timeUs: number, messages: number): void {
     const { points } = this;
-    const [beforeUs = Number.NEGATIVE_INFINITY] = points.at(-2) ?? [];
-    const [lastUs = this.beganUs] = points.at(-1) ?? [];
+    const beforeUs = points.at(-2)?.[0] ?? Number.NEGATIVE_INFINITY;
+    const lastUs = points.at(-1)?.[0] ?? this.beganUs;
     if (lastUs > this.beganUs && timeUs - beforeUs < this.quantumUs) points.pop();
     points.push([timeUs, messages]);
     if (points.length > POINTS_MAX) this.thin();

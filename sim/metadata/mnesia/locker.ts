@@ -26,6 +26,8 @@ export interface LockRequest {
 interface Standing {
   readonly request: LockRequest;
   readonly number: number;
+  /** The keys above the keys of the request. */
+  readonly above: readonly string[];
   /** Earlier conflicting requests that are not released. When the set is empty, the locks are granted. */
   readonly before: Set<Standing>;
   /** Later requests that wait for this one. */
@@ -43,30 +45,37 @@ export class Locker {
   private count = 0;
 
   request(request: LockRequest): void {
-    const before = this.conflictsWith(request.keys);
+    const above = keysAbove(request.keys);
+    const before = this.conflictsWith(request.keys, above);
     if (request.refused !== undefined) {
       for (const { request: other } of before) {
         if (isOlder(request, other)) continue;
         return request.refused();
       }
     }
-    const standing: Standing = { request, number: this.count, before, behind: new Set(), isHeld: false };
+    const standing: Standing = {
+      request,
+      number: this.count,
+      above,
+      before,
+      behind: new Set(),
+      isHeld: false,
+    };
     this.count += 1;
     for (const other of before) other.behind.add(standing);
     this.waiting.add(standing);
     addTo(this.ofTransaction, request.transaction, standing);
-    for (const key of request.keys) {
-      addTo(this.exactly, key, standing);
-      for (const above of prefixesOf(key)) addTo(this.below, above, standing);
-    }
+    for (const key of request.keys) addTo(this.exactly, key, standing);
+    for (const key of above) addTo(this.below, key, standing);
     if (before.size === 0) this.grant([standing]);
   }
 
   /** Requests, granted or waiting, for one of the keys, for a key that covers it, or for a key below it. */
-  private conflictsWith(keys: readonly string[]): Set<Standing> {
+  private conflictsWith(keys: readonly string[], above: readonly string[]): Set<Standing> {
     const found = new Set<Standing>();
-    const take = (standings: Iterable<Standing> | undefined): void => {
-      for (const standing of standings ?? []) found.add(standing);
+    const take = (standings: ReadonlySet<Standing> | undefined): void => {
+      if (standings === undefined) return;
+      for (const standing of standings) found.add(standing);
     };
     take(this.exactly.get(EVERYTHING));
     for (const key of keys) {
@@ -76,8 +85,8 @@ export class Locker {
       }
       take(this.exactly.get(key));
       take(this.below.get(key));
-      for (const above of prefixesOf(key)) take(this.exactly.get(above));
     }
+    for (const key of above) take(this.exactly.get(key));
     return found;
   }
 
@@ -107,10 +116,8 @@ export class Locker {
       this.held.delete(standing);
       this.waiting.delete(standing);
       removeFrom(this.ofTransaction, request.transaction, standing);
-      for (const key of request.keys) {
-        removeFrom(this.exactly, key, standing);
-        for (const above of prefixesOf(key)) removeFrom(this.below, above, standing);
-      }
+      for (const key of request.keys) removeFrom(this.exactly, key, standing);
+      for (const key of standing.above) removeFrom(this.below, key, standing);
       for (const other of standing.before) other.behind.delete(standing);
     }
     const free = new Set<Standing>();
@@ -142,12 +149,17 @@ function addTo<Key>(map: Map<Key, Set<Standing>>, key: Key, standing: Standing):
 
 function removeFrom<Key>(map: Map<Key, Set<Standing>>, key: Key, standing: Standing): void {
   const set = map.get(key);
-  if (set?.delete(standing) === true && set.size === 0) map.delete(key);
+  if (set?.has(standing) !== true) return;
+  if (set.size === 1) map.delete(key);
+  else set.delete(standing);
 }
 
-/** The keys above a key: `rabbit_queue` for `rabbit_queue/orders`, the part before each slash. */
-function* prefixesOf(key: string): IterableIterator<string> {
-  for (let at = key.indexOf('/'); at >= 0; at = key.indexOf('/', at + 1)) yield key.slice(0, at);
+/** The keys above these keys: `rabbit_queue` for `rabbit_queue/orders`, the part before each slash. */
+function keysAbove(keys: readonly string[]): readonly string[] {
+  const above: string[] = [];
+  for (const key of keys)
+    for (let at = key.indexOf('/'); at >= 0; at = key.indexOf('/', at + 1)) above.push(key.slice(0, at));
+  return above;
 }
 
 /** True if request `a` is older than request `b`. If both began at the same time, the smaller node name is older. */

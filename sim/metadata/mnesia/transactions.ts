@@ -125,10 +125,7 @@ export class Coordinator {
 
   /** Locks the next node in the order of names, until all current copies are locked. */
   private lockNext(running: Running): void {
-    const next = this.mnesia
-      .runningNodes()
-      .toSorted()
-      .find((node) => !running.locked.has(node));
+    const next = this.firstUnlocked(running);
     if (next === undefined) {
       if (running.rounds < running.lockRounds) this.beginRound(running);
       else this.execute(running);
@@ -142,6 +139,14 @@ export class Coordinator {
     }
     running.asked = next;
     this.lock(next, running, running.keys);
+  }
+
+  /** The running node with the smallest name whose lock the transaction does not hold. */
+  private firstUnlocked({ locked }: Running): string | undefined {
+    let first: string | undefined;
+    for (const node of this.mnesia.runningNodes())
+      if (!locked.has(node) && (first === undefined || node < first)) first = node;
+    return first;
   }
 
   /** Begins the next lock round. The keys are already locked, so it only costs the way to all nodes and back. */

@@ -22,8 +22,15 @@ export const MIRROR_SYNC_INTERVAL_US = 25_000;
 const IDLE_FLUSH_US = 200_000;
 const NOBODY_WAITS = -1;
 
+/** The timer for one reason to sync. `handle` is 0 while the timer does not run. */
+interface SyncTimer {
+  readonly reason: SyncReason;
+  handle: EventHandle;
+}
+
 export class SyncSchedule {
-  private readonly timers: Record<SyncReason, EventHandle> = { confirms: 0, idle: 0 };
+  private readonly confirmsTimer: SyncTimer = { reason: 'confirms', handle: 0 };
+  private readonly idleTimer: SyncTimer = { reason: 'idle', handle: 0 };
   private lastMessageUs = 0;
   private confirmsWaitSinceUs = NOBODY_WAITS;
   /** True while the process handles its own timeout, which does not end a silence. */
@@ -62,18 +69,18 @@ export class SyncSchedule {
         return this.sync();
       case 'confirms':
         if (this.confirmsWaitSinceUs === NOBODY_WAITS) this.confirmsWaitSinceUs = this.nowUs;
-        else this.watch('confirms');
+        else this.watch(this.confirmsTimer);
         return;
       case 'idle':
         this.confirmsWaitSinceUs = NOBODY_WAITS;
-        this.watch('idle');
+        this.watch(this.idleTimer);
     }
   }
 
   /** Does the work of `afterMessage` for a promoted mirror, and starts the timer: the turn may not be at its end. */
   takeOver(): void {
     this.afterMessage();
-    if (this.confirmsWaitSinceUs !== NOBODY_WAITS) this.watch('confirms');
+    if (this.confirmsWaitSinceUs !== NOBODY_WAITS) this.watch(this.confirmsTimer);
   }
 
   /** Syncs if a publisher waits, because the mailbox is empty. */
@@ -86,20 +93,21 @@ export class SyncSchedule {
     this.handlesTimeout = true;
     const leftUs = this.leftUs(reason);
     if (leftUs === undefined) return;
-    if (leftUs > 0) return this.watch(reason);
+    if (leftUs > 0) return this.watch(reason === 'idle' ? this.idleTimer : this.confirmsTimer);
     if (reason === 'idle') this.process.vm.markRule(this.storage.losing);
     this.sync();
   }
 
   /** Sends the process a `sync_timeout` when the time is up, if a sync is still needed then. */
-  private watch(reason: SyncReason): void {
-    if (this.timers[reason] !== 0) return;
+  private watch(timer: SyncTimer): void {
+    if (timer.handle !== 0) return;
+    const { reason } = timer;
     const delayUs = Math.max(0, this.leftUs(reason) ?? 0);
-    this.timers[reason] = this.process.vm.simulation.after(delayUs, Priority.timer, () => {
-      this.timers[reason] = 0;
+    timer.handle = this.process.vm.simulation.after(delayUs, Priority.timer, () => {
+      timer.handle = 0;
       const leftUs = this.leftUs(reason);
       if (leftUs === undefined) return;
-      if (leftUs > 0) this.watch(reason);
+      if (leftUs > 0) this.watch(timer);
       else this.process.deliver({ type: 'sync_timeout', reason } as ToLeader);
     });
   }
@@ -116,9 +124,9 @@ export class SyncSchedule {
 
   /** Cancels the timers, because the owner ends or changes its behaviour. */
   stop(): void {
-    for (const reason of ['confirms', 'idle'] as const) {
-      this.process.cancelTimer(this.timers[reason]);
-      this.timers[reason] = 0;
+    for (const timer of [this.confirmsTimer, this.idleTimer]) {
+      this.process.cancelTimer(timer.handle);
+      timer.handle = 0;
     }
   }
 

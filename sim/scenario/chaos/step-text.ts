@@ -25,8 +25,9 @@ export function stepText(action: ChaosAction, forUs: number | null): Required<St
 
 /** Puts a text on one line and cuts it if it is too long. `tail` is always kept. */
 function bounded(text: string, tail: string): string {
-  const characters = [...text.replaceAll(/\s+/gu, ' ')];
+  const line = text.replaceAll(/\s+/gu, ' ');
+  const characters = [...line];
   const room = CHARACTERS_MAX - tail.length;
-  const kept = characters.length <= room ? characters.join('') : `${characters.slice(0, room - 1).join('')}…`;
+  const kept = characters.length <= room ? line : `${characters.slice(0, room - 1).join('')}…`;
   return kept + tail;
 }

@@ -5,6 +5,7 @@
 import type { Journal } from '../../../kernel/journal.ts';
 import type { CauseGroup } from '../../causes/cause-tally.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
+import { Courses } from './courses.ts';
 import { PackedBytes } from './packed-bytes.ts';
 import type { FlowFate, FlowStepKind, MessageFlow } from '../run-report.ts';
 import type { StepKinds } from './step-kinds.ts';
@@ -35,18 +36,9 @@ export function messageFlow({ journal, log, publisherName, groups }: FlowSources
   const indexes = new Map(publishers.map((number, index) => [number, index]));
   const indexOf = (publisher: number): number =>
     getOrInsert(indexes, publisher, () => publishers.push(publisher) - 1);
-  const courses = new Map<string, number>();
-  const courseBytes = new PackedBytes();
+  const courses = new Courses();
   const messageBytes = new PackedBytes(steps.count * 2);
   let messages = 0;
-
-  /** The number of the course with these kinds. A new course gets a new number. */
-  const courseOf = (course: readonly number[]): number =>
-    getOrInsert(courses, course.join(), () => {
-      courseBytes.push(course.length);
-      for (const kind of course) courseBytes.push(kind);
-      return courses.size;
-    });
 
   /** Packs a message. Returns the time of its first step in units of `quantumUs`. */
   const pack = (own: number[], beginBefore: number): number => {
@@ -57,11 +49,12 @@ export function messageFlow({ journal, log, publisherName, groups }: FlowSources
       course.splice(HALF_MAX, leftOut, gapKind(kinds, leftOut));
       own.splice(HALF_MAX, leftOut, own[HALF_MAX - 1]!);
     }
-    messageBytes.push(courseOf(course));
+    messageBytes.push(courses.numberOf(course));
     const begin = Math.floor(steps.timesUs[own[0]!]! / quantumUs);
     messageBytes.pushSigned(begin - beginBefore);
     let before = begin;
-    for (const [nth, step] of own.entries()) {
+    for (let nth = 0; nth < own.length; nth += 1) {
+      const step = own[nth]!;
       const time = Math.floor(steps.timesUs[step]! / quantumUs);
       if (nth > 0) messageBytes.push(time - before);
       before = time;
@@ -87,7 +80,7 @@ export function messageFlow({ journal, log, publisherName, groups }: FlowSources
     });
   }
   const fates = groups.map((group) => fateOf(group, indexOf));
-  const packedCourses = courseBytes.take();
+  const packedCourses = courses.bytes.take();
   const packedMessages = messageBytes.take();
   const bytes = new Uint8Array(packedCourses.length + packedMessages.length);
   bytes.set(packedCourses);
@@ -96,7 +89,7 @@ export function messageFlow({ journal, log, publisherName, groups }: FlowSources
     publishers: publishers.map(publisherName),
     kinds,
     fates,
-    courses: courses.size,
+    courses: courses.count,
     messages,
     steps: steps.count,
     oneOf,

@@ -6,6 +6,9 @@ import type { MessageFilter } from './step-log.ts';
 
 export type OtherMessage = readonly [publisher: number, sequence: number];
 
+/** Factor by which full columns grow. Room costs nothing until it is written to; enlarging costs a copy. */
+const GROWTH = 4;
+
 export class MessageSteps {
   count = 0;
   /** The kind and the time of each step, by its number. */
@@ -25,9 +28,9 @@ export class MessageSteps {
     this.count += 1;
     const step = this.count;
     if (step === this.kinds.length) {
-      this.kinds = enlarged(this.kinds, new Uint16Array(step * 2));
-      this.timesUs = enlarged(this.timesUs, new Float64Array(step * 2));
-      this.before = enlarged(this.before, new Int32Array(step * 2));
+      this.kinds = enlarged(this.kinds, new Uint16Array(step * GROWTH));
+      this.timesUs = enlarged(this.timesUs, new Float64Array(step * GROWTH));
+      this.before = enlarged(this.before, new Int32Array(step * GROWTH));
     }
     this.kinds[step] = kind;
     this.timesUs[step] = timeUs;
