@@ -7,7 +7,7 @@ import { harmFiguresOf, type HarmFigures } from './remedies/compare-runs.ts';
 import { changeText, ifValid, type Change } from './remedies/change.ts';
 import type { TriedRun } from './remedies/trials.ts';
 import { proposalsFor } from './remedies/knobs.ts';
-import { Setting, type Proposal } from './remedies/setting.ts';
+import { Situation, type Proposal } from './remedies/situation.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { faultsOf } from './faults.ts';
 import { Findings, type Finding, wordsOf } from './findings.ts';
@@ -168,7 +168,7 @@ function proposalsAgainst(scenario: Scenario, findings: readonly Finding[]): rea
   const hazards = new Set(findings.flatMap(({ harm }) => [harm.hazard, ...kin[harm.kind]]));
   const proposals = [...hazards].flatMap((hazard) =>
     proposalsFor(
-      new Setting(scenario, { sentence: '', hazard, outcome: 'lost', messages: 0, queues, publishers }),
+      new Situation(scenario, { sentence: '', hazard, outcome: 'lost', messages: 0, queues, publishers }),
       CHANGES_MAX,
     ),
   );

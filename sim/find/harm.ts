@@ -7,7 +7,7 @@
 import type { QueueAtEnd, RunResult, Standstill, StandstillKind } from '../ledger/result.ts';
 import type { ToldCause } from '../ledger/words/cause-list.ts';
 import type { TriedRun } from './remedies/trials.ts';
-import { isClientOf } from './remedies/setting.ts';
+import { isClientOf } from './remedies/situation.ts';
 import type { Data } from '../scenario/document.ts';
 import type { Scenario, Workload } from '../scenario/model.ts';
 import { list, verb } from '../ledger/words/phrases.ts';

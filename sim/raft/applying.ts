@@ -18,7 +18,7 @@ export class Applying extends MemberPart<
   /** Answers whose receivers were unreachable. */
   private unsent = new Map<Pid, Applied[]>();
   /** True while the member replays entries that an earlier process had applied. They have no effects any more. */
-  isSilent = false;
+  isReplay = false;
   /** True while uncommitted entries are applied. They do not count as applied for the first time. */
   private isUncommitted = false;
 
@@ -45,11 +45,11 @@ export class Applying extends MemberPart<
   /** Applies all entries up to the commit index at a start, without effects. */
   replay(): void {
     const { member, state } = this;
-    this.isSilent = true;
+    this.isReplay = true;
     while (state.lastApplied < state.commitIndex && !member.stateMachine.isOutdated) {
       this.apply(state.log.entry(state.lastApplied + 1)!);
     }
-    this.isSilent = false;
+    this.isReplay = false;
     this.outbox = [];
     this.answers.clear();
   }
@@ -63,12 +63,13 @@ export class Applying extends MemberPart<
   }
 
   private apply(entry: LogEntry): void {
-    const { member, state, isSilent } = this;
+    const { member, state, isReplay } = this;
     const { index, command, replyTo } = entry;
+    // `safety` knows the entries that other members have applied. The first member writes the records of an entry.
     const isFirst =
       !this.isUncommitted &&
       member.safety.applied(state.group, state.log.cluster, state.node, entry) &&
-      !isSilent;
+      !isReplay;
     state.noteApplied(index);
     switch (command.kind) {
       case 'noop':
@@ -80,10 +81,10 @@ export class Applying extends MemberPart<
         state.isChangePermitted = true;
         return this.answer(replyTo, 'ok');
       case 'delete':
-        member.stateMachine.eol(isFirst, isSilent);
+        member.stateMachine.eol(isFirst, isReplay);
         return this.deleted(replyTo);
       default:
-        this.answer(replyTo, member.stateMachine.apply(entry, isFirst, isSilent));
+        this.answer(replyTo, member.stateMachine.apply(entry, isFirst, isReplay));
     }
   }
 
@@ -103,7 +104,7 @@ export class Applying extends MemberPart<
 
   private answer(replyTo: ReplyTo | null, reply: unknown): void {
     const { member, state } = this;
-    if (replyTo === null || this.isSilent || reply === ANSWERED_LATER) return;
+    if (replyTo === null || this.isReplay || reply === ANSWERED_LATER) return;
     if (!state.isLeader && replyTo.mode !== 'applied_nearby') return;
     if (replyTo.mode === 'notify') {
       const applied: Applied = { commandNumber: replyTo.commandNumber, reply };

@@ -101,6 +101,7 @@ export class Following extends MemberPart<
     state.commitIndex = commitIndex;
     if (known < entries.length) {
       for (let at = known; at < entries.length; at += 1) this.append(entries[at]!);
+      // The leader gets its answer from `acknowledge`, when the entries are on disk.
       member.write();
       return this.member.applying.applyTo(Math.min(log.lastIndex, state.commitIndex));
     }

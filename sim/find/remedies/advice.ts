@@ -8,7 +8,7 @@ import { upgradePath } from '../../versions/upgrade-path.ts';
 import { type BrokerVersion, versionOf } from '../../versions/versions.ts';
 import { type Way, type WayKind, ways } from '../../rules/ways.ts';
 import { LOW_TICKTIME_US } from './cluster-knobs.ts';
-import type { Harm, Setting, Proposal } from './setting.ts';
+import type { Harm, Situation, Proposal } from './situation.ts';
 
 /** True if an operator's action causes the harm. The operator can avoid the action, whatever the settings are. */
 export function isByOperator({ hazard }: Harm): boolean {
@@ -16,13 +16,13 @@ export function isByOperator({ hazard }: Harm): boolean {
 }
 
 /** True if these brokers have no mirrored queues. */
-const withoutMirrors = ({ hasMirrors }: Setting): boolean => !hasMirrors;
+const withoutMirrors = ({ hasMirrors }: Situation): boolean => !hasMirrors;
 
-const sendsAgain = ({ publishers }: Setting): boolean =>
+const sendsAgain = ({ publishers }: Situation): boolean =>
   publishers.length > 0 && publishers.every((each) => each.confirms && each.republishUnconfirmed);
 
 /** Ways that advice leaves out if the test holds: the scenario goes them already, or its brokers do not have them. */
-const leftOut: { readonly [kind in WayKind]?: (setting: Setting) => boolean } = {
+const leftOut: { readonly [kind in WayKind]?: (situation: Situation) => boolean } = {
   // Harm that concerns only clients names no queues.
   quorum_queue: ({ queues, scenario }) => {
     const concerned = queues.length > 0 ? queues : scenario.topology.queues;
@@ -48,13 +48,13 @@ const leftOut: { readonly [kind in WayKind]?: (setting: Setting) => boolean } = 
   deeper_checks: ({ scenario }) => scenario.proxies.length === 0,
   mandatory: ({ publishers }) => publishers.every(({ mandatory }) => mandatory),
   send_again: sendsAgain,
-  confirm_timeout: (setting) =>
-    sendsAgain(setting) && setting.publishers.every(({ confirmTimeoutUs }) => confirmTimeoutUs !== null),
+  confirm_timeout: (situation) =>
+    sendsAgain(situation) && situation.publishers.every(({ confirmTimeoutUs }) => confirmTimeoutUs !== null),
 };
 
 /** The advice for this harm, behind the changes that did not help. */
-export function adviceFor(setting: Setting, tried: readonly Proposal[], version: BrokerVersion): string {
-  const known = knownAgainst(setting, tried, version);
+export function adviceFor(situation: Situation, tried: readonly Proposal[], version: BrokerVersion): string {
+  const known = knownAgainst(situation, tried, version);
   // There is no advice without a known hazard, because the changes were only guesses.
   if (known === null) return '';
   const vain = tried.length === 0 ? '' : `Not prevented by ${list(tried.map(({ words }) => words))}. `;
@@ -70,8 +70,12 @@ interface Known {
   readonly harmless: string | null;
 }
 
-function knownAgainst(setting: Setting, tried: readonly Proposal[], version: BrokerVersion): Known | null {
-  const { harm, publishers } = setting;
+function knownAgainst(
+  situation: Situation,
+  tried: readonly Proposal[],
+  version: BrokerVersion,
+): Known | null {
+  const { harm, publishers } = situation;
   const written = hazardIn(version, harm.hazard)?.ways;
   if (written === undefined) return null;
   const isPreventable = written[0]?.kind !== 'none';
@@ -83,8 +87,8 @@ function knownAgainst(setting: Setting, tried: readonly Proposal[], version: Bro
     .map((way): Way =>
       way.kind === 'confirms' && haveConfirms ? { kind: 'send_again', text: ways.send_again } : way,
     )
-    .filter(({ kind }) => kind === null || !(triedKinds.has(kind) || leftOut[kind]?.(setting) === true))
-    .map((way) => ({ ...way, text: textFor(way, setting) }));
+    .filter(({ kind }) => kind === null || !(triedKinds.has(kind) || leftOut[kind]?.(situation) === true))
+    .map((way) => ({ ...way, text: textFor(way, situation) }));
   if (!isPreventable) return { isPreventable, ways: open, harmless: null };
   // An idempotent consumer does not prevent repeats, but makes them harmless.
   const preventing = open.filter(({ kind }) => kind !== 'idempotent_consumer');
@@ -133,8 +137,12 @@ const things: ReadonlySet<WayKind | null> = new Set<WayKind>([
 ]);
 
 /** The known ways, as an instruction for the answer. Empty if there are none. */
-export function instructionFor(setting: Setting, tried: readonly Proposal[], version: BrokerVersion): string {
-  const known = knownAgainst(setting, tried, version);
+export function instructionFor(
+  situation: Situation,
+  tried: readonly Proposal[],
+  version: BrokerVersion,
+): string {
+  const known = knownAgainst(situation, tried, version);
   if (known === null) return '';
   const { isPreventable, ways: open, harmless } = known;
   const own = open.map(({ kind }) => (kind === null ? undefined : instructions[kind]));
@@ -148,7 +156,7 @@ export function instructionFor(setting: Setting, tried: readonly Proposal[], ver
     return told === '' ? 'No setting prevents this.' : `No setting prevents this. Instead: ${told}.`;
   const { kind = null } = open[0] ?? {};
   const group = kind === null ? undefined : groups[kind];
-  const least = group === undefined ? 0 : leastOf(group, setting);
+  const least = group === undefined ? 0 : leastOf(group, situation);
   if (least >= MEMBERS)
     return `Take no more than ${spareOf(least)} of its ${least} ${group} down at once${least < 5 ? `, or use five ${group}` : ''}.`;
   if (told !== '') return things.has(open[0]!.kind) ? `Use ${told}.` : `This prevents it: ${told}.`;
@@ -158,11 +166,11 @@ export function instructionFor(setting: Setting, tried: readonly Proposal[], ver
 }
 
 /** The way in words that fit this scenario. */
-function textFor({ kind, text }: Way, setting: Setting): string {
+function textFor({ kind, text }: Way, situation: Situation): string {
   if (kind === null) return text;
-  if (kind === 'feature_flags') return withSeries(text, setting);
+  if (kind === 'feature_flags') return withSeries(text, situation);
   const things = groups[kind];
-  return things === undefined ? text : withMembers(text, things, setting);
+  return things === undefined ? text : withMembers(text, things, situation);
 }
 
 /** Ways to have more members, and the word for these members. */
@@ -174,7 +182,7 @@ const groups: { readonly [kind in WayKind]?: 'members' | 'nodes' | 'replicas' } 
 };
 
 /** The size of the smallest of these groups. */
-function leastOf(things: string, { scenario, queues }: Setting): number {
+function leastOf(things: string, { scenario, queues }: Situation): number {
   const sizes = queues.map(({ cluster, arguments: table }) => {
     // A queue has no member on a node that joined after its declaration.
     const nodes = scenario.nodes.filter((node) => node.cluster === cluster && node.clustered).length;
@@ -191,8 +199,8 @@ function spareOf(size: number): number {
 }
 
 /** Adapts advice about the number of members: a queue with three members does not need the advice to have three. */
-function withMembers(way: string, things: string, setting: Setting): string {
-  const least = leastOf(things, setting);
+function withMembers(way: string, things: string, situation: Situation): string {
+  const least = leastOf(things, situation);
   if (least < MEMBERS) return way;
   return `never more than ${spareOf(least)} of its ${least} ${things} away at once${least < 5 ? `, or five ${things}` : ''}`;
 }
@@ -203,7 +211,7 @@ const MEMBERS = 3;
  * Adapts advice about feature flags to the versions. If an upgrade skips a series, the old version does not know every
  * flag that the new one needs.
  */
-function withSeries(way: string, { scenario }: Setting): string {
+function withSeries(way: string, { scenario }: Situation): string {
   const target = scenario.chaos.flatMap(({ action }) =>
     'to' in action && action.to !== undefined ? [action.to] : [],
   )[0];
@@ -213,6 +221,6 @@ function withSeries(way: string, { scenario }: Setting): string {
   return `${steps}\`rabbitmqctl enable_feature_flag all\` before the next version. The old version still starts on this disk`;
 }
 
-function isQuorum({ arguments: table }: Pick<Setting['queues'][number], 'arguments'>): boolean {
+function isQuorum({ arguments: table }: Pick<Situation['queues'][number], 'arguments'>): boolean {
   return table['x-queue-type'] === 'quorum';
 }

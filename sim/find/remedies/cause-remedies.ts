@@ -4,7 +4,7 @@ import { versionOf } from '../../versions/versions.ts';
 import { adviceFor, isByOperator } from './advice.ts';
 import { changeText } from './change.ts';
 import { answerText, compareFigures, helps } from './compare-runs.ts';
-import { type Harm, nameOf, Setting } from './setting.ts';
+import { type Harm, nameOf, Situation } from './situation.ts';
 import type { Trial, Trials } from './trials.ts';
 
 const REMEDIES_MAX = 2;
@@ -30,7 +30,7 @@ export function causeRemedies(harm: Harm, tried: readonly Trial[], trials: Trial
       good.some(({ proposal }) => proposal.isPossibleNow !== true) && !isByOperator(harm)
         ? ''
         : adviceFor(
-            new Setting(scenario, harm),
+            new Situation(scenario, harm),
             good.length > 0 ? [] : tried.map(({ proposal }) => proposal),
             versionOf(scenario.rabbitmq).name,
           ),

@@ -1,7 +1,7 @@
 /** Knobs of publishers and consumers. */
 import { ways } from '../../rules/ways.ts';
 import { clientsFailOver } from './clients-fail-over.ts';
-import { type Knob, ofConsumers, ofPublishers, setFor } from './setting.ts';
+import { type Knob, ofConsumers, ofPublishers, setFor } from './situation.ts';
 
 export const persistent = ofPublishers(
   'persistent messages',
@@ -31,13 +31,13 @@ export const republish: Knob = ({ publishers }) => ({
 });
 
 /** Helps if confirms never come: a publisher without a timeout never sends again. */
-export const confirmTimeout: Knob = (setting) => ({
+export const confirmTimeout: Knob = (situation) => ({
   words: 'publishers that wait ten seconds for a confirm and then send again',
   todo: 'Let publishers wait ten seconds for a confirm, and then send again',
   changes: [
-    ...republish(setting).changes,
+    ...republish(situation).changes,
     ...setFor(
-      setting.publishers.filter((each) => each.confirmTimeoutUs === null),
+      situation.publishers.filter((each) => each.confirmTimeoutUs === null),
       'confirm_timeout',
       '10s',
     ),
@@ -110,14 +110,14 @@ export const failOver: Knob = ({ scenario }) =>
   clientsFailOver(scenario, null) ?? { words: '', todo: '', changes: [] };
 
 /** Helps clients of a node that still serves them but cannot reach the other nodes. */
-export const leaveNode: Knob = (setting) => {
-  const waiting = setting.clients.filter(({ kind }) => kind === 'publish' || kind === 'consume');
+export const leaveNode: Knob = (situation) => {
+  const waiting = situation.clients.filter(({ kind }) => kind === 'publish' || kind === 'consume');
   const publishers = waiting.filter(({ kind }) => kind === 'publish');
   return {
     words: 'clients that go to another node when nothing has come for ten seconds',
     todo: 'Let clients go to another node when nothing has come for ten seconds',
     changes: [
-      ...failOver(setting).changes,
+      ...failOver(situation).changes,
       ...setFor(waiting, 'watchdog', '10s'),
       ...setFor(publishers, 'republish_unconfirmed', true),
     ],

@@ -3,7 +3,7 @@
  */
 import type { Scenario } from '../../scenario/model.ts';
 import type { Change } from './change.ts';
-import { nodesFrom, type Proposal } from './setting.ts';
+import { nodesFrom, type Proposal } from './situation.ts';
 
 /** The proposal with clients that fail over, or these clients alone. Returns null if all clients already do so. */
 export function clientsFailOver(scenario: Scenario, proposal: Proposal | null): Proposal | null {

@@ -3,7 +3,7 @@ import { workUs } from '../../ledger/standstills/waits.ts';
 import { isLink } from '../../scenario/chaos/verb.ts';
 import { verbOf } from '../../scenario/chaos/verbs.ts';
 import { deniedFeaturesOf } from '../../scenario/rabbitmq-conf.ts';
-import type { Knob } from './setting.ts';
+import type { Knob } from './situation.ts';
 
 export const pauseMinority: Knob = ({ scenario, handlesPartitions }) => ({
   words: 'pause_minority',
@@ -16,9 +16,9 @@ export const pauseMinority: Knob = ({ scenario, handlesPartitions }) => ({
 });
 
 /** Helps queues that came to harm only because both sides of a split went on. */
-export const pauseInSplit: Knob = (setting) => {
-  const isSplit = setting.scenario.chaos.some(({ action }) => verbOf(action).breaks(action).some(isLink));
-  const proposal = pauseMinority(setting);
+export const pauseInSplit: Knob = (situation) => {
+  const isSplit = situation.scenario.chaos.some(({ action }) => verbOf(action).breaks(action).some(isLink));
+  const proposal = pauseMinority(situation);
   return isSplit ? proposal : { ...proposal, changes: [] };
 };
 
@@ -84,10 +84,10 @@ export const largerMessages: Knob = ({ scenario, publishers }) => {
 };
 
 /** Helps if a queue went with its consumers, whose work takes longer than the broker's timeout. */
-export const timeForWork: Knob = (setting) => {
-  const { consumerTimeoutUs } = setting.scenario.nodes[0]!.config;
-  const isSlow = setting.consumers.some((each) => workUs(each) > (consumerTimeoutUs ?? Infinity));
-  const { changes, ...told } = longerConsumerTimeout(setting);
+export const timeForWork: Knob = (situation) => {
+  const { consumerTimeoutUs } = situation.scenario.nodes[0]!.config;
+  const isSlow = situation.consumers.some((each) => workUs(each) > (consumerTimeoutUs ?? Infinity));
+  const { changes, ...told } = longerConsumerTimeout(situation);
   return { ...told, changes: isSlow ? changes : [] };
 };
 

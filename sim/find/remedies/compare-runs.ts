@@ -11,7 +11,7 @@ import type {
   StandstillKind,
 } from '../../ledger/result.ts';
 import { shortStandstills } from '../../ledger/words/standstills.ts';
-import type { Harm } from './setting.ts';
+import type { Harm } from './situation.ts';
 
 /** Smallest difference in seconds that counts. Shorter ones are chance. */
 export const WORTH_TELLING_SECONDS = 0.5;

@@ -2,7 +2,7 @@
 import type { FieldTable } from '../../scenario/model.ts';
 import type { Change } from './change.ts';
 import { byPolicy, isNoStream, literally } from './policy-knobs.ts';
-import { type Knob, setFor } from './setting.ts';
+import { type Knob, setFor } from './situation.ts';
 
 const REST = 'dead-letters';
 
@@ -13,7 +13,7 @@ const lastResort: readonly Change[] = [
   { path: 'bindings.+', value: { source: REST, destination: REST } },
 ];
 
-export const deadLetter: Knob = (setting) => {
+export const deadLetter: Knob = (situation) => {
   const { changes, ...told } = byPolicy(
     'a dead-letter exchange with a queue behind it',
     'Keep such messages: set a dead-letter exchange with a queue behind it',
@@ -21,19 +21,19 @@ export const deadLetter: Knob = (setting) => {
       ...definition,
       'dead-letter-exchange': definition['dead-letter-exchange'] ?? REST,
     }),
-  )(setting);
-  const isNeeded = changes.length > 0 && setting.queues.every(isNoStream);
+  )(situation);
+  const isNeeded = changes.length > 0 && situation.queues.every(isNoStream);
   return { ...told, changes: isNeeded ? [...lastResort, ...changes] : [] };
 };
 
 /** Helps if consumers refuse messages and get them again. */
-export const refuseForGood: Knob = (setting) => {
-  const refusing = setting.consumers.filter(({ requeue }) => requeue);
+export const refuseForGood: Knob = (situation) => {
+  const refusing = situation.consumers.filter(({ requeue }) => requeue);
   return {
     words: 'refusing without requeue, with a dead-letter exchange and a queue behind it',
     todo: 'Refuse without requeue, and keep the refused messages behind a dead-letter exchange',
     changes:
-      refusing.length === 0 ? [] : [...deadLetter(setting).changes, ...setFor(refusing, 'requeue', false)],
+      refusing.length === 0 ? [] : [...deadLetter(situation).changes, ...setFor(refusing, 'requeue', false)],
   };
 };
 
@@ -57,17 +57,17 @@ const AT_LEAST_ONCE: FieldTable = {
 };
 
 /** Helps if no queue takes a dead letter: each dead-letter exchange gets an alternate exchange. */
-export const catchDeadLetters: Knob = (setting) => {
+export const catchDeadLetters: Knob = (situation) => {
   const exchanges = new Set(
-    setting.queues
+    situation.queues
       .map(
         (queue) =>
           queue.arguments['x-dead-letter-exchange'] ??
-          setting.policyOf(queue)?.definition['dead-letter-exchange'],
+          situation.policyOf(queue)?.definition['dead-letter-exchange'],
       )
       .filter((name): name is string => typeof name === 'string' && name !== ''),
   );
-  const highest = Math.max(0, ...setting.scenario.topology.policies.map(({ priority }) => priority));
+  const highest = Math.max(0, ...situation.scenario.topology.policies.map(({ priority }) => priority));
   const policy = (name: string): Change => ({
     path: 'policies.+',
     value: {

@@ -19,7 +19,7 @@ import {
 import { harmsToRemedy } from './harms.ts';
 import { proposalsFor } from './knobs.ts';
 import { windowOf, within } from './outage-alone.ts';
-import { type Harm, nameOf, type Proposal, Setting } from './setting.ts';
+import { type Harm, nameOf, type Proposal, Situation } from './situation.ts';
 import { type ScenarioRunner, type Trial, Trials, type TriedRun } from './trials.ts';
 import { adviceAfter } from './untried.ts';
 
@@ -85,7 +85,7 @@ class Search {
   /** Turns the knobs for this harm until one removes it completely, and returns the best trial of each knob. */
   *tryKnobs(harm: Harm): Generator<Answer, readonly Trial[]> {
     const tried: Trial[] = [];
-    for (const proposal of proposalsFor(new Setting(this.trials.scenario, harm))) {
+    for (const proposal of proposalsFor(new Situation(this.trials.scenario, harm))) {
       const trial = yield* this.attempt(this.asOnlyTrial(proposal));
       if (trial === null) continue;
       const best = yield* this.withClients(harm, trial);
@@ -101,7 +101,7 @@ class Search {
     if (!trials.all.some(({ figures }) => helps(worst, trials.before, figures))) return;
     const alone = clientsFailOver(trials.scenario, null);
     if (alone !== null) yield* this.attempt(alone);
-    for (const proposal of proposalsFor(new Setting(trials.scenario, worst))) {
+    for (const proposal of proposalsFor(new Situation(trials.scenario, worst))) {
       const trial = yield* this.attempt(proposal);
       if (trial !== null) yield* this.withClients(worst, trial);
     }

@@ -3,7 +3,7 @@ import { endsOf } from '../../ledger/outcome.ts';
 import type { RunResult } from '../../ledger/result.ts';
 import { counted, few } from '../../ledger/words/phrases.ts';
 import { droppedBy, droppedIn } from './compare-runs.ts';
-import type { Harm } from './setting.ts';
+import type { Harm } from './situation.ts';
 import type { TriedRun } from './trials.ts';
 
 /**

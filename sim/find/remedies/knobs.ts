@@ -1,6 +1,6 @@
 /**
  * Knobs against hazards: for each hazard a list of possible changes, the most usual first. A knob returns the changes
- * for a setting, or nothing if they are already made or do not apply. A trial shows whether they help.
+ * for a situation, or nothing if they are already made or do not apply. A trial shows whether they help.
  */
 import type { WayKind } from '../../rules/ways.ts';
 import type { StandstillKind } from '../../ledger/result.ts';
@@ -61,7 +61,7 @@ import {
   refuseWhenFull,
 } from './queue-knobs.ts';
 import { mendLinks, startAgain } from './repairs.ts';
-import type { Knob, Setting, Proposal } from './setting.ts';
+import type { Knob, Situation, Proposal } from './situation.ts';
 import {
   confirms,
   impatientPublishers,
@@ -189,25 +189,25 @@ const waysOfKnobs: ReadonlyMap<Knob, readonly WayKind[]> = new Map<Knob, readonl
 ]);
 
 /** True if something stands still at the end, and goes on when its nodes are back. */
-function isLasting({ outcome, standstill }: Setting['harm']): boolean {
+function isLasting({ outcome, standstill }: Situation['harm']): boolean {
   return outcome === 'stuck' || standstill === 'queue_down' || standstill === 'cluster_down';
 }
 
 /** Proposals that might prevent this harm, the most likely first. Each has at most `changesMax` changes. */
-export function proposalsFor(setting: Setting, changesMax = CHANGES_MAX): readonly Proposal[] {
-  const { hazard, standstill } = setting.harm;
+export function proposalsFor(situation: Situation, changesMax = CHANGES_MAX): readonly Proposal[] {
+  const { hazard, standstill } = situation.harm;
   const ofHazard = knobs[hazard] ?? [];
   // An alarm blocks publishers on every node, so no change of clients or queues helps.
   const ofStandstill =
     (hazard === 'HAZ-55' || standstill === undefined ? undefined : standstillKnobs[standstill]) ?? [];
   // Kubernetes starts pods by itself.
-  const { statefulSet } = setting.scenario;
+  const { statefulSet } = situation.scenario;
   const ofOperator = [
-    ...(isLasting(setting.harm) && statefulSet === undefined ? startAgain(setting.scenario) : []),
-    ...(standstill === 'not_consumed' ? mendLinks(setting.scenario) : []),
+    ...(isLasting(situation.harm) && statefulSet === undefined ? startAgain(situation.scenario) : []),
+    ...(standstill === 'not_consumed' ? mendLinks(situation.scenario) : []),
   ];
   const ofKnobs = [...new Set([...ofHazard, ...ofStandstill])].map((knob) => ({
-    ...knob(setting),
+    ...knob(situation),
     ways: waysOfKnobs.get(knob) ?? [],
   }));
   return [...ofOperator, ...ofKnobs]

@@ -4,7 +4,7 @@ import { remedyLines } from '../../kubernetes/judgement/remedies.ts';
 import type { Remedy } from '../../kubernetes/judgement/weakness.ts';
 import type { AdviceLine } from '../../ledger/answer/answer.ts';
 import type { StatefulSet } from '../../scenario/kubernetes/stateful-set.ts';
-import type { Knob } from './setting.ts';
+import type { Knob } from './situation.ts';
 
 /** Sets a key of the StatefulSet, unless `isSet` says that the set has this value. */
 function ofSet(

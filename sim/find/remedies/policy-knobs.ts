@@ -1,16 +1,16 @@
 /** Knobs that work by policies: mirrors, and the timeout of consumers. */
 import type { FieldTable, FieldValue } from '../../scenario/model.ts';
 import type { Change } from './change.ts';
-import type { Declaration, Knob } from './setting.ts';
+import type { Declaration, Knob } from './situation.ts';
 
 export const isNoStream = (queue: Declaration): boolean => queue.arguments['x-queue-type'] !== 'stream';
 
 /** Makes a knob that sets keys in the policies of the queues concerned. A queue without a policy gets a new one. */
 export function byPolicy(words: string, todo: string, wanted: (definition: FieldTable) => FieldTable): Knob {
-  return (setting) => {
+  return (situation) => {
     const changes = new Map<string, Change>();
-    for (const queue of setting.governedQueues) {
-      const policy = setting.policyOf(queue);
+    for (const queue of situation.governedQueues) {
+      const policy = situation.policyOf(queue);
       if (policy === null) {
         changes.set(`new for ${queue.vhost} ${queue.name}`, newPolicy(queue, wanted({})));
         continue;
@@ -47,20 +47,20 @@ export function literally(name: string): string {
 /** Makes a knob like `byPolicy` for mirrored queues. */
 function ofMirrors(words: string, todo: string, wanted: (definition: FieldTable) => FieldTable): Knob {
   const knob = byPolicy(words, todo, wanted);
-  return (setting) => {
-    const isClassic = setting.governedQueues.some(
+  return (situation) => {
+    const isClassic = situation.governedQueues.some(
       ({ arguments: table }) => table['x-queue-type'] === undefined || table['x-queue-type'] === 'classic',
     );
     return {
-      ...(setting.hasMirrors && isClassic ? knob(setting) : { words, todo, changes: [] }),
+      ...(situation.hasMirrors && isClassic ? knob(situation) : { words, todo, changes: [] }),
       withMirrors: true,
     };
   };
 }
 
 /** Adds replicas on all nodes. If the policy already has an `ha-mode`, the mode stays. */
-export const mirrorEverywhere: Knob = (setting) => {
-  const nodes = setting.scenario.nodes.map(({ name }) => name);
+export const mirrorEverywhere: Knob = (situation) => {
+  const nodes = situation.scenario.nodes.map(({ name }) => name);
   const params = new Map<FieldValue | undefined, FieldValue>([
     ['exactly', nodes.length],
     ['nodes', nodes],
@@ -72,7 +72,7 @@ export const mirrorEverywhere: Knob = (setting) => {
       ...(all === undefined ? { 'ha-mode': 'all' } : { 'ha-params': all }),
       'ha-sync-mode': 'automatic',
     };
-  })(setting);
+  })(situation);
 };
 
 /** Sets one key of a policy for mirrored queues. */
@@ -87,11 +87,11 @@ function ofHa(key: string, value: string): Knob {
 const synchroniseMirrors = ofHa('ha-sync-mode', 'automatic');
 
 /** A queue without mirrors has none to synchronise, and needs them first. */
-export const synchronise: Knob = (setting) => {
-  const hasMirrors = setting.governedQueues.every(
-    (queue) => setting.policyOf(queue)?.definition['ha-mode'] !== undefined,
+export const synchronise: Knob = (situation) => {
+  const hasMirrors = situation.governedQueues.every(
+    (queue) => situation.policyOf(queue)?.definition['ha-mode'] !== undefined,
   );
-  return (hasMirrors ? synchroniseMirrors : mirrorEverywhere)(setting);
+  return (hasMirrors ? synchroniseMirrors : mirrorEverywhere)(situation);
 };
 
 export const promoteSynced = ofHa('ha-promote-on-failure', 'when-synced');
@@ -106,5 +106,5 @@ const minuteForConsumers = byPolicy(
   }),
 );
 
-export const shorterConsumerTimeout: Knob = (setting) =>
-  setting.queuesTimeConsumers ? minuteForConsumers(setting) : { words: '', todo: '', changes: [] };
+export const shorterConsumerTimeout: Knob = (situation) =>
+  situation.queuesTimeConsumers ? minuteForConsumers(situation) : { words: '', todo: '', changes: [] };

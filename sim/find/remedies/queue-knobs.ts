@@ -4,7 +4,7 @@ import type { Change } from './change.ts';
 import { republish } from './client-knobs.ts';
 import { clientsFailOver } from './clients-fail-over.ts';
 import { isNoStream, newPolicy } from './policy-knobs.ts';
-import type { Knob } from './setting.ts';
+import type { Knob } from './situation.ts';
 
 export const durable: Knob = ({ queues }) => ({
   words: queues.length === 1 ? 'a durable queue' : 'durable queues',
@@ -40,9 +40,9 @@ export const quorum: Knob = ({ queues }) => ({
  * Helps if the only node of a cluster lost its disk: other nodes then have the messages, too. The node looks for the
  * others when it comes back with an empty disk.
  */
-export const moreNodes: Knob = (setting) => {
-  const { scenario } = setting;
-  const { changes, words } = quorum(setting);
+export const moreNodes: Knob = (situation) => {
+  const { scenario } = situation;
+  const { changes, words } = quorum(situation);
   const proposal = { words: `three nodes and ${words}`, todo: `Run three nodes with ${words}` };
   const [only, ...others] = scenario.nodes;
   const findsCluster = only?.config.discovery !== undefined;
@@ -91,9 +91,9 @@ const DEFAULT_GROUP_SIZE = 3;
  * Helps queues with a length limit that drop their oldest messages: they refuse new messages instead, and publishers
  * send those again.
  */
-export const refuseWhenFull: Knob = (setting) => {
-  const overflows = setting.queues.filter(isNoStream).flatMap((queue): readonly Change[] => {
-    const policy = setting.policyOf(queue);
+export const refuseWhenFull: Knob = (situation) => {
+  const overflows = situation.queues.filter(isNoStream).flatMap((queue): readonly Change[] => {
+    const policy = situation.policyOf(queue);
     if (LENGTH_LIMITS.some((key) => queue.arguments[`x-${key}`] !== undefined))
       return [{ path: `${queue.path}.arguments.x-overflow`, value: 'reject-publish' }];
     return policy !== null && LENGTH_LIMITS.some((key) => policy.definition[key] !== undefined)
@@ -104,7 +104,7 @@ export const refuseWhenFull: Knob = (setting) => {
   return {
     words: 'overflow: reject-publish, and publishers that send refused messages again',
     todo: 'Set overflow to reject-publish, and let publishers send refused messages again',
-    changes: changes.size === 0 ? [] : [...changes.values(), ...republish(setting).changes],
+    changes: changes.size === 0 ? [] : [...changes.values(), ...republish(situation).changes],
   };
 };
 
@@ -114,14 +114,14 @@ const LENGTH_LIMITS = ['max-length', 'max-length-bytes'];
 const DEFAULT_DELIVERY_LIMIT = 20;
 
 /** Helps if consumers can handle a message after many tries. */
-export const higherDeliveryLimit: Knob = (setting) => ({
+export const higherDeliveryLimit: Knob = (situation) => ({
   words: 'ten times the delivery limit',
   todo: 'Set a delivery limit ten times as high',
-  changes: setting.queues.flatMap((queue): readonly Change[] => {
+  changes: situation.queues.flatMap((queue): readonly Change[] => {
     const own = queue.arguments['x-delivery-limit'];
     if (typeof own === 'number')
       return [{ path: `${queue.path}.arguments.x-delivery-limit`, value: own * 10 }];
-    const policy = setting.policyOf(queue);
+    const policy = situation.policyOf(queue);
     const limit = policy?.definition['delivery-limit'];
     const higher = (typeof limit === 'number' ? limit : DEFAULT_DELIVERY_LIMIT) * 10;
     return policy === null

@@ -6,7 +6,7 @@ import { EVERY_LINK, isLink } from '../../scenario/chaos/verb.ts';
 import { verbOf } from '../../scenario/chaos/verbs.ts';
 import type { FieldTable, Scenario } from '../../scenario/model.ts';
 import { list } from '../../ledger/words/phrases.ts';
-import type { Proposal } from './setting.ts';
+import type { Proposal } from './situation.ts';
 
 /** Time in seconds from the last step of the scenario until the operator acts. */
 const LATER_SECONDS = 30;

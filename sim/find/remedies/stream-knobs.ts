@@ -1,6 +1,6 @@
 /** Knobs against the hazards of streams. */
 import type { FieldValue } from '../../scenario/model.ts';
-import { type Knob, ofConsumers, ofPublishers, setFor } from './setting.ts';
+import { type Knob, ofConsumers, ofPublishers, setFor } from './situation.ts';
 
 const OFFSET = 'x-stream-offset';
 

@@ -7,7 +7,7 @@ import type { ToldCause } from '../../ledger/words/cause-list.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { changeText, ifValid, type Reading, readingWith } from './change.ts';
 import { type HarmFigures, harmFiguresOf } from './compare-runs.ts';
-import type { Proposal } from './setting.ts';
+import type { Proposal } from './situation.ts';
 
 /** The parts of a run that the search uses. */
 export interface TriedRun {

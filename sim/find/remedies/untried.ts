@@ -8,7 +8,7 @@ import { changeText, readingWith } from './change.ts';
 import { clientsFailOver } from './clients-fail-over.ts';
 import { harmsToRemedy } from './harms.ts';
 import { proposalsFor } from './knobs.ts';
-import { type Harm, type Proposal, Setting } from './setting.ts';
+import { type Harm, type Proposal, Situation } from './situation.ts';
 import type { TriedRun, Trials } from './trials.ts';
 
 /** Longest command that an untried advice shows. With many clients or queues, a command fills the screen. */
@@ -23,10 +23,10 @@ const LINK_RETURNS = 'Nothing: the link connects again by itself. Until then, me
 export function untriedAdvice(scenario: Scenario, run: TriedRun): Advice | null {
   const [worst] = harmsToRemedy(run);
   if (run.result.headline.gravity === 'good' || worst === undefined) return null;
-  const setting = new Setting(scenario, worst);
-  const [proposal] = proposalsFor(setting);
+  const situation = new Situation(scenario, worst);
+  const [proposal] = proposalsFor(situation);
   if (proposal === undefined)
-    return plainAdvice(instructionFor(setting, [], versionOf(scenario.rabbitmq).name));
+    return plainAdvice(instructionFor(situation, [], versionOf(scenario.rabbitmq).name));
   return adviceToMake(
     proposal,
     'This was not tried: a run with your own clients cannot be repeated with another setting.',
@@ -36,21 +36,21 @@ export function untriedAdvice(scenario: Scenario, run: TriedRun): Advice | null 
 /** The advice if no trial helped: a change that the search had no time for, or else an instruction for the hazard. */
 export function adviceAfter(trials: Trials, harm: Harm): Advice | null {
   const { scenario, run, runner } = trials;
-  const setting = new Setting(scenario, harm);
-  const next = trials.isRunTooLarge ? firstUntried(trials, setting) : null;
+  const situation = new Situation(scenario, harm);
+  const next = trials.isRunTooLarge ? firstUntried(trials, situation) : null;
   if (next !== null) {
     const command = runner.command(readingWith(scenario, next.changes));
     const shown = command.length <= COMMAND_CHARACTERS_MAX ? command : '';
     return adviceToMake(next, 'This was not tried, because the run is large.', shown);
   }
   const tried = trials.all.map(({ proposal }) => proposal);
-  const known = instructionFor(setting, tried, versionOf(scenario.rabbitmq).name);
+  const known = instructionFor(situation, tried, versionOf(scenario.rabbitmq).name);
   return plainAdvice(known === '' && run.result.answer.rule === 'BRK-53' ? LINK_RETURNS : known);
 }
 
 /** The first proposal without a trial, together with clients that fail over. A trial with such clients counts, too. */
-function firstUntried(trials: Trials, setting: Setting): Proposal | null {
-  for (const proposal of proposalsFor(setting)) {
+function firstUntried(trials: Trials, situation: Situation): Proposal | null {
+  for (const proposal of proposalsFor(situation)) {
     const whole = clientsFailOver(trials.scenario, proposal) ?? proposal;
     if (trials.of(proposal) === null && trials.of(whole) === null) return whole;
   }

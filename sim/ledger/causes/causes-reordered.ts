@@ -124,7 +124,7 @@ const ofClassic: Rows = [
   },
   {
     kind: 'late_dead_letter',
-    when: ({ copy, laterCopy }) => ((copy | laterCopy) & CopyFlag.successor) !== 0,
+    when: ({ copy, laterCopy }) => ((copy | laterCopy) & CopyFlag.deadLetter) !== 0,
     hazard: 'HAZ-44',
     rule: 'BRK-40',
     text: ({ queue }) => `Dead letters came to ${queue} late, behind messages that were published after them`,
@@ -176,7 +176,7 @@ const ofClassic: Rows = [
 const deadInOrder: Rows = [
   {
     kind: 'dead_in_order',
-    when: ({ copy }) => (copy & CopyFlag.successor) !== 0,
+    when: ({ copy }) => (copy & CopyFlag.deadLetter) !== 0,
     hazard: 'HAZ-44',
     rule: 'BRK-40',
     text: ({ queue }) =>

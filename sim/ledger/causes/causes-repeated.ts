@@ -80,7 +80,7 @@ const otherLeader = ({ again }: RepeatedCase): boolean =>
   again !== null && again.role !== '' && again.role !== again.node;
 const stood = ({ again }: RepeatedCase, state: number): boolean =>
   again !== null && (again.state & state) !== 0;
-const isDeadLetter = ({ copy }: RepeatedCase): boolean => (copy & CopyFlag.successor) !== 0;
+const isDeadLetter = ({ copy }: RepeatedCase): boolean => (copy & CopyFlag.deadLetter) !== 0;
 const republished = ({ id }: RepeatedCase): boolean => (id & IdFlag.republished) !== 0;
 /** True if the copy came to the queue a second time: the same leader handed the copy out, and nothing was put back. */
 const cameTwice = (message: RepeatedCase): boolean => !otherLeader(message) && basis(message) === null;

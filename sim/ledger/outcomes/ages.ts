@@ -13,7 +13,7 @@ import { CopyFlag } from './message-flags.ts';
 const { BRK_39, Q4_20 } = rulesByName;
 
 export function watchAges(journal: Journal, accounts: Accounts): void {
-  const notOnlyHere = CopyFlag.successor | CopyFlag.deliveries;
+  const notOnlyHere = CopyFlag.deadLetter | CopyFlag.deliveries;
   /** The time at which a message was published to its queue; -1 if it is not known, or if the message was elsewhere. */
   const sentUs = ({ publisher, flags }: CopyAccount, sequence: number): number =>
     (flags.get(sequence) & notOnlyHere) === 0 ? publisher.sendTimes.of(sequence) : -1;

@@ -87,7 +87,7 @@ class Deliveries {
     this.accounts.workload(client).counts.delivered += 1;
     copies.queue.counts.delivered += 1;
     // Dead letters are often meant to come late.
-    if (copies.queue.isQuiet(timeUs) && (word & CopyFlag.successor) === 0)
+    if (copies.queue.isQuiet(timeUs) && (word & CopyFlag.deadLetter) === 0)
       copies.queue.sentAt(copies.publisher.times.about(sequence));
     copies.queue.deliver(timeUs, deliveries === 0);
     if (copies.queue.isStream) return this.read(timeUs, client, copies, sequence, word);

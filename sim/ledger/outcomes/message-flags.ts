@@ -65,7 +65,7 @@ export const CopyFlag = {
   /** A leader stored the copy after the copy had been finished. */
   storedAgain: 1 << 14,
   /** The copy, or one of its instances, is a dead letter from another queue. */
-  successor: 1 << 15,
+  deadLetter: 1 << 15,
 } as const;
 
 /** Number of nodes of a queue that a word has bits for. `CopyAccount` keeps the further nodes of large clusters. */

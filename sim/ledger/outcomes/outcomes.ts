@@ -243,7 +243,7 @@ export class Outcomes {
     const { account, flags } = copy;
     const own = fateOf(flags, account, stretch.from, stretch.to, this.queueEnds.get(account)!, this.history);
     // A dead letter is not lost while its source queue keeps it to send it again.
-    const isKept = (stretch.flags & IdFlag.letterKept) !== 0 && (flags & CopyFlag.successor) !== 0;
+    const isKept = (stretch.flags & IdFlag.letterKept) !== 0 && (flags & CopyFlag.deadLetter) !== 0;
     const fate = own === 'lost' && isKept ? 'passed_on' : own;
     countCopies(copy, fate, stretch);
     if ((flags & CopyFlag.deliveries) >= 2) this.countRepeat(copy, stretch);
@@ -342,7 +342,7 @@ function countCopies(copy: Copy, fate: CopyFate, stretch: Stretch): void {
 
 /** True if the messages came back to this queue as dead letters again and again, and nobody has handled them yet. */
 function isCircling(copy: Copy, stretch: Stretch): boolean {
-  const cameBack = CopyFlag.deliveries | CopyFlag.successor;
+  const cameBack = CopyFlag.deliveries | CopyFlag.deadLetter;
   if ((copy.flags & cameBack) !== cameBack || (stretch.flags & IdFlag.drained) === 0) return false;
   return !isHandled(stretch);
 }

@@ -163,7 +163,7 @@ function watchRouting(journal: Journal, accounts: Accounts, history: History): v
   journal.on(deadLetterRouted, ({ timeUs, publisher: name, sequence, queue, node }) => {
     const publisher = accounts.publisher(name, sequence, 'dead_letter_routed');
     known(publisher, sequence, 'dead_letter_routed');
-    route(timeUs, publisher, sequence, queue, CopyFlag.routed | CopyFlag.successor);
+    route(timeUs, publisher, sequence, queue, CopyFlag.routed | CopyFlag.deadLetter);
     const { endDecisions, queue: target } = accounts.routedTo(publisher, queue);
     target.deadLetters += 1;
     if (endDecisions.get(sequence) === 0)

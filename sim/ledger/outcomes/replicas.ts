@@ -57,7 +57,8 @@ export function watchReplicas(journal: Journal, accounts: Accounts, history: His
 
 /**
  * Copies that a replica or a connection lost. The record becomes a decision, and its number the `endDecision` of the
- * copy. Another replica may still have the copy, so `Outcomes` decides only after the run whether the message is lost.
+ * copy. If several replicas lose a copy, the last loss counts. Another replica may still have the copy, so `Outcomes`
+ * decides only after the run whether the message is lost.
  */
 function watchLosses(journal: Journal, accounts: Accounts): void {
   const { decisions } = accounts;

@@ -73,7 +73,7 @@ export class FifoClient {
   /** Number of the last command up to which delayed publishes have been recorded. */
   private heldUpTo = -1;
   private readonly pending = new IntMap<Pending>();
-  /** Settlements that wait while the channel is slow, by consumer tag. */
+  /** Settlements that wait while `holdsBack` is true, by consumer tag. */
   private unsent = new Map<string, Record<SettleOperation, number[]>>();
   private timer: EventHandle = 0;
 

@@ -21,7 +21,7 @@ export class MachineEffects {
   /** Runs `act` after all entries at hand are applied, if this member leads and does not replay old entries. */
   private asLeader(act: () => void): void {
     const { member } = this.replica;
-    if (member.state.isLeader && !member.applying.isSilent) member.applying.later(act);
+    if (member.state.isLeader && !member.applying.isReplay) member.applying.later(act);
   }
 
   private send(pid: Pid, event: QueueEvent, bytes = EVENT_BYTES): void {
@@ -50,7 +50,7 @@ export class MachineEffects {
   /** Delivers messages to a consumer: from the member on the channel's node, or from the leader if there is none. */
   deliver({ tag, pid }: ConsumerId, items: readonly DeliveryItem[]): void {
     const { member } = this.replica;
-    if (member.applying.isSilent || !member.applying.isNearest(pid.node)) return;
+    if (member.applying.isReplay || !member.applying.isNearest(pid.node)) return;
     if (!member.state.isLeader) member.vm.markRule(QQ_17);
     let bytes = EVENT_BYTES;
     for (const { queued } of items) bytes += queued.message.wireBytes;
@@ -96,7 +96,7 @@ export class MachineEffects {
   tellDeadLetterWorker(worker: Pid, news: 'topology' | 'end'): void {
     const { member } = this.replica;
     if (news === 'topology') this.asLeader(() => member.send(worker, LOOK_UP_TOPOLOGY));
-    else if (!member.applying.isSilent) member.applying.later(() => DeadLetterWorker.end(member.vm, worker));
+    else if (!member.applying.isReplay) member.applying.later(() => DeadLetterWorker.end(member.vm, worker));
   }
 
   /** Releases the log up to `index`. `state` is the state at that index. */

@@ -40,7 +40,7 @@ export class QuorumRecords {
   private readonly publish: number;
   private readonly snapshot: number;
   /** True if the present entry was already applied before the last restart. Its records exist already. */
-  private isRepeated = false;
+  private isReplay = false;
   private isFirst = false;
 
   constructor(replica: QuorumMachine) {
@@ -54,8 +54,8 @@ export class QuorumRecords {
   }
 
   /** Called before an entry is applied. */
-  begin(isRepeated: boolean, isFirst: boolean): void {
-    this.isRepeated = isRepeated;
+  begin(isReplay: boolean, isFirst: boolean): void {
+    this.isReplay = isReplay;
     this.isFirst = isFirst;
   }
 
@@ -76,7 +76,7 @@ export class QuorumRecords {
   }
 
   stored({ publisher, sequence }: BasicMessage, how: 'publish' | 'snapshot' = 'publish'): void {
-    if (this.isRepeated && how === 'publish') return;
+    if (this.isReplay && how === 'publish') return;
     const { queueName, nodeName } = this;
     const arrival = how === 'publish' ? this.publish : this.snapshot;
     this.journal.write(copyStored, publisher, sequence, queueName, nodeName, this.role(), arrival);

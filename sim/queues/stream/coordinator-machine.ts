@@ -204,7 +204,7 @@ export class CoordinatorMachine extends StateMachine {
   /** Runs `act` after all entries at hand are applied, if this member leads and is not replaying old entries. */
   private asLeader(act: () => void): void {
     const { member } = this;
-    if (!member.state.isLeader || member.applying.isSilent) return;
+    if (!member.state.isLeader || member.applying.isReplay) return;
     member.applying.later(() => {
       if (member.state.role === 'leader') act();
     });

@@ -49,5 +49,6 @@ export function* withRemediesInSteps(
   if (remedies.length === 0) return run;
   const result = { ...run.result, answer, remedies };
   const { report } = run;
-  return { ...run, result, report: report && ((replay) => ({ ...report(replay), result })) };
+  if (report === null) return { ...run, result };
+  return { ...run, result, report: (replayCommand) => ({ ...report(replayCommand), result }) };
 }

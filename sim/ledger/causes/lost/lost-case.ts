@@ -72,7 +72,7 @@ export const lostBy =
   (message) =>
     destroyed(message) && ways.includes(message.decision!.why as CopyLoss);
 export const confirmed: Test = (message) => message.confirmed;
-export const isDeadLetter: Test = ({ copyFlags }) => (copyFlags & CopyFlag.successor) !== 0;
+export const isDeadLetter: Test = ({ copyFlags }) => (copyFlags & CopyFlag.deadLetter) !== 0;
 export const isQuorum: Test = ({ queue }) => queue?.type === 'quorum';
 export const wasDeleted: Test = ({ queue }) => queue !== null && queue.deletions.length > 0;
 /** True if a replica stored the message. */

@@ -27,7 +27,7 @@ export type Declaration = Omit<Queue, 'declareOn' | 'line'> & {
 
 type OfKind<Kind extends Workload['kind']> = Extract<Workload, { readonly kind: Kind }>;
 
-export class Setting {
+export class Situation {
   constructor(
     readonly scenario: Scenario,
     readonly harm: Harm,
@@ -182,7 +182,7 @@ export function nameOf({ words, withClients }: Proposal): string {
 }
 
 /** Makes a proposal from the settings that it may change. The proposal has no changes if none of them helps. */
-export type Knob = (setting: Setting) => Proposal;
+export type Knob = (situation: Situation) => Proposal;
 
 /** Changes of one key for several clients. */
 export function setFor(
