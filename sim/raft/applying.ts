@@ -83,8 +83,10 @@ export class Applying extends MemberPart<
       case 'delete':
         member.stateMachine.eol(isFirst, isReplay);
         return this.deleted(replyTo);
-      default:
-        this.answer(replyTo, member.stateMachine.apply(entry, isFirst, isReplay));
+      default: {
+        const reply = member.stateMachine.apply(entry, isFirst, isReplay);
+        this.answer(replyTo, reply);
+      }
     }
   }
 

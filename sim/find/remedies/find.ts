@@ -82,7 +82,10 @@ class Search {
     private readonly worst: Harm,
   ) {}
 
-  /** Turns the knobs for this harm until one removes it completely, and returns the best trial of each knob. */
+  /**
+   * Turns the knobs for this harm until one removes it completely. Returns the best trial of each knob, for the details
+   * of this harm. `do_this` does not come from this list: `answer` chooses among all trials.
+   */
   *tryKnobs(harm: Harm): Generator<Answer, readonly Trial[]> {
     const tried: Trial[] = [];
     for (const proposal of proposalsFor(new Situation(this.trials.scenario, harm))) {

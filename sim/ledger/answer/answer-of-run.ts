@@ -33,7 +33,7 @@ export function answerOfRun(facts: AnswerFacts): Answer {
     why: reason === undefined ? whyText(facts, cause) : reasonText(reason, facts),
     hazard: reason === undefined ? (cause?.hazard ?? '') : '',
     rule: reason === undefined ? (cause?.rule ?? '') : '',
-    do_this: adviceOf(
+    do_this: sentenceAsAdvice(
       reason?.advice ?? (facts.hasClients || headline.kind !== 'nothing_published' ? '' : ADD_CLIENTS),
     ),
     table: null,
@@ -115,7 +115,7 @@ function reasonText({ kind, sentence }: NoteFigures, { headline, messages, byQue
 const ADD_CLIENTS =
   'Add a publisher under "workloads": { name: shop, publish: { routing_key: QUEUE, rate: 10/s, stop: 1m, confirms: true } }.';
 
-function adviceOf(advice: string): Advice | null {
+function sentenceAsAdvice(advice: string): Advice | null {
   return advice === '' ? null : { sentence: advice, gain: '', price: '', lines: [], command: '' };
 }
 

@@ -36,13 +36,13 @@ export function withTried(before: RunResult, tried: readonly TriedChange[], untr
   return {
     ...answer,
     // If a note is the reason for the harm, the answer has the advice of the note already.
-    do_this: answer.do_this ?? (best === undefined ? untried : adviceOf(best, before, lasting)),
+    do_this: answer.do_this ?? (best === undefined ? untried : adviceOfTrial(best, before, lasting)),
     table: tried.length === 0 ? null : tableOf(before, tried),
   };
 }
 
 /** The advice to make a change. `lasting`: a change that prevents the outage the next time, if the first does not. */
-function adviceOf(
+function adviceOfTrial(
   { todo, set, lines, command, result }: TriedChange,
   before: RunResult,
   lasting?: TriedChange,
