@@ -1,4 +1,7 @@
-/** The courses of a run's messages. A course is the list of the kinds of one message's steps. Many messages share one. */
+/**
+ * The courses of a run's messages. A course is the list of the kinds of one message's steps. Many messages have the
+ * same course.
+ */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { PackedBytes } from './packed-bytes.ts';
 

@@ -6,7 +6,7 @@ import type { MessageFilter } from './step-log.ts';
 
 export type OtherMessage = readonly [publisher: number, sequence: number];
 
-/** Factor by which full columns grow. Room costs nothing until it is written to; enlarging costs a copy. */
+/** Factor by which full columns grow. Unused entries take no memory, but each growth copies the columns. */
 const GROWTH = 4;
 
 export class MessageSteps {
