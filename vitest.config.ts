@@ -24,11 +24,20 @@ const common = {
   hookTimeout: 300_000,
 };
 
+const rootPattern = import.meta.dirname.replaceAll('\\', '/').replaceAll(/[^\w/]/g, '\\$&');
 const pageScripts = 'test/page-script.ts';
 const build = 'test/long/build.ts';
 
-/** A worker keeps the loaded and optimised engine for all its files. A new worker needs 10 s to reach full speed. */
-const sharedWorkers = { isolate: false, setupFiles: [...common.setupFiles, 'test/begin-file.ts'] };
+/**
+ * A worker keeps the loaded and optimised engine for all its files, because a new one needs 10 s to reach full speed.
+ * Node imports the sources itself: Vitest turns every imported name into a getter, which makes a run 40 % slower.
+ */
+const sharedWorkers = {
+  isolate: false,
+  setupFiles: [...common.setupFiles, 'test/begin-file.ts'],
+  execArgv: [...common.execArgv, `--import=${new URL('test/native/register.js', import.meta.url).href}`],
+  server: { deps: { external: [new RegExp(`^${rootPattern}/(?:sim|reports)/`)] } },
+};
 
 /** A file belongs to the first project that includes it. */
 const projects: readonly Project[] = [

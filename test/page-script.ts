@@ -1,8 +1,11 @@
 /** Runs before the tests that write pages: bundles the scripts of the pages, if the sources have changed. */
 import { spawnSync } from 'node:child_process';
+import { register } from 'node:module';
 
 export default async function setup(): Promise<void> {
   if (spawnSync(process.execPath, ['sim/packaging/is-built.js', 'pages']).status === 0) return;
+  // Vitest leaves the sources to Node here, too.
+  register('./native/typescript-hooks.js', import.meta.url);
   const { bundlePageScript } = await import('../reports/bundle.ts');
   const { bundlePlayPage } = await import('../sim/packaging/bundle-play-page.ts');
   bundlePageScript();
