@@ -16,6 +16,8 @@ import type { Rounds } from './rounds.ts';
 const EVENTS_MAX = 6_000_000;
 const RERUNS_MAX = 40;
 const OTHER_SEEDS = 2;
+/** The share of an impact that must go with a fault. Around one half, chance would decide. */
+const CLEAR_SHARE = 0.6;
 /** The share of an impact that may remain without a fault and those that masked it. */
 const UNMASKED_SHARE_MAX = 0.25;
 
@@ -70,7 +72,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
             others.filter((other) => other > line),
           ),
           ...others.map((other) => removal(line, [other])),
-        ];
+        ].filter(([{ without }]) => without.length > 0);
         let verdict = isAtOnce || (yield* reruns.unmask(trials, claim));
         if (verdict === false) verdict = yield* mattersWithOtherSeeds(line, claim, otherSeeds);
         if (verdict !== false) found.push(line);
@@ -78,16 +80,22 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
       } else if (
         claim.isOfHeadline &&
         isAtOnce &&
-        reruns.reduces(removal(line), claim.measureAlike, claim.measureAlike(result))
+        reruns.reduces(removal(line), claim.measureAlike, CLEAR_SHARE * claim.measureAlike(result))
       ) {
-        // No record speaks for this fault, so the difference must not be chance.
-        const verdict = yield* mattersWithOtherSeeds(line, claim, otherSeeds.slice(0, 1));
+        // No record speaks for this fault, so the difference must not be chance, unless nothing else explains the impact.
+        const isOnlyLead =
+          result.answer.chain?.complete === false &&
+          lines.every((other) => other === line || !reruns.matters(removal(other), claim));
+        const verdict = isOnlyLead || (yield* mattersWithOtherSeeds(line, claim, otherSeeds.slice(0, 1)));
         if (verdict === true) found.push(line);
         if (verdict === null) isConfirmed = false;
       }
     }
 
-  const confirmed = assignBlame(result, faults, needed, isConfirmed);
+  const confirmed = assignBlame(result, faults, needed, {
+    confirmed: isConfirmed,
+    findChainWithout: (line) => reruns.getResult({ without: [line], seed })?.answer.chain,
+  });
   const { report } = run;
   return {
     ...run,
@@ -107,6 +115,10 @@ class Reruns {
   ) {
     this.results.set(formatVariant({ without: [], seed: original.result.seed }), original.result);
     this.runsLeft = Math.min(RERUNS_MAX, Math.floor(EVENTS_MAX / Math.max(1, original.events)));
+  }
+
+  getResult(variant: Variant): RunResult | null {
+    return this.results.get(formatVariant(variant)) ?? null;
   }
 
   /** Makes the runs of these trials that are still missing. Returns false, and makes none, if they are too many. */
@@ -135,24 +147,25 @@ class Reruns {
     const restMax = claim.measure(this.original.result) * UNMASKED_SHARE_MAX;
     for (const trial of trials) {
       if (!(yield* this.make([trial]))) return null;
-      const withoutFault = this.results.get(formatVariant(trial[1]));
-      if (withoutFault && this.matters(trial, claim) && claim.measure(withoutFault) <= restMax) return true;
+      const withoutFault = this.getResult(trial[1]);
+      if (withoutFault && this.matters(trial, claim, 0.5) && claim.measure(withoutFault) <= restMax)
+        return true;
     }
     return false;
   }
 
   /** True if the fault accounts for the impact. Messages that are lost anyway, in another manner, do not count. */
-  matters(trial: Trial, { entry, measure, measureAlike }: BlameClaim): boolean {
-    const size = measure(this.original.result);
+  matters(trial: Trial, { entry, measure, measureAlike }: BlameClaim, share = CLEAR_SHARE): boolean {
+    const size = share * measure(this.original.result);
     const isOfMessages = entry !== null && 'outcome' in entry;
     return this.reduces(trial, measure, size) && (!isOfMessages || this.reduces(trial, measureAlike, size));
   }
 
-  /** True if leaving out the fault reduces the measure by at least half of `size`. */
+  /** True if leaving out the fault reduces the measure by at least `size`. */
   reduces(trial: Trial, measure: ImpactMeasure, size: number): boolean {
-    const [withFault, withoutFault] = trial.map((variant) => this.results.get(formatVariant(variant)));
+    const [withFault, withoutFault] = trial.map((variant) => this.getResult(variant));
     if (!withFault || !withoutFault) return false;
-    return size > 0 && measure(withFault) - measure(withoutFault) >= size / 2;
+    return size > 0 && measure(withFault) - measure(withoutFault) >= size;
   }
 
   /** The scenario without some steps. It ends when the original run did, so that their impacts can be compared. */

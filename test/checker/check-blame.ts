@@ -71,24 +71,35 @@ function blameOfHeadline(result: RunResult, line: number, recording: RunRecordin
 }
 
 function blameOfCause(
-  { outcome, messages, first }: CauseFigures,
+  { outcome, messages, confirmed, first }: CauseFigures,
   line: number,
   recording: RunRecording,
 ): Blame {
   const measure =
-    outcome === 'lost' || outcome === 'stuck' ? endingLike(first, recording) : messageMeasures[outcome];
-  return { effect: `${outcome} messages`, line, size: Math.min(messages, measure(recording)), measure };
+    outcome === 'lost' || outcome === 'stuck'
+      ? endingLike(first, confirmed > 0, recording)
+      : messageMeasures[outcome];
+  return {
+    effect: `${outcome} messages`,
+    line,
+    size: Math.min(messages, measure(recording)),
+    measure,
+  };
 }
 
 /**
  * Counts the messages that end as this one did. Without the step, the same messages may be lost in another way, for
- * example to a full queue, and the step has still caused their loss in this run.
+ * example to a full queue, and the step has still caused their loss in this run. If any were confirmed, the answer is
+ * about these.
  */
-function endingLike(id: string, original: RunRecording): Blame['measure'] {
+function endingLike(id: string, isConfirmed: boolean, original: RunRecording): Blame['measure'] {
   const example = original.messages.find(({ client, sequence }) => `${client}-${sequence}` === id);
   const ending = example === undefined ? null : describeEnding(example, original);
   return (recording) =>
-    recording.messages.filter((message) => describeEnding(message, recording) === ending).length;
+    recording.messages.filter(
+      (message) =>
+        (message.confirmedUs !== null) === isConfirmed && describeEnding(message, recording) === ending,
+    ).length;
 }
 
 /** How far a message came, and what became of it there. */
@@ -99,8 +110,11 @@ function describeEnding(message: TrackedMessage, recording: RunRecording): strin
   // A publish that the broker has not read when the run ends is blocked, not lost.
   if (copies.length === 0 && unroutable === null && isUnread(message, recording)) return 'unread';
   if (copies.length === 0) return unroutable === null ? 'not routed' : `no route to ${unroutable.queue}`;
-  const stages = copies.map((copy) => `${copy.storedUs === null ? 'routed' : 'stored'} ${judgeCopy(copy)}`);
-  return `${message.confirmedUs === null ? '' : 'confirmed '}${judgeMessage(message)}: ${[...new Set(stages)].toSorted().join()}`;
+  const stages = copies.map(
+    (copy) =>
+      `${copy.storedUs === null ? 'routed' : 'stored'} ${copy.isRefused ? 'refused' : judgeCopy(copy)}`,
+  );
+  return `${judgeMessage(message)}: ${[...new Set(stages)].toSorted().join()}`;
 }
 
 function isUnread({ client, discardedUs, lastAttemptUs }: TrackedMessage, recording: RunRecording): boolean {

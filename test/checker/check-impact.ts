@@ -57,7 +57,8 @@ function listImpacts(recording: RunRecording): readonly ProvenImpact[] {
         isSerious: worst.isOpen || worst.certainUs >= SERIOUS_US,
         isStatedBy: (effect) =>
           [...OUTAGES, ...kinds].includes(effect.kind) ||
-          (worst.isUnrouted === true && effect.reasons?.includes('unroutable') === true),
+          (worst.isUnrouted === true &&
+            (effect.kind === 'partitioned' || effect.reasons?.includes('unroutable') === true)),
       },
     ];
   };

@@ -64,6 +64,8 @@ export interface TrackedCopy {
   finishedUs: number;
   isForwarded: boolean;
   isLockedUp: boolean;
+  /** The queue was at its limit, and did not take the copy. */
+  isRefused: boolean;
   isKeptDeadLetter: boolean;
   /** How a policy, a consumer or an operator ended the copy, such as `expired`. */
   readonly endings: { readonly how: string; readonly timeUs: number }[];
@@ -275,7 +277,12 @@ function listenToReplicas(journal: Journal, getCopy: GetCopy): void {
   };
   const remove = (record: Parameters<typeof release>[0]): TrackedCopy => {
     const copy = release(record);
-    copy.isRemoved ||= !copy.holders.includes(journal.text(record.node));
+    const count = (node: string): number => copy.holders.filter((holder) => holder === node).length;
+    const left = count(journal.text(record.node));
+    copy.isRemoved ||= left === 0;
+    // Followers remove the instance too, without a record.
+    for (const node of left === 0 ? [] : new Set(copy.holders))
+      if (count(node) > left) copy.holders.splice(copy.holders.indexOf(node), 1);
     return copy;
   };
   journal.on(records.routed, (record) => (getCopy(record).arrivals += 1));
@@ -288,10 +295,14 @@ function listenToReplicas(journal: Journal, getCopy: GetCopy): void {
     copy.storedUs ??= record.timeUs;
     if (!copy.storedOn.includes(node)) copy.storedOn.push(node);
     const isRecovered = journal.text(record.how) === 'recover';
-    if (!isRecovered || !copy.holders.includes(node)) copy.holders.push(node);
-    if (!isRecovered && journal.text(record.role) === 'leader') copy.isRemoved = false;
+    const isNewAtLeader = !isRecovered && journal.text(record.role) === 'leader';
+    // What this node held as a follower went with the removal at the former leader.
+    const replacesInstance = isRecovered || (isNewAtLeader && copy.isRemoved);
+    if (!replacesInstance || !copy.holders.includes(node)) copy.holders.push(node);
+    if (isNewAtLeader) copy.isRemoved = false;
   });
   journal.on(records.copyTaken, (record) => (getCopy(record).isAutoAcked ||= record.autoAck));
+  journal.on(records.publishRefused, (record) => (getCopy(record).isRefused = true));
   journal.on(records.copyLockedUp, (record) => (getCopy(record).isLockedUp = true));
   journal.on(records.copyRequeued, (record) => (getCopy(record).isLockedUp = false));
   journal.on(records.copyDestroyed, (record) => (release(record).destroyedUs = record.timeUs));
@@ -372,6 +383,7 @@ function newCopy(message: TrackedMessage, queue: string, routedUs: number): Trac
     finishedUs: 0,
     isForwarded: false,
     isLockedUp: false,
+    isRefused: false,
     isKeptDeadLetter: false,
     endings: [],
   };

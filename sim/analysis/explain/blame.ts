@@ -105,9 +105,11 @@ function countMessages(
   like: CauseFigures,
   isMeant: (cause: CauseFigures) => boolean,
 ): number {
+  // A confirm is a promise against loss only.
+  const isOfConfirmed = like.confirmed > 0 && isAsBad(like.outcome, 'lost');
   return causes
     .filter(isMeant)
-    .reduce((sum, { confirmed, messages }) => sum + (like.confirmed > 0 ? confirmed : messages), 0);
+    .reduce((sum, { confirmed, messages }) => sum + (isOfConfirmed ? confirmed : messages), 0);
 }
 
 const WAITS: ReadonlySet<Stall['kind']> = new Set(['not_consumed', 'not_published', 'long_wait']);
@@ -146,12 +148,18 @@ function measureStall(result: RunResult, like: Stall, period: Pick<Stall, 'from'
   return isTimeless ? related.length : Math.max(0, ...overlaps);
 }
 
+export interface RerunEvidence {
+  /** False if the budget ended before every fault was tested. */
+  readonly confirmed: boolean;
+  readonly findChainWithout: (line: number) => Chain | undefined;
+}
+
 /** The result in which each claim names the lines that it `needed`. `faults` are the links of all steps. */
 export function assignBlame(
   result: RunResult,
   faults: readonly ChainLink[],
   needed: ReadonlyMap<BlameClaim, readonly number[]>,
-  confirmed: boolean,
+  { confirmed, findChainWithout }: RerunEvidence,
 ): RunResult {
   const blame = <Entry extends CauseFigures | Stall>(entry: Entry): Entry => {
     const lines = [...needed].find(([claim]) => claim.entry === entry)?.[1];
@@ -162,13 +170,34 @@ export function assignBlame(
   };
   const lines = [...needed].find(([claim]) => claim.isOfHeadline)?.[1];
   const { answer } = result;
-  const chain = answer.chain && lines && { ...relink(answer.chain, faults, lines), confirmed };
+  const chain = answer.chain &&
+    lines && { ...relink(omitSideEffects(answer.chain, lines, findChainWithout), faults, lines), confirmed };
   return {
     ...result,
     answer: chain === undefined ? answer : { ...answer, why: formatWhy(chain), chain },
     causes: result.causes.map(blame),
     standstills: result.standstills.map(blame),
   };
+}
+
+/** What followed from a fault that was not needed stays in "Why" only if it leads to the impact without that fault, too. */
+function omitSideEffects(
+  chain: Chain,
+  needed: readonly number[],
+  findChainWithout: RerunEvidence['findChainWithout'],
+): Chain {
+  const { links } = chain;
+  const recurs = (link: ChainLink, line: number): boolean =>
+    findChainWithout(line)?.links.some(({ kind }) => kind === link.kind) === true;
+  const isSideEffect = (link: ChainLink): boolean => {
+    const ancestors = new Set(link.because);
+    for (const index of ancestors) for (const cause of links[index]!.because) ancestors.add(cause);
+    const lines = [...ancestors].flatMap((index) => links[index]!.fault?.line ?? []);
+    const isRuledOut = (line: number): boolean =>
+      !needed.includes(line) && recurs(links.at(-1)!, line) && !recurs(link, line);
+    return link.fault === undefined && lines.length > 0 && lines.every(isRuledOut);
+  };
+  return { ...chain, links: links.map((link) => (isSideEffect(link) ? { ...link, key: false } : link)) };
 }
 
 /** The chain in which just the steps of these lines are faults. */
@@ -183,7 +212,7 @@ function relink(chain: Chain, faults: readonly ChainLink[], lines: readonly numb
     const { fault, ...event } = link;
     const isCleared = fault !== undefined && link.key && !lines.includes(fault.line);
     if (!isCleared) return { ...link, because };
-    return { ...event, text: `${link.text} The impact does not depend on it.`, because, key: false };
+    return { ...event, text: `${link.text} The impact also occurs without it.`, because, key: false };
   });
   // If no fault is needed, the workload and the settings are the cause.
   const isExplained = chain.links.length > 0 && (lines.length === 0 || added.length > 0);
