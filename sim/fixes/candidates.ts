@@ -6,7 +6,7 @@ import type { Edit, Edits } from './edit.ts';
 import { listRecipes } from './recipes.ts';
 import { listEdits } from './setting-edits.ts';
 import { listSites, type SettingSite } from './sites.ts';
-import type { TriedRun } from './trials.ts';
+import type { Trial, TriedRun } from './trials.ts';
 
 /** Each candidate is one trial. It makes the same edit wherever that applies; shrinking drops what is not needed. */
 export interface Candidates {
@@ -30,8 +30,7 @@ interface Offer {
 export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
   const affected = findAffected(scenario, run);
   const chain = listChainPaths(run.result);
-  const findLink = ({ path, numberedPath }: SettingSite): number =>
-    chain.findIndex((each) => [path, numberedPath].some((own) => each === own || each.startsWith(`${own}.`)));
+  const findLink = (site: SettingSite): number => findOnChain(chain, site);
   const onChain: Offer[] = [];
   const written: Offer[] = [];
   const writtenElsewhere: Offer[] = [];
@@ -66,6 +65,29 @@ export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
     others: [...groupOffers(forShortage!), ...recipes.likely, ...groupOffers(usual!)],
     longShots: [...recipes.lastResorts, ...groupOffers(longShots)],
   };
+}
+
+/** The edits of the cheap settings that apply, or are on the causal chain, only since the changes of `after`. */
+export function listSequels(before: Trial, after: Trial): readonly Edits[] {
+  const known = new Set(listSites(before.fixed, []).map(({ path }) => path));
+  const [oldChain, newChain] = [listChainPaths(before.run.result), listChainPaths(after.run.result)];
+  const sites = listSites(after.fixed, [])
+    .filter(
+      ({ path, setting }) => setting.cost !== 'high' && !after.edits.some(({ target }) => target === path),
+    )
+    .filter(
+      (site) =>
+        !known.has(site.path) || (findOnChain(newChain, site) >= 0 && findOnChain(oldChain, site) < 0),
+    );
+  return groupOffers(
+    sites.flatMap((site) => listEdits(site).edits.map((edit, rank) => ({ edit, site, rank }))),
+  );
+}
+
+function findOnChain(chain: readonly string[], { path, numberedPath }: SettingSite): number {
+  return chain.findIndex((each) =>
+    [path, numberedPath].some((own) => each === own || each.startsWith(`${own}.`)),
+  );
 }
 
 /** Every setting gets its first choice before any gets its second, and cheap changes come before costly ones. */

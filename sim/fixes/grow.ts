@@ -1,6 +1,6 @@
 /** Builds a fix greedily: the best single step, then the best step against what is left, and so on. */
 import { compareDamage, LONG_DELAY_US, sortByDamage } from '../analysis/work/ordering.ts';
-import { COSTS, listCandidates } from './candidates.ts';
+import { COSTS, listCandidates, listSequels } from './candidates.ts';
 import { type Edit, type Edits, isWritten, listChanges, mergeEdits, SUSPICIONS } from './edit.ts';
 import {
   countFailed,
@@ -28,6 +28,7 @@ const SHRINK_RUNS_MIN = 6;
 const SIFTED_MAX = 20;
 /** Fewer guesses are tried one by one. */
 const BUNDLE_MIN = 3;
+const SEQUELS_MAX = 2;
 
 /** `proposed` is tried first. No target of `excluded` is edited. Returns null if nothing helps. */
 export function* grow(
@@ -46,7 +47,7 @@ export function* grow(
         .map((edits) => edits.filter(({ target }) => !taken.has(target) && !excluded.has(target)))
         .filter((edits) => edits.length > 0),
     );
-    const next = yield* new Step(trials, current).findBest(open);
+    const next = yield* new Step(trials, current, excluded).findBest(open);
     if (next === null || (isPolish && !earnsPlace(current, next))) break;
     current = next;
   }
@@ -89,6 +90,7 @@ class Step {
   constructor(
     private readonly trials: Trials,
     private readonly from: Trial,
+    private readonly excluded: ReadonlySet<string>,
   ) {}
 
   *findBest(tiers: readonly (readonly Edits[])[]): Steps<Trial | null> {
@@ -99,11 +101,28 @@ class Step {
         if (isGuess(candidate) && !(yield* this.mayMatter(candidate, tier))) continue;
         const trial = yield* this.test(candidate);
         if (trial !== null && this.isDecisive(candidate, trial)) return this.choose();
+        if (trial !== null) yield* this.testSequels(candidate, trial);
       }
       if (!this.isConvinced() && tier.length > 0) yield* this.testTogether();
       if (this.isConvinced()) break;
     }
     return this.choose();
+  }
+
+  /** A correction that changes nothing may be half of a fix, whose other half it has only now made possible. */
+  private *testSequels(correction: Edits, trial: Trial): Steps<void> {
+    const { from } = this;
+    const { suspicion, cost } = correction[0]!;
+    if (suspicion === undefined || cost === 'high' || differsInDamage(from, trial)) return;
+    const isOpen = ({ target }: Edit): boolean => !this.excluded.has(target);
+    const sequels = listSequels(from, trial).filter((edits) => edits.every(isOpen));
+    for (const sequel of sequels.slice(0, SEQUELS_MAX))
+      yield* this.test(
+        mergeEdits(
+          correction,
+          sequel.map((edit) => ({ ...edit, suspicion })),
+        ),
+      );
   }
 
   /** Most guesses change nothing, which one trial can show for many of them. */

@@ -3,6 +3,7 @@ import { ALARM_LABEL } from '../analysis/answer/shortages.ts';
 import type { RunResult } from '../analysis/result.ts';
 import {
   compareDamage,
+  countEvaded,
   type Damage,
   LONG_DELAY_US,
   measureDamage,
@@ -35,7 +36,7 @@ export function measureGain(before: Trial, after: Trial): number {
   // A node can be down or in alarm while no job suffers.
   const isHealed =
     needsFix(before.run.result) && !needsFix(after.run.result) && countUndone(before.damage) === 0;
-  if (order <= 0 && isHealed) return 1;
+  if (order <= 0 && isHealed && countEvaded(after.damage, before.damage) === 0) return 1;
   // The ordering sees only the longest wait, which may hide that of publishers behind an alarm.
   if (order === 0 && listShortages(after.run.result).length < listShortages(before.run.result).length)
     return GAIN_MIN;

@@ -8,6 +8,7 @@ import type { Queue, Scenario } from '../scenario/model.ts';
 import { findDeadEnd } from '../scenario/routing.ts';
 import { UNSET } from '../scenario/settings/setting.ts';
 import { getWorkloadQueues } from '../scenario/workload-clients.ts';
+import { declaresLastingQueue, isSubscriber } from '../scenario/workload-roles.ts';
 import { toResourceName } from '../world/records/resource-name.ts';
 import { listShortages } from './affected.ts';
 import type { Change } from './change.ts';
@@ -32,6 +33,7 @@ export function listRecipes(ingredients: Ingredients): Record<'likely' | 'lastRe
   return {
     likely: cook([
       addBinding,
+      predeclare,
       addConsumer,
       replicate,
       failOver,
@@ -227,9 +229,35 @@ const addBinding: Recipe = (ingredients) => {
     );
 };
 
+/** Queues and bindings that are part of the definitions exist before the first message. */
+const predeclare: Recipe = ({ scenario, run }) => {
+  if (run.result.work.gone === 0) return [];
+  const edits = scenario.workloads
+    .filter(isSubscriber)
+    .filter(
+      (each) =>
+        declaresLastingQueue(each) && !scenario.topology.queues.some(({ name }) => name === each.queue),
+    )
+    .map(({ queue, vhost = '/', declare, bind = [] }) => {
+      const { arguments: table } = declare!;
+      const row = { name: queue, ...(Object.keys(table).length > 0 && { arguments: table }) };
+      const bindings = bind.map(({ exchange, routingKey }) => ({
+        path: 'bindings.+',
+        value: { source: exchange, destination: queue, routing_key: routingKey, ...locate({ vhost }) },
+      }));
+      return createEdit({
+        label: 'a predeclared queue',
+        instruction: 'declare and bind {name} before publishers start',
+        entryName: queue,
+        changes: [{ path: 'queues.+', value: { ...row, ...locate({ vhost }) } }, ...bindings],
+      });
+    });
+  return [edits.map(addLines)];
+};
+
 /** A queue that nobody reads fills any amount of memory or disk. */
 const addConsumer: Recipe = ({ scenario, run }) => {
-  const unread = run.result.work.groups.filter(({ reason }) => reason === 'no_consumer');
+  const unread = run.result.work.groups.filter(({ state }) => state === 'parked');
   const queues = scenario.topology.queues.filter(({ name }) => unread.some(({ queue }) => queue === name));
   return [
     (listShortages(run.result).length === 0 ? [] : queues).map((queue) =>
@@ -348,7 +376,9 @@ const addNodes: Recipe = (ingredients) => {
     lines: buildAdviceLines(discovery),
     cost: 'high',
   });
-  return addFailover(ingredients, [cluster, ...pickQuorum(ingredients)]);
+  // The third node removes their drawback.
+  const quorumQueues = pickQuorum(ingredients).map((edit) => ({ ...edit, drawback: undefined }));
+  return addFailover(ingredients, [cluster, ...quorumQueues]);
 };
 
 /** The smallest cluster that keeps a majority without one node. */

@@ -108,7 +108,8 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     ],
     cost: setting.cost,
     addsRoom: setting.addsRoom === true,
-    drawback: pickText(setting.drawback, value),
+    drawback:
+      typeof setting.drawback === 'function' ? setting.drawback(context) : pickText(setting.drawback, value),
   };
 }
 

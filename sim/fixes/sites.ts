@@ -39,11 +39,14 @@ export interface SettingSite {
 type Schema = z.core.$ZodType;
 type Place = Pick<SettingSite, 'context' | 'path' | 'numberedPath' | 'entryName' | 'readEffective'>;
 
+const writtenForms = new WeakMap<Scenario, DataMap>();
+
 export function listSites(
   scenario: Scenario,
   shortages: SettingContext['shortages'],
 ): readonly SettingSite[] {
-  const value = readWritten(scenario);
+  const value = writtenForms.get(scenario) ?? readWritten(scenario);
+  writtenForms.set(scenario, value);
   const context = { scenario, shortages, key: '', value, siblings: {}, entry: value };
   const root = { context, path: '', numberedPath: '', entryName: '', readEffective: () => undefined };
   return [...visit(scenarioSchema, root)].filter(

@@ -8,6 +8,7 @@ import type { ChaosAction } from '../scenario/chaos/actions.ts';
 import { getVerb } from '../scenario/chaos/verbs.ts';
 import type { ChaosRow, FieldValue, Scenario, Workload } from '../scenario/model.ts';
 import { formatTime } from '../scenario/units.ts';
+import { isSubscriber } from '../scenario/workload-roles.ts';
 import type { Change } from './change.ts';
 import { formatSeconds } from '../analysis/words/phrases.ts';
 
@@ -43,20 +44,27 @@ export function listVariations(scenario: Scenario, blamedLine: number | undefine
   return [
     ...longer.filter(isFirstOfKind).slice(0, LONGER_FAULTS_MAX),
     ...first((row) => moveToOtherZone(scenario, row) ?? onOtherNode(scenario, row)),
-    ...(faults.length === 0 ? [] : delayFaults(scenario)),
+    ...(faults.length === 0 ? [] : shiftFaults(scenario)),
     ...prolongTraffic(scenario),
   ];
 }
 
 /** No multiple of a usual period, so that the fault meets timers and messages in another phase. */
 const SHIFT_US = 1_370_000;
+const SUBSCRIBED_US = 100_000;
 
-function delayFaults({ chaos }: Scenario): readonly Variation[] {
+/** If all the work is a backlog, a fix may merely finish it before the fault. The fault then comes at the start. */
+function shiftFaults({ chaos, workloads }: Scenario): readonly Variation[] {
+  const firstUs = Math.min(...chaos.map(({ when }) => (when.kind === 'at' ? when.atUs : Infinity)));
+  const onlyDrains = workloads.length > 0 && workloads.every(isSubscriber);
+  const shiftUs = onlyDrains && firstUs > SHIFT_US ? SUBSCRIBED_US - firstUs : SHIFT_US;
   const changes = chaos.flatMap(({ when, index }) =>
-    when.kind === 'at' ? { path: `chaos.${index}.at`, value: formatTime(when.atUs + SHIFT_US) } : [],
+    when.kind === 'at' ? { path: `chaos.${index}.at`, value: formatTime(when.atUs + shiftUs) } : [],
   );
-  const fault = `the fault ${formatSeconds(SHIFT_US / 1_000_000)} later`;
-  return changes.length === 0 ? [] : [{ kind: 'other_moment', fault, changes, addedUs: SHIFT_US, factor: 1 }];
+  const fault = `the fault ${formatSeconds(Math.abs(shiftUs) / 1_000_000)} ${shiftUs < 0 ? 'earlier' : 'later'}`;
+  return changes.length === 0
+    ? []
+    : [{ kind: 'other_moment', fault, changes, addedUs: Math.max(0, shiftUs), factor: 1 }];
 }
 
 /** Doubles the time of the traffic. A backlog that keeps growing then uses up a larger limit, too. */

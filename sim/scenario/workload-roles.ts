@@ -153,3 +153,9 @@ export function isPoller(workload: Workload): workload is Extract<Workload, { re
   const { intake } = describeRole(workload);
   return intake !== null && 'everyUs' in intake.pace;
 }
+
+/** True for a consumer that declares a queue which outlives it. */
+export function declaresLastingQueue(workload: Workload): boolean {
+  const queue = isSubscriber(workload) ? workload.declare : null;
+  return !!queue && queue.durable && !queue.exclusive && !queue.autoDelete;
+}

@@ -353,3 +353,36 @@ settle: 2m
     { at: `${Math.ceil(pausedAt) + 30}s`, heal: 'all' },
   ]);
 });
+
+test('a correction that changes nothing by itself is tried with the setting that it enables', () => {
+  const { set } = findAdvice(`nodes: [n1]
+queues: [{ name: q, backlog: 40 }]
+workloads:
+  - { name: slow, consume: { queue: q, ack: auto, processing_time: 2s } }
+  - { name: quick, consume: { queue: q, start: 1s } }
+settle: 2m
+`);
+  expect(set?.join()).toMatch(/slow.consume.ack=manual.*slow.consume.prefetch/);
+});
+
+test('a dead-letter queue that fills the disk gets a consumer, not more disk', () => {
+  const { set } = findAdvice(`nodes: [n1]
+disk: 100MB
+queues: [{ name: q, arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: failed } }, { name: failed }]
+workloads:
+  - { name: desk, publish: { routing_key: q, rate: 1/s, body: 1MB, stop: 3m } }
+  - { name: depot, consume: { queue: q, poison: 50%, requeue: false } }
+`);
+  expect(set).toEqual([expect.stringContaining('queue: failed')]);
+});
+
+test('a fix that only finishes a backlog before the fault fails with an earlier fault', () => {
+  const { checks } = findAdvice(`nodes: [n1]
+queues: [{ name: input, backlog: 100 }, { name: output }]
+workloads:
+  - { name: depot, consume: { queue: output } }
+  - { name: sorter, service: { queue: input, prefetch: 1, processing_time: 300ms, publish: { routing_key: output } } }
+chaos: [{ at: 5s, fill_memory: n1, for: 1m }]
+`);
+  expect(checks).toContainEqual(expect.objectContaining({ kind: 'other_moment', holds: false }));
+});

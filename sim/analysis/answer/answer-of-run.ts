@@ -2,7 +2,7 @@
 import type { Chain } from '../chain.ts';
 import type { Explainer } from '../explain/explainer.ts';
 import { DECIDED_BY_LEDGER } from '../explain/jobs.ts';
-import { formatWhy } from '../words/why-lines.ts';
+import { formatWhy, listWhyLines } from '../words/why-lines.ts';
 import { getGravity, buildVerdictAndLabel } from '../outcome.ts';
 import type { MessageFigures, NoteFigures } from '../result.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
@@ -54,9 +54,20 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
       reason === undefined ? '' : NOT_TESTED,
     ),
     table: null,
-    caveats: facts.caveats ?? [],
+    caveats: [
+      ...(chain === undefined && reason === undefined ? describeDisconnects(facts) : []),
+      ...(facts.caveats ?? []),
+    ],
   };
   return facts.ofShortages === undefined ? answer : addShortages(answer, cause, facts.ofShortages);
+}
+
+/** A client that keeps losing its connection is a defect of the setup, even if no job suffered in this run. */
+function describeDisconnects({ explainer }: AnswerFacts): readonly string[] {
+  const found = explainer?.explainDisconnects();
+  if (!found) return [];
+  const why = listWhyLines(found.chain).map(({ text }) => text);
+  return [[`Client "${found.client}" was disconnected repeatedly.`, ...why].join(' ')];
 }
 
 function buildSummary(facts: AnswerFacts): AnswerSummary {

@@ -189,10 +189,14 @@ const RECORD_CLAUSES = new Map([
     text: `${node} recovered queue "${queue}" from disk`,
     isDetail: true,
   })),
-  row(cluster.queueDown, ({ queue, node }, { history }) => ({
+  row(cluster.queueDown, ({ queue, node }, { history, record }) => ({
     actor: queue,
     text: `${capitalise(nameQueue(queue, history.queue(queue).type))} lost its leader on ${node}`,
     isDetail: history.queue(queue).durable,
+    ...(record.settings.some(({ key }) => key === 'ha-promote-on-shutdown') && {
+      text: `Queue "${queue}" had no synchronised mirror, so none was promoted`,
+      isDetail: false,
+    }),
     ...(!history.queue(queue).durable && {
       text: `Queue "${queue}" is not durable, so it ended with ${node}`,
       hazard: 'HAZ-25',

@@ -6,7 +6,7 @@ import type { CauseKind } from '../causes/cause-kind.ts';
 import type { Chain, ChainLink } from '../chain.ts';
 import type { Shortage } from '../history/fact.ts';
 import type { History } from '../history/history.ts';
-import { findEndOfCause } from '../stalls/reason.ts';
+import { explainRecord, findEndOfCause } from '../stalls/reason.ts';
 import type { Reasons } from '../stalls/reasons.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
 import type { DescribedCause } from '../words/cause-list.ts';
@@ -15,7 +15,7 @@ import type { BacklogExplainer } from './backlog.ts';
 import { buildChain, type ChainContext } from './build-chain.ts';
 import { DECIDED_BY_LEDGER, JobTracer } from './jobs.ts';
 import { type PerformedChaos, StepDescriber } from './steps.ts';
-import { type ChainEnd } from './trace.ts';
+import { type ChainEnd, findRecords, findStep } from './trace.ts';
 
 /** The chain of an impact about which the journal has nothing. */
 const NO_CHAIN: Chain = { links: [], complete: false, confirmed: false };
@@ -27,6 +27,12 @@ const AFTER_REJECTIONS: ReadonlySet<string> = new Set<CauseKind>([
 ]);
 
 const AFTER_CHANNEL_LOSS: ReadonlySet<string> = new Set<CauseKind>(['channel_lost', 'channel_gone']);
+
+export interface RecurringDisconnects {
+  readonly client: string;
+  /** The chain behind the first of them. */
+  readonly chain: Chain;
+}
 
 export class Explainer {
   private readonly context: ChainContext;
@@ -72,6 +78,23 @@ export class Explainer {
     const end = isDecided ? null : this.jobs.findEnd(group);
     if (end !== null) return this.build([end]);
     return cause === undefined ? NO_CHAIN : this.explainCause(cause);
+  }
+
+  /** The client that the setup itself disconnects most often; null if that happens to none repeatedly. */
+  explainDisconnects(): RecurringDisconnects | null {
+    const { history } = this;
+    const clients = history.clients.connected().map((client) => {
+      const losses = history.clients.get(client).troubles.all.filter(({ kind }) => kind === 'disconnected');
+      const causes = findRecords(history, ...losses.map(({ because }) => because));
+      return {
+        client,
+        causes: causes.filter((cause) => cause.type !== null && findStep([cause], history) === null),
+      };
+    });
+    const [worst] = clients.toSorted((a, b) => b.causes.length - a.causes.length);
+    if (worst === undefined || worst.causes.length < 2) return null;
+    const chain = this.build([explainRecord(history, worst.causes[0]!).end]);
+    return chain.complete ? { client: worst.client, chain } : null;
   }
 
   /** One link for each step that has happened and can be blamed. A nemesis has one for all that it drew. */

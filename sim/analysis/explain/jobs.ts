@@ -75,6 +75,7 @@ export class JobTracer {
         return this.createOrigin(group, `No workload consumes queue "${queue}"`, [], []);
       case 'unroutable':
       case 'returned':
+        if (reason === 'unroutable' && queue !== '') return this.traceMissingQueue(group);
         return this.createOrigin(
           group,
           `The broker found no queue for messages of ${formatNounWithNames('publisher', publishers)}`,
@@ -178,13 +179,33 @@ export class JobTracer {
     return { ...this.endWith(unrouted)!, causes: [discard, ...deletions] };
   }
 
+  private traceMissingQueue(group: JobGroup): ChainEnd {
+    const { queue, consumers, from } = group;
+    const deletion = this.history.queue(queue).deletions.findLast(({ timeUs }) => timeUs <= (from + 1) * S);
+    const ofConsumers = formatNounWithNames('consumer', consumers);
+    if (deletion === undefined) {
+      const text = `Messages were unroutable until ${ofConsumers} had declared and bound queue "${queue}"`;
+      return this.createOrigin(group, text, consumers, ['start']);
+    }
+    const text = `Messages for ${ofConsumers} were unroutable while queue "${queue}" did not exist`;
+    const end = this.createOrigin(group, text, consumers, ['declare.exclusive', 'declare.auto_delete']);
+    return { ...end, causes: findRecords(this.history, deletion.number) };
+  }
+
   /** A cycle begins where the messages left the queue to which they cannot return. */
   private traceCycle(group: JobGroup): ChainEnd | null {
-    const cycle = this.findLargest([deadLetterCycle], ({ kept }) => kept === '0');
+    const cycle =
+      this.findLargest([deadLetterCycle], ({ kept, from }) => kept === '0' && from === group.queue) ??
+      this.findLargest([deadLetterCycle], ({ kept }) => kept === '0');
     if (cycle === undefined) return null;
     const end = this.endWith(cycle)!;
     const { queue } = this.history.records.read(cycle, deadLetterCycle);
-    const departure = this.findDiscard({ ...group, queue });
+    // A rejection anywhere on the way would have let the messages pass.
+    const departure = this.findLargest(
+      [messages.copyEnded],
+      (fields) => fields['queue'] === queue && fields['reason'] !== 'rejected',
+      cycle.untilUs,
+    );
     return departure === undefined ? end : { ...end, causes: [departure, ...end.causes] };
   }
 
@@ -233,13 +254,14 @@ export class JobTracer {
     );
   }
 
-  /** The entry that stands for most records. */
+  /** The entry that stands for most records, of those that had begun by `untilUs`. */
   private findLargest(
     types: readonly RecordType[],
     isMeant: (fields: RecordTexts) => boolean,
+    untilUs = Infinity,
   ): LoggedRecord | undefined {
     const { records } = this.history;
-    const all = types.flatMap((type) => records.listSeries(type));
+    const all = types.flatMap((type) => records.listSeries(type)).filter(({ timeUs }) => timeUs <= untilUs);
     return all.filter((record) => isMeant(records.read(record))).toSorted((a, b) => b.count - a.count)[0];
   }
 }

@@ -194,11 +194,12 @@ function split(
   names: readonly string[],
 ): readonly StallDraft[] {
   const running = names.filter((name) => nodes[name]?.state === 'running');
-  const parted = running.filter((name) => nodes[name]!.partitions.some((peer) => running.includes(peer)));
+  const listPeers = (name: string): readonly string[] =>
+    nodes[name]!.partitions.filter((peer) => running.includes(peer));
+  const parted = running.filter((name) => listPeers(name).length > 0);
   const [only, ...others] = parted;
   if (only !== undefined && others.length === 0) {
-    const peers = nodes[only]!.partitions.filter((peer) => running.includes(peer));
-    const past = reasons.nodes.explainPastPartition(only, peers);
+    const past = reasons.nodes.explainPastPartition(only, listPeers(only));
     if (past !== null) {
       const { sentence, reason } = past;
       return [{ kind: 'partitioned', sentence, reason, fromUs: reason?.timeUs ?? endUs, nodes: parted }];
@@ -209,7 +210,7 @@ function split(
     return [
       {
         kind: onOneSide.size > 0 ? 'cluster_split' : 'partitioned',
-        sentence: texts.split(new Map(parted.map((name) => [name, nodes[name]!.partitions])), onOneSide),
+        sentence: texts.split(new Map(parted.map((name) => [name, listPeers(name)])), onOneSide),
         reason,
         fromUs: reason?.timeUs ?? endUs,
         nodes: parted,

@@ -45,7 +45,8 @@ export const stallTexts = {
     const pairs = listPartitionedPairs(partitions);
     const parts = pairs.map(([node, peers]) => `${node} from ${list(peers)}`);
     const partitioned = `The cluster is still partitioned (${parts.join('; ')})`;
-    if (onOneSide.size === 0) return `${partitioned}. Restart ${pairs[0]![0]} to heal it.`;
+    if (onOneSide.size === 0)
+      return `${partitioned}. Restart ${list(pairs.map(([node]) => node))} to heal it.`;
     const atRisk = [...onOneSide].map(
       ([node, count]) =>
         `${formatCounted(count, 'message')} ${count === 1 ? 'exists' : 'exist'} only on the ${node} side`,

@@ -179,7 +179,7 @@ function compareDelays(a: Damage, b: Damage, leastUs: number): number {
 }
 
 /** The jobs that `a` keeps from the failure by not having them, acknowledging them early or discarding them. */
-function countEvaded(a: Damage, b: Damage): number {
+export function countEvaded(a: Damage, b: Damage): number {
   // Timing changes both metrics a little: a turn more or less, a redelivery.
   const slack = Math.ceil(Math.max(a.jobs, b.jobs) / 100);
   const fewer = b.jobs - a.jobs;

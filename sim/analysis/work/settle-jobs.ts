@@ -4,6 +4,7 @@
  */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { fail } from '../../kernel/invariant.ts';
+import { declaresLastingQueue } from '../../scenario/workload-roles.ts';
 import { type CopyAccount, type PublisherAccount, walkCopies } from '../ledger/accounts.ts';
 import { isDirectReply, wasForNobody } from '../ledger/for-nobody.ts';
 import { CopyFlag, IdFlag } from '../ledger/message-flags.ts';
@@ -226,8 +227,12 @@ class PublisherSettlement {
     };
     const missed = roots.some((root) => audience.includes(root)) ? audience.filter(isMissed) : [];
     this.audience = missed.length === 0 ? roots : [...roots, ...missed];
-    return missed.flatMap((copies) =>
-      listUnroutedJobs(context, [copies], 'gone', 'unroutable').map((job) => ({
+    return this.listMissedJobs(missed);
+  }
+
+  private listMissedJobs(queues: readonly CopyAccount[]): readonly TracedJob[] {
+    return queues.flatMap((copies) =>
+      listUnroutedJobs(this.context, [copies], 'gone', 'unroutable').map((job) => ({
         ...job,
         queue: copies.queue.name,
       })),
@@ -241,7 +246,16 @@ class PublisherSettlement {
     const isRolledBack = (id & IdFlag.ended) !== 0;
     const isUnwanted =
       (id & IdFlag.returned) === 0 && wasForNobody(end, context.history) && !this.isMisrouted(end!.role);
-    if (isRolledBack || (isUnwanted && !this.isCall(from))) return;
+    if (isRolledBack) return;
+    if (isUnwanted && !this.isCall(from)) {
+      const missed = this.role.hasOneRoute
+        ? audience.filter((copies) => this.wasDue(copies, end!.timeUs))
+        : [];
+      if (missed.length === 0) return;
+      for (const counter of this.createCounters(this.listMissedJobs(missed), from))
+        counter.add(publisher, from, to);
+      return;
+    }
     let jobs = listUnroutedJobs(
       context,
       audience,
@@ -255,6 +269,23 @@ class PublisherSettlement {
     else if (from >= this.blockedFrom && !hasEnded && (id & IdFlag.nacked) === 0)
       jobs = listUnroutedJobs(context, audience, 'refused', 'blocked');
     for (const counter of this.createCounters(jobs, from)) counter.add(publisher, from, to);
+  }
+
+  /**
+   * True if a queue that was missing at this time should have been there. A durable queue is
+   * meant to collect messages while its consumers are away, and a consumer that only reconnects has not unsubscribed.
+   */
+  private wasDue({ queue }: CopyAccount, timeUs: number): boolean {
+    const { history, subscribers, roles } = this.context;
+    const specs = subscribers.get(queue.name).clients.flatMap((client) => roles.find(client).spec ?? []);
+    const { deletions, durable, gone } = history.queue(queue.name);
+    const deletion = deletions.findLast((each) => each.timeUs <= timeUs);
+    if (deletion === undefined) return durable && specs.some(declaresLastingQueue);
+    const cameBack = gone === null || deletion !== deletions.at(-1);
+    return (
+      cameBack &&
+      specs.some(({ startUs, stopUs }) => startUs < deletion.timeUs && (stopUs ?? Infinity) > timeUs)
+    );
   }
 
   /**

@@ -11,6 +11,7 @@ import {
   IN_POLICY,
   IN_ADVANCED_CONFIG,
   UNSET,
+  TO_QUORUM,
 } from '../settings/setting.ts';
 import { USER_EXCHANGE_TYPES } from '../../world/rabbitmq/broker/exchange.ts';
 import { readField, toList } from '../document.ts';
@@ -143,8 +144,7 @@ const queue = z.strictObject({
   vhost,
   type: setting(queueType.clone(), {
     ...IN_DECLARATION,
-    cost: 'high',
-    values: ['quorum'],
+    ...TO_QUORUM,
     applies: ({ value, siblings }) =>
       value !== 'stream' && readField(siblings['arguments'], 'x-queue-type') === undefined,
     needs: {

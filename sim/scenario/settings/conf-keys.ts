@@ -13,6 +13,7 @@ import {
   type Setting,
   type SettingsByKey,
   UNSET,
+  TO_QUORUM,
 } from './setting.ts';
 
 /** Tried only where the scenario sets it: at RabbitMQ's default, and at other magnitudes. */
@@ -52,8 +53,7 @@ export const confSettings: SettingsByKey = {
   queue_leader_locator: restored,
   default_queue_type: {
     ...IN_CONF,
-    cost: 'high',
-    values: ['quorum'],
+    ...TO_QUORUM,
     applies: ({ value }) => value === 'classic',
   },
   heartbeat: { ...tuned, drawbackIfRaised: 'a dead connection is detected later' },

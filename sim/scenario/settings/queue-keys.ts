@@ -12,6 +12,7 @@ import {
   type SettingContext,
   type SettingsByKey,
   UNSET,
+  TO_QUORUM,
 } from './setting.ts';
 
 type QueueKey = Omit<Setting, 'owner' | 'place' | 'cost'> | typeof FACT;
@@ -137,8 +138,7 @@ export const queueArgumentSettings: SettingsByKey = {
   },
   'x-queue-type': {
     ...IN_DECLARATION,
-    cost: 'high',
-    values: ['quorum'],
+    ...TO_QUORUM,
     applies: ({ value }) => value === 'classic',
     advice: 'make {name} a quorum queue',
     label: { quorum: 'a quorum queue' },

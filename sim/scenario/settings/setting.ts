@@ -72,7 +72,10 @@ export interface Setting {
   /** The change as a noun, for the values at which `KEY: VALUE` says too little. */
   readonly label?: Readonly<Record<string, string>>;
   /** A drawback that a run does not show, as a clause, or one for each value with `*` for the others. */
-  readonly drawback?: string | Readonly<Record<string, string>>;
+  readonly drawback?:
+    | string
+    | Readonly<Record<string, string>>
+    | ((context: SettingContext) => string | undefined);
   /** For the timeout of a failure detector: the drawback of a larger value, which only keeps a fault unnoticed. */
   readonly drawbackIfRaised?: string;
   /** The line for the real world. By default `KEY = VALUE` in `rabbitmq.conf`, and `KEY: VALUE` elsewhere. */
@@ -131,3 +134,13 @@ export const IN_CONF = { owner: 'operator', place: 'rabbitmq.conf', cost: 'mediu
 export const IN_ADVANCED_CONFIG = { owner: 'operator', place: 'advanced.config', cost: 'medium' } as const;
 export const IN_HAPROXY = { owner: 'operator', place: 'haproxy.cfg', cost: 'low' } as const;
 export const IN_MANIFEST = { owner: 'operator', place: 'manifest', cost: 'low' } as const;
+
+/** What the keys that choose a queue's type have in common. */
+export const TO_QUORUM = {
+  cost: 'high',
+  values: ['quorum'],
+  drawback: ({ scenario }) =>
+    scenario.nodes.length === 2
+      ? 'on two nodes, a quorum queue is unavailable while either is down'
+      : undefined,
+} as const satisfies Partial<Setting>;

@@ -6,6 +6,7 @@
 import type { FieldTable, FieldValue } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { Journal } from '../../kernel/journal.ts';
 import { streamJumped } from '../records/messages.ts';
+import { cite } from '../records/reasons.ts';
 
 const ARGUMENT = 'x-stream-offset';
 
@@ -15,6 +16,7 @@ export class StreamPosition {
   /** The offset that was asked for since the last message, and the record of the reason for subscribing again. */
   private asked = '';
   private because = 0;
+  private isKept = false;
 
   constructor(
     private readonly journal: Journal,
@@ -28,6 +30,7 @@ export class StreamPosition {
     const table = isKept && this.next !== null ? { ...given, [ARGUMENT]: this.next } : given;
     this.asked = describeOffset(table[ARGUMENT]);
     this.because = because;
+    this.isKept = isKept;
     return table;
   }
 
@@ -39,8 +42,19 @@ export class StreamPosition {
   /** Notes the offset of a message that has arrived. Records a jump if the offset is not the expected one. */
   got(offset: number, node: number): void {
     const { journal, client, queue, next, because } = this;
-    if (next !== null && offset !== next)
-      journal.write(streamJumped, client, queue, node, next, offset, journal.intern(this.asked), because);
+    if (next !== null && offset !== next) {
+      const jump = journal.write(
+        streamJumped,
+        client,
+        queue,
+        node,
+        next,
+        offset,
+        journal.intern(this.asked),
+        because,
+      );
+      if (!this.isKept) cite(journal, jump, 'workload', journal.text(client), { track_offset: false });
+    }
     this.next = offset + 1;
     this.asked = '';
     this.because = 0;

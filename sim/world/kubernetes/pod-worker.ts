@@ -11,7 +11,7 @@ import type { Container } from './container.ts';
 import type { Pod } from './objects.ts';
 import { Prober, type Probed } from './prober.ts';
 import { RestartDelay } from './restart-delay.ts';
-import { runScript, type ScriptClock } from './script-runner.ts';
+import { runScript, type ScriptShell, type ScriptClock } from './script-runner.ts';
 
 /** Time to set up the sandbox and start the process, with the image on the worker node. */
 const START_US = 1_500_000;
@@ -228,7 +228,12 @@ export class PodWorker {
       this.graceTimer = this.after(LAST_SECONDS_US, kill);
     });
     if (!isInHook) return container.terminate();
-    runScript(this.clock, container, preStop!, pod.template, () => {
+    // Each command of the hook follows from whatever stops the pod, not only the first.
+    const shell: ScriptShell = {
+      get: (...request) => container.get(...request),
+      run: (...command) => this.because(() => container.run(...command)),
+    };
+    runScript(this.clock, shell, preStop!, pod.template, () => {
       if (isInHook) this.because(endHook);
     });
   }

@@ -5,6 +5,8 @@ import { healthScript, type ScriptCommand } from './script-command.ts';
 import { parseShellSeconds } from './shell-seconds.ts';
 import type { Container, PageFacts } from './container.ts';
 
+export type ScriptShell = Pick<Container, 'get' | 'run'>;
+
 export interface ScriptClock {
   after(delayUs: number, action: () => void): number;
 }
@@ -12,7 +14,7 @@ export interface ScriptClock {
 /** Runs the script in the container. `done` gets the exit code of the last command that ran. */
 export function runScript(
   clock: ScriptClock,
-  container: Container,
+  container: ScriptShell,
   script: readonly ScriptCommand[],
   facts: PageFacts,
   done: (exit: number) => void,
@@ -22,7 +24,7 @@ export function runScript(
 
 function* runCommands(
   clock: ScriptClock,
-  container: Container,
+  container: ScriptShell,
   script: readonly ScriptCommand[],
   facts: PageFacts,
 ): Task<number> {
@@ -45,7 +47,7 @@ function* runCommands(
 /** Runs one program with its arguments. A program that is not modelled succeeds at once. */
 function runProgram(
   clock: ScriptClock,
-  container: Container,
+  container: ScriptShell,
   program: string,
   words: readonly string[],
   facts: PageFacts,

@@ -231,6 +231,14 @@ ${more}`;
     expect(listKinds(chain)).toContain('delivery_ignored');
   });
 
+  test('names the offset that a stream consumer does not track', () => {
+    const worker = 'consume: { queue: jobs, prefetch: 10, arguments: { x-stream-offset: first } }';
+    const chain = findChain(
+      describeQueue('type: stream', worker, 'chaos: [{ at: 5s, kill_client: worker }]'),
+    );
+    expect(listSettings(chain).map(({ path }) => path)).toContain('workloads.worker.consume.track_offset');
+  });
+
   test('explains a polling client whose queue is gone', () => {
     const chaos = 'chaos: [{ at: 5s, rolling_restart: [mq1], downtime: 1s }]\nsettle: 30s';
     const text = `rabbitmq: "3.13"\n${describeQueue('durable: false', 'get: { queue: jobs, every: 1s }', chaos)}`;
@@ -238,4 +246,43 @@ ${more}`;
       expect.objectContaining({ kind: 'not_consumed', clients: ['worker'], fault: { line: 9, time: 5 } }),
     );
   });
+});
+
+test('a queue that no mirror may take over names the policy keys', () => {
+  const chain = findChain(`rabbitmq: "3.13"
+nodes: [mq1, mq2]
+queues: [{ name: jobs }]
+policies: [{ name: ha, pattern: jobs, definition: { ha-mode: all } }]
+workloads: [{ name: app, publish: { routing_key: jobs, rate: 1/s, stop: 30s, via: [mq1, mq2] } }]
+chaos:
+  - { at: 1s, rabbitmqctl: stop_app, on: mq2 }
+  - { at: 5s, rabbitmqctl: start_app, on: mq2 }
+  - { at: 20s, rabbitmqctl: stop_app, on: mq1 }
+`);
+  expect(listKinds(chain)).toContain('queue_down');
+  expect(listSettings(chain).map(({ key }) => key)).toContain('ha-sync-mode');
+});
+
+test('a node that its preStop hook stops leads back to the deletion of its pod', () => {
+  const chain = findChain(`rabbitmq: "3.10"
+nodes: { kind: StatefulSet, replicas: 2, chart: "8.24" }
+queues: [{ name: jobs }]
+workloads: [{ name: app, publish: { routing_key: jobs, rate: 1/s, stop: 5s, persistent: false } }]
+chaos: [{ at: 10s, kubectl: delete pod rabbitmq-0 }]
+`);
+  expect(listFaults(chain)).toEqual([6]);
+});
+
+test('a green run warns of a client that the setup keeps disconnecting', () => {
+  const text = `rabbitmq: "4.3"
+nodes: [mq1]
+queues: [{ name: jobs }]
+proxies: [{ name: lb, options: [timeout client 30s, timeout server 30s] }]
+workloads:
+  - { name: app, publish: { routing_key: jobs, rate: 0.02/s, stop: 3m } }
+  - { name: worker, consume: { queue: jobs, via: lb, heartbeat: 0s } }
+`;
+  const listCaveats = (yaml: string) => simulate(load(yaml)).result.answer.caveats;
+  expect(listCaveats(text)).toEqual([expect.stringMatching(/"worker".*shop\.yaml:5/)]);
+  expect(listCaveats(text.replace('heartbeat: 0s', 'heartbeat: 10s'))).toEqual([]);
 });

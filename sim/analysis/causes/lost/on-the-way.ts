@@ -86,6 +86,13 @@ const whileHomeWasDown = (message: LostCase): DecisionMoment => {
   return gone(outage?.gone ?? null) ?? whileAway(message);
 };
 
+/** Like `whileAway`, but from the record by which a replicated queue went down, if that was its last leader's end. */
+const whileQueueWasDown = (message: LostCase): DecisionMoment => {
+  const { decision, queue } = message;
+  const down = decision?.because ? null : queue?.gone;
+  return down ? { timeUs: down.timeUs, because: down.number } : whileAway(message);
+};
+
 /** The moment at which the node that sent a dead letter lost the node of the target queue. */
 const whenUnreachable = (message: LostCase): DecisionMoment => {
   const { decision, queue, history } = message;
@@ -567,10 +574,10 @@ export const onTheWay: LossCauseRows = [
   {
     kind: 'never_reached_replicas',
     when: neverArrived,
-    at: whileAway,
+    at: whileQueueWasDown,
     hazard: 'HAZ-21',
     rule: 'MIR-8',
-    text: ({ queue }) => `Messages in flight to the replicas of ${queue} never arrived`,
+    text: ({ queue }) => `Messages that were routed to ${queue} never reached a replica`,
   },
   {
     kind: 'unread',

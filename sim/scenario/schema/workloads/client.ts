@@ -3,7 +3,15 @@ import * as z from 'zod';
 import { frameworkNames, isLeftToCode } from '../../frameworks/frameworks.ts';
 import { isWritten, listEndpoints } from '../../settings/alternatives.ts';
 import { queueArgumentSettings } from '../../settings/queue-keys.ts';
-import { fact, IN_CLIENT, IN_DECLARATION, setting, settingsTable, UNSET } from '../../settings/setting.ts';
+import {
+  fact,
+  IN_CLIENT,
+  IN_DECLARATION,
+  setting,
+  settingsTable,
+  UNSET,
+  TO_QUORUM,
+} from '../../settings/setting.ts';
 import { supervisor } from '../application.ts';
 import {
   count,
@@ -83,8 +91,7 @@ export const client = {
 export const ownQueue = z.strictObject({
   type: setting(queueType.clone(), {
     ...IN_DECLARATION,
-    cost: 'high',
-    values: ['quorum'],
+    ...TO_QUORUM,
     needs: {
       durable: true,
     },

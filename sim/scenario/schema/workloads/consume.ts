@@ -47,7 +47,8 @@ export const consumer = {
       ...IN_CLIENT,
       values: listPrefetches,
       scale: 'up',
-      applies: isLeftToCode,
+      // The broker ignores the prefetch of a consumer with automatic acknowledgements.
+      applies: (context) => isLeftToCode(context) && context.siblings['ack'] !== 'auto',
       advice: 'give {name} a prefetch of {value}',
     },
   ),

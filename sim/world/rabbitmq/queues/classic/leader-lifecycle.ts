@@ -28,7 +28,7 @@ import type { MirroredLeader, Promotion } from './mirroring.ts';
 import { QueueIndex } from './queue-index.ts';
 import { QueueLimits } from './queue-limits.ts';
 import { endReplica, type ReplicaEnd } from './replica-end.ts';
-import { cite } from '../../../records/reasons.ts';
+import { cite, type CitedSettings } from '../../../records/reasons.ts';
 
 const { BRK_13, BRK_14, BRK_16, BRK_17, BRK_21, BRK_52, C4_14, CLU_23, K_4, MIR_22, MIR_33 } = rulesByName;
 const { MIR_50 } = rulesByName;
@@ -208,14 +208,14 @@ export class LeaderLifecycle {
 
   private closeContent(reason: ExitReason): void {
     const { mirroring, process, context, work } = this.leader;
-    const flush = (): void => {
+    const flush = (obstacles?: CitedSettings): void => {
       process.sleep(context.vm.disk.fsyncUs(), () => {
         context.vm.markRule(CLU_23);
         const ended = this.ended('shutdown');
         work.backingQueue.terminate('shutdown');
         this.loseMemory('transient', BRK_21, ended);
         this.phase = 'gone';
-        this.down('shutdown');
+        this.down('shutdown', obstacles);
         process.exit(reason);
       });
     };
@@ -343,11 +343,11 @@ export class LeaderLifecycle {
     return endReplica(context, process, declared.name, kind, process.leadership);
   }
 
-  private down(why: string): void {
+  private down(why: string, obstacles?: CitedSettings): void {
     const { work, context, process } = this.leader;
     const { journal, queue, node } = work.records;
     const down = journal.write(queueDown, queue, node, context.intern(why), context.vm.why.ended(process));
-    cite(journal, down, 'queue', journal.text(queue), { type: 'classic' });
+    cite(journal, down, 'queue', journal.text(queue), { ...obstacles, type: 'classic' });
   }
 }
 

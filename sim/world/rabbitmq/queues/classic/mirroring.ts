@@ -2,6 +2,7 @@
  * The interface between the process of a classic queue and mirroring, which is in `queues/mirrored`. The two are
  * connected when the queue type is made. Without mirroring, no queue has mirrors.
  */
+import type { CitedSettings } from '../../../records/reasons.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import type { CallFrom, Message, Pid } from '../../../erlang/message.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
@@ -48,8 +49,8 @@ export interface Mirroring {
    * message that it does not know itself, at the priorities of OVR-2 (6 for `run_backing_queue`).
    */
   handleLeaderMessage(leader: MirroredLeader, message: Message, from?: CallFrom): boolean;
-  /** Called before the leader ends in order (MIR-21). Calls `done` when the mirrors have been handled. */
-  beforeShutdown(leader: MirroredLeader, done: () => void): void;
+  /** Called before the leader ends in order (MIR-21). `done` gets the settings by which no mirror may take over. */
+  beforeShutdown(leader: MirroredLeader, done: (obstacles?: CitedSettings) => void): void;
   /** Called before the leader is deleted (MIR-22). Calls `done` when the mirrors have been handled. */
   beforeDelete(leader: MirroredLeader, done: () => void): void;
   /**

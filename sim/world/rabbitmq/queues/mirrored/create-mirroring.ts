@@ -69,8 +69,13 @@ export function createMirroring(): Mirroring {
       if (!(queue instanceof LeaderQueue) || record === undefined) return done();
       queue.eagerSync?.abandon();
       const mayPromote = readPolicyKey(record, 'ha-promote-on-shutdown') === 'always';
-      if (getMirrors(record).syncSlavePids.length > 0 || mayPromote) done();
-      else stopAllMirrors(leader, queue, MIR_21, done);
+      if (getMirrors(record).syncSlavePids.length > 0 || mayPromote) return done();
+      const obstacles = {
+        'ha-sync-mode': readPolicyKey(record, 'ha-sync-mode') === 'automatic' ? undefined : 'manual',
+        'ha-promote-on-shutdown': 'when-synced',
+      };
+      const hasMirrors = getMirrors(record).slavePids.length > 0;
+      stopAllMirrors(leader, queue, MIR_21, () => done(hasMirrors ? obstacles : undefined));
     },
 
     beforeDelete(leader, done) {
