@@ -2,10 +2,11 @@
  * A program on a host of its own: its folder, its start in the host's network namespace, and signals to its process.
  */
 import { spawn } from 'node:child_process';
-import { closeSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import type { NodeAddress } from './addresses.ts';
-import { readCommandLine, listProcesses, signal } from './network.ts';
+import { findProcess, signal } from './network.ts';
 
 export abstract class HostProcess {
   /** True when the last started process, or the script that starts it, has ended. */
@@ -35,6 +36,7 @@ export abstract class HostProcess {
       detached: true,
       stdio: ['ignore', output, output],
     });
+    if (child.pid !== undefined) passOnPriority(child.pid);
     this.hasEnded = false;
     child.on('error', () => {});
     child.on('exit', () => {
@@ -45,14 +47,13 @@ export abstract class HostProcess {
   }
 
   /** Id of the program's process; null if it does not run. */
-  async processId(): Promise<number | null> {
-    const ids = await listProcesses(this.address.namespace);
-    return ids.find((id) => this.isProgram(readCommandLine(id))) ?? null;
+  processId(): number | null {
+    return findProcess(this.address.namespace, (words) => this.isProgram(words));
   }
 
   /** Sends a signal to the process, if it runs. */
-  async signal(name: NodeJS.Signals): Promise<void> {
-    const id = await this.processId();
+  signal(name: NodeJS.Signals): void {
+    const id = this.processId();
     if (id !== null) signal(id, name);
   }
 
@@ -63,5 +64,17 @@ export abstract class HostProcess {
 
   protected at(...names: string[]): string {
     return path.join(this.address.folder, ...names);
+  }
+}
+
+/**
+ * A detached child has a session of its own. With autogroups, Linux shares the processors between sessions first, so
+ * the priority that the child inherits has no effect until its session has it too.
+ */
+function passOnPriority(childId: number): void {
+  try {
+    writeFileSync(`/proc/${childId}/autogroup`, `${os.getPriority()}`);
+  } catch {
+    // This kernel has no autogroups, or the child has ended.
   }
 }

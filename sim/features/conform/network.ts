@@ -3,7 +3,7 @@
  * the switch leads to the machine's own namespace, where the clients run. This file builds the network, applies faults
  * and bandwidths, and removes the network, also after a laboratory that was killed.
  */
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {
@@ -80,7 +80,27 @@ async function listOwnNamespaces(): Promise<readonly string[]> {
     .filter((name) => name.startsWith(namespacePrefix));
 }
 
-export async function listProcesses(namespace: string): Promise<readonly number[]> {
+/** Finds a process of a namespace by its command line. It starts no program, so that a signal can follow at once. */
+export function findProcess(
+  namespace: string,
+  matches: (words: readonly string[]) => boolean,
+): number | null {
+  const wanted = readInode(`/var/run/netns/${namespace}`);
+  if (wanted === null) return null;
+  const ids = readdirSync('/proc').map(Number).filter(Number.isInteger);
+  return ids.find((id) => readInode(`/proc/${id}/ns/net`) === wanted && matches(readCommandLine(id))) ?? null;
+}
+
+/** Null if the namespace or process has ended. */
+function readInode(file: string): number | null {
+  try {
+    return statSync(file).ino;
+  } catch {
+    return null;
+  }
+}
+
+async function listProcesses(namespace: string): Promise<readonly number[]> {
   const { stdout } = await run('ip', ['netns', 'pids', namespace]);
   return stdout
     .split('\n')
@@ -109,7 +129,7 @@ export function signal(id: number, name: NodeJS.Signals): void {
 }
 
 /** Command line of a process; empty if the process has ended. */
-export function readCommandLine(id: number): readonly string[] {
+function readCommandLine(id: number): readonly string[] {
   return readOr(`/proc/${id}/cmdline`, '').split('\0');
 }
 

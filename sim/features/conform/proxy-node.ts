@@ -47,7 +47,7 @@ export class ProxyNode extends HostProcess {
   /** Starts HAProxy and waits until it runs. Throws LaboratoryError with the output of HAProxy. */
   async boot(): Promise<void> {
     this.start();
-    for (let waitedMs = 0; (await this.processId()) === null; waitedMs += lookIntervalMs) {
+    for (let waitedMs = 0; this.processId() === null; waitedMs += lookIntervalMs) {
       if (waitedMs > startLimitMs) throw new LaboratoryError(`${this.name} did not start: ${this.output()}`);
       await setTimeout(lookIntervalMs);
     }

@@ -50,14 +50,14 @@ export class RealTarget implements ChaosTarget {
 
   host(name: string): TargetHost {
     const signal = (signal: NodeJS.Signals): void =>
-      this.inTurn(name, () => this.cluster.host(name).signal(signal));
+      this.inTurn(name, async () => this.cluster.host(name).signal(signal));
     return {
       kill: () => signal('SIGKILL'),
       powerOff: () => {
         const isOff = this.links.disconnect(name);
         this.inTurn(name, async () => {
           await isOff;
-          await this.cluster.host(name).signal('SIGKILL');
+          this.cluster.host(name).signal('SIGKILL');
         });
       },
       freeze: () => signal('SIGSTOP'),
@@ -121,12 +121,15 @@ export class RealTarget implements ChaosTarget {
   private async start(name: string): Promise<void> {
     await this.links.reconnect(name);
     const host = this.cluster.host(name);
-    if ((await host.processId()) === null) host.start();
+    if (host.processId() === null) host.start();
   }
 
+  /** On an idle host the work begins at once, so that a kill precedes a publish of the same instant, as simulated. */
   private inTurn(name: string, work: () => Promise<void>): void {
-    const turn = (this.underWay.get(name) ?? Promise.resolve()).then(work);
-    this.underWay.set(name, turn.catch(this.clock.fail));
+    const turn = (this.underWay.get(name)?.then(work) ?? work()).catch(this.clock.fail).finally(() => {
+      if (this.underWay.get(name) === turn) this.underWay.delete(name);
+    });
+    this.underWay.set(name, turn);
   }
 
   private carryOut(work: () => Promise<void>): void {
