@@ -27,4 +27,7 @@ CLI-24 The Bunny client
 CLI-25 The Go client
   An amqp091-go connection has one address and never recovers by itself. It requests a heartbeat timeout of 10 s, and reads time out after 1.5 timeouts. When the broker cancels a consumer, its Go channel of deliveries is closed.
   amqp091-go 1.5.0 Dial, Connection.heartbeater, Channel.dispatch
+CLI-26 amqplib skips a heartbeat after any write
+  It checks twice per heartbeat timeout, and sends a heartbeat only if it has written nothing since the previous check, not even a heartbeat. An idle client can therefore take a whole timeout to learn that its node's host has rebooted.
+  amqplib Heart, Connection.checkSend | observed
 `;

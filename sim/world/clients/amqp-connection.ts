@@ -31,7 +31,7 @@ const CLOSE_TIMEOUT_US = 2_000_000;
  */
 const SOCKET_BUFFER_BYTES = 4_194_304;
 
-const { CLI_2, CLI_3 } = rulesByName;
+const { CLI_2, CLI_3, CLI_26 } = rulesByName;
 
 /** The surroundings that every client needs. */
 export interface ClientContext {
@@ -119,6 +119,7 @@ export class AmqpConnection implements TcpOwner {
   private end: TcpEnd | undefined;
   private timer: EventHandle = 0;
   private openedAtUs = 0;
+  private wroteAtUs = 0;
   private heartbeatUs = 0;
   /** Events that arrived while the client was frozen. Undefined while the client runs. */
   private inbox: (() => void)[] | undefined;
@@ -168,11 +169,13 @@ export class AmqpConnection implements TcpOwner {
 
   /** Writes a method. If the connection has ended, the method is lost. */
   send(method: ClientMethod): void {
+    this.wroteAtUs = this.simulation.nowUs;
     this.end?.send(method, estimateWireBytes(method));
   }
 
   /** Writes a method of the usual small size. A separate function, because every message needs it. */
   sendSmall(method: ClientMethod): void {
+    this.wroteAtUs = this.simulation.nowUs;
     this.end?.send(method, METHOD_BYTES);
   }
 
@@ -214,6 +217,16 @@ export class AmqpConnection implements TcpOwner {
 
   silenced(wait: number): void {
     this.owner.silenced?.(wait);
+  }
+
+  /** Heartbeats go out at every second check after the last write (CLI-26). */
+  untilChatterUs(): number | undefined {
+    if (this.library.skipsHeartbeatAfterWrite !== true || !this.isOpen) return undefined;
+    this.context.markRule(CLI_26);
+    const checkUs = Math.floor(this.heartbeatUs / 2);
+    const checksBeforeWrite = Math.floor(Math.max(0, this.wroteAtUs - this.openedAtUs) / checkUs);
+    const elapsedUs = this.simulation.nowUs - this.openedAtUs - checksBeforeWrite * checkUs;
+    return 2 * checkUs - (elapsedUs % (2 * checkUs));
   }
 
   closed(reason: CloseReason): void {

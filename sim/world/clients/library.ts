@@ -53,6 +53,8 @@ export interface Library {
   readonly heartbeat:
     | { readonly missedChecks: number; readonly slackUs: number }
     | { readonly silentIntervals: number };
+  /** Any write, even of a heartbeat, makes the client skip its next heartbeat (CLI-26). */
+  readonly skipsHeartbeatAfterWrite?: true;
   /** A consumer neither reads nor sends heartbeats while it processes a message (CLI-23). */
   readonly blocksWhileProcessing?: true;
   /** A channel that the server has closed because of an error stays closed, also on the next connection (CLI-6). */
@@ -158,6 +160,7 @@ export const LIBRARIES: Readonly<Record<LibraryName, Library>> = {
     addresses: 'one',
     negotiation: 'lower-or-off',
     heartbeat: TWO_MISSED_CHECKS,
+    skipsHeartbeatAfterWrite: true,
     // The texts of Node.js.
     closeTexts: { fin: 'Unexpected close', reset: 'read ECONNRESET', timeout: 'read ETIMEDOUT' },
     heartbeatText: () => 'Heartbeat timeout',

@@ -23,6 +23,8 @@ export interface TcpOwner {
   drained?(): void;
   /** Called when a fault silences the connection, with the record of the wait. Only for citing settings. */
   silenced?(wait: number): void;
+  /** Time until the owner's next heartbeat. Undefined: any time within `chatterIntervalUs`. */
+  untilChatterUs?(): number | undefined;
 }
 
 interface Segment {
@@ -339,7 +341,10 @@ export class TcpStream implements LinkListener {
   }
 
   private firstSilenceUs(): number {
-    return this.chatterIntervalUs > 0 ? this.stack.random.uniformUs(0, this.chatterIntervalUs) : 0;
+    if (this.chatterIntervalUs === 0) return 0;
+    // Drawn in any case, so that one client's library does not change the times of other connections.
+    const drawnUs = this.stack.random.uniformUs(0, this.chatterIntervalUs);
+    return this.source.owner.untilChatterUs?.() ?? drawnUs;
   }
 
   private stall(firstRetransmissionUs: number): void {

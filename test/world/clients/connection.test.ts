@@ -55,6 +55,27 @@ describe('heartbeats', () => {
     expect(world.of('connection_lost')).toMatchObject([{ text: 'Heartbeat timeout' }]);
   });
 
+  test.each([
+    [5, 60],
+    [45, 60],
+    [65, 120],
+  ])(
+    'an idle client of amqplib notices a reboot at %i s with its heartbeat at %i s (CLI-26)',
+    (rebootS, heartbeatS) => {
+      const world = new ClientWorld();
+      world.broker('rabbit1');
+      consumerOn(world, 60);
+      world.runTo(rebootS);
+      const host = world.context.internet.host('rabbit1');
+      host.powerOff();
+      host.powerOn();
+      world.runTo(heartbeatS - 1);
+      expect(world.of('connection_lost')).toEqual([]);
+      world.runTo(heartbeatS + 1);
+      expect(world.of('connection_lost')).toMatchObject([{ text: 'read ECONNRESET' }]);
+    },
+  );
+
   test('an idle healthy connection stays open for an hour, with few events', () => {
     const world = new ClientWorld();
     world.broker('rabbit1');
