@@ -51,7 +51,7 @@ test.each([
   expect(listFailures({ rabbitmq: '4.2', set, chaos: allDeleted, end })).toEqual([]);
 });
 
-test('all pods start again after a short power failure of all machines', () => {
+test('all pods start again after a short power failure of all machines (KB-30)', () => {
   const all = '[machine-0, machine-1, machine-2]';
   const chaos = `[{ at: 30s, power_off: ${all} }, { at: 90s, start: ${all} }]`;
   expect(listFailures({ set: 'chart: "16.0"', chaos, end: ['running', 'running', 'running'] })).toEqual([]);
