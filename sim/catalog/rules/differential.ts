@@ -50,6 +50,9 @@ BRK-77 A channel's first message for a classic queue interrupts a commit
 BRK-78 From 3.13 on, a priority queue has at least two priorities
   An "x-max-priority" of 0 counts as 1, so messages with any priority above 0 overtake the others. In earlier versions such a queue keeps the order of arrival.
   rabbit_priority_queue:priorities/1 | observed
+BRK-79 A closing channel leaves its classic queues one by one
+  It notifies the queues of its own node in turn, starting with the newest process. If one of them dead-letters a requeued message to an older queue, that queue can still deliver it: the channel writes the deliveries in its mailbox before "channel.close-ok". The model notifies other nodes at the same time, whereas RabbitMQ waits for them first.
+  rabbit_channel:notify_queues/1, delegate:invoke/2 | observed
 CLU-30 From 3.12 on, a member is running if it says so
   "rabbitmqctl cluster_status" asks every member whether RabbitMQ runs on it. So it lists the other side of a healed partition as running, although Mnesia stays partitioned. Earlier versions list only the nodes with which Mnesia runs.
   rabbit_nodes:list_running/0 | observed
@@ -90,7 +93,7 @@ QQ-43 A delivery limit that is a string limits nothing
   No version checks the type of "x-delivery-limit". A string still sends returned messages to the front (QQ-23). From RabbitMQ 4.0 on it also switches off the default limit of 20. From 4.2.5 on that default applies instead, and in the model for all of 4.2. A policy's limit applies as usual.
   rabbit_fifo:update_config/2, rabbit_quorum_queue:get_delivery_limit/2 | observed
 S4-22 A stream converts its messages
-  A consumer gets the original exchange and routing key, but no header whose value is a list or a table. From RabbitMQ 3.13 on, CC and headers that start with "x-" are kept, the delivery mode is always set, and a dead letter has its original expiration again.
+  A consumer gets the original exchange and routing key, but no header whose value is a list or a table. From RabbitMQ 3.13 on, CC and headers that start with "x-" are kept, the delivery mode is always set, and a dead letter has its original expiration again. A dead letter that a client or shovel has republished does not, and from 4.0 on it loses "x-death".
   rabbit_stream_queue:entry_to_msg/6, mc_amqpl:convert_to/3, rabbit_msg_record:from_amqp091/2 | observed
 S4-23 Before 4.0, a stream consumer gets whole chunks
   A consumer with any credit left gets all messages of the next chunk, so it can exceed its prefetch limit.

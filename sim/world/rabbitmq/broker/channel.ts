@@ -47,7 +47,7 @@ import { DirectReplies, isDirectReply } from './direct-reply.ts';
 import { isDenied } from './deprecated-features.ts';
 import { requestRefused } from '../../records/cluster.ts';
 
-const { B4_8, BRK_36, BRK_37, BRK_74 } = rulesByName;
+const { B4_8, BRK_36, BRK_37, BRK_74, BRK_79 } = rulesByName;
 
 /** Processor time for each message. The metrics are estimates: a channel handles about 12,500 publishes a second. */
 const PUBLISH_COST_US = 80;
@@ -65,6 +65,8 @@ const SLICE_US = SLICE_PUBLISHES * PUBLISH_COST_US;
 
 const CONFIRM_PRIORITY = 5;
 
+const READY_FOR_CLOSE: Message = { type: 'ready_for_close' };
+
 /** The time that the supervisor waits for a busy channel before it kills the channel. */
 const SHUTDOWN_PATIENCE_US = 70_000_000;
 
@@ -75,8 +77,10 @@ export class Channel extends ErlangProcess implements Operation {
   lastDeclared = '';
   /** The prefetch limit for consumers that start from now on. 0 means no limit. */
   prefetch = 0;
-  /** The channel is closing. It delivers nothing, and ignores everything that the client still sends. */
+  /** The channel is closing. It ignores everything that the client still sends. */
   closing = false;
+  /** False once the channel closes, except for deliveries that are ahead of its `close-ok` (BRK-79). */
+  writesDeliveries = true;
   /** The number of publishes that the connection may still hand over (BRK-46). */
   credit = INITIAL_CREDIT;
   readonly publishing = new Publishing(this);
@@ -146,6 +150,7 @@ export class Channel extends ErlangProcess implements Operation {
         if (ports[i]!.client.handleMessage(message)) return;
       }
       if (message === TICK) this.delivering.tick();
+      else if (message === READY_FOR_CLOSE) this.confirmClose();
       else if (isDirectReply(message)) this.replies.deliver(message);
       else if (message.type === 'terminate') this.operate(() => this.closeClients(() => this.exit('normal')));
       else this.handleMethod(message as ChannelMethodFromClient);
@@ -357,19 +362,29 @@ export class Channel extends ErlangProcess implements Operation {
   }
 
   private closeForClient(): void {
+    const wasClosing = this.closing;
     this.operate(() =>
       this.closeClients(() => {
-        this.owner.released(this.channel);
-        this.write({ type: 'channel.close-ok', channel: this.channel });
-        this.exit('normal');
+        if (wasClosing || this.mailboxLength === 0) return this.confirmClose();
+        this.vm.markRule(BRK_79);
+        this.writesDeliveries = true;
+        this.deliver(READY_FOR_CLOSE);
+        this.end();
       }),
     );
+  }
+
+  private confirmClose(): void {
+    this.owner.released(this.channel);
+    this.write({ type: 'channel.close-ok', channel: this.channel });
+    this.exit('normal');
   }
 
   /** Notifies the queues once that this channel is closed, one queue type after the other. */
   private closeClients(done: () => void): void {
     if (this.closing) return done();
     this.closing = true;
+    this.writesDeliveries = false;
     this.vm.markRule(BRK_36);
     this.consumers.clear();
     inTurn(this.ports, ({ client }, next) => client.close(next), done);
@@ -413,6 +428,7 @@ export class Channel extends ErlangProcess implements Operation {
   /** Records the loss of the messages in the mailbox, also when the VM dies and its processes cannot clean up. */
   abandonMailbox(): void {
     this.closing = true;
+    this.writesDeliveries = false;
     this.replies.end(this.vm.why.gaveUp(this));
     this.publishing.transaction?.abandon();
     for (let message = this.takeWaiting(); message !== undefined; message = this.takeWaiting()) {

@@ -31,13 +31,13 @@ export class Delivering {
 
   constructor(private readonly channel: Channel) {}
 
-  /** Sends messages to the client. A closing channel loses those that no queue holds any more (MIR-42). */
+  /** Sends messages to the client. A closed channel loses those that no queue holds any more (MIR-42). */
   deliver(client: QueueClient, noAck: boolean, deliveries: readonly QueueDelivery[]): void {
-    const { owner, channel, closing } = this.channel;
+    const { owner, channel, writesDeliveries } = this.channel;
     for (let i = 0; i < deliveries.length; i += 1) {
       const delivery = deliveries[i]!;
       const { message } = delivery;
-      if (closing) {
+      if (!writesDeliveries) {
         if (noAck) this.lose(delivery);
         continue;
       }

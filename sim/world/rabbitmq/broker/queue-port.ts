@@ -38,8 +38,8 @@ export class QueuePort implements ChannelPort {
   }
 
   deliver(noAck: boolean, deliveries: readonly QueueDelivery[]): void {
-    const { counters, closing, delivering } = this.channel;
-    if (counters !== null && !closing)
+    const { counters, writesDeliveries, delivering } = this.channel;
+    if (counters !== null && writesDeliveries)
       for (const delivery of deliveries)
         counters.delivered(this.type.name, noAck ? 'deliveredAutomatic' : 'deliveredManual', delivery);
     delivering.deliver(this.client, noAck, deliveries);

@@ -14,7 +14,7 @@ import type {
   SettleOperation,
 } from '../../broker/queue-type.ts';
 import type { DownMessage, Pid } from '../../../erlang/message.ts';
-import { allAtOnce } from '../../../../kernel/callbacks.ts';
+import { allAtOnce, inTurn } from '../../../../kernel/callbacks.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { askLeader } from './calls.ts';
 import { CreditAccount, type BumpCredit } from './credit-flow.ts';
@@ -24,7 +24,7 @@ import { REPLICAS_MAX, Unconfirmed } from './unconfirmed.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
 import { getMirrors } from './mirror-lists.ts';
 
-const { BRK_36, BRK_52, MIR_8, MIR_30, MIR_32, MIR_39, MIR_47 } = rulesByName;
+const { BRK_36, BRK_52, BRK_79, MIR_8, MIR_30, MIR_32, MIR_39, MIR_47 } = rulesByName;
 
 /** Number of deliveries that the writer reports at once. */
 const REPORT_SENT_AFTER = 50;
@@ -201,7 +201,7 @@ export class ClassicQueueClient implements QueueClient {
 
   /**
    * Notifies the queues on which this channel consumes that it closes. Waits for all answers, each for at most
-   * `channel_operation_timeout` (BRK-36).
+   * `channel_operation_timeout` (BRK-36). Those of this node are called in turn, the newest first (BRK-79).
    */
   close(done: () => void): void {
     const { process, context } = this.port;
@@ -212,9 +212,23 @@ export class ClassicQueueClient implements QueueClient {
     context.vm.markRule(BRK_36);
     const notice: QueueCall = { type: 'notify_down', channel: process.pid };
     const timeoutUs = context.config.channelOperationTimeoutUs;
+    const local = told
+      .filter(({ node }) => node === process.pid.node)
+      .toSorted((a, b) => b.process.pidNumber - a.process.pidNumber);
+    const remote = told.filter(({ node }) => node !== process.pid.node);
+    if (local.length > 1) context.vm.markRule(BRK_79);
+    const sequences = [
+      planCalls(process, local, notice),
+      ...planCalls(process, remote, notice).map((call) => [call]),
+    ];
     allAtOnce(
-      planCalls(process, told, notice),
-      ({ to, request }, over) => process.ask(to, request, { reply: over, failed: over, timeoutUs }),
+      sequences,
+      (calls, finished) =>
+        inTurn(
+          calls,
+          ({ to, request }, over) => process.ask(to, request, { reply: over, failed: over, timeoutUs }),
+          finished,
+        ),
       done,
     );
   }

@@ -5,18 +5,20 @@ import type { NodeContext } from '../../broker/node-context.ts';
 
 /** The message as a consumer gets it, with its offset in a header (S4-11). */
 export function readStored({ config }: NodeContext, message: BasicMessage, offset: number): BasicMessage {
-  const { properties } = message;
+  const { properties, flow: isFromClient } = message;
+  const ignoresDeaths = isFromClient && config.countsOwnDeaths === true;
   const hasContainers = config.hasMessageContainers === true;
   const headers: Record<string, FieldTable[string]> = { 'x-stream-offset': offset };
   for (const [name, value] of Object.entries(properties.headers ?? {})) {
     // Only the broker's own record of deaths is stored, and not a header of that name from a client.
-    if (name === 'x-death' && hasContainers && !Array.isArray(value)) continue;
+    if (name === 'x-death' && hasContainers && (ignoresDeaths || !Array.isArray(value))) continue;
     const isAnnotation = hasContainers && (name.startsWith('x-') || name === 'CC');
     if (name !== 'x-stream-offset' && (isAnnotation || typeof value !== 'object' || value === null))
       headers[name] = value;
   }
   if (!hasContainers) return message.replaceProperties({ ...properties, headers });
-  const expirationMs = properties.expirationMs ?? findPublishedExpiration(properties);
+  const expirationMs =
+    properties.expirationMs ?? (isFromClient ? undefined : findPublishedExpiration(properties));
   return message.replaceProperties({ ...properties, headers, expirationMs, statesDeliveryMode: true });
 }
 
