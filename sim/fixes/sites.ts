@@ -1,6 +1,6 @@
 /** Lists the settings of a scenario, present or absent, by walking its data along the schema. */
 import type { z } from 'zod';
-import { groupBy } from '../kernel/get-or-insert.ts';
+import { getOrInsert, groupBy } from '../kernel/get-or-insert.ts';
 import { redactDefinitions } from '../scenario/definitions-text.ts';
 import { type Data, type DataMap, readField, isDataMap, toList, toMap } from '../scenario/document.ts';
 import { inspect } from '../scenario/load-text.ts';
@@ -45,8 +45,7 @@ export function listSites(
   scenario: Scenario,
   shortages: SettingContext['shortages'],
 ): readonly SettingSite[] {
-  const value = writtenForms.get(scenario) ?? readWritten(scenario);
-  writtenForms.set(scenario, value);
+  const value = getOrInsert(writtenForms, scenario, () => readWritten(scenario));
   const context = { scenario, shortages, key: '', value, siblings: {}, entry: value };
   const root = { context, path: '', numberedPath: '', entryName: '', readEffective: () => undefined };
   return [...visit(scenarioSchema, root)].filter(

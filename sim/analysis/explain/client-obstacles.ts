@@ -1,15 +1,15 @@
 /** The waits that a client and its connection have recorded, as obstacles. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { Workload } from '../../scenario/model.ts';
-import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import type { History } from '../history/history.ts';
 import { measureOverlapUs, type Span } from '../history/spans.ts';
 import type { RecordedWait } from '../history/wait-history.ts';
 import { findPodCause } from '../causes/causes-of-pods.ts';
 import { explainRecord, type StallReason, toStallReason, type StallScenario } from '../stalls/reason.ts';
 import { CLIENT_HOST_PREFIX, isRefusal } from './clauses.ts';
-import type { WaitObstacle } from './obstacles.ts';
+import type { HeldPeriod, WaitObstacle } from './obstacles.ts';
 import { findStep } from './trace.ts';
+import { listQueueClients } from './queue-clients.ts';
 
 interface ClientObstacle extends WaitObstacle {
   /** The kind of its waits. */
@@ -28,9 +28,12 @@ export class ClientObstacles {
   }
 
   /** Waits of one client that have the same kind and the same fault make one obstacle. */
-  list(workload: Workload, period: Span): readonly ClientObstacle[] {
+  list(
+    workload: Workload,
+    period: Span & Partial<Pick<HeldPeriod, 'queue' | 'wants'>>,
+  ): readonly ClientObstacle[] {
     const { history } = this;
-    return getWorkloadClients(workload).flatMap(({ name }) => {
+    return listQueueClients(workload, period).flatMap((name) => {
       const waits = this.listWaits(name).filter(
         (wait) =>
           measureOverlapUs(wait, period) > 0 &&

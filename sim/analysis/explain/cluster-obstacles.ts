@@ -3,7 +3,6 @@ import { groupBy } from '../../kernel/get-or-insert.ts';
 import { linkRefused } from '../../world/records/links.ts';
 import { measureOverlapUs, type Span } from '../history/spans.ts';
 import { findLongest } from './client-obstacles.ts';
-import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import type { LostPeer } from '../history/fact.ts';
 import type { History } from '../history/history.ts';
 import type { RecordedWait } from '../history/wait-history.ts';
@@ -12,6 +11,7 @@ import { type Citation, type ReasonText, reasonTexts } from '../words/reasons.ts
 import type { HeldPeriod, WaitObstacle } from './obstacles.ts';
 import { since } from './queue-obstacles.ts';
 import { findRecords } from './trace.ts';
+import { listQueueClients } from './queue-clients.ts';
 
 export class ClusterObstacles {
   constructor(
@@ -85,9 +85,10 @@ export class ClusterObstacles {
     });
   }
 
-  private listServers({ workloads, fromUs, untilUs }: HeldPeriod): readonly string[] {
+  private listServers(period: HeldPeriod): readonly string[] {
+    const { workloads, fromUs, untilUs } = period;
     const servers = workloads.flatMap((workload) =>
-      getWorkloadClients(workload).flatMap(({ name }) =>
+      listQueueClients(workload, period).flatMap((name) =>
         [fromUs, (fromUs + untilUs) / 2].flatMap(
           (us) => this.history.serverOf(workload.name, name, us) ?? [],
         ),

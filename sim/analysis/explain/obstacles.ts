@@ -13,6 +13,7 @@ import { explainRecord, type StallReason, type StallScenario } from '../stalls/r
 import { ClientObstacles } from './client-obstacles.ts';
 import { ClusterObstacles } from './cluster-obstacles.ts';
 import { QueueObstacles } from './queue-obstacles.ts';
+import { listQueueClients } from './queue-clients.ts';
 
 /** A period in which work did not go on. */
 export interface HeldPeriod extends Readonly<Span> {
@@ -150,10 +151,10 @@ export class Obstacles {
 
   /** A queue that delivers nothing is only explained by its consumers if none of them could have taken a message. */
   private isEveryoneHeldUp(period: HeldPeriod): boolean {
-    const clients = period.workloads.flatMap(getWorkloadClients);
+    const clients = period.workloads.flatMap((workload) => listQueueClients(workload, period));
     if (!['delivery', 'relief'].includes(period.wants) || clients.length < 2) return true;
     const leastUs = (period.untilUs - period.fromUs) * SHARE_MIN;
-    return clients.every(({ name }) => measureCoverUs(this.clients.listWaits(name), [period]) >= leastUs);
+    return clients.every((name) => measureCoverUs(this.clients.listWaits(name), [period]) >= leastUs);
   }
 }
 

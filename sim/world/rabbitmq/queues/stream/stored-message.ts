@@ -16,10 +16,13 @@ export function readStored({ config }: NodeContext, message: BasicMessage, offse
     if (name !== 'x-stream-offset' && (isAnnotation || typeof value !== 'object' || value === null))
       headers[name] = value;
   }
-  if (!hasContainers) return message.replaceProperties({ ...properties, headers });
+  // On Node.js 20, adding properties to a spread would take a tenth of a stream's run.
+  if (!hasContainers) return message.replaceProperties(Object.assign({}, properties, { headers }));
   const expirationMs =
     properties.expirationMs ?? (isFromClient ? undefined : findPublishedExpiration(properties));
-  return message.replaceProperties({ ...properties, headers, expirationMs, statesDeliveryMode: true });
+  return message.replaceProperties(
+    Object.assign({}, properties, { headers, expirationMs, statesDeliveryMode: true }),
+  );
 }
 
 /** Dead-lettering only hides the expiration behind an annotation, which a stream does not store. */
