@@ -3,7 +3,7 @@
  * worker answers with one line of JSON for each experiment, before it begins the next experiment.
  */
 import { writeSync } from 'node:fs';
-import { stdin } from 'node:process';
+import { argv, stdin } from 'node:process';
 import { createInterface } from 'node:readline';
 import { stringify } from 'yaml';
 import { collectSeldom, prepareForManyRuns } from '../sim/cli/launch/v8-options.ts';
@@ -24,6 +24,7 @@ const COSTLY_ATTEMPTS = 60;
  * shrunk.
  */
 const shrunk = new Set<string>();
+const isQuick = argv.includes('--quick');
 let lastLoaded: { readonly text: string; readonly scenario: Scenario } | undefined;
 
 prepareForManyRuns();
@@ -33,9 +34,9 @@ for await (const order of createInterface({ input: stdin })) {
   for (const [nth, experiment] of [...drawChunk(seed, chunk).entries()].slice(first)) {
     const [end = { kind: 'whole' }] = runAndCheck(experiment, {
       blame: true,
-      advice: nth % THOROUGH_EVERY === 0,
+      advice: !isQuick && nth % THOROUGH_EVERY === 0,
     });
-    const line = end.kind === 'broken' ? smaller(experiment, end) : end;
+    const line = end.kind === 'broken' && !isQuick ? smaller(experiment, end) : end;
     // The line is written synchronously, so that the last line tells where a process died.
     writeSync(STDOUT, `${JSON.stringify(line)}\n`);
   }

@@ -1,11 +1,13 @@
 /**
- * `npm run random [-- --runs N] [--seed N] [--processes N] [--keep FOLDER]` runs N random experiments
+ * `npm run random [-- --runs N] [--seed N] [--processes N] [--keep FOLDER] [--quick]` runs N random experiments
  * (test/promises/random-experiment.ts), as many at a time as there are processors. It counts the experiments that
  * break: by an internal error, by a message whose fate has no cause, by a run that does not end, or by an answer that
  * the checker refutes (test/checker/).
  *
  * FOLDER gets each broken experiment as a small scenario, and `summary.txt` with the list, the smallest first. The
  * same command with the same FOLDER continues an earlier run. Exits with 1 if an experiment broke.
+ *
+ * `--quick` checks numbers, actors and blame, but neither advice nor pictures, and shrinks nothing.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -44,6 +46,7 @@ const { values } = parseArgs({
     runs: { type: 'string', default: '10000' },
     seed: { type: 'string', default: '1' },
     processes: { type: 'string', default: `${availableParallelism()}` },
+    quick: { type: 'boolean', default: false },
     keep: { type: 'string', default: path.join(tmpdir(), 'watership-random') },
   },
 });
@@ -88,9 +91,13 @@ async function runChunks(): Promise<void> {
 /** A worker process (`random-worker.ts`) and the lines that it answers. */
 class Worker {
   hasEnded = false;
-  private readonly child = spawn(execPath, [path.join(import.meta.dirname, 'random-worker.js')], {
-    stdio: ['pipe', 'pipe', 'inherit'],
-  });
+  private readonly child = spawn(
+    execPath,
+    [path.join(import.meta.dirname, 'random-worker.js'), ...(values.quick ? ['--quick'] : [])],
+    {
+      stdio: ['pipe', 'pipe', 'inherit'],
+    },
+  );
   private readonly exit = once(this.child, 'exit');
   private readonly lines = createInterface({ input: this.child.stdout })[Symbol.asyncIterator]();
 

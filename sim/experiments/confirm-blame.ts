@@ -43,6 +43,8 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
     { without: [...others, line], seed: withSeed },
   ];
   if (!(yield* reruns.make(lines.map((line) => removal(line))))) return run;
+  // A rerun that hit a limit neither clears a fault nor confirms one.
+  if (lines.some((line) => reruns.getResult({ without: [line], seed }) === null)) return run;
 
   const otherSeeds = Array.from({ length: OTHER_SEEDS }, (_, nth) => seed + 1 + nth);
   /** One seed may differ by chance, so each of them has to. */

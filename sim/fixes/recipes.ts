@@ -4,10 +4,10 @@ import { measureDamage } from '../analysis/work/ordering.ts';
 import { getVersion, versions } from '../catalog/versions/versions.ts';
 import { collectDeclarations } from '../scenario/declared.ts';
 import { type DataMap, toMap } from '../scenario/document.ts';
-import type { Queue, Scenario } from '../scenario/model.ts';
+import type { FieldTable, Queue, Scenario } from '../scenario/model.ts';
 import { findDeadEnd } from '../scenario/routing.ts';
 import { UNSET } from '../scenario/settings/setting.ts';
-import { getWorkloadQueues } from '../scenario/workload-clients.ts';
+import { getWorkloadQueues, listClientSpecs } from '../scenario/workload-clients.ts';
 import { declaresLastingQueue, isSubscriber } from '../scenario/workload-roles.ts';
 import { toResourceName } from '../world/records/resource-name.ts';
 import { listShortages } from './affected.ts';
@@ -232,18 +232,26 @@ const addBinding: Recipe = (ingredients) => {
 /** Queues and bindings that are part of the definitions exist before the first message. */
 const predeclare: Recipe = ({ scenario, run }) => {
   if (run.result.work.gone === 0) return [];
+  const defined = new Set(scenario.topology.queues.map(({ vhost, name }) => toResourceName(vhost, name)));
+  const writeArguments = (table: FieldTable = {}): FieldTable =>
+    Object.keys(table).length === 0 ? {} : { arguments: table };
   const edits = scenario.workloads
+    .flatMap(listClientSpecs)
     .filter(isSubscriber)
     .filter(
-      (each) =>
-        declaresLastingQueue(each) && !scenario.topology.queues.some(({ name }) => name === each.queue),
+      (each) => declaresLastingQueue(each) && !defined.has(toResourceName(each.vhost ?? '/', each.queue)),
     )
     .map(({ queue, vhost = '/', declare, bind = [] }) => {
-      const { arguments: table } = declare!;
-      const row = { name: queue, ...(Object.keys(table).length > 0 && { arguments: table }) };
-      const bindings = bind.map(({ exchange, routingKey }) => ({
+      const row = { name: queue, ...writeArguments(declare!.arguments) };
+      const bindings = bind.map(({ exchange, routingKey, arguments: table }) => ({
         path: 'bindings.+',
-        value: { source: exchange, destination: queue, routing_key: routingKey, ...locate({ vhost }) },
+        value: {
+          source: exchange,
+          destination: queue,
+          routing_key: routingKey,
+          ...writeArguments(table),
+          ...locate({ vhost }),
+        },
       }));
       return createEdit({
         label: 'a predeclared queue',

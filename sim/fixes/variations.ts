@@ -57,7 +57,8 @@ const SUBSCRIBED_US = 100_000;
 function shiftFaults({ chaos, workloads }: Scenario): readonly Variation[] {
   const firstUs = Math.min(...chaos.map(({ when }) => (when.kind === 'at' ? when.atUs : Infinity)));
   const onlyDrains = workloads.length > 0 && workloads.every(isSubscriber);
-  const shiftUs = onlyDrains && firstUs > SHIFT_US ? SUBSCRIBED_US - firstUs : SHIFT_US;
+  const earliestUs = Math.max(0, ...workloads.map(({ startUs }) => startUs)) + SUBSCRIBED_US;
+  const shiftUs = onlyDrains && firstUs - earliestUs > SHIFT_US ? earliestUs - firstUs : SHIFT_US;
   const changes = chaos.flatMap(({ when, index }) =>
     when.kind === 'at' ? { path: `chaos.${index}.at`, value: formatTime(when.atUs + shiftUs) } : [],
   );

@@ -211,7 +211,11 @@ class PublisherSettlement {
     if (roots === audience) return [];
     const { subscribers, history, jobs } = context;
     const publishedUs = jobs.getPublisherJobs(publisher).clock.estimateUs(to - 1);
-    const present = new Set(roots.flatMap(({ queue }) => subscribers.get(queue.name).clients));
+    const present = new Set(
+      roots
+        .flatMap(({ queue }) => subscribers.listDestinations(queue.name))
+        .flatMap((queue) => subscribers.get(queue).clients),
+    );
     const isMissed = (copies: CopyAccount): boolean => {
       const { name } = copies.queue;
       const { clients } = subscribers.get(name);
@@ -281,7 +285,7 @@ class PublisherSettlement {
     const { deletions, durable, gone } = history.queue(queue.name);
     const deletion = deletions.findLast((each) => each.timeUs <= timeUs);
     if (deletion === undefined) return durable && specs.some(declaresLastingQueue);
-    const cameBack = gone === null || deletion !== deletions.at(-1);
+    const cameBack = gone?.number !== deletion.number;
     return (
       cameBack &&
       specs.some(({ startUs, stopUs }) => startUs < deletion.timeUs && (stopUs ?? Infinity) > timeUs)

@@ -4,6 +4,7 @@
  * nothing.
  */
 import type { z } from 'zod';
+import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { Data, DataMap } from '../document.ts';
 import type { Scenario } from '../model.ts';
 
@@ -140,7 +141,7 @@ export const TO_QUORUM = {
   cost: 'high',
   values: ['quorum'],
   drawback: ({ scenario }) =>
-    scenario.nodes.length === 2
+    [...groupBy(scenario.nodes, ({ cluster }) => cluster).values()].some(({ length }) => length === 2)
       ? 'on two nodes, a quorum queue is unavailable while either is down'
       : undefined,
 } as const satisfies Partial<Setting>;

@@ -88,9 +88,9 @@ const whileHomeWasDown = (message: LostCase): DecisionMoment => {
 
 /** Like `whileAway`, but from the record by which a replicated queue went down, if that was its last leader's end. */
 const whileQueueWasDown = (message: LostCase): DecisionMoment => {
-  const { decision, queue } = message;
-  const down = decision?.because ? null : queue?.gone;
-  return down ? { timeUs: down.timeUs, because: down.number } : whileAway(message);
+  const away = whileAway(message);
+  const down = message.queue?.gone;
+  return down?.timeUs === away.timeUs ? { timeUs: down.timeUs, because: down.number } : away;
 };
 
 /** The moment at which the node that sent a dead letter lost the node of the target queue. */
