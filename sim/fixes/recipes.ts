@@ -265,7 +265,7 @@ const predeclare: Recipe = ({ scenario, run }) => {
 
 /** A queue that nobody reads fills any amount of memory or disk. */
 const addConsumer: Recipe = ({ scenario, run }) => {
-  const unread = run.result.work.groups.filter(({ state }) => state === 'parked');
+  const unread = run.result.work.groups.filter(({ reason }) => ['no_consumer', 'set_aside'].includes(reason));
   const queues = scenario.topology.queues.filter(({ name }) => unread.some(({ queue }) => queue === name));
   return [
     (listShortages(run.result).length === 0 ? [] : queues).map((queue) =>
