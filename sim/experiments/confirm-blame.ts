@@ -84,7 +84,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
         isAtOnce &&
         reruns.reduces(removal(line), claim.measureAlike, CLEAR_SHARE * claim.measureAlike(result))
       ) {
-        // No record speaks for this fault, so the difference must not be chance, unless nothing else explains the impact.
+        // No record speaks for this fault, so another seed has to agree, unless it is the only lead.
         const isOnlyLead =
           result.answer.chain?.complete === false &&
           lines.every((other) => other === line || !reruns.matters(removal(other), claim));

@@ -180,7 +180,7 @@ export function assignBlame(
   };
 }
 
-/** What followed from a fault that was not needed stays in "Why" only if it leads to the impact without that fault, too. */
+/** What followed from a cleared fault stays in "Why" only if it also leads to the impact without that fault. */
 function omitSideEffects(
   chain: Chain,
   needed: readonly number[],
