@@ -121,7 +121,9 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ['QQ-38', hasTwoPriorities],
   ['QQ-39', ({ quorumMachine }) => quorumMachine >= 5],
   ...PATCH_BUGS.map(({ rule, series }) => [rule, ({ name }: Version) => name === series] as const),
-  ...['BRK-72', 'BRK-73', 'BRK-74', 'BRK-77', 'QQ-41', 'QQ-43'].map((rule) => [rule, () => true] as const),
+  ...['BRK-72', 'BRK-73', 'BRK-74', 'BRK-77', 'BRK-79', 'QQ-41', 'QQ-43'].map(
+    (rule) => [rule, () => true] as const,
+  ),
   [
     'BRK-75',
     ({ defaults }) => defaults.pagesOutBacklog === true && defaults.classicQueuesCountFailures !== true,
