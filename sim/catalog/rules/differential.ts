@@ -53,6 +53,9 @@ BRK-78 From 3.13 on, a priority queue has at least two priorities
 BRK-79 A closing channel leaves its classic queues one by one
   It notifies the queues of its own node in turn, starting with the newest process. If one of them dead-letters a requeued message to an older queue, that queue can still deliver it: the channel writes the deliveries in its mailbox before "channel.close-ok". The model notifies other nodes at the same time, whereas RabbitMQ waits for them first.
   rabbit_channel:notify_queues/1, delegate:invoke/2 | observed
+BRK-80 A classic queue checks for expiry when a consumer leaves
+  A message that overtakes the head of a priority queue starts no timer, so it can outlive its TTL. The queue drops it when a consuming channel closes, even with nothing to requeue. From RabbitMQ 4.0 on, "basic.cancel" has the same effect.
+  rabbit_amqqueue_process:requeue_and_run/3, rabbit_amqqueue_process:handle_ch_down/2 | observed
 CLU-30 From 3.12 on, a member is running if it says so
   "rabbitmqctl cluster_status" asks every member whether RabbitMQ runs on it. So it lists the other side of a healed partition as running, although Mnesia stays partitioned. Earlier versions list only the nodes with which Mnesia runs.
   rabbit_nodes:list_running/0 | observed
@@ -99,7 +102,7 @@ S4-23 Before 4.0, a stream consumer gets whole chunks
   A consumer with any credit left gets all messages of the next chunk, so it can exceed its prefetch limit.
   rabbit_stream_queue:stream_entries/5 | observed
 S4-24 Before 3.13, a stream takes only acknowledgements
-  "basic.nack" and "basic.reject" close the connection with error 540, and "basic.recover" with error 541.
+  "basic.nack" and "basic.reject" close the connection with error 540, and "basic.recover" with error 541. Once the stream is deleted, they are ignored.
   rabbit_stream_queue:settle/5 | observed
 S4-25 Before 3.12, a stream ignores at-most-once dead letters
   A message that is dead-lettered to a stream is dropped without a trace, unless it comes from a quorum queue with the "at-least-once" strategy.

@@ -312,8 +312,8 @@
 - rule: BRK-38
   breaks: 'goes on with what was ready when the active consumer is cancelled'
   file: sim/world/rabbitmq/queues/classic/leader.ts
-  original: 'if (removed && this.context.config.deliversAfterCancel === true) this.work.run();'
-  replacement: 'this.work.run();'
+  original: 'if (!removed || this.context.config.deliversAfterCancel !== true) return;'
+  replacement: ''
   noticed_by: { file: test/world/rabbitmq/queues/classic/single-active.test.ts, test: 'after a cancel of the active consumer' }
 
 - rule: BRK-47

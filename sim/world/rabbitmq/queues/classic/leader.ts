@@ -328,7 +328,9 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     this.expiry.touch();
     reply();
     // In older versions, the next single active consumer gets no ready messages until the next event (BRK-38).
-    if (removed && this.context.config.deliversAfterCancel === true) this.work.run();
+    if (!removed || this.context.config.deliversAfterCancel !== true) return;
+    this.work.limits.afterConsumerLeft();
+    this.work.run();
   }
 
   /** Handles the end of a channel. Returns true if the queue goes with its last consumer, and then calls `then`. */

@@ -19,7 +19,7 @@ import type { ToLeader } from './leader-messages.ts';
 import type { QueueMessages } from './queue-messages.ts';
 import { LimitCitations } from '../../broker/limit-citations.ts';
 
-const { BRK_39, BRK_40, BRK_41, BRK_68, BRK_69 } = rulesByName;
+const { BRK_39, BRK_40, BRK_41, BRK_68, BRK_69, BRK_80 } = rulesByName;
 
 const US_PER_MS = 1_000;
 /** Tolerance between timers: a running timer is kept if it is due at most this much later than the new one would be. */
@@ -167,6 +167,14 @@ export class QueueLimits {
   afterRequeue(): void {
     if (this.isBounded) this.dropHead();
     this.dropExpired();
+  }
+
+  /** A consumer that leaves without messages counts as an empty requeue (BRK-80). */
+  afterConsumerLeft(): void {
+    const { backingQueue, process } = this.limited;
+    const { length } = backingQueue;
+    this.afterRequeue();
+    if (backingQueue.length < length) process.vm.markRule(BRK_80);
   }
 
   /** Drops the oldest messages until the queue is within its limits (BRK-41). Returns true if any was dropped. */

@@ -320,6 +320,7 @@ export class QueueMessages {
 
   private requeue(ackTags: readonly number[], decidedBy: Rule, because: number): void {
     if (ackTags.length === 0) {
+      this.limits.afterConsumerLeft();
       // The active consumer may have changed even if no message is requeued (BRK-38).
       if (this.consumers.isSingleActive) this.run();
       return;

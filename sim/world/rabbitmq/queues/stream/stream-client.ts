@@ -66,6 +66,7 @@ export class StreamClient extends ChannelClient<ChannelStream> implements QueueC
     const { port } = this;
     if (how !== 'complete' && port.context.config.streamsOnlyTakeAcks === true) {
       port.context.vm.markRule(S4_24);
+      if (![...this.clients.values()].some((stream) => stream.queue === queue)) return;
       const text = `basic.nack and basic.reject not supported by stream queues ${formatQueue(queue)}`;
       return port.failed?.({ code: 540, text });
     }
