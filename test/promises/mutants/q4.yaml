@@ -59,8 +59,8 @@
 - rule: Q4-28
   breaks: 'takes no limit for a limit of one'
   file: sim/world/rabbitmq/queues/quorum/fifo-config.ts
-  original: 'return numbers.length > 0 ? null : DEFAULT_DELIVERY_LIMIT;'
-  replacement: 'return DEFAULT_DELIVERY_LIMIT;'
+  original: 'return numbers.length > 0 ? null : fallback;'
+  replacement: 'return fallback;'
   noticed_by: { file: test/world/rabbitmq/queues/quorum/timed-run.test.ts, test: 'a negative delivery limit means no limit (Q4-28)' }
 
 - rule: Q4-29
