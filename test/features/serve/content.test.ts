@@ -109,3 +109,10 @@ test.each([
   expect((message as GetMessage).properties.headers?.['x-delivery-count']).toBe(count);
   await connection.close();
 });
+
+test('an octet that makes the buffer grow is written', () => {
+  const writer = new FieldWriter();
+  const expected = Buffer.alloc(20_000, 0xce);
+  for (const value of expected) writer.octet(value);
+  expect(writer.take().equals(expected)).toBe(true);
+});

@@ -199,7 +199,8 @@ export class FieldWriter {
   }
 
   octet(value: number): void {
-    this.bytes[this.grow(1)] = value;
+    const at = this.grow(1);
+    this.bytes[at] = value;
   }
 
   short(value: number): void {
