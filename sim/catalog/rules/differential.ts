@@ -66,13 +66,13 @@ QQ-33 A closed channel returns its messages consumer by consumer
   Each "basic.get" counts as a consumer whose tag is its delivery tag. Before RabbitMQ 4.0 the consumers are ordered by tag, as text. From 4.0 on, subscriptions come first, oldest first.
   rabbit_fifo:handle_down/3, rabbit_quorum_queue:quorum_ctag/1 | observed
 QQ-34 Several overflowing messages are dead-lettered in reverse
-  Before RabbitMQ 4.2, a "drop-head" queue that drops several messages at once dead-letters the newest first. That happens when messages are requeued, or when a policy lowers the limit. Those versions also report a full "reject-publish" queue to its dead-letter worker before they hand it the next message.
+  Before RabbitMQ 4.2, a "drop-head" queue that drops several messages at once dead-letters the newest first, and all of them before those that expired or exceeded the delivery limit in the same step. That happens when messages are requeued, or when a policy lowers the limit. Those versions also report a full "reject-publish" queue to its dead-letter worker before they hand it the next message.
   rabbit_fifo:drop_head/2, rabbit_fifo:evaluate_limit/5 | observed
 QQ-35 Prefetch also limits consumers with automatic acknowledgements
   The channel acknowledges for such a consumer after each delivery. Until that is applied, further messages wait in the queue, where they can expire or overflow.
   rabbit_quorum_queue:consume/3, rabbit_fifo_client:maybe_auto_ack/3 | observed
 QQ-36 From 4.3 on, a byte limit counts the properties too
-  "max-length-bytes" counts the encoded properties and headers of each message besides its body. For simulated publishers, the size of the body stands for both.
+  "max-length-bytes" counts the encoded properties and headers of each message besides its body, including those that a shovel's source has added. For simulated publishers, the size of the body stands for both.
   rabbit_fifo:maybe_enqueue/8, mc_amqpl:size/1 | observed
 QQ-37 A declaration does not count waiting consumers
   With a single active consumer, the reply to "queue.declare" leaves out the consumers that wait their turn. It includes cancelled consumers and "basic.get" calls that still hold a message.

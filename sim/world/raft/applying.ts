@@ -138,6 +138,16 @@ export class Applying extends MemberPart<
     this.outbox = appendTo(this.outbox, say);
   }
 
+  /** The number of actions that wait for the entries at hand. */
+  get deferredCount(): number {
+    return this.outbox?.length ?? 0;
+  }
+
+  /** Like `later`, but with only `position` waiting actions ahead of it. */
+  laterAt(position: number, say: () => void): void {
+    (this.outbox ??= []).splice(position, 0, say);
+  }
+
   /** Sends the results of the applied entries, answers first. */
   private flush(): void {
     if (this.answers.size > 0) this.sendNotices();

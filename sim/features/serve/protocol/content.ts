@@ -4,12 +4,13 @@
  * dead letters and shovels. Consumers get the same bytes, except for the properties that a broker has changed.
  */
 import type {
+  BasicMessage,
   BasicProperties,
   OpaqueContent,
   FieldTable,
   FieldValue,
 } from '../../../world/rabbitmq/broker/amqp/basic-message.ts';
-import { FieldReader, type FieldWriter, sliceTable } from './fields.ts';
+import { FieldReader, FieldWriter, sliceTable } from './fields.ts';
 
 /** The properties in their order on the wire. The first one has the highest flag. */
 const PROPERTIES = [
@@ -100,7 +101,13 @@ export class ClientContent implements OpaqueContent {
     this.given = broker;
   }
 
-  get propertyBytes(): number {
+  measureProperties({ properties, flow }: BasicMessage): number {
+    // A shovel publishes the headers that its source has added. Those of a dead letter are only annotations.
+    if (flow && !this.isAsPublished(properties)) {
+      const writer = new FieldWriter();
+      this.write(writer, properties, 0);
+      return writer.length;
+    }
     if (this.given.headers?.['BCC'] === undefined) return this.properties.length;
     return this.properties.length - sliceTable(sliceProperties(this.properties).headers!).get('BCC')!.length;
   }

@@ -17,7 +17,7 @@ export function isTable(value: FieldValue | undefined): value is FieldTable {
 export interface OpaqueContent {
   readonly body: unknown;
   /** The size of the encoded properties, as a broker stores them. */
-  readonly propertyBytes: number;
+  measureProperties(message: BasicMessage): number;
   /** The reason why a broker refuses these properties (BRK-67). Absent: they are valid. */
   readonly complaint?: string | undefined;
 }

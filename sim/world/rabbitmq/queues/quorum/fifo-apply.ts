@@ -165,7 +165,7 @@ function store(state: FifoState, context: ApplyContext, message: BasicMessage): 
   const deliveryCount = state.version.failuresTravel ? message.failures : 0;
   if (deliveryCount > 0) context.records.markRule(V40_5);
   const propertyBytes = state.version.limitsPropertyBytes
-    ? (message.properties.content?.propertyBytes ?? 0)
+    ? (message.properties.content?.measureProperties(message) ?? 0)
     : 0;
   if (propertyBytes > 0 && state.config.maxLengthBytes !== null) context.records.markRule(QQ_36);
   const bytes = message.bodyBytes + propertyBytes;

@@ -16,7 +16,14 @@ const { QQ_16, QQ_17 } = rulesByName;
 const SNAPSHOT_INTERVAL = 8192;
 
 export class MachineEffects {
+  /** Where an effect goes that overtakes the others of its command. */
+  private front = 0;
+
   constructor(private readonly replica: QuorumMachine) {}
+
+  beginCommand(): void {
+    this.front = this.replica.member.applying.deferredCount;
+  }
 
   get forgetsReturnedPublishers(): boolean {
     return this.replica.context.config.forgetsReturnedPublishers === true;
@@ -27,9 +34,12 @@ export class MachineEffects {
   }
 
   /** Runs `act` after all entries at hand are applied, if this member leads and does not replay old entries. */
-  private asLeader(act: () => void): void {
+  private asLeader(act: () => void, overtakes = false): void {
     const { member } = this.replica;
-    if (member.state.isLeader && !member.applying.isReplay) member.applying.later(act);
+    if (!member.state.isLeader || member.applying.isReplay) return;
+    if (!overtakes) return member.applying.later(act);
+    member.applying.laterAt(this.front, act);
+    this.front += 1;
   }
 
   private send(pid: Pid, event: QueueEvent, bytes = EVENT_BYTES): void {
@@ -74,15 +84,16 @@ export class MachineEffects {
     this.asLeader(() => this.send(pid, { kind: 'timed_out', tag }));
   }
 
-  /** Publishes the dead letter of a message, if the queue has a dead-letter exchange (QQ-16). */
+  /** Publishes the dead letter of a message, if the queue has a dead-letter exchange (QQ-16, QQ-34). */
   deadLetter(message: BasicMessage, reason: DeathReason): void {
     const { context, member, state, queue } = this.replica;
     const { deadLetter } = state.config;
     if (!takesDeadLetters(context, deadLetter)) return;
+    const overtakes = reason === 'maxlen' && this.dropsNewestFirst;
     this.asLeader(() => {
       member.vm.markRule(QQ_16);
       publishDeadLetter(context, member, message, reason, deadLetter!, queue);
-    });
+    }, overtakes);
   }
 
   deliverDeadLetters(worker: Pid, items: readonly DeadLetterItem[]): void {

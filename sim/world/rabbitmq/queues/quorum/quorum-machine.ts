@@ -118,6 +118,7 @@ export class QuorumMachine extends StateMachine {
     records.begin(isReplay, isFirst);
     if (this.state.isBroken) return ANSWERED_LATER;
     const totalBefore = this.state.total;
+    effects.beginCommand();
     const reply = applyCommand(this.state, command as FifoCommand, { index, timeUs, effects, records });
     if (!isReplay) {
       this.noteOutdated();

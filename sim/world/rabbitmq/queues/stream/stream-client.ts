@@ -124,6 +124,10 @@ function findRefusal(
     return preconditionFailed(
       `consumer prefetch count is not set for ${quotesName ? `'${queue}'` : `stream ${queue}`}`,
     );
-  if (noAck) return { code: 540, text: `automatic acknowledgement not supported by stream ${queue}` };
+  if (noAck)
+    return {
+      code: 540,
+      text: `automatic acknowledgement not supported by stream ${quotesName ? 'queues ' : ''}${queue}`,
+    };
   return limiter === undefined ? null : noGlobalQos(name);
 }
