@@ -29,6 +29,7 @@ export interface SocketListener {
 export interface BrokerAccess {
   /** True if the broker outlives the program, which then has to remove what it has created. */
   readonly isShared: boolean;
+  beginStep?(stepIndex: number): void;
   connect(listener: SocketListener): ProgramSocket;
   /** Waits for input until `isDone` holds. Returns false if the broker takes unreasonably long. */
   waitUntil(isDone: () => boolean): Promise<boolean>;

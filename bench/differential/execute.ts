@@ -45,6 +45,7 @@ export async function execute(
   const run = new ProgramRun(broker, usesConsumerTimeout(program));
   const trace: StepTrace[] = [];
   for (const step of steps.slice(0, stepLimit)) {
+    broker.beginStep?.(trace.length);
     trace.push(await run.observe(step));
     if ('stuck' in trace.at(-1)!) break;
   }

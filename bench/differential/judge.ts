@@ -15,6 +15,8 @@ import { simulateProgram } from './simulated-broker.ts';
 /** The number of programs that share the real broker. With 125, each one cost half as much again. */
 export const CONCURRENCY = 24;
 const SCHEDULES = 60;
+/** Random schedules rarely slow down one process alone, so the first ones of the diverging step each get a turn. */
+const STALLS = 16;
 /** Fields without which a step would mean something else. */
 const ESSENTIAL_FIELD =
   /^(?:do|on|body|name|pattern|queue|exchange\w*|source|destination|position|\w+Tag|\w+-(?:uri|queue|delay))$/;
@@ -51,9 +53,14 @@ export class ProgramJudge {
   }
 
   /** True if the simulator repeats the whole real trace when its processes are scheduled in another order. */
-  async isRace({ program, real }: ProgramComparison): Promise<boolean> {
-    for (let schedule = 1; schedule <= SCHEDULES; schedule += 1) {
-      const simulated = await simulateProgram(program, this.version, { stepLimit: real.length, schedule });
+  async isRace({ program, real, divergence }: ProgramComparison): Promise<boolean> {
+    const stepIndex = divergence?.stepIndex ?? 0;
+    const orders = [
+      ...Array.from({ length: STALLS }, (_, nth) => ({ stall: { stepIndex, nth } })),
+      ...Array.from({ length: SCHEDULES }, (_, nth) => ({ schedule: nth + 1 })),
+    ];
+    for (const order of orders) {
+      const simulated = await simulateProgram(program, this.version, { stepLimit: real.length, ...order });
       if (findDivergence(real, simulated) === undefined) return true;
     }
     return false;

@@ -23,6 +23,8 @@ const IDLE_US = 100_000;
 const TIMEOUT_CHECK_US = { byChannel: 61_000_000, byQueue: 350_000 };
 const ELECTION_US = 5_000_000;
 const LONGEST_DELAYS_US = [100, 1_000, 3_000, 10_000];
+/** Long enough for several commits of a quorum queue. */
+const STALL_US = 30_000;
 
 const scenarios = new Map<string, Scenario>();
 
@@ -30,12 +32,19 @@ interface ProgramOptions {
   readonly stepLimit?: number;
   /** 0 is the simulator's own schedule. Each other number delays processes in another random way. */
   readonly schedule?: number;
+  readonly stall?: ProcessStall;
+}
+
+/** One process that is slow during one step: the `nth` that wakes up in it. */
+interface ProcessStall {
+  readonly stepIndex: number;
+  readonly nth: number;
 }
 
 export function simulateProgram(
   program: Program,
   version: string,
-  { stepLimit, schedule = 0 }: ProgramOptions = {},
+  { stepLimit, schedule = 0, stall }: ProgramOptions = {},
 ): Promise<ProgramTrace> {
   // Nodes have the shovel plugin only if their scenario mentions it.
   const chaos = [{ at: '1000h', rabbitmqctl: 'shovel_status', on: NODE }];
@@ -49,7 +58,7 @@ export function simulateProgram(
   });
   const scenario = scenarios.get(version) ?? loadText('differential.yaml', text)[0]!;
   scenarios.set(version, scenario);
-  return execute(program, new SimulatedBroker(scenario, schedule), stepLimit);
+  return execute(program, new SimulatedBroker(scenario, schedule, stall), stepLimit);
 }
 
 class SimulatedBroker implements BrokerAccess {
@@ -58,10 +67,12 @@ class SimulatedBroker implements BrokerAccess {
   /** Output for clients. They get it between two turns of the engine, because they may answer at once. */
   private readonly arrivals: (() => void)[] = [];
   private readonly exitCodes: number[] = [];
+  private stepIndex = 0;
 
   constructor(
     scenario: Scenario,
     private readonly schedule: number,
+    private readonly stall: ProcessStall | undefined,
   ) {
     const options = {
       version: 'differential',
@@ -73,7 +84,18 @@ class SimulatedBroker implements BrokerAccess {
     };
     this.cluster = new LiveCluster(scenario, options);
     this.cluster.simulation.journal.on(operator, ({ exit }) => void this.exitCodes.push(exit));
-    if (schedule > 0) delayProcesses(this.cluster.simulation, schedule);
+    if (schedule > 0) delayProcesses(this.cluster.simulation, drawDelays(schedule));
+    if (stall !== undefined) delayProcesses(this.cluster.simulation, this.planStall(stall));
+  }
+
+  beginStep(stepIndex: number): void {
+    this.stepIndex = stepIndex;
+  }
+
+  private planStall({ stepIndex, nth }: ProcessStall): WakeDelay {
+    const order = new Map<object, number>();
+    return (task) =>
+      this.stepIndex === stepIndex && getOrInsert(order, task, () => order.size) === nth ? STALL_US : null;
   }
 
   connect(listener: SocketListener): ProgramSocket {
@@ -98,7 +120,7 @@ class SimulatedBroker implements BrokerAccess {
   }
 
   async awaitIdle(): Promise<boolean> {
-    this.advance(this.schedule === 0 ? IDLE_US : 5 * IDLE_US);
+    this.advance(this.schedule === 0 && this.stall === undefined ? IDLE_US : 5 * IDLE_US);
     return true;
   }
 
@@ -136,19 +158,27 @@ class SimulatedBroker implements BrokerAccess {
   }
 }
 
-/**
- * Lets processes wake up late, as a busy scheduler does. The order of each sender's messages stays. Odd schedules delay
- * any process now and then, and even ones delay a few processes every time.
- */
-function delayProcesses(simulation: Simulation, schedule: number): void {
+/** How many microseconds late a process wakes up; null if it is on time. */
+type WakeDelay = (task: object) => number | null;
+
+/** Odd schedules delay any process now and then, and even ones delay a few processes every time. */
+function drawDelays(schedule: number): WakeDelay {
   const dice = new ProgramDice(`schedule/${schedule}`);
   const longestUs = dice.pick(LONGEST_DELAYS_US);
   const isSlow = new Map<object, boolean>();
+  return (task) => {
+    const isLate = schedule % 2 === 1 ? dice.chance(0.3) : getOrInsert(isSlow, task, () => dice.chance(0.3));
+    return isLate ? dice.integer(longestUs) : null;
+  };
+}
+
+/** Lets processes wake up late, as a busy scheduler does. The order of each sender's messages stays. */
+function delayProcesses(simulation: Simulation, chooseDelay: WakeDelay): void {
   const runSoon = simulation.runSoon.bind(simulation);
   simulation.runSoon = (task, wakeNumber) => {
-    const isLate = schedule % 2 === 1 ? dice.chance(0.3) : getOrInsert(isSlow, task, () => dice.chance(0.3));
-    if (isLate) simulation.after(dice.integer(longestUs), Priority.process, () => runSoon(task, wakeNumber));
-    else runSoon(task, wakeNumber);
+    const delayUs = chooseDelay(task);
+    if (delayUs === null) runSoon(task, wakeNumber);
+    else simulation.after(delayUs, Priority.process, () => runSoon(task, wakeNumber));
   };
 }
 

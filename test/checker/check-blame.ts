@@ -12,7 +12,7 @@ import type { ChaosRow } from '../../sim/scenario/model.ts';
 import { counters, duplicated, buildScope, wholeRun, countByFate } from './counts.ts';
 import { fatesOf, isServing } from './fates.ts';
 import { type TrackedMessage, RunRecording } from './recording.ts';
-import { measureSpan, spansOf, waitKinds } from './spans.ts';
+import { measureSpan, spansOf, type UncertainSpan, waitKinds } from './spans.ts';
 import { largest, type Violation } from './violation.ts';
 import { replaceSteps } from './variants.ts';
 import { findHeadlineEntry } from '../../sim/analysis/explain/blame.ts';
@@ -147,6 +147,15 @@ const messageMeasures: Record<'duplicated' | 'missed' | 'reordered', Blame['meas
   },
 };
 
+type WaitReading = (span: UncertainSpan) => number;
+
+/** A gap between deliveries may be idle time, so the strictest reading that shows a wait of a second is used. */
+const WAIT_READINGS: readonly WaitReading[] = [
+  ({ certainUs }) => certainUs,
+  (span) => (span.isIdle === true ? 0 : measureSpan(span).min),
+  (span) => measureSpan(span).max,
+];
+
 function blameStall(stall: Stall, line: number, recording: RunRecording): Blame {
   const { kind, clients, until } = stall;
   // For a consumer that ends without a subscription, that is the effect, whether messages wait for it or not.
@@ -154,9 +163,9 @@ function blameStall(stall: Stall, line: number, recording: RunRecording): Blame 
     clients.filter((name) => isUnsubscribed(name, each)).length;
   if (kind !== 'left_behind' && until === null && unsubscribed(recording) > 0)
     return { effect: kind, line, measure: unsubscribed, size: unsubscribed(recording) };
-  // A gap between deliveries may be idle time, so it counts only if the run has no certain wait of a second.
-  const isCertain = measureStall(stall, recording, recording, true) >= 1;
-  const measure = (each: RunRecording): number => measureStall(stall, each, recording, isCertain);
+  const reading =
+    WAIT_READINGS.find((each) => measureStall(stall, recording, recording, each) >= 1) ?? WAIT_READINGS.at(-1)!;
+  const measure = (each: RunRecording): number => measureStall(stall, each, recording, reading);
   return { effect: stall.kind, line, measure, size: measure(recording) };
 }
 
@@ -164,7 +173,7 @@ function measureStall(
   { kind, nodes, queues, clients, messages, from, until }: Stall,
   recording: RunRecording,
   original: RunRecording,
-  isCertain: boolean,
+  measureWaitUs: WaitReading,
 ): number {
   const { result } = recording.run;
   if (kind === 'not_published' && messages > 0)
@@ -200,7 +209,10 @@ function measureStall(
         queues.some((queue) => {
           const state = result.queues[queue];
           // A queue that is deleted without the step does not show that the step did not leave it unavailable.
-          if (state === undefined) return original.run.result.queues[queue] === undefined;
+          const before = original.run.result.queues[queue];
+          if (state === undefined) return before === undefined;
+          // Nor does one that some nodes still serve, if none does with the step.
+          if (before !== undefined && !isServing(before)) return !isServing(state);
           const views = Object.values(result.views).flatMap((view) => view[queue] ?? []);
           return !isServing(state) || views.some((view) => view.state !== 'running');
         }),
@@ -218,7 +230,7 @@ function measureStall(
       const alike = until === null ? waits.filter(({ isOpen }) => isOpen) : waits;
       const overlaps = alike.map((span) =>
         Math.min(
-          isCertain ? span.certainUs : measureSpan(span).max,
+          measureWaitUs(span),
           Math.min(span.until.max, untilUs) - Math.max(span.from.min, from * 1_000_000),
         ),
       );

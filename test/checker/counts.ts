@@ -127,11 +127,13 @@ function isUnfinished(
   { deliveries, handledUs, isAutoAcked, endings, drains }: TrackedCopy,
   { endUs }: RunRecording,
 ): boolean {
+  // In a split brain, one leader may drop a message that the other still holds.
+  const isHeldAtEnd = drains > 0 || endings.some(({ timeUs }) => timeUs >= endUs);
   return (
     deliveries.length > 0 &&
     handledUs === null &&
     !isAutoAcked &&
-    (drains > 0 || endings.every(({ how, timeUs }) => how === 'dead_lettered' || timeUs >= endUs))
+    (isHeldAtEnd || endings.every(({ how }) => how === 'dead_lettered'))
   );
 }
 

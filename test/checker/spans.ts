@@ -28,6 +28,8 @@ export interface UncertainSpan {
   readonly isOpen: boolean;
   /** Consumers wait although their queue is empty, because the broker no longer routes to it. */
   readonly isUnrouted?: boolean;
+  /** No message waits for the consumers, in their queue or on its way to the broker. */
+  readonly isIdle?: boolean;
 }
 
 export function measureSpan({ from, until }: UncertainSpan): AllowedRange {
@@ -237,6 +239,9 @@ function lastGap(
   );
   const dueUs = Math.min(earliest(waiting), servedUs > lastUs ? Infinity : earliest(missed));
   const isOpen = present.length > 0 && dueUs < endUs;
+  const isHeldUp = recording.messages.some(
+    ({ publishedUs, copies, unroutable }) => publishedUs > lastUs && copies.length === 0 && unroutable === null,
+  );
   const sinceUs = isOpen ? Math.max(lastUs, arrivedUs, dueUs) : endUs;
   const workUs = Math.min(...present.map((client) => busyUs(clients.get(client)!)));
   const untilUs = isOpen ? endUs : Math.max(lastUs, Math.min(findPublishingEndUs(recording), endUs));
@@ -251,6 +256,7 @@ function lastGap(
     certainUs: isOpen ? Math.max(0, endUs - sinceUs - workUs) : 0,
     isOpen,
     isUnrouted: isOpen && waiting.length === 0,
+    isIdle: !isOpen && !isHeldUp,
   };
 }
 

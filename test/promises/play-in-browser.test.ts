@@ -142,29 +142,17 @@ function plain(text: string): string {
   return text.replaceAll('\u00a0', ' ');
 }
 
-/**
- * Drags the button of a step until the scenario has changed: a hand that misses the button because an outcome moves it
- * tries again.
- */
+/** Drags the button of a step. The events go to the button itself, because advice can move it from under the mouse. */
 async function drag(page: Page, name: RegExp, byPx: number): Promise<void> {
-  const before = await readEditorText(page);
-  for (let tries = 0; tries < 10 && (await readEditorText(page)) === before; tries += 1)
-    await dragOnce(page, name, byPx);
-}
-
-/** Holds the button and moves it in several steps, like a hand. */
-async function dragOnce(page: Page, name: RegExp, byPx: number): Promise<void> {
   const step = page.getByRole('button', { name });
-  // The outcome and the remedies appear above the time axis and move it down, so the drag waits for them.
-  const outcome = await sentenceOfText(page);
-  await page.locator('.lab:not(.running)', { hasText: outcome }).waitFor(PATIENT);
-  await page.locator('.remedies', { hasText: 'Testing' }).first().waitFor({ state: 'detached' });
-  // The button is held before anything else is asked, so that it cannot move away from the mouse.
+  await page.locator('.lab:not(.running)', { hasText: await sentenceOfText(page) }).waitFor(PATIENT);
+  // Fails if something covers the button.
   await step.hover({ position: { x: 5, y: 5 } });
-  await page.mouse.down();
-  const { x, y } = await vi.waitUntil(async () => step.boundingBox(), PATIENT);
-  for (const share of [0.2, 0.5, 0.8, 1]) await page.mouse.move(x + 5 + share * byPx, y + 5);
-  await page.mouse.up();
+  const startPx = 500;
+  await step.dispatchEvent('pointerdown', { button: 0, clientX: startPx });
+  for (const share of [0.2, 0.5, 0.8, 1])
+    await page.dispatchEvent('body', 'pointermove', { clientX: startPx + share * byPx });
+  await page.dispatchEvent('body', 'pointerup');
 }
 
 /**

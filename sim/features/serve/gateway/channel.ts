@@ -170,6 +170,7 @@ export class GatewayChannel {
   private publish(): void {
     const { method, header, body } = this.incoming!;
     this.incoming = undefined;
+    if (method.immediate) return this.passUnimplemented('immediate=true', 'basic.publish');
     const { broker, messageId, bodyBytes } = header!;
     const complaint = checkProperties(header!, this.connection);
     const identity = this.connection.identity;
@@ -218,13 +219,17 @@ export class GatewayChannel {
     else this.passControl(method);
   }
 
+  /** The channel raises this error, so it leaves its queues before the connection ends the other channels. */
+  private passUnimplemented(option: string, method: MethodName): void {
+    this.connection.toBroker({ type: 'unimplemented', channel: this.number, method, option });
+  }
+
   /** Methods for messages and consumers. */
   private passBasic(method: WireMethod): void {
     const { number: channel, connection } = this;
     switch (method.type) {
       case 'basic.publish':
-        if (method.immediate) connection.refuse(540, 'immediate=true', method.type);
-        else this.incoming = { method, header: undefined, body: [], missingBytes: 0 };
+        this.incoming = { method, header: undefined, body: [], missingBytes: 0 };
         return;
       case 'basic.ack':
         this.settle(acked, method);
@@ -239,7 +244,7 @@ export class GatewayChannel {
         return connection.toBroker({ ...method, channel });
       case 'basic.recover':
       case 'basic.recover-async':
-        if (!method.requeue) return connection.refuse(540, 'requeue=false', method.type);
+        if (!method.requeue) return this.passUnimplemented('requeue=false', method.type);
         this.settle(rejectSent, { deliveryTag: 0, multiple: true, requeue: true });
         return this.ask({ type: 'basic.recover', channel, nowait: method.type === 'basic.recover-async' });
       case 'basic.cancel-ok':
@@ -248,7 +253,7 @@ export class GatewayChannel {
         if (method.prefetchSize === 0) {
           this.prefetchCount = method.prefetchCount;
           this.ask({ ...method, channel });
-        } else connection.refuse(540, `prefetch_size!=0 (${method.prefetchSize})`, method.type);
+        } else this.passUnimplemented(`prefetch_size!=0 (${method.prefetchSize})`, method.type);
         return;
       case 'basic.consume':
         return this.consume({ ...method, channel, queue: this.resolveQueue(method.queue) });
@@ -319,7 +324,7 @@ export class GatewayChannel {
         return this.ask({ ...method, channel });
       case 'channel.flow':
         if (method.active) this.sayInTurn('channel.flow-ok', { active: true });
-        else connection.refuse(540, 'active=false', method.type);
+        else this.passUnimplemented('active=false', method.type);
         return;
       case 'channel.close':
         this.closeRequest = { method: method.type, sinceUs: connection.nowUs };

@@ -165,7 +165,9 @@ export class Channel extends ErlangProcess implements Operation {
   private handleMethod(method: ChannelMethodFromClient): void {
     if (method.type === 'channel.close-ok') this.exit('normal');
     else if (method.type === 'channel.close') this.closeForClient();
-    else if (!this.closing) this.handleWhileOpen(method);
+    else if (this.closing) return;
+    else if (method.type === 'unimplemented') this.fail({ code: 540, text: method.option, during: method.method });
+    else this.handleWhileOpen(method);
   }
 
   private handleWhileOpen(asWritten: ChannelMethodFromClient): void {

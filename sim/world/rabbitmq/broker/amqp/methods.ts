@@ -199,6 +199,14 @@ type ConnectionMethodFromClient =
   | ConnectionOpen
   | ConnectionClose;
 
+/** A method with an option that RabbitMQ does not implement, such as `immediate=true`. */
+interface UnimplementedMethod {
+  readonly type: 'unimplemented';
+  readonly channel: number;
+  readonly method: string;
+  readonly option: string;
+}
+
 export type ChannelMethodFromClient =
   | PlainOnChannel<'channel.open' | 'channel.close-ok' | 'confirm.select'>
   | PlainOnChannel<'tx.select' | 'tx.commit' | 'tx.rollback' | 'basic.recover'>
@@ -220,7 +228,8 @@ export type ChannelMethodFromClient =
   | BasicPublish
   | BasicAck
   | BasicNack
-  | BasicReject;
+  | BasicReject
+  | UnimplementedMethod;
 
 export type ClientMethod = ConnectionMethodFromClient | ChannelMethodFromClient;
 
