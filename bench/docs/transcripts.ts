@@ -94,7 +94,14 @@ export class Workspace {
       ['-o', 'pipefail', '-c', `npx() { shift; "$NODE" "$PROGRAM" "$@"; }\n${script}`],
       {
         cwd: this.folder,
-        env: { PATH: env['PATH'], HOME: this.folder, NODE: execPath, PROGRAM: this.program, NO_COLOR: '1' },
+        env: {
+          PATH: env['PATH'],
+          NODE_COMPILE_CACHE: env['NODE_COMPILE_CACHE'],
+          HOME: this.folder,
+          NODE: execPath,
+          PROGRAM: this.program,
+          NO_COLOR: '1',
+        },
         stdio: ['ignore', 'pipe', 'pipe'],
       },
     );

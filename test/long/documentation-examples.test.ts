@@ -176,6 +176,7 @@ describe('commands in the documentation', () => {
       PROGRAM: program,
       HOME: cwd,
       PATH: process.env['PATH'],
+      NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],
       SHELL: '/bin/bash',
     };
     const cheap = script
