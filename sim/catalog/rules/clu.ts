@@ -76,7 +76,7 @@ CLU-25 Cluster status files
   A node records the members and running nodes on disk, and uses that only to decide which peers to contact at boot.
   rabbit_node_monitor:write_cluster_status/1
 CLU-26 Each queue has one policy, applied asynchronously
-  A policy change rematches all queues and exchanges in one transaction, and each leader applies the result afterwards. Of the applicable policies that match, the one with the highest priority wins. An operator policy can only tighten limits.
+  A policy change rematches all queues and exchanges in one transaction, and each leader applies the result afterwards. The command notifies the queues in an arbitrary order, and waits for each quorum queue. Of the applicable policies that match, the one with the highest priority wins. An operator policy can only tighten limits.
   rabbit_policy:update_matched_objects/3, rabbit_policy:merge_operator_definitions/2, rabbit_policies:merge_policy_value/3, rabbit_queue_type:is_policy_applicable/2
 CLU-27 A restarted node has a new identity
   Process IDs from before a restart never equal new ones, and are treated as dead.

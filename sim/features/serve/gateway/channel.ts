@@ -47,7 +47,7 @@ interface AwaitedAnswer extends OpenRequest {
 }
 
 /** A method for the broker. `nowait`: the client wants no answer. */
-type Request = ChannelMethodFromClient & { readonly nowait?: boolean };
+type Request = ChannelMethodFromClient & { readonly type: MethodName; readonly nowait?: boolean };
 
 interface IncomingPublish {
   readonly method: WireMethod & { readonly type: 'basic.publish' };

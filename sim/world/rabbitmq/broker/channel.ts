@@ -166,7 +166,8 @@ export class Channel extends ErlangProcess implements Operation {
     if (method.type === 'channel.close-ok') this.exit('normal');
     else if (method.type === 'channel.close') this.closeForClient();
     else if (this.closing) return;
-    else if (method.type === 'unimplemented') this.fail({ code: 540, text: method.option, during: method.method });
+    else if (method.type === 'unimplemented')
+      this.fail({ code: 540, text: method.option, during: method.method });
     else this.handleWhileOpen(method);
   }
 

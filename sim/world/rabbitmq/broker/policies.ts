@@ -10,6 +10,7 @@ import { toPlainName, toResourceName, getVhost } from '../../records/resource-na
 import { listRecords, defineTable, type Database, type Transaction } from '../metadata/database.ts';
 import type { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { QueueOptions } from '../../../catalog/versions/queue-options.ts';
+import { inTurn } from '../../../kernel/callbacks.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import { rabbitDurableExchange, rabbitExchange, writeExchange } from './exchange.ts';
 import type { NodeContext } from './node-context.ts';
@@ -140,11 +141,22 @@ function change(
       else transaction.delete(rabbitPolicies, key);
       return matchAnew(transaction, context.config.queueOptions);
     },
-    (changed) => {
-      for (const record of changed ?? [])
-        getQueueType(context, record).policyChanged(context, record, context.vm.why.acts(caller));
-      done(changed !== null);
-    },
+    (changed) => notifyQueues(context, caller, changed ?? [], () => done(changed !== null)),
+  );
+}
+
+/** Notifies one queue after the other (CLU-26). The seed stands for the order of RabbitMQ's hash table. */
+function notifyQueues(
+  context: NodeContext,
+  caller: ErlangProcess,
+  changed: readonly QueueRecord[],
+  done: () => void,
+): void {
+  const order = context.vm.simulation.random.stream(`${context.node}/policy-order`).shuffle([...changed]);
+  inTurn(
+    order,
+    (record, next) => getQueueType(context, record).policyChanged(context, caller, record, next),
+    done,
   );
 }
 

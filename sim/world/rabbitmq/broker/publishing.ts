@@ -134,7 +134,10 @@ export class Publishing {
     const { journal } = node.context.vm.simulation;
     for (let i = 0; i < nameIds.length; i += 1)
       journal.write(routed, message.publisher, message.sequence, nameIds[i], node.nodeId);
-    this.handOver(groups, 0, { message, confirmNumber, mandatory });
+    const delivery = { message, confirmNumber, mandatory };
+    if (groups.length === 1) return this.handOver(groups, 0, delivery);
+    for (const { queues } of groups) this.channel.getQueueClient(queues[0]!).prepare?.(queues);
+    this.channel.whenFree(() => this.handOver(groups, 0, delivery));
   }
 
   /** A client may have to register with its queues first. The clients after it wait for that. */

@@ -94,6 +94,8 @@ export type GetResult = { delivery: QueueDelivery; messagesReady: number } | Cha
 
 /** The part of a queue type that lives in one channel. */
 export interface QueueClient {
+  /** Registers with these queues before a message goes to queues of any type. It may block the channel. */
+  prepare?(queues: readonly QueueRecord[]): void;
   deliver(queues: readonly QueueRecord[], delivery: Delivery): void;
   consume(
     queue: QueueRecord,
@@ -200,7 +202,7 @@ export interface QueueType {
   readonly purge: QueueOperation<PurgeResult>;
   readonly statistics: QueueOperation<StatisticsResult>;
   /** Notifies the leader of this queue that a changed policy applies (MIR-25). */
-  policyChanged(context: NodeContext, record: QueueRecord, because?: number): void;
+  policyChanged(context: NodeContext, caller: ErlangProcess, record: QueueRecord, done: () => void): void;
   /** Called when another node has come or gone, or when a policy was set through this node. */
   surroundingsChanged?(context: NodeContext): void;
   client(port: ChannelPort): QueueClient;

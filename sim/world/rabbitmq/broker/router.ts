@@ -62,8 +62,8 @@ interface Source {
   readonly trie: TopicTrie<BindingRecord>;
 }
 
-/** A channel registers with a stream before it sends the message anywhere, but with a quorum queue only in turn. */
-const DELIVERY_ORDER = ['stream', 'classic', 'quorum'] as const;
+/** The order in which a channel hands a message to the queue types (`rabbit_queue_type:deliver`). */
+const DELIVERY_ORDER = ['classic', 'quorum', 'stream'] as const;
 
 export class Router {
   private changes = -1;

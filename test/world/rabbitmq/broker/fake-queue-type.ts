@@ -215,8 +215,9 @@ export class FakeQueueType implements QueueType {
     else done({ messagesReady: messages, messagesUnacknowledged: 0, consumers });
   }
 
-  policyChanged(_context: NodeContext, record: QueueRecord): void {
+  policyChanged(_context: NodeContext, _caller: ErlangProcess, record: QueueRecord, done: () => void): void {
     this.seen.push({ what: 'policy', queue: record.name });
+    done();
   }
 
   isRecoverable(context: NodeContext, record: QueueRecord): boolean {

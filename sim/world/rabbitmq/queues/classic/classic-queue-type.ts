@@ -174,9 +174,10 @@ class ClassicQueueType implements QueueType {
     askLeader(caller, record, { type: 'stat' }, done);
   }
 
-  policyChanged(context: NodeContext, record: QueueRecord, because = 0): void {
-    const changed: ToLeader = { type: 'policy_changed', because };
+  policyChanged(context: NodeContext, caller: ErlangProcess, record: QueueRecord, done: () => void): void {
+    const changed: ToLeader = { type: 'policy_changed', because: context.vm.why.acts(caller) };
     if (record.pid !== null) context.vm.send(record.pid, changed, POLICY_CHANGED_BYTES);
+    done();
   }
 
   client(port: ChannelPort): QueueClient {

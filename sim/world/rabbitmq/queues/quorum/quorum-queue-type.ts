@@ -185,10 +185,9 @@ class QuorumQueueType implements QueueType {
     record: QueueRecord,
     leader: string,
     done: (isAlive: boolean) => void,
-    suspends = true,
   ): void {
     const update: FifoCommand = { kind: 'update_config', config: this.parts.config(context, record) };
-    const call = { suspends, ...createLeaderCall(caller, record, COMMAND_TIMEOUT_US, [leader]) };
+    const call = createLeaderCall(caller, record, COMMAND_TIMEOUT_US, [leader]);
     processCommand(call, update, (answer) => done(!('error' in answer)));
   }
 
@@ -258,8 +257,8 @@ class QuorumQueueType implements QueueType {
     });
   }
 
-  policyChanged(context: NodeContext, record: QueueRecord): void {
-    this.configure(context, this.supervisor(context), record, getRecordedLeader(record), () => {}, false);
+  policyChanged(context: NodeContext, caller: ErlangProcess, record: QueueRecord, done: () => void): void {
+    this.configure(context, caller, record, getRecordedLeader(record), () => done());
   }
 
   client(port: ChannelPort): QueueClient {

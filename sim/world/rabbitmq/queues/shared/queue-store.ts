@@ -100,18 +100,27 @@ export function deleteRecords(
   done: (isDeleted: boolean) => void,
   settings: CitedSettings = {},
 ): void {
+  let isRecorded = false;
+  // Routing misses the queue before the caller hears of the commit, so the record cannot wait for that. The
+  // transaction may run twice.
+  const recordDeletion = (): void => {
+    isRecorded = true;
+    const { journal } = context.vm.simulation;
+    const node = context.intern(context.node);
+    const how = context.intern(why);
+    const queueId = context.queueId(queue);
+    const deleted = journal.write(queueDeleted, queueId, node, how, context.vm.why.acts(caller));
+    cite(journal, deleted, 'queue', journal.text(queueId), settings);
+  };
   context.database.transaction(
     caller,
     { locks: listQueueLocks(queue) },
-    (transaction) => deleteQueueRecords(transaction, queue),
+    (transaction) => {
+      deleteQueueRecords(transaction, queue);
+      if (!isRecorded) recordDeletion();
+    },
     () => {
       context.vm.markRule(BRK_52);
-      const { journal } = context.vm.simulation;
-      const node = context.intern(context.node);
-      const how = context.intern(why);
-      const queueId = context.queueId(queue);
-      const deleted = journal.write(queueDeleted, queueId, node, how, context.vm.why.acts(caller));
-      cite(journal, deleted, 'queue', journal.text(queueId), settings);
       if (context.counters !== undefined) context.counters.queuesDeleted += 1;
       done(true);
     },

@@ -85,15 +85,19 @@ export class ChannelStream implements LogReaders {
 
   // --- publishing --------------------------------------------------------------------------------------------
 
+  registerPublisher(): void {
+    if (this.waiting === null || this.isRegistering) return;
+    this.register((isKnown) => {
+      // No member of the coordinator answers. This error closes the client's connection.
+      const text = `Stream coordinator unavailable for ${formatQueue(this.queue)}`;
+      if (!isKnown) this.port.failed?.({ code: 506, text });
+    });
+  }
+
   publish(delivery: Delivery): void {
     if (this.waiting !== null) {
       this.waiting.push(delivery);
-      if (this.isRegistering) return;
-      return this.register((isKnown) => {
-        // No member of the coordinator answers. This error closes the client's connection.
-        const text = `Stream coordinator unavailable for ${formatQueue(this.queue)}`;
-        if (!isKnown) this.port.failed?.({ code: 506, text });
-      });
+      return this.registerPublisher();
     }
     const sequence = this.nextSequence;
     this.nextSequence += 1;

@@ -29,6 +29,10 @@ export class StreamClient extends ChannelClient<ChannelStream> implements QueueC
     super(port);
   }
 
+  prepare(queues: readonly QueueRecord[]): void {
+    for (const queue of queues) this.client(queue).registerPublisher();
+  }
+
   consume(
     queue: QueueRecord,
     spec: ConsumeRequest,

@@ -193,9 +193,10 @@ class StreamQueueType implements QueueType {
     caller.callNode(pid.node, count, answer);
   }
 
-  policyChanged(context: NodeContext, record: QueueRecord): void {
+  policyChanged(context: NodeContext, _caller: ErlangProcess, record: QueueRecord, done: () => void): void {
     const { id: stream } = getStreamIdentity(record);
     this.coordinator(context).tell({ kind: 'update_config', stream, retention: readRetention(record) });
+    done();
   }
 
   isRedeclared(former: QueueRecord, present: QueueRecord): boolean {

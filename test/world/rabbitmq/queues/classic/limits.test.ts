@@ -237,7 +237,7 @@ describe('length (BRK-41)', () => {
     const policy = { name: 'p', definition: { 'max-length': 1 } };
     const record = { ...bench.world.record(bench.node, 'q')!, policy };
     bench.world.metadata.table('rabbit_queue').set('q', record);
-    bench.node.type.policyChanged(bench.node.context, record);
+    bench.node.type.policyChanged(bench.node.context, bench.publisher, record, () => {});
     bench.settle(0.1);
     expect(bench.ends()).toEqual(['q 1 dropped_by_limit', 'q 2 dropped_by_limit']);
   });

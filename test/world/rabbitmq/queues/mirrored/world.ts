@@ -160,7 +160,7 @@ export class MirrorWorld extends QueueWorld {
           transaction.write(rabbitQueue, queue, next);
           return next;
         },
-        (record) => node.type.policyChanged(node.context, record),
+        (record) => node.type.policyChanged(node.context, caller, record, () => {}),
       ),
     );
     this.settle(2);
