@@ -44,7 +44,7 @@ export function listVariations(scenario: Scenario, blamedLine: number | undefine
   return [
     ...longer.filter(isFirstOfKind).slice(0, LONGER_FAULTS_MAX),
     ...first((row) => moveToOtherZone(scenario, row) ?? onOtherNode(scenario, row)),
-    ...(faults.length === 0 ? [] : shiftFaults(scenario)),
+    ...(faults.length === 0 ? [] : shiftFaults(scenario, faults)),
     ...prolongTraffic(scenario),
   ];
 }
@@ -54,13 +54,18 @@ const SHIFT_US = 1_370_000;
 const SUBSCRIBED_US = 100_000;
 
 /** If all the work is a backlog, a fix may merely finish it before the fault. The fault then comes at the start. */
-function shiftFaults({ chaos, workloads }: Scenario): readonly Variation[] {
-  const firstUs = Math.min(...chaos.map(({ when }) => (when.kind === 'at' ? when.atUs : Infinity)));
+function shiftFaults({ chaos, workloads }: Scenario, faults: readonly ChaosRow[]): readonly Variation[] {
+  const firstUs = Math.min(...faults.map(({ when }) => (when.kind === 'at' ? when.atUs : Infinity)));
   const onlyDrains = workloads.length > 0 && workloads.every(isSubscriber);
   const earliestUs = Math.max(0, ...workloads.map(({ startUs }) => startUs)) + SUBSCRIBED_US;
-  const shiftUs = onlyDrains && firstUs - earliestUs > SHIFT_US ? earliestUs - firstUs : SHIFT_US;
+  const shiftUs =
+    onlyDrains && Number.isFinite(firstUs) && firstUs - earliestUs > SHIFT_US
+      ? earliestUs - firstUs
+      : SHIFT_US;
   const changes = chaos.flatMap(({ when, index }) =>
-    when.kind === 'at' ? { path: `chaos.${index}.at`, value: formatTime(when.atUs + shiftUs) } : [],
+    when.kind === 'at'
+      ? { path: `chaos.${index}.at`, value: formatTime(Math.max(0, when.atUs + shiftUs)) }
+      : [],
   );
   const fault = `the fault ${formatSeconds(Math.abs(shiftUs) / 1_000_000)} ${shiftUs < 0 ? 'earlier' : 'later'}`;
   return changes.length === 0

@@ -10,7 +10,7 @@ import { confirmBlame } from '../../sim/experiments/confirm-blame.ts';
 import type { CauseFigures, RunResult, Stall } from '../../sim/analysis/result.ts';
 import type { ChaosRow } from '../../sim/scenario/model.ts';
 import { counters, duplicated, buildScope, wholeRun, countByFate } from './counts.ts';
-import { fatesOf, isServing } from './fates.ts';
+import { fatesOf, isServing, measureDepth } from './fates.ts';
 import { type TrackedMessage, RunRecording } from './recording.ts';
 import { measureSpan, spansOf, type UncertainSpan, waitKinds } from './spans.ts';
 import { largest, type Violation } from './violation.ts';
@@ -163,8 +163,17 @@ function blameStall(stall: Stall, line: number, recording: RunRecording): Blame 
     clients.filter((name) => isUnsubscribed(name, each)).length;
   if (kind !== 'left_behind' && until === null && unsubscribed(recording) > 0)
     return { effect: kind, line, measure: unsubscribed, size: unsubscribed(recording) };
+  // Without a client that waits, the effect is the messages that stay in the queues.
+  const countHeld = ({ run }: RunRecording): number =>
+    stall.queues
+      .flatMap((queue) => run.result.queues[queue] ?? [])
+      .reduce((sum, queue) => sum + measureDepth(queue), 0);
+  const held = Math.min(stall.messages, countHeld(recording));
+  if (kind === 'not_consumed' && clients.length === 0 && until === null && held > 0)
+    return { effect: kind, line, measure: countHeld, size: held };
   const reading =
-    WAIT_READINGS.find((each) => measureStall(stall, recording, recording, each) >= 1) ?? WAIT_READINGS.at(-1)!;
+    WAIT_READINGS.find((each) => measureStall(stall, recording, recording, each) >= 1) ??
+    WAIT_READINGS.at(-1)!;
   const measure = (each: RunRecording): number => measureStall(stall, each, recording, reading);
   return { effect: stall.kind, line, measure, size: measure(recording) };
 }

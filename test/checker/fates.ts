@@ -107,7 +107,7 @@ export function isServing(queue: QueueAtEnd): boolean {
   );
 }
 
-function measureDepth(queue: QueueAtEnd): number {
+export function measureDepth(queue: QueueAtEnd): number {
   const kept = queue.type === 'quorum' ? (queue.messages_dlx ?? 0) + (queue.messages_delayed ?? 0) : 0;
   return queue.messages_ready + queue.messages_unacknowledged + kept;
 }

@@ -356,6 +356,8 @@ class JobReplay {
     }
     if (output === undefined && message.confirmedUs === null && states.includes('gone'))
       known = ['gone', 'refused'];
+    if (message.returns > 0 && known.includes('gone'))
+      known = message.copies.some(({ storedUs }) => storedUs !== null) ? [...known, 'refused'] : ['refused'];
     // A service that gets no confirm processes its input again.
     const isRetried =
       awaitsConfirm &&

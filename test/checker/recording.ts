@@ -297,8 +297,9 @@ function listenToReplicas(journal: Journal, getCopy: GetCopy): void {
     const isRecovered = journal.text(record.how) === 'recover';
     const isNewAtLeader = !isRecovered && journal.text(record.role) === 'leader';
     // What this node held as a follower went with the removal at the former leader.
-    const replacesInstance = isRecovered || (isNewAtLeader && copy.isRemoved);
-    if (!replacesInstance || !copy.holders.includes(node)) copy.holders.push(node);
+    if (isNewAtLeader && copy.isRemoved)
+      while (copy.holders.includes(node)) copy.holders.splice(copy.holders.indexOf(node), 1);
+    if (!isRecovered || !copy.holders.includes(node)) copy.holders.push(node);
     if (isNewAtLeader) copy.isRemoved = false;
   });
   journal.on(records.copyTaken, (record) => (getCopy(record).isAutoAcked ||= record.autoAck));

@@ -240,7 +240,8 @@ function lastGap(
   const dueUs = Math.min(earliest(waiting), servedUs > lastUs ? Infinity : earliest(missed));
   const isOpen = present.length > 0 && dueUs < endUs;
   const isHeldUp = recording.messages.some(
-    ({ publishedUs, copies, unroutable }) => publishedUs > lastUs && copies.length === 0 && unroutable === null,
+    ({ publishedUs, copies, unroutable }) =>
+      publishedUs > lastUs && copies.length === 0 && unroutable === null,
   );
   const sinceUs = isOpen ? Math.max(lastUs, arrivedUs, dueUs) : endUs;
   const workUs = Math.min(...present.map((client) => busyUs(clients.get(client)!)));

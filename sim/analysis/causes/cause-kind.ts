@@ -153,7 +153,7 @@ export const CAUSE_IDENTITIES = {
   not_sent_again: ['queue'],
   writer_of_the_past: ['queue'],
   writer_never_chosen: ['queue'],
-  // lost/on-the-way.ts
+  // lost/on-the-way.ts and lost/unroutable.ts
   reply_to_nobody: [],
   routed_nowhere_by_link: ['link'],
   sent_by_link: ['ackMode', 'link'],

@@ -371,6 +371,9 @@ class PublisherSettlement {
     const isNacked = (id & IdFlag.nacked) !== 0;
     const isUnderWay = job.reason === 'lost' && job.mark === null && publisher.ends.get(sequence) === 0;
     if (context.brokenOff && isUnderWay) return { ...job, state: 'waiting', reason: 'draining' };
+    // The confirm that follows a return promises nothing, whatever became of earlier attempts.
+    if (job.reason === 'lost' && (id & IdFlag.returned) !== 0)
+      return { ...job, state: 'refused', reason: 'returned' };
     const isUnconfirmed = (role.awaitsConfirms || publisher.hasConfirms) && (id & IdFlag.confirmed) === 0;
     if (isUnconfirmed && (job.state === 'gone' || (job.reason === 'unreachable' && isNacked)))
       return { ...job, state: 'refused', reason: isNacked ? 'nacked' : 'unconfirmed' };

@@ -1,6 +1,7 @@
 // Promise: "Why" is the chain of records behind the worst impact, with the faults that it needed and its settings.
 import { describe, expect, test } from 'vitest';
 import type { Chain } from '../../../sim/analysis/chain.ts';
+import { assignBlame, listClaims } from '../../../sim/analysis/explain/blame.ts';
 import { listWhyLines } from '../../../sim/analysis/words/why-lines.ts';
 import { simulate } from '../../../sim/engine/simulate.ts';
 import { confirmBlame } from '../../../sim/experiments/confirm-blame.ts';
@@ -119,6 +120,20 @@ chaos:
   - { at: 6s, fill_memory: mq2 }`);
     expect(listFaults(chain)).toEqual([6]);
   });
+});
+
+test('what followed from a cleared fault stays in "Why" only if it recurs without the fault', () => {
+  const scenario = load(slowReconnect);
+  const { result, faults = [] } = simulate(scenario);
+  const chain = result.answer.chain!;
+  const [, closed, reconnected] = listKinds(chain);
+  const cleared = new Map(listClaims(result, scenario.workloads).map((claim) => [claim, []]));
+  const listKept = (links: Chain['links']) => {
+    const evidence = { confirmed: true, findChainWithout: () => ({ ...chain, links }) };
+    return listKinds(assignBlame(result, faults, cleared, evidence).answer.chain!);
+  };
+  expect(listKept(chain.links)).toEqual([closed, reconnected]);
+  expect(listKept(chain.links.filter(({ kind }) => kind !== closed))).toEqual([reconnected]);
 });
 
 test('an arrow of the timeline leads to the recorded cause, and not to the latest fault', () => {
