@@ -55,16 +55,17 @@ const SUBSCRIBED_US = 100_000;
 
 /** If all the work is a backlog, a fix may merely finish it before the fault. The fault then comes at the start. */
 function shiftFaults({ chaos, workloads }: Scenario, faults: readonly ChaosRow[]): readonly Variation[] {
-  const firstUs = Math.min(...faults.map(({ when }) => (when.kind === 'at' ? when.atUs : Infinity)));
+  const getTimeUs = ({ when }: ChaosRow): number => (when.kind === 'at' ? when.atUs : Infinity);
+  const firstUs = Math.min(...faults.map(getTimeUs));
   const onlyDrains = workloads.length > 0 && workloads.every(isSubscriber);
-  const earliestUs = Math.max(0, ...workloads.map(({ startUs }) => startUs)) + SUBSCRIBED_US;
-  const shiftUs =
-    onlyDrains && Number.isFinite(firstUs) && firstUs - earliestUs > SHIFT_US
-      ? earliestUs - firstUs
-      : SHIFT_US;
+  // Steps before the first fault set the scene, so it stays behind them.
+  const setUpUs = chaos.map(getTimeUs).filter((atUs) => atUs < firstUs);
+  const earliestUs = Math.max(0, ...setUpUs, ...workloads.map(({ startUs }) => startUs)) + SUBSCRIBED_US;
+  const comesEarlier = onlyDrains && Number.isFinite(firstUs) && firstUs - earliestUs > SHIFT_US;
+  const shiftUs = comesEarlier ? earliestUs - firstUs : SHIFT_US;
   const changes = chaos.flatMap(({ when, index }) =>
-    when.kind === 'at'
-      ? { path: `chaos.${index}.at`, value: formatTime(Math.max(0, when.atUs + shiftUs)) }
+    when.kind === 'at' && (!comesEarlier || when.atUs >= firstUs)
+      ? { path: `chaos.${index}.at`, value: formatTime(when.atUs + shiftUs) }
       : [],
   );
   const fault = `the fault ${formatSeconds(Math.abs(shiftUs) / 1_000_000)} ${shiftUs < 0 ? 'earlier' : 'later'}`;

@@ -163,10 +163,10 @@ function blameStall(stall: Stall, line: number, recording: RunRecording): Blame 
     clients.filter((name) => isUnsubscribed(name, each)).length;
   if (kind !== 'left_behind' && until === null && unsubscribed(recording) > 0)
     return { effect: kind, line, measure: unsubscribed, size: unsubscribed(recording) };
-  // Without a client that waits, the effect is the messages that stay in the queues.
+  // Without a client that waits, the effect is the messages that stay in the queues. Deleting these frees none.
   const countHeld = ({ run }: RunRecording): number =>
     stall.queues
-      .flatMap((queue) => run.result.queues[queue] ?? [])
+      .flatMap((queue) => run.result.queues[queue] ?? recording.run.result.queues[queue] ?? [])
       .reduce((sum, queue) => sum + measureDepth(queue), 0);
   const held = Math.min(stall.messages, countHeld(recording));
   if (kind === 'not_consumed' && clients.length === 0 && until === null && held > 0)

@@ -239,9 +239,12 @@ function lastGap(
   );
   const dueUs = Math.min(earliest(waiting), servedUs > lastUs ? Infinity : earliest(missed));
   const isOpen = present.length > 0 && dueUs < endUs;
+  const feeders = new Set(
+    recording.copies.filter((copy) => copy.queue === queue).map(({ message }) => message.client),
+  );
   const isHeldUp = recording.messages.some(
-    ({ publishedUs, copies, unroutable }) =>
-      publishedUs > lastUs && copies.length === 0 && unroutable === null,
+    ({ client, publishedUs, copies, unroutable }) =>
+      feeders.has(client) && publishedUs > lastUs && copies.length === 0 && unroutable === null,
   );
   const sinceUs = isOpen ? Math.max(lastUs, arrivedUs, dueUs) : endUs;
   const workUs = Math.min(...present.map((client) => busyUs(clients.get(client)!)));

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { listVariations } from '../../sim/fixes/variations.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 
-test('a fault moves to the start of a backlog, also if a harmless step comes before it', () => {
+test('a fault moves to the start of a backlog, but stays behind the steps that set the scene', () => {
   const [scenario] = loadText(
     'backlog.yaml',
     `name: backlog
@@ -13,5 +13,5 @@ chaos: [{ at: 1s, amqp: { queue.declare: { queue: other } }, via: mq1 }, { at: 2
 `,
   );
   const { changes } = listVariations(scenario!, undefined).find(({ kind }) => kind === 'other_moment')!;
-  expect(changes.map(({ value }) => value)).toEqual(['0s', '100ms', '5.1s']);
+  expect(changes.map(({ value }) => value)).toEqual(['1.1s', '6.1s']);
 });

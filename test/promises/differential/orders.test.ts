@@ -43,3 +43,18 @@ test('a quorum queue can apply a policy before a classic queue hears of it (CLU-
   const traces = await Promise.all(NUMBERS.map((schedule) => simulateProgram(program, '4.1', { schedule })));
   expect(new Set(traces.map((trace) => listBodies(trace, 'deliver i-drain')))).toEqual(new Set(['', 'm1']));
 });
+
+test('a commit keeps its order in streams while the channel registers with its queues', async () => {
+  const stream = { 'x-queue-type': 'stream' };
+  const toAll = { ...publish, routingKey: '@q0', properties: { headers: { BCC: ['@q1', '@q2'] } } };
+  const program: Program = [
+    { ...declare, queue: '@q0', arguments: quorum },
+    { ...declare, queue: '@q1', arguments: stream },
+    { ...declare, queue: '@q2', arguments: stream },
+    { do: 'tx.select', on: 'a1' },
+    ...['m1', 'm2', 'm3'].map((body) => ({ body, ...toAll })),
+    { do: 'tx.commit', on: 'a1' },
+  ];
+  const trace = await simulateProgram(program, '4.1');
+  for (const queue of ['@q1', '@q2']) expect(listBodies(trace, `deliver i-drain ${queue}`)).toBe('m1,m2,m3');
+});

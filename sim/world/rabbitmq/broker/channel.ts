@@ -299,7 +299,12 @@ export class Channel extends ErlangProcess implements Operation {
   }
 
   private continueInterrupted(): void {
-    while (!this.isSuspended && this.interrupted.length > 0) this.interrupted.shift()!();
+    while (!this.isSuspended && this.interrupted.length > 0) {
+      // Work that is interrupted again stays ahead of the work that follows it.
+      const [next, ...later] = this.interrupted.splice(0);
+      next!();
+      this.interrupted.push(...later);
+    }
   }
 
   end(): void {

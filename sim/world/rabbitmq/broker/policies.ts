@@ -155,7 +155,12 @@ function notifyQueues(
   const order = context.vm.simulation.random.stream(`${context.node}/policy-order`).shuffle([...changed]);
   inTurn(
     order,
-    (record, next) => getQueueType(context, record).policyChanged(context, caller, record, next),
+    ({ name }, next) => {
+      // The policy or the leader may have changed again while earlier queues were waited for.
+      const record = context.database.read(rabbitQueue, name);
+      if (record === undefined) next();
+      else getQueueType(context, record).policyChanged(context, caller, record, next);
+    },
     done,
   );
 }

@@ -136,7 +136,11 @@ export class Publishing {
       journal.write(routed, message.publisher, message.sequence, nameIds[i], node.nodeId);
     const delivery = { message, confirmNumber, mandatory };
     if (groups.length === 1) return this.handOver(groups, 0, delivery);
-    for (const { queues } of groups) this.channel.getQueueClient(queues[0]!).prepare?.(queues);
+    for (const { queues } of groups) {
+      const client = this.channel.getQueueClient(queues[0]!);
+      if (client.prepare !== undefined)
+        for (const queue of queues) this.channel.whenFree(() => client.prepare!(queue));
+    }
     this.channel.whenFree(() => this.handOver(groups, 0, delivery));
   }
 

@@ -94,8 +94,8 @@ export type GetResult = { delivery: QueueDelivery; messagesReady: number } | Cha
 
 /** The part of a queue type that lives in one channel. */
 export interface QueueClient {
-  /** Registers with these queues before a message goes to queues of any type. It may block the channel. */
-  prepare?(queues: readonly QueueRecord[]): void;
+  /** Registers with the queue before a message goes to queues of any type. It may block the channel. */
+  prepare?(queue: QueueRecord): void;
   deliver(queues: readonly QueueRecord[], delivery: Delivery): void;
   consume(
     queue: QueueRecord,

@@ -29,8 +29,8 @@ export class StreamClient extends ChannelClient<ChannelStream> implements QueueC
     super(port);
   }
 
-  prepare(queues: readonly QueueRecord[]): void {
-    for (const queue of queues) this.client(queue).registerPublisher();
+  prepare(queue: QueueRecord): void {
+    this.client(queue).registerPublisher();
   }
 
   consume(
