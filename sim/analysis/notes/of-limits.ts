@@ -1,7 +1,8 @@
 /** Notes on limits, times to live and ages that had another effect than their names promise. */
+import { parseAgeUs } from '../../catalog/max-age.ts';
 import { toPlainName } from '../../world/records/resource-name.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';
-import type { FieldValue, Scenario } from '../../scenario/model.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../scenario/queue-settings.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
@@ -152,25 +153,10 @@ function noteKeptByStream(
   const oldestUs = endUs - Math.min(...publishers.map(({ startUs }) => startUs));
   const segmentBytes =
     settings.smallest(queue, 'stream-max-segment-size-bytes')?.value ?? DEFAULT_SEGMENT_BYTES;
-  const isTooOld = age !== undefined && oldestUs > parseAgeUs(age.value);
+  const isTooOld = age !== undefined && oldestUs > (parseAgeUs(age.value) ?? Infinity);
   const isTooLarge = size !== null && bytes > size.value;
   if (bytes >= segmentBytes || (!isTooOld && !isTooLarge)) return [];
   const key = isTooOld ? 'max-age' : 'max-length-bytes';
   const value = typeof limit.value === 'string' ? limit.value : JSON.stringify(limit.value);
   return [{ kind: 'stream_keeps_messages', line: limit.line, queue, key, value, segmentBytes }];
-}
-
-const UNITS: Readonly<Record<string, number>> = {
-  Y: 31_536_000,
-  M: 2_592_000,
-  D: 86_400,
-  h: 3_600,
-  m: 60,
-  s: 1,
-};
-
-/** The age in the form of `x-max-age`, such as `7D` or `30s`. */
-function parseAgeUs(age: FieldValue): number {
-  const [, number = '', unit = ''] = (typeof age === 'string' && /^(\d+)([YMDhms])$/.exec(age)) || [];
-  return Number(number) * (UNITS[unit] ?? Infinity) * S;
 }

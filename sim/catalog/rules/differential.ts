@@ -56,6 +56,9 @@ BRK-79 A closing channel leaves its classic queues one by one
 BRK-80 A classic queue checks for expiry when a consumer leaves
   A message that overtakes the head of a priority queue starts no timer, so it can outlive its TTL. The queue drops it when a consuming channel closes, even with nothing to requeue. From RabbitMQ 4.0 on, "basic.cancel" has the same effect.
   rabbit_amqqueue_process:requeue_and_run/3, rabbit_amqqueue_process:handle_ch_down/2 | observed
+BRK-81 From 4.3.6 on, a stream's maximum age is compared as a duration
+  A stream that was declared with an "x-max-age" of "1D" can be redeclared with "24h", and the error for a different age gives milliseconds. Earlier releases compare the text.
+  rabbit_amqqueue:assert_equivalence/5 | observed
 CLU-30 From 3.12 on, a member is running if it says so
   "rabbitmqctl cluster_status" asks every member whether RabbitMQ runs on it. So it lists the other side of a healed partition as running, although Mnesia stays partitioned. Earlier versions list only the nodes with which Mnesia runs.
   rabbit_nodes:list_running/0 | observed

@@ -191,6 +191,8 @@ export interface BrokerBehaviour {
   readonly takesStringAsLimit?: true;
   /** True: a deleted exchange keeps its buckets in the rings of consistent-hash exchanges (B4-18). */
   readonly keepsStaleBuckets?: true;
+  /** True: a redeclaration may give a stream's `x-max-age` in another unit. False: not in this patch (BRK-81). */
+  readonly comparesAgesAsDurations?: boolean;
   /** True: a quorum queue does not prompt the publishers of a node that is back to send again (QQ-40). */
   readonly forgetsReturnedPublishers?: true;
   /** True: an error text shows the type of a queue as an Erlang binary. */

@@ -16,6 +16,7 @@ interface PatchBug {
 export const PATCH_BUGS: readonly PatchBug[] = [
   { rule: 'QQ-40', series: '4.1', fixedIn: 5, behaviour: { forgetsReturnedPublishers: true } },
   { rule: 'B4-18', series: '4.3', fixedIn: 6, behaviour: { keepsStaleBuckets: true } },
+  { rule: 'BRK-81', series: '4.3', fixedIn: 6, behaviour: { comparesAgesAsDurations: false } },
 ];
 
 /** The bugs of a release such as `4.3.2`. A series alone has none. */

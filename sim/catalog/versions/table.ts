@@ -320,6 +320,7 @@ const rabbitmq43: Row = {
     tellsNackFromReject: true,
     classicQueuesCountFailures: true,
     checksStreamOffsets: true,
+    comparesAgesAsDurations: true,
     consumerDisconnectedTimeoutUs: 60_000_000,
     ignoresPartitions: true,
     refusesFirstStorage: true,

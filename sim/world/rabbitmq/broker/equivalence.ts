@@ -3,24 +3,35 @@
  * and differs gives the error text.
  */
 import type { FieldTable, FieldValue } from './amqp/basic-message.ts';
-import { nameType } from './amqp/number-types.ts';
+import { copyNumberTypes, nameType } from './amqp/number-types.ts';
 import type { ExchangeDeclare, QueueDeclare } from './amqp/methods.ts';
 import { formatExchange, inequivalent, formatQueue, type ChannelError } from './errors.ts';
 import { ALTERNATE_EXCHANGE, type ExchangeRecord } from './exchange.ts';
 import type { QueueRecord } from './queue-record.ts';
-import type { QueueOptions } from '../../../catalog/versions/queue-options.ts';
+import type { BrokerBehaviour } from '../../../catalog/versions/defaults.ts';
+import { parseAgeUs } from '../../../catalog/max-age.ts';
 
 export function checkQueueEquivalence(
   record: QueueRecord,
   asked: Pick<QueueDeclare, 'durable' | 'autoDelete' | 'arguments'>,
-  options: QueueOptions,
+  behaviour: Pick<BrokerBehaviour, 'queueOptions' | 'comparesAgesAsDurations'>,
 ): ChannelError | null {
+  const normalise = (table: FieldTable): FieldTable =>
+    behaviour.comparesAgesAsDurations === true ? convertAgeToMs(table) : table;
+  const keys = behaviour.queueOptions[record.type].queueArguments;
   const resource = formatQueue(record.name);
   return (
     compareFlag(resource, 'durable', record.durable, asked.durable) ??
     compareFlag(resource, 'auto_delete', record.autoDelete, asked.autoDelete) ??
-    compareArguments(resource, record.arguments, asked.arguments, options[record.type].queueArguments)
+    compareArguments(resource, normalise(record.arguments), normalise(asked.arguments), keys)
   );
+}
+
+/** An invalid age stays as it is (BRK-81). */
+function convertAgeToMs(table: FieldTable): FieldTable {
+  const ageUs = parseAgeUs(table['x-max-age']);
+  if (ageUs === null || ageUs === 0) return table;
+  return copyNumberTypes(table, { ...table, 'x-max-age': String(ageUs / 1_000) });
 }
 
 /** The arguments that relaxed checks still compare, in their order (BRK-61). */

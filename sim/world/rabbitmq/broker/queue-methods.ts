@@ -22,7 +22,7 @@ import { rabbitQueue, type QueueRecord } from './queue-record.ts';
 import { getDefaultQueueType } from './virtual-hosts.ts';
 import { tryOnQueue, type QueueAttempt } from './with-queue.ts';
 
-const { BRK_12, BRK_13, BRK_16, BRK_52, BRK_61, C4_20, C4_21 } = rulesByName;
+const { BRK_12, BRK_13, BRK_16, BRK_52, BRK_61, BRK_81, C4_20, C4_21 } = rulesByName;
 
 /** Replaces an empty queue name by the queue declared last. Without one, refuses the method and returns null. */
 export function expandQueueName(operation: Operation, name: string): string | null {
@@ -88,10 +88,13 @@ function declareActively(operation: Operation, name: string, written: QueueDecla
   const compare = (record: QueueRecord, retry: () => void): void => {
     const isRelaxed = hasRelaxedChecks(context, record, written, method);
     if (isRelaxed) context.vm.markRule(BRK_61);
+    const agesDiffer =
+      record.type === 'stream' && record.arguments['x-max-age'] !== method.arguments['x-max-age'];
+    if (agesDiffer && context.config.comparesAgesAsDurations !== undefined) context.vm.markRule(BRK_81);
     const mismatch = isRelaxed
       ? checkRelaxedEquivalence(record, method.arguments)
       : (checkOwnership(operation, record, method.exclusive) ??
-        checkQueueEquivalence(record, { ...method, durable }, context.config.queueOptions));
+        checkQueueEquivalence(record, { ...method, durable }, context.config));
     if (mismatch !== null) return operation.refuse(mismatch);
     getQueueType(context, record).statistics(context, process, record, (statistics) => {
       if (statistics === 'retry') retry();

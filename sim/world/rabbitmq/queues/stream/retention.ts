@@ -2,6 +2,7 @@
  * Limits for the size and the age of a stream (S4-15). They are applied when a new segment begins. Only whole segments
  * are deleted, and the last segment always stays.
  */
+import { parseAgeUs } from '../../../../catalog/max-age.ts';
 import type { FieldValue } from '../../broker/amqp/basic-message.ts';
 import type { QueueRecord } from '../../broker/queue-record.ts';
 
@@ -17,10 +18,9 @@ const DEFAULT_SEGMENT_BYTES = 500_000_000;
 
 /** The retention settings. If policy and argument both set a limit, the policy counts, even if it is less strict. */
 export function readRetention(record: QueueRecord): StreamRetention {
-  const maxAge = readSetting(record, 'max-age');
   return {
     maxBytes: readNumber(record, 'max-length-bytes'),
-    maxAgeUs: typeof maxAge === 'string' ? parseAgeUs(maxAge) : null,
+    maxAgeUs: parseAgeUs(readSetting(record, 'max-age')),
     segmentBytes: readNumber(record, 'stream-max-segment-size-bytes') ?? DEFAULT_SEGMENT_BYTES,
   };
 }
@@ -33,20 +33,4 @@ export function readSetting({ policy, arguments: table }: QueueRecord, key: stri
 function readNumber(record: QueueRecord, key: string): number | null {
   const value = readSetting(record, key);
   return typeof value === 'number' ? value : null;
-}
-
-const SECOND_US = 1_000_000;
-const UNITS_US: ReadonlyMap<string, number> = new Map([
-  ['Y', 365 * 86_400 * SECOND_US],
-  ['M', 30 * 86_400 * SECOND_US],
-  ['D', 86_400 * SECOND_US],
-  ['h', 3_600 * SECOND_US],
-  ['m', 60 * SECOND_US],
-  ['s', SECOND_US],
-]);
-
-/** An age in RabbitMQ's notation, such as `7D` or `90s`, in microseconds; null if the text is not an age. */
-export function parseAgeUs(text: string): number | null {
-  const [, count, unit] = /^(\d+)([YMDhms])$/.exec(text) ?? [];
-  return unit === undefined ? null : Number(count) * UNITS_US.get(unit)!;
 }

@@ -3,7 +3,7 @@ import type { FieldValue } from '../../broker/amqp/basic-message.ts';
 import { isAge } from '../../broker/queue-arguments.ts';
 import type { StreamEntry } from './stream-log.ts';
 import type { LogMember } from './log-member.ts';
-import { parseAgeUs } from './retention.ts';
+import { parseAgeUs } from '../../../../catalog/max-age.ts';
 
 export class StreamCursor {
   /** Offset of the next message. */
@@ -74,6 +74,6 @@ function findStartOffset({ log, vm }: LogMember, asked: FieldValue | undefined):
   if (asked === 'last') return log.lastChunk?.id ?? nextOffset;
   // An offset after the end of the log waits at the end until the stream has grown to it.
   if (typeof asked === 'number') return Math.min(Math.max(asked, firstOffset), nextOffset);
-  const age = typeof asked === 'string' ? parseAgeUs(asked) : null;
+  const age = parseAgeUs(asked);
   return log.firstSince(vm.systemTimeUs - (age ?? 0))?.id ?? nextOffset;
 }
