@@ -22,6 +22,18 @@ function stalls(text: string): readonly string[] {
   return simulateResult(text).standstills.map(({ kind, hazard, cause }) => [kind, hazard, cause].join(' '));
 }
 
+test('a stopped node that is frozen for a while is still down because it was stopped', () => {
+  const stopped = `nodes: [rabbit1]\nsettle: 60s\nchaos:\n  - { at: 5s, rabbitmqctl: stop_app, on: rabbit1 }\n`;
+  const [plain] = simulateResult(stopped).standstills;
+  const [frozen] = simulateResult(`${stopped}  - { at: 10s, for: 3s, freeze: rabbit1 }\n`).standstills;
+  expect(frozen).toMatchObject({
+    kind: 'cluster_down',
+    from: plain!.from,
+    cause: plain!.cause,
+    fault: { line: 5 },
+  });
+});
+
 describe('clients', () => {
   test('a client that the broker always disconnects is reported with the reason of the broker', () => {
     const text = `rabbitmq: "4.3"\n${three}${orders}workloads:

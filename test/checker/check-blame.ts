@@ -161,8 +161,13 @@ function blameStall(stall: Stall, line: number, recording: RunRecording): Blame 
   // For a consumer that ends without a subscription, that is the effect, whether messages wait for it or not.
   const unsubscribed = (each: RunRecording): number =>
     clients.filter((name) => isUnsubscribed(name, each)).length;
+  // A subscription to a queue that is down is no better.
+  const starved = (each: RunRecording): number =>
+    stall.queues.flatMap((queue) => each.run.result.queues[queue] ?? []).every(isServing)
+      ? unsubscribed(each)
+      : clients.length;
   if (kind !== 'left_behind' && until === null && unsubscribed(recording) > 0)
-    return { effect: kind, line, measure: unsubscribed, size: unsubscribed(recording) };
+    return { effect: kind, line, measure: starved, size: unsubscribed(recording) };
   // Without a client that waits, the effect is the messages that stay in the queues. Deleting these frees none.
   const countHeld = ({ run }: RunRecording): number =>
     stall.queues

@@ -259,7 +259,8 @@ class JobReplay {
       if (step === 'skipped' && !isAuto) successes.pop();
       if (['worked', 'forgotten', 'deduplicated', 'skipped', 'republished'].includes(step))
         inHand = Math.max(0, inHand - 1);
-      hasFailed ||= step === 'forgotten' || step === 'skipped';
+      const neverFinishes = spec !== undefined && 'ack' in spec && spec.ack === 'never';
+      hasFailed ||= step === 'forgotten' || step === 'skipped' || neverFinishes;
       isRecognised ||= step === 'deduplicated' && inHand === 0 && !hasFailed;
       if (step === 'acked') isIdle = false;
       isIdle ||= step === 'early' || step === 'idle' || (step === 'deduplicated' && !isAuto);

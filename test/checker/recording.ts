@@ -22,6 +22,8 @@ export interface TrackedMessage {
   attempts: number;
   lastAttemptUs: number;
   confirmedUs: number | null;
+  /** The confirms after the first one. */
+  readonly reconfirmedUs: number[];
   nacks: number;
   /** True if the last attempt was nacked. */
   isNacked: boolean;
@@ -255,7 +257,11 @@ function listenToBulk(
 }
 
 function listenToPublishes(journal: Journal, getMessage: (id: MessageId) => TrackedMessage): void {
-  journal.on(records.confirmed, (record) => (getMessage(record).confirmedUs ??= record.timeUs));
+  journal.on(records.confirmed, (record) => {
+    const message = getMessage(record);
+    if (message.confirmedUs === null) message.confirmedUs = record.timeUs;
+    else message.reconfirmedUs.push(record.timeUs);
+  });
   journal.on(records.nacked, (record) => {
     getMessage(record).nacks += 1;
     getMessage(record).isNacked = true;
@@ -295,7 +301,9 @@ function listenToReplicas(journal: Journal, getCopy: GetCopy): void {
     copy.storedUs ??= record.timeUs;
     if (!copy.storedOn.includes(node)) copy.storedOn.push(node);
     const isRecovered = journal.text(record.how) === 'recover';
-    const isNewAtLeader = !isRecovered && journal.text(record.role) === 'leader';
+    // In a quorum queue, every replica is a member, and the leader is the one that commits.
+    const isLeader = journal.text(record.role) === 'leader' || journal.text(record.stage) === 'commit';
+    const isNewAtLeader = !isRecovered && isLeader;
     // What this node held as a follower went with the removal at the former leader.
     if (isNewAtLeader && copy.isRemoved)
       while (copy.holders.includes(node)) copy.holders.splice(copy.holders.indexOf(node), 1);
@@ -351,6 +359,7 @@ function newMessage(client: string, sequence: number, publishedUs: number): Trac
     attempts: 0,
     lastAttemptUs: publishedUs,
     confirmedUs: null,
+    reconfirmedUs: [],
     nacks: 0,
     isNacked: false,
     returns: 0,

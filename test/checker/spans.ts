@@ -108,7 +108,17 @@ function publisherSpans(recording: RunRecording): readonly UncertainSpan[] {
     if (workload.kind !== 'publish' || !workload.confirms) return publishes;
     const confirms = messages.flatMap(({ confirmedUs }) => confirmedUs ?? []).toSorted((a, b) => a - b);
     const lastUs = confirms.length < messages.length ? recording.endUs : stopUs;
-    return [...publishes, ...gaps('confirm', confirms, lastUs)];
+    // A message that was published twice can be confirmed twice, and a wait may count from either.
+    const repeats = messages.flatMap(({ reconfirmedUs }) => reconfirmedUs);
+    const withRepeats =
+      repeats.length === 0
+        ? []
+        : gaps(
+            'confirm',
+            [...confirms, ...repeats].toSorted((a, b) => a - b),
+            lastUs,
+          );
+    return [...publishes, ...gaps('confirm', confirms, lastUs), ...withRepeats];
   });
 }
 

@@ -32,6 +32,8 @@ export class NodeHistory {
   readonly outages = new Spans<OutageFact>(OUTAGES_MAX);
   /** The last outage of which the other nodes were not notified; null if there was none. */
   silentOutage: OutageFact | null = null;
+  /** The outage during which the node was last frozen; null if it was running. */
+  outageBeforeFreeze: OutageFact | null = null;
   /** The last partition that the node detected; null if there was none. */
   partition: OtherFact | null = null;
   /** When a third node last told it of a peer that it cannot reach itself; else -1. */
@@ -72,7 +74,10 @@ export class NodeHistory {
   /** The outage in which the node is now; null while it serves. */
   get outage(): OutageFact | null {
     const { latest } = this.outages;
-    return latest?.untilUs === Infinity ? latest : null;
+    if (latest?.untilUs !== Infinity) return null;
+    // A stopped node is still stopped when a freeze ends, and for the same reason.
+    const hasResumed = latest.how === 'frozen' && this.states.latest?.state !== 'frozen';
+    return hasResumed ? (this.outageBeforeFreeze ?? latest) : latest;
   }
 
   /** The periods in which the node did not run, after its first start. */
@@ -126,6 +131,7 @@ export class NodeHistories {
         ...log.named(timeUs, because || within, node),
       });
       const history = getNode(node);
+      if (how === 'frozen') history.outageBeforeFreeze = history.outage;
       history.outages.begin(outage);
       if (SILENT_OUTAGES.includes(how)) history.silentOutage = outage;
       if (how === 'disk_lost') history.diskLoss = outage;

@@ -150,9 +150,11 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void
     const { workload, sequence } = record;
     const book = jobs.getBook(findCopies(jobs, record), workload);
     const word = release(book.flags.get(sequence));
+    const { isAutoAck, spec } = roles.get(workload);
+    const neverFinishes = spec !== null && 'ack' in spec && spec.ack === 'never';
     // An earlier instance of this copy is still being worked on, or has failed: the consumer only believes it done.
-    const isDone = (word & (JobFlag.inHand | JobFlag.abandoned)) === 0;
-    const acknowledges = roles.get(workload).isAutoAck !== true;
+    const isDone = !neverFinishes && (word & (JobFlag.inHand | JobFlag.abandoned)) === 0;
+    const acknowledges = isAutoAck !== true;
     book.flags.set(sequence, word | (isDone ? JobFlag.recognised : 0) | (acknowledges ? JobFlag.idleAck : 0));
   });
 
