@@ -167,7 +167,7 @@ function blameStall(stall: Stall, line: number, recording: RunRecording): Blame 
       ? unsubscribed(each)
       : clients.length;
   if (kind !== 'left_behind' && until === null && unsubscribed(recording) > 0)
-    return { effect: kind, line, measure: starved, size: unsubscribed(recording) };
+    return { effect: kind, line, measure: starved, size: starved(recording) };
   // Without a client that waits, the effect is the messages that stay in the queues. Deleting these frees none.
   const countHeld = ({ run }: RunRecording): number =>
     stall.queues

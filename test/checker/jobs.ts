@@ -260,8 +260,8 @@ class JobReplay {
       if (['worked', 'forgotten', 'deduplicated', 'skipped', 'republished'].includes(step))
         inHand = Math.max(0, inHand - 1);
       const neverFinishes = spec !== undefined && 'ack' in spec && spec.ack === 'never';
-      hasFailed ||= step === 'forgotten' || step === 'skipped' || neverFinishes;
-      isRecognised ||= step === 'deduplicated' && inHand === 0 && !hasFailed;
+      hasFailed ||= step === 'forgotten' || step === 'skipped';
+      isRecognised ||= step === 'deduplicated' && inHand === 0 && !hasFailed && !neverFinishes;
       if (step === 'acked') isIdle = false;
       isIdle ||= step === 'early' || step === 'idle' || (step === 'deduplicated' && !isAuto);
     }

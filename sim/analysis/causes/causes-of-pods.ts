@@ -115,7 +115,7 @@ export function findPodCause(history: History, untilUs: number, only?: readonly 
     const { name, troubledSinceUs } = pod;
     const moment: DecisionMoment = {
       timeUs: troubledSinceUs!,
-      because: because || (history.node(name).outages.latest?.number ?? 0),
+      because: because || (history.node(name).lastOutage?.number ?? 0),
     };
     return createCause(history, 'stuck', why, { node: name, other }, moment);
   };

@@ -54,7 +54,7 @@ export class QueueObstacles {
     for (const { name: node } of isConsumed ? workloads.flatMap(({ via }) => via) : []) {
       const timeUs = outdated.get(node);
       if (timeUs === undefined) continue;
-      const at = { timeUs, because: history.node(node).outages.latest?.number ?? 0 };
+      const at = { timeUs, because: history.node(node).lastOutage?.number ?? 0 };
       obstacles.push(since(at, () => createReason(history, reasonTexts.appliesNothing(node, name), at)));
     }
     return obstacles;

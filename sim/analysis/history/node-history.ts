@@ -32,8 +32,6 @@ export class NodeHistory {
   readonly outages = new Spans<OutageFact>(OUTAGES_MAX);
   /** The last outage of which the other nodes were not notified; null if there was none. */
   silentOutage: OutageFact | null = null;
-  /** The outage during which the node was last frozen; null if it was running. */
-  outageBeforeFreeze: OutageFact | null = null;
   /** The last partition that the node detected; null if there was none. */
   partition: OtherFact | null = null;
   /** When a third node last told it of a peer that it cannot reach itself; else -1. */
@@ -73,11 +71,12 @@ export class NodeHistory {
 
   /** The outage in which the node is now; null while it serves. */
   get outage(): OutageFact | null {
-    const { latest } = this.outages;
-    if (latest?.untilUs !== Infinity) return null;
-    // A stopped node is still stopped when a freeze ends, and for the same reason.
-    const hasResumed = latest.how === 'frozen' && this.states.latest?.state !== 'frozen';
-    return hasResumed ? (this.outageBeforeFreeze ?? latest) : latest;
+    return this.outages.all.findLast(({ untilUs }) => untilUs === Infinity) ?? null;
+  }
+
+  /** The outage in which the node is now, or else its last one. */
+  get lastOutage(): OutageFact | undefined {
+    return this.outage ?? this.outages.latest;
   }
 
   /** The periods in which the node did not run, after its first start. */
@@ -131,7 +130,6 @@ export class NodeHistories {
         ...log.named(timeUs, because || within, node),
       });
       const history = getNode(node);
-      if (how === 'frozen') history.outageBeforeFreeze = history.outage;
       history.outages.begin(outage);
       if (SILENT_OUTAGES.includes(how)) history.silentOutage = outage;
       if (how === 'disk_lost') history.diskLoss = outage;
@@ -141,9 +139,11 @@ export class NodeHistories {
       const history = getNode(node);
       const now = journal.text(state) as ObservedNodeState;
       history.states.enter({ state: now, why: journal.text(why), fromUs: timeUs, untilUs: Infinity });
-      if (now !== 'running') return;
-      for (const outage of [history.outages.latest, history.silentOutage])
-        if (outage) outage.untilUs = Math.min(outage.untilUs, timeUs);
+      const open = history.outages.lasting();
+      if (now === 'running') for (const outage of open) outage.untilUs = timeUs;
+      // A stopped node is still stopped when a freeze ends, and for the same reason.
+      else if (now !== 'frozen' && open.length > 1 && open.at(-1)!.how === 'frozen')
+        open.at(-1)!.untilUs = timeUs;
     });
     journal.on(records.bootFailed, ({ timeUs, node, reason }) => {
       const history = getNode(node);

@@ -1,5 +1,5 @@
 /** Notes on limits, times to live and ages that had another effect than their names promise. */
-import { parseAgeUs } from '../../catalog/max-age.ts';
+import { parseAgeUs } from '../../catalog/versions/max-age.ts';
 import { toPlainName } from '../../world/records/resource-name.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';
 import type { Scenario } from '../../scenario/model.ts';

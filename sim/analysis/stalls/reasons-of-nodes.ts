@@ -51,7 +51,8 @@ export class ReasonsOfNodes {
   /** The time at which the node ran again after its last outage; null if it is still away. */
   recoveredUs(node: string): number | null {
     const { outage, outages } = this.history.node(node);
-    return outage === null ? (outages.latest?.untilUs ?? null) : null;
+    if (outage !== null || outages.latest === undefined) return null;
+    return Math.max(...outages.all.map(({ untilUs }) => untilUs));
   }
 
   /** True if the run ended while the node booted, and the boot did not take longer than boots usually do. */

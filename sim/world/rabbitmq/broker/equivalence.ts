@@ -9,7 +9,7 @@ import { formatExchange, inequivalent, formatQueue, type ChannelError } from './
 import { ALTERNATE_EXCHANGE, type ExchangeRecord } from './exchange.ts';
 import type { QueueRecord } from './queue-record.ts';
 import type { BrokerBehaviour } from '../../../catalog/versions/defaults.ts';
-import { parseAgeUs } from '../../../catalog/max-age.ts';
+import { parseAgeUs } from '../../../catalog/versions/max-age.ts';
 
 export function checkQueueEquivalence(
   record: QueueRecord,
@@ -25,6 +25,12 @@ export function checkQueueEquivalence(
     compareFlag(resource, 'auto_delete', record.autoDelete, asked.autoDelete) ??
     compareArguments(resource, normalise(record.arguments), normalise(asked.arguments), keys)
   );
+}
+
+/** True if a declaration gives the stream's maximum age in another unit. */
+export function respellsAge(record: QueueRecord, asked: FieldTable): boolean {
+  const [current, wanted] = [record.arguments['x-max-age'], asked['x-max-age']];
+  return current !== wanted && parseAgeUs(current) !== null && parseAgeUs(current) === parseAgeUs(wanted);
 }
 
 /** An invalid age stays as it is (BRK-81). */

@@ -11,7 +11,7 @@ import { listDeniedFeatures, featureDenied } from './deprecated-features.ts';
 import type { NodeContext } from './node-context.ts';
 import { checkQueueLimit } from './admission.ts';
 import { deleteQueueRecords } from './binding.ts';
-import { checkQueueEquivalence, checkRelaxedEquivalence } from './equivalence.ts';
+import { checkQueueEquivalence, checkRelaxedEquivalence, respellsAge } from './equivalence.ts';
 import * as errors from './errors.ts';
 import { isReserved, RESERVED_PREFIX } from './exchange.ts';
 import type { Operation } from './operation.ts';
@@ -88,9 +88,8 @@ function declareActively(operation: Operation, name: string, written: QueueDecla
   const compare = (record: QueueRecord, retry: () => void): void => {
     const isRelaxed = hasRelaxedChecks(context, record, written, method);
     if (isRelaxed) context.vm.markRule(BRK_61);
-    const agesDiffer =
-      record.type === 'stream' && record.arguments['x-max-age'] !== method.arguments['x-max-age'];
-    if (agesDiffer && context.config.comparesAgesAsDurations !== undefined) context.vm.markRule(BRK_81);
+    if (context.config.comparesAgesAsDurations !== undefined && respellsAge(record, method.arguments))
+      context.vm.markRule(BRK_81);
     const mismatch = isRelaxed
       ? checkRelaxedEquivalence(record, method.arguments)
       : (checkOwnership(operation, record, method.exclusive) ??

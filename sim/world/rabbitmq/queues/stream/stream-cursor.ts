@@ -3,7 +3,7 @@ import type { FieldValue } from '../../broker/amqp/basic-message.ts';
 import { isAge } from '../../broker/queue-arguments.ts';
 import type { StreamEntry } from './stream-log.ts';
 import type { LogMember } from './log-member.ts';
-import { parseAgeUs } from '../../../../catalog/max-age.ts';
+import { parseAgeUs } from '../../../../catalog/versions/max-age.ts';
 
 export class StreamCursor {
   /** Offset of the next message. */
