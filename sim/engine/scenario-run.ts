@@ -4,7 +4,7 @@ import type { History } from '../analysis/history/history.ts';
 import type { Journal } from '../kernel/journal.ts';
 import type { ResourceSeries } from '../world/records/resource-figures.ts';
 import type { Judgement } from '../analysis/expectations/expectations.ts';
-import type { MessageFigures, RunResult } from '../analysis/result.ts';
+import type { ClientOutage, MessageFigures, RunResult } from '../analysis/result.ts';
 import type { DescribedCause } from '../analysis/words/cause-list.ts';
 import type { RunReport, StoryStep } from '../analysis/report-data/run-report.ts';
 
@@ -62,6 +62,8 @@ export interface ScenarioRun {
   readonly causes: readonly DescribedCause[];
   /** The steps of `chaos` that have happened and can be blamed, for the reruns that confirm the blame. */
   readonly faults?: readonly ChainLink[];
+  /** The longest wait of each queue's consumers, so that a rerun can tell a shorter wait from none. */
+  readonly deliveryWaits?: readonly ClientOutage[] | undefined;
   /** Number of events that the engine executed. This measure of work is the same on every machine. */
   readonly events: number;
   /** The key events of the run in at most fifteen lines. Each line names the line that caused it. */

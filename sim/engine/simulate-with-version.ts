@@ -276,6 +276,7 @@ export class OpenRun {
       causeSentences: causes.map(({ sentence }) => sentence),
       causes,
       faults: explainer.listFaults(),
+      deliveryWaits: figures.deliveryWaits,
       events: experiment.events,
       story: lines,
       judgement,

@@ -5,8 +5,13 @@
  * the stage. Two faults may each suffice, and removing one shifts later random choices. So a fault on the chain is only
  * cleared if it makes no difference beside fewer faults, or with other seeds, either.
  */
-import { assignBlame, type BlameClaim, listClaims, type ImpactMeasure } from '../analysis/explain/blame.ts';
-import type { RunResult } from '../analysis/result.ts';
+import {
+  assignBlame,
+  type BlameClaim,
+  listClaims,
+  type ImpactMeasure,
+  type RerunResult,
+} from '../analysis/explain/blame.ts';
 import { Schedule } from '../engine/run/schedule.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { ScenarioRun } from './engine-types.ts';
@@ -108,7 +113,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
 
 class Reruns {
   /** Null for a run that could not be made, or that hit a limit. */
-  private readonly results = new Map<string, RunResult | null>();
+  private readonly results = new Map<string, RerunResult | null>();
   private runsLeft: number;
 
   constructor(
@@ -119,7 +124,7 @@ class Reruns {
     this.runsLeft = Math.min(RERUNS_MAX, Math.floor(EVENTS_MAX / Math.max(1, original.events)));
   }
 
-  getResult(variant: Variant): RunResult | null {
+  getResult(variant: Variant): RerunResult | null {
     return this.results.get(formatVariant(variant)) ?? null;
   }
 
@@ -135,7 +140,9 @@ class Reruns {
         onRun: (nth, run) =>
           void this.results.set(
             missing[nth]![0],
-            run === null || run.result.verdict === 'unknown' ? null : run.result,
+            run === null || run.result.verdict === 'unknown'
+              ? null
+              : { ...run.result, deliveryWaits: run.deliveryWaits },
           ),
       };
     return true;

@@ -20,7 +20,10 @@ export interface BlameClaim {
   readonly measureAlike: ImpactMeasure;
 }
 
-export type ImpactMeasure = (result: RunResult) => number;
+/** A result only lists the short waits of the worst clients, so a rerun brings those of all queues. */
+export type RerunResult = RunResult & { readonly deliveryWaits?: readonly ClientOutage[] | undefined };
+
+export type ImpactMeasure = (result: RerunResult) => number;
 
 /** The claims about the headline, the worst cause and the worst stall. */
 export function listClaims(result: RunResult, workloads: readonly Workload[]): readonly BlameClaim[] {
@@ -117,8 +120,8 @@ const SPLITS: ReadonlySet<Stall['kind']> = new Set(['cluster_split', 'partitione
 const PARTS_OF_CLUSTER: ReadonlySet<Stall['kind']> = new Set(['queue_down', 'node_down']);
 
 /** For a state at the end, 1 if the run has it. For a wait, the seconds of the longest one within the period. */
-function measureStall(result: RunResult, like: Stall, period: Pick<Stall, 'from' | 'until'>): number {
-  const { standstills: stalls, worst_clients: worst, duration } = result;
+function measureStall(result: RerunResult, like: Stall, period: Pick<Stall, 'from' | 'until'>): number {
+  const { standstills: stalls, worst_clients: worst, deliveryWaits = [], duration } = result;
   const names = new Set([...like.clients, ...like.queues, ...like.nodes]);
   const related = stalls.filter(({ clients, queues, nodes }) =>
     [...clients, ...queues, ...nodes].some((name) => names.has(name)),
@@ -131,7 +134,7 @@ function measureStall(result: RunResult, like: Stall, period: Pick<Stall, 'from'
     return Number(isIncluded || related.some(isAlike));
   }
   // A wait that has shrunk a little may be too short for a stall.
-  const shorter = [worst.without_confirm, worst.blocked, worst.with_backlog].filter(
+  const shorter = [worst.without_confirm, worst.blocked, worst.with_backlog, ...deliveryWaits].filter(
     (wait): wait is ClientOutage => names.has(wait?.client.replace(/\.\d+$/, '') ?? ''),
   );
   // The outage of a cluster or a queue is reported instead of the waits that it implies.

@@ -46,7 +46,13 @@ import { findStalls, type FoundStall } from '../stalls/stalls.ts';
 import { Consumers, listDeclarationWaits, listPublisherWaits } from '../stalls/waits.ts';
 import { JobLedger, type WorkMetrics } from '../work/job-ledger.ts';
 import { spread } from '../spread.ts';
-import type { AvailabilityFigures, CauseFigures, MessageFigures, UnroutableFigures } from '../result.ts';
+import type {
+  AvailabilityFigures,
+  CauseFigures,
+  ClientOutage,
+  MessageFigures,
+  UnroutableFigures,
+} from '../result.ts';
 import { resolveRuleId } from '../../catalog/rules/registry.ts';
 import type { BrokerVersion } from '../../catalog/versions/versions.ts';
 
@@ -58,6 +64,8 @@ type WorkloadMetrics = MessageFigures &
 export interface LedgerMetrics extends Omit<AvailabilitySummary, 'byClient'>, SeriesMetrics, WorkMetrics {
   readonly messages: MessageFigures;
   readonly standstills: readonly FoundStall[];
+  /** For each queue, the longest wait of its consumers, even if it is too short for a stall. */
+  readonly deliveryWaits?: readonly ClientOutage[];
   /** The alarms and crashes that the workload caused. */
   readonly shortages?: readonly Shortage[];
   /** Metrics by client. If a workload has several clients, their sum is listed under the workload's own name, too. */
@@ -230,12 +238,14 @@ export class Ledger {
     const { byClient, waits, ...outages } = this.availability.close(endUs, openWaits, handled);
     const groups = tally.sorted();
     const blocked = this.blocks.longest(endUs);
-    const backlog = consumers.longestWait(queues);
+    const deliveryWaits = consumers.listLongestWaits(queues);
+    const [backlog] = deliveryWaits;
     this.figures = {
       ...outages,
       ...series,
       ...work,
       waits,
+      deliveryWaits,
       worstClients: {
         ...outages.worstClients,
         ...(blocked && { blocked }),

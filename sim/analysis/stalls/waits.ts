@@ -183,13 +183,16 @@ export class Consumers {
     });
   }
 
-  /** The longest period, outage or not, in which any queue had messages and consumers and delivered nothing. */
-  longestWait(queues: readonly ServedQueue[]): ClientOutage | null {
+  /** Like `waits`, but including those that are too short for a stall. The longest comes first. */
+  listLongestWaits(queues: readonly ServedQueue[]): readonly ClientOutage[] {
     const all = queues.map((queue) => ({ name: queue.name, waits: [...queue.waits, ...queue.shortWaits] }));
-    const [wait] = this.waits(all, SHORT_WAIT_US).toSorted(compareByLength);
-    return wait === undefined
-      ? null
-      : { client: wait.workload.name, from: wait.fromUs / S, until: wait.untilUs / S };
+    return this.waits(all, SHORT_WAIT_US)
+      .toSorted(compareByLength)
+      .map(({ workload, fromUs, untilUs }) => ({
+        client: workload.name,
+        from: fromUs / S,
+        until: untilUs / S,
+      }));
   }
 
   /** Queues that hand out the same messages repeatedly. `groups` has the worst causes first. */
