@@ -15,7 +15,7 @@ import { simulateProgram } from './simulated-broker.ts';
 /** The number of programs that share the real broker. With 125, each one cost half as much again. */
 export const CONCURRENCY = 24;
 const SCHEDULES = 60;
-/** Random schedules rarely slow down one process alone, so the first ones of the diverging step each get a turn. */
+/** Random schedules rarely slow down one process alone, so the first ones of a step each get a turn. */
 const STALLS = 16;
 /** Fields without which a step would mean something else. */
 const ESSENTIAL_FIELD =
@@ -54,10 +54,14 @@ export class ProgramJudge {
 
   /** True if the simulator repeats the whole real trace when its processes are scheduled in another order. */
   async isRace({ program, real, divergence }: ProgramComparison): Promise<boolean> {
-    const stepIndex = divergence?.stepIndex ?? 0;
+    const divergingStep = divergence?.stepIndex ?? 0;
+    const listStalls = (stepIndex: number) =>
+      Array.from({ length: STALLS }, (_, nth) => ({ stall: { stepIndex, nth } }));
     const orders = [
-      ...Array.from({ length: STALLS }, (_, nth) => ({ stall: { stepIndex, nth } })),
+      ...listStalls(divergingStep),
       ...Array.from({ length: SCHEDULES }, (_, nth) => ({ schedule: nth + 1 })),
+      // The order in which messages reached a queue only shows when they leave it.
+      ...Array.from({ length: divergingStep }, (_, stepIndex) => listStalls(stepIndex)).flat(),
     ];
     for (const order of orders) {
       const simulated = await simulateProgram(program, this.version, { stepLimit: real.length, ...order });
