@@ -140,7 +140,7 @@ export function runResult(parts: ResultParts): RunResult {
     by_queue: keyByName(figures.byQueue),
     causes: figures.causes,
     unroutable: figures.unroutable,
-    standstills: stalls.map(stripReason),
+    standstills: stalls.map(stripInternals),
     notes,
     members: observation.members,
     running: observation.running,
@@ -166,7 +166,7 @@ function listTimingCaveats(
 }
 
 /** The stall as the result has it: with its reason in words only. */
-function stripReason({ reason: _reason, ...stall }: FoundStall): Stall {
+function stripInternals({ reason: _reason, statesCrash: _statesCrash, ...stall }: FoundStall): Stall {
   return stall;
 }
 

@@ -34,7 +34,7 @@ export interface AnswerFacts extends SummaryFacts, IdleClusterFacts {
 export function buildRunAnswer(facts: AnswerFacts): Answer {
   const { headline } = facts;
   const cause = findHeadlineCause(facts);
-  const { label, ...summary } = buildSummary(facts);
+  const { label, statesCrash = false, ...summary } = buildSummary(facts);
   const note = findExplainingNote(facts);
   // The explanation of a shortage includes slow or absent consumers, but not what got past the alarm.
   const reason = cause?.shortage === undefined || note?.kind === 'link_passes_alarm' ? note : undefined;
@@ -59,7 +59,9 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
       ...(facts.caveats ?? []),
     ],
   };
-  return facts.ofShortages === undefined ? answer : addShortages(answer, cause, facts.ofShortages);
+  return facts.ofShortages === undefined
+    ? answer
+    : addShortages(answer, cause, facts.ofShortages, statesCrash);
 }
 
 /** A client that keeps losing its connection is a defect of the setup, even if no job suffered in this run. */

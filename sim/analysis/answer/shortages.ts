@@ -30,11 +30,15 @@ export interface ShortageFacts {
 /** The label of an answer whose worst event is a limit that the workload reached. */
 export const ALARM_LABEL = 'At risk';
 
-/** `cause` is that of the headline. An answer of a run without shortages is returned as it is. */
+/**
+ * `cause` is that of the headline, and `statesCrash` is true if the headline already says that a node crashed. An answer
+ * of a run without shortages is returned as it is.
+ */
 export function addShortages(
   answer: Answer,
   cause: DescribedCause | undefined,
   facts: ShortageFacts,
+  statesCrash: boolean,
 ): Answer {
   const worst = findWorstShortage(facts);
   if (worst === undefined) return answer;
@@ -44,7 +48,8 @@ export function addShortages(
     const isHidden = cause.shortage.effect === 'alarm' && worst.effect !== 'alarm';
     return {
       ...answer,
-      ...(cause.shortage.effect === 'crash' && buildCrashHeadline(answer, cause.shortage, facts)),
+      ...(cause.shortage.effect === 'crash' &&
+        buildCrashHeadline(answer, cause.shortage, facts, statesCrash)),
       ...own.cited,
       smaller_harms: [...(isHidden ? [explain(worst, facts).text] : []), ...answer.smaller_harms],
     };
@@ -60,7 +65,12 @@ export function addShortages(
 }
 
 /** Opens with the crash from which the impact follows. A loss of messages keeps the first place. */
-function buildCrashHeadline(answer: Answer, crash: Shortage, facts: ShortageFacts): Partial<Answer> {
+function buildCrashHeadline(
+  answer: Answer,
+  crash: Shortage,
+  facts: ShortageFacts,
+  statesCrash: boolean,
+): Partial<Answer> {
   const [first = crash] = listCrashLoop(crash, facts);
   const { node, resource, timeUs } = first;
   const when = formatMoment(timeUs / 1_000_000);
@@ -69,8 +79,7 @@ function buildCrashHeadline(answer: Answer, crash: Shortage, facts: ShortageFact
       ? `${node} ran out of disk space at ${when} and crashed.`
       : `${node} ran out of memory at ${when} and was OOM-killed.`;
   const label = getHeadlineLabel('node_down');
-  // The stall of a crashed node names the reason itself.
-  if (answer.in_short.includes(' ran out of ')) return answer.lost > 0 ? {} : { label };
+  if (statesCrash) return answer.lost > 0 ? {} : { label };
   if (answer.lost > 0)
     return {
       what_happened: `${answer.what_happened} ${sentence}`,

@@ -1,7 +1,9 @@
 /** The first lines of an answer: the worst effect of a run, and those that are too serious to leave out. */
 import type { ChaosRow } from '../../scenario/model.ts';
+import { isCrash } from '../causes/causes-of-shortages.ts';
 import { type DistinctCounts, getHeadlineLabel } from '../outcome.ts';
 import type { AvailabilityFigures, Headline, UnroutableFigures, WorstClients } from '../result.ts';
+import type { StallReason } from '../stalls/reason.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
 import {
   formatCounted,
@@ -31,7 +33,10 @@ export interface SummaryFacts extends EffectFacts {
 export type AnswerSummary = Pick<
   Answer,
   'what_happened' | 'in_short' | 'lost' | 'twice' | 'label' | 'smaller_harms'
->;
+> & {
+  /** True if `in_short` says that a node ran out of memory or disk space. */
+  readonly statesCrash?: boolean;
+};
 
 /** More effects than this beside the headline would bury "Why". */
 const SERIOUS_MAX = 2;
@@ -47,8 +52,11 @@ export function summarise(facts: SummaryFacts): AnswerSummary {
     .filter(({ kind }, index, all) => all.findIndex((each) => each.kind === kind) === index)
     .slice(0, SERIOUS_MAX);
   const isAllClear = compareLevels(worst.level, 'repeated') >= 0;
+  const ownReason = findOwnReason(serious[0]?.stall, worst);
   const more = [
-    ...serious.map((effect, index) => (index === 0 ? addOwnCause(effect, worst) : effect.sentence)),
+    ...serious.map((effect, index) =>
+      index === 0 && ownReason !== null ? `${effect.sentence} ${ownReason.sentence}.` : effect.sentence,
+    ),
     ...(isAllClear ? ['Nothing was lost.'] : []),
   ];
   const [sentence, inShort = sentence] = worst.stall ? describeStall(worst.stall) : [worst.sentence];
@@ -56,6 +64,9 @@ export function summarise(facts: SummaryFacts): AnswerSummary {
     label: chooseLabel(worst),
     what_happened: [sentence, ...more].join(' '),
     in_short: [inShort, ...more].join(' '),
+    statesCrash:
+      [worst, ...serious].some(({ stall }) => stall?.statesCrash === true) ||
+      (ownReason !== null && isCrash(ownReason.kind)),
     lost: worst.level === 'gone' ? (worst.count ?? 0) : 0,
     twice: worst.level === 'repeated' ? (worst.count ?? 0) : 0,
     smaller_harms: [
@@ -69,11 +80,9 @@ export function summarise(facts: SummaryFacts): AnswerSummary {
 }
 
 /** A client that never recovers needs its cause even beside a worse effect, since "Why" is about that one. */
-function addOwnCause({ sentence, stall }: Effect, worst: Effect): string {
+function findOwnReason(stall: FoundStall | undefined, worst: Effect): StallReason | null {
   const isStuckClient = stall !== undefined && stall.until === null && stall.clients.length > 0;
-  return isStuckClient && stall.cause !== '' && stall.cause !== worst.stall?.cause
-    ? `${sentence} ${stall.cause}.`
-    : sentence;
+  return isStuckClient && stall.cause !== '' && stall.cause !== worst.stall?.cause ? stall.reason : null;
 }
 
 function summariseSuccess(facts: SummaryFacts): AnswerSummary {

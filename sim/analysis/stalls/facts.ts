@@ -35,6 +35,7 @@ export type StallDraft = Pick<Stall, 'kind' | 'sentence'> & {
   readonly reason: StallReason | null;
   readonly fromUs: number;
   readonly untilUs?: number;
+  readonly statesCrash?: boolean;
 } & Partial<Pick<Stall, 'nodes' | 'queues' | 'clients' | 'messages'>>;
 
 /** The members of each quorum queue and stream at the end; none for other queues. */

@@ -32,6 +32,8 @@ const S = 1_000_000;
 /** A stall with its reason; null if no record shows the reason. */
 export interface FoundStall extends Stall {
   readonly reason: StallReason | null;
+  /** True if the sentence itself says that nodes ran out of memory or disk space. */
+  readonly statesCrash?: boolean;
 }
 
 export function findStalls(facts: StallFacts): readonly FoundStall[] {
@@ -180,6 +182,7 @@ function findCrashedNodes({ reasons }: StallFacts, atEnd: readonly StallDraft[])
     return {
       kind: 'node_down',
       sentence: texts.crashed(nodes, resource, untilUs !== Infinity),
+      statesCrash: true,
       reason: reasons.nodes.explainCrash(own[0]!),
       fromUs: own[0]!.timeUs,
       ...(untilUs !== Infinity && { untilUs }),
