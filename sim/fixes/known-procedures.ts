@@ -13,14 +13,10 @@ const PROCEDURES: ReadonlySet<PreventionKind | null> = new Set([
   'counted_tries',
 ] as const);
 
-/**
- * A sentence; empty if nothing is known. Ways that quote a setting are left out, because the search has tried those.
- */
+/** A sentence; empty if nothing is known. Settings are left out, because the search has tried those. */
 export function formatKnownProcedures(scenario: Scenario, hazard: string): string {
   const ways = findVersionHazard(getVersion(scenario.rabbitmq).name, hazard)?.ways ?? [];
-  const texts = ways
-    .filter(({ kind, text }) => PROCEDURES.has(kind) && !/`[\w.-]+(?:`|:| =)/.test(text))
-    .map((way) => formatWay(way, scenario));
+  const texts = ways.filter(({ kind }) => PROCEDURES.has(kind)).map((way) => formatWay(way, scenario));
   return texts.length === 0 ? '' : `Known to help, but not tested: ${texts.join('; ')}.`;
 }
 

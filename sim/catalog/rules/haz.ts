@@ -23,7 +23,7 @@ HAZ-4 loss: "when-synced" checks the wrong mirror
 HAZ-5 loss: A graceful shutdown promotes an unsynchronised mirror
   When: The leader's node shuts down gracefully with "ha-promote-on-shutdown: always", or while an unsynchronised mirror is older than a synchronised one
   What: The messages that the new leader is missing are lost
-  Prevented by: the default, "when-synced"; synchronising before a shutdown
+  Prevented by: {option}the default, "when-synced"; synchronising before a shutdown
   Follows from: MIR-21
 HAZ-6 loss: The leader fails during synchronisation
   When: The leader fails during eager synchronisation of its mirrors
@@ -128,7 +128,7 @@ HAZ-25 loss-by-design: A transient queue is lost with its node
 HAZ-26 loss-by-design: TTLs and length limits drop messages
   When: A message expires or exceeds a length limit in a queue without a dead-letter exchange
   What: The queue drops the message although it was confirmed
-  Prevented by: {dead_letter_exchange}; "reject-publish"; {larger_limits}
+  Prevented by: {dead_letter_exchange}; {option}"reject-publish"; {larger_limits}
   Follows from: BRK-39 BRK-41
 HAZ-27 loss-by-design: Dead-lettering is not retried
   When: The dead-letter target is down, full, unbound or electing a leader, or a node fails while the message is in transit
@@ -183,7 +183,7 @@ HAZ-36 duplicate: A link fails between publishing and acknowledging
 HAZ-37 duplicate: A stuck mirror duplicates a channel's messages
   When: A mirror receives a publish from the channel but never from the leader, and is later promoted
   What: The mirror enqueues that channel's rejected and already stored messages again, flagged as redelivered
-  Prevented by: publisher confirms for "reject-publish" queues; {quorum_queue}
+  Prevented by: {option}publisher confirms for "reject-publish" queues; {quorum_queue}
   Follows from: MIR-38
 HAZ-38 duplicate: A slow client is considered dead
   When: A client misses more than two heartbeats, or takes more than 30 min to acknowledge a delivery
@@ -233,7 +233,7 @@ HAZ-46 stall: Metadata changes stall until a failure is detected
 HAZ-47 stall: A channel blocks while it resubscribes
   When: A queue's leader fails while a channel is both consuming from it and doing other work
   What: Everything on the channel waits for a new leader, which can take anything from a moment to over a minute
-  Prevented by: one channel per queue; "x-cancel-on-ha-failover"
+  Prevented by: one channel per queue; {option}"x-cancel-on-ha-failover"
   Follows from: MIR-43 MIR-45
 HAZ-48 stall: A queue is unavailable until its old leader returns
   When: The leader's node is down and no mirror can be promoted
@@ -268,7 +268,7 @@ HAZ-53 stall: A partial partition pauses a node
 HAZ-54 stall: Nodes are started in the wrong order
   When: After a full cluster shutdown, the first node to start is not the one that stopped last
   What: The node waits 5 min for its tables, fails and restarts. It accepts no clients in the meantime
-  Prevented by: starting the last node to stop first, or all nodes together; "force_boot", but see HAZ-16
+  Prevented by: starting the last node to stop first, or all nodes together; {option}"force_boot", but see HAZ-16
   Follows from: CLU-12 CLU-13
 HAZ-55 stall: An alarm on one node blocks all publishers
   When: Any node raises a memory or disk alarm
@@ -323,7 +323,7 @@ HAZ-64 stall: A frozen node resumes with stale state
 HAZ-65 loss: A late ack removes the wrong message
   When: A client acknowledges an old delivery tag after a failover to a mirror that is younger than the queue
   What: The queue removes a different message, which has not been processed yet
-  Prevented by: {none} at the broker; consumers that discard their delivery tags on failover ("x-cancel-on-ha-failover")
+  Prevented by: {none} at the broker; {option}consumers that discard their delivery tags on failover ("x-cancel-on-ha-failover")
   Follows from: MIR-39
 HAZ-66 loss-by-design: A full queue rejects publishes silently
   When: A queue with "reject-publish" is full, and the publisher does not use confirms
@@ -358,7 +358,7 @@ HAZ-71 loss: A redeclared queue is deleted
 HAZ-72 loss: A federation link abandons its upstream queue
   When: The cluster name is not set, and an exchange federation link moves to another node after a node failure
   What: The link consumes from a new queue. The old upstream queue stays bound, grows without limit, and keeps the messages from before the move
-  Prevented by: "cluster_name" in rabbitmq.conf or "rabbitmqctl set_cluster_name"; "expires" on the upstream
+  Prevented by: {option}"cluster_name" in rabbitmq.conf or "rabbitmqctl set_cluster_name"; {option}"expires" on the upstream
   Follows from: BRK-58 BRK-54
 HAZ-73 stall: The RabbitMQ application hangs during startup
   When: After a node was partitioned from several others, the links are restored one at a time. Its application is then started manually, after a pause or by autoheal
@@ -418,7 +418,7 @@ HAZ-83 stall: A restart needs twice the WAL in memory
 HAZ-84 stall: One unacknowledged message fills the disk
   When: Before RabbitMQ 4.3, a consumer of a quorum queue holds one message while others keep consuming
   What: The queue keeps every later segment although it is nearly empty, until a disk alarm blocks all publishers
-  Prevented by: consumers that settle every message; a shorter "consumer_timeout"; RabbitMQ 4.3
+  Prevented by: consumers that settle every message; {option}a shorter "consumer_timeout"; RabbitMQ 4.3
   Follows from: DSK-7 DSK-1
 HAZ-85 stall: A consumer without a prefetch limit fills the memory
   When: A slow consumer of a classic queue uses manual acknowledgements and no prefetch limit
@@ -428,7 +428,7 @@ HAZ-85 stall: A consumer without a prefetch limit fills the memory
 HAZ-86 stall: A backlog fills the disk
   When: A queue without a length limit has no consumers, or consumers that are too slow
   What: A disk alarm blocks all publishers, including those of other queues, until the backlog is consumed
-  Prevented by: a disk that holds the longest expected backlog; "max-length-bytes" with "reject-publish"
+  Prevented by: a disk that holds the longest expected backlog; {option}"max-length-bytes" with "reject-publish"
   Follows from: DSK-1 DSK-2 DSK-4
 HAZ-87 stall: The WAL fills the volume
   When: The volume has no room for twice the WAL of the quorum queues, which is 512 MiB by default

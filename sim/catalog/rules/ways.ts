@@ -4,6 +4,8 @@
  */
 export const preventions = {
   none: 'none',
+  /** Marks any other way that comes down to a setting, method or subcommand. The hazard has all of its words. */
+  option: '',
   quorum_queue: 'a quorum queue',
   durable_queue: 'a durable queue',
   lasting_queue: 'a durable named queue',
