@@ -38,7 +38,7 @@ export function listClusterEntries({
 }: Pick<TimeAxis, 'faults' | 'fastForwarded'> & Pick<ChartData, 'nodeLanes'>): readonly LegendEntry[] {
   const spans = nodeLanes.flatMap((lane) => lane.spans);
   const states = Object.keys(fills.NODE_FILLS) as readonly NodeState[];
-  const troubles = new Set(spans.flatMap(({ trouble }) => trouble?.split(', ') ?? []));
+  const troubles = new Set(spans.flatMap((span) => span.troubles ?? []));
   return [
     faults.some(({ fromUs, toUs }) => toUs > fromUs) && [colour('faultGround'), 'fault in effect'],
     ...states.map(

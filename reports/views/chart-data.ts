@@ -32,8 +32,8 @@ export interface ChartedStall extends TimeRange {
 
 export interface ChartedNodeLane {
   readonly node: string;
-  /** `trouble` is what is wrong with a running node, such as `disk alarm`. */
-  readonly spans: readonly (NodeLaneSpan & { readonly trouble?: string })[];
+  /** `troubles` lists what is wrong with a running node, such as `disk alarm`. */
+  readonly spans: readonly (NodeLaneSpan & { readonly troubles?: readonly string[] })[];
 }
 
 export interface ChartedQueueLane extends QueueLane {
@@ -119,7 +119,7 @@ function buildNodeLanes(report: RunReport): readonly ChartedNodeLane[] {
       return {
         state,
         ...(version !== undefined && { version }),
-        ...(kinds.length > 0 && { trouble: kinds.join(', ') }),
+        ...(kinds.length > 0 && { troubles: kinds }),
       };
     });
     return { node, spans: periods.map(({ fromUs, toUs, value }) => ({ fromUs, toUs, ...value })) };

@@ -14,9 +14,9 @@ const PADDING = 3;
 export function listLabels({
   state,
   version,
-  trouble,
+  troubles,
 }: ChartedNodeLane['spans'][number]): readonly [string, ...string[]] {
-  if (trouble !== undefined) return [trouble, trouble.split(', ')[0]!];
+  if (troubles !== undefined) return [troubles.join(', '), troubles[0]!];
   return version === undefined || state !== 'running' ? [state] : [`${state} ${version}`, version];
 }
 
@@ -30,7 +30,7 @@ export function buildNodesView(scene: TimeAxis & Pick<ChartData, 'nodeLanes'>): 
       ...span,
       topPx: findLaneTop(index) + (LANE_HEIGHT - BAR_HEIGHT) / 2,
       heightPx: BAR_HEIGHT,
-      fill: span.trouble === undefined ? NODE_FILLS[span.state] : TROUBLED_FILL,
+      fill: span.troubles === undefined ? NODE_FILLS[span.state] : TROUBLED_FILL,
       label: chooseLabel(scene, span, listLabels(span)),
     })),
   );
