@@ -157,7 +157,7 @@ function drawBadge({ text: words, tone }: Badge, x: number, y: number, widthMax:
 
 function drawZones({ nodes }: ClusterState, layout: Layout): string {
   const { boxes, padding } = layout;
-  const shapes = nodes.map(({ zone }, first) => {
+  const shapes = nodes.map(({ zone, zoneName }, first) => {
     if (zone === undefined || nodes[first - 1]?.zone === zone) return '';
     let last = first;
     while (nodes[last + 1]?.zone === zone) last += 1;
@@ -172,7 +172,7 @@ function drawZones({ nodes }: ClusterState, layout: Layout): string {
     };
     // Without room for `cluster east`, the name alone says more than its beginning and its end.
     const characters = countFittingCharacters(right - x, layout);
-    const label = truncateMiddle(zone.length > characters ? zone.replace(/^\S+ /, '') : zone, characters);
+    const label = truncateMiddle(zone.length > characters ? (zoneName ?? zone) : zone, characters);
     return (
       drawRect(area, 'rx="10" fill="var(--sunken)" stroke="var(--hairline)"') +
       drawText(x + 2, y + height + 18, label, 'fill="var(--muted)" font-weight="600"')

@@ -16,6 +16,8 @@ export interface PictureNode {
   readonly isLeader?: boolean;
   /** Neighbours with the same zone share a frame. */
   readonly zone?: string;
+  /** The name alone: `east` for `cluster east`. */
+  readonly zoneName?: string | undefined;
   /** No client can reach the node. */
   readonly isUnreachable?: boolean;
   readonly badges?: readonly Badge[];

@@ -42,7 +42,7 @@ function sumLosses(losses: ReplayNode['losses']): number {
 
 /** Messages may still be falling at `lossUs`, after the last moment `us` that has a state. */
 function getNodeAt(replay: Replay, node: ReplayNode, lossUs: number, us: number): PictureNode {
-  const { name, zone, pile, conditions } = node;
+  const { name, zone, zoneName, pile, conditions } = node;
   const [, messages = 0, toBeLost = 0, toBeDuplicated = 0] = findEntryAt(pile, us) ?? [];
   const kinds = new Set(conditions.filter((each) => covers(each, us)).map(({ kind }) => kind));
   const losses = node.losses.filter(({ atUs }) => atUs <= lossUs);
@@ -53,7 +53,7 @@ function getNodeAt(replay: Replay, node: ReplayNode, lossUs: number, us: number)
     state: getStateAt(node, us),
     role: formatRole(getRoleAt(node, us), replay),
     isLeader: getRoleAt(node, us) === 'leader',
-    ...(zone !== null && { zone }),
+    ...(zone !== null && { zone, zoneName }),
     isUnreachable: kinds.has('unreachable'),
     badges: [
       ...[...kinds]

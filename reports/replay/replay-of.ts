@@ -116,9 +116,8 @@ function buildReplayNode(
       leaders.filter(({ node, toUs, fromUs }) => nodes.includes(node) && toUs > fromUs),
     ),
   );
-  const [zone = null, otherZone] = new Set(
-    nodes.map((node) => report.zones.find((each) => each.node === node)?.zone ?? null),
-  );
+  const [first, ...others] = nodes.map((node) => report.zones.find((each) => each.node === node));
+  const shared = others.every((each) => each?.zone === first?.zone) ? first : undefined;
   const lost = collectLosses(nodes, affected);
   const times = chooseSampleTimes(report, lanes, nodes, lost);
   const pile = keepCorners(
@@ -139,7 +138,8 @@ function buildReplayNode(
     pile,
     roles: traceRoles(nodes, lanes, report.endUs),
     losses: lost.map((loss) => ({ ...loss, fallsUs: computeFallUs(loss.atUs, pile) })),
-    zone: otherZone === undefined ? zone : null,
+    zone: shared?.zone ?? null,
+    ...(shared && { zoneName: shared.name }),
   };
 }
 

@@ -43,6 +43,7 @@ export interface ReplayNode {
   readonly leads: readonly ReplaySpan[];
   readonly losses: readonly ReplayLoss[];
   readonly zone: string | null;
+  readonly zoneName?: string;
   readonly conditions: readonly NodeCondition[];
   readonly pile: readonly PileEntry[];
 }

@@ -440,8 +440,8 @@ export interface RunReport {
   /** The times at which no client could reach a node. */
   readonly clientCuts: readonly NodeSpan[];
   readonly alarms: readonly AlarmSpan[];
-  /** The zone or cluster of each node that has one, such as `zone a`. */
-  readonly zones: readonly { readonly node: string; readonly zone: string }[];
+  /** The zone or cluster of each node that has one, such as `zone a`, and its name alone. */
+  readonly zones: readonly { readonly node: string; readonly zone: string; readonly name: string }[];
   readonly clientLanes: readonly ClientLane[];
   readonly timelines: MessageTimelines;
   readonly confirmLatency: LatencySeries;

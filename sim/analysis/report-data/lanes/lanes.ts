@@ -72,8 +72,10 @@ export function buildAlarmSpans(history: History, endUs: number): AlarmSpan[] {
 
 export function listZones({ nodes }: Scenario, podZones: ReadonlyMap<string, string>): RunReport['zones'] {
   return nodes.flatMap(({ name: node, cluster }) => {
-    if (podZones.has(node)) return [{ node, zone: `zone ${podZones.get(node)}` }];
-    return cluster === undefined ? [] : [{ node, zone: `cluster ${cluster}` }];
+    const name = podZones.get(node) ?? cluster;
+    return name === undefined
+      ? []
+      : [{ node, zone: `${podZones.has(node) ? 'zone' : 'cluster'} ${name}`, name }];
   });
 }
 
