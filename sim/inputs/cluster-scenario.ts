@@ -14,6 +14,7 @@ import { isNodeSetting } from './cluster/yaml-settings.ts';
 import type { Part } from './kubernetes/manifests/part.ts';
 import { quoteFew } from '../analysis/words/phrases.ts';
 import { isSeparate, type FoundSet } from './kubernetes/manifests/found-set.ts';
+import { formatWeakness } from './kubernetes/weakness.ts';
 import { findZoneWeaknesses } from './kubernetes/zones.ts';
 import { listGuesses, type Guess } from './cluster/guesses.ts';
 import { listRefusedSettings } from './cluster/refused-settings.ts';
@@ -174,7 +175,8 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
         : []),
       ...(set?.clustering === 'unknown' && set.replicas > 1 ? [`${set.name}: ${unknownClustering}`] : []),
       ...findZoneWeaknesses(zones ?? []).map(
-        ({ sentence }) => `${sentence}. The simulation spreads pods across the zones of all worker nodes`,
+        (weakness) =>
+          `${formatWeakness(weakness)}. The simulation spreads pods across the zones of all worker nodes`,
       ),
       ...others.map(
         (name) => `the files define another cluster, "${name}", which is not part of this scenario`,

@@ -2,6 +2,9 @@
 import type { ManifestKind } from './manifests/found-set.ts';
 import type { ManifestRemedy } from './weakness.ts';
 
+/** Stands for the number where the memory limit is not known. */
+export const OVERRIDE_PLACEHOLDER = '80% of the limit, in bytes';
+
 /** `scenario` stands for `nodes` of a scenario. */
 export type FileKind = ManifestKind | 'scenario';
 
@@ -87,7 +90,7 @@ const lines: Readonly<Record<ManifestRemedy, Lines>> = {
     bitnami: 'clustering: { addressType: hostname }',
   },
   memory: {
-    usual: 'total_memory_available_override_value = 80% of the limit, in bytes',
+    usual: `total_memory_available_override_value = ${OVERRIDE_PLACEHOLDER}`,
     bitnami: 'memoryHighWatermark: { enabled: true }',
     cloudpirates: 'config: { memoryHighWatermark: { enabled: true } }',
   },

@@ -33,9 +33,18 @@ export type ManifestRemedy =
 export interface PodWeakness {
   /** Hazard of the weakness, such as `KB-HAZ-1`; empty if it has no number. */
   readonly hazard: CitedHazard;
-  /** The event, its impact and the reason, as one sentence without a final full stop. */
-  readonly sentence: string;
+  /** What goes wrong, as a clause that can stand alone. */
+  readonly headline: string;
+  readonly explanation?: string | undefined;
+  readonly consequence?: string;
   /** Key of `nodes` that has to change. */
   readonly key: string;
   readonly remedy: ManifestRemedy;
+  /** True if the remedy has to add a PodDisruptionBudget instead of changing one. */
+  readonly lacksBudget?: boolean;
+}
+
+/** One sentence, without a final full stop. */
+export function formatWeakness({ headline, explanation, consequence }: PodWeakness): string {
+  return headline + (explanation ? `: ${explanation}` : '') + (consequence ? `, so ${consequence}` : '');
 }

@@ -18,7 +18,8 @@ export function findZoneWeaknesses(zones: readonly string[]): readonly PodWeakne
   return [
     {
       hazard: '',
-      sentence: `${pods} run in zone "${fullest[0]}": if that zone fails, the cluster loses quorum`,
+      headline: `${pods} run in zone "${fullest[0]}"`,
+      explanation: 'if that zone fails, the cluster loses quorum',
       key: 'machines',
       remedy: 'zones',
     },

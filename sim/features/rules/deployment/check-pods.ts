@@ -5,7 +5,11 @@ import { formatRemedyLines, type FileKind } from '../../../inputs/kubernetes/rem
 import { findManifestWeaknesses, addRenamingRemedy, mentionStrayBudget } from '../pods/of-manifest.ts';
 import { findWeaknesses } from '../pods/judge.ts';
 import { type HazardId, isHazardId } from '../../../catalog/rules/hazard-id.ts';
-import type { ManifestRemedy, PodWeakness } from '../../../inputs/kubernetes/weakness.ts';
+import {
+  formatWeakness,
+  type ManifestRemedy,
+  type PodWeakness,
+} from '../../../inputs/kubernetes/weakness.ts';
 import { findZoneWeaknesses } from '../../../inputs/kubernetes/zones.ts';
 import { readDocuments } from '../../../inputs/kubernetes/manifests/documents.ts';
 import { findValuesAnchor, type FoundSet } from '../../../inputs/kubernetes/manifests/found-set.ts';
@@ -22,8 +26,8 @@ import { fitChanges } from './pod-fix.ts';
 import type { ScenarioOfCluster } from '../../../inputs/cluster-scenario.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
-/** Weaknesses that one change of a file prevents. */
-export interface PodFinding {
+/** Weaknesses that one change of a file prevents. The headline is that of the first. */
+export interface PodFinding extends Pick<PodWeakness, 'headline' | 'lacksBudget'> {
   readonly file: string;
   readonly line: number;
   readonly sentences: readonly string[];
@@ -164,16 +168,19 @@ interface Changed {
 
 function toFindings(weaknesses: readonly PodWeakness[], { kind, locate }: Changed): readonly PodFinding[] {
   return mergePodFindings(
-    weaknesses.map(({ key, remedy, sentence, hazard }) => {
+    weaknesses.map((weakness) => {
+      const { key, remedy, headline, lacksBudget, hazard } = weakness;
       const { file, line } = locate(key);
       const changes = formatRemedyLines(remedy, kind);
       return {
         file,
         line,
-        sentences: [sentence],
+        headline,
+        sentences: [formatWeakness(weakness)],
         changes,
         fileKind: kind,
         remedy,
+        ...(lacksBudget && { lacksBudget }),
         hazard: isHazardId(hazard) ? hazard : null,
       };
     }),

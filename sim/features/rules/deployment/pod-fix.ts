@@ -1,6 +1,6 @@
 /** Says in one sentence what to change for a weakness of pods, and where that setting belongs. */
 import { list } from '../../../analysis/words/phrases.ts';
-import type { FileKind } from '../../../inputs/kubernetes/remedies.ts';
+import { type FileKind, OVERRIDE_PLACEHOLDER } from '../../../inputs/kubernetes/remedies.ts';
 import type { ManifestRemedy } from '../../../inputs/kubernetes/weakness.ts';
 import type { FoundSet } from '../../../inputs/kubernetes/manifests/found-set.ts';
 import { computeOverrideBytes } from '../../../scenario/container-limit.ts';
@@ -93,7 +93,9 @@ export function fitChanges(
   const lines = changes
     .map((line) => (port === null ? line : line.replace(/port: (?:amqp|5672)/, `port: ${port}`)))
     .map((line) =>
-      limitBytes === undefined ? line : line.replace(/80% of .*/, `${computeOverrideBytes(limitBytes)}`),
+      limitBytes === undefined
+        ? line
+        : line.replace(OVERRIDE_PLACEHOLDER, `${computeOverrideBytes(limitBytes)}`),
     );
   const areValues = remedy !== 'budget-selector' && lines.every((line) => /^[a-z]\w*: [^#]*$/.test(line));
   return set.parentKey !== undefined && areValues ? [`${set.parentKey}: { ${lines.join(', ')} }`] : lines;
@@ -109,13 +111,11 @@ export function describePodFix(finding: PodFinding): string {
     : `${change} Kubernetes rejects a change of ${immutable}, so first delete an existing StatefulSet with --cascade=orphan.`;
 }
 
-function describeChange({ remedy, fileKind, changes, sentences: [reason = ''] }: PodFinding): string {
+function describeChange({ remedy, fileKind, changes, lacksBudget }: PodFinding): string {
   const isWorkload = fileKind === 'StatefulSet' || fileKind === 'Deployment';
   const isManifest = isWorkload || fileKind === 'RabbitmqCluster';
   if (remedy === 'budget' && isManifest)
-    return reason.includes('there is no')
-      ? newBudget
-      : 'Give the PodDisruptionBudget maxUnavailable: 1, and no minAvailable.';
+    return lacksBudget ? newBudget : 'Give the PodDisruptionBudget maxUnavailable: 1, and no minAvailable.';
   const own = sentences[remedy]?.[fileKind];
   if (own !== undefined) return own;
   const settings = list(changes.map((change) => change.replace(/ #.*/, '')));

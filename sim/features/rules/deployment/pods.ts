@@ -115,7 +115,7 @@ function judgePods(
       severity: conditional.has(found.remedy) ? 'warning' : finding.severity,
       title:
         ((found.hazard && titles[found.hazard]) ?? titles[found.remedy])?.replace('%', () => `"${name}"`) ??
-        `Cluster "${name}": ${found.sentences[0]!.split(': ')[0]}`,
+        `Cluster "${name}": ${found.headline}`,
       vhost: null,
       queues: [],
       nodes,

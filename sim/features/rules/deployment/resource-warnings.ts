@@ -31,10 +31,16 @@ const KEYS = {
 
 export interface SizeProblem {
   readonly kind: keyof typeof KEYS;
+  /** The message without the consequence. */
+  readonly title: string;
   readonly message: string;
   readonly hint: string;
   /** The sizes are so close that the estimate does not decide the matter. */
   readonly isClose?: boolean;
+}
+
+function describeProblem(title: string, consequence: string): Pick<SizeProblem, 'title' | 'message'> {
+  return { title, message: `${title}, so ${consequence}` };
 }
 
 /** A scenario has other warnings for an alarm that is on from the start. */
@@ -44,7 +50,9 @@ const FROM_START: ReadonlySet<SizeProblem['kind']> = new Set([
 ]);
 
 /** For the cells of one scenario file. */
-export function listResourceWarnings(scenarios: readonly Scenario[]): readonly Warning[] {
+export function listResourceWarnings(
+  scenarios: readonly Scenario[],
+): readonly (Warning & Pick<SizeProblem, 'title'>)[] {
   const problems = deduplicateProblems([
     ...scenarios.flatMap((scenario) =>
       scenario.nodes.flatMap((node) => checkUnknownLimit(scenario, node) ?? []),
@@ -54,14 +62,14 @@ export function listResourceWarnings(scenarios: readonly Scenario[]): readonly W
   if (problems.length === 0) return [];
   const { file, text } = scenarios[0]!.source;
   const lines = text.split(/\r?\n/);
-  return problems.map(({ kind, message, hint }) => {
+  return problems.map(({ kind, title, message, hint }) => {
     const [place = { file, line: 1, column: 1, excerpt: '' }] = KEYS[kind].flatMap((key) =>
       lines.flatMap((excerpt, index) => {
         const at = excerpt.replace(/#.*/, '').search(new RegExp(`(?:${key.source})[\\w.]*["']?:`));
         return at < 0 ? [] : { file, line: index + 1, column: at + 1, excerpt };
       }),
     );
-    return { ...place, message, hint };
+    return { ...place, title, message, hint };
   });
 }
 
@@ -112,7 +120,10 @@ function checkUnknownLimit(scenario: Scenario, node: NodeSpec): SizeProblem | nu
   const limitBytes = node.containerLimitBytes!;
   return {
     kind: 'watermark_above_limit',
-    message: `the node is unaware of its memory limit (${formatConfiguredBytes(limitBytes)}), so its watermark follows the memory of the host, and it can be OOM-killed before an alarm blocks publishers`,
+    ...describeProblem(
+      `the node is unaware of its memory limit (${formatConfiguredBytes(limitBytes)})`,
+      'its watermark follows the memory of the host, and it can be OOM-killed before an alarm blocks publishers',
+    ),
     hint: `set total_memory_available_override_value = ${computeOverrideBytes(limitBytes)} (80% of the limit)`,
   };
 }
@@ -144,7 +155,10 @@ function checkWatermarkAboveLimit(sizes: NodeSizes): SizeProblem | null {
   if (watermarkBytes < limitBytes) return null;
   return {
     kind: 'watermark_above_limit',
-    message: `the memory watermark (${formatConfiguredBytes(watermarkBytes)}) is not below the memory limit (${formatConfiguredBytes(limitBytes)}), so the node is OOM-killed before an alarm can block publishers`,
+    ...describeProblem(
+      `the memory watermark (${formatConfiguredBytes(watermarkBytes)}) is not below the memory limit (${formatConfiguredBytes(limitBytes)})`,
+      'the node is OOM-killed before an alarm can block publishers',
+    ),
     hint: `set vm_memory_high_watermark.absolute = ${Math.floor((0.6 * limitBytes) / MIB)}MiB (60% of the limit), or raise the limit`,
   };
 }
@@ -159,7 +173,10 @@ function checkWatermarkBelowIdle(sizes: NodeSizes): SizeProblem | null {
   return {
     kind: 'watermark_below_idle',
     isClose,
-    message: `the memory watermark (${formatConfiguredBytes(watermarkBytes)}) is below what an idle node uses (about ${formatBytes(idleBytes)}), so a memory alarm ${isClose ? 'may block' : 'blocks'} publishers from the start`,
+    ...describeProblem(
+      `the memory watermark (${formatConfiguredBytes(watermarkBytes)}) is below what an idle node uses (about ${formatBytes(idleBytes)})`,
+      `a memory alarm ${isClose ? 'may block' : 'blocks'} publishers from the start`,
+    ),
     hint: 'add memory, or raise vm_memory_high_watermark',
   };
 }
@@ -169,7 +186,10 @@ function checkWalAboveWatermark(sizes: NodeSizes): SizeProblem | null {
   if (idleBytes + walBytes <= watermarkBytes) return null;
   return {
     kind: 'wal_above_watermark',
-    message: `the WAL of quorum queues (${formatConfiguredBytes(walBytes)}) is also held in memory, and does not fit between the idle node (${formatBytes(idleBytes)}) and the watermark (${formatConfiguredBytes(watermarkBytes)}), so traffic can raise memory alarms: short ones, or under heavy traffic one that does not clear`,
+    ...describeProblem(
+      `the WAL of quorum queues (${formatConfiguredBytes(walBytes)}) is also held in memory, and does not fit between the idle node (${formatBytes(idleBytes)}) and the watermark (${formatConfiguredBytes(watermarkBytes)})`,
+      'traffic can raise memory alarms: short ones, or under heavy traffic one that does not clear',
+    ),
     hint: suggestSmallerWal(sizes, (watermarkBytes - idleBytes) / 2, 'add memory'),
   };
 }
@@ -186,7 +206,10 @@ function checkWalTooLargeToRecover(sizes: NodeSizes): SizeProblem | null {
   if (neededBytes <= limitBytes || watermarkBytes >= limitBytes) return null;
   return {
     kind: 'wal_recovery',
-    message: `a restart needs twice the WAL that it finds, up to ${formatBytes(neededBytes)} of memory in all, but the limit is ${formatConfiguredBytes(limitBytes)}, so the node can be OOM-killed at every boot`,
+    ...describeProblem(
+      `a restart needs twice the WAL that it finds, up to ${formatBytes(neededBytes)} of memory in all, but the limit is ${formatConfiguredBytes(limitBytes)}`,
+      'the node can be OOM-killed at every boot',
+    ),
     hint: suggestSmallerWal(
       sizes,
       Math.min(limitBytes - idleBytes, 2 * (watermarkBytes - idleBytes)) / 4,
@@ -200,7 +223,10 @@ function checkFreeLimitAboveVolume(sizes: NodeSizes): SizeProblem | null {
   if (diskBytes === null || freeBytes < diskBytes) return null;
   return {
     kind: 'free_limit_above_volume',
-    message: `disk_free_limit (${formatConfiguredBytes(freeBytes)}) is not below the free space of the empty disk (${formatConfiguredBytes(diskBytes)}), so a disk alarm blocks publishers from the start`,
+    ...describeProblem(
+      `disk_free_limit (${formatConfiguredBytes(freeBytes)}) is not below the free space of the empty disk (${formatConfiguredBytes(diskBytes)})`,
+      'a disk alarm blocks publishers from the start',
+    ),
     hint: 'enlarge the volume, or lower disk_free_limit',
   };
 }
@@ -214,13 +240,19 @@ function checkWalAboveVolume(sizes: NodeSizes): SizeProblem | null {
   if (walBytes >= roomBytes)
     return {
       kind: 'wal_above_volume',
-      message: `${wal} does not fit on the disk (${formatConfiguredBytes(diskBytes)}, of which ${formatConfiguredBytes(freeBytes)} must stay free), so even empty queues end in a disk alarm that does not clear`,
+      ...describeProblem(
+        `${wal} does not fit on the disk (${formatConfiguredBytes(diskBytes)}, of which ${formatConfiguredBytes(freeBytes)} must stay free)`,
+        'even empty queues end in a disk alarm that does not clear',
+      ),
       hint,
     };
   if (2 * walBytes <= diskBytes) return null;
   return {
     kind: 'wal_above_volume',
-    message: `${wal} takes twice its size while it is copied to segments, but the disk has ${formatConfiguredBytes(diskBytes)}, so a backlog can fill the disk despite the alarm`,
+    ...describeProblem(
+      `${wal} takes twice its size while it is copied to segments, but the disk has ${formatConfiguredBytes(diskBytes)}`,
+      'a backlog can fill the disk despite the alarm',
+    ),
     hint,
   };
 }

@@ -7,27 +7,20 @@ import { toPodFinding } from './pod-finding.ts';
 import { createProblem, type StaticFinding } from './problem.ts';
 import { listResourceWarnings } from './resource-warnings.ts';
 
-function extractFirstClause(message: string): string {
-  return capitalise(message.split(/: |, so |\. |\.$/)[0]!);
-}
-
 export function checkScenarioNodes(scenario: Scenario): readonly StaticFinding[] {
-  const pods = locateWeaknesses({ scenario, deployment: null }, findWeaknesses(scenario)).map((pod) => {
-    const finding = toPodFinding(pod);
-    return {
-      ...finding,
-      title: extractFirstClause(finding.message),
-      vhost: null,
-      queues: [],
-      nodes: [],
-      detail: { pod },
-    };
-  });
-  const sizes = listResourceWarnings([scenario]).map(({ file, line, column, message, hint = '' }) =>
+  const pods = locateWeaknesses({ scenario, deployment: null }, findWeaknesses(scenario)).map((pod) => ({
+    ...toPodFinding(pod),
+    title: pod.headline,
+    vhost: null,
+    queues: [],
+    nodes: [],
+    detail: { pod },
+  }));
+  const sizes = listResourceWarnings([scenario]).map(({ file, line, column, title, message, hint = '' }) =>
     createProblem({
       kind: 'node_size',
       severity: 'warning',
-      title: extractFirstClause(message),
+      title: capitalise(title),
       message: `${capitalise(message)}.`,
       location: { file, line, column },
       fix: hint,

@@ -5,7 +5,7 @@ import { type Cluster, knows } from '../cluster/cluster.ts';
 import { concernCluster, type RuleCheck, estimateExposure, createTrial } from '../rule.ts';
 import { growReplicas, LONG_DOWNTIME_S, growToThreeNodes } from './replicas.ts';
 import { brings } from '../../../catalog/versions/changes.ts';
-import type { PodWeakness } from '../../../inputs/kubernetes/weakness.ts';
+import { formatWeakness, type PodWeakness } from '../../../inputs/kubernetes/weakness.ts';
 import { locateWeaknesses } from '../deployment/check-pods.ts';
 import { toPodFinding } from '../deployment/pod-finding.ts';
 import { collectPodFacts } from '../pods/facts.ts';
@@ -70,8 +70,8 @@ function listEffects(cluster: Cluster): readonly PodWeakness[] {
   const isHeld = facts !== null && facts.needsMajority && facts.isHeldBack;
   const needsQuorum = usesKhepri || queues.some(({ type }) => type !== 'classic');
   const hazard = isHeld ? 'KB-HAZ-8' : 'KB-HAZ-12';
-  const effect = (sentence: string): PodWeakness => ({
-    sentence,
+  const effect = (headline: string): PodWeakness => ({
+    headline,
     hazard,
     key: 'replicas',
     remedy: 'replicas',
@@ -124,7 +124,7 @@ export const checkTwoNodes: RuleCheck = (cluster) => {
       kind: 'two_nodes',
       severity: replicated === undefined && !pausesMinority(cluster) ? 'warning' : 'critical',
       title: `The cluster has only two ${cluster.pods === null ? 'nodes' : 'pods'}`,
-      message: effects.map(({ sentence }) => `${sentence}.`).join(' '),
+      message: effects.map((each) => `${formatWeakness(each)}.`).join(' '),
       hazard: pausesMinority(cluster) ? 'HAZ-52' : 'HAZ-62',
       ...concernCluster(cluster),
       location: locate(cluster.origins.nodes),

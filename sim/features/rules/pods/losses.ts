@@ -28,7 +28,8 @@ const updateTooEarly: Judge = ({ set, isHeldBack, waitsInStartHook }) => {
   return [
     {
       hazard: 'KB-HAZ-14',
-      sentence: `A rolling update stops the next pod before the previous one has recovered: ${why}`,
+      headline: 'A rolling update stops the next pod before the previous one has recovered',
+      explanation: why,
       key: 'readinessProbe',
       remedy: set.podManagementPolicy === 'Parallel' ? 'readiness-probe' : 'readiness-probe-and-parallel',
     },
@@ -44,7 +45,7 @@ const checkSecondCluster: Judge = ({ set, release, isSeeded }) => {
     return [
       {
         hazard: 'KB-HAZ-15',
-        sentence: `When ${lost}pod 0 is replaced, the pod starts without data and forms a second cluster behind the same Service`,
+        headline: `When ${lost}pod 0 is replaced, the pod starts without data and forms a second cluster behind the same Service`,
         key: 'volumes',
         remedy,
       },
@@ -53,7 +54,8 @@ const checkSecondCluster: Judge = ({ set, release, isSeeded }) => {
   return [
     {
       hazard: 'KB-HAZ-16',
-      sentence: `When ${lost}a pod is replaced, the pod starts without data: its peers reject it, and it forms a separate cluster`,
+      headline: `When ${lost}a pod is replaced, the pod starts without data`,
+      explanation: 'its peers reject it, and it forms a separate cluster',
       key: 'volumes',
       remedy,
     },
@@ -66,10 +68,11 @@ const updateEmpties: Judge = ({ set }) =>
     : [
         {
           hazard: 'KB-HAZ-17',
-          sentence:
+          headline:
             set.replicas === 1
-              ? 'Every update or move to another worker node loses all queues: the data is deleted with the pod'
-              : `${set.updateStrategy.type === 'OnDelete' ? 'Replacing the pods' : 'Every rolling update'} wipes the cluster one pod at a time: the data is deleted with the pod`,
+              ? 'Every update or move to another worker node loses all queues'
+              : `${set.updateStrategy.type === 'OnDelete' ? 'Replacing the pods' : 'Every rolling update'} wipes the cluster one pod at a time`,
+          explanation: 'the data is deleted with the pod',
           key: 'volumes',
           remedy: 'volumes',
         },
@@ -84,16 +87,18 @@ function countEvictable({ podDisruptionBudget: budget, replicas }: StatefulSet):
 const checkTwoDrained: Judge = ({ set }) => {
   const together = countEvictable(set);
   if (set.replicas < 3 || set.replicas - together >= computeMajority(set)) return [];
-  const allowed =
-    set.podDisruptionBudget === null
-      ? 'there is no PodDisruptionBudget'
-      : `the PodDisruptionBudget allows ${together} evictions`;
+  const lacksBudget = set.podDisruptionBudget === null;
+  const allowed = lacksBudget
+    ? 'there is no PodDisruptionBudget'
+    : `the PodDisruptionBudget allows ${together} evictions`;
   return [
     {
       hazard: 'KB-HAZ-18',
-      sentence: `Draining worker nodes can evict enough pods at once to lose quorum: ${allowed}`,
+      headline: 'Draining worker nodes can evict enough pods at once to lose quorum',
+      explanation: allowed,
       key: 'podDisruptionBudget',
       remedy: 'budget',
+      lacksBudget,
     },
   ];
 };
@@ -104,8 +109,8 @@ const checkNeverDrained: Judge = ({ set }) =>
     : [
         {
           hazard: 'KB-HAZ-13',
-          sentence:
-            'A worker node that runs one of the pods can never be drained: the PodDisruptionBudget allows no evictions',
+          headline: 'A worker node that runs one of the pods can never be drained',
+          explanation: 'the PodDisruptionBudget allows no evictions',
           key: 'podDisruptionBudget',
           remedy: 'budget',
         },
@@ -125,7 +130,8 @@ const updateDespiteLoss: Judge = ({ set, isHeldBack }) => {
     return [
       {
         hazard: 'KB-HAZ-19',
-        sentence: `A rolling update stops a second pod while another is still down: the grace period cuts the preStop hook short after ${waits} s`,
+        headline: 'A rolling update stops a second pod while another is still down',
+        explanation: `the grace period cuts the preStop hook short after ${waits} s`,
         key: 'terminationGracePeriodSeconds',
         remedy: 'hook-time',
       },
@@ -133,8 +139,8 @@ const updateDespiteLoss: Judge = ({ set, isHeldBack }) => {
   return [
     {
       hazard: 'KB-HAZ-19',
-      sentence:
-        'A rolling update stops a second pod while another is still down: with Parallel, only a preStop hook can hold it back',
+      headline: 'A rolling update stops a second pod while another is still down',
+      explanation: 'with Parallel, only a preStop hook can hold it back',
       key: 'preStop',
       remedy: 'hook',
     },
@@ -150,7 +156,8 @@ const checkKilledWhileStopping: Judge = ({ set, keepsData }) => {
   return [
     {
       hazard: 'KB-HAZ-20',
-      sentence: `Pods have only ${seconds} s to shut down: a node with long queues is killed and has to run crash recovery`,
+      headline: `Pods have only ${seconds} s to shut down`,
+      explanation: 'a node with long queues is killed and has to run crash recovery',
       key: 'terminationGracePeriodSeconds',
       remedy: 'grace',
     },

@@ -27,31 +27,30 @@ export function addRenamingRemedy(
   const reason = `a new pod has a new node name, so it does not use the data on its volume${isAnnotated ? ` (current Kubernetes ignores the annotation ${annotation})` : ''}`;
   return weaknesses.map((each) => {
     if (each.remedy !== 'volumes') return each;
-    const sentence =
-      each.hazard === 'KB-HAZ-17' ? `${each.sentence.split(': ')[0]}: ${reason}` : each.sentence;
-    return { ...each, sentence, remedy: 'host-names' };
+    const explanation = each.hazard === 'KB-HAZ-17' ? reason : each.explanation;
+    return { ...each, explanation, remedy: 'host-names' };
   });
 }
 
 /** Names the PodDisruptionBudget that the owner probably believes to protect the pods. */
 export function mentionStrayBudget(weakness: PodWeakness, budget: Part | null): PodWeakness {
   if (budget === null || weakness.hazard !== 'KB-HAZ-18') return weakness;
-  const [event] = weakness.sentence.split(': ');
-  const sentence = `${event}: the selector of PodDisruptionBudget "${budget.textAt('metadata', 'name')}" does not match these pods`;
-  return { ...weakness, sentence, remedy: 'budget-selector' };
+  const explanation = `the selector of PodDisruptionBudget "${budget.textAt('metadata', 'name')}" does not match these pods`;
+  return { ...weakness, explanation, remedy: 'budget-selector' };
 }
 
 const separateNodes: PodWeakness = {
   hazard: '',
-  sentence: 'These pods are standalone nodes, not a cluster: peer discovery is not configured',
+  headline: 'These pods are standalone nodes, not a cluster',
+  explanation: 'peer discovery is not configured',
   key: 'clustering',
   remedy: 'discovery',
 };
 
 const forgottenPods: PodWeakness = {
   hazard: 'KB-HAZ-24',
-  sentence:
-    'A restarting pod can be removed from the cluster along with its queues: automatic node cleanup treats it as gone',
+  headline: 'A restarting pod can be removed from the cluster along with its queues',
+  explanation: 'automatic node cleanup treats it as gone',
   key: 'clustering',
   remedy: 'clean-up',
 };
@@ -71,7 +70,8 @@ function checkUnknownLimit(
   return [
     {
       hazard: 'KB-HAZ-23',
-      sentence: `RabbitMQ is unaware of the memory limit of ${limit}, so the pod can be OOM-killed before a memory alarm can block publishers`,
+      headline: `RabbitMQ is unaware of the memory limit of ${limit}`,
+      consequence: 'the pod can be OOM-killed before a memory alarm can block publishers',
       key: 'memory',
       remedy: preset === undefined ? 'memory' : 'memory-with-limit',
     },

@@ -22,7 +22,7 @@ const checkNeverStarts: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }
       {
         ...change,
         hazard: 'KB-HAZ-1',
-        sentence:
+        headline:
           'If all pods are deleted, pod 0 has to be force-booted, which discards any changes the other pods made after it stopped',
       },
     ];
@@ -31,8 +31,8 @@ const checkNeverStarts: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }
       {
         ...change,
         hazard: 'KB-HAZ-1',
-        sentence:
-          'If all pods are deleted, the cluster only restarts if pod 0 stopped last: otherwise pod 0 waits for peers that are not created until it is ready',
+        headline: 'If all pods are deleted, the cluster only restarts if pod 0 stopped last',
+        explanation: 'otherwise pod 0 waits for peers that are not created until it is ready',
       },
     ];
   const force = template.forceBoot ? ', and forceBoot has no effect on Khepri' : '';
@@ -40,7 +40,8 @@ const checkNeverStarts: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }
     {
       ...change,
       hazard: 'KB-HAZ-2',
-      sentence: `If all pods are deleted, the cluster never restarts: pod 0 waits for peers that are not created until it is ready${force}`,
+      headline: 'If all pods are deleted, the cluster never restarts',
+      explanation: `pod 0 waits for peers that are not created until it is ready${force}`,
     },
   ];
 };
@@ -54,8 +55,8 @@ const checkPausedPodBlocks: Judge = ({ set, pauses, isUnreadyInPause }) => {
   return [
     {
       hazard: 'KB-HAZ-3',
-      sentence:
-        'If only pod 0 is left, it pauses and becomes unready, so Kubernetes never recreates the other pods',
+      headline: 'If only pod 0 is left, it pauses and becomes unready',
+      consequence: 'Kubernetes never recreates the other pods',
       key: 'podManagementPolicy',
       remedy: 'parallel',
     },
@@ -69,9 +70,8 @@ const checkDnsNames: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }) =
         {
           hazard: 'KB-HAZ-4',
           // With Mnesia, the pod that stopped last starts alone. The others give up once, and find it then.
-          sentence: isMnesia
-            ? 'After a full outage, the pods take minutes to find each other: only ready pods have DNS records'
-            : 'After a full outage, the pods never find each other: only ready pods have DNS records, and no pod is ready until it finds its peers',
+          headline: `After a full outage, the pods ${isMnesia ? 'take minutes to' : 'never'} find each other`,
+          explanation: `only ready pods have DNS records${isMnesia ? '' : ', and no pod is ready until it finds its peers'}`,
           key: 'publishNotReadyAddresses',
           remedy: 'names',
         },
@@ -86,7 +86,7 @@ const checkKilledRecovery: Judge = ({ set: { template }, waitsInStartHook }) => 
   return [
     {
       hazard: 'KB-HAZ-5',
-      sentence: `The liveness probe causes a restart loop if a pod needs more than ${seconds} s to boot, for example to recover long queues after a crash`,
+      headline: `The liveness probe causes a restart loop if a pod needs more than ${seconds} s to boot, for example to recover long queues after a crash`,
       key: 'livenessProbe',
       remedy: 'startup-probe',
     },
@@ -102,7 +102,8 @@ const checkKilledWhileBusy: Judge = ({ set: { template } }) => {
   return [
     {
       hazard: '',
-      sentence: `A healthy pod can be killed on a busy worker node: the liveness probe runs a RabbitMQ CLI tool with a timeout of only ${probe.timeoutSeconds} s`,
+      headline: 'A healthy pod can be killed on a busy worker node',
+      explanation: `the liveness probe runs a RabbitMQ CLI tool with a timeout of only ${probe.timeoutSeconds} s`,
       key: 'livenessProbe',
       remedy: 'probe-timeout',
     },
@@ -116,7 +117,8 @@ const checkMissingPage: Judge = ({ set: { template }, release }) => {
   return [
     {
       hazard: 'KB-HAZ-6',
-      sentence: `New pods never become ready: the startup probe calls an endpoint that RabbitMQ ${release} does not have, and kills the pod every 5 min`,
+      headline: 'New pods never become ready',
+      explanation: `the startup probe calls an endpoint that RabbitMQ ${release} does not have, and kills the pod every 5 min`,
       key: 'startupProbe',
       remedy: 'old-startup-probe',
     },
@@ -133,7 +135,8 @@ const checkTooFewMembers: Judge = ({ set }) => {
     return [
       {
         hazard: 'KB-HAZ-7',
-        sentence: `The target cluster size is ${hint}, but there are only ${replicas} pods: ${probed}`,
+        headline: `The target cluster size is ${hint}, but there are only ${replicas} pods`,
+        explanation: probed,
         key: 'replicas',
         remedy: 'size-hint',
       },
@@ -142,7 +145,8 @@ const checkTooFewMembers: Judge = ({ set }) => {
   return [
     {
       hazard: 'KB-HAZ-7',
-      sentence: `Anti-affinity requires ${replicas} worker nodes, but the cluster has only ${machines.length}: ${probed}`,
+      headline: `Anti-affinity requires ${replicas} worker nodes, but the cluster has only ${machines.length}`,
+      explanation: probed,
       key: 'machines',
       remedy: 'machines',
     },
@@ -155,8 +159,8 @@ const checkAlarmReadiness: Judge = ({ set: { template } }) =>
     : [
         {
           hazard: 'KB-HAZ-10',
-          sentence:
-            'A memory or disk alarm makes pods unready: consumers cannot reconnect, so the queues never drain',
+          headline: 'A memory or disk alarm makes pods unready',
+          explanation: 'consumers cannot reconnect, so the queues never drain',
           key: 'readinessProbe',
           remedy: 'readiness-probe',
         },
