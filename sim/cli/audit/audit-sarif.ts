@@ -45,7 +45,8 @@ function hashIdentity(identity: readonly unknown[]): string {
 
 function toSarifResult(finding: JudgedFinding, data: AuditData) {
   const { cluster, kind, key, severity, proven, state, vhost, queues, clients, nodes } = finding;
-  const rows = buildFindingRows(finding).filter(([label]) => label !== 'Where');
+  // SARIF has fields of its own for the locations.
+  const rows = buildFindingRows({ ...finding, locations: [] });
   const subject = [cluster, kind, vhost, queues.toSorted(), clients.toSorted()];
   // GitHub refuses a result without a file, and a running cluster has none.
   const file = data.clusters.find(({ name }) => name === cluster)?.files[0] ?? cluster;

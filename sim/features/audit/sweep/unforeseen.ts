@@ -121,7 +121,7 @@ function* investigate(audit: ClusterAudit, found: Unforeseen, allowance: Allowan
 function planCuts({ cut, affected }: Unforeseen, measure: TrialMeasure): readonly Cut[] {
   const flows = [affected[0]!.flow];
   const { rateMax: _, ...unlimited } = cut;
-  const isCrash = cut.failure.label === listConsumerCrashes(cut.flows)[0]?.label;
+  const isCrash = cut.failure.steps.some(({ row }) => 'kill_client' in row);
   const failure = isCrash ? (listConsumerCrashes(flows)[0] ?? null) : cut.failure;
   const longer = measure === 'outage' && { publishingS: cut.failure.lastsUs / SECOND_US + STALL_S };
   const whole = { ...cut, ...longer, flows: [...new Set([...flows, ...cut.flows])] };
