@@ -17,6 +17,9 @@ export class UnreadableError extends Error {
   }
 }
 
+/** The file can be opened, but its bytes are not text in a supported encoding. */
+export class EncodingError extends UnreadableError {}
+
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'no such file',
   ENOTDIR: 'no such file',
@@ -81,10 +84,10 @@ export function decodeText(bytes: Uint8Array): string {
   const text = tryDecode(bytes, encoding);
   if (text === undefined) {
     const place = marked ? '' : ` (see line ${findInvalidLine(bytes)})`;
-    throw new UnreadableError(`it is not valid ${encoding.toUpperCase()}${place}: save it as UTF-8`);
+    throw new EncodingError(`it is not valid ${encoding.toUpperCase()}${place}: save it as UTF-8`);
   }
   // UTF-16 without a byte order mark looks like UTF-8 with a NUL beside each letter.
-  if (text.includes('\0')) throw new UnreadableError('it is not UTF-8 text: save it as UTF-8');
+  if (text.includes('\0')) throw new EncodingError('it is not UTF-8 text: save it as UTF-8');
   return text.includes('\n') ? text : text.replaceAll('\r', '\n');
 }
 

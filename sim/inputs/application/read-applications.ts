@@ -3,7 +3,12 @@ import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { formatCounted } from '../../analysis/words/phrases.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { readOrdinaryFile, readSample, UnreadableError } from '../../scenario/ordinary-file.ts';
+import {
+  EncodingError,
+  readOrdinaryFile,
+  readSample,
+  UnreadableError,
+} from '../../scenario/ordinary-file.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 import { findRepository } from '../project/repository.ts';
 import { projectLimits, walk } from '../project/walk.ts';
@@ -87,7 +92,7 @@ function readCode(file: string): string | null {
     return readOrdinaryFile(file, FILE_BYTES_MAX);
   } catch (error) {
     if (!(error instanceof UnreadableError)) throw error;
-    return error.message.includes('UTF-8') ? readSample(file, FILE_BYTES_MAX) : null;
+    return error instanceof EncodingError ? readSample(file, FILE_BYTES_MAX) : null;
   }
 }
 

@@ -88,7 +88,7 @@ function parseSettings(file: string, text: string): YamlSettings {
 /** The reader of manifests reports Helm templates itself. */
 function refuseTemplate(source: TextFile): void {
   const template = /\.ya?ml$|^-$/.test(source.file) ? null : readTemplate(source);
-  if (template === null || template.what.includes('Helm')) return;
+  if (template === null || template.isHelm === true) return;
   const { what, command, line } = template;
   const place = { file: source.file, line, column: 1, excerpt: '' };
   throw new ScenarioError([

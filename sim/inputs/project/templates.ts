@@ -9,6 +9,7 @@ export interface Template {
   /** Null for code that only shows its effect when it is run. */
   readonly command: string | null;
   readonly line: number;
+  readonly isHelm?: boolean;
 }
 
 const brokerFile = /rabbitmq(?!-env|admin)[\w.-]*\.conf|advanced\.config|definitions[\w.-]*\.json/;
@@ -58,7 +59,7 @@ export function readTemplate({ file, text }: TextFile): Template | null {
     !/values/i.test(name) &&
     /^kind:/m.test(text)
   )
-    return at(/\{\{/, 'a Helm template', 'helm template CHART > rendered.yaml');
+    return { ...at(/\{\{/, 'a Helm template', 'helm template CHART > rendered.yaml'), isHelm: true };
   if (/\.(?:tm?pl|template|tftpl)$/.test(name))
     return at(/\$\{|\{\{/, 'a template', `envsubst < ${word} > ${rendered}`);
   return null;

@@ -7,12 +7,12 @@ import { ScenarioError } from '../../../scenario/problem.ts';
 import { Part, type RenderedOrigin } from '../../kubernetes/manifests/part.ts';
 import type { ProjectFiles } from '../project-files.ts';
 import { type Rendered, Renderer } from './template-renderer.ts';
-import { type Nodes, parseTemplate, TemplateError } from './template-syntax.ts';
+import { type Nodes, parseTemplate, TemplateError, UnsetValueError } from './template-syntax.ts';
 
 export interface RenderedChart {
   readonly resources: readonly Part[];
   /** The first template that bears on the broker but could not be rendered, with the reason as a clause. */
-  readonly failure: { readonly file: string; readonly reason: string } | null;
+  readonly failure: { readonly file: string; readonly reason: string; readonly lacksValue?: boolean } | null;
 }
 
 export const brokerTemplate =
@@ -39,7 +39,8 @@ export function renderChart(chart: Part, values: Part, files: ProjectFiles): Ren
       const isOfBroker = /^kind: *Deployment/m.test(text)
         ? brokerTemplate.test(text)
         : /rabbit/i.test(nameTemplate(file) + text);
-      if (relevantKind.test(text) && isOfBroker) failure ??= { file, reason };
+      if (relevantKind.test(text) && isOfBroker)
+        failure ??= { file, reason, lacksValue: error instanceof UnsetValueError };
     }
   };
   const nameTemplate = (file: string): string =>

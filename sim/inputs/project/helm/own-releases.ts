@@ -53,7 +53,7 @@ export function renderOwnReleases(
       failure === null
         ? 'has no RabbitMQ pods that Watership can render with its default values'
         : `could not be rendered: ${failure.file === chart.origin.file ? '' : `in ${path.basename(failure.file)}, `}${failure.reason}`;
-    const own = failure?.reason.endsWith('is not set') === true ? ' --values VALUES' : '';
+    const own = failure?.lacksValue === true ? ' --values VALUES' : '';
     const command = `helm template ${quoteShellWord(folder)}${isDefault ? own : ` --values ${quoteShellWord(entry)}`} > rendered.yaml`;
     files.skip(
       { file: isDefault ? chart.origin.file : entry, line: 1 },

@@ -1,7 +1,14 @@
 /** Renders the templates of a Helm chart, and remembers the template line behind each piece of the result. */
 import { type Data, isDataMap, toList } from '../../../scenario/document.ts';
 import { callFunction, readField, isTrue, printValue } from './template-functions.ts';
-import { type Nodes, type Operand, parseTemplate, type Pipeline, TemplateError } from './template-syntax.ts';
+import {
+  type Nodes,
+  type Operand,
+  parseTemplate,
+  type Pipeline,
+  TemplateError,
+  UnsetValueError,
+} from './template-syntax.ts';
 
 export interface Rendered {
   readonly text: string;
@@ -131,7 +138,7 @@ export class Renderer {
     if (typeof base !== 'string') return fields.reduce(readField, this.evaluatePipeline(base, scope));
     const start = base === '.' ? scope.dot : (scope.variables.get(base)?.value ?? null);
     return fields.reduce((value, field) => {
-      if (value === null) throw new TemplateError('it needs a value that is not set');
+      if (value === null) throw new UnsetValueError('it needs a value that is not set');
       return readField(value, field);
     }, start);
   }

@@ -3,6 +3,9 @@
 /** A template uses something that is not supported, or fails as it would in Helm. */
 export class TemplateError extends Error {}
 
+/** Further values may let the template render. */
+export class UnsetValueError extends TemplateError {}
+
 export type Operand =
   | { readonly kind: 'literal'; readonly value: string | number | boolean | null }
   | { readonly kind: 'function'; readonly name: string }
