@@ -2,7 +2,7 @@
 import { printParseErrorCode, visit } from 'jsonc-parser';
 import { isMap, Pair, Scalar, YAMLMap, YAMLSeq, type Node } from 'yaml';
 import { locateOffset, type Origin } from './document.ts';
-import { ScenarioError } from './problem.ts';
+import { type ProblemDetail, ScenarioError } from './problem.ts';
 
 /** The parser is recursive, so the depth is limited while it runs. */
 const depthLimit = 40;
@@ -29,8 +29,10 @@ const syntaxErrors: Readonly<Record<ReturnType<typeof printParseErrorCode>, stri
 
 /** Parses the single value in `text`. Positions refer to `origin`. Throws ScenarioError. */
 export function readJson(origin: Origin, text: string): Node {
-  const refuse = (message: string, offset: number): never => {
-    throw new ScenarioError([{ kind: 'syntax', ...locateOffset(origin, offset), message }]);
+  const refuse = (message: string, offset: number, fault?: ProblemDetail): never => {
+    throw new ScenarioError([
+      { kind: 'syntax', ...locateOffset(origin, offset), message, ...(fault && { fault }) },
+    ]);
   };
   if (/^[ \t\r\n]*$/.test(text)) refuse('the file is empty: expected JSON', text.length);
 
@@ -64,6 +66,7 @@ export function readJson(origin: Origin, text: string): Node {
         refuse(
           `invalid JSON: ${isUnquoted ? 'keys and strings need double quotes' : syntaxErrors[name]}`,
           offset,
+          { kind: 'invalid_json' },
         );
       },
     },

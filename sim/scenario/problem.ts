@@ -24,7 +24,14 @@ export interface Problem extends Place {
 
 export type ProblemDetail =
   /** `path` leads to the key in the scenario. */
-  | { readonly kind: 'unknown_key' | 'missing_key'; readonly path: readonly (string | number)[] }
+  | { readonly kind: 'missing_key'; readonly path: readonly (string | number)[] }
+  /** For a setting of RabbitMQ, `meant` is a known one with a similar name. */
+  | {
+      readonly kind: 'unknown_key';
+      readonly path: readonly (string | number)[];
+      readonly meant?: string | undefined;
+    }
+  | { readonly kind: 'invalid_json' }
   /** The file is a string or a list. */
   | { readonly kind: 'no_map' }
   /** No list has the name of this object. */

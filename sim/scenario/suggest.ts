@@ -6,7 +6,10 @@ const longestWord = 80;
 
 /** Returns `did you mean "x"?`, or undefined if no candidate is similar. */
 export function didYouMean(word: string, candidates: Iterable<string>): string | undefined {
-  const meant = findMeantWord(word, [...candidates]);
+  return formatSuggestion(findMeantWord(word, [...candidates]));
+}
+
+export function formatSuggestion(meant: string | undefined): string | undefined {
   return meant === undefined ? undefined : `did you mean "${meant}"?`;
 }
 

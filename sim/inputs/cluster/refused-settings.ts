@@ -10,11 +10,11 @@ const keysOfSomeVersions = new Set(knownVersions.flatMap((name) => getVersion(na
 const PREFIX_EDITS_MAX = 2;
 
 /** A plugin's settings have a prefix of their own, so `auth_amqp.timeout` is no typo for `auth_ldap.timeout`. */
-function isTypo(key: string, hint: string | undefined): boolean {
-  if (hint === undefined) return false;
+function isTypo(key: string, meant: string | undefined): boolean {
+  if (meant === undefined) return false;
   const [prefix = '', rest] = key.split('.');
-  const meant = /^did you mean "([^".]+)\./.exec(hint)?.[1];
-  return rest === undefined || meant === undefined || countEdits(prefix, meant) <= PREFIX_EDITS_MAX;
+  const [meantPrefix = '', meantRest] = meant.split('.');
+  return rest === undefined || meantRest === undefined || countEdits(prefix, meantPrefix) <= PREFIX_EDITS_MAX;
 }
 
 /** `problems` holds the scenario loader's findings by setting. Settings without a place did not come from the user. */
@@ -25,11 +25,10 @@ export function listRefusedSettings(
   return settings.flatMap(({ key, value, place }) => {
     const problem = problems.get(key);
     if (problem === undefined || place === undefined) return [];
-    const isUnknown = problem.fault?.kind === 'unknown_key';
+    const { message, hint, fault } = problem;
     if (filledIn.test(value) || keysOfSomeVersions.has(key)) return [];
-    const isForPlugin = isUnknown && !isTypo(key, problem.hint);
+    const isForPlugin = fault?.kind === 'unknown_key' && !isTypo(key, fault.meant);
     const end = isForPlugin ? 'unless a plugin defines this setting' : 'with this setting';
-    const { message, hint } = problem;
     return [
       {
         ...place,

@@ -109,7 +109,7 @@ export function readConfiguration(
   });
   for (const gap of imported === undefined ? [] : gaps.splice(earlierGaps)) {
     const error = files.unread.find(
-      ({ location, message }) => location.file === gap.location.file && message.includes('invalid JSON'),
+      ({ location, fault }) => location.file === gap.location.file && fault?.kind === 'invalid_json',
     );
     gaps.push(error === undefined ? gap : { ...gap, syntaxError: error.location });
   }

@@ -5,7 +5,7 @@ import type { FindingLocation } from '../../analysis/finding.ts';
 import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { readOrdinaryFile, UnreadableError } from '../../scenario/ordinary-file.ts';
-import { ScenarioError } from '../../scenario/problem.ts';
+import { type ProblemDetail, ScenarioError } from '../../scenario/problem.ts';
 import { runQuotingKeysOnly } from '../../scenario/redaction/values.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 import { readDocuments } from '../kubernetes/manifests/documents.ts';
@@ -213,17 +213,28 @@ export class ProjectFiles {
       return runQuotingKeysOnly(read);
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      const { file, line, column, message } = error.problems[0]!;
+      const { file, line, column, message, fault } = error.problems[0]!;
       if (this.named.has(file)) throw error;
-      this.skip({ file, line, column }, `This file was not read: ${message}.`);
+      this.skip({ file, line, column }, `This file was not read: ${message}.`, null, fault);
       return null;
     }
   }
 
   /** Lists a file as unread. The first reason counts. */
-  skip(location: FindingLocation, message: string, command: string | null = null): void {
+  skip(
+    location: FindingLocation,
+    message: string,
+    command: string | null = null,
+    fault?: ProblemDetail,
+  ): void {
     const kind = command === null ? 'invalid' : 'template';
-    getOrInsert(this.problems, location.file, () => ({ kind, location, message, command }));
+    getOrInsert(this.problems, location.file, () => ({
+      kind,
+      location,
+      message,
+      command,
+      ...(fault && { fault }),
+    }));
     this.claim(location.file);
   }
 

@@ -1,5 +1,6 @@
 /** What the files of a repository say about RabbitMQ. Types only. */
 import type { FindingLocation } from '../../analysis/finding.ts';
+import type { ProblemDetail } from '../../scenario/problem.ts';
 import type { ScenarioOfCluster } from '../cluster-scenario.ts';
 import type { VersionNumber } from '../cluster/broker-version.ts';
 import type { ConfSetting } from '../cluster/conf-file.ts';
@@ -30,6 +31,7 @@ export interface UnreadFile {
   readonly message: string;
   /** The command that renders a template; null if there is none. */
   readonly command: string | null;
+  readonly fault?: ProblemDetail;
 }
 
 export interface ProjectCluster {

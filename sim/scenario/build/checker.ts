@@ -12,7 +12,7 @@ import {
 } from '../../catalog/versions/versions.ts';
 import type { StepImport } from '../step-import.ts';
 import type { ShapeProblem } from '../shape.ts';
-import { didYouMean } from '../suggest.ts';
+import { didYouMean, formatSuggestion } from '../suggest.ts';
 import { CLIENT_NUMBER, isNumberedName, numberClient } from '../workload-clients.ts';
 import {
   FEDERATION_PREFIX,
@@ -141,8 +141,8 @@ export class Checker {
     if (!this.isIncomplete) this.#report({ kind: 'invalid', message, hint, fault });
   }
 
-  unknownKey(message: string, hint?: string): void {
-    this.key.problem(message, hint, { kind: 'unknown_key', path: this.#original });
+  unknownKey(message: string, meant: string | undefined): void {
+    this.key.problem(message, formatSuggestion(meant), { kind: 'unknown_key', path: this.#original, meant });
   }
 
   /**

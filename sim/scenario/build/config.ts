@@ -9,7 +9,7 @@ import {
   listUnmodelledKeys,
 } from '../rabbitmq-conf.ts';
 import { formatValue } from '../schema/values.ts';
-import { didYouMean } from '../suggest.ts';
+import { findMeantWord } from '../suggest.ts';
 import { RELAXED_CHECKS_KEY, segmentKeys, walKeys } from '../../catalog/versions/defaults.ts';
 import type { LimitReading } from '../../catalog/versions/version.ts';
 import { optionsOf40 } from '../../catalog/versions/queue-options.ts';
@@ -181,7 +181,7 @@ export function applyAdvancedConfig(at: Checker, settings: Settings, defaults: B
     else
       place.unknownKey(
         `unknown advanced.config setting "${key.slice(0, 80)}"`,
-        didYouMean(key, advancedSettings),
+        findMeantWord(key, advancedSettings),
       );
   }
   return config;
@@ -295,7 +295,7 @@ export function buildBrokerConfig(at: Checker, settings: Settings, below: Broker
       );
     else {
       const known = [...readers.keys(), ...keysElsewhere.keys(), ...listUnmodelledKeys()];
-      place.unknownKey(`unknown rabbitmq.conf setting "${key.slice(0, 80)}"`, didYouMean(key, known));
+      place.unknownKey(`unknown rabbitmq.conf setting "${key.slice(0, 80)}"`, findMeantWord(key, known));
     }
   }
   return config;
