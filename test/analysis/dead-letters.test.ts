@@ -180,5 +180,7 @@ workloads:
 settle: 3s
 `);
   expect(messages).toMatchObject({ delivered: 15, dropped_in_circles: 5 });
-  expect(answer.why).toContain('such a cycle unless a consumer has rejected them');
+  expect(answer.why).toMatchInlineSnapshot(
+    `"The handler of "worker" failed. Queue "work" dead-lettered messages that were requeued more often than its delivery limit allows. Dead-lettering would have routed messages back to queue "work". The broker drops messages in such a cycle unless a consumer has rejected them."`,
+  );
 });

@@ -110,10 +110,17 @@ chaos:
 });
 
 test('other_clusters is only allowed beside a StatefulSet, and needs names of its own', () => {
-  expect(complaintsAbout('nodes: [a]\nother_clusters: { south: [b] }\n')).toEqual([
-    '3: this key is only valid when nodes is a StatefulSet',
-  ]);
+  expect(complaintsAbout('nodes: [a]\nother_clusters: { south: [b] }\n')).toMatchInlineSnapshot(`
+    [
+      "3: this key is only valid when nodes is a StatefulSet",
+    ]
+  `);
   expect(
     complaintsAbout('nodes: { kind: StatefulSet }\nother_clusters: { south: [rabbitmq-0], rabbitmq: [b] }\n'),
-  ).toEqual(['3: duplicate node "rabbitmq-0"', "3: this is already the name of the StatefulSet's cluster"]);
+  ).toMatchInlineSnapshot(`
+    [
+      "3: duplicate node "rabbitmq-0"",
+      "3: this is already the name of the StatefulSet's cluster",
+    ]
+  `);
 });

@@ -111,8 +111,8 @@ workloads:
   - { name: mailer, consume: { queue: mails, processing_time: 5s, start: 1s, stop: 5m } }
 `);
     expect(answer.verdict).toBe('Duplicated');
-    expect(answer.why).toMatch(
-      /^A consumer of queue "mails" did not acknowledge its deliveries within consumer_timeout/,
+    expect(answer.why).toMatchInlineSnapshot(
+      `"A consumer of queue "mails" did not acknowledge its deliveries within consumer_timeout, so rabbit1 closed the channel and the messages were redelivered."`,
     );
   },
 );

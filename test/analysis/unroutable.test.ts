@@ -18,8 +18,8 @@ describe('events without a subscriber', () => {
     expect(headline.kind).toBe('nothing_lost');
     expect(messages).toMatchObject({ unroutable: 19, confirmed_lost: 0 });
     expect(unroutable).toEqual([{ exchange: 'celeryev', workload: 'worker', messages: 19, confirmed: 19 }]);
-    expect(answer.in_short).toContain(
-      '19 messages from publisher "worker" were unroutable because no queue had a matching binding to exchange "celeryev"',
+    expect(answer.in_short).toMatchInlineSnapshot(
+      `"All 19 messages were processed once. A client's longest wait was 0.1 s. 19 messages from publisher "worker" were unroutable because no queue had a matching binding to exchange "celeryev"."`,
     );
     expect(causes).toEqual([]);
   });
@@ -46,7 +46,9 @@ describe('events without a subscriber', () => {
   test('events without a subscriber are the outcome if the run has no other impact', () => {
     const { headline, answer } = simulateResult(events.replace(/  - \{ name: shop.*\n/, ''));
     expect(headline.kind).toBe('unroutable');
-    expect(answer.why).toBe('Client "worker" publishes to exchange "celeryev", which has no bindings.');
+    expect(answer.why).toMatchInlineSnapshot(
+      `"Client "worker" publishes to exchange "celeryev", which has no bindings."`,
+    );
   });
 });
 

@@ -47,11 +47,11 @@ describe('the fate of the messages', () => {
   test('the verdict says that messages wait if only the drain took them from their queue', () => {
     const waits = (script: Script, id: string) =>
       script.publish(id, 'q').store(id, 'q', 'rabbit1').confirm(id).drain(id, 'q');
-    expect(judgeSentence((script) => waits(script.wholeLife('shop-1', 'q'), 'shop-2'))).toBe(
-      'Nothing was lost: all 2 confirmed messages were delivered or are still queued (1).',
+    expect(judgeSentence((script) => waits(script.wholeLife('shop-1', 'q'), 'shop-2'))).toMatchInlineSnapshot(
+      `"Nothing was lost: all 2 confirmed messages were delivered or are still queued (1)."`,
     );
-    expect(judgeSentence((script) => waits(script, 'shop-1'))).toBe(
-      'Nothing was lost: the only confirmed message is still queued.',
+    expect(judgeSentence((script) => waits(script, 'shop-1'))).toMatchInlineSnapshot(
+      `"Nothing was lost: the only confirmed message is still queued."`,
     );
   });
 

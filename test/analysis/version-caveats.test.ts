@@ -23,23 +23,29 @@ test('no version is assumed if every node has its own', () => {
 });
 
 test('3.8 says that it ran as 3.10', () => {
-  expect(collectCaveats('rabbitmq: "3.8"')).toEqual([
-    'RabbitMQ 3.8 is not modelled, so it was simulated as 3.10.',
-  ]);
+  expect(collectCaveats('rabbitmq: "3.8"')).toMatchInlineSnapshot(`
+    [
+      "RabbitMQ 3.8 is not modelled, so it was simulated as 3.10.",
+    ]
+  `);
 });
 
 test('a version without recordings says so only in a run with a fault', () => {
   expect(collectCaveats('rabbitmq: "3.12"')).toEqual([]);
-  expect(collectCaveats(`rabbitmq: "3.12"\n${KILL}`)).toEqual([
-    'Not verified on RabbitMQ 3.12: failure handling is modelled on 3.10 and 3.13.',
-  ]);
+  expect(collectCaveats(`rabbitmq: "3.12"\n${KILL}`)).toMatchInlineSnapshot(`
+    [
+      "Not verified on RabbitMQ 3.12: failure handling is modelled on 3.10 and 3.13.",
+    ]
+  `);
 });
 
 test('a borrowed part is named only if the run used it', () => {
   expect(collectCaveats(`rabbitmq: "4.0"\n${KILL}`)).toEqual([]);
-  expect(collectCaveats(`rabbitmq: "4.0"\nmetadata_store: khepri\n${KILL}`, 'stream')).toEqual([
-    'Not verified on RabbitMQ 4.0: the model of Khepri and streams is taken from 4.3.',
-  ]);
+  expect(collectCaveats(`rabbitmq: "4.0"\nmetadata_store: khepri\n${KILL}`, 'stream')).toMatchInlineSnapshot(`
+    [
+      "Not verified on RabbitMQ 4.0: the model of Khepri and streams is taken from 4.3.",
+    ]
+  `);
   expect(collectCaveats(`rabbitmq: "4.3"\n${KILL}`, 'stream')).toEqual([]);
 });
 

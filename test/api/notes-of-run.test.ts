@@ -28,14 +28,11 @@ queues:
 workloads:
   - { name: shop, publish: { routing_key: work, messages: 3, rate: 10/s } }
 ${consumer}settle: 6s\n`;
-  expect(collectNotes(queues(''))).toEqual([
-    expect.objectContaining({
-      kind: 'dead_letters_in_circles',
-      sentence: expect.stringContaining(
-        '3 dead-lettered messages were dropped instead of returning to queue "work"',
-      ),
-    }),
-  ]);
+  const notes = collectNotes(queues(''));
+  expect(notes).toMatchObject([{ kind: 'dead_letters_in_circles' }]);
+  expect(notes[0]!.sentence).toMatchInlineSnapshot(
+    `"3 dead-lettered messages were dropped instead of returning to queue "work": the broker breaks a dead-letter cycle unless a consumer has rejected the message along the way."`,
+  );
   expect(
     collectNotes(queues('  - { name: worker, consume: { queue: work, fail: 100%, requeue: false } }\n')),
   ).toEqual([]);
@@ -67,9 +64,11 @@ test('a note reports an exchange without bindings once for all routing keys', ()
 exchanges: [{ name: all, type: direct }]
 workloads:
   - { name: shop, publish: { exchange: all, routing_key: [a, b, c], messages: 3, rate: 10/s } }\n`);
-  expect(notes.map(({ sentence }) => sentence)).toEqual([
-    'Client "shop" publishes to exchange "all", which has no bindings.',
-  ]);
+  expect(notes.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
+    [
+      "Client "shop" publishes to exchange "all", which has no bindings.",
+    ]
+  `);
 });
 
 test('the note about a queue that stays down names the missing node', () => {
@@ -114,9 +113,11 @@ test('the note about a quorum queue without a majority says how many members hav
 queues: [{ name: q, arguments: { x-queue-type: quorum, x-quorum-initial-group-size: 5 } }]
 chaos: [{ at: 1s, kill: [${killed}] }]
 settle: 10s\n`;
-  expect(collectNotes(run('b, c, d'))).toMatchObject([
-    { kind: 'majority_missing', sentence: expect.stringMatching(/2 of 5 replicas .* 1 of b, c and d must/) },
-  ]);
+  const notes = collectNotes(run('b, c, d'));
+  expect(notes).toMatchObject([{ kind: 'majority_missing' }]);
+  expect(notes[0]!.sentence).toMatchInlineSnapshot(
+    `"Queue "q" lost quorum, with 2 of 5 replicas online. 1 of b, c and d must come back before anything is confirmed or delivered."`,
+  );
   expect(collectNotes(run('b, c'))).toEqual([]);
 });
 

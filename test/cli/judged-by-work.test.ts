@@ -79,7 +79,9 @@ describe('compare', () => {
   test('a run is not better because its publisher stops early', async () => {
     const { better, answer } = await compare(limit, limit, '--set-b', 'workloads.shop.publish.stop=1s');
     expect(better).toBeNull();
-    expect(answer!.in_short).toContain('Run B has less damage, but does less work');
+    expect(answer!.in_short).toMatchInlineSnapshot(
+      `"Run B has less damage, but does less work: 9 jobs instead of 29. Run A: 19 of 29 messages were dropped by the length limit of queue "orders" before consumer "packer" processed them. Run B: Nothing was lost."`,
+    );
   });
 
   test('a tie that a single gone job decides names the run that does better otherwise', () => {
@@ -97,9 +99,11 @@ describe('compare', () => {
   test('a result of 1.0.0 equals the same run of today, as far as they can be compared', async () => {
     const { better, figures, answer } = await compare(released('result'), limit);
     expect({ better, figures }).toEqual({ better: null, figures: [] });
-    expect(answer!.caveats).toEqual([
-      expect.stringMatching(/^Run A was saved by an earlier version, without jobs/),
-    ]);
+    expect(answer!.caveats).toMatchInlineSnapshot(`
+      [
+        "Run A was saved by an earlier version, without jobs. Only deliveries and stalls were compared: not whether messages were processed, parked or refused.",
+      ]
+    `);
   });
 });
 

@@ -94,12 +94,16 @@ settle: 12s
   });
 
   test('a cluster that cannot form at time 0 is an error', () => {
-    expect(complaintsAbout('nodes: { rabbit1: , rabbit2: { cookie: other } }\n')).toEqual([
-      '2: this node cannot join the cluster, because its Erlang cookie differs from that of rabbit1',
-    ]);
-    expect(complaintsAbout('nodes: { rabbit1: { running: false } }\n')).toEqual([
-      '2: at least one node must be running at the start',
-    ]);
+    expect(complaintsAbout('nodes: { rabbit1: , rabbit2: { cookie: other } }\n')).toMatchInlineSnapshot(`
+      [
+        "2: this node cannot join the cluster, because its Erlang cookie differs from that of rabbit1",
+      ]
+    `);
+    expect(complaintsAbout('nodes: { rabbit1: { running: false } }\n')).toMatchInlineSnapshot(`
+      [
+        "2: at least one node must be running at the start",
+      ]
+    `);
     expect(
       complaintsAbout(
         'nodes: { rabbit1: , rabbit2: { running: false } }\nqueues: [{ name: q, declare_on: rabbit2 }]\n',
@@ -137,15 +141,21 @@ expect:
 bindings: [{ source: amq.fanout, destination: later }]
 chaos: [{ at: 1s, amqp: { queue.declare: { queue: later } } }]
 `),
-    ).toEqual(['3: "later" does not exist at the start of the run']);
+    ).toMatchInlineSnapshot(`
+      [
+        "3: "later" does not exist at the start of the run",
+      ]
+    `);
   });
 
   test('a scenario may declare a predefined exchange again, but not with another type', () => {
     const declareType = (type: string): string =>
       `nodes: [rabbit1]\nexchanges: [{ name: amq.topic, type: ${type} }]\nsettle: 1s\n`;
-    expect(complaintsAbout(declareType('fanout'))).toEqual([
-      '3: "amq.topic" is predeclared in every vhost as a durable topic exchange',
-    ]);
+    expect(complaintsAbout(declareType('fanout'))).toMatchInlineSnapshot(`
+      [
+        "3: "amq.topic" is predeclared in every vhost as a durable topic exchange",
+      ]
+    `);
     expect(simulateResult(declareType('topic')).verdict).toBe('passed');
   });
 });

@@ -49,11 +49,13 @@ expect:
       complaintsAbout(`nodes: { a: { cluster: east }, b: { } }
 queues: [{ name: q, cluster: east }, { name: q, cluster: eats }, { name: q, cluster: east }]
 `),
-    ).toEqual([
-      '2: this node needs a cluster name, because other nodes have one',
-      '3: unknown cluster "eats"',
-      '3: duplicate queue "q"',
-    ]);
+    ).toMatchInlineSnapshot(`
+      [
+        "2: this node needs a cluster name, because other nodes have one",
+        "3: unknown cluster "eats"",
+        "3: duplicate queue "q"",
+      ]
+    `);
   });
 
   test('a client, binding or proxy cannot use objects of another cluster', () => {
@@ -67,14 +69,16 @@ workloads:
   - { name: both, consume: { queue: q, via: [east1, west1] } }
 proxies: [{ name: front }]
 `),
-    ).toEqual([
-      '4: west1 belongs to cluster "west"',
-      '6: "q" does not exist at the start of the run',
-      '8: queue "q" is not declared in the cluster of west1',
-      '9: exchange "events" is not declared in the cluster of east1',
-      '10: a client can only fail over between nodes of the same cluster',
-      '11: the servers of proxy "front" must all belong to the same cluster',
-    ]);
+    ).toMatchInlineSnapshot(`
+      [
+        "4: west1 belongs to cluster "west"",
+        "6: "q" does not exist at the start of the run",
+        "8: queue "q" is not declared in the cluster of west1",
+        "9: exchange "events" is not declared in the cluster of east1",
+        "10: a client can only fail over between nodes of the same cluster",
+        "11: the servers of proxy "front" must all belong to the same cluster",
+      ]
+    `);
   });
 });
 

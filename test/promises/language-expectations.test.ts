@@ -87,8 +87,10 @@ expect: { timeline: [{ ${row} }] }
 test('an event without a result or an output cannot be expected to fail or to contain a text', () => {
   const about = (row: string): readonly string[] =>
     complaintsAbout(`nodes: [rabbit1]\nexpect: { timeline: [{ ${row} }] }\n`);
-  expect(about('event: node_killed, fails: true')).toEqual([
-    '3: the node_killed event has no success or failure status',
-  ]);
+  expect(about('event: node_killed, fails: true')).toMatchInlineSnapshot(`
+    [
+      "3: the node_killed event has no success or failure status",
+    ]
+  `);
   expect(about('event: node_killed, contains: x')).toEqual(['3: the node_killed event has no text to match']);
 });

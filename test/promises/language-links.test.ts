@@ -43,9 +43,11 @@ settle: 20s
     expect(latency('5%')).toBeLessThan(latency('50%'));
     // Some packets have to be repeated more than once.
     expect(latency('50%')).toBeGreaterThan(0.8);
-    expect(complaintsAbout(`${threeNodes}links: [{ loss: 100% }]\n`)).toEqual([
-      '5: packet loss must be less than 100%: use cut to drop all traffic',
-    ]);
+    expect(complaintsAbout(`${threeNodes}links: [{ loss: 100% }]\n`)).toMatchInlineSnapshot(`
+      [
+        "5: packet loss must be less than 100%: use cut to drop all traffic",
+      ]
+    `);
   });
 
   test('jitter spreads the latency of a link', () => {

@@ -223,9 +223,11 @@ settle: 2s
   test('a command with an option or a column that is not modelled is an error of the scenario', () => {
     const complaint = (command: string) =>
       complaintsAbout(`${threeNodes}chaos: [{ at: 1s, rabbitmqctl: '${command}', on: rabbit1 }]\n`);
-    expect(complaint('-n rabbit2 stop_app')).toEqual([
-      '5: --node does not match the node that this step runs on, rabbit1',
-    ]);
+    expect(complaint('-n rabbit2 stop_app')).toMatchInlineSnapshot(`
+      [
+        "5: --node does not match the node that this step runs on, rabbit1",
+      ]
+    `);
     expect(complaint('-n rabbit@rabbit1 stop_app')).toEqual([]);
     expect(complaint('list_queues --longnames')).toEqual(['5: this CLI option is not modelled yet']);
     expect(complaint('list_queues memory')).toEqual(['5: the list_queues column "memory" is not modelled']);

@@ -72,9 +72,12 @@ settle: 40s
   });
 
   test('a publisher cannot have both transactions and confirms', () => {
-    expect(complaintsAbout(`${threeNodes}${shop('rate: 1/s, confirms: true, transaction: 10')}`)).toEqual([
-      '5: a channel cannot use both publisher confirms and transactions',
-    ]);
+    expect(complaintsAbout(`${threeNodes}${shop('rate: 1/s, confirms: true, transaction: 10')}`))
+      .toMatchInlineSnapshot(`
+      [
+        "5: a channel cannot use both publisher confirms and transactions",
+      ]
+    `);
     expect(complaintsAbout(`${threeNodes}${shop('rate: 1/s, transaction: 10, max_in_flight: 1')}`)).toEqual([
       '5: this requires confirms: true',
     ]);
@@ -106,9 +109,11 @@ settle: 5s
     const service = (fields: string, publish: string): string =>
       `${threeNodes}workloads: [{ name: w, service: { queue: q, ${fields} publish: { transaction: true${publish} } } }]\n`;
     expect(complaintsAbout(service('ack: auto,', ''))).toEqual(['5: transactions require ack: manual']);
-    expect(complaintsAbout(service('', ', confirms: true'))).toEqual([
-      '5: a channel cannot use both publisher confirms and transactions',
-    ]);
+    expect(complaintsAbout(service('', ', confirms: true'))).toMatchInlineSnapshot(`
+      [
+        "5: a channel cannot use both publisher confirms and transactions",
+      ]
+    `);
   });
 });
 

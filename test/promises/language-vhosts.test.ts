@@ -234,9 +234,11 @@ test('a queue is only known in the virtual host that declares it', () => {
   expect(complaintsAbout(`${shop}queues: [{ name: q, vhost: shop }, { name: shop/q }]\n`)).toEqual([
     '5: duplicate queue "shop/q"',
   ]);
-  expect(complaintsAbout('nodes: [rabbit1]\nqueues: [{ name: "a\\x01b" }]\n')).toEqual([
-    '3: a name must not contain the control character U+0001',
-  ]);
+  expect(complaintsAbout('nodes: [rabbit1]\nqueues: [{ name: "a\\x01b" }]\n')).toMatchInlineSnapshot(`
+    [
+      "3: a name must not contain the control character U+0001",
+    ]
+  `);
 });
 
 test('the default virtual host can be deleted, and comes back without its queues and permissions', () => {

@@ -29,9 +29,11 @@ test('a count has to be whole, and settings that RabbitMQ reads itself need digi
   const written = `${base}workloads: [{ name: w, publish: { routing_key: q, messages: 0.5 } }, { name: x, publish: { routing_key: q, messages: 5kB } }]
 policies: [{ name: p, pattern: q, definition: { max-length: 10k } }]
 `;
-  expect(reported(written)).toEqual([
-    '5:61 expected an integer, not 0.5',
-    '5:118 expected a number such as 20000, 500k or 20M, not "5kB"',
-    '6:61 a whole number of messages is needed, at least 0, not "10k" | RabbitMQ takes digits only: 10000',
-  ]);
+  expect(reported(written)).toMatchInlineSnapshot(`
+    [
+      "5:61 expected an integer, not 0.5",
+      "5:118 expected a number such as 20000, 500k or 20M, not "5kB"",
+      "6:61 a whole number of messages is needed, at least 0, not "10k" | RabbitMQ takes digits only: 10000",
+    ]
+  `);
 });

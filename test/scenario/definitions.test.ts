@@ -206,12 +206,14 @@ describe('bindings to parts that exports leave out', () => {
     write('left.json', JSON.stringify({ ...small, bindings }));
     const without = only(scenario('', 'left.json'));
     expect(without.topology.bindings).toEqual([]);
-    expect(without.leftOut).toEqual([
-      {
-        what: 'binding orders to inner',
-        why: 'nothing declares an exchange called "inner" (exports leave internal exchanges out: declare it in the scenario)',
-      },
-    ]);
+    expect(without.leftOut).toMatchInlineSnapshot(`
+      [
+        {
+          "what": "binding orders to inner",
+          "why": "nothing declares an exchange called "inner" (exports leave internal exchanges out: declare it in the scenario)",
+        },
+      ]
+    `);
     const more = 'exchanges: [{ name: inner, type: fanout, internal: true }]\n';
     expect(only(scenario(more, 'left.json')).topology.bindings).toHaveLength(1);
   });
@@ -252,10 +254,12 @@ describe('parts of definitions without a model', () => {
       'wrong.json',
       '{\n  "queues": [\n    { "name": "q", "arguments": { "x-mesage-ttl": 5, "x-message-ttl": -1 } }\n  ],\n  "binding": []\n}\n',
     );
-    expect(reported(scenario('settle: 1\n', 'wrong.json'))).toEqual([
-      'scenario.yaml:4:9 expected a time such as 250ms, 8s, 2m or 1h, but 1 has no unit',
-      expect.stringMatching(/^wrong\.json:3:71 .*x-message-ttl/),
-    ]);
+    expect(reported(scenario('settle: 1\n', 'wrong.json'))).toMatchInlineSnapshot(`
+      [
+        "scenario.yaml:4:9 expected a time such as 250ms, 8s, 2m or 1h, but 1 has no unit",
+        "wrong.json:3:71 invalid arg 'x-message-ttl' for queue 'q' in vhost '/': {value_negative,-1}",
+      ]
+    `);
   });
 
   test('an error in definitions does not show their secrets', () => {

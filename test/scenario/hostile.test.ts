@@ -92,8 +92,8 @@ test('very long blanks in a scenario still lead to the right error', () => {
 test('a matrix with a hundred cells is refused in a large file', () => {
   const filler = `# ${'x'.repeat(200_000)}\n`;
   const numbers = Array.from({ length: 100 }, (_, index) => index).join(', ');
-  expect(reported(`name: x\nnodes: [a]\nmatrix: { seed: [${numbers}] }\n${filler}`)[0]).toMatch(
-    /^3:1 the file is too large for a matrix of 100 combinations/,
+  expect(reported(`name: x\nnodes: [a]\nmatrix: { seed: [${numbers}] }\n${filler}`)[0]).toMatchInlineSnapshot(
+    `"3:1 the file is too large for a matrix of 100 combinations"`,
   );
 });
 

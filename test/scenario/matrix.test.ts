@@ -28,9 +28,11 @@ test('a matrix gives one scenario for each combination, and its last path varies
 });
 
 test('an error in a matrix value points at the value, and is reported once', () => {
-  expect(reported(`${base}matrix: { net_ticktime: [5s, 6], settle: [1s, 2s] }\n`)).toEqual([
-    '5:30 expected a time such as 250ms, 8s, 2m or 1h, but 6 has no unit',
-  ]);
+  expect(reported(`${base}matrix: { net_ticktime: [5s, 6], settle: [1s, 2s] }\n`)).toMatchInlineSnapshot(`
+    [
+      "5:30 expected a time such as 250ms, 8s, 2m or 1h, but 6 has no unit",
+    ]
+  `);
 });
 
 test('a matrix path to an unknown element is an error', () => {
@@ -73,8 +75,8 @@ test('--set changes single values, also by names of list elements and in keys wi
 });
 
 test('--set with an index past the end of a list says how long the list is', () => {
-  expect(problems(base, { overrides: [['nodes.3', 'rabbit9']] })[0]?.message).toBe(
-    '"nodes.3": there is no entry 3: the list has 3 entries, numbered 0 to 2',
+  expect(problems(base, { overrides: [['nodes.3', 'rabbit9']] })[0]?.message).toMatchInlineSnapshot(
+    `""nodes.3": there is no entry 3: the list has 3 entries, numbered 0 to 2"`,
   );
 });
 
@@ -100,9 +102,11 @@ test('an error in --set points at the place in the option', () => {
     column: 6,
     excerpt: 'seed=[',
   });
-  expect(reported(base, { overrides: [['description', '#x']] })).toEqual([
-    '1:13 YAML reads this value as a comment | quote strings that start with #',
-  ]);
+  expect(reported(base, { overrides: [['description', '#x']] })).toMatchInlineSnapshot(`
+    [
+      "1:13 YAML reads this value as a comment | quote strings that start with #",
+    ]
+  `);
 });
 
 test('--set adds elements to a list, also to a missing list', () => {

@@ -88,9 +88,11 @@ test('a list in which all elements have the wrong form is one error', () => {
 });
 
 test('an unknown key that resembles no other gets a list of the known keys, if the list is short', () => {
-  expect(reported(`${head}links: [{ speed: 3Mbit }]\n`)).toEqual([
-    '3:11 unknown key "speed" | valid keys: between, latency, jitter, bandwidth, loss, clients',
-  ]);
+  expect(reported(`${head}links: [{ speed: 3Mbit }]\n`)).toMatchInlineSnapshot(`
+    [
+      "3:11 unknown key "speed" | valid keys: between, latency, jitter, bandwidth, loss, clients",
+    ]
+  `);
   expect(reported(`${head}name2x: 1\ncolours: []\n`)[1]).toBe('4:1 unknown key "colours"');
 });
 
@@ -100,8 +102,8 @@ test('a list of nodes with settings gets a hint to write a map', () => {
 });
 
 test('an option that takes settings is listed with the other options', () => {
-  expect(reported(`${head}cluster_partition_handling: majority\n`)[0]).toContain(
-    'expected one of ignore, pause_minority, autoheal or { pause_if_all_down: ... }, not "majority"',
+  expect(reported(`${head}cluster_partition_handling: majority\n`)[0]).toMatchInlineSnapshot(
+    `"3:29 expected one of ignore, pause_minority, autoheal or { pause_if_all_down: ... }, not "majority""`,
   );
 });
 
@@ -112,9 +114,11 @@ test('a package.json is one error', () => {
 });
 
 test('a number of nodes gets a hint to name them', () => {
-  expect(reported('name: t\nnodes: 3\n')).toEqual([
-    '2:8 expected a list or a map, not 3 | list the node names: [rabbit1, rabbit2, rabbit3]',
-  ]);
+  expect(reported('name: t\nnodes: 3\n')).toMatchInlineSnapshot(`
+    [
+      "2:8 expected a list or a map, not 3 | list the node names: [rabbit1, rabbit2, rabbit3]",
+    ]
+  `);
 });
 
 test.each([

@@ -147,9 +147,12 @@ test.each(cases)('%s', (_, addition, expected) => {
 });
 
 test('an error in a value hides the errors that would follow from it', () => {
-  expect(reported(`${base}workloads:\n  - { name: p, publish: { routing_key: q, rate: 50 } }\n`)).toEqual([
-    '6:49 expected a rate such as 100/s or 0.5/s, but 50 has no unit',
-  ]);
+  expect(reported(`${base}workloads:\n  - { name: p, publish: { routing_key: q, rate: 50 } }\n`))
+    .toMatchInlineSnapshot(`
+    [
+      "6:49 expected a rate such as 100/s or 0.5/s, but 50 has no unit",
+    ]
+  `);
   expect(reported(`${base}chaos:\n  - { at: 5s, kil: rabbit1 }\n  - { at: 6s, start: rabbit1 }\n`)).toEqual([
     '6:15 unknown key "kil" | did you mean "kill"?',
   ]);
@@ -165,9 +168,12 @@ test('an error in a list element does not change the lines of later errors', () 
 });
 
 test('a misspelled word gets a suggestion where a time may stand, too', () => {
-  expect(reported(`${base}workloads:\n  - { name: c, consume: { queue: q, reconnect: nevr } }\n`)).toEqual([
-    '6:48 expected a time such as 250ms, 8s, 2m or 1h, not "nevr" | did you mean "never"?',
-  ]);
+  expect(reported(`${base}workloads:\n  - { name: c, consume: { queue: q, reconnect: nevr } }\n`))
+    .toMatchInlineSnapshot(`
+    [
+      "6:48 expected a time such as 250ms, 8s, 2m or 1h, not "nevr" | did you mean "never"?",
+    ]
+  `);
 });
 
 test('the clients of a workload with a count have the names w.1 to w.3', () => {
@@ -177,9 +183,11 @@ test('the clients of a workload with a count have the names w.1 to w.3', () => {
   expect(reported(text('w.4'))).toEqual(['6:32 unknown workload "w.4"']);
   const clash =
     'workloads: [{ name: w, count: 2, publish: { rate: 1/s } }, { name: w.2, publish: { rate: 1/s } }]\n';
-  expect(reported(base + clash)).toEqual([
-    '5:68 "w.2" clashes with the name of a numbered client of another workload',
-  ]);
+  expect(reported(base + clash)).toMatchInlineSnapshot(`
+    [
+      "5:68 "w.2" clashes with the name of a numbered client of another workload",
+    ]
+  `);
 });
 
 test('a short and a full name of the same node are an error', () => {
@@ -222,10 +230,12 @@ test('an error shortens a long line around its caret, and removes control charac
 
 test('a cluster needs a node of type disc', () => {
   const within = (nodes: string): string => base.replace('[rabbit1, rabbit2, rabbit3]', nodes);
-  expect(reported(within('{ rabbit1: { type: ram }, rabbit2: { type: ram } }'))).toEqual([
-    '2:27 a cluster needs at least one disc node',
-    '2:51 a cluster needs at least one disc node',
-  ]);
+  expect(reported(within('{ rabbit1: { type: ram }, rabbit2: { type: ram } }'))).toMatchInlineSnapshot(`
+    [
+      "2:27 a cluster needs at least one disc node",
+      "2:51 a cluster needs at least one disc node",
+    ]
+  `);
   expect(reported(within('{ rabbit1: , rabbit2: { type: ram, clustered: false } }'))).toHaveLength(1);
   expect(loaded(within('{ rabbit1: , rabbit2: { type: ram } }')).nodes.map(({ type }) => type)).toEqual([
     'disc',

@@ -99,10 +99,17 @@ test.each([
 
 test('texts of several lines have no indentation of their own', () => {
   const texts = 'description: |\n  a: b\n    c: d\nworkloads: []\nlinks: [\n a, b ]\nsettle 1s\n';
-  expect(reported(base + texts)).toEqual(['11:1 expected a colon and a value after this key']);
-  expect(reported(`${base}description: >\n    Two: nodes\n      one: queue\nsettle 1s\n`)).toEqual([
-    '8:1 expected a colon and a value after this key',
-  ]);
+  expect(reported(base + texts)).toMatchInlineSnapshot(`
+    [
+      "11:1 expected a colon and a value after this key",
+    ]
+  `);
+  expect(reported(`${base}description: >\n    Two: nodes\n      one: queue\nsettle 1s\n`))
+    .toMatchInlineSnapshot(`
+    [
+      "8:1 expected a colon and a value after this key",
+    ]
+  `);
 });
 
 test('one wrong quote is one error', () => {
@@ -132,13 +139,17 @@ test('a code fence inside a text is part of the text', () => {
 });
 
 test('no-break spaces after colons are one error, although YAML reads one text', () => {
-  expect(reported('name:\u00A0t\nnodes:\u00A0[a]\n')).toEqual([
-    '1:6 this character (U+00A0) looks like a space, but is not one',
-  ]);
+  expect(reported('name:\u00A0t\nnodes:\u00A0[a]\n')).toMatchInlineSnapshot(`
+    [
+      "1:6 this character (U+00A0) looks like a space, but is not one",
+    ]
+  `);
 });
 
 test('the errors for a folder, an empty file and a file of comments say what the file is', () => {
   expect(() => loadFile(import.meta.dirname)).toThrow('it is a directory');
-  expect(reported('')[0]).toBe('1:1 the file is empty: expected a YAML map with at least "name" and "nodes"');
+  expect(reported('')[0]).toMatchInlineSnapshot(
+    `"1:1 the file is empty: expected a YAML map with at least "name" and "nodes""`,
+  );
   expect(reported('# to do\n')[0]).toContain('the file is empty');
 });

@@ -47,5 +47,7 @@ chaos: [{ at: 5s, kill: [elm, ash] }, { at: 35s, start: [elm, ash] }]`);
   expect(answer.what_happened).toMatch(
     /^Queue "jobs" was unavailable, which stalled publisher "site" for \d+ s\./,
   );
-  expect(answer.why).toContain('Queue "jobs" lost quorum: 2 of its 3 replicas (ash and elm) were down');
+  expect(answer.why).toMatchInlineSnapshot(
+    `"elm and ash were killed. Queue "jobs" lost quorum: 2 of its 3 replicas (ash and elm) were down."`,
+  );
 });

@@ -41,14 +41,22 @@ chaos:
 
 describe('a stall', () => {
   test('goes back through the delay of the client to the fault, and names the line of the setting', () => {
-    expect(listWhyLines(findChain(slowReconnect))).toEqual([
-      { moment: '0:14', text: 'mq1 was restarted.' },
-      { moment: '0:14', text: 'mq1 closed the connection of "worker" (320 CONNECTION_FORCED).' },
-      {
-        moment: '0:54',
-        text: 'Client "worker" reconnected after its delay of 40 s (reconnect: 40s, shop.yaml:7).',
-      },
-    ]);
+    expect(listWhyLines(findChain(slowReconnect))).toMatchInlineSnapshot(`
+      [
+        {
+          "moment": "0:14",
+          "text": "mq1 was restarted.",
+        },
+        {
+          "moment": "0:14",
+          "text": "mq1 closed the connection of "worker" (320 CONNECTION_FORCED).",
+        },
+        {
+          "moment": "0:54",
+          "text": "Client "worker" reconnected after its delay of 40 s (reconnect: 40s, shop.yaml:7).",
+        },
+      ]
+    `);
   });
 
   test('has the path but no line for a value from --set', () => {

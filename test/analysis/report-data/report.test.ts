@@ -110,9 +110,11 @@ describe('the story', () => {
     expect(lines).toContain('the partition rabbit1 | rabbit2 ends');
     expect(lines.at(-1)).toBe('3 confirmed messages for "q" are lost (HAZ-8)');
     expect(lines).toContain('Autoheal picks rabbit2 as the winner and restarts rabbit1');
-    expect(listCauseSentences(groups)).toEqual([
-      'Queue "q" had a leader on each side of the partition (split-brain). Autoheal then restarted rabbit1 and discarded its side: 3 confirmed messages lost (HAZ-8, PAR-26, at 31.2 s).',
-    ]);
+    expect(listCauseSentences(groups)).toMatchInlineSnapshot(`
+      [
+        "Queue "q" had a leader on each side of the partition (split-brain). Autoheal then restarted rabbit1 and discarded its side: 3 confirmed messages lost (HAZ-8, PAR-26, at 31.2 s).",
+      ]
+    `);
   });
 
   test('the story has at most fifteen lines, and keeps a promotion rather than lost connections', () => {
@@ -132,7 +134,9 @@ describe('the story', () => {
     story.close(600 * S);
     const lines = story.lines([]);
     expect(lines).toHaveLength(15);
-    expect(lines.at(-1)?.sentence).toBe('The unsynchronised mirror on rabbit2 is promoted to leader of "q"');
+    expect(lines.at(-1)?.sentence).toMatchInlineSnapshot(
+      `"The unsynchronised mirror on rabbit2 is promoted to leader of "q""`,
+    );
   });
 });
 
@@ -311,13 +315,15 @@ describe('lives', () => {
     const [life] = lives;
     expect(life).toMatchObject({ id: 'shop-1', outcome: 'lost', confirmed: true, queue: 'q' });
     expect(life?.cause).toMatchObject({ hazard: 'HAZ-8', timeUs: 31_200_000 });
-    expect(life?.steps.map(({ what }) => what)).toEqual([
-      'publishes it to rabbit1',
-      'routes it to "q"',
-      'stores it',
-      'receives a confirm from rabbit1',
-      'loses it: the node discarded its copy of the queue',
-    ]);
+    expect(life?.steps.map(({ what }) => what)).toMatchInlineSnapshot(`
+      [
+        "publishes it to rabbit1",
+        "routes it to "q"",
+        "stores it",
+        "receives a confirm from rabbit1",
+        "loses it: the node discarded its copy of the queue",
+      ]
+    `);
     expect(life?.steps.at(-1)?.rule).toBe('MIR-23');
   });
 });

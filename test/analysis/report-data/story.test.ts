@@ -36,10 +36,12 @@ describe('the story', () => {
       script.at(5.1).promote('q', 'rabbit2', true);
       script.write(cluster.queueUp, { queue: 'q', node: 'rabbit2' });
     });
-    expect(lines).toEqual([
-      '5 kill rabbit1',
-      '5.1 The synchronised mirror on rabbit2 is promoted to leader of "q"',
-    ]);
+    expect(lines).toMatchInlineSnapshot(`
+      [
+        "5 kill rabbit1",
+        "5.1 The synchronised mirror on rabbit2 is promoted to leader of "q"",
+      ]
+    `);
   });
 
   test('queues that get a member on the same node at the same time are one line', () => {
@@ -47,10 +49,12 @@ describe('the story', () => {
       for (const queue of ['q', 'r']) script.at(5).write(cluster.memberAdded, { queue, node: 'rabbit4' });
       script.at(9).write(cluster.memberRemoved, { queue: 'q', node: 'rabbit1' });
     });
-    expect(lines).toEqual([
-      '5 Queues "q" and "r" gain a replica on rabbit4',
-      '9 Queue "q" drops a replica on rabbit1',
-    ]);
+    expect(lines).toMatchInlineSnapshot(`
+      [
+        "5 Queues "q" and "r" gain a replica on rabbit4",
+        "9 Queue "q" drops a replica on rabbit1",
+      ]
+    `);
   });
 
   test('a heal and the partition that ends by it are one line', () => {
@@ -77,14 +81,17 @@ describe('the story', () => {
   });
 
   test('the timeline shows a promotion beside a running leader as a split brain', () => {
-    expect(timeline((script) => script.at(5).promote('q', 'rabbit2', true))).toEqual([
-      '5 The synchronised mirror on rabbit2 is promoted to leader of "q" while rabbit1 is still leader (split-brain)',
-    ]);
-    expect(
-      timeline((script) => script.at(4).state('rabbit1', 'frozen').at(5).promote('q', 'rabbit2', false)),
-    ).toEqual([
-      '5 The unsynchronised mirror on rabbit2 is promoted to leader of "q" while the previous leader on rabbit1 is frozen',
-    ]);
+    expect(timeline((script) => script.at(5).promote('q', 'rabbit2', true))).toMatchInlineSnapshot(`
+      [
+        "5 The synchronised mirror on rabbit2 is promoted to leader of "q" while rabbit1 is still leader (split-brain)",
+      ]
+    `);
+    expect(timeline((script) => script.at(4).state('rabbit1', 'frozen').at(5).promote('q', 'rabbit2', false)))
+      .toMatchInlineSnapshot(`
+      [
+        "5 The unsynchronised mirror on rabbit2 is promoted to leader of "q" while the previous leader on rabbit1 is frozen",
+      ]
+    `);
   });
 
   test('the timeline shows how long a queue had no leader', () => {
@@ -93,10 +100,12 @@ describe('the story', () => {
       script.at(12).write(cluster.queueUp, { queue: 'q', node: 'rabbit1' });
       script.at(30).write(cluster.queueDown, { queue: 'q', node: 'rabbit1', why: 'vm_died' });
     });
-    expect(lines).toEqual([
-      '5 Queue "q" is unavailable for 7 s',
-      '30 Queue "q" is unavailable until the end of the run',
-    ]);
+    expect(lines).toMatchInlineSnapshot(`
+      [
+        "5 Queue "q" is unavailable for 7 s",
+        "30 Queue "q" is unavailable until the end of the run",
+      ]
+    `);
   });
 
   test('the timeline shows how long a publisher got no confirm', () => {
@@ -118,9 +127,11 @@ describe('the story', () => {
       const output = 'Clustering node\nError:  unable to connect. See below\nmore';
       script.at(3).write(cluster.operator, { command: 'join_cluster a', on: 'rabbit1', exit: 69, output });
     });
-    expect(lines).toEqual([
-      '3 Command "join_cluster a" on rabbit1 fails with exit code 69: unable to connect',
-    ]);
+    expect(lines).toMatchInlineSnapshot(`
+      [
+        "3 Command "join_cluster a" on rabbit1 fails with exit code 69: unable to connect",
+      ]
+    `);
   });
 
   test('a repeated event is one line with its number', () => {

@@ -31,11 +31,11 @@ describe('the price of a recommendation', () => {
       cell('lossy', { ...costs, lost: 900 }),
       cell('pausing', costs, { worst: 'refused' }),
     );
-    expect(answer.in_short).toBe(
-      'pausing. No job is lost or dropped. With lossy, 900 jobs are lost per run.',
+    expect(answer.in_short).toMatchInlineSnapshot(
+      `"pausing. No job is lost or dropped. With lossy, 900 jobs are lost per run."`,
     );
-    expect(answer.do_this?.price).toBe(
-      '189 jobs are nacked per run; clients wait up to 18 s; 3 jobs are processed more than once per run.',
+    expect(answer.do_this?.price).toMatchInlineSnapshot(
+      `"189 jobs are nacked per run; clients wait up to 18 s; 3 jobs are processed more than once per run."`,
     );
     expect(answer.gravity).toBe('unsure');
   });
@@ -44,7 +44,9 @@ describe('the price of a recommendation', () => {
     const split = { ...runs('partitioned', 8), worst: 'partitioned' } as const;
     const answer = answerTo(cell('a', {}, split), cell('b', {}, split));
     expect(answer).toMatchObject({ verdict: 'Alike', gravity: 'unsure' });
-    expect(answer.in_short).toContain('still partitioned at the end of 8 of 8 runs');
+    expect(answer.in_short).toMatchInlineSnapshot(
+      `"No significant difference between the 2 configurations. With a, the cluster is still partitioned at the end of 8 of 8 runs."`,
+    );
   });
 
   test('a cluster that is still partitioned has no best marks, and its picture does not say "nothing lost"', () => {

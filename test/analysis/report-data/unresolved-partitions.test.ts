@@ -12,9 +12,11 @@ describe('a partition that outlasts the run', () => {
     const told = ['a is still partitioned from b and c at the end of the run'];
     expect(sentences({ a: ['b', 'c'], b: ['a'], c: ['a'] })).toEqual(told);
     expect(sentences({ a: [], b: ['a'], c: ['a'] })).toEqual(told);
-    expect(sentences({ a: ['b'], c: ['d'] })).toEqual([
-      'a is still partitioned from b; c is still partitioned from d at the end of the run',
-    ]);
+    expect(sentences({ a: ['b'], c: ['d'] })).toMatchInlineSnapshot(`
+      [
+        "a is still partitioned from b; c is still partitioned from d at the end of the run",
+      ]
+    `);
     expect(sentences({ a: [], b: [] })).toEqual([]);
   });
 
@@ -31,7 +33,9 @@ settle: 20s
 `);
       return simulate(scenario!).story.at(-1)?.sentence;
     };
-    expect(last('ignore')).toBe('a is still partitioned from b and c at the end of the run');
+    expect(last('ignore')).toMatchInlineSnapshot(
+      `"a is still partitioned from b and c at the end of the run"`,
+    );
     expect(last('pause_minority')).toBe('a resumes');
   });
 });

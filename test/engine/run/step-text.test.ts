@@ -40,7 +40,7 @@ describe('words for a step', () => {
     const past = (groups: readonly (readonly string[])[]): string =>
       describeStep({ verb: 'partition', groups }, 5_000_000).past;
     expect(past([['a', 'b', 'c'], ['d']])).toBe('A network partition isolated d for 5 s');
-    expect(past([['a'], ['b']])).toBe('A network partition isolated a from b for 5 s');
+    expect(past([['a'], ['b']])).toMatchInlineSnapshot(`"A network partition isolated a from b for 5 s"`);
     expect(
       past([
         ['a', 'b', 'c', 'd'],

@@ -167,10 +167,12 @@ describe('files with rules', () => {
   test('each mistake in a rule file gets an error at its place', () => {
     expect(
       problemsIn(formatRuleFile('{ alert: A, expr: up == 0, fro: 5m }', '{ alert: B, expr: up, for: 5 }')),
-    ).toEqual([
-      '4:36: unknown key "fro" (did you mean "for"?)',
-      '5:36: 5 is not a valid Prometheus duration (add a unit: 5s or 5m)',
-    ]);
+    ).toMatchInlineSnapshot(`
+      [
+        "4:36: unknown key "fro" (did you mean "for"?)",
+        "5:36: 5 is not a valid Prometheus duration (add a unit: 5s or 5m)",
+      ]
+    `);
     expect(
       problemsIn(
         'groups:\n- name: g\n  rules:\n  - alert: A\n    expr: |\n      sum(up)\n        > rate(x[5m\n',

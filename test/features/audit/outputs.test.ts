@@ -77,34 +77,35 @@ describe('the verdict', () => {
 });
 
 test('the terminal begins with a ranked list, and ends with the gaps', () => {
-  expect(formatText(sampleAudit()))
-    .toBe(`AT RISK 2 risks were found, 1 of them critical. Simulations proved 1 of them.
- 1  CRITICAL  Consumer "baker" acknowledges automatically (proven)
- 2  WARNING   Nobody consumes from "crumbs"
+  expect(formatText(sampleAudit())).toMatchInlineSnapshot(`
+    "AT RISK 2 risks were found, 1 of them critical. Simulations proved 1 of them.
+     1  CRITICAL  Consumer "baker" acknowledges automatically (proven)
+     2  WARNING   Nobody consumes from "crumbs"
 
-1.  CRITICAL  Consumer "baker" acknowledges automatically
-    Cost     When it crashes: 35 confirmed messages lost.
-    Why      The broker forgets a message as soon as it is sent.
-    Fix      Acknowledge after the work. Tested: none lost.
-    Alerts   None of your alert rules fires.
-    Where    deploy/my queues.yaml:12
-    Change   clients: noAck: false
+    1.  CRITICAL  Consumer "baker" acknowledges automatically
+        Cost     When it crashes: 35 confirmed messages lost.
+        Why      The broker forgets a message as soon as it is sent.
+        Fix      Acknowledge after the work. Tested: none lost.
+        Alerts   None of your alert rules fires.
+        Where    deploy/my queues.yaml:12
+        Change   clients: noAck: false
 
-2.  WARNING  Nobody consumes from "crumbs"
-    Why      It grows by 9 messages/s.
+    2.  WARNING  Nobody consumes from "crumbs"
+        Why      It grows by 9 messages/s.
 
-Examined
-  - bakery: RabbitMQ 4.2.5, 3 nodes, 4 queues, 5 clients
+    Examined
+      - bakery: RabbitMQ 4.2.5, 3 nodes, 4 queues, 5 clients
 
-Assumed
-  - Clients fail over.
+    Assumed
+      - Clients fail over.
 
-Not checked
-  - No alert rules were given.
+    Not checked
+      - No alert rules were given.
 
-Rerun   --out DIR writes a scenario for each proven risk
-More    --report FILE, or --details
-`);
+    Rerun   --out DIR writes a scenario for each proven risk
+    More    --report FILE, or --details
+    "
+  `);
 });
 
 test('a remark names its cluster only if it does not apply to all', () => {

@@ -52,8 +52,8 @@ test('a node that closed its listeners before the next boot was shut down', () =
 });
 
 test('a restart after days names the bounds of the outage', () => {
-  expect(analyse([...boot(0), ...boot(3 * 86_400)]).sentence).toBe(
-    'elm1 went down without a clean shutdown in its log some time after 2026-05-18 03:00:05, and only started again at 2026-05-21 03:00:00.',
+  expect(analyse([...boot(0), ...boot(3 * 86_400)]).sentence).toMatchInlineSnapshot(
+    `"elm1 went down without a clean shutdown in its log some time after 2026-05-18 03:00:05, and only started again at 2026-05-21 03:00:00."`,
   );
 });
 
@@ -72,7 +72,9 @@ test('with two of three nodes down, the hypothesis has the lost quorum and its d
   const back = line(420, 'rabbit on node rabbit@elm2 up');
   const { hasLostQuorum, sentence } = analyse([...boot(0), ...down(100, 'elm2'), ...down(120, 'elm3'), back]);
   expect(hasLostQuorum).toBe(true);
-  expect(sentence).toMatch(/^The cluster had no quorum for 5 min: 2 of its 3 nodes were down/);
+  expect(sentence).toMatchInlineSnapshot(
+    `"The cluster had no quorum for 5 min: 2 of its 3 nodes were down, leaving no majority. elm2 and elm3 went down, and only elm2 came back."`,
+  );
 });
 
 test('a node that came back from its death is not reported as still dead because it was stopped later', () => {

@@ -39,8 +39,8 @@ test('a shop that publishes transient messages without confirms is advised to ch
     return channel.checkQueue('orders');
   });
   expect(why).toMatch(/^rabbit1 was killed\. Transient messages/);
-  expect(advice?.sentence).toBe(
-    'Change client "shop" to publish persistent messages ({ persistent: true }), wait for confirms (createConfirmChannel() and waitForConfirms()) and republish unconfirmed messages.',
+  expect(advice?.sentence).toMatchInlineSnapshot(
+    `"Change client "shop" to publish persistent messages ({ persistent: true }), wait for confirms (createConfirmChannel() and waitForConfirms()) and republish unconfirmed messages."`,
   );
 });
 
@@ -55,6 +55,8 @@ test('a shop that acknowledges automatically is warned about messages in progres
     await got;
   });
   expect(verdict).toBe('Nothing lost');
-  expect(why).toContain('Any messages still being processed when the connection closed may be lost');
+  expect(why).toMatchInlineSnapshot(
+    `"rabbit1 was killed. Consumer "shop" uses automatic acknowledgements, so the broker forgets each message as soon as it is sent. Any messages still being processed when the connection closed may be lost."`,
+  );
   expect(advice?.sentence).toContain('(consume without noAck, and ack)');
 });

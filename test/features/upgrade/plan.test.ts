@@ -50,7 +50,9 @@ describe('the steps of an upgrade plan', () => {
 
   test('an upgrade plan names the step that rules out a rollback', () => {
     const ends = planned('', '3.13', '4.2').strategies[0]!.steps.flatMap(({ no_way_back: end = [] }) => end);
-    expect(ends[0]).toBe('Once a node has started on 4.2, it cannot be downgraded to 3.13.');
+    expect(ends[0]).toMatchInlineSnapshot(
+      `"Once a node has started on 4.2, it cannot be downgraded to 3.13."`,
+    );
   });
 
   test('an upgrade plan upgrades the node with the most leaders last', () => {

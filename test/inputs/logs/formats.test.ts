@@ -188,9 +188,11 @@ test('clocks that are wrong by different times are corrected by events that two 
     'rabbit@mq3.log': lines('mq3'),
   });
   expect(new Set(logs.events.map(({ atMs }) => atMs)).size).toBe(6);
-  expect(logs.remarks).toEqual([
-    'The clock of rabbit@mq2 is 47 s ahead, and that of rabbit@mq3 is 60 min ahead. All times are on the clock of rabbit@mq1',
-  ]);
+  expect(logs.remarks).toMatchInlineSnapshot(`
+    [
+      "The clock of rabbit@mq2 is 47 s ahead, and that of rabbit@mq3 is 60 min ahead. All times are on the clock of rabbit@mq1",
+    ]
+  `);
 });
 
 test('a crash report that quotes a log line is no event', () => {

@@ -371,5 +371,7 @@ test('an old version with old field formats is simulated as the nearest one', ()
   expect(twin.data.queues).toEqual([
     { name: 'q', type: 'classic', declare_on: 'mq2', backlog: { messages: 30 } },
   ]);
-  expect(twin.assumed[0]?.message).toBe('RabbitMQ 3.8.2 is not modelled, so 3.10 is simulated instead.');
+  expect(twin.assumed[0]?.message).toMatchInlineSnapshot(
+    `"RabbitMQ 3.8.2 is not modelled, so 3.10 is simulated instead."`,
+  );
 });

@@ -120,9 +120,11 @@ test('the cluster operator refuses to reduce the number of pods', () => {
 });
 
 test('a kubectl step needs pods of Kubernetes and existing names', () => {
-  expect(complaintsAbout('nodes: [a]\nchaos: [{ at: 1s, kubectl: delete pod a }]\n')).toEqual([
-    '3: this step requires nodes that run on Kubernetes',
-  ]);
+  expect(complaintsAbout('nodes: [a]\nchaos: [{ at: 1s, kubectl: delete pod a }]\n')).toMatchInlineSnapshot(`
+    [
+      "3: this step requires nodes that run on Kubernetes",
+    ]
+  `);
   expect(
     complaintsAbout(
       'nodes: { kind: StatefulSet }\nchaos:\n  - { at: 1s, kubectl: delete pod rabbit-0 }\n  - { at: 1s, kubectl: drian machine-0 }\n',

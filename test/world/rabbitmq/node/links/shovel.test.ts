@@ -143,11 +143,13 @@ expect: { messages: { confirmed_lost: 0 }, queues: { orders: { drained_deliverie
     complaintsAbout(
       `${nodes}${definition('ack_mode: on-confirm').replace('queue: orders, prefetch', 'prefetch').replace('queue.declare: { queue: old', 'queue.purge: { queue: old')}`,
     ),
-  ).toEqual([
-    '5: source: queue is missing',
-    '6: destination: a declaration is one of queue.declare, exchange.declare, queue.bind with its fields',
-    '7: ack_mode is one of on_confirm, on_publish, no_ack',
-  ]);
+  ).toMatchInlineSnapshot(`
+    [
+      "5: source: queue is missing",
+      "6: destination: a declaration is one of queue.declare, exchange.declare, queue.bind with its fields",
+      "7: ack_mode is one of on_confirm, on_publish, no_ack",
+    ]
+  `);
 });
 
 test('a static shovel without an ack_mode does not wait for confirms (BRK-53)', () => {

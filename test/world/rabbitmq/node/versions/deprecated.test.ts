@@ -36,9 +36,11 @@ settle: 1s
 
   test('a scenario of 4.3 cannot have transient queues, unless the configuration permits them', () => {
     const queues = 'queues: [{ name: q, durable: false }]\n';
-    expect(complaintsAbout(base + queues)).toEqual([
-      expect.stringMatching(/^4: this version of RabbitMQ does not permit queues/),
-    ]);
+    expect(complaintsAbout(base + queues)).toMatchInlineSnapshot(`
+      [
+        "4: this version of RabbitMQ does not permit queues that are neither durable nor exclusive",
+      ]
+    `);
     expect(complaintsAbout(base + permit('transient_nonexcl_queues') + queues)).toEqual([]);
     expect(complaintsAbout(`nodes: [rabbit1]\n${queues}`)).toEqual([]);
   });

@@ -49,8 +49,12 @@ describe('metadata_store', () => {
     complaintsAbout(`rabbitmq: "${version}"\nmetadata_store: ${store}\nnodes: ${nodes}\n`).join();
 
   test('metadata_store must fit the versions of the nodes', () => {
-    expect(complaints('mnesia', '4.3')).toBe('3: RabbitMQ 4.3 only supports Khepri as its metadata store');
-    expect(complaints('khepri', '3.10')).toBe('3: RabbitMQ 3.10 only supports Mnesia as its metadata store');
+    expect(complaints('mnesia', '4.3')).toMatchInlineSnapshot(
+      `"3: RabbitMQ 4.3 only supports Khepri as its metadata store"`,
+    );
+    expect(complaints('khepri', '3.10')).toMatchInlineSnapshot(
+      `"3: RabbitMQ 3.10 only supports Mnesia as its metadata store"`,
+    );
     for (const version of ['3.13', '4.0', '4.2'])
       expect([complaints('mnesia', version), complaints('khepri', version)]).toEqual(['', '']);
     expect(complaints('mnesia', '4.3', '[rabbit1, { name: rabbit2, rabbitmq: "4.2" }]')).toBe('');
