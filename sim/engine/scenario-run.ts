@@ -62,7 +62,7 @@ export interface ScenarioRun {
   readonly causes: readonly DescribedCause[];
   /** The steps of `chaos` that have happened and can be blamed, for the reruns that confirm the blame. */
   readonly faults?: readonly ChainLink[];
-  /** The longest wait of each queue's consumers, so that a rerun can tell a shorter wait from none. */
+  /** The waits of consumers, stalls or not, so that a rerun can tell a shorter wait from none. */
   readonly deliveryWaits?: readonly ClientOutage[] | undefined;
   /** Number of events that the engine executed. This measure of work is the same on every machine. */
   readonly events: number;

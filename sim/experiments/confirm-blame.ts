@@ -65,12 +65,32 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
     }
     return true;
   }
+  /**
+   * A stall that had begun before a fault, and lasts as long without it and all later ones, is not due to that fault,
+   * even if it would also have caused one. Returns the line of the earlier fault that is the cause; else null.
+   */
+  function* findPreemptingFault(line: number, claim: BlameClaim): Rounds<number | null> {
+    const { entry, measure } = claim;
+    const { time } = faults.find(({ fault }) => fault!.line === line)!;
+    if (entry === null || 'outcome' in entry || entry.from >= time) return null;
+    for (let nth = lines.indexOf(line) - 1; nth >= 0; nth -= 1) {
+      const trial = removal(lines[nth]!, lines.slice(nth + 1));
+      if (!(yield* reruns.make([trial]))) return null;
+      const withFault = reruns.getResult(trial[0]);
+      if (withFault === null || measure(withFault) < measure(result)) return null;
+      if (reruns.matters(trial, claim)) return lines[nth]!;
+    }
+    return null;
+  }
   const needed = new Map<BlameClaim, number[]>(claims.map((claim) => [claim, []]));
   let isConfirmed = true;
   for (const [claim, found] of needed)
     for (const line of lines) {
       const isAtOnce = reruns.matters(removal(line), claim);
-      if (claim.lines.includes(line)) {
+      const isOnChain = claim.lines.includes(line);
+      const earlier = isOnChain && !isAtOnce ? yield* findPreemptingFault(line, claim) : null;
+      if (earlier !== null) found.push(earlier);
+      else if (isOnChain) {
         const others = lines.filter((other) => other !== line);
         const trials = [
           removal(line, others),

@@ -323,6 +323,13 @@ function checkCause(
   };
   const seeds = Array.from({ length: OTHER_SEEDS }, (_, nth) => recording.seed + 1 + nth);
   if (listSubsets(others).some((rest) => makesDifference(rest, recording.seed))) return [];
+  // With many steps, those subsets may all lack the ones that end a fault, such as the start of a killed node.
+  const faultLines = new Set(recording.run.faults?.map(({ fault }) => fault!.line));
+  const repairs = others.filter((row) => !faultLines.has(row.line));
+  const withRepairs = listSubsets(others.filter((row) => faultLines.has(row.line))).map((faults) =>
+    others.filter((row) => faults.includes(row) || repairs.includes(row)),
+  );
+  if (withRepairs.some((rest) => makesDifference(rest, recording.seed))) return [];
   if (seeds.some((seed) => makesDifference(others, seed) || makesDifference([], seed))) return [];
   const sizes = [recording, reruns.with(others, recording.seed)!].map((each) =>
     Number(measure(each).toFixed(1)),

@@ -146,6 +146,17 @@ function countUnread({ messages, recording }: Scope): AllowedRange {
   return exactly(new Set(waiting.map(({ message }) => message)).size);
 }
 
+/** For each stream, the messages after the last one that it has delivered. */
+function countAheadOfReaders({ copies, recording }: Scope): readonly AllowedRange[] {
+  return [...streamsOf(recording)].flatMap((stream) => {
+    const log = copies
+      .filter(({ queue, storedUs }) => queue === stream && storedUs !== null)
+      .toSorted((a, b) => a.storedUs! - b.storedUs!);
+    const last = log.findLastIndex(({ deliveries }) => deliveries.length > 0);
+    return last === -1 ? [] : exactly(log.length - 1 - last);
+  });
+}
+
 function isSplit(queue: string, { run }: RunRecording): boolean {
   const views = Object.values(run.result.views).flatMap((view) => view[queue] ?? []);
   return new Set(views.filter(({ state }) => state === 'running').map(({ master }) => master)).size > 1;
@@ -238,6 +249,7 @@ export const counters = {
       ),
     ),
     countUnread(scope),
+    ...countAheadOfReaders(scope),
     // What the queue really held at the end, including messages whose acknowledgement was lost.
     exactly(scope.copies.filter(({ drainedUs }) => drainedUs !== null).length),
   ],

@@ -43,6 +43,7 @@ import { Reasons } from '../stalls/reasons.ts';
 import type { StallFacts } from '../stalls/facts.ts';
 import type { Shortage } from '../history/fact.ts';
 import { findStalls, type FoundStall } from '../stalls/stalls.ts';
+import { listAbsences } from '../stalls/starved-clients.ts';
 import { Consumers, listDeclarationWaits, listPublisherWaits } from '../stalls/waits.ts';
 import { JobLedger, type WorkMetrics } from '../work/job-ledger.ts';
 import { spread } from '../spread.ts';
@@ -64,7 +65,7 @@ type WorkloadMetrics = MessageFigures &
 export interface LedgerMetrics extends Omit<AvailabilitySummary, 'byClient'>, SeriesMetrics, WorkMetrics {
   readonly messages: MessageFigures;
   readonly standstills: readonly FoundStall[];
-  /** For each queue, the longest wait of its consumers, even if it is too short for a stall. */
+  /** The longest wait for each queue, and the absences of consumers at the end, even if too short for a stall. */
   readonly deliveryWaits?: readonly ClientOutage[];
   /** The alarms and crashes that the workload caused. */
   readonly shortages?: readonly Shortage[];
@@ -245,7 +246,7 @@ export class Ledger {
       ...series,
       ...work,
       waits,
-      deliveryWaits,
+      deliveryWaits: [...deliveryWaits, ...this.listAbsences(endUs)],
       worstClients: {
         ...outages.worstClients,
         ...(blocked && { blocked }),
@@ -321,6 +322,11 @@ export class Ledger {
         ),
       ],
     });
+  }
+
+  private listAbsences(endUs: number): readonly ClientOutage[] {
+    const { scenario, reasons } = this;
+    return reasons !== null && isWhole(scenario) ? listAbsences({ scenario, reasons, endUs }) : [];
   }
 
   /** The records behind the wait of a publisher, or of all consumers if `client` is null. */

@@ -7,6 +7,7 @@ import { getWorkloadQueues, listClientSpecs } from '../../scenario/workload-clie
 import { isCaller, isPoller, isSubscriber } from '../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../ledger/accounts.ts';
 import { stallTexts as texts } from '../words/stalls.ts';
+import type { ClientOutage } from '../result.ts';
 import { createMemberLookup, type StallDraft, type StallFacts } from './facts.ts';
 
 /** Minimum time for a stall of a client that has never consumed anything. */
@@ -26,6 +27,26 @@ function collectClients(found: readonly StallDraft[]): ReadonlySet<string> {
   return new Set(found.flatMap(({ clients = [] }) => clients));
 }
 
+function listDueConsumers({ scenario: { workloads }, endUs }: Pick<StallFacts, 'scenario' | 'endUs'>) {
+  return [...workloads.filter(isSubscriber), ...workloads.filter(isPoller)].filter(
+    ({ startUs, stopUs }) => startUs < endUs && (stopUs ?? endUs) >= endUs,
+  );
+}
+
+/** Since when each consumer that is absent at the end has been so, however briefly. */
+export function listAbsences(
+  facts: Pick<StallFacts, 'scenario' | 'endUs' | 'reasons'>,
+): readonly ClientOutage[] {
+  const { endUs } = facts;
+  const { clients } = facts.reasons;
+  return listDueConsumers(facts).flatMap((workload) => {
+    const reason = clients.consumes(workload.name) ? null : clients.explainAbsentConsumer(workload, endUs);
+    return reason === null
+      ? []
+      : { client: workload.name, from: reason.timeUs / 1_000_000, until: endUs / 1_000_000 };
+  });
+}
+
 /** Workloads that should consume at the end of the run, and do not succeed. */
 export function findAbsentConsumers(
   facts: StallFacts,
@@ -33,9 +54,7 @@ export function findAbsentConsumers(
 ): readonly StallDraft[] {
   const { endUs } = facts;
   const { clients } = facts.reasons;
-  const consumers = [...listConsumers(facts), ...facts.scenario.workloads.filter(isPoller)].filter(
-    ({ startUs, stopUs }) => startUs < endUs && (stopUs ?? endUs) >= endUs,
-  );
+  const consumers = listDueConsumers(facts);
   const consumed = new Set(consumers.filter(({ name }) => clients.consumes(name)).map(formatQueue));
   const reported = collectClients(unserved);
   return consumers.flatMap((workload): readonly StallDraft[] => {
