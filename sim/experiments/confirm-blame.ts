@@ -107,7 +107,11 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
       } else if (
         claim.isOfHeadline &&
         isAtOnce &&
-        reruns.reduces(removal(line), claim.measureAlike, CLEAR_SHARE * claim.measureAlike(result))
+        reruns.reduces(
+          removal(line),
+          claim.measureAlike,
+          CLEAR_SHARE * claim.measureAlike(toRerunResult(run)),
+        )
       ) {
         // No record speaks for this fault, so another seed has to agree, unless it is the only lead.
         const isOnlyLead =
@@ -140,7 +144,7 @@ class Reruns {
     private readonly scenario: Scenario,
     private readonly original: ScenarioRun,
   ) {
-    this.results.set(formatVariant({ without: [], seed: original.result.seed }), original.result);
+    this.results.set(formatVariant({ without: [], seed: original.result.seed }), toRerunResult(original));
     this.runsLeft = Math.min(RERUNS_MAX, Math.floor(EVENTS_MAX / Math.max(1, original.events)));
   }
 
@@ -160,9 +164,7 @@ class Reruns {
         onRun: (nth, run) =>
           void this.results.set(
             missing[nth]![0],
-            run === null || run.result.verdict === 'unknown'
-              ? null
-              : { ...run.result, deliveryWaits: run.deliveryWaits },
+            run === null || run.result.verdict === 'unknown' ? null : toRerunResult(run),
           ),
       };
     return true;
@@ -204,6 +206,10 @@ class Reruns {
     const endUs = Math.round(this.original.result.duration * 1_000_000);
     return { ...varied, settleUs: Math.max(0, endUs - new Schedule(varied).settlingFromUs) };
   }
+}
+
+function toRerunResult({ result, deliveryWaits }: ScenarioRun): RerunResult {
+  return { ...result, deliveryWaits };
 }
 
 function formatVariant({ without, seed }: Variant): string {

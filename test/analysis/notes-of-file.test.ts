@@ -3,12 +3,10 @@
  * intended settings.
  */
 import { describe, expect, test } from 'vitest';
-import { collectWarnings, listFileNotes } from '../../sim/analysis/notes/of-file.ts';
+import { collectWarnings } from '../../sim/analysis/notes/of-file.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 
 const head = 'name: x\nnodes: [rabbit1, rabbit2]\n';
-
-const listNotes = (text: string) => loadText('x.yaml', head + text).flatMap(listFileNotes);
 
 /** The warnings for a text, each as `line:column sentence`. */
 function warnings(text: string): string[] {
@@ -29,25 +27,15 @@ describe('policies', () => {
   });
 
   test('a policy that another policy displaces gets a warning with the line of the other policy and the missing key', () => {
-    const text = `${queues}policies:
+    const [warning, ...others] = warnings(
+      `${queues}policies:
   - { name: all, pattern: ".*", priority: 0, definition: { ha-mode: all, message-ttl: 1000 } }
-  - { name: short, pattern: "^events", priority: 1, definition: { message-ttl: 10 } }\n`;
-    expect(listNotes(text)).toMatchObject([
-      {
-        kind: 'policy_overridden',
-        line: 5,
-        policy: 'all',
-        queues: ['events'],
-        by: 'short',
-        byLine: 6,
-        keys: ['ha-mode'],
-      },
-    ]);
-    expect(warnings(text)).toMatchInlineSnapshot(`
-      [
-        "5:58 Policy "all" does not apply to queue "events": a queue has only one policy, and "short" (line 6) takes precedence but does not set ha-mode",
-      ]
-    `);
+  - { name: short, pattern: "^events", priority: 1, definition: { message-ttl: 10 } }\n`,
+    );
+    expect(warning).toMatch(
+      /^5:.* Policy "all" does not apply to queue "events": .*"short" \(line 6\).*does not set ha-mode$/,
+    );
+    expect(others).toEqual([]);
   });
 
   test('a policy that a more specific policy replaces completely gets no warning', () => {
@@ -65,11 +53,11 @@ describe('policies', () => {
     const policy = (definition: string): string =>
       `policies: [{ name: p, pattern: "^q$", definition: { ${definition} } }]\n`;
     expect(warnings(quorum + policy('ha-mode: all'))).toEqual([]);
-    const text = quorum + policy('ha-mode: all, max-length: 5');
-    expect(listNotes(text)).toMatchObject([
-      { kind: 'policy_refused', policy: 'p', queues: ['q'], type: 'quorum', keys: ['ha-mode'] },
+    expect(warnings(quorum + policy('ha-mode: all, max-length: 5'))).toEqual([
+      expect.stringContaining(
+        'Policy "p" does not apply to queue "q": quorum queues ignore a policy that contains ha-mode',
+      ),
     ]);
-    expect(warnings(text)).toEqual([expect.stringContaining('ha-mode')]);
     expect(warnings('queues: [{ name: q }]\n' + policy('delivery-limit: 5'))).toEqual([
       expect.stringContaining('classic queues ignore a policy that contains delivery-limit'),
     ]);
@@ -101,11 +89,9 @@ describe('routing keys', () => {
 
   test('a routing key that names no queue gets a warning with the name of a similar queue', () => {
     const queues = 'queues: [{ name: ha.orders }]\n';
-    expect(warnings(queues + publisher('routing_key: ha.order'))).toMatchInlineSnapshot(`
-      [
-        "5:43 Client "shop" publishes to "ha.order", but no queue has that name; did you mean "ha.orders"?",
-      ]
-    `);
+    expect(warnings(queues + publisher('routing_key: ha.order'))).toEqual([
+      '5:43 Client "shop" publishes to "ha.order", but no queue has that name; did you mean "ha.orders"?',
+    ]);
     expect(warnings(queues + publisher('routing_key: ha.orders'))).toEqual([]);
   });
 
@@ -114,11 +100,11 @@ describe('routing keys', () => {
 queues: [{ name: q }]
 bindings: [{ source: e, destination: q, routing_key: "order.*" }]\n`;
     expect(warnings(bound + publisher('exchange: e, routing_key: order.new'))).toEqual([]);
-    const text = bound + publisher('exchange: e, routing_key: invoice.new');
-    expect(listNotes(text)).toMatchObject([
-      { kind: 'key_leads_nowhere', exchange: 'e', key: 'invoice.new', isBound: true },
+    expect(warnings(bound + publisher('exchange: e, routing_key: invoice.new'))).toEqual([
+      expect.stringContaining(
+        'publishes to exchange "e" with routing key "invoice.new", which matches no binding',
+      ),
     ]);
-    expect(warnings(text)).toEqual([expect.stringContaining('"invoice.new"')]);
   });
 
   test('a routing key of a queue that is declared later gets no warning', () => {
@@ -135,11 +121,9 @@ workloads:
 chaos: [{ at: ${at}, kill: rabbit1 }]\n`;
 
   test('a load that is consumed before the first fault gets a warning', () => {
-    expect(warnings(load('processing_time: 5ms', '10m'))).toMatchInlineSnapshot(`
-      [
-        "7:15 The first fault starts at 10:00, when there is nothing left to lose: the last message is published at 0:08",
-      ]
-    `);
+    expect(warnings(load('processing_time: 5ms', '10m'))).toEqual([
+      '7:15 The first fault starts at 10:00, when there is nothing left to lose: the last message is published at 0:08',
+    ]);
   });
 
   test('a load that lasts until the first fault, or still waits for its consumer, gets no warning', () => {

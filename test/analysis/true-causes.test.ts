@@ -138,8 +138,7 @@ workloads:
   - { name: shop, publish: { routing_key: orders, via: rabbit3, rate: 1/s, start: 40s, stop: 50s } }
 chaos: [{ at: 5s, cut: [rabbit1, rabbit2], for: 20s }]
 `);
-  expect(stalls[0]).toMatchObject({ kind: 'queue_down', queues: ['orders'], nodes: ['rabbit1', 'rabbit3'] });
-  expect(stalls[0]!.sentence).toContain('rabbit1 and rabbit3');
+  expect(stalls[0]?.sentence).toBe('Queue "orders" is unavailable to clients of rabbit1 and rabbit3.');
 });
 
 const lostDisks = (nodes: string): string => `rabbitmq: "4.3"
@@ -152,8 +151,8 @@ chaos:
 `;
 
 test('several disks that are lost in one step are reported once', () => {
-  expect(simulateResult(lostDisks('rabbit1, rabbit2')).answer.why).toMatchInlineSnapshot(
-    `"rabbit1 and rabbit2 lost their disks. No other node had a copy of these messages in queue "orders"."`,
+  expect(simulateResult(lostDisks('rabbit1, rabbit2')).answer.why).toBe(
+    'rabbit1 and rabbit2 lost their disks. No other node had a copy of these messages in queue "orders".',
   );
 });
 

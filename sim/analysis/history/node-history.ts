@@ -139,11 +139,10 @@ export class NodeHistories {
       const history = getNode(node);
       const now = journal.text(state) as ObservedNodeState;
       history.states.enter({ state: now, why: journal.text(why), fromUs: timeUs, untilUs: Infinity });
-      const open = history.outages.lasting();
-      if (now === 'running') for (const outage of open) outage.untilUs = timeUs;
-      // A stopped node is still stopped when a freeze ends, and for the same reason.
-      else if (now !== 'frozen' && open.length > 1 && open.at(-1)!.how === 'frozen')
-        open.at(-1)!.untilUs = timeUs;
+      // A node that was stopping or stopped still is when a freeze ends, and for the same reason.
+      const hasThawed = journal.text(why) === 'unfreeze';
+      for (const outage of history.outages.lasting())
+        if (hasThawed ? outage.how === 'frozen' : now === 'running') outage.untilUs = timeUs;
     });
     journal.on(records.bootFailed, ({ timeUs, node, reason }) => {
       const history = getNode(node);

@@ -65,7 +65,7 @@ type WorkloadMetrics = MessageFigures &
 export interface LedgerMetrics extends Omit<AvailabilitySummary, 'byClient'>, SeriesMetrics, WorkMetrics {
   readonly messages: MessageFigures;
   readonly standstills: readonly FoundStall[];
-  /** The longest wait for each queue, and the absences of consumers at the end, even if too short for a stall. */
+  /** The waits for deliveries, and the absences of consumers at the end, even if too short for a stall. */
   readonly deliveryWaits?: readonly ClientOutage[];
   /** The alarms and crashes that the workload caused. */
   readonly shortages?: readonly Shortage[];
@@ -239,7 +239,7 @@ export class Ledger {
     const { byClient, waits, ...outages } = this.availability.close(endUs, openWaits, handled);
     const groups = tally.sorted();
     const blocked = this.blocks.longest(endUs);
-    const deliveryWaits = consumers.listLongestWaits(queues);
+    const deliveryWaits = consumers.listAllWaits(queues);
     const [backlog] = deliveryWaits;
     this.figures = {
       ...outages,

@@ -165,34 +165,36 @@ export class Consumers {
   }
 
   /** For each queue, the longest long period in which it had messages and consumers and handed out nothing. */
-  waits(
-    queues: readonly Pick<ServedQueue, 'name' | 'waits'>[],
-    leastUs = LONG_WAIT_US,
-  ): readonly ClientWait[] {
-    return queues.flatMap(({ name, waits }): readonly ClientWait[] => {
-      const long = waits.flatMap(({ fromUs, untilUs, sentUs, cameUs }): readonly ClientWait[] => {
-        const consumers = this.of(name, untilUs);
-        // Consumers that moved away from a message do not wait for it until something brings it along.
-        const wasLeft = consumers.some((workload) => this.movedUs(workload, name) > sentUs);
-        const sinceUs = this.waitedSince(name, wasLeft ? cameUs : fromUs, untilUs, consumers, leastUs);
-        if (sinceUs === null) return [];
-        const wait = { wants: 'delivery', fromUs: sinceUs, untilUs, isLasting: false } as const;
-        return [{ workload: consumers[0]!, consumers, queue: name, unsent: 0, planned: 0, ...wait }];
-      });
-      return long.toSorted(compareByLength).slice(0, 1);
-    });
+  waits(queues: readonly Pick<ServedQueue, 'name' | 'waits'>[]): readonly ClientWait[] {
+    return queues.flatMap(({ name, waits }) =>
+      this.toClientWaits(name, waits, LONG_WAIT_US).toSorted(compareByLength).slice(0, 1),
+    );
   }
 
-  /** Like `waits`, but including those that are too short for a stall. The longest comes first. */
-  listLongestWaits(queues: readonly ServedQueue[]): readonly ClientOutage[] {
-    const all = queues.map((queue) => ({ name: queue.name, waits: [...queue.waits, ...queue.shortWaits] }));
-    return this.waits(all, SHORT_WAIT_US)
+  /** All such periods, including those that are too short for a stall. The longest comes first. */
+  listAllWaits(queues: readonly ServedQueue[]): readonly ClientOutage[] {
+    return queues
+      .flatMap(({ name, waits, shortWaits }) =>
+        this.toClientWaits(name, [...waits, ...shortWaits], SHORT_WAIT_US),
+      )
       .toSorted(compareByLength)
       .map(({ workload, fromUs, untilUs }) => ({
         client: workload.name,
         from: fromUs / S,
         until: untilUs / S,
       }));
+  }
+
+  private toClientWaits(name: string, waits: ServedQueue['waits'], leastUs: number): readonly ClientWait[] {
+    return waits.flatMap(({ fromUs, untilUs, sentUs, cameUs }): readonly ClientWait[] => {
+      const consumers = this.of(name, untilUs);
+      // Consumers that moved away from a message do not wait for it until something brings it along.
+      const wasLeft = consumers.some((workload) => this.movedUs(workload, name) > sentUs);
+      const sinceUs = this.waitedSince(name, wasLeft ? cameUs : fromUs, untilUs, consumers, leastUs);
+      if (sinceUs === null) return [];
+      const wait = { wants: 'delivery', fromUs: sinceUs, untilUs, isLasting: false } as const;
+      return [{ workload: consumers[0]!, consumers, queue: name, unsent: 0, planned: 0, ...wait }];
+    });
   }
 
   /** Queues that hand out the same messages repeatedly. `groups` has the worst causes first. */

@@ -110,22 +110,20 @@ test.each<[string, ManagementSnapshot]>([
 });
 
 test('the planted mistakes of two real clusters are named', () => {
-  const listMistakes = (name: 'shop' | 'parcels') =>
-    listFindings(readSnapshot(snapshotFolder(name))).filter(({ severity }) => severity !== 'info');
-  expect(listMistakes('shop')).toMatchObject([
-    {
-      kind: 'leaders_on_one_node',
-      nodes: ['rabbit1'],
-      title: expect.stringContaining('8 of 8 non-exclusive'),
-    },
-    { kind: 'queue_without_consumer', queues: ['clicks'] },
-    { kind: 'slow_consumer', clients: ['stock-keeper'], queues: ['stock'] },
-    { kind: 'exclusive_reply_queues', clients: ['storefront'] },
+  const listTitles = (name: 'shop' | 'parcels') =>
+    listFindings(readSnapshot(snapshotFolder(name))).flatMap(({ severity, title }) =>
+      severity === 'info' ? [] : [title],
+    );
+  expect(listTitles('shop')).toEqual([
+    'Node rabbit1 leads 8 of 8 non-exclusive queues',
+    'Queue "clicks" has no consumer and keeps receiving messages',
+    'Consumer "stock-keeper" cannot keep up with queue "stock"',
+    'Client "storefront" waits for replies in exclusive queues',
   ]);
-  expect(listMistakes('parcels')).toMatchObject([
-    { kind: 'queue_without_consumer', queues: ['scans.export'] },
-    { kind: 'connection_churn', title: expect.stringContaining(' 2/s') },
-    { kind: 'unseen_publisher_without_confirms', queues: ['returns'] },
+  expect(listTitles('parcels')).toEqual([
+    'Queue "scans.export" has no consumer and keeps receiving messages',
+    'Connections are opened and closed at 2/s',
+    'Messages for queue "returns" appear to be published without confirms',
   ]);
 });
 
@@ -133,11 +131,6 @@ test('one finding names all queues of a kind', () => {
   const names = ['a', 'b', 'c', 'd', 'e'];
   const queues = names.map((name, index) => queue(name, 1, { ...deadLetters, node: NODES[index % 3]! }));
   expect(listFindings(buildSnapshot({ queues }))).toMatchObject([
-    {
-      kind: 'missing_dead_letter_exchange',
-      title: expect.stringMatching(/^5 queues /),
-      queues: names,
-      vhost: '/',
-    },
+    { title: '5 queues send dead letters to an exchange that does not exist', queues: names, vhost: '/' },
   ]);
 });

@@ -30,7 +30,12 @@ export function checkQueueEquivalence(
 /** True if a declaration gives the stream's maximum age in another unit. */
 export function respellsAge(record: QueueRecord, asked: FieldTable): boolean {
   const [current, wanted] = [record.arguments['x-max-age'], asked['x-max-age']];
-  return current !== wanted && parseAgeUs(current) !== null && parseAgeUs(current) === parseAgeUs(wanted);
+  return (
+    record.type === 'stream' &&
+    current !== wanted &&
+    parseAgeUs(current) !== null &&
+    parseAgeUs(current) === parseAgeUs(wanted)
+  );
 }
 
 /** An invalid age stays as it is (BRK-81). */
