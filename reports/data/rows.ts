@@ -1,10 +1,10 @@
 /** Packs lists of similar objects into keys and rows of values, which halves the size of chart data. */
-interface Rows {
+interface PackedRows {
   readonly $keys: readonly string[];
   readonly rows: readonly (readonly unknown[])[];
 }
 
-type Plain = { readonly [key: string]: unknown };
+type PlainObject = { readonly [key: string]: unknown };
 
 const ALIKE_MIN = 4;
 
@@ -12,20 +12,23 @@ export function packRows(data: unknown): unknown {
   if (!Array.isArray(data)) return mapValues(data, packRows);
   const [first] = data as readonly unknown[];
   const keys = isPlain(first) ? Object.keys(first) : [];
-  const isAlike = (each: unknown): each is Plain =>
+  const isAlike = (each: unknown): each is PlainObject =>
     isPlain(each) && Object.keys(each).join('\n') === keys.join('\n');
   if (data.length < ALIKE_MIN || keys.length === 0 || !data.every(isAlike)) return data.map(packRows);
-  return { $keys: keys, rows: data.map((each) => keys.map((key) => packRows(each[key]))) } satisfies Rows;
+  return {
+    $keys: keys,
+    rows: data.map((each) => keys.map((key) => packRows(each[key]))),
+  } satisfies PackedRows;
 }
 
 export function unpackRows(data: unknown): unknown {
   if (Array.isArray(data)) return data.map(unpackRows);
   if (!isPlain(data) || !('$keys' in data)) return mapValues(data, unpackRows);
-  const { $keys: keys, rows } = data as unknown as Rows;
+  const { $keys: keys, rows } = data as unknown as PackedRows;
   return rows.map((row) => Object.fromEntries(row.map((value, nth) => [keys[nth], unpackRows(value)])));
 }
 
-function isPlain(data: unknown): data is Plain {
+function isPlain(data: unknown): data is PlainObject {
   return typeof data === 'object' && data !== null && !Array.isArray(data);
 }
 

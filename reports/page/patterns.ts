@@ -3,7 +3,7 @@ import type { NodeState, QueueState } from '../../sim/analysis/result.ts';
 import { type Html, trusted } from './markup.ts';
 import { colour, type ColourName } from './palette.ts';
 
-interface Pattern {
+interface FillPattern {
   readonly ground: ColourName;
   readonly line: ColourName;
   /** The path of the pattern in a tile of 8 × 8 pixels. */
@@ -11,7 +11,7 @@ interface Pattern {
   readonly dots?: boolean;
 }
 
-const PATTERNS: Readonly<Record<string, Pattern>> = {
+const PATTERNS: Readonly<Record<string, FillPattern>> = {
   paused: { ground: 'faultGround', line: 'faultLine', path: 'M-2 10L10 -2M-2 2L2 -2M6 10L10 6' },
   stopped: { ground: 'faultGround', line: 'faultLine', path: 'M-2 -2L10 10M-2 6L2 10M6 -2L10 2' },
   frozen: { ground: 'faultGround', line: 'faultLine', path: 'M2 2h.01M6 6h.01', dots: true },

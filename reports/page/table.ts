@@ -5,7 +5,7 @@ import { formatCount } from './format.ts';
 const TABLE_ROWS_MAX = 600;
 
 /** A row of the table. If `labelled`, each cell carries its heading, so that a phone can show the row as a list. */
-function renderRow(row: readonly HtmlContent[], head: readonly Column[], labelled: boolean): Html {
+function renderRow(row: readonly HtmlContent[], head: readonly ColumnHeading[], labelled: boolean): Html {
   const cells = row.map((cell, column) => {
     const kind = typeof cell === 'number' && 'n';
     if (labelled)
@@ -22,7 +22,7 @@ function renderRow(row: readonly HtmlContent[], head: readonly Column[], labelle
 /** A table with a caption. Numbers are aligned to the right. A table without rows says that it is empty. */
 export function renderDataTable(
   caption: string,
-  head: readonly Column[],
+  head: readonly ColumnHeading[],
   rows: readonly (readonly HtmlContent[])[],
   labelled = false,
 ): Html {
@@ -52,13 +52,13 @@ export function renderDataTable(
 }
 
 /** The name of a column. Columns of numbers are aligned to the right. */
-type Column = string | { readonly numbers: string };
+type ColumnHeading = string | { readonly numbers: string };
 
-function getColumnName(column: Column): string {
+function getColumnName(column: ColumnHeading): string {
   return typeof column === 'string' ? column : column.numbers;
 }
 
-export function renderTableHead(...columns: readonly Column[]): Html {
+export function renderTableHead(...columns: readonly ColumnHeading[]): Html {
   const cells = columns.map((column) => {
     if (typeof column !== 'string') return html`<th scope="col" class="n">${column.numbers}</th>`;
     return column === '' ? html`<td></td>` : html`<th scope="col">${column}</th>`;

@@ -72,7 +72,7 @@ export function countHeld({ messages, cameUs, wentUs }: Affected, us: number): n
 }
 
 /** The stay of a message on the node where it was lost or duplicated. */
-interface Stay {
+interface NodeStay {
   readonly node: string;
   readonly cameUs: number;
   readonly wentUs: number;
@@ -84,10 +84,10 @@ function sampleStays(
   fate: FlowFate,
   report: RunReport,
   onlyConfirmed: boolean,
-): readonly Stay[] {
+): readonly NodeStay[] {
   const all = fate.ranges.reduce((sum, [, from, to]) => sum + to - from, 0);
   const step = Math.max(1, all / LOOKED_AT_MAX);
-  const stays: Stay[] = [];
+  const stays: NodeStay[] = [];
   let next = 0;
   let before = 0;
   for (const [publisher, from, to] of fate.ranges) {
@@ -101,12 +101,12 @@ function sampleStays(
   return stays;
 }
 
-interface Step extends Pick<FlowStepKind, 'record' | 'node' | 'queue' | 'peer'> {
+interface TimedFlowStep extends Pick<FlowStepKind, 'record' | 'node' | 'queue' | 'peer'> {
   readonly timeUs: number;
 }
 
-function readSteps(flow: DecodedFlow, message: number): readonly Step[] {
-  const steps: Step[] = [];
+function readSteps(flow: DecodedFlow, message: number): readonly TimedFlowStep[] {
+  const steps: TimedFlowStep[] = [];
   const first = flow.start[message]!;
   for (const kind of flow.coursesOf[flow.course[message]!]!) {
     const { record, node, queue, peer } = flow.kinds[kind]!;
@@ -121,7 +121,7 @@ function findStay(
   { outcome, queue, timeUs }: FlowFate,
   { queueLanes, nodes }: RunReport,
   onlyConfirmed: boolean,
-): Stay | null {
+): NodeStay | null {
   const steps = readSteps(flow, message);
   const isConfirmed = steps.some(({ record }) => record === 'confirmed');
   const isWhole = steps.length > 1;

@@ -11,7 +11,7 @@ import type { Replay, ReplayNode } from './replay.ts';
 import { listQueueStatements } from './queue-statements.ts';
 import { listChangeTimes, covers, findPeriods } from './stretches.ts';
 
-type Drawn = Pick<Replay, 'nodes' | 'links' | 'waits' | 'endUs'>;
+type CaptionInput = Pick<Replay, 'nodes' | 'links' | 'waits' | 'endUs'>;
 
 /** Statements that begin within this share of the run count as simultaneous. */
 const TOGETHER = 1 / 400;
@@ -19,7 +19,7 @@ const TOGETHER = 1 / 400;
 const MOMENT = 1 / 50;
 
 export function buildCaptions(
-  replay: Drawn,
+  replay: CaptionInput,
   report: RunReport,
   lanes: readonly QueueLane[],
   boxes: readonly NodeBox[],
@@ -115,7 +115,7 @@ function describeNetworkAt(
 }
 
 /** Words for the state of a node, for one node and for several. */
-const STATE_TEXTS: Readonly<Record<NodeState, Verb>> = {
+const STATE_TEXTS: Readonly<Record<NodeState, VerbForms>> = {
   paused: ['is paused and serves no clients', 'are paused and serve no clients'],
   stopped: ['is stopped', 'are stopped'],
   down: ['is down', 'are down'],
@@ -125,7 +125,7 @@ const STATE_TEXTS: Readonly<Record<NodeState, Verb>> = {
 };
 
 /** A verb after one node, and after several. */
-type Verb = readonly [one: string, many: string];
+type VerbForms = readonly [one: string, many: string];
 
 function describeNode({ name, nodes, isGroup, states }: ReplayNode, endUs: number): readonly Statement[] {
   return states.flatMap(([fromUs, state], nth) => {
@@ -141,7 +141,7 @@ function describeNode({ name, nodes, isGroup, states }: ReplayNode, endUs: numbe
 }
 
 /** The captions of losses. Losses of several nodes at the same time share one sentence. */
-function describeLosses({ nodes }: Drawn): readonly (Statement & { readonly fallenUs: number })[] {
+function describeLosses({ nodes }: CaptionInput): readonly (Statement & { readonly fallenUs: number })[] {
   const falls: { atUs: number; toUs: number; parts: (readonly [messages: number, where: string])[] }[] = [];
   const losses = nodes.flatMap(({ name, isGroup, losses: own }) =>
     own.map((loss) => ({
@@ -190,7 +190,7 @@ function describeSteps({ faults, endUs }: RunReport): readonly Statement[] {
 }
 
 /** Clients that wait. The first half of a wait is left to its cause. */
-function describeWaits({ waits, endUs }: Drawn): readonly Statement[] {
+function describeWaits({ waits, endUs }: CaptionInput): readonly Statement[] {
   return waits
     .filter(({ fromUs, toUs }) => toUs - fromUs >= endUs * MOMENT || waits.length === 1)
     .map(({ fromUs, toUs, label, clients }) => ({

@@ -19,7 +19,7 @@ const PILE_HEIGHT = 42;
 const ZONE_LABEL_HEIGHT = 26;
 const CODE_FONT = 'font-family="ui-monospace,Menlo,Consolas,Liberation Mono,monospace"';
 
-interface Layout {
+interface ClusterLayout {
   readonly fontPx: number;
   readonly padding: number;
   readonly gap: number;
@@ -28,7 +28,7 @@ interface Layout {
   readonly height: number;
 }
 
-function computeLayout({ nodes, clients = [], peak }: ClusterState, width: number): Layout {
+function computeLayout({ nodes, clients = [], peak }: ClusterState, width: number): ClusterLayout {
   const isNarrow = width / Math.max(3, nodes.length) < 150;
   const gap = isNarrow ? 16 : 36;
   const padding = isNarrow ? 6 : 10;
@@ -85,11 +85,11 @@ export function renderClusterFigure(state: ClusterState, caption = ''): Html {
     ${caption !== '' && html`<p class="caption">${markUpNames(caption)}</p>`}`;
 }
 
-function countFittingCharacters(width: number, { fontPx }: Layout): number {
+function countFittingCharacters(width: number, { fontPx }: ClusterLayout): number {
   return Math.floor(width / (fontPx * 0.61));
 }
 
-function drawNode(node: PictureNode, box: Rectangle, layout: Layout): string {
+function drawNode(node: PictureNode, box: Rectangle, layout: ClusterLayout): string {
   const { name, state, role = '', isLeader = false, isUnreachable = false, messages = 0, lost = 0 } = node;
   const { padding, fontPx, scale, height } = layout;
   const runs = state === 'running';
@@ -155,7 +155,7 @@ function drawBadge({ text: words, tone }: Badge, x: number, y: number, widthMax:
   );
 }
 
-function drawZones({ nodes }: ClusterState, layout: Layout): string {
+function drawZones({ nodes }: ClusterState, layout: ClusterLayout): string {
   const { boxes, padding } = layout;
   const shapes = nodes.map(({ zone, zoneName }, first) => {
     if (zone === undefined || nodes[first - 1]?.zone === zone) return '';
@@ -182,7 +182,7 @@ function drawZones({ nodes }: ClusterState, layout: Layout): string {
 }
 
 /** A partition is a line between its sides. Any other broken link is crossed out. */
-function drawLinks({ nodes, cuts }: ClusterState, { boxes, gap }: Layout): string {
+function drawLinks({ nodes, cuts }: ClusterState, { boxes, gap }: ClusterLayout): string {
   const isCut = (a: number, b: number): boolean =>
     cuts.some((pair) => pair.includes(nodes[a]!.name) && pair.includes(nodes[b]!.name));
   const places = nodes.map((_, nth) => nth);
@@ -222,7 +222,11 @@ function drawCross(x: number, y: number): string {
   return `<path d="M${roundCoordinate(x - 5)} ${roundCoordinate(y - 5)}l10 10m0 -10l-10 10" stroke="var(--fault)" stroke-width="3"/>`;
 }
 
-function drawClients({ nodes, clients = [] }: ClusterState, layout: Layout, pictureWidth: number): string {
+function drawClients(
+  { nodes, clients = [] }: ClusterState,
+  layout: ClusterLayout,
+  pictureWidth: number,
+): string {
   const slot = pictureWidth / Math.max(1, clients.length);
   const width = Math.min(164, slot - 6);
   const shapes = clients.map((client, nth) => {
@@ -238,10 +242,15 @@ function drawClients({ nodes, clients = [] }: ClusterState, layout: Layout, pict
   return shapes.join('');
 }
 
-type Point = readonly [x: number, y: number];
+type PicturePoint = readonly [x: number, y: number];
 
 /** The arrow points the way that messages flow. A connection to a failed node is crossed out. */
-function drawConnection({ kind, status }: PictureClient, node: PictureNode, from: Point, to: Point): string {
+function drawConnection(
+  { kind, status }: PictureClient,
+  node: PictureNode,
+  from: PicturePoint,
+  to: PicturePoint,
+): string {
   const [x1, y1, x2, y2] = [...from, ...to].map(roundCoordinate) as [number, number, number, number];
   const colour = `var(--${status === undefined ? 'pile' : status.tone})`;
   const isBroken = node.state !== 'running' || node.isUnreachable === true;
@@ -256,7 +265,7 @@ function drawConnection({ kind, status }: PictureClient, node: PictureNode, from
 function drawClientBox(
   { name, kind, isGroup, status, impact }: PictureClient,
   area: Rectangle,
-  layout: Layout,
+  layout: ClusterLayout,
 ): string {
   const x = area.x + area.width / 2;
   const characters = countFittingCharacters(area.width - 4, layout);

@@ -3,14 +3,14 @@ import { capitalise } from '../../sim/analysis/words/phrases.ts';
 import type { Replay, ReplayLoss, ReplayPart, ReplayStill, ReplaySpan } from './replay.ts';
 import { covers, findLongest } from './stretches.ts';
 
-type Drawn = Omit<Replay, 'captions' | 'stills' | 'worstUs' | 'parts'>;
+type MomentInput = Omit<Replay, 'captions' | 'stills' | 'worstUs' | 'parts'>;
 
 /**
  * The stills, and the moment with which the page begins: the largest loss, or else the longest wait, or else the fault.
  * `areRivals` says whether two nodes of the replay can lead the same queue.
  */
 export function chooseStills(
-  replay: Drawn,
+  replay: MomentInput,
   faults: readonly ReplaySpan[],
   stalls: readonly ReplaySpan[],
   areRivals: (a: number, b: number) => boolean,
@@ -60,7 +60,7 @@ function pickLateMoment({ fromUs, toUs }: ReplaySpan): number {
 
 /** The still of a loss, or else of a stall that lasts to the end; null if there is neither. */
 function findLastingImpactStill(
-  { nodes, endUs }: Drawn,
+  { nodes, endUs }: MomentInput,
   faults: readonly ReplaySpan[],
   stalls: readonly ReplaySpan[],
 ): ReplayStill | null {
@@ -86,7 +86,7 @@ function computeFallenUs(worst: ReplayLoss, losses: readonly ReplayLoss[]): numb
 
 /** The picture between before and after: two leaders, a cut, or a node that is gone. */
 function chooseMiddleStill(
-  { nodes, links, endUs }: Drawn,
+  { nodes, links, endUs }: MomentInput,
   { fromUs: beginsUs, toUs: afterUs }: ReplaySpan,
   areRivals: (a: number, b: number) => boolean,
 ): ReplayStill | null {
@@ -126,7 +126,7 @@ const REPLAY_SECONDS_MAX = 16;
 
 /** The replay runs from just before the first picture to the last one, and takes its time where captions change. */
 export function planParts(
-  replay: Drawn,
+  replay: MomentInput,
   captions: Replay['captions'],
   stills: readonly ReplayStill[],
 ): readonly ReplayPart[] {

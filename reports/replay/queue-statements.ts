@@ -127,7 +127,7 @@ function formatSeveralLeaders(
   return `${leaders}. ${confirming.length === 0 ? 'None of them' : `Only ${list(confirming)}`} can confirm messages.`;
 }
 
-type OutageKind = Extract<CaptionClaim, { queues: unknown }>['kind'];
+type QueueClaimKind = Extract<CaptionClaim, { queues: unknown }>['kind'];
 
 function describeOutages(lanes: readonly QueueLane[], endUs: number): readonly Statement[] {
   const spans = lanes.flatMap(listSpans);
@@ -147,7 +147,7 @@ function describeOutages(lanes: readonly QueueLane[], endUs: number): readonly S
   );
 }
 
-function findOutage(lane: QueueLane, us: number): OutageKind | null {
+function findOutage(lane: QueueLane, us: number): QueueClaimKind | null {
   if (!existsAt(lane, us)) return null;
   if (lane.majorities?.find((span) => covers(span, us))?.withMajority.length === 0) return 'no_majority';
   return listLeadersAt(lane, us).length === 0 ? 'no_leader' : null;

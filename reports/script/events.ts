@@ -42,10 +42,10 @@ export function readEvent({ kinds, names, rows }: EventRows, index: number): Eve
   };
 }
 
-type Fields = (name: string) => string;
+type FieldLookup = (name: string) => string;
 
 /** Sentences for the events that readers meet most. The place of the event is shown beside them. */
-const SENTENCES: Readonly<Record<string, (field: Fields, queue: string) => string>> = {
+const SENTENCES: Readonly<Record<string, (field: FieldLookup, queue: string) => string>> = {
   fault_began: (field) => `fault begins: ${field('label')}`,
   fault_ended: (field) => `fault ends: ${field('label')}`,
   phase: (field) => `the ${field('phase')} phase begins`,

@@ -16,11 +16,11 @@ import { markUpNames } from '../page/named.ts';
 import { renderJobTable } from './jobs.ts';
 import { renderMessageWaits } from './message-waits.ts';
 
-type Figure = keyof MessageFigures | keyof AvailabilityFigures;
+type SummaryMetric = keyof MessageFigures | keyof AvailabilityFigures;
 
 const GROUPS: readonly {
   readonly title: string;
-  readonly figures: readonly (readonly [Figure, string])[];
+  readonly figures: readonly (readonly [SummaryMetric, string])[];
 }[] = [
   {
     title: 'Published',
@@ -80,12 +80,12 @@ const GROUPS: readonly {
   },
 ];
 
-const TILES: readonly (readonly [Figure, string])[] = [
+const TILES: readonly (readonly [SummaryMetric, string])[] = [
   ['published', 'published'],
   ['confirmed', 'confirmed'],
 ];
 
-const WAIT_TILES: readonly (readonly [Figure, string])[] = [
+const WAIT_TILES: readonly (readonly [SummaryMetric, string])[] = [
   ['longest_without_confirm', 'longest wait for a confirm'],
   ['longest_without_delivery', 'longest wait for a delivery'],
 ];
@@ -101,9 +101,9 @@ export function renderKeyMetrics(report: RunReport): Html {
       <dd>${value}</dd>
       ${notes.map((note) => html`<dd class="check">${note}</dd>`)}
     </div>`;
-  const listChecks = (figure: Figure): readonly Html[] =>
+  const listChecks = (figure: SummaryMetric): readonly Html[] =>
     report.expectations.filter((check) => check.figure === figure).map(renderMark);
-  const renderFigure = ([figure, label]: readonly [Figure, string]): Html => {
+  const renderFigure = ([figure, label]: readonly [SummaryMetric, string]): Html => {
     const { value, remark } = formatTile(report, figure);
     return renderTile(label, value, '', [
       ...(remark === '' ? [] : [html`<bdi>${remark}</bdi>`]),
@@ -127,7 +127,10 @@ export function renderKeyMetrics(report: RunReport): Html {
 }
 
 /** The value of a tile, with a remark if the value alone would mislead. */
-function formatTile(report: RunReport, figure: Figure): { readonly value: string; readonly remark: string } {
+function formatTile(
+  report: RunReport,
+  figure: SummaryMetric,
+): { readonly value: string; readonly remark: string } {
   const { messages, worst_clients: worst } = report.result;
   const value = formatMetric(report, figure);
   const waited = {
@@ -250,19 +253,19 @@ function renderObserved(value: Scalar): HtmlContent {
   return typeof value === 'number' ? formatCount(value) : String(value);
 }
 
-function readValue(report: RunReport, figure: Figure): number | null {
+function readValue(report: RunReport, figure: SummaryMetric): number | null {
   const { messages, availability } = report.result;
   return isAvailability(availability, figure) ? availability[figure] : messages[figure];
 }
 
 function isAvailability(
   availability: AvailabilityFigures,
-  figure: Figure,
+  figure: SummaryMetric,
 ): figure is keyof AvailabilityFigures {
   return figure in availability;
 }
 
-function formatMetric(report: RunReport, figure: Figure): string {
+function formatMetric(report: RunReport, figure: SummaryMetric): string {
   const value = readValue(report, figure);
   if (value === null) return '–';
   return isAvailability(report.result.availability, figure)

@@ -7,7 +7,7 @@ import { renderDataTable } from '../page/table.ts';
 /** Maximum number of rows. Queues and clients whose messages waited longest come first. */
 const ROWS_MAX = 20;
 
-type Figures = Readonly<Record<string, number>>;
+type WaitMetrics = Readonly<Record<string, number>>;
 
 export function renderMessageWaits({ result }: RunReport): Html | false {
   const rows = [...buildRows('queue', result.by_queue), ...buildRows('client', result.by_workload)].toSorted(
@@ -25,7 +25,7 @@ export function renderMessageWaits({ result }: RunReport): Html | false {
 
 function buildRows(
   what: 'queue' | 'client',
-  figures: Readonly<Record<string, Figures>>,
+  figures: Readonly<Record<string, WaitMetrics>>,
 ): readonly { readonly longest: number; readonly cells: readonly HtmlContent[] }[] {
   return Object.entries(figures).flatMap(([name, own]) => {
     const longest = own['end_to_end_latency_max'];

@@ -20,18 +20,28 @@ export interface VegaMark {
   readonly channels: Readonly<Record<string, number | string>>;
 }
 
-type Place = readonly [x: number, y: number];
+type MarkPosition = readonly [x: number, y: number];
 
-export function rect([x, y]: Place, [width, height]: Place, fill: ColourName, fillOpacity = 1): VegaMark {
+export function rect(
+  [x, y]: MarkPosition,
+  [width, height]: MarkPosition,
+  fill: ColourName,
+  fillOpacity = 1,
+): VegaMark {
   return { kind: 'rect', channels: { x, y, x2: x + width, y2: y + height, fill: colour(fill), fillOpacity } };
 }
 
-export function rule([x, y]: Place, [x2, y2]: Place, stroke: ColourName, strokeWidth: number): VegaMark {
+export function rule(
+  [x, y]: MarkPosition,
+  [x2, y2]: MarkPosition,
+  stroke: ColourName,
+  strokeWidth: number,
+): VegaMark {
   return { kind: 'rule', channels: { x, y, x2, y2, stroke: colour(stroke), strokeWidth } };
 }
 
 export function point(
-  [x, y]: Place,
+  [x, y]: MarkPosition,
   shape: 'circle' | 'diamond',
   name: ColourName,
   isFilled: boolean,
@@ -41,7 +51,7 @@ export function point(
 }
 
 export function word(
-  [x, y]: Place,
+  [x, y]: MarkPosition,
   text: string,
   fill: ColourName,
   kind: 'left' | 'center' | 'right' = 'left',

@@ -38,27 +38,27 @@ export function describeMoment(data: ChartData, us: number): readonly MomentGrou
     .map(({ title, values }) => ({ title, values: truncateValues(values) }));
 }
 
-type Values = MomentGroup['values'];
+type MomentValues = MomentGroup['values'];
 
-function truncateValues(values: Values): Values {
+function truncateValues(values: MomentValues): MomentValues {
   const rest = values.length - VALUES_MAX;
   return rest <= 0 ? values : [...values.slice(0, VALUES_MAX), ['', `and ${rest} more`]];
 }
 
-function describeFaults({ faults }: ChartData, us: number): Values {
+function describeFaults({ faults }: ChartData, us: number): MomentValues {
   return faults
     .filter(({ fromUs, toUs }) => fromUs <= us && us <= toUs)
     .map(({ label, toUs, fromUs }) => [label, toUs === fromUs ? '' : `until ${formatTime(toUs)}`]);
 }
 
-function describeWaits({ stalls }: ChartData, us: number): Values {
+function describeWaits({ stalls }: ChartData, us: number): MomentValues {
   return stalls
     .filter(({ fromUs, toUs }) => fromUs <= us && us <= toUs)
     .map(({ labels, fromUs }) => [labels[0]!, `since ${formatTime(fromUs)}`]);
 }
 
 /** Nodes with the same state are listed together. */
-function describeNodes({ nodeLanes }: ChartData, us: number): Values {
+function describeNodes({ nodeLanes }: ChartData, us: number): MomentValues {
   const byState = new Map<string, string[]>();
   for (const { node, spans } of nodeLanes) {
     const span = findSpanAt(spans, us);
@@ -73,7 +73,7 @@ function describeNodes({ nodeLanes }: ChartData, us: number): Values {
 }
 
 /** The leaders of each queue. In a split cluster, a queue has one for each side. */
-function describeLeaders({ queueLanes }: ChartData, us: number): Values {
+function describeLeaders({ queueLanes }: ChartData, us: number): MomentValues {
   return queueLanes.map(({ queue, leaders, states }) => {
     const now = leaders.filter(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
     const names = [...new Set(now.map(({ node }) => node))];
@@ -83,8 +83,8 @@ function describeLeaders({ queueLanes }: ChartData, us: number): Values {
   });
 }
 
-function describeDepths({ depth }: ChartData, us: number): Values {
-  return depth.flatMap(({ queue, points }): Values => {
+function describeDepths({ depth }: ChartData, us: number): MomentValues {
+  return depth.flatMap(({ queue, points }): MomentValues => {
     const point = findPointAt(points, us);
     if (point === undefined) return [];
     if (point.ready === null) return [[queue, 'unavailable']];
@@ -94,15 +94,15 @@ function describeDepths({ depth }: ChartData, us: number): Values {
   });
 }
 
-function describeUsage(data: ChartData, us: number): Values {
+function describeUsage(data: ChartData, us: number): MomentValues {
   // The scene of a single moment interpolates between the points, which can be far apart.
-  return buildScene(data, us, us).usage.flatMap(({ resource, node, layers }): Values => {
+  return buildScene(data, us, us).usage.flatMap(({ resource, node, layers }): MomentValues => {
     const point = layers.at(-1)?.points[0];
     return point === undefined ? [] : [[`${resource} of ${node}`, formatBytes(point.bytes)]];
   });
 }
 
-function describeBursts({ timelines, endUs }: ChartData, us: number): Values {
+function describeBursts({ timelines, endUs }: ChartData, us: number): MomentValues {
   const nearby = timelines.cells.filter(({ atUs }) => Math.abs(atUs - us) <= endUs * NEARBY);
   return [...groupBy(nearby, ({ kind }) => kind)].map(([kind, cells]) => [
     countText(kind, sumCells(cells)),
@@ -110,7 +110,7 @@ function describeBursts({ timelines, endUs }: ChartData, us: number): Values {
   ]);
 }
 
-function describeRates({ perSecond }: ChartData, us: number): Values {
+function describeRates({ perSecond }: ChartData, us: number): MomentValues {
   const point = findPointAt(perSecond.points, us);
   if (point === undefined) return [];
   const { published, confirmed, delivered } = point;
@@ -121,7 +121,7 @@ function describeRates({ perSecond }: ChartData, us: number): Values {
   ];
 }
 
-function describeLatency({ confirmLatency: { points, bucketUs } }: ChartData, us: number): Values {
+function describeLatency({ confirmLatency: { points, bucketUs } }: ChartData, us: number): MomentValues {
   if (points.length === 0) return [];
   const point = findPointAt(points, us);
   const isOld = point === undefined || us - point.timeUs > 1.5 * bucketUs;

@@ -13,7 +13,7 @@ import { type ChartView, toPixel, renderTimeRow } from './time-row.ts';
 
 const HEIGHT = 92;
 
-type Series = 'published' | 'confirmed' | 'delivered';
+type RateName = 'published' | 'confirmed' | 'delivered';
 
 export function buildRatesView(scene: ChartScene): ChartView | null {
   const { points } = scene.perSecond;
@@ -25,7 +25,7 @@ export function buildRatesView(scene: ChartScene): ChartView | null {
   const scale = countScale(HEIGHT, peak);
   // The last value lasts until the end of the run.
   const steps = [...points, { ...points.at(-1)!, timeUs: scene.endUs }];
-  const plotCurve = (series: Series) =>
+  const plotCurve = (series: RateName) =>
     steps.map((point) => ({ x: toPixel(scene, point.timeUs), y: scale.at(point[series]) }));
   const look = (series: 'confirmed' | 'delivered') => ({ stroke: colour(series), 'stroke-width': 1.8 });
   return {

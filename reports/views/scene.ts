@@ -101,12 +101,12 @@ export function buildScene(data: ChartData, fromUs: number, endUs: number): Char
   };
 }
 
-interface Point {
+interface TimedPoint {
   readonly timeUs: number;
 }
 
 /** The points of a series whose values stay constant until the next point. */
-function clipSteps<P extends Point>(points: readonly P[], fromUs: number, endUs: number): readonly P[] {
+function clipSteps<P extends TimedPoint>(points: readonly P[], fromUs: number, endUs: number): readonly P[] {
   const first = points.findLastIndex(({ timeUs }) => timeUs <= fromUs);
   return points
     .slice(Math.max(0, first))
@@ -115,7 +115,7 @@ function clipSteps<P extends Point>(points: readonly P[], fromUs: number, endUs:
 }
 
 /** The points of a line, with new ones at the edges that it crosses. Gaps of more than `gapUs` stay open. */
-function clipLine<P extends Point>(
+function clipLine<P extends TimedPoint>(
   points: readonly P[],
   fromUs: number,
   endUs: number,
@@ -136,7 +136,7 @@ function clipLine<P extends Point>(
  * The point on the line from `left` to `right` at this moment. If a value is missing on one side, the value of `left`
  * counts.
  */
-function interpolatePoint<P extends Point>(left: P, right: P, us: number): P {
+function interpolatePoint<P extends TimedPoint>(left: P, right: P, us: number): P {
   const share = (us - left.timeUs) / (right.timeUs - left.timeUs);
   const values = Object.entries(left).map(([key, value]: [string, unknown]) => {
     const next = (right as Readonly<Record<string, unknown>>)[key];

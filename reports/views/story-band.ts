@@ -13,7 +13,7 @@ const CHARACTER_PX = 6.2;
 
 type Pinned = TimeAxis & Pick<ChartScene, 'pins'>;
 
-interface Pin {
+interface EventPin {
   /** The first and the last line of the timeline that the pin stands for. */
   readonly first: number;
   readonly last: number;
@@ -41,8 +41,8 @@ export function renderPins(scene: Pinned & Pick<ChartScene, 'story'>): Html {
   </div>`;
 }
 
-function placePins(scene: Pinned): readonly Pin[] {
-  const pins: Pin[] = [];
+function placePins(scene: Pinned): readonly EventPin[] {
+  const pins: EventPin[] = [];
   for (const { timeUs, line } of scene.pins) {
     const atPx = toPixel(scene, timeUs);
     let pin = createPin(line, line, atPx, atPx, scene.plotPx);
@@ -57,7 +57,7 @@ function placePins(scene: Pinned): readonly Pin[] {
 }
 
 /** A pin midway between the moments of its events, and within the axis. */
-function createPin(first: number, last: number, fromPx: number, toPx: number, plotPx: number): Pin {
+function createPin(first: number, last: number, fromPx: number, toPx: number, plotPx: number): EventPin {
   const label = first === last ? String(first) : `${first}–${last}`;
   const half = Math.max(PIN_PX, label.length * CHARACTER_PX + PIN_PX / 2) / 2;
   const centre = Math.min(Math.max((fromPx + toPx) / 2, half), plotPx - half);
@@ -82,7 +82,7 @@ export function drawPhaseNames(scene: Pinned, heightPx: number): string {
 }
 
 /** The first place for a name from `atPx` on that no pin covers, or else the last one before it. */
-function placeBesidePins(atPx: number, widthPx: number, pins: readonly Pin[], plotPx: number): number {
+function placeBesidePins(atPx: number, widthPx: number, pins: readonly EventPin[], plotPx: number): number {
   let place = atPx;
   for (const { leftPx, rightPx } of pins) if (leftPx < place + widthPx && rightPx > place) place = rightPx;
   if (place + widthPx <= plotPx) return place;

@@ -4,7 +4,7 @@ import { isNearLimit } from '../../sim/analysis/words/resource-table.ts';
 import { groupBy } from '../data/grouped.ts';
 import type { ColourName } from '../page/palette.ts';
 
-type Resource = 'memory' | 'disk';
+type ChartedResource = 'memory' | 'disk';
 type SeriesOwner = UsageSeries['owners'][number];
 
 export interface UsageLayer {
@@ -15,7 +15,7 @@ export interface UsageLayer {
 }
 
 export interface ChartedUsage {
-  readonly resource: Resource;
+  readonly resource: ChartedResource;
   readonly node: string;
   readonly peakBytes: number;
   /** The usage at which the alarm is raised, and at which the resource runs out. Null if it is unlimited. */
@@ -69,7 +69,7 @@ export function chartUsage(
 /** A node that stays this close to its idle size, and far from its limits, would only add a flat line. */
 const IDLE_BYTES = 10_000_000;
 
-function isWorthCharting(figures: NodeResources, resource: Resource): boolean {
+function isWorthCharting(figures: NodeResources, resource: ChartedResource): boolean {
   const idleBytes = figures[`${resource}_at_peak`].find(({ kind }) => kind === 'runtime')?.bytes ?? 0;
   const peakBytes = figures[`peak_${resource}_bytes`];
   return peakBytes - idleBytes > IDLE_BYTES || (peakBytes > 0 && isNearLimit(figures, resource));
@@ -77,7 +77,7 @@ function isWorthCharting(figures: NodeResources, resource: Resource): boolean {
 
 type Levels = Pick<ChartedUsage, 'peakBytes' | 'alarmBytes' | 'limitBytes'>;
 
-function readLevels({ limits, ...used }: NodeResources, resource: Resource): Levels {
+function readLevels({ limits, ...used }: NodeResources, resource: ChartedResource): Levels {
   const peakBytes = used[`peak_${resource}_bytes`];
   if (resource === 'memory')
     return { peakBytes, alarmBytes: limits.memory_watermark_bytes, limitBytes: limits.memory_bytes };
@@ -90,7 +90,7 @@ function readLevels({ limits, ...used }: NodeResources, resource: Resource): Lev
 }
 
 /** The node that raised the first alarm is the one that the answer names. */
-function findFirstAlarmS({ alarms }: NodeResources, resource: Resource): number {
+function findFirstAlarmS({ alarms }: NodeResources, resource: ChartedResource): number {
   return alarms.find((alarm) => alarm.resource === resource)?.from ?? Number.MAX_SAFE_INTEGER;
 }
 
@@ -99,7 +99,7 @@ function computeFullness({ peakBytes, alarmBytes, limitBytes }: Levels): number 
 }
 
 /** The lanes of the nodes already show an alarm that a step has raised. */
-function isFilledByWorkload(figures: NodeResources, resource: Resource): boolean {
+function isFilledByWorkload(figures: NodeResources, resource: ChartedResource): boolean {
   const alarms = figures.alarms.filter((alarm) => alarm.resource === resource);
   const isInjected =
     figures[`${resource}_at_peak`][0]?.kind === 'fault' ||

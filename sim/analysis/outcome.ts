@@ -260,10 +260,10 @@ export function checkForesight(
 }
 
 /** The messages that an outcome is about. `confirmed` is null if confirms make no difference. */
-type Share = Pick<ImpactExpected, 'outcomes' | 'confirmed'>;
+type OutcomeFilter = Pick<ImpactExpected, 'outcomes' | 'confirmed'>;
 
 /** The messages of each outcome with causes that an expectation can name. */
-const shares: { readonly [kind in OutcomeKind]?: Share } = {
+const shares: { readonly [kind in OutcomeKind]?: OutcomeFilter } = {
   confirmed_lost: { outcomes: ['lost'], confirmed: true },
   confirmed_unreachable: { outcomes: ['stuck'], confirmed: true },
   held_back: { outcomes: ['stuck'], confirmed: null },
@@ -274,14 +274,14 @@ const shares: { readonly [kind in OutcomeKind]?: Share } = {
   out_of_order: { outcomes: ['reordered'], confirmed: null },
 };
 
-function isAbout({ outcomes, confirmed }: ImpactExpected, met: Share): boolean {
+function isAbout({ outcomes, confirmed }: ImpactExpected, met: OutcomeFilter): boolean {
   return (
     outcomes.some((outcome) => met.outcomes.includes(outcome)) &&
     (confirmed === null || met.confirmed === null || confirmed === met.confirmed)
   );
 }
 
-function hasShare({ cause, messages, confirmed }: CauseGroup, met: Share): boolean {
+function hasShare({ cause, messages, confirmed }: CauseGroup, met: OutcomeFilter): boolean {
   if (!met.outcomes.includes(cause.outcome)) return false;
   return met.confirmed === null || (met.confirmed ? confirmed > 0 : messages > confirmed);
 }

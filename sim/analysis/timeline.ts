@@ -35,7 +35,7 @@ const eventRecords = recordTypes.flatMap((type) => {
   return fields === null ? [] : [{ type, columns: mapColumns(type, fields) }];
 });
 
-interface Column {
+interface TimelineColumn {
   readonly name: string;
   readonly slot: number;
   readonly kind: 'number' | 'seconds' | 'name' | 'flag' | 'list';
@@ -92,7 +92,7 @@ export class Timeline {
     return this.kept.map(({ timeUs, event, fields }) => ({ time: timeUs / 1_000_000, event, ...fields }));
   }
 
-  private watch(journal: Journal, type: RecordType, columns: readonly Column[]): void {
+  private watch(journal: Journal, type: RecordType, columns: readonly TimelineColumn[]): void {
     const event = type.name;
     journal.on(type, ({ timeUs, slots }) => {
       this.counts.set(event, this.count(event) + 1);
@@ -128,8 +128,8 @@ function findEventFields(event: string): Readonly<Record<string, EventFieldKind>
 }
 
 /** The slots of a record that become fields of the event. The record may have more fields than the timeline shows. */
-function mapColumns(type: RecordType, fields: Readonly<Record<string, EventFieldKind>>): Column[] {
-  const columns: Column[] = [];
+function mapColumns(type: RecordType, fields: Readonly<Record<string, EventFieldKind>>): TimelineColumn[] {
+  const columns: TimelineColumn[] = [];
   let slot = 0;
   for (const field of type.fields) {
     const shown = fields[field.name];
@@ -140,13 +140,17 @@ function mapColumns(type: RecordType, fields: Readonly<Record<string, EventField
   return columns;
 }
 
-function classifyColumn(shown: EventFieldKind, type: FieldType): Column['kind'] {
+function classifyColumn(shown: EventFieldKind, type: FieldType): TimelineColumn['kind'] {
   if (shown === 'nodes') return 'list';
   if (type === 'name' || type === 'flag') return type;
   return type === 'us' ? 'seconds' : 'number';
 }
 
-function decodeValue(slot: number, kind: Column['kind'], journal: Journal): Scalar | readonly string[] {
+function decodeValue(
+  slot: number,
+  kind: TimelineColumn['kind'],
+  journal: Journal,
+): Scalar | readonly string[] {
   switch (kind) {
     case 'number':
       return slot;

@@ -6,14 +6,12 @@ import { readPassword, type SourceOptions } from '../inputs/sources.ts';
 import { parseQuantity, time } from '../scenario/units.ts';
 import type { ParsedArguments } from './command.ts';
 import { UsageError } from './errors.ts';
-import { readTextOption, readListOption } from './options.ts';
+import { readTextOption, readListOption, type ParsedOptions } from './options.ts';
 import { askPassword } from './password-prompt.ts';
 import { sourceFlags } from './source-flags.ts';
 import type { Terminal } from './terminal.ts';
 
-type Given = ParsedArguments['options'];
-
-export function readClusterFileOptions(options: Given): ClusterFiles {
+export function readClusterFileOptions(options: ParsedOptions): ClusterFiles {
   return {
     definitions: readTextOption(options, 'definitions'),
     conf: readListOption(options, 'conf'),
@@ -25,7 +23,7 @@ export function readClusterFileOptions(options: Given): ClusterFiles {
 const TIMEOUT_US_MAX = 3_600_000_000;
 
 /** Reads `sourceFlags` and `--conf`. The prompt appears only if a URL needs a password. Throws UsageError. */
-export function readSourceOptions(options: Given, terminal: Terminal): SourceOptions {
+export function readSourceOptions(options: ParsedOptions, terminal: Terminal): SourceOptions {
   const timeout = readTextOption(options, 'timeout');
   const timeoutUs = timeout === null ? null : (parseQuantity(time, timeout) ?? 0);
   if (timeoutUs !== null && (timeoutUs <= 0 || timeoutUs > TIMEOUT_US_MAX))
@@ -56,7 +54,7 @@ export function readSourceOperands(
   return { sources: operands, ...readSourceOptions(options, terminal) };
 }
 
-export function hasSourceFlags(options: Given): boolean {
+export function hasSourceFlags(options: ParsedOptions): boolean {
   return Object.keys(sourceFlags).some((each) => options[each] !== undefined);
 }
 

@@ -12,13 +12,8 @@ import { listFailureCaveats } from '../features/alerts/caveats.ts';
 import { INTERVAL_US, observe, createScrapeBook, type Watch } from '../features/alerts/observed-run.ts';
 import { listSelectorNames } from '../features/alerts/promql.ts';
 import { type PrometheusRule, type RuleGroup, readRuleGroups } from '../features/alerts/rule-file.ts';
-import { compareAlerts, findDifferingMetrics } from '../features/alerts/same-alerts.ts';
-import {
-  formatAllSeries,
-  type SeriesBook,
-  type SeriesValues,
-  parseValues,
-} from '../features/alerts/series.ts';
+import { compareAlerts, findDifferingMetrics, type SeriesByKey } from '../features/alerts/same-alerts.ts';
+import { formatAllSeries, type SeriesBook, parseValues } from '../features/alerts/series.ts';
 import { planRequests, chooseTargetLabels } from '../features/alerts/targets.ts';
 import type { Evaluation } from '../features/alerts/try-out.ts';
 import { evaluate } from '../features/alerts/evaluate.ts';
@@ -138,7 +133,10 @@ export class AlertsOfBoth {
   }
 
   /** Throws UsageError if promtool fails on a whole run. */
-  private async evaluations(promtool: Promtool, books: readonly Book[]): Promise<readonly Evaluation[]> {
+  private async evaluations(
+    promtool: Promtool,
+    books: readonly SeriesByKey[],
+  ): Promise<readonly Evaluation[]> {
     const all: Evaluation[] = [];
     for (const book of books) {
       const evaluation = await evaluate(promtool, this.groups, {
@@ -153,11 +151,10 @@ export class AlertsOfBoth {
   }
 }
 
-type Book = ReadonlyMap<string, SeriesValues>;
 type Metrics = NonNullable<ConformanceRecording['metrics']>;
 
 /** The series of each repeat. */
-function listRecordedSeries(recorded: Metrics): readonly Book[] {
+function listRecordedSeries(recorded: Metrics): readonly SeriesByKey[] {
   const repeats = Math.max(0, ...Object.values(recorded).map((all) => all.length));
   return Array.from(
     { length: repeats },

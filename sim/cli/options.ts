@@ -12,7 +12,7 @@ const answerForms = ['markdown', 'json'] as const;
 export type AnswerForm = (typeof answerForms)[number];
 
 export type DeclaredOptions = { readonly [option: string]: Options };
-type Given = ParsedArguments['options'];
+export type ParsedOptions = ParsedArguments['options'];
 
 export function text(describe: string): Options {
   return { type: 'string', requiresArg: true, describe };
@@ -45,7 +45,7 @@ export const outputOptions = {
 };
 
 /** Returns the form that `--answer` asks for; null if the option was not given. Throws UsageError. */
-export function readAnswerForm(options: Given): AnswerForm | null {
+export function readAnswerForm(options: ParsedOptions): AnswerForm | null {
   const written = readTextOption(options, 'answer');
   if (written === null) return null;
   const form = answerForms.find((each) => each === written);
@@ -59,18 +59,23 @@ export function readAnswerForm(options: Given): AnswerForm | null {
   return form;
 }
 
-export function readTextOption(options: Given, name: string): string | null {
+export function readTextOption(options: ParsedOptions, name: string): string | null {
   const value = options[name];
   return typeof value === 'string' ? value : null;
 }
 
-export function readListOption(options: Given, name: string): readonly string[] {
+export function readListOption(options: ParsedOptions, name: string): readonly string[] {
   const value = options[name];
   return Array.isArray(value) ? value.map(String) : [];
 }
 
 /** Returns the number of an option; null if the option was not given. Throws UsageError. */
-export function readWholeNumber(options: Given, name: string, least: number, most: number): number | null {
+export function readWholeNumber(
+  options: ParsedOptions,
+  name: string,
+  least: number,
+  most: number,
+): number | null {
   const written = readTextOption(options, name);
   if (written === null) return null;
   const value = /^-?\d+$/.test(written) ? Number(written) : (parseQuantity(amount, written) ?? Number.NaN);
@@ -80,19 +85,19 @@ export function readWholeNumber(options: Given, name: string, least: number, mos
 }
 
 /** Returns `--seed`. `seedsMax` is the number of seeds that may follow it. Throws UsageError. */
-export function readSeed(options: Given, seedsMax = 0): number | null {
+export function readSeed(options: ParsedOptions, seedsMax = 0): number | null {
   return readWholeNumber(options, 'seed', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER - seedsMax);
 }
 
 /** Returns the number of processes that `--jobs` allows; null: as many as there are cores. Throws UsageError. */
-export function readJobs(options: Given): number | null {
+export function readJobs(options: ParsedOptions): number | null {
   return readWholeNumber(options, 'jobs', 1, 1_024);
 }
 
 const experimentsMax = 100_000_000;
 
 /** Reads `--budget`. Throws UsageError. */
-export function readBudget(options: Given): Budget | undefined {
+export function readBudget(options: ParsedOptions): Budget | undefined {
   const written = readTextOption(options, 'budget');
   if (written !== null && !/^-?\d+$/.test(written)) return { ms: parseTimeOption('budget', written) / 1_000 };
   const experiments = readWholeNumber(options, 'budget', 1, experimentsMax);
@@ -113,7 +118,7 @@ export function parseTimeOption(option: string, written: string): number {
 const FAST_FORWARD: Override = ['fast_forward', 'true'];
 
 /** Reads `--set` and `--allow-unmodelled`. `set` is the option with the overrides. Throws UsageError. */
-export function readLoadOptions(options: Given, set = 'set'): Required<TextLoadOptions> {
+export function readLoadOptions(options: ParsedOptions, set = 'set'): Required<TextLoadOptions> {
   return {
     overrides: [
       ...readListOption(options, set).map(parseOverride),
@@ -125,7 +130,7 @@ export function readLoadOptions(options: Given, set = 'set'): Required<TextLoadO
 }
 
 /** The same options as the library takes them. */
-export function readSetOptions(options: Given) {
+export function readSetOptions(options: ParsedOptions) {
   const { overrides, allowUnmodelled } = readLoadOptions(options);
   return { set: overrides, allowUnmodelled };
 }
@@ -138,7 +143,7 @@ function parseOverride(written: string): Override {
 }
 
 /** Reads `--report` of a command whose page has one form only. Null: no report, also with `--report none`. */
-export function readReportFile(options: Given): string | null {
+export function readReportFile(options: ParsedOptions): string | null {
   const written = readTextOption(options, 'report');
   return written === 'none' ? null : written;
 }

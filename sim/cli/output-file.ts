@@ -42,7 +42,7 @@ const STDOUT = 1;
 const STDERR = 2;
 
 /** The files that this process is writing now. */
-const beingWritten = new Map<string, Target>();
+const beingWritten = new Map<string, OutputSink>();
 let isStdoutFile = false;
 
 /** True if a file of this command is written to stdout. Then texts for people go to stderr. */
@@ -51,7 +51,7 @@ export function isStdoutTaken(): boolean {
 }
 
 /** The place to which an output is written. */
-interface Target {
+interface OutputSink {
   write(bytes: Uint8Array): void;
   /** Ends the output, which is whole. */
   commit(): void;
@@ -59,7 +59,7 @@ interface Target {
   discard(): void;
 }
 
-interface OutputOptions {
+interface OutputFileOptions {
   /** The command reads this file only in order to update it, as `test --update` does with a baseline. */
   readonly isUpdate?: boolean;
   /** Permissions; by default those of the file that is replaced. */
@@ -71,7 +71,7 @@ export class OutputFile {
   /** True for standard output, a pipe or a device. */
   readonly isStream: boolean;
   private readonly name: string;
-  private readonly target: Target;
+  private readonly target: OutputSink;
   private buffer = '';
 
   /**
@@ -81,7 +81,7 @@ export class OutputFile {
   constructor(
     wanted: string,
     inputs: readonly string[] = [],
-    private readonly options: OutputOptions = {},
+    private readonly options: OutputFileOptions = {},
   ) {
     this.path = wanted;
     const stream = findStream(wanted);
@@ -142,7 +142,7 @@ const copyBytes = 1_048_576;
  * An ordinary file. Until the commit its bytes are in memory or, if there are many, in a file without a name. So no
  * partial file is left, however the process ends.
  */
-class ReplacedFile implements Target {
+class ReplacedFile implements OutputSink {
   private readonly temporary: string;
   /** Descriptor of the unlinked file with all bytes before `last`. */
   private spool: number | undefined;
@@ -213,7 +213,7 @@ function copy(from: number, to: number): void {
 const NAP_MS = 5;
 
 /** Standard output, a pipe or a device. Nobody can take back what was written. */
-class Stream implements Target {
+class Stream implements OutputSink {
   private readonly descriptor: number;
 
   constructor(stream: number | string) {
@@ -249,7 +249,7 @@ class Stream implements Target {
 export type OpenOutput = (
   file: string | null,
   inputs?: readonly string[],
-  options?: OutputOptions,
+  options?: OutputFileOptions,
 ) => OutputFile | null;
 
 /** Removes the files that `work` opens and does not commit. */

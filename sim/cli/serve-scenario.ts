@@ -282,7 +282,7 @@ async function serveSets(
   return sets.every((set) => set.verdict() === 'passed') ? ExitCode.held : ExitCode.failed;
 }
 
-interface Control {
+interface ControlEndpoint {
   readonly text: string;
   readonly url: string;
   /** The address of the first node's HTTP API. Null if its port is taken. */
@@ -297,7 +297,7 @@ async function openControl(
   cluster: LiveCluster,
   { ports, host }: Ports,
   { port, host: asked }: ServeRequest,
-): Promise<Control> {
+): Promise<ControlEndpoint> {
   const { name } = cluster.scenario;
   const { renderLive } = await import('../../reports/write-live.ts');
   const control = await ControlServer.open(cluster, renderLive(name));

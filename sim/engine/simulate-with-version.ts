@@ -139,7 +139,7 @@ export class OpenRun {
   private readonly scenario: Scenario;
   private readonly seed: number;
   private readonly options: RunOptions;
-  private readonly listeners: Listeners;
+  private readonly listeners: JournalListeners;
 
   /** Without a `plan`, every message is simulated, whatever the scenario and the options say. */
   constructor(
@@ -154,7 +154,7 @@ export class OpenRun {
     this.scenario = scenario;
     this.seed = seed;
     this.options = options;
-    let listeners: Listeners | undefined;
+    let listeners: JournalListeners | undefined;
     this.experiment = new OpenExperiment(scenario, {
       seed,
       createCluster,
@@ -162,7 +162,7 @@ export class OpenRun {
       countsMetrics: options.countsMetrics === true,
       keepsResourceSeries: options.forReport === true || options.keepsResourceSeries === true,
       prepare: (simulation) => {
-        listeners = new Listeners(simulation, scenario, options);
+        listeners = new JournalListeners(simulation, scenario, options);
         if (options.onPhase !== undefined)
           watchPhases(simulation.journal, scenario, () => this.experiment.observe(), options.onPhase);
       },
@@ -308,7 +308,7 @@ export class OpenRun {
 
 /** Adds client waits, the impact on messages, and unhealed partitions to the timeline. */
 function buildTimeline(
-  { story, ledger }: Listeners,
+  { story, ledger }: JournalListeners,
   { endUs, durationUs }: Experiment,
   { stalls, silences, groups }: LedgerMetrics,
   atEnd: Observation | null,
@@ -345,7 +345,7 @@ interface MessageTexts {
 }
 
 /** Listeners to the journal of a run. */
-class Listeners {
+class JournalListeners {
   readonly ledger: Ledger;
   readonly reportBuilder: RunReportBuilder | null;
   readonly stepLog: StepLog | null;

@@ -33,7 +33,7 @@ interface Variant {
 }
 
 /** Two runs that differ in one fault. */
-type Trial = readonly [withFault: Variant, withoutFault: Variant];
+type VariantPair = readonly [withFault: Variant, withoutFault: Variant];
 
 /** Returns the run with the faults that its impacts needed. A run that is too long for reruns is returned as it is. */
 export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<ScenarioRun> {
@@ -43,7 +43,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   if (claims.length === 0 || result.verdict === 'unknown' || lines.length === 0) return run;
   const reruns = new Reruns(scenario, run);
   const { seed } = result;
-  const removal = (line: number, others: readonly number[] = [], withSeed = seed): Trial => [
+  const removal = (line: number, others: readonly number[] = [], withSeed = seed): VariantPair => [
     { without: others, seed: withSeed },
     { without: [...others, line], seed: withSeed },
   ];
@@ -149,7 +149,7 @@ class Reruns {
   }
 
   /** Makes the runs of these trials that are still missing. Returns false, and makes none, if they are too many. */
-  *make(trials: readonly Trial[]): Rounds<boolean> {
+  *make(trials: readonly VariantPair[]): Rounds<boolean> {
     const variants = new Map(trials.flat().map((variant) => [formatVariant(variant), variant]));
     const missing = [...variants].filter(([key]) => !this.results.has(key));
     if (missing.length > this.runsLeft) return false;
@@ -172,7 +172,7 @@ class Reruns {
    * True if the fault causes the impact in any of these trials, which lack other faults; null if the budget ends first.
    * Halving it is not enough here: among many subsets, one does that by chance, while its real cause is still at work.
    */
-  *unmask(trials: readonly Trial[], claim: BlameClaim): Rounds<boolean | null> {
+  *unmask(trials: readonly VariantPair[], claim: BlameClaim): Rounds<boolean | null> {
     const restMax = claim.measure(this.original.result) * UNMASKED_SHARE_MAX;
     for (const trial of trials) {
       if (!(yield* this.make([trial]))) return null;
@@ -184,14 +184,14 @@ class Reruns {
   }
 
   /** True if the fault accounts for the impact. Messages that are lost anyway, in another manner, do not count. */
-  matters(trial: Trial, { entry, measure, measureAlike }: BlameClaim, share = CLEAR_SHARE): boolean {
+  matters(trial: VariantPair, { entry, measure, measureAlike }: BlameClaim, share = CLEAR_SHARE): boolean {
     const size = share * measure(this.original.result);
     const isOfMessages = entry !== null && 'outcome' in entry;
     return this.reduces(trial, measure, size) && (!isOfMessages || this.reduces(trial, measureAlike, size));
   }
 
   /** True if leaving out the fault reduces the measure by at least `size`. */
-  reduces(trial: Trial, measure: ImpactMeasure, size: number): boolean {
+  reduces(trial: VariantPair, measure: ImpactMeasure, size: number): boolean {
     const [withFault, withoutFault] = trial.map((variant) => this.getResult(variant));
     if (!withFault || !withoutFault) return false;
     return size > 0 && measure(withFault) - measure(withoutFault) >= size;

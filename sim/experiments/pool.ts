@@ -7,7 +7,7 @@ const jobsPerWorker = 2;
 /** Most outcomes for each worker that wait for an earlier job, because results can be large. */
 const aheadPerWorker = 64;
 
-interface NumberedJob {
+interface IndexedJob {
   readonly job: RunJob;
   readonly index: number;
 }
@@ -15,14 +15,14 @@ interface NumberedJob {
 interface Slot {
   readonly worker: Worker;
   /** Jobs that the worker has not answered yet, oldest first. */
-  readonly jobs: NumberedJob[];
+  readonly jobs: IndexedJob[];
   /** The scenario that the worker got last. */
   scenario: RunJob['scenario'] | null;
   isReady: boolean;
 }
 
 /** The jobs of one call of `run`. */
-interface Batch {
+interface JobBatch {
   readonly jobs: Iterator<RunJob>;
   onEnd(outcome: JobEnd<unknown>, job: RunJob): void;
   resolve(): void;
@@ -34,10 +34,10 @@ interface Batch {
 export class Pool {
   private readonly slots = new Set<Slot>();
   /** Jobs whose worker died before it began them. */
-  private readonly retries: NumberedJob[] = [];
+  private readonly retries: IndexedJob[] = [];
   /** Outcomes that wait for an earlier outcome, by the number of their job. */
   private readonly waiting = new Map<number, { readonly job: RunJob; readonly outcome: JobEnd<unknown> }>();
-  private batch: Batch | null = null;
+  private batch: JobBatch | null = null;
   private taken = 0;
   private passedOn = 0;
   private closed: { readonly reason: unknown } | null = null;
@@ -95,7 +95,7 @@ export class Pool {
   }
 
   /** Null if there is no job now. */
-  private nextJob(batch: Batch): NumberedJob | null {
+  private nextJob(batch: JobBatch): IndexedJob | null {
     const first = this.retries.shift();
     if (first !== undefined) return first;
     if (batch.isExhausted || this.taken - this.passedOn >= this.slots.size * aheadPerWorker) return null;
@@ -122,7 +122,7 @@ export class Pool {
   }
 
   /** Keeps the outcome of a job, and passes on all outcomes whose turn has come. */
-  private ended({ job, index }: NumberedJob, outcome: JobEnd<unknown>): void {
+  private ended({ job, index }: IndexedJob, outcome: JobEnd<unknown>): void {
     this.waiting.set(index, { job, outcome });
     while (this.waiting.has(this.passedOn)) {
       const next = this.waiting.get(this.passedOn)!;
@@ -144,7 +144,7 @@ export class Pool {
   }
 }
 
-function give(slot: Slot, next: NumberedJob): void {
+function give(slot: Slot, next: IndexedJob): void {
   const { scenario, seed, probe } = next.job;
   slot.jobs.push(next);
   if (slot.scenario !== scenario) slot.worker.send({ kind: 'scenario', scenario });

@@ -39,7 +39,7 @@ export interface BrokenRun {
 }
 
 /** A function is asked again for each progress report. */
-type Status = string | (() => string);
+type ProgressStatus = string | (() => string);
 
 /** What a feature may ask of the runner. */
 export interface Session {
@@ -54,7 +54,7 @@ export interface Session {
   /** The experiments that the budget allows, and whether this share of its time is used up. */
   readonly budget: { readonly experiments: number; readonly isSpent: (share: number) => boolean };
   /** Announces the number of all experiments, if later rounds are known, and a status for people. */
-  readonly announce: (plan: { readonly total?: number; readonly status?: Status }) => void;
+  readonly announce: (plan: { readonly total?: number; readonly status?: ProgressStatus }) => void;
   /** Returns the `onProgress` for runs that the feature makes itself with `loadEngine`. */
   readonly trackProgress: (name: string, scenario: Scenario, seed: number) => (timeUs: number) => void;
   /** Returns a function that reports how much of other long work is done. It returns false until the pace is known. */
@@ -106,7 +106,7 @@ class Runner implements Session {
   /** The value of `done` at the end of the current round. */
   private roundEnd = 0;
   private announced = 0;
-  private status: Status = '';
+  private status: ProgressStatus = '';
 
   constructor({ signal, onProgress, jobs, host = getDefaultHost() }: FeatureOptions, budget: Budget) {
     this.nowMs = host.nowMs;

@@ -20,7 +20,7 @@ export interface Candidates {
 
 export const COSTS = ['low', 'medium', 'high'] as const;
 
-interface Offer {
+interface RankedEdit {
   readonly edit: Edit;
   readonly site: SettingSite;
   /** The place of the edit among those of its setting. */
@@ -31,14 +31,14 @@ export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
   const affected = findAffected(scenario, run);
   const chain = listChainPaths(run.result);
   const findLink = (site: SettingSite): number => findOnChain(chain, site);
-  const onChain: Offer[] = [];
-  const written: Offer[] = [];
-  const writtenElsewhere: Offer[] = [];
-  const absent: Offer[] = [];
-  const longShots: Offer[] = [];
+  const onChain: RankedEdit[] = [];
+  const written: RankedEdit[] = [];
+  const writtenElsewhere: RankedEdit[] = [];
+  const absent: RankedEdit[] = [];
+  const longShots: RankedEdit[] = [];
   for (const site of listSites(scenario, listShortages(run.result))) {
     const own = listEdits(site);
-    const offer = (edits: Edits, suspicion?: Edit['suspicion']): readonly Offer[] =>
+    const offer = (edits: Edits, suspicion?: Edit['suspicion']): readonly RankedEdit[] =>
       edits.map((edit, rank) => ({ edit: { ...edit, suspicion }, site, rank }));
     const isAffected = site.entryName === '' || affected.has(site.entryName);
     if (findLink(site) >= 0)
@@ -91,7 +91,7 @@ function findOnChain(chain: readonly string[], { path, numberedPath }: SettingSi
 }
 
 /** Every setting gets its first choice before any gets its second, and cheap changes come before costly ones. */
-function groupOffers(offers: readonly Offer[]): readonly Edits[] {
+function groupOffers(offers: readonly RankedEdit[]): readonly Edits[] {
   const sorted = offers.toSorted(
     (a, b) => a.rank - b.rank || COSTS.indexOf(a.edit.cost) - COSTS.indexOf(b.edit.cost),
   );

@@ -47,7 +47,7 @@ export function* grow(
         .map((edits) => edits.filter(({ target }) => !taken.has(target) && !excluded.has(target)))
         .filter((edits) => edits.length > 0),
     );
-    const next = yield* new Step(trials, current, excluded).findBest(open);
+    const next = yield* new GrowthStep(trials, current, excluded).findBest(open);
     if (next === null || (isPolish && !earnsPlace(current, next))) break;
     current = next;
   }
@@ -79,7 +79,7 @@ function listTiers(baseline: Trial, current: Trial): readonly (readonly Edits[])
   return gain >= GAIN_CONVINCING ? [suspects] : [suspects, others];
 }
 
-class Step {
+class GrowthStep {
   /** In the order of the trials, which is the order of suspicion. */
   private readonly tried: { readonly added: Edits; readonly trial: Trial }[] = [];
   /** For each guess that was tested in a bundle, whether that bundle changed the damage. */

@@ -25,10 +25,10 @@ export interface Ingredients {
   readonly edits: Edits;
 }
 
-type Recipe = (ingredients: Ingredients) => readonly Edits[];
+type FixRecipe = (ingredients: Ingredients) => readonly Edits[];
 
 export function listRecipes(ingredients: Ingredients): Record<'likely' | 'lastResorts', readonly Edits[]> {
-  const cook = (recipes: readonly Recipe[]): readonly Edits[] =>
+  const cook = (recipes: readonly FixRecipe[]): readonly Edits[] =>
     recipes.flatMap((recipe) => recipe(ingredients)).filter((edits) => edits.length > 0);
   return {
     likely: cook([
@@ -73,16 +73,16 @@ function addLines(edit: Edit): Edit {
   return { ...edit, lines: buildAdviceLines(edit.changes) };
 }
 
-const failOver: Recipe = (ingredients) => [pick(ingredients, ...FAILOVER_KEYS)];
+const failOver: FixRecipe = (ingredients) => [pick(ingredients, ...FAILOVER_KEYS)];
 
-const replicate: Recipe = (ingredients) =>
+const replicate: FixRecipe = (ingredients) =>
   ingredients.scenario.nodes.length > 1 ? addFailover(ingredients, pickQuorum(ingredients)) : [];
 
-const pauseMinority: Recipe = (ingredients) =>
+const pauseMinority: FixRecipe = (ingredients) =>
   addFailover(ingredients, pick(ingredients, 'cluster_partition_handling'));
 
 /** A zone that is partitioned closes no connection, so clients have to notice the silence themselves. */
-const spreadZones: Recipe = (ingredients) => {
+const spreadZones: FixRecipe = (ingredients) => {
   const zones = pick(ingredients, 'machines');
   return zones.length === 0
     ? []
@@ -90,7 +90,7 @@ const spreadZones: Recipe = (ingredients) => {
 };
 
 /** A full queue nacks new messages instead of dropping old ones, and publishers try again. */
-const pushBack: Recipe = (ingredients) => {
+const pushBack: FixRecipe = (ingredients) => {
   const overflow = pick(ingredients, 'x-overflow', 'overflow');
   return overflow.length === 0 ? [] : [[...overflow, ...pick(ingredients, 'republish_unconfirmed')]];
 };
@@ -118,7 +118,7 @@ function addDeadLetterQueues(ingredients: Ingredients): Edits {
 }
 
 /** Failed messages leave the queue, and are kept. */
-const parkFailures: Recipe = (ingredients) => {
+const parkFailures: FixRecipe = (ingredients) => {
   const retriesForEver = (name: string): boolean =>
     ingredients.scenario.workloads.some(
       (each) => each.name === name && 'retry' in each && each.retry?.attempts === null,
@@ -137,7 +137,7 @@ const parkFailures: Recipe = (ingredients) => {
 const DELIVERY_LIMIT = 2;
 
 /** A message that takes its consumer down is parked after a few attempts, and takes no others with it. */
-const limitDeliveries: Recipe = (ingredients) => {
+const limitDeliveries: FixRecipe = (ingredients) => {
   const { scenario, run } = ingredients;
   const { messages, work } = run.result;
   if (
@@ -177,14 +177,14 @@ const limitDeliveries: Recipe = (ingredients) => {
   ];
 };
 
-interface Route {
+interface PublishRoute {
   readonly exchange: string;
   readonly key: string;
   readonly vhost: string;
 }
 
 /** The routing keys of publishers that lead to no queue. */
-function listDeadEnds({ scenario }: Ingredients): readonly Route[] {
+function listDeadEnds({ scenario }: Ingredients): readonly PublishRoute[] {
   const declared = collectDeclarations(scenario);
   return scenario.workloads.flatMap((workload) => {
     const target = 'publish' in workload ? workload.publish : workload;
@@ -201,7 +201,7 @@ function listDeadEnds({ scenario }: Ingredients): readonly Route[] {
 const BINDINGS_MAX = 3;
 
 /** Binds a consumed queue to what is published in vain. Queues that nothing is bound to come first. */
-const addBinding: Recipe = (ingredients) => {
+const addBinding: FixRecipe = (ingredients) => {
   const { workloads, topology } = ingredients.scenario;
   const routes = listDeadEnds(ingredients);
   const countBindings = (queue: string): number =>
@@ -230,7 +230,7 @@ const addBinding: Recipe = (ingredients) => {
 };
 
 /** Queues and bindings that are part of the definitions exist before the first message. */
-const predeclare: Recipe = ({ scenario, run }) => {
+const predeclare: FixRecipe = ({ scenario, run }) => {
   if (run.result.work.gone === 0) return [];
   const defined = new Set(scenario.topology.queues.map(({ vhost, name }) => toResourceName(vhost, name)));
   const writeArguments = (table: FieldTable = {}): FieldTable =>
@@ -264,7 +264,7 @@ const predeclare: Recipe = ({ scenario, run }) => {
 };
 
 /** A queue that nobody reads fills any amount of memory or disk. */
-const addConsumer: Recipe = ({ scenario, run }) => {
+const addConsumer: FixRecipe = ({ scenario, run }) => {
   const unread = run.result.work.groups.filter(({ reason }) => ['no_consumer', 'set_aside'].includes(reason));
   const queues = scenario.topology.queues.filter(({ name }) => unread.some(({ queue }) => queue === name));
   return [
@@ -286,7 +286,7 @@ const addConsumer: Recipe = ({ scenario, run }) => {
 
 const UNROUTED = 'unrouted';
 
-const catchUnroutable: Recipe = (ingredients) => [
+const catchUnroutable: FixRecipe = (ingredients) => [
   listDeadEnds(ingredients).map(({ exchange, vhost }) => {
     const add = (list: string, row: DataMap): Change => ({
       path: `${list}.+`,
@@ -306,7 +306,7 @@ const catchUnroutable: Recipe = (ingredients) => [
 ];
 
 /** The temporary queue of a shovel that reads an exchange is deleted with its connection. */
-const nameShovelSource: Recipe = ({ scenario }) => [
+const nameShovelSource: FixRecipe = ({ scenario }) => [
   scenario.topology.parameters.flatMap((shovel) => {
     const { 'src-exchange': source, 'src-exchange-key': key = '' } = toMap(shovel.value);
     if (source === undefined) return [];
@@ -332,7 +332,7 @@ const nameShovelSource: Recipe = ({ scenario }) => [
 ];
 
 /** For classic queues that cannot become quorum queues. */
-const mirror: Recipe = (ingredients) => {
+const mirror: FixRecipe = (ingredients) => {
   const { scenario } = ingredients;
   if (scenario.nodes.length === 1 || !getVersion(scenario.rabbitmq).mirrorsQueues) return [];
   const edits = listQueues(ingredients)
@@ -355,7 +355,7 @@ const mirror: Recipe = (ingredients) => {
 };
 
 /** Three nodes instead of one or two. They find each other by peer discovery, even with an empty disk. */
-const addNodes: Recipe = (ingredients) => {
+const addNodes: FixRecipe = (ingredients) => {
   const { nodes, statefulSet, workloads } = ingredients.scenario;
   const isOneCluster = nodes.every(({ clustered, cluster }) => clustered && cluster === nodes[0]!.cluster);
   if (nodes.length >= MAJORITY_NODES || !isOneCluster || statefulSet !== undefined) return [];
@@ -425,7 +425,7 @@ export function listUpgrades(scenario: Scenario): Edits {
   );
 }
 
-const upgrade: Recipe = ({ scenario, run }) => {
+const upgrade: FixRecipe = ({ scenario, run }) => {
   const edits = [...listUpgrades(scenario)];
   const newest = edits.pop();
   if (newest === undefined) return [];

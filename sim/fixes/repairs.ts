@@ -12,7 +12,7 @@ import { buildAdviceLines } from '../analysis/answer/advice-lines.ts';
 import { getWorkloadQueues } from '../scenario/workload-clients.ts';
 import { createEdit, type Edit, type Edits } from './edit.ts';
 
-type Repair = Pick<Edit, 'label' | 'instruction' | 'changes'>;
+type RepairEdit = Pick<Edit, 'label' | 'instruction' | 'changes'>;
 
 /** Time in seconds until the operator acts. */
 const REACTION_SECONDS = 30;
@@ -29,7 +29,7 @@ export function listRepairs(scenario: Scenario, { answer }: RunResult): Edits {
 }
 
 /** Starts the node that went down last, or else every node that is down. Empty if no step brought a node down. */
-function startAgain(scenario: Scenario, atSeconds: number): readonly Repair[] {
+function startAgain(scenario: Scenario, atSeconds: number): readonly RepairEdit[] {
   const down = [...listBrokenParts(scenario)].flatMap((part) => findNode(part, scenario));
   const last = down.at(-1);
   if (last === undefined) return [];
@@ -39,7 +39,7 @@ function startAgain(scenario: Scenario, atSeconds: number): readonly Repair[] {
 }
 
 /** Heals every link that is still cut at the end of the run. */
-function healLinks(scenario: Scenario, atSeconds: number): readonly Repair[] {
+function healLinks(scenario: Scenario, atSeconds: number): readonly RepairEdit[] {
   const cut = [...listBrokenParts(scenario)].filter(isLink);
   if (cut.length === 0) return [];
   const names = scenario.nodes.map(({ name }) => name);
@@ -55,7 +55,7 @@ function healLinks(scenario: Scenario, atSeconds: number): readonly Repair[] {
 }
 
 /** Frees the disk space or memory that a step filled without a time limit. */
-function clearAlarms({ chaos }: Scenario, atSeconds: number): readonly Repair[] {
+function clearAlarms({ chaos }: Scenario, atSeconds: number): readonly RepairEdit[] {
   const full = chaos.flatMap(({ action, forUs, index, when }) =>
     (action.verb === 'fill_disk' || action.verb === 'fill_memory') && forUs === null
       ? [
@@ -86,8 +86,8 @@ const USUAL_LIMITS: Readonly<Record<string, { readonly name: string; readonly va
 };
 
 /** Takes back a limit with which an operator has raised an alarm. */
-function restoreLimits(scenario: Scenario, atSeconds: number): readonly Repair[] {
-  return scenario.chaos.flatMap(({ action }): readonly Repair[] => {
+function restoreLimits(scenario: Scenario, atSeconds: number): readonly RepairEdit[] {
+  return scenario.chaos.flatMap(({ action }): readonly RepairEdit[] => {
     if (action.verb !== 'rabbitmqctl') return [];
     const [command = ''] = action.words;
     const usual = USUAL_LIMITS[command];
@@ -107,7 +107,7 @@ function restoreLimits(scenario: Scenario, atSeconds: number): readonly Repair[]
 const JOINED_SECONDS = 10;
 
 /** A stream gets no replica on a node that joins later, and consumers on that node are refused. */
-function addReplicas(scenario: Scenario): readonly Repair[] {
+function addReplicas(scenario: Scenario): readonly RepairEdit[] {
   const { queues } = scenario.topology;
   const consumers = scenario.workloads.filter((workload) => getWorkloadQueues(workload).length > 0);
   const late = scenario.nodes.filter(({ clustered }) => !clustered).map(({ name }) => name);
@@ -130,7 +130,7 @@ function addReplicas(scenario: Scenario): readonly Repair[] {
   ];
 }
 
-function startNodes(nodes: readonly string[], atSeconds: number): Repair {
+function startNodes(nodes: readonly string[], atSeconds: number): RepairEdit {
   const row: FieldTable = { at: `${atSeconds}s`, start: [...nodes] };
   return {
     label: `${list(nodes)} started at ${formatMoment(atSeconds)}`,

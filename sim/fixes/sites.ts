@@ -37,7 +37,7 @@ export interface SettingSite {
 }
 
 type Schema = z.core.$ZodType;
-type Place = Pick<SettingSite, 'context' | 'path' | 'numberedPath' | 'entryName' | 'readEffective'>;
+type SiteLocation = Pick<SettingSite, 'context' | 'path' | 'numberedPath' | 'entryName' | 'readEffective'>;
 
 const writtenForms = new WeakMap<Scenario, DataMap>();
 
@@ -65,7 +65,7 @@ function readWritten(scenario: Scenario): DataMap {
   return toMap(written()[0]);
 }
 
-function* visit(schema: Schema, place: Place, inherited?: Setting): Generator<SettingSite> {
+function* visit(schema: Schema, place: SiteLocation, inherited?: Setting): Generator<SettingSite> {
   const declaration = findDeclaration(schema) ?? inherited;
   if (declaration !== undefined && 'keys' in declaration)
     return yield* visitTable(declaration.keys(place.context), place);
@@ -82,7 +82,7 @@ function* visit(schema: Schema, place: Place, inherited?: Setting): Generator<Se
   else yield* visitList(unwrap(schema), toList(value), place);
 }
 
-function* visitTable(keys: SettingsByKey, place: Place): Generator<SettingSite> {
+function* visitTable(keys: SettingsByKey, place: SiteLocation): Generator<SettingSite> {
   const table = toMap(place.context.value);
   const readEffective = (key: string): Data | undefined => {
     const own = keys[key];
@@ -105,7 +105,7 @@ function* visitTable(keys: SettingsByKey, place: Place): Generator<SettingSite> 
 function* visitMap(
   branches: readonly Schema[],
   map: DataMap,
-  place: Place,
+  place: SiteLocation,
   outer?: Setting,
 ): Generator<SettingSite> {
   const keys = Object.keys(map);
@@ -129,7 +129,7 @@ function* visitMap(
 function* visitList(
   branches: readonly Schema[],
   items: readonly Data[],
-  place: Place,
+  place: SiteLocation,
 ): Generator<SettingSite> {
   const element = findElement(branches, 'array');
   if (element === undefined) return;
@@ -156,7 +156,7 @@ function findElement(branches: readonly Schema[], type: 'array' | 'record'): Sch
   return branch && getElementSchema(branch);
 }
 
-function enter(place: Place, key: string): Place {
+function enter(place: SiteLocation, key: string): SiteLocation {
   const siblings = toMap(place.context.value);
   const extend = (path: string): string => (path === '' ? key : `${path}.${key}`);
   return {

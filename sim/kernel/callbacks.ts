@@ -1,9 +1,9 @@
 /** Work on several items that ends with a callback, because processes of the simulation cannot wait. */
 
-type Work<Item> = (item: Item, over: () => void) => void;
+type ItemCallback<Item> = (item: Item, over: () => void) => void;
 
 /** Works on one item after the other, in a loop, because thousands of works may be over at once. Then calls `done`. */
-export function inTurn<Item>(items: readonly Item[], work: Work<Item>, done: () => void): void {
+export function inTurn<Item>(items: readonly Item[], work: ItemCallback<Item>, done: () => void): void {
   let at = 0;
   let isOver = false;
   let isLooping = false;
@@ -23,7 +23,7 @@ export function inTurn<Item>(items: readonly Item[], work: Work<Item>, done: () 
 }
 
 /** Works on all items at the same time. Calls `done` when the last work is over. */
-export function allAtOnce<Item>(items: readonly Item[], work: Work<Item>, done: () => void): void {
+export function allAtOnce<Item>(items: readonly Item[], work: ItemCallback<Item>, done: () => void): void {
   let open = items.length;
   if (open === 0) done();
   for (const item of items)

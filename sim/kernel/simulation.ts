@@ -24,10 +24,10 @@ export const Priority = { world: 0, network: 1, timer: 2, process: 3 } as const;
 /** Defined in this module because V8 compiles constants of the same module into the code, but not imported ones. */
 const PRIORITY_MASK = PRIORITIES - 1;
 
-type Handler = (a: number, b: number) => void;
+type EventCallback = (a: number, b: number) => void;
 
 /** A process that has something to do. */
-interface Task {
+interface Runnable {
   run(wakeNumber: number): void;
 }
 
@@ -49,9 +49,9 @@ export class Simulation {
 
   private readonly queue = new EventQueue();
   /** Tasks of `runSoon`, and the numbers of their wake-ups. */
-  private readonly tasks = new RingQueue<Task>();
+  private readonly tasks = new RingQueue<Runnable>();
   private readonly wakeNumbers = new RingQueue<number>();
-  private readonly handlers: Handler[] = [];
+  private readonly handlers: EventCallback[] = [];
   private readonly callbacks: ((() => void) | undefined)[] = [];
   private readonly freeCallbacks: number[] = [];
   private readonly callbackOperation: number;
@@ -67,7 +67,7 @@ export class Simulation {
   }
 
   /** Registers a handler for one kind of event. Returns the number with which such events are scheduled. */
-  operation(handler: Handler): number {
+  operation(handler: EventCallback): number {
     this.handlers.push(handler);
     return this.handlers.length - 1;
   }
@@ -84,7 +84,7 @@ export class Simulation {
    * Runs `task` within this microsecond, as the last event that waits now. Nearly half of all events are of this kind.
    * They do not go through the event queue, which saves 2.6 % of a run.
    */
-  runSoon(task: Task, wakeNumber: number): void {
+  runSoon(task: Runnable, wakeNumber: number): void {
     if (!this.running) return void this.after(0, Priority.process, () => task.run(wakeNumber));
     this.tasks.push(task);
     this.wakeNumbers.push(wakeNumber);

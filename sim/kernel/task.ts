@@ -7,12 +7,12 @@
  * The next line runs where the callback is called. If nobody calls the callback, the task ends there.
  */
 
-export type Task<Result = void> = Generator<Wait<unknown>, Result, unknown>;
+export type Task<Result = void> = Generator<Suspension<unknown>, Result, unknown>;
 
-type Wait<Value> = (goOn: (value: Value) => void) => void;
+type Suspension<Value> = (goOn: (value: Value) => void) => void;
 
 /** Waits until the callback is called. Returns the callback's value. */
-export function* wait<Value = void>(begin: Wait<Value>): Task<Value> {
+export function* wait<Value = void>(begin: Suspension<Value>): Task<Value> {
   return (yield begin) as Value;
 }
 

@@ -23,29 +23,29 @@ export interface DeclaredExchange extends BrokerObject {
   readonly arguments: FieldTable;
 }
 
-type DeclaredBinding = Required<Pick<Binding, 'cluster' | 'source' | 'routingKey'>>;
+type BindingSource = Required<Pick<Binding, 'cluster' | 'source' | 'routingKey'>>;
 
 export interface Declarations {
   readonly queues: readonly DeclaredQueue[];
   readonly exchanges: readonly DeclaredExchange[];
-  readonly bindings: readonly DeclaredBinding[];
+  readonly bindings: readonly BindingSource[];
 }
 
 /** Rows of a topology, or of definitions that a step imports. */
-interface Rows {
-  readonly queues: readonly Row[];
-  readonly exchanges: readonly (Row & { readonly type: string })[];
+interface DeclaredRows {
+  readonly queues: readonly DeclaredRow[];
+  readonly exchanges: readonly (DeclaredRow & { readonly type: string })[];
   readonly bindings: readonly Pick<Binding, 'cluster' | 'vhost' | 'source' | 'routingKey'>[];
 }
 
-type Row = Pick<Queue, 'cluster' | 'vhost' | 'name' | 'arguments'>;
+type DeclaredRow = Pick<Queue, 'cluster' | 'vhost' | 'name' | 'arguments'>;
 
 export function collectDeclarations(scenario: Scenario): Declarations {
   const queues: DeclaredQueue[] = [];
   const exchanges: DeclaredExchange[] = [];
-  const bindings: DeclaredBinding[] = [];
+  const bindings: BindingSource[] = [];
   const clusterAt = createHostClusterLookup(scenario);
-  const add = (rows: Partial<Rows>, at = ''): void => {
+  const add = (rows: Partial<DeclaredRows>, at = ''): void => {
     for (const { cluster = at, vhost, name, arguments: table } of rows.queues ?? [])
       queues.push({ cluster, name: toResourceName(vhost, name), type: readQueueType(table) });
     for (const { cluster = at, vhost, name, type, arguments: table } of rows.exchanges ?? [])

@@ -360,7 +360,7 @@ function moveVhostLimits(root: YAMLMap): void {
   for (const row of vhosts) {
     const written: unknown = row.get('limits', true);
     const moved = limits.get(readTextField(row, 'name'));
-    const value = moved ?? (isSeq(written) ? mapOfPairs(written) : undefined);
+    const value = moved ?? (isSeq(written) ? convertPairsToMap(written) : undefined);
     if (value === undefined) continue;
     row.delete('limits');
     row.items.push(new Pair(createKeyNode('limits', value), value));
@@ -374,14 +374,15 @@ function restoreMaps(node: Node): Node {
     item.items.length === 2 &&
     isScalar(item.items[0]) &&
     typeof item.items[0].value === 'string';
-  const whole = isSeq(node) && node.items.length > 0 && node.items.every(isPair) ? mapOfPairs(node) : node;
+  const whole =
+    isSeq(node) && node.items.length > 0 && node.items.every(isPair) ? convertPairsToMap(node) : node;
   if (isSeq(whole)) whole.items = whole.items.map((item) => restoreMaps(item as Node));
   if (isMap(whole)) for (const pair of whole.items) pair.value = restoreMaps(pair.value as Node);
   return whole;
 }
 
 /** Converts `[[a, 1], [b, 2]]` to a map. Other lists stay as they are. */
-function mapOfPairs(list: YAMLSeq): Node {
+function convertPairsToMap(list: YAMLSeq): Node {
   const pairs = list.items.filter((item) => isSeq(item) && item.items.length === 2) as YAMLSeq[];
   if (pairs.length < list.items.length) return list;
   const entries = pairs.map(({ items: [key, value] }) => new Pair(key as Node, value as Node));

@@ -36,7 +36,7 @@ export function readForeignYaml(
   { uniqueKeys = false, explain = (problem) => problem }: ForeignYamlOptions = {},
 ): readonly Document.Parsed[] {
   const { text } = origin;
-  const refuse: Refuse = (offset, message, hint) => {
+  const refuse: RefuseAtOffset = (offset, message, hint) => {
     const place = locateOffset(origin, offset);
     throw new ScenarioError([
       explain({ kind: 'syntax', ...place, message, ...(hint !== undefined && { hint }) }),
@@ -101,7 +101,7 @@ function findUnclosedQuote(text: string): number | null {
   return null;
 }
 
-type Refuse = (offset: number, message: string, hint?: string) => never;
+type RefuseAtOffset = (offset: number, message: string, hint?: string) => never;
 
 /** A node with the size that it has once all its aliases are written out. */
 interface Expanded {
@@ -119,7 +119,7 @@ class Expansion {
     /** Number of nodes that aliases may still add, in all documents together. */
     private budget: number,
     private readonly uniqueKeys: boolean,
-    private readonly refuse: Refuse,
+    private readonly refuse: RefuseAtOffset,
   ) {}
 
   expandDocument(document: Document.Parsed): void {

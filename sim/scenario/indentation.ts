@@ -7,7 +7,7 @@ export interface Misplaced {
 }
 
 /** A key or the hyphen of a list, where a line has it. */
-interface Entry {
+interface IndentedEntry {
   readonly kind: 'key' | 'hyphen';
   /** Column, from 0. */
   readonly column: number;
@@ -26,7 +26,7 @@ const blockText = /(?:^|\s)[|>][+\-\d]*(?:\s+#.*)?$/;
 /** The misindented line at or next to the position of a YAML error; undefined if the error has another cause. */
 export function findMisplacedLine(text: string, errorAt: number): Misplaced | undefined {
   /** The last entry of each open level, from the outermost. */
-  let open: readonly Entry[] = [];
+  let open: readonly IndentedEntry[] = [];
   let offset = 0;
   let brackets = 0;
   /** The column of the key whose string value continues on the next lines; -1 if there is none. */
@@ -67,8 +67,8 @@ export function findMisplacedLine(text: string, errorAt: number): Misplaced | un
 }
 
 /** The hyphens and the key with which a line begins. */
-function parseEntries(line: string, indent: number, number: number): readonly Entry[] {
-  const entries: Entry[] = [];
+function parseEntries(line: string, indent: number, number: number): readonly IndentedEntry[] {
+  const entries: IndentedEntry[] = [];
   let column = indent;
   for (;;) {
     const rest = line.slice(column).trimEnd();
@@ -88,9 +88,9 @@ function parseEntries(line: string, indent: number, number: number): readonly En
 
 /** The levels above an entry or, if it is aligned with none, the entry that it should be aligned with. */
 function findSiblings(
-  entry: Entry,
-  open: readonly Entry[],
-): { readonly above: readonly Entry[] } | { readonly misplaced: Entry } {
+  entry: IndentedEntry,
+  open: readonly IndentedEntry[],
+): { readonly above: readonly IndentedEntry[] } | { readonly misplaced: IndentedEntry } {
   const { kind, column } = entry;
   const outer = open.filter((each) => each.column < column);
   const beside = open.filter((each) => each.column === column);
@@ -108,7 +108,10 @@ function findSiblings(
   return alike === undefined ? { above: [...outer, ...beside] } : { misplaced: alike };
 }
 
-function explainIndentation({ kind, column, name }: Entry, sibling: Entry): Omit<Misplaced, 'offset'> {
+function explainIndentation(
+  { kind, column, name }: IndentedEntry,
+  sibling: IndentedEntry,
+): Omit<Misplaced, 'offset'> {
   if (name.startsWith('-'))
     return { message: 'expected a space after the hyphen', hint: `write - ${name.slice(1, 60)}: ...` };
   const where = `on line ${sibling.line} starts in column ${sibling.column + 1}, but this one starts in column ${column + 1}`;

@@ -12,9 +12,9 @@ import { suggestOtherPlace, listUnmodelledKeys } from './rabbitmq-conf.ts';
 import { metricLabels, timelineEvents } from './results.ts';
 import { workloadKinds } from './schema/workloads/workload.ts';
 
-type RuleName = 'config' | 'node' | 'queue' | 'policy' | 'metrics' | 'expectations';
+type SchemaRuleName = 'config' | 'node' | 'queue' | 'policy' | 'metrics' | 'expectations';
 
-const refer = (name: RuleName): DataMap => ({ $ref: `#/definitions/${name}` });
+const refer = (name: SchemaRuleName): DataMap => ({ $ref: `#/definitions/${name}` });
 const inKeys = (properties: DataMap): DataMap => ({ properties });
 const inItems = (items: DataMap): DataMap => ({ items });
 const allowKeys = (keys: readonly string[]): DataMap => ({ propertyNames: { enum: keys } });
@@ -31,7 +31,7 @@ export function buildSchemaRules(): { readonly definitions: DataMap; readonly al
   const version = buildVersionRule();
   const metrics = refer('metrics');
   const expectations = refer('expectations');
-  const definitions: Record<RuleName, DataMap> = {
+  const definitions: Record<SchemaRuleName, DataMap> = {
     config: buildConfigRule(),
     node: inKeys({ config: refer('config'), rabbitmq: version }),
     queue: inKeys({ arguments: limitExtensions(tables.queue) }),

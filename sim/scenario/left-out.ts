@@ -37,7 +37,7 @@ const words: Readonly<Record<string, string>> = {
 };
 
 /** A range of the file's text, with its row and field. */
-interface Span {
+interface RowRange {
   readonly from: number;
   readonly to: number;
   readonly list: string;
@@ -88,7 +88,7 @@ export class LeftOut {
     return found.flatMap(({ problem, span }) => (span === undefined ? [problem] : []));
   }
 
-  private leaveRow({ list, row }: Span, problem: Problem): void {
+  private leaveRow({ list, row }: RowRange, problem: Problem): void {
     if (this.rows.has(getStartOffset(row))) return;
     this.rows.add(getStartOffset(row));
     const name = nameRow(list, row);
@@ -141,11 +141,11 @@ function formatReason({ message, hint }: Problem): string {
   return hint === undefined ? message : `${message} (${hint})`;
 }
 
-type Rows = { items: unknown[] };
+type YamlCollection = { items: unknown[] };
 
 function eachImported(
   { yaml, foreign, imported }: SourceDocument,
-  visit: (rows: Rows, isImported: (row: Node) => boolean, list: string) => void,
+  visit: (rows: YamlCollection, isImported: (row: Node) => boolean, list: string) => void,
 ): void {
   const root = yaml.contents;
   if (!isMap(root)) return;
@@ -157,8 +157,8 @@ function eachImported(
 }
 
 /** Spans of the imported rows and fields, in the order of the text. A row comes before its fields. */
-function listSpans(document: SourceDocument, imported: Origin): readonly Span[] {
-  const spans: Span[] = [];
+function listSpans(document: SourceDocument, imported: Origin): readonly RowRange[] {
+  const spans: RowRange[] = [];
   eachImported(document, (rows, isImported, list) => {
     for (const row of rows.items) {
       if (!isMap(row) || !isImported(row)) continue;
@@ -175,7 +175,7 @@ function listSpans(document: SourceDocument, imported: Origin): readonly Span[] 
 }
 
 /** Last span that begins at or before this offset, if it reaches the offset. */
-function findSpan(spans: readonly Span[], at: number): Span | undefined {
+function findSpan(spans: readonly RowRange[], at: number): RowRange | undefined {
   let low = 0;
   let high = spans.length;
   while (low < high) {

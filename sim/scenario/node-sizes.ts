@@ -17,14 +17,14 @@ const operator = {
   overrideBytes: (limitBytes: number) => limitBytes - Math.min(Math.floor(limitBytes / 5), 2 * GIB),
 } as const;
 
-type Cluster = Pick<Scenario, 'rabbitmq' | 'statefulSet'>;
+type SizedCluster = Pick<Scenario, 'rabbitmq' | 'statefulSet'>;
 
-function isOperatorPod({ statefulSet: set }: Cluster, { cluster }: NodeSpec): boolean {
+function isOperatorPod({ statefulSet: set }: SizedCluster, { cluster }: NodeSpec): boolean {
   return set?.builtBy?.kind === 'operator' && (cluster === undefined || cluster === set.name);
 }
 
 /** The `disk_free_limit` of a node. */
-export function getDiskFreeLimit(scenario: Cluster, node: NodeSpec): Limit {
+export function getDiskFreeLimit(scenario: SizedCluster, node: NodeSpec): Limit {
   const { diskFreeLimit: limit } = node.config;
   const { defaults } = getVersion(node.rabbitmq ?? scenario.rabbitmq);
   const isOwn =
@@ -34,7 +34,7 @@ export function getDiskFreeLimit(scenario: Cluster, node: NodeSpec): Limit {
 }
 
 /** The setting for the size of the WAL that the node's version reads. */
-export function getWalSizeKey(scenario: Cluster, node: NodeSpec) {
+export function getWalSizeKey(scenario: SizedCluster, node: NodeSpec) {
   return `${getVersion(node.rabbitmq ?? scenario.rabbitmq).footprint.walKeys}.wal_max_size_bytes` as const;
 }
 
@@ -47,7 +47,7 @@ export function computeEntryLimits({ walKeys, walMaxEntries }: Footprint, { wal 
   };
 }
 
-export function computeNodeSizes(scenario: Cluster, node: NodeSpec): ResourceLimitMetrics {
+export function computeNodeSizes(scenario: SizedCluster, node: NodeSpec): ResourceLimitMetrics {
   const { config, disk, memoryBytes, containerLimitBytes } = node;
   const { footprint } = getVersion(node.rabbitmq ?? scenario.rabbitmq);
   const hasOperator = isOperatorPod(scenario, node);

@@ -22,19 +22,19 @@ export function findDeadEnd(
   return routes(routingKey) ? null : { otherKeys: keys };
 }
 
-interface Router {
+interface RoutingKeyMatcher {
   readonly keys: readonly string[];
   readonly routes: (routingKey: string) => boolean;
 }
 
 /** A scenario can have thousands of bindings, and as many routing keys to check. */
-const knownRouters = new WeakMap<Declarations, (cluster: string, exchange: string) => Router>();
+const knownRouters = new WeakMap<Declarations, (cluster: string, exchange: string) => RoutingKeyMatcher>();
 
 function createRouters({
   queues,
   exchanges,
   bindings,
-}: Declarations): (cluster: string, exchange: string) => Router {
+}: Declarations): (cluster: string, exchange: string) => RoutingKeyMatcher {
   const toExchangeId = (cluster: string, exchange: string): string => JSON.stringify([cluster, exchange]);
   // The default exchange of each virtual host binds every queue by its name.
   const implicit = queues.map(({ cluster, name }) => ({
@@ -45,7 +45,7 @@ function createRouters({
   const explicit = bindings.filter(({ source }) => toPlainName(source) !== '');
   const bound = groupBy([...implicit, ...explicit], ({ cluster, source }) => toExchangeId(cluster, source));
   const declared = groupBy(exchanges, ({ cluster, name }) => toExchangeId(cluster, name));
-  const routers = new Map<string, Router>();
+  const routers = new Map<string, RoutingKeyMatcher>();
   return (cluster, exchange) => {
     const id = toExchangeId(cluster, exchange);
     return getOrInsert(routers, id, () => {
@@ -58,7 +58,7 @@ function createRouters({
   };
 }
 
-function createMatcher(type: string, keys: readonly string[]): Router['routes'] {
+function createMatcher(type: string, keys: readonly string[]): RoutingKeyMatcher['routes'] {
   if (type === 'direct') {
     const known = new Set(keys);
     return (routingKey) => known.has(routingKey);

@@ -47,9 +47,9 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
   };
 }
 
-type Choice = Pick<Answer, 'verdict' | 'label' | 'what_happened' | 'in_short' | 'why' | 'do_this'>;
+type SweepConclusion = Pick<Answer, 'verdict' | 'label' | 'what_happened' | 'in_short' | 'why' | 'do_this'>;
 
-function describeChoice(choice: Recommendation, cells: readonly SweepCell[]): Choice {
+function describeChoice(choice: Recommendation, cells: readonly SweepCell[]): SweepConclusion {
   if (choice.evaders.length > 0) return describeStandoff(choice, cells);
   return choice.equals.length + 1 === choice.of
     ? describeNoChoice(choice, cells)
@@ -67,7 +67,7 @@ function findChoicesGravity(choices: readonly Recommendation[], cells: readonly 
   return gravities.has('unsure') || isInDoubt ? 'unsure' : 'good';
 }
 
-function describeTakenChoice(choice: Recommendation, cells: readonly SweepCell[]): Choice {
+function describeTakenChoice(choice: Recommendation, cells: readonly SweepCell[]): SweepConclusion {
   const cell = cells[choice.cell]!;
   const gain = describeGain(choice, cells) || 'It is the only configuration whose runs all finished.';
   const chosen = Object.entries(cell.values).filter(([path]) => !(path in choice.given) && path !== 'file');
@@ -88,7 +88,7 @@ function describeTakenChoice(choice: Recommendation, cells: readonly SweepCell[]
 }
 
 /** Equal configurations may be equally bad, so the sentence goes on with what they cost. */
-function describeNoChoice(choice: Recommendation, cells: readonly SweepCell[]): Choice {
+function describeNoChoice(choice: Recommendation, cells: readonly SweepCell[]): SweepConclusion {
   const { name } = cells[choice.cell]!;
   const tie = describeTie(choice, cells);
   const price = describePrice(choice, cells);
@@ -108,7 +108,10 @@ function describeNoChoice(choice: Recommendation, cells: readonly SweepCell[]): 
 }
 
 /** Less damage does not count if it was bought with less work. */
-function describeStandoff({ cell, evaders: [nth = 0] }: Recommendation, cells: readonly SweepCell[]): Choice {
+function describeStandoff(
+  { cell, evaders: [nth = 0] }: Recommendation,
+  cells: readonly SweepCell[],
+): SweepConclusion {
   const evader = cells[nth]!;
   const sentence = `No configuration is clearly the best. ${describeEvasion(evader.name, evader, cells[cell]!)}`;
   return {

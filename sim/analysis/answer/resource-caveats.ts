@@ -105,10 +105,10 @@ const LARGE_BYTES = 5_000_000_000;
 /** Disk usage below which a workload hardly uses its node. */
 const NOTABLE_BYTES = 100_000_000;
 
-type Cluster = Pick<Scenario, 'rabbitmq' | 'nodes' | 'statefulSet'>;
+type CaveatCluster = Pick<Scenario, 'rabbitmq' | 'nodes' | 'statefulSet'>;
 
 export function listResourceCaveats(
-  scenario: Cluster,
+  scenario: CaveatCluster,
   resources: Readonly<Record<string, NodeResources>> = {},
 ): readonly string[] {
   const arePods = scenario.statefulSet !== undefined;
@@ -152,7 +152,7 @@ function listVersionLimits({ name, footprint }: Version, node: NodeResources): r
   ];
 }
 
-function listIgnoredWalSettings({ rabbitmq, nodes }: Cluster): readonly string[] {
+function listIgnoredWalSettings({ rabbitmq, nodes }: CaveatCluster): readonly string[] {
   return nodes.flatMap((node) => {
     const { name, footprint } = getVersion(node.rabbitmq ?? rabbitmq);
     const { wal = {} } = node.config;

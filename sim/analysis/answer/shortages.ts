@@ -163,12 +163,12 @@ export function describeShortage(shortage: Shortage, facts: ShortageFacts): stri
   return explain(shortage, facts).text;
 }
 
-interface Explanation {
+interface ShortageExplanation {
   readonly text: string;
   readonly cited: Pick<Answer, 'hazard' | 'rule'>;
 }
 
-function explain(shortage: Shortage, facts: ShortageFacts): Explanation {
+function explain(shortage: Shortage, facts: ShortageFacts): ShortageExplanation {
   const crashes = listCrashLoop(shortage, facts);
   const [first = shortage] = crashes;
   const context = buildContext(first, facts);

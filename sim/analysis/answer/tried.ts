@@ -60,7 +60,7 @@ function advise({ todo, set, lines, command, before, result, drawbacks, checks }
   };
 }
 
-interface Column {
+interface TallyColumn {
   readonly name: string;
   readonly cell: (tally: ResultTally) => AnswerCell;
   /** The column is shown only if it is above 0 in the `original` run, or in `any` run. */
@@ -68,12 +68,12 @@ interface Column {
 }
 
 /** The headline counts confirmed messages, so this column does, too. */
-const lostColumn: Column = {
+const lostColumn: TallyColumn = {
   name: 'lost',
   cell: ({ confirmedLost, outOfReach }) => countCell(confirmedLost - outOfReach, 'lost'),
 };
 
-const columns: readonly Column[] = [
+const columns: readonly TallyColumn[] = [
   lostColumn,
   { name: 'unreachable', cell: ({ outOfReach }) => countCell(outOfReach, 'lost'), shownFor: 'any' },
   {

@@ -106,7 +106,7 @@ export class CauseTally {
 /** Compares groups: the worst impact first, then most confirmed messages, most messages, and the earliest decision. */
 export function compareByImpact(a: CauseGroup, b: CauseGroup): number {
   return (
-    rankOfImpact(a) - rankOfImpact(b) ||
+    rankImpact(a) - rankImpact(b) ||
     b.confirmed - a.confirmed ||
     b.messages - a.messages ||
     a.timeUs - b.timeUs ||
@@ -118,7 +118,7 @@ export function compareByImpact(a: CauseGroup, b: CauseGroup): number {
  * The rank of a group's impact; 0 is the worst. Loss is worse than messages unreachable, and both are worse than
  * missed, repeated or late messages. Groups with confirmed messages come before unconfirmed ones.
  */
-function rankOfImpact({ cause, confirmed }: CauseGroup): number {
+function rankImpact({ cause, confirmed }: CauseGroup): number {
   switch (cause.outcome) {
     case 'lost':
       return confirmed > 0 ? 0 : 2;

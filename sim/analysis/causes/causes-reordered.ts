@@ -72,7 +72,7 @@ const words = indexByKind({
   },
 });
 
-type Rows = readonly CauseRow<ReorderedCase>[];
+type ReorderingCauses = readonly CauseRow<ReorderedCase>[];
 
 const otherLeader = ({ from, laterFrom }: ReorderedCase): boolean => from !== laterFrom;
 const bothLead = ({ queue, from, laterFrom }: ReorderedCase): boolean =>
@@ -95,7 +95,7 @@ const dateForwarding = ({ timeUs, forwarded, move }: ReorderedCase): DecisionMom
 });
 const now = ({ timeUs }: ReorderedCase): DecisionMoment => ({ timeUs, because: 0 });
 
-const laterThanOthers: Rows = [
+const laterThanOthers: ReorderingCauses = [
   {
     kind: 'late_by_link',
     when: ({ forwarded }) => forwarded !== null,
@@ -115,7 +115,7 @@ const laterThanOthers: Rows = [
   },
 ];
 
-const ofClassic: Rows = [
+const ofClassic: ReorderingCauses = [
   {
     kind: 'both_led_in_their_order',
     when: (message) => otherLeader(message) && bothLead(message),
@@ -175,7 +175,7 @@ const ofClassic: Rows = [
   },
 ];
 
-const deadInOrder: Rows = [
+const deadInOrder: ReorderingCauses = [
   {
     kind: 'dead_in_order',
     when: ({ copy }) => (copy & CopyFlag.deadLetter) !== 0,
@@ -186,7 +186,7 @@ const deadInOrder: Rows = [
   },
 ];
 
-const ofQuorum: Rows = [
+const ofQuorum: ReorderingCauses = [
   ...deadInOrder,
   ...laterThanOthers,
   {
@@ -218,7 +218,7 @@ const ofQuorum: Rows = [
   },
 ];
 
-const ofStream: Rows = [
+const ofStream: ReorderingCauses = [
   ...deadInOrder,
   ...laterThanOthers,
   {

@@ -70,7 +70,7 @@ const words = indexByKind({
   },
 });
 
-type Rows = readonly CauseRow<RepeatedCase>[];
+type DuplicateCauses = readonly CauseRow<RepeatedCase>[];
 
 const getBasis = ({ again }: RepeatedCase): Decision | null => again?.basis ?? null;
 const getCitedRule = (message: RepeatedCase): string => getBasis(message)?.rule ?? '';
@@ -123,7 +123,7 @@ const dateRepublish = (message: RepeatedCase): DecisionMoment => ({
 });
 
 /** Rows for dead letters that the source queue kept and sent again, to a classic queue or a quorum queue. */
-const sentAgain: Rows = [
+const sentAgain: DuplicateCauses = [
   {
     kind: 'dead_letter_sent_again',
     when: (message) => getBasis(message)?.kind === 'sent_again',
@@ -133,7 +133,7 @@ const sentAgain: Rows = [
       `${capitalise(source)} got no confirm for the messages it had dead-lettered to ${queue}, so it sent them again`,
   },
 ];
-const refusedElsewhere: Rows = [
+const refusedElsewhere: DuplicateCauses = [
   {
     kind: 'refused_by_another_queue',
     when: (message) => republished(message) && (message.id & IdFlag.nacked) !== 0 && message.queues > 1,
@@ -145,7 +145,7 @@ const refusedElsewhere: Rows = [
   },
 ];
 /** Rows for consumers whose channel or connection the broker ended, because it timed out. */
-const givenUpByBroker: Rows = [
+const givenUpByBroker: DuplicateCauses = [
   {
     kind: 'acked_too_late',
     when: (message) => putBackBy('MIR-40', 'BRK-36')(message) && findGivenUp(message)?.rule === 'BRK-35',
@@ -163,7 +163,7 @@ const givenUpByBroker: Rows = [
       `${other} considered a consumer of ${queue} dead and redelivered its unacknowledged messages`,
   },
 ];
-const publishedAgain: Rows = [
+const publishedAgain: DuplicateCauses = [
   {
     ...words.published_again,
     when: republished,
@@ -171,7 +171,7 @@ const publishedAgain: Rows = [
   },
 ];
 
-const ofClassic: Rows = [
+const ofClassic: DuplicateCauses = [
   ...sentAgain,
   {
     kind: 'link_sent_again',
@@ -258,7 +258,7 @@ const ofClassic: Rows = [
   ...publishedAgain,
 ];
 
-const ofQuorum: Rows = [
+const ofQuorum: DuplicateCauses = [
   ...sentAgain,
   {
     ...words.refused_with_requeue,
@@ -297,7 +297,7 @@ const ofQuorum: Rows = [
   ...publishedAgain,
 ];
 
-const ofStream: Rows = [
+const ofStream: DuplicateCauses = [
   {
     kind: 'read_again',
     when: ({ again }) => again?.kind === 'jumped',

@@ -39,10 +39,10 @@ interface ClauseContext {
   readonly cited: (key: string) => string | undefined;
 }
 
-type Wording<Fields> = (fields: RecordTexts<Fields>, context: ClauseContext) => Clause;
+type ClauseFormatter<Fields> = (fields: RecordTexts<Fields>, context: ClauseContext) => Clause;
 
-function row<Fields extends Heard>(type: RecordType<Fields>, wording: Wording<Fields>) {
-  return [type as RecordType, wording as Wording<Record<string, unknown>>] as const;
+function row<Fields extends Heard>(type: RecordType<Fields>, wording: ClauseFormatter<Fields>) {
+  return [type as RecordType, wording as ClauseFormatter<Record<string, unknown>>] as const;
 }
 
 const CONNECTION_FORCED = '320';

@@ -7,18 +7,18 @@ import { type Span, Spans } from './spans.ts';
 const SESSIONS_MAX = 200;
 
 /** A session lasts until the same client opens the next one. `server` is an interned name. */
-interface Session extends Span {
+interface ProxySessionSpan extends Span {
   readonly server: number;
 }
 
 export class ProxySessions {
   /** By proxy and client host. */
-  private readonly sessions = new Map<string, Spans<Session>>();
+  private readonly sessions = new Map<string, Spans<ProxySessionSpan>>();
 
   constructor(private readonly journal: Journal) {
     journal.on(proxySession, ({ timeUs, proxy, server, client }) => {
       const key = `${journal.text(proxy)} ${journal.text(client)}`;
-      const own = getOrInsert(this.sessions, key, () => new Spans<Session>(SESSIONS_MAX));
+      const own = getOrInsert(this.sessions, key, () => new Spans<ProxySessionSpan>(SESSIONS_MAX));
       if (own.latest !== undefined) own.latest.untilUs = timeUs;
       own.begin({ server, fromUs: timeUs, untilUs: Infinity });
     });

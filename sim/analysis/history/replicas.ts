@@ -27,7 +27,7 @@ export interface QueueStateSpan extends Span {
 }
 
 /** The leader that a mirror follows, and the state of the mirror in that leader's view. */
-interface Following {
+interface MirrorStatus {
   readonly leader: string;
   readonly synchronised: boolean;
 }
@@ -43,7 +43,7 @@ export class Replicas {
   readonly states = new StateSpans<QueueStateSpan>();
   /** The nodes that lead the queue now, in the order in which they began. */
   private led: readonly string[] = [];
-  private readonly following = new Map<string, Following>();
+  private readonly following = new Map<string, MirrorStatus>();
   /** The members of a quorum queue whose nodes are down. */
   private readonly away = new Set<string>();
   /** The time since which at most half of the members of a quorum queue are up; null if more are. */

@@ -1,19 +1,19 @@
 /** Finds the span that covers most of a period, without looking at every span. */
 
-interface Period {
+interface SpanBounds {
   readonly fromUs: number;
   readonly untilUs: number;
 }
 
 /** A node of a tree over the spans in the order of their beginnings. Its period encloses all spans below it. */
-interface Branch extends Period {
+interface SpanTreeNode extends SpanBounds {
   /** The earliest place in the list of any span below. */
   readonly place: number;
-  readonly children: readonly Branch[];
+  readonly children: readonly SpanTreeNode[];
 }
 
-export class SpanIndex<Span extends Period> {
-  private readonly roots: readonly Branch[];
+export class SpanIndex<Span extends SpanBounds> {
+  private readonly roots: readonly SpanTreeNode[];
 
   /** The spans must not change afterwards. */
   constructor(private readonly spans: readonly Span[]) {
@@ -26,7 +26,7 @@ export class SpanIndex<Span extends Period> {
   /** The span that covers most of the period, and at least half of it. Of equal ones, the first in the list. */
   covering(fromUs: number, untilUs: number): Span | null {
     let best = { sharedUs: 0, place: -1 };
-    const visit = (branch: Branch): void => {
+    const visit = (branch: SpanTreeNode): void => {
       const { place, children } = branch;
       const sharedUs = Math.min(branch.untilUs, untilUs) - Math.max(branch.fromUs, fromUs);
       const mayWin = sharedUs > best.sharedUs || (sharedUs === best.sharedUs && place < best.place);
@@ -39,7 +39,7 @@ export class SpanIndex<Span extends Period> {
   }
 }
 
-function buildTree(leaves: readonly Branch[]): Branch {
+function buildTree(leaves: readonly SpanTreeNode[]): SpanTreeNode {
   if (leaves.length === 1) return leaves[0]!;
   const half = leaves.length >> 1;
   const [early, late] = [buildTree(leaves.slice(0, half)), buildTree(leaves.slice(half))];

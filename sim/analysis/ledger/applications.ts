@@ -30,7 +30,7 @@ export interface UnansweredCalls {
   readonly lastUs: number;
 }
 
-class Application {
+class ApplicationAccount {
   calls = 0;
   answered = 0;
   timedOut = 0;
@@ -53,7 +53,7 @@ class Application {
 }
 
 export class Applications {
-  private readonly byName = new Map<number, Application>();
+  private readonly byName = new Map<number, ApplicationAccount>();
 
   constructor(
     private readonly journal: Journal,
@@ -128,7 +128,7 @@ export class Applications {
     const applications = this.named(names);
     const [first, ...others] = applications;
     if (first === undefined) return null;
-    const sum = (metric: (application: Application) => number): number =>
+    const sum = (metric: (application: ApplicationAccount) => number): number =>
       applications.reduce((total, application) => total + metric(application), 0);
     // Percentiles and trace counts of several clients cannot be added up. They are given for a single client only.
     const isOne = others.length === 0;
@@ -161,18 +161,18 @@ export class Applications {
     };
   }
 
-  private named(names: readonly string[]): readonly Application[] {
+  private named(names: readonly string[]): readonly ApplicationAccount[] {
     return [...this.byName].flatMap(([client, application]) =>
       names.includes(this.journal.text(client)) ? [application] : [],
     );
   }
 
-  private trace(application: Application, publisher: number, roots: Progression): void {
+  private trace(application: ApplicationAccount, publisher: number, roots: Progression): void {
     const seen = getOrInsert(application.roots, publisher, () => new StateTable(this.pool));
     application.traces += seen.addBits(roots, 1);
   }
 
-  private of(client: number): Application {
-    return getOrInsert(this.byName, client, () => new Application());
+  private of(client: number): ApplicationAccount {
+    return getOrInsert(this.byName, client, () => new ApplicationAccount());
   }
 }

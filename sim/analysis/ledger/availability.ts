@@ -177,7 +177,7 @@ class Meters {
   }
 }
 
-class Client {
+class ClientAvailability {
   readonly meters: Meters;
   lastPublishUs: number;
   /** Number of different messages that the client published. */
@@ -262,8 +262,8 @@ export class Availability {
   private readonly total: Meters;
   /** Deliveries in the time in which consumers are there. The same meters as `total` if no consumer is late. */
   private readonly attended: Meters;
-  private readonly clients = new Map<string, Client>();
-  private readonly byId: (Client | undefined)[] = [];
+  private readonly clients = new Map<string, ClientAvailability>();
+  private readonly byId: (ClientAvailability | undefined)[] = [];
   private readonly consumers: readonly Workload[];
 
   constructor(
@@ -282,7 +282,7 @@ export class Availability {
     this.attended = late.length === 0 ? this.total : new Meters([], attended);
     for (const workload of workloads)
       for (const name of listClientNames(workload))
-        this.clients.set(name, new Client(name, workload, firstPublishUs));
+        this.clients.set(name, new ClientAvailability(name, workload, firstPublishUs));
     journal.on(published, ({ timeUs, workload, attempt }) => this.client(workload)?.publish(timeUs, attempt));
     journal.on(delivered, ({ timeUs, workload }) => {
       this.total.delivery(timeUs);
@@ -352,7 +352,7 @@ export class Availability {
           .map((each) => computePublishingEndUs(each, endUs)),
       );
     const publishingUntilUs = latestUs(publishes);
-    const untilUs = (client: Client): number =>
+    const untilUs = (client: ClientAvailability): number =>
       publishes(client.workload) ? computePublishingEndUs(client, endUs) : publishingUntilUs;
     for (const client of clients) {
       const { name, workload, meters } = client;
@@ -418,7 +418,7 @@ export class Availability {
     });
   }
 
-  private client(id: number): Client | undefined {
+  private client(id: number): ClientAvailability | undefined {
     if (id < this.byId.length) return this.byId[id];
     while (this.byId.length <= id) this.byId.push(this.clients.get(this.journal.text(this.byId.length)));
     return this.byId[id];
@@ -462,7 +462,7 @@ function listUnattendedSpans(windows: readonly GapSpan[], firstPublishUs: number
 
 /** The time until which a client wants to publish. With a number of `messages`, it is done with the last one. */
 function computePublishingEndUs(
-  { workload, lastPublishUs, published: sent, stopUs }: Client,
+  { workload, lastPublishUs, published: sent, stopUs }: ClientAvailability,
   endUs: number,
 ): number {
   const { messages = null } = 'messages' in workload ? workload : {};

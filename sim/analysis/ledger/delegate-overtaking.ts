@@ -14,7 +14,7 @@ import { StateTable } from './state-table.ts';
 const { NET_13 } = rulesByName;
 
 /** Messages of one publisher that the leader on one node has stored. */
-interface Arrivals {
+interface StoredArrivals {
   highest: number;
   /** The hop on which a message was overtaken, by sequence number. */
   readonly overtaken: StateTable;
@@ -23,7 +23,7 @@ interface Arrivals {
 export class DelegateOvertaking {
   /** The hop by which a message came to a node, by publisher, node and sequence number. */
   private readonly hops = new Map<PublisherAccount, Map<number, StateTable>>();
-  private readonly arrivals = new Map<CopyAccount, Map<number, Arrivals>>();
+  private readonly arrivals = new Map<CopyAccount, Map<number, StoredArrivals>>();
 
   constructor(private readonly accounts: Accounts) {
     const { journal, decisions } = accounts;
@@ -45,8 +45,8 @@ export class DelegateOvertaking {
     return null;
   }
 
-  private getArrivals(copies: CopyAccount, node: number): Arrivals {
-    const nodes = getOrInsert(this.arrivals, copies, () => new Map<number, Arrivals>());
+  private getArrivals(copies: CopyAccount, node: number): StoredArrivals {
+    const nodes = getOrInsert(this.arrivals, copies, () => new Map<number, StoredArrivals>());
     return getOrInsert(nodes, node, () => ({ highest: -1, overtaken: new StateTable(this.accounts.pool) }));
   }
 

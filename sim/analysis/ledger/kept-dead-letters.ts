@@ -14,7 +14,7 @@ import { CopyFlag, IdFlag } from './message-flags.ts';
 const { QQ_25 } = rulesByName;
 
 /** Dead letters of one copy that the queue keeps. A circulating message can die in the same queue more than once. */
-interface DeadLetters {
+interface DeadLetterTally {
   /** `open` is the number of dead letters kept now. `total` is the number kept since `open` was last 0. */
   open: number;
   total: number;
@@ -25,14 +25,14 @@ interface DeadLetters {
 /** Counts kept dead letters. Subscribe after `watchPublishing` and `watchReplicas`, whose accounts are corrected. */
 export function watchKeptLetters(journal: Journal, accounts: Accounts, history: History): void {
   /** Kept dead letters, by the account of the copy that was dead-lettered and by sequence number. */
-  const kept = new Map<CopyAccount, Map<number, DeadLetters>>();
+  const kept = new Map<CopyAccount, Map<number, DeadLetterTally>>();
 
   journal.on(deadLetterKept, ({ publisher, sequence, queue }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'dead_letter_kept');
     const { ids } = copies.publisher;
     ids.set(sequence, ids.get(sequence) | IdFlag.letterKept);
     isHere(copies, sequence);
-    const letters = getOrInsert(kept, copies, () => new Map<number, DeadLetters>());
+    const letters = getOrInsert(kept, copies, () => new Map<number, DeadLetterTally>());
     const letter = getOrInsert(letters, sequence, () => ({ open: 0, total: 0, sent: new Map() }));
     letter.open += 1;
     letter.total += 1;

@@ -11,7 +11,7 @@ const PAGES_MAX = 16_384;
 const UNCHECKED_PAGES = 8;
 const CHECKED_PAGES = 2;
 
-class Page {
+class SendTimePage {
   readonly timesUs = new Float64Array(PAGE_SIZE).fill(-1);
   /** Number of times in the page. */
   size = 0;
@@ -19,10 +19,10 @@ class Page {
   constructor(readonly number: number) {}
 }
 
-const NO_PAGE = new Page(-1);
+const NO_PAGE = new SendTimePage(-1);
 
 /** Messages that were published at an even pace. */
-interface Span {
+interface SendTimeSpan {
   readonly sequence: number;
   readonly fromUs: number;
   messages: number;
@@ -31,9 +31,9 @@ interface Span {
 
 export class SendTimes {
   /** Messages that were published in bulk, in order. They are never forgotten. */
-  private readonly spans: Span[] = [];
+  private readonly spans: SendTimeSpan[] = [];
   /** Pages by number. The pages that were not checked for the longest time come first. */
-  private readonly pages = new Map<number, Page>();
+  private readonly pages = new Map<number, SendTimePage>();
   /** The page that was used last. It saves a search for most messages. */
   private last = NO_PAGE;
   /** The page for the next publishes. It stays when it is empty, so there is not a new page for each message. */
@@ -48,7 +48,7 @@ export class SendTimes {
     if (page === undefined) {
       if (this.newest.size === 0) this.drop(this.newest);
       if (this.pages.size >= UNCHECKED_PAGES) this.tidy();
-      page = new Page(number);
+      page = new SendTimePage(number);
       this.pages.set(number, page);
       this.last = page;
       this.newest = page;
@@ -87,14 +87,14 @@ export class SendTimes {
     if (page.size === 0 && page !== this.newest) this.drop(page);
   }
 
-  private page(number: number): Page | undefined {
+  private page(number: number): SendTimePage | undefined {
     if (this.last.number === number) return this.last;
     const page = this.pages.get(number);
     if (page !== undefined) this.last = page;
     return page;
   }
 
-  private drop(page: Page): void {
+  private drop(page: SendTimePage): void {
     this.pages.delete(page.number);
     if (this.last === page) this.last = NO_PAGE;
   }
@@ -108,8 +108,8 @@ export class SendTimes {
     }
   }
 
-  private oldest(): readonly Page[] {
-    const oldest: Page[] = [];
+  private oldest(): readonly SendTimePage[] {
+    const oldest: SendTimePage[] = [];
     for (const page of this.pages.values()) {
       oldest.push(page);
       if (oldest.length === CHECKED_PAGES) break;
@@ -117,7 +117,7 @@ export class SendTimes {
     return oldest;
   }
 
-  private hasOpen({ number, timesUs }: Page): boolean {
+  private hasOpen({ number, timesUs }: SendTimePage): boolean {
     return timesUs.some((timeUs, place) => timeUs !== -1 && this.isOpen(number * PAGE_SIZE + place));
   }
 }

@@ -19,7 +19,7 @@ const RUNS_MAX = PAGE_WORDS / 2;
 /** Pages that may be open for writing, plus one for each further table in use: 4 MiB. */
 const OPEN_PAGES_MIN = 1_024;
 
-class Page {
+class StatePage {
   /** The place of the page in its table while the page is open for writing; null while it is put away. */
   readonly home: { readonly table: StateTable; readonly place: number } | null;
   /** Number of places in tables that refer to this page while it is put away. */
@@ -30,7 +30,7 @@ class Page {
     readonly words: Int32Array | null,
     /** Pairs of (end offset, word) in order; null while the page is open, or when words are smaller. */
     readonly runs: Int32Array | null,
-    home: Page['home'] = null,
+    home: StatePage['home'] = null,
   ) {
     this.home = home;
   }
@@ -56,16 +56,16 @@ class Page {
 /** Pages that all tables of a run share: the pages that are put away, and a limited number of open pages. */
 export class PagePool {
   /** Pages that are put away, by the hash of their content. */
-  private readonly putAway = new Map<number, Page[]>();
+  private readonly putAway = new Map<number, StatePage[]>();
   /** Open pages, the first that was opened first. */
-  private readonly openPages: Page[] = [];
+  private readonly openPages: StatePage[] = [];
   /** Words of closed pages, to be used again. New ones would cost twice the time if many tables are written in turn. */
   private readonly spareWords: Int32Array[] = [];
   /** Room for the runs of the page that is being put away. Most pages turn out to be stored already. */
   readonly scratch = new Int32Array(2 * PAGE_WORDS);
   /** Thousands of queues write in turn. With fewer open pages than tables, every write would open and close one. */
   tablesInUse = 0;
-  readonly zero = new Page(null, Int32Array.of(PAGE_WORDS, 0));
+  readonly zero = new StatePage(null, Int32Array.of(PAGE_WORDS, 0));
 
   constructor() {
     this.file(this.zero);
@@ -89,13 +89,13 @@ export class PagePool {
   }
 
   /** Opens the page at this place of the table for writing. The new page begins with the content of `shared`. */
-  open(table: StateTable, place: number, shared: Page): Page {
+  open(table: StateTable, place: number, shared: StatePage): StatePage {
     if (this.openPages.length >= OPEN_PAGES_MIN + this.tablesInUse - 1) this.close(this.openPages.shift()!);
     const words = this.spareWords.pop() ?? new Int32Array(PAGE_WORDS);
     if (shared.words !== null) words.set(shared.words);
     else unpack(shared.runs!, words);
     this.release(shared);
-    const page = new Page(words, null, { table, place });
+    const page = new StatePage(words, null, { table, place });
     this.openPages.push(page);
     return page;
   }
@@ -106,25 +106,25 @@ export class PagePool {
   }
 
   /** Puts the page away. Pages with the same content are stored once. */
-  private close({ words, home }: Page): void {
+  private close({ words, home }: StatePage): void {
     const found = encodeRuns(words!, this.scratch);
     const runs = found.length > 2 * RUNS_MAX ? null : found;
     const content = runs ?? words!;
     const alike = this.putAway.get(hashContent(content)) ?? [];
     const filed =
       alike.find((page) => equal(page.content, content)) ??
-      this.file(new Page(runs === null ? words : null, runs?.slice() ?? null));
+      this.file(new StatePage(runs === null ? words : null, runs?.slice() ?? null));
     if (filed.words !== words) this.spareWords.push(words!);
     home!.table.replace(home!.place, filed);
     filed.holders += 1;
   }
 
-  private file(page: Page): Page {
+  private file(page: StatePage): StatePage {
     getOrInsert(this.putAway, hashContent(page.content), () => []).push(page);
     return page;
   }
 
-  private release(page: Page): void {
+  private release(page: StatePage): void {
     page.holders -= 1;
     if (page.holders > 0) return;
     const hash = hashContent(page.content);
@@ -143,7 +143,7 @@ export interface Progression {
 
 /** A table with one word for each number from 0. A word that was never set is 0. */
 export class StateTable {
-  private readonly places: Page[] = [];
+  private readonly places: StatePage[] = [];
 
   constructor(private readonly pool: PagePool) {}
 
@@ -186,17 +186,17 @@ export class StateTable {
   }
 
   /** Pairs of (end offset, word) for page `place`, in order. */
-  runsOfPage(place: number): Int32Array {
+  readPageRuns(place: number): Int32Array {
     const { runs, words } = this.places[place] ?? this.pool.zero;
     return runs ?? encodeRuns(words!, this.pool.scratch).slice();
   }
 
   /** Replaces the page at this place by its stored form. Only the pool calls this method. */
-  replace(place: number, page: Page): void {
+  replace(place: number, page: StatePage): void {
     this.places[place] = page;
   }
 
-  private openAt(place: number): Page {
+  private openAt(place: number): StatePage {
     if (this.places.length === 0) this.pool.tablesInUse += 1;
     while (this.places.length <= place) {
       this.places.push(this.pool.zero);
@@ -220,7 +220,7 @@ export function walkTogether(
   const words = new Int32Array(books.length);
   const at = new Int32Array(books.length);
   for (let place = 0; place < pages; place += 1) {
-    const runs = books.map((book) => book.runsOfPage(place));
+    const runs = books.map((book) => book.readPageRuns(place));
     const base = place * PAGE_WORDS;
     at.fill(0);
     for (let from = 0; from < PAGE_WORDS;) {

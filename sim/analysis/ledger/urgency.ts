@@ -19,7 +19,7 @@ import { listClientNames } from './availability.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 import { CopyFlag } from './message-flags.ts';
 
-type Waiting = Map<number, Set<string>>;
+type WaitingByPriority = Map<number, Set<string>>;
 
 /** How long the messages of one priority waited in a queue and with its consumers, from publish to acknowledgement. */
 export interface PriorityWait {
@@ -77,7 +77,7 @@ export class Urgency {
 
   private watch(journal: Journal): void {
     const { accounts } = this;
-    const queues = new Map<number, Waiting>();
+    const queues = new Map<number, WaitingByPriority>();
     const waits = (publisher: number, sequence: number, queue: number): void => {
       const priority = this.getPriority(publisher, sequence);
       if (priority === null) return;

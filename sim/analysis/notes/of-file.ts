@@ -108,13 +108,13 @@ function loadNotesOfFile(scenario: Scenario): readonly NoteOf<'load_over'>[] {
   return [{ kind: 'load_over', line: first.line, loadUntilUs, faultUs }];
 }
 
-interface Load {
+interface PublishLoad {
   readonly untilUs: number;
   readonly messages: number;
 }
 
 /** The load of a workload; null if the workload publishes no messages of its own. */
-function estimateLoad(workload: Workload): Load | null {
+function estimateLoad(workload: Workload): PublishLoad | null {
   if (!isOriginator(workload)) return null;
   const { ratePerSecond, messages, startUs, stopUs, count } = workload;
   if (ratePerSecond === null) return { untilUs: Infinity, messages: Infinity };

@@ -21,7 +21,7 @@ interface OpenSpan {
   toUs: number;
 }
 
-class Connections {
+class ConnectionSpans {
   /** `client` is known only behind a proxy. */
   readonly all: (OpenSpan & { readonly node: string; readonly client: string | null })[] = [];
   readonly gaps: OpenSpan[] = [];
@@ -53,8 +53,11 @@ function isOpen({ toUs }: ReportSpan): boolean {
 export class ClientLanes {
   /** The name of each client's workload. */
   readonly workloadOf: ReadonlyMap<string, string>;
-  private readonly ofWorkloads = new Map<string, Connections>();
-  private readonly ofLinks = new Map<string, { readonly type: string; readonly connections: Connections }>();
+  private readonly ofWorkloads = new Map<string, ConnectionSpans>();
+  private readonly ofLinks = new Map<
+    string,
+    { readonly type: string; readonly connections: ConnectionSpans }
+  >();
 
   constructor(
     journal: Journal,
@@ -65,10 +68,10 @@ export class ClientLanes {
       workloads.flatMap((each) => listClientNames(each).map((name) => [name, each.name])),
     );
     const text = (name: number): string => journal.text(name);
-    const getWorkloadConnections = (name: string): Connections =>
-      getOrInsert(this.ofWorkloads, name, () => new Connections());
-    const getLinkConnections = (link: number, type: number): Connections =>
-      getOrInsert(this.ofLinks, text(link), () => ({ type: text(type), connections: new Connections() }))
+    const getWorkloadConnections = (name: string): ConnectionSpans =>
+      getOrInsert(this.ofWorkloads, name, () => new ConnectionSpans());
+    const getLinkConnections = (link: number, type: number): ConnectionSpans =>
+      getOrInsert(this.ofLinks, text(link), () => ({ type: text(type), connections: new ConnectionSpans() }))
         .connections;
     journal.on(proxySession, ({ server, client: host }) => {
       const client = text(host).replace(/^client-/, '');
@@ -101,7 +104,7 @@ export class ClientLanes {
     const stallsOf = this.stallsByWorkload(metrics);
     const ofWorkloads = this.workloads.map((workload): ClientLane => {
       const { name, startUs, stopUs } = workload;
-      const { all, gaps } = this.ofWorkloads.get(name) ?? new Connections();
+      const { all, gaps } = this.ofWorkloads.get(name) ?? new ConnectionSpans();
       const untilUs = Math.min(endUs, stopUs ?? Infinity);
       const unconnected = { fromUs: startUs, toUs: all[0]?.fromUs ?? Infinity };
       const blocks = this.history.client(name).blocks();
@@ -180,7 +183,7 @@ export class ClientLanes {
 function buildLane(
   name: string,
   kind: ClientLane['kind'],
-  connections: Connections['all'],
+  connections: ConnectionSpans['all'],
   waits: readonly ClientWaitSpan[],
   endUs: number,
 ): ClientLane {

@@ -12,24 +12,24 @@ import { type DepthPoint, type DepthSeries, SERIES_POINTS_MAX } from './run-repo
 
 const SECOND_US = 1_000_000;
 
-type Depth = Pick<DepthPoint, 'ready' | 'unacknowledged'>;
+type DepthCounts = Pick<DepthPoint, 'ready' | 'unacknowledged'>;
 
 /** A bucket in which something changed. */
-interface Change {
+interface DepthChange {
   place: number;
   /** The depth that is shown for the bucket. */
-  depth: Depth;
+  depth: DepthCounts;
   /** The depth from the end of the bucket on; null if the queue is gone. */
-  last: Depth | null;
+  last: DepthCounts | null;
 }
 
-const UNREADABLE: Depth = { ready: null, unacknowledged: null };
+const UNREADABLE: DepthCounts = { ready: null, unacknowledged: null };
 
 export class Depths {
   private bucketUs = SECOND_US;
-  private readonly changes = new Map<string, Change[]>();
+  private readonly changes = new Map<string, DepthChange[]>();
   /** The depth at each leader of a queue, by queue and by node. */
-  private readonly leaders = new Map<string, Map<string, Depth>>();
+  private readonly leaders = new Map<string, Map<string, DepthCounts>>();
 
   constructor(
     journal: Journal,
@@ -57,7 +57,7 @@ export class Depths {
    */
   series(endUs: number): DepthSeries[] {
     const end = Math.max(0, Math.ceil(endUs / this.bucketUs) - 1);
-    const point = (place: number, depth: Depth): DepthPoint => ({
+    const point = (place: number, depth: DepthCounts): DepthPoint => ({
       timeUs: Math.min(endUs, (place + 1) * this.bucketUs),
       ...depth,
     });
@@ -74,7 +74,7 @@ export class Depths {
     }));
   }
 
-  private lead(timeUs: number, queue: string, node: string, depth: Depth): void {
+  private lead(timeUs: number, queue: string, node: string, depth: DepthCounts): void {
     if (!this.history.queue(queue).isLedBy(node)) return;
     const leaders = this.getLeaders(queue);
     leaders.set(node, depth);
@@ -95,7 +95,7 @@ export class Depths {
     if (depth !== null) this.change(name, timeUs, depth);
   }
 
-  private change(queue: string, timeUs: number, depth: Depth): void {
+  private change(queue: string, timeUs: number, depth: DepthCounts): void {
     const place = this.place(timeUs);
     const changes = getOrInsert(this.changes, queue, () => []);
     const latest = changes.at(-1);
@@ -114,7 +114,7 @@ export class Depths {
   private widen(): void {
     this.bucketUs *= 2;
     for (const [queue, changes] of this.changes) {
-      const wide: Change[] = [];
+      const wide: DepthChange[] = [];
       for (const { place, depth, last } of changes) {
         const half = place >> 1;
         const latest = wide.at(-1);
@@ -128,8 +128,8 @@ export class Depths {
     }
   }
 
-  private getLeaders(queue: string): Map<string, Depth> {
-    return getOrInsert(this.leaders, queue, () => new Map<string, Depth>());
+  private getLeaders(queue: string): Map<string, DepthCounts> {
+    return getOrInsert(this.leaders, queue, () => new Map<string, DepthCounts>());
   }
 }
 
@@ -137,12 +137,12 @@ export class Depths {
  * The greatest depth among the leaders; null without a leader. In a split brain both leaders have the common backlog,
  * so their depths are not added.
  */
-function findDeepest(leaders: ReadonlyMap<string, Depth>): Depth | null {
-  let most: Depth | null = null;
+function findDeepest(leaders: ReadonlyMap<string, DepthCounts>): DepthCounts | null {
+  let most: DepthCounts | null = null;
   for (const depth of leaders.values()) most = most === null ? depth : pickDeeper(most, depth);
   return most;
 }
 
-function pickDeeper(a: Depth, b: Depth): Depth {
+function pickDeeper(a: DepthCounts, b: DepthCounts): DepthCounts {
   return (b.ready ?? -1) + (b.unacknowledged ?? 0) >= (a.ready ?? -1) + (a.unacknowledged ?? 0) ? b : a;
 }

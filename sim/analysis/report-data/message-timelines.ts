@@ -16,10 +16,10 @@ interface CausedCell extends Omit<TimelineCell, 'cause'> {
   readonly cause: Partial<TimelineCause> | null;
 }
 
-type Figures = Pick<LedgerMetrics, 'seriesCells' | 'workCells' | 'work' | 'messages'>;
+type TimelineMetrics = Pick<LedgerMetrics, 'seriesCells' | 'workCells' | 'work' | 'messages'>;
 
 export function buildMessageTimelines(
-  { seriesCells, workCells, work, messages }: Figures,
+  { seriesCells, workCells, work, messages }: TimelineMetrics,
   getWorkloadHistory: ReadonlyMap<string, string>,
   cite: (rule: string) => string,
 ): MessageTimelines {

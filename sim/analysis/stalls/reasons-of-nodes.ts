@@ -113,7 +113,7 @@ export class ReasonsOfNodes {
     const misfit = histories.find((each) => each.misfit !== null)?.misfit ?? null;
     if (misfit !== null) {
       const unfit = histories.filter((each) => each.misfit?.rule === misfit.rule).map(({ name }) => name);
-      const reset = misfit.rule === 'CLU-4' ? this.resetOfPeer(unfit) : null;
+      const reset = misfit.rule === 'CLU-4' ? this.findPeerReset(unfit) : null;
       if (reset !== null)
         return this.reason(reasonTexts.peerWasReset(unfit[0]!, reset.node, misfit.reason), {
           timeUs: latest.timeUs,
@@ -159,7 +159,7 @@ export class ReasonsOfNodes {
   }
 
   /** The reset of the only peer that can have dropped these nodes, if the cluster has not forgotten them; else null. */
-  private resetOfPeer(nodes: readonly string[]): OutageFact | null {
+  private findPeerReset(nodes: readonly string[]): OutageFact | null {
     if (this.history.forgetting(nodes) !== null) return null;
     const resets = this.scenario.nodes
       .filter(({ name }) => !nodes.includes(name))

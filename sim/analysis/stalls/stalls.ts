@@ -137,9 +137,9 @@ function findAbsentPods(
   ];
 }
 
-type States = ReadonlyMap<string, ObservedNodeState>;
+type StatesByNode = ReadonlyMap<string, ObservedNodeState>;
 
-function draftClusterDown({ reasons, endUs, scenario }: StallFacts, states: States): StallDraft {
+function draftClusterDown({ reasons, endUs, scenario }: StallFacts, states: StatesByNode): StallDraft {
   const clusters = listClusters(scenario.nodes);
   const own = clusters.find((cluster) => states.has(cluster.nodes[0]!.name));
   const name = clusters.length > 1 ? (own?.name ?? null) : null;
@@ -154,7 +154,7 @@ function draftClusterDown({ reasons, endUs, scenario }: StallFacts, states: Stat
 }
 
 /** Nodes that should serve again and do not. A node that the scenario killed for good is not reported. */
-function findAbsentNodes({ reasons, endUs }: StallFacts, states: States): readonly StallDraft[] {
+function findAbsentNodes({ reasons, endUs }: StallFacts, states: StatesByNode): readonly StallDraft[] {
   const away = [...states].filter(
     ([node, state]) =>
       state !== 'running' && reasons.nodes.isWanted(node, state) && !reasons.nodes.bootsInTime(node, endUs),

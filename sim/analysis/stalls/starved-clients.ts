@@ -13,13 +13,13 @@ import { createMemberLookup, type StallDraft, type StallFacts } from './facts.ts
 /** Minimum time for a stall of a client that has never consumed anything. */
 const FIRST_WAIT_US = 3_000_000;
 
-type Consumer = Extract<Workload, { readonly kind: 'consume' | 'service' }>;
+type ConsumingWorkload = Extract<Workload, { readonly kind: 'consume' | 'service' }>;
 
-function listConsumers({ scenario }: StallFacts): readonly Consumer[] {
+function listConsumers({ scenario }: StallFacts): readonly ConsumingWorkload[] {
   return scenario.workloads.filter(isSubscriber);
 }
 
-function formatQueue({ queue, vhost = DEFAULT_VHOST }: Pick<Consumer, 'queue' | 'vhost'>): string {
+function formatQueue({ queue, vhost = DEFAULT_VHOST }: Pick<ConsumingWorkload, 'queue' | 'vhost'>): string {
   return formatDisplayName(vhost, queue);
 }
 
@@ -87,7 +87,7 @@ export function findOrphanedConsumers(
     const isWaiting = (stopUs ?? endUs) >= endUs && clients.consumes(name);
     if (!isWaiting || observation === null || reported.has(workload.name)) return [];
     // Numbered clients each have a queue of their own.
-    const queues = (listClientSpecs(workload) as readonly Consumer[])
+    const queues = (listClientSpecs(workload) as readonly ConsumingWorkload[])
       .map(formatQueue)
       .filter((queue) => !(queue in observation.queues));
     const reason = queues[0] === undefined ? null : clients.explainDeletion(queues[0], endUs);
@@ -145,7 +145,10 @@ export function findUnboundConsumers(facts: StallFacts, found: readonly StallDra
 }
 
 /** The exchanges to which the scenario or the consumer itself binds the consumer's queue. */
-function listBoundExchanges(workload: Consumer, { topology }: StallFacts['scenario']): readonly string[] {
+function listBoundExchanges(
+  workload: ConsumingWorkload,
+  { topology }: StallFacts['scenario'],
+): readonly string[] {
   const { queue, vhost = DEFAULT_VHOST } = workload;
   const declared = (topology?.bindings ?? []).filter(
     (each) => each.vhost === vhost && each.destinationType === 'queue' && each.destination === queue,

@@ -5,12 +5,12 @@
 import type { Scalar } from '../result.ts';
 
 /** The values of a configuration by path. Lists and maps are JSON, as in results. */
-type Values = Readonly<Record<string, Scalar>>;
+type ValuesByPath = Readonly<Record<string, Scalar>>;
 
 const NAME_CHARACTERS_MAX = 60;
 
 /** A name for each configuration, in order. Two equal names get their numbers. */
-export function nameConfigurations(configurations: readonly Values[]): readonly string[] {
+export function nameConfigurations(configurations: readonly ValuesByPath[]): readonly string[] {
   const paths = [...new Set(configurations.flatMap((values) => Object.keys(values)))];
   const parts = configurations.map((): string[] => []);
   for (const path of paths) {

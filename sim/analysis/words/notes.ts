@@ -16,7 +16,7 @@ import {
   chooseVerb,
 } from './phrases.ts';
 
-type Words = { readonly [Kind in Note['kind']]: (note: NoteOf<Kind>) => string };
+type NoteFormatters = { readonly [Kind in Note['kind']]: (note: NoteOf<Kind>) => string };
 
 /** What the AMQP reply codes that consumers meet mean. Other codes are explained with the broker's own text. */
 const CODES: Readonly<Record<number, string>> = {
@@ -33,7 +33,7 @@ const HEADS: Readonly<Record<NoteOf<'older_than_time_to_live'>['before'], string
   longer_life: 'a message with a longer TTL was ahead of them',
 };
 
-const sentences: Words = {
+const sentences: NoteFormatters = {
   near_version: ({ asked, model }) => {
     const why =
       getVersion(model).metadataStore === 'khepri'

@@ -18,7 +18,7 @@ export interface CitedText {
 /** A reason in words. */
 export interface ReasonText extends CitedText {
   /** The name of the reason in the table below, such as `alarm`. */
-  readonly kind: keyof Reasons;
+  readonly kind: keyof ReasonTable;
   /** The kind, and everything that the sentence names. */
   readonly key: string;
 }
@@ -306,16 +306,16 @@ const reasons = {
     cited(wasSilent ? 'HAZ-45' : '', wasSilent ? 'NET-8' : '', `${node} had no connection to ${peer}`),
 } as const;
 
-type Reasons = typeof reasons;
+type ReasonTable = typeof reasons;
 
 /** The sentence for each kind of reason. */
 export const reasonTexts = Object.fromEntries(
   Object.entries(reasons).map(([kind, text]: [string, (...names: never[]) => CitedText]) => [
     kind,
     (...names: never[]): ReasonText => ({
-      kind: kind as keyof Reasons,
+      kind: kind as keyof ReasonTable,
       key: `${kind} ${JSON.stringify(names)}`,
       ...text(...names),
     }),
   ]),
-) as { readonly [kind in keyof Reasons]: (...names: Parameters<Reasons[kind]>) => ReasonText };
+) as { readonly [kind in keyof ReasonTable]: (...names: Parameters<ReasonTable[kind]>) => ReasonText };

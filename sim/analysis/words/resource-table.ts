@@ -4,7 +4,7 @@ import type { OwnedBytes } from '../../world/records/resources.ts';
 import { formatBytes, formatConfiguredBytes, describeOwner } from './bytes.ts';
 import { list } from './phrases.ts';
 
-type ByNode = Readonly<Record<string, NodeResources>>;
+type ResourcesByNode = Readonly<Record<string, NodeResources>>;
 
 export const RESOURCE_COLUMNS = [
   'peak memory',
@@ -15,7 +15,7 @@ export const RESOURCE_COLUMNS = [
 ] as const;
 
 /** A row for each node: its name, then `RESOURCE_COLUMNS`. */
-export function buildResourceRows(resources: ByNode): readonly (readonly string[])[] {
+export function buildResourceRows(resources: ResourcesByNode): readonly (readonly string[])[] {
   return Object.entries(resources).map(([node, { limits, ...used }]) => [
     node,
     formatBytes(used.peak_memory_bytes),
@@ -29,7 +29,7 @@ export function buildResourceRows(resources: ByNode): readonly (readonly string[
 }
 
 /** The sentences below the table: what fills the nodes that come close to a limit, and what was assumed. */
-export function listResourceRemarks(resources: ByNode): readonly string[] {
+export function listResourceRemarks(resources: ResourcesByNode): readonly string[] {
   const nodes = Object.entries(resources);
   const owners = (['memory', 'disk'] as const).flatMap((resource) => {
     const getPeak = (node: NodeResources): number => node[`peak_${resource}_bytes`];

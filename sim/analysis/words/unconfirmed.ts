@@ -2,9 +2,9 @@
 import type { UnconfirmedFigures } from '../result.ts';
 import { formatCounted, list, formatNumber } from './phrases.ts';
 
-type Fate = keyof UnconfirmedFigures;
+type UnconfirmedFate = keyof UnconfirmedFigures;
 
-const fates: { readonly [fate in Fate]: readonly [one: string, many: string] } = {
+const fates: { readonly [fate in UnconfirmedFate]: readonly [one: string, many: string] } = {
   lost: ['was lost without a confirm', 'were lost without a confirm'],
   nacked: ['was nacked', 'were nacked'],
   blocked: ['was blocked by an alarm', 'were blocked by an alarm'],
@@ -13,8 +13,8 @@ const fates: { readonly [fate in Fate]: readonly [one: string, many: string] } =
 };
 
 /** The fates that occur, the most frequent first. */
-function sortFates(metrics: UnconfirmedFigures): readonly Fate[] {
-  return (Object.keys(fates) as Fate[])
+function sortFates(metrics: UnconfirmedFigures): readonly UnconfirmedFate[] {
+  return (Object.keys(fates) as UnconfirmedFate[])
     .filter((fate) => metrics[fate] > 0)
     .toSorted((a, b) => metrics[b] - metrics[a]);
 }

@@ -49,7 +49,7 @@ export interface JobMark {
 }
 
 /** Counts jobs that leave a queue, and remembers the recent past. */
-class Progress {
+class JobProgress {
   count = 0;
   lastUs = -1;
   private readonly checkpoints: { readonly timeUs: number; readonly count: number }[] = [];
@@ -77,7 +77,7 @@ const CHECKPOINTS_MAX = 64;
 
 /** Whoever takes the jobs of a queue: all its consumers together, or one reader of a stream. */
 export class Subscription {
-  readonly progress = new Progress();
+  readonly progress = new JobProgress();
   /** The clients that have subscribed or received a message, as interned names. */
   readonly clients = new Set<number>();
   /** When each workload first subscribed. */

@@ -108,7 +108,7 @@ export class JobLedger {
       open.map((group) => [group, closeGroup(group, shares.get(group) ?? 0, subscribers.hasConsumers)]),
     );
     const overall = createCounts();
-    const byConsumer = new Map<string, Counts>();
+    const byConsumer = new Map<string, JobCounters>();
     for (const [{ isIntended: intended }, group] of closed)
       for (const counts of [
         overall,
@@ -168,13 +168,13 @@ function splitRefused({ bins }: JobTally): Readonly<Record<string, readonly Seri
   return series;
 }
 
-type Counts = Record<WorkMetric, number>;
+type JobCounters = Record<WorkMetric, number>;
 
-export function createCounts(): Counts {
-  return Object.fromEntries(workMetrics.map((metric) => [metric, 0])) as Counts;
+export function createCounts(): JobCounters {
+  return Object.fromEntries(workMetrics.map((metric) => [metric, 0])) as JobCounters;
 }
 
-function addGroup(counts: Counts, group: JobGroup, intended: boolean): void {
+function addGroup(counts: JobCounters, group: JobGroup, intended: boolean): void {
   const { state, jobs } = group;
   if (intended) {
     counts.intended += jobs;

@@ -6,7 +6,7 @@ import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { CopyAccount, PublisherAccount } from '../ledger/accounts.ts';
 import { CopyFlag, IdFlag } from '../ledger/message-flags.ts';
 
-interface Output {
+interface PendingOutput {
   readonly publisher: PublisherAccount;
   readonly sequence: number;
 }
@@ -19,12 +19,12 @@ export interface ServiceInput {
 const SWEEP_SIZE_MIN = 256;
 
 export class OpenOutputs {
-  private readonly byInput = new Map<CopyAccount, Map<number, Output[]>>();
+  private readonly byInput = new Map<CopyAccount, Map<number, PendingOutput[]>>();
   private size = 0;
   private sweepSize = SWEEP_SIZE_MIN;
 
-  add({ copies, sequence }: ServiceInput, output: Output): void {
-    const inputs = getOrInsert(this.byInput, copies, () => new Map<number, Output[]>());
+  add({ copies, sequence }: ServiceInput, output: PendingOutput): void {
+    const inputs = getOrInsert(this.byInput, copies, () => new Map<number, PendingOutput[]>());
     getOrInsert(inputs, sequence, () => []).push(output);
     this.size += 1;
     if (this.size >= this.sweepSize) this.sweep();
@@ -55,7 +55,7 @@ export class OpenOutputs {
   }
 }
 
-function hasArrived({ publisher, sequence }: Output): boolean {
+function hasArrived({ publisher, sequence }: PendingOutput): boolean {
   const id = publisher.ids.get(sequence);
   const isAccepted = (id & (IdFlag.confirmed | IdFlag.returned)) === IdFlag.confirmed;
   return isAccepted || (id & (IdFlag.delivered | IdFlag.drained)) !== 0;

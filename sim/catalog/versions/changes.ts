@@ -48,18 +48,18 @@ const changes = {
 
 export type VersionChangeName = keyof typeof changes;
 
-interface Step {
+interface VersionStep {
   readonly from: string;
   readonly to: string;
 }
 
-function isInFlight({ from, to }: Step, since: Since): boolean {
+function isInFlight({ from, to }: VersionStep, since: Since): boolean {
   if (typeof since !== 'string') return !since(getVersion(from)) && since(getVersion(to));
   return toMinorNumber(from) < toMinorNumber(since) && toMinorNumber(since) <= toMinorNumber(to);
 }
 
 /** True if an upgrade from one series to another brings this change. */
-export function brings(step: Step, change: VersionChangeName): boolean {
+export function brings(step: VersionStep, change: VersionChangeName): boolean {
   return isInFlight(step, changes[change]);
 }
 
@@ -122,7 +122,7 @@ const settingChanges: readonly SettingChange[] = [
 ];
 
 /** The change that a setting meets on an upgrade from one series to another; undefined if it meets none. */
-export function findSettingChange(step: Step, key: string, value: string): SettingChange | undefined {
+export function findSettingChange(step: VersionStep, key: string, value: string): SettingChange | undefined {
   return settingChanges.find(
     (each) => isInFlight(step, each.since) && each.key.test(key) && (each.value?.test(value) ?? true),
   );

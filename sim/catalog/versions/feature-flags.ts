@@ -58,34 +58,34 @@ const every: readonly FeatureFlag[] = [
   ),
 ];
 
-type Known = Pick<Version, 'name'>;
+type NamedVersion = Pick<Version, 'name'>;
 
 /** True if a version is `since` or newer. A version that is not in `names` counts as newer than all of them. */
-function isSince({ name }: Known, since: BrokerVersion | undefined): boolean {
+function isSince({ name }: NamedVersion, since: BrokerVersion | undefined): boolean {
   if (since === undefined) return false;
   const at = names.indexOf(name);
   return at === -1 || at >= names.indexOf(since);
 }
 
 /** The flags that a version knows, sorted by name. */
-export function listFeatureFlags(version: Known): readonly FeatureFlag[] {
+export function listFeatureFlags(version: NamedVersion): readonly FeatureFlag[] {
   return every.filter(({ since }) => isSince(version, since)).toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** True if a version knows a flag. */
-export function knows(version: Known, name: string): boolean {
+export function knows(version: NamedVersion, name: string): boolean {
   return every.some((flag) => flag.name === name && isSince(version, flag.since));
 }
 
 export type Stability = 'required' | 'stable' | 'experimental';
 
-export function getFlagStability(flag: FeatureFlag, version: Known): Stability {
+export function getFlagStability(flag: FeatureFlag, version: NamedVersion): Stability {
   if (isSince(version, flag.requiredSince) || isSince(version, flag.enabledSince)) return 'required';
   return flag.stableSince === undefined || isSince(version, flag.stableSince) ? 'stable' : 'experimental';
 }
 
 /** The flags that are enabled in a new cluster of this version, or in an upgraded one that has all but Khepri. */
-export function listInitialFlags(version: Known & Pick<Version, 'metadataStore'>): readonly string[] {
+export function listInitialFlags(version: NamedVersion & Pick<Version, 'metadataStore'>): readonly string[] {
   return listFeatureFlags(version)
     .filter((flag) =>
       flag.name === KHEPRI
@@ -96,16 +96,16 @@ export function listInitialFlags(version: Known & Pick<Version, 'metadataStore'>
 }
 
 /** The first flag that the disk lacks and that a node of this version needs to start. Undefined: no flag is missing. */
-export function findBlockingFlag(version: Known, enabled: ReadonlySet<string>): string | undefined {
+export function findBlockingFlag(version: NamedVersion, enabled: ReadonlySet<string>): string | undefined {
   return every.find(({ name, requiredSince }) => isSince(version, requiredSince) && !enabled.has(name))?.name;
 }
 
 /** The flags that a node of this version enables by itself. */
-export function listOwnFlags(version: Known): readonly string[] {
+export function listOwnFlags(version: NamedVersion): readonly string[] {
   return every.filter(({ enabledSince }) => isSince(version, enabledSince)).map(({ name }) => name);
 }
 
 /** True if nodes of this version can keep their metadata in Mnesia. Other nodes move their cluster to Khepri. */
-export function keepsMnesia(version: Known): boolean {
+export function keepsMnesia(version: NamedVersion): boolean {
   return !listOwnFlags(version).includes(KHEPRI);
 }

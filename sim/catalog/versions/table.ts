@@ -11,7 +11,7 @@ import { metricsOf } from './metrics-features.ts';
 import { optionsOf310, optionsOf312, optionsOf40, optionsOf42, optionsOf43 } from './queue-options.ts';
 import { names, type BrokerVersion, type Varying, type Version } from './version.ts';
 
-type Row = Omit<Version, 'name'>;
+type VersionRow = Omit<Version, 'name'>;
 
 const milliseconds = (median: number, p99: number): Varying => ({
   kind: 'lognormal',
@@ -19,7 +19,7 @@ const milliseconds = (median: number, p99: number): Varying => ({
   p99Us: p99 * 1_000,
 });
 
-const rabbitmq310: Row = {
+const rabbitmq310: VersionRow = {
   release: { rabbitmq: '3.10.8', erlang: '25.2.3' },
   standsFor: ['3.8', '3.9'],
   metadataStore: 'mnesia',
@@ -86,7 +86,7 @@ const rabbitmq310: Row = {
  * The differences of 3.11 and 3.12 were read in the sources. Their timings are those of a
  * neighbour.
  */
-const rabbitmq311: Row = {
+const rabbitmq311: VersionRow = {
   ...rabbitmq310,
   footprint: footprints.of311,
   release: { rabbitmq: '3.11.28', erlang: '25.3.2' },
@@ -106,7 +106,7 @@ const rabbitmq311: Row = {
   answerTimeoutUs: 300_000_000,
 };
 
-const rabbitmq312: Row = {
+const rabbitmq312: VersionRow = {
   ...rabbitmq311,
   metrics: metricsOf.of312,
   footprint: footprints.of312,
@@ -133,7 +133,7 @@ const rabbitmq312: Row = {
   distributionShare: 0.31,
 };
 
-const rabbitmq313: Row = {
+const rabbitmq313: VersionRow = {
   ...rabbitmq312,
   metrics: metricsOf.of313,
   closeOvertakesPublishes: undefined,
@@ -191,7 +191,7 @@ const defaultsOf4: BrokerDefaults = {
   },
 };
 
-const rabbitmq40: Row = {
+const rabbitmq40: VersionRow = {
   ...rabbitmq310,
   metrics: metricsOf.of40,
   footprint: footprints.of40,
@@ -239,7 +239,7 @@ const rabbitmq40: Row = {
   distributionShare: 0.48,
 };
 
-const rabbitmq41: Row = {
+const rabbitmq41: VersionRow = {
   ...rabbitmq40,
   metrics: metricsOf.of41,
   footprint: footprints.of41,
@@ -249,7 +249,7 @@ const rabbitmq41: Row = {
   defaults: { ...rabbitmq40.defaults, frameMinBytes: 8_192 },
 };
 
-const rabbitmq42: Row = {
+const rabbitmq42: VersionRow = {
   ...rabbitmq41,
   metrics: metricsOf.of42,
   footprint: footprints.of42,
@@ -296,7 +296,7 @@ const rabbitmq42: Row = {
   rules: ['Q4-3', 'Q4-4', 'Q4-8', 'Q4-12', 'Q4-13', 'Q4-19', 'Q4-20', 'Q4-40'],
 };
 
-const rabbitmq43: Row = {
+const rabbitmq43: VersionRow = {
   ...rabbitmq42,
   metrics: metricsOf.of43,
   footprint: footprints.of43,
@@ -343,7 +343,7 @@ const rabbitmq43: Row = {
   distributionShare: 0.71,
 };
 
-const rows: { readonly [Name in BrokerVersion]: Row } = {
+const rows: { readonly [Name in BrokerVersion]: VersionRow } = {
   '3.10': rabbitmq310,
   '3.11': rabbitmq311,
   '3.12': rabbitmq312,

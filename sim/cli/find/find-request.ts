@@ -10,10 +10,9 @@ import {
   readTextOption,
   readListOption,
   parseTimeOption,
+  type ParsedOptions,
 } from '../options.ts';
 import type { Terminal } from '../terminal.ts';
-
-type Given = ParsedArguments['options'];
 
 export function readFindRequest(given: ParsedArguments, terminal: Terminal): FindRequest {
   const { options } = given;
@@ -30,7 +29,7 @@ export function readFindRequest(given: ParsedArguments, terminal: Terminal): Fin
   };
 }
 
-function readRacks(options: Given): Racks | undefined {
+function readRacks(options: ParsedOptions): Racks | undefined {
   const racks = readListOption(options, 'rack');
   return racks.length === 0 ? undefined : racks.map((names) => names.split(',').map((name) => name.trim()));
 }

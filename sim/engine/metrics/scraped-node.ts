@@ -34,7 +34,7 @@ export interface MemberHere {
 }
 
 /** The part that the node has in a queue. */
-interface Membership {
+interface NodeQueueRole {
   readonly record: QueueRecord;
   readonly membership: 'leader' | 'follower' | 'undefined';
 }
@@ -116,9 +116,9 @@ export class ScrapedNode {
     return member instanceof Member ? [{ queue: '', member }] : [];
   }
 
-  get memberships(): readonly Membership[] {
+  get memberships(): readonly NodeQueueRole[] {
     const { name } = this.node;
-    return this.records.flatMap((record): Membership[] => {
+    return this.records.flatMap((record): NodeQueueRole[] => {
       const { pid, quorum, type } = record;
       if (pid?.node === name) return [{ record, membership: pid.process.alive ? 'leader' : 'undefined' }];
       const members = quorum?.nodes ?? (type === 'stream' ? getStreamIdentity(record).nodes : []);

@@ -121,7 +121,7 @@ function mayUpgrade({ nodes, chaos }: Scenario): boolean {
   );
 }
 
-interface ClusterParts extends ClusterOptions {
+interface ClusterAssembly extends ClusterOptions {
   readonly cluster: ScenarioCluster;
   readonly joined: readonly NodeSpec[];
   readonly missingTopology: MissingTopology;
@@ -130,7 +130,7 @@ interface ClusterParts extends ClusterOptions {
   readonly safety: RaftSafety;
 }
 
-function buildNodeSettings(parts: ClusterParts, spec: NodeSpec, version: Version): NodeSettings {
+function buildNodeSettings(parts: ClusterAssembly, spec: NodeSpec, version: Version): NodeSettings {
   const { scenario, cluster, joined, missingTopology, formation, serials, safety } = parts;
   const timings = parts.timings.of(version);
   const schema = (spec.clustered ? joined : [spec]).map(({ name, type }) => ({ name, type }));

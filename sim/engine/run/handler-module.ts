@@ -67,7 +67,7 @@ const CALL = `(() => {
   }
 })()`;
 
-interface CallOutcome {
+interface HandlerOutcome {
   readonly result?: unknown;
   readonly thrown?: string;
   readonly isAsync?: true;
@@ -94,7 +94,7 @@ export interface ModuleSurroundings {
   readonly usual: Handler;
 }
 
-interface Script {
+interface VmScript {
   runInContext(context: object, options: { timeout: number }): unknown;
 }
 
@@ -102,7 +102,7 @@ interface Script {
 declare const process: {
   getBuiltinModule?(name: 'node:vm'): {
     createContext(globals: object, options: { microtaskMode: 'afterEvaluate' }): object;
-    Script: new (code: string) => Script;
+    Script: new (code: string) => VmScript;
   };
 };
 
@@ -118,7 +118,7 @@ export function loadHandlerModule(
   const vm = process.getBuiltinModule?.('node:vm') ?? refuse('needs Node 20.19, or 22.3 or later');
   const host = { input: '', random: () => random.next(), nowMs: () => nowUs() / 1_000 };
   const context = vm.createContext({ host }, { microtaskMode: 'afterEvaluate' });
-  const run = (script: () => Script, occasion: string): unknown => {
+  const run = (script: () => VmScript, occasion: string): unknown => {
     try {
       return script().runInContext(context, { timeout: CALL_LIMIT_MS });
     } catch (error) {
@@ -140,7 +140,7 @@ export function loadHandlerModule(
     host.input = JSON.stringify([message, given]);
     const { result, thrown, isAsync } = JSON.parse(
       String(run(() => call, `for message ${message.id}`)),
-    ) as CallOutcome;
+    ) as HandlerOutcome;
     if (isAsync) refuse('must be synchronous: return durationMs instead of waiting');
     const defaults = usual(attempt, surroundings);
     if (thrown !== undefined) {

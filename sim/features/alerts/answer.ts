@@ -147,7 +147,7 @@ export const PRINT_BUILT_IN_RULES: AdviceLine = {
 /** The advice names up to this many rules. */
 const NAMED_MAX = 3;
 
-type Headline = Pick<Answer, 'verdict' | 'label' | 'gravity' | 'what_happened' | 'in_short' | 'why'>;
+type AlertsHeadline = Pick<Answer, 'verdict' | 'label' | 'gravity' | 'what_happened' | 'in_short' | 'why'>;
 
 /** The released verdicts, and the words that people see instead. */
 const LABELS = {
@@ -163,7 +163,7 @@ function buildHeadline(
   gravity: Answer['gravity'],
   sentence: string,
   why = '',
-): Headline {
+): AlertsHeadline {
   return { verdict, label: LABELS[verdict], gravity, what_happened: sentence, in_short: sentence, why };
 }
 
@@ -175,7 +175,7 @@ function chooseHeadline(
   impacts: readonly ImpactRow[],
   open: readonly ImpactRow[],
   isAnyChecked: boolean,
-): Headline {
+): AlertsHeadline {
   const undetected = open.filter(({ status }) => status === 'undetected').length;
   const why = open.length === 0 ? '' : describeUndetected(open[0]!);
   if (undetected > 0) {
@@ -187,7 +187,7 @@ function chooseHeadline(
       open.length > undetected ? ` Another ${open.length - undetected} could not be fully checked.` : '';
     return buildHeadline('Silent', 'bad', sentence + more, why);
   }
-  const unsure = (sentence: string): Headline => buildHeadline('Cannot judge', 'unsure', sentence, why);
+  const unsure = (sentence: string): AlertsHeadline => buildHeadline('Cannot judge', 'unsure', sentence, why);
   if (!isAnyChecked && open.length === impacts.length) return unsure('None of your alerts could be checked.');
   if (open.length > 0) {
     const which = impacts.length === 1 ? 'this failure' : `${open.length} of ${impacts.length} failures`;

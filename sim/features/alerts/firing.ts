@@ -41,9 +41,9 @@ export interface AlertSeries {
 /** Clients leave at the end of a run, so an alert that clears itself within the last evaluations had not ended. */
 const LAST = 2;
 
-type States = Omit<AlertSeries, 'alert' | 'labels'>;
+type AlertStates = Omit<AlertSeries, 'alert' | 'labels'>;
 
-export function listFirings(states: States): readonly Firing[] {
+export function listFirings(states: AlertStates): readonly Firing[] {
   const { pending, firing, count, cadence } = states;
   if (cadence !== undefined) return listWorstCaseFirings(cadence, states);
   const firings: Firing[] = [];
@@ -63,7 +63,7 @@ export function listFirings(states: States): readonly Firing[] {
 }
 
 /** The worst case for each activation: the last evaluation has just missed the start of the condition. */
-function listWorstCaseFirings(cadence: Cadence, { pending, firing, count }: States): readonly Firing[] {
+function listWorstCaseFirings(cadence: Cadence, { pending, firing, count }: AlertStates): readonly Firing[] {
   const { intervalS, refreshS, forS, keepFiringS } = cadence;
   const isTrue = (at: number): boolean => pending[at] === true || firing[at] === true;
   const firings: Firing[] = [];

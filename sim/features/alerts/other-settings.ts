@@ -67,14 +67,14 @@ function selectImpacted(rows: readonly SettingRow[]): readonly SettingRow[] {
   return rows.filter(({ tried }) => tried.some(({ impacts }) => impacts > 0));
 }
 
-type Effect = Omit<TriedSetting, 'value' | 'isWritten'>;
+type SettingEffect = Omit<TriedSetting, 'value' | 'isWritten'>;
 
 /** How an alert performs after `changed` is applied to its states. */
 function measureEffect(
   { tried }: AlertsAnswer,
   alert: number,
   changed: (series: AlertSeries) => AlertSeries,
-): Effect {
+): SettingEffect {
   const runs = tried.incidents.map(({ impacts, stepS, series }) => {
     const own = series.filter((each) => each.alert === alert).map(changed);
     const all = impacts.map(({ impact }) => impact);

@@ -3,7 +3,7 @@
  * that the API of Prometheus lists.
  */
 
-type Fields = Readonly<Record<string, unknown>>;
+type AlertRuleFields = Readonly<Record<string, unknown>>;
 
 /** The keys of a rule in a file of Prometheus. */
 export interface PlainRule {
@@ -12,19 +12,20 @@ export interface PlainRule {
   readonly expr: string;
   readonly for?: string;
   readonly keep_firing_for?: string;
-  readonly labels: Fields;
+  readonly labels: AlertRuleFields;
 }
 
 /** Error for an alert of Grafana that has no counterpart in PromQL. */
 export class NoCounterpart extends Error {}
 
-const isMap = (value: unknown): value is Fields =>
+const isMap = (value: unknown): value is AlertRuleFields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-const selectMaps = (value: unknown): readonly Fields[] => (Array.isArray(value) ? value.filter(isMap) : []);
+const selectMaps = (value: unknown): readonly AlertRuleFields[] =>
+  Array.isArray(value) ? value.filter(isMap) : [];
 const toText = (value: unknown): string => (typeof value === 'string' ? value : '');
 
 /** The same rule with the keys of Prometheus; null if it is none of these. Throws NoCounterpart. */
-export function convertForeignRule(rule: Fields): PlainRule | null {
+export function convertForeignRule(rule: AlertRuleFields): PlainRule | null {
   const labels = isMap(rule['labels']) ? rule['labels'] : {};
   if (typeof rule['query'] === 'string' && typeof rule['name'] === 'string') {
     const {
@@ -32,7 +33,7 @@ export function convertForeignRule(rule: Fields): PlainRule | null {
       query: expr,
       duration,
       keepFiringFor,
-    } = rule as { readonly name: string; readonly query: string } & Fields;
+    } = rule as { readonly name: string; readonly query: string } & AlertRuleFields;
     if (rule['type'] === 'recording') return { record: name, expr, labels };
     return {
       alert: name,
@@ -78,7 +79,7 @@ const PARTS_MAX = 200;
 class GrafanaParts {
   private expanded = 0;
 
-  constructor(private readonly parts: ReadonlyMap<string, Fields>) {}
+  constructor(private readonly parts: ReadonlyMap<string, AlertRuleFields>) {}
 
   readCondition(letter: string): string {
     const { type, expression } = this.readModel(letter);
@@ -91,7 +92,7 @@ class GrafanaParts {
     return compares ? text : `${text} != 0`;
   }
 
-  private readModel(letter: string): Fields {
+  private readModel(letter: string): AlertRuleFields {
     const model = this.parts.get(letter)?.['model'];
     if (isMap(model)) return model;
     throw new NoCounterpart(`this Grafana alert has no query ${letter}`);

@@ -24,16 +24,16 @@ interface ComparedAlert {
   readonly agrees: boolean;
 }
 
-type States = readonly AlertSeries[];
+type AlertSeriesList = readonly AlertSeries[];
 
 /** Compares the alerts with the numbers from 0 to `alerts`. `real` and `simulated` have the states of each run. */
 export function compareAlerts(
   alerts: number,
-  real: readonly States[],
-  simulated: readonly States[],
+  real: readonly AlertSeriesList[],
+  simulated: readonly AlertSeriesList[],
 ): readonly ComparedAlert[] {
   return Array.from({ length: alerts }, (_, alert) => {
-    const spells = (runs: readonly States[]): readonly (Spell | null)[] =>
+    const spells = (runs: readonly AlertSeriesList[]): readonly (Spell | null)[] =>
       runs.map((run) => findFiringPeriod(alert, run));
     const here = spells(real);
     const there = spells(simulated);
@@ -46,7 +46,7 @@ export function compareAlerts(
   });
 }
 
-function findFiringPeriod(alert: number, states: States): Spell | null {
+function findFiringPeriod(alert: number, states: AlertSeriesList): Spell | null {
   const firings = states.filter((each) => each.alert === alert).flatMap(listFirings);
   if (firings.length === 0) return null;
   const ends = firings.map(({ untilS }) => untilS ?? Infinity);
@@ -75,7 +75,7 @@ interface DifferingMetric {
   readonly of: number;
 }
 
-type Book = ReadonlyMap<string, SeriesValues>;
+export type SeriesByKey = ReadonlyMap<string, SeriesValues>;
 
 /** Messages, and share of a metric, by which clients' timers move a metric. */
 const APART = 5;
@@ -86,8 +86,8 @@ const SHARE_APART = 0.1;
  * scrapes, or if both have none.
  */
 export function findDifferingMetrics(
-  real: readonly Book[],
-  simulated: readonly Book[],
+  real: readonly SeriesByKey[],
+  simulated: readonly SeriesByKey[],
   count: number,
 ): readonly DifferingMetric[] {
   const here = real.map(sumAcrossNames);
@@ -139,7 +139,7 @@ function isReached(value: number | null, metrics: readonly (number | null)[]): b
 const CHOSEN = /,?(?:channel|connection|\w*version|rabbitmq_cluster(?:_permanent_id)?)="(?:[^"\\]|\\.)*"/g;
 
 /** The sums of the series that differ only in such labels. */
-function sumAcrossNames(book: Book): Book {
+function sumAcrossNames(book: SeriesByKey): SeriesByKey {
   const alike = groupBy([...book], ([key]) => key.replaceAll(CHOSEN, '').replace('{,', '{'));
   return new Map(
     [...alike].map(([key, group]) => [

@@ -43,7 +43,7 @@ export interface CapacityAnswer {
   readonly next: string;
 }
 
-interface Headline {
+interface CapacityHeadline {
   readonly verdict: CapacityVerdict;
   readonly sentence: string;
   readonly why: string;
@@ -162,7 +162,7 @@ function buildHeadline(
   trouble: ReachedLimit,
   verdict: CapacityVerdict,
   { asItIs }: ConsumerOutage,
-): Headline {
+): CapacityHeadline {
   const late =
     trouble.after_seconds > asItIs.run.awayS
       ? ' The consumers are back by then, but segments are only deleted after a snapshot.'
@@ -175,7 +175,7 @@ function buildHeadline(
   };
 }
 
-function buildLossHeadline(limit: QueueLimit, sentence: string): Headline {
+function buildLossHeadline(limit: QueueLimit, sentence: string): CapacityHeadline {
   return {
     verdict: limit.effect === 'reject' ? 'Rejected' : 'Dropped',
     sentence,
@@ -184,7 +184,7 @@ function buildLossHeadline(limit: QueueLimit, sentence: string): Headline {
   };
 }
 
-function buildCertainHeadline(trouble: ReachedLimit, outage: ConsumerOutage): Headline {
+function buildCertainHeadline(trouble: ReachedLimit, outage: ConsumerOutage): CapacityHeadline {
   const headline = buildHeadline(trouble, VERDICTS[trouble.kind], outage);
   if (outage.withConsumersS === null) return headline;
   const regardless = `This does not depend on the consumers: with them present, an alarm comes after about ${words.formatForecast(outage.withConsumersS)}.`;
@@ -192,7 +192,7 @@ function buildCertainHeadline(trouble: ReachedLimit, outage: ConsumerOutage): He
 }
 
 /** How long can consumers be away? */
-function describeHeadroom({ setup }: Assessment, outage: ConsumerOutage): Headline {
+function describeHeadroom({ setup }: Assessment, outage: ConsumerOutage): CapacityHeadline {
   const { asItIs, firstLoss } = outage;
   const verdict = 'Headroom';
   const { forecast, run } = asItIs;
@@ -224,7 +224,7 @@ function describeHeadroom({ setup }: Assessment, outage: ConsumerOutage): Headli
 }
 
 /** Does the cluster survive an outage of this length? */
-function describeSurvival(assessment: Assessment, outage: ConsumerOutage, awayS: number): Headline {
+function describeSurvival(assessment: Assessment, outage: ConsumerOutage, awayS: number): CapacityHeadline {
   const { asItIs, firstLoss } = outage;
   const { troubles, run } = asItIs;
   if (firstLoss !== null) return buildLossHeadline(firstLoss, words.describeQueueLimit(firstLoss, awayS));

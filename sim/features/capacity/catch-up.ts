@@ -14,12 +14,12 @@ import { AMPLE_DISK, AMPLE_MEMORY, applySizes } from './sizes.ts';
 import { backsUp, listConsumedQueues, type Inflow, sumRates } from './traffic.ts';
 
 /** Queues with the consumers that they share. */
-interface Pool {
+interface ConsumerPool {
   readonly inflows: readonly Inflow[];
   readonly consumers: readonly ConsumeWorkload[];
 }
 
-export interface MeasuredPool extends Pool {
+export interface MeasuredPool extends ConsumerPool {
   /** The messages that the consumers finish in a second while they have a backlog. */
   readonly perSecond: number;
 }
@@ -50,7 +50,7 @@ const POOLS_MAX = 3;
 
 export function* measurePools(setup: Setup, inflows: readonly Inflow[]): Rounds<Pools, unknown> {
   const pools = groupPools(setup, inflows.filter(backsUp));
-  const isTimed = ({ consumers }: Pool): boolean =>
+  const isTimed = ({ consumers }: ConsumerPool): boolean =>
     consumers.length > 0 &&
     consumers.every((each) => each.ack === 'never' || getTypicalUs(each.processingTime) > 0);
   const slowest = pools
@@ -58,7 +58,7 @@ export function* measurePools(setup: Setup, inflows: readonly Inflow[]): Rounds<
     .toSorted((a, b) => estimateUtilisation(b) - estimateUtilisation(a))
     .slice(0, POOLS_MAX);
   const rates = yield* measureRates(setup, slowest);
-  const listQueueNames = (some: readonly Pool[]): readonly string[] =>
+  const listQueueNames = (some: readonly ConsumerPool[]): readonly string[] =>
     some.flatMap((pool) => pool.inflows.map(({ queue }) => queue));
   return {
     measured: slowest.map((pool, nth) => ({ ...pool, perSecond: rates[nth]! })),
@@ -67,8 +67,8 @@ export function* measurePools(setup: Setup, inflows: readonly Inflow[]): Rounds<
   };
 }
 
-function groupPools({ consumers }: Setup, inflows: readonly Inflow[]): readonly Pool[] {
-  const poolOf = new Map<string, Pool>(
+function groupPools({ consumers }: Setup, inflows: readonly Inflow[]): readonly ConsumerPool[] {
+  const poolOf = new Map<string, ConsumerPool>(
     inflows.map((inflow) => [inflow.queue, { inflows: [inflow], consumers: [] }]),
   );
   const clients = consumers.flatMap((each) =>
@@ -92,14 +92,14 @@ function getTypicalUs(duration: Duration): number {
 }
 
 /** A rough number that only decides which pools are measured. */
-function estimateUtilisation({ inflows, consumers }: Pool): number {
+function estimateUtilisation({ inflows, consumers }: ConsumerPool): number {
   const rates = consumers.map(({ ack, count, processingTime }) =>
     ack === 'never' ? 0 : (count * S) / getTypicalUs(processingTime),
   );
   return sumRates(inflows, 'perSecond') / rates.reduce((sum, rate) => sum + rate, Number.EPSILON);
 }
 
-function countConsumers({ consumers }: Pool): number {
+function countConsumers({ consumers }: ConsumerPool): number {
   return consumers.reduce((sum, { count }) => sum + count, 0);
 }
 
@@ -174,7 +174,7 @@ function* growPool(
 }
 
 /** Scales the pool's workloads in proportion, rounding each up. */
-function scalePool(pool: Pool, count: number): Pool {
+function scalePool(pool: ConsumerPool, count: number): ConsumerPool {
   const total = countConsumers(pool);
   return {
     ...pool,
@@ -183,7 +183,7 @@ function scalePool(pool: Pool, count: number): Pool {
 }
 
 /** The messages that are skipped while consumers get going, and those that are then timed. */
-interface Sample {
+interface SampleSize {
   readonly skipped: number;
   readonly timed: number;
 }
@@ -193,7 +193,7 @@ const FILLED_US = 600 * S;
 const SLICE_US = 60 * S;
 const TIMED_MIN = { fixed: 300, lognormal: 4_000 };
 
-const rateProbe = defineProbe<Sample, number>(
+const rateProbe = defineProbe<SampleSize, number>(
   'capacity drain rate',
   async (scenario, sample, { checkpoint }) => {
     const run = await openRun(scenario, checkpoint);
@@ -215,14 +215,17 @@ const rateProbe = defineProbe<Sample, number>(
   },
 );
 
-function measureRates(setup: Setup, pools: readonly Pool[]): Rounds<readonly number[], unknown> {
+function measureRates(setup: Setup, pools: readonly ConsumerPool[]): Rounds<readonly number[], unknown> {
   return measureAll(
     rateProbe,
     pools.map((pool) => drainRun(setup, pool)),
   );
 }
 
-function drainRun({ scenario, declarers }: Setup, pool: Pool): { scenario: Scenario; input: Sample } {
+function drainRun(
+  { scenario, declarers }: Setup,
+  pool: ConsumerPool,
+): { scenario: Scenario; input: SampleSize } {
   const count = countConsumers(pool);
   const leastTimed = Math.max(...pool.consumers.map(({ processingTime }) => TIMED_MIN[processingTime.kind]));
   // Consumers that start together finish in waves, so whole waves are timed.

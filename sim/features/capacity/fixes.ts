@@ -188,7 +188,7 @@ function estimateNeeds({ run, plan }: OutageTrial, growsMemory: boolean): Resour
   };
 }
 
-type Candidate = CapacityChange & { readonly plan: OutagePlan };
+type CapacityCandidate = CapacityChange & { readonly plan: OutagePlan };
 
 /** The changes that may prevent the troubles of a trial, the cheapest first, each with its run. */
 export function* testChanges(
@@ -223,7 +223,7 @@ export function buildSafeguardChange(trial: OutageTrial): TestedChange {
 }
 
 /** Puts the safeguard that a candidate is tested with before its own changes. */
-function prependSafeguard(candidate: Candidate): Candidate {
+function prependSafeguard(candidate: CapacityCandidate): CapacityCandidate {
   const { setup, sizes, isSafeguarded = false } = candidate.plan;
   const [safeguard] = setup.scenario.nodes
     .flatMap((node) => findSafeguard(setup.scenario, node, sizes) ?? [])
@@ -239,7 +239,11 @@ function prependSafeguard(candidate: Candidate): Candidate {
   };
 }
 
-function proposeLargerNodes(plan: OutagePlan, needs: ResourceNeeds, short: Sizing['short']): Candidate {
+function proposeLargerNodes(
+  plan: OutagePlan,
+  needs: ResourceNeeds,
+  short: Sizing['short'],
+): CapacityCandidate {
   const { scenario } = plan.setup;
   const leastBytes = Math.min(...scenario.nodes.map((node) => computeNodeSizes(scenario, node).memory_bytes));
   const memoryBytes =
@@ -281,7 +285,7 @@ function proposeInsteadOfMemory(
   sized: Sizing,
   change: CapacityChange,
   more: Partial<OutagePlan>,
-): Candidate {
+): CapacityCandidate {
   const disk = proposeLargerNodes(plan, sized.needs, { ...sized.short, memory: false });
   return {
     kind: change.kind,
@@ -294,7 +298,7 @@ function proposeInsteadOfMemory(
 
 const WAL_MIN_BYTES = 32 * MIB;
 
-function proposeSmallerWal(asItIs: OutageTrial, sized: Sizing): Candidate | null {
+function proposeSmallerWal(asItIs: OutageTrial, sized: Sizing): CapacityCandidate | null {
   if (!sized.short.memory) return null;
   const { scenario } = asItIs.plan.setup;
   const fitting = scenario.nodes.map((node) => {
@@ -330,7 +334,7 @@ function proposeSmallerWal(asItIs: OutageTrial, sized: Sizing): Candidate | null
   return proposeInsteadOfMemory(asItIs, sized, change, { sizes: { walBytes } });
 }
 
-function proposeLazyQueues(asItIs: OutageTrial, sized: Sizing): Candidate | null {
+function proposeLazyQueues(asItIs: OutageTrial, sized: Sizing): CapacityCandidate | null {
   const { plan } = asItIs;
   const queues = plan.inflows.filter((inflow) => backsUp(inflow) && inflow.type === 'classic');
   const keepsBacklogInMemory = getVersion(plan.setup.scenario.rabbitmq).footprint.pagesClassicQueues;
@@ -352,7 +356,7 @@ const CAPPED_AT = 0.9;
 const POLICY_LINES_MAX = 6;
 
 /** Limits that make the growing queues reject publishes before a node raises an alarm. */
-function proposeLengthLimits({ plan, troubles }: OutageTrial): Candidate | null {
+function proposeLengthLimits({ plan, troubles }: OutageTrial): CapacityCandidate | null {
   const first = troubles.find((trouble) => isCertain(trouble) || trouble.resource === 'disk');
   if (first === undefined || (first.resource === 'memory' && first.owner?.kind !== 'queue')) return null;
   const atS = first.earliest_seconds * CAPPED_AT;

@@ -162,9 +162,13 @@ function findDiskLimits(run: OutageRun, node: string): readonly ReachedLimit[] {
   ];
 }
 
-type Maker = (kind: ReachedLimit['kind'], certainty: ReachedLimit['certainty'], when: Range) => ReachedLimit;
+type LimitFactory = (
+  kind: ReachedLimit['kind'],
+  certainty: ReachedLimit['certainty'],
+  when: Range,
+) => ReachedLimit;
 
-function createLimitFactory(metrics: NodeResources, node: string, resource: Resource): Maker {
+function createLimitFactory(metrics: NodeResources, node: string, resource: Resource): LimitFactory {
   const owners = metrics[`${resource}_at_peak`];
   return (kind, certainty, when) => ({
     kind,
@@ -183,7 +187,7 @@ function createLimitFactory(metrics: NodeResources, node: string, resource: Reso
 function findAlarms(
   { alarms, disk_full: full }: NodeResources,
   resource: Resource,
-  make: Maker,
+  make: LimitFactory,
   around: (afterS: number) => Range,
 ): readonly ReachedLimit[] {
   // The alarms of a node that a full disk has killed end without having cleared.

@@ -56,11 +56,11 @@ export interface MeasuredTraffic {
   readonly restingBytes: Readonly<Record<string, number>>;
 }
 
-interface Routing extends Pick<MeasuredTraffic, 'restingBytes'> {
-  readonly routes: readonly Route[];
+interface TrafficRouting extends Pick<MeasuredTraffic, 'restingBytes'> {
+  readonly routes: readonly TrafficRoute[];
 }
 
-interface Route {
+interface TrafficRoute {
   readonly nodes: readonly string[];
   readonly isFanout: boolean;
   readonly queue: string;
@@ -72,34 +72,37 @@ interface Route {
 /** Enough for a client to connect and publish, even through a proxy or over a slow link. */
 const ROUTING_US = 15 * S;
 
-const routesProbe = defineProbe<null, Routing>('capacity routes', async (scenario, _, { checkpoint }) => {
-  const run = await openRun(scenario, checkpoint);
-  const { journal } = run.simulation;
-  const counts = new Map<number, Map<number, number>>();
-  const seen = new Set<string>();
-  const fanouts = new Set<number>();
-  journal.on(routed, ({ publisher, sequence, queue }) => {
-    if (seen.has(`${publisher} ${sequence}`)) fanouts.add(publisher);
-    seen.add(`${publisher} ${sequence}`);
-    const byPublisher = getOrInsert(counts, queue, () => new Map<number, number>());
-    byPublisher.set(publisher, (byPublisher.get(publisher) ?? 0) + 1);
-  });
-  await advanceInSlices(run, LEAD_US + ROUTING_US, checkpoint);
-  const { queues } = run.observe();
-  const routes = [...counts].flatMap(([id, byPublisher]) => {
-    const queue = journal.text(id);
-    const type = queues[queue]?.type ?? 'classic';
-    return [...byPublisher].map(([client, messages]) => ({
-      queue,
-      type,
-      nodes: listReplicaNodes(queues[queue]),
-      isFanout: fanouts.has(client),
-      client: journal.text(client),
-      messages,
-    }));
-  });
-  return { routes, restingBytes: measureRestingBytes(run) };
-});
+const routesProbe = defineProbe<null, TrafficRouting>(
+  'capacity routes',
+  async (scenario, _, { checkpoint }) => {
+    const run = await openRun(scenario, checkpoint);
+    const { journal } = run.simulation;
+    const counts = new Map<number, Map<number, number>>();
+    const seen = new Set<string>();
+    const fanouts = new Set<number>();
+    journal.on(routed, ({ publisher, sequence, queue }) => {
+      if (seen.has(`${publisher} ${sequence}`)) fanouts.add(publisher);
+      seen.add(`${publisher} ${sequence}`);
+      const byPublisher = getOrInsert(counts, queue, () => new Map<number, number>());
+      byPublisher.set(publisher, (byPublisher.get(publisher) ?? 0) + 1);
+    });
+    await advanceInSlices(run, LEAD_US + ROUTING_US, checkpoint);
+    const { queues } = run.observe();
+    const routes = [...counts].flatMap(([id, byPublisher]) => {
+      const queue = journal.text(id);
+      const type = queues[queue]?.type ?? 'classic';
+      return [...byPublisher].map(([client, messages]) => ({
+        queue,
+        type,
+        nodes: listReplicaNodes(queues[queue]),
+        isFanout: fanouts.has(client),
+        client: journal.text(client),
+        messages,
+      }));
+    });
+    return { routes, restingBytes: measureRestingBytes(run) };
+  },
+);
 
 function listReplicaNodes(queue: ObservedQueue | undefined): readonly string[] {
   if (queue === undefined) return [];

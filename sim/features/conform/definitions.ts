@@ -7,7 +7,7 @@ import { findClusterKey } from '../../scenario/clusters.ts';
 import type { FieldTable, FieldValue, Policy, Scenario } from '../../scenario/model.ts';
 import { derivePassword } from './real-connection.ts';
 
-type Definitions = Readonly<Record<string, readonly unknown[]>>;
+type DefinitionsJson = Readonly<Record<string, readonly unknown[]>>;
 
 /** Component of the parameters that hold the limits of a virtual host. */
 const limitsComponent = 'vhost-limits';
@@ -24,7 +24,7 @@ export function setUpUser({ topology: { vhosts, permissions } }: Pick<Scenario, 
 export function buildHostingDefinitions(
   { topology }: Pick<Scenario, 'topology'>,
   cluster: string,
-): Definitions {
+): DefinitionsJson {
   const { vhosts, permissions, topicPermissions = [], policies, operatorPolicies = [] } = topology;
   const own = setUpUser({ topology });
   const isOurs = own !== 'guest';
@@ -77,7 +77,7 @@ export function toOperatorParameter({ vhost, name, pattern, applyTo, priority, d
 }
 
 /** Parameters for shovels and federation of one cluster. Shovels and links start as soon as their parameters exist. */
-export function buildLinkDefinitions({ topology }: Scenario, cluster: string): Definitions {
+export function buildLinkDefinitions({ topology }: Scenario, cluster: string): DefinitionsJson {
   return dropEmptySections({
     parameters: topology.parameters
       .filter((parameter) => (parameter.cluster ?? '') === cluster)
@@ -95,7 +95,7 @@ export function needsLinks({ topology, nodes, chaos }: Scenario): boolean {
   );
 }
 
-function dropEmptySections(definitions: Definitions): Definitions {
+function dropEmptySections(definitions: DefinitionsJson): DefinitionsJson {
   return Object.fromEntries(Object.entries(definitions).filter(([, rows]) => rows.length > 0));
 }
 

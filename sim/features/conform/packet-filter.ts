@@ -26,7 +26,7 @@ export interface Throttle extends Direction {
   readonly bitsPerSecond: number;
 }
 
-interface Fault {
+interface ActivePacketFault {
   readonly directions: readonly Direction[];
   readonly kind: PacketFault;
   readonly ended: () => void;
@@ -34,7 +34,7 @@ interface Fault {
 
 /** The active faults. A link with several faults works again when the last of them has ended. */
 export class PacketFilter {
-  private readonly faults = new Map<number, Fault>();
+  private readonly faults = new Map<number, ActivePacketFault>();
   private number = 0;
 
   /** Adds a fault and returns its number for `end`. `ended` is called when the fault ends, for any reason. */

@@ -9,17 +9,17 @@ import { toQueueKey } from '../../world/records/queue-key.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 
 /** An event without its time. */
-type Fields = Readonly<Record<string, string | readonly string[]>>;
+type LogEventFields = Readonly<Record<string, string | readonly string[]>>;
 /** Makes the fields of an event. Returns null if another node logs the same event. */
-type Reader = (node: string, event: LogEvent, cluster: string) => Fields | null;
+type LogEventReader = (node: string, event: LogEvent, cluster: string) => LogEventFields | null;
 
-const readPeerFields: Reader = (node, { peer = '' }) => ({ node, peer: toShortName(peer) });
-const readNodeFields: Reader = (node) => ({ node });
-const readAlarmFields: Reader = (node, { peer = '', resource = '' }) =>
+const readPeerFields: LogEventReader = (node, { peer = '' }) => ({ node, peer: toShortName(peer) });
+const readNodeFields: LogEventReader = (node) => ({ node });
+const readAlarmFields: LogEventReader = (node, { peer = '', resource = '' }) =>
   toShortName(peer) === node ? { node, resource } : null;
 
 /** The events that the timeline takes from logs. */
-const readers: { readonly [Name in LogEventName]?: Reader } = {
+const readers: { readonly [Name in LogEventName]?: LogEventReader } = {
   nodedown: readPeerFields,
   nodeup: readPeerFields,
   rabbit_down: readPeerFields,

@@ -17,19 +17,19 @@ import type { Journal } from '../../kernel/journal.ts';
 import { DEFAULT_VHOST } from '../../world/records/resource-name.ts';
 import type { LaboratoryClock } from './clock.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
+type FrameFields = Readonly<Record<string, unknown>>;
 
 /** A frame as amqplib decodes it: a method, the properties and the size of a message, or a part of its body. */
-interface Frame {
+interface AmqplibFrame {
   readonly id?: number;
   readonly channel: number;
-  readonly fields?: Fields;
+  readonly fields?: FrameFields;
   readonly size?: number;
   readonly content?: Buffer;
 }
 
 /** The part of amqplib below its channels, which its types do not show. */
-interface Wire {
+interface AmqplibInternals {
   readonly stream: Socket;
   /** Readers of the channels, with the stream to which each channel writes. */
   readonly channels: { readonly channel: object; readonly buffer: unknown }[];
@@ -39,7 +39,7 @@ interface Wire {
     method: number,
     fields: object,
     header: number,
-    properties: Fields,
+    properties: FrameFields,
     body: Buffer,
   ): void;
 }
@@ -118,7 +118,7 @@ export class RealConnection implements ClientConnection {
   /**
    * Messages whose bodies are arriving, by channel, with the method that brings each and the number of missing bytes.
    */
-  private readonly arriving = new Map<number, { method: Fields; missing: number }>();
+  private readonly arriving = new Map<number, { method: FrameFields; missing: number }>();
 
   constructor(
     surroundings: ConnectionContext,
@@ -139,8 +139,8 @@ export class RealConnection implements ClientConnection {
     return this.wire?.stream.writableLength ?? 0;
   }
 
-  private get wire(): Wire | undefined {
-    return this.model?.connection as unknown as Wire | undefined;
+  private get wire(): AmqplibInternals | undefined {
+    return this.model?.connection as unknown as AmqplibInternals | undefined;
   }
 
   private async open(
@@ -199,7 +199,7 @@ export class RealConnection implements ClientConnection {
     this.send(method);
   }
 
-  private publish(wire: Wire, method: BasicPublish): void {
+  private publish(wire: AmqplibInternals, method: BasicPublish): void {
     const { persistent, expirationMs, ...properties } = method.properties;
     const values = {
       ...properties,
@@ -212,12 +212,12 @@ export class RealConnection implements ClientConnection {
   }
 
   /** Reads a channel and all channels below it, because amqplib expects no gaps. */
-  private listenOn({ channels, stream }: Wire, channel: number): void {
-    const reader = { accept: (frame: Frame) => this.accept(frame), toClosed: () => {} };
+  private listenOn({ channels, stream }: AmqplibInternals, channel: number): void {
+    const reader = { accept: (frame: AmqplibFrame) => this.accept(frame), toClosed: () => {} };
     while (channels.length <= channel) channels.push({ channel: reader, buffer: stream });
   }
 
-  private accept({ id, channel, fields = {}, size = 0, content }: Frame): void {
+  private accept({ id, channel, fields = {}, size = 0, content }: AmqplibFrame): void {
     const type = id === undefined ? undefined : names.get(id);
     if (type !== undefined) {
       const { replyCode: code, replyText: text } = fields;
@@ -235,7 +235,7 @@ export class RealConnection implements ClientConnection {
     if (arriving.missing === 0) this.handOver(arriving.method);
   }
 
-  private getMessage(method: Fields, properties: Fields, bodyBytes: number): BasicMessage {
+  private getMessage(method: FrameFields, properties: FrameFields, bodyBytes: number): BasicMessage {
     const [, publisher = '', sequence] = /^(.*)-(\d+)$/.exec(String(properties['messageId'])) ?? [];
     const { exchange, routingKey } = method as { readonly exchange: string; readonly routingKey: string };
     return new BasicMessage(
@@ -249,7 +249,7 @@ export class RealConnection implements ClientConnection {
     );
   }
 
-  private handOver(method: Fields): void {
+  private handOver(method: FrameFields): void {
     this.notify(() => this.owner.channelMethod(method as unknown as ChannelMethodFromServer));
   }
 

@@ -58,9 +58,9 @@ export function refuseUndoable(scenario: Scenario): void {
   );
 }
 
-type Refuse = (line: number, message: string) => void;
+type RefuseAtLine = (line: number, message: string) => void;
 
-function refuseNodes({ nodes }: Scenario, refuse: Refuse): void {
+function refuseNodes({ nodes }: Scenario, refuse: RefuseAtLine): void {
   const cookie = nodes[0]?.cookie;
   const seen = new Set<string>();
   for (const node of nodes) {
@@ -78,7 +78,7 @@ function refuseNodes({ nodes }: Scenario, refuse: Refuse): void {
     refuse(nodes[nodesMax]!.line, `at most ${nodesMax} real nodes fit on one machine`);
 }
 
-function refuseLinks({ links, clientLinks, source }: Scenario, refuse: Refuse): void {
+function refuseLinks({ links, clientLinks, source }: Scenario, refuse: RefuseAtLine): void {
   const line =
     Math.max(
       0,
@@ -94,7 +94,7 @@ function refuseLinks({ links, clientLinks, source }: Scenario, refuse: Refuse): 
 }
 
 /** Refuses scenarios that last too long, or that need more clients or messages than one Node process can handle. */
-function refuseExcess(scenario: Scenario, refuse: Refuse): void {
+function refuseExcess(scenario: Scenario, refuse: RefuseAtLine): void {
   const seconds = new Schedule(scenario).endUs / 1_000_000;
   if (seconds > secondsMax)
     refuse(1, `it would take ${seconds} s of real time, but the limit is ${secondsMax} s`);

@@ -9,7 +9,7 @@ import type { Journal } from '../../kernel/journal.ts';
 import * as records from '../../world/records/messages.ts';
 
 /** Facts about one message. */
-interface Message {
+interface TalliedMessage {
   /** Time of the latest attempt. Confirm latencies count from this time, as in the simulator. */
   publishedUs: number;
   readonly publisher: string;
@@ -39,7 +39,7 @@ export type QueueMetrics = typeof noQueueMetrics;
 export type Figures = Readonly<Record<string, number>>;
 
 export class MessageTally {
-  private readonly messages = new Map<string, Message>();
+  private readonly messages = new Map<string, TalliedMessage>();
   private readonly queues = new Map<string, QueueMetrics>();
   /** Deliveries and acknowledgements, by client. */
   private readonly taken = new Map<string, { delivered: number; acked: number }>();
@@ -54,7 +54,7 @@ export class MessageTally {
   private drained = 0;
 
   constructor(journal: Journal) {
-    const find = (publisher: number, sequence: number): Message | undefined =>
+    const find = (publisher: number, sequence: number): TalliedMessage | undefined =>
       this.messages.get(`${publisher}/${sequence}`);
     journal.on(records.published, ({ timeUs, publisher, sequence }) => {
       const message = find(publisher, sequence);
@@ -108,7 +108,7 @@ export class MessageTally {
     });
   }
 
-  private deliver({ publisher, copies }: Message, sequence: number, queue: string): void {
+  private deliver({ publisher, copies }: TalliedMessage, sequence: number, queue: string): void {
     const copy = getOrInsert(copies, queue, () => ({ deliveries: 0, dropped: 0, isAcked: false }));
     this.delivered += 1;
     this.getQueueMetrics(queue).delivered += 1;
@@ -122,8 +122,8 @@ export class MessageTally {
 
   figures(): Figures {
     const all = [...this.messages.values()];
-    const count = (is: (message: Message) => boolean): number => all.filter(is).length;
-    const isSeen = (message: Message): boolean => message.isDrained || isDelivered(message);
+    const count = (is: (message: TalliedMessage) => boolean): number => all.filter(is).length;
+    const isSeen = (message: TalliedMessage): boolean => message.isDrained || isDelivered(message);
     return {
       published: all.length,
       publishes: all.reduce((sum, { publishes }) => sum + publishes, 0),
@@ -185,11 +185,11 @@ export class MessageTally {
   }
 }
 
-function createMessage(publisher: string, publishedUs: number): Message {
+function createMessage(publisher: string, publishedUs: number): TalliedMessage {
   const fate = { confirmedUs: null, isNacked: false, isReturned: false, isDrained: false };
   return { publisher, publishedUs, publishes: 1, ...fate, copies: new Map() };
 }
 
-function isDelivered({ copies }: Message): boolean {
+function isDelivered({ copies }: TalliedMessage): boolean {
   return [...copies.values()].some(({ deliveries }) => deliveries > 0);
 }

@@ -10,9 +10,9 @@ import {
 } from '../../analysis/words/phrases.ts';
 import type { DrillResult, FailoverResult } from './drill.ts';
 
-type Facts = Omit<DrillResult, 'answer'>;
+type DrillFacts = Omit<DrillResult, 'answer'>;
 
-export function buildDrillAnswer(facts: Facts): Answer {
+export function buildDrillAnswer(facts: DrillFacts): Answer {
   const { failovers, caveats } = facts;
   const failed = selectByOutcome(failovers, 'not_recovered');
   const [verdict, gravity, sentence] = chooseHeadline(facts);
@@ -42,7 +42,7 @@ function selectByOutcome(
 function chooseHeadline({
   verdict,
   failovers,
-}: Facts): readonly [verdict: string, gravity: Answer['gravity'], sentence: string] {
+}: DrillFacts): readonly [verdict: string, gravity: Answer['gravity'], sentence: string] {
   const tested = failovers.length - selectByOutcome(failovers, 'skipped').length;
   const share = (outcome: FailoverResult['outcome']): string =>
     `${selectByOutcome(failovers, outcome).length} of ${formatCounted(tested, 'failover')}`;
@@ -81,7 +81,7 @@ function restartText(failovers: readonly FailoverResult[]): string {
 }
 
 /** The tested fixes for the application's library, or else the pattern that works with every library. */
-function describeFix({ failovers, consumes }: Facts): string {
+function describeFix({ failovers, consumes }: DrillFacts): string {
   const fixes = [...new Set(failovers.flatMap(({ remedy }) => remedy ?? []))];
   if (fixes.length > 0) return fixes.map((fix) => `${capitalise(fix)}.`).join(' ');
   return consumes.length === 0

@@ -7,7 +7,7 @@ import type { DrillOptions } from './drill.ts';
 import { InvalidDrill } from './invalid-drill.ts';
 import { RealTime } from './on-real-time.ts';
 
-interface CommandOptions {
+interface CommandDrillOptions {
   readonly poke: string | null;
   readonly balanced: boolean;
   readonly jobs: number;
@@ -22,7 +22,7 @@ export interface CommandDrill extends Pick<DrillOptions, 'application' | 'jobs' 
 /** Throws InvalidDrill. */
 export async function prepareCommand(
   command: readonly string[],
-  { poke, balanced, jobs, warn }: CommandOptions,
+  { poke, balanced, jobs, warn }: CommandDrillOptions,
 ): Promise<CommandDrill> {
   if ((command[0] ?? '') === '') throw new InvalidDrill('the command that starts your application is empty');
   // A Compose file may require these variables. Nothing connects while it is only read.

@@ -4,7 +4,7 @@ import type { Failover } from './failovers.ts';
 import { type Judged, worksWithin } from './judge.ts';
 import { findReason, findRemedy } from './reasons.ts';
 
-type Outcome = Pick<FailoverResult, 'outcome' | 'back_s' | 'reason' | 'remedy' | 'restarts' | 'rounds'>;
+type AttemptResult = Pick<FailoverResult, 'outcome' | 'back_s' | 'reason' | 'remedy' | 'restarts' | 'rounds'>;
 
 /** The longest time that nodes and queues may need to run again. */
 const HEALTHY_MS = 60_000;
@@ -17,7 +17,7 @@ export async function failAndWait(
   judged: Judged,
   waitMs: number,
   library: string,
-): Promise<Outcome> {
+): Promise<AttemptResult> {
   const attempt = { failover, waitMs, library, originMs: judged.drilled.nowMs };
   const first = await attemptOnce(attempt, judged);
   if (failover.isRepeated !== true || first.back_s === null) return first;
@@ -29,7 +29,7 @@ export async function failAndWait(
   return { ...second, back_s: Math.max(first.back_s, second.back_s), restarts, rounds };
 }
 
-interface Attempt {
+interface FailoverAttempt {
   readonly failover: Failover;
   readonly waitMs: number;
   readonly library: string;
@@ -38,9 +38,9 @@ interface Attempt {
 }
 
 async function attemptOnce(
-  { failover, waitMs, library, originMs }: Attempt,
+  { failover, waitMs, library, originMs }: FailoverAttempt,
   judged: Judged,
-): Promise<Outcome> {
+): Promise<AttemptResult> {
   const { drilled, application, messages, work } = judged;
   const queues = await drilled.queues();
   const connections = drilled.connections();

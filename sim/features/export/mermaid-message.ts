@@ -8,7 +8,7 @@ import * as messages from '../../world/records/messages.ts';
 /** Most steps in a diagram. A diagram with more arrows cannot be read. */
 const stepsMax = 400;
 
-type Fields = Readonly<Record<string, string>>;
+type MermaidFields = Readonly<Record<string, string>>;
 
 export class MermaidMessage implements Exporter {
   private readonly diagram = new SequenceDiagram();
@@ -30,7 +30,7 @@ export class MermaidMessage implements Exporter {
       if (this.steps > stepsMax) return;
       const { time: _, ...rendered } = toRenderedRecord(type, timeUs, slots, journal);
       const entries = Object.entries(rendered).map(([name, value]) => [name, String(value)]);
-      this.step(type, timeUs, Object.fromEntries(entries) as Fields);
+      this.step(type, timeUs, Object.fromEntries(entries) as MermaidFields);
     });
   }
 
@@ -44,7 +44,7 @@ export class MermaidMessage implements Exporter {
     this.write(this.diagram.toString());
   }
 
-  private step(type: RecordType, timeUs: number, fields: Fields): void {
+  private step(type: RecordType, timeUs: number, fields: MermaidFields): void {
     const { diagram } = this;
     const { record = '', workload = '', queue = '', node = '', role = 'leader', rule = '' } = fields;
     const because = rule === '' ? '' : ` (${rule})`;

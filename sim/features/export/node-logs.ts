@@ -22,7 +22,7 @@ const startedBeforeUs = 60_000_000;
 const firstLineUs = 2_000_000;
 const processOfNewVm = 223;
 const processLater = 1_500;
-type Level = 'info' | 'notice' | 'warning' | 'error';
+type NodeLogLevel = 'info' | 'notice' | 'warning' | 'error';
 
 /** Outages that end the VM. In the others, only the application stops. */
 const endsVm: ReadonlySet<OutageKind> = new Set([
@@ -72,14 +72,14 @@ export class NodeLogs {
   }
 
   /** Writes a message of one or more lines. Each of them has the same head, as from RabbitMQ 3.9 on. */
-  private say(node: string, level: Level, text: string, process = 461): void {
+  private say(node: string, level: NodeLogLevel, text: string, process = 461): void {
     const state = this.nodes.get(node);
     if (state === undefined) return;
     if (state.startUs !== null) this.boot(node, state);
     this.sayAt(this.nowUs, node, level, text, process);
   }
 
-  private sayAt(wantedUs: number, node: string, level: Level, text: string, process: number): void {
+  private sayAt(wantedUs: number, node: string, level: NodeLogLevel, text: string, process: number): void {
     // RabbitMQ never writes two messages in the same microsecond.
     const atUs = Math.max(wantedUs, (this.lastUs.get(node) ?? -Infinity) + 1);
     this.lastUs.set(node, atUs);

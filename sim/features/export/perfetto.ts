@@ -22,7 +22,7 @@ const FLOWS_OF_PUBLISHER = 4_294_967_296;
 /** Shortest time between two values of a publish counter. */
 const COUNTER_US = 100_000;
 
-type Fields = Readonly<Record<string, string | number | boolean>>;
+type PerfettoFields = Readonly<Record<string, string | number | boolean>>;
 
 export class PerfettoTrace implements Exporter {
   private readonly events: TraceEvents;
@@ -71,7 +71,7 @@ export class PerfettoTrace implements Exporter {
     type: RecordType,
     timeUs: number,
     name: string,
-    fields: Fields,
+    fields: PerfettoFields,
     slots: readonly number[],
   ): void {
     const { workload, queue, node } = fields;
@@ -101,8 +101,13 @@ export class PerfettoTrace implements Exporter {
 
   /** Writes the periods of the run: its parts, faults, states of nodes, leaders, synchronisations and alarms. */
   private writePeriods({ phases, steps, nodes, queues, alarms }: History, endUs: number): void {
-    const write = (process: string, category: string, name: string, span: Span, args: Fields = {}): void =>
-      this.events.span(process, span.fromUs, Math.min(span.untilUs, endUs), category, name, args);
+    const write = (
+      process: string,
+      category: string,
+      name: string,
+      span: Span,
+      args: PerfettoFields = {},
+    ): void => this.events.span(process, span.fromUs, Math.min(span.untilUs, endUs), category, name, args);
     for (const phase of phases.all) write(SCENARIO, 'phase', phase.name, phase);
     for (const step of steps.all) write(SCENARIO, 'faults', step.label, step);
     for (const { name, states } of nodes.all)
@@ -111,7 +116,7 @@ export class PerfettoTrace implements Exporter {
     for (const { name, replicas, synchronisations } of queues.all) {
       for (const span of replicas.leaders.all) {
         // While several nodes lead, the span names the nodes that took this node for the leader.
-        const args: Fields = span.view === null ? {} : { leaderFor: span.view.join(' ') };
+        const args: PerfettoFields = span.view === null ? {} : { leaderFor: span.view.join(' ') };
         write(nameNodeProcess(span.node), 'leader', `leads ${name}`, span, args);
       }
       for (const span of synchronisations.all)
@@ -162,7 +167,7 @@ function nameNodeProcess(node: string): string {
   return `node ${node}`;
 }
 
-function chooseProcess({ node, on, workload, proxy }: Fields): string {
+function chooseProcess({ node, on, workload, proxy }: PerfettoFields): string {
   if (workload !== undefined) return CLIENTS;
   if (proxy !== undefined && node === undefined) return `proxy ${String(proxy)}`;
   const where = node ?? on;

@@ -6,7 +6,7 @@
  */
 import type { Write } from './exporter.ts';
 
-type Arguments = Readonly<Record<string, string | number | boolean>>;
+type TraceArguments = Readonly<Record<string, string | number | boolean>>;
 
 interface Thread {
   readonly pid: number;
@@ -15,7 +15,7 @@ interface Thread {
   freeFromNs: number;
 }
 
-interface Process {
+interface TraceProcess {
   readonly pid: number;
   readonly threads: Map<string, Thread>;
 }
@@ -29,7 +29,7 @@ export interface Station {
 const NS_PER_US = 1_000;
 
 export class TraceEvents {
-  private readonly processes = new Map<string, Process>();
+  private readonly processes = new Map<string, TraceProcess>();
   private spans = 0;
   private isFirst = true;
 
@@ -38,7 +38,7 @@ export class TraceEvents {
   }
 
   /** Ends the file. `about` becomes its metadata. No event may follow. */
-  end(about: Arguments): void {
+  end(about: TraceArguments): void {
     this.write(`\n],"otherData":${JSON.stringify(about)}}\n`);
   }
 
@@ -53,7 +53,7 @@ export class TraceEvents {
     thread: string,
     timeUs: number,
     name: string,
-    args: Arguments,
+    args: TraceArguments,
     station: Station | null,
   ): void {
     const track = this.getThread(process, thread);
@@ -68,7 +68,7 @@ export class TraceEvents {
     this.event(ph === 'f' ? { ...message, bp: 'e' } : message);
   }
 
-  instant(process: string, thread: string, timeUs: number, name: string, args: Arguments): void {
+  instant(process: string, thread: string, timeUs: number, name: string, args: TraceArguments): void {
     const { pid, tid } = this.getThread(process, thread);
     this.event({ ph: 'i', s: 't', ts: timeUs, pid, tid, name, args });
   }
@@ -80,7 +80,7 @@ export class TraceEvents {
     untilUs: number,
     category: string,
     name: string,
-    args: Arguments,
+    args: TraceArguments,
   ): void {
     const { pid } = this.getProcess(process);
     this.spans += 1;
@@ -98,7 +98,7 @@ export class TraceEvents {
     this.isFirst = false;
   }
 
-  private getProcess(name: string): Process {
+  private getProcess(name: string): TraceProcess {
     const known = this.processes.get(name);
     if (known !== undefined) return known;
     const process = { pid: this.processes.size + 1, threads: new Map<string, Thread>() };

@@ -14,7 +14,7 @@ interface ExportedFault {
   readonly until: number;
 }
 
-interface TimeAxis {
+interface BinnedTimeAxis {
   readonly endSeconds: number;
   readonly binSeconds: number;
 }
@@ -74,7 +74,7 @@ export function buildVegaLite({ result, history }: ExportedRun, endUs: number): 
 }
 
 /** Bins are 1, 2 or 5 times a power of ten wide, and no narrower than those of the result. */
-function planTimeAxis(seconds: number): TimeAxis {
+function planTimeAxis(seconds: number): BinnedTimeAxis {
   for (let tenths = 1; ; tenths *= 10)
     for (const binTenths of [tenths, 2 * tenths, 5 * tenths]) {
       const bins = Math.floor((seconds * 10) / binTenths) + 1;
@@ -82,7 +82,7 @@ function planTimeAxis(seconds: number): TimeAxis {
     }
 }
 
-function encodeTime(field: string, { endSeconds }: TimeAxis, isLabelled: boolean) {
+function encodeTime(field: string, { endSeconds }: BinnedTimeAxis, isLabelled: boolean) {
   return {
     field,
     type: 'quantitative' as const,
@@ -91,7 +91,7 @@ function encodeTime(field: string, { endSeconds }: TimeAxis, isLabelled: boolean
   };
 }
 
-function buildFaultLane(faults: readonly ExportedFault[], axis: TimeAxis): LaneSpec {
+function buildFaultLane(faults: readonly ExportedFault[], axis: BinnedTimeAxis): LaneSpec {
   const hasRows = new Set(faults.map(({ fault }) => fault)).size <= FAULT_ROWS_MAX;
   return {
     title: { text: 'Faults and steps', anchor: 'start', frame: 'group', fontSize: 12 },
@@ -122,7 +122,7 @@ function buildFaultLane(faults: readonly ExportedFault[], axis: TimeAxis): LaneS
   };
 }
 
-function buildLane({ kind, points }: ResultLane, axis: TimeAxis, isLast: boolean): LaneSpec {
+function buildLane({ kind, points }: ResultLane, axis: BinnedTimeAxis, isLast: boolean): LaneSpec {
   const { endSeconds, binSeconds } = axis;
   const total = points.reduce((sum, { count }) => sum + count, 0);
   const faults = { name: 'faults' };

@@ -12,7 +12,7 @@ const INTERVALS_KEPT = 12;
 /** Number of messages that are watched. Later messages show nothing new, and a long run has millions. */
 const MESSAGES_WATCHED = 20_000;
 
-interface Interval {
+interface TimeInterval {
   readonly fromUs: number;
   readonly toUs: number;
 }
@@ -25,7 +25,7 @@ interface MessageState {
 
 /** Collects states from the journal of a run, from its beginning on. */
 export class Instants {
-  private readonly intervals = new Map<string, Interval[]>();
+  private readonly intervals = new Map<string, TimeInterval[]>();
   private readonly messages = new Map<string, MessageState>();
   private readonly steps = new Map<string, number>();
   private readonly columns = new Map<RecordType, Columns>();
@@ -49,7 +49,7 @@ export class Instants {
       .map((all) => all.filter(({ toUs }) => toUs <= untilUs))
       .filter((all) => all.length > 0);
     const candidates = [...new Set(kinds.flat().map(({ fromUs, toUs }) => Math.floor((fromUs + toUs) / 2)))];
-    const meets = (atUs: number, all: readonly Interval[]): boolean =>
+    const meets = (atUs: number, all: readonly TimeInterval[]): boolean =>
       all.some(({ fromUs, toUs }) => fromUs <= atUs && atUs < toUs);
     const chosen: number[] = [];
     for (let left = kinds; left.length > 0;) {

@@ -72,7 +72,7 @@ export function* shrink(
 }
 
 /** Removes or simplifies one part of a scenario. Returns the draft unchanged if there is nothing to do. */
-type Cut = (draft: Draft) => Draft;
+type ShrinkStep = (draft: Draft) => Draft;
 
 class Shrinker {
   /** By the text of the draft; null if it does not reproduce the impact. Many cuts lead to the same draft. */
@@ -85,7 +85,7 @@ class Shrinker {
   ) {}
 
   /** Applies every cut that keeps the impact. */
-  *without(reproduction: Reproduction, cuts: readonly Cut[]): Rounds<Reproduction> {
+  *without(reproduction: Reproduction, cuts: readonly ShrinkStep[]): Rounds<Reproduction> {
     if (cuts.length === 0) return reproduction;
     const all = yield* this.attempt([cuts.reduce((draft, cut) => cut(draft), reproduction.draft)]);
     if (all[0]) return all[0];
@@ -136,7 +136,7 @@ export function loadScenario(draft: Draft, { handlers = {} }: ImpactOptions): Sc
   );
 }
 
-function listRowRemovals(draft: Draft, key: string): readonly Cut[] {
+function listRowRemovals(draft: Draft, key: string): readonly ShrinkStep[] {
   return readRows(draft, key).map((row) => (from) => {
     const left = readRows(from, key).filter((each) => each !== row);
     const whole = setKeys(from, { [key]: left.length === 0 ? undefined : left });
@@ -148,7 +148,7 @@ function listRowRemovals(draft: Draft, key: string): readonly Cut[] {
 }
 
 /** Expectations that hold are irrelevant to the impact. */
-function listExpectationRemovals({ expect }: Draft): readonly Cut[] {
+function listExpectationRemovals({ expect }: Draft): readonly ShrinkStep[] {
   return (isMap(expect) ? Object.keys(expect) : []).map(
     (key) => (from) =>
       isMap(from['expect']) ? setKeys(from, { expect: setKeys(from['expect'], { [key]: undefined }) }) : from,
@@ -161,7 +161,7 @@ function listExpectationRemovals({ expect }: Draft): readonly Cut[] {
  */
 const PAUSING_MIN = 3;
 
-function listNodeRemovals(draft: Draft): readonly Cut[] {
+function listNodeRemovals(draft: Draft): readonly ShrinkStep[] {
   const least = draft['cluster_partition_handling'] === 'pause_minority' ? PAUSING_MIN : 1;
   return listNodeNames(draft).map(
     (name) => (from) =>
@@ -177,7 +177,7 @@ function listNodeNames({ nodes }: Draft): readonly string[] {
 }
 
 /** Simplifies clients: one address instead of several, one client instead of many, and no optional settings. */
-function listClientSimplifications(draft: Draft): readonly Cut[] {
+function listClientSimplifications(draft: Draft): readonly ShrinkStep[] {
   const dispensable = [
     'body',
     'headers',
@@ -193,10 +193,10 @@ function listClientSimplifications(draft: Draft): readonly Cut[] {
     if (!isMap(row)) return [];
     const inner = Object.values(row).find((value) => isMap(value)) ?? {};
     const changed =
-      (change: { readonly [key: string]: Data | undefined }): Cut =>
+      (change: { readonly [key: string]: Data | undefined }): ShrinkStep =>
       (from) =>
         changeClients(from, (settings, _kind, nth) => (nth === index ? setKeys(settings, change) : settings));
-    const removeCount: Cut = (from) =>
+    const removeCount: ShrinkStep = (from) =>
       setKeys(from, {
         workloads: readRows(from, 'workloads').map((each, nth) =>
           nth === index && isMap(each) ? setKeys(each, { count: undefined }) : each,
@@ -213,7 +213,7 @@ function listClientSimplifications(draft: Draft): readonly Cut[] {
 }
 
 /** Reduces the publish rate and the settle time, and rounds the times of faults. Fewer messages then show the same. */
-const shorter: readonly Cut[] = [
+const shorter: readonly ShrinkStep[] = [
   (draft) =>
     changeClients(draft, (settings, kind) =>
       kind === 'publish' && settings['rate'] !== undefined ? { ...settings, rate: '5/s' } : settings,
@@ -231,7 +231,7 @@ function roundTime(written: Data | undefined): Data {
   return us === undefined ? (written ?? null) : formatSeconds(Math.round(us / 1_000_000) * 1_000_000);
 }
 
-function removeEvent(rows: readonly Data[]): Cut {
+function removeEvent(rows: readonly Data[]): ShrinkStep {
   return (draft) => {
     const left = readRows(draft, 'chaos').filter((row) => !rows.includes(row));
     return setKeys(draft, { chaos: left.length === 0 ? undefined : left });

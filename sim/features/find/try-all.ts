@@ -49,7 +49,7 @@ export interface SearchPart {
 /** Number of experiments in a round: enough for many processes, and few enough to end in time. */
 const ROUND = 64;
 
-interface Numbered {
+interface NumberedPlan {
   readonly nth: number;
   readonly placed: FaultPlan;
   /** Set if earlier results decided the choice. */
@@ -101,7 +101,7 @@ export function* tryAll(
     chosen.add(toExperimentKey(placed));
     learn(placed, seen);
   };
-  const choose = (): Numbered | undefined => {
+  const choose = (): NumberedPlan | undefined => {
     while (next < most && memory?.isMine(next) === false) next += 1;
     const placed = next < most ? frontier.next() : null;
     if (placed === null) return undefined;
@@ -134,12 +134,12 @@ export function* tryAll(
 function* tryEach(
   { stage, findings, options, see }: Lab,
   planned: number,
-  next: () => Numbered | undefined,
+  next: () => NumberedPlan | undefined,
   learn: (placed: FaultPlan, seen: ExperimentResult | null) => void,
 ): Rounds<void> {
   const { memory } = options;
   while (options.isOver?.() !== true) {
-    const round: Numbered[] = [];
+    const round: NumberedPlan[] = [];
     for (let each = next(); each !== undefined; each = round.length < ROUND ? next() : undefined)
       round.push(each);
     if (round.length === 0) return;

@@ -1,15 +1,14 @@
 /** What to do about an incident now. It is given facts only: a guess must never lead anyone to restart a node. */
 import { list } from '../../analysis/words/phrases.ts';
 import type { Absence, LoggedFact } from './evidence.ts';
-
-type Short = (name: string) => string;
+import type { NameShortener } from './fault-words.ts';
 
 /** `sides`: those of a split-brain that Mnesia reported and no restart has ended. Empty if all is well again. */
 export function advise(
   facts: readonly LoggedFact[],
   absences: readonly Absence[],
   sides: readonly (readonly string[])[],
-  short: Short,
+  short: NameShortener,
 ): string {
   const selectNodes = (source: readonly LoggedFact[], kind: LoggedFact['kind'], role: 'node' | 'peer') =>
     new Set(source.filter((fact) => fact.kind === kind).map((fact) => fact[role]));
@@ -54,7 +53,7 @@ export function suggestFollowUp(facts: readonly LoggedFact[]): string {
     : '';
 }
 
-function adviseOnSplit(sides: readonly (readonly string[])[], short: Short): string {
+function adviseOnSplit(sides: readonly (readonly string[])[], short: NameShortener): string {
   const named = sides.map((side) => list(side.map(short))).join(' | ');
   return `If "rabbitmqctl cluster_status" still lists partitions, keep the side that you trust most (${named}) and restart RabbitMQ on the other nodes. Whatever only they hold is lost for good.`;
 }
@@ -62,7 +61,7 @@ function adviseOnSplit(sides: readonly (readonly string[])[], short: Short): str
 function adviseOnAlarms(
   facts: readonly LoggedFact[],
   absences: readonly Absence[],
-  short: Short,
+  short: NameShortener,
 ): readonly string[] {
   const latest = new Map<string, LoggedFact>();
   for (const fact of facts)

@@ -17,25 +17,25 @@ export interface ComparableEvent {
   readonly electionOf?: string;
 }
 
-type Field = 'node' | 'peer' | 'winner' | 'queue' | 'resource';
-type Fields = Readonly<Record<Field, string>>;
+type MatchField = 'node' | 'peer' | 'winner' | 'queue' | 'resource';
+type MatchFields = Readonly<Record<MatchField, string>>;
 
-interface Kind {
+interface MatchKind {
   readonly name: string;
   /** The fields that tell two events of this kind apart. */
-  readonly fields: readonly Field[];
-  readonly words: (fields: Fields) => string;
+  readonly fields: readonly MatchField[];
+  readonly words: (fields: MatchFields) => string;
 }
 
-const leads: Kind = {
+const leads: MatchKind = {
   name: 'leads',
   fields: ['node', 'queue'],
   words: ({ node, queue }) => `${node} becomes leader of ${quote(queue)}`,
 };
-const serves: Kind = { name: 'serves', fields: ['node'], words: ({ node }) => `${node} is up` };
+const serves: MatchKind = { name: 'serves', fields: ['node'], words: ({ node }) => `${node} is up` };
 
 /** The kinds by the name of the event. The comparison leaves out other events. */
-const kinds: Readonly<Record<string, Kind>> = {
+const kinds: Readonly<Record<string, MatchKind>> = {
   nodedown: { name: 'loses', fields: ['node', 'peer'], words: ({ node, peer }) => `${node} loses ${peer}` },
   nodeup: {
     name: 'finds',
@@ -62,7 +62,7 @@ const kinds: Readonly<Record<string, Kind>> = {
 };
 
 /** Null if the comparison leaves this event out. */
-function toComparableEvent(event: string, seconds: number, fields: Fields): ComparableEvent | null {
+function toComparableEvent(event: string, seconds: number, fields: MatchFields): ComparableEvent | null {
   const kind = kinds[event];
   if (kind === undefined) return null;
   const key = JSON.stringify([kind.name, ...kind.fields.map((field) => fields[field])]);

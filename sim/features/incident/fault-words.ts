@@ -3,12 +3,12 @@ import { list, quote } from '../../analysis/words/phrases.ts';
 import type { InferredFault } from './fault.ts';
 import { formatSides } from './node-names.ts';
 
-type Short = (name: string) => string;
+export type NameShortener = (name: string) => string;
 
 /** A fault as a row of the timeline, without its time: `mq2 was killed`. */
 export function describeFault(
   { kind, node, what, groups, links, death }: InferredFault,
-  short: Short,
+  short: NameShortener,
 ): string {
   const name = short(node);
   const pairs = (word: string): string =>
@@ -49,7 +49,7 @@ export function describeFault(
 }
 
 /** The end of a fault that lasts, as a row of the timeline; null if another row covers it. */
-export function endWords({ kind, node }: InferredFault, short: Short): string | null {
+export function endWords({ kind, node }: InferredFault, short: NameShortener): string | null {
   switch (kind) {
     case 'freeze':
       return `${short(node)} resumes`;

@@ -61,10 +61,10 @@ export interface InferredFault {
   readonly instead: FaultKind | null;
 }
 
-type Known = Pick<InferredFault, 'kind' | 'atMs' | 'because'> & Partial<InferredFault>;
+type PartialFault = Pick<InferredFault, 'kind' | 'atMs' | 'because'> & Partial<InferredFault>;
 
 /** Makes a fault from its known fields. */
-export function createFault(known: Known): InferredFault {
+export function createFault(known: PartialFault): InferredFault {
   const { atMs } = known;
   return {
     node: '',

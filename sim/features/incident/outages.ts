@@ -84,13 +84,13 @@ const createEmptySigns = (): Signs => ({
 });
 
 export function findOutages(log: NodeLog, events: readonly TimedEvent[]): readonly LoggedOutage[] {
-  const life = new Life(log);
+  const life = new OutageTracker(log);
   for (const event of events) life.read(event);
   return life.end();
 }
 
 /** Follows one node through its log. */
-class Life {
+class OutageTracker {
   private readonly outages: LoggedOutage[] = [];
   private signs = createEmptySigns();
   private version: string | null = null;

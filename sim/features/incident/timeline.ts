@@ -2,7 +2,7 @@
 import type { Logs, TimedEvent } from '../../inputs/logs/log-book.ts';
 import { quoteFew, list, QUEUES_NAMED_MAX } from '../../analysis/words/phrases.ts';
 import type { InferredFault } from './fault.ts';
-import { endWords, describeFault } from './fault-words.ts';
+import { endWords, describeFault, type NameShortener } from './fault-words.ts';
 import type { Incident } from './incidents.ts';
 import type { FactKind, LoggedFact } from './evidence.ts';
 import { describeFact, dropEchoes, type FactWording } from './observed-headline.ts';
@@ -22,10 +22,8 @@ export interface TimelineRow {
 const togetherMs = 3_000;
 const marginMs = 2_000;
 
-type Short = (name: string) => string;
-
 /** A row with the kind and the names of its event. Rows with the same key report the same event again. */
-interface Entry {
+interface KeyedTimelineRow {
   readonly key: string;
   readonly row: TimelineRow;
 }
@@ -75,13 +73,20 @@ export function buildTimeline(
 }
 
 /** The beginning of a fault, and its end if the end has words of its own. */
-function describeAssumed(fault: InferredFault, facts: readonly LoggedFact[], short: Short): readonly Entry[] {
+function describeAssumed(
+  fault: InferredFault,
+  facts: readonly LoggedFact[],
+  short: NameShortener,
+): readonly KeyedTimelineRow[] {
   const { node, atMs, earliestMs, latestMs, untilMs } = fault;
   const isBounded = ({ kind, node: ended, fromMs, toMs }: LoggedFact): boolean =>
     kind === 'unclean_end' && ended === node && fromMs <= atMs && atMs <= toMs;
   // The row of the fact says as much.
   if (fault.death === 'gap' && facts.some(isBounded)) return [];
-  const possible = (words: string, range: Pick<TimelineRow, 'atMs' | 'earliestMs' | 'latestMs'>): Entry => ({
+  const possible = (
+    words: string,
+    range: Pick<TimelineRow, 'atMs' | 'earliestMs' | 'latestMs'>,
+  ): KeyedTimelineRow => ({
     key: words,
     row: { ...range, source: null, isFault: true, text: `possibly: ${words}` },
   });
@@ -92,7 +97,7 @@ function describeAssumed(fault: InferredFault, facts: readonly LoggedFact[], sho
 }
 
 /** Facts that several nodes log at once, or one node in several lines, share a row. */
-function describeFacts(facts: readonly LoggedFact[], short: Short): readonly Entry[] {
+function describeFacts(facts: readonly LoggedFact[], short: NameShortener): readonly KeyedTimelineRow[] {
   const selfReported = new Set(facts.filter(({ kind }) => kind === 'started').map(({ node }) => node));
   const groups: LoggedFact[][] = [];
   const latest = new Map<string, LoggedFact[]>();
@@ -127,7 +132,11 @@ function describeFacts(facts: readonly LoggedFact[], short: Short): readonly Ent
 }
 
 /** A reaction of the nodes. `about` has its kind and its names. */
-function createEffectEntry({ atMs, file, line }: TimedEvent, about: readonly unknown[], text: string): Entry {
+function createEffectEntry(
+  { atMs, file, line }: TimedEvent,
+  about: readonly unknown[],
+  text: string,
+): KeyedTimelineRow {
   return {
     key: JSON.stringify(about),
     row: { atMs, earliestMs: atMs, latestMs: atMs, source: { file, line }, isFault: false, text },
@@ -139,7 +148,7 @@ function summariseQueueNames(queues: readonly string[]): readonly string[] | num
   return queues.length > QUEUES_NAMED_MAX ? queues.length : queues;
 }
 
-function describeAutoheal(during: readonly TimedEvent[], short: Short): readonly Entry[] {
+function describeAutoheal(during: readonly TimedEvent[], short: NameShortener): readonly KeyedTimelineRow[] {
   return during
     .filter(({ event }) => event === 'autoheal_winner')
     .map((event) => {
@@ -153,8 +162,8 @@ function describeAutoheal(during: readonly TimedEvent[], short: Short): readonly
     });
 }
 
-function describeQueueEvents(during: readonly TimedEvent[]): readonly Entry[] {
-  const describe = (name: TimedEvent['event'], what: string): readonly Entry[] =>
+function describeQueueEvents(during: readonly TimedEvent[]): readonly KeyedTimelineRow[] {
+  const describe = (name: TimedEvent['event'], what: string): readonly KeyedTimelineRow[] =>
     groupEvents(during, name).map((events) => {
       const queues = listQueues(events);
       return createEffectEntry(
@@ -169,7 +178,7 @@ function describeQueueEvents(during: readonly TimedEvent[]): readonly Entry[] {
   ];
 }
 
-function describeWaits(during: readonly TimedEvent[], short: Short): readonly Entry[] {
+function describeWaits(during: readonly TimedEvent[], short: NameShortener): readonly KeyedTimelineRow[] {
   return groupEvents(during, 'waiting_for_tables').map((events) => {
     const nodes = listNodes(events).map(short);
     return createEffectEntry(
@@ -181,8 +190,8 @@ function describeWaits(during: readonly TimedEvent[], short: Short): readonly En
 }
 
 /** An event that comes again and again, such as the decision of an autoheal that never ends, is shown once. */
-function dropRepeats(entries: readonly Entry[]): readonly TimelineRow[] {
-  const merged: (Entry & { lastMs: number; times: number })[] = [];
+function dropRepeats(entries: readonly KeyedTimelineRow[]): readonly TimelineRow[] {
+  const merged: (KeyedTimelineRow & { lastMs: number; times: number })[] = [];
   for (const { key, row } of entries) {
     const last = merged.at(-1);
     if (last?.key === key && row.earliestMs === row.latestMs) {
@@ -221,7 +230,7 @@ function groupEvents(
 }
 
 /** Nodes that became leaders of queues. In a partition, the old leaders go on beside them. */
-function describeTakeovers(during: readonly TimedEvent[], short: Short): readonly Entry[] {
+function describeTakeovers(during: readonly TimedEvent[], short: NameShortener): readonly KeyedTimelineRow[] {
   const taken = during.filter(
     ({ event, term = 0 }) => event === 'queue_promoted' || (event === 'leader_elected' && term > 1),
   );

@@ -102,7 +102,7 @@ import {
   checkSmallFrames,
 } from './upgrade/settings.ts';
 
-type RuleCheck = (cluster: Cluster) => readonly (Risk | Unchecked)[];
+type RegisteredCheck = (cluster: Cluster) => readonly (Risk | Unchecked)[];
 
 interface RuleNeeds {
   /** What goes unchecked if the rule is skipped. */
@@ -111,18 +111,26 @@ interface RuleNeeds {
 }
 
 interface ClusterRule extends RuleNeeds {
-  readonly checks: readonly RuleCheck[];
+  readonly checks: readonly RegisteredCheck[];
   /** True if a manifest or Helm values are enough to decide it. */
   readonly isAboutPods?: boolean;
   /** What the same mistake does to an upgrade. That can need other values. */
   readonly onUpgrade?: RuleNeeds & { readonly checks: readonly UpgradeCheck[] };
 }
 
-function rule(topic: string, needs: readonly ValueName[], ...checks: readonly RuleCheck[]): ClusterRule {
+function rule(
+  topic: string,
+  needs: readonly ValueName[],
+  ...checks: readonly RegisteredCheck[]
+): ClusterRule {
   return { topic, needs, checks };
 }
 
-function podRule(topic: string, needs: readonly ValueName[], ...checks: readonly RuleCheck[]): ClusterRule {
+function podRule(
+  topic: string,
+  needs: readonly ValueName[],
+  ...checks: readonly RegisteredCheck[]
+): ClusterRule {
   return { topic, needs, checks, isAboutPods: true };
 }
 
@@ -365,7 +373,7 @@ export function temper(
   return severity === 'critical' && isAboutSurvival && !isClustered && !isProduction ? 'warning' : severity;
 }
 
-function inFiles(...checks: readonly StaticCheck[]): readonly RuleCheck[] {
+function inFiles(...checks: readonly StaticCheck[]): readonly RegisteredCheck[] {
   return checks.map((check) => (cluster) => {
     const { deployment, runtime, application, queues, upgradePath } = cluster;
     if (deployment === null) return [];

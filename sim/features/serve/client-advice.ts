@@ -5,14 +5,14 @@ import { quote } from '../../analysis/words/phrases.ts';
 import type { ScenarioRun } from '../../engine/scenario-run.ts';
 import type { ClientIdentity } from './gateway/clients.ts';
 
-interface Words {
+interface AdviceWording {
   readonly persistent: string;
   readonly confirms: string;
   readonly acks: string;
 }
 
 /** The code for each change, by library. */
-const words: Readonly<Record<string, Words>> = {
+const words: Readonly<Record<string, AdviceWording>> = {
   pika: {
     persistent: 'BasicProperties(delivery_mode=2)',
     confirms: 'channel.confirm_delivery()',

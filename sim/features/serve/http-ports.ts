@@ -3,13 +3,13 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { LiveCluster } from './live-cluster.ts';
 import { listen, type NodePort } from './ports.ts';
 
-interface Asked {
+interface HttpPortContext {
   readonly node: string;
   /** The ports of all nodes. */
   readonly ports: readonly NodePort[];
 }
 
-type AnswerRequest = (asked: Asked, request: IncomingMessage, response: ServerResponse) => void;
+type AnswerRequest = (asked: HttpPortContext, request: IncomingMessage, response: ServerResponse) => void;
 
 export class HttpPorts {
   readonly ports: NodePort[] = [];

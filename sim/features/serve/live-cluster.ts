@@ -59,7 +59,7 @@ export interface LiveClient {
 }
 
 /** Parts of an input that no recording has. A run that is made again from a recording has none of them. */
-interface Companions {
+interface UnrecordedInput {
   /** The socket of a new client. */
   readonly socket?: ClientSocket;
   /** Gets the answer to a question or an import. */
@@ -198,7 +198,7 @@ export class LiveCluster {
   }
 
   /** Applies an input from outside and records it. */
-  take(input: LiveInput, companions: Companions = {}): void {
+  take(input: LiveInput, companions: UnrecordedInput = {}): void {
     this.input(() => {
       if ('connection' in input && !this.connections.has(input.connection)) return;
       const { events, nowUs } = this.run.experiment;
@@ -207,7 +207,7 @@ export class LiveCluster {
     });
   }
 
-  private apply(input: LiveInput, { socket = NO_SOCKET, answered = () => {} }: Companions): void {
+  private apply(input: LiveInput, { socket = NO_SOCKET, answered = () => {} }: UnrecordedInput): void {
     switch (input.kind) {
       case 'connect': {
         this.accepted += 1;

@@ -30,7 +30,7 @@ export interface RehearseOptions {
 }
 
 /** A cluster with its clock, as an application finds it. */
-interface Stage {
+interface ClockedCluster {
   readonly cluster: LiveCluster;
   readonly urls: readonly string[];
   /** Resolves at this time of the scenario. */
@@ -64,7 +64,7 @@ export interface RehearsalCluster {
   observe(): Observation;
 }
 
-function createRehearsalCluster(stage: Stage): RehearsalCluster {
+function createRehearsalCluster(stage: ClockedCluster): RehearsalCluster {
   const { cluster, urls } = stage;
   const step = (written: WrittenStep): void => cluster.step(written);
   return {

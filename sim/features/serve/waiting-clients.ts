@@ -14,14 +14,14 @@ import type { LiveCluster } from './live-cluster.ts';
 const LONG_WAIT_US = 10_000_000;
 const CHECK_INTERVAL_US = 1_000_000;
 
-interface ClientWait extends OpenRequest {
+interface WaitingRequest extends OpenRequest {
   readonly connection: GatewayConnection;
   /** 0 for a request of the connection itself. */
   readonly channel: number;
 }
 
 /** The oldest request of each connection that has been without an answer for long. */
-function findLongWaits(cluster: LiveCluster): readonly ClientWait[] {
+function findLongWaits(cluster: LiveCluster): readonly WaitingRequest[] {
   return cluster.clientConnections().flatMap((connection) => {
     const sources = [[0, connection] as const, ...(connection.isOpen ? connection.channels : [])];
     const [oldest] = sources
@@ -50,7 +50,7 @@ export function watchWaits(cluster: LiveCluster, report: (text: string) => void)
   });
 }
 
-function describeWait(cluster: LiveCluster, wait: ClientWait): string {
+function describeWait(cluster: LiveCluster, wait: WaitingRequest): string {
   const { connection, method, queue, sinceUs } = wait;
   const client = connection.name === '' ? 'A client' : `Client ${quote(connection.name)}`;
   const duration = formatSeconds(Math.floor((connection.nowUs - sinceUs) / 1_000_000));
@@ -61,7 +61,7 @@ function describeWait(cluster: LiveCluster, wait: ClientWait): string {
 }
 
 /** Names only what can be seen at this moment. The answer at the end of the run names the cause. */
-function describeObstacle(wait: ClientWait, { nodes, seenBy }: Observation): readonly string[] {
+function describeObstacle(wait: WaitingRequest, { nodes, seenBy }: Observation): readonly string[] {
   const { node, isBlocked } = wait.connection;
   const { state, partitions } = nodes[node]!;
   if (state !== 'running') return [`That node is ${state}.`];
@@ -77,7 +77,7 @@ function describeObstacle(wait: ClientWait, { nodes, seenBy }: Observation): rea
   ];
 }
 
-function findCallee({ connection, channel }: ClientWait): Destination | undefined {
+function findCallee({ connection, channel }: WaitingRequest): Destination | undefined {
   const socket = connection.socketEnd?.farEnd.owner;
   if (!(socket instanceof BrokerSocket && socket.reader instanceof Connection)) return undefined;
   return socket.reader.livingChannels().find((each) => each.channel === channel)?.awaitedCallee;

@@ -13,7 +13,7 @@ import { hasPublisher, type UpgradePlan } from './plan.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import type { UpgradeStrategy } from './strategies.ts';
 
-type Verdict = Pick<
+type UpgradeConclusion = Pick<
   Answer,
   'verdict' | 'label' | 'gravity' | 'what_happened' | 'in_short' | 'lost' | 'twice' | 'why'
 >;
@@ -26,7 +26,7 @@ export function decideVerdict(
   strategy: UpgradeStrategy,
   trial: Rehearsal | null,
   trials: readonly Rehearsal[],
-): Verdict {
+): UpgradeConclusion {
   const route = `${describeUpgradePath(plan)}, ${strategy.how}`;
   const exposed = describeReplicaLoss({ without_replica: strategy.withoutReplica });
   const price = exposed === '' ? '' : ` ${capitalise(exposed)}.`;
@@ -42,7 +42,7 @@ function describeFeasible(
   strategy: UpgradeStrategy,
   trial: Rehearsal | null,
   trials: readonly Rehearsal[],
-): Verdict {
+): UpgradeConclusion {
   const { from, to, obstacles } = plan;
   const obstacle = obstacles.find(isBlocker);
   const needs = listPrerequisites(plan, strategy).length;
@@ -104,7 +104,7 @@ function describeAlternative(
   return changes === '' ? `If you upgrade ${strategies[0]!.how}` : `Without ${changes}`;
 }
 
-function describeFailed(to: string, route: string, trial: Rehearsal): Verdict {
+function describeFailed(to: string, route: string, trial: Rehearsal): UpgradeConclusion {
   const { failed_step: step, lost, parked, why } = trial;
   if (step === null && lost === 0)
     return {

@@ -20,7 +20,7 @@ import { redactUri, WITHHELD } from '../../scenario/redaction/values.ts';
 /** The path of a scenario file, one loaded scenario, or several. */
 export type ScenarioInput = string | URL | Scenario | readonly Scenario[];
 
-interface Changes {
+interface SubjectOverrides {
   readonly overrides: readonly Override[];
   readonly allowUnmodelled: boolean;
 }
@@ -37,7 +37,7 @@ export interface VerifiedScenario {
 const FILE_BYTES_MAX = 16_000_000;
 
 /** Throws UsageError and ScenarioError. The result is never empty. */
-export function readSubject(subject: ScenarioInput, changes: Changes): readonly VerifiedScenario[] {
+export function readSubject(subject: ScenarioInput, changes: SubjectOverrides): readonly VerifiedScenario[] {
   if (typeof subject === 'string' || subject instanceof URL) {
     const file =
       path.relative(process.cwd(), subject instanceof URL ? fileURLToPath(subject) : subject) || '.';
@@ -52,7 +52,7 @@ export function readSubject(subject: ScenarioInput, changes: Changes): readonly 
 }
 
 /** Reads a scenario again from its source, because overrides, fixes and commands all work on the text. */
-function reload(given: Scenario, changes: Changes): readonly VerifiedScenario[] {
+function reload(given: Scenario, changes: SubjectOverrides): readonly VerifiedScenario[] {
   const { file, text, overrides = [], allowUnmodelled = false } = given.source;
   const handlers = listHandlerModules(given);
   const cells = loadText(file, text, { overrides, allowUnmodelled, handlers });

@@ -27,7 +27,7 @@ export interface FlowClient {
 }
 
 /** A queue or a client. */
-interface Part {
+interface FlowPart {
   readonly subject: string | FlowClient;
   /** Everything that affects its behaviour, without names. */
   readonly traits: unknown[];
@@ -35,10 +35,10 @@ interface Part {
   readonly uses: (readonly QueuePart[])[];
   isUnique: boolean;
   /** A part of the same flow, or null for the part that identifies the flow. */
-  parent: Part | null;
+  parent: FlowPart | null;
 }
 
-interface QueuePart extends Part {
+interface QueuePart extends FlowPart {
   readonly subject: string;
   /** The arguments of each of its declarations. */
   readonly tables: FieldTable[];
@@ -59,7 +59,7 @@ export function findFlows(scenario: Scenario): readonly QueueFlow[] {
 
 class FlowGraph {
   private readonly queues = new Map<string, QueuePart>();
-  private readonly clients: Part[] = [];
+  private readonly clients: FlowPart[] = [];
   private readonly routes: Routes;
   private readonly listPolicies: (resource: string) => readonly Policy[];
   private readonly listPermissions: (resource: string) => readonly unknown[];
@@ -122,7 +122,7 @@ class FlowGraph {
     queue.traits.push({ ...row, name: undefined, line: undefined });
   }
 
-  private addClient(client: FlowClient, spec: Workload): Part {
+  private addClient(client: FlowClient, spec: Workload): FlowPart {
     const { vhost = DEFAULT_VHOST } = spec;
     const named = (name: string): QueuePart => this.queue(toResourceName(vhost, name));
     const others = 'otherQueues' in spec ? (spec.otherQueues ?? []) : [];
@@ -133,7 +133,7 @@ class FlowGraph {
       named(name).tables.push(declaration.arguments);
     const { requestQueue, churnsQueues } = describeRole(spec);
     if (requestQueue !== null) this.arrive(own[0]!, requestQueue);
-    const part: Part = {
+    const part: FlowPart = {
       subject: client,
       // Only the last clients of a numbered workload can be left out, so they match no other workload.
       traits: [spec.numbered === true ? spec.name : '', omitNames(spec)],
@@ -152,7 +152,7 @@ class FlowGraph {
     this.arrive(queue, null);
   }
 
-  private publish(client: Part, spec: Workload): void {
+  private publish(client: FlowPart, spec: Workload): void {
     const { publishes } = describeRole(spec);
     if (publishes === null) return;
     const { exchange, routingKeys } = publishes;
@@ -170,7 +170,7 @@ class FlowGraph {
           target.deadLetterSources.add(queue);
   }
 
-  private send(sender: Part, exchange: string, key: string | null): readonly QueuePart[] {
+  private send(sender: FlowPart, exchange: string, key: string | null): readonly QueuePart[] {
     const targets = this.routes.queuesFor(exchange, key).map((name) => this.queue(name));
     sender.traits.push(this.describe(exchange));
     sender.uses.push(targets);
@@ -230,19 +230,19 @@ function omitNames(spec: Workload): unknown {
   };
 }
 
-function findRoot(part: Part): Part {
+function findRoot(part: FlowPart): FlowPart {
   let root = part;
   while (root.parent !== null) root = root.parent;
   if (root !== part) part.parent = root;
   return root;
 }
 
-function join(a: Part, b: Part): void {
+function join(a: FlowPart, b: FlowPart): void {
   const [root, other] = [findRoot(a), findRoot(b)];
   if (root !== other) other.parent = root;
 }
 
-function buildFlow(parts: readonly Part[]): QueueFlow {
+function buildFlow(parts: readonly FlowPart[]): QueueFlow {
   const places = new Map(parts.map((part, nth) => [part, nth]));
   const described = parts.map(({ traits, uses }) => [
     traits,

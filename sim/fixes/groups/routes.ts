@@ -5,7 +5,7 @@ import { listClientSpecs } from '../../scenario/workload-clients.ts';
 import { TopicTrie } from '../../world/rabbitmq/broker/topic-trie.ts';
 import { DEFAULT_VHOST, toPlainName, toResourceName, getVhost } from '../../world/records/resource-name.ts';
 
-interface QueueBinding {
+interface BoundQueue {
   readonly exchange: string;
   readonly key: string;
   readonly queue: string;
@@ -14,17 +14,17 @@ interface QueueBinding {
 const KEYED_TYPES: ReadonlySet<string> = new Set(['direct', 'topic', 'fanout']);
 
 export class Routes {
-  readonly bindings: readonly QueueBinding[];
+  readonly bindings: readonly BoundQueue[];
   private readonly exchanges: ReadonlyMap<string, Exchange>;
-  private readonly byExchange: ReadonlyMap<string, readonly QueueBinding[]>;
-  private readonly matchers = new Map<string, (key: string) => readonly QueueBinding[]>();
+  private readonly byExchange: ReadonlyMap<string, readonly BoundQueue[]>;
+  private readonly matchers = new Map<string, (key: string) => readonly BoundQueue[]>();
   private readonly entangled = new Set<string>();
 
   constructor(
     { topology, workloads }: Scenario,
     private readonly queues: ReadonlySet<string>,
   ) {
-    const bindings: QueueBinding[] = [];
+    const bindings: BoundQueue[] = [];
     const bind = (vhost: string, exchange: string, key: string, queue: string): void =>
       void bindings.push({
         exchange: toResourceName(vhost, exchange),
@@ -79,7 +79,7 @@ export class Routes {
     return [...new Set(matching.map(({ queue }) => queue))];
   }
 
-  private createMatcher(exchange: string): (key: string) => readonly QueueBinding[] {
+  private createMatcher(exchange: string): (key: string) => readonly BoundQueue[] {
     const own = this.byExchange.get(exchange) ?? [];
     switch (this.getType(exchange)) {
       case 'direct': {
@@ -87,7 +87,7 @@ export class Routes {
         return (key) => byKey.get(key) ?? [];
       }
       case 'topic': {
-        const trie = new TopicTrie<QueueBinding>();
+        const trie = new TopicTrie<BoundQueue>();
         for (const binding of own) trie.add(binding.key, binding);
         return (key) => trie.match(key);
       }

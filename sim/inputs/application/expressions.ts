@@ -1,14 +1,14 @@
 /** Converts the expressions of five languages into one small form: literals, names and constructions. */
 import type { Node } from 'web-tree-sitter';
 
-interface Placed {
+interface SourcePosition {
   readonly line: number;
   readonly offset: number;
   readonly endOffset: number;
 }
 
 /** A call, a `new` expression, an annotation, or a literal object or map, whose name is empty. */
-export interface Construction extends Placed {
+export interface Construction extends SourcePosition {
   readonly kind: 'construction';
   readonly name: string;
   readonly receiver: Expression | null;
@@ -18,15 +18,15 @@ export interface Construction extends Placed {
   /** True if a spread or a computed key may add to them. */
   readonly isOpen: boolean;
   /** The last argument or entry. Without any, the empty place before the closing bracket. */
-  readonly lastItem?: Omit<Placed, 'line'> | undefined;
+  readonly lastItem?: Omit<SourcePosition, 'line'> | undefined;
 }
 
 export type Expression =
   | Construction
-  | (Placed & { readonly kind: 'literal'; readonly value: string | number | boolean | null })
+  | (SourcePosition & { readonly kind: 'literal'; readonly value: string | number | boolean | null })
   /** A variable or a chain of members, such as `this.options.queue`. Python's `self` is spelt `this`. */
-  | (Placed & { readonly kind: 'name'; readonly path: string })
-  | (Placed & { readonly kind: 'opaque' });
+  | (SourcePosition & { readonly kind: 'name'; readonly path: string })
+  | (SourcePosition & { readonly kind: 'opaque' });
 
 export const CONSTRUCTIONS = [
   'call_expression',
@@ -138,7 +138,7 @@ function simplifyName(text: string): string {
   return text.split('<')[0]!.split('.').at(-1)!.trim();
 }
 
-function readConstruction(node: Node, depth: number): Omit<Construction, keyof Placed> {
+function readConstruction(node: Node, depth: number): Omit<Construction, keyof SourcePosition> {
   const field = (name: string): Node | null => node.childForFieldName(name);
   const callee = field('function') ?? field('constructor') ?? field('name') ?? field('type');
   const member = callee && splitMember(callee, depth);

@@ -11,16 +11,16 @@ import {
 } from './expressions.ts';
 import type { Grammar } from './grammars.ts';
 
-type Span = readonly [start: number, end: number];
+type SourceRange = readonly [start: number, end: number];
 
-interface Binding {
+interface VariableBinding {
   /** Null for a declaration without a value. */
   readonly value: Expression | null;
   readonly offset: number;
   /** The function that declares the variable; null for an assignment to one that is declared elsewhere. */
-  readonly scope: Span | null;
+  readonly scope: SourceRange | null;
   /** The branch or loop outside which the value is not certain. */
-  readonly branch: Span;
+  readonly branch: SourceRange;
 }
 
 export interface Assignment {
@@ -33,7 +33,7 @@ export interface ForeignConstants {
   find(user: SourceFile, qualifiedName: string): Expression | null;
 }
 
-const WHOLE_FILE: Span = [0, Infinity];
+const WHOLE_FILE: SourceRange = [0, Infinity];
 const FUNCTIONS =
   /^(?:(?:arrow_)?function\w*|(?:method|constructor)_(?:declaration|definition)|lambda\w*|func_literal|local_function_statement)$/;
 const BRANCHES =
@@ -92,7 +92,7 @@ const BLOCKS = /^(?:program|module|block|statement_block|statement_list|construc
 /** Ends a chain of variables that refer to each other. */
 const HOPS_MAX = 8;
 
-function covers([start, end]: Span, offset: number): boolean {
+function covers([start, end]: SourceRange, offset: number): boolean {
   return start <= offset && offset < end;
 }
 
@@ -107,8 +107,8 @@ export class SourceFile {
   readonly definedNames: ReadonlySet<string>;
   /** The first line that the grammar could not parse; null if there is none. */
   readonly errorLine: number | null;
-  private readonly bindings = new Map<string, Binding[]>();
-  private readonly catchingMethods: readonly Span[];
+  private readonly bindings = new Map<string, VariableBinding[]>();
+  private readonly catchingMethods: readonly SourceRange[];
   /** Where the statement begins that consists of a call, by the end of that call. */
   private readonly statements = new Map<number, number>();
 
@@ -236,7 +236,7 @@ export class SourceFile {
     return Math.max(0, ...scopes);
   }
 
-  private findBindings(path: string, offset: number): readonly Binding[] {
+  private findBindings(path: string, offset: number): readonly VariableBinding[] {
     const wanted = this.findScope(path, offset);
     return (this.bindings.get(this.simplify(path)) ?? []).filter(
       ({ scope, offset: at }) => (scope?.[0] ?? this.findScope(path, at)) === wanted,
@@ -296,7 +296,7 @@ export class SourceFile {
     }
   }
 
-  private bind(path: string, binding: Binding): void {
+  private bind(path: string, binding: VariableBinding): void {
     getOrInsert(this.bindings, this.simplify(path), () => []).push(binding);
   }
 }
@@ -319,14 +319,14 @@ function swallowsEverything(clause: Node): boolean {
   );
 }
 
-function findAround(node: Node, type: RegExp): Span {
+function findAround(node: Node, type: RegExp): SourceRange {
   let around = node.parent;
   while (around !== null && !type.test(around.type)) around = around.parent;
   return around === null ? WHOLE_FILE : [around.startIndex, around.endIndex];
 }
 
 /** The block of a conditional statement, so that the `else` branch does not count as part of it. */
-function findBranch(node: Node): Span {
+function findBranch(node: Node): SourceRange {
   let block = node;
   while (block.parent !== null && !BRANCHES.test(block.parent.type)) block = block.parent;
   return block.parent === null ? WHOLE_FILE : [block.startIndex, block.endIndex];

@@ -61,14 +61,14 @@ function findFirstNonBlank(text: string, offset: number): number {
   return at;
 }
 
-interface Line {
+interface ParsedConfLine {
   readonly setting?: ConfSetting;
   readonly problem?: string;
   readonly end: number;
 }
 
 /** Reads the line that starts at `offset`, including any continuation lines of its value. */
-function readLine(text: string, offset: number): Line {
+function readLine(text: string, offset: number): ParsedConfLine {
   const match = (pattern: RegExp): readonly [end: number, first: string, second: string] | null => {
     pattern.lastIndex = offset;
     const found = pattern.exec(text);

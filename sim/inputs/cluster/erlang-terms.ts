@@ -14,7 +14,7 @@ export type Term = { readonly at: number } & (
 const depthMax = 100;
 
 const closers = { '[': ']', '{': '}', '#{': '}', '<<': '>>' } as const;
-type Opener = keyof typeof closers;
+type OpeningBracket = keyof typeof closers;
 
 const space = /(?:\s|%[^\n]*)+/y;
 const opener = /\[|\{|#\{|<</y;
@@ -64,7 +64,7 @@ class TermReader {
   private term(): Term {
     this.take(space);
     const { at } = this;
-    const opened = this.take(opener)?.[0] as Opener | undefined;
+    const opened = this.take(opener)?.[0] as OpeningBracket | undefined;
     if (opened !== undefined) return this.bracketed(opened, at);
     const quoted = this.take(quotedAtom);
     if (quoted !== null) return { at, kind: 'atom', text: unescapeText(quoted[1] ?? '') };
@@ -77,14 +77,14 @@ class TermReader {
     return this.refuseTerm('a term');
   }
 
-  private bracketed(opened: Opener, at: number): Term {
+  private bracketed(opened: OpeningBracket, at: number): Term {
     if (++this.depth > depthMax) refuseAt(this.origin, at, 'the nesting is too deep');
     const term = this.readContent(opened, at);
     this.depth--;
     return term;
   }
 
-  private readContent(opened: Opener, at: number): Term {
+  private readContent(opened: OpeningBracket, at: number): Term {
     const read = <Item>(item: () => Item): readonly Item[] => this.items(closers[opened], at, item);
     if (opened === '<<') return { at, kind: 'binary', text: read(() => this.binaryPart()).join('') };
     if (opened === '#{') return { at, kind: 'map', entries: read(() => this.entry()) };

@@ -7,7 +7,7 @@ export interface Guess {
   readonly sentence: string;
 }
 
-interface Known {
+interface KnownClusterFacts {
   /** Null if no file names a version and no chart or operator has a default image. */
   readonly version: VersionNumber | null;
   readonly isDefaultImage: boolean;
@@ -23,7 +23,7 @@ export function listGuesses({
   isFloating,
   hasDefinitions,
   hasNodes,
-}: Known): readonly Guess[] {
+}: KnownClusterFacts): readonly Guess[] {
   const sentences: readonly (readonly [Guess['kind'], string | null])[] = [
     ['version', describeVersionGuess(version, isDefaultImage, isFloating)],
     ['nodes', hasNodes ? null : 'One node is assumed: no list of nodes was found.'],

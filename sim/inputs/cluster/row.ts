@@ -7,7 +7,7 @@ import { essentialEntries } from '../../scenario/left-out.ts';
 const divisible = ['arguments', 'definition'];
 const dispensable = 'limits';
 
-interface Span {
+interface FieldRange {
   readonly field: string;
   /** Entry of the field; null: the whole field. */
   readonly entry: string | null;
@@ -19,7 +19,7 @@ interface Span {
 export class DraftRow {
   private readonly fields: Map<string, Data>;
   private readonly notes: string[] = [];
-  private spans: Span[] = [];
+  private spans: FieldRange[] = [];
   private isRefused = false;
   /** Reason why the whole row was refused; null if it was not refused, or if it was a comment from the beginning. */
   private reason: string | null = null;

@@ -26,7 +26,7 @@ export interface GeneratedTraffic {
   readonly consumers: readonly DraftRow[];
 }
 
-interface Publishing {
+interface PublishAddress {
   readonly exchange: string;
   readonly routing_key: string;
   readonly headers?: DefinitionFields;
@@ -133,18 +133,18 @@ function buildDeclaration(queue: DefinitionFields): { readonly declare?: Definit
   return { declare: { durable, auto_delete, ...(table !== undefined && { arguments: table }) } };
 }
 
-interface Publisher {
+interface PublisherDraft {
   readonly queue: DefinitionFields;
   readonly rows: DraftRow[];
-  readonly publishing: Publishing;
+  readonly publishing: PublishAddress;
 }
 
 function planPublishers(
   { queues, bindings, exchanges }: DefinitionLists,
   queueRows: readonly DraftRow[],
   roles: DeadLettering,
-): readonly Publisher[] {
-  const publishers = new Map<string, Publisher>();
+): readonly PublisherDraft[] {
+  const publishers = new Map<string, PublisherDraft>();
   const bindingOf = new Map<string, DefinitionFields>();
   for (const binding of bindings) {
     const key = toRowKey(binding, 'destination');
@@ -170,7 +170,7 @@ function planPublishers(
 function routeThroughBinding(
   binding: DefinitionFields | undefined,
   exchange: DefinitionFields | undefined,
-): Publishing | null {
+): PublishAddress | null {
   if (binding === undefined) return null;
   const name = readTextField(binding, 'source');
   const key = readTextField(binding, 'routing_key');

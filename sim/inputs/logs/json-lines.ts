@@ -17,7 +17,7 @@ export interface JsonLine {
   readonly pid: string;
 }
 
-type Fields = Readonly<Record<string, unknown>>;
+type JsonLogFields = Readonly<Record<string, unknown>>;
 
 const textKeys = ['msg', 'message', 'MESSAGE', 'log', 'textPayload', 'line', 'body', '_raw'];
 const timeKeys = ['time', 'timestamp', '@timestamp', 'ts', 't', '__REALTIME_TIMESTAMP', '_time'];
@@ -76,11 +76,11 @@ function readText(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
-function isMap(value: unknown): value is Fields {
+function isMap(value: unknown): value is JsonLogFields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function readPath(fields: Fields, path: readonly string[]): unknown {
+function readPath(fields: JsonLogFields, path: readonly string[]): unknown {
   let value: unknown = fields;
   for (const key of path) value = isMap(value) ? value[key] : undefined;
   return value;

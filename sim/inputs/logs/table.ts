@@ -67,7 +67,7 @@ export interface LogEvent {
   readonly strategy?: string;
 }
 
-interface Row {
+interface LogPatternRow {
   readonly pattern: RegExp;
   readonly read: (caught: readonly (string | undefined)[]) => LogEvent | null;
 }
@@ -80,7 +80,7 @@ function row(
   pattern: string,
   event: LogEventName,
   read?: (caught: readonly string[]) => Omit<LogEvent, 'event'>,
-): Row {
+): LogPatternRow {
   return {
     pattern: new RegExp(`^${pattern}`),
     read: ([, ...caught]) => ({ event, ...read?.(caught.map((text = '') => text)) }),
@@ -99,7 +99,7 @@ const extractNodes = (text: string): readonly string[] =>
   [...text.matchAll(nodeName)].map(([, name = '']) => name);
 
 /** The rows, by the first word of the message. */
-const rows: Readonly<Record<string, readonly Row[]>> = {
+const rows: Readonly<Record<string, readonly LogPatternRow[]>> = {
   node: [
     row(`node ${node} down(?:: ([^\\n]*))?`, 'nodedown', ([name = '', reason = '']) => ({
       peer: name,
@@ -241,7 +241,7 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
   file: [row('file descriptor limit alarm set', 'alarm_set', () => ({ resource: 'file descriptors' }))],
 };
 
-function alarm(resource: string): Row {
+function alarm(resource: string): LogPatternRow {
   const pattern = new RegExp(`^${resource} resource limit alarm (set|cleared) on node ${node}`);
   return {
     pattern,

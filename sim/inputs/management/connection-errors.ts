@@ -1,13 +1,13 @@
 /** Explains why a request to the management API got no HTTP reply. */
 import { UsageError } from '../usage-error.ts';
 
-type Failure = NodeJS.ErrnoException & { readonly rawPacket?: Buffer };
+type SocketError = NodeJS.ErrnoException & { readonly rawPacket?: Buffer };
 
 const PORTS = 'the management API usually listens on port 15672 for http and 15671 for https';
 const TLS_ALERT = 0x15;
 
 export function toConnectionError(
-  { code = 'unknown error', rawPacket, message }: Failure,
+  { code = 'unknown error', rawPacket, message }: SocketError,
   url: URL,
 ): UsageError {
   const { host, hostname, protocol } = url;

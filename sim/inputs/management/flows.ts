@@ -26,7 +26,7 @@ export interface VhostTopology {
   readonly estimateBodyBytes: (queue: QueueFacts) => number | null;
 }
 
-type Candidate = Pick<ObservedFlow, 'envelopes' | 'queues'>;
+type FlowCandidate = Pick<ObservedFlow, 'envelopes' | 'queues'>;
 
 const getInflow = ({ rates }: QueueFacts): number => rates?.publish ?? 0;
 
@@ -44,7 +44,7 @@ export function inferFlows({
     return rate > NOISE_SHARE * getInflow(queue) ? rate : 0;
   };
   const flows: ObservedFlow[] = [];
-  const add = (exchange: string, candidate: Candidate, rate: number): void => {
+  const add = (exchange: string, candidate: FlowCandidate, rate: number): void => {
     // The queue with the least other traffic says most about the size.
     const sizes = candidate.queues.toSorted((a, b) => getInflow(a) - getInflow(b)).map(estimateBodyBytes);
     flows.push({ exchange, ...candidate, rate, bodyBytes: sizes.find((size) => size !== null) ?? null });
@@ -100,8 +100,8 @@ function listCandidates(
   vhost: string,
   exchange: string,
   byName: ReadonlyMap<string, QueueFacts>,
-): readonly Candidate[] {
-  const candidates = new Map<string, Candidate>();
+): readonly FlowCandidate[] {
+  const candidates = new Map<string, FlowCandidate>();
   for (const envelope of routing.envelopesFor(vhost, exchange)) {
     const names = routing.reach(vhost, exchange, envelope);
     // A queue without statistics, such as one that is down, must not veto the route.

@@ -11,27 +11,27 @@ export interface Envelope {
   readonly headers: DataMap | null;
 }
 
-interface Binding {
+interface RoutingBinding {
   readonly destination: string;
   readonly isToExchange: boolean;
   readonly key: string;
   readonly arguments: DataMap;
 }
 
-interface Exchange {
+interface RoutingExchange {
   readonly type: string;
   readonly alternate: string | null;
-  readonly bindings: Binding[];
+  readonly bindings: RoutingBinding[];
   /** By routing key; for a headers exchange by each header that the binding tests, or under `''` if it tests none. */
-  readonly index: Map<string, Binding[]>;
-  readonly trie: TopicTrie<Binding>;
+  readonly index: Map<string, RoutingBinding[]>;
+  readonly trie: TopicTrie<RoutingBinding>;
 }
 
 /** Matches no binding, which is how a message reaches an alternate exchange. */
 const UNBOUND_KEY = 'unrouted';
 
 export class Routing {
-  private readonly exchanges = new Map<string, Exchange>();
+  private readonly exchanges = new Map<string, RoutingExchange>();
   private readonly boundQueues = new Set<string>();
 
   constructor(
@@ -57,7 +57,7 @@ export class Routing {
   private bind(row: DataMap): void {
     const exchange = this.exchanges.get(toResourceKey(readVhost(row), readText(row, 'source') ?? ''));
     if (exchange === undefined) return;
-    const binding: Binding = {
+    const binding: RoutingBinding = {
       destination: readText(row, 'destination') ?? '',
       isToExchange: row['destination_type'] === 'exchange',
       key: readText(row, 'routing_key') ?? '',
@@ -136,9 +136,9 @@ export class Routing {
 }
 
 function findMatchingBindings(
-  { type, bindings, index, trie }: Exchange,
+  { type, bindings, index, trie }: RoutingExchange,
   { key, headers }: Envelope,
-): readonly Binding[] {
+): readonly RoutingBinding[] {
   if (type === 'direct') return index.get(key) ?? [];
   if (type === 'topic') return trie.match(key);
   if (type !== 'headers') return bindings;

@@ -36,7 +36,7 @@ const OPTIONAL: ReadonlySet<ReplyName> = new Set([
   'detailed/exchanges',
 ]);
 
-type Rows = readonly DataMap[];
+type ApiRows = readonly DataMap[];
 
 /** Rejects with UsageError. A list that the broker refuses is absent from the snapshot, and `failures` says why. */
 export async function takeSnapshot(
@@ -49,7 +49,7 @@ export async function takeSnapshot(
   const replies: { [name in ReplyName]?: Data } = { whoami, overview };
   const secret = api.password.length >= DISTINCTIVE_PASSWORD_LENGTH ? api.password : null;
   const failures: Record<string, string> = {};
-  const read = async (name: ReplyName, list: () => Promise<Rows | string>): Promise<Rows> => {
+  const read = async (name: ReplyName, list: () => Promise<ApiRows | string>): Promise<ApiRows> => {
     onProgress?.(`Reading ${name}`);
     const rows = await list().catch((error: unknown) => {
       if (error instanceof UsageError && OPTIONAL.has(name)) return error.message;
@@ -59,8 +59,8 @@ export async function takeSnapshot(
     replies.failures = Object.assign(failures, { [name]: rows });
     return [];
   };
-  const whole = (name: ReplyName): Promise<Rows> => read(name, () => fetchPlainList(api, name));
-  const paged = (name: ReplyName, query = ''): Promise<Rows> =>
+  const whole = (name: ReplyName): Promise<ApiRows> => read(name, () => fetchPlainList(api, name));
+  const paged = (name: ReplyName, query = ''): Promise<ApiRows> =>
     read(name, () => fetchPagedList(api, name, query));
 
   const hasStatistics = overview['disable_stats'] !== true;
@@ -130,12 +130,12 @@ function describeFailure(status: number): string {
 }
 
 /** Here and below, a string says why there is no list. */
-async function fetchPlainList(api: ApiOptions, path: string): Promise<Rows | string> {
+async function fetchPlainList(api: ApiOptions, path: string): Promise<ApiRows | string> {
   const { status, body } = await get(api, path);
   return (status === 200 ? readRows(body) : null) ?? describeFailure(status);
 }
 
-async function fetchPagedList(api: ApiOptions, path: string, query: string): Promise<Rows | string> {
+async function fetchPagedList(api: ApiOptions, path: string, query: string): Promise<ApiRows | string> {
   // Rows move between pages while clients come and go.
   const rows = new Map<string, DataMap>();
   for (let page = 1; page <= PAGES_MAX; page++) {
@@ -155,8 +155,12 @@ async function fetchPagedList(api: ApiOptions, path: string, query: string): Pro
   return [...rows.values()];
 }
 
-async function listByVhost(api: ApiOptions, path: string, vhosts: readonly string[]): Promise<Rows | string> {
-  const lists: Rows[] = [];
+async function listByVhost(
+  api: ApiOptions,
+  path: string,
+  vhosts: readonly string[],
+): Promise<ApiRows | string> {
+  const lists: ApiRows[] = [];
   for (const vhost of vhosts) {
     const rows = await fetchPlainList(api, `${path}/${encodeURIComponent(vhost)}`);
     if (typeof rows === 'string') return rows;
@@ -166,7 +170,7 @@ async function listByVhost(api: ApiOptions, path: string, vhosts: readonly strin
 }
 
 /** Only the reply for a single exchange names the channels that publish to it. */
-async function fetchBusyExchanges(api: ApiOptions, exchanges: Rows): Promise<Rows> {
+async function fetchBusyExchanges(api: ApiOptions, exchanges: ApiRows): Promise<ApiRows> {
   const busiest = exchanges
     .filter((row) => readRate(row, 'publish_in') > 0)
     .toSorted((a, b) => readRate(b, 'publish_in') - readRate(a, 'publish_in'))

@@ -6,30 +6,30 @@ import { type Data, type DataMap, readField, toList } from '../../scenario/docum
 import { readNumber, sum } from './snapshot.ts';
 
 /** The oldest sample comes first. */
-type Series = readonly number[];
+type TrendSamples = readonly number[];
 
 /** The number of samples that stand for the start, the middle or the end of the minute. */
 const PART = 3;
 
-function readSeries(details: Data | undefined): Series {
+function readSeries(details: Data | undefined): TrendSamples {
   return toList(readField(details, 'samples'))
     .map((sample) => readNumber(sample, 'sample') ?? 0)
     .toReversed();
 }
 
-function readCounter(row: DataMap, counter: string): Series {
+function readCounter(row: DataMap, counter: string): TrendSamples {
   return readSeries(readField(row['message_stats'], `${counter}_details`));
 }
 
 /** Aligns the series at their newest samples. A counter is 0 until its first sample. */
-function computeBalance(added: readonly Series[], taken: readonly Series[]): Series {
+function computeBalance(added: readonly TrendSamples[], taken: readonly TrendSamples[]): TrendSamples {
   const length = Math.max(...added.map((series) => series.length));
-  const at = (all: readonly Series[], index: number): number =>
+  const at = (all: readonly TrendSamples[], index: number): number =>
     sum(all, (series) => series[series.length - length + index] ?? 0);
   return Array.from({ length }, (_, index) => at(added, index) - at(taken, index));
 }
 
-function findLargestStep(series: Series): number {
+function findLargestStep(series: TrendSamples): number {
   return Math.max(0, ...series.slice(1).map((value, index) => value - series[index]!));
 }
 

@@ -104,20 +104,20 @@ function sketchClient(
   );
 }
 
-type Role = Omit<Sketch, 'name' | 'origin' | 'of'>;
+type SketchRole = Omit<Sketch, 'name' | 'origin' | 'of'>;
 
 /** What the members of a client group on one node do. */
 function listRoles(
   client: ObservedClient,
   members: readonly GroupChannel[],
   consumed: readonly QueueFacts[],
-): readonly Role[] {
+): readonly SketchRole[] {
   const { group, facts } = client;
   const shares = client.shares.filter((share) => listQueues([share]).length > 0);
   const part =
     sum(members, ({ channel }) => readRate(channel, 'publish')) / (groupRate(group, 'publish') || 1);
   const connections = new Set(members.map(({ connection }) => connection)).size;
-  const publisher = (own: readonly Share[], kind: Role['kind'], keys: DataMap): Role => {
+  const publisher = (own: readonly Share[], kind: SketchRole['kind'], keys: DataMap): SketchRole => {
     const rate = part * sum(own, (share) => share.rate);
     const paced = { ...keys, rate: formatRate(rate / connections), stop: STOP };
     return {

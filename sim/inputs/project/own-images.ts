@@ -5,7 +5,7 @@ import { parseBrokerImage } from './image.ts';
 import type { ProjectFiles } from './project-files.ts';
 import { parseCommands } from './provisioning/shell-commands.ts';
 
-interface Recipe {
+interface ImageRecipe {
   /** The folder that the paths start from. */
   readonly folder: string;
   readonly context: string;
@@ -48,7 +48,7 @@ function stripTag(image: string): string {
 }
 
 /** Skaffold replaces an image whatever its tag is. */
-function findSkaffoldRecipes(name: string, files: ProjectFiles): readonly Recipe[] {
+function findSkaffoldRecipes(name: string, files: ProjectFiles): readonly ImageRecipe[] {
   return files.found
     .filter(({ text }) => /^apiVersion: *skaffold\//m.test(text))
     .flatMap(({ file }) => files.documentsIfValid(file) ?? [])
@@ -82,7 +82,7 @@ function expandVariables(text: string): string {
   return text.replaceAll(/^.*\bbuild\b.*$/gm, (line) => filled(line, 0));
 }
 
-function findCommandRecipes(name: string, files: ProjectFiles): readonly Recipe[] {
+function findCommandRecipes(name: string, files: ProjectFiles): readonly ImageRecipe[] {
   const isSame = (tag: string): boolean =>
     [name, name.replace(/:latest$/, '')].includes(tag) ||
     (stripTag(name) !== 'rabbitmq' && tag.includes('$') && stripTag(tag) === stripTag(name));

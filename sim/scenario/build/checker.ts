@@ -60,7 +60,7 @@ function formatVersionKey(names: readonly string[]): string {
   return `rabbitmq: ${joinAlternatives(names.map((name) => `"${name}"`))}`;
 }
 
-interface Finding {
+interface CheckerFinding {
   readonly kind: Problem['kind'];
   readonly message: string;
   readonly hint?: string | undefined;
@@ -163,7 +163,7 @@ export class Checker {
     this.#report({ kind: 'unmodelled', message, hint, fault });
   }
 
-  #report({ kind, message, hint, fault }: Finding, path = this.#original, at = this.#at): void {
+  #report({ kind, message, hint, fault }: CheckerFinding, path = this.#original, at = this.#at): void {
     const place = locatePath(this.file.document, path, at);
     this.file.problems.push({
       kind,

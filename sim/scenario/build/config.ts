@@ -18,15 +18,19 @@ import type { Checker } from './checker.ts';
 import { readReconciliation } from './reconciliation-settings.ts';
 import { parseByteSize, parseInformationUnit } from './rabbitmq-sizes.ts';
 
-type Setting = string | number | boolean;
-type Settings = { readonly [key: string]: Setting };
-type Part = Partial<BrokerConfig>;
+type ConfigValue = string | number | boolean;
+type ConfigValues = { readonly [key: string]: ConfigValue };
+type ConfigPatch = Partial<BrokerConfig>;
 
 /** Converts the value of a key to settings, or returns a description of the expected value if it is invalid. */
-type Reader = (value: Setting, below?: BrokerConfig, bareUnit?: LimitReading['bareUnit']) => Part | string;
+type ConfigReader = (
+  value: ConfigValue,
+  below?: BrokerConfig,
+  bareUnit?: LimitReading['bareUnit'],
+) => ConfigPatch | string;
 
 /** Reads a whole number. `what` names the number with its unit. */
-function whole(what: string, least: number, set: (number: number) => Part, most = 1e12): Reader {
+function whole(what: string, least: number, set: (number: number) => ConfigPatch, most = 1e12): ConfigReader {
   return (value) => {
     const number = typeof value === 'string' && /^\d{1,15}$/.test(value) ? Number(value) : value;
     const fits = typeof number === 'number' && Number.isInteger(number) && number >= least && number <= most;
@@ -34,24 +38,24 @@ function whole(what: string, least: number, set: (number: number) => Part, most 
   };
 }
 
-function milliseconds(field: keyof BrokerConfig): Reader {
+function milliseconds(field: keyof BrokerConfig): ConfigReader {
   return whole('an integer number of milliseconds', 1, (ms) => ({ [field]: ms * 1_000 }));
 }
 
 /** Reads the maximum number of queues or exchanges in a cluster. `infinity` means no limit. */
-function clusterLimit(field: keyof BrokerConfig): Reader {
+function createClusterLimitReader(field: keyof BrokerConfig): ConfigReader {
   const read = whole('a positive integer or infinity', 1, (limit) => ({ [field]: limit }));
   return (value) => (value === 'infinity' ? {} : read(value));
 }
 
-function bytes(set: (bytes: number) => Part): Reader {
+function bytes(set: (bytes: number) => ConfigPatch): ConfigReader {
   return (value, _below, bareUnit) => {
     const total = parseInformationUnit(String(value), bareUnit);
     return total === undefined ? 'a number of bytes or a size such as 2GB' : set(total);
   };
 }
 
-function proportion(set: (share: number) => Part): Reader {
+function proportion(set: (share: number) => ConfigPatch): ConfigReader {
   return (value) => {
     const number = typeof value === 'string' && /^\d{1,3}(\.\d{1,9})?$/.test(value) ? Number(value) : value;
     const fits = typeof number === 'number' && number >= 0 && number <= 100;
@@ -70,7 +74,7 @@ const syncBatchSize = whole(
   1_000_000,
 );
 
-const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
+const readers: ReadonlyMap<string, ConfigReader> = new Map<string, ConfigReader>([
   [
     'queue_master_locator',
     (value) => {
@@ -130,16 +134,16 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
     'vm_memory_high_watermark_paging_ratio',
     (value) => describeAllowedValues('fraction', String(value)) ?? { pagingRatio: Number(value) },
   ],
-  ...[...walKeys, ...segmentKeys].map((key): [string, Reader] => [
+  ...[...walKeys, ...segmentKeys].map((key): [string, ConfigReader] => [
     key,
     (value, below) => {
-      const set = (most: number): Part => ({ wal: { ...below?.wal, [key]: most } });
+      const set = (most: number): ConfigPatch => ({ wal: { ...below?.wal, [key]: most } });
       return key === 'quorum_queue.segment_max_entries'
         ? whole('an integer from 1 to 65535', 1, set, 65_535)(value)
         : whole('a positive integer', 1, set)(value);
     },
   ]),
-  ...permittableFeatures.map((feature): [string, Reader] => [
+  ...permittableFeatures.map((feature): [string, ConfigReader] => [
     `deprecated_features.permit.${feature}`,
     (value, below) => {
       if (typeof value !== 'boolean') return 'true or false';
@@ -154,22 +158,26 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
     RELAXED_CHECKS_KEY,
     (value) => (typeof value === 'boolean' ? { relaxesRedeclaration: value } : 'true or false'),
   ],
-  ['cluster_queue_limit', clusterLimit('clusterQueueLimit')],
-  ['cluster_exchange_limit', clusterLimit('clusterExchangeLimit')],
+  ['cluster_queue_limit', createClusterLimitReader('clusterQueueLimit')],
+  ['cluster_exchange_limit', createClusterLimitReader('clusterExchangeLimit')],
   ['cluster_name', (value) => (value === '' ? 'a name' : { clusterName: String(value) })],
 ]);
 
 export const modelledSettings: readonly string[] = [...readers.keys()];
 
 /** Settings of the `rabbit` application that can only be set in advanced.config. */
-const advancedReaders: ReadonlyMap<string, Reader> = new Map([
+const advancedReaders: ReadonlyMap<string, ConfigReader> = new Map([
   ['channel_operation_timeout', milliseconds('channelOperationTimeoutUs')],
   ['dead_letter_worker_publisher_confirm_timeout', milliseconds('deadLetterConfirmTimeoutUs')],
 ]);
 
 export const advancedSettings: readonly string[] = [...advancedReaders.keys(), ...advancedKeys];
 
-export function applyAdvancedConfig(at: Checker, settings: Settings, defaults: BrokerConfig): BrokerConfig {
+export function applyAdvancedConfig(
+  at: Checker,
+  settings: ConfigValues,
+  defaults: BrokerConfig,
+): BrokerConfig {
   let config = defaults;
   for (const [key, value] of Object.entries(settings)) {
     const place = at.in(key);
@@ -188,14 +196,14 @@ export function applyAdvancedConfig(at: Checker, settings: Settings, defaults: B
 }
 
 /** Returns what a reader has read. An invalid value is reported and changes nothing. */
-function read(at: Checker, key: string, value: Setting, found: Part | string): Part {
+function read(at: Checker, key: string, value: ConfigValue, found: ConfigPatch | string): ConfigPatch {
   if (typeof found !== 'string') return found;
   at.problem(`${key}: expected ${found}, not ${formatValue(value)}`);
   return {};
 }
 
 /** Keeps a setting without a model, with its value. It has no effect on the simulation. */
-function keepUnmodelled(at: Checker, key: string, value: Setting, config: BrokerConfig): BrokerConfig {
+function keepUnmodelled(at: Checker, key: string, value: ConfigValue, config: BrokerConfig): BrokerConfig {
   const isNewer = at.file.version.configKeys === 3 && findUnmodelledKey(key)?.isIn3 === false;
   const describeUnmodelled = (setting: string): string =>
     isNewer
@@ -213,12 +221,12 @@ const CLASSIC_CONFIG = 'cluster_formation.classic_config.nodes.';
 export const DISCOVERY_BACKEND = 'cluster_formation.peer_discovery_backend';
 
 /** Whether a value of `cluster_formation.peer_discovery_backend` selects Kubernetes. */
-export function isKubernetes(value: Setting | undefined): boolean {
+export function isKubernetes(value: ConfigValue | undefined): boolean {
   return /^(?:rabbit_peer_discovery_)?(?:k8s|kubernetes)$/.test(String(value));
 }
 
 /** Whether a value names a peer discovery backend. */
-export function isBackend(value: Setting | undefined): boolean {
+export function isBackend(value: ConfigValue | undefined): boolean {
   return /^(?:rabbit_peer_discovery_)?(?:k8s|kubernetes|dns|classic_config|consul|etcd|aws)$/.test(
     String(value),
   );
@@ -228,9 +236,9 @@ export function isBackend(value: Setting | undefined): boolean {
 function readQueueDefaults(
   at: Checker,
   key: string,
-  value: Setting,
+  value: ConfigValue,
   { defaultQueueType }: BrokerConfig,
-): Part | null {
+): ConfigPatch | null {
   if (defaultQueueType === undefined) return null;
   if (key === 'classic_queue.default_version') {
     if (value !== 2 && at.file.version.classicStorage === 2)
@@ -243,9 +251,16 @@ function readQueueDefaults(
 }
 
 /** Reads the settings of peer discovery, in versions that have a model of it. Returns null for other keys. */
-function readDiscovery(at: Checker, key: string, value: Setting, { discovery }: BrokerConfig): Part | null {
+function readDiscovery(
+  at: Checker,
+  key: string,
+  value: ConfigValue,
+  { discovery }: BrokerConfig,
+): ConfigPatch | null {
   if (discovery === undefined) return null;
-  const changed = (part: Partial<typeof discovery>): Part => ({ discovery: { ...discovery, ...part } });
+  const changed = (part: Partial<typeof discovery>): ConfigPatch => ({
+    discovery: { ...discovery, ...part },
+  });
   if (key.startsWith(CLASSIC_CONFIG)) {
     const node = String(value).replace(/^rabbit@/, '');
     at.known(node, 'node');
@@ -264,12 +279,12 @@ function readDiscovery(at: Checker, key: string, value: Setting, { discovery }: 
 }
 
 /** Adds one level of `config` (the scenario's, or a node's own) to the settings below it. */
-export function buildBrokerConfig(at: Checker, settings: Settings, below: BrokerConfig): BrokerConfig {
+export function buildBrokerConfig(at: Checker, settings: ConfigValues, below: BrokerConfig): BrokerConfig {
   const { version } = at.file;
   let config = below;
   // The version prefers either the absolute or the relative limit, whatever their order. The preferred keys are read
   // last, so that they win.
-  const rank = ([key]: readonly [string, Setting]): number =>
+  const rank = ([key]: readonly [string, ConfigValue]): number =>
     key.endsWith(`.${version.limits.preferred}`) ? 1 : 0;
   for (const [key, value] of Object.entries(settings).toSorted((a, b) => rank(a) - rank(b))) {
     const place = at.in(key);

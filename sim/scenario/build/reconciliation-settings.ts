@@ -4,14 +4,14 @@ import type { MembershipReconciliation } from '../../catalog/versions/defaults.t
 
 const PREFIX = 'quorum_queue.continuous_membership_reconciliation.';
 
-type Part = Partial<MembershipReconciliation>;
+type ReconciliationPatch = Partial<MembershipReconciliation>;
 
-const flags: Readonly<Record<string, (flag: boolean) => Part>> = {
+const flags: Readonly<Record<string, (flag: boolean) => ReconciliationPatch>> = {
   enabled: (isEnabled) => ({ isEnabled }),
   auto_remove: (removes) => ({ removes }),
 };
 
-const numbers: Readonly<Record<string, (number: number) => Part>> = {
+const numbers: Readonly<Record<string, (number: number) => ReconciliationPatch>> = {
   interval: (ms) => ({ intervalUs: ms * 1_000 }),
   trigger_interval: (ms) => ({ triggeredUs: ms * 1_000 }),
   target_group_size: (targetSize) => ({ targetSize }),

@@ -146,9 +146,9 @@ function buildProxies(checker: Checker, { proxies }: Written, nodes: readonly st
   });
 }
 
-type Options = Pick<Proxy, 'connectUs' | 'clientUs' | 'serverUs' | 'retries' | 'redispatch'>;
+type ProxyTuning = Pick<Proxy, 'connectUs' | 'clientUs' | 'serverUs' | 'retries' | 'redispatch'>;
 
-const defaults: Options = {
+const defaults: ProxyTuning = {
   connectUs: 5_000_000,
   clientUs: 10_800_000_000,
   serverUs: 10_800_000_000,
@@ -157,8 +157,8 @@ const defaults: Options = {
 };
 
 /** Reads the option lines. If two lines set the same option, the later one counts, as in HAProxy. */
-function parseOptions(at: Checker, lines: readonly string[]): Options {
-  return lines.reduce<Options>((options, line, index) => {
+function parseOptions(at: Checker, lines: readonly string[]): ProxyTuning {
+  return lines.reduce<ProxyTuning>((options, line, index) => {
     const [first = '', second = '', third = ''] = line.trim().split(/\s+/);
     if (first === 'retries') return { ...options, retries: Number(second) };
     if (first === 'option') return { ...options, redispatch: true };

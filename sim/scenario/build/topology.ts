@@ -31,13 +31,13 @@ type WrittenExchange = Written['exchanges'][number];
 type WrittenBinding = Written['bindings'][number];
 
 /** A row of the file with its place. */
-interface Placed<Row> {
+interface LocatedRow<Row> {
   readonly row: Row;
   readonly at: Checker;
 }
 
 /** A row of the file with its place, and with the cluster in which the row is declared. */
-interface Declared<Row> extends Placed<Row> {
+interface Declared<Row> extends LocatedRow<Row> {
   readonly cluster: ScenarioCluster;
 }
 
@@ -55,7 +55,7 @@ const namedByServer = 'amq.gen-';
 
 /** Builds the topology. `nodes` are the nodes at time 0, on which everything is declared. */
 export function buildTopology(checker: Checker, written: Written, nodes: readonly NodeSpec[]): Topology {
-  const placed = <Row>(key: string, rows: readonly Row[]): readonly Placed<Row>[] =>
+  const placed = <Row>(key: string, rows: readonly Row[]): readonly LocatedRow<Row>[] =>
     rows.map((row, index) => ({ row, at: checker.in(key, index) }));
   const declared = <Row extends InClusters>(key: string, rows: readonly Row[]): readonly Declared<Row>[] =>
     placed(key, rows).flatMap((each) => expandToClusters(each, nodes));
@@ -119,7 +119,7 @@ interface InClusters {
 }
 
 function expandToClusters<Row extends InClusters>(
-  { row, at }: Placed<Row>,
+  { row, at }: LocatedRow<Row>,
   nodes: readonly NodeSpec[],
 ): readonly Declared<Row>[] {
   return findNamedClusters(at, nodes, row.cluster).map((cluster) => ({ row, at, cluster }));
@@ -128,11 +128,14 @@ function expandToClusters<Row extends InClusters>(
 /** A row of a list in `Topology`. */
 type Built<List extends keyof Topology> = NonNullable<Topology[List]>[number];
 
-function buildUser({ row: { name, tags, limits }, at }: Placed<Written['users'][number]>): Built<'users'> {
+function buildUser({
+  row: { name, tags, limits },
+  at,
+}: LocatedRow<Written['users'][number]>): Built<'users'> {
   return { name, tags: parseTags(tags), ...(limits !== undefined && { limits }), line: at.line };
 }
 
-function buildPermission({ row, at }: Placed<Written['permissions'][number]>): Built<'permissions'> {
+function buildPermission({ row, at }: LocatedRow<Written['permissions'][number]>): Built<'permissions'> {
   at.in('user').known(row.user, 'user');
   at.in('vhost').known(row.vhost, 'vhost');
   for (const key of ['configure', 'write', 'read'] as const) checkPattern(at.in(key), row[key]);
@@ -142,7 +145,7 @@ function buildPermission({ row, at }: Placed<Written['permissions'][number]>): B
 function buildTopicPermission({
   row,
   at,
-}: Placed<Written['topic_permissions'][number]>): Built<'topicPermissions'> {
+}: LocatedRow<Written['topic_permissions'][number]>): Built<'topicPermissions'> {
   at.in('user').known(row.user, 'user');
   at.in('vhost').known(row.vhost, 'vhost');
   at.in('exchange').knownIn(row.vhost, row.exchange, 'exchange');
@@ -191,7 +194,7 @@ export function parseTags(tags: string | readonly string[]): readonly string[] {
 /** Checks that names are unique, in each virtual host if the rows have one. */
 function distinctNames(
   what: string,
-  rows: readonly Placed<{ readonly name: string; readonly vhost?: string }>[],
+  rows: readonly LocatedRow<{ readonly name: string; readonly vhost?: string }>[],
 ): void {
   const names = rows.map(({ row: { name, vhost = DEFAULT_VHOST } }) => formatDisplayName(vhost, name));
   rows[0]?.at.distinct(what, names, (index) => rows[index]!.at.in('name'));

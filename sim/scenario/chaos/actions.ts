@@ -8,11 +8,11 @@ import type { KubectlTask } from '../../world/kubernetes/kubectl-task.ts';
 import type { WrittenSetChange } from '../../world/kubernetes/written.ts';
 import type { CommandLine } from './target.ts';
 
-interface Nodes {
+interface NodeListFields {
   readonly nodes: readonly string[];
 }
 
-interface Link {
+interface LinkFields {
   readonly between: NodePair;
 }
 
@@ -25,23 +25,23 @@ interface Clients {
   readonly workloads: readonly string[];
 }
 
-interface Fields {
+interface ActionFields {
   readonly partition: { readonly groups: readonly (readonly string[])[] };
-  readonly cut: Link;
+  readonly cut: LinkFields;
   readonly cut_one_way: { readonly from: string; readonly to: string };
-  readonly delay: Link & { readonly latency: Duration };
-  readonly drop: Link & { readonly loss: number };
-  readonly throttle: Link & { readonly bandwidthBitsPerSecond: number };
+  readonly delay: LinkFields & { readonly latency: Duration };
+  readonly drop: LinkFields & { readonly loss: number };
+  readonly throttle: LinkFields & { readonly bandwidthBitsPerSecond: number };
   /** Null heals every link. */
   readonly heal: { readonly pairs: readonly NodePair[] | null };
-  readonly reset: Link;
-  readonly cut_clients: Nodes;
-  readonly kill: Nodes;
-  readonly power_off: Nodes;
-  readonly wipe_disk: Nodes;
-  readonly freeze: Nodes;
-  readonly unfreeze: Nodes;
-  readonly start: Nodes & { readonly to?: string };
+  readonly reset: LinkFields;
+  readonly cut_clients: NodeListFields;
+  readonly kill: NodeListFields;
+  readonly power_off: NodeListFields;
+  readonly wipe_disk: NodeListFields;
+  readonly freeze: NodeListFields;
+  readonly unfreeze: NodeListFields;
+  readonly start: NodeListFields & { readonly to?: string };
   readonly crash_queue: QueueOnNode;
   readonly stop_member: QueueOnNode;
   readonly suspend: { readonly process: string; readonly on: string };
@@ -54,10 +54,10 @@ interface Fields {
   /** `target` is the name of a cluster, or hosts. `via` has the hosts in each case. */
   readonly move_clients: Clients & { readonly target: readonly string[]; readonly via: readonly string[] };
   readonly slow_disk: { readonly node: string; readonly fsync: Duration };
-  readonly fill_disk: Nodes;
-  readonly fill_memory: Nodes;
-  readonly rolling_restart: Nodes & { readonly downtimeUs: number; readonly pauseUs: number };
-  readonly upgrade: Nodes & {
+  readonly fill_disk: NodeListFields;
+  readonly fill_memory: NodeListFields;
+  readonly rolling_restart: NodeListFields & { readonly downtimeUs: number; readonly pauseUs: number };
+  readonly upgrade: NodeListFields & {
     readonly to: string;
     readonly pauseUs: number;
     /** Each node first waits until the cluster can do without it, and then goes into maintenance mode. */
@@ -97,7 +97,7 @@ export const nemesisKinds = [
 ] as const;
 export type NemesisKind = (typeof nemesisKinds)[number];
 
-type Actions = { readonly [Name in keyof Fields]: { readonly verb: Name } & Fields[Name] } & {
+type Actions = { readonly [Name in keyof ActionFields]: { readonly verb: Name } & ActionFields[Name] } & {
   readonly [Name in ToolName]: CommandLine<Name>;
 };
 

@@ -11,11 +11,11 @@ import {
   type VerbPlace,
 } from './verb.ts';
 
-type Nodes = { readonly nodes: readonly string[] };
+type HostTargets = { readonly nodes: readonly string[] };
 
 const down = {
   check: (nodes: readonly string[], place: VerbPlace) => ({ nodes: checkHosts(nodes, place) }),
-  breaks: ({ nodes }: Nodes) => toHostKeys(nodes),
+  breaks: ({ nodes }: HostTargets) => toHostKeys(nodes),
 };
 
 export const kill = defineVerb('kill', {

@@ -23,7 +23,7 @@ import {
   type VerbPlace,
 } from './verb.ts';
 
-type Groups = readonly (readonly string[])[];
+type PartitionGroups = readonly (readonly string[])[];
 
 export const partition = defineVerb('partition', {
   schema: z
@@ -32,7 +32,7 @@ export const partition = defineVerb('partition', {
     .describe('creates a network partition: nodes in different groups cannot reach each other'),
   takesFor: true,
   silencesNodes: true,
-  check(groups: Groups, { at }) {
+  check(groups: PartitionGroups, { at }) {
     const members = groups.flatMap((group, index) =>
       group.map((name, nth) => ({ name, place: at.in(index, nth) })),
     );
@@ -51,7 +51,7 @@ export const partition = defineVerb('partition', {
 });
 
 /** Names the isolated nodes: the smaller group, or the first of two equal groups. */
-function describePartition(groups: Groups): Pick<StepText, 'past' | 'outage'> {
+function describePartition(groups: PartitionGroups): Pick<StepText, 'past' | 'outage'> {
   const sizes = groups.map((group) => group.length);
   const largest = groups[sizes.indexOf(Math.max(...sizes))]!;
   const others = groups.filter((group) => group !== largest);
@@ -66,7 +66,7 @@ function describePartition(groups: Groups): Pick<StepText, 'past' | 'outage'> {
   };
 }
 
-function listLinksAcross(groups: Groups): DirectedLink[] {
+function listLinksAcross(groups: PartitionGroups): DirectedLink[] {
   return groups.flatMap((group) =>
     groups.filter((other) => other !== group).flatMap((other) => listLinks(group, other)),
   );

@@ -48,9 +48,9 @@ export interface SectionRule {
   ) => { readonly serves?: FrameworkRole | 'nobody' | undefined; readonly target?: string | undefined };
 }
 
-type Keys = Readonly<Record<string, FrameworkKey>>;
+type FrameworkKeys = Readonly<Record<string, FrameworkKey>>;
 
-export type KeyValues<Table extends Keys> = {
+export type KeyValues<Table extends FrameworkKeys> = {
   readonly [Key in keyof Table]: Table[Key] extends FrameworkKey<infer Value> ? Value : never;
 };
 
@@ -109,7 +109,7 @@ export interface FrameworkContext {
   readonly refusesTransientQueues: boolean;
 }
 
-export interface Framework<Table extends Keys = Keys> {
+export interface Framework<Table extends FrameworkKeys = FrameworkKeys> {
   /** The name and the modelled version. */
   readonly title: string;
   /** False if the model follows the framework's source code, and was never compared with a run of it. */
@@ -137,7 +137,7 @@ export interface Framework<Table extends Keys = Keys> {
   planPublisher(values: KeyValues<NoInfer<Table>>, context: FrameworkContext): PublisherParts;
 }
 
-export function defineFramework<Table extends Keys>(framework: Framework<Table>): Framework {
+export function defineFramework<Table extends FrameworkKeys>(framework: Framework<Table>): Framework {
   return framework;
 }
 

@@ -13,7 +13,7 @@ const podWords = ['pod', 'pods', 'po'];
 const workerNodeWords = ['node', 'nodes', 'no'];
 const claimWords = ['pvc', 'persistentvolumeclaim', 'persistentvolumeclaims'];
 
-interface Line {
+interface TaskArguments {
   readonly names: readonly string[];
   readonly option: (name: string) => string | undefined;
 }
@@ -21,7 +21,7 @@ interface Line {
 /** Options with a value in the next word. Others have it behind `=`, or have none. */
 const valued = ['-n', '--namespace', '-l', '--selector', '--grace-period', '--timeout', '--replicas', '-c'];
 
-function parseLine(words: readonly string[]): Line {
+function parseLine(words: readonly string[]): TaskArguments {
   const names: string[] = [];
   const options = new Map<string, string>();
   for (let at = 0; at < words.length; at++) {
@@ -95,7 +95,7 @@ export function readTask(words: readonly string[]): KubectlTask | TaskProblem {
 
 function readDelete(
   [first = '', ...others]: readonly string[],
-  option: Line['option'],
+  option: TaskArguments['option'],
 ): KubectlTask | TaskProblem {
   const [kind = '', name] = first.split('/');
   const names = [...(name === undefined ? [] : [name]), ...others.flatMap(stripResourceKind)];

@@ -3,13 +3,13 @@ import { isMap, isSeq, type Node, type YAMLMap } from 'yaml';
 import { exchangeArguments, policyKeyNames, queueArguments } from '../build/arguments.ts';
 import type { AllowedContent } from './json.ts';
 
-type Keys = Readonly<Record<string, AllowedContent>>;
+type AllowedKeys = Readonly<Record<string, AllowedContent>>;
 
-function all(allowed: AllowedContent, keys: string): Keys {
+function all(allowed: AllowedContent, keys: string): AllowedKeys {
   return Object.fromEntries(keys.split(' ').map((key) => [key, allowed]));
 }
 
-function map(keys: Keys, others: AllowedContent = null): AllowedContent {
+function map(keys: AllowedKeys, others: AllowedContent = null): AllowedContent {
   return (key) => (Object.hasOwn(keys, key) ? keys[key]! : others);
 }
 
@@ -42,14 +42,14 @@ const link = map({
   ...all(properties, 'publish-properties dest-publish-properties'),
 });
 
-const components: Keys = {
+const components: AllowedKeys = {
   ...all(link, 'shovel federation-upstream federation-upstream-set'),
   operator_policy: map(policy),
   'vhost-limits': limits,
 };
 
 /** A row whose `value` is read only if the field `kind` is one of `kinds`. */
-function parameter(kind: string, kinds: Keys): AllowedContent {
+function parameter(kind: string, kinds: AllowedKeys): AllowedContent {
   return (key, row) => {
     if (key !== 'value') return ['name', 'vhost', 'component'].includes(key) ? 'name' : null;
     const name = readText(row, kind);

@@ -109,12 +109,12 @@ export function connect(
   return context.connect?.(options, owner) ?? new AmqpConnection(context, options, owner);
 }
 
-type State = 'dialling' | 'handshake' | 'open' | 'closing' | 'closed';
+type ClientConnectionState = 'dialling' | 'handshake' | 'open' | 'closing' | 'closed';
 
 export class AmqpConnection implements TcpOwner {
   private readonly simulation: Simulation;
   private readonly library: Library;
-  private state: State = 'dialling';
+  private state: ClientConnectionState = 'dialling';
   private readonly dialling: Dialling;
   private end: TcpEnd | undefined;
   private timer: EventHandle = 0;

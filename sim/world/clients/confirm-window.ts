@@ -5,15 +5,15 @@
 
 import { IntMap } from '../../kernel/int-map.ts';
 
-interface Publish {
+interface UnconfirmedPublish {
   readonly sequence: number;
   readonly sentUs: number;
 }
 
 export class ConfirmWindow {
-  private readonly waiting = new IntMap<Publish>();
+  private readonly waiting = new IntMap<UnconfirmedPublish>();
   /** Publishes for which the application no longer waits. The broker's answer may still come. */
-  private readonly abandoned = new IntMap<Publish>();
+  private readonly abandoned = new IntMap<UnconfirmedPublish>();
   private lastTag = 0;
 
   get size(): number {
@@ -72,7 +72,7 @@ export class ConfirmWindow {
 }
 
 function settleIn(
-  publishes: IntMap<Publish>,
+  publishes: IntMap<UnconfirmedPublish>,
   tag: number,
   multiple: boolean,
   answered: (sequence: number) => void,

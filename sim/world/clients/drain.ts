@@ -56,7 +56,7 @@ class NodeDrain implements ConnectionOwner {
   readonly simulation: Simulation;
   readonly nodeId: number;
   connection: ClientConnection | undefined;
-  private readonly lanes: readonly Lane[];
+  private readonly lanes: readonly DrainLane[];
   private over = false;
 
   constructor(
@@ -70,7 +70,7 @@ class NodeDrain implements ConnectionOwner {
     this.nodeId = this.simulation.journal.intern(node);
     const count = Math.max(1, Math.ceil(queues.length / QUEUES_IN_A_LANE));
     const share = (nth: number): string[] => queues.filter((_queue, at) => at % count === nth);
-    this.lanes = Array.from({ length: count }, (_, nth) => new Lane(this, nth + 1, count, share(nth)));
+    this.lanes = Array.from({ length: count }, (_, nth) => new DrainLane(this, nth + 1, count, share(nth)));
   }
 
   queueId(queue: string): number {
@@ -117,7 +117,7 @@ class NodeDrain implements ConnectionOwner {
 }
 
 /** A share of the queues, emptied in turn. Each queue has its own channel, because an error closes the channel. */
-class Lane {
+class DrainLane {
   private next = 0;
   /** The number of queues that the lane has opened over the present connection. */
   private askedHere = 0;

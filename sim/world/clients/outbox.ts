@@ -31,13 +31,13 @@ export interface OutboxContext {
   /** The number of messages that the client has published. */
   published: number;
   /** Messages that no queue took, by their cause and their place among its publications. */
-  readonly refused: Map<string, Numbered>;
+  readonly refused: Map<string, NumberedPublish>;
   nodeId(): number;
   send(method: ClientMethod): void;
   markRule(rule: Rule): void;
 }
 
-interface Numbered {
+interface NumberedPublish {
   readonly sequence: number;
   readonly attempt: number;
 }
@@ -61,7 +61,10 @@ export class Outbox {
   private waiting: Parcel[] = [];
   private awaited: 'declaration' | 'commit' | null = null;
   /** Unconfirmed messages by their sequence numbers. */
-  private readonly open = new Map<number, Numbered & { readonly parcel: Parcel; readonly place: number }>();
+  private readonly open = new Map<
+    number,
+    NumberedPublish & { readonly parcel: Parcel; readonly place: number }
+  >();
   private readonly returnedSequences = new Set<number>();
   /** The cause of the broker's latest `basic.nack`. */
   private nackCause = 0;
@@ -173,7 +176,7 @@ export class Outbox {
     });
   }
 
-  private findRefused({ cause, written }: Parcel): Numbered | undefined {
+  private findRefused({ cause, written }: Parcel): NumberedPublish | undefined {
     const { refused } = this.sender;
     return refused.size === 0 ? undefined : refused.get(formatKey(cause, written));
   }

@@ -30,7 +30,7 @@ export interface RpcClientOptions {
   readonly directReplyTo?: true;
 }
 
-interface PendingCall {
+interface PendingRpc {
   readonly sequence: number;
   readonly sentUs: number;
   readonly timer: EventHandle;
@@ -42,7 +42,7 @@ export class RpcClient extends Subscriber {
   private replyTo: string | null = null;
   private calls = 0;
   /** Calls that wait for their reply, by correlation id. */
-  private readonly open = new Map<string, PendingCall>();
+  private readonly open = new Map<string, PendingRpc>();
 
   constructor(context: ClientContext, options: ClientOptions, spec: RpcClientOptions) {
     const replyQueue = { durable: false, exclusive: true, autoDelete: false, arguments: {} };
@@ -120,7 +120,7 @@ export class RpcClient extends Subscriber {
     this.pump();
   }
 
-  private settle(correlationId: string): PendingCall | null {
+  private settle(correlationId: string): PendingRpc | null {
     const call = this.open.get(correlationId);
     if (call === undefined) return null;
     this.open.delete(correlationId);

@@ -64,7 +64,7 @@ export interface SourceQueue {
 }
 
 /** The consumers of one channel. */
-class Subscription {
+class ChannelSubscription {
   /** The server's name for the first queue. For an empty name, the server invents one on each channel. */
   queue = '';
   readonly byTag = new Map<string, SourceQueue>();
@@ -90,7 +90,7 @@ class Subscription {
 }
 
 export abstract class Subscriber extends Client {
-  private readonly subscriptions: readonly Subscription[];
+  private readonly subscriptions: readonly ChannelSubscription[];
   private readonly queues: readonly string[];
   /** The first queue. Deliveries to unknown consumers count as coming from it. */
   private firstQueue: SourceQueue;
@@ -106,7 +106,7 @@ export abstract class Subscriber extends Client {
     super(context, options, spec.channels);
     this.queues = [spec.queue, ...(spec.otherQueues ?? [])];
     this.firstQueue = this.findQueue(spec.queue);
-    this.subscriptions = this.channels.map((channel) => new Subscription(channel));
+    this.subscriptions = this.channels.map((channel) => new ChannelSubscription(channel));
   }
 
   /** The client's state. It is `cancelled` from the server's cancel until the application consumes again. */
@@ -167,7 +167,7 @@ export abstract class Subscriber extends Client {
     this.sendNext(subscription);
   }
 
-  private listPreparations(subscription: Subscription): Subscription['preparations'] {
+  private listPreparations(subscription: ChannelSubscription): ChannelSubscription['preparations'] {
     const { queue, declare, bind = [], topology, prefetch, globalPrefetch, pollUs } = this.spec;
     const channel = subscription.channel.number;
     const asked = subscription.isAsking ? [{ queue, ...PASSIVE }] : [];
@@ -192,7 +192,7 @@ export abstract class Subscriber extends Client {
     ];
   }
 
-  private sendNext(subscription: Subscription): void {
+  private sendNext(subscription: ChannelSubscription): void {
     this.simulation.cancel(subscription.timer);
     const request = subscription.preparations.shift()?.() ?? null;
     subscription.awaited = request;
@@ -204,14 +204,14 @@ export abstract class Subscriber extends Client {
       subscription.timer = this.after(answerTimeoutUs, () => this.abandon(subscription, request));
   }
 
-  private prepared(subscription: Subscription): void {
+  private prepared(subscription: ChannelSubscription): void {
     subscription.polled = null;
     if (this.spec.pollUs !== undefined) for (const name of this.queues) this.started(this.findQueue(name));
     this.subscribed(subscription.queue, subscription.channel);
   }
 
   /** Goes on without the answer to a request. The broker may still answer, and then has a consumer unknown here. */
-  private abandon(subscription: Subscription, request: ChannelMethodFromClient): void {
+  private abandon(subscription: ChannelSubscription, request: ChannelMethodFromClient): void {
     this.markRule(CLI_5);
     subscription.abandoned += 1;
     const isConsume = request.type === 'basic.consume';
@@ -255,7 +255,7 @@ export abstract class Subscriber extends Client {
     };
   }
 
-  private consumes(subscription: Subscription, { consumerTag }: BasicConsumeOk): void {
+  private consumes(subscription: ChannelSubscription, { consumerTag }: BasicConsumeOk): void {
     const { awaited, askedUs } = subscription;
     const queue = awaited?.type === 'basic.consume' ? this.findQueue(awaited.queue) : this.firstQueue;
     subscription.isCancelled = false;
@@ -313,7 +313,10 @@ export abstract class Subscriber extends Client {
     }
   }
 
-  private cancelledByServer(subscription: Subscription, { consumerTag, because = 0 }: BasicCancel): void {
+  private cancelledByServer(
+    subscription: ChannelSubscription,
+    { consumerTag, because = 0 }: BasicCancel,
+  ): void {
     if (this.library.failsOnSecondCancel && subscription.cancelledTags.has(consumerTag))
       return this.breakOff(this.library.unknownConsumerText(consumerTag), because);
     subscription.isCancelled = true;
@@ -345,7 +348,7 @@ export abstract class Subscriber extends Client {
   }
 
   /** Polls the queues in their order, and sleeps after the last. */
-  private get(subscription: Subscription, place: number): void {
+  private get(subscription: ChannelSubscription, place: number): void {
     const { channel } = subscription;
     const { ack, pollUs = 0 } = this.spec;
     const queue = this.queues[place];
@@ -357,7 +360,7 @@ export abstract class Subscriber extends Client {
     });
   }
 
-  private take({ cancelledTags, byTag, channel }: Subscription, delivery: BasicDeliver): void {
+  private take({ cancelledTags, byTag, channel }: ChannelSubscription, delivery: BasicDeliver): void {
     const { consumerTag } = delivery;
     const cancelled = cancelledTags.size > 0 ? cancelledTags.get(consumerTag) : undefined;
     if (cancelled !== undefined)

@@ -51,7 +51,7 @@ export interface AskAround extends Message {
 
 const ARE_YOU_THERE: Message = { type: 'are_you_there' };
 
-interface Syncer {
+interface PendingSync {
   readonly nodes: Set<string>;
   readonly done: () => void;
 }
@@ -63,7 +63,7 @@ export class GlobalNameServer extends ErlangProcess {
   /** Nodes that this server has greeted without an agreement yet. `answered`: their greeting has come too. */
   private readonly greeted = new Map<string, 'alone' | 'answered' | 'at odds'>();
   private locker: EventHandle = 0;
-  private syncers: Syncer[] = [];
+  private syncers: PendingSync[] = [];
 
   constructor(vm: Vm) {
     super(vm, GLOBAL_NAME_SERVER);

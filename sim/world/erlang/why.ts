@@ -12,7 +12,7 @@ import type { ErlangProcess } from './erlang-process.ts';
 import type { Pid } from './message.ts';
 
 /** The connections of the VM to other nodes. */
-interface Connections {
+interface PeerConnections {
   isConnected(node: string): boolean;
   socketTo(node: string): TcpEnd | undefined;
 }
@@ -29,7 +29,7 @@ export class Why {
 
   constructor(
     private readonly machine: NetworkHost,
-    private readonly connections: Connections,
+    private readonly connections: PeerConnections,
   ) {
     this.now = machine.circumstances;
   }

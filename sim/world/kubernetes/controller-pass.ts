@@ -25,7 +25,7 @@ export interface PassOptions extends UpdateRules {
   readonly nowUs: number;
 }
 
-type Pods = ReadonlyMap<number, PodView>;
+type PodsByOrdinal = ReadonlyMap<number, PodView>;
 
 const IDLE: Pass = { create: [], remove: [], waitsFor: null };
 
@@ -56,7 +56,7 @@ function findAwaitedState(pod: PodView, minReadySeconds: number, nowUs: number):
 }
 
 /** Looks at the pods that the set should have. Null: all are there, and the pass goes on. */
-function planReplicasPass(set: SetObject, pods: Pods, { nowUs }: PassOptions): Pass | null {
+function planReplicasPass(set: SetObject, pods: PodsByOrdinal, { nowUs }: PassOptions): Pass | null {
   const isOrdered = set.podManagementPolicy === 'OrderedReady';
   const create: { readonly ordinal: number; readonly revision: number }[] = [];
   for (let ordinal = 0; ordinal < set.replicas; ordinal++) {
@@ -79,7 +79,7 @@ function chooseRevision(
 }
 
 /** Deletes pods that the set should not have any more: the highest first, or all at once. */
-function planSurplusPass(set: SetObject, pods: Pods, { nowUs }: PassOptions): Pass | null {
+function planSurplusPass(set: SetObject, pods: PodsByOrdinal, { nowUs }: PassOptions): Pass | null {
   const surplus = [...pods.values()]
     .filter(({ ordinal }) => ordinal >= set.replicas)
     .toSorted((a, b) => b.ordinal - a.ordinal);
@@ -111,7 +111,7 @@ interface UpdatedPod {
 }
 
 /** Replaces pods of an old revision, from the highest ordinal down to `partition` (KB-4). */
-function updatePass(set: SetObject, pods: Pods, options: PassOptions): Pass | null {
+function updatePass(set: SetObject, pods: PodsByOrdinal, options: PassOptions): Pass | null {
   const { type, partition, maxUnavailable } = set.updateStrategy;
   if (type === 'OnDelete') return null;
   const minReadySeconds = options.waitsForAvailable ? set.minReadySeconds : 0;

@@ -4,7 +4,7 @@ import type { StatefulSet } from './stateful-set.ts';
 import type { Api } from './api.ts';
 import type { WorkerNodeObject, Pod } from './objects.ts';
 
-type Options = Pick<StatefulSet, 'volumes' | 'podAntiAffinity'>;
+type SchedulingOptions = Pick<StatefulSet, 'volumes' | 'podAntiAffinity'>;
 
 /** Pause before a pod that found no worker node is tried again after a change. */
 const RETRY_US = 1_000_000;
@@ -21,7 +21,7 @@ export class PodScheduler {
 
   constructor(
     private readonly api: Api,
-    private readonly options: Options,
+    private readonly options: SchedulingOptions,
   ) {
     api.watch(() => this.place());
   }

@@ -9,14 +9,14 @@ const MOVE_US = 10_000_000;
 /** Time after which a volume is taken off a worker node that does not answer. */
 const FORCED_US = 360_000_000;
 
-interface Mount {
+interface VolumeAttachment {
   readonly machine: string;
   /** False once the worker node has let go of the volume. */
   isInUse: boolean;
 }
 
 export class Volumes {
-  private readonly mounts = new Map<string, Mount>();
+  private readonly mounts = new Map<string, VolumeAttachment>();
   /** Pods whose next volume is empty. */
   private readonly lost = new Set<string>();
 

@@ -62,12 +62,12 @@ export class Internet {
 
   dial(request: DialRequest): Dialling {
     const target = this.host(this.hostBehind(request.to));
-    return new Attempt(this, request, target);
+    return new DialAttempt(this, request, target);
   }
 }
 
 /** An attempt to connect, from its first packet to the call of `opened` or `failed`. */
-class Attempt implements Dialling, LinkListener {
+class DialAttempt implements Dialling, LinkListener {
   private readonly simulation: Simulation;
   private readonly outward: Link;
   private readonly homeward: Link;

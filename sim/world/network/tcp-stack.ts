@@ -6,14 +6,14 @@ import type { RandomStream } from '../../kernel/random.ts';
 import { Priority, type Simulation } from '../../kernel/simulation.ts';
 
 /** The part of a `TcpStream` that handles arrivals. */
-interface Arrivals {
+interface ArrivalHandler {
   arrive(epoch: number): void;
 }
 
 /** All `TcpStream`s of the simulation by number. So an arrival can be scheduled as an event of two integers. */
 export class TcpStack {
   readonly random: RandomStream;
-  private readonly streams: (Arrivals | undefined)[] = [];
+  private readonly streams: (ArrivalHandler | undefined)[] = [];
   private readonly freeIds: number[] = [];
   private readonly arriveOperation: number;
   private lastEpoch = 0;
@@ -32,7 +32,7 @@ export class TcpStack {
     return this.lastEpoch;
   }
 
-  add(stream: Arrivals): number {
+  add(stream: ArrivalHandler): number {
     const id = this.freeIds.pop() ?? this.streams.length;
     this.streams[id] = stream;
     return id;

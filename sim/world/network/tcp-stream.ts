@@ -27,7 +27,7 @@ export interface TcpOwner {
   untilChatterUs?(): number | undefined;
 }
 
-interface Segment {
+interface TcpSegment {
   payload: object;
   /** More payloads that were written at the same instant. */
   more: object[] | undefined;
@@ -76,10 +76,10 @@ export class TcpStream implements LinkListener {
   private readonly pieceBytes: number;
   private readonly highWatermarkBytes: number;
   private readonly lowWatermarkBytes: number;
-  private readonly segments = new RingQueue<Segment>();
-  private tail: Segment | undefined;
+  private readonly segments = new RingQueue<TcpSegment>();
+  private tail: TcpSegment | undefined;
   /** The object of the last arrived segment, which is used again: most connections have one segment on its way. */
-  private spare: Segment | undefined;
+  private spare: TcpSegment | undefined;
   /** Planned arrival of the last segment. */
   private lastArrivalUs = 0;
   /**
@@ -240,7 +240,7 @@ export class TcpStream implements LinkListener {
     bytes: number,
     ending: CloseReason | undefined,
     arrivesUs: number,
-  ): Segment {
+  ): TcpSegment {
     const { spare } = this;
     if (spare === undefined) return { payload, more: undefined, bytes, ending, arrivesUs };
     this.spare = undefined;
@@ -251,7 +251,7 @@ export class TcpStream implements LinkListener {
     return spare;
   }
 
-  private append(segment: Segment): void {
+  private append(segment: TcpSegment): void {
     this.segments.push(segment);
     this.tail = segment;
   }

@@ -4,14 +4,14 @@ import { Aten } from './aten.ts';
 import { addressMember } from './raft-messages.ts';
 import { MemberPart } from './raft-state.ts';
 
-interface PendingCall {
+interface PendingLeaderCall {
   readonly request: Message;
   readonly from: CallFrom;
 }
 
 export class FollowedLeader extends MemberPart<'demonitor' | 'monitor' | 'pid', 'leader'> {
   private monitor: MonitorRef | null = null;
-  private pending: PendingCall[] = [];
+  private pending: PendingLeaderCall[] = [];
 
   /** Follows this leader from now on, and names it to the callers that have waited. */
   follow(leader: string): void {
@@ -50,7 +50,7 @@ export class FollowedLeader extends MemberPart<'demonitor' | 'monitor' | 'pid', 
   }
 
   /** Removes and returns the calls that wait for a leader. */
-  takePending(): readonly PendingCall[] {
+  takePending(): readonly PendingLeaderCall[] {
     const { pending } = this;
     this.pending = [];
     return pending;

@@ -27,7 +27,7 @@ export interface NoAnswer {
   readonly last?: string;
 }
 
-type Done<T> = (answer: LeaderAnswer<T> | NoAnswer) => void;
+type LeaderCallback<T> = (answer: LeaderAnswer<T> | NoAnswer) => void;
 
 export interface LeaderCall {
   readonly caller: ErlangProcess;
@@ -39,7 +39,7 @@ export interface LeaderCall {
   readonly suspends?: boolean;
 }
 
-function callLeader<T>(call: LeaderCall, request: LeaderRequest, done: Done<T>): void {
+function callLeader<T>(call: LeaderCall, request: LeaderRequest, done: LeaderCallback<T>): void {
   const { caller, group, members, timeoutUs, suspends = true } = call;
   const left = [...members];
   let nobody = true;
@@ -75,14 +75,14 @@ function callLeader<T>(call: LeaderCall, request: LeaderRequest, done: Done<T>):
 export function processCommand<T>(
   call: LeaderCall,
   command: LogCommand,
-  done: Done<T>,
+  done: LeaderCallback<T>,
   answeredBy: CallCommand['answeredBy'] = 'leader',
 ): void {
   callLeader(call, { type: 'ra_call', command, answeredBy }, done);
 }
 
 /** Asks the leader for the members of its group. */
-export function askLeader(call: LeaderCall, done: Done<readonly string[]>): void {
+export function askLeader(call: LeaderCall, done: LeaderCallback<readonly string[]>): void {
   callLeader(call, { type: 'ra_members' }, done);
 }
 
@@ -91,12 +91,12 @@ export function changeMembers(
   call: LeaderCall,
   change: 'join' | 'leave',
   node: string,
-  done: Done<unknown>,
+  done: LeaderCallback<unknown>,
 ): void {
   callLeader(call, { type: `ra_${change}`, node }, done);
 }
 
 /** Asks the leader to hand its role to the member on `to`. */
-export function transferLeadership(call: LeaderCall, to: string, done: Done<unknown>): void {
+export function transferLeadership(call: LeaderCall, to: string, done: LeaderCallback<unknown>): void {
   callLeader(call, { type: 'transfer_leadership', to }, done);
 }

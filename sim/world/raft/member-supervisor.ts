@@ -68,7 +68,10 @@ export type RaftSupervisorCall =
   /** Ends all members and the supervisor itself. */
   | { readonly type: 'stop_members' };
 
-type CallOf<Type extends RaftSupervisorCall['type']> = Extract<RaftSupervisorCall, { readonly type: Type }>;
+type RaftCallOf<Type extends RaftSupervisorCall['type']> = Extract<
+  RaftSupervisorCall,
+  { readonly type: Type }
+>;
 
 /** Time to wait for a node, and, for each member, for the first leader. */
 const START_TIMEOUT_US = 5_000_000;
@@ -170,7 +173,7 @@ export class MemberSupervisor extends ErlangProcess {
   // --- a new group -------------------------------------------------------------------------------------------
 
   private startCluster(
-    { spec, patienceUs = START_TIMEOUT_US }: CallOf<'start_cluster'>,
+    { spec, patienceUs = START_TIMEOUT_US }: RaftCallOf<'start_cluster'>,
     from: CallFrom,
   ): void {
     const started: string[] = [];
@@ -204,7 +207,7 @@ export class MemberSupervisor extends ErlangProcess {
 
   // --- ends --------------------------------------------------------------------------------------------------
 
-  private delete({ group, cluster, why, because }: CallOf<'delete_member'>): void {
+  private delete({ group, cluster, why, because }: RaftCallOf<'delete_member'>): void {
     const member = this.member(group);
     if (member !== undefined) {
       if (member.log.cluster !== cluster) return;

@@ -3,13 +3,13 @@ import type { CallFrom, ExitReason, Message, Pid, RegisteredName } from '../erla
 import type { RaftSnapshot } from './raft-log.ts';
 
 /** A message between members. Dropped if there is no connection. */
-interface MemberMessage extends Message {
+interface RaftMemberMessage extends Message {
   readonly cluster: number;
   readonly term: number;
 }
 
 /** Entries from the leader to a follower. */
-export interface AppendEntries extends MemberMessage {
+export interface AppendEntries extends RaftMemberMessage {
   readonly type: 'append_entries';
   readonly leader: string;
   readonly previousIndex: number;
@@ -18,7 +18,7 @@ export interface AppendEntries extends MemberMessage {
   readonly commitIndex: number;
 }
 
-export interface AppendReply extends MemberMessage {
+export interface AppendReply extends RaftMemberMessage {
   readonly type: 'append_reply';
   readonly from: string;
   readonly success: boolean;
@@ -29,20 +29,20 @@ export interface AppendReply extends MemberMessage {
   readonly lastTerm: number;
 }
 
-export interface InstallSnapshot extends MemberMessage {
+export interface InstallSnapshot extends RaftMemberMessage {
   readonly type: 'install_snapshot';
   readonly leader: string;
   readonly snapshot: RaftSnapshot;
 }
 
-export interface SnapshotResult extends MemberMessage {
+export interface SnapshotResult extends RaftMemberMessage {
   readonly type: 'snapshot_result';
   readonly from: string;
   readonly lastIndex: number;
 }
 
 /** Calls. Answer: `Vote`. Some receivers do not answer. */
-export interface VoteRequest extends MemberMessage {
+export interface VoteRequest extends RaftMemberMessage {
   readonly type: 'request_vote' | 'pre_vote';
   readonly candidate: string;
   readonly lastIndex: number;

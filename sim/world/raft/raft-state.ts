@@ -8,7 +8,7 @@ import type { RaftLog, RaftSnapshot } from './raft-log.ts';
 
 export type RaftRole = 'follower' | 'pre_vote' | 'candidate' | 'leader' | 'await_condition' | 'terminating';
 
-interface Membership {
+interface RaftMembership {
   /** Index of the entry that changed the members; 0 for the members with which the group or its snapshot begins. */
   readonly index: number;
   readonly members: readonly string[];
@@ -24,8 +24,8 @@ export class RaftState {
   lastApplied: number;
   /** True if a leader may change the members: an entry of its term is committed, and no other change is running. */
   isChangePermitted = false;
-  private membership: Membership;
-  private formerMembership: Membership;
+  private membership: RaftMembership;
+  private formerMembership: RaftMembership;
 
   constructor(
     readonly group: string,
@@ -112,7 +112,7 @@ export class RaftState {
 }
 
 /** Methods and fields that change the state. */
-type Change =
+type RaftMutableKey =
   | 'commitIndex'
   | 'install'
   | 'isChangePermitted'
@@ -124,7 +124,10 @@ type Change =
   | 'takeMembers'
   | 'updateTerm'
   | 'vote';
-type Method = Exclude<Change, 'commitIndex' | 'isChangePermitted' | 'lastApplied' | 'leader' | 'role'>;
+type RaftMutator = Exclude<
+  RaftMutableKey,
+  'commitIndex' | 'isChangePermitted' | 'lastApplied' | 'leader' | 'role'
+>;
 /** Members of the process that all parts use. */
 type Common = 'alive' | 'nowUs' | 'reply' | 'rules' | 'safety' | 'stateMachine' | 'tell' | 'vm';
 
@@ -132,9 +135,9 @@ type Common = 'alive' | 'nowUs' | 'reply' | 'rules' | 'safety' | 'stateMachine' 
  * A part of a member. `Uses` names what the part uses of the member's process, and `Changes` what it may change in the
  * state that all parts share. It may read all of the state.
  */
-export abstract class MemberPart<Uses extends keyof Member = never, Changes extends Change = never> {
+export abstract class MemberPart<Uses extends keyof Member = never, Changes extends RaftMutableKey = never> {
   protected readonly member: Pick<Member, Common | Uses>;
-  protected readonly state: Readonly<Omit<RaftState, Method>> & Pick<RaftState, Changes>;
+  protected readonly state: Readonly<Omit<RaftState, RaftMutator>> & Pick<RaftState, Changes>;
 
   constructor(member: Member) {
     this.member = member;

@@ -10,7 +10,7 @@ const CHUNK = 128;
 const PIPELINE_MAX = 4096;
 const RPC_BYTES = 150;
 
-interface Peer {
+interface PeerProgress {
   readonly node: string;
   nextIndex: number;
   matchIndex: number;
@@ -25,7 +25,7 @@ interface Peer {
 const SNAPSHOT_TIMEOUT_US = 120_000_000;
 
 export class Replicating extends MemberPart<'crash'> {
-  private peers: Peer[] = [];
+  private peers: PeerProgress[] = [];
 
   /** Starts for a new leader. It first assumes that every follower has its whole log. */
   begin(): void {
@@ -37,7 +37,7 @@ export class Replicating extends MemberPart<'crash'> {
     this.peers = this.state.peers().map((node) => known.get(node) ?? this.peer(node, 1));
   }
 
-  private peer(node: string, nextIndex: number): Peer {
+  private peer(node: string, nextIndex: number): PeerProgress {
     return { node, nextIndex, matchIndex: 0, commitSent: 0, snapshotSentUs: null, isOnline: false };
   }
 
@@ -108,7 +108,7 @@ export class Replicating extends MemberPart<'crash'> {
     this.pipeline();
   }
 
-  private find(node: string): Peer | undefined {
+  private find(node: string): PeerProgress | undefined {
     return this.peers.find((peer) => peer.node === node);
   }
 
@@ -144,7 +144,7 @@ export class Replicating extends MemberPart<'crash'> {
     }
   }
 
-  private send(peer: Peer): void {
+  private send(peer: PeerProgress): void {
     const { member, state } = this;
     const { log } = state;
     const previousIndex = peer.nextIndex - 1;
@@ -168,7 +168,7 @@ export class Replicating extends MemberPart<'crash'> {
     member.tell(peer.node, message, bytes);
   }
 
-  private sendSnapshot(peer: Peer): void {
+  private sendSnapshot(peer: PeerProgress): void {
     const { member, state } = this;
     const { cluster, snapshot } = state.log;
     if (snapshot === null) {

@@ -48,14 +48,18 @@ const fieldTypes = {
   within: 'int',
 } as const satisfies Readonly<Record<string, FieldType>>;
 
-type FieldTypes = typeof fieldTypes;
+type RecordFieldTypes = typeof fieldTypes;
 
 /** The words of a text that are separated by single spaces. */
-type Words<Text extends string> = Text extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Text;
+type SplitWords<Text extends string> = Text extends `${infer First} ${infer Rest}`
+  ? First | SplitWords<Rest>
+  : Text;
 
 /** The types of the fields that are named in this text. */
 type TypesOf<Fields extends string> = {
-  readonly [Field in Words<Fields>]: Field extends keyof FieldTypes ? FieldTypes[Field] : 'name';
+  readonly [Field in SplitWords<Fields>]: Field extends keyof RecordFieldTypes
+    ? RecordFieldTypes[Field]
+    : 'name';
 };
 
 /** A record with at least these fields, as listeners get it, such as `HeardRecord<'queue node'>`. */

@@ -5,7 +5,7 @@ import type { Reach } from './reach.ts';
 import { boundSpans, boundStates } from './spans.ts';
 
 /** A period in which neither the lane nor the cluster changed. `members` is null for a classic queue. */
-interface Period extends ReportSpan {
+interface ReplicationPeriod extends ReportSpan {
   readonly reach: Pick<Reach, 'awaits'> & { reaches(node: string, peer: string): boolean };
   /** The node that became leader last. */
   readonly newest: string | undefined;
@@ -46,7 +46,7 @@ function splitPeriods(
   reaches: readonly Reach[],
   memberships: readonly MembershipPeriod[],
   endUs: number,
-): readonly Period[] {
+): readonly ReplicationPeriod[] {
   const changes = [
     ...[...reaches, ...memberships].map(({ fromUs }) => fromUs),
     ...[...leaders, ...mirrors].flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
@@ -78,13 +78,13 @@ function splitPeriods(
   });
 }
 
-function hasMajority(node: string, { members, stopped, reach }: Period): boolean {
+function hasMajority(node: string, { members, stopped, reach }: ReplicationPeriod): boolean {
   const reached = members!.filter((peer) => !stopped.includes(peer) && reach.reaches(node, peer));
   return reached.includes(node) && reached.length * 2 > members!.length;
 }
 
 /** A quorum queue or stream confirms with its newest leader and a majority; a classic queue with all its mirrors. */
-function canConfirm({ mirrors }: QueueLane, { node }: LeaderLaneSpan, period: Period): boolean {
+function canConfirm({ mirrors }: QueueLane, { node }: LeaderLaneSpan, period: ReplicationPeriod): boolean {
   const { fromUs, reach, members, newest } = period;
   if (!reach.reaches(node, node)) return false;
   // A leader that is no longer a member supersedes nobody.
@@ -98,7 +98,7 @@ function canConfirm({ mirrors }: QueueLane, { node }: LeaderLaneSpan, period: Pe
 function findMirror(
   { leaders }: QueueLane,
   { node, synchronised, leader }: MirrorLaneSpan,
-  { fromUs, reach, members, stopped }: Period,
+  { fromUs, reach, members, stopped }: ReplicationPeriod,
 ): Omit<MirrorLaneSpan, keyof ReportSpan> | null {
   if (members?.includes(node) === false || stopped.includes(node)) return null;
   const followed = leaders.filter((span) => covers(span, fromUs) && (leader ?? span.node) === span.node);
@@ -114,8 +114,8 @@ function findMirror(
 /** The parts of a span in which `fieldsIn` gives equal fields, without those in which it gives null. */
 function divideSpan<Fields extends object>(
   span: ReportSpan,
-  periods: readonly Period[],
-  fieldsIn: (period: Period) => Fields | null,
+  periods: readonly ReplicationPeriod[],
+  fieldsIn: (period: ReplicationPeriod) => Fields | null,
 ): (ReportSpan & Fields)[] {
   const parts: { fromUs: number; toUs: number; readonly fields: Fields; readonly key: string }[] = [];
   for (const period of periods) {

@@ -6,13 +6,13 @@ import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { PackedBytes } from './packed-bytes.ts';
 
 /** A node in the tree of courses. The kinds on the way from the root to the node are the beginning of a course. */
-interface Branch {
+interface CourseTreeNode {
   /** The number of the course that ends here; null if no course ends here. */
   number: number | null;
-  readonly byNextKind: Map<number, Branch>;
+  readonly byNextKind: Map<number, CourseTreeNode>;
 }
 
-const createBranch = (): Branch => ({ number: null, byNextKind: new Map() });
+const createBranch = (): CourseTreeNode => ({ number: null, byNextKind: new Map() });
 
 export class Courses {
   count = 0;

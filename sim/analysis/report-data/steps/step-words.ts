@@ -10,16 +10,22 @@ import { formatCounted } from '../../words/phrases.ts';
 import type { StepPeer } from '../run-report.ts';
 
 /** Fields of a record by name, as text. */
-type RecordTexts = Readonly<Record<string, string>>;
+type StepFields = Readonly<Record<string, string>>;
 
 /** A text with the names of fields in braces, or a text that depends on the record. */
-type Text = string | ((fields: RecordTexts) => string);
+type Text = string | ((fields: StepFields) => string);
 
 /**
  * The words for records of a type. `process` has the process on the node of the record; `CLIENT` is the workload
  * itself. `usual` is the rule behind every step of this kind, for records that cite none.
  */
-type Step = readonly [type: RecordType, process: Text, what: Text, peer?: StepPeer | null, usual?: string];
+type StepWording = readonly [
+  type: RecordType,
+  process: Text,
+  what: Text,
+  peer?: StepPeer | null,
+  usual?: string,
+];
 
 /** The words for a step of a message, without its time. */
 export interface StepWords {
@@ -50,14 +56,14 @@ const toSomeChannel: StepPeer = { direction: 'to', node: '', process: 'channel' 
 const toLeader: StepPeer = { direction: 'to', node: '', process: LEADER };
 const fromLeader: StepPeer = { direction: 'from', node: '', process: LEADER };
 
-const describeRedeliveredFlag = (fields: RecordTexts): string =>
+const describeRedeliveredFlag = (fields: StepFields): string =>
   fields['redelivered'] === '1' ? ', marked as redelivered' : '';
 
 /** A quorum queue's leader commits, and a stream's leader takes publishes. Records call each of them a member. */
-const nameStorer = (fields: RecordTexts): string =>
+const nameStorer = (fields: StepFields): string =>
   fields['role'] === 'member' && ['commit', 'publish'].includes(nameArrival(fields)) ? LEADER : REPLICA;
 
-function nameArrival({ stage = '', how = '' }: RecordTexts): string {
+function nameArrival({ stage = '', how = '' }: StepFields): string {
   return stage === '' ? how : stage;
 }
 
@@ -103,7 +109,7 @@ const LOSSES: Readonly<Record<records.CopyLoss, string>> = {
   exclusive_owner_down: "the exclusive queue's connection closed",
 };
 
-const steps: readonly Step[] = [
+const steps: readonly StepWording[] = [
   [followed, CLIENT, 'creates it in response to'],
   [
     records.published,
@@ -235,7 +241,7 @@ export function getLifeStepKind(
   return JSON.stringify([type.name, ...values]);
 }
 
-function decodeFields(type: RecordType, slots: readonly number[], journal: Journal): RecordTexts {
+function decodeFields(type: RecordType, slots: readonly number[], journal: Journal): StepFields {
   const fields: Record<string, string> = {};
   let slot = 0;
   for (const field of type.fields) {

@@ -81,7 +81,7 @@ export interface KeyEvent {
 
 type Worded = Pick<KeyEvent, 'name' | 'sentence'>;
 
-interface Candidate {
+interface EventCandidate {
   timeUs: number;
   untilUs: number | null;
   lastedUs: number;
@@ -99,8 +99,8 @@ export interface WeighedLine extends KeyedLine {
 export class TimelineBoard {
   /** The text that the journal has for this number. */
   readonly text: (name: number) => string;
-  private readonly candidates: Candidate[] = [];
-  private readonly latest = new Map<string, Candidate>();
+  private readonly candidates: EventCandidate[] = [];
+  private readonly latest = new Map<string, EventCandidate>();
   private namesJoined = 0;
 
   constructor(
@@ -148,7 +148,7 @@ export class TimelineBoard {
     this.latest.set(key, candidate);
   }
 
-  private join({ names }: Candidate, name: string): void {
+  private join({ names }: EventCandidate, name: string): void {
     if (names.has(name) || (names.size >= NAMES_OF_LINE_MIN && this.namesJoined >= NAMES_MAX)) return;
     names.add(name);
     this.namesJoined += 1;
@@ -184,9 +184,9 @@ export class TimelineBoard {
 }
 
 /** Merges events that have the same condensed form and occur within `IN_SHORT_TOGETHER_US`. */
-function condenseEvents(candidates: readonly Candidate[]): readonly Candidate[] {
-  const latest = new Map<string, Candidate>();
-  const kept: Candidate[] = [];
+function condenseEvents(candidates: readonly EventCandidate[]): readonly EventCandidate[] {
+  const latest = new Map<string, EventCandidate>();
+  const kept: EventCandidate[] = [];
   for (const candidate of candidates.toSorted((a, b) => a.timeUs - b.timeUs)) {
     const { event, timeUs, names } = candidate;
     const { inShort: short } = event;

@@ -95,7 +95,7 @@ export function watchQueues(history: History, board: TimelineBoard): void {
   }));
 }
 
-interface Promotion {
+interface LeaderPromotion {
   readonly queue: string;
   /** The new leader. */
   readonly node: string;
@@ -106,7 +106,7 @@ interface Promotion {
   readonly isOtherFrozen: boolean;
 }
 
-function describePromotion(event: Promotion): Partial<KeyEvent> & Pick<KeyEvent, 'name' | 'sentence'> {
+function describePromotion(event: LeaderPromotion): Partial<KeyEvent> & Pick<KeyEvent, 'name' | 'sentence'> {
   const { queue, node, isElected, synchronised, others, isOtherFrozen } = event;
   const becomes = isElected
     ? `${node} is elected leader`
@@ -128,7 +128,7 @@ function describePromotion(event: Promotion): Partial<KeyEvent> & Pick<KeyEvent,
 }
 
 /** A clause about nodes that still act as leader; empty if there are none. */
-function describeOtherLeaders({ others, isElected, isOtherFrozen }: Promotion): string {
+function describeOtherLeaders({ others, isElected, isOtherFrozen }: LeaderPromotion): string {
   if (others.length === 0) return '';
   const names = `${list(others)} ${chooseVerb(others, 'is', 'are')}`;
   if (isOtherFrozen) return ` while the previous leader on ${list(others)} is frozen`;

@@ -77,7 +77,7 @@ function toRepositoryPath(file: string, environment: ReporterContext['environmen
   return relative.startsWith('..') ? file : relative.replaceAll(path.sep, '/');
 }
 
-type Level = 'error' | 'notice';
+type AnnotationLevel = 'error' | 'notice';
 
 interface Annotation {
   /** Path from the root of the repository; null if the annotation concerns no file. */
@@ -96,12 +96,12 @@ const NAMED_CHARACTERS_MAX = 200;
 
 /** GitHub Actions keeps ten annotations of each level, so the tenth summarizes all the rest. */
 class Annotations {
-  private readonly written: Record<Level, number> = { error: 0, notice: 0 };
-  private readonly held: Record<Level, Annotation[]> = { error: [], notice: [] };
+  private readonly written: Record<AnnotationLevel, number> = { error: 0, notice: 0 };
+  private readonly held: Record<AnnotationLevel, Annotation[]> = { error: [], notice: [] };
 
   constructor(private readonly write: (text: string) => void) {}
 
-  add(level: Level, annotation: Annotation): void {
+  add(level: AnnotationLevel, annotation: Annotation): void {
     if (this.written[level] === KEPT_OF_A_STEP - 1) this.held[level].push(annotation);
     else {
       this.written[level] += 1;
@@ -128,7 +128,7 @@ function sum(all: readonly [Annotation, ...Annotation[]]): Annotation {
   return { ...all[0], title: `${all.length} more`, message: [...named, ...more].join('\n') };
 }
 
-function formatCommand(level: Level, { file, line, column, title, message }: Annotation): string {
+function formatCommand(level: AnnotationLevel, { file, line, column, title, message }: Annotation): string {
   const at = file === null ? '' : `file=${escapeProperty(file)},line=${line},col=${column},`;
   return `::${level} ${at}title=${escapeProperty(title)}::${escapeData(message)}\n`;
 }

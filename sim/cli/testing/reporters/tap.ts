@@ -58,13 +58,16 @@ function formatCasePoint(file: string, report: CaseReport, nth: number): string 
   return [`not ok ${nth} - ${name}`, ...lines, ...comments].join('\n');
 }
 
-type Field = readonly [name: string, value: string | number];
+type TapField = readonly [name: string, value: string | number];
 
-function listPlaceFields(file: string, { line, column }: Pick<Place, 'line' | 'column'>): readonly Field[] {
+function listPlaceFields(
+  file: string,
+  { line, column }: Pick<Place, 'line' | 'column'>,
+): readonly TapField[] {
   return Object.entries({ file, line, column });
 }
 
-function formatBlock(fields: readonly Field[]): readonly string[] {
+function formatBlock(fields: readonly TapField[]): readonly string[] {
   return ['  ---', ...fields.map(([key, value]) => `  ${key}: ${JSON.stringify(value)}`), '  ...'];
 }
 

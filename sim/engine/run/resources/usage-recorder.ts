@@ -9,15 +9,15 @@ const RESOLUTION = 0.01;
 /** Owners that keep the name of their queue. */
 const NAMED_MAX = 8;
 
-interface Sample {
+interface OwnedBytesSample {
   readonly timeUs: number;
   readonly bytes: number;
   readonly owners: readonly OwnedBytes[];
 }
 
 interface Stretch {
-  low: Sample;
-  high: Sample;
+  low: OwnedBytesSample;
+  high: OwnedBytesSample;
 }
 
 /** Sums up the queues that `isNamed` refuses, by kind and type. */
@@ -83,11 +83,11 @@ export class UsageRecorder {
     };
   }
 
-  private sample(timeUs: number): Sample {
+  private sample(timeUs: number): OwnedBytesSample {
     return { timeUs, bytes: this.usage.bytes, owners: keepLargestOwners(this.usage.owners()) };
   }
 
-  private add(sample: Sample): void {
+  private add(sample: OwnedBytesSample): void {
     const key = Math.floor(sample.timeUs / this.stretchUs);
     const range = this.stretches.get(key);
     if (range === undefined) this.stretches.set(key, { low: sample, high: sample });
@@ -96,7 +96,7 @@ export class UsageRecorder {
   }
 
   /** In the order of time. Of two samples at one time, the peak comes before the release. */
-  private samples(): readonly Sample[] {
+  private samples(): readonly OwnedBytesSample[] {
     return [...this.stretches.values()].flatMap(({ low, high }) => [
       ...new Set(low.timeUs < high.timeUs ? [low, high] : [high, low]),
     ]);

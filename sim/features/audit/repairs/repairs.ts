@@ -16,7 +16,7 @@ import { survey, type Survey } from '../survey.ts';
 import { draftEdits } from './drafts.ts';
 import { applyEdits, type FileEdit, SharedValueError } from './file-edits.ts';
 
-interface Repair {
+interface RiskRepair {
   readonly audit: ClusterAudit;
   readonly risk: Risk;
   readonly edits: readonly FileEdit[];
@@ -32,7 +32,7 @@ const EDITS_MAX = 100;
 class UnpatchableError extends Error {}
 
 export class Repairs {
-  private repairs: readonly Repair[] = [];
+  private repairs: readonly RiskRepair[] = [];
   private readonly originals = new Map<string, string>();
 
   /** `readAgain` reads the same sources with these texts in place of their files. Out of time, no diff is kept. */
@@ -87,7 +87,7 @@ export class Repairs {
     return isWhole ? own.flatMap(({ edits }) => edits) : [];
   }
 
-  private draftOne(audit: ClusterAudit, risk: Risk): Repair | null {
+  private draftOne(audit: ClusterAudit, risk: Risk): RiskRepair | null {
     const { cluster } = audit;
     return tryPatch(() => {
       const edits =
@@ -162,7 +162,7 @@ function listChanged(lines: readonly DiffLine[]): AdviceDiff['lines'] {
   return [...changed.slice(0, last), ...added];
 }
 
-function isRepaired({ audit: before, risk }: Repair, { audit: after, risks }: Survey): boolean {
+function isRepaired({ audit: before, risk }: RiskRepair, { audit: after, risks }: Survey): boolean {
   // The changed files are audited without their next upgrade.
   const countGaps = ({ skipped }: ClusterAudit): number =>
     skipped.filter(({ kind }) => kind !== 'upgrade').length;

@@ -113,7 +113,7 @@ function listRealMetrics(recording: ConformanceRecording): readonly RealMetric[]
   ];
 }
 
-interface Measurement {
+interface ComparedMeasurement {
   readonly kind: 'figure' | 'time';
   readonly name: string;
   readonly real: readonly number[];
@@ -123,7 +123,7 @@ interface Measurement {
 
 function judgeMeasurement(
   { note, recording, isSuperseded = false }: ConformanceCase,
-  { kind, name, real, simulated, tolerance }: Measurement,
+  { kind, name, real, simulated, tolerance }: ComparedMeasurement,
 ): ConformanceRow {
   const [lowest, quarter, middle, threeQuarters, highest] = computeQuantiles(simulated);
   const isFew = simulated.length < seedsOfAFullRange;

@@ -85,9 +85,9 @@ function formatSummary(judged: readonly JudgedExperiment[]): string {
 /**
  * Agreement of a row as the page counts it. `allowed` means that the row agrees with a stated tolerance or by chance.
  */
-type Agreement = 'agrees' | 'allowed' | 'differs';
+type RowAgreement = 'agrees' | 'allowed' | 'differs';
 
-function classifyAgreement({ verdict }: ConformanceRow): Agreement {
+function classifyAgreement({ verdict }: ConformanceRow): RowAgreement {
   if (verdict === 'agrees') return 'agrees';
   return verdict === 'differs' || verdict === 'unexplained' ? 'differs' : 'allowed';
 }
@@ -96,7 +96,7 @@ function isDifferent(row: ConformanceRow): boolean {
   return classifyAgreement(row) === 'differs';
 }
 
-function countRows(rows: readonly ConformanceRow[], agreement: Agreement): number {
+function countRows(rows: readonly ConformanceRow[], agreement: RowAgreement): number {
   return rows.filter((row) => classifyAgreement(row) === agreement).length;
 }
 

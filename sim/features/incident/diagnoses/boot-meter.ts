@@ -1,7 +1,7 @@
 /** Judges the startup lines that healthy nodes write too, by what follows them and how soon. */
 import type { Position, BurstTally } from './tally.ts';
 
-type Kind = 'waiting_for_peers' | 'unclean_shutdown' | 'startup_incomplete';
+type BootProblemKind = 'waiting_for_peers' | 'unclean_shutdown' | 'startup_incomplete';
 
 const waiting =
   /^Waiting for (?:Mnesia tables|Khepri leader|Khepri projections) for \d+ ms(?:, (\d+) retries)?/;
@@ -20,7 +20,7 @@ export class BootMeter {
   private wait: { readonly at: Position; readonly retries: number } | null = null;
   private rebuild: { readonly at: Position; isDone: boolean } | null = null;
 
-  constructor(private readonly tally: (kind: Kind) => BurstTally) {}
+  constructor(private readonly tally: (kind: BootProblemKind) => BurstTally) {}
 
   /** Call for every entry. Returns true for the lines that this class judges. */
   note(at: Position, text: string): boolean {

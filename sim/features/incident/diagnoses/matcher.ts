@@ -9,7 +9,7 @@ export interface Match<Owner> {
   readonly groups: Readonly<Record<string, string | undefined>>;
 }
 
-interface Candidate<Owner> {
+interface PatternCandidate<Owner> {
   readonly owner: Owner;
   readonly nth: number;
   readonly sticky: RegExp;
@@ -22,8 +22,8 @@ const keyCharacters = 3;
 const literalStart = /^(?:(?:[^\\^$.*+?()[\]{}|]|\\[^\w])(?![?*{]))+/;
 
 export class SignatureMatcher<Owner> {
-  private readonly byStart = new Map<string, Candidate<Owner>[]>();
-  private readonly withoutFixedStart: Candidate<Owner>[] = [];
+  private readonly byStart = new Map<string, PatternCandidate<Owner>[]>();
+  private readonly withoutFixedStart: PatternCandidate<Owner>[] = [];
 
   constructor(table: readonly (readonly [Owner, readonly RegExp[]])[]) {
     for (const [owner, formats] of table)
@@ -37,7 +37,7 @@ export class SignatureMatcher<Owner> {
 
   /** The first match of each format. */
   match(text: string, starts: readonly number[]): readonly Match<Owner>[] {
-    const found = new Map<Candidate<Owner>, Match<Owner>>();
+    const found = new Map<PatternCandidate<Owner>, Match<Owner>>();
     // A crash report has hundreds of starts, and these formats would be tried at each.
     const floating = this.withoutFixedStart.filter(({ required }) => text.includes(required));
     for (const at of starts)

@@ -12,12 +12,12 @@ export interface LogPeriod {
   readonly toMs: number;
 }
 
-interface Place {
+interface SightingSource {
   readonly source: LogSource;
   readonly node: string | null;
 }
 
-export interface PlacedBurst extends Place {
+export interface PlacedBurst extends SightingSource {
   readonly first: Position;
   readonly last: Position;
   readonly count: number;
@@ -30,7 +30,7 @@ export interface SignatureMatch extends PlacedBurst {
   readonly isBootFailure: boolean;
 }
 
-interface RecoveryLine extends Place {
+interface RecoveryLine extends SightingSource {
   readonly recovery: Recovery;
   readonly subject: string | null;
   readonly at: Position;
@@ -166,7 +166,7 @@ function keepMostSpecific(matches: readonly SignatureMatch[]): readonly Signatur
 }
 
 /** Lines that name no node are taken to be about the other lines of their file. */
-export function isSameNode(a: Place, b: Place): boolean {
+export function isSameNode(a: SightingSource, b: SightingSource): boolean {
   if (a.node !== null && b.node !== null) return a.node === b.node;
   return a.source.file === b.source.file;
 }

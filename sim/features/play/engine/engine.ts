@@ -104,7 +104,7 @@ export type EngineReply =
   | { readonly kind: 'refused'; readonly problems: readonly Problem[] };
 
 /** A run that the engine keeps, to compare later runs with it and to find its remedies. */
-interface KeptRun {
+interface CachedRun {
   readonly scenario: Scenario;
   readonly run: TriedRun;
   readonly report: RunReport;
@@ -122,7 +122,7 @@ const KEPT_MAX = 3;
 
 export class PlayEngine {
   private readonly onProgress: ((timeUs: number) => void) | undefined;
-  private readonly runs = new Map<number, KeptRun>();
+  private readonly runs = new Map<number, CachedRun>();
   private search: PresentSearch | null = null;
 
   /**
@@ -205,20 +205,20 @@ export class PlayEngine {
   }
 
   /** The run with this number. An engine that started later has not seen the run, and makes it again. */
-  private getRun(numbered: NumberedExperiment): KeptRun {
+  private getRun(numbered: NumberedExperiment): CachedRun {
     const known = this.runs.get(numbered.number);
     return known === undefined ? this.perform(numbered) : this.keep(numbered.number, known);
   }
 
   /** Keeps a run. If there are too many, the runs that were not used for the longest time are dropped. */
-  private keep(number: number, kept: KeptRun): KeptRun {
+  private keep(number: number, kept: CachedRun): CachedRun {
     this.runs.delete(number);
     this.runs.set(number, kept);
     for (const oldest of this.runs.keys()) if (this.runs.size > KEPT_MAX) this.runs.delete(oldest);
     return kept;
   }
 
-  private perform({ number, experiment }: NumberedExperiment): KeptRun {
+  private perform({ number, experiment }: NumberedExperiment): CachedRun {
     const scenario = loadChosenCell(experiment);
     const { result, causes, events, report } = this.simulate(scenario, experiment, true);
     return this.keep(number, { scenario, run: { result, causes, events }, report: report!('') });

@@ -32,7 +32,7 @@ export interface BackgroundActions {
 
 const ENDINGS = new Set(['heal', 'unfreeze', 'start']);
 
-interface Task extends NumberedExperiment {
+interface BackgroundTask extends NumberedExperiment {
   readonly ran: RunAnswer;
   readonly controls: readonly Control[];
   readonly board: SettingsPanel;
@@ -43,7 +43,7 @@ export class BackgroundRuns {
   private readonly map: ImpactMap;
   private readonly tooLate: BackgroundActions['tooLate'];
   private readonly known = new SummaryCache();
-  private task: Task | null = null;
+  private task: BackgroundTask | null = null;
   /** Aborted when the task is stopped or replaced. */
   private controller = new AbortController();
   private isWorking = false;
@@ -73,7 +73,7 @@ export class BackgroundRuns {
     this.engine.drop(false);
   }
 
-  begin(task: Task): void {
+  begin(task: BackgroundTask): void {
     this.controller.abort();
     this.controller = new AbortController();
     this.task = task;
@@ -91,7 +91,7 @@ export class BackgroundRuns {
   }
 
   /** Runs a task, beginning with the answers that people need first. Ends early if `signal` is aborted. */
-  private async perform(task: Task, signal: AbortSignal): Promise<void> {
+  private async perform(task: BackgroundTask, signal: AbortSignal): Promise<void> {
     const { experiment, ran, controls, board } = task;
     const seeds = Array.from({ length: SEEDS }, (_, nth) => nth + 1);
     if (!seeds.includes(ran.seed)) seeds.splice(-1, 1, ran.seed);
@@ -133,7 +133,7 @@ export class BackgroundRuns {
   }
 
   /** Lays out the map of a fault. Returns false if the experiment has no fault. */
-  private layMap({ ran }: Task): boolean {
+  private layMap({ ran }: BackgroundTask): boolean {
     const faults = listHeldFaults(ran)
       .filter(({ step }) => !ENDINGS.has(step.verb))
       .toSorted((a, b) => Number(b.canStretch) - Number(a.canStretch));
@@ -157,7 +157,7 @@ export class BackgroundRuns {
   }
 
   /** The scenario with the mapped fault at the moment and with the length of a cell. */
-  private textWith({ experiment, ran }: Task, cell: ImpactCell): string | null {
+  private textWith({ experiment, ran }: BackgroundTask, cell: ImpactCell): string | null {
     const held = listHeldFaults(ran).find(({ step }) => step.index === this.mapped);
     return held === undefined ? null : placeOutage(experiment.text, held, cell);
   }

@@ -66,10 +66,10 @@ const colours = HighlightStyle.define([
   { tag: [tags.string, tags.content], color: 'var(--ink)' },
 ]);
 
-type Setting = Omit<PlayExperiment, 'text'>;
+type EditorSettings = Omit<PlayExperiment, 'text'>;
 
-const settingChanged = StateEffect.define<Setting>();
-const settings = StateField.define<Setting>({
+const settingChanged = StateEffect.define<EditorSettings>();
+const settings = StateField.define<EditorSettings>({
   create: () => ({ file: '', seed: null }),
   update: (present, { effects }) =>
     effects.reduce((last, effect) => (effect.is(settingChanged) ? effect.value : last), present),

@@ -71,7 +71,7 @@ export class EngineReserve {
   }
 }
 
-interface Waiting {
+interface PendingEngineRequest {
   readonly question: EngineRequest;
   readonly resolve: (answer: EngineReply) => void;
   readonly reject: (error: Error) => void;
@@ -81,7 +81,7 @@ interface Waiting {
 
 export class EngineWorker {
   private worker: Worker;
-  private readonly waiting = new Map<number, Waiting>();
+  private readonly waiting = new Map<number, PendingEngineRequest>();
   private asked = NOBODY;
   private answered = 0;
 

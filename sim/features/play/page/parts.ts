@@ -3,8 +3,8 @@ import { type Html, html } from '../../../../reports/page/markup.ts';
 import { fill } from '../../../../reports/script/dom.ts';
 
 type Buttons = 'undo' | 'redo' | 'restart' | 'save' | 'link' | 'addFault';
-type Outcome = 'now' | 'was' | 'said' | 'wrong' | 'why' | 'figures' | 'story' | 'rules' | 'command';
-type Tools =
+type OutcomePartName = 'now' | 'was' | 'said' | 'wrong' | 'why' | 'figures' | 'story' | 'rules' | 'command';
+type ToolPartName =
   | 'version'
   | 'picture'
   | 'caption'
@@ -16,7 +16,7 @@ type Tools =
   | 'editor';
 
 /** The parts by their names in the markup below. `said` is read out by screen readers after a change. */
-export interface PageParts extends Readonly<Record<Buttons | Outcome | Tools, HTMLElement>> {
+export interface PageParts extends Readonly<Record<Buttons | OutcomePartName | ToolPartName, HTMLElement>> {
   readonly scenario: HTMLButtonElement;
   readonly cell: HTMLSelectElement;
   readonly seed: HTMLInputElement;

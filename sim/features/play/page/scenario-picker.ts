@@ -7,7 +7,7 @@ import { arrowsWithin, refill } from './arrows.ts';
 
 export type Choosable = Omit<PlayExperiment, 'seed'>;
 
-interface Entry {
+interface PickerEntry {
   readonly scenario: Choosable;
   readonly folder: string;
   readonly name: string;
@@ -26,7 +26,7 @@ export class ScenarioPicker {
     'aria-label': 'Scenarios. Use the arrow keys to move between them.',
   });
   private readonly count = element('p', { class: 'cut', role: 'status' });
-  private readonly entries: readonly Entry[];
+  private readonly entries: readonly PickerEntry[];
 
   constructor(
     private readonly button: HTMLButtonElement,
@@ -85,13 +85,13 @@ export class ScenarioPicker {
   }
 }
 
-function renderOption({ scenario, folder, name, about }: Entry): Html {
+function renderOption({ scenario, folder, name, about }: PickerEntry): Html {
   return html`<button type="button" data-file="${scenario.file}">
     <b>${name}</b><small>${folder}</small><span>${about}</span>
   </button>`;
 }
 
-function toEntry(scenario: Choosable): Entry {
+function toEntry(scenario: Choosable): PickerEntry {
   const [folder = '', file = ''] = scenario.file.split('/').slice(-2);
   const about = extractFirstSentence(stripHazardId(readDescription(scenario.text)));
   return { scenario, folder, name: (file === '' ? folder : file).replace(/\.ya?ml$/, ''), about };

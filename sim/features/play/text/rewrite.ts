@@ -20,7 +20,7 @@ import { type Override, setPath } from '../../../scenario/overrides.ts';
 import { ScenarioError } from '../../../scenario/problem.ts';
 import { scenario } from '../../../scenario/schema/scenario.ts';
 
-type Step = string | number;
+type PathSegment = string | number;
 
 /** The text with a value set; `+` adds an item to a list. Null if the text is invalid or has no such place. */
 export function setValue(text: string, path: string, value: FieldValue): string | null {
@@ -88,7 +88,7 @@ function tryReadDocument(text: string): SourceDocument | null {
 }
 
 /** The path from one node of the document to another node inside it. Null if `wanted` is not inside. */
-function findPath(from: unknown, wanted: Node): readonly Step[] | null {
+function findPath(from: unknown, wanted: Node): readonly PathSegment[] | null {
   if (from === wanted) return [];
   if (!isCollection(from)) return null;
   for (const [index, item] of from.items.entries()) {
@@ -103,7 +103,7 @@ function findPath(from: unknown, wanted: Node): readonly Step[] | null {
 function writeAtPath(
   text: string,
   { yaml }: SourceDocument,
-  steps: readonly Step[],
+  steps: readonly PathSegment[],
   value: FieldValue,
 ): string {
   let node: unknown = yaml.contents;
@@ -128,7 +128,7 @@ function writeAtPath(
 }
 
 /** The value inside the maps and lists that are missing around it. */
-function nestValue(steps: readonly Step[], value: FieldValue): FieldValue {
+function nestValue(steps: readonly PathSegment[], value: FieldValue): FieldValue {
   return steps.reduceRight<FieldValue>(
     (inner, step) => (typeof step === 'number' ? [inner] : { [step]: inner }),
     value,
@@ -139,7 +139,7 @@ function insertPair(
   text: string,
   map: YAMLMap,
   key: string,
-  rest: readonly Step[],
+  rest: readonly PathSegment[],
   value: FieldValue,
   isTop: boolean,
 ): string {

@@ -4,7 +4,7 @@ import { formatTime } from '../../../scenario/units.ts';
 import { removeRow, setValue, setValues } from './rewrite.ts';
 
 /** The part of a step that this module needs. */
-interface Step {
+interface StepTiming {
   readonly index: number;
   readonly atUs: number | null;
   readonly forUs: number | null;
@@ -13,11 +13,11 @@ interface Step {
 
 /** A step with the steps that end it. An outage may have several rows in the file. */
 export interface OutageSteps {
-  readonly step: Step;
+  readonly step: StepTiming;
   /** The steps that end this step and no other, in the order of time. They move with it. */
-  readonly endings: readonly Step[];
+  readonly endings: readonly StepTiming[];
   /** The step that finally ends the outage. Null if its own `for` ends it, or nothing. */
-  readonly endedBy: Step | null;
+  readonly endedBy: StepTiming | null;
 }
 
 /** The grid for times that are set by dragging: round figures, a few hundred of them on the axis. */
@@ -76,7 +76,10 @@ export function removeOutage(text: string, { step, endings }: OutageSteps): stri
   return removeSteps(text, [step, ...endings]);
 }
 
-function setStepTimes(text: string, times: readonly (readonly [step: Step, atUs: number])[]): string | null {
+function setStepTimes(
+  text: string,
+  times: readonly (readonly [step: StepTiming, atUs: number])[],
+): string | null {
   return setValues(
     text,
     times.map(([{ index }, atUs]) => [`chaos.${index}.at`, formatScenarioTime(atUs)] as const),
@@ -84,7 +87,7 @@ function setStepTimes(text: string, times: readonly (readonly [step: Step, atUs:
 }
 
 /** The text without these steps. The last step is removed first, so that the others keep their places. */
-function removeSteps(text: string, steps: readonly Step[]): string | null {
+function removeSteps(text: string, steps: readonly StepTiming[]): string | null {
   return steps
     .toSorted((a, b) => b.index - a.index)
     .reduce<string | null>((left, { index }) => left && removeRow(left, 'chaos', index), text);

@@ -29,7 +29,7 @@ export function addWorkloads(
   file: WrittenScenario,
 ): Pick<Cluster, 'queues' | 'clients'> {
   const toQueueKey = ({ vhost, name }: ClusterQueue): string => toResourceName(vhost, name);
-  const load = new Load(scenario, new Set(idle.map(toQueueKey)));
+  const load = new WorkloadTotals(scenario, new Set(idle.map(toQueueKey)));
   const queues = new Map(idle.map((queue) => [toQueueKey(queue), load.on(toQueueKey(queue), queue)]));
   const named = (keys: readonly string[]) => [...new Set(keys)].flatMap((key) => queues.get(key) ?? []);
   const rows = new Map(listEntries(file, 'workloads').map((row) => [row.name, row]));
@@ -80,7 +80,7 @@ function describeConsuming(workload: Workload, queues: readonly ClusterQueue[]):
   };
 }
 
-class Load {
+class WorkloadTotals {
   private readonly routes: Routes;
   private readonly rates = new Map<string, number>();
   private readonly bodyBytes = new Map<string, number>();

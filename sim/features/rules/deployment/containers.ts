@@ -9,7 +9,7 @@ import type { Broker, ProjectCluster } from '../../../inputs/project/project.ts'
 import { reportUnknown, createProblem, type StaticCheck } from './problem.ts';
 import { adviseLargerLimit } from './small-limit.ts';
 
-interface Affected {
+interface AffectedBrokers {
   readonly first: Broker;
   readonly group: readonly Broker[];
   readonly names: readonly string[];
@@ -27,7 +27,7 @@ const nouns: Partial<Record<ProjectCluster['platform'], string>> = {
 function groupAffectedBrokers(
   { brokers, platform, nodes }: ProjectCluster,
   getKey: (broker: Broker) => string | null,
-): readonly Affected[] {
+): readonly AffectedBrokers[] {
   const groups = groupBy(
     brokers.filter((broker) => getKey(broker) !== null),
     (broker) => getKey(broker)!,

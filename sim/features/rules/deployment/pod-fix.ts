@@ -49,10 +49,10 @@ const sentences: Partial<Record<ManifestRemedy, Partial<Record<FileKind, string>
 const UNRENDERED_CHARTS: ReadonlySet<FileKind> = new Set(['groundhog2k', 'cloudpirates', 'rabbitmq-ha']);
 const CHECK_RENDERING = ' Check with helm template that your version of the chart reads this.';
 
-type Settings = ReadonlyMap<string, string>;
+type PodFixSettings = ReadonlyMap<string, string>;
 
 /** The port on which the broker accepts AMQP clients; null if it is the usual one. */
-function findOtherAmqpPort({ home }: FoundSet, settings: Settings): string | null {
+function findOtherAmqpPort({ home }: FoundSet, settings: PodFixSettings): string | null {
   // The only value of `listeners.tcp` is `none`.
   const isTlsOnly = settings.has('listeners.tcp') || home.textAt('tls', 'disableNonTLSListeners') === 'true';
   const ports = [...settings]
@@ -82,7 +82,7 @@ function adviseChartUpgrade({ dialect, keys }: FoundSet, changes: readonly strin
 export function fitChanges(
   { remedy, changes }: PodFinding,
   set: FoundSet,
-  settings: Settings,
+  settings: PodFixSettings,
   limitBytes: number | undefined,
 ): readonly string[] {
   // Members of a cluster need different hostnames.

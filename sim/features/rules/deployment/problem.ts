@@ -37,7 +37,7 @@ export interface CheckedCluster extends ProjectCluster {
 
 export type StaticCheck = (cluster: CheckedCluster) => readonly StaticFinding[];
 
-interface Problem extends Pick<
+interface DeploymentProblem extends Pick<
   StaticFinding,
   'kind' | 'severity' | 'title' | 'message' | 'location' | 'locations' | 'key' | 'detail'
 > {
@@ -55,7 +55,7 @@ export function createProblem({
   nodes = [],
   queues = [],
   ...said
-}: Problem): StaticFinding {
+}: DeploymentProblem): StaticFinding {
   return {
     feature: 'check',
     status: 'failed',

@@ -3,13 +3,13 @@ import type { Stated } from '../../../inputs/application/application.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { advise, type RuleCheck, listEvidence, listNames, type Risk, formatSubjectAndVerb } from '../rule.ts';
 
-type Wording = Pick<Risk, 'kind' | 'title' | 'message' | 'hazard'> & { readonly summary: string };
+type RiskWording = Pick<Risk, 'kind' | 'title' | 'message' | 'hazard'> & { readonly summary: string };
 
 function reportConsumers(
   { application }: Cluster,
   value: 'requeuesFailures' | 'acknowledges' | 'acknowledgesEarly' | 'givesUp',
   risky: boolean | string,
-  describe: (consumers: readonly { readonly name: string }[]) => Wording,
+  describe: (consumers: readonly { readonly name: string }[]) => RiskWording,
 ): readonly Risk[] {
   const consumers = (application?.consumers ?? []).filter((consumer) => consumer[value]?.value === risky);
   if (consumers.length === 0) return [];

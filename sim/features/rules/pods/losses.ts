@@ -8,12 +8,12 @@ import type { PodFacts } from './facts.ts';
 import type { PodWeakness } from '../../../inputs/kubernetes/weakness.ts';
 import { computeMajority, predictZones, findZoneWeaknesses } from '../../../inputs/kubernetes/zones.ts';
 
-type Judge = (facts: PodFacts) => readonly PodWeakness[];
+type PodLossCheck = (facts: PodFacts) => readonly PodWeakness[];
 
 /** After this long, a pod that was reported ready too early has finished booting. */
 const longReadySeconds = 60;
 
-const updateTooEarly: Judge = ({ set, isHeldBack, waitsInStartHook }) => {
+const updateTooEarly: PodLossCheck = ({ set, isHeldBack, waitsInStartHook }) => {
   const { readinessProbe: probe } = set.template;
   const isEarly = !waitsInStartHook && (probe === null || passesEarly(probe.check) === true);
   const isDelayed =
@@ -36,7 +36,7 @@ const updateTooEarly: Judge = ({ set, isHeldBack, waitsInStartHook }) => {
   ];
 };
 
-const checkSecondCluster: Judge = ({ set, release, isSeeded }) => {
+const checkSecondCluster: PodLossCheck = ({ set, release, isSeeded }) => {
   const { volumes, replicas } = set;
   if (replicas < 2 || volumes === 'network') return [];
   const remedy = volumes === 'emptyDir' ? 'volumes' : 'network-volumes';
@@ -62,7 +62,7 @@ const checkSecondCluster: Judge = ({ set, release, isSeeded }) => {
   ];
 };
 
-const updateEmpties: Judge = ({ set }) =>
+const updateEmpties: PodLossCheck = ({ set }) =>
   set.volumes !== 'emptyDir'
     ? []
     : [
@@ -84,7 +84,7 @@ function countEvictable({ podDisruptionBudget: budget, replicas }: StatefulSet):
 }
 
 /** A preStop hook does not prevent this: if pods stop together, each hook still finds all the others. */
-const checkTwoDrained: Judge = ({ set }) => {
+const checkTwoDrained: PodLossCheck = ({ set }) => {
   const together = countEvictable(set);
   if (set.replicas < 3 || set.replicas - together >= computeMajority(set)) return [];
   const lacksBudget = set.podDisruptionBudget === null;
@@ -103,7 +103,7 @@ const checkTwoDrained: Judge = ({ set }) => {
   ];
 };
 
-const checkNeverDrained: Judge = ({ set }) =>
+const checkNeverDrained: PodLossCheck = ({ set }) =>
   set.replicas < 2 || countEvictable(set) > 0
     ? []
     : [
@@ -116,7 +116,7 @@ const checkNeverDrained: Judge = ({ set }) =>
         },
       ];
 
-const updateDespiteLoss: Judge = ({ set, isHeldBack }) => {
+const updateDespiteLoss: PodLossCheck = ({ set, isHeldBack }) => {
   const { podManagementPolicy, replicas, kubernetes, updateStrategy } = set;
   const goesOn =
     podManagementPolicy === 'Parallel' &&
@@ -150,7 +150,7 @@ const updateDespiteLoss: Judge = ({ set, isHeldBack }) => {
 /** Minimum time that a node with few messages needs to stop. The last nodes of a cluster with Khepri need 30 s more. */
 const shortGraceSeconds = 60;
 
-const checkKilledWhileStopping: Judge = ({ set, keepsData }) => {
+const checkKilledWhileStopping: PodLossCheck = ({ set, keepsData }) => {
   const { terminationGracePeriodSeconds: seconds } = set.template;
   if (seconds >= shortGraceSeconds || !keepsData) return [];
   return [
@@ -164,7 +164,7 @@ const checkKilledWhileStopping: Judge = ({ set, keepsData }) => {
   ];
 };
 
-export const lossChecks: readonly Judge[] = [
+export const lossChecks: readonly PodLossCheck[] = [
   updateTooEarly,
   checkSecondCluster,
   updateEmpties,

@@ -11,9 +11,9 @@ const longBootSeconds = 900;
 /** The operator whose startup probe waits for all members, in whatever form (KB-44). */
 const firstWithSizeProbe = '2.19.2';
 
-type Judge = (facts: PodFacts) => readonly PodWeakness[];
+type PodStallCheck = (facts: PodFacts) => readonly PodWeakness[];
 
-const checkNeverStarts: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }) => {
+const checkNeverStarts: PodStallCheck = ({ set, isMnesia, isReadyWhenBooted, keepsData }) => {
   const { podManagementPolicy, replicas, template } = set;
   if (podManagementPolicy !== 'OrderedReady' || replicas < 2 || !isReadyWhenBooted || !keepsData) return [];
   const change = { key: 'podManagementPolicy', remedy: 'parallel' } as const;
@@ -46,7 +46,7 @@ const checkNeverStarts: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }
   ];
 };
 
-const checkPausedPodBlocks: Judge = ({ set, pauses, isUnreadyInPause }) => {
+const checkPausedPodBlocks: PodStallCheck = ({ set, pauses, isUnreadyInPause }) => {
   const { podManagementPolicy, replicas, template } = set;
   const { livenessProbe } = template;
   const isRestarted = livenessProbe !== null && passesEarly(livenessProbe.check) === false;
@@ -63,7 +63,7 @@ const checkPausedPodBlocks: Judge = ({ set, pauses, isUnreadyInPause }) => {
   ];
 };
 
-const checkDnsNames: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }) =>
+const checkDnsNames: PodStallCheck = ({ set, isMnesia, isReadyWhenBooted, keepsData }) =>
   set.replicas < 2 || set.publishNotReadyAddresses || !isReadyWhenBooted || !keepsData
     ? []
     : [
@@ -77,7 +77,7 @@ const checkDnsNames: Judge = ({ set, isMnesia, isReadyWhenBooted, keepsData }) =
         },
       ];
 
-const checkKilledRecovery: Judge = ({ set: { template }, waitsInStartHook }) => {
+const checkKilledRecovery: PodStallCheck = ({ set: { template }, waitsInStartHook }) => {
   const { livenessProbe: probe, startupProbe } = template;
   if (probe === null || startupProbe !== null || waitsInStartHook || passesEarly(probe.check) !== false)
     return [];
@@ -96,7 +96,7 @@ const checkKilledRecovery: Judge = ({ set: { template }, waitsInStartHook }) => 
 /** A CLI tool takes about a second to start, and several on a busy worker node. */
 const shortAnswerSeconds = 10;
 
-const checkKilledWhileBusy: Judge = ({ set: { template } }) => {
+const checkKilledWhileBusy: PodStallCheck = ({ set: { template } }) => {
   const { livenessProbe: probe } = template;
   if (probe === null || !runsTool(probe.check) || probe.timeoutSeconds >= shortAnswerSeconds) return [];
   return [
@@ -110,7 +110,7 @@ const checkKilledWhileBusy: Judge = ({ set: { template } }) => {
   ];
 };
 
-const checkMissingPage: Judge = ({ set: { template }, release }) => {
+const checkMissingPage: PodStallCheck = ({ set: { template }, release }) => {
   const check = template.startupProbe?.check;
   const asksPage = check?.kind === 'httpGet' && check.path.includes('reached-target-cluster-size');
   if (!asksPage || hasClusterSizePage(release) !== false) return [];
@@ -125,7 +125,7 @@ const checkMissingPage: Judge = ({ set: { template }, release }) => {
   ];
 };
 
-const checkTooFewMembers: Judge = ({ set }) => {
+const checkTooFewMembers: PodStallCheck = ({ set }) => {
   const { builtBy, replicas, template, machines, podAntiAffinity } = set;
   const { targetClusterSizeHint: hint } = template;
   const isProbed = builtBy?.kind === 'operator' && isFrom(builtBy.version, firstWithSizeProbe);
@@ -153,7 +153,7 @@ const checkTooFewMembers: Judge = ({ set }) => {
   ];
 };
 
-const checkAlarmReadiness: Judge = ({ set: { template } }) =>
+const checkAlarmReadiness: PodStallCheck = ({ set: { template } }) =>
   template.readinessProbe === null || !failsWithAlarm(template.readinessProbe.check)
     ? []
     : [
@@ -166,7 +166,7 @@ const checkAlarmReadiness: Judge = ({ set: { template } }) =>
         },
       ];
 
-export const stallChecks: readonly Judge[] = [
+export const stallChecks: readonly PodStallCheck[] = [
   checkNeverStarts,
   checkPausedPodBlocks,
   checkDnsNames,

@@ -15,9 +15,9 @@ const DOWNTIME_S = 15;
 /** How far consumers are behind when a failure needs messages in the queue. */
 export const LAG_S = 10;
 
-type Row = readonly [afterS: number, row: DataMap];
+type TimedChaosRow = readonly [afterS: number, row: DataMap];
 
-function toSteps(rows: readonly Row[]): readonly FaultStep[] {
+function toSteps(rows: readonly TimedChaosRow[]): readonly FaultStep[] {
   return rows.map(([afterS, row]) => ({ afterUs: afterS * SECOND_US, row }));
 }
 
@@ -25,7 +25,7 @@ export function createFailure(
   label: string,
   words: string,
   lastsS: number,
-  rows: readonly Row[],
+  rows: readonly TimedChaosRow[],
 ): TrialFailure {
   const usual = { id: words, likelihood: 1, isSudden: true, nodes: [], gone: [], cuts: false };
   return { ...usual, label, words, lastsUs: lastsS * SECOND_US, steps: toSteps(rows) };
@@ -101,7 +101,7 @@ export function partitioned({ nodes, netTicktimeSeconds }: Cluster, { node, word
   const lastsS = Math.ceil(netTicktimeSeconds * 1.25) + DOWNTIME_S;
   const sides = [[node], nodes.filter((other) => other !== node)];
   const sentence = `a network partition isolates ${words} for ${formatSeconds(lastsS)}`;
-  const rows: readonly Row[] = [[0, { partition: sides, for: `${lastsS}s` }]];
+  const rows: readonly TimedChaosRow[] = [[0, { partition: sides, for: `${lastsS}s` }]];
   return { ...createFailure('a network partition isolates a node', sentence, lastsS, rows), cuts: true };
 }
 

@@ -10,7 +10,7 @@ import { isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { FindingLocation } from '../../../analysis/finding.ts';
 import type { ModelledCluster } from '../cluster/cluster.ts';
 
-interface Client {
+interface UpgradeClient {
   readonly spec: Workload;
   readonly who: { readonly subject: string; readonly client: string };
   /** Path of the client's settings in the scenario, as for `--set`. */
@@ -19,7 +19,7 @@ interface Client {
   readonly at: (key: string) => FindingLocation | null;
 }
 
-function listClients({ scenario }: Hop, { model }: ModelledCluster): readonly Client[] {
+function listClients({ scenario }: Hop, { model }: ModelledCluster): readonly UpgradeClient[] {
   return scenario.workloads.flatMap((workload, index) => {
     const { name, kind } = workload;
     const client = model.findClient(name);

@@ -43,7 +43,7 @@ export async function performRunbook(
 ): Promise<readonly Performed[]> {
   const { experiment, history } = new OpenRun(readPackageVersion(), scenario, { seed });
   const { journal } = experiment.simulation;
-  const pods = new Pods(scenario, history.pods);
+  const pods = new AwaitedPods(scenario, history.pods);
   // A pod may be gone and back between two looks at the history, which has only the present state of a pod.
   journal.on(podState, ({ node, state }) => {
     if (journal.text(state) === 'gone') pods.hasGone(journal.text(node));
@@ -89,7 +89,7 @@ export async function performRunbook(
 }
 
 /** The pods that an operator waits for. */
-class Pods {
+class AwaitedPods {
   private readonly all: readonly string[];
   /** Pods that a command deletes. The command ends when these pods are gone. */
   private leaving = new Set<string>();

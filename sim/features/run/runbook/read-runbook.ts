@@ -33,18 +33,18 @@ export function readRunbook(text: string): readonly RunbookCommand[] {
   );
 }
 
-interface Line {
+interface RunbookLine {
   readonly line: number;
   readonly text: string;
 }
 
 /** Lines with commands, without prompts. A line that ends with a backslash continues on the next one. */
-function splitShellLines(text: string): readonly Line[] {
+function splitShellLines(text: string): readonly RunbookLine[] {
   const lines = text.split(/\r?\n/);
   const isMarkdown = lines.some((line) => /^\s*(?:```|~~~)/.test(line));
-  const found: Line[] = [];
+  const found: RunbookLine[] = [];
   let isCode = !isMarkdown;
-  let open: Line | null = null;
+  let open: RunbookLine | null = null;
   for (const [at, written] of lines.entries()) {
     if (/^\s*(?:```|~~~)/.test(written)) {
       isCode = !isCode;
@@ -52,7 +52,7 @@ function splitShellLines(text: string): readonly Line[] {
     }
     const own = written.trim().replace(/^[$%>]\s+/, '');
     if (!isCode || own === '' || own.startsWith('#')) continue;
-    const whole: Line =
+    const whole: RunbookLine =
       open === null ? { line: at + 1, text: own } : { ...open, text: `${open.text} ${own}` };
     open = whole.text.endsWith('\\') ? { ...whole, text: whole.text.slice(0, -1).trim() } : null;
     if (open === null) found.push(whole);

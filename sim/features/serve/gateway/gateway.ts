@@ -73,7 +73,7 @@ const CLOSING_TIMEOUT_US = 30_000_000;
 const SILENT_CLOSE_DELAY_US = 3_000_000;
 const CHATTER_US = 5_000_000;
 
-type State =
+type GatewayState =
   /** The client has not named its virtual host yet. */
   | 'handshake'
   /** The client waits for its virtual host. Frames that the client sends are read afterwards. */
@@ -100,7 +100,7 @@ export class GatewayConnection implements TcpOwner {
   readonly nodeId: number;
   private readonly inbox = new RingQueue<Frame>();
   private readonly dialling: Dialling;
-  private state: State = 'handshake';
+  private state: GatewayState = 'handshake';
   private end: TcpEnd | undefined;
   /** The error for a client whose state is `refusing`. */
   private refusal: GatewayRefusal | undefined;

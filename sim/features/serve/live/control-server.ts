@@ -41,7 +41,7 @@ export class ControlServer {
   }
 }
 
-interface Served {
+interface ControlContext {
   readonly cluster: LiveCluster;
   readonly watch: LiveWatch;
   readonly page: string;
@@ -49,7 +49,7 @@ interface Served {
 }
 
 async function answer(
-  { cluster, watch, page, token }: Served,
+  { cluster, watch, page, token }: ControlContext,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {

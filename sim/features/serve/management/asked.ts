@@ -34,7 +34,7 @@ interface LimitsOf {
   readonly limits: AccessLimits;
 }
 
-interface Questions {
+interface ManagementQueries {
   readonly status: Ask<ClusterStatus | null>;
   readonly vhosts: Ask<readonly string[]>;
   readonly queues: Ask<readonly QueueInfo[]>;
@@ -65,13 +65,13 @@ interface Questions {
   readonly syncQueue: Ask<void, { readonly queue: string; readonly cancels: boolean }>;
 }
 
-export type ManagementQuery = keyof Questions;
-export type GivenTo<Name extends ManagementQuery> = Parameters<Questions[Name]>[2];
+export type ManagementQuery = keyof ManagementQueries;
+export type GivenTo<Name extends ManagementQuery> = Parameters<ManagementQueries[Name]>[2];
 export type AnswerTo<Name extends ManagementQuery> = NonNullable<
-  Parameters<Parameters<Questions[Name]>[3]>[1]
+  Parameters<Parameters<ManagementQueries[Name]>[3]>[1]
 >;
 
-const questions: Questions = {
+const questions: ManagementQueries = {
   status: (control, _vhost, _given, done) => control.clusterStatus(done),
   vhosts: (control, _vhost, _given, done) => control.virtualHosts.list(done),
   queues: (control, vhost, _given, done) => control.listQueues(vhost, done),

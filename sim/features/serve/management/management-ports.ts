@@ -27,14 +27,14 @@ export function openManagement(
   });
 }
 
-interface Asked {
+interface ManagementContext {
   readonly cluster: LiveCluster;
   readonly node: string;
   readonly listeners: Listeners;
 }
 
 async function answer(
-  { cluster, node, listeners }: Asked,
+  { cluster, node, listeners }: ManagementContext,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {

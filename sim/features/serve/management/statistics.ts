@@ -9,13 +9,13 @@ import type { LiveCluster } from '../live-cluster.ts';
 import type { ApiObject } from './rows.ts';
 
 /** Counters by their names in the API. */
-type Counts = Record<string, number>;
+type ApiCounters = Record<string, number>;
 /** A queue or an exchange as `queue NAME` or `exchange NAME`, `cluster`, `churn`, or a channel. */
-type Subject = string | Channel;
+type CounterSubject = string | Channel;
 
-interface Sample {
+interface CounterSample {
   readonly timeUs: number;
-  readonly counts: ReadonlyMap<Subject, Counts>;
+  readonly counts: ReadonlyMap<CounterSubject, ApiCounters>;
 }
 
 /** What has been routed to a queue, including its starting backlog. */
@@ -28,14 +28,14 @@ interface Mix {
 /** RabbitMQ's default `collect_statistics_interval`. */
 const INTERVAL_US = 5_000_000;
 
-const countPublishes = ({ published, confirmed, returned, dropped }: ExchangeCounts): Counts => ({
+const countPublishes = ({ published, confirmed, returned, dropped }: ExchangeCounts): ApiCounters => ({
   publish: published,
   confirm: confirmed,
   return_unroutable: returned,
   drop_unroutable: dropped,
 });
 
-const countDeliveries = (counts: DeliveryCounts): Counts => ({
+const countDeliveries = (counts: DeliveryCounts): ApiCounters => ({
   deliver: counts.deliveredManual,
   deliver_no_ack: counts.deliveredAutomatic,
   get: counts.getManual,
@@ -47,8 +47,8 @@ const countDeliveries = (counts: DeliveryCounts): Counts => ({
 });
 
 export class Statistics {
-  private older: Sample = { timeUs: 0, counts: new Map() };
-  private newer: Sample = this.older;
+  private older: CounterSample = { timeUs: 0, counts: new Map() };
+  private newer: CounterSample = this.older;
 
   constructor(private readonly cluster: LiveCluster) {}
 
@@ -63,9 +63,9 @@ export class Statistics {
     const nodes = [...this.cluster.world.nodes.values()].flatMap(({ host }) =>
       host instanceof RabbitNode ? (ScrapedNode.of(host) ?? []) : [],
     );
-    const counts = new Map<Subject, Counts>();
-    const add = (subject: Subject, more: Counts): void => {
-      const own = getOrInsert(counts, subject, (): Counts => ({}));
+    const counts = new Map<CounterSubject, ApiCounters>();
+    const add = (subject: CounterSubject, more: ApiCounters): void => {
+      const own = getOrInsert(counts, subject, (): ApiCounters => ({}));
       for (const [name, count] of Object.entries(more)) own[name] = (own[name] ?? 0) + count;
     };
     const mixes = new Map<string, Mix>();
@@ -115,13 +115,13 @@ export class Statistics {
 export class StatisticsReading {
   constructor(
     readonly nodes: readonly ScrapedNode[],
-    readonly sample: Sample,
-    private readonly earlier: Sample,
+    readonly sample: CounterSample,
+    private readonly earlier: CounterSample,
     private readonly mixes: ReadonlyMap<string, Mix>,
   ) {}
 
   /** Each counter with its rate, as in `publish` and `publish_details.rate`. */
-  counters(subject: Subject): ApiObject {
+  counters(subject: CounterSubject): ApiObject {
     const seconds = (this.sample.timeUs - this.earlier.timeUs) / 1_000_000;
     const before = this.earlier.counts.get(subject);
     return Object.fromEntries(
@@ -137,7 +137,7 @@ export class StatisticsReading {
   }
 
   /** RabbitMQ omits `message_stats` until something has happened. */
-  messageStats(subject: Subject): ApiObject {
+  messageStats(subject: CounterSubject): ApiObject {
     return this.sample.counts.has(subject) ? { message_stats: this.counters(subject) } : {};
   }
 

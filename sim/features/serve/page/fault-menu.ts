@@ -3,7 +3,7 @@ import { type Html, html } from '../../../../reports/page/markup.ts';
 import type { LiveState } from '../live/live-state.ts';
 
 /** A step is written like a row of `chaos`. */
-type Offer = readonly [label: string, step: Readonly<Record<string, unknown>>];
+type FaultMenuItem = readonly [label: string, step: Readonly<Record<string, unknown>>];
 
 /** Each button has its step as JSON in `data-step`. */
 export function renderFaultMenu({ nodes, cuts }: LiveState, name: string | null): Html {
@@ -30,9 +30,9 @@ export function renderFaultMenu({ nodes, cuts }: LiveState, name: string | null)
 function listNodeOffers(
   { name, state }: LiveState['nodes'][number],
   others: readonly string[],
-): readonly Offer[] {
+): readonly FaultMenuItem[] {
   if (state === 'down' || state === 'stopped') return [['Start', { start: name }]];
-  const partition: Offer = ['Partition for 30 s', { partition: [[name], others], for: '30s' }];
+  const partition: FaultMenuItem = ['Partition for 30 s', { partition: [[name], others], for: '30s' }];
   return [
     ['Kill', { kill: name }],
     ['Stop', { rabbitmqctl: 'stop', on: name }],
@@ -42,7 +42,7 @@ function listNodeOffers(
   ];
 }
 
-function renderRow(subject: string, offers: readonly Offer[]): Html {
+function renderRow(subject: string, offers: readonly FaultMenuItem[]): Html {
   return html`<div role="group" aria-label="${subject}">
     <b>${subject}</b>
     ${offers.map(([label, step]) => html`<button type="button" data-step="${JSON.stringify(step)}">${label}</button>`)}

@@ -165,9 +165,9 @@ function sliceProperties(bytes: Buffer): PropertyBytes {
 }
 
 /** Changes of properties. Null removes a property, and undefined keeps the one that was sent. */
-type Changes = { readonly [Name in PropertyName]?: (() => void) | null | undefined };
+type PropertyChanges = { readonly [Name in PropertyName]?: (() => void) | null | undefined };
 
-function writeProperties(writer: FieldWriter, sent: PropertyBytes, changes: Changes): void {
+function writeProperties(writer: FieldWriter, sent: PropertyBytes, changes: PropertyChanges): void {
   let flags = 0;
   let flag = FIRST_FLAG;
   for (const [name] of PROPERTIES) {

@@ -2,7 +2,7 @@
 import type { FieldTable } from '../../../world/rabbitmq/broker/amqp/basic-message.ts';
 import { FieldReader, type FieldWriter, ProtocolError } from './fields.ts';
 
-interface FieldTypes {
+interface WireFieldTypes {
   readonly octet: number;
   readonly short: number;
   readonly long: number;
@@ -15,7 +15,7 @@ interface FieldTypes {
 }
 
 /** Several fields of one type. */
-function all<Type extends keyof FieldTypes, Name extends string>(type: Type, ...names: readonly Name[]) {
+function all<Type extends keyof WireFieldTypes, Name extends string>(type: Type, ...names: readonly Name[]) {
   return Object.fromEntries(names.map((name) => [name, type])) as { readonly [Field in Name]: Type };
 }
 
@@ -146,14 +146,14 @@ const METHODS = {
   'tx.rollback-ok': [[90, 31], {}],
 } as const satisfies Record<
   string,
-  readonly [readonly [number, number], Readonly<Record<string, keyof FieldTypes>>]
+  readonly [readonly [number, number], Readonly<Record<string, keyof WireFieldTypes>>]
 >;
 
 export type MethodName = keyof typeof METHODS;
 
 type FieldsOf<Name extends MethodName> = {
-  readonly [Field in keyof (typeof METHODS)[Name][1]]: FieldTypes[(typeof METHODS)[Name][1][Field] &
-    keyof FieldTypes];
+  readonly [Field in keyof (typeof METHODS)[Name][1]]: WireFieldTypes[(typeof METHODS)[Name][1][Field] &
+    keyof WireFieldTypes];
 };
 
 /** A method with its fields, by the name of the method. */
@@ -164,14 +164,14 @@ export type WireMethod = {
 /** The fields for writing a method. Missing fields are written as 0, false or empty. */
 export type GivenFields<Name extends MethodName> = Partial<FieldsOf<Name>>;
 
-interface Layout {
+interface MethodLayout {
   readonly name: MethodName;
   readonly id: number;
-  readonly fields: readonly (readonly [string, keyof FieldTypes])[];
+  readonly fields: readonly (readonly [string, keyof WireFieldTypes])[];
 }
 
-const layouts = new Map<string, Layout>();
-const layoutsById = new Map<number, Layout>();
+const layouts = new Map<string, MethodLayout>();
+const layoutsById = new Map<number, MethodLayout>();
 for (const [name, [[classId, methodId], fields]] of Object.entries(METHODS)) {
   const id = classId * 65_536 + methodId;
   const layout = { name: name as MethodName, id, fields: Object.entries(fields) };

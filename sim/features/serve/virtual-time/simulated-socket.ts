@@ -9,7 +9,7 @@ import type { ClientSocket } from '../gateway/client-socket.ts';
 import type { LiveClient } from '../live-cluster.ts';
 import { ApplicationContext } from './virtual-process.ts';
 
-type Done = (error?: Error | null) => void;
+type WriteCallback = (error?: Error | null) => void;
 
 /** A socket with the members that its owner in Node.js uses. */
 type OwnedSocket = Socket & { connecting: boolean; _unrefTimer(): void };
@@ -33,7 +33,7 @@ export class SimulatedSocket implements ClientSocket {
   private readonly letGo: (() => void) | undefined;
   private client: LiveClient | undefined;
   /** Data that is not sent yet, because the connection is not open or the node does not read. */
-  private held: { readonly bytes: Buffer; readonly done: Done } | undefined;
+  private held: { readonly bytes: Buffer; readonly done: WriteCallback } | undefined;
   private isHolding = true;
   /** True while the application does not read what has arrived. */
   private isFull = false;
@@ -48,14 +48,14 @@ export class SimulatedSocket implements ClientSocket {
       connecting: true,
       _peername: { address: options.host, port: options.port, family: 'IPv4' },
       _read: () => this.reads(),
-      _write: (data: Buffer | string, encoding: BufferEncoding, done: Done) =>
+      _write: (data: Buffer | string, encoding: BufferEncoding, done: WriteCallback) =>
         this.send(typeof data === 'string' ? Buffer.from(data, encoding) : Buffer.from(data), done),
       _writev: null,
-      _final: (done: Done) => {
+      _final: (done: WriteCallback) => {
         this.leave();
         done();
       },
-      _destroy: (error: Error | null, done: Done) => {
+      _destroy: (error: Error | null, done: WriteCallback) => {
         socket.connecting = false;
         socket.setTimeout(0);
         this.leave();
@@ -75,7 +75,7 @@ export class SimulatedSocket implements ClientSocket {
 
   // --- from the application -----------------------------------------------------------------------------------
 
-  private send(bytes: Buffer, done: Done): void {
+  private send(bytes: Buffer, done: WriteCallback): void {
     if (this.isHolding) {
       this.held = { bytes, done };
       return;

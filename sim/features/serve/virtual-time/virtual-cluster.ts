@@ -352,7 +352,7 @@ const FILES_AND_NAMES: ReadonlySet<string> = new Set([
 ]);
 
 /** A job of `crypto`, or the state of a compression. */
-type Worker = Partial<Record<'run' | 'write', (...args: readonly unknown[]) => unknown>>;
+type ThreadPoolJob = Partial<Record<'run' | 'write', (...args: readonly unknown[]) => unknown>>;
 
 class OutsideWork {
   private readonly begun = new Set<number>();
@@ -373,7 +373,7 @@ class OutsideWork {
   }
 
   /** Notes the work that each call of this method begins. */
-  private follow(asyncId: number, worker: Worker, method: 'run' | 'write'): void {
+  private follow(asyncId: number, worker: ThreadPoolJob, method: 'run' | 'write'): void {
     const work = worker[method];
     if (work === undefined) return;
     worker[method] = (...args) => {

@@ -7,12 +7,12 @@ import { findMisspelling } from '../../../scenario/suggest.ts';
 import type { Part } from './part.ts';
 
 /** The fields of an object, and of the objects below. A field with a list stands for each element. */
-interface Fields {
+interface KnownFields {
   readonly known: readonly string[];
-  readonly below?: Readonly<Record<string, Fields>>;
+  readonly below?: Readonly<Record<string, KnownFields>>;
 }
 
-function fields(known: string, below: Readonly<Record<string, Fields>> = {}): Fields {
+function fields(known: string, below: Readonly<Record<string, KnownFields>> = {}): KnownFields {
   return { known: known.split(' '), below };
 }
 
@@ -52,7 +52,7 @@ const statefulSet = fields(
 );
 
 /** The fields under `spec` of each kind. */
-const specs: ReadonlyMap<string, Fields> = new Map([
+const specs: ReadonlyMap<string, KnownFields> = new Map([
   ['StatefulSet', statefulSet],
   [
     'Deployment',
@@ -90,7 +90,7 @@ export function refuseMisspeltFields(resources: readonly Part[]): void {
   if (problems.length > 0) throw new ScenarioError(problems);
 }
 
-function* findProblems(part: Part, { known, below = {} }: Fields): Generator<Problem> {
+function* findProblems(part: Part, { known, below = {} }: KnownFields): Generator<Problem> {
   for (const item of part.items) yield* findProblems(item, { known, below });
   const absent = known.filter((name) => !part.has(name));
   for (const [key, value] of part.entries) {

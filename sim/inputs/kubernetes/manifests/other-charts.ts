@@ -14,14 +14,14 @@ import { readAffinityKeys, readHook, readProbe, readStorageKeys } from './pod-sp
 import type { Part } from './part.ts';
 import { readTolerationKeys } from './placement.ts';
 
-type Fields = { readonly [key: string]: Data };
+type ChartFields = { readonly [key: string]: Data };
 
 type OtherMaker = Exclude<Maker, 'bitnami'>;
 
 const running = { exec: { command: 'rabbitmq-diagnostics -q check_running' } };
 
 /** Sets that these charts build without any values, in their newest versions. */
-const defaults: Readonly<Record<OtherMaker, Fields>> = {
+const defaults: Readonly<Record<OtherMaker, ChartFields>> = {
   'rabbitmq-ha': {
     podManagementPolicy: 'OrderedReady',
     terminationGracePeriodSeconds: 10,
@@ -155,7 +155,7 @@ export function readOtherSet(chart: ChartValues, resources: readonly Part[]): Fo
   };
 }
 
-function readProbeKeys(values: Part, name: (typeof probes)[number], built: Fields): Keys {
+function readProbeKeys(values: Part, name: (typeof probes)[number], built: ChartFields): Keys {
   const keys = new Keys();
   const key = `${name}Probe`;
   const custom = values.get(`custom${name[0]!.toUpperCase()}${name.slice(1)}Probe`);
@@ -164,7 +164,7 @@ function readProbeKeys(values: Part, name: (typeof probes)[number], built: Field
   const { enabled, ...times } = readFields(own);
   if (enabled === false) keys.add(key, null, own);
   else if (own !== null && Object.keys(times).length > 0)
-    keys.add(key, { ...(built[key] as Fields | undefined), ...(times as Fields) }, own);
+    keys.add(key, { ...(built[key] as ChartFields | undefined), ...(times as ChartFields) }, own);
   return keys;
 }
 

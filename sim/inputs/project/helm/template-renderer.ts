@@ -18,7 +18,7 @@ export interface Rendered {
 }
 
 /** The value of `.` and the variables. An inner block shares the cells of outer variables. */
-interface Scope {
+interface TemplateScope {
   readonly dot: Data;
   readonly variables: Map<string, { value: Data }>;
 }
@@ -52,7 +52,7 @@ export class Renderer {
     return output;
   }
 
-  private run(nodes: Nodes, scope: Scope, output: Rendered[]): void {
+  private run(nodes: Nodes, scope: TemplateScope, output: Rendered[]): void {
     this.spend('');
     for (const node of nodes) {
       if (node.kind === 'text')
@@ -84,7 +84,7 @@ export class Renderer {
     return value;
   }
 
-  private assigned(pipeline: Pipeline, scope: Scope): Data {
+  private assigned(pipeline: Pipeline, scope: TemplateScope): Data {
     const value = this.evaluatePipeline(pipeline, scope);
     for (const name of pipeline.variables) {
       const cell = pipeline.declares ? undefined : scope.variables.get(name);
@@ -94,7 +94,7 @@ export class Renderer {
     return value;
   }
 
-  private evaluatePipeline({ commands }: Pipeline, scope: Scope): Data {
+  private evaluatePipeline({ commands }: Pipeline, scope: TemplateScope): Data {
     const [result = null] = commands.reduce<readonly Data[]>(
       (piped, command) => [this.spend(this.command(command, piped, scope))],
       [],
@@ -102,7 +102,11 @@ export class Renderer {
     return result;
   }
 
-  private command([head, ...operands]: readonly Operand[], piped: readonly Data[], scope: Scope): Data {
+  private command(
+    [head, ...operands]: readonly Operand[],
+    piped: readonly Data[],
+    scope: TemplateScope,
+  ): Data {
     if (head === undefined) throw new TemplateError('an action is empty');
     if (head.kind === 'function' && (head.name === 'and' || head.name === 'or')) {
       let value: Data = null;
@@ -129,7 +133,7 @@ export class Renderer {
       .join('');
   }
 
-  private operand(operand: Operand, scope: Scope): Data {
+  private operand(operand: Operand, scope: TemplateScope): Data {
     if (operand.kind === 'literal') return operand.value;
     if (operand.kind === 'function') return callFunction(operand.name, []);
     const { base, fields } = operand;

@@ -35,7 +35,7 @@ export function findOverlays(files: ProjectFiles): readonly Overlay[] {
   const overlays = files.unclaimed
     .filter(({ file }) => isKustomization(file))
     .map(({ file }): Overlay => {
-      const build = new Build(files);
+      const build = new KustomizeBuild(files);
       const resources = build.run(file, [], []);
       const { kustomizations, read, gaps, isLocal } = build;
       return { file, resources, kustomizations, files: read, gaps, isLocal };
@@ -70,7 +70,7 @@ function rebuild(overlay: Overlay, files: ProjectFiles): Overlay {
 /** Bounds the work if bases include each other many times over. */
 const kustomizationsMax = 500;
 
-class Build {
+class KustomizeBuild {
   readonly read = new Set<string>();
   readonly gaps: ProjectGap[] = [];
   readonly kustomizations: Part[] = [];

@@ -22,7 +22,7 @@ import type { Broker, BrokerImage, ProjectGap, Literal, MentionFinder, Mentions 
 import { toLocation, type ProjectFiles } from '../project-files.ts';
 import { findMisspeltPlugins, findMissingPlugin, findUnmatchedVhosts } from './references.ts';
 
-interface Workload {
+interface KubernetesWorkload {
   readonly subject: Part | ChartValues;
   /** The resources that may belong to it. */
   readonly resources: readonly Part[];
@@ -32,7 +32,7 @@ interface Workload {
 
 /** Null if the workload is invalid, too old or scaled to zero. */
 export function readWorkloadCluster(
-  workload: Workload,
+  workload: KubernetesWorkload,
   files: ProjectFiles,
   mentions: MentionFinder,
 ): FoundCluster | null {
@@ -55,7 +55,7 @@ export function readWorkloadCluster(
 }
 
 function readWorkload(
-  { subject, resources, entry, gaps: given }: Workload,
+  { subject, resources, entry, gaps: given }: KubernetesWorkload,
   files: ProjectFiles,
   mentions: MentionFinder,
 ): FoundCluster | null {

@@ -6,16 +6,16 @@ import type { Literal } from '../project.ts';
 import { findLineNumber, findEnclosingTask } from './certain-text.ts';
 import { parseArguments, parseCommands } from './shell-commands.ts';
 
-type Reader = (source: TextFile) => readonly Literal[];
+type LiteralReader = (source: TextFile) => readonly Literal[];
 
-function createPatternReader(pattern: RegExp, kind: 'forms_cluster' | 'remote_guest'): Reader {
+function createPatternReader(pattern: RegExp, kind: 'forms_cluster' | 'remote_guest'): LiteralReader {
   return ({ file, text }) => {
     const offset = text.search(pattern);
     return offset < 0 ? [] : [{ kind, location: { file, line: findLineNumber(text, offset) } }];
   };
 }
 
-const readPartitionHandling: Reader = ({ file, text }) =>
+const readPartitionHandling: LiteralReader = ({ file, text }) =>
   [...text.matchAll(/\bcluster_partition_handling *[=,] *(ignore|autoheal|pause_minority)\b/g)].map(
     ({ 1: strategy, index }) => ({
       kind: 'partition_handling',
@@ -36,7 +36,7 @@ function keepIfLiteral(name: string): string | null {
   return /^\w[\w.:/-]*$/.test(name) ? name : null;
 }
 
-const readPolicyCommands: Reader = ({ file, text }) =>
+const readPolicyCommands: LiteralReader = ({ file, text }) =>
   parseCommands(text, /\brabbitmqctl\b(?<!(?:echo|printf) [^;&|\n]*).*?\bset_policy\b/g).flatMap(
     ({ words, offset }) => {
       const [name = ''] = parseArguments(words, /^(?:-q|--quiet)$/).operands;
@@ -48,7 +48,7 @@ const readPolicyCommands: Reader = ({ file, text }) =>
     },
   );
 
-const readAnsibleTasks: Reader = ({ file, text }) => {
+const readAnsibleTasks: LiteralReader = ({ file, text }) => {
   const lines = text.split('\n');
   return lines.flatMap((line, at): readonly Literal[] => {
     const module = /^\s*(?:- )?(?:community\.rabbitmq\.)?rabbitmq_(policy|queue):/.exec(line)?.[1];
@@ -63,7 +63,7 @@ const readAnsibleTasks: Reader = ({ file, text }) => {
   });
 };
 
-const readVersions: Reader = ({ file, text }) => {
+const readVersions: LiteralReader = ({ file, text }) => {
   const at = (offset: number): Literal['location'] => ({ file, line: findLineNumber(text, offset) });
   const packages = [
     ...text.matchAll(
@@ -81,7 +81,7 @@ const readVersions: Reader = ({ file, text }) => {
   );
 };
 
-const readTerraformResources: Reader = ({ file, text }) =>
+const readTerraformResources: LiteralReader = ({ file, text }) =>
   [...text.matchAll(/^resource +"(\w+)" +"([^"]*)" *\{$([^]*?)^\}/gm)].flatMap(
     ({ index, 1: type, 3: body = '' }): readonly Literal[] => {
       if (/^ {1,2}count *=/m.test(body)) return [];
@@ -114,7 +114,7 @@ const readTerraformResources: Reader = ({ file, text }) =>
 
 const terraformValue = /\bname *= *"([\w.]+)",?\s*value *= *"?([\w.-]+)"?(?=[\s,}])/g;
 
-const readHelmCommands: Reader = ({ file, text }) =>
+const readHelmCommands: LiteralReader = ({ file, text }) =>
   parseCommands(text, /\bhelm +(?:install|upgrade)\b(?<!(?:echo|printf) [^;&|\n]*)/g)
     .filter(({ words }) => words.some((word) => /\/rabbitmq(?:-ha)?$/.test(word)))
     .flatMap(({ words, offset }) =>
@@ -139,7 +139,7 @@ function readHelmSettings(
   });
 }
 
-const readers: readonly Reader[] = [
+const readers: readonly LiteralReader[] = [
   readPolicyCommands,
   readAnsibleTasks,
   readTerraformResources,

@@ -14,7 +14,7 @@ import { getLimits, listVhosts, vhostExists } from './virtual-hosts.ts';
 
 const { BRK_47, C4_26 } = rulesByName;
 
-type Answer = (refusal: ChannelError | null) => void;
+type AdmissionCallback = (refusal: ChannelError | null) => void;
 
 /** The error 530, with which the broker refuses a connection for good. */
 function notAllowed(text: string): ChannelError {
@@ -42,7 +42,7 @@ export function admitConnection(
   process: ErlangProcess,
   vhost: string,
   user: string | undefined,
-  done: Answer,
+  done: AdmissionCallback,
 ): void {
   const { database } = context;
   if (!vhostExists(database, vhost)) return done(notAllowed(`vhost ${vhost} not found`));
@@ -77,7 +77,7 @@ export function admitChannel(
   context: NodeContext,
   process: ErlangProcess,
   { user, number, open }: AskedChannel,
-  done: Answer,
+  done: AdmissionCallback,
 ): void {
   const { channelMax } = context.config;
   if (channelMax !== 0 && number > channelMax) {

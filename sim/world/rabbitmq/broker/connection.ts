@@ -52,7 +52,7 @@ const CLOSING_TIMEOUT_US = 30_000_000;
 const SILENT_CLOSE_DELAY_US = 3_000_000;
 
 /** `closing`: the channels are ending in order. `closed`: the last method has been sent. */
-type State = 'handshake' | 'running' | 'closing' | 'closed';
+type BrokerConnectionState = 'handshake' | 'running' | 'closing' | 'closed';
 
 export class Connection extends ErlangProcess implements SocketReader {
   /** The client wants `basic.cancel` when the server ends a consumer (MIR-44). */
@@ -68,7 +68,7 @@ export class Connection extends ErlangProcess implements SocketReader {
   heartbeatUs = 0;
   private readonly end: TcpEnd;
   private readonly whenEnded: (connection: Connection) => void;
-  private state: State = 'handshake';
+  private state: BrokerConnectionState = 'handshake';
   /** The next method of the handshake. */
   expected: ClientMethod['type'] = 'protocol-header';
   private readonly byNumber: (Channel | undefined)[] = [];

@@ -28,7 +28,7 @@ const QUEUES_PER_TRANSACTION = 10;
 /** The locks for each queue: one for its record and one for its bindings. */
 const LOCKS_PER_QUEUE = 2;
 
-interface Candidate {
+interface DeadQueueCandidate {
   readonly name: string;
   readonly pid: Pid;
 }
@@ -54,7 +54,7 @@ export function purgeDeadQueues(
   done: () => void,
 ): void {
   context.vm.markRule(CLU_17);
-  const candidates: Candidate[] = [];
+  const candidates: DeadQueueCandidate[] = [];
   for (const [name, record] of context.database.entries(rabbitQueue)) {
     const { pid } = record;
     if (pid !== null && pid.node === deadNode && !isReplicated(context, record) && !isKept(context, record))
@@ -74,8 +74,8 @@ function keepDead(
   context: NodeContext,
   caller: ErlangProcess,
   node: string,
-  candidates: readonly Candidate[],
-  then: (dead: readonly Candidate[]) => void,
+  candidates: readonly DeadQueueCandidate[],
+  then: (dead: readonly DeadQueueCandidate[]) => void,
 ): void {
   if (candidates.length === 0 || (node !== context.node && !context.database.isRunning(node)))
     return then(candidates);
@@ -88,7 +88,7 @@ function keepDead(
 function purgeFrom(
   context: NodeContext,
   caller: ErlangProcess,
-  dead: readonly Candidate[],
+  dead: readonly DeadQueueCandidate[],
   from: number,
   done: () => void,
 ): void {

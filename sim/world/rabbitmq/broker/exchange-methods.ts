@@ -216,7 +216,7 @@ function listLocks(binding: BindingRecord): string[] {
   ];
 }
 
-interface Ends {
+interface BindingEnds {
   readonly source: ExchangeRecord;
   readonly destination: ExchangeRecord | QueueRecord;
   /** The error if the destination is an exclusive queue of another connection, otherwise null. */
@@ -224,7 +224,11 @@ interface Ends {
 }
 
 /** Reads both ends of a binding. Returns null if either is missing. */
-function readEnds(operation: Operation, transaction: Transaction, binding: BindingRecord): Ends | null {
+function readEnds(
+  operation: Operation,
+  transaction: Transaction,
+  binding: BindingRecord,
+): BindingEnds | null {
   const source = transaction.read(rabbitExchange, binding.source);
   if (source === undefined) return null;
   if (binding.destinationKind === 'exchange') {

@@ -18,7 +18,7 @@ import { chooseBucket } from './jump-hash.ts';
 export const HASH_HEADER = 'hash-header';
 const HASH_PROPERTY = 'hash-property';
 
-type Bound = Pick<RingEntry, 'destinationKind' | 'destination'> & {
+type RingBinding = Pick<RingEntry, 'destinationKind' | 'destination'> & {
   readonly source: string;
   readonly routingKey: string;
 };
@@ -45,7 +45,7 @@ export function checkHashArguments(args: FieldTable): ChannelError | null {
 }
 
 /** Appends the buckets of a new binding. A destination that is in the ring already keeps its first weight. */
-export function addToRing(transaction: Transaction, binding: Bound): void {
+export function addToRing(transaction: Transaction, binding: RingBinding): void {
   const exchange = transaction.read(rabbitExchange, binding.source);
   if (exchange?.type !== CONSISTENT_HASH) return;
   const { ring = [] } = exchange;
@@ -56,7 +56,7 @@ export function addToRing(transaction: Transaction, binding: Bound): void {
 }
 
 /** Removes all buckets of a binding's destination, even if another binding still leads there. Later buckets move up. */
-export function removeFromRing(transaction: Transaction, binding: Bound): void {
+export function removeFromRing(transaction: Transaction, binding: RingBinding): void {
   const exchange = transaction.read(rabbitExchange, binding.source);
   if (exchange?.ring === undefined) return;
   writeExchange(transaction, { ...exchange, ring: exchange.ring.filter((entry) => !isSame(entry, binding)) });
@@ -89,6 +89,6 @@ function getHashedValue(
   return typeof value === 'number' && Number.isInteger(value) ? value : JSON.stringify(value);
 }
 
-function isSame(entry: RingEntry, { destinationKind, destination }: Bound): boolean {
+function isSame(entry: RingEntry, { destinationKind, destination }: RingBinding): boolean {
   return entry.destinationKind === destinationKind && entry.destination === destination;
 }

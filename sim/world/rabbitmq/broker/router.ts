@@ -52,7 +52,7 @@ export interface Route {
   readonly deletedExchange?: string;
 }
 
-type Destination = Pick<BindingRecord, 'destinationKind' | 'destination'>;
+type BindingDestination = Pick<BindingRecord, 'destinationKind' | 'destination'>;
 
 /** The bindings of one exchange, indexed for fast lookup. */
 interface Source {
@@ -243,7 +243,7 @@ export class Router {
     exchanges.add(alternate);
   }
 
-  private matching(source: Source, routingKey: string, headers: FieldTable): readonly Destination[] {
+  private matching(source: Source, routingKey: string, headers: FieldTable): readonly BindingDestination[] {
     switch (source.exchange.type) {
       case 'direct':
         this.vm.markRule(BRK_2);

@@ -31,10 +31,10 @@ interface HeldSettlement {
 }
 
 /** The state of a transaction. `failed`: a queue has refused a publish of the running commit. */
-type State = 'open' | 'committing' | 'failed';
+type TransactionState = 'open' | 'committing' | 'failed';
 
 export class ChannelTransaction {
-  private state: State = 'open';
+  private state: TransactionState = 'open';
   /** True while a commit has publishes or settlements left to hand over. */
   private isDispatching = false;
   private publishes = new RingQueue<HeldPublish>();

@@ -2,7 +2,7 @@
 import type { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { Database, Table, Transaction, TransactionOptions } from './database.ts';
 
-interface Subscription {
+interface TableSubscription {
   readonly table: Table<unknown>;
   readonly changed: () => void;
   end: () => void;
@@ -11,7 +11,7 @@ interface Subscription {
 export class MovingDatabase implements Database {
   /** The store that the metadata came from. Its counters go on in the new store. */
   private former: Database | null = null;
-  private readonly subscriptions = new Set<Subscription>();
+  private readonly subscriptions = new Set<TableSubscription>();
   /** Transactions that wait while the tables are read-only. Null: the tables can be changed. */
   private waiting: (() => void)[] | null = null;
 
@@ -68,7 +68,7 @@ export class MovingDatabase implements Database {
   }
 
   subscribe(table: Table<unknown>, changed: () => void): () => void {
-    const one: Subscription = { table, changed, end: this.store.subscribe(table, changed) };
+    const one: TableSubscription = { table, changed, end: this.store.subscribe(table, changed) };
     this.subscriptions.add(one);
     return () => {
       one.end();

@@ -25,7 +25,7 @@ export interface DiscoveredCluster {
 /** Finds the cluster of the node on a VM. Null: the node has not begun one. For remote calls. */
 export type GroupOf = (vm: Vm) => DiscoveryGroup | null;
 
-interface Peer {
+interface DiscoveryPeer {
   readonly node: string;
   readonly startedUs: number;
   /** Null: the node has not begun a cluster yet. */
@@ -44,7 +44,7 @@ export function* discover(
   const { vm } = steps;
   vm.markRule(K_20);
   for (let retriesLeft = retries; ; retriesLeft -= 1) {
-    const peers = yield* wait<readonly Peer[]>((asked) => askInTurn(steps, nodes, groupOf, asked));
+    const peers = yield* wait<readonly DiscoveryPeer[]>((asked) => askInTurn(steps, nodes, groupOf, asked));
     const isThere = peers.some(({ node }) => node === vm.node);
     const [first] = peers.toSorted(compareByPrecedence);
     if (first !== undefined && isThere && (nodes.length <= 1 || peers.length >= 2)) {
@@ -59,8 +59,8 @@ export function* discover(
 }
 
 /** Sorts the largest cluster first, then the node that started earliest, then by name. */
-function compareByPrecedence(a: Peer, b: Peer): number {
-  const size = ({ group }: Peer): number => group?.members.length ?? 1;
+function compareByPrecedence(a: DiscoveryPeer, b: DiscoveryPeer): number {
+  const size = ({ group }: DiscoveryPeer): number => group?.members.length ?? 1;
   return size(b) - size(a) || a.startedUs - b.startedUs || (a.node < b.node ? -1 : 1);
 }
 
@@ -69,12 +69,12 @@ function askInTurn(
   steps: TaskProcess,
   nodes: readonly string[],
   groupOf: GroupOf,
-  done: (peers: readonly Peer[]) => void,
+  done: (peers: readonly DiscoveryPeer[]) => void,
 ): void {
-  const peerOn = (vm: Vm): Peer => ({ node: vm.node, startedUs: vm.startedUs, group: groupOf(vm) });
-  const peers: Peer[] = [];
+  const peerOn = (vm: Vm): DiscoveryPeer => ({ node: vm.node, startedUs: vm.startedUs, group: groupOf(vm) });
+  const peers: DiscoveryPeer[] = [];
   const ask = (node: string, next: () => void): void => {
-    const answered = (peer: Peer): void => {
+    const answered = (peer: DiscoveryPeer): void => {
       peers.push(peer);
       next();
     };

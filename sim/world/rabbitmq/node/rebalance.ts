@@ -16,7 +16,7 @@ import type { QueueTypeName } from '../../records/queue-types.ts';
 import type { TaskProcess } from '../../erlang/task-process.ts';
 import { listRecords } from '../metadata/database.ts';
 
-interface Entry {
+interface RebalanceEntry {
   readonly messages: number;
   readonly record: QueueRecord;
   /** True: the leader was moved, or could not be moved. The leader stays on its present node. */
@@ -24,7 +24,7 @@ interface Entry {
 }
 
 /** Queues by the node that leads them. The shortest queue comes first, settled queues come last. */
-type ByNode = Map<string, Entry[]>;
+type QueuesByLeader = Map<string, RebalanceEntry[]>;
 
 export function* rebalance(
   context: NodeContext,
@@ -45,7 +45,7 @@ export function* rebalance(
   context.vm.simulation.random.stream('rebalance/order of the table').shuffle(chosen);
   const running = excludeDrained(context.database, context.database.runningNodes());
   const most = Math.ceil(chosen.length / Math.max(1, running.length));
-  const byNode = yield* wait<ByNode>((measured) => measure(context, steps, chosen, measured));
+  const byNode = yield* wait<QueuesByLeader>((measured) => measure(context, steps, chosen, measured));
   for (
     let from = findOverloadedNode(byNode, most);
     from !== undefined;
@@ -59,9 +59,9 @@ function measure(
   context: NodeContext,
   steps: TaskProcess,
   records: readonly QueueRecord[],
-  done: (byNode: ByNode) => void,
+  done: (byNode: QueuesByLeader) => void,
 ): void {
-  const byNode: ByNode = new Map();
+  const byNode: QueuesByLeader = new Map();
   const count = (record: QueueRecord, next: () => void): void =>
     getQueueType(context, record).statistics(context, steps, record, (statistics) => {
       const messages =
@@ -78,7 +78,7 @@ function measure(
 }
 
 /** The first node that leads more than `most` queues and has a queue that may still move. */
-function findOverloadedNode(byNode: ByNode, most: number): string | undefined {
+function findOverloadedNode(byNode: QueuesByLeader, most: number): string | undefined {
   const nodes = [...byNode.keys()].toSorted((a, b) => (a < b ? -1 : 1));
   return nodes.find((node) => {
     const entries = byNode.get(node)!;
@@ -87,7 +87,7 @@ function findOverloadedNode(byNode: ByNode, most: number): string | undefined {
 }
 
 /** Tries to move the leader of a node's first queue. The queue is settled afterwards, even if it could not move. */
-function* moveOne(context: NodeContext, steps: TaskProcess, byNode: ByNode, from: string): Task {
+function* moveOne(context: NodeContext, steps: TaskProcess, byNode: QueuesByLeader, from: string): Task {
   const [entry, ...others] = byNode.get(from)!;
   const { record } = entry!;
   const { leadership } = getQueueType(context, record);
@@ -106,11 +106,11 @@ function* moveOne(context: NodeContext, steps: TaskProcess, byNode: ByNode, from
   byNode.set(to, [...(byNode.get(to) ?? []), { ...entry!, isSettled: true }]);
 }
 
-function countLeaders(byNode: ByNode, node: string): number {
+function countLeaders(byNode: QueuesByLeader, node: string): number {
   return byNode.get(node)?.length ?? 0;
 }
 
-function buildRows(byNode: ByNode): BalanceRow[] {
+function buildRows(byNode: QueuesByLeader): BalanceRow[] {
   return [...byNode]
     .toSorted(([a], [b]) => (a < b ? 1 : -1))
     .map(([node, entries]) => ({
@@ -121,6 +121,6 @@ function buildRows(byNode: ByNode): BalanceRow[] {
     }));
 }
 
-function countQueues(entries: readonly Entry[], type: QueueTypeName): number {
+function countQueues(entries: readonly RebalanceEntry[], type: QueueTypeName): number {
   return entries.filter(({ record }) => record.type === type).length;
 }

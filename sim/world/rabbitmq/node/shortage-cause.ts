@@ -18,7 +18,7 @@ const { DSK_2, DSK_4, DSK_5, DSK_6, DSK_7, DSK_8 } = rulesByName;
 const BYSTANDERS: ReadonlySet<OwnerKind> = new Set(['runtime', 'allocator']);
 const BYSTANDER_SHARE = 0.02;
 
-type Share = Pick<UsageLine, 'owner' | 'bytes' | 'reason'>;
+type UsageShare = Pick<UsageLine, 'owner' | 'bytes' | 'reason'>;
 
 /** `queue` is the broker's full name of the queue. `context` is absent while the application boots. */
 export function findShortageCause(
@@ -26,7 +26,7 @@ export function findShortageCause(
   resource: Resource,
   context: NodeContext | undefined,
 ): ShortageCause {
-  const weighShare = ({ owner, bytes }: Share): number =>
+  const weighShare = ({ owner, bytes }: UsageShare): number =>
     BYSTANDERS.has(owner.kind) ? BYSTANDER_SHARE * bytes : bytes;
   const lines = [...resources.usage[resource].lines].filter(({ owner }) => owner.kind !== 'fault');
   const { owner, bytes, reason } = [...lines, ...mergeConsumedSegments(lines)].reduce((a, b) =>
@@ -45,7 +45,7 @@ export function findShortageCause(
 }
 
 /** Segments that wait for a snapshot count together, because many queues with a little each can fill a volume. */
-function mergeConsumedSegments(lines: readonly Share[]): readonly Share[] {
+function mergeConsumedSegments(lines: readonly UsageShare[]): readonly UsageShare[] {
   const retained = 'awaiting_snapshot';
   const waiting = lines.filter(
     ({ owner, bytes, reason }) => owner.kind === 'segments' && bytes > 0 && reason().retained === retained,

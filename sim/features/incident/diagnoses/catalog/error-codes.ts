@@ -1,6 +1,6 @@
 /** What an error that a message or a crash gives as its reason means, and where to look next. */
 
-type Explanation = readonly [meaning: string, step?: string];
+type ErrorCodeExplanation = readonly [meaning: string, step?: string];
 
 const testRoute = 'Test the address and the port from this node.';
 const reportBug =
@@ -8,7 +8,7 @@ const reportBug =
 const checkNodes = 'Check with "rabbitmqctl cluster_status" that all nodes are running.';
 const checkCertificates = 'Check the certificate chain of each side against the CA file of the other.';
 
-const explanations: Readonly<Record<string, Explanation>> = {
+const explanations: Readonly<Record<string, ErrorCodeExplanation>> = {
   econnrefused: [
     'The other side refused the TCP connection.',
     'Check that the server listens on that address and port.',
@@ -96,7 +96,7 @@ const explanations: Readonly<Record<string, Explanation>> = {
   http_429: ['The server is limiting the rate of requests.'],
 };
 
-export function explainError(code: string): Explanation | undefined {
+export function explainError(code: string): ErrorCodeExplanation | undefined {
   if (code.startsWith('http_5'))
     return ['The server answered with an error of its own.', 'Read the log of that server.'];
   return Object.hasOwn(explanations, code) ? explanations[code] : undefined;

@@ -8,14 +8,14 @@ import type { ChannelMethodFromClient, ExchangeDeclare } from './methods.ts';
 type MethodOf<Name extends string> = Extract<ChannelMethodFromClient, { readonly type: Name }>;
 
 /** The fields of these methods, with the name of the method in `method`. */
-type CallOf<Name extends string> = Name extends string
+type AmqpCallOf<Name extends string> = Name extends string
   ? { readonly method: Name } & Omit<MethodOf<Name>, 'type' | 'channel'>
   : never;
 
 export type AmqpCall =
-  | CallOf<'queue.declare' | 'queue.delete' | 'queue.purge' | 'queue.bind' | 'queue.unbind'>
-  | CallOf<'exchange.delete' | 'exchange.bind' | 'exchange.unbind'>
-  | CallOf<'basic.get' | 'tx.select' | 'tx.commit' | 'tx.rollback'>
+  | AmqpCallOf<'queue.declare' | 'queue.delete' | 'queue.purge' | 'queue.bind' | 'queue.unbind'>
+  | AmqpCallOf<'exchange.delete' | 'exchange.bind' | 'exchange.unbind'>
+  | AmqpCallOf<'basic.get' | 'tx.select' | 'tx.commit' | 'tx.rollback'>
   | ({ readonly method: 'exchange.declare'; readonly type: string } & Omit<
       ExchangeDeclare,
       'type' | 'channel' | 'exchangeType'

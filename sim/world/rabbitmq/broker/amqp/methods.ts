@@ -11,7 +11,7 @@ import type { BasicAck, BasicDeliver, BasicNack, BasicPublish } from './message-
 // --- connection -------------------------------------------------------------------------------------------
 
 /** Methods without fields, one for each name. */
-type Plain<Type extends string> = Type extends string ? { readonly type: Type } : never;
+type FieldlessMethod<Type extends string> = Type extends string ? { readonly type: Type } : never;
 
 /** The client's answer to `connection.start`, with the extensions of AMQP that the client supports. */
 interface ConnectionStartOk {
@@ -66,15 +66,15 @@ interface ConnectionBlocked {
 // --- channel ----------------------------------------------------------------------------------------------
 
 /** A method of a channel. The numbers of channels begin with 1. */
-interface Method<Type extends string> {
+interface MethodBase<Type extends string> {
   readonly type: Type;
   readonly channel: number;
 }
 /** Methods of a channel without other fields, one for each name. */
-type PlainOnChannel<Type extends string> = Type extends string ? Method<Type> : never;
+type PlainOnChannel<Type extends string> = Type extends string ? MethodBase<Type> : never;
 
 /** Closes the channel, from either side. The sender then ignores everything on it except `channel.close-ok`. */
-interface ChannelClose extends Method<'channel.close'> {
+interface ChannelClose extends MethodBase<'channel.close'> {
   readonly code: number;
   readonly text: string;
   /** The record of the cause. Not part of AMQP. */
@@ -85,7 +85,7 @@ interface ChannelClose extends Method<'channel.close'> {
 
 // --- exchanges and queues -----------------------------------------------------------------------------------
 
-export interface ExchangeDeclare extends Method<'exchange.declare'> {
+export interface ExchangeDeclare extends MethodBase<'exchange.declare'> {
   readonly exchange: string;
   readonly exchangeType: string;
   readonly passive: boolean;
@@ -94,12 +94,12 @@ export interface ExchangeDeclare extends Method<'exchange.declare'> {
   readonly internal: boolean;
   readonly arguments: FieldTable;
 }
-export interface ExchangeDelete extends Method<'exchange.delete'> {
+export interface ExchangeDelete extends MethodBase<'exchange.delete'> {
   readonly exchange: string;
   readonly ifUnused: boolean;
 }
 /** Creates or removes the binding of the exchange `destination` to `source`. */
-interface ExchangeBinding<Type extends string> extends Method<Type> {
+interface ExchangeBinding<Type extends string> extends MethodBase<Type> {
   readonly destination: string;
   readonly source: string;
   readonly routingKey: string;
@@ -108,7 +108,7 @@ interface ExchangeBinding<Type extends string> extends Method<Type> {
 export type ExchangeBind = ExchangeBinding<'exchange.bind'>;
 export type ExchangeUnbind = ExchangeBinding<'exchange.unbind'>;
 /** Declares a queue. If the name is empty, the server invents one and returns it in `queue.declare-ok`. */
-export interface QueueDeclare extends Method<'queue.declare'> {
+export interface QueueDeclare extends MethodBase<'queue.declare'> {
   readonly queue: string;
   readonly passive: boolean;
   readonly durable: boolean;
@@ -118,48 +118,48 @@ export interface QueueDeclare extends Method<'queue.declare'> {
   /** Set for an import of definitions, which may use reserved names and to which limits do not apply. */
   readonly isImport?: true;
 }
-export interface QueueDeclareOk extends Method<'queue.declare-ok'> {
+export interface QueueDeclareOk extends MethodBase<'queue.declare-ok'> {
   readonly queue: string;
   readonly messageCount: number;
   readonly consumerCount: number;
 }
-export interface QueueDelete extends Method<'queue.delete'> {
+export interface QueueDelete extends MethodBase<'queue.delete'> {
   readonly queue: string;
   readonly ifUnused: boolean;
   readonly ifEmpty: boolean;
 }
-interface QueueBinding<Type extends string> extends Method<Type> {
+interface QueueBindingMethod<Type extends string> extends MethodBase<Type> {
   readonly queue: string;
   readonly exchange: string;
   readonly routingKey: string;
   readonly arguments: FieldTable;
 }
-export type QueueBind = QueueBinding<'queue.bind'>;
-export type QueueUnbind = QueueBinding<'queue.unbind'>;
-export interface QueuePurge extends Method<'queue.purge'> {
+export type QueueBind = QueueBindingMethod<'queue.bind'>;
+export type QueueUnbind = QueueBindingMethod<'queue.unbind'>;
+export interface QueuePurge extends MethodBase<'queue.purge'> {
   readonly queue: string;
 }
-interface MessagesGone<Type extends string> extends Method<Type> {
+interface MessagesGone<Type extends string> extends MethodBase<Type> {
   readonly messageCount: number;
 }
 
 // --- consumers ----------------------------------------------------------------------------------------------
 
 /** Limits the unacknowledged messages of each consumer that starts later on this channel. 0: no limit (BRK-28). */
-export interface BasicQos extends Method<'basic.qos'> {
+export interface BasicQos extends MethodBase<'basic.qos'> {
   readonly prefetchCount: number;
   /** If true, the limit is shared by all consumers of the channel, existing ones included (BRK-29). */
   readonly global?: boolean;
 }
 /** Starts a consumer. If the tag is empty, the server invents one and returns it in `basic.consume-ok`. */
-export interface BasicConsume extends Method<'basic.consume'> {
+export interface BasicConsume extends MethodBase<'basic.consume'> {
   readonly queue: string;
   readonly consumerTag: string;
   readonly noAck: boolean;
   readonly exclusive: boolean;
   readonly arguments: FieldTable;
 }
-interface OfConsumer<Type extends string> extends Method<Type> {
+interface OfConsumer<Type extends string> extends MethodBase<Type> {
   readonly consumerTag: string;
 }
 export type BasicConsumeOk = OfConsumer<'basic.consume-ok'>;
@@ -168,23 +168,23 @@ export interface BasicCancel extends OfConsumer<'basic.cancel'> {
   /** The record of the event that kept the client from answering and so caused the cancel. For records only. */
   readonly because?: number;
 }
-export interface BasicGet extends Method<'basic.get'> {
+export interface BasicGet extends MethodBase<'basic.get'> {
   readonly queue: string;
   readonly noAck: boolean;
 }
-export interface BasicGetOk extends Method<'basic.get-ok'> {
+export interface BasicGetOk extends MethodBase<'basic.get-ok'> {
   readonly deliveryTag: number;
   readonly redelivered: boolean;
   /** The number of messages left in the queue. */
   readonly messageCount: number;
   readonly message: BasicMessage;
 }
-interface BasicReject extends Method<'basic.reject'> {
+interface BasicReject extends MethodBase<'basic.reject'> {
   readonly deliveryTag: number;
   readonly requeue: boolean;
 }
 /** Returns a mandatory message that was routed to no queue (BRK-9). The return comes before the confirm. */
-export interface BasicReturn extends Method<'basic.return'> {
+export interface BasicReturn extends MethodBase<'basic.return'> {
   readonly code: number;
   readonly text: string;
   readonly message: BasicMessage;
@@ -193,7 +193,7 @@ export interface BasicReturn extends Method<'basic.return'> {
 // --- by direction -------------------------------------------------------------------------------------------
 
 type ConnectionMethodFromClient =
-  | Plain<'protocol-header' | 'connection.close-ok'>
+  | FieldlessMethod<'protocol-header' | 'connection.close-ok'>
   | ConnectionStartOk
   | ConnectionTuneOk
   | ConnectionOpen
@@ -234,7 +234,9 @@ export type ChannelMethodFromClient =
 export type ClientMethod = ConnectionMethodFromClient | ChannelMethodFromClient;
 
 export type ConnectionMethodFromServer =
-  | Plain<'connection.start' | 'connection.open-ok' | 'connection.close-ok' | 'connection.unblocked'>
+  | FieldlessMethod<
+      'connection.start' | 'connection.open-ok' | 'connection.close-ok' | 'connection.unblocked'
+    >
   | ConnectionTune
   | ConnectionClose
   | ConnectionBlocked;

@@ -78,10 +78,10 @@ const controls: Readonly<Record<string, string>> = {
 export function parsePattern(source: string): PatternNode {
   if (source.length > lengthLimit)
     throw new PatternError(`a pattern has at most ${lengthLimit} characters`, 0);
-  return new Reader(source).whole();
+  return new PatternParser(source).whole();
 }
 
-class Reader {
+class PatternParser {
   readonly #source: string;
   #at = 0;
   #ignoreCase = false;

@@ -18,11 +18,11 @@ export interface Pattern {
   matches(name: string): boolean;
 }
 
-type Instruction =
+type PatternInstruction =
   | { readonly op: 'char'; readonly accepts: (code: number) => boolean }
   | { readonly op: 'fork'; readonly targets: readonly number[] }
   | { readonly op: 'assert'; readonly kind: 'start' | 'end' | 'boundary' | 'inside' }
-  | { readonly op: 'look'; readonly program: readonly Instruction[]; readonly negated: boolean }
+  | { readonly op: 'look'; readonly program: readonly PatternInstruction[]; readonly negated: boolean }
   | { readonly op: 'match' };
 
 /** The largest number of steps in a compiled pattern. Counted repetitions are written out and can make it long. */
@@ -39,9 +39,9 @@ export function matches(source: string, name: string): boolean {
   return compilePattern(source).matches(name);
 }
 
-function compile(node: PatternNode): readonly Instruction[] {
-  const program: Instruction[] = [];
-  const add = (instruction: Instruction): number => {
+function compile(node: PatternNode): readonly PatternInstruction[] {
+  const program: PatternInstruction[] = [];
+  const add = (instruction: PatternInstruction): number => {
     if (program.length >= programLimit) throw new PatternError('this pattern is too large', 0);
     return program.push(instruction) - 1;
   };
@@ -97,7 +97,12 @@ function compile(node: PatternNode): readonly Instruction[] {
 }
 
 /** Runs all states of the pattern side by side from `from` on. `unanchored`: a match can also start later. */
-function runs(program: readonly Instruction[], name: string, from: number, unanchored: boolean): boolean {
+function runs(
+  program: readonly PatternInstruction[],
+  name: string,
+  from: number,
+  unanchored: boolean,
+): boolean {
   let current = new Set<number>();
   for (let at = from; at <= name.length; at++) {
     if (at === from || unanchored) current.add(0);
@@ -115,7 +120,12 @@ function runs(program: readonly Instruction[], name: string, from: number, unanc
 }
 
 /** Adds all states that need no further character. Returns true if the end of the pattern is one of them. */
-function closure(program: readonly Instruction[], states: Set<number>, name: string, at: number): boolean {
+function closure(
+  program: readonly PatternInstruction[],
+  states: Set<number>,
+  name: string,
+  at: number,
+): boolean {
   // The loop also visits states that are added to the Set while it runs, each state once.
   for (const state of states) {
     const instruction = program[state];

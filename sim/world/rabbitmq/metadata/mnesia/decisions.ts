@@ -17,7 +17,7 @@ export interface DecisionQuestion extends Message {
 }
 
 /** The writes of a committed transaction. Null: the transaction is not committed on this node. */
-type Decision = readonly TableWrite[] | null;
+type TransactionDecision = readonly TableWrite[] | null;
 
 export class CommitDecisions {
   /** The writes of committed transactions. An entry goes when no node that could ask for it holds a lock any more. */
@@ -38,7 +38,7 @@ export class CommitDecisions {
   /**
    * Releases the locks of a transaction. Without a decision, its coordinator no longer needs them, or it is given up.
    */
-  close(transaction: object, decision: Decision = null): void {
+  close(transaction: object, decision: TransactionDecision = null): void {
     this.inDoubt.delete(transaction);
     this.mnesia.locker.release(transaction);
     this.answer(transaction, decision);
@@ -63,7 +63,7 @@ export class CommitDecisions {
 
   private find(transaction: object, others: readonly PeerState[]): void {
     let open = others.length;
-    const heard = (decision: Decision): void => {
+    const heard = (decision: TransactionDecision): void => {
       open--;
       if (!this.inDoubt.has(transaction)) return;
       if (decision !== null) this.commit(transaction, decision);
@@ -80,7 +80,7 @@ export class CommitDecisions {
     else this.mnesia.reply(from, this.commits.get(transaction) ?? null);
   }
 
-  private answer(transaction: object, decision: Decision): void {
+  private answer(transaction: object, decision: TransactionDecision): void {
     const waiting = this.questions.get(transaction) ?? [];
     this.questions.delete(transaction);
     for (const from of waiting) this.mnesia.reply(from, decision);

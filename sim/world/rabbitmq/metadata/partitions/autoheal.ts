@@ -11,7 +11,7 @@ import type { AutohealMemory } from './outside-process.ts';
 
 const { PAR_16, PAR_18, PAR_19, PAR_20, PAR_21, PAR_22, PAR_23, PAR_25 } = rulesByName;
 
-type State =
+type AutohealState =
   | { readonly is: 'not_healing' }
   | {
       readonly is: 'winner_waiting';
@@ -38,7 +38,7 @@ export interface MonitorStatus {
 export type Statuses = ReadonlyMap<string, MonitorStatus | null>;
 
 export class Autoheal {
-  private state: State = { is: 'not_healing' };
+  private state: AutohealState = { is: 'not_healing' };
 
   constructor(
     private readonly actions: AutohealActions,

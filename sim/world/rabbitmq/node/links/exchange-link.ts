@@ -39,12 +39,12 @@ const BINDINGS_CHANGED: Message = { type: 'bindings_changed' };
 const activeSuffixes = defineTable<'A' | 'B'>('rabbit_exchange_scratch', 'disc');
 
 /** A binding upstream. */
-type Bound = Pick<BindingRecord, 'routingKey' | 'arguments'>;
+type UpstreamBinding = Pick<BindingRecord, 'routingKey' | 'arguments'>;
 
 export class ExchangeLink extends FederationLink {
   private readonly queue: string;
   /** Bindings that this link has made upstream, by their key and arguments here. */
-  private readonly bound = new Map<string, Bound>();
+  private readonly bound = new Map<string, UpstreamBinding>();
   private internalExchange = '';
   private isBinding = false;
   private isSetUp = false;
@@ -193,14 +193,18 @@ export class ExchangeLink extends FederationLink {
     done();
   }
 
-  private changeBinding(type: 'exchange.bind' | 'exchange.unbind', binding: Bound, then: () => void): void {
+  private changeBinding(
+    type: 'exchange.bind' | 'exchange.unbind',
+    binding: UpstreamBinding,
+    then: () => void,
+  ): void {
     const ends = { source: this.upstreamName, destination: this.internalExchange };
     this.rpc('source', { type, ...ends, ...binding }, then);
   }
 
   /** The bindings that must exist upstream, by routing key and arguments. Their destination does not matter. */
-  private wantedBindings(): Map<string, Bound> {
-    const wanted = new Map<string, Bound>();
+  private wantedBindings(): Map<string, UpstreamBinding> {
+    const wanted = new Map<string, UpstreamBinding>();
     for (const [, binding] of this.home.context.database.entries(rabbitRoute)) {
       if (binding.source !== this.exchange) continue;
       const args = this.argumentsUpstream(binding);

@@ -54,7 +54,7 @@ export interface Forwarding {
   readonly properties: BasicProperties;
 }
 
-type Refused = (code: number) => void;
+type RefusalCallback = (code: number) => void;
 
 export abstract class LinkWorker extends ErlangProcess {
   private readonly linkId: number;
@@ -71,7 +71,7 @@ export abstract class LinkWorker extends ErlangProcess {
         readonly channel: number;
         readonly type: string;
         readonly answered: (answer: ChannelMethodFromServer) => void;
-        readonly refused: Refused;
+        readonly refused: RefusalCallback;
       }
     | undefined;
   private readonly unconfirmed = new UnconfirmedMessages();
@@ -181,7 +181,7 @@ export abstract class LinkWorker extends ErlangProcess {
   }
 
   /** Sends a method on a separate channel, which is closed afterwards. Calls either `answered` or `refused` once. */
-  protected probe(side: LinkSide, method: LinkMethod, answered: () => void, refused?: Refused): void {
+  protected probe(side: LinkSide, method: LinkMethod, answered: () => void, refused?: RefusalCallback): void {
     const channel = SCRATCH[side];
     const close = (): void =>
       this.request(side, channel, { type: 'channel.close', code: 200, text: 'Goodbye' }, answered);
@@ -195,7 +195,7 @@ export abstract class LinkWorker extends ErlangProcess {
     channel: number,
     method: LinkMethod,
     answered: (answer: ChannelMethodFromServer) => void,
-    refused: Refused = (code) => this.channelRefused(code),
+    refused: RefusalCallback = (code) => this.channelRefused(code),
   ): void {
     this.awaited = { channel, type: `${method.type}-ok`, answered, refused };
     this.connections[side]!.write({ ...method, channel });

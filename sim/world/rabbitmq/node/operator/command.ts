@@ -63,7 +63,7 @@ export function checkPositiveInteger({ arguments: [text = ''] }: ToolArguments):
   return /^[1-9]\d*$/.test(text) ? null : { reason: 'no_positive_integer' };
 }
 
-interface Listing<Row> extends Omit<ToolCommand, 'check' | 'run'> {
+interface ListCommand<Row> extends Omit<ToolCommand, 'check' | 'run'> {
   readonly columns: Readonly<Record<string, (row: Row, call: Call) => ResultCell>>;
   /** The columns that are printed if the user requests none. Absent: all. */
   readonly shown?: readonly string[];
@@ -73,7 +73,7 @@ interface Listing<Row> extends Omit<ToolCommand, 'check' | 'run'> {
 }
 
 /** A command that prints a table. The arguments are the requested columns. */
-export function defineListing<Row>(row: Listing<Row>): ToolCommand {
+export function defineListing<Row>(row: ListCommand<Row>): ToolCommand {
   const { columns, shown = Object.keys(columns), ask, print = table, ...command } = row;
   const printed = (call: Call, rows: readonly Row[]): CommandEnding => {
     const asked = call.arguments.length > 0 ? call.arguments : shown;

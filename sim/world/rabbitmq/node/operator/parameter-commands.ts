@@ -10,7 +10,7 @@ import type { ToolCommand } from './command.ts';
 import { formatInvalid } from './refusals.ts';
 import { failure, table, type ResultTable } from './results.ts';
 
-type Facts = Readonly<Record<string, string>>;
+type ParameterFacts = Readonly<Record<string, string>>;
 
 export const parameterCommands: readonly ToolCommand[] = [
   {
@@ -79,20 +79,20 @@ export function tryParseJson(text: string): FieldValue | undefined {
 }
 
 /** The row of a shovel. If the shovel does not run, the tool knows only its name, type and virtual host. */
-function toShovelRow({ facts, state, reason }: LinkStatus): Facts {
+function toShovelRow({ facts, state, reason }: LinkStatus): ParameterFacts {
   const { name = '', type = '', vhost = '' } = facts;
   const known = state === 'running' ? facts : { name, type, vhost, source: '', destination: '' };
   return { ...known, state, termination_reason: reason };
 }
 
 /** A table with all keys of the maps as columns, in the alphabetical order of the tools. */
-function toRows(maps: readonly Facts[]): ResultTable {
+function toRows(maps: readonly ParameterFacts[]): ResultTable {
   const columns = [...new Set(maps.flatMap((map) => Object.keys(map)))].toSorted();
   return { columns, rows: maps.map((map) => columns.map((column) => map[column] ?? '')) };
 }
 
 /** A map as Erlang prints it. The values of `status` and `type` are atoms. */
-function formatErlangMap(map: Facts): string {
+function formatErlangMap(map: ParameterFacts): string {
   const pairs = Object.keys(map)
     .toSorted()
     .map((key) => `${key} => ${['status', 'type'].includes(key) ? map[key] : `<<"${map[key]}">>`}`);

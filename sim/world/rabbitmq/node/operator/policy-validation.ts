@@ -9,20 +9,20 @@ import { OPERATOR_LIMITS } from '../../broker/policies.ts';
 import { FEDERATION_KEYS } from '../links/upstream.ts';
 import { compilePattern, PatternError } from '../../broker/amqp/pattern.ts';
 
-type Test = (value: FieldValue) => boolean;
+type ValuePredicate = (value: FieldValue) => boolean;
 
-const isText: Test = (value) => typeof value === 'string';
+const isText: ValuePredicate = (value) => typeof value === 'string';
 const isWhole =
-  (least: number): Test =>
+  (least: number): ValuePredicate =>
   (value) =>
     typeof value === 'number' && Number.isSafeInteger(value) && value >= least;
 const allowOnly =
-  (...known: readonly FieldValue[]): Test =>
+  (...known: readonly FieldValue[]): ValuePredicate =>
   (value) =>
     known.includes(value);
 
 /** Settings for limits and dead letters: the name of the value in error messages, and a test for valid values. */
-const VALUES: Readonly<Record<string, readonly [what: string, takes: Test]>> = {
+const VALUES: Readonly<Record<string, readonly [what: string, takes: ValuePredicate]>> = {
   'dead-letter-exchange': ['dead letter exchange name', isText],
   'dead-letter-routing-key': ['dead letter routing key', isText],
   'dead-letter-strategy': ['dead letter strategy', allowOnly('at-most-once', 'at-least-once')],

@@ -65,11 +65,11 @@ export type CommandRefusal =
       [Reason in keyof ToolRefusals]: { readonly reason: Reason } & ToolRefusals[Reason];
     }[keyof ToolRefusals];
 
-type Values = ToolRefusals & Readonly<Record<RefusalReason, Pick<Refusal, 'detail'>>>;
+type RefusalValues = ToolRefusals & Readonly<Record<RefusalReason, Pick<Refusal, 'detail'>>>;
 
 /** The messages of a version's tools. `node` is the full name of the node that got the command. */
 export type RefusalTexts = {
-  readonly [Reason in keyof Values]: (values: Values[Reason], node: string) => CommandResult;
+  readonly [Reason in keyof RefusalValues]: (values: RefusalValues[Reason], node: string) => CommandResult;
 };
 
 /** The end of a command: a result, or a refusal. */

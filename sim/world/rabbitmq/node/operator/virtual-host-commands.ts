@@ -200,7 +200,12 @@ export const virtualHostCommands: readonly ToolCommand[] = [
 ];
 
 /** Sets the limits in the last argument. */
-function setLimits({ control, arguments: given }: Call, kind: Kind, subject: string, finish: Finish): void {
+function setLimits(
+  { control, arguments: given }: Call,
+  kind: LimitScope,
+  subject: string,
+  finish: Finish,
+): void {
   const limits = parseLimits(kind, given.at(-1)!);
   if ('reason' in limits) finish(limits);
   else
@@ -209,15 +214,15 @@ function setLimits({ control, arguments: given }: Call, kind: Kind, subject: str
     );
 }
 
-type Kind = 'vhost' | 'user';
+type LimitScope = 'vhost' | 'user';
 
-const KEYS: Readonly<Record<Kind, readonly string[]>> = {
+const KEYS: Readonly<Record<LimitScope, readonly string[]>> = {
   vhost: ['max-connections', 'max-queues'],
   user: ['max-connections', 'max-channels'],
 };
 
 /** Reads limits from a JSON text. Returns a refusal if the text is invalid. */
-function parseLimits(of: Kind, text: string): AccessLimits | CommandRefusal {
+function parseLimits(of: LimitScope, text: string): AccessLimits | CommandRefusal {
   const limits = tryParseJson(text);
   if (limits === undefined) return { reason: 'bad_json', text, of: 'limits' };
   if (!isTable(limits)) return { reason: 'invalid', detail: 'Could not parse JSON document' };
@@ -230,7 +235,11 @@ function parseLimits(of: Kind, text: string): AccessLimits | CommandRefusal {
 }
 
 /** A command that lists limits. The output is the limits of one virtual host or user, or a table with `--global`. */
-function listLimits(usage: string, kind: Kind, banner: (subject: string | null) => string): ToolCommand {
+function listLimits(
+  usage: string,
+  kind: LimitScope,
+  banner: (subject: string | null) => string,
+): ToolCommand {
   const readSubject = ({ flags, values, vhost }: ToolArguments): string | null => {
     if (flags.has('global')) return null;
     return kind === 'vhost' ? vhost : (values.get('user') ?? 'guest');

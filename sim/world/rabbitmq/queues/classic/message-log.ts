@@ -9,18 +9,18 @@ const SEGMENT_BITS = 8;
 const SEGMENT_ENTRIES = 1 << SEGMENT_BITS;
 const SEGMENT_MASK = SEGMENT_ENTRIES - 1;
 
-class Segment {
+class MessageLogSegment {
   readonly messages: (BasicMessage | undefined)[] = [];
   readonly flags = new Uint8Array(SEGMENT_ENTRIES);
   live = 0;
 }
 
 export class MessageLog {
-  private readonly segments = new Map<number, Segment>();
+  private readonly segments = new Map<number, MessageLogSegment>();
   private recentNumber = -1;
-  private recent: Segment | undefined;
+  private recent: MessageLogSegment | undefined;
   /** An empty segment that is used again. A short queue passes through one segment after the other. */
-  private spare: Segment | undefined;
+  private spare: MessageLogSegment | undefined;
   /** End of the log: all entries have a smaller sequence number. */
   private end = 0;
   size = 0;
@@ -33,7 +33,7 @@ export class MessageLog {
     this.end = sequence + 1;
     let segment = this.segment(number);
     if (segment === undefined) {
-      segment = this.spare ?? new Segment();
+      segment = this.spare ?? new MessageLogSegment();
       this.spare = undefined;
       this.segments.set(number, segment);
       this.recentNumber = number;
@@ -104,7 +104,7 @@ export class MessageLog {
     }
   }
 
-  private segment(number: number): Segment | undefined {
+  private segment(number: number): MessageLogSegment | undefined {
     if (number === this.recentNumber) return this.recent;
     const segment = this.segments.get(number);
     if (segment !== undefined) {

@@ -15,14 +15,14 @@ import type { QueueBehaviour, QueueProcess } from './queue-process.ts';
 
 const LOOK_AGAIN_US = 25_000;
 
-interface Roles {
+interface QueueRoleFactory {
   lead(record: QueueRecord): QueueBehaviour;
   /** Returns undefined if the cluster has no mirroring. */
   mirror(record: QueueRecord): QueueBehaviour | undefined;
 }
 
 /** The role of a process, and the messages that it handles first in this role. Without behaviour, the process ends. */
-interface Role {
+interface QueueProcessRole {
   readonly behaviour: QueueBehaviour | undefined;
   readonly first: readonly Message[];
 }
@@ -32,11 +32,11 @@ export function createPrequeue(
   context: NodeContext,
   process: QueueProcess,
   queue: string,
-  roles: Roles,
+  roles: QueueRoleFactory,
 ): QueueBehaviour {
   /** Messages that wait until the process has its role. */
   const held: Message[] = [];
-  const enter = (role: Role | null): void => {
+  const enter = (role: QueueProcessRole | null): void => {
     if (role === null) return void process.startTimer(LOOK_AGAIN_US, { type: 'decide' });
     if (role.behaviour === undefined) return process.exit('normal');
     process.become(role.behaviour);
@@ -62,8 +62,8 @@ function* findRole(
   context: NodeContext,
   process: QueueProcess,
   queue: string,
-  roles: Roles,
-): Task<Role | null> {
+  roles: QueueRoleFactory,
+): Task<QueueProcessRole | null> {
   const record = context.database.read(rabbitQueue, queue);
   if (record === undefined) return { behaviour: undefined, first: [] };
   const leader = record.pid;

@@ -184,7 +184,7 @@ export class QueueIndex {
   }
 }
 
-interface Change {
+interface IndexChange {
   readonly sequence: number;
   readonly message: BasicMessage;
   readonly isNew: boolean;
@@ -192,7 +192,7 @@ interface Change {
 
 /** Changes to a queue's file that the operating system has and the disk does not have yet. A power loss undoes them. */
 class PageCache {
-  private changes: Change[] = [];
+  private changes: IndexChange[] = [];
   private passedOnUs = 0;
 
   added(nowUs: number, sequence: number, message: BasicMessage): void {
@@ -204,12 +204,12 @@ class PageCache {
   }
 
   /** Changes that have not reached the disk, in order. */
-  pending(nowUs: number): readonly Change[] {
+  pending(nowUs: number): readonly IndexChange[] {
     if (nowUs >= this.passedOnUs) this.changes = [];
     return this.changes;
   }
 
-  private note(nowUs: number, change: Change): void {
+  private note(nowUs: number, change: IndexChange): void {
     if (this.pending(nowUs).length === 0) this.passedOnUs = computeWriteBackUs(nowUs);
     this.changes.push(change);
   }

@@ -23,13 +23,13 @@ const { MIR_50 } = rulesByName;
 const CRASHES_MAX = 5;
 const CRASH_PERIOD_US = 10_000_000;
 
-interface Child {
+interface SupervisedQueue {
   readonly queue: string;
   readonly process: QueueProcess;
 }
 
 export class QueueSupervisor extends ErlangProcess {
-  private readonly children = new Map<Pid, Child>();
+  private readonly children = new Map<Pid, SupervisedQueue>();
   private readonly crashes = new Map<string, number[]>();
   private stopping: CallFrom | undefined;
 

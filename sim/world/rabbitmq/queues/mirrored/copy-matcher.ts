@@ -27,7 +27,7 @@ interface SafeAlready {
  * Status of a message. `Publish` or `Discard`: only the broadcast has come. `SafeAlready`: only the broadcast has come,
  * and the message is safe. `DeliverToQueue`: both copies have come, and the disk sync is awaited.
  */
-type Status = Publish | Discard | SafeAlready | DeliverToQueue;
+type CopyStatus = Publish | Discard | SafeAlready | DeliverToQueue;
 
 interface Sender {
   readonly unmatched: RingQueue<DeliverToQueue>;
@@ -42,7 +42,7 @@ export interface CopyMatcherOwner {
 
 export class CopyMatcher {
   readonly senders = new Map<Pid, Sender>();
-  private readonly statuses = new IntMap<Status>();
+  private readonly statuses = new IntMap<CopyStatus>();
   private lastChannel: Pid | undefined;
   private lastSender: Sender | undefined;
 

@@ -72,7 +72,7 @@ export class MemberPublications {
   }
 }
 
-interface Comparison {
+interface BatchComparison {
   readonly prefix: readonly Batch[];
   readonly common: readonly Batch[];
   readonly rest: readonly Batch[];
@@ -82,7 +82,7 @@ interface Comparison {
  * Compares two lists of publications of one member. `prefix`: the start of `a` that `b` no longer has. `common`:
  * publications in both. `rest`: the rest of `b`, which `a` has not seen.
  */
-function compare(a: readonly Batch[], b: readonly Batch[]): Comparison {
+function compare(a: readonly Batch[], b: readonly Batch[]): BatchComparison {
   if (b.length === 0) return { prefix: a, common: EMPTY, rest: EMPTY };
   let start = 0;
   while (start < a.length && a[start]!.number < b[0]!.number) start++;

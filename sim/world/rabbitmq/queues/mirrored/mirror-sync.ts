@@ -14,7 +14,7 @@ import { SyncSpace } from './sync-space.ts';
 const { MIR_28, MIR_29 } = rulesByName;
 
 /** Members of the owner that this part uses. */
-type Owner = Pick<
+type SyncingMirror = Pick<
   Mirror,
   | 'acks'
   | 'content'
@@ -36,7 +36,7 @@ export class MirrorSync {
   private readonly grants = new CreditGrants();
 
   /** Answers the announcement of a round. Returns undefined if this mirror is already synchronised. */
-  static begin(mirror: Owner, start: SyncStart): MirrorSync | undefined {
+  static begin(mirror: SyncingMirror, start: SyncStart): MirrorSync | undefined {
     const isSynchronised = mirror.depthDelta === 0;
     const type = isSynchronised ? 'sync_deny' : 'sync_ready';
     const answer: SyncAnswer = { type, round: start.round, mirror: mirror.process.pid };
@@ -45,7 +45,7 @@ export class MirrorSync {
   }
 
   private constructor(
-    private readonly mirror: Owner,
+    private readonly mirror: SyncingMirror,
     private readonly start: SyncStart,
   ) {
     this.monitor = mirror.process.monitor(start.syncer);

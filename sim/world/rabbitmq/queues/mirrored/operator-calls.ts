@@ -5,14 +5,14 @@ import { askLeader } from '../classic/calls.ts';
 import { SYNC_MIRRORS } from './mirror-set.ts';
 
 /** Result of a command. `retry`: the leader is dead. */
-type Done = (outcome: 'ok' | 'not_mirrored' | 'not_syncing' | 'retry') => void;
+type SyncCommandCallback = (outcome: 'ok' | 'not_mirrored' | 'not_syncing' | 'retry') => void;
 
 /** Synchronises the mirrors of a queue. Calls `done` when the round is over, successful or not. */
-export function syncQueue(caller: ErlangProcess, record: QueueRecord, done: Done): void {
+export function syncQueue(caller: ErlangProcess, record: QueueRecord, done: SyncCommandCallback): void {
   askLeader(caller, record, SYNC_MIRRORS, done);
 }
 
 /** Stops a synchronisation. The outcome is `not_syncing` if there is none. */
-export function cancelSyncQueue(caller: ErlangProcess, record: QueueRecord, done: Done): void {
+export function cancelSyncQueue(caller: ErlangProcess, record: QueueRecord, done: SyncCommandCallback): void {
   askLeader(caller, record, { type: 'cancel_sync_mirrors' }, done);
 }

@@ -33,7 +33,7 @@ export type Removal =
       readonly found: QueueRecord;
     };
 
-interface Decision {
+interface RemovalDecision {
   readonly removal: Removal;
   readonly removed: readonly Pid[];
 }
@@ -48,7 +48,7 @@ export function removeFromQueue(
   reason: ExitReason,
   done: (removal: Removal) => void,
 ): void {
-  context.database.transaction<Decision>(
+  context.database.transaction<RemovalDecision>(
     process,
     { locks: listQueueLocks(queue) },
     (transaction) => removeWithin(transaction, context, queue, self, deadGms),
@@ -71,7 +71,7 @@ function removeWithin(
   queue: string,
   self: Pid,
   deadGms: readonly Pid[],
-): Decision {
+): RemovalDecision {
   const record = transaction.read(rabbitQueue, queue);
   if (record === undefined) return { removal: { outcome: 'not_found' }, removed: [] };
   const before = getMirrors(record);

@@ -15,7 +15,7 @@ const { QQ_17 } = rulesByName;
 /** Time to wait for the answer to a request for lost deliveries. */
 const QUERY_TIMEOUT_US = 30_000_000;
 
-interface Progress {
+interface ConsumerProgress {
   readonly id: ConsumerId;
   readonly noAck: boolean;
   lastId: number;
@@ -24,7 +24,7 @@ interface Progress {
 export class Consumption {
   /** Settles messages that need no acknowledgement, and returns those that arrive for a cancelled consumer. */
   private readonly settle: (how: SettleOperation, tag: string, ids: readonly number[]) => void;
-  private readonly consumers = new Map<string, Progress>();
+  private readonly consumers = new Map<string, ConsumerProgress>();
 
   constructor(
     private readonly port: ChannelPort,
@@ -90,7 +90,7 @@ export class Consumption {
     });
   }
 
-  private hand(tag: string, { noAck }: Progress, items: readonly DeliveryItem[]): void {
+  private hand(tag: string, { noAck }: ConsumerProgress, items: readonly DeliveryItem[]): void {
     const deliveries = items.map((item) => this.delivery(tag, item));
     this.port.deliver(noAck, deliveries);
     if (noAck) this.settle('complete', tag, listIds(items));

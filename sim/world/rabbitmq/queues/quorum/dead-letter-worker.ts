@@ -60,7 +60,7 @@ const BEGIN: Message = { type: 'begin' };
 const CONFIRM_TIMEOUT: Message = { type: 'confirm_timeout' };
 
 /** A dead letter that is not confirmed by all its queues, or that could not be published. */
-interface Pending {
+interface PendingDeadLetter {
   /** The number with which the dead letter is settled. */
   readonly id: number;
   readonly reason: DeathReason;
@@ -80,7 +80,7 @@ export class DeadLetterWorker extends ErlangProcess {
   private readonly port: ChannelPort;
   private readonly confirmTimeoutUs: number;
   private target: DeadLetterTarget | null = null;
-  private readonly pending = new Map<number, Pending>();
+  private readonly pending = new Map<number, PendingDeadLetter>();
   private nextNumber = 1;
   private timer: EventHandle = 0;
   /** Numbers of dead letters that are settled at the end of the turn. */
@@ -197,7 +197,7 @@ export class DeadLetterWorker extends ErlangProcess {
     const found = routeDeadLetter(context, letter, target);
     const queues = dropCycles(found, letter, reason);
     noteCycles(context, letter, this.queue, found, queues, 'kept');
-    const pending: Pending = {
+    const pending: PendingDeadLetter = {
       id,
       reason,
       letter,
@@ -210,7 +210,11 @@ export class DeadLetterWorker extends ErlangProcess {
     this.publish(number, pending, queues);
   }
 
-  private publish(number: number, { letter, reason }: Pending, queues: readonly QueueRecord[]): void {
+  private publish(
+    number: number,
+    { letter, reason }: PendingDeadLetter,
+    queues: readonly QueueRecord[],
+  ): void {
     const { context, port, clients } = this;
     sendDeadLetter(context, letter, reason, this.queue, queues, (group) => {
       const type = getQueueType(context, group[0]!);
@@ -235,7 +239,7 @@ export class DeadLetterWorker extends ErlangProcess {
    * queues that have confirmed it, and quorum queues that have not answered, because their clients repeat the publish
    * themselves.
    */
-  private redeliverOne(number: number, pending: Pending, target: DeadLetterTarget): void {
+  private redeliverOne(number: number, pending: PendingDeadLetter, target: DeadLetterTarget): void {
     const { context } = this;
     context.vm.markRule(QQ_25);
     const letter = readdressDeadLetter(context, pending.letter, target);
@@ -264,7 +268,7 @@ export class DeadLetterWorker extends ErlangProcess {
     if (pending.unsettled.size + pending.rejected.size === 0) this.finish(number, pending);
   }
 
-  private finish(number: number, { id }: Pending): void {
+  private finish(number: number, { id }: PendingDeadLetter): void {
     this.pending.delete(number);
     this.done.push(id);
   }

@@ -20,7 +20,7 @@ export interface DeadLetterItem {
   readonly letter: DeadLetter;
 }
 
-interface Worker {
+interface WorkerCheckout {
   readonly pid: Pid;
   readonly prefetch: number;
   nextId: number;
@@ -29,7 +29,7 @@ interface Worker {
 
 export class DeadLetters {
   private waiting = new RingQueue<DeadLetter>();
-  private worker: Worker | null = null;
+  private worker: WorkerCheckout | null = null;
   /** Size of all dead letters, including those that the worker holds. */
   bytes = 0;
 

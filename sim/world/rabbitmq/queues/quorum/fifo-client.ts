@@ -41,7 +41,7 @@ const BEYOND_TICKTIME_US = 5_000_000;
 
 const OPERATIONS: readonly SettleOperation[] = ['complete', 'requeue', 'release', 'discard', 'pass_over'];
 
-interface Pending {
+interface PendingCommand {
   readonly command: FifoCommand;
   /** Number of the publish in its channel; 0 if no confirm is needed. */
   readonly confirmNumber: number;
@@ -77,7 +77,7 @@ export class FifoClient {
   private nextEnqueueNumber = 1;
   /** Number of the last command up to which delayed publishes have been recorded. */
   private heldUpTo = -1;
-  private readonly pending = new IntMap<Pending>();
+  private readonly pending = new IntMap<PendingCommand>();
   /** Settlements that wait while `holdsBack` is true, by consumer tag. */
   private unsent = new Map<string, Record<SettleOperation, number[]>>();
   private timer: EventHandle = 0;

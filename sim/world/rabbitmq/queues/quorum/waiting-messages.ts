@@ -26,7 +26,7 @@ export function countReportedDeliveries({ acquiredCount, deliveryCount }: Queued
 }
 
 /** Elements in one row for each priority. The highest priority goes first, and within a priority the oldest element. */
-class Rows<T> {
+class PriorityRings<T> {
   /** The rows, highest priority first. Empty rows stay. */
   readonly rows: { readonly priority: number; readonly ring: RingQueue<T> }[] = [];
 
@@ -48,7 +48,7 @@ export const HIGHEST_PRIORITY = 31;
 const DEFAULT = 4;
 
 /** Waiting messages in one row for each priority (`rabbit_fifo_pq`, Q4-25). */
-export class PriorityBands extends Rows<QueuedMessage> {
+export class PriorityBands extends PriorityRings<QueuedMessage> {
   length = 0;
 
   override push(queued: QueuedMessage): void {
@@ -219,7 +219,7 @@ export class DelayedMessages {
 const IDLE_MAX = 64;
 
 /** Consumers that can take a message, by priority and then in the order in which they became ready (QQ-26). */
-export class ServiceQueue extends Rows<string> {
+export class ServiceQueue extends PriorityRings<string> {
   /**
    * True for each consumer that stands in a row; false for a consumer that has left the row. A consumer usually returns
    * soon, so its entry is not deleted at once: a `Map` with as many deletions as insertions builds new tables all the

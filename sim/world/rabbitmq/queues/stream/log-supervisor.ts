@@ -18,7 +18,7 @@ import { Writer } from './writer.ts';
 
 const { BRK_52, S4_2, S4_16 } = rulesByName;
 
-type CallOf<Type extends StreamSupervisorCall['type']> = Extract<
+type StreamCallOf<Type extends StreamSupervisorCall['type']> = Extract<
   StreamSupervisorCall,
   { readonly type: Type }
 >;
@@ -73,14 +73,14 @@ export class LogSupervisor extends ErlangProcess {
     }
   }
 
-  private startWriter({ spec, replicas }: CallOf<'start_writer'>, from: CallFrom): void {
+  private startWriter({ spec, replicas }: StreamCallOf<'start_writer'>, from: CallFrom): void {
     if (this.member(spec.stream) !== undefined) return this.reply(from, 'already_started');
     const writer = new Writer(this.context, spec, replicas);
     this.members.set(spec.stream, writer);
     this.reply(from, writer.pid);
   }
 
-  private startReplica({ spec, writer }: CallOf<'start_replica'>, from: CallFrom): void {
+  private startReplica({ spec, writer }: StreamCallOf<'start_replica'>, from: CallFrom): void {
     const running = this.member(spec.stream);
     if (running !== undefined) return this.reply(from, running.pid);
     const replica = new Replica(this.context, spec, writer, this.freePort(), (outcome) =>
@@ -98,7 +98,7 @@ export class LogSupervisor extends ErlangProcess {
     return port;
   }
 
-  private startReader(request: CallOf<'start_reader'>, from: CallFrom): void {
+  private startReader(request: StreamCallOf<'start_reader'>, from: CallFrom): void {
     const { writer } = request;
     if (!this.vm.isProcessAlive(writer)) return this.reply(from, null);
     for (const reader of this.readers) if (!reader.alive) this.readers.delete(reader);
@@ -108,7 +108,7 @@ export class LogSupervisor extends ErlangProcess {
     this.readers.add(reader);
   }
 
-  private stop({ stream, queue, epoch, because }: CallOf<'stop_member'>): StoppedLog {
+  private stop({ stream, queue, epoch, because }: StreamCallOf<'stop_member'>): StoppedLog {
     const member = this.member(stream);
     if (member !== undefined) this.vm.why.noteRequest(member, because);
     if (member instanceof Writer) member.isOutdated = member.epoch < epoch;
@@ -117,7 +117,7 @@ export class LogSupervisor extends ErlangProcess {
     return { tail: StreamLog.open(this.vm.disk, stream, queue).tail };
   }
 
-  private delete({ stream, queue, withStream }: CallOf<'delete_member'>): void {
+  private delete({ stream, queue, withStream }: StreamCallOf<'delete_member'>): void {
     const member = this.member(stream);
     if (member instanceof Writer) member.isOutdated = true;
     member?.exit('shutdown');

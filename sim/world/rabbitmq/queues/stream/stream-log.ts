@@ -55,7 +55,7 @@ const PREFIX = 'stream/';
 /** Number of chunks at which a segment is full, whatever its size (`DEFAULT_MAX_SEGMENT_SIZE_C`). */
 const SEGMENT_CHUNKS = 256_000;
 
-class Segment {
+class StreamSegment {
   readonly chunks: Chunk[] = [];
   bytes = 0;
   bodyBytes = 0;
@@ -79,7 +79,7 @@ export class StreamLog implements SizedFile {
   /** Set by the node's account. */
   onChanged: (addedBytes: number) => void = () => {};
   onRemoved: () => void = () => {};
-  private segments: Segment[] = [new Segment()];
+  private segments: StreamSegment[] = [new StreamSegment()];
   /** First chunk that the operating system has not written yet. A power loss destroys this chunk and all later ones. */
   private unwrittenFrom = 0;
   private writtenBackAtUs = 0;
@@ -174,7 +174,7 @@ export class StreamLog implements SizedFile {
     let segment = this.segments.at(-1)!;
     let gone: readonly Chunk[] = [];
     if (segment.bytes >= retention.segmentBytes || segment.chunks.length >= SEGMENT_CHUNKS) {
-      this.segments.push((segment = new Segment()));
+      this.segments.push((segment = new StreamSegment()));
       gone = this.retain(retention, nowUs);
     }
     if (nowUs >= this.writtenBackAtUs) {
@@ -227,9 +227,9 @@ export class StreamLog implements SizedFile {
   /** Deletes all chunks after the chunk `id` and returns them. */
   private truncateAfter(id: number): readonly Chunk[] {
     const gone: Chunk[] = [];
-    const kept: Segment[] = [];
+    const kept: StreamSegment[] = [];
     for (const segment of this.segments) {
-      const segmentKept = new Segment();
+      const segmentKept = new StreamSegment();
       for (const chunk of segment.chunks) {
         if (chunk.id > id) gone.push(chunk);
         else segmentKept.add(chunk);
@@ -237,7 +237,7 @@ export class StreamLog implements SizedFile {
       if (segmentKept.chunks.length > 0) kept.push(segmentKept);
     }
     if (gone.length === 0) return gone;
-    this.segments = kept.length > 0 ? kept : [new Segment()];
+    this.segments = kept.length > 0 ? kept : [new StreamSegment()];
     this.nextOffset = gone[0]!.id;
     this.onChanged(0);
     return gone;
@@ -245,7 +245,7 @@ export class StreamLog implements SizedFile {
 
   private clear(nextOffset: number): readonly Chunk[] {
     const gone = [...this.chunks()];
-    this.segments = [new Segment()];
+    this.segments = [new StreamSegment()];
     this.nextOffset = nextOffset;
     this.onChanged(0);
     return gone;
@@ -265,7 +265,7 @@ function findLastWhere<T>(list: readonly T[], holds: (element: T) => boolean): T
 }
 
 /** Number of segments to delete, the oldest first. Size and age are checked separately. */
-function countExpired(segments: readonly Segment[], retention: StreamRetention, nowUs: number): number {
+function countExpired(segments: readonly StreamSegment[], retention: StreamRetention, nowUs: number): number {
   return Math.max(
     countOverSize(segments, retention.maxBytes),
     countOverAge(segments, retention.maxAgeUs, nowUs),
@@ -275,7 +275,7 @@ function countExpired(segments: readonly Segment[], retention: StreamRetention, 
 /**
  * Segments beyond the size limit: from the youngest, the first segment that exceeds the limit, and all older segments.
  */
-function countOverSize(segments: readonly Segment[], maxBytes: number | null): number {
+function countOverSize(segments: readonly StreamSegment[], maxBytes: number | null): number {
   if (maxBytes === null) return 0;
   let left = maxBytes - segments.at(-1)!.bytes;
   for (let at = segments.length - 2; at >= 0; at -= 1) {
@@ -287,7 +287,7 @@ function countOverSize(segments: readonly Segment[], maxBytes: number | null): n
 }
 
 /** Number of segments to delete because their last chunk is too old. */
-function countOverAge(segments: readonly Segment[], maxAgeUs: number | null, nowUs: number): number {
+function countOverAge(segments: readonly StreamSegment[], maxAgeUs: number | null, nowUs: number): number {
   if (maxAgeUs === null) return 0;
   const older = segments.slice(0, -1);
   const first = older.findIndex(({ chunks }) => chunks.at(-1)!.timeUs >= nowUs - maxAgeUs);

@@ -27,7 +27,7 @@ interface Stored {
 }
 
 /** Publishes of one channel that are confirmed when a majority has their chunk. */
-interface Unconfirmed {
+interface UnconfirmedChunk {
   readonly chunk: number;
   readonly sender: Pid;
   readonly sequences: number[];
@@ -38,9 +38,9 @@ export class Writer extends LogMember {
   private readonly acked: Map<string, number>;
   private readonly stored = new Map<Pid, Stored>();
   /** Unconfirmed publishes, in the order of their chunks. */
-  private readonly unconfirmed = new RingQueue<Unconfirmed>();
+  private readonly unconfirmed = new RingQueue<UnconfirmedChunk>();
   /** Repeated publishes. Most of them are confirmed at once. */
-  private repeated: Unconfirmed[] = [];
+  private repeated: UnconfirmedChunk[] = [];
   private batch: StreamEntry[] = [];
   /** Readers on this node. Each sends the log to one replica. */
   private readers: Pid[] = [];
@@ -166,7 +166,7 @@ export class Writer extends LogMember {
     return chunks[Math.floor(chunks.length / 2)]!;
   }
 
-  private confirm({ sender, sequences }: Unconfirmed): void {
+  private confirm({ sender, sequences }: UnconfirmedChunk): void {
     const written: ReaderMessage = { type: 'stream_written', stream: this.stream, sequences };
     this.send(sender, written);
   }
