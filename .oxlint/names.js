@@ -49,38 +49,49 @@ export function functionsAreVerbs() {
   };
 }
 
-const SOURCE_FOLDERS = ['sim', 'reports', 'bench', 'test'];
 const EXPORTED_TYPE = /^export (?:abstract )?(?:class|interface|type) (\w+)/gm;
+const TOP_LEVEL_TYPE = /^(?:export )?(?:abstract )?(?:class|interface|type) (\w+)/gm;
+
+/** The declarations that need a unique name. Tests and benchmarks may reuse a name that they do not export. */
+const TYPES_BY_FOLDER = {
+  sim: TOP_LEVEL_TYPE,
+  reports: TOP_LEVEL_TYPE,
+  bench: EXPORTED_TYPE,
+  test: EXPORTED_TYPE,
+};
 
 /** Makes the lint rule. `relativePath` gives the path of a file relative to the repository. */
 export function typeNamesAreUnique(relativePath) {
   let filesByType;
   return {
-    meta: { type: 'suggestion', docs: { description: 'Only one file exports a type of each name' } },
+    meta: { type: 'suggestion', docs: { description: 'Only one file declares a type of each name' } },
     create(context) {
-      filesByType ??= indexExportedTypes(context.cwd);
+      filesByType ??= indexTypes(context.cwd);
       const file = relativePath(context);
       return {
-        ExportNamedDeclaration({ declaration }) {
-          const node = declaration?.id;
-          const files = filesByType.get(node?.name) ?? [];
-          const other = files.find((each) => each !== file);
-          if (other === undefined || !files.includes(file)) return;
-          context.report({
-            node,
-            message: `${other} also exports a type '${node.name}': import that one, or choose a more specific name`,
-          });
+        Program({ body }) {
+          for (const statement of body) {
+            const { id: node } = statement.declaration ?? statement;
+            const files = filesByType.get(node?.name) ?? [];
+            const other = files.find((each) => each !== file);
+            if (other === undefined || !files.includes(file)) continue;
+            context.report({
+              node,
+              message: `${other} also declares a type '${node.name}': share one declaration, or choose a more specific name`,
+            });
+          }
         },
       };
     },
   };
 }
 
-function indexExportedTypes(root) {
+function indexTypes(root) {
   const filesByType = new Map();
-  for (const file of SOURCE_FOLDERS.flatMap((folder) => listSources(root, folder)))
-    for (const [, name] of readFileSync(path.join(root, file), 'utf8').matchAll(EXPORTED_TYPE))
-      filesByType.set(name, [...(filesByType.get(name) ?? []), file]);
+  for (const [folder, pattern] of Object.entries(TYPES_BY_FOLDER))
+    for (const file of listSources(root, folder))
+      for (const [, name] of readFileSync(path.join(root, file), 'utf8').matchAll(pattern))
+        filesByType.set(name, [...(filesByType.get(name) ?? []), file]);
   return filesByType;
 }
 

@@ -197,9 +197,20 @@ const names: readonly Fixture[] = [
   refused('test/kernel/preposition.ts', 'export const withLeader = () => 0;', "'withLeader'"),
   refused('bench/noun-method.ts', 'export class Nodes {\n  ofQueue() {\n    return 0;\n  }\n}', "'ofQueue'"),
   allowed('sim/kernel/verb.ts', 'export const withdraw = () => 0;\nexport const ofQueue = 0;'),
-  refused('sim/kernel/row.ts', 'export type Row = string;', 'reports/row.ts also exports'),
-  refused('reports/row.ts', 'export interface Row {\n  a: string;\n}', 'sim/kernel/row.ts also exports'),
-  allowed('sim/kernel/own-row.ts', "type Row = string;\nexport const a: Row = '';"),
+  refused('sim/kernel/row.ts', 'export type Row = string;', 'reports/row.ts also declares'),
+  refused('reports/row.ts', 'export interface Row {\n  a: string;\n}', 'sim/kernel/row.ts also declares'),
+  refused(
+    'sim/kernel/cell.ts',
+    "type Cell = string;\nexport const a: Cell = '';",
+    'reports/cell.ts also declares',
+  ),
+  refused(
+    'reports/cell.ts',
+    'class Cell {\n  a = 0;\n}\nexport const a = new Cell();',
+    'sim/kernel/cell.ts also declares',
+  ),
+  allowed('sim/kernel/nested-row.ts', "export function f() {\n  type Row = string;\n  return '' as Row;\n}"),
+  allowed('test/kernel/own-row.ts', "type Row = string;\nexport const a: Row = '';"),
 ];
 
 const findings = new Map<string, string[]>();
