@@ -151,15 +151,15 @@
 - rule: MIR-21
   breaks: 'hands over to an unsynchronised mirror at a clean stop'
   file: sim/world/rabbitmq/queues/mirrored/create-mirroring.ts
-  original: 'if (getMirrors(record).syncSlavePids.length > 0 || mayPromote) done();'
-  replacement: 'if (getMirrors(record).slavePids.length > 0 || mayPromote) done();'
+  original: 'if (getMirrors(record).syncSlavePids.length > 0 || mayPromote) return done();'
+  replacement: 'if (getMirrors(record).slavePids.length > 0 || mayPromote) return done();'
   noticed_by: { file: test/world/rabbitmq/queues/mirrored/failover.test.ts, test: 'MIR-21: a leader that stops without a synchronised mirror removes' }
 
 - rule: MIR-21
   breaks: 'gives way to nobody at a clean stop'
   file: sim/world/rabbitmq/queues/mirrored/create-mirroring.ts
-  original: 'if (getMirrors(record).syncSlavePids.length > 0 || mayPromote) done();'
-  replacement: 'if (mayPromote) done();'
+  original: 'if (getMirrors(record).syncSlavePids.length > 0 || mayPromote) return done();'
+  replacement: 'if (mayPromote) return done();'
   noticed_by: { file: test/world/rabbitmq/queues/mirrored/failover.test.ts, test: 'MIR-21: a synchronised mirror takes over from a leader that stops' }
 
 - rule: MIR-22
