@@ -109,7 +109,7 @@ async function compare(
   );
   const ratePerSecond = sumPublishingRate(scenario.workloads);
   const rows = judge({ recording, note: FEW_REPEATS, evidence, ratePerSecond });
-  printOut(terminal, describeExperiment(recording, seeds, rows));
+  printOut(terminal, describeExperiment(recording, seeds, rows, evidence));
   const compared = await alerts?.compare(recording.metrics ?? {});
   printOut(terminal, compared?.blocks, { continues: true });
   const agrees = compared?.agrees !== false && rows.every(({ verdict }) => verdict !== 'unexplained');

@@ -72,7 +72,7 @@ const conform: Command = {
   usage: 'conform FILE',
   summary: 'Check the simulation against real brokers',
   epilogue:
-    "Requires Linux, root, ip, tc, nft, and rabbitmq-server in the scenario's version (3.10, 4.0 or 4.3). Each broker runs in its own network namespace, which is removed afterwards. " +
+    "Requires Linux, root, ip, tc, nft, and rabbitmq-server in the scenario's version. Each broker runs in its own network namespace, which is removed afterwards. " +
     'Each repetition takes as long as the scenario, plus about 30 s to boot.',
   exitCodes: {
     0: 'the simulation agrees with the real cluster',
@@ -83,7 +83,7 @@ const conform: Command = {
     repeat: text('Run the scenario this many times on the real cluster (default: 3)'),
     seeds: text('Simulate this many seeds (default: 50)'),
     broker: text(
-      'Broker folder created by docs/install-broker.sh (default: /var/lib/watership-brokers/VERSION)',
+      'A conda-forge environment, or a folder created by docs/install-broker.sh (default: /var/lib/watership-brokers/VERSION)',
     ),
     rules: text('Also compare which alerts in this rule file fire, and when'),
     out: text('Save the real runs as a recording for the conformance suite'),

@@ -5,6 +5,7 @@
 import { formatCounted } from '../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../analysis/words/printable.ts';
 import { type Blocks, column, group, paragraph, table } from '../../document/blocks.ts';
+import { type ConformanceEvidence, formatStoredLeaders } from './conformance/evidence.ts';
 import type { ConformanceRow, ConformanceVerdict } from './conformance/judge.ts';
 import type { ConformanceRecording } from './conformance/recording.ts';
 
@@ -24,7 +25,9 @@ export function describeExperiment(
   recording: Pick<ConformanceRecording, 'name' | 'broker' | 'machine' | 'repeats'>,
   seeds: number,
   rows: readonly ConformanceRow[],
+  evidence: readonly ConformanceEvidence[] = [],
 ): Blocks {
+  const aboutLeaders = new Set(evidence.flatMap(({ leaderQuestions = [] }) => leaderQuestions));
   const { name, broker, machine, repeats } = recording;
   const isListed = ({ kind, verdict }: ConformanceRow): boolean =>
     kind === 'figure' || (verdict !== 'agrees' && verdict !== 'tolerance');
@@ -32,8 +35,9 @@ export function describeExperiment(
     .filter(isListed)
     .map((row) => [
       truncateCell(row.kind === 'time' ? `time of ${row.name}` : row.name),
-      truncateCell(row.real),
-      truncateCell(row.simulated),
+      ...[row.real, row.simulated].map((text) =>
+        truncateCell(aboutLeaders.has(row.name) ? formatStoredLeaders(text) : text),
+      ),
       `${verdictWords[row.verdict]}${row.isWide && row.kind === 'figure' ? ', wide' : ''}`,
     ]);
   const columns = ['', 'real', 'simulated', 'verdict'].map((heading) => column('text', heading));

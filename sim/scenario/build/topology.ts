@@ -1,7 +1,7 @@
 /** Builds the declarations at time 0, and checks them as RabbitMQ does when it imports definitions. */
 import { CONSISTENT_HASH } from '../../world/rabbitmq/broker/exchange.ts';
 import { parseWeight } from '../../world/rabbitmq/broker/hash-ring.ts';
-import { DEFAULT_VHOST, formatDisplayName } from '../../world/records/resource-name.ts';
+import { DEFAULT_VHOST, formatDisplayName, toResourceName } from '../../world/records/resource-name.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { compilePattern, PatternError } from '../../world/rabbitmq/broker/amqp/pattern.ts';
 import { toCamelCase } from '../camel-case.ts';
@@ -225,7 +225,11 @@ function buildQueue({ row, at, cluster }: Declared<WrittenQueue>, nodes: readonl
   const isReserved = name.startsWith('amq.') && !name.startsWith(namedByServer);
   if (isReserved && !at.in('name').isImported)
     at.in('name').problem('names that begin with "amq." are reserved');
-  checkQueueArguments(at.in('arguments'), queue.arguments, name);
+  checkQueueArguments(
+    at.in('arguments'),
+    queue.arguments,
+    toResourceName(queue.vhost ?? DEFAULT_VHOST, name),
+  );
   const type = readQueueType(queue.arguments);
   const kind = type === 'stream' ? 'stream' : 'quorum queue';
   for (const key of ['durable', 'auto_delete'] as const)

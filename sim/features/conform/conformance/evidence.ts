@@ -11,6 +11,8 @@ export interface ConformanceEvidence {
   readonly figures: Readonly<Record<string, number>>;
   readonly answers: Record<string, string>;
   readonly times: Record<string, number>;
+  /** The questions about quorum queues and streams, of which only the leader is compared. */
+  readonly leaderQuestions?: readonly string[];
 }
 
 /** Events that are counted for each pair of a node and its peer. */
@@ -64,7 +66,10 @@ export function collectEvidence(result: RunResult): ConformanceEvidence {
   Object.assign(answers, collectFinalAnswers(result));
   for (const [workload, set] of Object.entries(by_workload))
     for (const [metric, value] of Object.entries(set)) figures[`${metric} of workload ${workload}`] = value;
-  return { seed: result.seed, figures, answers, times };
+  const leaderQuestions = Object.entries(result.queues)
+    .filter(([, { type }]) => type !== 'classic')
+    .flatMap(([queue]) => Object.keys(result.nodes).map((node) => formatViewQuestion(queue, node)));
+  return { seed: result.seed, figures, answers, times, leaderQuestions };
 }
 
 /** Lost messages as a laboratory counts them. It cannot know that nobody had subscribed to some of them. */
@@ -174,10 +179,19 @@ function collectFinalAnswers({ nodes, running, queues, views }: RunResult): Reco
     answers[`at the end: ${node} reports partitions`] = `[${partitions.toSorted().join()}]`;
     for (const [name, queue] of Object.entries(queues)) {
       const { master, state } = views[node]?.[name] ?? { master: getLeader(queue), state: queue.state };
-      answers[`at the end: ${name} as ${node} sees it`] = formatQueue({ ...queue, state }, master);
+      answers[formatViewQuestion(name, node)] = formatQueue({ ...queue, state }, master);
     }
   }
   return answers;
+}
+
+function formatViewQuestion(queue: string, node: string): string {
+  return `at the end: ${queue} as ${node} sees it`;
+}
+
+/** Recordings store the leader of a quorum queue or stream in the form of a classic queue that is down. */
+export function formatStoredLeaders(answers: string): string {
+  return answers.replaceAll('down, master ', 'leader ');
 }
 
 export function getLeader(queue: QueueAtEnd): string | null {
