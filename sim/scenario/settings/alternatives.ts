@@ -1,4 +1,5 @@
 /** Alternatives of schema keys that depend on the rest of the scenario. */
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { type Data, toList, toMap } from '../document.ts';
 import { compilePattern } from '../../world/rabbitmq/broker/amqp/pattern.ts';
 import { WATERMARK_SHARE } from '../container-limit.ts';
@@ -22,15 +23,26 @@ export function listServers(context: SettingContext): readonly Data[] {
   return context.value === undefined ? [] : listEndpoints(context);
 }
 
+/** Each key is a candidate for every binding of its exchange, and the search has no budget for many. */
+const UNBOUND_KEYS_MAX = 10;
+/** By exchange. Thousands of bindings can ask for the same list. */
+const unboundKeys = new WeakMap<SettingContext['scenario'], Map<unknown, readonly Data[]>>();
+
 /** The keys that are published to the exchange of a binding, and that no binding has. */
 export function listUnboundKeys({ scenario, siblings }: SettingContext): readonly Data[] {
   const exchange = siblings['source'] ?? siblings['exchange'];
-  const bound = scenario.topology.bindings.filter(({ source }) => source === exchange);
+  if (!unboundKeys.has(scenario)) unboundKeys.set(scenario, new Map());
+  return getOrInsert(unboundKeys.get(scenario)!, exchange, () => findUnboundKeys(scenario, exchange));
+}
+
+function findUnboundKeys(scenario: SettingContext['scenario'], exchange: unknown): readonly Data[] {
+  const bindings = scenario.topology.bindings.filter(({ source }) => source === exchange);
+  const bound = new Set(bindings.map(({ routingKey }) => routingKey));
   const published = scenario.workloads.flatMap((workload) => {
     const target = 'publish' in workload ? workload.publish : workload;
     return 'routingKeys' in target && target.exchange === exchange ? target.routingKeys : [];
   });
-  return [...new Set(published)].filter((key) => !bound.some(({ routingKey }) => routingKey === key));
+  return [...new Set(published)].filter((key) => !bound.has(key)).slice(0, UNBOUND_KEYS_MAX);
 }
 
 /** The pattern for all queues, if the policy's own matches nothing. */
