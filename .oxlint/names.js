@@ -98,6 +98,6 @@ function indexTypes(root) {
 function listSources(root, folder) {
   if (!existsSync(path.join(root, folder))) return [];
   return readdirSync(path.join(root, folder), { recursive: true })
-    .filter((file) => file.endsWith('.ts'))
+    .filter((file) => file.endsWith('.ts') && !file.split(path.sep).includes('node_modules'))
     .map((file) => `${folder}/${file.split(path.sep).join('/')}`);
 }
