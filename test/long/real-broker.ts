@@ -24,9 +24,15 @@ function skipNote(): string {
   return existsSync(releases) ? '' : ' (skipped: no rabbitmq-server is installed)';
 }
 
+const portsGivenOut = new Set<number>();
+
+/** The system offers a port again until something listens on it, so ports that were given out are skipped. */
 export async function freePort(): Promise<number> {
   const server = createServer();
-  const port = await listen(server, '127.0.0.1', 0);
+  const offered = await listen(server, '127.0.0.1', 0);
+  // While this server is open, the next draw cannot return the same port.
+  const port = portsGivenOut.has(offered) ? await freePort() : offered;
+  portsGivenOut.add(port);
   server.close();
   await once(server, 'close');
   return port;
