@@ -34,6 +34,7 @@ export const MODULES = [
   'core/experiments',
   'core/fixes',
   'core/features',
+  'core/adapters',
   'core/public',
   'tools/review/readers',
   'tools/review',
