@@ -1,15 +1,10 @@
-/** Formats numbers, times and counts for people: in English, independent of the locale, and equal on every machine. */
-import { formatNumber, formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
+/** Formats times and shortens texts for pages, independent of the locale and equal on every machine. */
+import { formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
 
 const US_PER_SECOND = 1_000_000;
 
 export function toSeconds(us: number): number {
   return us / US_PER_SECOND;
-}
-
-/** `12,345`. */
-export function formatCount(value: number): string {
-  return formatNumber(value);
 }
 
 /** A moment on the run's clock, in milliseconds: `29.812 s`, and `10:04.250` from ten minutes on. */
@@ -30,11 +25,6 @@ export function formatDuration(us: number): string {
 /** A span of time: `12.300 s to 20.000 s`. If both ends are equal, only the moment. */
 export function formatSpan({ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): string {
   return fromUs === toUs ? `at ${formatTime(fromUs)}` : `${formatTime(fromUs)} to ${formatTime(toUs)}`;
-}
-
-/** A count with its noun: `1 message`, `2 messages`. */
-export function countNoun(count: number, noun: string): string {
-  return `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 export function truncateText(text: string, charactersMax: number): string {

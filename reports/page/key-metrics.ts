@@ -1,9 +1,9 @@
 /** The four large numbers that answer "how bad was it?" at a glance. */
 import { formatOutage, isNoticeable, type LongestOutage } from '../../sim/core/analysis/words/key-metrics.ts';
 import type { Tone } from '../../sim/core/document/document.ts';
-import { formatCount } from './format.ts';
 import { type Html, html } from './markup.ts';
 import { chooseTextColour } from './palette.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 export type KeyMetricName = 'lost' | 'duplicated' | 'redelivered' | 'outage';
 
@@ -36,9 +36,9 @@ export function renderKeyMetrics(
       ${Boolean(notes[name]) && html`<dd>${notes[name]}</dd>`}
     </div>`;
   return html`<dl class="key-figures">
-    ${render('lost', 'Lost', 'lost', formatCount(lost), lost === 0)}
-    ${render('duplicated', 'Duplicated', 'duplicated', formatCount(duplicated), duplicated === 0)}
-    ${render('redelivered', 'Redelivered', 'redelivered', formatCount(redelivered), redelivered === 0)}
+    ${render('lost', 'Lost', 'lost', formatNumber(lost), lost === 0)}
+    ${render('duplicated', 'Duplicated', 'duplicated', formatNumber(duplicated), duplicated === 0)}
+    ${render('redelivered', 'Redelivered', 'redelivered', formatNumber(redelivered), redelivered === 0)}
     ${render('outage', 'Longest outage', 'stalled', formatOutage(outage), !isNoticeable(outage))}
   </dl>`;
 }

@@ -1,6 +1,6 @@
 /** Tables with the data behind each chart. Long tables are cut, and say how many rows there were. */
 import { type HtmlContent, type Html, html } from './markup.ts';
-import { formatCount } from './format.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 const TABLE_ROWS_MAX = 600;
 
@@ -33,7 +33,7 @@ export function renderDataTable(
         ${caption}${
           rows.length > shown.length &&
           html` <span class="cut"
-            >the first ${formatCount(shown.length)} of ${formatCount(rows.length)} rows</span
+            >the first ${formatNumber(shown.length)} of ${formatNumber(rows.length)} rows</span
           >`
         }
       </caption>

@@ -4,12 +4,12 @@
  */
 import type { LinkCut, QueueLane, RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import type { NodeState } from '../../sim/core/analysis/result/result.ts';
-import { formatCount } from '../page/format.ts';
 import { type NodeBox, findNetworkParts } from './boxes.ts';
 import type { Statement } from './claims.ts';
 import type { Replay, ReplayNode } from './replay.ts';
 import { listQueueStatements } from './queue-statements.ts';
 import { listChangeTimes, covers, findPeriods } from './periods.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 type CaptionInput = Pick<Replay, 'nodes' | 'links' | 'waits' | 'endUs'>;
 
@@ -160,9 +160,9 @@ function describeLosses({ nodes }: CaptionInput): readonly (Statement & { readon
   return falls.map(({ atUs, toUs, parts }) => {
     const sum = parts.reduce((all, [messages]) => all + messages, 0);
     const are = sum === 1 ? 'is' : 'are';
-    const what = `${formatCount(sum)} message${sum === 1 ? '' : 's'}`;
+    const what = `${formatNumber(sum)} message${sum === 1 ? '' : 's'}`;
     const [[, only]] = parts as [readonly [number, string]];
-    const each = parts.map(([messages, where]) => `${formatCount(messages)} ${where}`);
+    const each = parts.map(([messages, where]) => `${formatNumber(messages)} ${where}`);
     const words =
       parts.length === 1
         ? `${what} ${only} ${are} lost.`

@@ -2,13 +2,14 @@
  * The one drawing of a cluster: clients at the top, their connections and proxies, nodes in their zones, and lost
  * messages below. It is SVG text whose colours are the variables of the page.
  */
-import { formatCount, truncateMiddle } from '../page/format.ts';
+import { truncateMiddle } from '../page/format.ts';
 import { type Html, html, trusted } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { chooseTextColour } from '../page/palette.ts';
 import type { Badge, ClusterState, PictureClient, PictureNode, PictureProxy } from './cluster-state.ts';
 import { measureHeight, drawLostSquares, drawQueuedSquares, chooseScale } from './message-squares.ts';
 import { escapeText, wrapName, drawRect, type Rectangle, roundCoordinate, drawText } from './svg.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 export const PICTURE_WIDTH = 600;
 const PHONE_WIDTH = 358;
@@ -115,7 +116,7 @@ function drawNode(node: PictureNode, box: Rectangle, layout: ClusterLayout): str
   const badgesY = roleY + (runs && role !== '' ? 7 : 7 - lineHeight);
   const grid = { ...scale, x, bottom: box.y + box.height - 6 };
   const countY = grid.bottom - measureHeight(messages, scale) - 4;
-  const count = `${formatCount(messages)} queued`;
+  const count = `${formatNumber(messages)} queued`;
   const hasRoomForCount = countY - 11 >= badgesY + badges.length * 21;
   const outline = leads ? 'stroke="var(--leader)" stroke-width="2"' : 'stroke="var(--faultLine)"';
   const fill = runs && !isUnreachable ? 'surface' : 'faultGround';
@@ -132,7 +133,7 @@ function drawNode(node: PictureNode, box: Rectangle, layout: ClusterLayout): str
       ? drawText(
           x,
           countY,
-          count.length * 7 > box.width - padding ? formatCount(messages) : count,
+          count.length * 7 > box.width - padding ? formatNumber(messages) : count,
           'font-size="12" fill="var(--muted)"',
         )
       : '',
@@ -141,7 +142,7 @@ function drawNode(node: PictureNode, box: Rectangle, layout: ClusterLayout): str
       ? drawText(
           x,
           height - 8 - measureHeight(lost, scale),
-          `${formatCount(landed)} lost`,
+          `${formatNumber(landed)} lost`,
           `font-weight="700" font-size="${fontPx + 4}" fill="var(--lost)"`,
         )
       : '',

@@ -1,11 +1,11 @@
 /** The cluster at one moment of a replay. A frame depends on nothing but the replay and the time. */
-import { formatCount } from '../page/format.ts';
 import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
 import { drawClusterPicture } from './cluster-picture.ts';
 import type { Badge, ClusterState, PictureClient, PictureNode } from './cluster-state.ts';
 import { getRoleAt, formatRole, getStateAt } from './node-words.ts';
 import { findEntryAt, isWithin, type Replay, type ReplayClient, type ReplayNode } from './replay.ts';
 import { covers } from './periods.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 /** As a share of the replay. */
 const RESTART_SHOWN = 1 / 20;
@@ -97,7 +97,7 @@ function getClientAt(
     ...(cutFrom.length > 0 && { cutFrom, isIsolated: isWithin(isolations, us) }),
     ...(wait !== undefined && { status: { text: `${share}${wait.kind}`, tone: 'stalled' } }),
     ...(impact !== undefined && {
-      impact: { text: `${formatCount(impact[1])} ${impact[2]}`, tone: chooseTimelineTone(impact[2]) },
+      impact: { text: `${formatNumber(impact[1])} ${impact[2]}`, tone: chooseTimelineTone(impact[2]) },
     }),
   };
 }

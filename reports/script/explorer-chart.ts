@@ -1,9 +1,10 @@
 /** Draws the explorer's chart: a lane for each place, queue or kind, and a shape for each class of events. */
-import { countNoun, formatTime, truncateMiddle } from '../page/format.ts';
+import { formatTime, truncateMiddle } from '../page/format.ts';
 import { formatTickLabel, listTicks } from '../views/time-row.ts';
 import { shape } from './dom.ts';
 import { CLASSES } from './event-index.ts';
 import type { EventMark, WindowOfEvents } from './window.ts';
+import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 
 /** The widths of the two parts of the chart: the names of the lanes, and the time axis. */
 export interface ChartFrame {
@@ -79,7 +80,7 @@ export function drawChart(svg: SVGSVGElement, { frame, window, lanes, momentUs, 
   svg.setAttribute('viewBox', `0 0 ${full} ${height}`);
   svg.setAttribute(
     'aria-label',
-    `${countNoun(total, 'event')} from ${formatTime(Math.round(fromUs))} to ${formatTime(Math.round(toUs))}; the table below lists them.`,
+    `${formatCounted(total, 'event')} from ${formatTime(Math.round(fromUs))} to ${formatTime(Math.round(toUs))}; the table below lists them.`,
   );
   const scale = { fromUs, endUs: toUs, plotPx: plot };
   const ticks = listTicks(scale).map((seconds) => seconds * 1_000_000);

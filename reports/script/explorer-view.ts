@@ -1,5 +1,5 @@
 /** Shows all events on one time axis, with zoom and filters. The address holds the window, so it can be shared. */
-import { formatCount, formatTime } from '../page/format.ts';
+import { formatTime } from '../page/format.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import type { PageData } from '../page-data.ts';
 import { type Html, html } from '../page/markup.ts';
@@ -12,6 +12,7 @@ import { drawClassShape, drawChart, type ChartFrame, computeFrame, measureWidth 
 import { formatMessageId } from './life.ts';
 import { formatMessageFragment, formatMomentFragment } from './place.ts';
 import { type EventMark, selectWindow } from './window.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 const LISTED_MAX = 200;
 const LANES_MAX = 40;
@@ -114,11 +115,11 @@ export class ExplorerView {
     const { rows, total } = data.events;
     const left =
       total > rows.length
-        ? ` The report keeps the first ${formatCount(rows.length)} of ${formatCount(total)} cluster events.`
+        ? ` The report keeps the first ${formatNumber(rows.length)} of ${formatNumber(total)} cluster events.`
         : '';
     const sample =
-      flow.oneOf > 1 ? ` Unaffected messages are sampled, one in ${formatCount(flow.oneOf)}.` : '';
-    return `${formatCount(this.index.total)} events: faults, commands, cluster changes, and every step of each message.${left}${sample}`;
+      flow.oneOf > 1 ? ` Unaffected messages are sampled, one in ${formatNumber(flow.oneOf)}.` : '';
+    return `${formatNumber(this.index.total)} events: faults, commands, cluster changes, and every step of each message.${left}${sample}`;
   }
 
   private facetSelect(facet: Facet, name: string): HTMLSelectElement {
@@ -237,8 +238,8 @@ export class ExplorerView {
     });
     const { total, marks, most } = window;
     const drawn =
-      most > 1 ? `, drawn as ${formatCount(marks.length)} marks of up to ${formatCount(most)} each` : '';
-    this.state.textContent = `${formatCount(total)} events from ${formatTime(fromUs)} to ${formatTime(toUs)}${drawn}.`;
+      most > 1 ? `, drawn as ${formatNumber(marks.length)} marks of up to ${formatNumber(most)} each` : '';
+    this.state.textContent = `${formatNumber(total)} events from ${formatTime(fromUs)} to ${formatTime(toUs)}${drawn}.`;
     this.list(index.first(fromUs, toUs, passes, LISTED_MAX), total);
     const parts = [`view=explorer&from=${fromUs / 1_000_000}&to=${toUs / 1_000_000}`];
     if (facet !== 'place') parts.push(`lanes=${facet}`);
@@ -269,7 +270,7 @@ export class ExplorerView {
 
   private wordsOfMark({ count, kind, source, fromUs, toUs, eventClass }: EventMark): string {
     if (count > 1 || kind === -1)
-      return `${formatCount(count)} × ${CLASSES[eventClass]}, ${formatTime(Math.round(fromUs))} to ${formatTime(Math.round(toUs))}`;
+      return `${formatNumber(count)} × ${CLASSES[eventClass]}, ${formatTime(Math.round(fromUs))} to ${formatTime(Math.round(toUs))}`;
     const { what, who } = this.words({ timeUs: fromUs, kind, source });
     return `${formatTime(Math.round(fromUs))} ${who}: ${what}`;
   }
@@ -291,7 +292,7 @@ export class ExplorerView {
   private list(events: readonly IndexedEvent[], total: number): void {
     const caption =
       total > events.length
-        ? `The first ${events.length} of ${formatCount(total)} events in this window`
+        ? `The first ${events.length} of ${formatNumber(total)} events in this window`
         : 'Events in this window';
     fill(
       this.table,

@@ -1,6 +1,6 @@
 /** Shows the trace of one message, found by its id or its outcome: its steps, and a diagram of its processes. */
 import { nameFate } from '../../sim/core/analysis/words/fate-names.ts';
-import { countNoun, formatCount, formatDuration, formatTime } from '../page/format.ts';
+import { formatDuration, formatTime } from '../page/format.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import type { PageData } from '../page-data.ts';
 import { type Html, html } from '../page/markup.ts';
@@ -23,6 +23,7 @@ import { formatMessageFragment, formatMomentFragment } from './place.ts';
 import { renderRuleLink } from './rule-card.ts';
 import { drawSequence } from './sequence.ts';
 import { layOutSequence } from './sequence-layout.ts';
+import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 const LISTED_MAX = 100;
 /** The width of the border and padding of the box around the diagram. */
@@ -51,7 +52,7 @@ export class LifeView {
         return element(
           'option',
           { value: outcome, disabled: total === 0 },
-          `${words} (${formatCount(total)})`,
+          `${words} (${formatNumber(total)})`,
         );
       }),
     );
@@ -68,7 +69,7 @@ export class LifeView {
     });
     this.outcome.addEventListener('change', () => this.listFound());
     this.input.addEventListener('input', () => this.listFound());
-    const one = flow.oneOf > 1 ? ` Of the others it samples one in ${formatCount(flow.oneOf)}.` : '';
+    const one = flow.oneOf > 1 ? ` Of the others it samples one in ${formatNumber(flow.oneOf)}.` : '';
     const unit = flow.quantumUs > 1 ? ` Times are accurate to ${formatDuration(flow.quantumUs)}.` : '';
     fill(
       getById('life'),
@@ -77,7 +78,7 @@ export class LifeView {
         ? html`<p class="lead">No message was published, so there is nothing to trace.</p>`
         : html`<p class="lead">
             The report traces
-            ${flow.oneOf === 1 && flow.messages > 1 && 'all '}${countNoun(flow.messages, 'message')}${flow.oneOf > 1 ? ', including the affected ones listed below.' : '.'}${one}${unit}
+            ${flow.oneOf === 1 && flow.messages > 1 && 'all '}${formatCounted(flow.messages, 'message')}${flow.oneOf > 1 ? ', including the affected ones listed below.' : '.'}${one}${unit}
           </p>`,
       flow.messages > 0 && form,
       this.list,
@@ -136,7 +137,9 @@ export class LifeView {
     if (total === 0) return fill(this.list, html`<p class="cut">No message matches.</p>`);
     fill(
       this.list,
-      html`<p>${countNoun(total, 'message')}${total > messages.length && `, the first ${messages.length}`}</p>
+      html`<p>
+          ${formatCounted(total, 'message')}${total > messages.length && `, the first ${messages.length}`}
+        </p>
         <div class="scroll tall" tabindex="0">
           <table>
             ${renderTableHead('message', 'published', 'outcome', 'steps')}
@@ -214,8 +217,8 @@ function renderFateBox(fate: Life['fates'][number]): Html {
   const { outcome, sentence, hazard, rule, timeUs, messages, confirmed } = fate;
   return html`<p class="fate-box is-${outcome}">
     <b>${nameFate(fate)}</b> ${markUpNames(sentence)}. ${renderRuleLink(hazard)}
-    ${rule !== '' && renderRuleLink(rule)} This affected ${countNoun(messages, 'message')}
-    (${formatCount(confirmed)} confirmed), starting at
+    ${rule !== '' && renderRuleLink(rule)} This affected ${formatCounted(messages, 'message')}
+    (${formatNumber(confirmed)} confirmed), starting at
     <a href="${formatMomentFragment(timeUs)}">${formatTime(timeUs)}</a>.
   </p>`;
 }

@@ -19,7 +19,7 @@ import {
   describeSidelights,
   describeTrials,
 } from '../../sim/core/document/run-answer.ts';
-import { countNoun, formatCount } from '../page/format.ts';
+import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 const TYPOS_MAX = 2;
 
@@ -30,7 +30,7 @@ export function describeOverview(report: RunReport, isScripted: boolean): readon
   const commands = result.timeline.filter(({ event }) => event === 'operator');
   const failed = commands.filter(({ exit }) => exit !== 0).length;
   const expected = report.expectations.length === 0 ? 'no expectations' : describeExpectations(expectations);
-  const counts = `${formatCount(messages.published)} published, ${formatCount(messages.delivered_unique)} delivered`;
+  const counts = `${formatNumber(messages.published)} published, ${formatNumber(messages.delivered_unique)} delivered`;
   const outcome = flatten(describeOutcome(result));
   return flatten(
     firstScreen(
@@ -56,7 +56,8 @@ export function describeOverview(report: RunReport, isScripted: boolean): readon
           id: 'commands',
           title: 'Command output',
           summary:
-            countNoun(commands.length, 'command') + (failed > 0 ? `, ${formatCount(failed)} failed` : ''),
+            formatCounted(commands.length, 'command') +
+            (failed > 0 ? `, ${formatNumber(failed)} failed` : ''),
         },
         figure('commands'),
       ),

@@ -2,11 +2,11 @@
 import type { RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { DEFAULT_VERSION } from '../../sim/model/catalog/versions/versions.ts';
 import { formatVersions } from '../data/versions.ts';
-import { countNoun } from '../page/format.ts';
 import type { PageLinks } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderPageBar } from '../page/page.ts';
 import type { Tab } from '../page/tab-names.ts';
+import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 
 const TABS: readonly (readonly [fragment: Tab, title: string, needsScript?: true])[] = [
   ['overview', 'Overview'],
@@ -22,7 +22,7 @@ export function renderReportBar(report: RunReport, links: PageLinks, domain: str
   const { scenario, seed, matrix } = result;
   const version = formatVersions(report) ?? result.rabbitmq ?? DEFAULT_VERSION;
   const about = [
-    `Simulated: ${countNoun(nodes.length, 'node')}${domain === '' ? '' : ` of ${domain}`}`,
+    `Simulated: ${formatCounted(nodes.length, 'node')}${domain === '' ? '' : ` of ${domain}`}`,
     `RabbitMQ ${version}`,
     ...Object.entries(matrix).map(([key, value]) => `${key} = ${String(value)}`),
     `seed ${seed}`,

@@ -2,10 +2,11 @@
 import type { QueueAtEnd } from '../../sim/core/analysis/result/result.ts';
 import type { NodeLane, RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { listVersions } from '../data/versions.ts';
-import { formatCount, formatTime } from '../page/format.ts';
+import { formatTime } from '../page/format.ts';
 import { type HtmlContent, type Html, html } from '../page/markup.ts';
 import { sortInNodeOrder } from '../page/node-order.ts';
 import { renderDataTable } from '../page/table.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 const NONE = 'none';
 
@@ -82,14 +83,14 @@ function renderFinalQueues(
       queue.type,
       renderState(queue),
       ...renderReplicas(queue, nodes),
-      formatCount(queue.messages_ready),
-      formatCount(queue.messages_unacknowledged),
+      formatNumber(queue.messages_ready),
+      formatNumber(queue.messages_unacknowledged),
     ]);
   if (queues.length <= QUEUES_SHOWN_MAX) return renderDataTable('Queues', QUEUE_HEAD, rows(queues), true);
   const unhealthy = queues.filter(([, queue]) => !isHealthy(queue)).slice(0, QUEUES_SHOWN_MAX);
   return html`${unhealthy.length > 0 && renderDataTable('Unhealthy queues', QUEUE_HEAD, rows(unhealthy), true)}
     <details class="block">
-      <summary>All ${formatCount(queues.length)} queues</summary>
+      <summary>All ${formatNumber(queues.length)} queues</summary>
       ${renderDataTable('Queues', QUEUE_HEAD, rows(queues), true)}
     </details>`;
 }
@@ -106,7 +107,7 @@ function list(names: readonly string[]): string {
 
 function renderState(queue: QueueAtEnd): HtmlContent {
   const kept = queue.type === 'quorum' ? (queue.messages_dlx ?? 0) : 0;
-  if (kept > 0) return `${queue.state}, holds ${formatCount(kept)} dead letters`;
+  if (kept > 0) return `${queue.state}, holds ${formatNumber(kept)} dead letters`;
   return queue.state === 'running' ? queue.state : html`<b class="bad">${queue.state}</b>`;
 }
 

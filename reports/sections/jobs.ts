@@ -6,9 +6,9 @@ import {
   hasFanOut,
   type JobColumn,
 } from '../../sim/core/analysis/words/job-table.ts';
-import { countNoun, formatCount } from '../page/format.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderTableHead } from '../page/table.ts';
+import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 export function renderJobTable(result: RunResult): Html | false {
   if (result.work.total + result.work.intended === 0) return false;
@@ -33,12 +33,12 @@ export function renderJobTable(result: RunResult): Html | false {
     <p class="cut">
       ${hasFanOut(result) && FAN_OUT_REMARK} Consumers that compete for a queue each count all of its
       messages.
-      ${omittedConsumers > 0 && `The JSON result has ${countNoun(omittedConsumers, 'more consumer')}.`}
+      ${omittedConsumers > 0 && `The JSON result has ${formatCounted(omittedConsumers, 'more consumer')}.`}
     </p>`;
 }
 
 function renderCount({ name, field, outcome }: JobColumn, count: number): Html {
-  const text = formatCount(count);
+  const text = formatNumber(count);
   const marked = html`<b class="is-${outcome === 'lost' ? 'bad' : 'unsure'}">${text}</b>`;
   return html`<td class="n" data-head="${name}" title="work.${field}">
     ${outcome !== null && count > 0 ? marked : text}

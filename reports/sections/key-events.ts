@@ -5,9 +5,9 @@ import { linkCitations } from '../page/citations.ts';
 import { type PageLinks, renderMessageLink, renderMomentLink, renderRuleLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
-import { formatCount } from '../page/format.ts';
 import { renderDeliveryCounts } from './delivery-counts.ts';
 import { formatMermaidTimeline } from './mermaid-timeline.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 /** The smallest number of lines. A shorter timeline also gets lines about the beginning and the end of the run. */
 const STEPS_MIN = 5;
@@ -90,7 +90,7 @@ function frameTimeline(report: RunReport): FrameLine[] {
       : [
           {
             timeUs: settleFromUs,
-            sentence: `The scenario has no more steps; ${formatCount(published)} messages are published in total, and ${formatCount(confirmed)} confirmed`,
+            sentence: `The scenario has no more steps; ${formatNumber(published)} messages are published in total, and ${formatNumber(confirmed)} confirmed`,
           },
         ]),
     ...(drainFromUs === null

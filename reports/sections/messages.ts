@@ -5,11 +5,12 @@ import { nameFate } from '../../sim/core/analysis/words/fate-names.ts';
 import { rateGroup } from '../../sim/core/analysis/result/ordering.ts';
 import type { MessageLife, RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { type Course, type FateGroup, rankCourses, groupFates } from '../fates/groups.ts';
-import { countNoun, formatCount, formatDuration, formatSpan, formatTime, toSeconds } from '../page/format.ts';
+import { formatDuration, formatSpan, formatTime, toSeconds } from '../page/format.ts';
 import { type PageLinks, renderMessageLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { renderDeliveryCounts } from './delivery-counts.ts';
+import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 const GROUPS_MAX = 40;
 /** The largest numbers of life lines: on the whole page, and in one group. */
@@ -53,9 +54,9 @@ export function renderMessagesSection(report: RunReport, links: PageLinks): Html
   return html`<section id="messages" data-views="life">
     <h2>Affected messages</h2>
     <p class="lead">
-      ${countNoun(report.messageLivesTotal, 'message')} ${report.messageLivesTotal === 1 ? 'was' : 'were'} not
-      delivered exactly once and in
-      order.${listed < report.messageLivesTotal && html` ${formatCount(listed)} of them are listed here.`}
+      ${formatCounted(report.messageLivesTotal, 'message')} ${report.messageLivesTotal === 1 ? 'was' : 'were'}
+      not delivered exactly once and in
+      order.${listed < report.messageLivesTotal && html` ${formatNumber(listed)} of them are listed here.`}
       Each row groups the messages with the same outcome and
       cause.${
         groups.length > shown.length && html` The first ${shown.length} of ${groups.length} rows are shown.`
@@ -90,7 +91,7 @@ function groupDetails(
     ${open && html` open`}
   >
     <summary>
-      <span class="count">${formatCount(count)}</span>
+      <span class="count">${formatNumber(count)}</span>
       <span class="what"
         ><b><span aria-hidden="true">${MARKS[group.outcome]}</span> ${name}</b
         ><small>${group.confirmed ? 'confirmed' : 'unconfirmed'}</small></span
@@ -102,11 +103,11 @@ function groupDetails(
     </summary>
     ${
       group.lives.length < count &&
-      html`<p class="cut">${formatCount(group.lives.length)} of ${formatCount(count)} are listed.</p>`
+      html`<p class="cut">${formatNumber(group.lives.length)} of ${formatNumber(count)} are listed.</p>`
     }${drawn.map((course) => renderCourse(course, setting))}${
       courses > drawn.length &&
       html`<p class="cut">
-        ${countNoun(courses - drawn.length, 'more path')} in this group
+        ${formatCounted(courses - drawn.length, 'more path')} in this group
         ${courses - drawn.length === 1 ? 'is' : 'are'} not shown.
       </p>`
     }
@@ -159,7 +160,7 @@ function renderLifeLine(life: MessageLife, faults: RunReport['faults']): Html {
     })}${
       (life.stepsLeftOut ?? 0) > 0 &&
       html`<li class="cut">
-        <time></time><span>${countNoun(life.stepsLeftOut ?? 0, 'step')} omitted</span>
+        <time></time><span>${formatCounted(life.stepsLeftOut ?? 0, 'step')} omitted</span>
       </li>`
     }
   </ol>`;
@@ -168,7 +169,7 @@ function renderLifeLine(life: MessageLife, faults: RunReport['faults']): Html {
 /** With a script, each message has its own trace, so links replace the table of times. */
 function renderSiblingLinks(siblings: readonly MessageLife[], links: PageLinks): Html {
   return html`<div class="siblings">
-    <h3>${countNoun(siblings.length, 'other message')} took the same path</h3>
+    <h3>${formatCounted(siblings.length, 'other message')} took the same path</h3>
     <p class="ids">
       ${siblings.slice(0, SIBLING_LINKS_MAX).map(({ id }) => html`${renderMessageLink(links, id)} `)}${siblings.length > SIBLING_LINKS_MAX && '…'}
     </p>
@@ -178,10 +179,10 @@ function renderSiblingLinks(siblings: readonly MessageLife[], links: PageLinks):
 function renderSiblingsTable(course: Course, siblings: readonly MessageLife[]): Html {
   const shown = siblings.slice(0, SIBLINGS_MAX);
   return html`<div class="siblings">
-    <h3>${countNoun(siblings.length, 'other message')} took the same path</h3>
+    <h3>${formatCounted(siblings.length, 'other message')} took the same path</h3>
     ${
       shown.length < siblings.length &&
-      html`<p class="cut">Showing the first ${shown.length} of ${formatCount(siblings.length)}.</p>`
+      html`<p class="cut">Showing the first ${shown.length} of ${formatNumber(siblings.length)}.</p>`
     }
     <div class="scroll tall" tabindex="0">
       <table>

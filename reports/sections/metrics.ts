@@ -10,13 +10,14 @@ import {
   buildResourceRows,
 } from '../../sim/core/analysis/words/resource-table.ts';
 import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { formatCount, formatDuration } from '../page/format.ts';
+import { formatDuration } from '../page/format.ts';
 import { GlossaryExplainer } from '../page/glossary.ts';
 import { type HtmlContent, type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { renderDeliveryCounts } from './delivery-counts.ts';
 import { renderJobTable } from './jobs.ts';
 import { renderMessageWaits } from './message-waits.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 type SummaryMetric = keyof MessageMetrics | keyof AvailabilityMetrics;
 
@@ -117,11 +118,11 @@ export function renderMetricTiles(report: RunReport): Html {
   return html`<section class="tiles" data-views="overview" aria-label="Key metrics">
     <dl>
       ${TILES.map(renderMetricTile)}
-      ${renderTile('processed once', formatCount(report.result.work.processed_once), '', [])}
+      ${renderTile('processed once', formatNumber(report.result.work.processed_once), '', [])}
       ${outcomes.map((outcome) => {
         const style = outcome === 'lost' ? 'is-bad' : 'is-unsure';
         const checks = outcome === 'lost' ? listChecks('confirmed_lost') : [];
-        return renderTile(outcome, formatCount(counts[outcome]), counts[outcome] > 0 ? style : '', checks);
+        return renderTile(outcome, formatNumber(counts[outcome]), counts[outcome] > 0 ? style : '', checks);
       })}
       ${WAIT_TILES.map(renderMetricTile)}
     </dl>
@@ -153,7 +154,7 @@ function formatTile(
   }
   const skipped = messages.skipped_while_disconnected;
   if (metric === 'published' && skipped > messages.published * NOT_SENT_SHARE)
-    return { value, remark: `${formatCount(skipped)} more could not be sent` };
+    return { value, remark: `${formatNumber(skipped)} more could not be sent` };
   return { value, remark: '' };
 }
 
@@ -252,7 +253,7 @@ function renderMark(check: CheckedExpectation): Html {
 
 function renderObserved(value: Scalar): HtmlContent {
   if (value === null) return 'nothing';
-  return typeof value === 'number' ? formatCount(value) : String(value);
+  return typeof value === 'number' ? formatNumber(value) : String(value);
 }
 
 function readValue(report: RunReport, metric: SummaryMetric): number | null {
@@ -272,5 +273,5 @@ function formatMetric(report: RunReport, metric: SummaryMetric): string {
   if (value === null) return '–';
   return isAvailability(report.result.availability, metric)
     ? formatDuration(Math.round(value * 1_000_000))
-    : formatCount(value);
+    : formatNumber(value);
 }

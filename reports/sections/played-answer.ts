@@ -21,10 +21,10 @@ import {
   tint,
 } from '../../sim/core/document/blocks.ts';
 import { describeSidelights } from '../../sim/core/document/run-answer.ts';
-import { countNoun } from '../page/format.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderHtml, renderInline } from '../page/render-html.ts';
 import { describeFailedExpectations, describeTypos } from './answer.ts';
+import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 
 export interface PlayedAnswer {
   readonly report: RunReport;
@@ -64,14 +64,14 @@ export function renderPlayedReasons({ report, isChanged, isTried }: PlayedAnswer
 }
 
 function describeExpectations(report: RunReport): Blocks {
-  const passed = `${countNoun(report.expectations.length, 'expectation')} passed.`;
+  const passed = `${formatCounted(report.expectations.length, 'expectation')} passed.`;
   return describeFailedExpectations(report) || paragraph([tint('muted', passed)]);
 }
 
 /** Neutral in tone, since the person who changed the experiment may want another outcome. */
 function describeOlderExpectations({ expectations }: RunReport): Blocks {
   const broken = expectations.filter(({ held }) => !held);
-  const all = countNoun(expectations.length, 'expectation');
+  const all = formatCounted(expectations.length, 'expectation');
   if (broken.length === 0)
     return paragraph([
       tint('muted', `The file's ${all} still ${expectations.length === 1 ? 'passes' : 'pass'}.`),

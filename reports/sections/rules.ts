@@ -11,10 +11,10 @@ import {
   rules,
 } from '../../sim/model/catalog/rules/registry.ts';
 import { DEFAULT_VERSION } from '../../sim/model/catalog/versions/versions.ts';
-import { countNoun, formatCount } from '../page/format.ts';
 import { type PageLinks, renderMessageLink, renderRuleLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderProse } from '../page/prose.ts';
+import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 const CHAPTERS: Readonly<Record<Rule['chapter'], string>> = {
   OVR: 'Processes',
@@ -65,8 +65,8 @@ export function renderRulesSection(report: RunReport, links: PageLinks): Html {
       <summary>
         <h2>Rules</h2>
         <small
-          >${countNoun(shown.length, 'broker rule')} applied in this run, with
-          ${countNoun(near.length, 'related hazard')}</small
+          >${formatCounted(shown.length, 'broker rule')} applied in this run, with
+          ${formatCounted(near.length, 'related hazard')}</small
         >
       </summary>
       <p class="relevant in-print">Only the rules behind this run's impact are printed.</p>
@@ -118,8 +118,8 @@ function renderHazardItem(
     ${causes.map(
       (cause) =>
         html`<p>
-          ${countNoun(cause.messages, 'message')} ${cause.outcome}, ${formatCount(cause.confirmed)} confirmed,
-          starting with ${renderMessageLink(links, cause.first)}
+          ${formatCounted(cause.messages, 'message')} ${cause.outcome}, ${formatNumber(cause.confirmed)}
+          confirmed, starting with ${renderMessageLink(links, cause.first)}
         </p>`,
     )}
     <p class="source-of">

@@ -6,9 +6,8 @@ import {
 } from '../../sim/core/analysis/words/key-metrics.ts';
 import type { RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
+import { formatMoment, formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { classifyGroup, countJobOutcomes, jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { countNoun, formatCount } from '../page/format.ts';
 import { renderKeyMetrics } from '../page/key-metrics.ts';
 import type { Html } from '../page/markup.ts';
 
@@ -18,7 +17,7 @@ export function renderRunMetrics({ result }: RunReport): Html {
   const copies = countJobOutcomes(result);
   // The lanes count a message once for each subscriber.
   const noteCopies = (outcome: 'lost' | 'duplicates'): string =>
-    copies[outcome] > messages[outcome] ? `${formatCount(copies[outcome])} across all subscribers` : '';
+    copies[outcome] > messages[outcome] ? `${formatNumber(copies[outcome])} across all subscribers` : '';
   const join = (...notes: readonly string[]): string => notes.filter((note) => note !== '').join('; ');
   return renderKeyMetrics(
     { lost: messages.lost, duplicated: messages.duplicates, redelivered, outage },
@@ -36,15 +35,17 @@ function describeLoss({ work, messages: counts }: RunResult, { messages }: KeyMe
   if (messages.lost === 0) {
     const others = jobOutcomes
       .filter((outcome) => outcome !== 'duplicates' && messages[outcome] > 0)
-      .map((outcome) => `${formatCount(messages[outcome])} ${outcome}`);
-    return others.length > 0 ? `but ${others.join(', ')}` : `of ${countNoun(counts.published, 'message')}`;
+      .map((outcome) => `${formatNumber(messages[outcome])} ${outcome}`);
+    return others.length > 0
+      ? `but ${others.join(', ')}`
+      : `of ${formatCounted(counts.published, 'message')}`;
   }
   const confirmed = work.groups
     .filter((group) => group.confirmed && classifyGroup(group, counts) === 'lost')
     .reduce((sum, group) => sum + group.messages, 0);
   if (confirmed === messages.lost) return 'confirmed messages';
   if (confirmed === 0) return 'unconfirmed messages';
-  return `${formatCount(confirmed)} confirmed, ${formatCount(messages.lost - confirmed)} unconfirmed`;
+  return `${formatNumber(confirmed)} confirmed, ${formatNumber(messages.lost - confirmed)} unconfirmed`;
 }
 
 function describeOutage({ duration }: RunResult, { outage }: KeyMetrics): string {

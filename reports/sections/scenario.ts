@@ -3,9 +3,10 @@
  * expectation held.
  */
 import type { RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
-import { formatCount, formatTime } from '../page/format.ts';
+import { formatTime } from '../page/format.ts';
 import { type HtmlContent, type Html, html } from '../page/markup.ts';
 import { renderProse } from '../page/prose.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 const SOURCE_LINES_MAX = 2_000;
 /** The number of lines on paper, as in the style sheet. */
@@ -22,14 +23,14 @@ export function renderScenarioSection(report: RunReport): Html {
       <code>${report.scenarioPath}</code>${
         shown.length < lines.length &&
         html` <span class="cut"
-          >the first ${formatCount(shown.length)} of ${formatCount(lines.length)} lines</span
+          >the first ${formatNumber(shown.length)} of ${formatNumber(lines.length)} lines</span
         >`
       }
     </p>
     ${
       lines.length > LINES_PRINTED_MAX &&
       html`<p class="cut in-print">
-        The first ${LINES_PRINTED_MAX} of ${formatCount(lines.length)} lines are printed.
+        The first ${LINES_PRINTED_MAX} of ${formatNumber(lines.length)} lines are printed.
       </p>`
     }
     <div class="scroll source">

@@ -5,9 +5,9 @@ import {
   type RunReport,
   TIMELINE_EVENTS_MAX,
 } from '../../sim/core/analysis/report-data/format/run-report.ts';
-import { formatCount } from '../page/format.ts';
 import { type PageLinks, renderMomentLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 /** Events of single messages, which have a section of their own. */
 const SHOWN_ELSEWHERE: ReadonlySet<string> = new Set(['message_lost', 'message_duplicated']);
@@ -18,10 +18,10 @@ export function renderEventsSection(report: RunReport, links: PageLinks): Html {
   const elsewhere = report.result.timeline.length - events.length;
   return html`<section id="events">
     <h2>All events</h2>
-    ${shown.length < events.length && html`<p class="cut">Showing the first ${formatCount(shown.length)} of ${formatCount(events.length)}.</p>`}${
+    ${shown.length < events.length && html`<p class="cut">Showing the first ${formatNumber(shown.length)} of ${formatNumber(events.length)}.</p>`}${
       elsewhere > 0 &&
       html`<p class="cut">
-        ${formatCount(elsewhere)} more concern individual messages; see
+        ${formatNumber(elsewhere)} more concern individual messages; see
         <a href="#messages">Messages</a>.
       </p>`
     }

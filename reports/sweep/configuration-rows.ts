@@ -2,8 +2,7 @@
 import { formatSomeRuns, listRemarks } from '../../sim/core/analysis/sweep/damage-clauses.ts';
 import { countRunsWith } from '../../sim/core/analysis/sweep/measures.ts';
 import type { SweepCell, SweepReport } from '../../sim/core/analysis/sweep/sweep.ts';
-import { quoteFew } from '../../sim/core/analysis/words/phrases.ts';
-import { countNoun } from '../page/format.ts';
+import { quoteFew, formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 import { renderKeyMetrics } from '../page/key-metrics.ts';
 import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
@@ -145,8 +144,8 @@ function describeSample(cells: readonly SweepCell[], drawn: number): string {
   const sample =
     seeds === 1
       ? 'One seed each.'
-      : `Figures are the worst of ${countNoun(seeds, 'seed')}, and lanes show the worst run.`;
+      : `Figures are the worst of ${formatCounted(seeds, 'seed')}, and lanes show the worst run.`;
   return drawn < cells.length
-    ? `${sample} Lanes are drawn for ${countNoun(drawn, 'configuration')}.`
+    ? `${sample} Lanes are drawn for ${formatCounted(drawn, 'configuration')}.`
     : sample;
 }

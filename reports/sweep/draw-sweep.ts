@@ -1,6 +1,5 @@
 /** Draws the figures on the page of a matrix or of many seeds. */
 import type { SweepReport } from '../../sim/core/analysis/sweep/sweep.ts';
-import { countNoun } from '../page/format.ts';
 import { renderGlossary } from '../page/glossary.ts';
 import { html, type Html } from '../page/markup.ts';
 import type { Drawings } from '../page/render-page.ts';
@@ -15,6 +14,7 @@ import { chartFront } from './front.ts';
 import { chartHeatMap } from './heat-map.ts';
 import { formatCellName } from './label.ts';
 import { chartSpreads } from './spreads.ts';
+import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 
 /** The style sheet of a sweep's page, beside the common one. */
 const SWEEP_STYLE = `
@@ -64,7 +64,7 @@ export async function drawSweep(report: SweepReport, examples: DrawnExamples = [
       ${
         more.length > 0 &&
         html`<details class="block">
-          <summary><h2>${countNoun(more.length, 'more metric')}</h2></summary>
+          <summary><h2>${formatCounted(more.length, 'more metric')}</h2></summary>
           ${await drawAll(more)}
         </details>`
       }`,

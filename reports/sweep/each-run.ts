@@ -3,8 +3,8 @@ import { getHeadlinePredicate } from '../../sim/core/analysis/result/headlines.t
 import { countRunsWith, countUnfinishedRuns } from '../../sim/core/analysis/sweep/measures.ts';
 import type { RunInSweep, SweepCell } from '../../sim/core/analysis/sweep/sweep.ts';
 import { type Html, html } from '../page/markup.ts';
-import { countNoun } from '../page/format.ts';
 import { formatPercent } from './label.ts';
+import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 
 /** Configurations that are shown. The tables below have all. */
 const ROWS_MAX = 6;
@@ -32,7 +32,7 @@ export function renderEachRun(
           </ol>
         </div>`,
     )}
-    ${order.length > shown.length && html`<p><span>The tables below have ${countNoun(order.length - shown.length, 'more configuration')}.</span></p>`}
+    ${order.length > shown.length && html`<p><span>The tables below have ${formatCounted(order.length - shown.length, 'more configuration')}.</span></p>`}
   </div>`;
 }
 
@@ -45,7 +45,7 @@ function listDoubts(cell: SweepCell): readonly string[] {
   ] as const;
   return doubts
     .filter(([, runs]) => runs > 0)
-    .map(([words, runs]) => `${words} in ${countNoun(runs, 'run')}`);
+    .map(([words, runs]) => `${words} in ${formatCounted(runs, 'run')}`);
 }
 
 function renderBar(run: RunInSweep): Html {

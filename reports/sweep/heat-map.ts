@@ -13,7 +13,6 @@ import {
   jobOutcomes,
   refusalOutcomes,
 } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { countNoun } from '../page/format.ts';
 import { html } from '../page/markup.ts';
 import type { ColourName } from '../page/palette.ts';
 import { renderDataTable } from '../page/table.ts';
@@ -27,6 +26,7 @@ import {
 } from './figure.ts';
 import { formatCellLabel, formatPercent, ROWS_MAX } from './label.ts';
 import { chart, type VegaMark, rect, word } from './marks.ts';
+import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 
 const OUTCOME_WORDS: Readonly<Record<SweepOutcome, string>> = {
   failed: 'expectation failed',
@@ -159,5 +159,5 @@ function findShare({ outcomes }: SweepCell, outcome: SweepOutcome): OutcomeShare
 
 function formatShare({ runs, interval }: OutcomeShare, of: number): string {
   if (of === 0) return 'no run';
-  return `${countNoun(runs, 'seed')} (${formatPercent(runs / of)}, ${formatPercent(interval.from)} to ${formatPercent(interval.to)})`;
+  return `${formatCounted(runs, 'seed')} (${formatPercent(runs / of)}, ${formatPercent(interval.from)} to ${formatPercent(interval.to)})`;
 }

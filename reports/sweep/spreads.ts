@@ -1,6 +1,5 @@
 /** The spread of each metric over the seeds of each configuration. */
 import type { MetricSpread, SweepCell, SweepReport } from '../../sim/core/analysis/sweep/sweep.ts';
-import { formatCount } from '../page/format.ts';
 import type { HtmlContent } from '../page/markup.ts';
 import { renderDataTable } from '../page/table.ts';
 import { createAxis, drawGrid } from './axis.ts';
@@ -15,6 +14,7 @@ import {
 } from './figure.ts';
 import { formatCellLabel, ROWS_MAX, seconds } from './label.ts';
 import { chart, type VegaMark, point, rect, rule, word } from './marks.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 type MetricName = MetricSpread['figure'];
 
@@ -174,5 +174,5 @@ function findSpread({ figures: spreads }: SweepCell, name: MetricName): MetricSp
 }
 
 function write(name: MetricName, value: number): string {
-  return TIMES.has(name) ? seconds(value) : formatCount(value);
+  return TIMES.has(name) ? seconds(value) : formatNumber(value);
 }

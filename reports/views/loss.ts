@@ -5,10 +5,10 @@
 import type { TimelineCell, TimelineKind } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
 import { colour } from '../page/palette.ts';
-import { formatCount } from '../page/format.ts';
 import { sumCells } from './bursts.ts';
 import { drawArea, drawTexts, type PlacedText, type Point } from './draw.ts';
 import { estimateWidth, type TimeScale, toPixel } from './time-row.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 export const LOSS_HEIGHT = 46;
 const TOP_PX = 5;
@@ -44,7 +44,7 @@ export function drawLoss(scale: TimeScale, { kind, gone, published, most }: Loss
   const solid = accumulate(gone);
   const pale = accumulate(published);
   const fill = colour(chooseTimelineTone(kind));
-  const text = `${formatCount(total)} ${kind === 'gone' ? 'lost or dropped' : kind}`;
+  const text = `${formatNumber(total)} ${kind === 'gone' ? 'lost or dropped' : kind}`;
   const { label, leftPx } = placeTotal(text, solid, fill);
   return (
     drawArea(pale, LOSS_HEIGHT, { fill, 'fill-opacity': 0.2 }, true) +

@@ -6,7 +6,7 @@ import type {
   TimelineKind,
 } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
-import { formatCount, formatSpan, formatTime } from '../page/format.ts';
+import { formatSpan, formatTime } from '../page/format.ts';
 import { renderLaneNames, renderRowTitle } from '../page/gutter.ts';
 import type { Html } from '../page/markup.ts';
 import { colour, chooseTextColour } from '../page/palette.ts';
@@ -25,6 +25,7 @@ import {
   type ChartView,
   estimateWidth,
 } from './time-row.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 const KINDS = Object.keys(LANE_TITLES) as readonly TimelineKind[];
 
@@ -63,7 +64,7 @@ function listBriefKinds({ timelines }: ChartScene): readonly TimelineKind[] {
 
 /** A brief scene stands below metrics of its own, so its rows repeat no totals. */
 function renderTitle(scene: ChartScene, kind: TimelineKind, cells: readonly TimelineCell[]): Html {
-  const total = scene.isBrief === true ? '' : formatCount(sumCells(cells));
+  const total = scene.isBrief === true ? '' : formatNumber(sumCells(cells));
   return renderRowTitle(LANE_TITLES[kind], chooseTimelineTone(kind), { total });
 }
 
@@ -229,7 +230,7 @@ function drawColumns(
 
 function drawCounts(scene: ChartScene, bursts: readonly ImpactBurst[]): string {
   const words = bursts.map(({ fromUs, toUs, cells }) => {
-    const text = formatCount(sumCells(cells));
+    const text = formatNumber(sumCells(cells));
     const half = estimateWidth(text) / 2;
     const middle = (toPixel(scene, fromUs) + toPixel(scene, toUs)) / 2;
     return { x: Math.min(Math.max(middle, half), scene.plotPx + 12 - half), y: 9, text };
@@ -260,7 +261,7 @@ export function buildBeforeRow(scene: ChartScene): ChartRow | null {
     heightPx,
     gutter: renderLaneNames(
       lanes.map(({ kind, cells }, nth) => ({
-        text: `${formatCount(sumCells(cells))} ${kind}`,
+        text: `${formatNumber(sumCells(cells))} ${kind}`,
         topPx: nth * BEFORE_LANE_HEIGHT,
         heightPx: BEFORE_LANE_HEIGHT,
       })),

@@ -1,12 +1,13 @@
 /** All values of a run at one moment, in groups: faults, waits, nodes, leaders, messages, resources and rates. */
 import { formatBytes } from '../../sim/core/analysis/words/bytes.ts';
-import { formatCount, formatDuration, formatTime } from '../page/format.ts';
+import { formatDuration, formatTime } from '../page/format.ts';
 import type { ChartData } from './chart-data.ts';
 import { countText, sumCells } from './bursts.ts';
 import { listLabels } from './nodes.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { buildScene } from './scene.ts';
 import { findPointAt, findSpanAt } from './time-row.ts';
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 interface MomentGroup {
   readonly title: string;
@@ -89,8 +90,8 @@ function describeDepths({ depth }: ChartData, us: number): MomentValues {
     if (point === undefined) return [];
     if (point.ready === null) return [[queue, 'unavailable']];
     const unacked = Math.round(point.unacknowledged ?? 0);
-    const ready = `${formatCount(Math.round(point.ready))} ready`;
-    return [[queue, unacked === 0 ? ready : `${ready}, ${formatCount(unacked)} unacked`]];
+    const ready = `${formatNumber(Math.round(point.ready))} ready`;
+    return [[queue, unacked === 0 ? ready : `${ready}, ${formatNumber(unacked)} unacked`]];
   });
 }
 
@@ -115,9 +116,9 @@ function describeRates({ perSecond }: ChartData, us: number): MomentValues {
   if (point === undefined) return [];
   const { published, confirmed, delivered } = point;
   return [
-    ['published', formatCount(published)],
-    ['confirmed', formatCount(confirmed)],
-    ['delivered', formatCount(delivered)],
+    ['published', formatNumber(published)],
+    ['confirmed', formatNumber(confirmed)],
+    ['delivered', formatNumber(delivered)],
   ];
 }
 

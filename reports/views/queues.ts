@@ -6,8 +6,8 @@ import type {
   RunReport,
 } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { REPLICA_WORDS } from '../data/replica-words.ts';
-import { countNoun, formatCount, formatTime } from '../page/format.ts';
-import { list } from '../../sim/core/analysis/words/phrases.ts';
+import { formatTime } from '../page/format.ts';
+import { list, formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { type LaneName, renderLaneNames } from '../page/gutter.ts';
 import type { HtmlContent, Html } from '../page/markup.ts';
 import {
@@ -41,7 +41,9 @@ export function buildQueuesView(scene: ChartScene): ChartView | null {
   };
   for (const lane of lanes) {
     const alike =
-      lane.alike.length === 0 ? '' : ` and ${countNoun(lane.alike.length, 'queue')} with the same history`;
+      lane.alike.length === 0
+        ? ''
+        : ` and ${formatCounted(lane.alike.length, 'queue')} with the same history`;
     names.push({ text: lane.queue + alike, topPx: top, heightPx: HEADING_HEIGHT, heading: true });
     top += HEADING_HEIGHT;
     for (const node of listReplicaNodes(scene, lane))
@@ -52,14 +54,14 @@ export function buildQueuesView(scene: ChartScene): ChartView | null {
   }
   const omitted = queueCount - lanes.reduce((sum, { alike }) => sum + 1 + alike.length, 0);
   if (omitted > 0) {
-    const text = `${countNoun(omitted, 'more queue')} not shown`;
+    const text = `${formatCounted(omitted, 'more queue')} not shown`;
     names.push({ text, topPx: top, heightPx: HEADING_HEIGHT, heading: true });
     top += HEADING_HEIGHT;
   }
   return {
     name: 'queues',
     heading:
-      lanes.length === queueCount ? 'Queues' : `Queues (${formatCount(queueCount)}, grouped by history)`,
+      lanes.length === queueCount ? 'Queues' : `Queues (${formatNumber(queueCount)}, grouped by history)`,
     chart: renderTimeRow(scene, top, [drawLaneMarks(scene, spans)]),
     heightPx: top,
     gutter: renderLaneNames(names),

@@ -1,7 +1,6 @@
 /** Numbers, names and lists in words, the same in every command. */
 
 // Numbers, names and lists
-export { countNoun, formatCount } from '../../../reports/page/format.ts';
 export { describeOwner, formatBytes, formatConfiguredBytes } from '../analysis/words/bytes.ts';
 export {
   capitalise,

@@ -1,7 +1,7 @@
 /** Tiles with a count each, for the first screen of a page that has no run to draw. */
 import type { Tone } from '../../core/public/documents.ts';
 import { chooseTextColour, type Html, html } from '../../core/public/figures.ts';
-import { formatCount } from '../../core/public/wording.ts';
+import { formatNumber } from '../../core/public/wording.ts';
 
 /** A count of zero is grey, whatever its tone. */
 export function renderScorecard(
@@ -13,7 +13,7 @@ export function renderScorecard(
         html`<div>
           <dt>${label}</dt>
           <dd style="color:var(--${count === 0 ? 'muted' : chooseTextColour(tone)})">
-            ${formatCount(count)}
+            ${formatNumber(count)}
           </dd>
         </div>`,
     )}

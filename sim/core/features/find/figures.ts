@@ -1,5 +1,4 @@
 /** The figures on the page of a search: its worst weakness, or else how much was tested. */
-import { formatCount } from '../../../../reports/page/format.ts';
 import { type Html, html } from '../../../../reports/page/markup.ts';
 import type { Drawings } from '../../../../reports/page/render-page.ts';
 import { renderReplayBox } from '../../../../reports/replay/box.ts';
@@ -14,6 +13,7 @@ import type { FindResult } from './find.ts';
 import type { ReproducedWeakness } from './search.ts';
 import type { SearchCoverage } from './try-all.ts';
 import { nameCoverage } from './wording.ts';
+import { formatNumber } from '../../analysis/words/phrases.ts';
 
 const STYLE = `
 .covered{list-style:none;margin:0;padding:0;max-width:60ch}.covered li{margin-bottom:10px}
@@ -38,7 +38,7 @@ function drawCoverage(covered: readonly SearchCoverage[]): Html {
       .map(
         (part) =>
           html`<li>
-            Tested ${formatCount(part.tried)} of ${formatCount(part.of)} ${nameCoverage(part)}<span
+            Tested ${formatNumber(part.tried)} of ${formatNumber(part.of)} ${nameCoverage(part)}<span
               class="meter"
               ><span style="width:${((100 * part.tried) / part.of).toFixed(1)}%"></span
             ></span>

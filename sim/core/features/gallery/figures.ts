@@ -1,5 +1,4 @@
 /** The figures of the gallery: an example, and the list that its script filters and in which it draws each hazard. */
-import { countNoun } from '../../../../reports/page/format.ts';
 import { GlossaryExplainer, renderGlossary } from '../../../../reports/page/glossary.ts';
 import { type Html, html } from '../../../../reports/page/markup.ts';
 import { chooseTextColour } from '../../../../reports/page/palette.ts';
@@ -15,6 +14,7 @@ import {
 import type { RunSketch } from '../../../../reports/sketch/sketch.ts';
 import type { ExhibitCell, GalleryReport, HazardDemo } from '../../analysis/report-data/gallery.ts';
 import { formatMessageRange, IMPACTS } from './document.ts';
+import { formatCounted } from '../../analysis/words/phrases.ts';
 
 /** The style sheet of the gallery, beside the common one. */
 const GALLERY_STYLE = `${SKETCH_STYLE}
@@ -171,7 +171,7 @@ function renderCellRow(cell: ExhibitCell): Html {
       }
     </td>
     <td class="wanted">${wanted ? shows : 'prevented'}</td>
-    <td class="runs">in ${shown} of ${countNoun(seeds, 'run')}</td>
+    <td class="runs">in ${shown} of ${formatCounted(seeds, 'run')}</td>
     <td class="n" data-head="messages">${formatMessageRange([cell]) ?? '–'}</td>
     <td>
       ${sentence !== '' ? renderProse(sentence) : rules.length > 0 && renderProse(`observed in the run's events (${rules.join(', ')})`)}

@@ -1,6 +1,6 @@
 /** The moment at which the next fault begins: a handle on the time axis, and a slider for the keyboard. */
 import { element } from '../../../../core/public/browser.ts';
-import { countNoun } from '../../../../core/public/wording.ts';
+import { formatCounted } from '../../../../core/public/wording.ts';
 import { chooseGrid, roundToGrid, formatScenarioTime } from '../text/steps.ts';
 
 /** The number of arrow steps that a Page key moves the handle. */
@@ -108,5 +108,5 @@ function formatSpokenTime(us: number): string {
   const seconds = us / 1_000_000;
   const minutes = seconds < 600 ? 0 : Math.floor(seconds / 60);
   const rest = Number((seconds - 60 * minutes).toFixed(3));
-  return `${minutes === 0 ? '' : `${minutes} minutes `}${countNoun(rest, 'second')}`;
+  return `${minutes === 0 ? '' : `${minutes} minutes `}${formatCounted(rest, 'second')}`;
 }

@@ -8,7 +8,7 @@ import {
   renderSketchTimelines,
   renderTableHead,
 } from '../../../../core/public/figures.ts';
-import { formatCount, formatMoment } from '../../../../core/public/wording.ts';
+import { formatMoment, formatNumber } from '../../../../core/public/wording.ts';
 import type { LiveState } from '../live/live-state.ts';
 import { renderFaultMenu } from './fault-menu.ts';
 import { buildLiveAnswer } from './live-answer.ts';
@@ -82,7 +82,7 @@ function draw(state: LiveState): void {
       ([name, count]) =>
         html`<div class="tile ${name === 'lost' && count > 0 && 'has-loss'}">
           <dt>${name === 'lost' ? 'confirmed, lost' : name}</dt>
-          <dd>${formatCount(count)}</dd>
+          <dd>${formatNumber(count)}</dd>
         </div>`,
     )}`,
   );
@@ -123,7 +123,7 @@ function renderQueueTable({ queues, queues_in_all: total }: LiveState): Html {
       unacknowledged,
     ]),
   );
-  const more = total > queues.length ? [[`${formatCount(total - queues.length)} more`]] : [];
+  const more = total > queues.length ? [[`${formatNumber(total - queues.length)} more`]] : [];
   return renderTable(
     ['Queue', 'Type', 'Leader', 'Other replicas', { numbers: 'Ready' }, { numbers: 'Unacked' }],
     [...rows, ...more],
@@ -135,7 +135,7 @@ function renderTable(
   rows: readonly (readonly (string | number)[])[],
 ): Html {
   const cell = (value: string | number): Html =>
-    typeof value === 'number' ? html`<td class="n">${formatCount(value)}</td>` : html`<td>${value}</td>`;
+    typeof value === 'number' ? html`<td class="n">${formatNumber(value)}</td>` : html`<td>${value}</td>`;
   return html`${renderTableHead(...heads)}
     <tbody>
       ${(rows.length === 0 ? [['none']] : rows).map(
