@@ -17,23 +17,7 @@ export type { NodeCommands } from '../../model/world/rabbitmq/node/rabbit-node-c
 export { RabbitNode } from '../../model/world/rabbitmq/node/rabbit-node.ts';
 
 // AMQP
-export type {
-  BasicMessage,
-  BasicProperties,
-  OpaqueContent,
-} from '../../model/world/rabbitmq/broker/amqp/basic-message.ts';
-export { BasicAck, BasicNack, BasicPublish } from '../../model/world/rabbitmq/broker/amqp/message-methods.ts';
-export {
-  AMQP_PORT,
-  type ChannelMethodFromClient,
-  type ChannelMethodFromServer,
-  type ClientMethod,
-  type ConnectionMethodFromServer,
-  estimateWireBytes,
-  type ServerMethod,
-} from '../../model/world/rabbitmq/broker/amqp/methods.ts';
-export { keepLetters } from '../../model/world/rabbitmq/broker/amqp/number-types.ts';
-export { formatReplyText } from '../../model/world/rabbitmq/broker/amqp/reply-codes.ts';
+export { estimateWireBytes } from '../../model/world/rabbitmq/broker/amqp/methods.ts';
 
 // Connections
 export type { ClientContext } from '../../model/world/clients/amqp-connection.ts';

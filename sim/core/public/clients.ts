@@ -32,12 +32,6 @@ export { type LinkParameters, Network, PERFECT_LINK } from '../../model/world/ne
 
 // AMQP
 export type { AmqpCall } from '../../model/world/rabbitmq/broker/amqp/amqp-call.ts';
-export { BasicMessage, type BasicProperties } from '../../model/world/rabbitmq/broker/amqp/basic-message.ts';
-export type { BasicPublish } from '../../model/world/rabbitmq/broker/amqp/message-methods.ts';
-export type {
-  ChannelMethodFromServer,
-  ClientMethod,
-} from '../../model/world/rabbitmq/broker/amqp/methods.ts';
 
 // Connections
 export type {

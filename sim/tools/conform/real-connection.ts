@@ -10,11 +10,9 @@ import {
   type BasicProperties,
   type BasicPublish,
   type ChannelMethodFromServer,
-  type ClientConnection,
   type ClientMethod,
-  type ConnectionOptions,
-  type ConnectionOwner,
-} from '../../core/public/clients.ts';
+} from '../../core/public/amqp.ts';
+import type { ClientConnection, ConnectionOptions, ConnectionOwner } from '../../core/public/clients.ts';
 import type { Journal } from '../../core/public/journal.ts';
 import { DEFAULT_VHOST } from '../../core/public/rabbitmq.ts';
 import type { LaboratoryClock } from './clock.ts';

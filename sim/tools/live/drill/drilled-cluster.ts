@@ -2,7 +2,8 @@
  * A live cluster with an application: the queues of the application, the messages of the drill, and the state of both.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BasicMessage, QueueInfo } from '../../../core/public/broker.ts';
+import type { BasicMessage } from '../../../core/public/amqp.ts';
+import type { QueueInfo } from '../../../core/public/broker.ts';
 import { acked, delivered, published, rejectSent } from '../../../core/public/journal.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import { getWorkloadClients } from '../../../core/public/scenario.ts';

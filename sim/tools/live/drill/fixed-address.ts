@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
-import { AMQP_PORT } from '../../../core/public/broker.ts';
+import { AMQP_PORT } from '../../../core/public/amqp.ts';
 import { listen } from '../serve/index.ts';
 import type { Balancer } from './balancer.ts';
 

@@ -1,11 +1,6 @@
 /** A simulated cluster that real clients can use while it runs. Callers pass in real sockets and clocks. */
-import {
-  AMQP_PORT,
-  type BasicMessage,
-  type ClientContext,
-  type World,
-  type WorldNode,
-} from '../../../core/public/broker.ts';
+import { AMQP_PORT, type BasicMessage } from '../../../core/public/amqp.ts';
+import type { ClientContext, World, WorldNode } from '../../../core/public/broker.ts';
 import type { Journal, Observation, ObservedClientState } from '../../../core/public/journal.ts';
 import {
   type Experiment,

@@ -7,7 +7,7 @@ import {
   type ChannelMethodFromClient,
   type ChannelMethodFromServer,
   formatReplyText,
-} from '../../../../core/public/broker.ts';
+} from '../../../../core/public/amqp.ts';
 import {
   acked,
   channelClosed,

@@ -8,12 +8,14 @@ import {
   AMQP_PORT,
   type BasicMessage,
   type ClientMethod,
-  type CloseReason,
   type ConnectionMethodFromServer,
-  type Dialling,
-  estimateWireBytes,
   formatReplyText,
   type ServerMethod,
+} from '../../../../core/public/amqp.ts';
+import {
+  type CloseReason,
+  type Dialling,
+  estimateWireBytes,
   type TcpEnd,
   type TcpOwner,
 } from '../../../../core/public/broker.ts';

@@ -1,5 +1,5 @@
 /** The handshake of a real client: who it is, and the limits that it agrees on with its node. */
-import type { ClientMethod, ConnectionMethodFromServer } from '../../../../core/public/broker.ts';
+import type { ClientMethod, ConnectionMethodFromServer } from '../../../../core/public/amqp.ts';
 import { maskUrlPasswords } from '../../../../core/public/files.ts';
 import { getVersion, parseMinorVersion } from '../../../../core/public/versions.ts';
 import type { LiveCluster } from '../live-cluster.ts';

@@ -3,7 +3,7 @@
  * The other properties travel with the message as the bytes that the publisher sent (`content`), through replicas,
  * dead letters and shovels. Consumers get the same bytes, except for the properties that a broker has changed.
  */
-import type { BasicMessage, BasicProperties, OpaqueContent } from '../../../../core/public/broker.ts';
+import type { BasicMessage, BasicProperties, OpaqueContent } from '../../../../core/public/amqp.ts';
 import type { FieldTable, FieldValue } from '../../../../core/public/scenario.ts';
 import { FieldReader, FieldWriter, sliceTable } from './fields.ts';
 

@@ -1,5 +1,5 @@
 /** The types of AMQP 0-9-1 on the wire, as RabbitMQ writes them. Field tables become the plain values of the engine. */
-import { keepLetters } from '../../../../core/public/broker.ts';
+import { keepNumberTypes } from '../../../../core/public/amqp.ts';
 import type { FieldTable, FieldValue } from '../../../../core/public/scenario.ts';
 
 /** Thrown for bytes that break the rules of the protocol. `code` is AMQP's reply code. */
@@ -86,7 +86,7 @@ export class FieldReader {
     const table = this.table();
     const entries = [...sliceTable(this.bytes.subarray(from, this.at))];
     // The type stands after the key and the length of the key.
-    keepLetters(
+    keepNumberTypes(
       table,
       new Map(entries.map(([key, bytes]) => [key, String.fromCharCode(bytes[bytes[0]! + 1]!)])),
     );

@@ -1,5 +1,5 @@
 /** Encodes a message of the simulation as a content header frame and body frames. */
-import type { BasicMessage } from '../../../../core/public/broker.ts';
+import type { BasicMessage } from '../../../../core/public/amqp.ts';
 import { ClientContent, writeSimulated } from './content.ts';
 import { encodeBodyFrames, encodeFrame, FrameType } from './frames.ts';
 

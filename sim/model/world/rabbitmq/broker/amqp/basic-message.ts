@@ -29,6 +29,7 @@ interface SenderKeys {
   readonly blind: readonly string[];
 }
 
+/** The properties of a message that brokers act on. */
 export interface BasicProperties {
   readonly persistent: boolean;
   readonly headers?: FieldTable;
@@ -45,6 +46,7 @@ export interface BasicProperties {
   readonly content?: OpaqueContent;
 }
 
+/** A message as queues hold and deliver it. It has the size of its body instead of the body. */
 export class BasicMessage {
   constructor(
     /** The application's id: the number of the publishing client and its sequence number. A repeat keeps the id. */

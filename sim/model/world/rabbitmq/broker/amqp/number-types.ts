@@ -17,8 +17,8 @@ const NAMES: { readonly [letter: string]: string | undefined } = {
 
 const lettersOf = new WeakMap<FieldTable, ReadonlyMap<string, string>>();
 
-/** Keeps the letters of a table's values, by key. */
-export function keepLetters(table: FieldTable, letters: ReadonlyMap<string, string>): void {
+/** Remembers the wire types of a table's values for error texts: the type letter of each value, by key. */
+export function keepNumberTypes(table: FieldTable, letters: ReadonlyMap<string, string>): void {
   lettersOf.set(table, letters);
 }
 
