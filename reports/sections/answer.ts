@@ -72,7 +72,7 @@ export function describeOverview(report: RunReport, isScripted: boolean): readon
 
 /** The verdict and its caveats, as opposed to their explanation. */
 function isHeadline(block: Block): boolean {
-  return block.kind === 'verdict' || (block.kind === 'field' && block.label === 'Caveat');
+  return block.kind === 'verdict' || (block.kind === 'field' && block.isCaveat === true);
 }
 
 export function describeFailedExpectations({ result, expectations }: RunReport): Blocks {

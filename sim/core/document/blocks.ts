@@ -62,7 +62,7 @@ export function field(label: string, text: Inline, ...blocks: readonly Blocks[])
 }
 
 export function caveat(text: string): Block {
-  return { ...field('Caveat', text), tone: 'unsure' };
+  return { ...field('Caveat', text), tone: 'unsure', isCaveat: true };
 }
 
 export function paragraph(text: Inline): Block {

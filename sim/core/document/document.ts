@@ -139,6 +139,8 @@ export interface FieldBlock extends BlockContainer {
   readonly label: string;
   readonly text: Inline;
   readonly tone?: TextTone;
+  /** It qualifies the verdict, so a page keeps the two together. */
+  readonly isCaveat?: boolean;
   /** The hazard and the rule behind the text, which a page explains. Either may be empty. */
   readonly cites?: { readonly hazard: string; readonly rule: string; readonly version?: BrokerVersion };
 }
