@@ -20,7 +20,6 @@ export {
   splitAtNames,
 } from '../analysis/words/phrases.ts';
 export { joinWithCommas } from '../scenario/chaos/phrases.ts';
-export { formatThousands } from '../scenario/format-thousands.ts';
 
 // Sentences about runs and versions
 export { NOT_TESTED } from '../analysis/answer/coverage.ts';

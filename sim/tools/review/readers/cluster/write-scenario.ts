@@ -8,7 +8,7 @@ import {
 } from '../../../../core/public/language.ts';
 import { charactersMax, type Problem, toMap, UsageError } from '../../../../core/public/parsing.ts';
 import { DEFAULT_VERSION, knownVersions } from '../../../../core/public/versions.ts';
-import { formatThousands } from '../../../../core/public/wording.ts';
+import { formatNumber } from '../../../../core/public/wording.ts';
 import { redactSetting } from './allowed-settings.ts';
 import { translateSettings, type ClusterSettings } from './cluster-rows.ts';
 import type { ConfSetting } from './conf-file.ts';
@@ -112,7 +112,7 @@ export function writeFirstScenario(request: InitRequest): FirstScenario {
   );
   if (draft.length > charactersMax)
     throw new UsageError(
-      `the scenario would be ${formatThousands(draft.length)} characters long, but the limit is ${formatThousands(charactersMax)}`,
+      `the scenario would be ${formatNumber(draft.length)} characters long, but the limit is ${formatNumber(charactersMax)}`,
       'use --queues PATTERN to include only the matching queues and their related definitions',
     );
   const text = draft.settle();
