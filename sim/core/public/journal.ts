@@ -100,5 +100,4 @@ export { listClientNames } from '../analysis/accounts/availability.ts';
 export type { History } from '../analysis/history/history.ts';
 export type { BootFailure } from '../analysis/history/node-history.ts';
 export type { Span } from '../analysis/history/spans.ts';
-export { DropClock } from '../analysis/ledger/drop-clock.ts';
 export { Timeline } from '../analysis/ledger/timeline.ts';

@@ -1,7 +1,8 @@
 /** What Prometheus would scrape from the nodes of a run. */
 
 // Scrapes
-export { collectInSteps, type Collection, type Scrape } from '../engine/metrics/collect.ts';
+export { MonitoredRun } from '../adapters/measurements/monitored-run.ts';
+export type { Collection, Scrape } from '../engine/metrics/collect.ts';
 export { METRICS_PLUGIN, METRICS_PORT } from '../engine/metrics/endpoints.ts';
 export type { Labels, Sample, ScrapeRequest } from '../engine/metrics/sample.ts';
 export { QUEUE_FAMILIES, scrape } from '../engine/metrics/scrape.ts';

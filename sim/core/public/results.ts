@@ -41,12 +41,7 @@ export {
 // Impacts
 export { findTemporaryQueues, isFireAndForget } from '../analysis/impacts/clients.ts';
 export { type Impact, mergeImpacts } from '../analysis/impacts/impact.ts';
-export {
-  type AnalysedRun,
-  countDropped,
-  describeUnroutable,
-  listImpacts,
-} from '../analysis/impacts/impacts.ts';
+export { countDropped, describeUnroutable, listImpacts } from '../analysis/impacts/impacts.ts';
 export { collectWarnings } from '../analysis/notes/of-file.ts';
 
 // Answers

@@ -1,13 +1,11 @@
 /** Writes the scrapes of Prometheus during a run, as `promtool tsdb create-blocks-from openmetrics` reads them. */
-import { readPackageVersion } from '../../../core/public/files.ts';
 import {
-  collectInSteps,
   type Labels,
   METRICS_PORT,
   openMetricsText,
   type Sample,
+  MonitoredRun,
 } from '../../../core/public/metrics.ts';
-import { OpenRun } from '../../../core/public/runs.ts';
 import { listClusters, type Scenario } from '../../../core/public/scenario.ts';
 import type { Write } from './exporter.ts';
 
@@ -31,15 +29,15 @@ export function* writeOpenMetrics(
   write: Write,
   { seed, intervalUs, startMs, nowMs }: OpenMetricsOptions,
 ): Generator<void, number> {
-  const { experiment } = new OpenRun(readPackageVersion(), scenario, { seed, countsMetrics: true });
-  const beginsMs = startMs ?? nowMs - Math.ceil(experiment.plannedEndUs / US_PER_MS);
+  const run = new MonitoredRun(scenario, { seed });
+  const beginsMs = startMs ?? nowMs - Math.ceil(run.plannedEndUs / US_PER_MS);
   const beginsAt = Math.floor(beginsMs / 1_000);
   const nameOf = new Map(
     listClusters(scenario.nodes).flatMap(({ nodes, givenName, name }) =>
       nodes.map((node) => [node.name, givenName ?? name] as const),
     ),
   );
-  yield* collectInSteps(experiment, {
+  yield* run.scrape({
     requests: [{ endpoint: 'aggregated' }, { endpoint: 'detailed' }],
     intervalUs,
     onScrape: ({ timeUs, node, answers }) => {

@@ -1,12 +1,9 @@
 /** Selects the impacts of a run that should fire an alert, and groups those that an operator sees as one failure. */
-import type { DropClock } from '../../../core/public/journal.ts';
 import {
-  type AnalysedRun,
   compareKinds,
   describeUnroutable,
   type HeadlineKind,
   type Impact,
-  listImpacts,
   mergeImpacts,
   type RunResult,
 } from '../../../core/public/results.ts';
@@ -29,17 +26,16 @@ const WAIT_S = 120;
 /** Impacts this close together are one failure to an operator. */
 const SAME_S = 60;
 
-/** In order of their start. `clock` listened to the run. */
+/** In order of their start. */
 export function listAlertableImpacts(
-  run: AnalysedRun,
+  all: readonly Impact[],
+  result: RunResult,
   scenario: Scenario,
-  clock: DropClock,
 ): readonly AlertableImpact[] {
-  const all = listImpacts(run, scenario, clock);
   const worstFirst = [
-    ...listLosses(all, run.result, scenario),
+    ...listLosses(all, result, scenario),
     ...listStalls(all),
-    ...listUndelivered(all, run.result),
+    ...listUndelivered(all, result),
     ...listDrops(all),
   ].toSorted((a, b) => rankImpact(a) - rankImpact(b));
   const distinct: AlertableImpact[] = [];

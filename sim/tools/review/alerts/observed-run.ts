@@ -1,9 +1,6 @@
 /** Runs a scenario, and collects the samples that Prometheus would scrape and the impacts that need an alert. */
-import { readPackageVersion } from '../../../core/public/files.ts';
-import { DropClock } from '../../../core/public/journal.ts';
-import { collectInSteps, type Labels, type ScrapeRequest } from '../../../core/public/metrics.ts';
+import { type Labels, type ScrapeRequest, MonitoredRun } from '../../../core/public/metrics.ts';
 import type { RunResult } from '../../../core/public/results.ts';
-import { OpenRun } from '../../../core/public/runs.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { STEP_S } from './firing.ts';
 import { listAlertableImpacts, type AlertableImpact } from './alertable-impacts.ts';
@@ -49,30 +46,17 @@ export function observe(scenario: Scenario, watch: Watch): ObservedRun {
 export function* observeInSteps(scenario: Scenario, watch: Watch): Generator<void, ObservedRun> {
   const { requests, seed, onProgress } = watch;
   const book = createScrapeBook(watch);
-  let clock: DropClock | null = null;
   // Otherwise the sentences about impacts would also say whether the scenario expected them.
-  const run = new OpenRun(
-    readPackageVersion(),
+  const run = new MonitoredRun(
     { ...scenario, expect: null },
-    {
-      seed: seed ?? scenario.seed,
-      countsMetrics: true,
-      onJournal: (journal) => {
-        clock = new DropClock(journal);
-      },
-      ...(onProgress && { onProgress }),
-    },
+    { seed: seed ?? scenario.seed, ...(onProgress && { onProgress }) },
   );
-  yield* collectInSteps(run.experiment, {
-    requests,
-    intervalUs: INTERVAL_US,
-    onScrape: (scrape) => book.add(scrape),
-  });
-  const { result, causes } = run.close();
+  yield* run.scrape({ requests, intervalUs: INTERVAL_US, onScrape: (scrape) => book.add(scrape) });
+  const { result, impacts } = run.close();
   return {
     scenario,
     result,
-    impacts: clock === null ? [] : listAlertableImpacts({ result, causes }, scenario, clock),
+    impacts: listAlertableImpacts(impacts, result, scenario),
     stepS: findFirstChangeS(scenario),
     book,
   };

@@ -1,0 +1,46 @@
+/** Runs a scenario while Prometheus scrapes its nodes. */
+import type { Impact } from '../../analysis/impacts/impact.ts';
+import { listImpacts } from '../../analysis/impacts/impacts.ts';
+import { DropClock } from '../../analysis/ledger/drop-clock.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import { collectInSteps, type Collection } from '../../engine/metrics/collect.ts';
+import { readPackageVersion } from '../../engine/package.ts';
+import type { SimulateOptions } from '../../engine/scenario-run.ts';
+import { OpenRun } from '../../engine/simulate-with-version.ts';
+import type { Scenario } from '../../scenario/model.ts';
+
+/** A run whose nodes are scraped at an interval. Scrapes do not change the run, and it is never fast-forwarded. */
+export class MonitoredRun {
+  private readonly run: OpenRun;
+  private dropClock: DropClock | undefined;
+
+  /** Forms the cluster. Throws ScenarioError if it cannot form. */
+  constructor(
+    private readonly scenario: Scenario,
+    options: Pick<SimulateOptions, 'seed' | 'onProgress'>,
+  ) {
+    this.run = new OpenRun(readPackageVersion(), scenario, {
+      ...options,
+      countsMetrics: true,
+      onJournal: (journal) => {
+        this.dropClock = new DropClock(journal);
+      },
+    });
+  }
+
+  /** The time at which the run ends, unless a later step moves the end. */
+  get plannedEndUs(): number {
+    return this.run.experiment.plannedEndUs;
+  }
+
+  /** Runs until everything has settled. Pauses after each slice of the run, so that the caller can handle signals. */
+  scrape(collection: Collection): Generator<void, void> {
+    return collectInSteps(this.run.experiment, collection);
+  }
+
+  /** Ends the run and judges it. Unlike those of `listImpacts`, drops and unroutable messages have times here. */
+  close(): { readonly result: RunResult; readonly impacts: readonly Impact[] } {
+    const run = this.run.close();
+    return { result: run.result, impacts: listImpacts(run, this.scenario, this.dropClock) };
+  }
+}
