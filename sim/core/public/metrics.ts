@@ -5,12 +5,11 @@ export { MonitoredRun } from '../adapters/measurements/monitored-run.ts';
 export type { Collection, Scrape } from '../engine/metrics/collect.ts';
 export { METRICS_PLUGIN, METRICS_PORT } from '../engine/metrics/endpoints.ts';
 export type { Labels, Sample, ScrapeRequest } from '../engine/metrics/sample.ts';
-export { QUEUE_FAMILIES, scrape } from '../engine/metrics/scrape.ts';
+export { planDetailedRequest, scrape } from '../engine/metrics/scrape.ts';
 export { ScrapedNode } from '../engine/metrics/scraped-node.ts';
 
 // Names
-export { families } from '../engine/metrics/families/families.ts';
-export { judgeName } from '../engine/metrics/names.ts';
+export { judgeName, listMetricNames } from '../engine/metrics/names.ts';
 
 // Text formats
 export { parseSamples } from '../engine/metrics/read-text.ts';

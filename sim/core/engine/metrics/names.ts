@@ -54,6 +54,7 @@ const REPLACED: readonly (readonly [older: string, newer: string])[] = [
   ['raft_entry_commit_latency_seconds', 'raft_commit_latency_seconds'],
 ];
 
+/** Whether nodes of this version expose a metric of this name. */
 export function judgeName(name: string, version: Version): NameJudgement {
   const has = (feature: MetricsFeature | null): boolean =>
     feature === null || version.metrics.includes(feature);
@@ -75,6 +76,13 @@ export function judgeName(name: string, version: Version): NameJudgement {
     ),
     replacedBy: findReplacement(name, version),
   };
+}
+
+/** The metrics that real nodes of this version expose, apart from groups that the simulator leaves out as a whole. */
+export function listMetricNames(version: Version): readonly string[] {
+  return [...metrics.keys()].filter((name) =>
+    ['exposed', 'not_modelled'].includes(judgeName(name, version).kind),
+  );
 }
 
 function findReplacement(name: string, version: Version): string | null {

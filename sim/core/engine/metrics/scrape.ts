@@ -7,7 +7,7 @@ import type { Sample, ScrapeRequest } from './sample.ts';
 import { ScrapedNode } from './scraped-node.ts';
 
 /** Families of `/metrics/detailed` if nobody asks for others. */
-export const QUEUE_FAMILIES = ['queue_coarse_metrics', 'queue_metrics'];
+const QUEUE_FAMILIES = ['queue_coarse_metrics', 'queue_metrics'];
 
 /** The samples of a node. Null: the node does not answer, so `up` is 0. A scrape does not change the run. */
 export function scrape({ host }: WorldNode, request: ScrapeRequest): Sample[] | null {
@@ -18,6 +18,16 @@ export function scrape({ host }: WorldNode, request: ScrapeRequest): Sample[] | 
   for (const family of selectFamilies(request))
     family.write(node, request.endpoint, (sample) => samples.push(sample));
   return request.endpoint === 'detailed' ? samples.filter((sample) => isWanted(sample, request)) : samples;
+}
+
+/** The request to `/metrics/detailed` for these metrics and those of queues; null if that endpoint has none of them. */
+export function planDetailedRequest(names: ReadonlySet<string>): ScrapeRequest | null {
+  const needed = families.flatMap(({ name, metrics }) =>
+    name !== null && metrics.some((each) => each.endpoint === 'detailed' && names.has(each.name))
+      ? [name]
+      : [],
+  );
+  return needed.length === 0 ? null : { endpoint: 'detailed', families: [...QUEUE_FAMILIES, ...needed] };
 }
 
 function selectFamilies({

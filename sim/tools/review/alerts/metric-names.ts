@@ -1,7 +1,7 @@
 /**
  * Finds mistakes in the name of a metric: gone in this version, of another exporter, misspelt, or not modelled.
  */
-import { families, judgeName } from '../../../core/public/metrics.ts';
+import { judgeName, listMetricNames } from '../../../core/public/metrics.ts';
 import { findMisspelling } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { DEFAULT_VERSION, getVersion, toMinorNumber, type Version } from '../../../core/public/versions.ts';
@@ -80,10 +80,7 @@ export function findNewestVersion(scenarios: readonly Scenario[]): Version {
 }
 
 export function createLookup(version: Version): MetricLookup {
-  const here = families
-    .flatMap(({ metrics }) => metrics)
-    .map(({ name }) => name)
-    .filter((name) => ['exposed', 'not_modelled'].includes(judgeName(name, version).kind));
+  const here = listMetricNames(version);
   return (name): Missing | null => {
     if (OF_PROMETHEUS.has(name)) return null;
     const judgement = judgeName(name, version);

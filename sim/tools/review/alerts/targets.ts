@@ -3,11 +3,10 @@
  * which nodes do not export themselves.
  */
 import {
-  families,
   judgeName,
   type Labels,
-  QUEUE_FAMILIES,
   type ScrapeRequest,
+  planDetailedRequest,
 } from '../../../core/public/metrics.ts';
 import { DEFAULT_VERSION, getVersion } from '../../../core/public/versions.ts';
 import { listGroupings, type LabelMatcher, listSelectors } from './promql.ts';
@@ -212,20 +211,16 @@ export function planRequests(
 ): { readonly requests: readonly ScrapeRequest[]; readonly because: PrometheusRule | null } {
   const because = wanted === null ? (rules.find(needsPerQueueMetrics) ?? null) : null;
   const selectors = rules.flatMap(({ expression }) => listSelectors(expression));
-  const names = new Set(selectors.map(({ name }) => name));
-  // The families of `/metrics/detailed` that have a metric which a rule names.
-  const detailed = families.flatMap(({ name, metrics }) =>
-    name !== null && metrics.some((each) => each.endpoint === 'detailed' && names.has(each.name))
-      ? [name]
-      : [],
+  const mentionsDetailed = selectors.some(({ matchers }) =>
+    matchers.some(({ value }) => value.includes('_detailed_')),
   );
-  const isDetailed =
-    detailed.length > 0 ||
-    selectors.some(({ matchers }) => matchers.some(({ value }) => value.includes('_detailed_')));
+  const detailed: ScrapeRequest | null =
+    planDetailedRequest(new Set(selectors.flatMap(({ name }) => name ?? []))) ??
+    (mentionsDetailed ? { endpoint: 'detailed' } : null);
   return {
     requests: [
       { endpoint: because !== null || wanted === 'per-object' ? 'per-object' : 'aggregated' },
-      ...(isDetailed ? [{ endpoint: 'detailed', families: [...QUEUE_FAMILIES, ...detailed] } as const] : []),
+      ...(detailed === null ? [] : [detailed]),
     ],
     because,
   };
