@@ -12,5 +12,5 @@ export { TIMER_SLACK_US } from '../engine/run/workloads.ts';
 export { type EventHandle, Priority, Simulation } from '../../model/kernel/simulation.ts';
 
 // The end of a run
-export { fixEnd, Schedule } from '../engine/run/schedule.ts';
+export { Schedule } from '../engine/run/schedule.ts';
 export { fixSettle } from '../scenario/planned-size.ts';

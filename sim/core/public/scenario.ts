@@ -55,3 +55,6 @@ export { findEndings } from '../scenario/chaos/endings.ts';
 export { listWrittenRows } from '../scenario/chaos/repeats.ts';
 export { describeStep } from '../scenario/chaos/step-text.ts';
 export { getVerb } from '../scenario/chaos/verbs.ts';
+
+// The end of a run
+export { computeScheduledEndUs, fixEnd } from '../engine/run/schedule.ts';

@@ -5,7 +5,6 @@
  * long.
  */
 import { createProblem, ScenarioError } from '../../core/public/parsing.ts';
-import { Schedule } from '../../core/public/runs.ts';
 import {
   getVerb,
   isPublisher,
@@ -13,6 +12,7 @@ import {
   type LinkProperties,
   listWrittenRows,
   type Scenario,
+  computeScheduledEndUs,
 } from '../../core/public/scenario.ts';
 import { sumPublishingRate } from './conformance/tolerance.ts';
 
@@ -102,7 +102,7 @@ function refuseLinks({ links, clientLinks, source }: Scenario, refuse: RefuseAtL
 
 /** Refuses scenarios that last too long, or that need more clients or messages than one Node process can handle. */
 function refuseExcess(scenario: Scenario, refuse: RefuseAtLine): void {
-  const seconds = new Schedule(scenario).endUs / 1_000_000;
+  const seconds = computeScheduledEndUs(scenario) / 1_000_000;
   if (seconds > secondsMax)
     refuse(1, `it would take ${seconds} s of real time, but the limit is ${secondsMax} s`);
   const rate = sumPublishingRate(scenario.workloads);

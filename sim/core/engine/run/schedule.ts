@@ -60,6 +60,11 @@ export class Schedule {
   }
 }
 
+/** The time at which a run of the scenario ends, unless something during the run moves the end. */
+export function computeScheduledEndUs(scenario: Scenario): number {
+  return new Schedule(scenario).endUs;
+}
+
 /** The scenario with a fixed end at this time, or at its last step if that is later. */
 export function fixEnd(scenario: Scenario, endUs: number): Scenario {
   return fixSettle(scenario, Math.max(0, endUs - new Schedule(scenario).settlingFromUs));

@@ -2,8 +2,14 @@
  * Gives a scenario the length of an incident: ten minutes of steady traffic before its first fault and half an hour
  * after. Alerts wait for minutes, so they have nothing to say about a run of seconds.
  */
-import { fixEnd, Schedule } from '../../../core/public/runs.ts';
-import { type ChaosRow, isPublisher, type Scenario, type Workload } from '../../../core/public/scenario.ts';
+import {
+  type ChaosRow,
+  isPublisher,
+  type Scenario,
+  type Workload,
+  computeScheduledEndUs,
+  fixEnd,
+} from '../../../core/public/scenario.ts';
 
 const MINUTE_US = 60_000_000;
 /** Time of steady traffic before the first fault. */
@@ -20,7 +26,7 @@ export function findFirstStepUs({ chaos }: Scenario): number | null {
 
 export function prolongRun(scenario: Scenario): Scenario {
   const firstUs = findFirstStepUs(scenario);
-  const endUs = new Schedule(scenario).endUs;
+  const endUs = computeScheduledEndUs(scenario);
   if (firstUs === null ? endUs >= LONG_US : firstUs >= STEADY_US / 2 && endUs - firstUs >= LONG_US)
     return scenario;
   const delayUs = Math.max(0, STEADY_US - (firstUs ?? STEADY_US));
@@ -33,7 +39,7 @@ export function prolongRun(scenario: Scenario): Scenario {
       virtualTimeUs: Math.max(scenario.limits.virtualTimeUs, 2 * endUs + 4 * AFTER_US),
     },
   };
-  const stopUs = Math.max(STEADY_US + AFTER_US, new Schedule(long).endUs);
+  const stopUs = Math.max(STEADY_US + AFTER_US, computeScheduledEndUs(long));
   return fixEnd(long, stopUs);
 }
 
