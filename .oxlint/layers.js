@@ -121,7 +121,6 @@ const PARTS = {
     audit: ['alerts', 'capacity', 'check', 'rules'],
   },
   'tools/live': {
-    serve: ['play'],
     drill: ['serve'],
   },
 };

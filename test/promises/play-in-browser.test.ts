@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { PlayExperiment } from '../../sim/tools/live/play/engine/experiment.ts';
+import type { PlayExperiment } from '../../sim/core/adapters/playground/experiment.ts';
 import { readExperiment } from '../../sim/app/cli/tools/live/play-scenario.ts';
 import { renderPlay } from '../../sim/tools/live/play/write-page.ts';
 import { readPackageVersion } from '../../sim/core/engine/package.ts';

@@ -17,7 +17,7 @@ import {
 import { ScenarioError } from '../../../core/public/parsing.ts';
 import { fail } from '../../../core/public/utilities.ts';
 import { type EngineReply, PlayEngine } from './engine/engine.ts';
-import type { PlayExperiment } from './engine/experiment.ts';
+import type { PlayExperiment } from '../../../core/public/playground.ts';
 import { STYLE } from './page/style.ts';
 
 /**

@@ -10,7 +10,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { finished } from 'node:stream/promises';
 import { createGzip, gunzipSync, type Gzip } from 'node:zlib';
-import type { PlayExperiment } from '../play/index.ts';
+import type { PlayExperiment } from '../../../core/public/playground.ts';
 import { maskUrlPasswords, readStreamBytes } from '../../../core/public/files.ts';
 import type { Override } from '../../../core/public/language.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';

@@ -1,5 +1,5 @@
 /** Makes a recorded live run again, with the same inputs at the same moments. */
-import { findChosenCell, loadAllCells } from '../play/index.ts';
+import { findChosenCell, loadAllCells } from '../../../core/public/playground.ts';
 import type { Journal } from '../../../core/public/journal.ts';
 import type { Experiment, ScenarioRun } from '../../../core/public/runs.ts';
 import { LiveCluster } from './live-cluster.ts';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { listBundledScenarios } from '../../../../sim/app/cli/tools/live/play-scenario.ts';
 import { loadFile } from '../../../../sim/core/scenario/load.ts';
-import { loadAllCells } from '../../../../sim/tools/live/play/engine/experiment.ts';
+import { loadAllCells } from '../../../../sim/core/adapters/playground/experiment.ts';
 import { fileWith, inFolder, perform, scenarioText } from '../captured.ts';
 
 /** The experiment that the page begins with. */

@@ -11,7 +11,7 @@ import {
   listNodeFaults,
   stretchOutage,
 } from '../../../../sim/tools/live/play/text/steps.ts';
-import { setValues } from '../../../../sim/tools/live/play/text/rewrite.ts';
+import { setValues } from '../../../../sim/core/adapters/playground/rewrite.ts';
 
 const SHOP = `name: shop
 rabbitmq: "4.1"

@@ -33,9 +33,10 @@ import {
   isChanged,
   loadChosenCell,
   loadAllCells,
-} from './experiment.ts';
+  type PlaySummary,
+  summariseResult,
+} from '../../../../core/public/playground.ts';
 import { type Control, buildControls } from './controls.ts';
-import { type PlaySummary, summariseResult } from './summary.ts';
 
 /** An experiment with the number that the page gave its run. */
 export interface NumberedExperiment {

@@ -15,7 +15,7 @@ import type {
   EngineRequest,
   RunAnswer,
 } from '../engine/engine.ts';
-import type { PlaySummary } from '../engine/summary.ts';
+import type { PlaySummary } from '../../../../core/public/playground.ts';
 import { placeOutage, formatScenarioTime } from '../text/steps.ts';
 import { listHeldFaults } from './axis.ts';
 import type { EngineWorker } from './engines.ts';

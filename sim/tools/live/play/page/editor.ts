@@ -42,7 +42,7 @@ import {
   unwrap,
 } from '../../../../core/public/language.ts';
 import type { Problem } from '../../../../core/public/parsing.ts';
-import type { PlayExperiment } from '../engine/experiment.ts';
+import type { PlayExperiment } from '../../../../core/public/playground.ts';
 import type { SyntaxNode } from '@lezer/common';
 import type * as z from 'zod';
 

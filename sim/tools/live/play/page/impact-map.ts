@@ -3,7 +3,7 @@ import { element, fill, whenClicked } from '../../../../core/public/browser.ts';
 import { type Html, html } from '../../../../core/public/figures.ts';
 import { sortByDamage } from '../../../../core/public/results.ts';
 import type { RunAnswer } from '../engine/engine.ts';
-import type { PlaySummary } from '../engine/summary.ts';
+import type { PlaySummary } from '../../../../core/public/playground.ts';
 import { arrowsWithin, refill } from './arrows.ts';
 import { chooseGrid, roundToGrid, formatScenarioTime } from '../text/steps.ts';
 

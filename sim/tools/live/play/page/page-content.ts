@@ -1,9 +1,8 @@
 /** Reads the experiment and the other scenarios, which the page carries as data. */
 import { getById, unpackText } from '../../../../core/public/browser.ts';
 import type { Override } from '../../../../core/public/language.ts';
-import { applyOverrides } from '../text/rewrite.ts';
+import { applyOverrides, type PlayExperiment } from '../../../../core/public/playground.ts';
 import type { DetailsAnswer, RunAnswer } from '../engine/engine.ts';
-import type { PlayExperiment } from '../engine/experiment.ts';
 
 export interface PageContent {
   readonly experiment: PlayExperiment;

@@ -20,7 +20,7 @@ import type {
   EngineRequest,
   RunAnswer,
 } from '../engine/engine.ts';
-import type { PlayExperiment } from '../engine/experiment.ts';
+import { type PlayExperiment, parseSetting, setValues } from '../../../../core/public/playground.ts';
 import type { ControlSetting } from '../engine/controls.ts';
 import { BackgroundRuns } from './background-runs.ts';
 import { FaultAxis } from './axis.ts';
@@ -43,7 +43,6 @@ import {
 import { describeCells, extractFirstSentence, stripHazardId } from '../text/descriptions.ts';
 import { STYLE } from './style.ts';
 import { addFault, type MenuFault, chooseGrid, roundToGrid, formatScenarioTime } from '../text/steps.ts';
-import { parseSetting, setValues } from '../text/rewrite.ts';
 
 /** Runs that take longer than this wait until the reader pauses. */
 const FLUENT_MS = 500;

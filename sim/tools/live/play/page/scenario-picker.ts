@@ -1,7 +1,7 @@
 /** A button that opens a list of scenarios, which can be searched by name, folder and description. */
 import { button as buttonThat, element, whenClicked } from '../../../../core/public/browser.ts';
 import { type Html, html } from '../../../../core/public/figures.ts';
-import type { PlayExperiment } from '../engine/experiment.ts';
+import type { PlayExperiment } from '../../../../core/public/playground.ts';
 import { readDescription, extractFirstSentence, stripHazardId } from '../text/descriptions.ts';
 import { arrowsWithin, refill } from './arrows.ts';
 

@@ -2,7 +2,7 @@
 import { fill, whenClicked } from '../../../../core/public/browser.ts';
 import { type Html, html } from '../../../../core/public/figures.ts';
 import type { Choice, Control } from '../engine/controls.ts';
-import type { PlaySummary } from '../engine/summary.ts';
+import type { PlaySummary } from '../../../../core/public/playground.ts';
 
 export class SettingsPanel {
   private choices: readonly Choice[] = [];

@@ -4,7 +4,7 @@
  */
 import { parsePlace, readChartsPlace } from '../../../../core/public/browser.ts';
 import { formatReplayCommand } from '../../../../core/public/wording.ts';
-import type { PlayExperiment } from '../engine/experiment.ts';
+import type { PlayExperiment } from '../../../../core/public/playground.ts';
 
 const MARK = 'play=';
 

@@ -1,7 +1,7 @@
 /** Remembers outcomes, so that an undo costs nothing. The oldest are dropped, since a page may stay open all day. */
 import { Digest } from '../../../../core/public/utilities.ts';
 import type { EngineRequest } from '../engine/engine.ts';
-import type { PlaySummary } from '../engine/summary.ts';
+import type { PlaySummary } from '../../../../core/public/playground.ts';
 
 /** The largest number of outcomes. Each takes a third of a kilobyte. */
 export const SUMMARIES_MAX = 3_000;

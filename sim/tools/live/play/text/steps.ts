@@ -1,7 +1,7 @@
 /** Changes a scenario's text when a step of `chaos` is moved, deleted or added. Null: there is no place for it. */
 import { formatTime } from '../../../../core/public/language.ts';
 import type { FieldTable } from '../../../../core/public/scenario.ts';
-import { removeRow, setValue, setValues } from './rewrite.ts';
+import { removeRow, setValue, setValues } from '../../../../core/public/playground.ts';
 
 /** The part of a step that this module needs. */
 interface StepTiming {

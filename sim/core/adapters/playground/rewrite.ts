@@ -1,21 +1,13 @@
 /**
  * Changes single values in a scenario's text. Comments and layout stay as they are. Paths are written as for `--set`.
  */
-import {
-  formatFlowValue,
-  formatKey,
-  type Override,
-  scenario,
-  setPath,
-} from '../../../../core/public/language.ts';
-import {
-  readDocument,
-  readKeyText,
-  ScenarioError,
-  type SourceDocument,
-} from '../../../../core/public/parsing.ts';
-import type { FieldValue } from '../../../../core/public/scenario.ts';
-import { fail } from '../../../../core/public/utilities.ts';
+import { formatFlowValue, formatKey } from '../../scenario/flow-text.ts';
+import { type Override, setPath } from '../../scenario/overrides.ts';
+import { scenario } from '../../scenario/schema/scenario.ts';
+import { readDocument, readKeyText, type SourceDocument } from '../../scenario/document.ts';
+import { ScenarioError } from '../../scenario/problem.ts';
+import type { FieldValue } from '../../scenario/model.ts';
+import { fail } from '../../../model/kernel/invariant.ts';
 import {
   isAlias,
   isCollection,

@@ -1,21 +1,11 @@
 /** The outcome of a run in a few words, for the seed strip, the impact map and the preview of a setting. */
-import {
-  classifyHeadline,
-  countJobOutcomes,
-  type Damage,
-  type HeadlineKind,
-  jobOutcomes,
-  measureDamage,
-  measureLongestWait,
-  type Rating,
-  type RunResult,
-} from '../../../../core/public/results.ts';
-import {
-  formatCounted,
-  formatNumber,
-  formatSeconds,
-  summariseStalls,
-} from '../../../../core/public/wording.ts';
+import { classifyHeadline } from '../../analysis/words/outcome-words.ts';
+import { countJobOutcomes, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
+import type { Damage } from '../../analysis/result/damage.ts';
+import type { HeadlineKind, Rating, RunResult } from '../../analysis/result/result.ts';
+import { measureDamage, measureLongestWait } from '../../analysis/result/ordering.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
+import { summariseStalls } from '../../analysis/stalls/stall-texts.ts';
 
 export interface PlaySummary {
   readonly kind: HeadlineKind;

@@ -1,9 +1,11 @@
 /**
  * The experiment of a played page: a scenario as text, with everything that is needed to read and run it without files.
  */
-import { loadScenarios, type Override, type ReadDefinitions } from '../../../../core/public/language.ts';
-import { redactDefinitions, ScenarioError } from '../../../../core/public/parsing.ts';
-import type { FieldValue, Scenario } from '../../../../core/public/scenario.ts';
+import { loadScenarios } from '../../scenario/load-text.ts';
+import type { Override } from '../../scenario/overrides.ts';
+import { type ReadDefinitions, redactDefinitions } from '../../scenario/definitions-text.ts';
+import { ScenarioError } from '../../scenario/problem.ts';
+import type { FieldValue, Scenario } from '../../scenario/model.ts';
 
 export interface PlayExperiment {
   readonly file: string;

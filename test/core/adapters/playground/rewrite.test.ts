@@ -1,7 +1,7 @@
 /** Promise: a change in the page changes one place in the scenario's text, and keeps everything around it. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { removeRow, setValue, setValues } from '../../../../sim/tools/live/play/text/rewrite.ts';
+import { removeRow, setValue, setValues } from '../../../../sim/core/adapters/playground/rewrite.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 
 const text = `name: small # a name
