@@ -22,16 +22,6 @@ export type {
 export { getClusterAt } from '../../../reports/replay/frame.ts';
 export type { Replay } from '../../../reports/replay/replay.ts';
 
-// A report that is redrawn after each run
-export { formatVersions, listVersions } from '../../../reports/data/versions.ts';
-export {
-  drawDetails,
-  drawLive,
-  drawReasons,
-  type LiveDetails,
-  type LiveOutcome,
-} from '../../../reports/draw-live.ts';
-
 // Charts on a time axis
 export {
   renderLanesFigure,

@@ -11,5 +11,4 @@ export type { Patch } from '../fixes/patch.ts';
 
 // The search
 export { Routes } from '../fixes/groups/routes.ts';
-export { type RemedySearch, searchRemedies, suggestUntested } from '../fixes/remedies.ts';
-export type { TriedRun } from '../fixes/trials.ts';
+export { suggestUntested } from '../fixes/remedies.ts';

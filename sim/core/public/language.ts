@@ -5,14 +5,10 @@
 
 // Loading from text, with overrides
 export { type SetOptions, toReaderOptions } from '../inputs/load-options.ts';
-export { loadScenarios } from '../scenario/load-text.ts';
-export { applyOverride, type Override, parseOverride, setPath } from '../scenario/overrides.ts';
+export { applyOverride, type Override, parseOverride } from '../scenario/overrides.ts';
 
 // The schema
-export { findSchemas, getShape, unwrap } from '../scenario/schema-keys.ts';
-export { scenario } from '../scenario/schema/scenario.ts';
 export { workloadKinds } from '../scenario/schema/workloads/workload.ts';
-export { formatType, getDescription } from '../scenario/type-text.ts';
 export { describeAllowedValues, hasFraction } from '../scenario/value-kind.ts';
 
 // Units
@@ -49,7 +45,6 @@ export {
 } from '../scenario/rabbitmq-conf.ts';
 
 // Definitions
-export type { ReadDefinitions } from '../scenario/definitions-text.ts';
 export {
   idleParameters,
   mergeDefinitions,

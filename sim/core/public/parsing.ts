@@ -16,8 +16,6 @@ export {
   type Path,
   readDocument,
   readField,
-  readKeyText,
-  type SourceDocument,
   toData,
   toList,
   toMap,

@@ -1,16 +1,37 @@
-/** What the page of `play` needs to edit and run a scenario. */
-export {
-  findChosenCell,
-  isChanged,
-  loadAllCells,
-  loadChosenCell,
-  type PlayExperiment,
-} from '../adapters/playground/experiment.ts';
+/**
+ * Edits and runs a scenario that exists only as text, also in a page or its worker. It hides the schema, the YAML tree,
+ * the report's data and the steps of the search for a fix: edits return a new text with the old comments and layout,
+ * and a run describes itself in plain data that a worker can send.
+ */
+
+// Loading
+export { loadChosenCell, type PlayExperiment } from '../adapters/playground/experiment.ts';
+
+// Editing
+export { explainKey, listKeysAt, listValuesAt } from '../adapters/playground/key-help.ts';
 export {
   applyOverrides,
-  parseSetting,
+  parsePathValue,
+  type PathValue,
   removeRow,
-  setValue,
   setValues,
 } from '../adapters/playground/rewrite.ts';
-export { type PlaySummary, summariseResult } from '../adapters/playground/summary.ts';
+
+// Running
+export type {
+  ChaosStep,
+  PlayedDetails,
+  PlayedNode,
+  PlayedOutcome,
+  PlayedRun,
+} from '../adapters/playground/played-run.ts';
+export { PlayRunner } from '../adapters/playground/runner.ts';
+
+// Comparing outcomes
+export {
+  compareOutcomes,
+  findWorstOutcome,
+  type PlaySummary,
+  tallySeeds,
+} from '../adapters/playground/summary.ts';
+export { outcomeMarks } from '../analysis/words/outcome-words.ts';

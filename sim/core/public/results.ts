@@ -5,13 +5,12 @@
 
 // The result of a run
 export { tallyResult } from '../analysis/answer/tally.ts';
-export type { RunReport, TimelineLine } from '../analysis/report-data/format/run-report.ts';
+export type { TimelineLine } from '../analysis/report-data/format/run-report.ts';
 export type {
   Gravity,
   Headline,
   HeadlineKind,
   QueueAtEnd,
-  Rating,
   RunResult,
   SeriesKind,
   SeriesPoint,
@@ -22,21 +21,8 @@ export type { JobGroup, JobReason, WorkCounts } from '../analysis/result/work.ts
 // Ranking
 export type { Damage } from '../analysis/result/damage.ts';
 export { compareKinds } from '../analysis/result/headlines.ts';
-export { classifyGroup, countJobOutcomes, jobOutcomes } from '../analysis/result/job-outcomes.ts';
-export {
-  compareDamage,
-  measureDamage,
-  measureLongestWait,
-  NO_DAMAGE,
-  rateGroup,
-  sortByDamage,
-} from '../analysis/result/ordering.ts';
-export {
-  classifyHeadline,
-  describeOutcomes,
-  outcomeMarks,
-  outcomeWords,
-} from '../analysis/words/outcome-words.ts';
+export { classifyGroup } from '../analysis/result/job-outcomes.ts';
+export { measureDamage, NO_DAMAGE, rateGroup, sortByDamage } from '../analysis/result/ordering.ts';
 
 // Impacts
 export { findTemporaryQueues, isFireAndForget } from '../analysis/impacts/clients.ts';

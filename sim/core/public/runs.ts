@@ -2,7 +2,7 @@
 
 // A whole run
 export type { RunWithHistory } from '../engine/scenario-run.ts';
-export { OpenRun, type RunAgain, simulateWithVersion } from '../engine/simulate-with-version.ts';
+export { OpenRun, type RunAgain } from '../engine/simulate-with-version.ts';
 export type { ScenarioRun } from '../experiments/engine-types.ts';
 
 // A cluster that the caller advances

@@ -51,9 +51,7 @@ export { toShortNodeName } from '../scenario/values/values.ts';
 
 // Steps
 export { buildManualStep } from '../scenario/chaos/by-hand.ts';
-export { findEndings } from '../scenario/chaos/endings.ts';
 export { listWrittenRows } from '../scenario/chaos/repeats.ts';
-export { describeStep } from '../scenario/chaos/step-text.ts';
 export { getVerb } from '../scenario/chaos/verbs.ts';
 
 // The end of a run

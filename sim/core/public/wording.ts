@@ -19,11 +19,9 @@ export {
   quoteFew,
   splitAtNames,
 } from '../analysis/words/phrases.ts';
-export { joinWithCommas } from '../scenario/chaos/phrases.ts';
 
 // Sentences about runs and versions
 export { NOT_TESTED } from '../analysis/answer/coverage.ts';
-export { summariseStalls } from '../analysis/stalls/stall-texts.ts';
 export { describeKnownBugs } from '../analysis/words/known-bugs.ts';
 
 // Users' text and command lines

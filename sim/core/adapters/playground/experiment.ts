@@ -1,12 +1,11 @@
-/**
- * The experiment of a played page: a scenario as text, with everything that is needed to read and run it without files.
- */
+/** Loads a scenario from text alone, because a page and a recording have no files. */
 import { loadScenarios } from '../../scenario/load-text.ts';
 import type { Override } from '../../scenario/overrides.ts';
 import { type ReadDefinitions, redactDefinitions } from '../../scenario/definitions-text.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
 
+/** A scenario as text, with everything that is needed to read and run it without files. */
 export interface PlayExperiment {
   readonly file: string;
   readonly text: string;
@@ -54,9 +53,13 @@ export function loadAllCells(
   return loadScenarios(file, text, { overrides: changes, allowUnmodelled, realClients, readDefinitions });
 }
 
-/** The scenario of the chosen cell. Throws ScenarioError. */
-export function loadChosenCell(experiment: PlayExperiment, changes: readonly Override[] = []): Scenario {
-  return findChosenCell(loadAllCells(experiment, changes), experiment);
+/** The scenario of the chosen cell. `realClients`: real clients will connect to it. Throws ScenarioError. */
+export function loadChosenCell(
+  experiment: PlayExperiment,
+  changes: readonly Override[] = [],
+  realClients = false,
+): Scenario {
+  return findChosenCell(loadAllCells(experiment, changes, realClients), experiment);
 }
 
 export function findChosenCell(scenarios: readonly Scenario[], { matrix = {} }: PlayExperiment): Scenario {

@@ -2,7 +2,7 @@
  * Changes single values in a scenario's text. Comments and layout stay as they are. Paths are written as for `--set`.
  */
 import { formatFlowValue, formatKey } from '../../scenario/flow-text.ts';
-import { type Override, setPath } from '../../scenario/overrides.ts';
+import { type Override, setPath, parseOverride } from '../../scenario/overrides.ts';
 import { scenario } from '../../scenario/schema/scenario.ts';
 import { readDocument, readKeyText, type SourceDocument } from '../../scenario/document.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
@@ -19,6 +19,9 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml';
+
+/** A path, as in `--set`, and its new value. */
+export type PathValue = readonly [path: string, value: FieldValue];
 
 type PathSegment = string | number;
 
@@ -38,23 +41,25 @@ export function setValue(text: string, path: string, value: FieldValue): string 
 }
 
 /** The text with several values set, in their order. Null if one of them has no place. */
-export function setValues(
-  text: string,
-  values: readonly (readonly [path: string, value: FieldValue])[],
-): string | null {
+export function setValues(text: string, values: readonly PathValue[]): string | null {
   let changed: string | null = text;
   for (const [path, value] of values) changed = changed === null ? null : setValue(changed, path, value);
   return changed;
 }
 
-/** Throws if a value has no place, which cannot happen if the scenario was read with these changes. */
+/** The text with the changes of `--set`. Throws if one has no place, which cannot happen if it was loaded with them. */
 export function applyOverrides(text: string, overrides: readonly Override[]): string {
-  const changed = setValues(text, overrides.map(parseSetting));
+  const changed = setValues(text, overrides.map(toPathValue));
   return changed ?? fail('a value has no place in the scenario, although it could be read with it');
 }
 
-/** The path and the value of an override. A version such as 3.10 stays a text, since YAML would read the number 3.1. */
-export function parseSetting([path, written]: Override): readonly [path: string, value: FieldValue] {
+/** Reads `path=value`, the form in which the advice of a run lists the changes of a fix. */
+export function parsePathValue(change: string): PathValue {
+  return toPathValue(parseOverride(change));
+}
+
+/** A version such as 3.10 stays a text, since YAML would read the number 3.1. */
+function toPathValue([path, written]: Override): PathValue {
   return [path, /^\d+\.\d*0$/.test(written) ? written : (parse(written) as FieldValue)];
 }
 

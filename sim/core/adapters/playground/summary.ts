@@ -1,12 +1,24 @@
-/** The outcome of a run in a few words, for the seed strip, the impact map and the preview of a setting. */
-import { classifyHeadline } from '../../analysis/words/outcome-words.ts';
+/** Summarises runs, and compares and counts their summaries. */
+import {
+  classifyHeadline,
+  describeOutcomes,
+  outcomeMarks,
+  outcomeWords,
+} from '../../analysis/words/outcome-words.ts';
 import { countJobOutcomes, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
 import type { Damage } from '../../analysis/result/damage.ts';
 import type { HeadlineKind, Rating, RunResult } from '../../analysis/result/result.ts';
-import { measureDamage, measureLongestWait } from '../../analysis/result/ordering.ts';
+import {
+  measureDamage,
+  measureLongestWait,
+  compareDamage,
+  sortByDamage,
+} from '../../analysis/result/ordering.ts';
 import { formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
 import { summariseStalls } from '../../analysis/stalls/stall-texts.ts';
+import { compareKinds } from '../../analysis/result/headlines.ts';
 
+/** The outcome of a run in a few words and numbers. */
 export interface PlaySummary {
   readonly kind: HeadlineKind;
   readonly gravity: Rating;
@@ -39,5 +51,41 @@ export function summariseResult(result: RunResult): PlaySummary {
     damage,
     waitS,
     words: damage.isIncomplete ? 'hit a simulation limit' : words.join(', '),
+  };
+}
+
+/** How `now` compares with `before`. Outcomes that differ only by noise, or trade one damage for another, are alike. */
+export function compareOutcomes(now: PlaySummary, before: PlaySummary): 'better' | 'alike' | 'worse' {
+  const order = compareDamage(now.damage, before.damage);
+  if (order === 0) return 'alike';
+  return order < 0 ? 'better' : 'worse';
+}
+
+/** The outcome with the most damage, and of equal ones the last. The runs must have the same workload. */
+export function findWorstOutcome(summaries: readonly PlaySummary[]): PlaySummary | undefined {
+  return summaries.toSorted((a, b) => sortByDamage(a.damage, b.damage)).at(-1);
+}
+
+interface SeedTally {
+  /** Such as `3 of 5 seeds lost confirmed messages, 2 lost nothing`. */
+  readonly words: string;
+  /** The kinds of outcome that occurred, the worst first. */
+  readonly legend: readonly { readonly mark: string; readonly label: string; readonly rating: Rating }[];
+}
+
+/** Counts the outcomes of one experiment with different seeds. */
+export function tallySeeds(summaries: readonly PlaySummary[]): SeedTally {
+  const counts = new Map<HeadlineKind, number>();
+  for (const { kind } of summaries) counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  const ratings = new Map(summaries.map(({ kind, gravity: rating }) => [kind, rating]));
+  return {
+    words: describeOutcomes(counts, 'seed'),
+    legend: [...ratings]
+      .toSorted(([a], [b]) => compareKinds(a, b))
+      .map(([kind, rating]) => ({
+        mark: outcomeMarks[kind],
+        label: outcomeWords[kind].toLowerCase(),
+        rating,
+      })),
   };
 }

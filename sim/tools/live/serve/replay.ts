@@ -1,5 +1,5 @@
 /** Makes a recorded live run again, with the same inputs at the same moments. */
-import { findChosenCell, loadAllCells } from '../../../core/public/playground.ts';
+import { loadChosenCell } from '../../../core/public/playground.ts';
 import type { Journal } from '../../../core/public/journal.ts';
 import type { Experiment, ScenarioRun } from '../../../core/public/runs.ts';
 import { LiveCluster } from './live-cluster.ts';
@@ -51,7 +51,7 @@ function restoreCluster(
   onJournal?: (journal: Journal) => void,
 ): LiveCluster {
   const { experiment, overrides, seed, speed } = readRecording(file).beginning;
-  return new LiveCluster(findChosenCell(loadAllCells(experiment, overrides, true), experiment), {
+  return new LiveCluster(loadChosenCell(experiment, overrides, true), {
     version,
     seed,
     speed,

@@ -1,20 +1,12 @@
 /** The settings that can be changed on the page without editing YAML. Those that have no effect are omitted. */
 import { formatTime } from '../../../../core/public/language.ts';
-import {
-  type FieldValue,
-  isFinalConsumer,
-  isPublisher,
-  type Scenario,
-} from '../../../../core/public/scenario.ts';
+import { isFinalConsumer, isPublisher, type Scenario } from '../../../../core/public/scenario.ts';
 import { getVersion, versions } from '../../../../core/public/versions.ts';
-import { joinWithCommas } from '../../../../core/public/wording.ts';
-
-/** A path and its new value, as in `--set`. */
-export type ControlSetting = readonly [path: string, value: FieldValue];
+import type { PathValue } from '../../../../core/public/playground.ts';
 
 export interface Choice {
   readonly label: string;
-  readonly set: readonly ControlSetting[];
+  readonly set: readonly PathValue[];
   readonly isPresent: boolean;
 }
 
@@ -32,12 +24,12 @@ const buildVersionControl: MakeControl = ({ rabbitmq, nodes, chaos }) => {
   const own = nodes.filter((node) => node.rabbitmq !== undefined);
   const others = nodes.filter((node) => node.rabbitmq === undefined).map((node) => node.name);
   const isUpgraded = chaos.some(({ action }) => action.verb === 'upgrade');
-  const changed = others.length === 0 ? 'all nodes' : joinWithCommas(others);
+  const changed = others.length === 0 ? 'all nodes' : others.join(', ');
   const who = own.length === 0 ? 'the brokers' : changed;
   const rest = others.length === 0 ? [] : own.map((node) => `${node.name} runs ${node.rabbitmq}`);
   return {
     name: 'RabbitMQ',
-    words: `the version of ${who}${isUpgraded ? ' before the upgrade' : ''}${rest.length > 0 ? `; ${joinWithCommas(rest)}` : ''}`,
+    words: `the version of ${who}${isUpgraded ? ' before the upgrade' : ''}${rest.length > 0 ? `; ${rest.join(', ')}` : ''}`,
     choices: versions.map(({ name }) => ({
       label: name,
       set:
@@ -87,7 +79,7 @@ const buildQueueTypeControl: MakeControl = ({ topology: { queues } }) => {
     typeof queue.arguments['x-queue-type'] === 'string' ? queue.arguments['x-queue-type'] : 'classic';
   const choice = (type: string): Choice => ({
     label: type,
-    set: queues.flatMap((queue): ControlSetting[] => [
+    set: queues.flatMap((queue): PathValue[] => [
       ...(readQueueType(queue) === type
         ? []
         : [[`queues.${queue.name}.arguments.x-queue-type`, type] as const]),
@@ -155,7 +147,7 @@ const buildConfirmsControl: MakeControl = ({ workloads }) => {
     words: 'whether publishers use publisher confirms',
     choices: steps.map((step) => ({
       label: step.label,
-      set: publishers.flatMap(({ name, confirms: has, republishUnconfirmed }): ControlSetting[] => [
+      set: publishers.flatMap(({ name, confirms: has, republishUnconfirmed }): PathValue[] => [
         ...(has === step.confirms ? [] : [[`workloads.${name}.publish.confirms`, step.confirms] as const]),
         ...(republishUnconfirmed === step.republish
           ? []

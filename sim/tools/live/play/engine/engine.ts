@@ -1,41 +1,15 @@
 /** Answers a page's questions about an experiment: its outcome and the remedies. A page has it in a worker. */
-import {
-  drawDetails,
-  drawLive,
-  drawReasons,
-  formatVersions,
-  listVersions,
-  type LiveDetails,
-  type LiveOutcome,
-} from '../../../../core/public/figures.ts';
-import {
-  type RemedySearch,
-  searchRemedies,
-  toOverrides,
-  type TriedRun,
-} from '../../../../core/public/fixes.ts';
 import type { Override } from '../../../../core/public/language.ts';
 import { type Problem, ScenarioError } from '../../../../core/public/parsing.ts';
-import type { RunReport } from '../../../../core/public/results.ts';
-import { type ScenarioRun, simulateWithVersion } from '../../../../core/public/runs.ts';
 import {
-  describeStep,
-  type FieldValue,
-  findEndings,
-  getVerb,
-  listWrittenRows,
-  type Scenario,
-} from '../../../../core/public/scenario.ts';
-import { DEFAULT_VERSION, getVersion, versions as knownSeries } from '../../../../core/public/versions.ts';
-import {
-  findChosenCell,
+  type PlayedDetails,
+  type PlayedOutcome,
+  type PlayedRun,
   type PlayExperiment,
-  isChanged,
-  loadChosenCell,
-  loadAllCells,
+  PlayRunner,
   type PlaySummary,
-  summariseResult,
 } from '../../../../core/public/playground.ts';
+import type { FieldValue } from '../../../../core/public/scenario.ts';
 import { type Control, buildControls } from './controls.ts';
 
 /** An experiment with the number that the page gave its run. */
@@ -58,42 +32,12 @@ export type EngineRequest =
   /** Asks for the result as `watership run --json --no-remedies` prints it. */
   | { readonly ask: 'result'; readonly experiment: PlayExperiment };
 
-/** A step of `chaos`, with its place in the file and its time. */
-export interface ChaosStep {
-  readonly index: number;
-  readonly line: number;
-  readonly verb: string;
-  /** The time of the step. Null if the step waits for an event. */
-  readonly atUs: number | null;
-  readonly forUs: number | null;
-  readonly takesFor: boolean;
-  /** The places of other steps in the list that end this step. */
-  readonly endings: readonly number[];
-  readonly words: string;
-}
-
-export interface RunAnswer extends LiveOutcome {
+export interface RunAnswer extends PlayedOutcome {
   readonly kind: 'ran';
-  readonly seed: number;
-  readonly summary: PlaySummary;
-  readonly steps: readonly ChaosStep[];
-  readonly netTicktimeUs: number;
 }
 
-export interface PlayedNode {
-  readonly name: string;
-  readonly cluster: string;
-  /** The versions that the node runs, in order. Empty if the whole run has one version. */
-  readonly versions: readonly string[];
-  /** The version after the node's last one; null if there is none. */
-  readonly next: string | null;
-}
-
-export interface DetailsAnswer extends LiveDetails {
+export interface DetailsAnswer extends PlayedDetails {
   readonly kind: 'details';
-  /** The version of RabbitMQ: `4.3`, or `3.10 (the default)` where the scenario names none. */
-  readonly rabbitmq: string;
-  readonly nodes: readonly PlayedNode[];
   readonly controls: readonly Control[];
   /** The cells of the matrix. A scenario without a matrix has one cell without values. */
   readonly cells: readonly { readonly [path: string]: FieldValue }[];
@@ -110,34 +54,25 @@ export type EngineReply =
   | { readonly kind: 'result'; readonly json: string }
   | { readonly kind: 'refused'; readonly problems: readonly Problem[] };
 
-/** A run that the engine keeps, to compare later runs with it and to find its remedies. */
-interface CachedRun {
-  readonly scenario: Scenario;
-  readonly run: TriedRun;
-  readonly report: RunReport;
-}
-
 /** A search for remedies that goes on. */
 interface PresentSearch {
   readonly number: number;
-  readonly steps: RemedySearch;
+  readonly tryNext: () => string | null;
 }
 
 const KEPT_MAX = 3;
 
 export class PlayEngine {
-  private readonly onProgress: ((timeUs: number) => void) | undefined;
-  private readonly runs = new Map<number, CachedRun>();
+  private readonly runner: PlayRunner;
+  /** The runs that are kept, to compare later runs with them and to find their remedies. */
+  private readonly runs = new Map<number, PlayedRun>();
   private search: PresentSearch | null = null;
 
   /**
    * `version` is the version of the package. `onProgress` is called with the virtual time while a run is in progress.
    */
-  constructor(
-    private readonly version: string,
-    onProgress?: (timeUs: number) => void,
-  ) {
-    this.onProgress = onProgress;
+  constructor(version: string, onProgress?: (timeUs: number) => void) {
+    this.runner = new PlayRunner(version, onProgress);
   }
 
   /** Answers a question. Throws only if there is a defect in the simulator. */
@@ -151,9 +86,9 @@ export class PlayEngine {
         case 'remedies':
           return this.remedies(question);
         case 'summary':
-          return { kind: 'summary', summary: this.summary(question.experiment, question.changes) };
+          return { kind: 'summary', summary: this.runner.summarise(question.experiment, question.changes) };
         case 'result':
-          return { kind: 'result', json: this.result(question.experiment) };
+          return { kind: 'result', json: JSON.stringify(this.runner.computeResult(question.experiment)) };
       }
     } catch (error) {
       if (error instanceof ScenarioError) return { kind: 'refused', problems: error.problems };
@@ -162,109 +97,49 @@ export class PlayEngine {
   }
 
   private run(numbered: NumberedExperiment, before: NumberedExperiment | null): RunAnswer {
-    const { experiment } = numbered;
     // The page repeats a run to warm the engine up. The search for its remedies goes on.
     if (this.search?.number !== numbered.number) this.search = null;
-    const { scenario, run, report } = this.perform(numbered);
-    const old = before && this.getRun(before).report;
-    const { result } = run;
-    return {
-      kind: 'ran',
-      ...drawLive(report, old, isChanged(experiment)),
-      seed: result.seed,
-      summary: summariseResult(result),
-      steps: listWrittenRows(scenario.chaos).map((row) => ({
-        index: row.index,
-        line: row.line,
-        verb: row.action.verb,
-        forUs: row.forUs,
-        atUs: row.when.kind === 'at' ? row.when.atUs : null,
-        takesFor: getVerb(row.action).takesFor,
-        endings: findEndings(row, scenario.chaos).map(({ index }) => index),
-        words: describeStep(row.action, row.forUs).shown.began,
-      })),
-      netTicktimeUs: scenario.netTicktimeUs,
-    };
+    const run = this.perform(numbered);
+    return { kind: 'ran', ...run.describeOutcome(before && this.getRun(before)) };
   }
 
-  private details(run: NumberedExperiment): DetailsAnswer {
-    const { experiment } = run;
-    const scenarios = loadAllCells(experiment);
-    const scenario = findChosenCell(scenarios, experiment);
-    const { report } = this.getRun(run);
+  private details(numbered: NumberedExperiment): DetailsAnswer {
+    const run = this.getRun(numbered);
+    const { scenario, cells } = run;
     return {
       kind: 'details',
-      ...drawDetails(report, isChanged(experiment)),
-      rabbitmq: formatVersions(report) ?? scenario.rabbitmq ?? `${DEFAULT_VERSION} (the default)`,
-      nodes: scenario.nodes.map(({ name, cluster = '' }) => {
-        const lane = report.nodeLanes.find(({ node }) => node === name);
-        const versions = lane === undefined ? [] : listVersions(lane).map(({ version }) => version);
-        const last = getVersion(versions.at(-1) ?? scenario.rabbitmq);
-        const next = knownSeries[knownSeries.indexOf(last) + 1]?.name ?? null;
-        return { name, cluster, versions, next };
-      }),
+      ...run.describeDetails(),
       controls: buildControls(scenario),
-      cells: scenarios.map(({ matrix }) => matrix),
+      cells,
       cell: scenario.matrix,
     };
   }
 
   /** The run with this number. An engine that started later has not seen the run, and makes it again. */
-  private getRun(numbered: NumberedExperiment): CachedRun {
+  private getRun(numbered: NumberedExperiment): PlayedRun {
     const known = this.runs.get(numbered.number);
     return known === undefined ? this.perform(numbered) : this.keep(numbered.number, known);
   }
 
   /** Keeps a run. If there are too many, the runs that were not used for the longest time are dropped. */
-  private keep(number: number, kept: CachedRun): CachedRun {
+  private keep(number: number, kept: PlayedRun): PlayedRun {
     this.runs.delete(number);
     this.runs.set(number, kept);
     for (const oldest of this.runs.keys()) if (this.runs.size > KEPT_MAX) this.runs.delete(oldest);
     return kept;
   }
 
-  private perform({ number, experiment }: NumberedExperiment): CachedRun {
-    const scenario = loadChosenCell(experiment);
-    const { result, causes, events, report } = this.simulate(scenario, experiment, true);
-    return this.keep(number, { scenario, run: { result, causes, events }, report: report!('') });
+  private perform({ number, experiment }: NumberedExperiment): PlayedRun {
+    return this.keep(number, this.runner.run(experiment));
   }
 
   private remedies(numbered: NumberedExperiment): EngineReply {
-    const { number, experiment } = numbered;
-    const { scenario, run, report } = this.getRun(numbered);
-    if (this.search?.number !== number) {
-      const { seed } = run.result;
-      const steps = searchRemedies(scenario, run, {
-        read: (reading) => loadAllCells(experiment, toOverrides(reading)),
-        run: (changed) => this.simulate(changed, { ...experiment, seed }, false),
-        command: () => '',
-      });
-      this.search = { number, steps };
-    }
-    const step = this.search.steps.next();
-    if (step.done !== true) return { kind: 'trying' };
+    const { number } = numbered;
+    const run = this.getRun(numbered);
+    if (this.search?.number !== number) this.search = { number, tryNext: run.startFixSearch() };
+    const reasons = this.search.tryNext();
+    if (reasons === null) return { kind: 'trying' };
     this.search = null;
-    const result = { ...report.result, ...step.value };
-    return { kind: 'remedies', reasons: drawReasons({ ...report, result }, isChanged(experiment)) };
-  }
-
-  private result(experiment: PlayExperiment): string {
-    const asWritten = { ...experiment, written: experiment.text };
-    return JSON.stringify(this.simulate(loadChosenCell(experiment), asWritten, false).result);
-  }
-
-  private summary(experiment: PlayExperiment, changes: readonly Override[]): PlaySummary {
-    return summariseResult(this.simulate(loadChosenCell(experiment, changes), experiment, false).result);
-  }
-
-  private simulate(scenario: Scenario, experiment: PlayExperiment, forReport: boolean): ScenarioRun {
-    const { onProgress } = this;
-    return simulateWithVersion(this.version, scenario, {
-      forReport,
-      isSketch: true,
-      isChanged: isChanged(experiment),
-      ...(experiment.seed !== null && { seed: experiment.seed }),
-      ...(onProgress && { onProgress }),
-    });
+    return { kind: 'remedies', reasons };
   }
 }

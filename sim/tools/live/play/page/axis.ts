@@ -6,7 +6,7 @@
  */
 import { element } from '../../../../core/public/browser.ts';
 import { type ChartScene, type FaultPlace, listFaultPlaces } from '../../../../core/public/figures.ts';
-import type { ChaosStep, RunAnswer } from '../engine/engine.ts';
+import type { RunAnswer } from '../engine/engine.ts';
 import { MomentSlider } from './moment.ts';
 import {
   chooseGrid,
@@ -17,6 +17,7 @@ import {
   stretchOutage,
   formatScenarioTime,
 } from '../text/steps.ts';
+import type { ChaosStep } from '../../../../core/public/playground.ts';
 
 export interface AxisActions {
   readonly text: () => string;

@@ -1,21 +1,13 @@
 /** Prepares answers to the next questions, on an engine of its own, while nobody changes the experiment. */
 import { element, fill, whenClicked } from '../../../../core/public/browser.ts';
-import { type Html, html } from '../../../../core/public/figures.ts';
+import { html } from '../../../../core/public/figures.ts';
+import type { EngineReply, NumberedExperiment, EngineRequest, RunAnswer } from '../engine/engine.ts';
 import {
-  compareKinds,
-  describeOutcomes,
-  type HeadlineKind,
+  type PlaySummary,
+  type ChaosStep,
   outcomeMarks,
-  outcomeWords,
-} from '../../../../core/public/results.ts';
-import type {
-  EngineReply,
-  ChaosStep,
-  NumberedExperiment,
-  EngineRequest,
-  RunAnswer,
-} from '../engine/engine.ts';
-import type { PlaySummary } from '../../../../core/public/playground.ts';
+  tallySeeds,
+} from '../../../../core/public/playground.ts';
 import { placeOutage, formatScenarioTime } from '../text/steps.ts';
 import { listHeldFaults } from './axis.ts';
 import type { EngineWorker } from './engines.ts';
@@ -237,21 +229,11 @@ class SeedStrip {
     cell.title = `seed ${seed}: ${summary.words}`;
     cell.setAttribute('aria-label', cell.title);
     if (this.known.size < 2) return;
-    const counts = new Map<HeadlineKind, number>();
-    for (const { kind } of this.known.values()) counts.set(kind, (counts.get(kind) ?? 0) + 1);
-    fill(this.sum, `${describeOutcomes(counts, 'seed')}.`, ...renderLegend([...this.known.values()]));
-  }
-}
-
-/** The marks of these outcomes with their words, the worst first. */
-function renderLegend(summaries: readonly PlaySummary[]): readonly Html[] {
-  const kinds = new Map(summaries.map(({ kind, gravity: rating }) => [kind, rating]));
-  return [...kinds]
-    .toSorted(([a], [b]) => compareKinds(a, b))
-    .map(
-      ([kind, rating]) =>
-        html`<span class="mark-legend"
-          ><b class="is-${rating}">${outcomeMarks[kind]}</b> ${outcomeWords[kind].toLowerCase()}</span
-        >`,
+    const { words, legend } = tallySeeds([...this.known.values()]);
+    const entries = legend.map(
+      ({ mark, label, rating }) =>
+        html`<span class="mark-legend"><b class="is-${rating}">${mark}</b> ${label}</span>`,
     );
+    fill(this.sum, `${words}.`, ...entries);
+  }
 }

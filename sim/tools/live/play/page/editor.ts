@@ -33,18 +33,14 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { element } from '../../../../core/public/browser.ts';
-import {
-  findSchemas,
-  formatType,
-  getDescription,
-  getShape,
-  scenario,
-  unwrap,
-} from '../../../../core/public/language.ts';
 import type { Problem } from '../../../../core/public/parsing.ts';
-import type { PlayExperiment } from '../../../../core/public/playground.ts';
+import {
+  type PlayExperiment,
+  explainKey,
+  listKeysAt,
+  listValuesAt,
+} from '../../../../core/public/playground.ts';
 import type { SyntaxNode } from '@lezer/common';
-import type * as z from 'zod';
 
 const look = EditorView.theme({
   '&': { fontSize: '13px', maxHeight: '34rem', backgroundColor: 'var(--surface)', color: 'var(--ink)' },
@@ -271,7 +267,7 @@ function complete(context: CompletionContext): CompletionResult | null {
   const line = context.state.doc.lineAt(word.from);
   const isValue = /:\s+$/.test(line.text.slice(0, word.from - line.from));
   if (isValue) {
-    const values = listValues(path);
+    const values = listValuesAt(path);
     return values.length === 0 ? null : { from: word.from, options: values.map((label) => ({ label })) };
   }
   const last = path.at(-1);
@@ -279,7 +275,7 @@ function complete(context: CompletionContext): CompletionResult | null {
     node.name === 'Key' || findSyntaxNode(context.state, word.from, 1).name === 'Key'
       ? path.slice(0, -1)
       : path;
-  const keys = listKeys(last === undefined ? [] : within);
+  const keys = listKeysAt(last === undefined ? [] : within);
   if (keys.length === 0) return null;
   return {
     from: word.from,
@@ -295,18 +291,11 @@ function complete(context: CompletionContext): CompletionResult | null {
 function explain(view: EditorView, pos: number, side: -1 | 1): Tooltip | null {
   const node = findSyntaxNode(view.state, pos, side);
   const key = [node, node.parent].find((each) => each?.name === 'Key');
-  const meaning = key && findKeyHelp(findPathAt(view.state, key));
+  const meaning = key && explainKey(findPathAt(view.state, key));
   if (!meaning) return null;
   const dom = element('div', { class: 'meaning' }, element('b', {}, meaning.label), ` ${meaning.words}`);
   if (meaning.type !== '') dom.append(element('small', {}, meaning.type));
   return { pos: key.from, end: key.to, create: () => ({ dom }) };
-}
-
-/** The scenario language at a place in the text: the keys and values that may stand there, and their meaning. */
-interface KeyHelp {
-  readonly label: string;
-  readonly type: string;
-  readonly words: string;
 }
 
 /** The keys that lead to a place; a list counts as its first element. */
@@ -324,36 +313,6 @@ function findPathAt(state: EditorState, at: SyntaxNode): readonly (string | numb
 
 function readWord(state: EditorState, { from, to }: SyntaxNode): string {
   return state.sliceDoc(from, to).replaceAll(/^["']|["']$/g, '');
-}
-
-function listKeys(path: readonly (string | number)[]): readonly KeyHelp[] {
-  const found = new Map<string, KeyHelp>();
-  for (const map of findSchemas(scenario, path).schemas)
-    for (const [key, value] of Object.entries(getShape(map)))
-      if (!found.has(key)) found.set(key, toKeyHelp(key, value));
-  return [...found.values()];
-}
-
-/** The words that may stand at a path, if the language has a fixed list for it. */
-function listValues(path: readonly (string | number)[]): readonly string[] {
-  return findSchemas(scenario, path).schemas.flatMap((each) => {
-    const { def } = each._zod;
-    if (def.type === 'boolean') return ['true', 'false'];
-    if (def.type === 'enum') return Object.keys((def as z.core.$ZodEnumDef).entries);
-    return def.type === 'literal'
-      ? (def as z.core.$ZodLiteralDef<z.core.util.Literal>).values.map(String)
-      : [];
-  });
-}
-
-function findKeyHelp(path: readonly (string | number)[]): KeyHelp | undefined {
-  const key = path.at(-1);
-  return typeof key === 'string' ? listKeys(path.slice(0, -1)).find(({ label }) => label === key) : undefined;
-}
-
-function toKeyHelp(label: string, value: z.core.$ZodType): KeyHelp {
-  const described = getDescription(value) ?? unwrap(value).map(getDescription).find(Boolean);
-  return { label, type: formatType(value).replaceAll('`', ''), words: described ?? '' };
 }
 
 /** The node of the syntax tree at a place. The tree may not cover the whole text yet. */

@@ -1,8 +1,8 @@
 /** The menu that adds a fault to a node, or to the link between that node and another one. */
 import { button, element, fill } from '../../../../core/public/browser.ts';
 import { html } from '../../../../core/public/figures.ts';
-import type { PlayedNode } from '../engine/engine.ts';
 import { type MenuFault, listLinkFaults, listNodeFaults } from '../text/steps.ts';
+import type { PlayedNode } from '../../../../core/public/playground.ts';
 
 export interface MenuActions {
   /** The time at which the next fault starts, as text. */

@@ -1,9 +1,8 @@
 /** A map of a fault's impact by start time and duration.  Each cell is one run, and a click moves the fault there. */
 import { element, fill, whenClicked } from '../../../../core/public/browser.ts';
 import { type Html, html } from '../../../../core/public/figures.ts';
-import { sortByDamage } from '../../../../core/public/results.ts';
 import type { RunAnswer } from '../engine/engine.ts';
-import type { PlaySummary } from '../../../../core/public/playground.ts';
+import { type PlaySummary, findWorstOutcome } from '../../../../core/public/playground.ts';
 import { arrowsWithin, refill } from './arrows.ts';
 import { chooseGrid, roundToGrid, formatScenarioTime } from '../text/steps.ts';
 
@@ -99,21 +98,20 @@ export class ImpactMap {
     const { atUs, forUs: presentUs } = this.present;
     if (presentUs === 0) return null;
     const lengths = this.cells.filter((cell) => cell.atUs === atUs).toReversed();
-    const lossy: boolean[] = [];
-    let worst: PlaySummary | null = null;
+    const outcomes: PlaySummary[] = [];
     for (const cell of lengths) {
       const summary = await attempt(cell);
       if (summary === null) return null;
       this.put(cell, summary);
-      lossy.push(summary.damage.gone > 0);
-      if (worst === null || sortByDamage(summary.damage, worst.damage) >= 0) worst = summary;
+      outcomes.push(summary);
     }
+    const lossy = outcomes.map(({ damage }) => damage.gone > 0);
     const first = lossy.lastIndexOf(false) + 1;
     const longest = formatScenarioTime(lengths.at(-1)!.forUs);
     if (first === lengths.length) {
       this.words.textContent = lossy.includes(true)
         ? `Starting at ${formatScenarioTime(atUs)}, some durations lose messages, but the longest do not.`
-        : `Starting at ${formatScenarioTime(atUs)}, no tested duration up to ${longest} loses or drops messages. Worst outcome: ${worst?.words}.`;
+        : `Starting at ${formatScenarioTime(atUs)}, no tested duration up to ${longest} loses or drops messages. Worst outcome: ${findWorstOutcome(outcomes)?.words}.`;
       return null;
     }
     let harmlessUs = lengths[first - 1]?.forUs ?? 0;

@@ -9,9 +9,7 @@ import {
   reveal,
 } from '../../../../core/public/browser.ts';
 import type { ChartScene } from '../../../../core/public/figures.ts';
-import { parseOverride } from '../../../../core/public/language.ts';
 import type { Problem } from '../../../../core/public/parsing.ts';
-import { compareDamage } from '../../../../core/public/results.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import type {
   EngineReply,
@@ -20,8 +18,14 @@ import type {
   EngineRequest,
   RunAnswer,
 } from '../engine/engine.ts';
-import { type PlayExperiment, parseSetting, setValues } from '../../../../core/public/playground.ts';
-import type { ControlSetting } from '../engine/controls.ts';
+import {
+  type PlayExperiment,
+  setValues,
+  compareOutcomes,
+  type PlaySummary,
+  parsePathValue,
+  type PathValue,
+} from '../../../../core/public/playground.ts';
 import { BackgroundRuns } from './background-runs.ts';
 import { FaultAxis } from './axis.ts';
 import { Editor } from './editor.ts';
@@ -215,7 +219,7 @@ class PlayPage {
       const item =
         target instanceof Element && target.matches('button') ? target.closest('[data-set]') : null;
       const changes = JSON.parse(item?.getAttribute('data-set') ?? '[]') as readonly string[];
-      if (changes.length > 0) this.set(changes.map((change) => parseSetting(parseOverride(change))));
+      if (changes.length > 0) this.set(changes.map(parsePathValue));
     });
     openRuleCards();
     this.root.addEventListener('click', (event) => this.follow(event));
@@ -259,7 +263,7 @@ class PlayPage {
     return this.untouched.get(experiment.file) ?? experiment;
   }
 
-  private set(values: readonly ControlSetting[]): void {
+  private set(values: readonly PathValue[]): void {
     const text = setValues(this.editor.text, values);
     if (text !== null) this.editor.setText(text);
   }
@@ -466,14 +470,8 @@ class PlayPage {
     putMarkup(parts.now, ran.headline);
     putMarkup(parts.why, ran.reasons);
     parts.now.className = `is-${ran.summary.gravity}`;
-    const { words: old, damage = ran.summary.damage } = this.before?.ran.summary ?? {};
-    const verdict = [' (better)', '', ' (worse)'][compareDamage(ran.summary.damage, damage) + 1]!;
-    fill(
-      parts.was,
-      ...(old === undefined
-        ? ['Drag a fault, click a node, or change a setting.']
-        : ['Before: ', element('b', {}, old), ' → now: ', element('b', {}, ran.summary.words), verdict]),
-    );
+    if (this.before === null) fill(parts.was, 'Drag a fault, click a node, or change a setting.');
+    else showChange(parts.was, this.before.ran.summary, ran.summary);
     this.axis.show(ran, parts.charts, () => this.drawCharts(ran));
   }
 
@@ -564,6 +562,18 @@ class PlayPage {
     element('a', { href: url, download: name }).click();
     URL.revokeObjectURL(url);
   }
+}
+
+function showChange(place: HTMLElement, before: PlaySummary, now: PlaySummary): void {
+  const verdict = compareOutcomes(now, before);
+  fill(
+    place,
+    'Before: ',
+    element('b', {}, before.words),
+    ' → now: ',
+    element('b', {}, now.words),
+    verdict !== 'alike' && ` (${verdict})`,
+  );
 }
 
 function isSame(a: PlayExperiment, b: PlayExperiment): boolean {

@@ -1,7 +1,7 @@
 /** Changes a scenario's text when a step of `chaos` is moved, deleted or added. Null: there is no place for it. */
 import { formatTime } from '../../../../core/public/language.ts';
 import type { FieldTable } from '../../../../core/public/scenario.ts';
-import { removeRow, setValue, setValues } from '../../../../core/public/playground.ts';
+import { removeRow, setValues } from '../../../../core/public/playground.ts';
 
 /** The part of a step that this module needs. */
 interface StepTiming {
@@ -50,7 +50,7 @@ export function stretchOutage(text: string, { step, endedBy }: OutageSteps, toUs
   const forUs = toUs - (step.atUs ?? 0);
   if (forUs <= 0) return null;
   if (step.forUs === null && endedBy !== null) return setStepTimes(text, [[endedBy, toUs]]);
-  return step.takesFor ? setValue(text, `chaos.${step.index}.for`, formatScenarioTime(forUs)) : null;
+  return step.takesFor ? setValues(text, [[`chaos.${step.index}.for`, formatScenarioTime(forUs)]]) : null;
 }
 
 /**

@@ -1,0 +1,60 @@
+/** Runs the experiments of a playground in this thread, which may be the worker of a page. */
+import type { RunResult } from '../../analysis/result/result.ts';
+import { simulateWithVersion } from '../../engine/simulate-with-version.ts';
+import type { ScenarioRun } from '../../experiments/engine-types.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { Override } from '../../scenario/overrides.ts';
+import {
+  findChosenCell,
+  isChanged,
+  loadAllCells,
+  loadChosenCell,
+  type PlayExperiment,
+} from './experiment.ts';
+import { PlayedRun } from './played-run.ts';
+import { type PlaySummary, summariseResult } from './summary.ts';
+
+/** Runs experiments. Each method throws ScenarioError with the problems of a text that cannot be run. */
+export class PlayRunner {
+  /** `version` is the version of the package. `onProgress` is called with the virtual time during a run. */
+  constructor(
+    private readonly version: string,
+    private readonly onProgress?: (timeUs: number) => void,
+  ) {}
+
+  /** Runs the experiment, and keeps what is needed to draw the run and to search for a fix. */
+  run(experiment: PlayExperiment): PlayedRun {
+    const scenarios = loadAllCells(experiment);
+    const scenario = findChosenCell(scenarios, experiment);
+    const { result, causes, events, report } = this.simulate(scenario, experiment, true);
+    const cells = scenarios.map(({ matrix }) => matrix);
+    return new PlayedRun(scenario, cells, {
+      experiment,
+      run: { result, causes, events },
+      report: report!(''),
+      runVariant: (variant) => this.simulate(variant, { ...experiment, seed: result.seed }, false),
+    });
+  }
+
+  /** The outcome of the experiment with `changes`, in a few words. Quicker than `run`. */
+  summarise(experiment: PlayExperiment, changes: readonly Override[]): PlaySummary {
+    return summariseResult(this.simulate(loadChosenCell(experiment, changes), experiment, false).result);
+  }
+
+  /** The result as `watership run --json --no-remedies` prints it. */
+  computeResult(experiment: PlayExperiment): RunResult {
+    const asWritten = { ...experiment, written: experiment.text };
+    return this.simulate(loadChosenCell(experiment), asWritten, false).result;
+  }
+
+  private simulate(scenario: Scenario, experiment: PlayExperiment, forReport: boolean): ScenarioRun {
+    const { onProgress } = this;
+    return simulateWithVersion(this.version, scenario, {
+      forReport,
+      isSketch: true,
+      isChanged: isChanged(experiment),
+      ...(experiment.seed !== null && { seed: experiment.seed }),
+      ...(onProgress && { onProgress }),
+    });
+  }
+}
