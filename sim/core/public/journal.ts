@@ -28,7 +28,6 @@ export {
   rolledBack,
   routed,
   skipped,
-  worked,
 } from '../../model/world/records/messages.ts';
 
 // Records of nodes, queues and connections
@@ -81,19 +80,7 @@ export type {
 } from '../../model/world/records/observation.ts';
 
 // Memory and disk
-export type {
-  NodeResources,
-  ResourceLimitMetrics,
-  ResourceSeries,
-  UsageSeries,
-} from '../../model/world/records/resource-metrics.ts';
-export {
-  type OwnedBytes,
-  type OwnerKind,
-  type Resource,
-  resourceExhausted,
-  type RetentionReason,
-} from '../../model/world/records/resources.ts';
+export type { ResourceLimitMetrics } from '../../model/world/records/resource-metrics.ts';
 
 // Listeners that derive more from the records
 export { listClientNames } from '../analysis/accounts/availability.ts';

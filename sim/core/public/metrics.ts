@@ -14,3 +14,24 @@ export { judgeName, listMetricNames } from '../engine/metrics/names.ts';
 // Text formats
 export { parseSamples } from '../engine/metrics/read-text.ts';
 export { formatPrometheusText, openMetricsText } from '../engine/metrics/text.ts';
+
+// Routes, throughput, memory and disk
+export { measureConsumeRates, type TimedDrain } from '../adapters/measurements/consume-rate.ts';
+export {
+  type OutageScenario,
+  measureOutages,
+  type OutageUsage,
+} from '../adapters/measurements/consumer-outage.ts';
+export { measureRoutes } from '../adapters/measurements/routes.ts';
+export { TIMER_SLACK_US } from '../engine/run/workloads.ts';
+export type {
+  NodeResources,
+  ResourceSeries,
+  UsageSeries,
+} from '../../model/world/records/resource-metrics.ts';
+export type {
+  OwnedBytes,
+  OwnerKind,
+  Resource,
+  RetentionReason,
+} from '../../model/world/records/resources.ts';

@@ -1,15 +1,14 @@
 /** Measures how fast consumers work through a backlog, and how many of them a deadline needs. */
-import { defineProbe, measureAll, type Rounds } from '../../../core/public/experiments.ts';
-import { acked, worked } from '../../../core/public/journal.ts';
+import type { Rounds } from '../../../core/public/experiments.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
-import { type Duration, getWorkloadClients, type Scenario } from '../../../core/public/scenario.ts';
+import { type Duration, getWorkloadClients } from '../../../core/public/scenario.ts';
 import { type ConsumeWorkload, createDirectPublisher, makeInstant, LEAD_US } from './clients.ts';
-import { openRun } from './open-run.ts';
 import { estimateBacklog, type QueueLimit, removeLimits } from './queue-limits.ts';
-import { CONSUMERS_MAX, DAY_S, S } from './request.ts';
+import { CONSUMERS_MAX, S } from './request.ts';
 import type { Setup } from './setup.ts';
 import { AMPLE_DISK, AMPLE_MEMORY, applySizes } from './sizes.ts';
 import { backsUp, listConsumedQueues, type Inflow, sumRates } from './traffic.ts';
+import { measureConsumeRates, type TimedDrain } from '../../../core/public/metrics.ts';
 
 /** Queues with the consumers that they share. */
 interface ConsumerPool {
@@ -180,50 +179,15 @@ function scalePool(pool: ConsumerPool, count: number): ConsumerPool {
   };
 }
 
-/** The messages that are skipped while consumers get going, and those that are then timed. */
-interface SampleSize {
-  readonly skipped: number;
-  readonly timed: number;
-}
-
 /** Consumers start when the backlog is complete, even over a slow link. */
 const FILLED_US = 600 * S;
-const SLICE_US = 60 * S;
 const TIMED_MIN = { fixed: 300, lognormal: 4_000 };
 
-const rateProbe = defineProbe<SampleSize, number>(
-  'capacity drain rate',
-  async (scenario, sample, { checkpoint }) => {
-    const run = await openRun(scenario, checkpoint);
-    const timesUs: number[] = [];
-    run.advance(FILLED_US);
-    const count = sample.skipped + sample.timed;
-    for (const finished of [acked, worked])
-      run.simulation.journal.on(finished, ({ timeUs }) => {
-        if (timesUs.push(timeUs) === count) run.simulation.stop();
-      });
-    for (let silentUs = 0; timesUs.length < count && silentUs < (DAY_S * S) / 12;) {
-      const before = timesUs.length;
-      run.advanceToStop(run.nowUs + SLICE_US);
-      silentUs = timesUs.length === before ? silentUs + SLICE_US : 0;
-      await checkpoint();
-    }
-    if (timesUs.length < count) return 0;
-    return (sample.timed * S) / Math.max(1, timesUs[count - 1]! - timesUs[sample.skipped - 1]!);
-  },
-);
-
 function measureRates(setup: Setup, pools: readonly ConsumerPool[]): Rounds<readonly number[], unknown> {
-  return measureAll(
-    rateProbe,
-    pools.map((pool) => drainRun(setup, pool)),
-  );
+  return measureConsumeRates(pools.map((pool) => planDrain(setup, pool)));
 }
 
-function drainRun(
-  { scenario, declarers }: Setup,
-  pool: ConsumerPool,
-): { scenario: Scenario; input: SampleSize } {
+function planDrain({ scenario, declarers }: Setup, pool: ConsumerPool): TimedDrain {
   const count = countConsumers(pool);
   const leastTimed = Math.max(...pool.consumers.map(({ processingTime }) => TIMED_MIN[processingTime.kind]));
   // Consumers that start together finish in waves, so whole waves are timed.
@@ -253,5 +217,9 @@ function drainRun(
     .filter(({ vhost, name }) => used.has(formatDisplayName(vhost, name)))
     .map(({ backlog: _backlog, ...queue }) => queue);
   const alone = { ...scenario, workloads, topology: { ...scenario.topology, queues, bindings: [] } };
-  return { scenario: removeLimits(applySizes(alone, { ...AMPLE_DISK, ...AMPLE_MEMORY })), input: sample };
+  return {
+    scenario: removeLimits(applySizes(alone, { ...AMPLE_DISK, ...AMPLE_MEMORY })),
+    fromUs: FILLED_US,
+    ...sample,
+  };
 }

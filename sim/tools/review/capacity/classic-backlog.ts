@@ -4,7 +4,7 @@ import { getVersion } from '../../../core/public/versions.ts';
 import type { Assessment, ConsumerOutage } from './assess.ts';
 import { PEAK_MEMORY_ERROR } from './forecast.ts';
 import type { OutagePlan } from './outage-plan.ts';
-import type { OutageRun } from './outage-probe.ts';
+import type { OutageRun } from './outage-run.ts';
 import { estimateBacklog } from './queue-limits.ts';
 import { backsUp, listConsumedQueues, type Inflow } from './traffic.ts';
 

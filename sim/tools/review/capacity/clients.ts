@@ -2,7 +2,7 @@
  * The clients of capacity runs. They store the same bytes as the scenario's clients, but have none of the habits that
  * rule out fast-forward.
  */
-import { TIMER_SLACK_US } from '../../../core/public/runs.ts';
+import { TIMER_SLACK_US } from '../../../core/public/metrics.ts';
 import {
   chooseDeclaringNode,
   type ClientSpec,

@@ -1,6 +1,6 @@
 /** Finds the sizes that survive an outage, and tests them and their alternatives with runs. */
-import { measureAll, type Rounds } from '../../../core/public/experiments.ts';
-import type { Resource } from '../../../core/public/journal.ts';
+import type { Rounds } from '../../../core/public/experiments.ts';
+import type { Resource } from '../../../core/public/metrics.ts';
 import { WATERMARK_SHARE } from '../../../core/public/kubernetes.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import type { AdviceLine } from '../../../core/public/results.ts';
@@ -23,8 +23,8 @@ import {
   type ReachedLimit,
   listReachedLimits,
 } from './forecast.ts';
-import { type OutagePlan, buildOutageRun, resizeScenario } from './outage-plan.ts';
-import { outageProbe, type OutageRun } from './outage-probe.ts';
+import { type OutagePlan, resizeScenario } from './outage-plan.ts';
+import { type OutageRun, runOutages } from './outage-run.ts';
 import { endsGrowth, type QueueLimit } from './queue-limits.ts';
 import {
   AMPLE_DISK,
@@ -66,7 +66,7 @@ export interface ResourceNeeds {
 }
 
 export function* runTrials(plans: readonly OutagePlan[]): Rounds<readonly OutageTrial[], unknown> {
-  const runs = yield* measureAll(outageProbe, plans.map(buildOutageRun));
+  const runs = yield* runOutages(plans);
   return runs.map((run, nth) => {
     const plan = plans[nth]!;
     const isLimitKnown = (plan.sizes.memoryBytes ?? null) !== null || hasMemoryLimit(plan.setup.scenario);

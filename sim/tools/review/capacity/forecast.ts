@@ -8,8 +8,8 @@ import type {
   Resource,
   RetentionReason,
   UsageSeries,
-} from '../../../core/public/journal.ts';
-import type { OutageRun } from './outage-probe.ts';
+} from '../../../core/public/metrics.ts';
+import type { OutageRun } from './outage-run.ts';
 import { DAY_S } from './request.ts';
 
 /** The errors of the model against real brokers (docs/guides/plan-capacity.md). */

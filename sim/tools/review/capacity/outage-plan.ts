@@ -25,6 +25,7 @@ import { HOUR_S, S } from './request.ts';
 import type { Setup } from './setup.ts';
 import { raiseAboveWatermark, type Sizes, applySafeguards, applySizes } from './sizes.ts';
 import { backsUp, listConsumedQueues, declaresTemporary, type Inflow, sumRates } from './traffic.ts';
+import type { OutageScenario } from '../../../core/public/metrics.ts';
 
 export interface OutagePlan {
   readonly setup: Setup;
@@ -49,19 +50,14 @@ export function resizeScenario({ setup, isSafeguarded = false }: OutagePlan, siz
   return (isSafeguarded ? applySafeguards : applySizes)(setup.scenario, sizes);
 }
 
-/** What the probe needs besides the scenario. Times are those of the run, not of the outage. */
-export interface OutageClock {
+/** The outage as it is simulated. Times are those of the run, not of the outage. */
+export interface SpedUpOutage {
+  readonly outage: OutageScenario;
   readonly speedUp: number;
-  readonly awayUntilUs: number;
   /** From this time on, nothing grows: the outage is over, or every queue is at its limit. */
   readonly growsUntilUs: number;
-  /** Later than `awayUntilUs` if consumers return: a quorum queue frees its segments only some time after that. */
-  readonly endUs: number;
-  /** The messages that reach queues, and classic queues among them, in each second of the run. */
-  readonly perSecond: number;
-  readonly classicPerSecond: number;
   /** Null if the run has all queues. */
-  readonly merge: (Merge & Pick<OutagePlan, 'restingBytes'>) | null;
+  readonly merge: Merge | null;
 }
 
 /** Traffic is sped up until the run takes this long, but not beyond the following rates for all queues together. */
@@ -83,10 +79,7 @@ export function computeMaxSpeedUp(inflows: readonly Inflow[]): number {
   );
 }
 
-export function buildOutageRun(whole: OutagePlan): {
-  readonly scenario: Scenario;
-  readonly input: OutageClock;
-} {
+export function speedUpOutage(whole: OutagePlan): SpedUpOutage {
   const { plan = whole, merge } = mergePlan(whole) ?? {};
   const { setup, inflows, awayS } = plan;
   const speedUp = Math.min(computeMaxSpeedUp(whole.inflows), Math.max(1, Math.floor(awayS / RUN_S)));
@@ -142,22 +135,23 @@ export function buildOutageRun(whole: OutagePlan): {
   ];
   const classic = inflows.filter((inflow) => backsUp(inflow) && inflow.type === 'classic');
   return {
-    scenario: applyQueueArguments(
-      removeLimits({ ...raiseAboveWatermark(resizeScenario(plan, plan.sizes)), workloads }),
-      plan,
-    ),
-    input: {
-      speedUp,
-      awayUntilUs,
-      growsUntilUs: Math.min(
-        awayUntilUs,
-        Math.max(...publishers.map(({ stopUs }) => (stopUs ?? Infinity) - NEGLIGIBLE_US)),
+    outage: {
+      scenario: applyQueueArguments(
+        removeLimits({ ...raiseAboveWatermark(resizeScenario(plan, plan.sizes)), workloads }),
+        plan,
       ),
+      awayUntilUs,
       endUs: served.length === 0 ? awayUntilUs : 2 * returnUs,
       perSecond: sumRates(inflows, 'perSecond') * speedUp,
       classicPerSecond: sumRates(classic, 'perSecond') * speedUp,
-      merge: merge === undefined ? null : { ...merge, restingBytes: plan.restingBytes },
+      resting: merge === undefined ? null : { bytes: plan.restingBytes, fromUs: LEAD_US },
     },
+    speedUp,
+    growsUntilUs: Math.min(
+      awayUntilUs,
+      Math.max(...publishers.map(({ stopUs }) => (stopUs ?? Infinity) - NEGLIGIBLE_US)),
+    ),
+    merge: merge ?? null,
   };
 }
 

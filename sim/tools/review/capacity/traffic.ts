@@ -1,6 +1,5 @@
 /** Finds out where the publishers' messages go, by sending one of each kind through the cluster. */
-import { defineProbe, measureAll, type Rounds } from '../../../core/public/experiments.ts';
-import { type ObservedQueue, routed } from '../../../core/public/journal.ts';
+import type { Rounds } from '../../../core/public/experiments.ts';
 import {
   DEFAULT_VHOST,
   formatDisplayName,
@@ -10,13 +9,12 @@ import {
   toPlainName,
 } from '../../../core/public/rabbitmq.ts';
 import { collectDeclarations, getWorkloadClients, getWorkloadQueues } from '../../../core/public/scenario.ts';
-import { getOrInsert } from '../../../core/public/utilities.ts';
 import { type ConsumeWorkload, makeInstant, countLanes, LEAD_US, type PublishWorkload } from './clients.ts';
-import { advanceInSlices, openRun, measureRestingBytes } from './open-run.ts';
 import { removeLimits } from './queue-limits.ts';
 import { S } from './request.ts';
 import type { Setup } from './setup.ts';
 import { AMPLE_DISK, AMPLE_MEMORY, applySizes } from './sizes.ts';
+import { measureRoutes } from '../../../core/public/metrics.ts';
 
 /** What arrives in one queue. */
 export interface Inflow {
@@ -53,60 +51,8 @@ export interface MeasuredTraffic {
   readonly restingBytes: Readonly<Record<string, number>>;
 }
 
-interface TrafficRouting extends Pick<MeasuredTraffic, 'restingBytes'> {
-  readonly routes: readonly TrafficRoute[];
-}
-
-interface TrafficRoute {
-  readonly nodes: readonly string[];
-  readonly isFanout: boolean;
-  readonly queue: string;
-  readonly type: QueueTypeName;
-  readonly client: string;
-  readonly messages: number;
-}
-
 /** Enough for a client to connect and publish, even through a proxy or over a slow link. */
 const ROUTING_US = 15 * S;
-
-const routesProbe = defineProbe<null, TrafficRouting>(
-  'capacity routes',
-  async (scenario, _, { checkpoint }) => {
-    const run = await openRun(scenario, checkpoint);
-    const { journal } = run.simulation;
-    const counts = new Map<number, Map<number, number>>();
-    const seen = new Set<string>();
-    const fanouts = new Set<number>();
-    journal.on(routed, ({ publisher, sequence, queue }) => {
-      if (seen.has(`${publisher} ${sequence}`)) fanouts.add(publisher);
-      seen.add(`${publisher} ${sequence}`);
-      const byPublisher = getOrInsert(counts, queue, () => new Map<number, number>());
-      byPublisher.set(publisher, (byPublisher.get(publisher) ?? 0) + 1);
-    });
-    await advanceInSlices(run, LEAD_US + ROUTING_US, checkpoint);
-    const { queues } = run.observe();
-    const routes = [...counts].flatMap(([id, byPublisher]) => {
-      const queue = journal.text(id);
-      const type = queues[queue]?.type ?? 'classic';
-      return [...byPublisher].map(([client, messages]) => ({
-        queue,
-        type,
-        nodes: listReplicaNodes(queues[queue]),
-        isFanout: fanouts.has(client),
-        client: journal.text(client),
-        messages,
-      }));
-    });
-    return { routes, restingBytes: measureRestingBytes(run) };
-  },
-);
-
-function listReplicaNodes(queue: ObservedQueue | undefined): readonly string[] {
-  if (queue === undefined) return [];
-  const [leader, others] =
-    queue.type === 'classic' ? [queue.master, queue.mirrors] : [queue.leader, queue.members];
-  return leader === null ? [] : [...new Set([leader, ...others])];
-}
 
 /** Of identical clients, one sends every kind of message. The others only take up their connections. */
 function sampleClients(publisher: PublishWorkload): readonly PublishWorkload[] {
@@ -128,9 +74,10 @@ export function* measureTraffic(setup: Setup): Rounds<MeasuredTraffic, unknown> 
   ];
   const queues = scenario.topology.queues.map(({ backlog: _backlog, ...queue }) => queue);
   const empty = { ...scenario, workloads, topology: { ...scenario.topology, queues } };
-  const [routing] = yield* measureAll(routesProbe, [
-    { scenario: removeLimits(applySizes(empty, { ...AMPLE_DISK, ...AMPLE_MEMORY })), input: null },
-  ]);
+  const { routes, restingBytes } = yield* measureRoutes(
+    removeLimits(applySizes(empty, { ...AMPLE_DISK, ...AMPLE_MEMORY })),
+    LEAD_US + ROUTING_US,
+  );
   const resources = new Map(collectDeclarations(empty).queues.map(({ name }) => [toDisplayName(name), name]));
   const ofClient = new Map(
     publishers.flatMap((publisher) => {
@@ -146,7 +93,7 @@ export function* measureTraffic(setup: Setup): Rounds<MeasuredTraffic, unknown> 
   );
   const temporary = new Set(declaring.filter(declaresTemporary).flatMap(listConsumedQueues));
   const inflows = new Map<string, Inflow>();
-  for (const { queue, type, nodes, isFanout, client: sender, messages } of routing!.routes) {
+  for (const { queue, type, nodes, isFanout, client: sender, messages } of routes) {
     const sampled = ofClient.get(sender);
     if (sampled === undefined) continue;
     const { publisher, weight, client } = sampled;
@@ -173,7 +120,7 @@ export function* measureTraffic(setup: Setup): Rounds<MeasuredTraffic, unknown> 
   }
   return {
     inflows: [...inflows.values()].toSorted((a, b) => b.bytesPerSecond - a.bytesPerSecond),
-    restingBytes: routing!.restingBytes,
+    restingBytes,
   };
 }
 

@@ -1,33 +1,45 @@
-/** Runs an outage until it ends, an alarm stays, a node is exhausted, or the run has used up its share of work. */
-import { defineProbe } from '../../../core/public/experiments.ts';
-import {
-  alarmCleared,
-  alarmSet,
-  type NodeResources,
-  resourceExhausted,
-  type ResourceSeries,
-  type UsageSeries,
-} from '../../../core/public/journal.ts';
-import type { OpenExperiment } from '../../../core/public/runs.ts';
-import { LEAD_US } from './clients.ts';
-import type { Merge } from './merged-queues.ts';
-import { advanceInSlices, openRun, measureRestingBytes } from './open-run.ts';
-import type { OutageClock } from './outage-plan.ts';
-import { S } from './request.ts';
+/** Measures the memory and disk that a backlog takes while consumers are away. */
+import { alarmCleared, alarmSet } from '../../../model/world/records/cluster.ts';
+import type { NodeResources, ResourceSeries } from '../../../model/world/records/resource-metrics.ts';
+import { resourceExhausted } from '../../../model/world/records/resources.ts';
+import type { OpenExperiment } from '../../engine/run/experiment.ts';
+import { defineProbe } from '../../experiments/probe.ts';
+import { measureAll, type Rounds } from '../../experiments/rounds.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { advanceInSlices, measureRestingBytes, openEndlessRun } from './endless-run.ts';
 
-/** Times are in seconds since the consumers left. An alarm lasts as long as it did in the run. */
-export interface OutageRun {
+/** A scenario with steady publishers whose consumers are away. */
+export interface OutageScenario {
+  readonly scenario: Scenario;
+  readonly awayUntilUs: number;
+  /** Later than `awayUntilUs` if consumers return: a quorum queue frees its segments only some time after that. */
+  readonly endUs: number;
+  /** The messages that reach queues, and classic queues among them, in each second. */
+  readonly perSecond: number;
+  readonly classicPerSecond: number;
+  /** For a scenario that stands for a larger cluster; null if it has all queues and connections. */
+  readonly resting: RestingMemory | null;
+}
+
+/** The memory that each node of the larger cluster needs without messages, and when the scenario's clients are up. */
+interface RestingMemory {
+  readonly bytes: Readonly<Record<string, number>>;
+  readonly fromUs: number;
+}
+
+type OutageInput = Omit<OutageScenario, 'scenario'>;
+
+/** The memory and disk of each node during an outage. */
+export interface OutageUsage {
   readonly resources: Readonly<Record<string, NodeResources>>;
   readonly series: ResourceSeries;
-  /** How far the run went, and when the consumers were due back. */
-  readonly reachedS: number;
-  readonly awayS: number;
-  readonly speedUp: number;
-  readonly merge: Merge | null;
+  /** How far the run went. */
+  readonly reachedUs: number;
   /** Why the run was cut short, as a clause; null if it has its answer. */
   readonly obstacle: string | null;
 }
 
+const S = 1_000_000;
 /** An alarm that clears by itself does so within seconds. This also covers one interval of the disk monitor. */
 const LASTING_US = 25 * S;
 /** For each node. Every alarm needs exact traffic, and further ones show nothing new. */
@@ -42,51 +54,54 @@ const CLASSIC_MESSAGES_MAX = 2_000_000;
 const LIMIT_LEAD_S = 6;
 const EVENTS_PER_CHECKPOINT = 50_000;
 
-export const outageProbe = defineProbe<OutageClock, OutageRun>(
-  'capacity outage',
-  async (scenario, clock, { checkpoint }) => {
-    const run = await openRun(scenario, checkpoint, { isFastForwarded: true });
-    const isOver = watch(run, clock);
-    if (clock.merge !== null) addRestingMemory(run, clock.merge.restingBytes);
-    const eventsMax = run.events + EVENTS_MAX + clock.perSecond * MEASURED_S * EVENTS_PER_MESSAGE;
+/**
+ * Runs each outage with fast-forward until it ends, an alarm stays, a node is exhausted, or the run has used up its
+ * share of work.
+ */
+export function measureOutages(outages: readonly OutageScenario[]): Rounds<readonly OutageUsage[], unknown> {
+  return measureAll(
+    outageProbe,
+    outages.map(({ scenario, ...input }) => ({ scenario, input })),
+  );
+}
+
+const outageProbe = defineProbe<OutageInput, OutageUsage>(
+  'consumer outage',
+  async (scenario, outage, { checkpoint }) => {
+    const run = await openEndlessRun(scenario, checkpoint, { isFastForwarded: true });
+    const isOver = watch(run, outage);
+    if (outage.resting !== null) addRestingMemory(run, outage.resting);
+    const eventsMax = run.events + EVENTS_MAX + outage.perSecond * MEASURED_S * EVENTS_PER_MESSAGE;
     let alarms = 0;
     run.simulation.journal.on(alarmCleared, () => void (alarms += 1));
     let obstacle: string | null = null;
     for (let checkedAt = 0; obstacle === null && !isOver();) {
       await advanceInSlices(run, run.nowUs + S, checkpoint);
       const isRepeating = alarms > SHORT_ALARMS_MAX * scenario.nodes.length && !hasAlarm(run);
-      obstacle = isRepeating ? 'short alarms kept recurring' : findObstacleAhead(run, clock, eventsMax);
+      obstacle = isRepeating ? 'short alarms kept recurring' : findObstacleAhead(run, outage, eventsMax);
       if (run.events - checkedAt < EVENTS_PER_CHECKPOINT) continue;
       checkedAt = run.events;
       await checkpoint();
     }
-    const { speedUp } = clock;
-    const sinceLeaving = (seconds: number): number => Math.max(0, seconds - LEAD_US / S) * speedUp;
-    const metrics = Object.entries(run.resources.summarise());
     return {
-      resources: Object.fromEntries(
-        metrics.map(([node, each]) => [node, retimeResources(each, sinceLeaving)]),
-      ),
-      series: retimeSeries(run.resources.series()!, sinceLeaving),
-      reachedS: sinceLeaving(run.nowUs / S),
-      awayS: sinceLeaving(clock.awayUntilUs / S),
-      speedUp,
-      merge: clock.merge,
-      obstacle: run.nowUs >= clock.growsUntilUs ? null : obstacle,
+      resources: run.resources.summarise(),
+      series: run.resources.series()!,
+      reachedUs: run.nowUs,
+      obstacle,
     };
   },
 );
 
 /** Charges each node for the queues and connections that the run does not have. */
-function addRestingMemory(run: OpenExperiment, wholeBytes: Readonly<Record<string, number>>): void {
-  run.advance(LEAD_US);
+function addRestingMemory(run: OpenExperiment, { fromUs, bytes }: RestingMemory): void {
+  run.advance(fromUs);
   const ownBytes = measureRestingBytes(run);
   for (const [name, { resources }] of run.world.nodes)
-    resources.usage.memory.line({ kind: 'runtime' }).set(wholeBytes[name]! - ownBytes[name]!);
+    resources.usage.memory.line({ kind: 'runtime' }).set(bytes[name]! - ownBytes[name]!);
 }
 
 /** Returns a function that says whether the run has its answer. */
-function watch(run: OpenExperiment, { awayUntilUs, endUs }: OutageClock): () => boolean {
+function watch(run: OpenExperiment, { awayUntilUs, endUs }: OutageInput): () => boolean {
   const { journal } = run.simulation;
   const nodes = [...run.world.nodes.values()];
   const alarmsSinceUs = new Map<string, number>();
@@ -119,40 +134,17 @@ function hasAlarm({ resources }: OpenExperiment): boolean {
   );
 }
 
-function findObstacleAhead(run: OpenExperiment, clock: OutageClock, eventsMax: number): string | null {
+function findObstacleAhead(run: OpenExperiment, outage: OutageInput, eventsMax: number): string | null {
   const fastForward = run.fastForward!;
   if (run.events > eventsMax) {
     const { exact, periods } = fastForward.summarise();
     const isBulk = periods.at(-1)?.until === run.nowUs / S;
     return (isBulk ? undefined : exact[0]?.reason) ?? 'a longer run would take too long';
   }
-  const isLarge = (clock.classicPerSecond * run.nowUs) / S > CLASSIC_MESSAGES_MAX;
+  const isLarge = (outage.classicPerSecond * run.nowUs) / S > CLASSIC_MESSAGES_MAX;
   if (!isLarge || fastForward.bulkUntilUs === Infinity) return null;
   const isEnding =
     fastForward.bulkUntilUs <= run.nowUs + S ||
     [...run.world.nodes.values()].some(({ resourceGuard }) => resourceGuard.isNearLimit(LIMIT_LEAD_S));
   return isEnding ? 'the backlog of classic queues was too large to simulate message by message' : null;
-}
-
-function retimeResources(metrics: NodeResources, sinceLeaving: (seconds: number) => number): NodeResources {
-  return {
-    ...metrics,
-    peak_memory_at: sinceLeaving(metrics.peak_memory_at),
-    peak_disk_at: sinceLeaving(metrics.peak_disk_at),
-    alarms: metrics.alarms.map(({ from, until, ...alarm }) => ({
-      ...alarm,
-      from: sinceLeaving(from),
-      until: until === null ? null : sinceLeaving(from) + until - from,
-    })),
-  };
-}
-
-function retimeSeries(series: ResourceSeries, sinceLeaving: (seconds: number) => number): ResourceSeries {
-  const each = ({ times, owners }: UsageSeries): UsageSeries => ({ times: times.map(sinceLeaving), owners });
-  return Object.fromEntries(
-    Object.entries(series).map(([node, { memory, disk }]) => [
-      node,
-      { memory: each(memory), disk: each(disk) },
-    ]),
-  );
 }

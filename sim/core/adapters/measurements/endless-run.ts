@@ -1,13 +1,15 @@
 /** Opens the engine for a probe that moves the clock itself, and stops as soon as it has its answer. */
-import { createCluster, fixSettle, OpenExperiment } from '../../../core/public/runs.ts';
-import type { Scenario } from '../../../core/public/scenario.ts';
+import { createCluster } from '../../engine/run/create-cluster.ts';
+import { OpenExperiment } from '../../engine/run/experiment.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { fixSettle } from '../../scenario/planned-size.ts';
 
 const ENDLESS = Number.MAX_SAFE_INTEGER;
 /** Later than any probe runs, so that the end of the scenario never interrupts a fast-forwarded period. */
 const FAR_US = 1e14;
 
 /** No ledger listens: these runs are about bytes and rates, not about the fate of single messages. */
-export async function openRun(
+export async function openEndlessRun(
   scenario: Scenario,
   checkpoint: () => Promise<void>,
   { isFastForwarded = false } = {},
