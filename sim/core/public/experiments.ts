@@ -30,6 +30,11 @@ export { addRemedies } from '../fixes/with-remedies.ts';
 
 // The search for failures
 export {
+  type Procedure,
+  type StagedProcedure,
+  stageProcedure,
+} from '../adapters/procedures/stage-procedure.ts';
+export {
   type ClusterReader,
   computeSettledUs,
   explore,
@@ -38,7 +43,6 @@ export {
   ImpactJudge,
   type JudgedImpact,
   type SearchSettings,
-  Stage,
   type TimedFault,
   type WeaknessKind,
 } from '../features/find/index.ts';

@@ -85,6 +85,5 @@ export type { ResourceLimitMetrics } from '../../model/world/records/resource-me
 // Listeners that derive more from the records
 export { listClientNames } from '../analysis/accounts/availability.ts';
 export type { History } from '../analysis/history/history.ts';
-export type { BootFailure } from '../analysis/history/node-history.ts';
 export type { Span } from '../analysis/history/spans.ts';
 export { Timeline } from '../analysis/ledger/timeline.ts';

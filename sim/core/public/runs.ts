@@ -1,7 +1,6 @@
 /** One run in this process, at once or step by step. For many runs, use `experiments.ts`. */
 
 // A whole run
-export type { RunWithHistory } from '../engine/scenario-run.ts';
 export { OpenRun, type RunAgain } from '../engine/simulate-with-version.ts';
 export type { ScenarioRun } from '../experiments/engine-types.ts';
 

@@ -3,4 +3,4 @@ export type { Fault, FaultStep } from './fault.ts';
 export { ImpactJudge, type JudgedImpact, type WeaknessKind } from './impact-judge.ts';
 export type { ClusterReader, SearchSettings } from './search-plan.ts';
 export { explore } from './search.ts';
-export { computeSettledUs, Stage, type TimedFault } from './stage.ts';
+export { computeSettledUs, type TimedFault } from './stage.ts';

@@ -1,7 +1,11 @@
 /** Rehearses an upgrade strategy in the simulator, and keeps the numbers that an operator compares. */
-import { computeSettledUs, defineProbe, Stage } from '../../../core/public/experiments.ts';
-import type { BootFailure, History } from '../../../core/public/journal.ts';
-import { formatDraft, setKeys } from '../../../core/public/language.ts';
+import {
+  computeSettledUs,
+  defineProbe,
+  stageProcedure,
+  type StagedProcedure,
+} from '../../../core/public/experiments.ts';
+import { formatDraft } from '../../../core/public/language.ts';
 import {
   type Damage,
   findTemporaryQueues,
@@ -15,13 +19,14 @@ import {
   tallyResult,
   type WorkCounts,
 } from '../../../core/public/results.ts';
-import type { RunWithHistory } from '../../../core/public/runs.ts';
+import type { ScenarioRun } from '../../../core/public/runs.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { DEFAULT_VERSION } from '../../../core/public/versions.ts';
 import { measureDowntimeSeconds, type ServicePeriod, collectServicePeriods } from './service-periods.ts';
-import { listVersionChanges, toFault, findStep } from './steps.ts';
+import { listVersionChanges, toProcedure, findStep } from './steps.ts';
 import type { UpgradeStrategy } from './strategies.ts';
 import { listAffectedJobs, needsControlRun } from './affected-jobs.ts';
+import { listNodeUptimes, type NodeUptime } from '../../../core/public/metrics.ts';
 
 export interface RehearsedWait {
   readonly name: string;
@@ -103,10 +108,15 @@ export function measureRehearsalDamage({
   };
 }
 
-/** The first failed boot of each node that did not start, the earliest first. */
-function listBootFailures({ nodes }: History): readonly BootFailure[] {
-  const failures = [...nodes.all].flatMap(({ firstBootFailure }) => firstBootFailure ?? []);
-  return failures.toSorted((a, b) => a.timeUs - b.timeUs);
+/** A strategy as a scenario. */
+interface PreparedRehearsal extends StagedProcedure {
+  readonly baseline: Scenario;
+  readonly strategy: UpgradeStrategy;
+  /** The baseline, or the strategy's own cluster. */
+  readonly cluster: Scenario;
+  /** The start of the first step, and the end of the last. */
+  readonly beginsUs: number;
+  readonly overUs: number;
 }
 
 export const rehearsalProbe = defineProbe<UpgradeStrategy, Rehearsal>(
@@ -114,31 +124,31 @@ export const rehearsalProbe = defineProbe<UpgradeStrategy, Rehearsal>(
   async (baseline, strategy, { simulate }) => {
     const trial = prepareRehearsal(baseline, strategy);
     const run = await simulate(trial.scenario);
-    const control = needsControlRun(run.result)
-      ? await simulate(trial.stage.with([], trial.beginsUs + trial.fault.lastsUs))
-      : null;
-    return measureRehearsal(trial, run, control?.result ?? null);
+    const control = needsControlRun(run.result) ? await simulate(trial.control) : null;
+    return measureRehearsal(trial, run, listNodeUptimes(run), control?.result ?? null);
   },
 );
 
 /** `baseline` is the cluster on its old version, without faults or expectations. */
-export function prepareRehearsal(baseline: Scenario, strategy: UpgradeStrategy) {
-  const { name, steps, cluster = baseline } = strategy;
-  const nodes = cluster.nodes.map((node) => node.name);
-  const fault = toFault(name, nodes, steps);
-  const stage = new Stage(cluster, [fault]);
+export function prepareRehearsal(baseline: Scenario, strategy: UpgradeStrategy): PreparedRehearsal {
+  const { steps, cluster = baseline } = strategy;
+  const procedure = toProcedure(steps);
   const beginsUs = computeSettledUs(baseline);
-  const placed = [{ fault, atUs: beginsUs }];
-  return { baseline, strategy, cluster, fault, stage, beginsUs, placed, scenario: stage.with(placed) };
+  const overUs = beginsUs + procedure.lastsUs;
+  return { ...stageProcedure(cluster, procedure, beginsUs), baseline, strategy, cluster, beginsUs, overUs };
 }
 
 export function measureRehearsal(
-  { baseline, strategy, cluster, fault, stage, beginsUs, placed }: ReturnType<typeof prepareRehearsal>,
-  { result, causes, causeSentences, history }: RunWithHistory,
+  { baseline, strategy, cluster, draft, beginsUs, overUs }: PreparedRehearsal,
+  { result, causes, causeSentences }: ScenarioRun,
+  uptimes: readonly NodeUptime[],
   control: RunResult | null = null,
 ): Rehearsal {
   const { kind, name, how, steps, rollback, instead } = strategy;
-  const refusals = listBootFailures(history);
+  const nodes = cluster.nodes.map((node) => node.name);
+  const refusals = uptimes
+    .flatMap(({ bootFailure }) => bootFailure ?? [])
+    .toSorted((a, b) => a.timeUs - b.timeUs);
   const { messages, headline, answer, duration } = result;
   const { longestWait } = tallyResult(result);
   const {
@@ -161,10 +171,8 @@ export function measureRehearsal(
   const isOnlyTemporary = losses.length > 0 && losses.every((loss) => loss.endsWithClient === true);
   const endsWithClient = ({ queue, state }: JobGroup): boolean =>
     state === 'gone' && (queue === '' ? isOnlyTemporary : temporary.has(queue));
-  const draft = setKeys(stage.buildDraft(placed).draft, { expect: undefined });
   const failedUs =
     refusals[0]?.timeUs ?? findStalledSinceUs(impacts, beginsUs) ?? findUnfinishedUs(affected, beginsUs);
-  const overUs = beginsUs + fault.lastsUs;
   return {
     kind,
     name,
@@ -191,12 +199,12 @@ export function measureRehearsal(
     // Nodes that come and go by plan are not away.
     away:
       cluster.nodes.length === baseline.nodes.length
-        ? measureDowntimeSeconds(history, duration * SECOND_US)
+        ? measureDowntimeSeconds(uptimes, duration * SECOND_US)
         : {},
     served: collectServicePeriods(
-      history,
+      uptimes,
       listNodeVersions(cluster),
-      listVersionChanges(steps, fault.nodes, beginsUs),
+      listVersionChanges(steps, nodes, beginsUs),
       overUs,
     ),
     over: overUs / SECOND_US,

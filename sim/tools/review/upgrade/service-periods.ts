@@ -1,5 +1,5 @@
 /** Which version each node ran, and how long it was down. */
-import type { History } from '../../../core/public/journal.ts';
+import type { NodeUptime } from '../../../core/public/metrics.ts';
 
 /** A time for which a node served in one version, in seconds. */
 export interface ServicePeriod {
@@ -23,14 +23,15 @@ export interface VersionChange {
 
 /** The times for which each node served, in the version of the last change before. */
 export function collectServicePeriods(
-  history: History,
+  uptimes: readonly NodeUptime[],
   nodes: readonly NodeOfVersion[],
   changes: readonly VersionChange[],
   endUs: number,
 ): { readonly [node: string]: readonly ServicePeriod[] } {
+  const running = new Map(uptimes.map((each) => [each.node, each.running]));
   const listServicePeriods = ({ name, rabbitmq }: NodeOfVersion): readonly ServicePeriod[] =>
-    history.node(name).states.all.flatMap(({ state, fromUs, untilUs }) => {
-      if (state !== 'running' || fromUs >= endUs) return [];
+    (running.get(name) ?? []).flatMap(({ fromUs, untilUs }) => {
+      if (fromUs >= endUs) return [];
       const change = changes.findLast(({ atUs, nodes: changed }) => atUs <= fromUs && changed.includes(name));
       const version = change?.to ?? rabbitmq;
       return [
@@ -42,12 +43,12 @@ export function collectServicePeriods(
 
 /** The longest downtime of each node that was down, in seconds. */
 export function measureDowntimeSeconds(
-  { nodes }: History,
+  uptimes: readonly NodeUptime[],
   endUs: number,
 ): { readonly [node: string]: number } {
-  const away = [...nodes.all].flatMap((node): readonly (readonly [string, number])[] => {
-    const lengthsUs = node.absences().map(({ fromUs, untilUs }) => Math.min(untilUs, endUs) - fromUs);
-    return lengthsUs.length === 0 ? [] : [[node.name, roundToTenths(Math.max(...lengthsUs))]];
+  const away = uptimes.flatMap(({ node, absences }): readonly (readonly [string, number])[] => {
+    const lengthsUs = absences.map(({ fromUs, untilUs }) => Math.min(untilUs, endUs) - fromUs);
+    return lengthsUs.length === 0 ? [] : [[node, roundToTenths(Math.max(...lengthsUs))]];
   });
   return Object.fromEntries(away);
 }

@@ -1,5 +1,5 @@
 /** The steps of an upgrade: what people do, and the same as rows of `chaos` for the trial. */
-import type { Fault, FaultStep } from '../../../core/public/experiments.ts';
+import type { FaultStep, Procedure } from '../../../core/public/experiments.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { findErlangRelease } from '../../../core/public/versions.ts';
 import { toText } from '../rules/index.ts';
@@ -64,25 +64,15 @@ export function toWaitRow(lastsUs: number): RehearsalRow {
   return { row: null, lastsUs };
 }
 
-/** All steps as one planned event of a trial. */
-export function toFault(words: string, nodes: readonly string[], steps: readonly PlannedStep[]): Fault {
+/** The rows of all steps, each at its time. */
+export function toProcedure(steps: readonly PlannedStep[]): Procedure {
   const rows: FaultStep[] = [];
   let nowUs = 0;
   for (const { row, lastsUs } of steps.flatMap(({ trial }) => trial)) {
     if (row !== null) rows.push({ afterUs: nowUs, row });
     nowUs += lastsUs;
   }
-  return {
-    id: words,
-    words,
-    steps: rows,
-    lastsUs: nowUs,
-    nodes,
-    likelihood: 1,
-    isSudden: false,
-    gone: [],
-    cuts: false,
-  };
+  return { steps: rows, lastsUs: nowUs };
 }
 
 /** The version changes in a rehearsal that begins at `beginsUs`. */

@@ -5,6 +5,7 @@ import { buildAnswer, type UpgradeAnswer } from '../../../../sim/tools/review/up
 import { describeScenario } from '../../../../sim/tools/review/rules/cluster/from-scenario.ts';
 import { planUpgrade } from '../../../../sim/tools/review/upgrade/plan.ts';
 import { measureRehearsal, prepareRehearsal } from '../../../../sim/tools/review/upgrade/rehearsal.ts';
+import { listNodeUptimes } from '../../../../sim/core/adapters/procedures/node-uptimes.ts';
 
 const via = 'via: [rabbit1, rabbit2, rabbit3]';
 const publisher = `{ name: shop, publish: { routing_key: orders, ${via}, rate: 5/s, confirms: true, republish_unconfirmed: true } }`;
@@ -40,6 +41,9 @@ export function upgraded(
   const trials = plan.strategies
     .filter((strategy) => names.includes(strategy.name))
     .map((strategy) => prepareRehearsal(plan.baseline, strategy))
-    .map((trial) => measureRehearsal(trial, simulate(trial.scenario)));
+    .map((trial) => {
+      const run = simulate(trial.scenario);
+      return measureRehearsal(trial, run, listNodeUptimes(run));
+    });
   return buildAnswer(plan, trials);
 }

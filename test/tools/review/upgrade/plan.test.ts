@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { parse } from '../../../../sim/core/inputs/load.ts';
 import { describeScenario } from '../../../../sim/tools/review/rules/cluster/from-scenario.ts';
 import { planUpgrade, type UpgradePlan } from '../../../../sim/tools/review/upgrade/plan.ts';
-import { Stage } from '../../../../sim/core/features/find/stage.ts';
-import { toFault } from '../../../../sim/tools/review/upgrade/steps.ts';
+import { toProcedure } from '../../../../sim/tools/review/upgrade/steps.ts';
 import { findUpgradePath } from '../../../../sim/model/catalog/versions/upgrade-path.ts';
+import { stageProcedure } from '../../../../sim/core/adapters/procedures/stage-procedure.ts';
 
 const cluster = 'name: shop\nnodes: [rabbit1, rabbit2, rabbit3]\n';
 
@@ -45,7 +45,7 @@ describe('the steps of an upgrade plan', () => {
     const scenario = parse(text)[0]!;
     const { strategies } = planUpgrade(describeScenario('shop', scenario), '4.2', '4.3')!;
     const moving = strategies.find(({ name }) => name === 'a second cluster with shovels')!;
-    expect(() => new Stage(moving.cluster!, [toFault('move', names, moving.steps)])).not.toThrow();
+    expect(() => stageProcedure(moving.cluster!, toProcedure(moving.steps), 0)).not.toThrow();
   });
 
   test('an upgrade plan names the step that rules out a rollback', () => {

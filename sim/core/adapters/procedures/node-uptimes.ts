@@ -1,0 +1,25 @@
+/** When each node of a run was up, and why it did not boot. */
+import type { BootFailure } from '../../analysis/history/node-history.ts';
+import type { Span } from '../../analysis/history/spans.ts';
+import type { RunWithHistory } from '../../engine/scenario-run.ts';
+
+/** A period that lasts to the end of the run has the end `Infinity`. */
+export interface NodeUptime {
+  readonly node: string;
+  readonly running: readonly Span[];
+  /** The periods in which the node did not run, after its first start. */
+  readonly absences: readonly Span[];
+  /** The first boot that failed; null if none did. */
+  readonly bootFailure: BootFailure | null;
+}
+
+export function listNodeUptimes({ history }: RunWithHistory): readonly NodeUptime[] {
+  return [...history.nodes.all].map((node) => ({
+    node: node.name,
+    running: node.states.all
+      .filter(({ state }) => state === 'running')
+      .map(({ fromUs, untilUs }) => ({ fromUs, untilUs })),
+    absences: node.absences(),
+    bootFailure: node.firstBootFailure,
+  }));
+}
