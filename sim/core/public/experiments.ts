@@ -17,7 +17,7 @@ export {
 
 // Rounds of runs, and probes that read a run in its worker
 export { simulate } from '../engine/simulate.ts';
-export type { FindingLister, Simulate } from '../experiments/engine-types.ts';
+export type { FindingLister } from '../experiments/engine-types.ts';
 export type { JobEnd } from '../experiments/job.ts';
 export { formatCell } from '../experiments/plan.ts';
 export { defineProbe, type ProbeContext } from '../experiments/probe.ts';
@@ -37,13 +37,12 @@ export {
 export {
   type ClusterReader,
   computeSettledUs,
-  explore,
+  findFailureScenarios,
   type Fault,
   type FaultStep,
   ImpactJudge,
   type JudgedImpact,
   type SearchSettings,
-  type TimedFault,
   type WeaknessKind,
 } from '../features/find/index.ts';
 

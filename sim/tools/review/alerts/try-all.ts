@@ -78,8 +78,7 @@ export async function* tryAll(
   // The search for faults takes long, so the rules are proven to load first.
   if (baselines.length > 0) await pending[0];
   const found: Scenario[] = [];
-  for (const baseline of baselines)
-    found.push(...(yield* findFaultsWithImpact(baseline, await session.loadEngine(), session)));
+  for (const baseline of baselines) found.push(...(yield* findFaultsWithImpact(baseline, session)));
   yield* scrapeAll(found);
   return Promise.all(pending);
 }
