@@ -1,12 +1,8 @@
 /** Distinguishes Kubernetes and Compose files from scenarios. */
 import { listsCharts, findValues } from './manifests/recognise-values.ts';
 import { readDocuments } from './manifests/documents.ts';
-import { readNamedFile } from '../scenario/named-file.ts';
-import { UnreadableError } from '../scenario/ordinary-file.ts';
 import { ScenarioError } from '../scenario/problem.ts';
-
-/** Largest file of a cluster in bytes. The definitions of a larger file would not fit into a scenario. */
-export const bytesMax = 64_000_000;
+import { tryReadText } from './text-file.ts';
 
 /** True for manifests and for values of a chart, which `check` judges as they are. */
 export function isClusterFile(file: string): boolean {
@@ -19,16 +15,6 @@ export function isClusterFile(file: string): boolean {
     return document.textAt('kind') !== '' || listsCharts(document) || findValues(document) !== null;
   } catch (error) {
     if (error instanceof ScenarioError) return false;
-    throw error;
-  }
-}
-
-/** A binary file is reported later, when it is read as a scenario. */
-export function tryReadText(file: string): string {
-  try {
-    return readNamedFile(file, bytesMax);
-  } catch (error) {
-    if (error instanceof UnreadableError) return '';
     throw error;
   }
 }

@@ -1,6 +1,7 @@
 /** Reads the JSON files that Watership itself wrote: baselines, reports and shards. */
 import type * as z from 'zod';
-import { tryParseJson, readText } from './scenario-files.ts';
+import { tryParseJson } from '../scenario/json.ts';
+import { readText } from './text-file.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Largest file that is read, in bytes. It has room for tens of thousands of runs. */

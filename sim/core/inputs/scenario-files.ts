@@ -1,48 +1,18 @@
 /** Reads the files of a command line. */
-import { statSync } from 'node:fs';
 import path from 'node:path';
 import { readDocuments } from './manifests/documents.ts';
 import { listIncludedFiles } from '../scenario/included-files.ts';
 import { type TextLoadOptions, loadFile } from '../scenario/load.ts';
 import type { Scenario } from '../scenario/model.ts';
-import { findScenarioFolder, readNamedFile } from '../scenario/named-file.ts';
-import { UnreadableError } from '../scenario/ordinary-file.ts';
-import { suggestPath } from '../scenario/near-path.ts';
+import { findScenarioFolder } from '../scenario/named-file.ts';
 import type { Override } from '../scenario/overrides.ts';
 import { ScenarioError } from '../scenario/problem.ts';
 import { redactExcerpt } from '../scenario/redaction/values.ts';
 import { formatCommandLine } from '../engine/replay.ts';
-import { bytesMax, isClusterFile, tryReadText, isCompose } from './cluster-file.ts';
+import { isClusterFile, isCompose } from './cluster-file.ts';
+import { bytesMax, tryReadText, readText } from './text-file.ts';
 import { UsageError } from './usage-error.ts';
 import { toReaderOptions, type SetOptions } from './load-options.ts';
-
-/** Reads a file other than a scenario. Throws UsageError. */
-export function readText(file: string, bytesMax: number): string {
-  try {
-    return readNamedFile(file, bytesMax);
-  } catch (error) {
-    if (error instanceof UnreadableError)
-      throw new UsageError(`cannot read ${file}: ${error.message}`, suggestPath(file));
-    throw error;
-  }
-}
-
-/** False for a path that cannot be examined; reading it reports the reason. */
-export function isFolder(file: string): boolean {
-  try {
-    return statSync(file).isDirectory();
-  } catch {
-    return false;
-  }
-}
-
-export function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
-}
 
 /** File from the command line with its scenarios, one for each cell of its matrix, or with the error that it causes. */
 export type LoadedFile =

@@ -13,21 +13,20 @@ export {
   loadOnlyScenario,
   readScenario,
 } from '../inputs/scenario-files.ts';
+export { isFolder, readText, bytesMax, tryReadText } from '../inputs/text-file.ts';
 export { listHandlerModules } from '../scenario/handler-modules.ts';
 export { inspectText, loadText, readDefinitionsFile, type TextLoadOptions } from '../scenario/load.ts';
 export { readStepImport } from '../scenario/step-imports.ts';
 
 // Other files of the user
-export { bytesMax, isClusterFile, isCompose, tryReadText } from '../inputs/cluster-file.ts';
+export { isClusterFile, isCompose } from '../inputs/cluster-file.ts';
 export { parseJsonFile } from '../inputs/json-file.ts';
-export { isFolder, readText, tryParseJson } from '../inputs/scenario-files.ts';
 export { noteFileRead } from '../scenario/files-read.ts';
 export { isStream, readStreamBytes } from '../scenario/named-file.ts';
 export {
   decodeText,
   EncodingError,
   readOrdinaryFile,
-  readSample,
   toUnreadableError,
   UnreadableError,
 } from '../scenario/ordinary-file.ts';

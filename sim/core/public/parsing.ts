@@ -21,7 +21,7 @@ export {
   toMap,
 } from '../scenario/document.ts';
 export { readForeignYaml } from '../scenario/foreign-yaml.ts';
-export { readJson } from '../scenario/json.ts';
+export { readJson, tryParseJson } from '../scenario/json.ts';
 
 // Errors
 export { UsageError } from '../inputs/usage-error.ts';

@@ -79,3 +79,11 @@ function placeNode<Placed extends Node>(node: Placed, from: number, to: number):
   node.range = [from, to, to];
   return node;
 }
+
+export function tryParseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}

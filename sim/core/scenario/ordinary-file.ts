@@ -2,7 +2,7 @@
  * Reads text files. A file that another file names has to be an ordinary one: a pipe may never deliver data, and a
  * device may never end. `named-file.ts` reads the files that a user names.
  */
-import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync, statSync } from 'node:fs';
 import { noteFileRead } from './files-read.ts';
 import { formatThousands } from './format-thousands.ts';
 
@@ -50,17 +50,6 @@ export function readOrdinaryFile(file: string, bytesMax: number): string {
   } catch (error) {
     if (error instanceof UnreadableError) throw error;
     throw toUnreadableError(error);
-  }
-}
-
-/** The first bytes of a file, one character for each. The caller must know that it is an ordinary file. */
-export function readSample(file: string, bytesMax: number): string {
-  const descriptor = openSync(file, 'r');
-  try {
-    const buffer = Buffer.allocUnsafe(bytesMax);
-    return buffer.toString('latin1', 0, readSync(descriptor, buffer));
-  } finally {
-    closeSync(descriptor);
   }
 }
 

@@ -7,7 +7,7 @@ import { readNamedFile } from '../../scenario/named-file.ts';
 import { UnreadableError } from '../../scenario/ordinary-file.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { formatCellValues } from '../../experiments/plan.ts';
-import { tryParseJson } from '../../inputs/scenario-files.ts';
+import { tryParseJson } from '../../scenario/json.ts';
 
 export type ComparedRun =
   | { readonly kind: 'scenario'; readonly scenario: Scenario }

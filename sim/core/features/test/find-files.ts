@@ -1,6 +1,6 @@
 /** Finds scenario files. Links to folders are not followed, to avoid cycles. */
 import { readdirSync } from 'node:fs';
-import { isFolder } from '../../inputs/scenario-files.ts';
+import { isFolder } from '../../inputs/text-file.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import path from 'node:path';
 

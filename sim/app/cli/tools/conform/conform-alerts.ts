@@ -31,7 +31,7 @@ import { planRequests, chooseTargetLabels } from '../../../../tools/review/alert
 import type { Evaluation } from '../../../../tools/review/alerts/tried-rules.ts';
 import { evaluate } from '../../../../tools/review/alerts/evaluate.ts';
 import { findPromtool, Promtool } from '../../../../tools/review/alerts/promtool.ts';
-import { readText } from '../../../../core/inputs/scenario-files.ts';
+import { readText } from '../../../../core/inputs/text-file.ts';
 import { Interrupted, UsageError } from '../../../shared/errors.ts';
 import type { Terminal } from '../../terminal.ts';
 

@@ -1,5 +1,6 @@
 /** Replaces the steps of a scenario with the commands of a runbook, timed as an operator would run them. */
-import { readText, loadOnlyScenario } from '../../../inputs/scenario-files.ts';
+import { loadOnlyScenario } from '../../../inputs/scenario-files.ts';
+import { readText } from '../../../inputs/text-file.ts';
 import { UsageError } from '../../../inputs/usage-error.ts';
 import { locateOffset, createOrigin } from '../../../scenario/document.ts';
 import { formatScalar } from '../../../scenario/flow-text.ts';

@@ -1,13 +1,7 @@
 /** Reads the applications in a project's folders. It parses their code, and never runs it. */
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import {
-  EncodingError,
-  isFolder,
-  readOrdinaryFile,
-  readSample,
-  UnreadableError,
-} from '../../../../core/public/files.ts';
+import { EncodingError, isFolder, readOrdinaryFile, UnreadableError } from '../../../../core/public/files.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { formatCounted } from '../../../../core/public/wording.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
@@ -22,6 +16,7 @@ import { NO_APPLICATION } from './frameworks/settings.ts';
 import { findGrammar, type Grammar } from './grammars.ts';
 import { CLIENT_LIBRARIES, UNREAD_LIBRARIES } from './libraries.ts';
 import { readLibrary } from './library-calls.ts';
+import { readSample } from '../file-sample.ts';
 
 const CODE = /\.(?:[cm]?[jt]s|[jt]sx|py|java|kt|scala|groovy|cs|go|php|rb|rs)$/;
 const SETTINGS = /\.(?:ya?ml|properties|xml|gradle|kts|toml|ini|cfg|env)$/;

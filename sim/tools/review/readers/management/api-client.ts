@@ -2,8 +2,7 @@
 import http from 'node:http';
 import https from 'node:https';
 import { setTimeout } from 'node:timers/promises';
-import { tryParseJson } from '../../../../core/public/files.ts';
-import { type Data, UsageError } from '../../../../core/public/parsing.ts';
+import { tryParseJson, type Data, UsageError } from '../../../../core/public/parsing.ts';
 import { formatNumber, formatSeconds } from '../../../../core/public/wording.ts';
 import { toConnectionError } from './connection-errors.ts';
 

@@ -1,7 +1,7 @@
 /** Decides whether a file that the search does not read deserves a remark. Nothing of its content is kept. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { readSample } from '../../../../core/public/files.ts';
+import { readSample } from '../file-sample.ts';
 
 const SAMPLE_BYTES = 256_000;
 const ENTRIES_MAX = 200;

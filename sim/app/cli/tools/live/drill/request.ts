@@ -6,7 +6,7 @@ import { parseQuantity, time } from '../../../../../core/scenario/units.ts';
 import type { ParsedArguments } from '../../../command.ts';
 import { UsageError } from '../../../../shared/errors.ts';
 import { readLoadOptions, readTextOption, readListOption, readWholeNumber } from '../../../options.ts';
-import { readText } from '../../../../../core/inputs/scenario-files.ts';
+import { readText } from '../../../../../core/inputs/text-file.ts';
 
 const MESSAGE_BYTES_MAX = 16_000_000;
 const JOBS = 5;

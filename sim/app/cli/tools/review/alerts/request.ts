@@ -4,7 +4,7 @@ import { RULE_BYTES_MAX } from '../../../../../tools/review/alerts/alerts.ts';
 import type { ParsedArguments } from '../../../command.ts';
 import { UsageError } from '../../../../shared/errors.ts';
 import { readSeed, readSetOptions, readTextOption, readListOption } from '../../../options.ts';
-import { readText } from '../../../../../core/inputs/scenario-files.ts';
+import { readText } from '../../../../../core/inputs/text-file.ts';
 
 export function readRequest({ operands, options }: ParsedArguments) {
   const files = operands.map((file) => ({ file, text: readText(file, RULE_BYTES_MAX) }));

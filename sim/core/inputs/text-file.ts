@@ -1,0 +1,39 @@
+/** Reads the text files that a user names, other than scenarios. */
+import { readNamedFile } from '../scenario/named-file.ts';
+import { UnreadableError } from '../scenario/ordinary-file.ts';
+import { statSync } from 'node:fs';
+import { suggestPath } from '../scenario/near-path.ts';
+import { UsageError } from './usage-error.ts';
+
+/** Largest file of a cluster in bytes. The definitions of a larger file would not fit into a scenario. */
+export const bytesMax = 64_000_000;
+
+/** A binary file is reported later, when it is read as a scenario. */
+export function tryReadText(file: string): string {
+  try {
+    return readNamedFile(file, bytesMax);
+  } catch (error) {
+    if (error instanceof UnreadableError) return '';
+    throw error;
+  }
+}
+
+/** Reads a file other than a scenario. Throws UsageError. */
+export function readText(file: string, bytesMax: number): string {
+  try {
+    return readNamedFile(file, bytesMax);
+  } catch (error) {
+    if (error instanceof UnreadableError)
+      throw new UsageError(`cannot read ${file}: ${error.message}`, suggestPath(file));
+    throw error;
+  }
+}
+
+/** False for a path that cannot be examined; reading it reports the reason. */
+export function isFolder(file: string): boolean {
+  try {
+    return statSync(file).isDirectory();
+  } catch {
+    return false;
+  }
+}
