@@ -19,6 +19,7 @@ export function isClusterFile(file: string): boolean {
   }
 }
 
+/** True if the text has the `services` of a Compose file. */
 export function isCompose(text: string): boolean {
   return /^["']?services["']?\s*:/m.test(text);
 }

@@ -10,7 +10,7 @@ import { ScenarioError } from '../scenario/problem.ts';
 import { redactExcerpt } from '../scenario/redaction/values.ts';
 import { formatCommandLine } from '../engine/replay.ts';
 import { isClusterFile, isCompose } from './cluster-file.ts';
-import { bytesMax, tryReadText, readText } from './text-file.ts';
+import { tryReadText, readText } from './text-file.ts';
 import { UsageError } from './usage-error.ts';
 import { toReaderOptions, type SetOptions } from './load-options.ts';
 
@@ -41,7 +41,7 @@ const beginsWithSetting = /^(?:[ \t]*(?:#[^\n]*)?\r?\n)*[ \t]*[a-z][\w.-]*[ \t]*
 /** The kind of a file from which `init` can make a scenario; null for other files. */
 function describeClusterFile(file: string): string | null {
   if (isClusterFile(file)) return 'a Kubernetes file';
-  const text = readText(file, bytesMax);
+  const text = readText(file);
   if (isCompose(text)) return 'a Compose file';
   return beginsWithSetting.test(text) ? 'a rabbitmq.conf file' : null;
 }

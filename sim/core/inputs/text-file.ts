@@ -6,20 +6,20 @@ import { suggestPath } from '../scenario/near-path.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Largest file of a cluster in bytes. The definitions of a larger file would not fit into a scenario. */
-export const bytesMax = 64_000_000;
+const CLUSTER_FILE_BYTES_MAX = 64_000_000;
 
-/** A binary file is reported later, when it is read as a scenario. */
+/** For telling what kind of file this is. Empty if it cannot be read, which the reader of that kind reports later. */
 export function tryReadText(file: string): string {
   try {
-    return readNamedFile(file, bytesMax);
+    return readNamedFile(file, CLUSTER_FILE_BYTES_MAX);
   } catch (error) {
     if (error instanceof UnreadableError) return '';
     throw error;
   }
 }
 
-/** Reads a file other than a scenario. Throws UsageError. */
-export function readText(file: string, bytesMax: number): string {
+/** Reads a file, a pipe or `-`. Throws UsageError, which says why it cannot be read and suggests a similar path. */
+export function readText(file: string, bytesMax = CLUSTER_FILE_BYTES_MAX): string {
   try {
     return readNamedFile(file, bytesMax);
   } catch (error) {

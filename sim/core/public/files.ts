@@ -13,7 +13,7 @@ export {
   loadOnlyScenario,
   readScenario,
 } from '../inputs/scenario-files.ts';
-export { isFolder, readText, bytesMax, tryReadText } from '../inputs/text-file.ts';
+export { isFolder, readText, tryReadText } from '../inputs/text-file.ts';
 export { listHandlerModules } from '../scenario/handler-modules.ts';
 export { inspectText, loadText, readDefinitionsFile, type TextLoadOptions } from '../scenario/load.ts';
 export { readStepImport } from '../scenario/step-imports.ts';
@@ -23,13 +23,6 @@ export { isClusterFile, isCompose } from '../inputs/cluster-file.ts';
 export { parseJsonFile } from '../inputs/json-file.ts';
 export { noteFileRead } from '../scenario/files-read.ts';
 export { isStream, readStreamBytes } from '../scenario/named-file.ts';
-export {
-  decodeText,
-  EncodingError,
-  readOrdinaryFile,
-  toUnreadableError,
-  UnreadableError,
-} from '../scenario/ordinary-file.ts';
 
 // The secrets of the environment
 export { createSecretMask, maskUrlPasswords } from '../scenario/redaction/secret-mask.ts';
@@ -42,3 +35,4 @@ export {
   renderPackedBlock,
 } from '../../../reports/page/script.ts';
 export { findPackageRoot, readPackageVersion } from '../engine/package.ts';
+export { describeFileError, tryReadOrdinaryFile } from '../scenario/ordinary-file.ts';

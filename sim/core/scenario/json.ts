@@ -80,6 +80,7 @@ function placeNode<Placed extends Node>(node: Placed, from: number, to: number):
   return node;
 }
 
+/** Null if the text is not JSON. */
 export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -6,7 +6,7 @@
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { noteFileRead } from './files-read.ts';
-import { decodeText, readOrdinaryFile, toUnreadableError, UnreadableError } from './ordinary-file.ts';
+import { decodeText, readOrdinaryFile, UnreadableError, describeFileError } from './ordinary-file.ts';
 import { formatThousands } from './format-thousands.ts';
 
 const STDIN = 0;
@@ -77,7 +77,7 @@ function readBytes(name: string, bytesMax: number): Buffer {
       if (descriptor !== STDIN) closeSync(descriptor);
     }
   } catch (error) {
-    throw error instanceof UnreadableError ? error : toUnreadableError(error);
+    throw error instanceof UnreadableError ? error : new UnreadableError(describeFileError(error));
   }
   return Buffer.concat(parts);
 }

@@ -18,7 +18,7 @@ export class UnreadableError extends Error {
 }
 
 /** The file can be opened, but its bytes are not text in a supported encoding. */
-export class EncodingError extends UnreadableError {}
+class EncodingError extends UnreadableError {}
 
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'no such file',
@@ -49,14 +49,30 @@ export function readOrdinaryFile(file: string, bytesMax: number): string {
     }
   } catch (error) {
     if (error instanceof UnreadableError) throw error;
-    throw toUnreadableError(error);
+    throw new UnreadableError(describeFileError(error));
   }
 }
 
-/** The error of the operating system in plain words. */
-export function toUnreadableError(error: unknown): UnreadableError {
+/** The text of a file, or why it was not read. `reason` is half a sentence about the file: `permission denied`. */
+export type ReadAttempt =
+  | { readonly text: string }
+  | { readonly text: null; readonly obstacle: 'folder' | 'encoding' | 'other'; readonly reason: string };
+
+/** Reads a file that a search has found or another file names. It never opens a pipe or a device. */
+export function tryReadOrdinaryFile(file: string, bytesMax: number): ReadAttempt {
+  try {
+    return { text: readOrdinaryFile(file, bytesMax) };
+  } catch (error) {
+    if (!(error instanceof UnreadableError)) throw error;
+    if (error instanceof EncodingError) return { text: null, obstacle: 'encoding', reason: error.message };
+    return { text: null, obstacle: error.isFolder ? 'folder' : 'other', reason: error.message };
+  }
+}
+
+/** An error of the file system in plain words, such as `no such file`. */
+export function describeFileError(error: unknown): string {
   const { code, message } = error as NodeJS.ErrnoException;
-  return new UnreadableError(reasons[code ?? ''] ?? message);
+  return reasons[code ?? ''] ?? message;
 }
 
 const marks = [

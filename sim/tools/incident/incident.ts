@@ -6,7 +6,7 @@ import {
   runFeature,
   type Session,
 } from '../../core/public/experiments.ts';
-import { bytesMax, readText } from '../../core/public/files.ts';
+import { readText } from '../../core/public/files.ts';
 import type { Answer } from '../../core/public/results.ts';
 import type { ConfSetting } from '../review/readers/cluster/conf-file.ts';
 import { joinSettings, readSettingsFile } from '../review/readers/project/settings-file.ts';
@@ -53,7 +53,7 @@ export function incident(request: IncidentRequest, options?: FeatureOptions): Pr
 
 async function* explainIncident(request: IncidentRequest, session: Session): AsyncFeature<IncidentResult> {
   const given = readInputs(request);
-  const files = given.conf.map((file) => readSettingsFile(file, readText(file, bytesMax)));
+  const files = given.conf.map((file) => readSettingsFile(file, readText(file)));
   const written = joinSettings(files);
   const ticktime = Number(written.find(({ key }) => key === 'net_ticktime')?.value ?? Number.NaN);
   const collector = new Collector();

@@ -1,5 +1,5 @@
 /** The request to explain an incident, and the files that it names besides the logs. */
-import { bytesMax, readText } from '../../core/public/files.ts';
+import { readText } from '../../core/public/files.ts';
 import {
   type Data,
   type DataMap,
@@ -58,7 +58,7 @@ export function readInputs(inputs: IncidentInputs) {
     part: { from: parseMoment(inputs.from, 'from'), to: parseMoment(inputs.to, 'to') },
     offsetMinutes: parseZone(inputs.zone),
     rate: inputs.ratePerSecond ?? DEFAULT_RATE,
-    clients: clients === undefined ? null : readClients(clients, readText(clients, bytesMax)),
+    clients: clients === undefined ? null : readClients(clients, readText(clients)),
     seeds,
     scenarioFile: inputs.scenarioFile ?? 'incident.yaml',
   };
@@ -67,7 +67,7 @@ export function readInputs(inputs: IncidentInputs) {
 /** Reads a definitions file, without the values that the model does not read. Throws ScenarioError if it is no JSON. */
 function readDefinitionsFile(file: string | null): { readonly file: string; readonly text: string } | null {
   if (file === null) return null;
-  const { origin, text } = redactDefinitions(file, readText(file, bytesMax));
+  const { origin, text } = redactDefinitions(file, readText(file));
   readJson(origin, text);
   return { file, text };
 }

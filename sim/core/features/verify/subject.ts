@@ -13,7 +13,7 @@ import { listHandlerModules } from '../../scenario/handler-modules.ts';
 import { isScenario } from '../../scenario/is-scenario.ts';
 import { loadFile, loadText } from '../../scenario/load.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { readOrdinaryFile, UnreadableError } from '../../scenario/ordinary-file.ts';
+import { tryReadOrdinaryFile } from '../../scenario/ordinary-file.ts';
 import type { Override } from '../../scenario/overrides.ts';
 import { redactUri, WITHHELD } from '../../scenario/redaction/values.ts';
 
@@ -71,12 +71,7 @@ function reload(given: Scenario, changes: SubjectOverrides): readonly VerifiedSc
 }
 
 function hasText(file: string, text: string): boolean {
-  try {
-    return readOrdinaryFile(file, FILE_BYTES_MAX) === text;
-  } catch (error) {
-    if (error instanceof UnreadableError) return false;
-    throw error;
-  }
+  return tryReadOrdinaryFile(file, FILE_BYTES_MAX).text === text;
 }
 
 /** The command ends up in the logs of CI. Simulated clients always authenticate, so it needs no password. */

@@ -1,5 +1,5 @@
 /** Checks the pods in manifests and Helm values that the user named one by one. */
-import { bytesMax, readText } from '../../../core/public/files.ts';
+import { readText } from '../../../core/public/files.ts';
 import { UsageError, type Warning } from '../../../core/public/parsing.ts';
 import {
   importClusterFiles,
@@ -29,7 +29,7 @@ export interface CheckedManifests {
 
 /** Throws ScenarioError, and UsageError if the files have no pods. */
 export function checkManifests(files: readonly string[]): CheckedManifests {
-  const { kubernetes } = readSettingsFiles(files.map((file) => ({ file, text: readText(file, bytesMax) })));
+  const { kubernetes } = readSettingsFiles(files.map((file) => ({ file, text: readText(file) })));
   // Without replicas there are no nodes, and so no scenario.
   if (kubernetes === null || kubernetes.set === null || kubernetes.set.replicas === 0)
     throw new UsageError(

@@ -1,6 +1,6 @@
 /** Makes a scenario from the files of a real cluster. */
 import path from 'node:path';
-import { bytesMax, isStream, readText } from '../../../core/public/files.ts';
+import { isStream, readText } from '../../../core/public/files.ts';
 import type { Part } from '../../../core/public/kubernetes.ts';
 import { UsageError, type Warning } from '../../../core/public/parsing.ts';
 import { compilePattern, PatternError } from '../../../core/public/rabbitmq.ts';
@@ -70,14 +70,14 @@ export function importClusterFiles({
       'for example, --nodes rabbit1,rabbit2,rabbit3',
     );
   const { kubernetes, settings } = readSettingsFiles(
-    conf.map((each) => ({ file: each, text: readText(each, bytesMax) })),
+    conf.map((each) => ({ file: each, text: readText(each) })),
     cluster,
   );
   const within = settings.findLast(({ definitions }) => definitions)?.definitions ?? null;
-  const found = file === null ? within : { file, text: readText(file, bytesMax) };
+  const found = file === null ? within : { file, text: readText(file) };
   const hasBrokers = Boolean(kubernetes?.set) || settings.some(({ separate }) => separate !== undefined);
   if (found === null && !hasBrokers) {
-    const empty = conf.find((each) => readText(each, bytesMax).trim() === '');
+    const empty = conf.find((each) => readText(each).trim() === '');
     if (empty !== undefined) throw new UsageError(`${empty} is empty`);
     throw new UsageError('--definitions is required', 'export them with rabbitmqctl export_definitions FILE');
   }
@@ -205,14 +205,14 @@ function removeImage(set: FoundSet): FoundSet {
 
 /** Refuses an export behind `--conf`, and settings behind `--definitions`. Throws UsageError. */
 function refuseSwapped(definitions: string | null, conf: readonly string[]): void {
-  const text = definitions === null ? '' : readText(definitions, bytesMax).trimStart();
+  const text = definitions === null ? '' : readText(definitions).trimStart();
   if (definitions !== null && /^(?:#|[a-z][\w.]*\s*[=:])/.test(text))
     throw new UsageError(
       `${definitions} is not a definitions export (expected JSON)`,
       `pass it as --conf ${definitions}`,
     );
   const exported = conf.find((each) =>
-    /^\s*\{[^]*"(?:rabbit_version|rabbitmq_version)"\s*:/.test(readText(each, bytesMax)),
+    /^\s*\{[^]*"(?:rabbit_version|rabbitmq_version)"\s*:/.test(readText(each)),
   );
   if (exported !== undefined)
     throw new UsageError(`${exported} is a definitions export`, `pass it as --definitions ${exported}`);

@@ -1,7 +1,7 @@
 /** Reads the user's files byte for byte, as a patch of them has to. */
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { decodeText } from '../../../core/public/files.ts';
+import { tryReadOrdinaryFile } from '../../../core/public/files.ts';
 
 export const BYTE_ORDER_MARK = '\uFEFF';
 
@@ -13,14 +13,13 @@ export function canReadTwice(name: string): boolean {
 
 /** The text with its byte order mark. Null if the readers saw another one, because they had to convert it. */
 export function readExactText(file: string, bytesMax: number): string | null {
+  const { text: decoded } = tryReadOrdinaryFile(file, bytesMax);
+  if (decoded === null) return null;
   try {
-    const stats = statSync(file);
-    if (!stats.isFile() || stats.size > bytesMax) return null;
-    const bytes = readFileSync(file);
-    const text = bytes.toString('utf8');
-    return text.replace(BYTE_ORDER_MARK, '') === decodeText(bytes) ? text : null;
+    const text = readFileSync(file, 'utf8');
+    return text.replace(BYTE_ORDER_MARK, '') === decoded ? text : null;
   } catch {
-    // It is gone since it was read, or has a legacy encoding.
+    // It is gone since it was read.
     return null;
   }
 }

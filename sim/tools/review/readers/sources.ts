@@ -1,6 +1,6 @@
 /** Turns operands into clusters: the URL of a management API, a snapshot folder, a project's files, or a scenario. */
 import path from 'node:path';
-import { bytesMax, loadOnlyScenario, readText, tryReadText } from '../../../core/public/files.ts';
+import { loadOnlyScenario, readText, tryReadText } from '../../../core/public/files.ts';
 import { tryParseJson, type Data, readField, UsageError } from '../../../core/public/parsing.ts';
 import { type SetOptions, toReaderOptions } from '../../../core/public/language.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
@@ -155,7 +155,7 @@ async function readRunningCluster(
   options: SourceOptions & ReadContext,
 ): Promise<SourceCluster> {
   const { conf = [], saveSnapshot: folder } = options;
-  const stated = readSettingsFiles(conf.map((file) => ({ file, text: readText(file, bytesMax) }))).settings;
+  const stated = readSettingsFiles(conf.map((file) => ({ file, text: readText(file) }))).settings;
   const isLive = isAddress(operand);
   if (folder !== undefined) checkSnapshotTarget(folder);
   const snapshot = isLive
@@ -225,7 +225,7 @@ async function loadSnapshot(operand: string, options: SourceOptions): Promise<Ma
 
 function readCertificates(file: string, base: URL): string {
   if (base.protocol !== 'https:') throw new UsageError('--ca needs an https:// URL');
-  const pem = readText(file, bytesMax);
+  const pem = readText(file);
   if (!pem.includes('-----BEGIN CERTIFICATE-----'))
     throw new UsageError(`${file} contains no PEM certificate`);
   return pem;

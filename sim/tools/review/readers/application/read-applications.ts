@@ -1,7 +1,7 @@
 /** Reads the applications in a project's folders. It parses their code, and never runs it. */
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { EncodingError, isFolder, readOrdinaryFile, UnreadableError } from '../../../../core/public/files.ts';
+import { isFolder, tryReadOrdinaryFile } from '../../../../core/public/files.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { formatCounted } from '../../../../core/public/wording.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
@@ -82,12 +82,8 @@ async function readAll(
 
 /** Comments are often in a legacy encoding. Leaving such a file out would make its calls look missing. */
 function readCode(file: string): string | null {
-  try {
-    return readOrdinaryFile(file, FILE_BYTES_MAX);
-  } catch (error) {
-    if (!(error instanceof UnreadableError)) throw error;
-    return error instanceof EncodingError ? readSample(file, FILE_BYTES_MAX) : null;
-  }
+  const read = tryReadOrdinaryFile(file, FILE_BYTES_MAX);
+  return read.text === null && read.obstacle === 'encoding' ? readSample(file, FILE_BYTES_MAX) : read.text;
 }
 
 /** A word search only selects the files to parse. Every finding comes from a syntax tree. */

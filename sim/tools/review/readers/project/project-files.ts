@@ -1,7 +1,7 @@
 /** The files of a project: reads each once, stays inside the project, and keeps one broken file from failing others. */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { readOrdinaryFile, UnreadableError } from '../../../../core/public/files.ts';
+import { tryReadOrdinaryFile } from '../../../../core/public/files.ts';
 import { type Part, readDocuments } from '../../../../core/public/kubernetes.ts';
 import { type ProblemDetail, runQuotingKeysOnly, ScenarioError } from '../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
@@ -266,14 +266,12 @@ export class ProjectFiles {
   }
 
   private load(file: string, isExpected: boolean): string | null {
-    try {
-      return this.context.replacedFiles?.get(file) ?? readOrdinaryFile(file, this.limits.fileBytes);
-    } catch (error) {
-      if (!(error instanceof UnreadableError)) throw error;
-      if (isExpected && !error.isFolder)
-        this.skip({ file, line: 1 }, `This file was not read: ${error.message}.`);
-      return null;
-    }
+    const replaced = this.context.replacedFiles?.get(file);
+    if (replaced !== undefined) return replaced;
+    const read = tryReadOrdinaryFile(file, this.limits.fileBytes);
+    if (read.text === null && isExpected && read.obstacle !== 'folder')
+      this.skip({ file, line: 1 }, `This file was not read: ${read.reason}.`);
+    return read.text;
   }
 
   /** References may lead anywhere in the Git repository around `start`; without one, anywhere in `otherwise`. */

@@ -1,6 +1,6 @@
 /** Finds the RabbitMQ clusters in folders and files. It runs none of their code, and contacts nothing. */
 import path from 'node:path';
-import { bytesMax, isFolder, readText } from '../../../../core/public/files.ts';
+import { isFolder, readText } from '../../../../core/public/files.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { formatCounted, formatNumber } from '../../../../core/public/wording.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
@@ -36,7 +36,7 @@ export function readProject(
   const files = new ProjectFiles(limits, usesTools, context);
   for (const given of paths.filter((each) => !isFolder(each))) {
     const file = given === '-' ? given : path.normalize(given);
-    files.addFile({ file, text: context.replacedFiles?.get(file) ?? readText(given, bytesMax) });
+    files.addFile({ file, text: context.replacedFiles?.get(file) ?? readText(given) });
   }
   const repositories = paths.filter(isFolder).flatMap((folder) => files.addFolder(folder));
   const parts = [files, ...repositories].map(findClusters);

@@ -2,7 +2,7 @@
 import { type Dirent, readdirSync } from 'node:fs';
 import path from 'node:path';
 import ignore, { type Ignore } from 'ignore';
-import { readOrdinaryFile, toUnreadableError, UnreadableError } from '../../../../core/public/files.ts';
+import { tryReadOrdinaryFile, describeFileError } from '../../../../core/public/files.ts';
 import { formatCounted } from '../../../../core/public/wording.ts';
 import { createTrackedTest } from './repository.ts';
 
@@ -102,7 +102,7 @@ function readEntries(folder: string, limitsHit: string[]): readonly Dirent[] {
   try {
     return readdirSync(folder, { withFileTypes: true }).toSorted((a, b) => (a.name < b.name ? -1 : 1));
   } catch (error) {
-    limitsHit.push(`Folder ${folder} was not searched: ${toUnreadableError(error).message}.`);
+    limitsHit.push(`Folder ${folder} was not searched: ${describeFileError(error)}.`);
     return [];
   }
 }
@@ -113,14 +113,10 @@ function readIgnoreRules(
   { fileBytes }: ProjectLimits,
 ): Folder['rules'] {
   if (!entries.some((entry) => entry.name === '.gitignore' && entry.isFile())) return [];
-  try {
-    const text = readOrdinaryFile(path.join(base, '.gitignore'), fileBytes);
-    return [{ base, patterns: ignore({ ignorecase: false, allowRelativePaths: true }).add(text) }];
-  } catch (error) {
-    // Without its rules, the search only covers more files.
-    if (error instanceof UnreadableError) return [];
-    throw error;
-  }
+  const { text } = tryReadOrdinaryFile(path.join(base, '.gitignore'), fileBytes);
+  // Without its rules, the search only covers more files.
+  if (text === null) return [];
+  return [{ base, patterns: ignore({ ignorecase: false, allowRelativePaths: true }).add(text) }];
 }
 
 /** The innermost `.gitignore` that mentions the path decides. `suffix` is `/` for a folder. */
