@@ -109,10 +109,17 @@ export function listInputFiles(files: readonly string[], overrides: readonly Ove
   ]);
 }
 
-export const CHOOSE_ONE_CELL = "choose one: --set 'matrix.KEY=[VALUE]'";
+const CHOOSE_ONE_CELL = "choose one: --set 'matrix.KEY=[VALUE]'";
 
-/** `hint` is shown if the file has a matrix. Throws UsageError and ScenarioError. */
-export function readScenario(source: string | Scenario, options: SetOptions, hint: string): Scenario {
+/**
+ * The one scenario that a request names by its file, or has already loaded. `hint` is shown if the file has a matrix.
+ * Throws UsageError and ScenarioError.
+ */
+export function readScenario(
+  source: string | Scenario,
+  options: SetOptions,
+  hint = CHOOSE_ONE_CELL,
+): Scenario {
   const load = toReaderOptions(options);
   if (typeof source === 'string') return loadOnlyScenario(source, load, hint);
   if (Array.isArray(source)) throw new TypeError('expected one scenario, not a list: use loadScenario(FILE)');

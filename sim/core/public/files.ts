@@ -5,17 +5,16 @@
 
 // Scenarios
 export { reread, toScenarioData } from '../fixes/reread.ts';
-export { load, parse } from '../inputs/load.ts';
-export {
-  CHOOSE_ONE_CELL,
-  type LoadedFile,
-  loadFiles,
-  loadOnlyScenario,
-  readScenario,
-} from '../inputs/scenario-files.ts';
+export { type LoadedFile, loadFiles, readScenario } from '../inputs/scenario-files.ts';
 export { isFolder, readText, tryReadText } from '../inputs/text-file.ts';
 export { listHandlerModules } from '../scenario/handler-modules.ts';
-export { inspectText, loadText, readDefinitionsFile, type TextLoadOptions } from '../scenario/load.ts';
+export {
+  inspectText,
+  loadText,
+  readDefinitionsFile,
+  type TextLoadOptions,
+  loadFile,
+} from '../scenario/load.ts';
 export { readStepImport } from '../scenario/step-imports.ts';
 
 // Other files of the user

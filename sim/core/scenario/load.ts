@@ -68,6 +68,7 @@ function readText(file: string): string {
   }
 }
 
+/** Like `loadFile`, for a text. Messages call it `file`, and it imports definitions from the folder of that name. */
 export function loadText(file: string, text: string, options: TextOptions = {}): readonly Scenario[] {
   return loadScenarios(file, text, { ...options, ...createReader(options) });
 }

@@ -11,7 +11,7 @@ import { type Groups, groupQueues } from '../../fixes/groups/groups.ts';
 import type { Memory } from './memory.ts';
 import { separateOwnFaults } from './own-faults.ts';
 import type { Racks } from './racks.ts';
-import { CHOOSE_ONE_CELL, readScenario } from '../../inputs/scenario-files.ts';
+import { readScenario } from '../../inputs/scenario-files.ts';
 
 const DEFAULT_EXPERIMENTS = 1_000;
 
@@ -127,7 +127,7 @@ export async function planSearch(request: SearchRequest, signal?: AbortSignal): 
 async function readSearchedCluster(request: SearchRequest, signal?: AbortSignal): Promise<SearchedCluster> {
   const { cluster } = request;
   if (typeof cluster === 'function') return cluster(signal);
-  const scenario = readScenario(cluster, request, CHOOSE_ONE_CELL);
+  const scenario = readScenario(cluster, request);
   return { scenario, file: typeof cluster === 'string' ? cluster : null, caveats: [] };
 }
 

@@ -1,5 +1,5 @@
 /** The cluster of a drill, and the failovers that teams write as scenarios. */
-import { load, parse, type TextLoadOptions } from '../../../core/public/files.ts';
+import { type TextLoadOptions, loadFile, loadText } from '../../../core/public/files.ts';
 import { parseQuantity, time } from '../../../core/public/language.ts';
 import { type Data, didYouMean, isDataMap, readDocument, toData } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
@@ -104,15 +104,18 @@ function loadCluster(
   const options = { allowUnmodelled, realClients: true };
   const scenario =
     file === null
-      ? requireOneScenario('the cluster', parse(THREE_NODES, { ...options, set: overrides }))
-      : requireOneScenario(file, load(file, { ...options, set: [['config.heartbeat', '5'], ...overrides] }));
+      ? requireOneScenario('the cluster', loadText('scenario.yaml', THREE_NODES, { ...options, overrides }))
+      : requireOneScenario(
+          file,
+          loadFile(file, { ...options, overrides: [['config.heartbeat', '5'], ...overrides] }),
+        );
   const bare = { ...scenario, workloads: [], chaos: [] };
   return { scenario: bare, failover: scenario.chaos.length === 0 ? null : toFailover(scenario) };
 }
 
 /** The faults of another scenario, for the cluster of the drill. */
 function loadFailover(file: string): Failover {
-  const scenario = requireOneScenario(file, load(file, { realClients: true }));
+  const scenario = requireOneScenario(file, loadFile(file, { realClients: true }));
   if (scenario.chaos.length === 0)
     throw new InvalidDrill(`${file} cannot be used as a failover: it has no chaos steps`);
   return toFailover(scenario);

@@ -1,5 +1,5 @@
 /** Tests an application on a simulated cluster, as docs/reference/library.md describes. */
-import { load, readPackageVersion } from '../../../core/public/files.ts';
+import { load, readPackageVersion, loadFile } from '../../../core/public/files.ts';
 import type { Observation } from '../../../core/public/journal.ts';
 import { parseQuantity, time } from '../../../core/public/language.ts';
 import type { ScenarioRun } from '../../../core/public/runs.ts';
@@ -151,7 +151,7 @@ function parseTimeUs(written: string): number {
 
 function loadOnlyScenario(scenario: string | Scenario): Scenario {
   if (typeof scenario !== 'string') return scenario;
-  const scenarios = load(scenario, { realClients: true });
+  const scenarios = loadFile(scenario, { realClients: true });
   if (scenarios.length > 1)
     throw new RangeError(
       `${scenario} has a matrix of ${scenarios.length} scenarios: load it and pass one of them`,

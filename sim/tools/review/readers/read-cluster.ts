@@ -1,6 +1,5 @@
 /** Reads the cluster that a feature examines. */
 import {
-  CHOOSE_ONE_CELL,
   isClusterFile,
   isCompose,
   isFolder,
@@ -124,7 +123,7 @@ function readNamed(
   onNote: ClusterRequest['onNote'],
 ): SimulatedCluster {
   if (typeof cluster === 'string' ? !isClusterFile(cluster) : 'source' in cluster || Array.isArray(cluster)) {
-    const scenario = readScenario(cluster as string | Scenario, options, CHOOSE_ONE_CELL);
+    const scenario = readScenario(cluster as string | Scenario, options);
     return { scenario, file: typeof cluster === 'string' ? cluster : null, real: null, derived: null };
   }
   const files: ClusterFiles = typeof cluster === 'string' ? { conf: [cluster] } : (cluster as ClusterFiles);

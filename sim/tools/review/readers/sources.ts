@@ -1,8 +1,8 @@
 /** Turns operands into clusters: the URL of a management API, a snapshot folder, a project's files, or a scenario. */
 import path from 'node:path';
-import { loadOnlyScenario, readText, tryReadText } from '../../../core/public/files.ts';
+import { readText, tryReadText, readScenario } from '../../../core/public/files.ts';
 import { tryParseJson, type Data, readField, UsageError } from '../../../core/public/parsing.ts';
-import { type SetOptions, toReaderOptions } from '../../../core/public/language.ts';
+import type { SetOptions } from '../../../core/public/language.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { list } from '../../../core/public/wording.ts';
 import { joinSettings, readSettingsFiles } from './project/settings-file.ts';
@@ -88,7 +88,7 @@ export async function readSources(
   const others = operands.filter((operand) => operand !== running);
   const scenarios = others.filter(isScenarioFile).map((file): SourceCluster => {
     const scenario = runInTime(options.timeLimit, () =>
-      loadOnlyScenario(file, toReaderOptions(options), 'remove the matrix, or use watership run --matrix'),
+      readScenario(file, options, 'remove the matrix, or use watership run --matrix'),
     );
     return { source: 'scenario', name: scenario.name, file, scenario };
   });
