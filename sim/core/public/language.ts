@@ -9,7 +9,7 @@ export { applyOverride, type Override, parseOverride } from '../scenario/overrid
 
 // The schema
 export { workloadKinds } from '../scenario/schema/workloads/workload.ts';
-export { describeAllowedValues, hasFraction } from '../scenario/value-kind.ts';
+export { hasFraction } from '../scenario/value-kind.ts';
 
 // Units
 export { isBareUnit, parseInformationUnit } from '../scenario/build/rabbitmq-sizes.ts';
@@ -29,18 +29,11 @@ export { YamlWriter } from '../fixes/yaml-writer.ts';
 export { formatFlowValue, formatKey, formatScalar } from '../scenario/flow-text.ts';
 
 // rabbitmq.conf
-export {
-  advancedSettings,
-  DISCOVERY_BACKEND,
-  isKubernetes,
-  modelledSettings,
-} from '../scenario/build/config.ts';
 export { formatReconciliationLines } from '../scenario/build/reconciliation-settings.ts';
 export {
   advancedKeys,
   findUnmodelledKey,
   permittableFeatures,
-  suggestOtherPlace,
   type UnmodelledKey,
 } from '../scenario/rabbitmq-conf.ts';
 
@@ -57,3 +50,5 @@ export { essentialEntries, LeftOut } from '../scenario/left-out.ts';
 export type { Framework } from '../scenario/frameworks/framework.ts';
 export { FRAMEWORKS } from '../scenario/frameworks/frameworks.ts';
 export { findKey } from '../scenario/frameworks/written-settings.ts';
+export { classifySetting } from '../scenario/classify-setting.ts';
+export { selectsKubernetesDiscovery } from '../scenario/build/config.ts';

@@ -225,6 +225,11 @@ export function isKubernetes(value: ConfigValue | undefined): boolean {
   return /^(?:rabbit_peer_discovery_)?(?:k8s|kubernetes)$/.test(String(value));
 }
 
+/** Whether a line of `rabbitmq.conf` makes the nodes find each other through Kubernetes. */
+export function selectsKubernetesDiscovery(key: string, value: ConfigValue): boolean {
+  return key === DISCOVERY_BACKEND && isKubernetes(value);
+}
+
 /** Whether a value names a peer discovery backend. */
 export function isBackend(value: ConfigValue | undefined): boolean {
   return /^(?:rabbit_peer_discovery_)?(?:k8s|kubernetes|dns|classic_config|consul|etcd|aws)$/.test(

@@ -1,10 +1,5 @@
 /** Reads `advanced.config` and `rabbitmq.config`. Settings without a key in `rabbitmq.conf` become a remark. */
-import {
-  advancedSettings,
-  findUnmodelledKey,
-  formatScalar,
-  modelledSettings,
-} from '../../../../core/public/language.ts';
+import { formatScalar, classifySetting } from '../../../../core/public/language.ts';
 import {
   allowedInStaticShovel,
   createOrigin,
@@ -60,9 +55,9 @@ function translateSetting(application: string, [name, value]: Pair): readonly Co
   if (application !== 'rabbit') return null;
   const translate = translations.get(name);
   if (translate !== undefined) return translate(value);
-  if (modelledSettings.includes(name) || findUnmodelledKey(name) !== undefined)
-    return readScalar(name, value);
-  if (!advancedSettings.includes(name)) return null;
+  const { kind } = classifySetting(name);
+  if (kind === 'modelled' || kind === 'unmodelled') return readScalar(name, value);
+  if (kind !== 'advanced') return null;
   return readScalar(name, value)?.map((setting) => ({ ...setting, isAdvanced: true })) ?? null;
 }
 

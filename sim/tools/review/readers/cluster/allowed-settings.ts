@@ -1,11 +1,5 @@
 /** Decides which values of `rabbitmq.conf` and `advanced.config` are copied. Of all other settings only the key is. */
-import {
-  advancedSettings,
-  describeAllowedValues,
-  findUnmodelledKey,
-  modelledSettings,
-  suggestOtherPlace,
-} from '../../../../core/public/language.ts';
+import { classifySetting } from '../../../../core/public/language.ts';
 import { isPlainValue, redactExcerpt, WITHHELD } from '../../../../core/public/parsing.ts';
 import type { ConfSetting } from './conf-file.ts';
 
@@ -29,14 +23,12 @@ const keywords =
 function isAllowed({ key, value }: ConfSetting): boolean {
   const name = named.find(([pattern]) => pattern.test(key));
   if (name !== undefined) return name[1].test(value);
-  const isRead =
-    modelledSettings.includes(key) || advancedSettings.includes(key) || suggestOtherPlace(key) !== undefined;
-  if (isRead || keywords.test(key)) return isPlainValue(value);
-  const kind = findUnmodelledKey(key)?.kind ?? 'text';
-  if (kind === 'text') return false;
-  return (
-    isPlainValue(value) || (describeAllowedValues(kind, value) === null && /^[\w.:[\]<=!-]+$/.test(value))
-  );
+  if (keywords.test(key)) return isPlainValue(value);
+  const known = classifySetting(key);
+  if (known.kind === 'unknown') return false;
+  if (known.kind !== 'unmodelled') return isPlainValue(value);
+  if (known.isFreeText) return false;
+  return isPlainValue(value) || (known.accepts(value) && /^[\w.:[\]<=!-]+$/.test(value));
 }
 
 /** Returns the setting without a value that may be a secret, also in the excerpt of its line. */

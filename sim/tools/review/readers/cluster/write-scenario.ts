@@ -1,10 +1,9 @@
 /** Writes a first scenario of a real cluster, with a plausible load, one fault, and common expectations. */
 import {
-  DISCOVERY_BACKEND,
   formatFlowValue,
   formatKey,
   formatScalar,
-  isKubernetes,
+  selectsKubernetesDiscovery,
 } from '../../../../core/public/language.ts';
 import { charactersMax, type Problem, toMap, UsageError } from '../../../../core/public/parsing.ts';
 import { DEFAULT_VERSION, knownVersions } from '../../../../core/public/versions.ts';
@@ -73,7 +72,7 @@ const addressesOfPods = /^cluster_formation\.(?:k8s|dns)\./;
 
 /** True for settings that a StatefulSet implies. */
 function isImpliedByPods({ key, value }: ConfSetting): boolean {
-  return addressesOfPods.test(key) || (key === DISCOVERY_BACKEND && isKubernetes(value));
+  return addressesOfPods.test(key) || selectsKubernetesDiscovery(key, value);
 }
 
 /** Writes the scenario. Throws UsageError if the nodes are not known, or if the cluster is too large for one file. */
