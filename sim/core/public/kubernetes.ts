@@ -48,3 +48,4 @@ export {
   type ManifestRemedy,
   OVERRIDE_PLACEHOLDER,
 } from '../inputs/manifests/remedies.ts';
+export { readExportPart } from '../inputs/manifests/export-part.ts';

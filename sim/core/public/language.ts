@@ -38,13 +38,8 @@ export {
 } from '../scenario/rabbitmq-conf.ts';
 
 // Definitions
-export {
-  idleParameters,
-  mergeDefinitions,
-  normaliseExport,
-  remarksOfDefinitions,
-} from '../scenario/definitions.ts';
-export { essentialEntries, LeftOut } from '../scenario/left-out.ts';
+export { mergeDefinitions } from '../scenario/definitions.ts';
+export { LeftOut, isEssentialEntry } from '../scenario/left-out.ts';
 
 // Frameworks
 export type { Framework } from '../scenario/frameworks/framework.ts';
@@ -52,3 +47,4 @@ export { FRAMEWORKS } from '../scenario/frameworks/frameworks.ts';
 export { findKey } from '../scenario/frameworks/written-settings.ts';
 export { classifySetting } from '../scenario/classify-setting.ts';
 export { selectsKubernetesDiscovery } from '../scenario/build/config.ts';
+export { readExport } from '../scenario/export-contents.ts';

@@ -11,8 +11,7 @@ import type { Problem } from './problem.ts';
 
 /** Maps from which single entries can be left out. */
 const divisible = ['arguments', 'definition'];
-/** Entries that change the nature of a queue or policy. If one of them has no model, the whole row is left out. */
-export const essentialEntries: readonly string[] = [
+const essentialEntries: readonly string[] = [
   'x-queue-type',
   'ha-mode',
   'ha-params',
@@ -44,6 +43,11 @@ interface RowRange {
   readonly row: YAMLMap;
   /** Field of the row; absent if the span is the whole row. */
   readonly pair?: Pair;
+}
+
+/** Whether an argument or policy key changes the nature of its row. If it has no model, the whole row is left out. */
+export function isEssentialEntry(key: string): boolean {
+  return essentialEntries.includes(key);
 }
 
 export class LeftOut {
@@ -191,7 +195,7 @@ function findSpan(spans: readonly RowRange[], at: number): RowRange | undefined 
 function findEntry({ key, value }: Pair, at: number): Pair | undefined {
   if (!isMap(value) || !isScalar(key) || !divisible.includes(String(key.value))) return undefined;
   const entry = value.items.find((each) => at >= getStartOffset(each.key) && at < getEndOffset(each.value));
-  return entry !== undefined && !essentialEntries.includes(readKeyText(entry) ?? '') ? entry : undefined;
+  return entry !== undefined && !isEssentialEntry(readKeyText(entry) ?? '') ? entry : undefined;
 }
 
 function nameRow(list: string, row: YAMLMap): string {

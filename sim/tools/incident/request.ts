@@ -5,14 +5,13 @@ import {
   type DataMap,
   isDataMap,
   readDocument,
-  readJson,
-  redactDefinitions,
   toData,
   toList,
   UsageError,
 } from '../../core/public/parsing.ts';
 import { parseMoment, parseZone } from './moments.ts';
 import { findLogFiles } from './logs/log-files.ts';
+import { readExportPart } from '../../core/public/kubernetes.ts';
 
 const DEFAULT_SEEDS = 40;
 const DEFAULT_RATE = 200;
@@ -66,10 +65,7 @@ export function readInputs(inputs: IncidentInputs) {
 
 /** Reads a definitions file, without the values that the model does not read. Throws ScenarioError if it is no JSON. */
 function readDefinitionsFile(file: string | null): { readonly file: string; readonly text: string } | null {
-  if (file === null) return null;
-  const { origin, text } = redactDefinitions(file, readText(file));
-  readJson(origin, text);
-  return { file, text };
+  return file === null ? null : { file, text: readExportPart(file, readText(file)).origin.text };
 }
 
 /**

@@ -1,14 +1,6 @@
 /** Collects definitions from ConfigMaps, Secrets, Helm values and objects of the topology operator. */
-import { isMap } from 'yaml';
-import { Part } from '../../../../core/public/kubernetes.ts';
-import { normaliseExport } from '../../../../core/public/language.ts';
-import {
-  type DataMap,
-  type Place,
-  readJson,
-  redactDefinitions,
-  toMap,
-} from '../../../../core/public/parsing.ts';
+import { type Part, readExportPart } from '../../../../core/public/kubernetes.ts';
+import { type DataMap, type Place, toMap } from '../../../../core/public/parsing.ts';
 import { isolateBlock } from '../kubernetes/manifests/chart-values.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 
@@ -46,10 +38,7 @@ export function readEmbeddedDefinitions(part: Part, decoded: string | null = nul
 
 /** The rows of all lists, without secrets. Throws ScenarioError if the text is not JSON. */
 export function readRows({ file, text, places }: DefinitionsSource): readonly DefinitionRow[] {
-  const redacted = redactDefinitions(file, text);
-  const contents = readJson(redacted.origin, redacted.text);
-  if (isMap(contents)) normaliseExport(contents);
-  const root = Part.fromDocument(redacted.origin, { contents });
+  const root = readExportPart(file, text);
   const locate = ({ place }: Part): Place => places?.get(place.line) ?? place;
   return root.entries.flatMap(([list, { items }]) =>
     items.map((row) => {

@@ -1,22 +1,6 @@
 /** Reads a definitions file into plain rows, in the same way as `definitions:` in a scenario. */
-import {
-  formatFlowValue,
-  formatScalar,
-  idleParameters,
-  mergeDefinitions,
-  remarksOfDefinitions,
-} from '../../../../core/public/language.ts';
-import {
-  type Data,
-  type DataMap,
-  type Problem,
-  readDocument,
-  redactDefinitions,
-  ScenarioError,
-  toData,
-  toList,
-  toMap,
-} from '../../../../core/public/parsing.ts';
+import { formatFlowValue, formatScalar, readExport } from '../../../../core/public/language.ts';
+import { type DataMap, toList, toMap } from '../../../../core/public/parsing.ts';
 import { DEFAULT_VERSION } from '../../../../core/public/versions.ts';
 import { toPrintable } from '../../../../core/public/wording.ts';
 import { DraftRow } from './row.ts';
@@ -46,32 +30,19 @@ export function readDefinitions(
   content: string,
   rabbitmq: string = DEFAULT_VERSION,
 ): DefinitionLists {
-  const problems: Problem[] = [];
-  const read = redactDefinitions(file, content);
-  const foreignFields: DraftRow[] = [];
-  const leftOut = {
-    reasons: new Map<string, string>(),
-    // The parts of the file without a place in a scenario are found below.
-    note: (): void => {},
-    noteField: (list: string, field: string, why: string): void =>
-      void foreignFields.push(
-        DraftRow.comment(`"${toPrintable(field)}" of ${list}: ${toPrintable(why)}`, ''),
+  const { lists, clusterName, otherRows, unknownFields } = readExport(file, content, rabbitmq);
+  const readRows = (list: string): readonly DefinitionFields[] =>
+    toList(lists[list]).map((row) => toMap(row));
+  const comments = [
+    ...otherRows.map(({ part, row }) => `${formatFlowValue(part)}: ${formatFlowValue(row)}`),
+    ...new Set(
+      unknownFields.map(
+        ({ list, field, reason }) => `"${toPrintable(field)}" of ${list}: ${toPrintable(reason)}`,
       ),
-  };
-  const scenario = readDocument(file, `rabbitmq: "${rabbitmq}"`);
-  const data = toMap(toData(mergeDefinitions(scenario, read, problems, leftOut)));
-  const whole = toMap(JSON.parse(read.text.replace(/^\uFEFF/, '')) as Data);
-  const unknown = Object.keys(whole).filter(
-    (part) => !(part in data) && !remarksOfDefinitions.includes(part),
-  );
-  const wrong = problems.filter(({ fault }) => fault?.kind !== 'unknown_name');
-  if (wrong.length > 0) throw new ScenarioError(wrong);
-  const readRows = (list: string): readonly DefinitionFields[] => toList(data[list]).map((row) => toMap(row));
-  const named = toList(whole['global_parameters']).find(
-    (row) => readTextField(toMap(row), 'name') === 'cluster_name',
-  );
+    ),
+  ];
   return {
-    clusterName: readTextField(toMap(named), 'value') || null,
+    clusterName,
     vhosts: readRows('vhosts'),
     users: readRows('users'),
     permissions: readRows('permissions'),
@@ -82,24 +53,8 @@ export function readDefinitions(
     policies: readRows('policies'),
     operatorPolicies: readRows('operator_policies'),
     parameters: readRows('parameters'),
-    others: [
-      ...unknown.flatMap((part) => listOtherRows(part, whole[part] ?? null)),
-      ...deduplicateRows(foreignFields),
-    ],
+    others: comments.map((comment) => DraftRow.comment(comment, '')),
   };
-}
-
-function deduplicateRows(rows: readonly DraftRow[]): readonly DraftRow[] {
-  return [...new Map(rows.map((row) => [row.lines().join(), row])).values()];
-}
-
-function listOtherRows(part: string, value: Data): readonly DraftRow[] {
-  const rows = Array.isArray(value) ? toList(value) : [value];
-  return rows
-    .filter(
-      (row) => !(part === 'global_parameters' && idleParameters.includes(readTextField(toMap(row), 'name'))),
-    )
-    .map((row) => DraftRow.comment(`${formatScalar(part)}: ${formatFlowValue(row)}`, ''));
 }
 
 export function toRowKey(row: DefinitionFields, field: string): string {

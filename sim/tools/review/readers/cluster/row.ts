@@ -1,5 +1,5 @@
 /** Row of a scenario in the making. The part that the simulator refuses becomes a comment with the reason. */
-import { essentialEntries, formatFlowValue, formatKey } from '../../../../core/public/language.ts';
+import { formatFlowValue, formatKey, isEssentialEntry } from '../../../../core/public/language.ts';
 import { type Data, type DataMap as Fields, toMap } from '../../../../core/public/parsing.ts';
 
 /** Maps from which single entries can be removed, and a field that can be removed as a whole. */
@@ -100,7 +100,7 @@ export class DraftRow {
   refuse(column: number, reason: string): void {
     if (this.isRefused) return;
     const span = this.spans.find(({ from, to }) => column >= from && column < to);
-    if (span === undefined || (span.entry !== null && essentialEntries.includes(span.entry))) {
+    if (span === undefined || (span.entry !== null && isEssentialEntry(span.entry))) {
       this.isRefused = true;
       this.reason = reason;
       return;
