@@ -21,7 +21,7 @@ export {
   toMap,
 } from '../scenario/document.ts';
 export { readForeignYaml } from '../scenario/foreign-yaml.ts';
-export { readJson, tryParseJson } from '../scenario/json.ts';
+export { tryParseJson } from '../scenario/json.ts';
 
 // Errors
 export { UsageError } from '../inputs/usage-error.ts';
@@ -39,12 +39,5 @@ export { countEdits } from '../../model/catalog/rules/suggestions.ts';
 
 // Secrets
 export { redactDefinitions } from '../scenario/definitions-text.ts';
-export { allowedInStaticShovel } from '../scenario/redaction/definitions.ts';
-export { redactJson } from '../scenario/redaction/json.ts';
-export {
-  isPlainValue,
-  redactExcerpt,
-  redactUri,
-  runQuotingKeysOnly,
-  WITHHELD,
-} from '../scenario/redaction/values.ts';
+export { isPlainValue, redactExcerpt, redactUri, WITHHELD } from '../scenario/redaction/values.ts';
+export { redactStaticShovel } from '../scenario/redaction/definitions.ts';

@@ -1,7 +1,9 @@
 /** The values that the model reads in a definitions file and in a static shovel. No other value leaves the file. */
 import { isMap, isSeq, type Node, type YAMLMap } from 'yaml';
 import { exchangeArguments, policyKeyNames, queueArguments } from '../checks/arguments.ts';
-import type { AllowedContent } from './json.ts';
+import { type AllowedContent, redactJson } from './json.ts';
+import { createOrigin, type Data } from '../document.ts';
+import { readJson } from '../json.ts';
 
 type AllowedKeys = Readonly<Record<string, AllowedContent>>;
 
@@ -110,10 +112,17 @@ const shovelEnd = map({
   publish_properties: properties,
 });
 
-export const allowedInStaticShovel: AllowedContent = map({
+const allowedInStaticShovel: AllowedContent = map({
   ...all(shovelEnd, 'source destination'),
   ...all('plain', 'ack_mode reconnect_delay'),
 });
+
+/** The settings of a shovel in `advanced.config`, without the values that the model does not read. */
+export function redactStaticShovel(settings: Data): Data {
+  const json = JSON.stringify(settings);
+  const root = readJson(createOrigin('shovel', json), json);
+  return JSON.parse(redactJson(json, root, allowedInStaticShovel)) as Data;
+}
 
 function readText(row: YAMLMap | null, field: string): string {
   const value: unknown = row?.get(field);

@@ -2,7 +2,7 @@
  * Shapes in which a value from a user's file may reach an output. Everything else is withheld, because no list of
  * secret keys is ever complete.
  */
-import { ScenarioError, type Place } from '../problem.ts';
+import type { Place } from '../problem.ts';
 
 /** Placeholder for a redacted value. */
 export const WITHHELD = '***';
@@ -60,15 +60,7 @@ export function maskValues(text: string): string {
   });
 }
 
+/** The place with only the keys of its line. */
 export function redactExcerpt<Placed extends Place>(place: Placed): Placed {
   return { ...place, excerpt: maskValues(place.excerpt) };
-}
-
-/** Runs a reader of a user's files. The errors that it throws quote keys, but no values. */
-export function runQuotingKeysOnly<T>(read: () => T): T {
-  try {
-    return read();
-  } catch (error) {
-    throw error instanceof ScenarioError ? new ScenarioError(error.problems.map(redactExcerpt)) : error;
-  }
 }

@@ -1,13 +1,11 @@
 /** Reads `advanced.config` and `rabbitmq.config`. Settings without a key in `rabbitmq.conf` become a remark. */
 import { formatScalar, classifySetting } from '../../../../core/public/language.ts';
 import {
-  allowedInStaticShovel,
   createOrigin,
   type Data,
   isDataMap,
   type Origin,
-  readJson,
-  redactJson,
+  redactStaticShovel,
 } from '../../../../core/public/parsing.ts';
 import type { ConfSetting } from './conf-file.ts';
 import { type DefinitionFields, readTextField } from './definitions.ts';
@@ -120,17 +118,10 @@ function readShovelRows(shovels: Term): readonly DefinitionFields[] | null {
   if (shovels.kind !== 'list') return null;
   const rows = shovels.items.map((shovel) => {
     const [name, settings] = shovel.kind === 'tuple' ? shovel.items : [];
-    const data = settings === undefined ? null : redactShovel(toData(settings));
+    const data = settings === undefined ? null : redactStaticShovel(toData(settings));
     return name?.kind === 'atom' && isDataMap(data) ? { name: name.text, ...data } : null;
   });
   return rows.every((row) => row !== null) ? rows : null;
-}
-
-function redactShovel(data: Data): Data {
-  const json = JSON.stringify(data);
-  return JSON.parse(
-    redactJson(json, readJson(createOrigin('shovel', json), json), allowedInStaticShovel),
-  ) as Data;
 }
 
 /** Converts a term into data. `[{queue, <<"q">>}, durable]` and `[{<<"x-max-length">>, long, 5}]` become maps. */

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { tryReadOrdinaryFile } from '../../../../core/public/files.ts';
 import { type Part, readDocuments } from '../../../../core/public/kubernetes.ts';
-import { type ProblemDetail, runQuotingKeysOnly, ScenarioError } from '../../../../core/public/parsing.ts';
+import { type ProblemDetail, ScenarioError } from '../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import { formatCounted, formatNumber } from '../../../../core/public/wording.ts';
@@ -14,6 +14,7 @@ import { concernsBroker } from './unread-files.ts';
 import { findOutermostRepository, findRepository } from './repository.ts';
 import type { UnreadFile } from './project.ts';
 import { type ProjectLimits, projectLimits, walk } from './walk.ts';
+import { runQuotingKeysOnly } from './redacted-errors.ts';
 
 /** Other files are only read if one of these refers to them. */
 const relevant =

@@ -1,11 +1,6 @@
 /** Reads the settings of a cluster from its files, whichever format they have. */
 import { isCompose } from '../../../../core/public/files.ts';
-import {
-  createOrigin,
-  locateOffset,
-  runQuotingKeysOnly,
-  ScenarioError,
-} from '../../../../core/public/parsing.ts';
+import { createOrigin, locateOffset, ScenarioError } from '../../../../core/public/parsing.ts';
 import { readTemplate } from './templates.ts';
 import { readAdvancedConfig } from '../cluster/advanced-config.ts';
 import { redactSetting } from '../cluster/allowed-settings.ts';
@@ -15,6 +10,7 @@ import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 import { isManifest, readKubernetes, type KubernetesCluster } from '../cluster/kubernetes-files.ts';
 import { type VersionNumber, parseImageVersion } from '../cluster/broker-version.ts';
 import type { YamlSettings } from '../cluster/yaml-settings.ts';
+import { runQuotingKeysOnly } from './redacted-errors.ts';
 
 export interface SettingsFile extends Pick<YamlSettings, 'definitions' | 'separate' | 'memoryBytes'> {
   readonly conf: readonly ConfSetting[];
