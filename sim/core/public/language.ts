@@ -42,9 +42,7 @@ export { mergeDefinitions } from '../scenario/definitions.ts';
 export { LeftOut, isEssentialEntry } from '../scenario/left-out.ts';
 
 // Frameworks
-export type { Framework } from '../scenario/frameworks/framework.ts';
-export { FRAMEWORKS } from '../scenario/frameworks/frameworks.ts';
-export { findKey } from '../scenario/frameworks/written-settings.ts';
 export { classifySetting } from '../scenario/classify-setting.ts';
 export { selectsKubernetesDiscovery } from '../scenario/build/config.ts';
 export { readExport } from '../scenario/export-contents.ts';
+export { type FrameworkSettings, getFrameworkSettings } from '../scenario/frameworks/framework-settings.ts';

@@ -1,12 +1,12 @@
 /** Reads Celery applications whose broker is RabbitMQ. */
-import { FRAMEWORKS } from '../../../../../core/public/language.ts';
+import { getFrameworkSettings } from '../../../../../core/public/language.ts';
 import type { Application, Stated } from '../application.ts';
 import type { Codebase } from '../codebase.ts';
 import type { Construction, Expression } from '../expressions.ts';
 import type { SourceFile } from '../source-file.ts';
 import { type FrameworkReader, NO_APPLICATION, type SettingLine, stateSetting } from './settings.ts';
 
-const { celery } = FRAMEWORKS;
+const celery = getFrameworkSettings('celery');
 const BROKER_SETTING = /^(?:celery_)?broker_url$/i;
 const SENDS_TASKS = /\.(?:delay|apply_async|send_task)\b|beat_schedule|add_periodic_task/i;
 const DJANGO_SETTINGS = /(?:^|[\\/])settings(?:\.py$|[\\/])/;

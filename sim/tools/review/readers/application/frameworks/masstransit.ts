@@ -1,9 +1,9 @@
 /** Reads how a MassTransit bus on RabbitMQ treats failed messages. Its other defaults are safe. */
-import { FRAMEWORKS } from '../../../../../core/public/language.ts';
+import { getFrameworkSettings } from '../../../../../core/public/language.ts';
 import type { Stated } from '../application.ts';
 import { type FrameworkReader, NO_APPLICATION } from './settings.ts';
 
-const { masstransit } = FRAMEWORKS;
+const masstransit = getFrameworkSettings('masstransit');
 const RETRY_KEY = 'UseMessageRetry';
 const HANDLES_FAILURES = /\bUse\w*(?:Retry|Redelivery)\b|FaultedMessages\b|\bConfigureError\b/;
 const ADDS_CONSUMERS = /^(?:(?:Add|Register)(?:Consumer|Saga|Activit)\w*|ReceiveEndpoint)$/;

@@ -1,5 +1,5 @@
 /** Reads the options of NestJS's RabbitMQ transport, and the handlers of @golevelup/nestjs-rabbitmq. */
-import { FRAMEWORKS } from '../../../../../core/public/language.ts';
+import { getFrameworkSettings } from '../../../../../core/public/language.ts';
 import type { Application, AppQueue, QueueName, Stated } from '../application.ts';
 import { type FieldSet, readFields } from '../arguments.ts';
 import type { Codebase } from '../codebase.ts';
@@ -8,7 +8,8 @@ import { toQueueName } from '../library-calls.ts';
 import type { SourceFile } from '../source-file.ts';
 import { type FrameworkReader, NO_APPLICATION, type SettingLine, stateSetting } from './settings.ts';
 
-const { nestjs, golevelup } = FRAMEWORKS;
+const nestjs = getFrameworkSettings('nestjs');
+const golevelup = getFrameworkSettings('golevelup');
 const SERVER = /\b(?:createMicroservice|connectMicroservice)\b/;
 const CLIENT = /\b(?:ClientsModule|ClientProxyFactory|Client)\b/;
 /** Sockets and event emitters have a method of the same name. */

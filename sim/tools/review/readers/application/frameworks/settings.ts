@@ -1,5 +1,5 @@
 /** Looks up a framework's settings, with the keys, defaults and syntax that the simulator has for it. */
-import { findKey, type Framework } from '../../../../../core/public/language.ts';
+import type { FrameworkSettings } from '../../../../../core/public/language.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../../core/public/results.ts';
 import type { Application, Stated } from '../application.ts';
@@ -35,18 +35,18 @@ export interface SettingQuery<Value> {
 
 /** One result for each line that sets the key, or else its default. Empty if the value is not known. */
 export function stateSetting<Value>(
-  framework: Framework,
+  framework: FrameworkSettings,
   lines: readonly SettingLine[],
   { key, safe, interpret, defaultAt }: SettingQuery<Value>,
 ): readonly Stated<Value>[] {
-  const { type, default: usual } = framework.keys[key]!;
+  const usual = framework.getDefault(key);
   const state = (value: Data | undefined, location: FindingLocation, evidence: string) => {
-    const parsed = type.safeParse(value);
-    return value !== undefined && parsed.success
-      ? [{ value: interpret(parsed.data), location, evidence, advice: framework.write(key, safe) }]
-      : [];
+    const parsed = value === undefined ? null : framework.parse(key, value);
+    return parsed === null
+      ? []
+      : [{ value: interpret(parsed.value), location, evidence, advice: framework.write(key, safe) }];
   };
-  const own = lines.filter(({ name }) => findKey(framework, name) === key);
+  const own = lines.filter(({ name }) => framework.findKey(name) === key);
   if (own.length > 0)
     return own.flatMap(({ name, value, location }) =>
       state(value, location, `The setting ${name} is ${JSON.stringify(value)}.`),

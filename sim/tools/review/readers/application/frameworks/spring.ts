@@ -1,7 +1,7 @@
 /** Reads Spring Boot's RabbitMQ settings, and the queues, listeners and templates of Spring AMQP. */
 import path from 'node:path';
 import { type Part, readDocuments } from '../../../../../core/public/kubernetes.ts';
-import { findKey, FRAMEWORKS } from '../../../../../core/public/language.ts';
+import { getFrameworkSettings } from '../../../../../core/public/language.ts';
 import { type Data, ScenarioError } from '../../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../../core/public/results.ts';
 import type { TextFile } from '../../kubernetes/manifests/cluster-files.ts';
@@ -15,8 +15,8 @@ import type { SourceFile } from '../source-file.ts';
 import { type FrameworkReader, NO_APPLICATION, type SettingLine, stateSetting } from './settings.ts';
 import { readSpringQueues } from './spring-queues.ts';
 
-const boot = FRAMEWORKS['spring-boot'];
-const stream = FRAMEWORKS['spring-cloud-stream'];
+const boot = getFrameworkSettings('spring-boot');
+const stream = getFrameworkSettings('spring-cloud-stream');
 const STREAM_BINDER = /spring-cloud-(?:starter-stream|stream-binder)-rabbit/;
 const CONSUMER_BINDING = /^spring\.cloud\.stream\.bindings\.([^.]+)\.group$/;
 /** Gives the input binding of a function another name. */
@@ -197,10 +197,9 @@ function isCode(file: string): boolean {
 
 /** A line that spells out the default changes nothing. */
 function changesRequeueing({ name, value }: SettingLine): boolean {
-  const key = findKey(boot, name) ?? '';
+  const key = boot.findKey(name) ?? '';
   if (!/^listener\..*(?:retry\.enabled|requeue-rejected|acknowledge-mode)$/.test(key)) return false;
-  const { type, default: usual } = boot.keys[key]!;
-  return value === undefined || type.safeParse(value).data !== usual;
+  return value === undefined || boot.parse(key, value)?.value !== boot.getDefault(key);
 }
 
 /** An output binding may name a group, too. A function's inputs show in their names, and others in an annotation. */

@@ -1,7 +1,7 @@
 /** Reads the AMQP transports of Symfony Messenger from its YAML settings. */
 import path from 'node:path';
 import { type Part, readDocuments } from '../../../../../core/public/kubernetes.ts';
-import { FRAMEWORKS } from '../../../../../core/public/language.ts';
+import { getFrameworkSettings } from '../../../../../core/public/language.ts';
 import { ScenarioError, toMap } from '../../../../../core/public/parsing.ts';
 import { groupBy } from '../../../../../core/public/utilities.ts';
 import type { TextFile } from '../../kubernetes/manifests/cluster-files.ts';
@@ -10,7 +10,7 @@ import type { Application, AppQueue, Stated } from '../application.ts';
 import type { Codebase } from '../codebase.ts';
 import { type FrameworkReader, NO_APPLICATION } from './settings.ts';
 
-const { symfony } = FRAMEWORKS;
+const symfony = getFrameworkSettings('symfony');
 const SETTINGS_FILE = /^(.*?)config[\\/]packages[\\/].*\.ya?ml$/;
 const FOR_DEVELOPMENT = /[\\/]packages[\\/](?:dev|test)[\\/]/;
 const HANDLER = /\bAsMessageHandler\b|\bMessageHandlerInterface\b|messenger\.message_handler/;
