@@ -26,7 +26,7 @@ export {
 // Writing YAML
 export { type Draft, formatDraft, isMap, readRows, setKeys } from '../fixes/draft.ts';
 export { YamlWriter } from '../fixes/yaml-writer.ts';
-export { formatFlowValue, formatKey, formatScalar } from '../scenario/flow-text.ts';
+export { formatFlowValue, formatKey } from '../scenario/flow-text.ts';
 
 // rabbitmq.conf
 export { formatReconciliationLines } from '../scenario/build/reconciliation-settings.ts';
@@ -46,3 +46,4 @@ export { classifySetting } from '../scenario/classify-setting.ts';
 export { selectsKubernetesDiscovery } from '../scenario/build/config.ts';
 export { readExport } from '../scenario/export-contents.ts';
 export { type FrameworkSettings, getFrameworkSettings } from '../scenario/frameworks/framework-settings.ts';
+export { SCENARIO_CHARACTERS_MAX } from '../scenario/document.ts';

@@ -5,7 +5,6 @@
 
 // YAML and JSON with the place of each value
 export {
-  charactersMax,
   createOrigin,
   type Data,
   type DataMap,
@@ -19,6 +18,7 @@ export {
   toData,
   toList,
   toMap,
+  readYaml,
 } from '../scenario/document.ts';
 export { readForeignYaml } from '../scenario/foreign-yaml.ts';
 export { tryParseJson } from '../scenario/json.ts';
@@ -29,7 +29,6 @@ export {
   createProblem,
   type Place,
   type Problem,
-  type ProblemDetail,
   problemLimit,
   ScenarioError,
   type Warning,

@@ -18,7 +18,7 @@ import { findMisleadingText, listSyntaxFaults } from './syntax.ts';
 import { formatThousands } from './format-thousands.ts';
 
 /** Maximum length of a text: about 20,000 queues, each with a publisher and a consumer. */
-export const charactersMax = 10_000_000;
+export const SCENARIO_CHARACTERS_MAX = 10_000_000;
 const depthLimit = 40;
 /**
  * Number of nodes that aliases may add by repetition. Without aliases, a text never has more nodes than characters.
@@ -78,8 +78,8 @@ export function readDocument(file: string, text: string): SourceDocument {
   const refuse = (offset: number, message: string, hint?: string): never => {
     throw new ScenarioError([createSyntaxProblem(origin, offset, message, hint)]);
   };
-  if (text.length > charactersMax)
-    refuse(0, `the file exceeds the limit of ${formatThousands(charactersMax)} characters`);
+  if (text.length > SCENARIO_CHARACTERS_MAX)
+    refuse(0, `the file exceeds the limit of ${formatThousands(SCENARIO_CHARACTERS_MAX)} characters`);
   const tokens = parseTokens(text, depthLimit, (offset) => refuse(offset, 'the nesting is too deep'));
   // YAML 1.2 has no merge keys, and no booleans such as `yes`. Here they are unknown keys and plain strings. The
   // library's check for duplicate keys takes quadratic time, so `toData` has its own check.
@@ -124,6 +124,11 @@ export function locateOffset(origin: Origin, offset: number): Place {
   const end = next === undefined ? origin.text.length : next - 1;
   const excerpt = origin.text.slice(start, origin.text[end - 1] === '\r' ? end - 1 : end);
   return { file: origin.file, line: Math.max(1, line), column: Math.max(1, col), excerpt };
+}
+
+/** Reads one YAML document as plain data, with the rules and limits of a scenario. Throws ScenarioError. */
+export function readYaml(file: string, text: string): Data {
+  return toData(readDocument(file, text));
 }
 
 /** Converts the document to plain data, aliases included. Throws a ScenarioError for values that it cannot hold. */

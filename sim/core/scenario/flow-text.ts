@@ -26,11 +26,13 @@ function formatUnicodeEscape(unit: number): string {
   return `\\u${unit.toString(16).padStart(4, '0')}`;
 }
 
+/** A key of a map, with its colon. */
 export function formatKey(key: string): string {
   const text = formatScalar(key);
   return `${text.length > keyCharacters ? '? ' : ''}${text}:`;
 }
 
+/** Any value on one line. A string is quoted only if YAML or a reader could misread it. */
 export function formatFlowValue(value: Data): string {
   if (typeof value === 'string') return formatScalar(value);
   if (value === null || typeof value !== 'object') return JSON.stringify(value);

@@ -1,14 +1,6 @@
 /** The request to explain an incident, and the files that it names besides the logs. */
 import { readText } from '../../core/public/files.ts';
-import {
-  type Data,
-  type DataMap,
-  isDataMap,
-  readDocument,
-  toData,
-  toList,
-  UsageError,
-} from '../../core/public/parsing.ts';
+import { type DataMap, isDataMap, toList, UsageError, readYaml } from '../../core/public/parsing.ts';
 import { parseMoment, parseZone } from './moments.ts';
 import { findLogFiles } from './logs/log-files.ts';
 import { readExportPart } from '../../core/public/kubernetes.ts';
@@ -72,7 +64,7 @@ function readDefinitionsFile(file: string | null): { readonly file: string; read
  * The workloads of a file: a list, or a scenario with `workloads`. Throws UsageError, and ScenarioError for wrong YAML.
  */
 function readClients(file: string, text: string): readonly DataMap[] {
-  const data: Data = toData(readDocument(file, text));
+  const data = readYaml(file, text);
   const list = toList(isDataMap(data) ? (data['workloads'] ?? []) : data).filter(isDataMap);
   if (list.length > 0) return list;
   throw new UsageError(

@@ -8,7 +8,7 @@ import { quoteShellWord } from '../../analysis/words/shell-word.ts';
 import { toOverrides } from '../../fixes/change.ts';
 import { describeArgument, isObject } from '../../inputs/check-arguments.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
-import { readDocument, toData } from '../../scenario/document.ts';
+import { readYaml } from '../../scenario/document.ts';
 import { listHandlerModules } from '../../scenario/handler-modules.ts';
 import { isScenario } from '../../scenario/is-scenario.ts';
 import { loadFile, loadText } from '../../scenario/load.ts';
@@ -76,7 +76,7 @@ function hasText(file: string, text: string): boolean {
 
 /** The command ends up in the logs of CI. Simulated clients always authenticate, so it needs no password. */
 function toRedactedJson(file: string, text: string): string {
-  return JSON.stringify(toData(readDocument(file, text)), (key, value: unknown) => {
+  return JSON.stringify(readYaml(file, text), (key, value: unknown) => {
     if (typeof value !== 'string') return value;
     if (/(?:^|[._])(?:pass|password|password_hash|secret|secret_key|token)$/.test(key)) return WITHHELD;
     return /^amqps?:\/\//.test(value) ? redactUri(value) : value;

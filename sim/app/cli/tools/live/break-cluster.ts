@@ -1,12 +1,6 @@
 /** Sends a step of `chaos` to a served cluster, at the cluster's own address. */
 import process from 'node:process';
-import {
-  type Data,
-  type DataMap,
-  isDataMap,
-  readDocument,
-  toData,
-} from '../../../../core/scenario/document.ts';
+import { type Data, type DataMap, isDataMap, readYaml } from '../../../../core/scenario/document.ts';
 import { toPrintable } from '../../../../core/analysis/words/printable.ts';
 import {
   CONTROL_VARIABLE,
@@ -49,7 +43,7 @@ function parseStep([verb = '', ...operands]: readonly string[], forTime: string 
 }
 
 function parseWholeStep(text: string): DataMap {
-  const data = toData(readDocument('step', text));
+  const data = readYaml('step', text);
   if (isDataMap(data)) return data;
   throw new UsageError('a step must be a YAML map', "for example: '{ kill: rabbit1 }'");
 }

@@ -4,7 +4,7 @@
  * RabbitMQ refuses empty passwords.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { type Data, readDocument, toData } from '../../../../core/public/parsing.ts';
+import { type Data, readYaml } from '../../../../core/public/parsing.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import type { Login } from './handshake.ts';
 
@@ -21,7 +21,7 @@ export class Passwords {
 
   constructor({ source }: Scenario) {
     this.set('guest', 'guest');
-    const { users } = toData(readDocument(source.file, source.text)) as { readonly users?: Data };
+    const { users } = readYaml(source.file, source.text) as { readonly users?: Data };
     for (const user of Array.isArray(users) ? (users as readonly Data[]) : []) {
       const { name, password, password_hash: hash } = user as { readonly [key: string]: Data };
       if (typeof name !== 'string') continue;

@@ -1,5 +1,5 @@
 /** Reads `advanced.config` and `rabbitmq.config`. Settings without a key in `rabbitmq.conf` become a remark. */
-import { formatScalar, classifySetting } from '../../../../core/public/language.ts';
+import { classifySetting, formatFlowValue } from '../../../../core/public/language.ts';
 import {
   createOrigin,
   type Data,
@@ -27,8 +27,8 @@ export function readAdvancedConfig(file: string, text: string): readonly ConfSet
   return applications.flatMap(([application, value]) => {
     const pairs = readPairs(origin, value, `${application} settings, such as [{heartbeat, 60}]`);
     const settings = pairs.map((pair) => ({ name: pair[0], known: translateSetting(application, pair) }));
-    const unknown = settings.filter(({ known }) => known === null).map(({ name }) => formatScalar(name));
-    const remark = `Erlang settings for ${formatScalar(application)}: ${unknown.join(', ')}`;
+    const unknown = settings.filter(({ known }) => known === null).map(({ name }) => formatFlowValue(name));
+    const remark = `Erlang settings for ${formatFlowValue(application)}: ${unknown.join(', ')}`;
     return [
       ...settings.flatMap(({ known }) => known ?? []),
       ...(unknown.length > 0 ? [{ key: application, value: '', remark }] : []),

@@ -2,7 +2,7 @@
  * Reads `rabbitmq.conf`: one `key = value` per line, with comments after `#`. A value is bare, in quotes, or between
  * `'''` over several lines. Included files are not read.
  */
-import { formatScalar } from '../../../../core/public/language.ts';
+import { formatFlowValue } from '../../../../core/public/language.ts';
 import {
   createOrigin,
   locateOffset,
@@ -121,6 +121,6 @@ function parseInclude(written: string): ConfSetting {
   return {
     key: `include ${files}`,
     value: files,
-    remark: `include ${formatScalar(files)}: included files are not read`,
+    remark: `include ${formatFlowValue(files)}: included files are not read`,
   };
 }

@@ -1,5 +1,5 @@
 /** Reads a definitions file into plain rows, in the same way as `definitions:` in a scenario. */
-import { formatFlowValue, formatScalar, readExport } from '../../../../core/public/language.ts';
+import { formatFlowValue, readExport } from '../../../../core/public/language.ts';
 import { type DataMap, toList, toMap } from '../../../../core/public/parsing.ts';
 import { DEFAULT_VERSION } from '../../../../core/public/versions.ts';
 import { toPrintable } from '../../../../core/public/wording.ts';
@@ -83,6 +83,6 @@ export function choose(
       matches(readTextField(binding, 'destination')),
   );
   const without = `${definitions.queues.length - queues.length} queues and ${definitions.bindings.length - bindings.length} bindings`;
-  const note = DraftRow.comment(`${without} do not match --queues ${formatScalar(pattern)}`, '');
+  const note = DraftRow.comment(`${without} do not match --queues ${formatFlowValue(pattern)}`, '');
   return { ...definitions, queues, bindings, others: [...definitions.others, note] };
 }

@@ -1,5 +1,5 @@
 /** Writes the pods of a cluster as `nodes` of a scenario. Each guess has a comment. */
-import { formatScalar } from '../../../../core/public/language.ts';
+import { formatFlowValue } from '../../../../core/public/language.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
 import { DraftRow } from './row.ts';
 
@@ -19,7 +19,7 @@ export function setHead({ name, replicas, replicasPart }: FoundSet): readonly st
     '',
     'nodes:',
     '  kind: StatefulSet',
-    `  name: ${formatScalar(name)}`,
+    `  name: ${formatFlowValue(name)}`,
     `  replicas: ${replicas}${guess}`,
   ];
 }

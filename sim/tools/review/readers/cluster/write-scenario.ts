@@ -2,10 +2,10 @@
 import {
   formatFlowValue,
   formatKey,
-  formatScalar,
   selectsKubernetesDiscovery,
+  SCENARIO_CHARACTERS_MAX,
 } from '../../../../core/public/language.ts';
-import { charactersMax, type Problem, toMap, UsageError } from '../../../../core/public/parsing.ts';
+import { type Problem, toMap, UsageError } from '../../../../core/public/parsing.ts';
 import { DEFAULT_VERSION, knownVersions } from '../../../../core/public/versions.ts';
 import { formatNumber } from '../../../../core/public/wording.ts';
 import { redactSetting } from './allowed-settings.ts';
@@ -109,9 +109,9 @@ export function writeFirstScenario(request: InitRequest): FirstScenario {
     ],
     happened === undefined ? formatFooter(nodes, `${lastsS}s`, set !== null) : ['settle: 20s'],
   );
-  if (draft.length > charactersMax)
+  if (draft.length > SCENARIO_CHARACTERS_MAX)
     throw new UsageError(
-      `the scenario would be ${formatNumber(draft.length)} characters long, but the limit is ${formatNumber(charactersMax)}`,
+      `the scenario would be ${formatNumber(draft.length)} characters long, but the limit is ${formatNumber(SCENARIO_CHARACTERS_MAX)}`,
       'use --queues PATTERN to include only the matching queues and their related definitions',
     );
   const text = draft.settle();
@@ -165,13 +165,13 @@ function formatHeader(
 ): readonly string[] {
   const about = happened?.description ?? `${describeFault(nodes, arePods)} while every queue is in use.`;
   const remarks = happened?.remarks.map((remark) => `# ${remark}`) ?? [
-    `# Written by watership init from ${sources.map(formatScalar).join(' and ')}. Comments list what is not modelled, and why.`,
+    `# Written by watership init from ${sources.map(formatFlowValue).join(' and ')}. Comments list what is not modelled, and why.`,
     '# The workloads, the fault and the expectations are only a starting point: adjust them to your system.',
   ];
   return [
     ...remarks,
-    `name: ${formatScalar(name.slice(0, 200))}`,
-    `description: ${happened === undefined ? about : formatScalar(about)}`,
+    `name: ${formatFlowValue(name.slice(0, 200))}`,
+    `description: ${happened === undefined ? about : formatFlowValue(about)}`,
     formatVersionLine(version),
   ];
 }
@@ -179,7 +179,7 @@ function formatHeader(
 function describeFault([first = '', ...others]: readonly string[], arePods: boolean): string {
   if (arePods) return 'All pods are deleted';
   return others.length > 0
-    ? `A network partition isolates ${formatScalar(first)}`
+    ? `A network partition isolates ${formatFlowValue(first)}`
     : 'The only node is killed';
 }
 
@@ -331,8 +331,8 @@ function formatFaultRows([first = '', ...others]: readonly string[], lasts: stri
   if (others.length > 0)
     return [`  - { at: 10s, partition: ${formatFlowValue([[first], others])}, for: ${lasts} }`];
   return [
-    `  - { at: 10s, kill: ${formatScalar(first)} }`,
-    `  - { at: ${lasts}, start: ${formatScalar(first)} }`,
+    `  - { at: 10s, kill: ${formatFlowValue(first)} }`,
+    `  - { at: ${lasts}, start: ${formatFlowValue(first)} }`,
   ];
 }
 

@@ -1,6 +1,6 @@
 /** Derives the scenario of a running cluster from a snapshot of its management API. */
-import { formatFlowValue, formatKey } from '../../../../core/public/language.ts';
-import { charactersMax, type DataMap, UsageError } from '../../../../core/public/parsing.ts';
+import { formatFlowValue, formatKey, SCENARIO_CHARACTERS_MAX } from '../../../../core/public/language.ts';
+import { type DataMap, UsageError } from '../../../../core/public/parsing.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import {
   capitalise,
@@ -67,9 +67,9 @@ export function deriveScenario(
     ],
     [],
   );
-  if (draft.length > charactersMax)
+  if (draft.length > SCENARIO_CHARACTERS_MAX)
     throw new UsageError(
-      `the cluster is too large: its scenario would be ${formatNumber(draft.length)} characters long, but the limit is ${formatNumber(charactersMax)}`,
+      `the cluster is too large: its scenario would be ${formatNumber(draft.length)} characters long, but the limit is ${formatNumber(SCENARIO_CHARACTERS_MAX)}`,
       'use a user with permissions in only some virtual hosts',
     );
   const text = draft.settle();

@@ -109,7 +109,7 @@ export function readConfiguration(
   });
   for (const gap of imported === undefined ? [] : gaps.splice(earlierGaps)) {
     const error = files.unread.find(
-      ({ location, fault }) => location.file === gap.location.file && fault?.kind === 'invalid_json',
+      ({ location, isInvalidJson }) => location.file === gap.location.file && isInvalidJson === true,
     );
     gaps.push(error === undefined ? gap : { ...gap, syntaxError: error.location });
   }

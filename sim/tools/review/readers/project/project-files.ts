@@ -3,7 +3,7 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { tryReadOrdinaryFile } from '../../../../core/public/files.ts';
 import { type Part, readDocuments } from '../../../../core/public/kubernetes.ts';
-import { type ProblemDetail, ScenarioError } from '../../../../core/public/parsing.ts';
+import { ScenarioError } from '../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import { formatCounted, formatNumber } from '../../../../core/public/wording.ts';
@@ -221,7 +221,12 @@ export class ProjectFiles {
       if (!(error instanceof ScenarioError)) throw error;
       const { file, line, column, message, fault } = error.problems[0]!;
       if (this.named.has(file)) throw error;
-      this.skip({ file, line, column }, `This file was not read: ${message}.`, null, fault);
+      this.skip(
+        { file, line, column },
+        `This file was not read: ${message}.`,
+        null,
+        fault?.kind === 'invalid_json',
+      );
       return null;
     }
   }
@@ -231,7 +236,7 @@ export class ProjectFiles {
     location: FindingLocation,
     message: string,
     command: string | null = null,
-    fault?: ProblemDetail,
+    isInvalidJson = false,
   ): void {
     const kind = command === null ? 'invalid' : 'template';
     getOrInsert(this.problems, location.file, () => ({
@@ -239,7 +244,7 @@ export class ProjectFiles {
       location,
       message,
       command,
-      ...(fault && { fault }),
+      ...(isInvalidJson && { isInvalidJson }),
     }));
     this.claim(location.file);
   }

@@ -1,5 +1,4 @@
 /** What the files of a repository say about RabbitMQ. Types only. */
-import type { ProblemDetail } from '../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import type { ScenarioOfCluster } from '../cluster-scenario.ts';
 import type { VersionNumber } from '../cluster/broker-version.ts';
@@ -31,7 +30,7 @@ export interface UnreadFile {
   readonly message: string;
   /** The command that renders a template; null if there is none. */
   readonly command: string | null;
-  readonly fault?: ProblemDetail;
+  readonly isInvalidJson?: true;
 }
 
 export interface ProjectCluster {
