@@ -4,7 +4,7 @@
  */
 
 // Manifests
-export { listResources, readDocuments } from '../inputs/manifests/documents.ts';
+export { readDocuments } from '../inputs/manifests/documents.ts';
 export { Part, type RenderedOrigin } from '../inputs/manifests/part.ts';
 
 // Charts

@@ -3,7 +3,6 @@ import {
   findValues,
   isFrom,
   listCharts,
-  listResources,
   type Part,
   readDocuments,
 } from '../../../../../core/public/kubernetes.ts';
@@ -22,6 +21,7 @@ import type { FoundSet } from './found-set.ts';
 import { refuseMisspeltFields } from './misspelt-fields.ts';
 import { readOperatorSet } from './operator-clusters.ts';
 import { readOtherSet } from './other-charts.ts';
+import { listResources } from './resources.ts';
 
 export interface TextFile {
   readonly file: string;

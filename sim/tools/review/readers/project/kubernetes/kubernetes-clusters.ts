@@ -1,6 +1,6 @@
 /** Finds the clusters in manifests, kustomizations and Helm values, each with the resources that belong to it. */
 import path from 'node:path';
-import { listResources, listsCharts, type Part } from '../../../../../core/public/kubernetes.ts';
+import { listsCharts, type Part } from '../../../../../core/public/kubernetes.ts';
 import { quoteShellWord } from '../../../../../core/public/wording.ts';
 import { joinDefinitions } from '../../cluster/definition-sources.ts';
 import { readClusterName, readTopologyRows } from '../../cluster/topology-objects.ts';
@@ -17,6 +17,7 @@ import { readCharts, listReleases } from '../helm/charts.ts';
 import { renderOwnReleases } from '../helm/own-releases.ts';
 import { findOverlays } from './kustomize.ts';
 import { readWorkloadCluster } from './workload.ts';
+import { listResources } from '../../kubernetes/manifests/resources.ts';
 
 /** Resources that are applied together. */
 interface Group {

@@ -1,6 +1,6 @@
 /** Builds kustomizations from local files, keeping the file and line of every value. */
 import path from 'node:path';
-import { listResources, Part } from '../../../../../core/public/kubernetes.ts';
+import { Part } from '../../../../../core/public/kubernetes.ts';
 import { createOrigin, readForeignYaml } from '../../../../../core/public/parsing.ts';
 import { isolateBlock } from '../../kubernetes/manifests/chart-values.ts';
 import { buildWithKustomize } from '../installed-tools.ts';
@@ -8,6 +8,7 @@ import { parseEnvFile } from '../interpolate.ts';
 import type { ProjectGap } from '../project.ts';
 import { toLocation, type ProjectFiles } from '../project-files.ts';
 import { mergePatch, applyOperation, setValue } from './patches.ts';
+import { listResources } from '../../kubernetes/manifests/resources.ts';
 
 export interface Overlay {
   readonly file: string;
