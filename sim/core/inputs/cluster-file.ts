@@ -1,5 +1,5 @@
 /** Distinguishes Kubernetes and Compose files from scenarios. */
-import { listsCharts, findValues } from './manifests/recognise-values.ts';
+import { findValues, listCharts } from './manifests/recognise-values.ts';
 import { readDocuments } from './manifests/documents.ts';
 import { ScenarioError } from '../scenario/problem.ts';
 import { tryReadText } from './text-file.ts';
@@ -12,7 +12,7 @@ export function isClusterFile(file: string): boolean {
   try {
     const [document = null] = readDocuments(file, text);
     if (document === null || document.has('nodes')) return false;
-    return document.textAt('kind') !== '' || listsCharts(document) || findValues(document) !== null;
+    return document.textAt('kind') !== '' || listCharts(document).length > 0 || findValues(document) !== null;
   } catch (error) {
     if (error instanceof ScenarioError) return false;
     throw error;

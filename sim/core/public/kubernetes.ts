@@ -4,11 +4,11 @@
  */
 
 // Manifests
-export { readDocuments } from '../inputs/manifests/documents.ts';
-export { Part, type RenderedOrigin } from '../inputs/manifests/part.ts';
+export { readDocuments, readParts } from '../inputs/manifests/documents.ts';
+export { Part } from '../inputs/manifests/part.ts';
 
 // Charts
-export { findValues, listCharts, listsCharts, ownKeys } from '../inputs/manifests/recognise-values.ts';
+export { findValues, listCharts, hasRabbitmqKeys } from '../inputs/manifests/recognise-values.ts';
 export { CHART_DEFAULTS, FIRST_WITH_KEY } from '../scenario/kubernetes/chart-table.ts';
 export { computeChartWaitSeconds, readsKey, setOfChart } from '../scenario/kubernetes/chart.ts';
 

@@ -53,6 +53,8 @@ export interface Origin {
   readonly file: string;
   readonly text: string;
   readonly lines: LineCounter;
+  /** The text is the output of a template, and the line numbers are those of the template. */
+  readonly isRendered?: true;
 }
 
 export interface SourceDocument extends Origin {

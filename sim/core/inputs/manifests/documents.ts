@@ -1,13 +1,16 @@
 /** Reads manifests: YAML or JSON, with several documents in a file. */
-import { createOrigin } from '../../scenario/document.ts';
-import { readForeignYaml } from '../../scenario/foreign-yaml.ts';
+import { createOrigin, type Origin } from '../../scenario/document.ts';
+import { readForeignYaml, type ForeignYamlOptions } from '../../scenario/foreign-yaml.ts';
 import { Part, describeTemplateProblem } from './part.ts';
 
-/** Reads the documents of a file, without empty ones. Throws ScenarioError. */
+/** Reads the documents of a file that are maps. Throws ScenarioError, which points out an unrendered template. */
 export function readDocuments(file: string, text: string): readonly Part[] {
-  const origin = createOrigin(file, text);
-  const documents = readForeignYaml(origin, {
+  return readParts(createOrigin(file, text), {
     explain: (problem) => (problem.excerpt.includes('{{') ? describeTemplateProblem(problem) : problem),
-  });
-  return documents.map((document) => Part.fromDocument(origin, document)).filter(({ isMap }) => isMap);
+  }).filter(({ isMap }) => isMap);
+}
+
+/** Reads all documents, whatever they hold, such as patches or the output of a template. Throws ScenarioError. */
+export function readParts(origin: Origin, options?: ForeignYamlOptions): readonly Part[] {
+  return readForeignYaml(origin, options).map((document) => Part.fromDocument(origin, document));
 }

@@ -10,18 +10,16 @@ export function describeTemplateProblem(place: Place): Problem {
   return { kind: 'syntax', ...place, message, hint };
 }
 
-/** If `isRendered`, the text is the output of a template, and the line numbers are those of the template. */
-export type RenderedOrigin = Origin & { readonly isRendered?: true };
-
 /** Helm and Kubernetes read YAML 1.1, which has these booleans, too. */
 const OLD_BOOLEANS: ReadonlyMap<string, boolean> = new Map([
   ...'y Y yes Yes YES on On ON'.split(' ').map((word) => [word, true] as const),
   ...'n N no No NO off Off OFF'.split(' ').map((word) => [word, false] as const),
 ]);
 
+/** A value of a YAML or JSON document, with its place. It never changes: the methods that edit it return copies. */
 export class Part {
   private constructor(
-    readonly origin: RenderedOrigin,
+    readonly origin: Origin,
     /** Node of the YAML library. An alias stands for the node that it repeats. */
     readonly node: Node | null,
     /** Offset of the key, or of the value if the value has no key. */

@@ -6,7 +6,7 @@ const own =
   'clustering extraConfiguration memoryHighWatermark loadDefinition extraPlugins communityPlugins ulimitNofiles ' +
   'k8sPeerDiscoveryPlugin peerDiscoveryK8sPlugin managementPlugin queueBalancing customConfig rabbitmqErlangCookie';
 
-export const ownKeys = new Set(own.split(' '));
+const ownKeys = new Set(own.split(' '));
 
 const commonKeys = new Set(
   (
@@ -29,16 +29,17 @@ export function findValues(file: Part | null, isNamed = true): Part | null {
 function isOfBroker(values: Part, isNamed: boolean): boolean {
   const keys = values.entries.map(([key]) => key);
   const repository = values.textAt('image', 'repository') || values.textAt('image');
-  if (/(?:^|\/)rabbitmq(?::|$)/.test(repository) || keys.some((key) => ownKeys.has(key))) return true;
+  if (/(?:^|\/)rabbitmq(?::|$)/.test(repository) || hasRabbitmqKeys(values)) return true;
   return isNamed && repository === '' && keys.some((key) => commonKeys.has(key));
+}
+
+/** True if the values have a key that only charts for RabbitMQ have. */
+export function hasRabbitmqKeys(values: Part): boolean {
+  return values.entries.some(([key]) => ownKeys.has(key));
 }
 
 /** The charts that `helmCharts` of Kustomize or `releases` of Helmfile list. */
 export function listCharts(document: Part): readonly Part[] {
   const entries = document.get('helmCharts') ?? document.get('releases');
   return (entries?.items ?? []).filter(({ isMap }) => isMap);
-}
-
-export function listsCharts(document: Part): boolean {
-  return listCharts(document).length > 0;
 }

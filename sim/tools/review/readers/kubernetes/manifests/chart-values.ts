@@ -7,9 +7,9 @@ import { isScalar, Scalar, type Node } from 'yaml';
 import {
   findValues,
   listCharts,
-  ownKeys,
   Part,
   readDocuments,
+  hasRabbitmqKeys,
 } from '../../../../../core/public/kubernetes.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import { findResource } from './related-resources.ts';
@@ -197,8 +197,7 @@ export function identifyMaker(values: Part, source: string, isNamed: boolean): M
   if (named !== null) return named;
   const marked = marks.find(([, keys]) => keys.some((key) => values.has(key)))?.[0];
   if (marked !== undefined) return marked;
-  const isOfBitnami =
-    isNamed || !hasOfficialImage(values) || values.entries.some(([key]) => ownKeys.has(key));
+  const isOfBitnami = isNamed || !hasOfficialImage(values) || hasRabbitmqKeys(values);
   return isOfBitnami ? 'bitnami' : null;
 }
 

@@ -1,6 +1,6 @@
 /** Reads a single Compose file as one cluster, with the configuration that its services mount. */
-import { Part } from '../../../../../core/public/kubernetes.ts';
-import { createOrigin, readForeignYaml } from '../../../../../core/public/parsing.ts';
+import { readParts } from '../../../../../core/public/kubernetes.ts';
+import { createOrigin } from '../../../../../core/public/parsing.ts';
 import { composeSettings, isJoined } from './compose-settings.ts';
 import { readServiceBroker } from './service-broker.ts';
 import { readServices } from './services.ts';
@@ -11,9 +11,7 @@ import type { YamlSettings } from '../../cluster/yaml-settings.ts';
 
 export function readCompose(file: string, text: string): YamlSettings {
   const origin = createOrigin(file, text);
-  const documents = readForeignYaml(origin, { uniqueKeys: true })
-    .map((each) => Part.fromDocument(origin, each))
-    .filter((each) => each.has('services'));
+  const documents = readParts(origin, { uniqueKeys: true }).filter((each) => each.has('services'));
   if (documents.length > 1)
     refuseAt(origin, 0, 'more than one document defines services', 'merge them with: docker compose config');
   const files = new ProjectFiles();

@@ -1,8 +1,8 @@
 /** Renders a team's own chart, as far as its templates stay within the common functions of Helm. */
 import path from 'node:path';
 import { LineCounter } from 'yaml';
-import { Part, type RenderedOrigin } from '../../../../../core/public/kubernetes.ts';
-import { type DataMap, readForeignYaml, ScenarioError, toMap } from '../../../../../core/public/parsing.ts';
+import { Part, readParts } from '../../../../../core/public/kubernetes.ts';
+import { type DataMap, ScenarioError, toMap, type Origin } from '../../../../../core/public/parsing.ts';
 import type { ProjectFiles } from '../project-files.ts';
 import { type Rendered, Renderer } from './template-renderer.ts';
 import { type Nodes, parseTemplate, TemplateError, UnsetValueError } from './template-syntax.ts';
@@ -73,10 +73,7 @@ export function renderChart(chart: Part, values: Part, files: ProjectFiles): Ren
 
 /** The resources in the output of a template. Throws ScenarioError. */
 export function placeOutput(file: string, pieces: readonly Rendered[]): readonly Part[] {
-  const origin = mapOutputOrigin(file, pieces);
-  return readForeignYaml(origin)
-    .map((document) => Part.fromDocument(origin, document))
-    .filter(({ isMap }) => isMap);
+  return readParts(mapOutputOrigin(file, pieces)).filter(({ isMap }) => isMap);
 }
 
 const levelsMax = 5;
@@ -89,7 +86,7 @@ function listTemplateFiles(file: string | null, files: ProjectFiles, level: numb
 }
 
 /** The output, with the line numbers of the template. The lines of a loop count only once. */
-function mapOutputOrigin(file: string, pieces: readonly Rendered[]): RenderedOrigin {
+function mapOutputOrigin(file: string, pieces: readonly Rendered[]): Origin {
   const lines = new LineCounter();
   lines.addNewLine(0);
   let offset = 0;

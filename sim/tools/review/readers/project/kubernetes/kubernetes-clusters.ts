@@ -1,6 +1,6 @@
 /** Finds the clusters in manifests, kustomizations and Helm values, each with the resources that belong to it. */
 import path from 'node:path';
-import { listsCharts, type Part } from '../../../../../core/public/kubernetes.ts';
+import { type Part, listCharts } from '../../../../../core/public/kubernetes.ts';
 import { quoteShellWord } from '../../../../../core/public/wording.ts';
 import { joinDefinitions } from '../../cluster/definition-sources.ts';
 import { readClusterName, readTopologyRows } from '../../cluster/topology-objects.ts';
@@ -98,7 +98,7 @@ function findLooseDocuments(files: ProjectFiles): readonly Part[] {
       return [];
     const mayBeBroker = /^kind: *["']?Rabbitmq|image:.*rabbit|rabbitmq\.conf|chart:.*rabbit/im.test(text);
     const documents = (mayBeBroker ? files.documents(file) : files.documentsIfValid(file)) ?? [];
-    if (documents.some((each) => each.has('kind') || listsCharts(each))) files.claim(file);
+    if (documents.some((each) => each.has('kind') || listCharts(each).length > 0)) files.claim(file);
     return documents;
   });
 }

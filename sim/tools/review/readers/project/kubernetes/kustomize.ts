@@ -1,7 +1,7 @@
 /** Builds kustomizations from local files, keeping the file and line of every value. */
 import path from 'node:path';
-import { Part } from '../../../../../core/public/kubernetes.ts';
-import { createOrigin, readForeignYaml } from '../../../../../core/public/parsing.ts';
+import { Part, readParts } from '../../../../../core/public/kubernetes.ts';
+import { createOrigin } from '../../../../../core/public/parsing.ts';
 import { isolateBlock } from '../../kubernetes/manifests/chart-values.ts';
 import { buildWithKustomize } from '../installed-tools.ts';
 import { parseEnvFile } from '../interpolate.ts';
@@ -209,11 +209,7 @@ class KustomizeBuild {
         ? isolateBlock(inline.origin.text, inline.node!)
         : '\n'.repeat(inline.place.line - 1) + inline.text);
     const origin = createOrigin(file, inPlace ?? this.files.text(file) ?? '');
-    return (
-      this.files.attempt(() =>
-        readForeignYaml(origin).map((document) => Part.fromDocument(origin, document)),
-      ) ?? []
-    );
+    return this.files.attempt(() => readParts(origin)) ?? [];
   }
 }
 
