@@ -9,8 +9,12 @@ export { Part } from '../inputs/manifests/part.ts';
 
 // Charts
 export { findValues, listCharts, hasRabbitmqKeys } from '../inputs/manifests/recognise-values.ts';
-export { CHART_DEFAULTS, FIRST_WITH_KEY } from '../scenario/kubernetes/chart-table.ts';
-export { computeChartWaitSeconds, readsKey, setOfChart } from '../scenario/kubernetes/chart.ts';
+export {
+  readsKey,
+  findFirstChartWith,
+  formatChartStopScript,
+  listChartChanges,
+} from '../scenario/kubernetes/chart.ts';
 
 // Pods
 export { countWantedPods } from '../../model/world/kubernetes/eviction.ts';
@@ -26,8 +30,6 @@ export { isFrom } from '../../model/world/kubernetes/version-order.ts';
 
 // The commands of probes and hooks
 export { redactCommand, redactPath } from '../inputs/manifests/allowed-commands.ts';
-export { formatScript, toWrittenProbe } from '../inputs/manifests/written-probe.ts';
-export { readScript } from '../scenario/kubernetes/script.ts';
 export { healthScript, type ScriptCommand } from '../../model/world/kubernetes/script-command.ts';
 
 // Memory limits of containers
@@ -49,3 +51,4 @@ export {
   OVERRIDE_PLACEHOLDER,
 } from '../inputs/manifests/remedies.ts';
 export { readExportPart } from '../inputs/manifests/export-part.ts';
+export { extractStartupWait, findChartProbe } from '../inputs/manifests/written-probe.ts';

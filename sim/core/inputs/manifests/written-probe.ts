@@ -1,9 +1,9 @@
-/**
- * Writes probes of a builder's StatefulSet in the form of a manifest, so that a team's values can change parts of them.
- */
-import type { Data } from '../../scenario/document.ts';
+/** Writes probes and hooks in the form of a manifest, so that a team's values can change parts of them. */
+import type { DataMap } from '../../scenario/document.ts';
 import type { PodProbe } from '../../../model/world/kubernetes/stateful-set.ts';
 import type { ScriptCommand } from '../../../model/world/kubernetes/script-command.ts';
+import { setOfChart } from '../../scenario/kubernetes/chart.ts';
+import { readScript } from '../../scenario/kubernetes/script.ts';
 
 const joints = { always: '; ', passed: ' && ', failed: ' || ' } as const;
 
@@ -17,9 +17,25 @@ export function formatScript(script: readonly ScriptCommand[]): string {
     .join('');
 }
 
-export function toWrittenProbe({ check, terminationGracePeriodSeconds: grace, ...times }: PodProbe): {
-  readonly [key: string]: Data;
-} {
+/** The commands of a hook that wait for the node, as a script; null if it has none. */
+export function extractStartupWait(hook: readonly string[]): string | null {
+  const waits = readScript(hook).flatMap((command) => {
+    if (command.repeatsAfterSeconds !== undefined) return [command];
+    return command.words.includes('await_startup') ? [{ ...command, repeatsAfterSeconds: 1 }] : [];
+  });
+  return waits.length === 0 ? null : formatScript(waits);
+}
+
+/** A probe that this version of Bitnami's chart renders by default; null if it is off. */
+export function findChartProbe(
+  version: string,
+  key: 'startupProbe' | 'readinessProbe' | 'livenessProbe',
+): DataMap | null {
+  const probe = setOfChart(version).template[key];
+  return probe === null ? null : toWrittenProbe(probe);
+}
+
+function toWrittenProbe({ check, terminationGracePeriodSeconds: grace, ...times }: PodProbe): DataMap {
   const { kind, ...fields } = check;
   return {
     [kind]: 'script' in fields ? { command: formatScript(fields.script) } : { ...fields },

@@ -30,18 +30,31 @@ export function readsKey(version: string, key: string): boolean {
   return first !== null && isFrom(version, first);
 }
 
+/** The first version that reads this key of the values, or does by default what it asks for; null if none does. */
+export function findFirstChartWith(key: string): string | null {
+  const byDefault = key === 'publishNotReadyAddresses' ? CHART_DEFAULTS[key].at(-1)![0] : null;
+  return FIRST_WITH_KEY[key] ?? byDefault;
+}
+
+/** The versions at which the chart begins to read a key or changes a default, in no particular order. */
+export function listChartChanges(): readonly string[] {
+  return [
+    ...Object.values(FIRST_WITH_KEY).filter((first) => first !== null),
+    ...Object.values(CHART_DEFAULTS).flatMap((history) => history.map(([first]) => first)),
+  ];
+}
+
 /** The stop hook: none at first, later a hook that stops the node, and since 8.2 a wait for quorum before. */
 function buildPreStopHook(version: string, graceSeconds: number): BuiltParts['template']['preStop'] {
   if (!isFrom(version, '7.4.6')) return null;
-  const waits = isFrom(version, firstWithWait)
-    ? `rabbitmq-upgrade await_online_quorum_plus_one -t ${computeChartWaitSeconds(graceSeconds)}; `
-    : '';
-  return readScript(`${waits}rabbitmqctl stop_app`);
+  return readScript(isFrom(version, firstWithWait) ? formatChartStopScript(graceSeconds) : STOP);
 }
 
-/** The stop script of Bitnami's images keeps 10 s of the grace period for stopping the node. */
-export function computeChartWaitSeconds(graceSeconds: number): number {
-  return Math.max(0, graceSeconds - 10);
+const STOP = 'rabbitmqctl stop_app';
+
+/** What the stop script of Bitnami's images runs. It keeps 10 s of the grace period for stopping the node. */
+export function formatChartStopScript(graceSeconds: number): string {
+  return `rabbitmq-upgrade await_online_quorum_plus_one -t ${Math.max(0, graceSeconds - 10)}; ${STOP}`;
 }
 
 /** The first version whose hook waits, and whose grace period leaves time for that. */

@@ -1,12 +1,11 @@
 /** Says in one sentence what to change for a weakness of pods, and where that setting belongs. */
 import {
-  CHART_DEFAULTS,
   computeOverrideBytes,
   type FileKind,
-  FIRST_WITH_KEY,
   type ManifestRemedy,
   OVERRIDE_PLACEHOLDER,
   readsKey,
+  findFirstChartWith,
 } from '../../../../core/public/kubernetes.ts';
 import { list } from '../../../../core/public/wording.ts';
 import { spellOutPreset } from '../../readers/kubernetes/manifests/bitnami.ts';
@@ -86,8 +85,7 @@ function adviseChartUpgrade({ dialect, keys }: FoundSet, changes: readonly strin
     .flatMap((line) => /^[a-z]\w*(?=: )/.exec(line) ?? [])
     .find((each) => !readsKey(version, each));
   if (key === undefined) return null;
-  const byDefault = key === 'publishNotReadyAddresses' ? CHART_DEFAULTS[key].at(-1)![0] : null;
-  const first = FIRST_WITH_KEY[key] ?? byDefault;
+  const first = findFirstChartWith(key);
   const reason = `because version ${version} of the chart does not read ${key}`;
   return first === null
     ? `a patch of the rendered manifest, ${reason}`

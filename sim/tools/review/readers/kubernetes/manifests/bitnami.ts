@@ -1,12 +1,10 @@
 /** Reads values of Bitnami's chart: the pods that the chart makes from them, by the version of the chart. */
 import {
-  CHART_DEFAULTS,
-  FIRST_WITH_KEY,
   isFrom,
   type Part,
   readsKey,
-  setOfChart,
-  toWrittenProbe,
+  findChartProbe,
+  listChartChanges,
 } from '../../../../../core/public/kubernetes.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import { readAffinityKeys, readHook, readProbe, readStorageKeys } from './pod-spec.ts';
@@ -38,11 +36,7 @@ function guessChartVersion(written: string): string | undefined {
 function findNewestAllowed(constraint: string): string | undefined {
   const range = parseChartRange(constraint);
   if (range.below === null) return undefined;
-  return [
-    ...lastCharts.map(([, last]) => last),
-    ...Object.values(FIRST_WITH_KEY).filter((first) => first !== null),
-    ...Object.values(CHART_DEFAULTS).flatMap((history) => history.map(([first]) => first)),
-  ]
+  return [...lastCharts.map(([, last]) => last), ...listChartChanges()]
     .filter((each) => isInRange(each, range))
     .reduce((newest, each) => (isFrom(each, newest) ? each : newest), range.lowest);
 }
@@ -166,24 +160,22 @@ const probes = ['startup', 'readiness', 'liveness'] as const;
 /** Probes that the values change. A probe of the chart with other times is written as a whole. */
 function readProbeKeys(values: Part, chart: string): Keys {
   const keys = new Keys();
-  const { template } = setOfChart(chart);
   const isLoading = values.textAt('loadDefinition', 'enabled') === 'true';
   for (const name of probes) {
     const key = `${name}Probe` as const;
     const custom = values.get(`custom${name[0]!.toUpperCase()}${name.slice(1)}Probe`);
     const own = values.get(key);
-    const { enabled = template[key] !== null, ...times } = readFields(own);
-    const built = template[key];
+    const built = findChartProbe(chart, key);
+    const { enabled = built !== null, ...times } = readFields(own);
+    const needsCommand = isLoading && built?.['httpGet'] !== undefined;
     const isCustom = custom !== null && custom.entries.length > 0;
     if (isCustom) keys.add(key, readProbe(custom, ports), custom);
     else if (enabled !== true) {
       if (built !== null) keys.add(key, null, own);
     } else if (built === null) keys.add(key, omitUndefined({ ...startupProbe, ...times }), own);
-    else if (Object.keys(times).length > 0 || (isLoading && built.check.kind === 'httpGet')) {
-      const base = toWrittenProbe(built);
-      const check =
-        isLoading && built.check.kind === 'httpGet' ? { exec: commands[name], httpGet: undefined } : {};
-      keys.add(key, omitUndefined({ ...base, ...check, ...times }), own ?? values.get('loadDefinition'));
+    else if (Object.keys(times).length > 0 || needsCommand) {
+      const check = needsCommand ? { exec: commands[name], httpGet: undefined } : {};
+      keys.add(key, omitUndefined({ ...built, ...check, ...times }), own ?? values.get('loadDefinition'));
     }
   }
   return keys;

@@ -1,9 +1,8 @@
 /** Reads the template of a StatefulSet: probes, hooks, the grace period, volumes, and the rule for machines. */
 import {
-  computeChartWaitSeconds,
-  formatScript,
   type Part,
-  readScript,
+  formatChartStopScript,
+  extractStartupWait,
 } from '../../../../../core/public/kubernetes.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import { readFields, isLocalClass, findResource } from './related-resources.ts';
@@ -102,11 +101,8 @@ export function readHook(hook: Part): Data {
 
 /** Part of a postStart hook that waits for the node. The hook's other commands decide nothing about the pod. */
 function extractWait(hook: Part): Data | undefined {
-  const waits = readScript(readCommand(hook.get('exec'))).flatMap((command) => {
-    if (command.repeatsAfterSeconds !== undefined) return [command];
-    return command.words.includes('await_startup') ? [{ ...command, repeatsAfterSeconds: 1 }] : [];
-  });
-  return waits.length === 0 ? undefined : { exec: { command: formatScript(waits) } };
+  const command = extractStartupWait(readCommand(hook.get('exec')));
+  return command === null ? undefined : { exec: { command } };
 }
 
 /** The stop script of Bitnami's images waits at most 10 s less than the grace period, and stops in any case. */
@@ -115,9 +111,7 @@ const stopScript = /nodeshutdown\.sh\s+-t\s+"?(\d+)"?/;
 function readCommand(exec: Part | null): readonly string[] {
   const command = (exec?.get('command')?.items ?? []).map(({ text }) => text);
   const grace = stopScript.exec(command.join(' '))?.[1];
-  if (grace === undefined) return command;
-  const wait = computeChartWaitSeconds(Number(grace));
-  return ['sh', '-c', `rabbitmq-upgrade await_online_quorum_plus_one -t ${wait}; rabbitmqctl stop_app`];
+  return grace === undefined ? command : ['sh', '-c', formatChartStopScript(Number(grace))];
 }
 
 export function readAffinityKeys(affinity: Part | null): Keys {
