@@ -1,7 +1,7 @@
 /** Reads the text files that a user names, other than scenarios. */
+import { statSync } from 'node:fs';
 import { readNamedFile } from '../scenario/named-file.ts';
 import { UnreadableError } from '../scenario/ordinary-file.ts';
-import { statSync } from 'node:fs';
 import { suggestPath } from '../scenario/near-path.ts';
 import { UsageError } from './usage-error.ts';
 

@@ -1,4 +1,6 @@
 /** Loads scenarios from files, and from texts that may import files from the folder of their name. */
+import { realpathSync } from 'node:fs';
+import path from 'node:path';
 import { compileHandler } from './compile-handler.ts';
 import type { HandlerModules, ReadHandler } from './handler-modules.ts';
 import {
@@ -13,8 +15,6 @@ import { findScenarioFolder, readNamedFile } from './named-file.ts';
 import { suggestPath } from './near-path.ts';
 import { readOrdinaryFile, UnreadableError } from './ordinary-file.ts';
 import { ScenarioError, type Place } from './problem.ts';
-import { realpathSync } from 'node:fs';
-import path from 'node:path';
 import { redactDefinitions, type DefinitionsFile } from './definitions-text.ts';
 
 export type { TextLoadOptions };

@@ -1,9 +1,9 @@
 /** The request to explain an incident, and the files that it names besides the logs. */
 import { readText } from '../../core/public/files.ts';
-import { type DataMap, isDataMap, toList, UsageError, readYaml } from '../../core/public/parsing.ts';
+import { readExportPart } from '../../core/public/kubernetes.ts';
+import { type DataMap, isDataMap, readYaml, toList, UsageError } from '../../core/public/parsing.ts';
 import { parseMoment, parseZone } from './moments.ts';
 import { findLogFiles } from './logs/log-files.ts';
-import { readExportPart } from '../../core/public/kubernetes.ts';
 
 const DEFAULT_SEEDS = 40;
 const DEFAULT_RATE = 200;

@@ -1,8 +1,8 @@
 /** Finds scenario files. Links to folders are not followed, to avoid cycles. */
 import { readdirSync } from 'node:fs';
+import path from 'node:path';
 import { isFolder } from '../../inputs/text-file.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
-import path from 'node:path';
 
 const usualFolder = 'scenarios';
 

@@ -1,5 +1,5 @@
 /** The cluster of a drill, and the failovers that teams write as scenarios. */
-import { type TextLoadOptions, loadFile, loadText } from '../../../core/public/files.ts';
+import { loadFile, loadText, type TextLoadOptions } from '../../../core/public/files.ts';
 import { parseQuantity, time } from '../../../core/public/language.ts';
 import { type Data, didYouMean, isDataMap, readYaml } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';

@@ -1,5 +1,5 @@
 /** Tests an application on a simulated cluster, as docs/reference/library.md describes. */
-import { load, readPackageVersion, loadFile } from '../../../core/public/files.ts';
+import { loadFile, readPackageVersion } from '../../../core/public/files.ts';
 import type { Observation } from '../../../core/public/journal.ts';
 import { parseQuantity, time } from '../../../core/public/language.ts';
 import type { ScenarioRun } from '../../../core/public/runs.ts';

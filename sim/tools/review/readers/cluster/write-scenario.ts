@@ -2,8 +2,8 @@
 import {
   formatFlowValue,
   formatKey,
-  selectsKubernetesDiscovery,
   SCENARIO_CHARACTERS_MAX,
+  selectsKubernetesDiscovery,
 } from '../../../../core/public/language.ts';
 import { type Problem, toMap, UsageError } from '../../../../core/public/parsing.ts';
 import { DEFAULT_VERSION, knownVersions } from '../../../../core/public/versions.ts';

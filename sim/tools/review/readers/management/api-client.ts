@@ -2,7 +2,7 @@
 import http from 'node:http';
 import https from 'node:https';
 import { setTimeout } from 'node:timers/promises';
-import { tryParseJson, type Data, UsageError } from '../../../../core/public/parsing.ts';
+import { type Data, tryParseJson, UsageError } from '../../../../core/public/parsing.ts';
 import { formatNumber, formatSeconds } from '../../../../core/public/wording.ts';
 import { toConnectionError } from './connection-errors.ts';
 

@@ -2,7 +2,7 @@
 import { type Dirent, readdirSync } from 'node:fs';
 import path from 'node:path';
 import ignore, { type Ignore } from 'ignore';
-import { tryReadOrdinaryFile, describeFileError } from '../../../../core/public/files.ts';
+import { describeFileError, tryReadOrdinaryFile } from '../../../../core/public/files.ts';
 import { formatCounted } from '../../../../core/public/wording.ts';
 import { createTrackedTest } from './repository.ts';
 

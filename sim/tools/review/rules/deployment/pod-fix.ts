@@ -2,10 +2,10 @@
 import {
   computeOverrideBytes,
   type FileKind,
+  findFirstChartWith,
   type ManifestRemedy,
   OVERRIDE_PLACEHOLDER,
   readsKey,
-  findFirstChartWith,
 } from '../../../../core/public/kubernetes.ts';
 import { list } from '../../../../core/public/wording.ts';
 import { spellOutPreset } from '../../readers/kubernetes/manifests/bitnami.ts';

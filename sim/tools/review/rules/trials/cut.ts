@@ -1,7 +1,7 @@
 /** A cut is a small scenario: the cluster, a few flows and one failure. It stays fast whatever the cluster's size. */
 import { loadText } from '../../../../core/public/files.ts';
 import { type Change, UNSET } from '../../../../core/public/fixes.ts';
-import { type DataMap, toMap, readYaml } from '../../../../core/public/parsing.ts';
+import { type DataMap, readYaml, toMap } from '../../../../core/public/parsing.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { formatCounted, formatNumber, list, quote } from '../../../../core/public/wording.ts';
 import { formatScenarioData } from '../../readers/management/format-scenario-data.ts';

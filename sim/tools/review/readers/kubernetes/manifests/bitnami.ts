@@ -1,10 +1,10 @@
 /** Reads values of Bitnami's chart: the pods that the chart makes from them, by the version of the chart. */
 import {
+  findChartProbe,
   isFrom,
+  listChartChanges,
   type Part,
   readsKey,
-  findChartProbe,
-  listChartChanges,
 } from '../../../../../core/public/kubernetes.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import { readAffinityKeys, readHook, readProbe, readStorageKeys } from './pod-spec.ts';

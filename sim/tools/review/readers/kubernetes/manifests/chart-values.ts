@@ -6,10 +6,10 @@
 import { isScalar, Scalar, type Node } from 'yaml';
 import {
   findValues,
+  hasRabbitmqKeys,
   listCharts,
   Part,
   readDocuments,
-  hasRabbitmqKeys,
 } from '../../../../../core/public/kubernetes.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import { findResource } from './related-resources.ts';

@@ -1,8 +1,8 @@
 /** Reads the template of a StatefulSet: probes, hooks, the grace period, volumes, and the rule for machines. */
 import {
-  type Part,
-  formatChartStopScript,
   extractStartupWait,
+  formatChartStopScript,
+  type Part,
 } from '../../../../../core/public/kubernetes.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import { readFields, isLocalClass, findResource } from './related-resources.ts';

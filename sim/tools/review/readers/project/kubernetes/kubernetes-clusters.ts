@@ -1,6 +1,6 @@
 /** Finds the clusters in manifests, kustomizations and Helm values, each with the resources that belong to it. */
 import path from 'node:path';
-import { type Part, listCharts } from '../../../../../core/public/kubernetes.ts';
+import { listCharts, type Part } from '../../../../../core/public/kubernetes.ts';
 import { quoteShellWord } from '../../../../../core/public/wording.ts';
 import { joinDefinitions } from '../../cluster/definition-sources.ts';
 import { readClusterName, readTopologyRows } from '../../cluster/topology-objects.ts';
