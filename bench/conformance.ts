@@ -19,7 +19,8 @@ import { judge } from '../sim/tools/conform/conformance/judge.ts';
 import { formatPage, formatTable, type JudgedExperiment } from '../sim/tools/conform/conformance/page.ts';
 import { sumPublishingRate } from '../sim/tools/conform/conformance/tolerance.ts';
 import { describeExperiment } from '../sim/tools/conform/document.ts';
-import { experimentNames, readExperiment, suiteFolder, type RecordedExperiment } from './experiments.ts';
+import { readExperiment, type RecordedExperiment } from './experiments.ts';
+import { experimentNames, suiteFolder } from './experiment-files.ts';
 
 const page = 'docs/internals/conformance.md';
 

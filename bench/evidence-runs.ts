@@ -7,7 +7,8 @@ import { readdirSync } from 'node:fs';
 import { simulate } from '../sim/core/engine/simulate.ts';
 import { loadFile } from '../sim/core/scenario/load.ts';
 import type { Scenario } from '../sim/core/scenario/model.ts';
-import { experimentNames, readExperiment } from './experiments.ts';
+import { readExperiment } from './experiments.ts';
+import { experimentNames } from './experiment-files.ts';
 import { listExercisedIds } from '../test/model/catalog/rules/claims.ts';
 
 const scenarioFolder = 'scenarios';

@@ -2,8 +2,7 @@
  * Reads the experiments of the conformance suite. Each experiment has a scenario, one or two recordings of a real
  * cluster, and notes on the differences. `npm run bench -- conformance` and the suite's test use this module.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import {
   asNotes,
@@ -16,15 +15,7 @@ import {
 import { loadFile } from '../sim/core/scenario/load.ts';
 import type { Scenario } from '../sim/core/scenario/model.ts';
 import { ScenarioError } from '../sim/core/scenario/problem.ts';
-
-/** The folder of the suite, relative to the top of the repository, where npm runs every command. */
-export const suiteFolder = 'test/promises/conformance';
-
-/** The folders of experiments and the files of notes, one pair for each version. */
-const FOLDERS = ['', '-3.13', '-4.0', '-4.2', '-4.3', '-upgrades'].map((version) => ({
-  experiments: `${suiteFolder}/experiments${version}`,
-  notes: `${suiteFolder}/notes${version}.yaml`,
-}));
+import { FOLDERS } from './experiment-files.ts';
 
 export interface RecordedExperiment {
   readonly name: string;
@@ -35,14 +26,6 @@ export interface RecordedExperiment {
   readonly scenario: Scenario | null;
   /** The messages about parts that are not modelled yet; empty if there is a scenario. */
   readonly unmodelled: string;
-}
-
-/** The names of all experiments. */
-export function experimentNames(): readonly string[] {
-  return FOLDERS.flatMap(({ experiments }) => readdirSync(experiments))
-    .filter((file) => file.endsWith('.yaml'))
-    .map((file) => path.basename(file, '.yaml'))
-    .toSorted();
 }
 
 /**

@@ -3,7 +3,8 @@
 // same with two hundred seeds and prints the table.
 
 import { describe, expect, test } from 'vitest';
-import { experimentNames, readExperiment } from '../../bench/experiments.ts';
+import { readExperiment } from '../../bench/experiments.ts';
+import { experimentNames } from '../../bench/experiment-files.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { collectEvidence } from '../../sim/tools/conform/conformance/evidence.ts';
 import { judge, type ConformanceRow } from '../../sim/tools/conform/conformance/judge.ts';

@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { citesByRule, titlesIn } from '../../../../bench/evidence-sources.ts';
-import { experimentNames } from '../../../../bench/experiments.ts';
+import { experimentNames } from '../../../../bench/experiment-files.ts';
 import { countEvidence, evidenceFor, idsIn, tables } from './evidence.ts';
 import { evidenceCounts } from '../../../../sim/model/catalog/rules/evidence-counts.ts';
 import { explain, explainEvidence } from '../../../core/features/explain/explained.ts';
