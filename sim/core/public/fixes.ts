@@ -10,5 +10,5 @@ export { type DiffLine, diffLines, formatUnifiedDiff, isNeededInPatch } from '..
 export type { Patch } from '../fixes/patch.ts';
 
 // The search
-export { Routes } from '../fixes/groups/routes.ts';
 export { suggestUntested } from '../fixes/remedies.ts';
+export { Routes } from '../scenario/predictions/routes.ts';

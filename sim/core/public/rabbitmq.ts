@@ -28,7 +28,11 @@ export {
 export { TopicTrie } from '../../model/world/rabbitmq/broker/topic-trie.ts';
 
 // Policies, and the settings that they give a queue
-export { createQueueInspector, resolveQueueType, resolveSettings } from '../inputs/effective-settings.ts';
+export {
+  createQueueInspector,
+  resolveQueueType,
+  resolveSettings,
+} from '../scenario/predictions/effective-settings.ts';
 export { compilePattern, matches, PatternError } from '../../model/world/rabbitmq/broker/amqp/pattern.ts';
 export { createPolicyFinder, type PolicyRecord } from '../../model/world/rabbitmq/broker/policies.ts';
 

@@ -14,7 +14,7 @@ import {
   toResourceName,
   getVhost,
 } from '../../../model/world/records/resource-name.ts';
-import { Routes } from './routes.ts';
+import { Routes } from '../../scenario/predictions/routes.ts';
 
 export interface QueueFlow {
   /** Names include the virtual host. In flows with the same signature, the nth queues and clients correspond. */

@@ -10,7 +10,7 @@ import { describeScenario } from '../../../../sim/tools/review/rules/cluster/fro
 import { loadCluster } from '../../../../sim/tools/review/rules/cluster/load-cluster.ts';
 import { applyRules, findObstacles } from '../../../../sim/tools/review/rules/registry.ts';
 import { setTarget } from '../../../../sim/tools/review/rules/upgrade/obstacles.ts';
-import { createQueueInspector } from '../../../../sim/core/inputs/effective-settings.ts';
+import { createQueueInspector } from '../../../../sim/core/scenario/predictions/effective-settings.ts';
 import { createUnknownOrigin } from '../../../../sim/tools/review/readers/value-origin.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { compose, repository } from '../readers/project/repository.ts';

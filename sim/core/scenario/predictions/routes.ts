@@ -1,7 +1,7 @@
 /** The queues that a routing key reaches, as far as the scenario shows. All names include their virtual host. */
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
-import type { Exchange, Scenario } from '../../scenario/model.ts';
-import { listClientSpecs } from '../../scenario/workload-clients.ts';
+import type { Exchange, Scenario } from '../model.ts';
+import { listClientSpecs } from '../workload-clients.ts';
 import { TopicTrie } from '../../../model/world/rabbitmq/broker/topic-trie.ts';
 import {
   DEFAULT_VHOST,

@@ -1,20 +1,20 @@
 /** Asks the broker model what a queue's arguments and its policy amount to. */
-import { getVersion } from '../../model/catalog/versions/versions.ts';
-import type { DataMap } from '../scenario/document.ts';
-import type { Scenario } from '../scenario/model.ts';
-import { listClientSpecs } from '../scenario/workload-clients.ts';
-import { listOwnObjects } from '../scenario/workload-roles.ts';
-import { createPolicyFinder } from '../../model/world/rabbitmq/broker/policies.ts';
-import type { QueueRecord } from '../../model/world/rabbitmq/broker/queue-record.ts';
+import { getVersion } from '../../../model/catalog/versions/versions.ts';
+import type { DataMap } from '../document.ts';
+import type { Scenario } from '../model.ts';
+import { listClientSpecs } from '../workload-clients.ts';
+import { listOwnObjects } from '../workload-roles.ts';
+import { createPolicyFinder } from '../../../model/world/rabbitmq/broker/policies.ts';
+import type { QueueRecord } from '../../../model/world/rabbitmq/broker/queue-record.ts';
 import {
   type QueueSettings,
   readQueueSettings,
   readNumberSetting,
   readTextSetting,
-} from '../../model/world/rabbitmq/broker/queue-settings.ts';
-import { buildFifoConfigWithLimit } from '../../model/world/rabbitmq/queues/quorum/fifo-config.ts';
-import { type QueueTypeName, queueTypes } from '../../model/world/records/queue-types.ts';
-import { DEFAULT_VHOST, toResourceName } from '../../model/world/records/resource-name.ts';
+} from '../../../model/world/rabbitmq/broker/queue-settings.ts';
+import { buildFifoConfigWithLimit } from '../../../model/world/rabbitmq/queues/quorum/fifo-config.ts';
+import { type QueueTypeName, queueTypes } from '../../../model/world/records/queue-types.ts';
+import { DEFAULT_VHOST, toResourceName } from '../../../model/world/records/resource-name.ts';
 
 const UNLIMITED = -1;
 
