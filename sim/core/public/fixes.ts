@@ -11,4 +11,3 @@ export type { Patch } from '../fixes/patch.ts';
 
 // The search
 export { suggestUntested } from '../fixes/remedies.ts';
-export { Routes } from '../scenario/predictions/routes.ts';

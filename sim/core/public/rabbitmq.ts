@@ -20,26 +20,21 @@ export {
 } from '../../model/world/records/resource-name.ts';
 
 // Routing
-export {
-  ALTERNATE_EXCHANGE,
-  CONSISTENT_HASH,
-  USER_EXCHANGE_TYPES,
-} from '../../model/world/rabbitmq/broker/exchange.ts';
-export { TopicTrie } from '../../model/world/rabbitmq/broker/topic-trie.ts';
+export { isModelledExchangeType } from '../../model/world/rabbitmq/broker/exchange.ts';
+export { createBindingMatcher } from '../scenario/predictions/binding-matcher.ts';
 
 // Policies, and the settings that they give a queue
 export {
   createQueueInspector,
-  resolveQueueType,
   resolveSettings,
+  createQueueResolver,
 } from '../scenario/predictions/effective-settings.ts';
-export { compilePattern, matches, PatternError } from '../../model/world/rabbitmq/broker/amqp/pattern.ts';
-export { createPolicyFinder, type PolicyRecord } from '../../model/world/rabbitmq/broker/policies.ts';
+export { compilePattern, PatternError } from '../../model/world/rabbitmq/broker/amqp/pattern.ts';
+export type { PolicyRecord } from '../../model/world/rabbitmq/broker/policies.ts';
 
 // Clients and their access
-export { LIBRARIES, negotiateHeartbeatUs } from '../../model/world/clients/library.ts';
-export { SOCKET_BUFFER_BYTES } from '../../model/world/clients/publisher.ts';
-export { Access } from '../../model/world/rabbitmq/broker/access.ts';
+export { predictBufferedSeconds } from '../scenario/predictions/clients.ts';
+export { type CompiledPermission, compilePermission } from '../scenario/predictions/permissions.ts';
 export { parseAmqpUri } from '../../model/world/rabbitmq/broker/amqp/uri.ts';
 
 // Memory

@@ -31,11 +31,12 @@ export {
 export {
   describeRole,
   isFinalConsumer,
-  isForwarder,
   isOriginator,
   isPublisher,
   isSubscriber,
 } from '../scenario/workload-roles.ts';
+export { predictHeartbeatSeconds } from '../scenario/predictions/clients.ts';
+export { createTargetFinder } from '../scenario/predictions/routes.ts';
 
 // Clusters, nodes and topology
 export {

@@ -3,7 +3,7 @@
  * reported. The reports count towards the trace hash, so their wording is fixed (see `Checker.wording`).
  */
 import { isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from 'yaml';
-import { USER_EXCHANGE_TYPES } from '../../model/world/rabbitmq/broker/exchange.ts';
+import { isModelledExchangeType } from '../../model/world/rabbitmq/broker/exchange.ts';
 import { formatDisplayName } from '../../model/world/records/resource-name.ts';
 import { readKeyText, type Origin, type SourceDocument } from './document.ts';
 import type { LeftOutPart } from './model.ts';
@@ -18,7 +18,6 @@ const essentialEntries: readonly string[] = [
   'x-dead-letter-exchange',
   'dead-letter-exchange',
 ];
-const exchangeTypes: readonly string[] = USER_EXCHANGE_TYPES;
 /** Field without which a row has no purpose. */
 const emptied = 'definition';
 
@@ -119,7 +118,7 @@ export class LeftOut {
       for (const row of rows.items) {
         if (!isMap(row) || !isImported(row)) continue;
         const type: unknown = row.get('type');
-        if (typeof type !== 'string' || exchangeTypes.includes(type)) continue;
+        if (typeof type !== 'string' || isModelledExchangeType(type)) continue;
         const why = `the exchange type ${type} is not modelled`;
         this.rows.add(getStartOffset(row));
         this.note(nameRow(list, row), why);

@@ -1,9 +1,9 @@
 /** Finds routing keys that lead to no queue or exchange, as far as the scenario file shows. */
 import { getOrInsert, groupBy } from '../../model/kernel/get-or-insert.ts';
-import { TopicTrie } from '../../model/world/rabbitmq/broker/topic-trie.ts';
 import { toPlainName, toResourceName, getVhost } from '../../model/world/records/resource-name.ts';
 import type { Declarations } from './declared.ts';
 import type { Scenario } from './model.ts';
+import { createBindingMatcher } from './predictions/binding-matcher.ts';
 
 export interface DeadEnd {
   /** Routing keys that do lead somewhere. For the default exchange these are the names of the queues. */
@@ -59,14 +59,11 @@ function createRouters({
 }
 
 function createMatcher(type: string, keys: readonly string[]): RoutingKeyMatcher['routes'] {
-  if (type === 'direct') {
-    const known = new Set(keys);
-    return (routingKey) => known.has(routingKey);
-  }
-  if (type !== 'topic') return () => keys.length > 0;
-  const trie = new TopicTrie<true>();
-  for (const key of keys) trie.add(key, true);
-  return (routingKey) => trie.match(routingKey).length > 0;
+  const match = createBindingMatcher(
+    type,
+    keys.map((key) => ({ key })),
+  );
+  return (routingKey) => match(routingKey).length > 0;
 }
 
 /** Whether unroutable messages may go through an alternate exchange, or a link that the brokers make. */

@@ -1,10 +1,10 @@
 /** Asks the broker model what a queue's arguments and its policy amount to. */
-import { getVersion } from '../../../model/catalog/versions/versions.ts';
+import { getVersion, type Version } from '../../../model/catalog/versions/versions.ts';
 import type { DataMap } from '../document.ts';
 import type { Scenario } from '../model.ts';
 import { listClientSpecs } from '../workload-clients.ts';
 import { listOwnObjects } from '../workload-roles.ts';
-import { createPolicyFinder } from '../../../model/world/rabbitmq/broker/policies.ts';
+import { createPolicyFinder, type PolicyRecord } from '../../../model/world/rabbitmq/broker/policies.ts';
 import type { QueueRecord } from '../../../model/world/rabbitmq/broker/queue-record.ts';
 import {
   type QueueSettings,
@@ -18,17 +18,64 @@ import { DEFAULT_VHOST, toResourceName } from '../../../model/world/records/reso
 
 const UNLIMITED = -1;
 
-/** `defaults` are those of the virtual host and of the node. They apply only to queues that can be replicated. */
-export function resolveQueueType(
-  { written, isLasting }: { readonly written: readonly unknown[]; readonly isLasting: boolean },
-  defaults: readonly unknown[],
-): QueueTypeName {
-  const isType = (type: unknown): type is QueueTypeName =>
-    typeof type === 'string' && Object.hasOwn(queueTypes, type);
-  return [...written, ...(isLasting ? defaults : [])].find(isType) ?? 'classic';
+/** What a cluster adds to the declarations of its queues. */
+interface QueueDefaults {
+  readonly version: Version;
+  /** Those of users and of operators. Their patterns must compile. */
+  readonly policies: readonly (Omit<PolicyRecord, 'applyTo'> & { readonly applyTo: string })[];
+  /** The `default_queue_type` of each virtual host. */
+  readonly vhostTypes: ReadonlyMap<string, unknown>;
+  /** The `default_queue_type` of the nodes. */
+  readonly nodeType: string | undefined;
 }
 
-/** Returns only the keys that one of them sets, spelt as in a policy. */
+interface UnresolvedQueue {
+  readonly vhost: string;
+  readonly name: string;
+  readonly durable: boolean;
+  readonly autoDelete: boolean;
+  readonly exclusive?: boolean;
+  readonly arguments: DataMap;
+  /** The type, if it is written beside the arguments. */
+  readonly writtenType?: unknown;
+  /** True if too little is known about the queue to say which policy applies. It then gets none. */
+  readonly isPartlyKnown?: boolean | undefined;
+}
+
+interface ResolvedQueue {
+  readonly type: QueueTypeName;
+  /** The user policy in force; null if there is none. */
+  readonly policyName: string | null;
+  /** As `resolveSettings` gives them, within the limits of an operator policy. */
+  readonly settings: DataMap;
+}
+
+/** Returns a function that says what the broker would make of a declaration. The cluster needs no scenario. */
+export function createQueueResolver({
+  version,
+  policies,
+  vhostTypes,
+  nodeType,
+}: QueueDefaults): (queue: UnresolvedQueue) => ResolvedQueue {
+  const findPolicy = createPolicyFinder(policies as readonly PolicyRecord[], version.defaults.queueOptions);
+  return ({ vhost, name, durable, autoDelete, exclusive, arguments: table, writtenType, isPartlyKnown }) => {
+    // A default type applies only to queues that can be replicated.
+    const defaults = durable && !autoDelete && !exclusive ? [vhostTypes.get(vhost), nodeType] : [];
+    const type = [table['x-queue-type'], writtenType, ...defaults].find(isQueueType) ?? 'classic';
+    const policy = isPartlyKnown ? null : findPolicy({ name: toResourceName(vhost, name), type });
+    return {
+      type,
+      policyName: policy?.name ?? null,
+      settings: resolveSettings(type, table, policy?.definition ?? {}),
+    };
+  };
+}
+
+function isQueueType(type: unknown): type is QueueTypeName {
+  return typeof type === 'string' && Object.hasOwn(queueTypes, type);
+}
+
+/** The values in force for a queue. Has only the keys that its arguments or policy set, spelt as in a policy. */
 export function resolveSettings(type: string, queueArguments: DataMap, policy: DataMap): DataMap {
   const record = toRecord(queueArguments, policy);
   const declared = Object.entries(queueArguments).map(([key, value]) => [key.replace(/^x-/, ''), value]);

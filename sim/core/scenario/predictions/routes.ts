@@ -1,14 +1,15 @@
 /** The queues that a routing key reaches, as far as the scenario shows. All names include their virtual host. */
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
-import type { Exchange, Scenario } from '../model.ts';
+import type { Exchange, Scenario, Workload } from '../model.ts';
 import { listClientSpecs } from '../workload-clients.ts';
-import { TopicTrie } from '../../../model/world/rabbitmq/broker/topic-trie.ts';
 import {
   DEFAULT_VHOST,
   toPlainName,
   toResourceName,
   getVhost,
 } from '../../../model/world/records/resource-name.ts';
+import { createBindingMatcher } from './binding-matcher.ts';
+import { describeRole } from '../workload-roles.ts';
 
 interface BoundQueue {
   readonly exchange: string;
@@ -85,24 +86,28 @@ export class Routes {
   }
 
   private createMatcher(exchange: string): (key: string) => readonly BoundQueue[] {
-    const own = this.byExchange.get(exchange) ?? [];
-    switch (this.getType(exchange)) {
-      case 'direct': {
-        const byKey = groupBy(own, ({ key }) => key);
-        return (key) => byKey.get(key) ?? [];
-      }
-      case 'topic': {
-        const trie = new TopicTrie<BoundQueue>();
-        for (const binding of own) trie.add(binding.key, binding);
-        return (key) => trie.match(key);
-      }
-      default:
-        return () => own;
-    }
+    return createBindingMatcher(this.getType(exchange), this.byExchange.get(exchange) ?? []);
   }
 
   private getType(exchange: string): string {
     if (toPlainName(exchange) === '') return 'direct';
     return this.exchanges.get(exchange)?.type ?? /^amq\.(\w+)$/.exec(toPlainName(exchange))?.[1] ?? 'missing';
   }
+}
+
+/**
+ * Returns a function that lists which of `queues` a workload publishes to, once for each routing key that reaches the
+ * queue. Queues have the names of `toResourceName`.
+ */
+export function createTargetFinder(
+  scenario: Scenario,
+  queues: ReadonlySet<string>,
+): (workload: Workload) => readonly string[] {
+  const routes = new Routes(scenario, queues);
+  return (workload) => {
+    const sent = describeRole(workload).publishes;
+    if (sent === null) return [];
+    const exchange = toResourceName(workload.vhost ?? DEFAULT_VHOST, sent.exchange);
+    return sent.routingKeys.flatMap((key) => routes.queuesFor(exchange, key));
+  };
 }

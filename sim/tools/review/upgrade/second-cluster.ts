@@ -2,7 +2,7 @@
 import { computeSettledUs } from '../../../core/public/experiments.ts';
 import { type Draft, isMap, readRows, setKeys } from '../../../core/public/language.ts';
 import type { Data } from '../../../core/public/parsing.ts';
-import { matches } from '../../../core/public/rabbitmq.ts';
+import { compilePattern } from '../../../core/public/rabbitmq.ts';
 import { describeRole, isOriginator, type Scenario } from '../../../core/public/scenario.ts';
 import { quoteShellWord } from '../../../core/public/wording.ts';
 import { type BothClusters, buildBothClusters, nameNewProxy } from './both-clusters.ts';
@@ -233,7 +233,8 @@ function redeclareQueue(row: Draft, { topology, workloads }: Scenario): Draft {
     (each) => 'declare' in each && each.declare !== null && each.queue === row['name'],
   );
   const isMirrored = topology.policies.some(
-    ({ pattern, definition }) => 'ha-mode' in definition && matches(pattern, toText(row['name'])),
+    ({ pattern, definition }) =>
+      'ha-mode' in definition && compilePattern(pattern).matches(toText(row['name'])),
   );
   const isQuorum = isMirrored && !isDeclared && row['durable'] !== false && row['auto_delete'] !== true;
   const kept = table.filter(([key]) => !isQuorum || key !== 'x-max-priority');

@@ -12,6 +12,11 @@ export const CONSISTENT_HASH = 'x-consistent-hash';
 /** The types of exchanges that users declare. */
 export const USER_EXCHANGE_TYPES = ['direct', 'fanout', 'topic', 'headers', CONSISTENT_HASH] as const;
 
+/** True if users can declare exchanges of this type in a simulation. */
+export function isModelledExchangeType(type: string): boolean {
+  return (USER_EXCHANGE_TYPES as readonly string[]).includes(type);
+}
+
 /** All types. `x-federation-upstream` routes the messages that a federation link may carry (BRK-54). */
 const TYPES = [...USER_EXCHANGE_TYPES, 'x-federation-upstream'] as const;
 export type ExchangeType = (typeof TYPES)[number];

@@ -1,5 +1,10 @@
 /** Users for the generated clients: one whose permissions allow the work, or an added one if there is none. */
-import { Access, compilePattern, PatternError } from '../../../../core/public/rabbitmq.ts';
+import {
+  compilePattern,
+  PatternError,
+  type CompiledPermission,
+  compilePermission,
+} from '../../../../core/public/rabbitmq.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import { readTextField, readVhost, type DefinitionLists, type DefinitionFields } from './definitions.ts';
 
@@ -9,7 +14,7 @@ const GUEST = 'guest';
 type User = { readonly user?: string };
 
 export class ClientUsers {
-  private readonly accesses = new Map<string, Access[]>();
+  private readonly permissions = new Map<string, CompiledPermission[]>();
   private readonly topicPatterns = new Map<string, string>();
   private readonly limited: ReadonlySet<string>;
   private readonly inventedName: string;
@@ -42,8 +47,8 @@ export class ClientUsers {
     const write = readTextField(row, 'write');
     const read = readTextField(row, 'read');
     try {
-      const access = new Access({ user, vhost, configure, write, read });
-      getOrInsert(this.accesses, vhost, () => []).push(access);
+      const permission = compilePermission({ user, vhost, configure, write, read });
+      getOrInsert(this.permissions, vhost, () => []).push(permission);
     } catch (error) {
       // A row with an invalid pattern is skipped here, and appears in the scenario as a comment.
       if (!(error instanceof PatternError)) throw error;
@@ -53,32 +58,24 @@ export class ClientUsers {
   publisher(vhost: string, exchange: string, routingKey: string): User {
     return this.who(
       vhost,
-      (access) => access.mayPublish(exchange) && this.mayUseKey(vhost, access.user, exchange, routingKey),
+      (permission) =>
+        permission.mayPublish(exchange) && this.mayUseKey(vhost, permission.user, exchange, routingKey),
     );
   }
 
   /** `declares` has the arguments with which the consumer declares its queue; null if it does not. */
   consumer(vhost: string, queue: string, declares: DefinitionFields | null): User {
-    const consume = { type: 'basic.consume', channel: 1, queue, consumerTag: '', noAck: false } as const;
-    const declare = {
-      type: 'queue.declare',
-      channel: 1,
-      queue,
-      passive: false,
-      durable: true,
-      exclusive: false,
-      autoDelete: false,
-    } as const;
     return this.who(
       vhost,
-      (access) =>
-        access.findRefusal({ ...consume, exclusive: false, arguments: {} }, '') === null &&
-        (declares === null || access.findRefusal({ ...declare, arguments: declares }, '') === null),
+      (permission) =>
+        permission.mayConsume(queue) && (declares === null || permission.mayDeclare(queue, declares)),
     );
   }
 
-  private who(vhost: string, suits: (access: Access) => boolean): User {
-    const found = this.accesses.get(vhost)?.find((access) => !this.limited.has(access.user) && suits(access));
+  private who(vhost: string, suits: (permission: CompiledPermission) => boolean): User {
+    const found = this.permissions
+      .get(vhost)
+      ?.find((permission) => !this.limited.has(permission.user) && suits(permission));
     if (found === undefined) this.inventedIn.add(vhost);
     const user = found?.user ?? this.inventedName;
     return user === GUEST ? {} : { user };

@@ -1,5 +1,5 @@
 /** Explains the inflow of each queue by routes: an exchange and an envelope, with a rate. */
-import { USER_EXCHANGE_TYPES } from '../../../../core/public/rabbitmq.ts';
+import { isModelledExchangeType } from '../../../../core/public/rabbitmq.ts';
 import type { ExchangeFacts, QueueFacts } from './facts.ts';
 import type { Envelope, Routing } from './routing.ts';
 
@@ -51,7 +51,7 @@ export function inferFlows({
   };
 
   const busy = exchanges
-    .filter(({ name, type, rateIn }) => name !== '' && rateIn > 0 && isModelled(type))
+    .filter(({ name, type, rateIn }) => name !== '' && rateIn > 0 && isModelledExchangeType(type))
     .map((exchange) => ({
       exchange,
       candidates: routing === null ? [] : listCandidates(routing, vhost, exchange.name, byName),
@@ -88,10 +88,6 @@ export function inferFlows({
     if (left(queue) > 0)
       add('', { envelopes: [{ key: queue.name, headers: null }], queues: [queue] }, left(queue));
   return flows;
-}
-
-function isModelled(exchangeType: string): boolean {
-  return (USER_EXCHANGE_TYPES as readonly string[]).includes(exchangeType);
 }
 
 /** One candidate for each set of queues that the exchange can reach, the largest set first. */

@@ -1,7 +1,7 @@
 /** The exchanges and bindings of a snapshot. The API shows no routing keys, so each binding suggests one. */
 import { type DataMap, readField } from '../../../../core/public/parsing.ts';
-import { ALTERNATE_EXCHANGE, CONSISTENT_HASH, TopicTrie } from '../../../../core/public/rabbitmq.ts';
-import { getOrInsert } from '../../../../core/public/utilities.ts';
+import { createBindingMatcher } from '../../../../core/public/rabbitmq.ts';
+import { getOrInsert, groupBy } from '../../../../core/public/utilities.ts';
 import { sortDistinct, toResourceKey, toRowKey, readTable, readText, readVhost } from './snapshot.ts';
 
 /** What a publisher might send to an exchange. */
@@ -20,10 +20,8 @@ interface RoutingBinding {
 interface RoutingExchange {
   readonly type: string;
   readonly alternate: string | null;
-  readonly bindings: RoutingBinding[];
-  /** By routing key; for a headers exchange by each header that the binding tests, or under `''` if it tests none. */
-  readonly index: Map<string, RoutingBinding[]>;
-  readonly trie: TopicTrie<RoutingBinding>;
+  readonly bindings: readonly RoutingBinding[];
+  readonly match: (envelope: Envelope) => readonly RoutingBinding[];
 }
 
 /** Matches no binding, which is how a message reaches an alternate exchange. */
@@ -40,34 +38,23 @@ export class Routing {
     private readonly queueKeys: ReadonlySet<string>,
   ) {
     const definitions = new Map(policies.map((row) => [toRowKey(row), readTable(row, 'definition')]));
+    const bySource = groupBy(
+      bindings.filter((row) => readText(row, 'source')),
+      (row) => toResourceKey(readVhost(row), readText(row, 'source') ?? ''),
+    );
     for (const row of exchanges) {
       const policy = definitions.get(toResourceKey(readVhost(row), readText(row, 'policy') ?? ''));
+      const type = readText(row, 'type') ?? 'direct';
+      const own = (bySource.get(toRowKey(row)) ?? []).map(readBinding);
       this.exchanges.set(toRowKey(row), {
-        type: readText(row, 'type') ?? 'direct',
-        alternate: readText(row['arguments'], ALTERNATE_EXCHANGE) ?? readText(policy, ALTERNATE_EXCHANGE),
-        bindings: [],
-        index: new Map(),
-        trie: new TopicTrie(),
+        type,
+        alternate: readText(row['arguments'], 'alternate-exchange') ?? readText(policy, 'alternate-exchange'),
+        bindings: own,
+        match: createEnvelopeMatcher(type, own),
       });
+      for (const { isToExchange, destination } of own)
+        if (!isToExchange) this.boundQueues.add(toResourceKey(readVhost(row), destination));
     }
-    for (const row of bindings) if (readText(row, 'source')) this.bind(row);
-  }
-
-  private bind(row: DataMap): void {
-    const exchange = this.exchanges.get(toResourceKey(readVhost(row), readText(row, 'source') ?? ''));
-    if (exchange === undefined) return;
-    const binding: RoutingBinding = {
-      destination: readText(row, 'destination') ?? '',
-      isToExchange: row['destination_type'] === 'exchange',
-      key: readText(row, 'routing_key') ?? '',
-      arguments: readTable(row, 'arguments'),
-    };
-    if (!binding.isToExchange) this.boundQueues.add(toResourceKey(readVhost(row), binding.destination));
-    exchange.bindings.push(binding);
-    if (exchange.type === 'topic') exchange.trie.add(binding.key, binding);
-    const terms = exchange.type === 'headers' ? listTerms(binding.arguments) : [binding.key];
-    for (const term of terms.length > 0 ? terms : [''])
-      getOrInsert(exchange.index, term, () => []).push(binding);
   }
 
   /** False if only the default exchange routes to the queue. */
@@ -108,7 +95,7 @@ export class Routing {
     for (const each of names) {
       const exchange = this.exchanges.get(toResourceKey(vhost, each));
       if (exchange === undefined) continue;
-      const matches = findMatchingBindings(exchange, envelope);
+      const matches = exchange.match(envelope);
       if (matches.length === 0 && exchange.alternate !== null) names.add(exchange.alternate);
       for (const { isToExchange, destination } of matches)
         if (isToExchange) names.add(destination);
@@ -130,25 +117,42 @@ export class Routing {
 
   /** True if the exchange sends each message to only one of its destinations. */
   distributes(vhost: string, name: string): boolean {
-    return this.exchanges.get(toResourceKey(vhost, name))?.type === CONSISTENT_HASH;
+    return this.exchanges.get(toResourceKey(vhost, name))?.type === 'x-consistent-hash';
   }
 }
 
-function findMatchingBindings(
-  { type, bindings, index, trie }: RoutingExchange,
-  { key, headers }: Envelope,
-): readonly RoutingBinding[] {
-  if (type === 'direct') return index.get(key) ?? [];
-  if (type === 'topic') return trie.match(key);
-  if (type !== 'headers') return bindings;
-  const present = new Set(listTerms(headers ?? {}));
-  return [...new Set(['', ...present].flatMap((term) => index.get(term) ?? []))].filter((binding) => {
+function readBinding(row: DataMap): RoutingBinding {
+  return {
+    destination: readText(row, 'destination') ?? '',
+    isToExchange: row['destination_type'] === 'exchange',
+    key: readText(row, 'routing_key') ?? '',
+    arguments: readTable(row, 'arguments'),
+  };
+}
+
+function createEnvelopeMatcher(type: string, bindings: readonly RoutingBinding[]): RoutingExchange['match'] {
+  if (type === 'headers') return createHeadersMatcher(bindings);
+  const matchKey = createBindingMatcher(type, bindings);
+  return ({ key }) => matchKey(key);
+}
+
+function createHeadersMatcher(bindings: readonly RoutingBinding[]): RoutingExchange['match'] {
+  // A binding is listed under each header that it tests, or under '' if it tests none.
+  const index = new Map<string, RoutingBinding[]>();
+  for (const binding of bindings) {
     const terms = listTerms(binding.arguments);
-    const mode = readField(binding.arguments, 'x-match');
-    return mode === 'any' || mode === 'any-with-x'
-      ? terms.some((term) => present.has(term))
-      : terms.every((term) => present.has(term));
-  });
+    for (const term of terms.length > 0 ? terms : ['']) getOrInsert(index, term, () => []).push(binding);
+  }
+  return ({ headers }) => {
+    const present = new Set(listTerms(headers ?? {}));
+    return [...new Set(['', ...present].flatMap((term) => index.get(term) ?? []))].filter((binding) => {
+      const terms = listTerms(binding.arguments);
+      const mode = readField(binding.arguments, 'x-match');
+      return mode === 'any' || mode === 'any-with-x'
+        ? terms.some((term) => present.has(term))
+        : terms.every((term) => present.has(term));
+    });
+  };
 }
 
 function selectTestedHeaders(args: DataMap): DataMap {

@@ -9,13 +9,10 @@ import {
 } from '../../../../core/public/parsing.ts';
 import {
   compilePattern,
-  createPolicyFinder,
   formatDisplayName,
   PatternError,
-  type PolicyRecord,
-  resolveQueueType,
-  resolveSettings,
   toResourceName,
+  createQueueResolver,
 } from '../../../../core/public/rabbitmq.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import type { Version } from '../../../../core/public/versions.ts';
@@ -91,30 +88,29 @@ export function resolveDefinitions(
   version: Version,
 ): ClusterDefinitions {
   const policies = others.policies.filter(hasKnownPattern);
-  const findPolicy = createPolicyFinder(policies.map(toPolicyRecord), version.defaults.queueOptions);
+  const resolveQueue = createQueueResolver({
+    version,
+    policies: policies.map(({ vhost, fields, isOperatorPolicy = false }) => ({
+      ...readPolicy(fields, null),
+      vhost,
+      operator: isOperatorPolicy,
+    })),
+    vhostTypes: new Map(vhosts.map(({ name, fields }) => [name, fields['default_queue_type']])),
+    nodeType: others.settings.findLast(({ key }) => key === 'default_queue_type')?.value,
+  });
   const ofUsers = new Map(
     policies
       .filter(({ isOperatorPolicy }) => isOperatorPolicy !== true)
       .map(({ vhost, name, fields, locate }) => [toResourceName(vhost, name), readPolicy(fields, locate())]),
   );
-  const vhostTypes = new Map(vhosts.map(({ name, fields }) => [name, fields['default_queue_type']]));
-  const nodeType = others.settings.findLast(({ key }) => key === 'default_queue_type')?.value;
   const resolve = (queue: DefinedQueue): QueueDefinition => {
-    const { name, vhost, durable, autoDelete, exclusive = false, arguments: table } = queue;
-    const type = resolveQueueType(
-      {
-        written: [table['x-queue-type'], queue.writtenType],
-        isLasting: durable && !autoDelete && !exclusive,
-      },
-      [vhostTypes.get(vhost), nodeType],
-    );
-    const inForce = queue.isPartlyKnown ? null : findPolicy({ name: toResourceName(vhost, name), type });
+    const { type, policyName, settings } = resolveQueue(queue);
     return {
       ...queue,
       type,
-      shownName: formatDisplayName(vhost, name),
-      policy: ofUsers.get(toResourceName(vhost, inForce?.name ?? '')) ?? null,
-      settings: resolveSettings(type, table, inForce?.definition ?? {}),
+      shownName: formatDisplayName(queue.vhost, queue.name),
+      policy: ofUsers.get(toResourceName(queue.vhost, policyName ?? '')) ?? null,
+      settings,
     };
   };
   return { ...others, queues: queues.map(resolve) };
@@ -129,10 +125,6 @@ export function hasKnownPattern({ fields }: Pick<DefinitionEntry, 'fields'>): bo
     if (error instanceof PatternError) return false;
     throw error;
   }
-}
-
-function toPolicyRecord({ vhost, fields, isOperatorPolicy = false }: DefinitionEntry): PolicyRecord {
-  return { ...readPolicy(fields, null), vhost, operator: isOperatorPolicy } as PolicyRecord;
 }
 
 /** The release of the brokers that wrote an export. */

@@ -1,20 +1,15 @@
 /** The clients of a scenario, and the load that they put on its queues. */
-import { Routes } from '../../../../core/public/fixes.ts';
 import { toMap } from '../../../../core/public/parsing.ts';
-import {
-  DEFAULT_VHOST,
-  LIBRARIES,
-  negotiateHeartbeatUs,
-  toResourceName,
-} from '../../../../core/public/rabbitmq.ts';
+import { DEFAULT_VHOST, toResourceName } from '../../../../core/public/rabbitmq.ts';
 import {
   describeRole,
   getWorkloadQueues,
-  isForwarder,
   isPublisher,
   isSubscriber,
   type Scenario,
   type Workload,
+  createTargetFinder,
+  predictHeartbeatSeconds,
 } from '../../../../core/public/scenario.ts';
 import { listEntries, type WrittenScenario } from './written-scenario.ts';
 import { pickKeys } from './scenario-data.ts';
@@ -43,18 +38,17 @@ export function addWorkloads(
   const queues = new Map(idle.map((queue) => [toQueueKey(queue), load.on(toQueueKey(queue), queue)]));
   const named = (keys: readonly string[]) => [...new Set(keys)].flatMap((key) => queues.get(key) ?? []);
   const rows = new Map(listEntries(file, 'workloads').map((row) => [row.name, row]));
-  const brokerHeartbeatUs = scenario.nodes[0]!.config.heartbeatUs;
   const isLocal = ({ via }: Workload): boolean =>
     via.every(({ kind, name }) => kind !== 'node' || nodes.includes(name));
   const clients = scenario.workloads.filter(isLocal).map((workload): ClusterClient => {
-    const { name, kind, vhost = DEFAULT_VHOST, via, library = 'amqplib' } = workload;
+    const { name, kind, vhost = DEFAULT_VHOST, via } = workload;
     const sent = describeRole(workload).publishes;
     const row = rows.get(name);
     return {
       name,
       vhost,
       node: nodes.find((node) => node === via[0]!.name) ?? nodes[0]!,
-      heartbeatSeconds: negotiateHeartbeatUs(LIBRARIES[library], workload, brokerHeartbeatUs) / 1_000_000,
+      heartbeatSeconds: predictHeartbeatSeconds(scenario, workload),
       publishing: sent && {
         rate: load.getRate(workload),
         confirms: sent.confirms || Boolean(sent.transaction),
@@ -91,16 +85,17 @@ function describeConsuming(workload: Workload, queues: readonly ClusterQueue[]):
 }
 
 class WorkloadTotals {
-  private readonly routes: Routes;
+  /** A queue is listed once for each routing key that reaches it. */
+  readonly listTargets: (workload: Workload) => readonly string[];
   private readonly rates = new Map<string, number>();
   private readonly bodyBytes = new Map<string, number>();
   private readonly consumers = new Map<string, number>();
 
   constructor(scenario: Scenario, queues: ReadonlySet<string>) {
-    this.routes = new Routes(scenario, queues);
+    this.listTargets = createTargetFinder(scenario, queues);
     // A service publishes at the rate of its input, so it comes after the publishers.
-    const isService = (workload: Workload): number => Number(isForwarder(workload));
-    for (const workload of scenario.workloads.toSorted((a, b) => isService(a) - isService(b))) {
+    const rank = (workload: Workload): number => (isPublisher(workload) ? 0 : 1);
+    for (const workload of scenario.workloads.toSorted((a, b) => rank(a) - rank(b))) {
       for (const queue of listConsumedQueues(workload)) add(this.consumers, queue, workload.count);
       const sent = describeRole(workload).publishes;
       if (sent === null) continue;
@@ -124,14 +119,6 @@ class WorkloadTotals {
   getRate(workload: Workload): number {
     if (isPublisher(workload)) return (workload.ratePerSecond ?? 0) * workload.count;
     return listConsumedQueues(workload).reduce((sum, queue) => sum + (this.rates.get(queue) ?? 0), 0);
-  }
-
-  /** A queue is listed once for each routing key that reaches it. */
-  listTargets(workload: Workload): readonly string[] {
-    const sent = describeRole(workload).publishes;
-    if (sent === null) return [];
-    const exchange = toResourceName(workload.vhost ?? DEFAULT_VHOST, sent.exchange);
-    return sent.routingKeys.flatMap((key) => this.routes.queuesFor(exchange, key));
   }
 }
 

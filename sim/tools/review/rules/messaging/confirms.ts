@@ -1,4 +1,4 @@
-import { SOCKET_BUFFER_BYTES } from '../../../../core/public/rabbitmq.ts';
+import { predictBufferedSeconds } from '../../../../core/public/rabbitmq.ts';
 import { type Cut, FAILURE_AT_S, computeRate, computeStopS } from '../trials/cut.ts';
 import { powerLoss, createTarget } from '../trials/failures.ts';
 import { setClientKeys } from '../trials/flow.ts';
@@ -18,7 +18,7 @@ import { listPublishedQueues, listPublishingFlows } from '../trials/common-trial
 function endWhenBufferIsFull(cut: Cut): Cut {
   const flow = cut.flows[0]!;
   const rate = computeRate(cut, flow);
-  const fillS = Math.ceil(SOCKET_BUFFER_BYTES / (rate * (flow.queue.bodyBytes ?? 0)));
+  const fillS = Math.ceil(predictBufferedSeconds(rate, flow.queue.bodyBytes ?? 0));
   return FAILURE_AT_S + fillS < computeStopS(cut) ? { ...cut, publishingS: fillS, rateMax: rate } : cut;
 }
 

@@ -1,0 +1,26 @@
+/** Matches routing keys against the bindings of one exchange. */
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { TopicTrie } from '../../../model/world/rabbitmq/broker/topic-trie.ts';
+
+/**
+ * Returns a function that lists the bindings which a routing key matches, possibly more than once. Only direct and
+ * topic exchanges decide by the key alone, so for any other type it lists them all.
+ */
+export function createBindingMatcher<Keyed extends { readonly key: string }>(
+  exchangeType: string,
+  bindings: readonly Keyed[],
+): (routingKey: string) => readonly Keyed[] {
+  switch (exchangeType) {
+    case 'direct': {
+      const byKey = groupBy(bindings, ({ key }) => key);
+      return (routingKey) => byKey.get(routingKey) ?? [];
+    }
+    case 'topic': {
+      const trie = new TopicTrie<Keyed>();
+      for (const binding of bindings) trie.add(binding.key, binding);
+      return (routingKey) => trie.match(routingKey);
+    }
+    default:
+      return () => bindings;
+  }
+}
