@@ -1,6 +1,6 @@
 /** The plan of an upgrade: its obstacles, its upgrade path, and the strategies to rehearse. */
-import { listHandlerModules, loadText } from '../../../core/public/files.ts';
-import { type Change, toOverrides, toRereadOptions, tryIfValid } from '../../../core/public/fixes.ts';
+import { reread } from '../../../core/public/files.ts';
+import { type Change, tryIfValid } from '../../../core/public/fixes.ts';
 import { isOriginator, type Scenario } from '../../../core/public/scenario.ts';
 import { findUpgradePath } from '../../../core/public/versions.ts';
 import {
@@ -71,19 +71,11 @@ export function hasPublisher({ workloads }: Scenario): boolean {
  * version does not take is left out.
  */
 function removeObstacles(scenario: Scenario, obstacles: readonly UpgradeObstacle[]): Scenario {
-  const { file, text, allowUnmodelled = false } = scenario.source;
   const baseline: readonly Change[] = [
     { path: 'chaos', value: [] },
     { path: 'expect', value: {} },
   ];
-  const read = (changes: readonly Change[]): Scenario | null =>
-    tryIfValid(() => {
-      const overrides = toOverrides(toRereadOptions(scenario, changes));
-      return (
-        loadText(file, text, { overrides, allowUnmodelled, handlers: listHandlerModules(scenario) })[0] ??
-        null
-      );
-    });
+  const read = (changes: readonly Change[]): Scenario | null => tryIfValid(() => reread(scenario, changes));
   // A migration replaces all arguments of its queues, so it comes after the remedies that remove single arguments.
   const remedies = obstacles
     .toSorted((a, b) => Number(a.migrates !== undefined) - Number(b.migrates !== undefined))

@@ -1,6 +1,5 @@
 /** Clusters with more nodes than the user's own, made from the data of the scenario. */
-import { inspectText } from '../../../core/public/files.ts';
-import { toOverrides, toRereadOptions } from '../../../core/public/fixes.ts';
+import { inspectText, toScenarioData } from '../../../core/public/files.ts';
 import {
   type Draft,
   formatDraft,
@@ -34,11 +33,8 @@ export function isTooWide({ nodes, topology }: Scenario): boolean {
 
 /** The scenario as data, with its imports and the values of its matrix, and without its faults. */
 export function toDraft(scenario: Scenario): Draft {
-  const { file, text } = scenario.source;
-  const overrides = toOverrides(toRereadOptions(scenario, []));
-  const [written] = inspectText(file, text, { overrides, allowUnmodelled: true }).written();
   const without = ['chaos', 'expect', 'matrix', 'definitions', 'seeds', 'metadata_leader'];
-  return setKeys(isMap(written) ? written : {}, Object.fromEntries(without.map((key) => [key, undefined])));
+  return setKeys(toScenarioData(scenario), Object.fromEntries(without.map((key) => [key, undefined])));
 }
 
 /** Loads the changed data; null if the loader refuses it. */
