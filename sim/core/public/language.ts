@@ -24,7 +24,7 @@ export {
 } from '../scenario/units.ts';
 
 // Writing YAML
-export { type Draft, formatDraft, isMap, readRows, setKeys } from '../fixes/draft.ts';
+export { formatDraft, setKeys } from '../fixes/draft.ts';
 export { YamlWriter } from '../fixes/yaml-writer.ts';
 export { formatFlowValue, formatKey } from '../scenario/flow-text.ts';
 

@@ -1,8 +1,9 @@
 /** Adds an operator's procedure, such as a rolling upgrade, to a scenario. */
 import { type FaultStep, planned } from '../../features/find/fault.ts';
 import { Stage } from '../../features/find/stage.ts';
-import { type Draft, setKeys } from '../../fixes/draft.ts';
+import { setKeys } from '../../fixes/draft.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import type { DataMap } from '../../scenario/document.ts';
 
 /** Rows of `chaos` with times from the start of the procedure. */
 export interface Procedure {
@@ -16,7 +17,7 @@ export interface StagedProcedure {
   /** The same traffic without the procedure. */
   readonly control: Scenario;
   /** `scenario` as the data of a file, without a name, a seed or expectations. */
-  readonly draft: Draft;
+  readonly draft: DataMap;
 }
 
 /** Throws ScenarioError if the cluster does not accept a step. */

@@ -1,8 +1,8 @@
 /** The old cluster beside a new one: their names, nodes and addresses in the scenario of a trial. */
-import type { Draft } from '../../../core/public/language.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { nameOfSecondSet } from './pods.ts';
 import { readNodes } from './wider-cluster.ts';
+import type { DataMap } from '../../../core/public/parsing.ts';
 
 export interface BothClusters {
   /** Name of the old cluster in the scenario. */
@@ -10,7 +10,7 @@ export interface BothClusters {
   /** Name of the new cluster in the scenario. */
   readonly new: string;
   /** Keys of the scenario that declare the nodes of both clusters. */
-  readonly nodes: Draft;
+  readonly nodes: DataMap;
   /** Names of the new nodes. */
   readonly news: readonly string[];
   /** Addresses at which the new cluster reaches the old one. */
@@ -25,7 +25,7 @@ export function nameNewProxy(proxy: string): string {
 }
 
 /** `to` is the version of the new cluster. */
-export function buildBothClusters(baseline: Scenario, draft: Draft, to: string): BothClusters {
+export function buildBothClusters(baseline: Scenario, draft: DataMap, to: string): BothClusters {
   const { nodes, proxies, statefulSet: set } = baseline;
   const isProxy = (address: string): boolean => proxies.some(({ name }) => name === address);
   const olds = nodes.map(({ name }) => name);
@@ -36,7 +36,7 @@ export function buildBothClusters(baseline: Scenario, draft: Draft, to: string):
     return {
       old: 'old',
       new: 'new',
-      nodes: { nodes: Object.fromEntries([...own, ...added]) as Draft },
+      nodes: { nodes: Object.fromEntries([...own, ...added]) as DataMap },
       news,
       uris: olds.map((name) => `amqp://${name}`),
       moved: (address) => [isProxy(address) ? nameNewProxy(address) : `${address}b`],

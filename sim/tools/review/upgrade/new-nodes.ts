@@ -1,5 +1,4 @@
 /** Grow-then-shrink: new nodes join the cluster and take over the queues, then the old nodes leave. */
-import type { Draft } from '../../../core/public/language.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { listInitialFlags } from '../../../core/public/versions.ts';
 import { quoteShellWord } from '../../../core/public/wording.ts';
@@ -23,6 +22,7 @@ import {
   type WiderCluster,
   changeAddresses,
 } from './wider-cluster.ts';
+import type { DataMap } from '../../../core/public/parsing.ts';
 
 /** New nodes of the next series replace the old ones. `rolling` has the steps to later series. */
 export function planNewNodes(
@@ -36,7 +36,7 @@ export function planNewNodes(
   const draft = toDraft(baseline);
   const news = olds.map((name) => `${name}b`);
   const flags = listInitialNodeFlags(hop);
-  const added = news.map((name): [string, Draft] => [
+  const added = news.map((name): [string, DataMap] => [
     name,
     { clustered: false, rabbitmq: hop.to, ...(flags !== null && { feature_flags: flags }) },
   ]);

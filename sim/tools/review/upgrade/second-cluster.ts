@@ -1,7 +1,7 @@
 /** Blue-green: clients move to a second cluster, while shovels or federation bring over the backlog. */
 import { computeSettledUs } from '../../../core/public/experiments.ts';
-import { type Draft, isMap, readRows, setKeys } from '../../../core/public/language.ts';
-import type { Data } from '../../../core/public/parsing.ts';
+import { setKeys } from '../../../core/public/language.ts';
+import { type Data, type DataMap, isDataMap, toList, toMap } from '../../../core/public/parsing.ts';
 import { compilePattern } from '../../../core/public/rabbitmq.ts';
 import { describeRole, isOriginator, type Scenario } from '../../../core/public/scenario.ts';
 import { quoteShellWord } from '../../../core/public/wording.ts';
@@ -37,12 +37,12 @@ export function planSecondCluster(baseline: Scenario, to: string, bridge: Bridge
   const draft = toDraft(baseline);
   const clusters = buildBothClusters(baseline, draft, to);
   const { moved, news } = clusters;
-  const onOld = (row: Draft): Draft => ({ ...row, cluster: clusters.old });
-  const onNew = (row: Draft): Draft => ({ ...row, cluster: clusters.new });
+  const onOld = (row: DataMap): DataMap => ({ ...row, cluster: clusters.old });
+  const onNew = (row: DataMap): DataMap => ({ ...row, cluster: clusters.new });
   const queues = listMapRows(draft, 'queues').map((row) => redeclareQueue(row, baseline));
   const policies = listMapRows(draft, 'policies').flatMap((row) => convertPolicy(row, bridge));
   if (!isTakenBy(to, { ...draft, nodes: news, queues })) return null;
-  const inBoth = (list: string): readonly Draft[] =>
+  const inBoth = (list: string): readonly DataMap[] =>
     listMapRows(draft, list).map((row) => ({ ...row, cluster: [clusters.old, clusters.new] }));
   const later = changeAddresses(draft, findDefaultAddress(baseline), (via) => [
     ...new Set(via.flatMap(moved)),
@@ -61,15 +61,15 @@ export function planSecondCluster(baseline: Scenario, to: string, bridge: Bridge
       ],
       parameters: [...listMapRows(draft, 'parameters').map(onOld), ...links.parameters.map(onNew)],
       proxies: [
-        ...readRows(draft, 'proxies'),
+        ...toList(draft['proxies']),
         ...listMapRows(later, 'proxies').map((row) => ({ ...row, name: nameNewProxy(toText(row['name'])) })),
       ],
       workloads: baseline.workloads.flatMap((workload, index) =>
         handOverClient(
           computeSettledUs(baseline),
           workload,
-          readRows(draft, 'workloads')[index],
-          readRows(later, 'workloads')[index],
+          toList(draft['workloads'])[index],
+          toList(later['workloads'])[index],
         ),
       ),
     }),
@@ -79,7 +79,7 @@ export function planSecondCluster(baseline: Scenario, to: string, bridge: Bridge
 }
 
 /** True if a cluster of this version takes the queues and exchanges. */
-function isTakenBy(to: string, { nodes, config, vhosts, exchanges, queues }: Draft): boolean {
+function isTakenBy(to: string, { nodes, config, vhosts, exchanges, queues }: DataMap): boolean {
   const parts = { name: 'new', rabbitmq: to, nodes: Object.keys(readNodes({ nodes: nodes ?? [] })) };
   return tryLoad(setKeys(parts, { config, vhosts, exchanges, queues })) !== null;
 }
@@ -88,7 +88,7 @@ function isTakenBy(to: string, { nodes, config, vhosts, exchanges, queues }: Dra
 function buildFederation(
   { topology }: Scenario,
   uris: readonly string[],
-): { readonly policies: readonly Draft[]; readonly parameters: readonly Draft[] } {
+): { readonly policies: readonly DataMap[]; readonly parameters: readonly DataMap[] } {
   const vhosts = [...new Set(topology.queues.map(({ vhost }) => vhost))];
   return {
     policies: vhosts.map((vhost) => ({
@@ -226,9 +226,9 @@ function planSteps(
  * The queue as it is declared in the second cluster: a mirrored queue becomes a quorum queue, unless a client declares
  * it as it is.
  */
-function redeclareQueue(row: Draft, { topology, workloads }: Scenario): Draft {
+function redeclareQueue(row: DataMap, { topology, workloads }: Scenario): DataMap {
   const { declare_on: _node, type: _type, arguments: written, ...rest } = row;
-  const table = Object.entries(isMap(written) ? written : {}).filter(([key]) => !oldArguments.includes(key));
+  const table = Object.entries(toMap(written)).filter(([key]) => !oldArguments.includes(key));
   const isDeclared = workloads.some(
     (each) => 'declare' in each && each.declare !== null && each.queue === row['name'],
   );
@@ -249,8 +249,8 @@ function redeclareQueue(row: Draft, { topology, workloads }: Scenario): Draft {
  * The policy as it is in the second cluster, without mirrors. With federation its queues fetch messages from the old
  * cluster.
  */
-function convertPolicy(row: Draft, bridge: Bridge): readonly Draft[] {
-  const written = isMap(row['definition']) ? row['definition'] : {};
+function convertPolicy(row: DataMap, bridge: Bridge): readonly DataMap[] {
+  const written = toMap(row['definition']);
   const kept = Object.entries(written).filter(
     ([key]) => !key.startsWith('ha-') && key !== 'queue-master-locator',
   );
@@ -276,17 +276,17 @@ function handOverClient(
   old: Data | undefined,
   later: Data | undefined,
 ): readonly Data[] {
-  if (!isMap(old) || !isMap(later)) return [];
+  if (!isDataMap(old) || !isDataMap(later)) return [];
   const { kind, startUs, stopUs } = workload;
   const atUs = settled + (movesWithPublishers(workload) ? publishersMoveUs : consumersMoveUs);
-  const part = (row: Draft, name: string, times: Draft): Draft => ({
+  const part = (row: DataMap, name: string, times: DataMap): DataMap => ({
     ...row,
     name,
-    [kind]: { ...(isMap(row[kind]) ? row[kind] : {}), ...times },
+    [kind]: { ...toMap(row[kind]), ...times },
   });
   const name = toText(old['name']);
   const seconds = (us: number): string => `${us / SECOND_US}s`;
-  const end: Draft = movesWithPublishers(workload) ? { stop: seconds(settled + endUs) } : {};
+  const end: DataMap = movesWithPublishers(workload) ? { stop: seconds(settled + endUs) } : {};
   return [
     ...(startUs < atUs ? [part(old, name, { stop: seconds(Math.min(atUs, stopUs ?? atUs)) })] : []),
     ...(stopUs === null || stopUs > atUs

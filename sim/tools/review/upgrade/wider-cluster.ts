@@ -1,14 +1,7 @@
 /** Clusters with more nodes than the user's own, made from the data of the scenario. */
 import { inspectText, toScenarioData } from '../../../core/public/files.ts';
-import {
-  type Draft,
-  formatDraft,
-  isMap,
-  readRows,
-  setKeys,
-  workloadKinds,
-} from '../../../core/public/language.ts';
-import type { Data } from '../../../core/public/parsing.ts';
+import { formatDraft, setKeys, workloadKinds } from '../../../core/public/language.ts';
+import { type Data, type DataMap, isDataMap, toList, toMap } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { toText } from '../rules/index.ts';
 import type { PlannedStep } from './steps.ts';
@@ -32,25 +25,24 @@ export function isTooWide({ nodes, topology }: Scenario): boolean {
 }
 
 /** The scenario as data, with its imports and the values of its matrix, and without its faults. */
-export function toDraft(scenario: Scenario): Draft {
+export function toDraft(scenario: Scenario): DataMap {
   const without = ['chaos', 'expect', 'matrix', 'definitions', 'seeds', 'metadata_leader'];
   return setKeys(toScenarioData(scenario), Object.fromEntries(without.map((key) => [key, undefined])));
 }
 
 /** Loads the changed data; null if the loader refuses it. */
-export function tryLoad(draft: Draft): Scenario | null {
+export function tryLoad(draft: DataMap): Scenario | null {
   const { scenarios, problems } = inspectText('upgrade.yaml', formatDraft(draft), { allowUnmodelled: true });
   return problems.length === 0 ? (scenarios[0] ?? null) : null;
 }
 
 /** Settings of the nodes by name, whichever form the file has. */
-export function readNodes({ nodes }: Draft): Readonly<Record<string, Draft>> {
-  if (isMap(nodes))
-    return Object.fromEntries(Object.entries(nodes).map(([name, own]) => [name, isMap(own) ? own : {}]));
-  const rows = Array.isArray(nodes) ? (nodes as readonly Data[]) : [];
+export function readNodes({ nodes }: DataMap): Readonly<Record<string, DataMap>> {
+  if (isDataMap(nodes))
+    return Object.fromEntries(Object.entries(nodes).map(([name, own]) => [name, toMap(own)]));
   return Object.fromEntries(
-    rows.map((row) => {
-      if (!isMap(row)) return [toText(row), {}];
+    toList(nodes).map((row) => {
+      if (!isDataMap(row)) return [toText(row), {}];
       const { name, ...own } = row;
       return [toText(name), own];
     }),
@@ -58,8 +50,8 @@ export function readNodes({ nodes }: Draft): Readonly<Record<string, Draft>> {
 }
 
 /** The rows of a list that are maps. */
-export function listMapRows(draft: Draft, list: string): readonly Draft[] {
-  return readRows(draft, list).filter(isMap);
+export function listMapRows(draft: DataMap, list: string): readonly DataMap[] {
+  return toList(draft[list]).filter(isDataMap);
 }
 
 /** The address of clients without `via`: the Service of the pods, or else the first node. */
@@ -69,16 +61,16 @@ export function findDefaultAddress({ nodes, statefulSet }: Scenario): string {
 
 /** Changes the addresses in each client, and the servers of each proxy. Clients without an address have `usual`. */
 export function changeAddresses(
-  draft: Draft,
+  draft: DataMap,
   usual: string,
   change: (names: readonly string[]) => readonly string[],
-): Draft {
+): DataMap {
   const changed = (value: Data = usual): Data => change([value].flat().map(toText));
   const workloads = listMapRows(draft, 'workloads').map((row) =>
     Object.fromEntries(
       Object.entries(row).map(([key, spec]) => [
         key,
-        workloadKinds.some((kind) => kind === key) && isMap(spec)
+        workloadKinds.some((kind) => kind === key) && isDataMap(spec)
           ? { ...spec, via: changed(spec['via']) }
           : spec,
       ]),
