@@ -14,7 +14,6 @@ export {
   DEFAULT_VHOST,
   formatDisplayName,
   getVhost,
-  toDisplayName,
   toPlainName,
   toResourceName,
 } from '../../model/world/records/resource-name.ts';

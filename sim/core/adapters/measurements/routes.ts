@@ -7,6 +7,8 @@ import { defineProbe } from '../../experiments/probe.ts';
 import { measureAll, type Rounds } from '../../experiments/rounds.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { advanceInSlices, measureRestingBytes, openEndlessRun } from './endless-run.ts';
+import { getVhost, toDisplayName, toPlainName } from '../../../model/world/records/resource-name.ts';
+import { collectDeclarations } from '../../scenario/declared.ts';
 
 interface MeasuredRoutes {
   readonly routes: readonly ClientRoute[];
@@ -19,6 +21,8 @@ interface ClientRoute {
   readonly client: string;
   /** The name as results show it, with its virtual host. */
   readonly queue: string;
+  readonly vhost: string;
+  readonly name: string;
   readonly type: QueueTypeName;
   /** The nodes that hold the queue's messages, the leader first. */
   readonly nodes: readonly string[];
@@ -49,11 +53,17 @@ const routesProbe = defineProbe<number, MeasuredRoutes>(
     });
     await advanceInSlices(run, untilUs, checkpoint);
     const { queues } = run.observe();
+    const resources = new Map(
+      collectDeclarations(scenario).queues.map(({ name }) => [toDisplayName(name), name]),
+    );
     const routes = [...counts].flatMap(([id, byPublisher]) => {
       const queue = journal.text(id);
+      const resource = resources.get(queue) ?? queue;
       const type = queues[queue]?.type ?? 'classic';
       return [...byPublisher].map(([client, messages]) => ({
         queue,
+        vhost: getVhost(resource),
+        name: toPlainName(resource),
         type,
         nodes: listReplicaNodes(queues[queue]),
         isFanout: fanouts.has(client),

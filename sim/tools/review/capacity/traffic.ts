@@ -1,14 +1,7 @@
 /** Finds out where the publishers' messages go, by sending one of each kind through the cluster. */
 import type { Rounds } from '../../../core/public/experiments.ts';
-import {
-  DEFAULT_VHOST,
-  formatDisplayName,
-  getVhost,
-  type QueueTypeName,
-  toDisplayName,
-  toPlainName,
-} from '../../../core/public/rabbitmq.ts';
-import { collectDeclarations, getWorkloadClients, getWorkloadQueues } from '../../../core/public/scenario.ts';
+import { DEFAULT_VHOST, formatDisplayName, type QueueTypeName } from '../../../core/public/rabbitmq.ts';
+import { getWorkloadClients, getWorkloadQueues } from '../../../core/public/scenario.ts';
 import { type ConsumeWorkload, makeInstant, countLanes, LEAD_US, type PublishWorkload } from './clients.ts';
 import { removeLimits } from './queue-limits.ts';
 import { S } from './request.ts';
@@ -78,7 +71,6 @@ export function* measureTraffic(setup: Setup): Rounds<MeasuredTraffic, unknown> 
     removeLimits(applySizes(empty, { ...AMPLE_DISK, ...AMPLE_MEMORY })),
     LEAD_US + ROUTING_US,
   );
-  const resources = new Map(collectDeclarations(empty).queues.map(({ name }) => [toDisplayName(name), name]));
   const ofClient = new Map(
     publishers.flatMap((publisher) => {
       const clients = getWorkloadClients(publisher);
@@ -93,18 +85,17 @@ export function* measureTraffic(setup: Setup): Rounds<MeasuredTraffic, unknown> 
   );
   const temporary = new Set(declaring.filter(declaresTemporary).flatMap(listConsumedQueues));
   const inflows = new Map<string, Inflow>();
-  for (const { queue, type, nodes, isFanout, client: sender, messages } of routes) {
+  for (const { queue, vhost, name, type, nodes, isFanout, client: sender, messages } of routes) {
     const sampled = ofClient.get(sender);
     if (sampled === undefined) continue;
     const { publisher, weight, client } = sampled;
     const perSecond = (weight * publisher.ratePerSecond! * messages) / countLanes(publisher);
-    const resource = resources.get(queue) ?? queue;
     const { autoDelete = false, backlog } = declared.get(queue) ?? {};
     const known = inflows.get(queue);
     inflows.set(queue, {
       queue,
-      vhost: getVhost(resource),
-      name: toPlainName(resource),
+      vhost,
+      name,
       type,
       isTemporary: autoDelete || temporary.has(queue),
       perSecond: (known?.perSecond ?? 0) + perSecond,
