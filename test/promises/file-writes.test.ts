@@ -15,6 +15,7 @@ const exempt = [
   // These open files for reading only.
   'sim/core/scenario/named-file.ts',
   'sim/core/scenario/ordinary-file.ts',
+  'sim/tools/review/readers/file-sample.ts',
   // These keep working files in folders of their own.
   'sim/tools/conform/',
   'sim/tools/review/alerts/promtool.ts',
