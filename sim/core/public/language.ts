@@ -9,7 +9,6 @@ export { applyOverride, type Override, parseOverride } from '../scenario/overrid
 
 // The schema
 export { workloadKinds } from '../scenario/schema/workloads/workload.ts';
-export { hasFraction } from '../scenario/value-kind.ts';
 
 // Units
 export { isBareUnit, parseInformationUnit } from '../scenario/build/rabbitmq-sizes.ts';
@@ -30,12 +29,7 @@ export { formatFlowValue, formatKey } from '../scenario/flow-text.ts';
 
 // rabbitmq.conf
 export { formatReconciliationLines } from '../scenario/build/reconciliation-settings.ts';
-export {
-  advancedKeys,
-  findUnmodelledKey,
-  permittableFeatures,
-  type UnmodelledKey,
-} from '../scenario/rabbitmq-conf.ts';
+export { findUnmodelledKey, permittableFeatures, type UnmodelledKey } from '../scenario/rabbitmq-conf.ts';
 
 // Definitions
 export { mergeDefinitions } from '../scenario/definitions.ts';

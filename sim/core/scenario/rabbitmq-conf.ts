@@ -1,5 +1,6 @@
 /** Keys of RabbitMQ's configuration files without a model. `build/config.ts` has the modelled keys. */
 import { lasting, newIn4, upTo3 } from './rabbitmq-keys.ts';
+import { hasFraction } from './value-kind.ts';
 
 export {
   listDeniedFeatures,
@@ -25,11 +26,14 @@ export const advancedKeys: readonly string[] = (
   'slave_wait_timeout trace_vhosts tracking_execution_timeout'
 ).split(' ');
 
+/** A key of `rabbitmq.conf` that a scenario keeps without an effect, and that real brokers get. */
 export interface UnmodelledKey {
   /** Name of the key. `*` stands for a name that the user chooses. */
   readonly name: string;
   /** Kind of the value; see `value-kind.ts`. */
   readonly kind: string;
+  /** RabbitMQ refuses `1` for this key, and takes `1.0`. */
+  readonly needsDecimalPoint: boolean;
   /** True if RabbitMQ 3.10 knows the key. RabbitMQ does not start with an unknown key. */
   readonly isIn3: boolean;
   /** True if RabbitMQ 4.3 knows the key. */
@@ -60,7 +64,7 @@ function parseKeys(table: string, isIn: Pick<UnmodelledKey, 'isIn3' | 'isIn4'>):
       return keys
         .split(' ')
         .flatMap(expandBraces)
-        .map((name) => ({ name, kind, ...isIn }));
+        .map((name) => ({ name, kind, needsDecimalPoint: hasFraction(kind), ...isIn }));
     });
 }
 

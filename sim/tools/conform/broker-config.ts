@@ -3,7 +3,7 @@
  * settings that need Erlang terms. The laboratory adds settings so that several brokers fit on a small machine. No rule
  * depends on these.
  */
-import { advancedKeys, findUnmodelledKey, hasFraction } from '../../core/public/language.ts';
+import { classifySetting, findUnmodelledKey } from '../../core/public/language.ts';
 import type {
   BrokerConfig,
   FieldTable,
@@ -91,7 +91,7 @@ function formatUnmodelledLines(
     const known = findUnmodelledKey(key);
     if (known === undefined) return [];
     if (!knows(known)) return [`# ${key}: not supported by RabbitMQ ${version}`];
-    const isShare = hasFraction(known.kind) && Number.isFinite(Number(value));
+    const isShare = known.needsDecimalPoint && Number.isFinite(Number(value));
     return formatTextLine(key, isShare ? formatDecimal(Number(value)) : toText(value));
   });
 }
@@ -145,7 +145,7 @@ export function formatAdvancedConfig(
       ? []
       : [`{dead_letter_worker_publisher_confirm_timeout, ${toMilliseconds(confirmTimeoutUs)}}`]),
     ...Object.entries(unmodelled)
-      .filter(([key]) => advancedKeys.includes(key))
+      .filter(([key]) => classifySetting(key).kind === 'advanced')
       .map(
         ([key, value]) => `{${key}, ${typeof value === 'string' ? formatStringTerm(value) : toText(value)}}`,
       ),

@@ -1,14 +1,5 @@
 /** Files for a real cluster. They cannot express links, disks, passwords, or where a queue is declared. */
-import {
-  chooseDialect,
-  formatAdvancedConfig,
-  formatPartitionLines,
-  formatSettingLines,
-  formatTextLine,
-  toOperatorParameter,
-  toVhostRow,
-} from '../index.ts';
-import { advancedKeys } from '../../../core/public/language.ts';
+import { classifySetting } from '../../../core/public/language.ts';
 import {
   type BrokerConfig,
   type FieldTable,
@@ -18,6 +9,15 @@ import {
   type Scenario,
   type ScenarioCluster,
 } from '../../../core/public/scenario.ts';
+import {
+  chooseDialect,
+  formatAdvancedConfig,
+  formatPartitionLines,
+  formatSettingLines,
+  formatTextLine,
+  toOperatorParameter,
+  toVhostRow,
+} from '../index.ts';
 
 export interface ClusterFile {
   readonly name: string;
@@ -72,7 +72,7 @@ function exportErlangFiles(
     shovels.length > 0 ||
     config.channelOperationTimeoutUs !== defaultOperationTimeoutUs ||
     config.deadLetterConfirmTimeoutUs !== undefined ||
-    Object.keys(config.unmodelled).some((name) => advancedKeys.includes(name));
+    Object.keys(config.unmodelled).some((name) => classifySetting(name).kind === 'advanced');
   return [
     ...(needsTerms
       ? [{ name: 'advanced.config', text: formatAdvancedConfig(scenario, config, shovels) }]
