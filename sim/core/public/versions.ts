@@ -1,45 +1,38 @@
 /**
- * What each RabbitMQ version has, and how one upgrades to the next. Ask a version for a feature; never compare its
- * number.
+ * What each RabbitMQ version has, and what an upgrade to another one changes. It hides the catalog's tables and the
+ * release in which a feature arrived: ask for the feature, and a new version needs no change to a tool.
  */
 
-// Versions
+// The versions that a scenario can ask for
 export { RELAXED_CHECKS_KEY } from '../../model/catalog/versions/defaults.ts';
 export type { DeprecatedFeature } from '../../model/catalog/versions/version.ts';
 export {
   type BrokerVersion,
+  compareVersions,
   DEFAULT_VERSION,
-  getLimitReading,
   getVersion,
   knownVersions,
   parseMinorVersion,
-  toMinorNumber,
   type Version,
   versions,
 } from '../../model/catalog/versions/versions.ts';
 
-// Feature flags and upgrades
+// Any real release
+export { describeRelease } from '../../model/catalog/versions/releases.ts';
+
+// Feature flags and metadata stores
 export {
   findBlockingFlag,
-  keepsMnesia,
   KHEPRI,
-  knows,
-  listFeatureFlags,
   listInitialFlags,
+  supportsStore,
 } from '../../model/catalog/versions/feature-flags.ts';
-export { findNextSeries, findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
 
-// Changes between releases
+// Upgrades
 export {
   brings,
-  findErlangRelease,
-  findSaferPatch,
   findSettingChange,
-  isShipped,
+  isShippedPlugin,
   type SettingChange,
-  type VersionChangeName,
 } from '../../model/catalog/versions/changes.ts';
-
-// Images and Kubernetes
-export { imageRefuses, imageUsesConfD, isOutOfSupport } from '../../model/catalog/versions/images.ts';
-export { hasClusterSizePage, refusesEmptiedMember } from '../../model/catalog/versions/in-kubernetes.ts';
+export { findNextSeries, findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';

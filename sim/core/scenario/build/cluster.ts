@@ -16,7 +16,7 @@ import {
   getVersion,
   type Version,
 } from '../../../model/catalog/versions/versions.ts';
-import { KHEPRI, keepsMnesia, knows } from '../../../model/catalog/versions/feature-flags.ts';
+import { supportsStore } from '../../../model/catalog/versions/feature-flags.ts';
 import { listClusters } from '../clusters.ts';
 import { checkLinkEnds } from '../link-ends.ts';
 import { chooseMetadataStore } from '../metadata-store.ts';
@@ -62,10 +62,8 @@ export function resolveClusterVersion(checker: Checker, written: Written): Versi
  */
 function checkStore(at: Checker, store: Version['metadataStore'], versions: readonly Version[]): void {
   const isKhepri = store === 'khepri';
-  const unfit = isKhepri
-    ? versions.filter((version) => !knows(version, KHEPRI))
-    : versions.filter(() => !versions.some(keepsMnesia));
-  const [wrong] = unfit;
+  const unfit = versions.filter((version) => !supportsStore(version, store));
+  const [wrong] = isKhepri || unfit.length === versions.length ? unfit : [];
   if (wrong !== undefined)
     at.problem(
       `RabbitMQ ${wrong.name} only supports ${isKhepri ? 'Mnesia' : 'Khepri'} as its metadata store`,

@@ -4,7 +4,7 @@
  * the versions have no such feature. Settings and their series were read in the schemas of 3.10.8, 3.11.28, 3.12.14,
  * 3.13.7, 4.0.9, 4.1.8, 4.2.9 and 4.3.5.
  */
-import { keepsMnesia } from './feature-flags.ts';
+import { supportsStore } from './feature-flags.ts';
 import type { DeprecatedFeature } from './version.ts';
 import { toMinorNumber, getVersion, type Version } from './versions.ts';
 
@@ -16,7 +16,7 @@ const denies =
   ({ defaults }: Version): boolean =>
     defaults.deniedFeatures?.includes(feature) === true;
 const hasNoMirrors = ({ mirrorsQueues }: Version): boolean => !mirrorsQueues;
-const hasNoMnesia = (version: Version): boolean => !keepsMnesia(version);
+const hasNoMnesia = (version: Version): boolean => !supportsStore(version, 'mnesia');
 const hasNoFirstStorage = ({ classicStorage }: Version): boolean => classicStorage > 1;
 
 const changes = {
@@ -46,8 +46,9 @@ const changes = {
   onlyFailuresCount: ({ hasTimedQuorumQueues }: Version) => hasTimedQuorumQueues,
 } as const;
 
-export type VersionChangeName = keyof typeof changes;
+type VersionChangeName = keyof typeof changes;
 
+/** An upgrade, by its two series. */
 interface VersionStep {
   readonly from: string;
   readonly to: string;
@@ -128,39 +129,6 @@ export function findSettingChange(step: VersionStep, key: string, value: string)
   );
 }
 
-/** Versions of Erlang with which a series runs, from its last patches. */
-const erlang: ReadonlyMap<string, string> = new Map([
-  ['3.11', '25'],
-  ['3.12', '25 or 26'],
-  ['3.13', '26'],
-  ['4.0', '26.2 or 27'],
-  ['4.1', '26.2 or 27'],
-  ['4.2', '27'],
-  ['4.3', '27'],
-]);
-
-export function findErlangRelease(series: string): string | undefined {
-  return erlang.get(series);
-}
-
-/** Patches whose known faults spoil the next upgrade, by series: the first patch without these faults. */
-const fixedPatches: ReadonlyMap<string, number> = new Map([
-  // Quorum queues crash between Erlang 25 and 26 up to 3.11.16; two copies of a shovel run after 3.11.25 and 3.12.6.
-  ['3.11', 27],
-  ['3.12', 10],
-  // AMQP 1.0 shovels do not reach brokers of 4.x before 3.13.7, and 3.13.5 may not start.
-  ['3.13', 7],
-]);
-
-/** The first patch of a series from which an upgrade is safe; undefined if the release is safe or names no patch. */
-export function findSaferPatch(release: string): string | undefined {
-  const [, series = '', patch] = /^(\d+\.\d+)\.(\d+)/.exec(release) ?? [];
-  const fixed = fixedPatches.get(series);
-  return patch !== undefined && fixed !== undefined && Number(patch) < fixed
-    ? `${series}.${fixed}`
-    : undefined;
-}
-
 /** Plugins in the packages of RabbitMQ, without `rabbitmq_`. Every other plugin needs a build for each series. */
 const shippedPlugins = new Set(
   (
@@ -174,6 +142,7 @@ const shippedPlugins = new Set(
     .map((name) => `rabbitmq_${name}`),
 );
 
-export function isShipped(plugin: string): boolean {
+/** True if the packages of RabbitMQ contain the plugin, such as `rabbitmq_shovel`. */
+export function isShippedPlugin(plugin: string): boolean {
   return shippedPlugins.has(plugin);
 }

@@ -23,6 +23,7 @@ export interface FeatureFlag {
 const flags = (list: string, when: Omit<FeatureFlag, 'name'>): readonly FeatureFlag[] =>
   list.split(' ').map((name) => ({ name, ...when }));
 
+/** The flag that moves the metadata to Khepri. */
 export const KHEPRI = 'khepri_db';
 /** The flag for the new message format between channels and quorum queues (U-24). */
 export const NEW_QUORUM_COMMANDS = 'rabbitmq_4.0.0';
@@ -105,7 +106,7 @@ export function listOwnFlags(version: NamedVersion): readonly string[] {
   return every.filter(({ enabledSince }) => isSince(version, enabledSince)).map(({ name }) => name);
 }
 
-/** True if nodes of this version can keep their metadata in Mnesia. Other nodes move their cluster to Khepri. */
-export function keepsMnesia(version: NamedVersion): boolean {
-  return !listOwnFlags(version).includes(KHEPRI);
+/** True if nodes of this version can keep their metadata in this store. Nodes without Mnesia migrate to Khepri. */
+export function supportsStore(version: NamedVersion, store: Version['metadataStore']): boolean {
+  return store === 'khepri' ? knows(version, KHEPRI) : !listOwnFlags(version).includes(KHEPRI);
 }

@@ -2,7 +2,7 @@
 import { PATCH_BUGS } from './patches.ts';
 import { table } from './table.ts';
 import type { BrokerDefaults } from './defaults.ts';
-import type { BrokerVersion, DeprecatedFeature, LimitReading, Version } from './version.ts';
+import type { BrokerVersion, DeprecatedFeature, Version } from './version.ts';
 
 export type { BrokerVersion, Version };
 
@@ -15,7 +15,7 @@ export const DEFAULT_VERSION: BrokerVersion = '3.10';
 const runsAs: ReadonlyMap<string, Version> = new Map(
   versions
     .flatMap((version) => [version.name, ...version.standsFor].map((minor) => [minor, version] as const))
-    .toSorted(([a], [b]) => toMinorNumber(a) - toMinorNumber(b)),
+    .toSorted(([a], [b]) => compareVersions(a, b)),
 );
 
 /** Version numbers that YAML rounds when they have no quotes. */
@@ -157,15 +157,15 @@ export function holdsIn(
   );
 }
 
-/** The rules by which a minor version reads limits, also for versions that no scenario can ask for. */
-export function getLimitReading(minor: number): LimitReading {
-  return (versions.findLast(({ name }) => toMinorNumber(name) <= minor) ?? versions[0]!).limits;
-}
-
 /** A minor version as a number for sorting: 3.9 comes before 3.10. */
 export function toMinorNumber(minor: string): number {
   const [major = 0, rest = 0] = minor.split('.').map(Number);
   return major * 1_000 + rest;
+}
+
+/** Orders minor versions, oldest first. */
+export function compareVersions(a: string, b: string): number {
+  return toMinorNumber(a) - toMinorNumber(b);
 }
 
 /** Joins names for a sentence: `4.0 or 4.3`. */

@@ -4,7 +4,7 @@
 import { judgeName, listMetricNames } from '../../../core/public/metrics.ts';
 import { findMisspelling } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
-import { DEFAULT_VERSION, getVersion, toMinorNumber, type Version } from '../../../core/public/versions.ts';
+import { DEFAULT_VERSION, getVersion, type Version, compareVersions } from '../../../core/public/versions.ts';
 import type { MetricLookup, Missing } from './needs.ts';
 import { listSelectors } from './promql.ts';
 import type { PrometheusRule } from './rule-file.ts';
@@ -75,7 +75,7 @@ export function isWrittenForKbudde(rules: readonly PrometheusRule[]): boolean {
 export function findNewestVersion(scenarios: readonly Scenario[]): Version {
   const [newest = DEFAULT_VERSION] = scenarios
     .map(({ rabbitmq = DEFAULT_VERSION }) => rabbitmq)
-    .toSorted((a, b) => toMinorNumber(b) - toMinorNumber(a));
+    .toSorted((a, b) => compareVersions(b, a));
   return getVersion(newest);
 }
 

@@ -1,7 +1,7 @@
 /** The steps of an upgrade: what people do, and the same as rows of `chaos` for the trial. */
 import type { FaultStep, Procedure } from '../../../core/public/experiments.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
-import { findErlangRelease } from '../../../core/public/versions.ts';
+import { describeRelease } from '../../../core/public/versions.ts';
 import { toText } from '../rules/index.ts';
 import type { VersionChange } from './service-periods.ts';
 
@@ -42,7 +42,7 @@ export function stripRehearsal({ trial: _rows, ...step }: PlannedStep): UpgradeS
 }
 
 export function installComment(to: string): string {
-  const erlang = findErlangRelease(to);
+  const { erlang } = describeRelease(to);
   return `# install the latest RabbitMQ ${to} with ${erlang === undefined ? 'a supported Erlang version' : `Erlang ${erlang}`}, then start the node`;
 }
 

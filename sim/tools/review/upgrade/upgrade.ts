@@ -14,7 +14,7 @@ import {
   DEFAULT_VERSION,
   knownVersions,
   parseMinorVersion,
-  toMinorNumber,
+  compareVersions,
 } from '../../../core/public/versions.ts';
 import type { ClusterRequest } from '../readers/read-cluster.ts';
 import { buildAnswer, isSafe, chooseRecommended, type UpgradeAnswer } from './answer.ts';
@@ -109,7 +109,7 @@ function* searchFix(trial: Rehearsal | null): Rounds<Advice | null, unknown> {
 /** The oldest series among the nodes, because the upgrade of a mixed cluster begins with the nodes that lag behind. */
 function findOldestSeries({ nodes, rabbitmq: ofOthers = DEFAULT_VERSION }: Scenario): string {
   const series = nodes.map(({ rabbitmq = ofOthers }) => rabbitmq);
-  return series.toSorted((a, b) => toMinorNumber(a) - toMinorNumber(b))[0] ?? DEFAULT_VERSION;
+  return series.toSorted(compareVersions)[0] ?? DEFAULT_VERSION;
 }
 
 function parseSeries(option: string, written: string): string {

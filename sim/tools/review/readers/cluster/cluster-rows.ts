@@ -1,10 +1,10 @@
 /** Turns the settings of a cluster into rows of a scenario. */
 import { isBareUnit } from '../../../../core/public/language.ts';
 import type { Data } from '../../../../core/public/parsing.ts';
-import { getLimitReading } from '../../../../core/public/versions.ts';
+import { describeRelease } from '../../../../core/public/versions.ts';
 import type { ConfSetting } from './conf-file.ts';
 import { DraftRow } from './row.ts';
-import { parseImageVersion, type VersionNumber } from './broker-version.ts';
+import { parseImageVersion, type VersionNumber, formatVersion } from './broker-version.ts';
 
 /** Default of RabbitMQ for `net_ticktime`, in seconds. */
 const defaultTicktimeS = 60;
@@ -92,19 +92,16 @@ function buildConfigRows(
   version: VersionNumber | null,
   getValue: (key: string) => string | null,
 ): readonly DraftRow[] {
+  const limits = version === null ? null : describeRelease(formatVersion(version)).limits;
   const [, limit] = /^(.*)\.relative$/.exec(key) ?? [];
-  if (limit !== undefined && version !== null && getLimitReading(version).preferred === 'absolute')
+  if (limit !== undefined && limits?.preferred === 'absolute')
     if (getValue(`${limit}.absolute`) !== null)
       return [DraftRow.comment(`${key} ${value}: the absolute limit takes precedence`)];
   if (!informationUnits.test(key) || !isBareUnit(value))
     return [DraftRow.setting(key, parseSettingValue(value), '  ')];
   const decimal = `${value.toUpperCase()}B`;
   const binary = `${value.toUpperCase()}iB`;
-  const row = DraftRow.setting(
-    key,
-    version !== null && getLimitReading(version).bareUnit === 1_000 ? decimal : binary,
-    '  ',
-  );
+  const row = DraftRow.setting(key, limits?.bareUnit === 1_000 ? decimal : binary, '  ');
   const remark = `${value} means ${binary} up to RabbitMQ 3.12 and ${decimal} in later versions`;
   return version === null ? [DraftRow.comment(remark), row] : [row];
 }

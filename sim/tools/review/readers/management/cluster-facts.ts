@@ -1,7 +1,7 @@
 /** Reads everything that a snapshot shows of a cluster. */
 import { type DataMap, readField, toMap } from '../../../../core/public/parsing.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
-import { getVersion, KHEPRI, knows } from '../../../../core/public/versions.ts';
+import { getVersion, KHEPRI, supportsStore } from '../../../../core/public/versions.ts';
 import { type ChannelGroup, groupChannels } from './channel-groups.ts';
 import { readVersion } from './coverage.ts';
 import type { ClusterFacts, ClusterRates, ConnectionFacts, ExchangeFacts } from './facts.ts';
@@ -125,7 +125,7 @@ function detectMetadataStore(
 ): ClusterFacts['metadataStore'] {
   const state = flags?.find((row) => row['name'] === KHEPRI)?.['state'];
   if (state !== undefined) return state === 'enabled' ? 'khepri' : 'mnesia';
-  return knows(getVersion(chooseSimulatedSeries(version)), KHEPRI) ? null : 'mnesia';
+  return supportsStore(getVersion(chooseSimulatedSeries(version)), 'khepri') ? null : 'mnesia';
 }
 
 function listStoppedNodes(vhost: DataMap, shortName: ShortName): readonly string[] {

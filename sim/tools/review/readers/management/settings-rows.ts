@@ -2,7 +2,7 @@
  * Writes the nodes and settings of a derived scenario: what the API shows, and from the cluster's files what it hides.
  */
 import type { Data, DataMap } from '../../../../core/public/parsing.ts';
-import { getVersion, KHEPRI, listFeatureFlags, listInitialFlags } from '../../../../core/public/versions.ts';
+import { getVersion, listInitialFlags, supportsStore } from '../../../../core/public/versions.ts';
 import { parseVersion } from '../cluster/broker-version.ts';
 import { translateSettings } from '../cluster/cluster-rows.ts';
 import type { ConfSetting } from '../cluster/conf-file.ts';
@@ -119,7 +119,7 @@ function buildVersionKeys(
   const disabled = new Set(flags.filter((row) => row['state'] === 'disabled').map((row) => row['name']));
   const usual = listInitialFlags({ ...version, metadataStore: metadataStore ?? version.metadataStore });
   const enabled = usual.filter((name) => !disabled.has(name));
-  const knowsKhepri = listFeatureFlags(version).some(({ name }) => name === KHEPRI);
+  const knowsKhepri = supportsStore(version, 'khepri');
   return {
     ...(metadataStore !== null && knowsKhepri && { metadata_store: metadataStore }),
     ...(enabled.length < usual.length && { feature_flags: enabled }),

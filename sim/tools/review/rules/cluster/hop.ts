@@ -4,7 +4,7 @@
 import { inspectText, listHandlerModules, loadText } from '../../../../core/public/files.ts';
 import type { Problem } from '../../../../core/public/parsing.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
-import { getVersion, keepsMnesia, type Version } from '../../../../core/public/versions.ts';
+import { getVersion, type Version, supportsStore } from '../../../../core/public/versions.ts';
 
 export interface Hop {
   readonly from: string;
@@ -33,7 +33,7 @@ export function planHops(scenario: Scenario, from: string, strategy: readonly st
     overrides: [
       ...overrides,
       ['rabbitmq', JSON.stringify(series)] as const,
-      ...(scenario.metadataStore === 'mnesia' && !keepsMnesia(getVersion(series))
+      ...(scenario.metadataStore === 'mnesia' && !supportsStore(getVersion(series), 'mnesia')
         ? [['metadata_store', 'khepri'] as const]
         : []),
     ],

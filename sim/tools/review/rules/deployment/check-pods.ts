@@ -9,7 +9,7 @@ import type { Place } from '../../../../core/public/parsing.ts';
 import { type HazardId, isHazardId } from '../../../../core/public/rabbitmq.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
-import { DEFAULT_VERSION, hasClusterSizePage } from '../../../../core/public/versions.ts';
+import { DEFAULT_VERSION, describeRelease } from '../../../../core/public/versions.ts';
 import { passesEarly } from '../pods/probes.ts';
 import { findManifestWeaknesses, addRenamingRemedy, mentionStrayBudget } from '../pods/of-manifest.ts';
 import { findWeaknesses } from '../pods/judge.ts';
@@ -86,7 +86,7 @@ function checkUnknownOperator({ keys, image, isDefaultImage, name }: FoundSet): 
     isDefaultImage ||
     hasOwnProbe ||
     release === undefined ||
-    hasClusterSizePage(release) !== false
+    describeRelease(release).hasClusterSizePage !== false
   )
     return [];
   return [

@@ -1,7 +1,7 @@
 /** Checks of a broker's container: its data, its node name, its image, its variables and its default user. */
 import { computeOverrideBytes } from '../../../../core/public/kubernetes.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
-import { imageRefuses, knownVersions } from '../../../../core/public/versions.ts';
+import { knownVersions, describeRelease } from '../../../../core/public/versions.ts';
 import {
   capitalise,
   chooseVerb,
@@ -13,6 +13,7 @@ import type { Broker, ProjectCluster } from '../../readers/project/project.ts';
 import { reportUnknown, createProblem, type StaticCheck } from './problem.ts';
 import { STARTS_EMPTY } from './pod-fix.ts';
 import { adviseLargerLimit } from './small-limit.ts';
+import { formatVersion } from '../../readers/cluster/broker-version.ts';
 
 interface AffectedBrokers {
   readonly first: Broker;
@@ -168,7 +169,8 @@ const checkImages: StaticCheck = (cluster) =>
 
 function listRefusedVariables({ image, variables, hasOwnStart }: Broker): readonly string[] {
   if (image?.flavour !== 'official' || image.version === null || hasOwnStart) return [];
-  return [...variables.keys()].filter((name) => imageRefuses(image.version!, name));
+  const { refusedVariables } = describeRelease(formatVersion(image.version)).image;
+  return [...variables.keys()].filter((name) => refusedVariables.includes(name));
 }
 
 const checkVariables: StaticCheck = (cluster) =>

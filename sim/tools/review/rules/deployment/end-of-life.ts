@@ -1,6 +1,6 @@
 /** Releases that get no more public fixes, wherever the version is stated. */
 import type { FindingLocation } from '../../../../core/public/results.ts';
-import { isOutOfSupport, knownVersions } from '../../../../core/public/versions.ts';
+import { describeRelease, knownVersions } from '../../../../core/public/versions.ts';
 import { parseVersion, formatVersion } from '../../readers/cluster/broker-version.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { findLiterals } from '../cluster/file-origins.ts';
@@ -14,11 +14,15 @@ interface StatedRelease {
   readonly isManaged?: boolean;
 }
 
+function isOutOfSupport({ version }: Pick<StatedRelease, 'version'>): boolean {
+  return describeRelease(formatVersion(version)).isOutOfSupport;
+}
+
 function listReleases({ runtime, deployment }: Cluster): readonly StatedRelease[] {
-  if (runtime !== null)
-    return [
-      { version: parseVersion(runtime.version) ?? Infinity, location: null, evidence: 'The cluster runs' },
-    ];
+  if (runtime !== null) {
+    const version = parseVersion(runtime.version);
+    return version === null ? [] : [{ version, location: null, evidence: 'The cluster runs' }];
+  }
   if (deployment === null) return [];
   const images = deployment.brokers.flatMap(({ image }) => {
     if (image === null || image.version === null || image.isFloating) return [];
@@ -32,11 +36,11 @@ function listReleases({ runtime, deployment }: Cluster): readonly StatedRelease[
     evidence: 'Unless it is overridden, this line asks for',
   }));
   // If scripts name several series, one of them may override the others.
-  return [...images, ...(pins.every(({ version }) => isOutOfSupport(version)) ? pins : [])];
+  return [...images, ...(pins.every(isOutOfSupport) ? pins : [])];
 }
 
 export const endOfLife: RuleCheck = (cluster) => {
-  const unsupported = listReleases(cluster).filter(({ version }) => isOutOfSupport(version));
+  const unsupported = listReleases(cluster).filter(isOutOfSupport);
   return unsupported.slice(0, 1).map(({ version, location, evidence, isManaged = false }) => ({
     ...concernCluster(cluster),
     kind: 'end_of_life',

@@ -1,7 +1,7 @@
 /** Checks of `rabbitmq.conf`: settings that the version refuses or ignores, and the import of definitions. */
 import { findConflicts } from './conflicts.ts';
 import type { Warning } from '../../../../core/public/parsing.ts';
-import { findSettingChange, imageUsesConfD, knownVersions } from '../../../../core/public/versions.ts';
+import { findSettingChange, knownVersions, describeRelease } from '../../../../core/public/versions.ts';
 import { capitalise, formatNounWithNames } from '../../../../core/public/wording.ts';
 import { chooseModelledVersion } from '../../readers/cluster/write-scenario.ts';
 import { importKeys } from '../../readers/project/container.ts';
@@ -14,6 +14,7 @@ import {
   describeVersion,
 } from './problem.ts';
 import { findVersionInUse } from '../cluster/version-in-use.ts';
+import { formatVersion } from '../../readers/cluster/broker-version.ts';
 
 const checkOutdatedSettings: StaticCheck = (cluster) => {
   const version = findVersionInUse(cluster);
@@ -103,7 +104,9 @@ export const checkDefinitionsImport: StaticCheck = (cluster) => {
   const [first] = [...declared.queues, ...declared.exchanges, ...declared.policies, ...declared.users];
   const isPlain = brokers.every(
     ({ image, hasOwnStart }) =>
-      image?.flavour === 'official' && !hasOwnStart && imageUsesConfD(image.version ?? 0),
+      image?.flavour === 'official' &&
+      !hasOwnStart &&
+      describeRelease(formatVersion(image.version ?? 0)).image.usesConfD,
   );
   if (
     (platform !== 'compose' && platform !== 'docker') ||

@@ -1,6 +1,6 @@
 /** Weaknesses by which a cluster loses messages, or its service for a time (KB-HAZ-13 to KB-HAZ-20). */
 import { countWantedPods, type StatefulSet, updateRules } from '../../../../core/public/kubernetes.ts';
-import { refusesEmptiedMember } from '../../../../core/public/versions.ts';
+import { describeRelease } from '../../../../core/public/versions.ts';
 import { computeHookWaitSeconds, passesEarly } from './probes.ts';
 import type { PodFacts } from './facts.ts';
 import type { PodWeakness } from '../../readers/kubernetes/weakness.ts';
@@ -48,7 +48,7 @@ const checkSecondCluster: PodLossCheck = ({ set, release, isSeeded }) => {
         remedy,
       },
     ];
-  if (!refusesEmptiedMember(release)) return [];
+  if (!describeRelease(release).refusesEmptiedMember) return [];
   return [
     {
       hazard: 'KB-HAZ-16',

@@ -1,6 +1,6 @@
 /** Weaknesses that stall a cluster or stop it from restarting (KB-HAZ-1 to KB-HAZ-13). */
 import { isFrom } from '../../../../core/public/kubernetes.ts';
-import { hasClusterSizePage } from '../../../../core/public/versions.ts';
+import { describeRelease } from '../../../../core/public/versions.ts';
 import { failsWithAlarm, passesEarly, runsTool, computeKillDelaySeconds } from './probes.ts';
 import type { PodFacts } from './facts.ts';
 import type { PodWeakness } from '../../readers/kubernetes/weakness.ts';
@@ -113,7 +113,7 @@ const checkKilledWhileBusy: PodStallCheck = ({ set: { template } }) => {
 const checkMissingPage: PodStallCheck = ({ set: { template }, release }) => {
   const check = template.startupProbe?.check;
   const asksPage = check?.kind === 'httpGet' && check.path.includes('reached-target-cluster-size');
-  if (!asksPage || hasClusterSizePage(release) !== false) return [];
+  if (!asksPage || describeRelease(release).hasClusterSizePage !== false) return [];
   return [
     {
       hazard: 'KB-HAZ-6',

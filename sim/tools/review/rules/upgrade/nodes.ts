@@ -6,10 +6,10 @@ import { toList, toMap } from '../../../../core/public/parsing.ts';
 import {
   brings,
   findBlockingFlag,
-  findSaferPatch,
   findUpgradePath,
   KHEPRI,
-  toMinorNumber,
+  describeRelease,
+  compareVersions,
 } from '../../../../core/public/versions.ts';
 import { list } from '../../../../core/public/wording.ts';
 import type { UpgradeCheck, CheckOutcome } from './obstacle.ts';
@@ -107,7 +107,7 @@ export const checkRamNodesOnKhepri: UpgradeCheck = (hop, { model }) => {
 /** Nodes of several versions: an upgrade that is not finished. */
 export const checkUnfinishedUpgrade: UpgradeCheck = ({ isFirst, from, scenario }, { model }) => {
   const series = [...new Set(scenario.nodes.map(({ rabbitmq = from }) => rabbitmq))];
-  const newest = series.toSorted((a, b) => toMinorNumber(b) - toMinorNumber(a))[0] ?? from;
+  const newest = series.toSorted(compareVersions).at(-1) ?? from;
   if (!isFirst || series.length < 2) return [];
   const older = scenario.nodes.flatMap(({ name, rabbitmq = from }) => (rabbitmq === newest ? [] : [name]));
   return [
@@ -124,7 +124,7 @@ export const checkUnfinishedUpgrade: UpgradeCheck = ({ isFirst, from, scenario }
 };
 
 export const checkFaultyPatch: UpgradeCheck = ({ isFirst, scenario }, { definitions: { release } }) => {
-  const safer = isFirst && release !== null ? findSaferPatch(release.name) : undefined;
+  const safer = isFirst && release !== null ? describeRelease(release.name).saferPatch : undefined;
   if (release === null || safer === undefined) return [];
   return [
     {

@@ -1,7 +1,7 @@
 /** Obstacles in policies, in policies of operators, and in parameters such as shovels. */
 import { toMap } from '../../../../core/public/parsing.ts';
 import { formatDisplayName } from '../../../../core/public/rabbitmq.ts';
-import { brings, type VersionChangeName } from '../../../../core/public/versions.ts';
+import { brings } from '../../../../core/public/versions.ts';
 import { type UpgradeCheck, denies, endsMirroring, type HopObstacle, type CheckOutcome } from './obstacle.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type DefinitionEntry, setsKey } from '../cluster/definitions.ts';
@@ -63,10 +63,9 @@ export const checkMirroringPolicies: UpgradeCheck = (hop, cluster) => {
 };
 
 export const checkOutdatedPolicyKeys: UpgradeCheck = (hop, cluster) => {
-  const any = (...changes: readonly VersionChangeName[]): boolean =>
-    changes.some((each) => brings(hop, each));
+  const endsFirstStorage = brings(hop, 'firstStorageIsGone') || brings(hop, 'firstStorageIsRefused');
   return [
-    ...(any('lazyModeIsIdle', 'firstStorageIsGone', 'firstStorageIsRefused')
+    ...(endsFirstStorage || brings(hop, 'lazyModeIsIdle')
       ? checkPolicyKey(cluster, 'queue-mode', {
           kind: 'lazy_policy',
           weight: 'changes',
@@ -75,7 +74,7 @@ export const checkOutdatedPolicyKeys: UpgradeCheck = (hop, cluster) => {
           remedy: 'remove queue-mode from the policy',
         })
       : []),
-    ...(any('firstStorageIsGone', 'firstStorageIsRefused')
+    ...(endsFirstStorage
       ? checkPolicyKey(
           cluster,
           'queue-version',

@@ -3,7 +3,7 @@ import { isBareUnit } from '../../../../core/public/language.ts';
 import {
   brings,
   findSettingChange,
-  isShipped,
+  isShippedPlugin,
   type SettingChange,
 } from '../../../../core/public/versions.ts';
 import { formatNumber } from '../../../../core/public/wording.ts';
@@ -196,7 +196,7 @@ export const checkForeignPlugins: UpgradeCheck = ({ to, isFirst }, { definitions
     .flatMap(({ value, place }) =>
       value
         .split(',')
-        .filter((plugin) => !isShipped(plugin))
+        .filter((plugin) => !isShippedPlugin(plugin))
         .map((plugin) => ({
           kind: 'foreign_plugin',
           weight: 'refused',

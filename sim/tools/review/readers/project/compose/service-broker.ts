@@ -1,5 +1,5 @@
 /** Reads the broker that a Compose service runs. */
-import { imageUsesConfD } from '../../../../../core/public/versions.ts';
+import { describeRelease } from '../../../../../core/public/versions.ts';
 import type { Variable } from '../../kubernetes/manifests/variables.ts';
 import { admitsGuest, importsGuest, listVariablePlaces } from '../broker.ts';
 import { type BrokerContainer, type Configuration, readConfiguration } from '../container.ts';
@@ -13,6 +13,7 @@ import { findPublishedPort, publishesBrokerPort } from './service-ports.ts';
 import { detectRole } from './service-role.ts';
 import { detectStorage, readConfigs, readVolumes } from './service-volumes.ts';
 import type { ComposeService } from './services.ts';
+import { formatVersion } from '../../cluster/broker-version.ts';
 
 export interface ServiceBroker {
   readonly broker: Broker;
@@ -132,7 +133,7 @@ function isFullyKnown({ image, hasOwnStart, configuration }: BrokerSetup): boole
 
 /** The image opens `guest` to the network in a file of conf.d, and older images in rabbitmq.conf. */
 function hidesImageDefaults({ image, mounts }: BrokerSetup): boolean {
-  const hiding = imageUsesConfD(image.version ?? 0)
+  const hiding = describeRelease(formatVersion(image.version ?? 0)).image.usesConfD
     ? /^\/etc\/rabbitmq(?:\/conf\.d(?:\/10-default.*)?)?$/
     : /^\/etc\/rabbitmq/;
   return mounts.some(({ target }) => hiding.test(target));

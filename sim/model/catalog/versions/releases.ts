@@ -1,0 +1,77 @@
+/** What is known about a real release of RabbitMQ, whether or not the simulator has a model of it. */
+import { hasClusterSizePage, refusesEmptiedMember } from './in-kubernetes.ts';
+import type { LimitReading } from './version.ts';
+import { compareVersions, versions } from './versions.ts';
+
+interface ReleaseFacts {
+  /** True if the series gets no more open source releases. */
+  readonly isOutOfSupport: boolean;
+  /** The versions of Erlang with which the series runs, in words; undefined if they are not known. */
+  readonly erlang: string | undefined;
+  /** The first patch of the series from which an upgrade is safe; undefined if this one is, or if none is named. */
+  readonly saferPatch: string | undefined;
+  readonly limits: LimitReading;
+  /** Whether it has the endpoint for the startup probe of newer cluster operators. Null: its patches differ. */
+  readonly hasClusterSizePage: boolean | null;
+  /** True if a cluster rejects a member that comes back without its data. */
+  readonly refusesEmptiedMember: boolean;
+  /** The official container image. */
+  readonly image: {
+    /** True if it takes its defaults from conf.d, and no longer writes `rabbitmq.conf` from variables. */
+    readonly usesConfD: boolean;
+    /** Its entrypoint exits with an error if one of these variables is set. */
+    readonly refusedVariables: readonly string[];
+  };
+}
+
+/** The oldest series that may still get open source releases. */
+const FIRST_SUPPORTED = '4.2';
+const FIRST_WITH_CONF_D = '3.9';
+
+const RETIRED_VARIABLES = [
+  'RABBITMQ_DEFAULT_PASS_FILE',
+  'RABBITMQ_DEFAULT_USER_FILE',
+  'RABBITMQ_VM_MEMORY_HIGH_WATERMARK',
+  ...['CACERTFILE', 'CERTFILE', 'DEPTH', 'FAIL_IF_NO_PEER_CERT', 'KEYFILE', 'VERIFY'].flatMap((option) => [
+    `RABBITMQ_SSL_${option}`,
+    `RABBITMQ_MANAGEMENT_SSL_${option}`,
+  ]),
+];
+
+/** Versions of Erlang with which a series runs, from its last patches. */
+const erlang: ReadonlyMap<string, string> = new Map([
+  ['3.11', '25'],
+  ['3.12', '25 or 26'],
+  ['3.13', '26'],
+  ['4.0', '26.2 or 27'],
+  ['4.1', '26.2 or 27'],
+  ['4.2', '27'],
+  ['4.3', '27'],
+]);
+
+/** Patches whose known faults spoil the next upgrade, by series: the first patch without these faults. */
+const fixedPatches: ReadonlyMap<string, number> = new Map([
+  // Quorum queues crash between Erlang 25 and 26 up to 3.11.16; two copies of a shovel run after 3.11.25 and 3.12.6.
+  ['3.11', 27],
+  ['3.12', 10],
+  // AMQP 1.0 shovels do not reach brokers of 4.x before 3.13.7, and 3.13.5 may not start.
+  ['3.13', 7],
+]);
+
+/** `release` is a series (`4.2`) or a patch (`4.2.1`). */
+export function describeRelease(release: string): ReleaseFacts {
+  const [, series = '', patch] = /^(\d+\.\d+)(?:\.(\d+))?/.exec(release) ?? [];
+  const isFrom = (first: string): boolean => compareVersions(series, first) >= 0;
+  const fixed = fixedPatches.get(series);
+  const isFaulty = patch !== undefined && fixed !== undefined && Number(patch) < fixed;
+  const usesConfD = isFrom(FIRST_WITH_CONF_D);
+  return {
+    isOutOfSupport: !isFrom(FIRST_SUPPORTED),
+    erlang: erlang.get(series),
+    saferPatch: isFaulty ? `${series}.${fixed}` : undefined,
+    limits: (versions.findLast(({ name }) => isFrom(name)) ?? versions[0]!).limits,
+    hasClusterSizePage: hasClusterSizePage(release),
+    refusesEmptiedMember: refusesEmptiedMember(release),
+    image: { usesConfD, refusedVariables: usesConfD ? RETIRED_VARIABLES : [] },
+  };
+}
