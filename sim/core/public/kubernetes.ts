@@ -17,20 +17,11 @@ export {
 } from '../scenario/kubernetes/chart.ts';
 
 // Pods
-export { countWantedPods } from '../../model/world/kubernetes/eviction.ts';
-export { updateRules } from '../../model/world/kubernetes/releases.ts';
-export type {
-  PodProbe,
-  PodTemplate,
-  ProbeCheck,
-  StatefulSet,
-  WorkerNode,
-} from '../../model/world/kubernetes/stateful-set.ts';
+export type { StatefulSet, WorkerNode } from '../../model/world/kubernetes/stateful-set.ts';
 export { isFrom } from '../../model/world/kubernetes/version-order.ts';
 
 // The commands of probes and hooks
 export { redactCommand, redactPath } from '../inputs/manifests/allowed-commands.ts';
-export { healthScript, type ScriptCommand } from '../../model/world/kubernetes/script-command.ts';
 
 // Memory limits of containers
 export {
@@ -52,3 +43,4 @@ export {
 } from '../inputs/manifests/remedies.ts';
 export { readExportPart } from '../inputs/manifests/export-part.ts';
 export { extractStartupWait, findChartProbe } from '../inputs/manifests/written-probe.ts';
+export { type PodBehaviour, predictPodBehaviour } from '../scenario/predictions/pods.ts';

@@ -4,13 +4,13 @@ import {
   formatRemedyLines,
   type ManifestRemedy,
   readDocuments,
+  predictPodBehaviour,
 } from '../../../../core/public/kubernetes.ts';
 import type { Place } from '../../../../core/public/parsing.ts';
 import { type HazardId, isHazardId } from '../../../../core/public/rabbitmq.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { DEFAULT_VERSION, describeRelease } from '../../../../core/public/versions.ts';
-import { passesEarly } from '../pods/probes.ts';
 import { findManifestWeaknesses, addRenamingRemedy, mentionStrayBudget } from '../pods/of-manifest.ts';
 import { findWeaknesses } from '../pods/judge.ts';
 import { formatWeakness, type PodWeakness } from '../../readers/kubernetes/weakness.ts';
@@ -108,8 +108,9 @@ export function listScenarioCaveats(scenarios: readonly Scenario[]): readonly st
 
 function checkUnknownProbes({ statefulSet: set }: Scenario): readonly string[] {
   if (set === undefined) return [];
+  const behaviour = predictPodBehaviour(set);
   return (['readinessProbe', 'livenessProbe'] as const)
-    .filter((key) => set.template[key] !== null && passesEarly(set.template[key].check) === null)
+    .filter((key) => behaviour[key]?.passesEarly === null)
     .map(
       (key) => `Not checked: the ${key} of "${set.name}" runs a command that Watership does not recognise.`,
     );

@@ -1,10 +1,13 @@
 /** Facts about a cluster of pods that several hazards ask for. */
-import type { StatefulSet } from '../../../../core/public/kubernetes.ts';
+import {
+  type StatefulSet,
+  type PodBehaviour,
+  predictPodBehaviour,
+} from '../../../../core/public/kubernetes.ts';
 import { chooseMetadataStore, type Scenario } from '../../../../core/public/scenario.ts';
 import { DEFAULT_VERSION } from '../../../../core/public/versions.ts';
-import { computeHookWaitSeconds, passesEarly } from './probes.ts';
 
-export interface PodFacts {
+export interface PodFacts extends PodBehaviour {
   readonly set: StatefulSet;
   readonly isMnesia: boolean;
   /** Release of RabbitMQ: a patch such as `4.2.1` if it is known, or else a series. */
@@ -15,8 +18,6 @@ export interface PodFacts {
   readonly isReadyWhenBooted: boolean;
   /** True: a paused pod is not ready. */
   readonly isUnreadyInPause: boolean;
-  /** True: the postStart hook waits until the pod has booted. No probe runs before. */
-  readonly waitsInStartHook: boolean;
   /** True: the data of a pod outlive the pod. */
   readonly keepsData: boolean;
   /** True if pod 0 forms a new cluster without contacting its peers when its volume is empty. */
@@ -34,22 +35,21 @@ const longWaitSeconds = 300;
 export function collectPodFacts(scenario: Scenario): PodFacts | null {
   const { statefulSet: set, partitionHandling, rabbitmq = DEFAULT_VERSION, topology } = scenario;
   if (set === undefined) return null;
-  const { readinessProbe, postStart, release } = set.template;
-  const needsNode = readinessProbe !== null && passesEarly(readinessProbe.check) === false;
-  const waitsInStartHook = postStart !== null && passesEarly({ kind: 'exec', script: postStart }) === false;
+  const behaviour = predictPodBehaviour(set);
+  const needsNode = behaviour.readinessProbe?.passesEarly === false;
   const isMnesia = chooseMetadataStore(scenario) === 'mnesia';
   const types = topology.queues.map(({ arguments: table }) => table['x-queue-type']);
   return {
+    ...behaviour,
     set,
     isMnesia,
-    release: release ?? rabbitmq,
+    release: set.template.release ?? rabbitmq,
     pauses: isMnesia && partitionHandling.kind === 'pause_minority',
-    isReadyWhenBooted: needsNode || waitsInStartHook,
+    isReadyWhenBooted: needsNode || behaviour.waitsInStartHook,
     isUnreadyInPause: needsNode,
-    waitsInStartHook,
     keepsData: set.volumes !== 'emptyDir',
     isSeeded: scenario.nodes[0]?.config.discovery?.nodes.length === 1,
-    isHeldBack: computeHookWaitSeconds(set.template) >= longWaitSeconds,
+    isHeldBack: behaviour.hookWaitSeconds >= longWaitSeconds,
     needsMajority: !isMnesia || types.some((type) => type === 'quorum' || type === 'stream'),
   };
 }

@@ -1,7 +1,5 @@
 /** Weaknesses by which a cluster loses messages, or its service for a time (KB-HAZ-13 to KB-HAZ-20). */
-import { countWantedPods, type StatefulSet, updateRules } from '../../../../core/public/kubernetes.ts';
 import { describeRelease } from '../../../../core/public/versions.ts';
-import { computeHookWaitSeconds, passesEarly } from './probes.ts';
 import type { PodFacts } from './facts.ts';
 import type { PodWeakness } from '../../readers/kubernetes/weakness.ts';
 import { computeMajority, predictZones, findZoneWeaknesses } from '../../readers/kubernetes/zones.ts';
@@ -11,12 +9,10 @@ type PodLossCheck = (facts: PodFacts) => readonly PodWeakness[];
 /** After this long, a pod that was reported ready too early has finished booting. */
 const longReadySeconds = 60;
 
-const updateTooEarly: PodLossCheck = ({ set, isHeldBack, waitsInStartHook }) => {
-  const { readinessProbe: probe } = set.template;
-  const isEarly = !waitsInStartHook && (probe === null || passesEarly(probe.check) === true);
-  const isDelayed =
-    set.podManagementPolicy === 'OrderedReady' || updateRules(set.kubernetes).waitsForAvailable;
-  const hasTime = isDelayed && set.minReadySeconds >= longReadySeconds;
+const updateTooEarly: PodLossCheck = (facts) => {
+  const { set, readinessProbe: probe, isHeldBack, waitsInStartHook, honoursMinReady } = facts;
+  const isEarly = !waitsInStartHook && (probe === null || probe.passesEarly === true);
+  const hasTime = honoursMinReady && set.minReadySeconds >= longReadySeconds;
   const isRolling = set.updateStrategy.type === 'RollingUpdate';
   if (set.replicas < 2 || !isRolling || !isEarly || isHeldBack || hasTime) return [];
   const why =
@@ -76,19 +72,13 @@ const updateEmpties: PodLossCheck = ({ set }) =>
         },
       ];
 
-/** The number of pods that may be evicted at the same time. */
-function countEvictable({ podDisruptionBudget: budget, replicas }: StatefulSet): number {
-  return budget === null ? replicas : Math.max(0, replicas - countWantedPods(budget, replicas));
-}
-
 /** A preStop hook does not prevent this: if pods stop together, each hook still finds all the others. */
-const checkTwoDrained: PodLossCheck = ({ set }) => {
-  const together = countEvictable(set);
-  if (set.replicas < 3 || set.replicas - together >= computeMajority(set)) return [];
+const checkTwoDrained: PodLossCheck = ({ set, evictablePods }) => {
+  if (set.replicas < 3 || set.replicas - evictablePods >= computeMajority(set)) return [];
   const lacksBudget = set.podDisruptionBudget === null;
   const allowed = lacksBudget
     ? 'there is no PodDisruptionBudget'
-    : `the PodDisruptionBudget allows ${together} evictions`;
+    : `the PodDisruptionBudget allows ${evictablePods} evictions`;
   return [
     {
       hazard: 'KB-HAZ-18',
@@ -101,8 +91,8 @@ const checkTwoDrained: PodLossCheck = ({ set }) => {
   ];
 };
 
-const checkNeverDrained: PodLossCheck = ({ set }) =>
-  set.replicas < 2 || countEvictable(set) > 0
+const checkNeverDrained: PodLossCheck = ({ set, evictablePods }) =>
+  set.replicas < 2 || evictablePods > 0
     ? []
     : [
         {
@@ -114,22 +104,16 @@ const checkNeverDrained: PodLossCheck = ({ set }) =>
         },
       ];
 
-const updateDespiteLoss: PodLossCheck = ({ set, isHeldBack }) => {
-  const { podManagementPolicy, replicas, kubernetes, updateStrategy } = set;
-  const goesOn =
-    podManagementPolicy === 'Parallel' &&
-    updateStrategy.type === 'RollingUpdate' &&
-    updateRules(kubernetes).counts === 'above';
-  if (!goesOn || replicas < 3 || isHeldBack) return [];
+const updateDespiteLoss: PodLossCheck = ({ set, isHeldBack, updatesDespiteOutage, hookWaitSeconds }) => {
+  if (!updatesDespiteOutage || set.replicas < 3 || isHeldBack) return [];
   const { terminationGracePeriodSeconds: grace } = set.template;
-  const waits = computeHookWaitSeconds(set.template);
   // The hooks of the chart and the operator take their timeout from the grace period.
-  if (waits > 0 && (waits === grace || set.written.preStop === undefined))
+  if (hookWaitSeconds > 0 && (hookWaitSeconds === grace || set.written.preStop === undefined))
     return [
       {
         hazard: 'KB-HAZ-19',
         headline: 'A rolling update stops a second pod while another is still down',
-        explanation: `the grace period cuts the preStop hook short after ${waits} s`,
+        explanation: `the grace period cuts the preStop hook short after ${hookWaitSeconds} s`,
         key: 'terminationGracePeriodSeconds',
         remedy: 'hook-time',
       },

@@ -1,7 +1,6 @@
 /** Weaknesses that stall a cluster or stop it from restarting (KB-HAZ-1 to KB-HAZ-13). */
 import { isFrom } from '../../../../core/public/kubernetes.ts';
 import { describeRelease } from '../../../../core/public/versions.ts';
-import { failsWithAlarm, passesEarly, runsTool, computeKillDelaySeconds } from './probes.ts';
 import type { PodFacts } from './facts.ts';
 import type { PodWeakness } from '../../readers/kubernetes/weakness.ts';
 
@@ -46,10 +45,9 @@ const checkNeverStarts: PodStallCheck = ({ set, isMnesia, isReadyWhenBooted, kee
   ];
 };
 
-const checkPausedPodBlocks: PodStallCheck = ({ set, pauses, isUnreadyInPause }) => {
-  const { podManagementPolicy, replicas, template } = set;
-  const { livenessProbe } = template;
-  const isRestarted = livenessProbe !== null && passesEarly(livenessProbe.check) === false;
+const checkPausedPodBlocks: PodStallCheck = ({ set, pauses, isUnreadyInPause, livenessProbe }) => {
+  const { podManagementPolicy, replicas } = set;
+  const isRestarted = livenessProbe?.passesEarly === false;
   if (podManagementPolicy !== 'OrderedReady' || replicas < 2 || !pauses || !isUnreadyInPause || isRestarted)
     return [];
   return [
@@ -77,11 +75,9 @@ const checkDnsNames: PodStallCheck = ({ set, isMnesia, isReadyWhenBooted, keepsD
         },
       ];
 
-const checkKilledRecovery: PodStallCheck = ({ set: { template }, waitsInStartHook }) => {
-  const { livenessProbe: probe, startupProbe } = template;
-  if (probe === null || startupProbe !== null || waitsInStartHook || passesEarly(probe.check) !== false)
-    return [];
-  const seconds = computeKillDelaySeconds(probe);
+const checkKilledRecovery: PodStallCheck = ({ set, livenessProbe: probe, waitsInStartHook }) => {
+  if (probe?.passesEarly !== false || set.template.startupProbe !== null || waitsInStartHook) return [];
+  const seconds = probe.failsAfterSeconds;
   if (seconds >= longBootSeconds) return [];
   return [
     {
@@ -96,9 +92,8 @@ const checkKilledRecovery: PodStallCheck = ({ set: { template }, waitsInStartHoo
 /** A CLI tool takes about a second to start, and several on a busy worker node. */
 const shortAnswerSeconds = 10;
 
-const checkKilledWhileBusy: PodStallCheck = ({ set: { template } }) => {
-  const { livenessProbe: probe } = template;
-  if (probe === null || !runsTool(probe.check) || probe.timeoutSeconds >= shortAnswerSeconds) return [];
+const checkKilledWhileBusy: PodStallCheck = ({ livenessProbe: probe }) => {
+  if (probe === null || !probe.runsTool || probe.timeoutSeconds >= shortAnswerSeconds) return [];
   return [
     {
       hazard: '',
@@ -153,8 +148,8 @@ const checkTooFewMembers: PodStallCheck = ({ set }) => {
   ];
 };
 
-const checkAlarmReadiness: PodStallCheck = ({ set: { template } }) =>
-  template.readinessProbe === null || !failsWithAlarm(template.readinessProbe.check)
+const checkAlarmReadiness: PodStallCheck = ({ readinessProbe }) =>
+  readinessProbe?.failsWithAlarm !== true
     ? []
     : [
         {

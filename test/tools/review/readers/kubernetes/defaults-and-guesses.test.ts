@@ -1,6 +1,6 @@
 // Defaults of Bitnami's chart and the cluster operator, zones, and what commands say about guesses.
 import { describe, expect, test } from 'vitest';
-import { computeHookWaitSeconds } from '../../../../../sim/tools/review/rules/pods/probes.ts';
+import { computeHookWaitSeconds } from '../../../../../sim/core/scenario/predictions/probes.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { fileWith, perform } from '../../../../app/cli/captured.ts';

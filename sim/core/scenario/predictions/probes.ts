@@ -1,11 +1,27 @@
 /** Reads probes and hooks without a run: whether a check needs a booted node, and how long a hook waits. */
-import {
-  healthScript,
-  type PodProbe,
-  type PodTemplate,
-  type ProbeCheck,
-  type ScriptCommand,
-} from '../../../../core/public/kubernetes.ts';
+import { healthScript, type ScriptCommand } from '../../../model/world/kubernetes/script-command.ts';
+import type { PodProbe, PodTemplate, ProbeCheck } from '../../../model/world/kubernetes/stateful-set.ts';
+
+export interface ProbeBehaviour {
+  /** Whether it passes on a node that is still booting, or has paused. Null: its command is not known. */
+  readonly passesEarly: boolean | null;
+  readonly runsTool: boolean;
+  readonly failsWithAlarm: boolean;
+  readonly timeoutSeconds: number;
+  /** The earliest time at which it counts as failed if it never passes. */
+  readonly failsAfterSeconds: number;
+}
+
+export function predictProbe(probe: PodProbe): ProbeBehaviour {
+  const { check, timeoutSeconds, initialDelaySeconds, failureThreshold, periodSeconds } = probe;
+  return {
+    passesEarly: passesEarly(check),
+    runsTool: runsTool(check),
+    failsWithAlarm: failsWithAlarm(check),
+    timeoutSeconds,
+    failsAfterSeconds: initialDelaySeconds + (failureThreshold - 1) * periodSeconds,
+  };
+}
 
 /** Ports that are open before RabbitMQ has booted: those of epmd and of the Erlang distribution. */
 const earlyPorts = [4_369, 25_672];
@@ -51,7 +67,7 @@ function commandPasses({ words }: ScriptCommand): boolean | null {
 }
 
 /** True if the check starts a tool of RabbitMQ. */
-export function runsTool(check: ProbeCheck): boolean {
+function runsTool(check: ProbeCheck): boolean {
   return check.kind === 'exec' && check.script.some(({ words: [program = ''] }) => tools.test(program));
 }
 
@@ -71,20 +87,11 @@ const alarms =
   /check_(?:local_)?alarms|node_health_check|health\/checks\/(?:local-)?alarms|healthchecks\/node/;
 
 /** True if the check fails on a healthy node that has a memory or disk alarm. */
-export function failsWithAlarm(check: ProbeCheck): boolean {
+function failsWithAlarm(check: ProbeCheck): boolean {
   if (check.kind === 'tcpSocket') return false;
   return check.kind === 'httpGet'
     ? alarms.test(check.path)
     : check.script.some(({ words }) => alarms.test(words.join(' ')));
-}
-
-/** Seconds after which a probe that never passes stops the container, at the earliest. */
-export function computeKillDelaySeconds({
-  initialDelaySeconds,
-  failureThreshold,
-  periodSeconds,
-}: PodProbe): number {
-  return initialDelaySeconds + (failureThreshold - 1) * periodSeconds;
 }
 
 /** Seconds for which the preStop hook keeps a node that others cannot spare; 0 if the hook does not ask. */

@@ -1,0 +1,38 @@
+/** Asks how Kubernetes would treat the pods of a StatefulSet, without a run. */
+import { countWantedPods } from '../../../model/world/kubernetes/eviction.ts';
+import { updateRules } from '../../../model/world/kubernetes/releases.ts';
+import type { StatefulSet } from '../../../model/world/kubernetes/stateful-set.ts';
+import { computeHookWaitSeconds, passesEarly, predictProbe, type ProbeBehaviour } from './probes.ts';
+
+export interface PodBehaviour {
+  /** Null if the pods have no such probe. */
+  readonly readinessProbe: ProbeBehaviour | null;
+  readonly livenessProbe: ProbeBehaviour | null;
+  /** True if the postStart hook waits until the pod has booted. No probe runs before. */
+  readonly waitsInStartHook: boolean;
+  /** For how long the preStop hook keeps a node that the others cannot spare; 0 if the hook does not ask. */
+  readonly hookWaitSeconds: number;
+  /** The number of pods that may be evicted at the same time. */
+  readonly evictablePods: number;
+  /** True if a rolling update waits for `minReadySeconds` after each pod. */
+  readonly honoursMinReady: boolean;
+  /** True if a rolling update stops the next pod although one with a lower ordinal is down. */
+  readonly updatesDespiteOutage: boolean;
+}
+
+/** What the set's probes, hooks, budget and update strategy amount to in its version of Kubernetes. */
+export function predictPodBehaviour(set: StatefulSet): PodBehaviour {
+  const { template, replicas, podDisruptionBudget: budget, podManagementPolicy, updateStrategy } = set;
+  const { readinessProbe, livenessProbe, postStart } = template;
+  const { counts, waitsForAvailable } = updateRules(set.kubernetes);
+  return {
+    readinessProbe: readinessProbe && predictProbe(readinessProbe),
+    livenessProbe: livenessProbe && predictProbe(livenessProbe),
+    waitsInStartHook: postStart !== null && passesEarly({ kind: 'exec', script: postStart }) === false,
+    hookWaitSeconds: computeHookWaitSeconds(template),
+    evictablePods: budget === null ? replicas : Math.max(0, replicas - countWantedPods(budget, replicas)),
+    honoursMinReady: podManagementPolicy === 'OrderedReady' || waitsForAvailable,
+    updatesDespiteOutage:
+      podManagementPolicy === 'Parallel' && updateStrategy.type === 'RollingUpdate' && counts === 'above',
+  };
+}
