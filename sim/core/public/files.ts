@@ -8,13 +8,7 @@ export { reread, toScenarioData } from '../fixes/reread.ts';
 export { type LoadedFile, loadFiles, readScenario } from '../inputs/scenario-files.ts';
 export { isFolder, readText, tryReadText } from '../inputs/text-file.ts';
 export { listHandlerModules } from '../scenario/handler-modules.ts';
-export {
-  inspectText,
-  loadText,
-  readDefinitionsFile,
-  type TextLoadOptions,
-  loadFile,
-} from '../scenario/load.ts';
+export { inspectText, loadText, type TextLoadOptions, loadFile } from '../scenario/load.ts';
 export { readStepImport } from '../scenario/step-imports.ts';
 
 // Other files of the user
@@ -35,3 +29,4 @@ export {
 } from '../../../reports/page/script.ts';
 export { findPackageRoot, readPackageVersion } from '../engine/package.ts';
 export { describeFileError, tryReadOrdinaryFile } from '../scenario/ordinary-file.ts';
+export { readSourceData } from '../scenario/source-data.ts';

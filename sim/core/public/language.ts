@@ -5,7 +5,7 @@
 
 // Loading from text, with overrides
 export { type SetOptions, toReaderOptions } from '../inputs/load-options.ts';
-export { applyOverride, type Override, parseOverride } from '../scenario/overrides.ts';
+export { type Override, parseOverride } from '../scenario/overrides.ts';
 
 // The schema
 export { workloadKinds } from '../scenario/schema/workloads/workload.ts';
@@ -32,7 +32,6 @@ export { formatReconciliationLines } from '../scenario/build/reconciliation-sett
 export { findUnmodelledKey, permittableFeatures, type UnmodelledKey } from '../scenario/rabbitmq-conf.ts';
 
 // Definitions
-export { mergeDefinitions } from '../scenario/definitions.ts';
 export { LeftOut, isEssentialEntry } from '../scenario/left-out.ts';
 
 // Frameworks

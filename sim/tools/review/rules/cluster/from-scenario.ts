@@ -1,12 +1,12 @@
 /** Describes the cluster of a scenario. */
-import { toScenarioData } from '../../../../core/public/files.ts';
+import { toScenarioData, readSourceData } from '../../../../core/public/files.ts';
 import { type DataMap, toList, toMap } from '../../../../core/public/parsing.ts';
 import { toResourceName } from '../../../../core/public/rabbitmq.ts';
 import { chooseMetadataStore, listClusters, type Scenario } from '../../../../core/public/scenario.ts';
 import { DEFAULT_VERSION, getVersion } from '../../../../core/public/versions.ts';
 import { createDefaultOrigin, readAt } from '../../readers/value-origin.ts';
 import type { ClusterDefinitions } from './definitions.ts';
-import { collectWrittenDefinitions, readWrittenScenario, type WrittenScenario } from './written-scenario.ts';
+import { collectWrittenDefinitions, type WrittenScenario } from './written-scenario.ts';
 import { addWorkloads } from './from-workloads.ts';
 import {
   readClusterSettings,
@@ -20,7 +20,7 @@ import { type Cluster, type ClusterQueue, type ModelledCluster, NO_TARGET } from
 const USUAL_MEMBERS = 3;
 
 export function describeScenario(name: string, scenario: Scenario): ModelledCluster {
-  const file = readWrittenScenario(scenario);
+  const file = readSourceData(scenario);
   const cluster = buildBareCluster(name, scenario, file);
   return { ...cluster, ...addWorkloads(cluster, scenario, file) };
 }

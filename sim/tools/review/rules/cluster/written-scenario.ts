@@ -2,20 +2,7 @@
  * Reads the definitions of a scenario or a derived scenario from its data, which also has the parts that are not
  * simulated.
  */
-import { readDefinitionsFile } from '../../../../core/public/files.ts';
-import { UNSET } from '../../../../core/public/fixes.ts';
-import { applyOverride, mergeDefinitions } from '../../../../core/public/language.ts';
-import {
-  type Data,
-  type DataMap,
-  locatePath,
-  type Path,
-  readDocument,
-  toData,
-  toList,
-  toMap,
-} from '../../../../core/public/parsing.ts';
-import type { Scenario } from '../../../../core/public/scenario.ts';
+import { type Data, type DataMap, type Path, toList, toMap } from '../../../../core/public/parsing.ts';
 import type { Version } from '../../../../core/public/versions.ts';
 import {
   type ClusterDefinitions,
@@ -31,46 +18,13 @@ import { toText } from './scenario-data.ts';
 export interface WrittenScenario {
   readonly data: DataMap;
   readonly locate: Locate;
-  /** The release that wrote the imported definitions. */
-  readonly exportedBy?: ClusterDefinitions['release'];
-}
-
-/** The user's file with its imports, overrides and matrix values. Throws ScenarioError. */
-export function readWrittenScenario({ source, matrix }: Scenario): WrittenScenario {
-  const own = readDocument(source.file, source.text);
-  // While the matrix is there, a value for one of its axes only selects cells.
-  applyOverride(own, ['matrix', UNSET]);
-  const overrides = [
-    ...(source.overrides ?? []),
-    ...Object.entries(matrix).map(([path, value]) => [path, JSON.stringify(value)] as const),
-  ];
-  const isImport = ([path]: readonly [string, string]): boolean => path === 'definitions';
-  for (const override of overrides.filter(isImport)) applyOverride(own, override);
-  const { definitions } = toMap(toData(own));
-  const exported =
-    typeof definitions === 'string'
-      ? readDefinitionsFile(source.file, definitions, locatePath(own, ['definitions'], 'value'))
-      : null;
-  const unheard = { note: () => {}, noteField: () => {}, reasons: new Map() };
-  const document = exported === null ? own : mergeDefinitions(own, exported, [], unheard);
-  for (const override of overrides.filter((each) => !isImport(each) && !each[0].startsWith('matrix')))
-    applyOverride(document, override);
-  return {
-    data: toMap(toData(document)),
-    locate: (...path) => {
-      const { file, line, column } = locatePath(
-        document,
-        path,
-        typeof path.at(-1) === 'number' ? 'value' : 'key',
-      );
-      return { file, line, column };
-    },
-    exportedBy: exported && findExportedRelease(exported.origin.file, exported.text),
-  };
+  /** The definitions export that it imports. */
+  readonly imported?: { readonly file: string; readonly text: string } | null;
 }
 
 export function collectWrittenDefinitions(written: WrittenScenario, version: Version): ClusterDefinitions {
-  const { data, locate, exportedBy = null } = written;
+  const { data, locate, imported = null } = written;
+  const exportedBy = imported && findExportedRelease(imported.file, imported.text);
   const { rabbitmq } = data;
   const operatorPolicies = listEntries(written, 'operator_policies');
   return resolveDefinitions(
