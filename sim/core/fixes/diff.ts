@@ -6,13 +6,15 @@ export interface DiffLine {
   readonly text: string;
   /** The line of the old text at which this line stands, or before which it is added. Counted from 1. */
   readonly line: number;
+  /** True if it or the line above changes. A patch needs both, or git expects the change at the end of the file. */
+  readonly isNeeded: boolean;
 }
 
-/** After a difference, goes on at the nearest pair of equal lines. */
+/** Every line of both texts. After a difference, it resumes at the nearest pair of equal lines. */
 export function diffLines(before: string, after: string): readonly DiffLine[] {
   const old = before.split(/(?<=\n)/);
   const changed = after.split(/(?<=\n)/);
-  const lines: DiffLine[] = [];
+  const lines: Omit<DiffLine, 'isNeeded'>[] = [];
   let oldAt = 0;
   let changedAt = 0;
   const measureGap = (): { readonly removed: number; readonly added: number } => {
@@ -38,15 +40,11 @@ export function diffLines(before: string, after: string): readonly DiffLine[] {
     changedAt += added + 1;
     if (oldAt < old.length) lines.push({ sign: ' ', text: old[oldAt]!, line: ++oldAt });
   }
-  return lines;
+  const isChanged = (index: number): boolean => (lines[index]?.sign ?? ' ') !== ' ';
+  return lines.map((line, index) => ({ ...line, isNeeded: isChanged(index) || isChanged(index - 1) }));
 }
 
 const CONTEXT_LINES = 3;
-
-/** True for a changed line, and for the line after one: without that, git expects the change at the end of the file. */
-export function isNeededInPatch(lines: readonly DiffLine[], index: number): boolean {
-  return lines.slice(Math.max(0, index - 1), index + 1).some(({ sign }) => sign !== ' ');
-}
 
 /**
  * A unified diff of the file at `path`, which is relative to the folder in which it is applied. The context of a change
@@ -65,7 +63,7 @@ export function formatUnifiedDiff(
     return false;
   };
   const isShown = (index: number): boolean =>
-    isNeededInPatch(lines, index) || leadsToChange(index, 1) || leadsToChange(index, -1);
+    lines[index]!.isNeeded || leadsToChange(index, 1) || leadsToChange(index, -1);
   const count = (some: readonly DiffLine[], other: DiffLine['sign']): number =>
     some.filter(({ sign }) => sign !== other).length;
   const name = (side: string): string =>

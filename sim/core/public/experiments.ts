@@ -40,8 +40,8 @@ export {
   findFailureScenarios,
   type Fault,
   type FaultStep,
-  ImpactJudge,
   type JudgedImpact,
+  judgeRun,
   type SearchSettings,
   type WeaknessKind,
 } from '../features/find/index.ts';

@@ -6,7 +6,7 @@ export { listSettingChanges } from '../fixes/setting-edits.ts';
 export { UNSET } from '../scenario/settings/setting.ts';
 
 // Diffs and patches
-export { type DiffLine, diffLines, formatUnifiedDiff, isNeededInPatch } from '../fixes/diff.ts';
+export { type DiffLine, diffLines, formatUnifiedDiff } from '../fixes/diff.ts';
 export type { Patch } from '../fixes/patch.ts';
 
 // The search

@@ -105,6 +105,18 @@ export interface ImpactOptions {
   readonly handlers?: HandlerModules;
 }
 
+/**
+ * The impacts of a single run that count as weaknesses, worst first. Without a fault-free run to compare with, and
+ * without limits, neither waits nor duplicates count.
+ */
+export function judgeRun(
+  scenario: Scenario,
+  run: TriedRun,
+  faults: readonly TimedFault[],
+): readonly JudgedImpact[] {
+  return new ImpactJudge(scenario, { maxOutage: null, duplicates: false }).listImpacts(run, faults);
+}
+
 /** Judges the runs of one scenario against its fault-free run. */
 export class ImpactJudge {
   private readonly deadLetterQueues: readonly string[];

@@ -1,11 +1,5 @@
 /** Fixes as diffs of the team's own files. A diff is kept only if an audit of the changed files lacks its finding. */
-import {
-  type DiffLine,
-  diffLines,
-  formatUnifiedDiff,
-  isNeededInPatch,
-  type Patch,
-} from '../../../../core/public/fixes.ts';
+import { type DiffLine, diffLines, formatUnifiedDiff, type Patch } from '../../../../core/public/fixes.ts';
 import { ScenarioError, UsageError } from '../../../../core/public/parsing.ts';
 import type { AdviceDiff } from '../../../../core/public/results.ts';
 import { getOrInsert, groupBy } from '../../../../core/public/utilities.ts';
@@ -101,7 +95,7 @@ export class Repairs {
       if (edits === null || edits.length > EDITS_MAX) return null;
       const patches = this.compare(edits);
       const isShowable = patches.every(({ lines }) =>
-        lines.every((line, index) => !isNeededInPatch(lines, index) || !isSuspicious(line)),
+        lines.every((line) => !line.isNeeded || !isSuspicious(line)),
       );
       const hasChanges = patches.some(({ lines }) => listChanged(lines).length > 0);
       return hasChanges && isShowable ? { audit, risk, edits } : null;

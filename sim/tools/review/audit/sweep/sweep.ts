@@ -1,10 +1,10 @@
 /** Tries the usual failures on one queue of each kind, to find impacts that no check foresees. */
 import {
-  ImpactJudge,
   type JobEnd,
   type JudgedImpact,
   type Rounds,
   type WeaknessKind,
+  judgeRun,
 } from '../../../../core/public/experiments.ts';
 import { ScenarioError } from '../../../../core/public/parsing.ts';
 import { formatDisplayName } from '../../../../core/public/rabbitmq.ts';
@@ -119,7 +119,6 @@ function listImpacts(
   scenario: Scenario,
   run: ScenarioRun,
 ): readonly JudgedImpact[] {
-  const judge = new ImpactJudge(scenario, { maxOutage: null, duplicates: false });
   const isDescribed = (impact: JudgedImpact): boolean => {
     const role = impact.kind === 'publisher_stuck' ? 'publishers' : 'consumers';
     const hit = flows.filter((flow) => isHit(flow, impact));
@@ -127,9 +126,9 @@ function listImpacts(
       cluster.source === 'scenario' && hit.some((flow) => flow[role].some(({ real }) => real !== undefined))
     );
   };
-  return judge
-    .listImpacts(run, [{ fault: failure, atUs: FAILURE_AT_S * SECOND_US }])
-    .filter((impact) => !CLIENT_STALLS.has(impact.kind) || isDescribed(impact));
+  return judgeRun(scenario, run, [{ fault: failure, atUs: FAILURE_AT_S * SECOND_US }]).filter(
+    (impact) => !CLIENT_STALLS.has(impact.kind) || isDescribed(impact),
+  );
 }
 
 function isHit(flow: TrialFlow, { queues, publishers, subjects }: JudgedImpact): boolean {
