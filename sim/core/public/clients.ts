@@ -40,3 +40,4 @@ export type {
   ConnectionOptions,
   ConnectionOwner,
 } from '../../model/world/clients/amqp-connection.ts';
+export type { ClientMessage, WorkloadEvent } from '../adapters/events/workload-events.ts';

@@ -48,3 +48,7 @@ export {
 
 // Scenarios that will reach a limit
 export { listLimitWarnings } from '../engine/size-warnings.ts';
+
+// One run, event by event
+export { streamNodeEvents } from '../adapters/events/stream-node-events.ts';
+export { type RunEvents, type WatchedRun, watchRun } from '../adapters/events/watch-run.ts';

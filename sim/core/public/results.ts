@@ -61,3 +61,9 @@ export {
   listStuckGroups,
   type ResultLane,
 } from '../analysis/report-data/result-lanes.ts';
+
+// The events of a run
+export type { JournalEntry } from '../adapters/events/journal-entries.ts';
+export type { MessageStep } from '../adapters/events/message-steps.ts';
+export type { RabbitNodeEvent } from '../adapters/events/node-events.ts';
+export type { OutageKind } from '../../model/world/records/cluster.ts';

@@ -4,8 +4,13 @@
  */
 import { collectTimelineAnswers, getLeader, formatQueue } from './conformance/evidence.ts';
 import type { ConformanceRecording } from './conformance/recording.ts';
-import { listClientNames } from '../../core/public/journal.ts';
-import { type FieldTable, isPublisher, isSubscriber, type Scenario } from '../../core/public/scenario.ts';
+import {
+  type FieldTable,
+  isPublisher,
+  isSubscriber,
+  type Scenario,
+  getWorkloadClients,
+} from '../../core/public/scenario.ts';
 import { getOrInsert } from '../../core/public/utilities.ts';
 import type { RealNodeView } from './end-state.ts';
 import type { Observations } from './experiment.ts';
@@ -69,7 +74,7 @@ function collectWorkloadMetrics(
   repeats: readonly Observations[],
 ): ConformanceRecording['workload_figures'] {
   return Object.fromEntries(
-    workloads.flatMap(listClientNames).map((name) => {
+    workloads.flatMap(getWorkloadClients).map(({ name }) => {
       const sets = groupPerRepeat(repeats.map(({ byClient }) => ({ ...byClient.get(name) })));
       return [name, Object.fromEntries(Object.entries(sets).filter(([, values]) => values.some(Boolean)))];
     }),

@@ -5,6 +5,7 @@ import {
   measureAll,
   type ProbeContext,
   runFeature,
+  watchRun,
 } from '../../../core/public/experiments.ts';
 import { readScenario } from '../../../core/public/files.ts';
 import type { SetOptions } from '../../../core/public/language.ts';
@@ -141,17 +142,8 @@ const exportProbe = defineProbe<Export, number | null>('export', async (scenario
     return null;
   }
   const exporter = exporters[format](scenario, open(ONLY_FILE), input);
-  let endUs = 0;
-  const run = await context.simulate(scenario, {
-    seed,
-    // Exports list single messages.
-    fastForward: false,
-    onJournal: (journal, history) => {
-      journal.onAny((_, { timeUs }) => (endUs = timeUs));
-      exporter.listen(journal, history);
-    },
-  });
-  exporter.end(endUs, run);
+  const run = await watchRun(context, scenario, seed, (events) => exporter.listen?.(events));
+  exporter.end?.(run);
   return null;
 });
 
@@ -167,20 +159,14 @@ async function runInSlices<Result>(
 type JournalFormat = Exclude<ExportFormat, 'openmetrics' | 'logs' | 'conf'>;
 
 const exporters: Record<JournalFormat, (scenario: Scenario, write: Write, given: Export) => Exporter> = {
-  csv: (_, write) => ({ listen: () => undefined, end: (__, { result }) => write(formatSeriesCsv(result)) }),
-  'vega-lite': (_, write) => ({
-    listen: () => undefined,
-    end: (endUs, run) => write(`${JSON.stringify(buildVegaLite(run, endUs), null, 1)}\n`),
-  }),
+  csv: (_, write) => ({ end: ({ result }) => write(formatSeriesCsv(result)) }),
+  'vega-lite': (_, write) => ({ end: (run) => write(`${JSON.stringify(buildVegaLite(run), null, 1)}\n`) }),
   perfetto: (scenario, write, { seed }) => new PerfettoTrace(scenario, seed, write),
   ndjson: (_, write) => createNdjsonExporter(write),
   jepsen: (scenario, write) => new JepsenHistory(scenario, asEdn, write),
   'jepsen-json': (scenario, write) => new JepsenHistory(scenario, asJson, write),
   mermaid: ({ nodes }, write, { message }) =>
     message === undefined
-      ? {
-          listen: () => undefined,
-          end: (_, { story: keyEvents }) => write(drawMermaidTimeline(nodes, keyEvents)),
-        }
+      ? { end: ({ keyEvents }) => write(drawMermaidTimeline(nodes, keyEvents)) }
       : new MermaidMessage(message, write),
 };

@@ -8,11 +8,11 @@
  * broker removed by policy (expired, or dropped by a limit), or that nobody had subscribed to, looks lost to such a
  * checker.
  */
-import * as messages from '../../../core/public/journal.ts';
-import { connectionLost, type History, type Journal } from '../../../core/public/journal.ts';
+import type { WorkloadEvent, ClientMessage } from '../../../core/public/clients.ts';
+import type { RunEvents, WatchedRun } from '../../../core/public/experiments.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { getOrInsert } from '../../../core/public/utilities.ts';
-import { type Exporter, type Write, formatMessageName, listUnansweredClients } from './exporter.ts';
+import { type Exporter, type Write, listUnansweredClients } from './exporter.ts';
 import type { JepsenOperation, OperationType, WriteOperation } from './jepsen-operation.ts';
 
 const NS_PER_US = 1_000;
@@ -22,8 +22,8 @@ const drainedAtOnce = 1_000;
 interface Enqueue {
   readonly process: number;
   /** Client that published the message. */
-  readonly client: number;
-  readonly value: string;
+  readonly client: string;
+  readonly message: ClientMessage;
 }
 
 export class JepsenHistory implements Exporter {
@@ -32,9 +32,9 @@ export class JepsenHistory implements Exporter {
   private index = 0;
   private processes = 0;
   private readonly free: number[] = [];
-  /** Enqueues under way, by publisher and then by sequence. */
-  private readonly open = new Map<number, Map<number, Enqueue>>();
-  private readonly consumers = new Map<number, number>();
+  /** Enqueues under way, by publisher and then by message id. */
+  private readonly open = new Map<string, Map<string, Enqueue>>();
+  private readonly consumers = new Map<string, number>();
   private drain: { readonly process: number; readonly values: string[]; timeUs: number } | null = null;
 
   constructor(
@@ -45,86 +45,76 @@ export class JepsenHistory implements Exporter {
     this.unanswered = listUnansweredClients(scenario.workloads);
   }
 
-  listen(journal: Journal, history: History): void {
-    journal.on(messages.published, ({ timeUs, workload, publisher, sequence }) =>
-      this.publish(journal, timeUs, workload, publisher, sequence),
-    );
-    const answers: readonly (readonly [
-      record: typeof messages.confirmed | typeof messages.nacked,
-      type: OperationType,
-      error?: string,
-    ])[] = [
-      [messages.confirmed, 'ok'],
-      [messages.nacked, 'info', 'nacked'],
-      [messages.returned, 'fail', 'returned: no route'],
-      [messages.rolledBack, 'fail', 'rolled back'],
-    ];
-    for (const [record, type, error] of answers)
-      journal.on(record, ({ timeUs, publisher, sequence }) =>
-        this.answer(timeUs, publisher, sequence, type, error),
-      );
-    journal.on(messages.delivered, ({ timeUs, workload, publisher, sequence, queue, node }) => {
-      const value = formatMessageName(journal, publisher, sequence);
-      this.deliver(timeUs, workload, value, journal.text(queue), journal.text(node));
-    });
-    journal.on(messages.drained, ({ timeUs, publisher, sequence }) =>
-      this.takeOut(timeUs, formatMessageName(journal, publisher, sequence)),
-    );
-    journal.on(connectionLost, ({ timeUs, client }) => this.abandon(timeUs, client, 'connection lost'));
-    history.onStep((timeUs, event, text) => this.fault(timeUs, event, text));
+  listen(events: RunEvents): void {
+    events.onWorkloadEvent((event) => this.add(event));
+    events.onFault((timeUs, event, text) => this.fault(timeUs, event, text));
   }
 
-  end(endUs: number): void {
+  end({ endUs }: WatchedRun): void {
     for (const open of this.open.values())
-      for (const { process, value } of open.values())
-        this.say(endUs, { process, type: 'info', f: 'enqueue', value, error: 'never answered' });
+      for (const { process, message } of open.values())
+        this.say(endUs, { process, type: 'info', f: 'enqueue', value: message.id, error: 'never answered' });
     this.open.clear();
     this.endDrain();
   }
 
-  private publish(
-    journal: Journal,
-    timeUs: number,
-    client: number,
-    publisher: number,
-    sequence: number,
-  ): void {
-    this.answer(timeUs, publisher, sequence, 'info', 'published again');
+  private add(event: WorkloadEvent): void {
+    const { timeUs } = event;
+    switch (event.kind) {
+      case 'published':
+        return this.publish(timeUs, event.client, event.message);
+      case 'confirmed':
+        return this.answer(timeUs, event.message, 'ok');
+      case 'nacked':
+        return this.answer(timeUs, event.message, 'info', 'nacked');
+      case 'returned':
+        return this.answer(timeUs, event.message, 'fail', 'returned: no route');
+      case 'rolled_back':
+        return this.answer(timeUs, event.message, 'fail', 'rolled back');
+      case 'delivered':
+        return this.deliver(timeUs, event.client, event.message.id, event.queue, event.node);
+      case 'drained':
+        return this.takeOut(timeUs, event.message.id);
+      case 'connection_lost':
+        return this.abandon(timeUs, event.client, 'connection lost');
+      case 'publish_skipped':
+      case 'acked':
+      case 'dropped':
+        return;
+    }
+  }
+
+  private publish(timeUs: number, client: string, message: ClientMessage): void {
+    this.answer(timeUs, message, 'info', 'published again');
     const process = this.free.pop() ?? this.processes++;
-    const value = formatMessageName(journal, publisher, sequence);
-    this.say(timeUs, { process, type: 'invoke', f: 'enqueue', value });
-    getOrInsert(this.open, publisher, () => new Map<number, Enqueue>()).set(sequence, {
-      process,
-      client,
-      value,
-    });
-    if (this.unanswered.has(journal.text(client)))
-      this.answer(timeUs, publisher, sequence, 'info', 'published without confirms');
+    const { id, publisher } = message;
+    this.say(timeUs, { process, type: 'invoke', f: 'enqueue', value: id });
+    getOrInsert(this.open, publisher, () => new Map<string, Enqueue>()).set(id, { process, client, message });
+    if (this.unanswered.has(client)) this.answer(timeUs, message, 'info', 'published without confirms');
   }
 
   private answer(
     timeUs: number,
-    publisher: number,
-    sequence: number,
+    { id, publisher }: ClientMessage,
     type: OperationType,
     error?: string,
   ): void {
-    const enqueue = this.open.get(publisher)?.get(sequence);
+    const enqueue = this.open.get(publisher)?.get(id);
     if (enqueue === undefined) return;
-    this.open.get(publisher)?.delete(sequence);
-    const { process, value } = enqueue;
-    this.say(timeUs, { process, type, f: 'enqueue', value, ...(error !== undefined && { error }) });
+    this.open.get(publisher)?.delete(id);
+    const { process } = enqueue;
+    this.say(timeUs, { process, type, f: 'enqueue', value: id, ...(error !== undefined && { error }) });
     if (type !== 'info') this.free.push(process);
   }
 
   /** Ends all enqueues of a client whose connection was lost. They are never answered on another connection. */
-  private abandon(timeUs: number, client: number, error: string): void {
-    for (const [publisher, open] of this.open)
-      for (const [sequence, enqueue] of open)
-        if (enqueue.client === client) this.answer(timeUs, publisher, sequence, 'info', error);
+  private abandon(timeUs: number, client: string, error: string): void {
+    for (const open of this.open.values())
+      for (const enqueue of open.values())
+        if (enqueue.client === client) this.answer(timeUs, enqueue.message, 'info', error);
   }
 
-  private deliver(timeUs: number, client: number, value: string, queue: string, node: string): void {
+  private deliver(timeUs: number, client: string, value: string, queue: string, node: string): void {
     const process = getOrInsert(this.consumers, client, () => this.processes++);
     this.say(timeUs, { process, type: 'invoke', f: 'dequeue', value: null });
     this.say(timeUs, { process, type: 'ok', f: 'dequeue', value, queue, node });

@@ -1,14 +1,12 @@
-/** Draws the life of a message. Records name no senders, so these follow from the rules of the broker. */
-import * as messages from '../../../core/public/journal.ts';
-import type { Journal, RecordType } from '../../../core/public/journal.ts';
+/** Draws the life of a message. Steps name no senders, so these follow from the rules of the broker. */
+import type { RunEvents } from '../../../core/public/experiments.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
-import { type Exporter, toRenderedRecord, type Write } from './exporter.ts';
+import type { MessageStep } from '../../../core/public/results.ts';
+import type { Exporter, Write } from './exporter.ts';
 import { SequenceDiagram } from './mermaid-text.ts';
 
 /** Most steps in a diagram. A diagram with more arrows cannot be read. */
 const stepsMax = 400;
-
-type MermaidFields = Readonly<Record<string, string>>;
 
 export class MermaidMessage implements Exporter {
   private readonly diagram = new SequenceDiagram();
@@ -23,14 +21,10 @@ export class MermaidMessage implements Exporter {
     private readonly write: Write,
   ) {}
 
-  listen(journal: Journal): void {
-    journal.onAny((type, { timeUs, slots }) => {
-      if (!concerns(type, slots, journal, this.id)) return;
+  listen(events: RunEvents): void {
+    events.onMessageStep(this.id, (step) => {
       this.steps += 1;
-      if (this.steps > stepsMax) return;
-      const { time: _, ...rendered } = toRenderedRecord(type, timeUs, slots, journal);
-      const entries = Object.entries(rendered).map(([name, value]) => [name, String(value)]);
-      this.step(type, timeUs, Object.fromEntries(entries) as MermaidFields);
+      if (this.steps <= stepsMax) this.draw(step);
     });
   }
 
@@ -44,32 +38,32 @@ export class MermaidMessage implements Exporter {
     this.write(this.diagram.toString());
   }
 
-  private step(type: RecordType, timeUs: number, fields: MermaidFields): void {
+  private draw(step: MessageStep): void {
     const { diagram } = this;
-    const { record = '', workload = '', queue = '', node = '', role = 'leader', rule = '' } = fields;
+    const { timeUs, queue, node, role, rule } = step;
     const because = rule === '' ? '' : ` (${rule})`;
-    const flagged = fields['redelivered'] === 'true' ? ', flagged redelivered' : '';
+    const flagged = 'isRedelivered' in step && step.isRedelivered ? ', flagged redelivered' : '';
     const channelOn = (): number => diagram.participant(`channel on ${node}`);
     const replicaOn = (): number => diagram.participant(`${queue} ${role} on ${node}`);
-    const client = (): number => diagram.participant(workload);
-    switch (type) {
-      case messages.published: {
+    const client = (): number => diagram.participant(step.client);
+    switch (step.kind) {
+      case 'published': {
         const from = client();
         this.channel = channelOn();
-        const again = fields['attempt'] === '1' ? '' : ` again, attempt ${fields['attempt']}`;
+        const again = step.attempt === 1 ? '' : ` again, attempt ${step.attempt}`;
         return diagram.arrow(timeUs, from, this.channel, `publishes ${this.id}${again}`);
       }
-      case messages.routed:
+      case 'routed':
         this.channel = channelOn();
         return diagram.note(timeUs, this.channel, this.channel, `routes it to ${queue}`);
-      case messages.delegated: {
-        const delegate = diagram.participant(`delegate_${fields['delegate']} on ${node}`);
-        const what = `forwards it to ${fields['receivers']} processes`;
+      case 'delegated': {
+        const delegate = diagram.participant(`delegate_${step.delegate} on ${node}`);
+        const what = `forwards it to ${step.receivers} processes`;
         return diagram.arrow(timeUs, this.channel, delegate, what);
       }
-      case messages.copyStored: {
+      case 'copy_stored': {
         const place = replicaOn();
-        const how = fields['stage'] || fields['how'];
+        const { how } = step;
         if (role === 'leader' || how === 'commit') this.leaders.set(queue, place);
         if (how === 'commit')
           return diagram.arrow(timeUs, this.channel, place, 'commits it: a majority has stored it');
@@ -77,48 +71,35 @@ export class MermaidMessage implements Exporter {
         if (how === 'replicate') return diagram.note(timeUs, place, place, 'replicates it');
         return diagram.arrow(timeUs, this.channel, place, `enqueues it (${how})`);
       }
-      case messages.copyConfirmed:
+      case 'copy_confirmed':
         return diagram.arrow(timeUs, replicaOn(), this.channel, 'confirms');
-      case messages.confirmed:
+      case 'confirmed':
         return diagram.arrow(timeUs, channelOn(), client(), 'basic.ack');
-      case messages.nacked:
+      case 'nacked':
         return diagram.arrow(timeUs, channelOn(), client(), 'basic.nack');
-      case messages.returned:
+      case 'returned':
         return diagram.arrow(timeUs, channelOn(), client(), 'basic.return');
-      case messages.delivered: {
+      case 'delivered': {
         const from = this.leaders.get(queue) ?? channelOn();
         return diagram.arrow(timeUs, from, client(), `delivers it through ${node}${flagged}`);
       }
-      case messages.acked:
+      case 'acked':
         return diagram.arrow(timeUs, client(), this.leaders.get(queue) ?? this.channel, 'acknowledges');
-      case messages.rejectSent:
+      case 'reject_sent':
         return diagram.arrow(timeUs, client(), this.leaders.get(queue) ?? this.channel, 'rejects');
-      case messages.copyTaken:
+      case 'copy_taken':
         this.leaders.set(queue, replicaOn());
         return diagram.note(timeUs, replicaOn(), replicaOn(), `hands it to a consumer's channel${flagged}`);
-      case messages.copyDestroyed:
-        return diagram.note(timeUs, replicaOn(), replicaOn(), `loses it: ${fields['why']}${because}`);
-      case messages.drained:
+      case 'copy_destroyed':
+        return diagram.note(timeUs, replicaOn(), replicaOn(), `loses it: ${step.why}${because}`);
+      case 'drained':
         return diagram.arrow(timeUs, replicaOn(), diagram.participant('drain'), 'is emptied');
-      default: {
-        const words = record.replaceAll('_', ' ') + because;
+      case 'other': {
+        const words = step.record.replaceAll('_', ' ') + because;
         const inBroker = queue === '' ? channelOn : replicaOn;
-        const place = workload === '' ? inBroker() : client();
+        const place = step.client === '' ? inBroker() : client();
         return diagram.note(timeUs, place, place, words);
       }
     }
   }
-}
-
-function concerns(type: RecordType, slots: readonly number[], journal: Journal, id: string): boolean {
-  let slot = 0;
-  for (const field of type.fields) {
-    if (field.type === 'message') {
-      const suffix = `-${slots[slot + 1]}`;
-      if (id.endsWith(suffix) && `${journal.text(slots[slot] ?? 0)}${suffix}` === id) return true;
-      slot += 1;
-    }
-    slot += 1;
-  }
-  return false;
 }

@@ -2,10 +2,9 @@
  * Writes the logs that the nodes of a run would have written, in RabbitMQ's own format. Only lines that say something
  * about the cluster and its clients are there. The run begins at midnight of the first day of 2026.
  */
-import * as cluster from '../../../core/public/journal.ts';
-import type { HeardRecord, History, Journal, OutageKind, RecordType } from '../../../core/public/journal.ts';
+import type { RabbitNodeEvent, OutageKind } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
-import { getVersion, type Version } from '../../../core/public/versions.ts';
+import type { Version } from '../../../core/public/versions.ts';
 import { toUtcMs, toWallClock } from '../../incident/logs/calendar.ts';
 
 /** Takes a line for the log of a node, without its end. */
@@ -30,11 +29,14 @@ const endsVm: ReadonlySet<OutageKind> = new Set([
   'disk_lost',
 ]);
 
-interface NodeState {
-  /** The version at the beginning of the run. */
+interface NodeStart {
+  readonly atUs: number;
   readonly version: Version;
+}
+
+interface NodeState {
   /** The start that is under way and has no line yet. */
-  startUs: number | null;
+  start: NodeStart | null;
   outage: OutageKind | null;
   clients: number;
 }
@@ -49,30 +51,115 @@ export class NodeLogs {
   constructor(
     scenario: Scenario,
     private readonly writeLine: WriteLine,
-    /** Returns the present version of a node; undefined if that is its version at the beginning. */
-    private readonly versionNow: (node: string) => Version | undefined = () => undefined,
   ) {
-    for (const { name, rabbitmq = scenario.rabbitmq } of scenario.nodes)
-      this.nodes.set(name, { version: getVersion(rabbitmq), startUs: null, outage: null, clients: 0 });
+    for (const { name } of scenario.nodes) this.nodes.set(name, { start: null, outage: null, clients: 0 });
   }
 
-  listen(journal: Journal, history: History): void {
-    this.watchPeers(journal);
-    this.watchLives(journal);
-    this.watchPartitions(journal);
-    this.watchQueues(journal, history);
-    this.watchClients(journal);
+  add(event: RabbitNodeEvent): void {
+    this.nowUs = event.timeUs;
+    const { node } = event;
+    switch (event.kind) {
+      case 'nodedown':
+        return this.nodeDown(node, event.peer, event.reason);
+      case 'nodeup':
+        return this.say(node, 'info', `node ${toFullName(event.peer)} up`);
+      case 'rabbit_down':
+        return this.rabbitDown(node, event.peer);
+      case 'rabbit_up':
+        return this.say(node, 'info', `rabbit on node ${toFullName(event.peer)} up`);
+      case 'member_forgotten':
+        return this.say(event.by, 'info', `Removing node ${toFullName(node)} from cluster`);
+
+      case 'node_state':
+        if (event.state === 'booting') this.booting(node, event.version);
+        else if (event.state === 'down' && event.why === 'stop') this.vmStopped(node);
+        return;
+      case 'outage_began':
+        return this.outageBegan(node, event.outage);
+      case 'node_paused':
+        this.say(node, 'warning', 'Cluster minority/secondary status detected - awaiting recovery');
+        return this.askedToStop(node);
+      case 'node_stopped':
+        return this.stopped(node);
+      case 'node_started':
+      case 'node_resumed':
+        return this.started(node);
+      case 'boot_failed':
+        return this.say(node, 'error', `\nBOOT FAILED\n===========\n${event.reason}`, processOfNewVm);
+      case 'waiting_for_tables':
+        return this.say(
+          node,
+          'warning',
+          'Error while waiting for Mnesia tables: {timeout_waiting_for_tables,[]}',
+        );
+      case 'alarm_set':
+        return this.say(
+          node,
+          'warning',
+          `${event.resource} resource limit alarm set on node ${toFullName(node)}.`,
+        );
+      case 'alarm_cleared':
+        return this.say(
+          node,
+          'warning',
+          `${event.resource} resource limit alarm cleared on node ${toFullName(node)}`,
+        );
+
+      case 'partition_detected':
+        return this.say(node, 'error', formatPartition(node, event.peer), 248);
+      case 'partial_partition_detected':
+        return this.say(node, 'error', formatPartialPartition(event.peer, event.proxy));
+      case 'intentional_disconnect':
+        return this.say(
+          node,
+          'error',
+          `We will therefore intentionally disconnect from ${toFullName(event.peer)}`,
+        );
+      case 'autoheal_winner':
+        return this.say(node, 'info', formatAutohealDecision(event.winner, event.losers));
+      case 'node_restarting':
+        this.say(node, 'warning', `Autoheal: we were selected to restart; winner is ${toFullName(event.by)}`);
+        return this.askedToStop(node);
+      case 'autoheal_finished':
+        return this.say(node, 'info', `Autoheal finished according to winner ${toFullName(node)}`);
+      case 'autoheal_aborted':
+        return this.say(node, 'info', `Autoheal: aborting - ${event.reason}`);
+
+      case 'queue_declared':
+        if (event.isQuorum) this.elected(event.queue, node);
+        return;
+      case 'queue_promoted':
+        if (event.isQuorum) return this.elected(event.queue, node);
+        return this.sayOfMirrors(
+          node,
+          event.queue,
+          `Promoting mirror <${toFullName(node)}.1.1370.0> to leader`,
+        );
+      case 'mirror_added':
+        return this.sayOfMirrors(
+          event.leader,
+          event.queue,
+          `Adding mirror on node ${toFullName(node)}: <0.1370.0>`,
+        );
+      case 'metadata_leader':
+        return this.say(node, 'notice', `RabbitMQ metadata store: ${this.nextElection('')}`, 340);
+
+      case 'connection_opened':
+        return this.connectionOpened(node);
+      case 'connection_lost':
+        return this.connectionLost(node);
+    }
   }
 
   end(): void {
-    for (const [node, state] of this.nodes) if (state.startUs !== null) this.boot(node, state);
+    for (const [node, state] of this.nodes) this.writeStart(node, state);
   }
 
   /** Writes a message of one or more lines. Each of them has the same head, as from RabbitMQ 3.9 on. */
   private say(node: string, level: NodeLogLevel, text: string, process = 461): void {
     const state = this.nodes.get(node);
     if (state === undefined) return;
-    if (state.startUs !== null) this.boot(node, state);
+    this.writeStart(node, state);
     this.sayAt(this.nowUs, node, level, text, process);
   }
 
@@ -87,64 +174,32 @@ export class NodeLogs {
       this.writeLine(node, `${date} ${time}.${fraction}+00:00 [${level}] <0.${process}.0> ${line}`);
   }
 
-  /** Writes the first lines of a start. They are written late, when the next line of the node is known. */
-  private boot(node: string, state: NodeState): void {
+  /** Writes the first lines of a start that has none yet. They are written late, when the node's next line is known. */
+  private writeStart(node: string, state: NodeState): void {
+    if (state.start === null) return;
+    const { atUs: startUs, version } = state.start;
+    state.start = null;
     const isNewVm = state.outage === null || endsVm.has(state.outage);
-    const startUs = state.startUs ?? this.nowUs;
-    state.startUs = null;
     const process = isNewVm ? processOfNewVm : processLater;
     const firstUs = isNewVm ? Math.min(startUs + firstLineUs, Math.max(this.nowUs, startUs)) : startUs;
     if (!isNewVm) this.sayAt(firstUs, node, 'info', 'RabbitMQ is asked to start...', processLater - 1);
     this.sayAt(firstUs, node, 'notice', 'Logging: configured log handlers are now ACTIVE', process);
-    const { rabbitmq, erlang } = (this.versionNow(node) ?? state.version).release;
+    const { rabbitmq, erlang } = version.release;
     this.sayAt(firstUs, node, 'info', `\n Starting RabbitMQ ${rabbitmq} on Erlang ${erlang} [jit]`, process);
     this.sayAt(firstUs, node, 'info', `\n node           : ${toFullName(node)}`, process);
   }
 
-  /** Subscribes to a type of record. Names of its fields come as texts. */
-  private on<Fields extends string>(
-    journal: Journal,
-    type: RecordType<HeardRecord<Fields>>,
-    names: readonly Fields[],
-    perform: (texts: Readonly<Record<Fields, string>>) => void,
-  ): void {
-    journal.on(type, (heard) => {
-      const { timeUs } = heard as { readonly timeUs: number };
-      this.nowUs = timeUs;
-      const values = heard as unknown as Readonly<Record<string, number>>;
-      perform(
-        Object.fromEntries(names.map((name) => [name, journal.text(values[name] ?? 0)])) as Record<
-          Fields,
-          string
-        >,
-      );
-    });
+  private nodeDown(node: string, peer: string, reason: string): void {
+    if (reason === 'net_tick_timeout') this.notResponding(node, peer);
+    const logged = reason === 'called_anew' ? 'connection_closed' : reason;
+    this.say(node, 'info', `node ${toFullName(peer)} down: ${logged}`);
   }
 
-  private watchPeers(journal: Journal): void {
-    this.on(journal, cluster.nodedown, ['node', 'peer', 'reason'], ({ node, peer, reason }) => {
-      if (reason === 'net_tick_timeout') this.notResponding(node, peer);
-      this.say(
-        node,
-        'info',
-        `node ${toFullName(peer)} down: ${reason === 'called_anew' ? 'connection_closed' : reason}`,
-      );
-    });
-    this.on(journal, cluster.nodeup, ['node', 'peer'], ({ node, peer }) =>
-      this.say(node, 'info', `node ${toFullName(peer)} up`),
-    );
-    this.on(journal, cluster.rabbitDown, ['node', 'peer'], ({ node, peer }) => {
-      // RabbitMQ's monitor ends with a pause, and notes no loss of a VM any more.
-      const isSilent = [null, 'powered_off'].includes(this.nodes.get(peer)?.outage ?? null);
-      if (this.nodes.get(node)?.outage === 'paused' && isSilent) this.notResponding(node, peer);
-      this.say(node, 'info', `rabbit on node ${toFullName(peer)} down`);
-    });
-    this.on(journal, cluster.rabbitUp, ['node', 'peer'], ({ node, peer }) =>
-      this.say(node, 'info', `rabbit on node ${toFullName(peer)} up`),
-    );
-    this.on(journal, cluster.memberForgotten, ['node', 'by'], ({ node, by }) =>
-      this.say(by, 'info', `Removing node ${toFullName(node)} from cluster`),
-    );
+  private rabbitDown(node: string, peer: string): void {
+    // RabbitMQ's monitor ends with a pause, and notes no loss of a VM any more.
+    const isSilent = [null, 'powered_off'].includes(this.nodes.get(peer)?.outage ?? null);
+    if (this.nodes.get(node)?.outage === 'paused' && isSilent) this.notResponding(node, peer);
+    this.say(node, 'info', `rabbit on node ${toFullName(peer)} down`);
   }
 
   /** Erlang itself writes this, also while RabbitMQ does not run. */
@@ -157,164 +212,101 @@ export class NodeLogs {
     );
   }
 
-  private watchLives(journal: Journal): void {
-    this.on(journal, cluster.nodeState, ['node', 'state', 'why'], ({ node, state, why }) => {
-      const its = this.nodes.get(node);
-      if (its === undefined) return;
-      // The nodes of a running cluster have been started before the run.
-      if (state === 'booting') its.startUs = this.nowUs === 0 ? -startedBeforeUs : this.nowUs;
-      const isVmAlone = its.outage !== null && !endsVm.has(its.outage);
-      if (state !== 'down' || why !== 'stop' || !isVmAlone) return;
-      // Kubernetes ends a VM whose application a hook has stopped.
-      this.say(node, 'notice', 'SIGTERM received - shutting down\n', 60);
-      its.outage = 'stopped';
-    });
-    this.on(journal, cluster.outageBegan, ['node', 'kind'], ({ node, kind }) => {
-      const its = this.nodes.get(node);
-      const outage = kind as OutageKind;
-      if (its === undefined || outage === 'frozen') return;
-      // A start that ends early has written its first lines.
-      if (its.startUs !== null && this.nowUs >= its.startUs + firstLineUs) this.boot(node, its);
-      if (outage === 'stopped' || outage === 'app_stopped')
-        this.say(node, 'info', 'RabbitMQ is asked to stop...', processLater);
-      its.outage = outage;
-    });
-    this.on(journal, cluster.nodePaused, ['node'], ({ node }) => {
-      this.say(node, 'warning', 'Cluster minority/secondary status detected - awaiting recovery');
-      this.say(node, 'info', 'RabbitMQ is asked to stop...', processLater);
-    });
-    this.on(journal, cluster.nodeStopped, ['node'], ({ node }) => {
-      this.say(node, 'info', 'Successfully stopped RabbitMQ and its dependencies', processLater);
-      if (this.nodes.get(node)?.outage === 'stopped')
-        this.say(node, 'info', 'Halting Erlang VM with the following applications:', processLater);
-    });
-    for (const served of [cluster.nodeStarted, cluster.nodeResumed])
-      this.on(journal, served, ['node'], ({ node }) => {
-        this.say(node, 'info', 'Server startup complete; 0 plugins started.');
-        const state = this.nodes.get(node);
-        if (state !== undefined) state.outage = null;
-      });
-    this.on(journal, cluster.bootFailed, ['node', 'reason'], ({ node, reason }) =>
-      this.say(node, 'error', `\nBOOT FAILED\n===========\n${reason}`, processOfNewVm),
-    );
-    this.on(journal, cluster.waitingForTables, ['node'], ({ node }) =>
-      this.say(node, 'warning', 'Error while waiting for Mnesia tables: {timeout_waiting_for_tables,[]}'),
-    );
-    this.on(journal, cluster.alarmSet, ['node', 'resource'], ({ node, resource }) =>
-      this.say(node, 'warning', `${resource} resource limit alarm set on node ${toFullName(node)}.`),
-    );
-    this.on(journal, cluster.alarmCleared, ['node', 'resource'], ({ node, resource }) =>
-      this.say(node, 'warning', `${resource} resource limit alarm cleared on node ${toFullName(node)}`),
-    );
+  private booting(node: string, version: Version): void {
+    const state = this.nodes.get(node);
+    // The nodes of a running cluster have been started before the run.
+    if (state !== undefined)
+      state.start = { atUs: this.nowUs === 0 ? -startedBeforeUs : this.nowUs, version };
   }
 
-  private watchPartitions(journal: Journal): void {
-    this.on(journal, cluster.partitionDetected, ['node', 'peer'], ({ node, peer }) =>
-      this.say(
-        node,
-        'error',
-        `Mnesia(${toFullName(node)}): ** ERROR ** mnesia_event got {inconsistent_database, running_partitioned_network, ${toFullName(peer)}}\n`,
-        248,
-      ),
-    );
-    this.on(journal, cluster.partialPartitionDetected, ['node', 'peer', 'proxy'], ({ node, peer, proxy }) =>
-      this.say(
-        node,
-        'error',
-        `Partial partition detected:\n * We saw DOWN from ${toFullName(peer)}\n * We can still see ${toFullName(proxy)} which can see ${toFullName(peer)}`,
-      ),
-    );
-    this.on(journal, cluster.intentionalDisconnect, ['node', 'peer'], ({ node, peer }) =>
-      this.say(node, 'error', `We will therefore intentionally disconnect from ${toFullName(peer)}`),
-    );
-    this.on(journal, cluster.autohealWinner, ['node', 'winner', 'losers'], ({ node, winner, losers }) =>
-      this.say(
-        node,
-        'info',
-        `Autoheal decision\n  * Partitions: []\n  * Winner:     ${toFullName(winner)}\n  * Losers:     [${losers.split(' ').filter(Boolean).map(toFullName).join(',')}]`,
-      ),
-    );
-    this.on(journal, cluster.nodeRestarting, ['node', 'by'], ({ node, by }) => {
-      this.say(node, 'warning', `Autoheal: we were selected to restart; winner is ${toFullName(by)}`);
-      this.say(node, 'info', 'RabbitMQ is asked to stop...', processLater);
-    });
-    this.on(journal, cluster.autohealFinished, ['node'], ({ node }) =>
-      this.say(node, 'info', `Autoheal finished according to winner ${toFullName(node)}`),
-    );
-    this.on(journal, cluster.autohealAborted, ['node', 'reason'], ({ node, reason }) =>
-      this.say(node, 'info', `Autoheal: aborting - ${reason}`),
-    );
+  private started(node: string): void {
+    this.say(node, 'info', 'Server startup complete; 0 plugins started.');
+    const state = this.nodes.get(node);
+    if (state !== undefined) state.outage = null;
   }
 
-  private watchQueues(journal: Journal, history: History): void {
-    this.on(journal, cluster.queueDeclared, ['queue', 'node', 'type'], ({ queue, node, type }) => {
-      if (type === 'quorum') this.elected(queue, node);
-    });
-    this.on(journal, cluster.queuePromoted, ['queue', 'node'], ({ queue, node }) => {
-      if (history.queue(queue).type === 'quorum') this.elected(queue, node);
-      else
-        this.say(
-          node,
-          'info',
-          `Mirrored ${formatResource(queue)}: Promoting mirror <${toFullName(node)}.1.1370.0> to leader`,
-          1_370,
-        );
-    });
-    this.on(journal, cluster.mirrorAdded, ['queue', 'node', 'leader'], ({ queue, node, leader }) =>
-      this.say(
-        leader,
-        'info',
-        `Mirrored ${formatResource(queue)}: Adding mirror on node ${toFullName(node)}: <0.1370.0>`,
-        1_370,
-      ),
-    );
-    this.on(journal, cluster.metadataLeader, ['node'], ({ node }) => {
-      const term = this.nextTerm('');
-      this.say(
-        node,
-        'notice',
-        `RabbitMQ metadata store: candidate -> leader in term: ${term} machine version: 1`,
-        340,
-      );
-    });
+  private outageBegan(node: string, outage: OutageKind): void {
+    const state = this.nodes.get(node);
+    if (state === undefined || outage === 'frozen') return;
+    // A start that ends early has written its first lines.
+    if (state.start !== null && this.nowUs >= state.start.atUs + firstLineUs) this.writeStart(node, state);
+    if (outage === 'stopped' || outage === 'app_stopped') this.askedToStop(node);
+    state.outage = outage;
+  }
+
+  private askedToStop(node: string): void {
+    this.say(node, 'info', 'RabbitMQ is asked to stop...', processLater);
+  }
+
+  private stopped(node: string): void {
+    this.say(node, 'info', 'Successfully stopped RabbitMQ and its dependencies', processLater);
+    if (this.nodes.get(node)?.outage === 'stopped')
+      this.say(node, 'info', 'Halting Erlang VM with the following applications:', processLater);
+  }
+
+  /** Kubernetes ends a VM whose application a hook has stopped. */
+  private vmStopped(node: string): void {
+    const state = this.nodes.get(node);
+    if (state === undefined || state.outage === null || endsVm.has(state.outage)) return;
+    this.say(node, 'notice', 'SIGTERM received - shutting down\n', 60);
+    state.outage = 'stopped';
+  }
+
+  private sayOfMirrors(node: string, queue: string, text: string): void {
+    this.say(node, 'info', `Mirrored ${formatResource(queue)}: ${text}`, 1_370);
   }
 
   private elected(queue: string, node: string): void {
-    const term = this.nextTerm(queue);
-    this.say(
-      node,
-      'notice',
-      `${formatResource(queue)}: candidate -> leader in term: ${term} machine version: 1`,
-      603,
-    );
+    this.say(node, 'notice', `${formatResource(queue)}: ${this.nextElection(queue)}`, 603);
   }
 
-  private nextTerm(group: string): number {
+  /** Begins the next term of a Raft group, and returns the line of its new leader. */
+  private nextElection(group: string): string {
     const term = (this.terms.get(group) ?? 0) + 1;
     this.terms.set(group, term);
-    return term;
+    return `candidate -> leader in term: ${term} machine version: 1`;
   }
 
-  private watchClients(journal: Journal): void {
-    const connection = (state: NodeState): string =>
-      `<0.${2_000 + state.clients}.0> (10.0.0.1:${40_000 + (state.clients % 20_000)} -> 10.0.0.2:5672)`;
-    this.on(journal, cluster.connectionOpened, ['node'], ({ node }) => {
-      const state = this.nodes.get(node);
-      if (state === undefined) return;
-      state.clients += 1;
-      this.say(node, 'info', `accepting AMQP connection ${connection(state)}`, 2_000);
-    });
-    this.on(journal, cluster.connectionLost, ['node'], ({ node }) => {
-      const state = this.nodes.get(node);
-      if (state === undefined || state.outage !== null) return;
-      this.say(
-        node,
-        'warning',
-        `closing AMQP connection ${connection(state)}:\nclient unexpectedly closed TCP connection`,
-        2_000,
-      );
-    });
+  private connectionOpened(node: string): void {
+    const state = this.nodes.get(node);
+    if (state === undefined) return;
+    state.clients += 1;
+    this.say(node, 'info', `accepting AMQP connection ${formatConnection(state)}`, 2_000);
   }
+
+  private connectionLost(node: string): void {
+    const state = this.nodes.get(node);
+    if (state === undefined || state.outage !== null) return;
+    const text = `closing AMQP connection ${formatConnection(state)}:\nclient unexpectedly closed TCP connection`;
+    this.say(node, 'warning', text, 2_000);
+  }
+}
+
+function formatPartition(node: string, peer: string): string {
+  const event = `{inconsistent_database, running_partitioned_network, ${toFullName(peer)}}`;
+  return `Mnesia(${toFullName(node)}): ** ERROR ** mnesia_event got ${event}\n`;
+}
+
+function formatPartialPartition(peer: string, proxy: string): string {
+  return [
+    'Partial partition detected:',
+    ` * We saw DOWN from ${toFullName(peer)}`,
+    ` * We can still see ${toFullName(proxy)} which can see ${toFullName(peer)}`,
+  ].join('\n');
+}
+
+function formatAutohealDecision(winner: string, losers: readonly string[]): string {
+  return [
+    'Autoheal decision',
+    '  * Partitions: []',
+    `  * Winner:     ${toFullName(winner)}`,
+    `  * Losers:     [${losers.map(toFullName).join(',')}]`,
+  ].join('\n');
+}
+
+/** The node's latest connection. */
+function formatConnection({ clients }: NodeState): string {
+  return `<0.${2_000 + clients}.0> (10.0.0.1:${40_000 + (clients % 20_000)} -> 10.0.0.2:5672)`;
 }
 
 /** The full name of a node, as Erlang writes it. */

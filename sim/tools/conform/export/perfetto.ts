@@ -1,21 +1,16 @@
 /** Writes a run for Perfetto: a slice for each step of a message, spans for states and faults, and counters. */
-import * as records from '../../../core/public/journal.ts';
-import type { History, Journal, RecordType, Span } from '../../../core/public/journal.ts';
+import type { WorkloadEvent } from '../../../core/public/clients.ts';
+import type { RunEvents, WatchedRun } from '../../../core/public/experiments.ts';
+import type { JournalEntry } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { getOrInsert } from '../../../core/public/utilities.ts';
-import {
-  type ExportedRun,
-  type Exporter,
-  type Write,
-  toRenderedRecord,
-  listUnansweredClients,
-} from './exporter.ts';
+import { type Exporter, type Write, listUnansweredClients } from './exporter.ts';
 import { TraceEvents, type Station } from './trace-events.ts';
 
 const CLIENTS = 'clients';
 const SCENARIO = 'scenario';
-/** Number of flows for each publisher: 2^32. A flow combines the publisher and the sequence of its message. */
-const FLOWS_OF_PUBLISHER = 4_294_967_296;
+/** Records that appear as periods or counters, and not as events of their own. */
+const IN_PERIODS_AND_COUNTERS = new Set(['phase', 'node_state', 'fault_began', 'fault_ended', 'queue_depth']);
 /** Shortest time between two values of a publish counter. */
 const COUNTER_US = 100_000;
 
@@ -24,7 +19,7 @@ type PerfettoFields = Readonly<Record<string, string | number | boolean>>;
 export class PerfettoTrace implements Exporter {
   private readonly events: TraceEvents;
   private readonly flows = new Set<number>();
-  private readonly pending = new Map<number, PendingCounter>();
+  private readonly pending = new Map<string, PendingCounter>();
   private readonly unanswered: ReadonlySet<string>;
 
   constructor(
@@ -39,111 +34,94 @@ export class PerfettoTrace implements Exporter {
     this.events.process(CLIENTS);
   }
 
-  listen(journal: Journal): void {
-    this.watchCounters(journal);
-    const inPeriodsAndCounters = new Set<RecordType>([
-      records.phase,
-      records.nodeState,
-      records.faultBegan,
-      records.faultEnded,
-      records.queueDepth,
-    ]);
-    journal.onAny((type, { timeUs, slots }) => {
-      if (inPeriodsAndCounters.has(type)) return;
-      const { time: _, record: name, ...fields } = toRenderedRecord(type, timeUs, slots, journal);
-      if (type.fields.some((field) => field.type === 'message'))
-        this.step(journal, type, timeUs, String(name), fields, slots);
-      else this.events.instant(chooseProcess(fields), 'events', timeUs, String(name), fields);
-    });
+  listen(run: RunEvents): void {
+    run.onQueueDepth(({ timeUs, queue, node, ready, unacknowledged }) =>
+      this.events.counter(nameNodeProcess(node), timeUs, `messages in ${queue}`, { ready, unacknowledged }),
+    );
+    run.onWorkloadEvent((event) => this.countPending(event));
+    run.onJournalEntry((entry) => this.writeEntry(entry));
   }
 
-  end(endUs: number, { history }: ExportedRun): void {
-    this.writePeriods(history, endUs);
-    for (const counter of this.pending.values()) this.count(counter, endUs);
+  end(run: WatchedRun): void {
+    this.writePeriods(run);
+    for (const counter of this.pending.values()) this.count(counter, run.endUs);
     this.events.end({ scenario: this.scenario.name, seed: this.seed });
   }
 
-  private step(
-    journal: Journal,
-    type: RecordType,
-    timeUs: number,
-    name: string,
-    fields: PerfettoFields,
-    slots: readonly number[],
-  ): void {
+  /** Writes a step of a message as a slice in the message's flow, and any other record as an instant. */
+  private writeEntry({ timeUs, record, fields, message }: JournalEntry): void {
+    if (IN_PERIODS_AND_COUNTERS.has(record)) return;
+    if (message === null) return this.events.instant(chooseProcess(fields), 'events', timeUs, record, fields);
     const { workload, queue, node } = fields;
-    const message = String(fields['message']);
-    // Each field before the message takes one slot.
-    const at = type.fields.findIndex((field) => field.type === 'message');
-    const publisher = slots[at] ?? 0;
-    const station = this.findStation(type, publisher * FLOWS_OF_PUBLISHER + (slots[at + 1] ?? 0));
+    const name = `${record} ${message.id}`;
+    const station = this.findStation(record, message.key);
     if (workload !== undefined)
-      return this.events.slice(CLIENTS, String(workload), timeUs, `${name} ${message}`, fields, station);
+      return this.events.slice(CLIENTS, String(workload), timeUs, name, fields, station);
     // Routing is the work of a channel, although its record names a queue.
-    const isQueues = queue !== undefined && type !== records.routed && type !== records.deliveryLost;
-    const thread = isQueues ? `queue ${String(queue)}` : `channel of ${journal.text(publisher)}`;
-    this.events.slice(nameNodeProcess(String(node)), thread, timeUs, `${name} ${message}`, fields, station);
+    const isQueues = queue !== undefined && record !== 'routed' && record !== 'delivery_lost';
+    const thread = isQueues ? `queue ${String(queue)}` : `channel of ${message.publisher}`;
+    this.events.slice(nameNodeProcess(String(node)), thread, timeUs, name, fields, station);
   }
 
-  private findStation(type: RecordType, flow: number): Station | null {
-    if (type === records.published && !this.flows.has(flow)) {
+  private findStation(record: string, flow: number): Station | null {
+    if (record === 'published' && !this.flows.has(flow)) {
       this.flows.add(flow);
       return { phase: 's', flow };
     }
     if (!this.flows.has(flow)) return null;
-    if (type !== records.delivered && type !== records.drained) return { phase: 't', flow };
+    if (record !== 'delivered' && record !== 'drained') return { phase: 't', flow };
     this.flows.delete(flow);
     return { phase: 'f', flow };
   }
 
-  /** Writes the periods of the run: its parts, faults, states of nodes, leaders, synchronisations and alarms. */
-  private writePeriods({ phases, steps, nodes, queues, alarms }: History, endUs: number): void {
-    const write = (
-      process: string,
-      category: string,
-      name: string,
-      span: Span,
-      args: PerfettoFields = {},
-    ): void => this.events.span(process, span.fromUs, Math.min(span.untilUs, endUs), category, name, args);
-    for (const phase of phases.all) write(SCENARIO, 'phase', phase.name, phase);
-    for (const step of steps.all) write(SCENARIO, 'faults', step.label, step);
-    for (const { name, states } of nodes.all)
-      for (const span of states.all)
-        write(nameNodeProcess(name), 'state', span.state, span, { why: span.why });
-    for (const { name, replicas, synchronisations } of queues.all) {
-      for (const span of replicas.leaders.all) {
-        // While several nodes lead, the span names the nodes that took this node for the leader.
-        const args: PerfettoFields = span.view === null ? {} : { leaderFor: span.view.join(' ') };
-        write(nameNodeProcess(span.node), 'leader', `leads ${name}`, span, args);
+  private writePeriods({ periods }: WatchedRun): void {
+    for (const period of periods) {
+      const process = 'node' in period ? nameNodeProcess(period.node) : SCENARIO;
+      const write = (category: string, name: string, args: PerfettoFields = {}): void =>
+        this.events.span(process, period.fromUs, period.untilUs, category, name, args);
+      switch (period.kind) {
+        case 'phase':
+          write('phase', period.label);
+          break;
+        case 'fault':
+          write('faults', period.label);
+          break;
+        case 'node_state':
+          write('state', period.state, { why: period.why });
+          break;
+        case 'leader':
+          write(
+            'leader',
+            `leads ${period.queue}`,
+            period.leaderFor === null ? {} : { leaderFor: period.leaderFor.join(' ') },
+          );
+          break;
+        case 'synchronisation':
+          write('synchronising', `synchronises ${period.queue}`);
+          break;
+        case 'alarm':
+          write('alarm', `${period.resource} alarm`);
+          break;
       }
-      for (const span of synchronisations.all)
-        write(nameNodeProcess(span.node), 'synchronising', `synchronises ${name}`, span);
     }
-    for (const alarm of alarms.all)
-      write(nameNodeProcess(alarm.node), 'alarm', `${alarm.resource} alarm`, alarm);
   }
 
-  private watchCounters(journal: Journal): void {
-    journal.on(records.queueDepth, ({ timeUs, queue, node, ready, unacknowledged }) =>
-      this.events.counter(nameNodeProcess(journal.text(node)), timeUs, `messages in ${journal.text(queue)}`, {
-        ready,
-        unacknowledged,
-      }),
-    );
-    const change = (timeUs: number, client: number, by: number): void => {
-      if (this.unanswered.has(journal.text(client))) return;
-      const name = journal.text(client);
-      const counter = getOrInsert(this.pending, client, () => ({ name, value: 0, nextUs: 0 }));
-      counter.value = Math.max(0, counter.value + by);
-      if (timeUs >= counter.nextUs) this.count(counter, timeUs);
-    };
-    journal.on(records.published, ({ timeUs, workload }) => change(timeUs, workload, 1));
-    journal.on(records.confirmed, ({ timeUs, workload }) => change(timeUs, workload, -1));
-    journal.on(records.nacked, ({ timeUs, workload }) => change(timeUs, workload, -1));
-    journal.on(records.connectionLost, ({ timeUs, client }) => {
-      const counter = this.pending.get(client);
-      if (counter !== undefined) change(timeUs, client, -counter.value);
-    });
+  /** Follows the number of unconfirmed publishes of each client. */
+  private countPending(event: WorkloadEvent): void {
+    const { timeUs, kind } = event;
+    if (kind === 'published') this.changePending(timeUs, event.client, 1);
+    else if (kind === 'confirmed' || kind === 'nacked') this.changePending(timeUs, event.client, -1);
+    else if (kind === 'connection_lost') {
+      const counter = this.pending.get(event.client);
+      if (counter !== undefined) this.changePending(timeUs, event.client, -counter.value);
+    }
+  }
+
+  private changePending(timeUs: number, client: string, by: number): void {
+    if (this.unanswered.has(client)) return;
+    const counter = getOrInsert(this.pending, client, () => ({ name: client, value: 0, nextUs: 0 }));
+    counter.value = Math.max(0, counter.value + by);
+    if (timeUs >= counter.nextUs) this.count(counter, timeUs);
   }
 
   private count(counter: PendingCounter, timeUs: number): void {

@@ -2,7 +2,8 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { LANE_TITLES, listResultLanes, type ResultLane } from '../../../core/public/results.ts';
 import { formatNumber } from '../../../core/public/wording.ts';
-import { type ExportedRun, listStuckPoints } from './exporter.ts';
+import { listStuckPoints } from './exporter.ts';
+import type { WatchedRun } from '../../../core/public/experiments.ts';
 
 type Concatenation = Extract<TopLevelSpec, { vconcat: unknown }>;
 type LaneSpec = Concatenation['vconcat'][number];
@@ -36,17 +37,17 @@ const COLOURS: Partial<Record<ResultLane['kind'], string>> = {
   redelivered: '#1f6fb2',
 };
 
-export function buildVegaLite({ result, history }: ExportedRun, endUs: number): Concatenation {
+export function buildVegaLite({ result, periods, endUs }: WatchedRun): Concatenation {
   // Lanes with a colour of their own are always drawn, because their absence is news too.
   const stuck: ResultLane = { kind: 'stuck', points: listStuckPoints(result) };
   const lanes = listResultLanes(result.series, result)
     .toSpliced(1, 0, stuck)
     .filter(({ kind, points }) => kind in COLOURS || points.length > 0);
-  const faults = history.steps.all.map(({ label, fromUs, untilUs }): ExportedFault => ({
-    fault: label,
-    from: fromUs / 1_000_000,
-    until: Math.min(untilUs, endUs) / 1_000_000,
-  }));
+  const faults = periods.flatMap((period): ExportedFault[] =>
+    period.kind === 'fault'
+      ? [{ fault: period.label, from: period.fromUs / 1_000_000, until: period.untilUs / 1_000_000 }]
+      : [],
+  );
   const axis = planTimeAxis(endUs / 1_000_000);
   return {
     $schema: 'https://vega.github.io/schema/vega-lite/v6.json',

@@ -11,26 +11,24 @@ import { loadFile, loadText } from '../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../sim/core/scenario/model.ts';
 import { inFolder, perform } from '../captured.ts';
 import { totalQueue, type HistoryOperation } from './total-queue.ts';
+import { watchRun } from '../../../../sim/core/adapters/events/watch-run.ts';
 
 const scenarios = path.join(import.meta.dirname, '../../../../scenarios');
 
-function exportHistory(scenario: Scenario, seed: number): { history: HistoryOperation[]; result: RunResult } {
+async function exportHistory(
+  scenario: Scenario,
+  seed: number,
+): Promise<{ history: HistoryOperation[]; result: RunResult }> {
   const history: HistoryOperation[] = [];
   const exporter = new JepsenHistory(
     scenario,
     asJson,
     (line) => void history.push(JSON.parse(line) as HistoryOperation),
   );
-  let endUs = 0;
-  const { result } = simulate(scenario, {
-    seed,
-    onJournal: (journal, history) => {
-      journal.onAny((_, { timeUs }) => (endUs = timeUs));
-      exporter.listen(journal, history);
-    },
-  });
-  exporter.end(endUs);
-  return { history, result };
+  const context = { simulate: async (...args: Parameters<typeof simulate>) => simulate(...args) };
+  const run = await watchRun(context, scenario, seed, (events) => exporter.listen(events));
+  exporter.end(run);
+  return { history, result: run.result };
 }
 
 describe('the total-queue checker of Jepsen and the ledger', () => {
@@ -44,9 +42,9 @@ describe('the total-queue checker of Jepsen and the ledger', () => {
     ['hazards/HAZ-01-acked-but-routed-nowhere.yaml', 1],
     ['hazards/HAZ-03-unsynchronised-mirror-is-promoted.yaml', 1],
     ['broker/transactions.yaml', 1],
-  ])('total-queue and the ledger count the same losses in %s with seed %i', (file, seed) => {
+  ])('total-queue and the ledger count the same losses in %s with seed %i', async (file, seed) => {
     for (const scenario of loadFile(path.join(scenarios, file))) {
-      const { history, result } = exportHistory(scenario, seed);
+      const { history, result } = await exportHistory(scenario, seed);
       const verdict = totalQueue(history);
       const { messages } = result;
       expect(verdict.unexpected).toEqual([]);
@@ -71,8 +69,8 @@ describe('the total-queue checker of Jepsen and the ledger', () => {
     return [...counts.values()].filter((count) => count > 1).length;
   }
 
-  test('total-queue finds one more loss if a delivery is missing', () => {
-    const { history } = exportHistory(loadFile(path.join(scenarios, 'failover/kill.yaml'))[0]!, 1);
+  test('total-queue finds one more loss if a delivery is missing', async () => {
+    const { history } = await exportHistory(loadFile(path.join(scenarios, 'failover/kill.yaml'))[0]!, 1);
     const { lost } = totalQueue(history);
     const taken = history.find(
       ({ f, type, value }) => f === 'dequeue' && type === 'ok' && !lost.includes(value as string),
@@ -82,8 +80,8 @@ describe('the total-queue checker of Jepsen and the ledger', () => {
   });
 });
 
-describe('the rules of a Jepsen history', () => {
-  const { history } = exportHistory(
+describe('the rules of a Jepsen history', async () => {
+  const { history } = await exportHistory(
     loadFile(path.join(scenarios, 'failover/republish-after-kill.yaml'))[0]!,
     1,
   );
@@ -127,12 +125,12 @@ describe('the rules of a Jepsen history', () => {
   });
 });
 
-test('publishes without confirms have unknown outcomes in a Jepsen history', () => {
+test('publishes without confirms have unknown outcomes in a Jepsen history', async () => {
   const [scenario] = loadText(
     'quiet.yaml',
     'name: quiet\nnodes: [a]\nqueues: [{ name: q }]\nworkloads: [{ name: w, count: 2, publish: { routing_key: q, rate: 10/s, stop: 3s } }]\n',
   );
-  const { history } = exportHistory(scenario!, 1);
+  const { history } = await exportHistory(scenario!, 1);
   const ends = history.filter(({ f, type }) => f === 'enqueue' && type !== 'invoke');
   expect(new Set(ends.map(({ type }) => type))).toEqual(new Set(['info']));
   expect(totalQueue(history)).toMatchObject({ valid: true, acknowledged: 0 });

@@ -9,6 +9,7 @@ import { buildFaultRows } from '../../../../sim/tools/incident/fault-rows.ts';
 import { deriveFindings } from '../../../../sim/tools/incident/findings.ts';
 import { createNameShortener } from '../../../../sim/tools/incident/node-names.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { watchNodes } from '../../../../sim/core/adapters/events/node-events.ts';
 
 export interface ReadBack {
   readonly right: readonly string[];
@@ -41,7 +42,7 @@ export function simulateLogs(scenario: Scenario, truth?: Truth): ReadonlyMap<str
 
   simulate(scenario, {
     onJournal: (journal, history) => {
-      logs.listen(journal, history);
+      watchNodes({ scenario, journal, history }, (event) => logs.add(event));
       truth?.listen(journal);
     },
   });

@@ -1,0 +1,40 @@
+/** Records of any type as plain data, for exports that pass the whole journal on. */
+import { rules } from '../../../model/catalog/rules/registry.ts';
+import type { Heard } from '../../../model/kernel/heard-record.ts';
+import { renderRecord } from '../../../model/kernel/journal-text.ts';
+import type { Journal, RecordType } from '../../../model/kernel/journal.ts';
+import { formatMessageId } from './message-id.ts';
+
+/** The range of sequence numbers that each publisher has in the key of a message: 2^32. */
+const KEYS_PER_PUBLISHER = 4_294_967_296;
+
+/** A record of the journal, with the names that the trace file gives its type and its fields. */
+export interface JournalEntry {
+  readonly timeUs: number;
+  /** The time in seconds, with exactly six decimals. */
+  readonly time: string;
+  /** The type of the record, such as `published`. */
+  readonly record: string;
+  /** Durations are written like `time`, messages and rules as their ids. */
+  readonly fields: Readonly<Record<string, string | number | boolean>>;
+  /** The message that the record is about. No other message of the run has the same `key`. */
+  readonly message: { readonly id: string; readonly publisher: string; readonly key: number } | null;
+}
+
+export function toJournalEntry(journal: Journal, type: RecordType, { timeUs, slots }: Heard): JournalEntry {
+  const { time, record: _, ...fields } = renderRecord(type, timeUs, slots, journal);
+  let message: JournalEntry['message'] = null;
+  let slot = 0;
+  for (const field of type.fields) {
+    const value = slots[slot] ?? 0;
+    if (field.type === 'message') {
+      const sequence = slots[slot + 1] ?? 0;
+      const id = formatMessageId(journal, { publisher: value, sequence });
+      fields[field.name] = id;
+      message ??= { id, publisher: journal.text(value), key: value * KEYS_PER_PUBLISHER + sequence };
+    }
+    if (field.type === 'int' && field.name === 'rule') fields[field.name] = rules[value]?.id ?? '';
+    slot += field.type === 'message' ? 2 : 1;
+  }
+  return { timeUs, time: String(time), record: type.name, fields, message };
+}
