@@ -1,43 +1,24 @@
 /**
- * The model's clients and chaos without its broker, for `conform` only: it runs them against real brokers. Both sides
- * of a comparison then share one workload.
+ * For `conform` only: runs a scenario's workloads and faults against a cluster that the caller provides, so that both
+ * sides of a comparison share them. The caller supplies connections, hosts, links and a clock, and gets plain events;
+ * the model's clients, their event queue and the journal stay hidden.
  */
 
-// Faults on a real cluster
-export { Chaos } from '../engine/run/chaos.ts';
-export {
-  type ChaosTarget,
-  type CommandLine,
-  type DirectedLink,
-  FaultsInForce,
-  type Lasting,
-  type Step,
-  type TargetHost,
-  type TargetLinks,
-  type TargetNode,
-} from '../scenario/chaos/target.ts';
+// A session, and what its clients do
+export { ClientSession } from '../adapters/clients/client-session.ts';
+export type { ClientLoop, ExternalClock } from '../adapters/clients/paced-loop.ts';
+export type { WorkloadEvent, ClientMessage } from '../adapters/events/workload-events.ts';
 
-// Workloads
-export { declareByClients } from '../engine/run/declarations.ts';
-export { drainClusters } from '../engine/run/drain-clusters.ts';
-export { createClusterLookup } from '../engine/run/link-settings.ts';
-export { createLinkLookup } from '../engine/run/topology.ts';
-export { makeClients } from '../engine/run/workloads.ts';
-export { type Client, findClients } from '../../model/world/clients/client.ts';
-export { askOnce } from '../../model/world/clients/one-shot.ts';
-
-// A network of their own
-export { Internet } from '../../model/world/network/dial.ts';
-export { type LinkParameters, Network, PERFECT_LINK } from '../../model/world/network/network.ts';
-
-// AMQP
-export type { AmqpCall } from '../../model/world/rabbitmq/broker/amqp/amqp-call.ts';
-
-// Connections
+// The caller's connections
 export type {
-  ClientConnection,
-  ClientContext,
-  ConnectionOptions,
-  ConnectionOwner,
-} from '../../model/world/clients/amqp-connection.ts';
-export type { ClientMessage, WorkloadEvent } from '../adapters/events/workload-events.ts';
+  ConnectionRequest,
+  ExternalConnection,
+  MessageIds,
+} from '../adapters/clients/external-connections.ts';
+export type { ConnectionOwner } from '../../model/world/clients/amqp-connection.ts';
+
+// The caller's hosts and links
+export type { ExternalCluster, ExternalLinks } from '../adapters/clients/external-target.ts';
+export { createLinkLookup } from '../engine/run/topology.ts';
+export type { CommandLine, DirectedLink, Lasting, Step, TargetHost } from '../scenario/chaos/target.ts';
+export type { LinkParameters } from '../../model/world/network/network.ts';

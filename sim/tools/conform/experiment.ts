@@ -6,20 +6,9 @@
 import os from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
-import {
-  Chaos,
-  type ClientContext,
-  createClusterLookup,
-  declareByClients,
-  drainClusters,
-  makeClients,
-} from '../../core/public/clients.ts';
-import { Timeline } from '../../core/public/journal.ts';
 import type { Collection } from '../../core/public/metrics.ts';
 import type { TimelineEvent } from '../../core/public/results.ts';
-import { Schedule } from '../../core/public/runs.ts';
-import { listClusters, type Scenario, type ScenarioCluster } from '../../core/public/scenario.ts';
-import type { LaboratoryClock } from './clock.ts';
+import { listClusters, type Scenario, findClusterKey } from '../../core/public/scenario.ts';
 import type { RealCluster } from './cluster.ts';
 import { buildHostingDefinitions, buildLinkDefinitions } from './definitions.ts';
 import type { RealNodeView } from './end-state.ts';
@@ -45,7 +34,6 @@ export interface Observations {
 
 /** Time before the start in which the cluster is complete and idle. */
 const quietBeforeMs = 1_500;
-const afterClosingUs = 1_000_000;
 /** A machine is busy above this event-loop delay, at this percentile, or above this load per processor. */
 const busyDelayMs = 60;
 const busyLoadPerProcessor = 2;
@@ -66,43 +54,27 @@ export async function observeOnce(
   const delays = monitorEventLoopDelay({ resolution: 10 });
   delays.enable();
   try {
-    return await runWithClients(scenario, cluster.getAddress, async (context, clock) => {
-      const { simulation, originMs } = clock;
-      const tally = new MessageTally(simulation.journal);
-      const timeline = new Timeline(simulation.journal);
-      const schedule = new Schedule(scenario);
-      const clients = makeClients(context, scenario.workloads, 0);
-      const target = new RealTarget(cluster, scenario, clients, context, clock);
-      const chaos = new Chaos(simulation, target, scenario, schedule);
-      const scrapes = collection === null ? null : new RealScrapes(cluster, clock, collection);
-      await target.links.setUp();
-      while (simulation.nowUs < schedule.endUs) await clock.pause(schedule.endUs - simulation.nowUs);
-      const { endUs } = schedule;
-      const events = timeline.toJson();
+    return await runWithClients(scenario, cluster.getAddress, async (session, { originMs }) => {
+      const tally = new MessageTally();
+      session.onWorkloadEvent((event) => tally.add(event));
+      const target = new RealTarget(cluster, scenario, session.loop);
+      const scrapes = collection === null ? null : new RealScrapes(cluster, session.loop, collection);
+      const { endUs, timeline } = await session.runWorkloads(target);
       const wasBusy = isLoaded || delays.percentile(busyPercentile) / 1e6 > busyDelayMs;
-      chaos.end();
-      for (const client of clients) client.close();
-      await clock.pause(afterClosingUs);
-      if (scenario.drain) {
-        const before = await cluster.views();
-        const queuesOn = (node: string): readonly string[] | null => {
-          const view = before.get(node);
-          return view?.state === 'running' ? Object.keys(view.queues) : null;
-        };
-        await clock.until((done) => drainClusters(context, scenario, queuesOn, done));
-      }
+      await session.finish(() => listQueuesByNode(cluster));
       const views = await cluster.views();
       await scrapes?.answered();
-      const of = createClusterLookup(scenario.nodes, scenario.proxies);
       const logged = cluster.nodes
-        .flatMap((node) => parseLogEvents(node.name, node.log(), originMs, of(node.name)))
+        .flatMap((node) =>
+          parseLogEvents(node.name, node.log(), originMs, findClusterKey(scenario.nodes, node.name)),
+        )
         .filter(({ time }) => time * 1_000_000 <= endUs);
       return {
         metrics: tally.summarise(),
         byQueue: tally.byQueue(),
         byClient: tally.byClient(),
         confirmLatencies: tally.confirmLatencies(),
-        timeline: [...events, ...logged].toSorted((a, b) => a.time - b.time),
+        timeline: [...timeline, ...logged].toSorted((a, b) => a.time - b.time),
         views,
         commandSeconds: target.commandSeconds,
         wasBusy,
@@ -119,26 +91,18 @@ async function declareTopology(scenario: Scenario, machines: RealCluster): Promi
   for (const cluster of clusters) {
     const first = machines.node(cluster.nodes[0]!.name);
     await first.importDefinitions(buildHostingDefinitions(scenario, cluster.key));
-    await runWithClients(scenario, machines.getAddress, (context, clock) =>
-      declare(context, clock, scenario, cluster),
+    const refusal = await runWithClients(scenario, machines.getAddress, (session) =>
+      session.declareTopology(cluster),
     );
+    if (refusal !== null) throw new LaboratoryError(refusal);
   }
   await machines.enableStaticShovels();
   for (const { key, nodes } of clusters)
     await machines.node(nodes[0]!.name).importDefinitions(buildLinkDefinitions(scenario, key));
 }
 
-/** Declares the exchanges, queues and bindings of one cluster through clients. */
-function declare(
-  context: ClientContext,
-  clock: LaboratoryClock,
-  { topology }: Scenario,
-  cluster: ScenarioCluster,
-): Promise<void> {
-  return clock.until((done) =>
-    declareByClients(context, topology, cluster, (refusal) => {
-      if (refusal === null) done();
-      else clock.fail(new LaboratoryError(refusal));
-    }),
-  );
+/** The keys of the queues that each running node knows. */
+async function listQueuesByNode(cluster: RealCluster): Promise<ReadonlyMap<string, readonly string[]>> {
+  const running = [...(await cluster.views())].filter(([, { state }]) => state === 'running');
+  return new Map(running.map(([node, { queues }]) => [node, Object.keys(queues)]));
 }

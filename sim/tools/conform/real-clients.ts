@@ -1,17 +1,10 @@
 /** The surroundings in which the simulator's clients work on real nodes. */
-import {
-  type ClientContext,
-  createClusterLookup,
-  Internet,
-  Network,
-  PERFECT_LINK,
-} from '../../core/public/clients.ts';
+import { randomUUID } from 'node:crypto';
+import { ClientSession } from '../../core/public/clients.ts';
 import type { Scenario } from '../../core/public/scenario.ts';
 import { LaboratoryClock } from './clock.ts';
 import { setUpUser } from './definitions.ts';
 import { type BrokerAddress, RealConnection } from './real-connection.ts';
-
-const answerTimeoutUs = 15_000_000;
 
 /**
  * Does some work with clients on real nodes. `getAddress` gives the address of a node or proxy. Open connections are
@@ -20,24 +13,23 @@ const answerTimeoutUs = 15_000_000;
 export async function runWithClients<Result>(
   scenario: Scenario,
   getAddress: (node: string) => BrokerAddress,
-  work: (context: ClientContext, clock: LaboratoryClock) => Promise<Result>,
+  work: (session: ClientSession, clock: LaboratoryClock) => Promise<Result>,
 ): Promise<Result> {
   const clock = new LaboratoryClock();
   const connections: RealConnection[] = [];
-  const surroundings = { clock, getAddress, setUpUser: setUpUser(scenario) };
-  const context: ClientContext = {
-    internet: new Internet(clock.simulation, new Network(clock.simulation, () => PERFECT_LINK)),
-    markRule: () => {},
-    answerTimeoutUs,
-    findCluster: createClusterLookup(scenario.nodes, scenario.proxies),
-    connect: (options, owner) => {
-      const connection = new RealConnection(surroundings, options, owner);
+  const session: ClientSession = new ClientSession(scenario, {
+    clock,
+    seed: randomUUID(),
+    connect: (request, owner) => {
+      const { loop, messageIds } = session;
+      const context = { loop, messageIds, getAddress, setUpUser: setUpUser(scenario) };
+      const connection = new RealConnection(context, request, owner);
       connections.push(connection);
       return connection;
     },
-  };
+  });
   try {
-    return await work(context, clock);
+    return await work(session, clock);
   } finally {
     clock.stop();
     for (const connection of connections) connection.abort();

@@ -12,10 +12,14 @@ import {
   type ChannelMethodFromServer,
   type ClientMethod,
 } from '../../core/public/amqp.ts';
-import type { ClientConnection, ConnectionOptions, ConnectionOwner } from '../../core/public/clients.ts';
-import type { Journal } from '../../core/public/journal.ts';
+import type {
+  ClientLoop,
+  ConnectionOwner,
+  ConnectionRequest,
+  ExternalConnection,
+  MessageIds,
+} from '../../core/public/clients.ts';
 import { DEFAULT_VHOST } from '../../core/public/rabbitmq.ts';
-import type { LaboratoryClock } from './clock.ts';
 
 type FrameFields = Readonly<Record<string, unknown>>;
 
@@ -100,20 +104,17 @@ export interface BrokerAddress {
 }
 
 export interface ConnectionContext {
-  readonly clock: LaboratoryClock;
+  readonly loop: ClientLoop;
+  readonly messageIds: MessageIds;
   readonly getAddress: (node: string) => BrokerAddress;
   /** User of the clients that set the experiment up and drain the queues. */
   readonly setUpUser: string;
 }
 
-export class RealConnection implements ClientConnection {
-  readonly node: string;
-  readonly heldUpEnd = undefined;
-  private readonly clock: LaboratoryClock;
-  private readonly journal: Journal;
+export class RealConnection implements ExternalConnection {
   private state: 'opening' | 'open' | 'closed' = 'opening';
   private model: ChannelModel | undefined;
-  /** The clock runs due timers before it reports a loss, and amqplib throws if those still send. */
+  /** The loop runs due timers before it reports a loss, and amqplib throws if those still send. */
   private isLost = false;
   /**
    * Messages whose bodies are arriving, by channel, with the method that brings each and the number of missing bytes.
@@ -121,14 +122,11 @@ export class RealConnection implements ClientConnection {
   private readonly arriving = new Map<number, { method: FrameFields; missing: number }>();
 
   constructor(
-    surroundings: ConnectionContext,
-    options: ConnectionOptions,
+    private readonly context: ConnectionContext,
+    request: ConnectionRequest,
     private readonly owner: ConnectionOwner,
   ) {
-    this.node = options.node;
-    this.clock = surroundings.clock;
-    this.journal = this.clock.simulation.journal;
-    void this.open(surroundings, options);
+    void this.open(request);
   }
 
   get isOpen(): boolean {
@@ -143,11 +141,9 @@ export class RealConnection implements ClientConnection {
     return this.model?.connection as unknown as AmqplibInternals | undefined;
   }
 
-  private async open(
-    { getAddress, setUpUser }: ConnectionContext,
-    options: ConnectionOptions,
-  ): Promise<void> {
-    const { user = setUpUser, vhost = DEFAULT_VHOST, heartbeatUs, frameMaxBytes } = options;
+  private async open(request: ConnectionRequest): Promise<void> {
+    const { getAddress, setUpUser } = this.context;
+    const { node, user = setUpUser, vhost = DEFAULT_VHOST, heartbeatUs, frameMaxBytes } = request;
     // The whole module is imported, because the program's bundle does not know the names that a CommonJS package
     // exports.
     const { default: amqplib } = await import('amqplib');
@@ -155,10 +151,10 @@ export class RealConnection implements ClientConnection {
     const password = derivePassword(user);
     const heartbeat = Math.round(heartbeatUs / 1_000_000);
     const frameMax = frameMaxBytes === undefined ? {} : { frameMax: frameMaxBytes };
-    const clientProperties = options.consumerCancelNotify === false ? { capabilities: withoutCancels } : {};
+    const clientProperties = request.consumerCancelNotify === false ? { capabilities: withoutCancels } : {};
     const tcp = { timeout: dialLimitMs, noDelay: true, clientProperties };
     try {
-      const login = { ...getAddress(this.node), username, password, vhost, heartbeat, ...frameMax };
+      const login = { ...getAddress(node), username, password, vhost, heartbeat, ...frameMax };
       this.model = await amqplib.connect(login, tcp);
     } catch (error) {
       return this.leave(() => this.owner.connectFailed(readCloseReason(error).text));
@@ -195,15 +191,11 @@ export class RealConnection implements ClientConnection {
     }
   }
 
-  sendSmall(method: ClientMethod): void {
-    this.send(method);
-  }
-
   private publish(wire: AmqplibInternals, method: BasicPublish): void {
     const { persistent, expirationMs, ...properties } = method.properties;
     const values = {
       ...properties,
-      messageId: `${this.journal.text(method.publisher)}-${method.sequence}`,
+      messageId: this.context.messageIds.format(method),
       deliveryMode: persistent ? 2 : 1,
       expiration: expirationMs?.toString(),
     };
@@ -236,11 +228,11 @@ export class RealConnection implements ClientConnection {
   }
 
   private getMessage(method: FrameFields, properties: FrameFields, bodyBytes: number): BasicMessage {
-    const [, publisher = '', sequence] = /^(.*)-(\d+)$/.exec(String(properties['messageId'])) ?? [];
+    const { publisher, sequence } = this.context.messageIds.parse(String(properties['messageId']));
     const { exchange, routingKey } = method as { readonly exchange: string; readonly routingKey: string };
     return new BasicMessage(
-      this.journal.intern(publisher),
-      Number(sequence ?? 0),
+      publisher,
+      sequence,
       exchange,
       routingKey,
       properties as unknown as BasicProperties,
@@ -254,7 +246,7 @@ export class RealConnection implements ClientConnection {
   }
 
   private notify(news: () => void): void {
-    this.clock.input(() => {
+    this.context.loop.input(() => {
       if (this.state !== 'closed') news();
     });
   }
@@ -285,9 +277,6 @@ export class RealConnection implements ClientConnection {
     this.state = 'closed';
     this.wire?.stream.destroy(new Error('broken off'));
   }
-
-  /** Clients of a real cluster are not frozen. */
-  freeze(): void {}
 }
 
 /** Code and text of the method that closed a connection. The code is 0 if the socket just ended. */

@@ -8,7 +8,7 @@ import {
   type Lasting,
   type LinkParameters,
   type Step,
-  type TargetLinks,
+  type ExternalLinks,
 } from '../../core/public/clients.ts';
 import type { LinkProperties, NodePair, Scenario } from '../../core/public/scenario.ts';
 import type { RealCluster } from './cluster.ts';
@@ -25,7 +25,7 @@ import { listLimitedLinks } from './shaping.ts';
 /** Stands for every port of the switch. */
 const anyPort = '*';
 
-export class RealLinks implements TargetLinks {
+export class RealLinks implements ExternalLinks {
   private readonly filter = new PacketFilter();
   /** The links as in the scenario. */
   private readonly healthy: (from: string, to: string) => LinkParameters;
@@ -43,7 +43,6 @@ export class RealLinks implements TargetLinks {
     this.healthy = createLinkLookup(scenario);
   }
 
-  /** Gives every link the packet loss and the bandwidth that it has without faults. */
   setUp(): Promise<void> {
     const hosts = [...this.cluster.addresses.keys()];
     for (const from of hosts)

@@ -1,4 +1,5 @@
 /** Scrapes the nodes of a real cluster at regular intervals, as Prometheus does. */
+import type { ClientLoop } from '../../core/public/clients.ts';
 import {
   type Collection,
   METRICS_PORT,
@@ -6,8 +7,6 @@ import {
   type Sample,
   type ScrapeRequest,
 } from '../../core/public/metrics.ts';
-import { Priority } from '../../core/public/runs.ts';
-import type { LaboratoryClock } from './clock.ts';
 import type { RealCluster } from './cluster.ts';
 
 /** Prometheus gives up after this time (`scrape_timeout`), and `up` is 0. */
@@ -24,7 +23,7 @@ export class RealScrapes {
 
   constructor(
     private readonly cluster: RealCluster,
-    private readonly clock: LaboratoryClock,
+    private readonly loop: ClientLoop,
     private readonly collection: Collection,
   ) {
     this.scrapeAt(0);
@@ -36,8 +35,7 @@ export class RealScrapes {
   }
 
   private scrapeAt(timeUs: number): void {
-    const { simulation } = this.clock;
-    simulation.after(Math.max(0, timeUs - simulation.nowUs), Priority.world, () => {
+    this.loop.at(timeUs, () => {
       for (const { name, address } of this.cluster.nodes)
         this.underWay.push(this.scrape(name, address.ip, timeUs));
       this.scrapeAt(timeUs + this.collection.intervalUs);

@@ -1,11 +1,10 @@
 /**
  * The tally counts the fate of each message as the real clients see it, the only source outside the brokers. It reads
- * the journal of the clients. Metrics have the names of the result format. A message that no client sees again counts
+ * the events of the clients. Metrics have the names of the result format. A message that no client sees again counts
  * as lost, even if an unreadable queue may still hold it. Clients cannot know whether a rule of the scenario (a length
  * limit, a time to live) removed a message; `never_seen` counts these messages without a cause.
  */
-import * as records from '../../core/public/journal.ts';
-import type { Journal } from '../../core/public/journal.ts';
+import type { WorkloadEvent, ClientMessage } from '../../core/public/clients.ts';
 import { getOrInsert } from '../../core/public/utilities.ts';
 
 /** Facts about one message. */
@@ -53,59 +52,59 @@ export class MessageTally {
   private outOfOrder = 0;
   private drained = 0;
 
-  constructor(journal: Journal) {
-    const find = (publisher: number, sequence: number): TalliedMessage | undefined =>
-      this.messages.get(`${publisher}/${sequence}`);
-    journal.on(records.published, ({ timeUs, publisher, sequence }) => {
-      const message = find(publisher, sequence);
-      if (message === undefined)
-        this.messages.set(`${publisher}/${sequence}`, createMessage(journal.text(publisher), timeUs));
-      else {
-        message.publishes += 1;
-        if (message.confirmedUs === null) message.publishedUs = timeUs;
-      }
-    });
-    journal.on(records.publishSkipped, () => {
-      this.skipped += 1;
-    });
-    journal.on(records.confirmed, ({ timeUs, publisher, sequence }) => {
-      const message = find(publisher, sequence);
-      if (message !== undefined) message.confirmedUs ??= timeUs;
-    });
-    journal.on(records.nacked, ({ publisher, sequence }) => {
-      const message = find(publisher, sequence);
-      if (message !== undefined) message.isNacked = true;
-    });
-    journal.on(records.returned, ({ publisher, sequence }) => {
-      const message = find(publisher, sequence);
-      if (message !== undefined) message.isReturned = true;
-    });
-    journal.on(records.delivered, ({ workload, publisher, sequence, queue, redelivered }) => {
-      const message = find(publisher, sequence);
-      if (message === undefined) return;
-      this.takenBy(journal.text(workload)).delivered += 1;
-      if (redelivered) this.redelivered += 1;
-      this.deliver(message, sequence, journal.text(queue));
-    });
-    journal.on(records.acked, ({ workload, publisher, sequence, queue }) => {
-      const copy = find(publisher, sequence)?.copies.get(journal.text(queue));
-      if (copy === undefined) return;
-      this.takenBy(journal.text(workload)).acked += 1;
-      this.acked += 1;
-      copy.isAcked = true;
-    });
-    for (const type of [records.deduplicated, records.skipped, records.forgotten])
-      journal.on(type, ({ publisher, sequence, queue }) => {
-        const copy = find(publisher, sequence)?.copies.get(journal.text(queue));
+  add(event: WorkloadEvent): void {
+    if (event.kind === 'publish_skipped') this.skipped += 1;
+    if (!('message' in event)) return;
+    if (event.kind === 'published') return this.publish(event.message, event.timeUs);
+    const message = this.messages.get(event.message.id);
+    if (message === undefined) return;
+    switch (event.kind) {
+      case 'confirmed':
+        message.confirmedUs ??= event.timeUs;
+        break;
+      case 'nacked':
+        message.isNacked = true;
+        break;
+      case 'returned':
+        message.isReturned = true;
+        break;
+      case 'rolled_back':
+        break;
+      case 'delivered':
+        this.takenBy(event.client).delivered += 1;
+        if (event.isRedelivered) this.redelivered += 1;
+        this.deliver(message, event.message.sequence, event.queue);
+        break;
+      case 'acked':
+        this.acknowledge(message.copies.get(event.queue), event.client);
+        break;
+      case 'dropped': {
+        const copy = message.copies.get(event.queue);
         if (copy !== undefined) copy.dropped += 1;
-      });
-    journal.on(records.drained, ({ publisher, sequence, queue }) => {
-      const message = find(publisher, sequence);
-      if (message === undefined) return;
-      this.drained += 1;
-      this.getQueueMetrics(journal.text(queue)).drained_deliveries += 1;
-      message.isDrained = true;
-    });
+        break;
+      }
+      case 'drained':
+        this.drained += 1;
+        this.getQueueMetrics(event.queue).drained_deliveries += 1;
+        message.isDrained = true;
+        break;
+    }
+  }
+
+  private publish({ id, publisher }: ClientMessage, timeUs: number): void {
+    const message = this.messages.get(id);
+    if (message === undefined) this.messages.set(id, createMessage(publisher, timeUs));
+    else {
+      message.publishes += 1;
+      if (message.confirmedUs === null) message.publishedUs = timeUs;
+    }
+  }
+
+  private acknowledge(copy: CopyTally | undefined, client: string): void {
+    if (copy === undefined) return;
+    this.takenBy(client).acked += 1;
+    this.acked += 1;
+    copy.isAcked = true;
   }
 
   private deliver({ publisher, copies }: TalliedMessage, sequence: number, queue: string): void {

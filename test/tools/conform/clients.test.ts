@@ -2,20 +2,27 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { AmqpCall } from '../../../sim/model/world/rabbitmq/broker/amqp/amqp-call.ts';
-import type { ClientContext, ConnectionOptions } from '../../../sim/model/world/clients/amqp-connection.ts';
+import type { ClientContext, ConnectionOwner } from '../../../sim/model/world/clients/amqp-connection.ts';
 import type { Client } from '../../../sim/model/world/clients/client.ts';
 import { askOnce } from '../../../sim/model/world/clients/one-shot.ts';
 import { LaboratoryClock } from '../../../sim/tools/conform/clock.ts';
-import { RealConnection } from '../../../sim/tools/conform/real-connection.ts';
+import { RealConnection, type BrokerAddress } from '../../../sim/tools/conform/real-connection.ts';
 import { runWithClients } from '../../../sim/tools/conform/real-clients.ts';
 import { MessageTally } from '../../../sim/tools/conform/tally.ts';
 import { consumerStarted } from '../../../sim/model/world/records/cluster.ts';
-import { declareByClients } from '../../../sim/core/engine/run/declarations.ts';
 import { drainClusters } from '../../../sim/core/engine/run/drain-clusters.ts';
 import { makeClients } from '../../../sim/core/engine/run/workloads.ts';
 import { listClusters } from '../../../sim/core/scenario/clusters.ts';
 import { serve } from '../live/serve/live-cluster.ts';
 import { scenarioWith } from './scenario.ts';
+import { PacedLoop } from '../../../sim/core/adapters/clients/paced-loop.ts';
+import {
+  type ConnectionRequest,
+  createExternalContext,
+  createMessageIds,
+} from '../../../sim/core/adapters/clients/external-connections.ts';
+import { watchWorkloads } from '../../../sim/core/adapters/events/workload-events.ts';
+import { setUpUser } from '../../../sim/tools/conform/definitions.ts';
 
 const SURROUNDINGS = `vhosts: [{ name: shop }]
 users: [{ name: clerk }, { name: real-cluster }]
@@ -33,30 +40,48 @@ interface Playing {
   readonly reach: (isTrue: () => boolean) => Promise<void>;
 }
 
+/** The parts of a session, so that a test can act on clients and wait for conditions instead of the scenario's end. */
+function startClients(getAddress: () => BrokerAddress, user: string) {
+  const clock = new LaboratoryClock();
+  onTestFinished(() => clock.stop());
+  const loop = new PacedLoop(clock, 'clients');
+  const surroundings = {
+    loop,
+    messageIds: createMessageIds(loop.simulation.journal),
+    getAddress,
+    setUpUser: user,
+  };
+  const connect = (request: ConnectionRequest, owner: ConnectionOwner): RealConnection => {
+    const connection = new RealConnection(surroundings, request, owner);
+    onTestFinished(() => connection.abort());
+    return connection;
+  };
+  return { loop, connect };
+}
+
 /** Runs workloads while `during` lasts, closes them and drains the queues. */
 async function play(more: string, during: (playing: Playing) => Promise<void>): Promise<MessageTally> {
   const scenario = scenarioWith(`${SURROUNDINGS}${more}`, '[rabbit1]');
   const { urls } = await serve(SURROUNDINGS, 1, 'name: any\nnodes: [rabbit1]\n');
   const getAddress = () => ({ hostname: '127.0.0.1', port: Number(new URL(urls[0]!).port) });
-  return runWithClients(scenario, getAddress, async (context, clock) => {
-    const tally = new MessageTally(clock.simulation.journal);
-    const reach = async (isTrue: () => boolean): Promise<void> => {
-      while (!isTrue()) await clock.pause(10_000);
-    };
-    await clock.until((done) =>
-      declareByClients(context, scenario.topology, listClusters(scenario.nodes)[0]!, (refusal) => {
-        expect(refusal).toBe(null);
-        done();
-      }),
-    );
-    const clients = makeClients(context, scenario.workloads, clock.simulation.nowUs);
-    await during({ context, tally, clients, reach });
-    for (const client of clients) client.close();
-    await clock.pause(100_000);
-    const queues = scenario.topology.queues.map(({ name }) => name);
-    await clock.until((done) => drainClusters(context, scenario, () => queues, done));
-    return tally;
-  });
+  const refusal = await runWithClients(scenario, getAddress, (session) =>
+    session.declareTopology(listClusters(scenario.nodes)[0]!),
+  );
+  expect(refusal).toBe(null);
+  const { loop, connect } = startClients(getAddress, setUpUser(scenario));
+  const context = createExternalContext(loop.simulation, scenario, connect);
+  const tally = new MessageTally();
+  watchWorkloads(loop.simulation.journal, (event) => tally.add(event));
+  const reach = async (isTrue: () => boolean): Promise<void> => {
+    while (!isTrue()) await loop.pause(10_000);
+  };
+  const clients = makeClients(context, scenario.workloads, loop.simulation.nowUs);
+  await during({ context, tally, clients, reach });
+  for (const client of clients) client.close();
+  await loop.pause(100_000);
+  const queues = scenario.topology.queues.map(({ name }) => name);
+  await loop.until((done) => drainClusters(context, scenario, () => queues, done));
+  return tally;
 }
 
 test('messages of publishers, services, calls, transactions and a user of another virtual host arrive', async () => {
@@ -128,17 +153,16 @@ workloads:
 
 test('a timer that sends between the end of a connection and its report does not throw', async () => {
   const { urls, cluster } = await serve(SURROUNDINGS, 1, 'name: any\nnodes: [rabbit1]\n');
-  const clock = new LaboratoryClock();
-  onTestFinished(() => clock.stop());
   const getAddress = () => ({ hostname: '127.0.0.1', port: Number(new URL(urls[0]!).port) });
-  const options = { node: 'rabbit1', heartbeatUs: 0 } as ConnectionOptions;
+  const { loop, connect } = startClients(getAddress, 'real-cluster');
+  const request = { node: 'rabbit1', heartbeatUs: 0 };
   const failures: unknown[] = [];
   const code = await new Promise((resolve, reject) => {
-    const connection = new RealConnection({ clock, getAddress, setUpUser: 'real-cluster' }, options, {
+    const connection = connect(request, {
       connected: () => {
-        const input = clock.input.bind(clock);
-        // The clock runs due timers before each input.
-        vi.spyOn(clock, 'input').mockImplementation((action) => {
+        const input = loop.input.bind(loop);
+        // The loop runs due timers before each input.
+        vi.spyOn(loop, 'input').mockImplementation((action) => {
           try {
             connection.send({ type: 'channel.open', channel: 1 });
           } catch (error) {

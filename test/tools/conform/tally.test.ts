@@ -4,14 +4,17 @@ import { expect, test } from 'vitest';
 import { Simulation } from '../../../sim/model/kernel/simulation.ts';
 import { MessageTally } from '../../../sim/tools/conform/tally.ts';
 import * as records from '../../../sim/model/world/records/messages.ts';
+import { watchWorkloads } from '../../../sim/core/adapters/events/workload-events.ts';
 
 /** A journal in which the application `shop` publishes and the application `reader` consumes. */
 function tallied() {
   const simulation = new Simulation({ seed: 'tally' });
   const { journal } = simulation;
   const [shop, reader] = ['shop', 'reader'].map((name) => journal.intern(name)) as [number, number];
+  const tally = new MessageTally();
+  watchWorkloads(journal, (event) => tally.add(event));
   return {
-    tally: new MessageTally(journal),
+    tally,
     at: (timeUs: number) => simulation.run({ untilUs: timeUs, maxEvents: 1 }),
     publish: (sequence: number) => journal.write(records.published, shop, shop, sequence, 1),
     confirm: (sequence: number) => journal.write(records.confirmed, shop, shop, sequence),

@@ -33,7 +33,7 @@ import { observe, observeClients } from './observe.ts';
 import { startKubernetes } from './pods.ts';
 import { AlarmLog } from './resources/alarm-log.ts';
 import { ResourceWatch } from './resources/resource-watch.ts';
-import { looksBeforeDrain, listObservationTimes, Schedule } from './schedule.ts';
+import { looksBeforeDrain, listObservationTimes, Schedule, AFTER_CLOSING_US } from './schedule.ts';
 import { QuietWatch } from './settling/quiet-watch.ts';
 import { Settling } from './settling/settling.ts';
 import { SimulatedTarget } from './simulated-target.ts';
@@ -44,7 +44,6 @@ import type { CreateCluster, World } from './world.ts';
 
 /** Time within which the cluster must form before the scenario begins. */
 const FORMING_LIMIT_US = 600_000_000;
-const AFTER_CLOSING_US = 1_000_000;
 /** The share of each limit after which a run no longer waits for quiet. */
 const LIMIT_SHARE = 0.75;
 /** Number of events between two checks of the limits and of Ctrl-C. An event of a large cluster can take 20 µs. */

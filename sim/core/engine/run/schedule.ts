@@ -6,6 +6,9 @@ import { listExpectBlocks } from '../../scenario/expect-blocks.ts';
 import type { MomentExpectation, Scenario } from '../../scenario/model.ts';
 import { fixSettle } from '../../scenario/planned-size.ts';
 
+/** The pause between the closing of the workloads and the drain. */
+export const AFTER_CLOSING_US = 1_000_000;
+
 export class Schedule {
   private readonly settleUs: number;
   private busyUntilUs = 0;

@@ -1,4 +1,4 @@
-/** Target of the verbs of `chaos`. The simulator implements it in `run/`, `real-cluster/` for real brokers. */
+/** Target of the verbs of `chaos`. `engine/run` implements it for the model, and `adapters/clients` for real brokers. */
 import type { AmqpCall } from '../../../model/world/rabbitmq/broker/amqp/amqp-call.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { ToolName } from '../../../model/world/rabbitmq/node/operator/tools.ts';
@@ -56,6 +56,7 @@ export interface TargetClient {
   move(via: readonly string[]): void;
 }
 
+/** A step that runs one of RabbitMQ's command line tools on the node `on`. */
 export interface CommandLine<Name extends ToolName = ToolName> {
   readonly verb: Name;
   readonly command: string;

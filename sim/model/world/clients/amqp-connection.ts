@@ -60,6 +60,7 @@ export function resolveQueueId(
   );
 }
 
+/** The client to which a connection reports. */
 export interface ConnectionOwner {
   connected(): void;
   /** The server refuses the connection with this text. `connectFailed` is called afterwards. */

@@ -1,5 +1,6 @@
 /** How a step of a scenario acts on hosts and links. */
 
+/** The step of `chaos` that causes a fault. */
 export interface Step {
   /** Number of the journal record for the step. It distinguishes the faults of several steps on one link. */
   readonly because: number;
@@ -7,6 +8,7 @@ export interface Step {
   readonly ended: () => void;
 }
 
+/** A fault that lasts until it is ended. */
 export interface Lasting {
   end(): void;
 }

@@ -1,0 +1,104 @@
+/**
+ * A cluster outside the simulator as the target of `chaos`. Steps on nodes and links go to the caller's cluster, and
+ * steps on clients stay here.
+ */
+import { Priority } from '../../../model/kernel/simulation.ts';
+import type { ClientContext } from '../../../model/world/clients/amqp-connection.ts';
+import { type Client, findClients } from '../../../model/world/clients/client.ts';
+import { askOnce } from '../../../model/world/clients/one-shot.ts';
+import type { AmqpCall } from '../../../model/world/rabbitmq/broker/amqp/amqp-call.ts';
+import { operator } from '../../../model/world/records/cluster.ts';
+import {
+  type ChaosTarget,
+  type CommandLine,
+  FaultsInForce,
+  type TargetHost,
+  type TargetLinks,
+  type TargetNode,
+} from '../../scenario/chaos/target.ts';
+import type { PacedLoop } from './paced-loop.ts';
+
+/**
+ * The faults that can be caused in a cluster from outside. Methods only start their work, and report errors to
+ * `ClientLoop.fail`. The caller must refuse scenarios with other faults, whose verbs have `notOnRealCluster`.
+ */
+export interface ExternalCluster {
+  readonly links: ExternalLinks;
+  /** A node or a proxy. */
+  host(name: string): TargetHost;
+  /** Closes the connection between two nodes with a reset, if there is one. */
+  resetConnection(node: string, peer: string): void;
+  fillDisk(node: string, isFull: boolean): void;
+  /** Stops a node gracefully. `done` is called when it is down. */
+  shutDown(node: string, done: () => void): void;
+  runCommand(command: CommandLine, done: (exitCode: number, output: string) => void): void;
+}
+
+/** The links between the hosts of an external cluster. */
+export interface ExternalLinks extends TargetLinks {
+  /** Gives every link the packet loss and the bandwidth that it has without faults. Called before the first step. */
+  setUp(): Promise<void>;
+}
+
+export class ExternalTarget implements ChaosTarget {
+  readonly inForce = new FaultsInForce();
+  readonly links: TargetLinks;
+  readonly kubernetes = null;
+  private calls = 0;
+
+  constructor(
+    private readonly cluster: ExternalCluster,
+    private readonly everyClient: readonly Client[],
+    private readonly context: ClientContext,
+    private readonly loop: PacedLoop,
+  ) {
+    this.links = cluster.links;
+  }
+
+  host(name: string): TargetHost {
+    return this.cluster.host(name);
+  }
+
+  node(name: string): TargetNode {
+    const { cluster } = this;
+    return {
+      resetConnection: (peer) => cluster.resetConnection(name, peer),
+      fillDisk: (isFull) => cluster.fillDisk(name, isFull),
+      shutDown: (done) => cluster.shutDown(name, () => this.loop.input(done)),
+      isDown: false,
+      startAs: impossible,
+      crashQueue: impossible,
+      stopMember: impossible,
+      startMember: impossible,
+      suspendProcess: impossible,
+      resumeProcess: impossible,
+      setFsync: impossible,
+      fillMemory: impossible,
+      wipeDisk: impossible,
+    };
+  }
+
+  clients(names: readonly string[]): readonly Client[] {
+    return findClients(names, this.everyClient);
+  }
+
+  runCommand(line: CommandLine): void {
+    const { journal } = this.loop.simulation;
+    this.cluster.runCommand(line, (exitCode, output) =>
+      this.loop.input(() => void journal.note(operator, line.command, line.on, exitCode, output)),
+    );
+  }
+
+  ask(call: AmqpCall, via: string, vhost: string | undefined): void {
+    this.calls += 1;
+    askOnce(this.context, { name: `amqp#${this.calls}`, node: via, vhost, call });
+  }
+
+  after(delayUs: number, action: () => void): void {
+    this.loop.simulation.after(delayUs, Priority.world, action);
+  }
+}
+
+function impossible(): never {
+  throw new Error('this should have been refused before anything was started');
+}
