@@ -5,7 +5,7 @@
 
 // Rules and hazards
 export { type CitedHazard, type HazardId, isHazardId } from '../../model/catalog/rules/hazard-id.ts';
-export { idPattern, rules } from '../../model/catalog/rules/registry.ts';
+export { idPattern } from '../../model/catalog/rules/registry.ts';
 
 // Names of queues and exchanges
 export { toQueueKey } from '../../model/world/records/queue-key.ts';
