@@ -35,4 +35,4 @@ export type {
   Resource,
   RetentionReason,
 } from '../../model/world/records/resources.ts';
-export { listNodeUptimes, type NodeUptime } from '../adapters/procedures/node-uptimes.ts';
+export { listNodeUptimes, type NodeUptime } from '../adapters/measurements/node-uptimes.ts';

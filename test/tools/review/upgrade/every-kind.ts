@@ -5,7 +5,7 @@ import { buildAnswer, type UpgradeAnswer } from '../../../../sim/tools/review/up
 import { describeScenario } from '../../../../sim/tools/review/rules/cluster/from-scenario.ts';
 import { planUpgrade } from '../../../../sim/tools/review/upgrade/plan.ts';
 import { measureRehearsal, prepareRehearsal } from '../../../../sim/tools/review/upgrade/rehearsal.ts';
-import { listNodeUptimes } from '../../../../sim/core/adapters/procedures/node-uptimes.ts';
+import { listNodeUptimes } from '../../../../sim/core/adapters/measurements/node-uptimes.ts';
 
 const via = 'via: [rabbit1, rabbit2, rabbit3]';
 const publisher = `{ name: shop, publish: { routing_key: orders, ${via}, rate: 5/s, confirms: true, republish_unconfirmed: true } }`;
