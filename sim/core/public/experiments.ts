@@ -46,9 +46,6 @@ export {
   type WeaknessKind,
 } from '../features/find/index.ts';
 
-// Scenarios that will reach a limit
-export { listLimitWarnings } from '../engine/size-warnings.ts';
-
 // One run, event by event
 export { streamNodeEvents } from '../adapters/events/stream-node-events.ts';
 export { type RunEvents, type WatchedRun, watchRun } from '../adapters/events/watch-run.ts';

@@ -4,6 +4,7 @@
  */
 
 // Scenarios
+export { listScenarioWarnings } from '../engine/scenario-warnings.ts';
 export { reread, toScenarioData } from '../fixes/reread.ts';
 export { type LoadedFile, loadFiles, readScenario } from '../inputs/scenario-files.ts';
 export { isFolder, readText, tryReadText } from '../inputs/text-file.ts';

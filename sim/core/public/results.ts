@@ -28,7 +28,6 @@ export { measureDamage, NO_DAMAGE, rateGroup, sortByDamage } from '../analysis/r
 export { findTemporaryQueues, isFireAndForget } from '../analysis/impacts/clients.ts';
 export { type Impact, mergeImpacts } from '../analysis/impacts/impact.ts';
 export { countDropped, describeUnroutable, listImpacts } from '../analysis/impacts/impacts.ts';
-export { collectWarnings } from '../analysis/notes/of-file.ts';
 
 // Answers
 export { buildAdviceLines } from '../analysis/answer/advice-lines.ts';

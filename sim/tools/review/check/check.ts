@@ -1,9 +1,14 @@
 /** Checks scenario files and the files of real clusters without running them. */
-import { type FeatureOptions, listLimitWarnings } from '../../../core/public/experiments.ts';
-import { isClusterFile, type LoadedFile, loadFiles } from '../../../core/public/files.ts';
+import type { FeatureOptions } from '../../../core/public/experiments.ts';
+import {
+  isClusterFile,
+  type LoadedFile,
+  loadFiles,
+  listScenarioWarnings,
+} from '../../../core/public/files.ts';
 import { type SetOptions, toReaderOptions } from '../../../core/public/language.ts';
 import { UsageError, type Warning } from '../../../core/public/parsing.ts';
-import { collectWarnings, type Finding, rankFindings } from '../../../core/public/results.ts';
+import { type Finding, rankFindings } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import {
   applyPodRules,
@@ -74,11 +79,7 @@ function checkFile(loaded: LoadedFile): CheckedFile {
   return {
     ...loaded,
     caveats: listScenarioCaveats(scenarios),
-    warnings: [
-      ...collectWarnings(scenarios),
-      ...listLimitWarnings(scenarios),
-      ...listResourceWarnings(scenarios),
-    ],
+    warnings: [...listScenarioWarnings(scenarios), ...listResourceWarnings(scenarios)],
     findings: mergePodFindings(scenarios.flatMap(checkPods)),
   };
 }
