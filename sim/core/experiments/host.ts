@@ -26,6 +26,7 @@ export interface FeatureHost {
 
 let host: FeatureHost | undefined;
 
+/** This machine, with workers if the program is installed. Features use it unless their options name another. */
 export function getDefaultHost(): FeatureHost {
   host ??= {
     loadEngine: importEngine,

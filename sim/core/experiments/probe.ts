@@ -7,6 +7,7 @@ import type { Scenario } from '../scenario/model.ts';
 import type { RunWithHistory } from '../engine/scenario-run.ts';
 import type { SeededRunOptions, Simulate } from './engine-types.ts';
 
+/** What a probe can do in the process that runs it. */
 export interface ProbeContext {
   /** Runs a scenario, with its own seed by default. Rejects if the feature is cancelled. */
   readonly simulate: (scenario: Scenario, options?: Partial<SeededRunOptions>) => Promise<RunWithHistory>;

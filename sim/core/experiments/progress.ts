@@ -52,6 +52,7 @@ export function createPaceEstimator(): (done: number, total: number, nowMs: numb
 /** Number of finished runs from which the remaining time is estimated. */
 const runsForEstimate = 4;
 
+/** Null until enough runs have finished to know their pace. */
 export function estimateRemainingMs(elapsedMs: number, done: number, total: number): number | null {
   return done === 0 || done < Math.min(runsForEstimate, total) ? null : (elapsedMs / done) * (total - done);
 }

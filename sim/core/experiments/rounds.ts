@@ -38,10 +38,12 @@ export interface Round<Output = ScenarioRun> {
 /** Returns a command line. `file` is a copy of the scenario file to use instead of the original. */
 export type Rerun = (file?: string) => string;
 
+/** A part of a feature: it yields rounds whose runs give `Output`, and returns `Result`. */
 export type Rounds<Result, Output = ScenarioRun> = Generator<Round<Output>, Result, void>;
 
 /** Rounds of any kind. A feature that also waits for files or other programs is an async generator. */
 export type Feature<Result> = Rounds<Result, unknown> | AsyncFeature<Result>;
+/** Rounds with waits between them. */
 export type AsyncFeature<Result> = AsyncGenerator<Round<unknown>, Result, void>;
 
 /** Runs all scenarios, and returns their runs in the same order. */

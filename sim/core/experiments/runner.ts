@@ -15,6 +15,7 @@ import {
 } from './progress.ts';
 import type { Feature, Rerun, Round } from './rounds.ts';
 
+/** How a feature is run. */
 export interface FeatureOptions {
   /** Cancels the feature. Its promise is then rejected with the reason of the signal. */
   readonly signal?: AbortSignal | undefined;

@@ -13,6 +13,7 @@ export interface NodeUptime {
   readonly bootFailure: BootFailure | null;
 }
 
+/** One entry for each node of the run. */
 export function listNodeUptimes({ history }: RunWithHistory): readonly NodeUptime[] {
   return [...history.nodes.all].map((node) => ({
     node: node.name,

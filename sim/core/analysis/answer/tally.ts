@@ -43,6 +43,7 @@ function hasWork({ work }: StoredResult): boolean {
   return work !== undefined;
 }
 
+/** Counts what became of the messages of a run, and measures its longest wait. */
 export function tallyResult(result: RunResult): ResultTally {
   const { messages, causes, standstills: stalls } = result;
   const ends = countEnds(messages, causes, { duplicated: result.outcome.duplicated });

@@ -14,6 +14,7 @@ export type ImpactKind = MessageOutcome | 'lost_from_queue' | 'dropped' | 'unrou
 /** Why a queue discarded messages. Dead-lettered messages are counted separately, and are not among these. */
 export type DropReason = 'dropped_by_limit' | 'expired' | 'dropped_by_delivery_limit' | 'rejected' | 'purged';
 
+/** One thing that went wrong in a run. Which optional fields it has depends on its `kind`. */
 export interface Impact {
   readonly kind: ImpactKind;
   /** Only for `stalled`. */

@@ -212,6 +212,7 @@ function listUnroutable(result: RunResult, clock?: DropClock): readonly Impact[]
   }));
 }
 
+/** The sentence of an `unroutable` impact with this many messages. */
 export function describeUnroutable(messages: number): string {
   return `The broker discarded ${formatCounted(messages, 'unroutable message')}.`;
 }

@@ -8,6 +8,7 @@ import type { SettingPlace } from '../../scenario/settings/setting.ts';
 import type { Damage } from './damage.ts';
 import type { Gravity, HeadlineKind } from './headline-kind.ts';
 
+/** What happened, why, and what to do. Its fields are part of the output of `--json`. */
 export interface Answer {
   /** The verdict in one to three words, such as `Lost`. Programs compare it, so its values never change. */
   readonly verdict: string;
@@ -66,6 +67,7 @@ export interface ServiceEffect {
   readonly sentence: string;
 }
 
+/** One change to make, with its gain, its price and the runs that tested it. */
 export interface Advice {
   /** The change to make: `Set pause_minority, and let clients fail over.` */
   readonly sentence: string;
@@ -108,6 +110,7 @@ export interface AdviceSafetyCheck {
   readonly lost: { readonly before: number; readonly after: number } | null;
 }
 
+/** A change as lines of one file. */
 export interface AdviceDiff {
   readonly file: string;
   /** The removed and added lines, without passwords. `line` counts in the file as it is. */

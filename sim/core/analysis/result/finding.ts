@@ -18,6 +18,7 @@ export interface FindingLocation {
   readonly column?: number;
 }
 
+/** How to resolve a finding. */
 export interface Fix {
   /** What to do, as a sentence. */
   readonly summary: string;
@@ -29,6 +30,7 @@ export interface Fix {
   readonly tested: boolean;
 }
 
+/** The outcome of one check on a cluster: a problem, its absence, or the reason why it was not checked. */
 export interface Finding {
   readonly feature: 'check' | 'find' | 'upgrade' | 'alerts' | 'incident' | 'capacity' | 'audit';
   /** A stable identifier within the feature, such as `mirroring_policy`. */

@@ -16,6 +16,7 @@ function isUnprocessed({ state, reason, poison }: JobGroup): boolean {
   return state === 'refused' || (reason === 'set_aside' && !poison);
 }
 
+/** How bad the end of these jobs is. */
 export function rateGroup(group: JobGroup): DamageLevel {
   const { state, reason } = group;
   if (state === 'gone') return 'gone';
@@ -59,6 +60,7 @@ export type RankedResult = Pick<
 /** Below this share of the jobs, unsent messages are part of a short delay: even a quick reconnect skips a turn. */
 export const MINOR_SHARE = 0.01;
 
+/** Reduces a result to the amounts by which runs are ranked. */
 export function measureDamage(result: RankedResult): Damage {
   const { work, standstills: stalls, availability, worst_clients: worst } = result;
   const countJobs = (reason: JobGroup['reason']): number =>

@@ -56,8 +56,10 @@ export interface JobReasons {
     | Exclude<IntendedLoss, 'parked'>;
 }
 
+/** Why a job ended in its state. */
 export type JobReason = JobReasons[JobState];
 
+/** The number of jobs for each metric of `result.work`. */
 export type WorkCounts = { readonly [metric in WorkMetric]: number };
 
 /** Jobs with the same state, reason, queue and consumers. */

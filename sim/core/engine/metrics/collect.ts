@@ -4,6 +4,7 @@ import type { WorldNode } from '../run/world.ts';
 import type { Sample, ScrapeRequest } from './sample.ts';
 import { scrape } from './scrape.ts';
 
+/** What one node answered at one time. */
 export interface Scrape {
   /** Time from the start of the scenario. */
   readonly timeUs: number;
@@ -14,6 +15,7 @@ export interface Scrape {
   readonly answers: readonly (readonly Sample[])[];
 }
 
+/** What to scrape, how often, and who receives the scrapes. */
 export interface Collection {
   /** The requests to each node at each scrape. The samples of all requests come together. */
   readonly requests: readonly ScrapeRequest[];

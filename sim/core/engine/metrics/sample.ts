@@ -7,6 +7,7 @@ export type MetricType = 'counter' | 'gauge' | 'histogram' | 'untyped';
 
 export type Labels = Readonly<Record<string, string>>;
 
+/** The value of one series in one scrape. */
 export interface Sample {
   /** The full name of the series, such as `rabbitmq_queue_messages`. */
   readonly name: string;

@@ -31,6 +31,7 @@ export interface SearchRequest extends SearchSettings {
   readonly cluster: string | Scenario | ClusterReader;
 }
 
+/** The options of a search, whether it starts from a scenario or from a real cluster. */
 export interface SearchSettings extends SetOptions {
   /** Gets remarks about the input, such as a part that is left out, before the first experiment. */
   readonly onNote?: (note: string) => void;

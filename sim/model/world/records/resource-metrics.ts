@@ -80,4 +80,5 @@ export interface UsageSeries {
   readonly owners: readonly (Owner & { readonly bytes: readonly number[] })[];
 }
 
+/** Memory and disk over time, by the name of the node. */
 export type ResourceSeries = Readonly<Record<string, Readonly<Record<Resource, UsageSeries>>>>;
