@@ -44,3 +44,15 @@ export {
 export { validatePolicy } from '../../model/world/rabbitmq/node/operator/policy-validation.ts';
 export { runTool } from '../../model/world/rabbitmq/node/operator/run-tool.ts';
 export { getTools } from '../../model/world/rabbitmq/node/operator/tools.ts';
+
+export { Heartbeats } from '../adapters/broker/heartbeats.ts';
+export { importText } from '../adapters/broker/import-definitions.ts';
+export {
+  type AnsweredWith,
+  type AnswerTo,
+  type AskedQuestion,
+  askNode,
+  type GivenTo,
+  type ManagementQuery,
+} from '../adapters/broker/queries.ts';
+export { findServedAdvice } from '../adapters/broker/served-advice.ts';

@@ -1,6 +1,14 @@
 /** A simulated cluster that real clients can use while it runs. Callers pass in real sockets and clocks. */
 import { AMQP_PORT, type BasicMessage } from '../../../core/public/amqp.ts';
-import type { ClientContext, World, WorldNode } from '../../../core/public/broker.ts';
+import {
+  type ClientContext,
+  type World,
+  type WorldNode,
+  askNode,
+  type AnsweredWith,
+  importText,
+  findServedAdvice,
+} from '../../../core/public/broker.ts';
 import type { Journal, Observation, ObservedClientState } from '../../../core/public/journal.ts';
 import {
   type Experiment,
@@ -27,12 +35,9 @@ import { CLIENTS_HOST, GatewayConnection } from './gateway/gateway.ts';
 import { FRAME_MAX } from './gateway/negotiation.ts';
 import type { Login } from './gateway/handshake.ts';
 import { Passwords } from './gateway/passwords.ts';
-import { askNode, type AnsweredWith } from './management/queries.ts';
-import { importText } from './management/import-text.ts';
 import { Statistics } from './management/statistics.ts';
 import type { LiveInput, WrittenStep } from './live-input.ts';
 import type { SessionRecording } from './recording.ts';
-import { findServedAdvice } from './served-advice.ts';
 import { FrameReader } from './protocol/frames.ts';
 
 export interface LiveOptions {

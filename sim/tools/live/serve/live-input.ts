@@ -1,6 +1,6 @@
 /** The inputs of a live cluster from outside, as data. The same inputs at the same moments give the same run. */
 import type { FieldValue } from '../../../core/public/scenario.ts';
-import type { AskedQuestion } from './management/queries.ts';
+import type { AskedQuestion } from '../../../core/public/broker.ts';
 import type { Frame } from './protocol/frames.ts';
 
 /** A row of `chaos` without its time. */

@@ -18,6 +18,7 @@ import {
   estimateWireBytes,
   type TcpEnd,
   type TcpOwner,
+  Heartbeats,
 } from '../../../../core/public/broker.ts';
 import {
   clientRefused,
@@ -57,7 +58,6 @@ import { describeFrame, formatErlangBinary } from './error-texts.ts';
 import type { LiveCluster } from '../live-cluster.ts';
 import type { ClientIdentity } from './clients.ts';
 import { type ClientSocket, SocketOutput } from './client-socket.ts';
-import { Heartbeats } from './heartbeats.ts';
 import { Negotiation } from './negotiation.ts';
 
 /** The simulated machine on which all real clients run. */

@@ -1,7 +1,12 @@
 /** Asks a node for the HTTP API. */
-import type { ClusterStatus, Refusal } from '../../../../core/public/broker.ts';
+import type {
+  ClusterStatus,
+  Refusal,
+  AnswerTo,
+  GivenTo,
+  ManagementQuery,
+} from '../../../../core/public/broker.ts';
 import type { LiveCluster } from '../live-cluster.ts';
-import type { AnswerTo, GivenTo, ManagementQuery } from './queries.ts';
 
 /** Thrown if the node has refused a question or an order, or if its application does not run. */
 export class NodeRefusal extends Error {

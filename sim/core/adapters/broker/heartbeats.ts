@@ -1,6 +1,6 @@
 /** Passes the node's heartbeats on to a real client, and reports to the node when the client falls silent. */
-import type { TcpEnd } from '../../../../core/public/broker.ts';
-import { type EventHandle, Priority, type Simulation } from '../../../../core/public/runs.ts';
+import type { TcpEnd } from '../../../model/world/network/tcp.ts';
+import { type EventHandle, Priority, type Simulation } from '../../../model/kernel/simulation.ts';
 
 export class Heartbeats {
   private timer: EventHandle = 0;

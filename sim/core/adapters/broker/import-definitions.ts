@@ -1,9 +1,12 @@
 /** Imports a definitions file that a client has sent to the HTTP API, with the operator's command for it. */
-import { getTools, runTool, type WorldNode } from '../../../../core/public/broker.ts';
-import { readStepImport } from '../../../../core/public/files.ts';
-import { LeftOut } from '../../../../core/public/language.ts';
-import { redactDefinitions, ScenarioError } from '../../../../core/public/parsing.ts';
-import type { Simulation } from '../../../../core/public/runs.ts';
+import { getTools } from '../../../model/world/rabbitmq/node/operator/tools.ts';
+import { runTool } from '../../../model/world/rabbitmq/node/operator/run-tool.ts';
+import type { WorldNode } from '../../engine/run/world.ts';
+import { readStepImport } from '../../scenario/step-imports.ts';
+import { LeftOut } from '../../scenario/left-out.ts';
+import { redactDefinitions } from '../../scenario/definitions-text.ts';
+import { ScenarioError } from '../../scenario/problem.ts';
+import type { Simulation } from '../../../model/kernel/simulation.ts';
 import type { AnsweredWith } from './queries.ts';
 
 const FILE = 'definitions.json';

@@ -1,10 +1,12 @@
 /** The advice after a served run, which cannot be repeated: real clients and steps by hand are not in its scenario. */
-import { addRemedies, simulate } from '../../../core/public/experiments.ts';
-import { reread } from '../../../core/public/files.ts';
-import { suggestUntested, tryIfValid } from '../../../core/public/fixes.ts';
-import type { Advice } from '../../../core/public/results.ts';
-import type { ScenarioRun } from '../../../core/public/runs.ts';
-import type { Scenario } from '../../../core/public/scenario.ts';
+import { addRemedies } from '../../fixes/with-remedies.ts';
+import { simulate } from '../../engine/simulate.ts';
+import { reread } from '../../fixes/reread.ts';
+import { suggestUntested } from '../../fixes/remedies.ts';
+import { tryIfValid } from '../../fixes/change.ts';
+import type { Advice } from '../../analysis/result/answer.ts';
+import type { ScenarioRun } from '../../experiments/engine-types.ts';
+import type { Scenario } from '../../scenario/model.ts';
 
 /** Largest scenario that is simulated again for its advice. */
 const EVENTS_MAX = 1_000_000;

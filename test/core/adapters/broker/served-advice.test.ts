@@ -1,8 +1,9 @@
 // The advice for a run with real clients.
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
-import { findServedAdvice } from '../../../../sim/tools/live/serve/served-advice.ts';
-import { restart } from '../../../core/fixes/advised-runs.ts';
+import { findServedAdvice } from '../../../../sim/core/adapters/broker/served-advice.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
+import { restart } from '../../fixes/advised-runs.ts';
 
 test('a served run that its scenario reproduces gets the same advice', () => {
   const [scenario] = parse(`name: advice\n${restart('reconnect: 40s')}`);
