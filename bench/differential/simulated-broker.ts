@@ -15,6 +15,8 @@ import {
 import { ProgramDice } from './draw.ts';
 import { execute } from './execute.ts';
 import type { OperatorStep, Program, ProgramTrace } from './program.ts';
+import { type ClusterStarter, SimulatedCluster } from '../../sim/core/adapters/broker/simulated-cluster.ts';
+import { OpenRun } from '../../sim/core/engine/simulate-with-version.ts';
 
 const NODE = 'rabbit1';
 const REPLY_LIMIT_US = 20_000_000;
@@ -82,11 +84,19 @@ class SimulatedBroker implements BrokerAccess {
       nowMs: null,
       epochSeconds: 0,
     };
-    this.cluster = new LiveCluster(scenario, options);
-    this.cluster.simulation.journal.on(operator, ({ exit }) => void this.exitCodes.push(exit));
-    if (schedule > 0) delayProcesses(this.cluster.simulation, drawDelays(schedule));
-    if (stall !== undefined) delayProcesses(this.cluster.simulation, this.planStall(stall));
+    this.cluster = new LiveCluster(scenario, { ...options, start: this.start });
   }
+
+  /** Starts the cluster with access to its kernel, which the tools do not have. */
+  private readonly start: ClusterStarter = (scenario, { version, ...options }) => {
+    const { schedule, stall } = this;
+    const run = new OpenRun(version, scenario, options);
+    const { simulation } = run.experiment;
+    simulation.journal.on(operator, ({ exit }) => void this.exitCodes.push(exit));
+    if (schedule > 0) delayProcesses(simulation, drawDelays(schedule));
+    if (stall !== undefined) delayProcesses(simulation, this.planStall(stall));
+    return new SimulatedCluster(scenario, run);
+  };
 
   beginStep(stepIndex: number): void {
     this.stepIndex = stepIndex;
@@ -125,7 +135,7 @@ class SimulatedBroker implements BrokerAccess {
   }
 
   async awaitTimeouts(): Promise<void> {
-    const { queuesTimeConsumers } = this.cluster.modelOn(NODE).defaults;
+    const { queuesTimeConsumers } = this.cluster.broker.node(NODE).version.defaults;
     this.advance(TIMEOUT_CHECK_US[queuesTimeConsumers === true ? 'byQueue' : 'byChannel']);
   }
 
@@ -153,7 +163,7 @@ class SimulatedBroker implements BrokerAccess {
       while (arrivals.length > 0) arrivals.shift()!();
       if (isDone()) return true;
       if (cluster.nowUs >= untilUs) return false;
-      cluster.run.experiment.advanceToStop(untilUs);
+      cluster.broker.advanceToStop(untilUs);
     }
   }
 }

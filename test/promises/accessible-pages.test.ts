@@ -172,7 +172,7 @@ describe.skipIf(browser === null)(`axe-core finds nothing${skipped}`, () => {
     const cluster = new LiveCluster(parse(lost)[0]!, options);
     const control = await ControlServer.open(cluster, renderLive('shop'));
     onTestFinished(() => control.close());
-    cluster.run.experiment.advance(6_000_000);
+    cluster.broker.advance(6_000_000);
     const page = await browser!.newPage();
     await page.goto(control.url);
     await page.locator('[data-node="rabbit2"]').click();

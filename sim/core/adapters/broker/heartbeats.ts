@@ -14,7 +14,7 @@ export class Heartbeats {
     this.clientUs = simulation.nowUs;
   }
 
-  /** Checks both directions twice per `timeoutUs`. `send` writes a heartbeat frame to the client. */
+  /** Checks both directions twice per `timeoutUs`. `send` passes a heartbeat on to the client. */
   start(end: TcpEnd, timeoutUs: number, send: () => void): void {
     const { simulation } = this;
     const periodUs = Math.floor(timeoutUs / 2);
@@ -46,7 +46,7 @@ export class Heartbeats {
     end?.silentSince(null);
   }
 
-  /** Time during which the gateway did not read from the client is not the client's silence. */
+  /** Time during which the connection was too full to read from the client is not the client's silence. */
   resetTimeout(): void {
     this.clientUs = this.simulation.nowUs;
   }

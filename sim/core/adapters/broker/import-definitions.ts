@@ -1,4 +1,4 @@
-/** Imports a definitions file that a client has sent to the HTTP API, with the operator's command for it. */
+/** Imports a definitions file into a running node, with the operator's command for it. */
 import { getTools } from '../../../model/world/rabbitmq/node/operator/tools.ts';
 import { runTool } from '../../../model/world/rabbitmq/node/operator/run-tool.ts';
 import type { WorldNode } from '../../engine/run/world.ts';
@@ -12,7 +12,7 @@ import type { AnsweredWith } from './queries.ts';
 const FILE = 'definitions.json';
 
 /** `text` is JSON. Parts that no model exists for are left out. */
-export function importText(
+export function importDefinitions(
   simulation: Simulation,
   node: WorldNode,
   text: string,

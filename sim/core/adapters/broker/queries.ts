@@ -1,4 +1,4 @@
-/** The questions and orders of the HTTP API to a node, as data, so that a recorded run can repeat them. */
+/** The questions and orders of an operator to a node, as data, so that a recorded run can repeat them. */
 import type { AccessLimits } from '../../../model/world/rabbitmq/broker/virtual-hosts.ts';
 import type { BindingRecord } from '../../../model/world/rabbitmq/broker/binding.ts';
 import type {
@@ -34,10 +34,21 @@ interface LimitsOf {
   readonly limits: AccessLimits;
 }
 
+/** A queue as `list_queues` reports it, with nodes in place of processes. */
+export interface ListedQueue extends Omit<
+  QueueInfo,
+  'pid' | 'ownerPid' | 'slavePids' | 'synchronisedSlavePids'
+> {
+  /** The node of the queue's process, if it has one. */
+  readonly node: string | null;
+  readonly mirrors: readonly string[];
+  readonly synchronisedMirrors: readonly string[];
+}
+
 interface ManagementQueries {
   readonly status: Ask<ClusterStatus | null>;
   readonly vhosts: Ask<readonly string[]>;
-  readonly queues: Ask<readonly QueueInfo[]>;
+  readonly queues: Ask<readonly ListedQueue[]>;
   readonly exchanges: Ask<readonly ExchangeRecord[]>;
   readonly bindings: Ask<readonly BindingRecord[]>;
   readonly policies: Ask<readonly PolicyRecord[]>;
@@ -65,8 +76,11 @@ interface ManagementQueries {
   readonly syncQueue: Ask<void, { readonly queue: string; readonly cancels: boolean }>;
 }
 
+/** The name of a question or an order. */
 export type ManagementQuery = keyof ManagementQueries;
+/** What a question needs besides its virtual host; undefined if nothing. */
 export type GivenTo<Name extends ManagementQuery> = Parameters<ManagementQueries[Name]>[2];
+/** The answer to a question. */
 export type AnswerTo<Name extends ManagementQuery> = NonNullable<
   Parameters<Parameters<ManagementQueries[Name]>[3]>[1]
 >;
@@ -74,7 +88,8 @@ export type AnswerTo<Name extends ManagementQuery> = NonNullable<
 const questions: ManagementQueries = {
   status: (control, _vhost, _given, done) => control.clusterStatus(done),
   vhosts: (control, _vhost, _given, done) => control.virtualHosts.list(done),
-  queues: (control, vhost, _given, done) => control.listQueues(vhost, done),
+  queues: (control, vhost, _given, done) =>
+    control.listQueues(vhost, (refusal, queues) => done(refusal, queues.map(toListedQueue))),
   exchanges: (control, vhost, _given, done) => control.virtualHosts.listExchanges(vhost, done),
   bindings: (control, vhost, _given, done) => control.virtualHosts.listBindings(vhost, done),
   policies: (control, vhost, _given, done) => control.virtualHosts.listPolicies(vhost, done),
@@ -121,10 +136,23 @@ const questions: ManagementQueries = {
     cancels ? control.cancelSyncQueue(vhost, queue, done) : control.syncQueue(vhost, queue, done),
 };
 
-/** A question as data, for recordings. */
-export interface AskedQuestion {
-  readonly kind: 'question';
-  readonly node: string;
+function toListedQueue({
+  pid,
+  ownerPid: _owner,
+  slavePids,
+  synchronisedSlavePids,
+  ...queue
+}: QueueInfo): ListedQueue {
+  return {
+    ...queue,
+    node: pid?.node ?? null,
+    mirrors: slavePids.map(({ node }) => node),
+    synchronisedMirrors: synchronisedSlavePids.map(({ node }) => node),
+  };
+}
+
+/** A question or an order as JSON data. */
+export interface NodeQuestion {
   readonly question: ManagementQuery;
   readonly vhost: string;
   readonly given?: GivenTo<ManagementQuery>;
@@ -132,7 +160,7 @@ export interface AskedQuestion {
 
 export function askNode(
   control: NodeCommands,
-  { question, vhost, given }: AskedQuestion,
+  { question, vhost, given }: NodeQuestion,
   done: AnsweredWith<unknown>,
 ): void {
   const ask = questions[question] as Ask<unknown, unknown>;

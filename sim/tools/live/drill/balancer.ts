@@ -32,7 +32,7 @@ export class Balancer {
     const { cluster, ports } = this.served;
     const running = ports.ports
       .slice(0, this.nodes)
-      .filter(({ node }) => cluster.getPortState(node) === 'open');
+      .filter(({ node }) => cluster.broker.node(node).portState === 'open');
     const chosen = running[this.next % running.length];
     this.next += 1;
     if (chosen === undefined) {

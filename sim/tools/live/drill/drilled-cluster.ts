@@ -3,8 +3,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BasicMessage } from '../../../core/public/amqp.ts';
-import type { QueueInfo } from '../../../core/public/broker.ts';
-import { acked, delivered, published, rejectSent } from '../../../core/public/journal.ts';
+import type { ListedQueue } from '../../../core/public/broker.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import { getWorkloadClients } from '../../../core/public/scenario.ts';
 import {
@@ -25,7 +24,7 @@ export interface DrillMessage {
 }
 
 export type QueueOfApplication = Pick<
-  QueueInfo,
+  ListedQueue,
   'name' | 'vhost' | 'durable' | 'autoDelete' | 'exclusive' | 'arguments'
 >;
 
@@ -45,8 +44,8 @@ export class DrilledCluster {
   requeued = 0;
   /** The messages of the drill that the application has settled: acknowledged, or rejected for good. */
   private readonly settled = new Set<number>();
-  /** The last message of others in each queue, by the journal's number for the name of the queue. */
-  private readonly lastMessages = new Map<number, BasicMessage>();
+  /** The last message of others in each queue, by the key of the queue. */
+  private readonly lastMessages = new Map<string, BasicMessage>();
   private lastSequence = 0;
   private putting: Promise<number | null> = Promise.resolve(null);
 
@@ -55,32 +54,28 @@ export class DrilledCluster {
     private readonly signal?: AbortSignal,
   ) {
     this.clients = new ClientWatch(cluster);
-    const { journal } = cluster.simulation;
-    const drill = journal.intern(DRILL);
-    cluster.onDelivery = (queueId, message) => {
-      if (message.publisher !== drill) this.lastMessages.set(queueId, message);
+    const { broker, scenario } = cluster;
+    cluster.onDelivery = (queueKey, message) => {
+      if (broker.getPublisher(message) !== DRILL) this.lastMessages.set(queueKey, message);
     };
-    const simulated = new Set(
-      cluster.scenario.workloads.flatMap(getWorkloadClients).map(({ name }) => journal.intern(name)),
-    );
-    const settle = (client: number, publisher: number, sequence: number): void => {
-      if (publisher === drill && !simulated.has(client)) this.settled.add(sequence);
-    };
-    journal.on(published, ({ workload, sequence }) => {
-      if (workload === drill) this.lastSequence = sequence;
-      // Messages that an application publishes on a dead connection reach nobody.
-      else if (this.connections().some(({ identity }) => identity.nameId === workload)) this.published += 1;
+    const simulated = new Set(scenario.workloads.flatMap(getWorkloadClients).map(({ name }) => name));
+    broker.onTrafficEvent((event) => {
+      const { client, publisher, sequence } = event;
+      if (event.kind === 'published') return this.notePublish(client, sequence);
+      if (publisher !== DRILL || simulated.has(client)) return;
+      if (event.kind === 'delivered') {
+        this.taken += 1;
+        // With automatic acknowledgement, a message is settled when it is sent.
+        if (this.isAutomatic(event.queue)) this.settled.add(sequence);
+      } else if (event.kind === 'requeued') this.requeued += 1;
+      else this.settled.add(sequence);
     });
-    journal.on(acked, ({ workload, publisher, sequence }) => settle(workload, publisher, sequence));
-    journal.on(rejectSent, ({ workload, publisher, sequence, requeue }) => {
-      if (!requeue) settle(workload, publisher, sequence);
-      else if (publisher === drill && !simulated.has(workload)) this.requeued += 1;
-    });
-    // With automatic acknowledgement, a message is settled when it is sent.
-    journal.on(delivered, ({ workload, publisher, sequence, queue }) => {
-      if (publisher === drill && !simulated.has(workload)) this.taken += 1;
-      if (this.isAutomatic(journal.text(queue))) settle(workload, publisher, sequence);
-    });
+  }
+
+  private notePublish(client: string, sequence: number): void {
+    if (client === DRILL) this.lastSequence = sequence;
+    // Messages that an application publishes on a dead connection reach nobody.
+    else if (this.connections().some(({ name }) => name === client)) this.published += 1;
   }
 
   /** True if the application has connected at least once. */
@@ -102,7 +97,7 @@ export class DrilledCluster {
 
   nodes(): FailoverResult['nodes'] {
     const connected = new Set(this.connections().map(({ node }) => node));
-    return Object.entries(this.cluster.observe().nodes).map(([name, { state }]) => ({
+    return Object.entries(this.cluster.broker.observe().nodes).map(([name, { state }]) => ({
       name,
       state,
       connected: connected.has(name),
@@ -124,9 +119,8 @@ export class DrilledCluster {
   }
 
   private isDead({ node, connectedUs }: GatewayConnection): boolean {
-    const { experiment, history } = this.cluster.run;
-    const startedUs = experiment.originUs + history.node(node).startedUs;
-    return this.cluster.getPortState(node) !== 'open' || connectedUs < startedUs;
+    const { portState, startedUs } = this.cluster.broker.node(node);
+    return portState !== 'open' || connectedUs < startedUs;
   }
 
   private consumers() {
@@ -142,10 +136,8 @@ export class DrilledCluster {
     );
   }
 
-  private isAutomatic(queue: string): boolean {
-    return this.consumers().some(
-      (consumer) => consumer.noAck && this.cluster.simulation.journal.text(consumer.queueId) === queue,
-    );
+  private isAutomatic(queueKey: string): boolean {
+    return this.consumers().some((consumer) => consumer.noAck && consumer.queueKey === queueKey);
   }
 
   /** The names of the queues that the application consumes from now, each once. */
@@ -172,27 +164,27 @@ export class DrilledCluster {
     const all = await questions.list('queues', await questions.vhosts());
     return all
       .filter(({ vhost, name }) => consumed.has(`${vhost} ${name}`))
-      .map(({ name, vhost, durable, autoDelete, exclusive, arguments: given, pid }) => ({
+      .map(({ name, vhost, durable, autoDelete, exclusive, arguments: given, node }) => ({
         name,
         vhost,
         durable,
         autoDelete,
         exclusive,
         arguments: given,
-        node: pid?.node ?? null,
+        node,
       }));
   }
 
   /** A node that runs, if possible none of `without`. */
   runningNode(...without: readonly string[]): string {
-    const nodes = Object.entries(this.cluster.observe().nodes);
+    const nodes = Object.entries(this.cluster.broker.observe().nodes);
     const running = nodes.filter(([, { state }]) => state === 'running').map(([name]) => name);
     return running.findLast((name) => !without.includes(name)) ?? running[0] ?? nodes[0]![0];
   }
 
   /** True if all nodes and queues run, and there is no alarm. */
   async isHealthy(): Promise<boolean> {
-    const { nodes, queues } = this.cluster.observe();
+    const { nodes, queues } = this.cluster.broker.observe();
     if (![...Object.values(nodes), ...Object.values(queues)].every(({ state }) => state === 'running'))
       return false;
     const { alarms } = await new NodeQuestions(this.cluster, this.runningNode()).status();
@@ -201,7 +193,7 @@ export class DrilledCluster {
 
   /** False if no application could work: no node runs, or one of these queues exists and is down. */
   canServe(needed: readonly QueueOfApplication[]): boolean {
-    const { nodes, queues } = this.cluster.observe();
+    const { nodes, queues } = this.cluster.broker.observe();
     return (
       Object.values(nodes).some(({ state }) => state === 'running') &&
       needed.every(
@@ -248,8 +240,7 @@ export class DrilledCluster {
    * A copy of the last message that the application got from this queue, if a real client had published the message.
    */
   copyFrom({ name, vhost }: Pick<QueueOfApplication, 'name' | 'vhost'>): DrillMessage | null {
-    const queueId = this.cluster.simulation.journal.intern(formatDisplayName(vhost, name));
-    const content = this.lastMessages.get(queueId)?.properties.content;
+    const content = this.lastMessages.get(formatDisplayName(vhost, name))?.properties.content;
     return content instanceof ClientContent ? { body: content.body, properties: content.named() } : null;
   }
 

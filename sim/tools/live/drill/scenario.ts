@@ -142,7 +142,7 @@ function toFailover({ name, description, source, chaos: loaded }: Scenario): Fai
       }
       await wait(1_000);
       // A rolling update restarts one pod after the other. Each one is a part of the failover.
-      for (let waitedMs = 0; cluster.isUpdatingPods && waitedMs < UPDATE_MAX_MS; waitedMs += 1_000)
+      for (let waitedMs = 0; cluster.broker.isUpdatingPods && waitedMs < UPDATE_MAX_MS; waitedMs += 1_000)
         await wait(1_000);
     },
   };

@@ -3,7 +3,7 @@
  * input the engine runs a little ahead of the real clock, so that quick answers are ready at once. If the engine is
  * too slow for the traffic, the virtual clock falls behind. A delay of more than `LAG_MAX_US` is not made up.
  */
-import type { OpenExperiment } from '../../../core/public/runs.ts';
+import type { SimulatedCluster } from '../../../core/public/broker.ts';
 
 /** The time that the engine runs ahead after an input. Most answers take less. */
 const LEAD_US = 3_000;
@@ -39,10 +39,10 @@ export class LiveClock {
   lostUs = 0;
 
   constructor(
-    private readonly experiment: OpenExperiment,
+    private readonly broker: SimulatedCluster,
     private readonly options: ClockOptions,
   ) {
-    this.zeroMs = options.nowMs() - experiment.nowUs / 1_000 / options.speed;
+    this.zeroMs = options.nowMs() - broker.nowUs / 1_000 / options.speed;
     this.tick();
   }
 
@@ -80,18 +80,18 @@ export class LiveClock {
   }
 
   private catchUp(leadUs: number): void {
-    const { experiment, options } = this;
+    const { broker, options } = this;
     const fromMs = options.nowMs();
     const dueUs = Math.floor((fromMs - this.zeroMs) * 1_000 * options.speed) + leadUs;
     const stepUs = STEP_US * Math.max(1, Math.floor(options.speed));
-    while (experiment.nowUs < dueUs) {
-      if (!experiment.advance(Math.min(dueUs, experiment.nowUs + stepUs))) {
+    while (broker.nowUs < dueUs) {
+      if (!broker.advance(Math.min(dueUs, broker.nowUs + stepUs))) {
         this.stop();
         return options.ended();
       }
       if (options.nowMs() - fromMs > TURN_MS) break;
     }
-    const lagUs = dueUs - experiment.nowUs;
+    const lagUs = dueUs - broker.nowUs;
     if (lagUs < LAG_MAX_US * options.speed) return;
     this.lostUs += lagUs;
     this.zeroMs += lagUs / 1_000 / options.speed;

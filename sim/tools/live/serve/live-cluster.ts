@@ -1,37 +1,21 @@
 /** A simulated cluster that real clients can use while it runs. Callers pass in real sockets and clocks. */
-import { AMQP_PORT, type BasicMessage } from '../../../core/public/amqp.ts';
+import type { BasicMessage } from '../../../core/public/amqp.ts';
 import {
-  type ClientContext,
-  type World,
-  type WorldNode,
-  askNode,
   type AnsweredWith,
-  importText,
+  type ClusterStarter,
   findServedAdvice,
+  type Replayer,
+  type SimulatedCluster,
+  startCluster,
 } from '../../../core/public/broker.ts';
-import type { Journal, Observation, ObservedClientState } from '../../../core/public/journal.ts';
-import {
-  type Experiment,
-  OpenRun,
-  type RunAgain,
-  type ScenarioRun,
-  type Simulation,
-} from '../../../core/public/runs.ts';
-import {
-  buildManualStep,
-  type ChaosRow,
-  type FieldValue,
-  getWorkloadClients,
-  listClusters,
-  type Scenario,
-} from '../../../core/public/scenario.ts';
-import { fail } from '../../../core/public/utilities.ts';
-import { DEFAULT_VERSION, getVersion, type Version } from '../../../core/public/versions.ts';
+import type { Observation, ObservedClientState } from '../../../core/public/journal.ts';
+import type { ScenarioRun } from '../../../core/public/runs.ts';
+import { type FieldValue, getWorkloadClients, type Scenario } from '../../../core/public/scenario.ts';
 import { LiveClock } from './clock.ts';
 import { adviseClients } from './client-advice.ts';
 import { ClientIdentities } from './gateway/clients.ts';
 import type { ClientSocket } from './gateway/client-socket.ts';
-import { CLIENTS_HOST, GatewayConnection } from './gateway/gateway.ts';
+import { GatewayConnection } from './gateway/gateway.ts';
 import { FRAME_MAX } from './gateway/negotiation.ts';
 import type { Login } from './gateway/handshake.ts';
 import { Passwords } from './gateway/passwords.ts';
@@ -53,8 +37,8 @@ export interface LiveOptions {
   readonly epochSeconds: number;
   /** Records the inputs from outside with their moments. */
   readonly recorder?: SessionRecording;
-  /** Called with the journal before anything is written to it. */
-  readonly onJournal?: (journal: Journal) => void;
+  /** Replaces `startCluster`, for a replay that the simulator listens to. */
+  readonly start?: ClusterStarter;
   readonly accepts?: (login: Login) => boolean;
   /** True: Prometheus may ask for the metrics of the nodes. */
   readonly countsMetrics?: boolean;
@@ -87,9 +71,7 @@ const NO_SOCKET: ClientSocket = { write: () => {}, end: () => {}, reset: () => {
 
 export class LiveCluster {
   readonly scenario: Scenario;
-  readonly run: OpenRun;
-  readonly simulation: Simulation;
-  readonly clientContext: ClientContext;
+  readonly broker: SimulatedCluster;
   readonly identities: ClientIdentities;
   /** The speed of the virtual clock, as a multiple of the clients' clock. */
   readonly speed: number;
@@ -113,8 +95,8 @@ export class LiveCluster {
   /** Requires `countsMetrics`. */
   readonly statistics = new Statistics(this);
   readonly accepts: (login: Login) => boolean;
-  /** Called with each message that a client gets, and the journal's number for the name of its queue. */
-  onDelivery: ((queueId: number, message: BasicMessage) => void) | undefined;
+  /** Called with each message that a client gets, and the key of its queue. */
+  onDelivery: ((queue: string, message: BasicMessage) => void) | undefined;
   private readonly recorder: SessionRecording | undefined;
   private readonly clock: LiveClock | null;
   private readonly withOutput = new Set<GatewayConnection>();
@@ -124,35 +106,27 @@ export class LiveCluster {
 
   /** Forms the cluster and starts its clock. Throws ScenarioError if the cluster cannot form. */
   constructor(scenario: Scenario, options: LiveOptions) {
-    const { version, seed, speed, forReport, nowMs, epochSeconds, recorder } = options;
+    const { version, seed, speed, forReport, nowMs, epochSeconds, recorder, start = startCluster } = options;
     this.scenario = removeLimits(scenario);
-    this.run = new OpenRun(version, this.scenario, {
-      seed,
-      forReport,
-      countsMetrics: options.countsMetrics === true,
-      ...(options.onJournal && { onJournal: options.onJournal }),
-    });
-    const { experiment } = this.run;
-    this.simulation = experiment.simulation;
-    this.clientContext = experiment.clientContext;
+    const countsMetrics = options.countsMetrics === true;
+    const broker = start(this.scenario, { version, seed, forReport, countsMetrics });
+    this.broker = broker;
     this.speed = speed;
-    this.epochSeconds = epochSeconds - Math.floor(experiment.originUs / 1_000_000);
+    this.epochSeconds = epochSeconds - Math.floor(broker.formationUs / 1_000_000);
     this.maxMessageBytes = Math.max(...scenario.nodes.map(({ config }) => config.maxMessageSizeBytes));
     this.passwords = new Passwords(scenario);
     this.accepts = options.accepts ?? ((login) => this.passwords.areRight(login));
     this.recorder = recorder;
     const simulated = scenario.workloads.flatMap(getWorkloadClients).map(({ name }) => name);
-    const { journal } = this.simulation;
-    this.identities = new ClientIdentities((text) => journal.intern(text), new Set(simulated));
-    experiment.otherClients = () => this.clientStates();
-    experiment.links.addClient(CLIENTS_HOST);
-    if (options.countsMetrics === true) this.onTurn(() => this.statistics.sampleIfDue());
+    this.identities = new ClientIdentities(new Set(simulated));
+    broker.includeClients(() => this.clientStates());
+    if (countsMetrics) this.onTurn(() => this.statistics.sampleIfDue());
     let ended!: (error?: Error) => void;
     this.endedEarly = new Promise((resolve, reject) => {
       ended = (error) => (error === undefined ? resolve() : reject(error));
     });
     const ran = (): void => this.afterTurn();
-    this.clock = nowMs === null ? null : new LiveClock(experiment, { speed, nowMs, ran, ended });
+    this.clock = nowMs === null ? null : new LiveClock(broker, { speed, nowMs, ran, ended });
   }
 
   get clusterName(): string {
@@ -162,41 +136,11 @@ export class LiveCluster {
   /** The name of a node's cluster. If nobody has given the cluster a name, the name is that of its first node. */
   clusterNameOn(node: string): string {
     const name = this.notes.globalParameters.get('cluster_name');
-    if (typeof name === 'string') return name;
-    const home = listClusters(this.scenario.nodes).find(({ nodes }) =>
-      nodes.some((each) => each.name === node),
-    )!;
-    return home.givenName ?? home.name;
+    return typeof name === 'string' ? name : this.broker.node(node).clusterName;
   }
 
   get nowUs(): number {
-    return this.run.experiment.nowUs;
-  }
-
-  get isUpdatingPods(): boolean {
-    return this.run.experiment.isUpdatingPods;
-  }
-
-  get world(): World {
-    return this.run.experiment.world;
-  }
-
-  /** The model of this node. It changes when the node is upgraded. */
-  modelOn(node: string): Version {
-    return this.worldNode(node).version;
-  }
-
-  /** The tags of a user, as this node knows them. */
-  tagsOn(node: string, user: string): readonly string[] {
-    return this.worldNode(node).getTags(user);
-  }
-
-  /** RabbitMQ's version, as this node reports it: the release that was measured, if the scenario names its version. */
-  versionOn(node: string): string {
-    const model = this.modelOn(node);
-    const { rabbitmq = DEFAULT_VERSION } = this.scenario;
-    const isOther = getVersion(rabbitmq) === model && rabbitmq !== model.name;
-    return isOther ? `${rabbitmq}.0` : model.release.rabbitmq;
+    return this.broker.nowUs;
   }
 
   /** Does something to the cluster from outside, at the present moment. */
@@ -210,7 +154,7 @@ export class LiveCluster {
   take(input: LiveInput, companions: UnrecordedInput = {}): void {
     this.input(() => {
       if ('connection' in input && !this.connections.has(input.connection)) return;
-      const { events, nowUs } = this.run.experiment;
+      const { events, nowUs } = this.broker;
       this.recorder?.note(events, nowUs, input);
       this.apply(input, companions);
     });
@@ -231,7 +175,7 @@ export class LiveCluster {
       case 'closed':
         return this.connections.get(input.connection)?.closedByClient();
       case 'step':
-        return this.run.experiment.chaos.step(this.toChaosRow(input.step));
+        return this.broker.applyStep(input.step);
       case 'close':
         return this.connections.get(input.connection)?.closedByOperator(input.reason);
       case 'close_channel':
@@ -240,14 +184,10 @@ export class LiveCluster {
           ?.channels.get(input.channel)
           ?.closedByBroker(input.code, input.reason);
       case 'question':
-        return askNode(this.worldNode(input.node).commands(), input, answered);
+        return this.broker.node(input.node).ask(input, answered);
       case 'import':
-        return importText(this.simulation, this.worldNode(input.node), input.text, answered);
+        return this.broker.node(input.node).importDefinitions(input.text, answered);
     }
-  }
-
-  private worldNode(node: string): WorldNode {
-    return this.world.nodes.get(node) ?? fail(`there is no node ${node}`);
   }
 
   /** Connects a client to a node. `isPlugin`: the client is the node's own management plugin. */
@@ -269,26 +209,8 @@ export class LiveCluster {
    */
   step(step: WrittenStep): void {
     // An invalid step throws here, to the caller, before the clock gets it.
-    this.toChaosRow(step);
+    this.broker.checkStep(step);
     this.take({ kind: 'step', step });
-  }
-
-  private toChaosRow(step: WrittenStep): ChaosRow {
-    return buildManualStep(this.scenario, Object.keys(this.observe().queues), step);
-  }
-
-  observe(): Observation {
-    return this.run.experiment.observe();
-  }
-
-  /**
-   * The state of a node's port, seen from outside: `open`, `closed` (connections are refused) or `silent` (nothing
-   * answers).
-   */
-  getPortState(node: string): 'open' | 'closed' | 'silent' {
-    const host = this.clientContext.internet.host(node);
-    if (!host.powered) return 'silent';
-    return host.findAcceptor(AMQP_PORT) === undefined ? 'closed' : 'open';
   }
 
   /** Calls the listener after each turn of the engine. Returns a function that ends this. */
@@ -297,10 +219,10 @@ export class LiveCluster {
     return () => this.turnListeners.delete(listener);
   }
 
-  /** Closes the connections, drains the queues and gives the verdict. `again` repeats the run for a long report. */
-  end(again?: RunAgain): ScenarioRun {
+  /** Closes the connections, drains the queues and gives the verdict. `replay` repeats the run for a long report. */
+  end(replay?: Replayer): ScenarioRun {
     this.leave();
-    return this.addCaveats(this.addAdvice(this.run.close(again)));
+    return this.addCaveats(this.addAdvice(this.broker.judge(replay)));
   }
 
   /** The run with advice. The habits of a real client come first, because no scenario has them. */
@@ -324,9 +246,9 @@ export class LiveCluster {
   }
 
   /** Ends the experiment like `end`, without a verdict. */
-  finish(): Experiment {
+  finish(): void {
     this.leave();
-    return this.run.experiment.finish();
+    this.broker.finish();
   }
 
   /**
@@ -349,8 +271,8 @@ export class LiveCluster {
     this.isOver = true;
     this.clock?.stop();
     const lastStates = this.clientStates();
-    this.run.experiment.otherClients = () => lastStates;
-    const { events, nowUs } = this.run.experiment;
+    this.broker.includeClients(() => lastStates);
+    const { events, nowUs } = this.broker;
     this.recorder?.end(events, nowUs);
     for (const connection of this.connections.values()) connection.closedByCluster();
     this.flush();
@@ -361,7 +283,7 @@ export class LiveCluster {
   hasOutput(connection: GatewayConnection): void {
     this.withOutput.add(connection);
     // A caller that advances the cluster passes output on at the moment at which it arises.
-    if (this.clock === null) this.simulation.stop();
+    if (this.clock === null) this.broker.stop();
   }
 
   ended(connection: GatewayConnection): void {

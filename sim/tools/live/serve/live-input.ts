@@ -1,6 +1,6 @@
 /** The inputs of a live cluster from outside, as data. The same inputs at the same moments give the same run. */
+import type { NodeQuestion } from '../../../core/public/broker.ts';
 import type { FieldValue } from '../../../core/public/scenario.ts';
-import type { AskedQuestion } from '../../../core/public/broker.ts';
 import type { Frame } from './protocol/frames.ts';
 
 /** A row of `chaos` without its time. */
@@ -37,6 +37,6 @@ export type LiveInput =
       readonly code: number;
       readonly reason: string;
     }
-  | AskedQuestion
+  | ({ readonly kind: 'question'; readonly node: string } & NodeQuestion)
   /** Imports a definitions file, which has no passwords any more. */
   | { readonly kind: 'import'; readonly node: string; readonly text: string };

@@ -96,7 +96,7 @@ export class Ports {
   private followNodes(): void {
     if (this.isClosed) return;
     for (const { node, port } of this.ports) {
-      const isOpen = this.cluster.getPortState(node) !== 'closed';
+      const isOpen = this.cluster.broker.node(node).portState !== 'closed';
       const servers = this.servers.get(node);
       if (isOpen === (servers !== undefined)) continue;
       for (const server of servers ?? []) server.close();

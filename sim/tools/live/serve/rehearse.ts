@@ -81,7 +81,7 @@ function createRehearsalCluster(stage: ClockedCluster): RehearsalCluster {
     partition: (...groups) => step({ partition: groups }),
     heal: () => step({ heal: 'all' }),
     step,
-    observe: () => cluster.observe(),
+    observe: () => cluster.broker.observe(),
   };
 }
 

@@ -1,7 +1,7 @@
 /** Makes a recorded live run again, with the same inputs at the same moments. */
+import type { ClusterStarter, Replayer } from '../../../core/public/broker.ts';
 import { loadChosenCell } from '../../../core/public/playground.ts';
-import type { Journal } from '../../../core/public/journal.ts';
-import type { Experiment, ScenarioRun } from '../../../core/public/runs.ts';
+import type { ScenarioRun } from '../../../core/public/runs.ts';
 import { LiveCluster } from './live-cluster.ts';
 import { acceptsRecorded, readRecording, RecordingError } from './recording.ts';
 
@@ -18,29 +18,25 @@ export interface ReplayOptions {
 
 /** Throws RecordingError if the file is not a recording. */
 export function replayRecording(file: string, options: ReplayOptions): ScenarioRun {
-  return replayCluster(file, options).end((listen) => rebuildExperiment(file, options.version, listen));
+  return replayCluster(file, options).end(createReplayer(file, options.version));
 }
 
-/** Makes the experiment of a recorded run again, with another listener on its journal. */
-export function rebuildExperiment(
-  file: string,
-  version: string,
-  listen: (journal: Journal) => void,
-): Experiment {
-  return replayCluster(file, { version, forReport: false }, listen).finish();
+/** Lets the simulator repeat a recorded run, which it needs for the report of a long one. */
+export function createReplayer(file: string, version: string): Replayer {
+  return (start) => {
+    const cluster = replayCluster(file, { version, forReport: false }, start);
+    cluster.finish();
+    return cluster.broker;
+  };
 }
 
 /** The cluster in its state at the end of the recorded run. */
-function replayCluster(
-  file: string,
-  options: ReplayOptions,
-  onJournal?: (journal: Journal) => void,
-): LiveCluster {
-  const exact = restoreCluster(file, options, onJournal);
+function replayCluster(file: string, options: ReplayOptions, start?: ClusterStarter): LiveCluster {
+  const exact = restoreCluster(file, options, start);
   const partedUs = repeatInputs(file, exact, 'exact');
   if (partedUs === null) return exact;
   options.onOtherCourse?.(partedUs);
-  const alike = restoreCluster(file, options, onJournal);
+  const alike = restoreCluster(file, options, start);
   repeatInputs(file, alike, 'by_time');
   return alike;
 }
@@ -48,7 +44,7 @@ function replayCluster(
 function restoreCluster(
   file: string,
   { version, forReport }: ReplayOptions,
-  onJournal?: (journal: Journal) => void,
+  start?: ClusterStarter,
 ): LiveCluster {
   const { experiment, overrides, seed, speed } = readRecording(file).beginning;
   return new LiveCluster(loadChosenCell(experiment, overrides, true), {
@@ -59,7 +55,7 @@ function restoreCluster(
     nowMs: null,
     epochSeconds: 0,
     accepts: acceptsRecorded,
-    ...(onJournal && { onJournal }),
+    ...(start && { start }),
   });
 }
 
@@ -68,10 +64,10 @@ function restoreCluster(
  * the run takes another course, or null. `by_time`: each comes at its time.
  */
 function repeatInputs(file: string, cluster: LiveCluster, how: 'exact' | 'by_time'): number | null {
-  const { experiment } = cluster.run;
+  const { broker } = cluster;
   for (const [events, timeUs, input] of readRecording(file).inputs) {
-    if (how === 'by_time') experiment.advance(timeUs);
-    else if (!experiment.advanceTo(events, timeUs)) return timeUs;
+    if (how === 'by_time') broker.advance(timeUs);
+    else if (!broker.advanceTo(events, timeUs)) return timeUs;
     if (input === null) return null;
     cluster.take(input);
     cluster.flush();

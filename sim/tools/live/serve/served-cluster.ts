@@ -10,7 +10,7 @@ import { ensureUserFolder } from './live/running.ts';
 import { LiveCluster } from './live-cluster.ts';
 import { Ports } from './ports.ts';
 import { describeBeginning, SessionRecording, createTemporaryRecording } from './recording.ts';
-import { rebuildExperiment } from './replay.ts';
+import { createReplayer } from './replay.ts';
 
 export interface ServeOptions {
   /** The version of the package. It is part of the trace hash. */
@@ -110,7 +110,7 @@ export class ServedCluster {
     // Before the analysis, which may take long and must stay interruptible.
     rmSync(this.authority, { force: true });
     this.release();
-    const run = this.cluster.end((listen) => rebuildExperiment(this.recording, this.version, listen));
+    const run = this.cluster.end(createReplayer(this.recording, this.version));
     await Promise.all([this.ports.close(), this.recorder.close()]);
     return run;
   }

@@ -1,7 +1,6 @@
 /**
  * Says what real clients are waiting for. From outside, a request that a node never answers looks like a hung client.
  */
-import { BrokerSocket, Connection, type Destination, Pid } from '../../../core/public/broker.ts';
 import type { Observation } from '../../../core/public/journal.ts';
 import { formatSeconds, quote } from '../../../core/public/wording.ts';
 import type { OpenRequest } from './gateway/channel.ts';
@@ -54,7 +53,7 @@ function describeWait(cluster: LiveCluster, wait: WaitingRequest): string {
   const duration = formatSeconds(Math.floor((connection.nowUs - sinceUs) / 1_000_000));
   const target = queue === undefined ? '' : ` for queue ${quote(queue)}`;
   const awaited = method === 'basic.publish' ? 'confirm a publish' : `answer ${method}${target}`;
-  const obstacle = describeObstacle(wait, cluster.observe());
+  const obstacle = describeObstacle(wait, cluster.broker.observe());
   return [`${client} has waited ${duration} for ${connection.node} to ${awaited}.`, ...obstacle].join(' ');
 }
 
@@ -64,23 +63,15 @@ function describeObstacle(wait: WaitingRequest, { nodes, seenBy }: Observation):
   const { state, partitions } = nodes[node]!;
   if (state !== 'running') return [`That node is ${state}.`];
   if (isBlocked) return ['A resource alarm blocks its connection.'];
-  const callee = findCallee(wait);
-  const queueState = seenBy[node]?.[wait.connection.findQueueKey(wait.queue ?? '')]?.state ?? 'running';
+  const callee = wait.connection.link.findAwaitedProcess(wait.channel);
+  const queueState = seenBy[node]?.[wait.connection.getQueueKey(wait.queue ?? '')]?.state ?? 'running';
   return [
     ...(queueState === 'running' ? [] : [`That node sees the queue as ${queueState}.`]),
-    ...(callee === undefined ? [] : [`Its channel is waiting for ${describeProcess(callee)}.`]),
+    ...(callee === undefined
+      ? []
+      : [`Its channel is waiting for the process ${quote(callee.name)} on ${callee.node}.`]),
     ...(partitions.length === 0
       ? []
       : [`Node ${node} reports a partition from ${partitions.join(' and ')}.`]),
   ];
-}
-
-function findCallee({ connection, channel }: WaitingRequest): Destination | undefined {
-  const socket = connection.socketEnd?.farEnd.owner;
-  if (!(socket instanceof BrokerSocket && socket.reader instanceof Connection)) return undefined;
-  return socket.reader.livingChannels().find((each) => each.channel === channel)?.awaitedCallee;
-}
-
-function describeProcess(process: Destination): string {
-  return `the process ${quote(process instanceof Pid ? process.process.name : process.name)} on ${process.node}`;
 }

@@ -127,7 +127,7 @@ chaos: [{ at: 1s, partition: [[mq1], [mq2, mq3]] }]
   const split = new LiveCluster(scenario!, options);
   const watch = new LiveWatch(split);
   expect(watch.now().queues[0]!.sides).toBeUndefined();
-  split.run.experiment.advance(20_000_000);
+  split.broker.advance(20_000_000);
   const { clients, queues } = watch.now();
   expect(clients.map(({ name }) => name)).toEqual(['worker.1', 'worker.2']);
   expect(clients[0]!.connected_to).not.toEqual([]);
@@ -146,7 +146,7 @@ chaos: [{ at: 3s, kill: mq2 }]
   const options = { version: '0', seed: 1, speed: 1, forReport: false, nowMs: null, epochSeconds: 0 };
   const live = new LiveCluster(scenario!, options);
   const watch = new LiveWatch(live);
-  live.run.experiment.advance(30_000_000);
+  live.broker.advance(30_000_000);
   const { faults, stalls, counts } = watch.now().timeline;
   expect(faults).toMatchObject([{ fromUs: 3_000_000, label: 'kill mq2' }]);
   expect(stalls.map(({ sentence }) => sentence)).toEqual(

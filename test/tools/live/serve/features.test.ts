@@ -125,7 +125,7 @@ chaos:
   // The node may be gone before the client knows that it is connected.
   await connect(urls[1]!, shop).then(closed, () => {});
   const again = await connect(urls[2]!, shop);
-  await until(() => cluster.observe().nodes['rabbit2']!.state === 'running');
+  await until(() => cluster.broker.observe().nodes['rabbit2']!.state === 'running');
   const lost = closed(again);
   cluster.step({ kill: 'node of shop' });
   await lost;

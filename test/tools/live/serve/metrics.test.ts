@@ -76,7 +76,7 @@ test('the metrics server refuses pages of other origins', async () => {
 
 test('a killed node has no metrics, and the other nodes report it as unreachable', async () => {
   cluster.step({ kill: 'rabbit3' });
-  await expect.poll(() => cluster.getPortState('rabbit3')).toBe('closed');
+  await expect.poll(() => cluster.broker.node('rabbit3').portState).toBe('closed');
   await expect(ask('/metrics', {}, 2)).rejects.toThrow('fetch failed');
   await expect.poll(() => fetchLines('/metrics')).toContain('rabbitmq_unreachable_cluster_peers_count 1');
   const peers = (await fetchLines('/metrics')).filter((line) => line.startsWith('erlang_vm_dist_node_state'));

@@ -25,7 +25,8 @@ async function versionForClient(url: string): Promise<unknown> {
 async function upgraded(cluster: LiveCluster, node: string, version: string): Promise<void> {
   await new Promise<void>((resolve) => {
     const stop = cluster.onTurn(() => {
-      if (cluster.versionOn(node) !== version || cluster.getPortState(node) !== 'open') return;
+      if (cluster.broker.node(node).release !== version || cluster.broker.node(node).portState !== 'open')
+        return;
       stop();
       resolve();
     });

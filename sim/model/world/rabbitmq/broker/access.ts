@@ -13,6 +13,7 @@ import { toResourceName } from '../../records/resource-name.ts';
 import { accessRefused, formatExchange, formatQueue, type ChannelError } from './errors.ts';
 import { ALTERNATE_EXCHANGE, DEFAULT_EXCHANGE } from './exchange.ts';
 
+/** What a user may do in a virtual host, as patterns for the names of queues and exchanges. */
 export interface PermissionSpec {
   readonly user: string;
   readonly vhost: string;

@@ -11,6 +11,7 @@ import { rabbitDurableExchange, rabbitExchange } from './exchange.ts';
 import { addToRing, removeFromRing } from './hash-ring.ts';
 import { rabbitDurableQueue, rabbitQueue } from './queue-record.ts';
 
+/** A binding. Its ends have the names of `toResourceName`. */
 export interface BindingRecord {
   readonly source: string;
   readonly destinationKind: 'queue' | 'exchange';

@@ -16,6 +16,7 @@ import type { NodeContext } from './node-context.ts';
 import { deleteWhere } from './rows.ts';
 import type { TableWrite } from '../metadata/table-store.ts';
 
+/** The routing keys that a user may use on a topic exchange, as patterns. */
 export interface TopicPermissionSpec extends Omit<PermissionSpec, 'configure'> {
   readonly exchange: string;
 }

@@ -58,6 +58,7 @@ export type RefusalReason =
   | 'user_already_exists'
   | 'no_such_policy';
 
+/** A command that a node did not carry out. */
 export interface Refusal {
   readonly reason: RefusalReason;
   readonly detail?: string;

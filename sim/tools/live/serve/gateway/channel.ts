@@ -8,20 +8,6 @@ import {
   type ChannelMethodFromServer,
   formatReplyText,
 } from '../../../../core/public/amqp.ts';
-import {
-  acked,
-  channelClosed,
-  confirmed,
-  consumerCancelled,
-  consumerStarted,
-  delivered,
-  nacked,
-  published,
-  publishRepeated,
-  rejectSent,
-  returned,
-  rolledBack,
-} from '../../../../core/public/journal.ts';
 import type { FieldTable } from '../../../../core/public/scenario.ts';
 import { ClientContent, type ContentHeader, readContentHeader } from '../protocol/content.ts';
 import { FrameType, encodeMethodFrame } from '../protocol/frames.ts';
@@ -64,7 +50,7 @@ interface IncomingPublish {
 export interface OpenConsumer {
   readonly consumerTag: string;
   readonly queue: string;
-  readonly queueId: number;
+  readonly queueKey: string;
   readonly noAck: boolean;
   readonly exclusive: boolean;
   readonly arguments: FieldTable;
@@ -180,10 +166,8 @@ export class GatewayChannel {
     const complaint = checkProperties(header!, this.connection);
     const identity = this.connection.identity;
     const message = identity.publish(messageId);
-    const { journal } = this.connection;
-    const { nameId } = identity;
-    if (message.attempts > 1) journal.write(publishRepeated, nameId, message.sequence, 0);
-    journal.write(published, nameId, nameId, message.sequence, message.attempts, this.connection.nodeId);
+    const { recorder } = this.connection;
+    recorder.published(message.sequence, message.attempts);
     this.publishes.add(message, this.connection.nowUs);
     if (!broker.persistent) identity.habits.publishesTransient = true;
     // The properties are copied, since the message may live longer than the buffer in which it arrived.
@@ -200,7 +184,7 @@ export class GatewayChannel {
         exchange,
         routingKey,
         mandatory,
-        nameId,
+        recorder.publisher,
         message.sequence,
         properties,
         bodyBytes,
@@ -237,20 +221,20 @@ export class GatewayChannel {
         this.incoming = { method, header: undefined, body: [], missingBytes: 0 };
         return;
       case 'basic.ack':
-        this.settle(acked, method);
+        this.settle(method, 'ack');
         return connection.toBroker(new BasicAck(channel, method.deliveryTag, method.multiple));
       case 'basic.nack':
-        this.settle(rejectSent, method);
+        this.settle(method, method.requeue ? 'requeue' : 'reject');
         return connection.toBroker(
           new BasicNack(channel, method.deliveryTag, method.multiple, method.requeue),
         );
       case 'basic.reject':
-        this.settle(rejectSent, { ...method, multiple: false });
+        this.settle({ ...method, multiple: false }, method.requeue ? 'requeue' : 'reject');
         return connection.toBroker({ ...method, channel });
       case 'basic.recover':
       case 'basic.recover-async':
         if (!method.requeue) return this.passUnimplemented('requeue=false', method.type);
-        this.settle(rejectSent, { deliveryTag: 0, multiple: true, requeue: true });
+        this.settle({ deliveryTag: 0, multiple: true }, 'requeue');
         return this.ask({ type: 'basic.recover', channel, nowait: method.type === 'basic.recover-async' });
       case 'basic.cancel-ok':
         return connection.toBroker({ ...method, channel });
@@ -268,7 +252,7 @@ export class GatewayChannel {
         const queue = this.resolveQueue(method.queue);
         return this.ask({ ...method, channel, queue }, (answer) => {
           if (answer.type === 'basic.get-ok')
-            this.noteDelivery(answer, { queueId: connection.resolveQueueId(queue), noAck: method.noAck });
+            this.noteDelivery(answer, { queueKey: connection.getQueueKey(queue), noAck: method.noAck });
         });
       }
       default:
@@ -363,21 +347,22 @@ export class GatewayChannel {
     const consumer: OpenConsumer = {
       consumerTag,
       queue,
-      queueId: connection.resolveQueueId(queue),
+      queueKey: connection.getQueueKey(queue),
       noAck,
       exclusive,
       arguments: args,
       prefetchCount: this.prefetchCount,
     };
+    connection.recorder.consumerRequested(consumer.queueKey);
     if (consumerTag !== '' && !consumers.has(consumerTag)) consumers.set(consumerTag, consumer);
     this.ask(request, (answer) => {
       if (answer.type !== 'basic.consume-ok') return;
       consumers.set(answer.consumerTag, { ...consumer, consumerTag: answer.consumerTag });
       this.isCancelled = false;
-      const { journal, identity, nodeId } = connection;
+      const { recorder, identity } = connection;
       // Replies and events have queues of their own, which nobody misses.
       if (noAck && !queue.startsWith('amq.')) identity.habits.acksAutomatically = true;
-      journal.write(consumerStarted, identity.nameId, consumer.queueId, nodeId);
+      recorder.consumerStarted(consumer.queueKey);
     });
   }
 
@@ -403,22 +388,17 @@ export class GatewayChannel {
   }
 
   private settle(
-    record: typeof acked,
-    { deliveryTag, multiple, requeue = false }: { deliveryTag: number; multiple: boolean; requeue?: boolean },
+    { deliveryTag, multiple }: { readonly deliveryTag: number; readonly multiple: boolean },
+    how: 'ack' | 'reject' | 'requeue',
   ): void {
-    const { journal, identity } = this.connection;
-    const { nameId } = identity;
-    for (const { publisher, sequence, queueId } of this.deliveries.take(deliveryTag, multiple))
-      journal.write(record, nameId, publisher, sequence, queueId, requeue ? 1 : 0);
+    for (const delivery of this.deliveries.take(deliveryTag, multiple))
+      this.connection.recorder.settled(delivery, delivery.queueKey, how);
   }
 
   private endTransaction(type: 'tx.commit' | 'tx.rollback'): void {
     const messages = this.publishes.endTransaction();
-    const { journal, identity } = this.connection;
-    const { nameId } = identity;
     if (type === 'tx.rollback')
-      for (const { sequence } of messages)
-        journal.write(rolledBack, nameId, nameId, sequence, this.connection.nodeId);
+      for (const { sequence } of messages) this.connection.recorder.rolledBack(sequence);
     this.ask({ type, channel: this.number }, () => {
       if (type === 'tx.commit') for (const message of messages) this.noteConfirmed(message);
     });
@@ -440,8 +420,7 @@ export class GatewayChannel {
 
   answered(method: ChannelMethodFromServer): void {
     const { number, connection } = this;
-    const { journal, nodeId } = connection;
-    const { nameId } = connection.identity;
+    const { recorder } = connection;
     switch (method.type) {
       case 'basic.deliver': {
         const { consumerTag, deliveryTag, redelivered, message } = method;
@@ -453,7 +432,7 @@ export class GatewayChannel {
       }
       case 'basic.return': {
         const { code, text, message } = method;
-        journal.write(returned, nameId, message.publisher, message.sequence, nodeId, code);
+        recorder.returned(message, code);
         this.sendConfirms();
         const { exchange, routingKey } = message;
         const fields = { replyCode: code, replyText: text, exchange, routingKey };
@@ -464,22 +443,22 @@ export class GatewayChannel {
           this.noteConfirmed(message);
         return connection.hasOutput();
       case 'basic.nack': {
-        const { deliveryTag, multiple, because } = method;
+        const { deliveryTag, multiple } = method;
         for (const [, { sequence }] of this.publishes.take(deliveryTag, multiple))
-          journal.write(nacked, nameId, nameId, sequence, nodeId, because);
+          recorder.nacked(sequence, method);
         return this.say('basic.nack', { deliveryTag, multiple });
       }
       case 'basic.cancel': {
         const { consumerTag } = method;
         const consumer = this.consumers.get(consumerTag);
-        if (consumer !== undefined) journal.write(consumerCancelled, nameId, consumer.queueId);
+        if (consumer !== undefined) recorder.consumerCancelled(consumer.queueKey);
         this.consumers.delete(consumerTag);
         this.isCancelled = true;
         return this.say('basic.cancel', { consumerTag, nowait: true });
       }
       case 'channel.close': {
         const { code, text, during } = method;
-        if (!connection.isPlugin) journal.write(channelClosed, nameId, nodeId, code, journal.intern(text));
+        if (!connection.isPlugin) recorder.channelClosed(code, text);
         this.isClosing = true;
         return this.say('channel.close', {
           replyCode: code,
@@ -533,37 +512,25 @@ export class GatewayChannel {
       redelivered,
       message,
     }: { deliveryTag: number; redelivered: boolean; message: BasicMessage },
-    { queueId, noAck }: { readonly queueId: number; readonly noAck: boolean },
+    { queueKey, noAck }: { readonly queueKey: string; readonly noAck: boolean },
   ): void {
     const { publisher, sequence } = message;
-    const { journal } = this.connection;
-    this.connection.delivers(queueId, message);
-    const again = redelivered ? 1 : 0;
-    journal.write(
-      delivered,
-      this.connection.identity.nameId,
-      publisher,
-      sequence,
-      queueId,
-      this.connection.nodeId,
-      again,
-    );
-    if (!noAck) this.deliveries.add(deliveryTag, { publisher, sequence, queueId });
+    this.connection.delivers(queueKey, message);
+    this.connection.recorder.delivered(message, queueKey, redelivered);
+    if (!noAck) this.deliveries.add(deliveryTag, { publisher, sequence, queueKey });
   }
 
   private noteConfirmed(message: PublishedMessage): void {
-    const identity = this.connection.identity;
-    identity.confirmed(message);
-    const { nameId } = identity;
-    this.connection.journal.write(confirmed, nameId, nameId, message.sequence, this.connection.nodeId);
+    this.connection.identity.confirmed(message);
+    this.connection.recorder.confirmed(message.sequence);
   }
 
   /** Closes the channel with an error for which no method of the client is the cause. */
   closedByBroker(code: number, explanation: string): void {
     if (this.isClosing) return;
     const text = formatReplyText(code, explanation);
-    const { journal, identity, nodeId, isPlugin } = this.connection;
-    if (!isPlugin) journal.write(channelClosed, identity.nameId, nodeId, code, journal.intern(text));
+    const { recorder, isPlugin } = this.connection;
+    if (!isPlugin) recorder.channelClosed(code, text);
     this.refusal = { code, text };
     this.isClosing = true;
     this.connection.toBroker({ type: 'channel.close', channel: this.number, code, text });

@@ -41,10 +41,7 @@ export class ClientIdentity {
   private published = 0;
   private readonly unconfirmed = new Map<string, PublishedMessage>();
 
-  constructor(
-    readonly name: string,
-    readonly nameId: number,
-  ) {}
+  constructor(readonly name: string) {}
 
   publish(messageId: string | undefined): PublishedMessage {
     const known = messageId === undefined ? undefined : this.unconfirmed.get(messageId);
@@ -71,10 +68,7 @@ export class ClientIdentities {
   private readonly identities = new Map<string, ClientIdentity>();
 
   /** `taken` has the names of simulated clients. */
-  constructor(
-    private readonly intern: (text: string) => number,
-    private readonly taken: ReadonlySet<string>,
-  ) {}
+  constructor(private readonly taken: ReadonlySet<string>) {}
 
   /** Without a name, the client is called after its product, with a number if that name is in use. */
   enter(name: string | undefined, product: string): ClientIdentity {
@@ -104,7 +98,7 @@ export class ClientIdentities {
   private named(name: string): ClientIdentity {
     let identity = this.identities.get(name);
     if (identity === undefined) {
-      identity = new ClientIdentity(name, this.intern(name));
+      identity = new ClientIdentity(name);
       this.identities.set(name, identity);
     }
     return identity;

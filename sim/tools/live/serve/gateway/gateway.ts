@@ -1,36 +1,19 @@
 /**
  * The connection of a real client. It links the client's socket with the client's end of a simulated TCP connection
  * to a simulated node. Methods pass unchanged. The gateway itself answers, as RabbitMQ does, what the engine does not
- * model: frames, passwords, `nowait`, `immediate`, `recover` and `flow`. It writes the client's actions and
- * observations to the journal, as simulated clients do.
+ * model: frames, passwords, `nowait`, `immediate`, `recover` and `flow`. It reports the client's actions and
+ * observations to the simulator, which judges the run by them.
  */
 import {
-  AMQP_PORT,
   type BasicMessage,
   type ClientMethod,
   type ConnectionMethodFromServer,
   formatReplyText,
   type ServerMethod,
 } from '../../../../core/public/amqp.ts';
-import {
-  type CloseReason,
-  type Dialling,
-  estimateWireBytes,
-  type TcpEnd,
-  type TcpOwner,
-  Heartbeats,
-} from '../../../../core/public/broker.ts';
-import {
-  clientRefused,
-  connectionBlocked,
-  connectionLost,
-  connectionOpened,
-  connectionUnblocked,
-  type Journal,
-  type ObservedClientState,
-} from '../../../../core/public/journal.ts';
-import { DEFAULT_VHOST, toQueueKey, toResourceName } from '../../../../core/public/rabbitmq.ts';
-import { type EventHandle, Priority, type Simulation } from '../../../../core/public/runs.ts';
+import type { ClientRecorder, NodeConnection, SimulatedNode } from '../../../../core/public/broker.ts';
+import type { ObservedClientState } from '../../../../core/public/journal.ts';
+import { DEFAULT_VHOST } from '../../../../core/public/rabbitmq.ts';
 import { fail, RingQueue } from '../../../../core/public/utilities.ts';
 import type { Version } from '../../../../core/public/versions.ts';
 import { encodeMessageFrames } from '../protocol/message-frames.ts';
@@ -60,20 +43,12 @@ import type { ClientIdentity } from './clients.ts';
 import { type ClientSocket, SocketOutput } from './client-socket.ts';
 import { Negotiation } from './negotiation.ts';
 
-/** The simulated machine on which all real clients run. */
-export const CLIENTS_HOST = 'client-applications';
-
 /** The reason in the record of a lost connection that the application has closed itself. */
 export const CLOSED_BY_APPLICATION = 'the application closed its socket';
-
-/** The data that the operating systems on both sides buffer for a reader that does not read. */
-const SOCKET_BUFFER_BYTES = 4_194_304;
-const CONNECT_TIMEOUT_US = 127_000_000;
 
 /** The time that the client has to answer the server's `connection.close`. */
 const CLOSING_TIMEOUT_US = 30_000_000;
 const SILENT_CLOSE_DELAY_US = 3_000_000;
-const CHATTER_US = 5_000_000;
 
 type GatewayState =
   /** The client has not named its virtual host yet. */
@@ -89,7 +64,7 @@ type GatewayState =
   | 'mute'
   | 'over';
 
-export class GatewayConnection implements TcpOwner {
+export class GatewayConnection {
   readonly node: string;
   /** True for a connection of the node's own management plugin. Its opening and closing are not journalled. */
   readonly isPlugin: boolean;
@@ -98,24 +73,17 @@ export class GatewayConnection implements TcpOwner {
   isBlocked = false;
   readonly connectedUs: number;
   readonly traffic = { receivedBytes: 0, sentBytes: 0 };
-  private readonly simulation: Simulation;
-  readonly nodeId: number;
+  /** The simulated connection to the node. */
+  readonly link: NodeConnection;
+  private readonly target: SimulatedNode;
   private readonly inbox = new RingQueue<Frame>();
-  private readonly dialling: Dialling;
   private state: GatewayState = 'handshake';
-  private end: TcpEnd | undefined;
   /** The error for a client whose state is `refusing`. */
   private refusal: GatewayRefusal | undefined;
   private readonly negotiation: Negotiation;
-  private readonly heartbeats: Heartbeats;
   private readonly output: SocketOutput;
   private closeRequestedUs: number | undefined;
-  private closingTimer: EventHandle = 0;
-
-  /** The client's end of the simulated TCP connection. */
-  get socketEnd(): TcpEnd | undefined {
-    return this.end;
-  }
+  private cancelClosingTimer: (() => void) | undefined;
 
   constructor(
     private readonly cluster: LiveCluster,
@@ -125,27 +93,11 @@ export class GatewayConnection implements TcpOwner {
   ) {
     this.node = node;
     this.isPlugin = isPlugin;
-    this.simulation = cluster.simulation;
-    this.nodeId = this.simulation.journal.intern(node);
-    this.connectedUs = this.simulation.nowUs;
-    this.negotiation = new Negotiation(cluster, node);
-    this.heartbeats = new Heartbeats(this.simulation);
+    this.target = cluster.broker.node(node);
+    this.connectedUs = cluster.nowUs;
     this.output = new SocketOutput(socket);
-    const { internet } = cluster.clientContext;
-    this.dialling = internet.dial({
-      from: internet.host(isPlugin ? node : CLIENTS_HOST),
-      to: node,
-      port: AMQP_PORT,
-      timeoutUs: CONNECT_TIMEOUT_US,
-      options: {
-        chatterIntervalUs: CHATTER_US,
-        highWatermarkBytes: SOCKET_BUFFER_BYTES,
-        lowWatermarkBytes: SOCKET_BUFFER_BYTES / 2,
-      },
-      opened: (end) => {
-        this.end = end;
-        end.owner = this;
-        end.tellsHeartbeats = true;
+    this.link = this.target.connect(isPlugin ? 'node' : 'outside', {
+      opened: () => {
         socket.opened?.();
         this.readFrames();
       },
@@ -153,7 +105,11 @@ export class GatewayConnection implements TcpOwner {
         socket.failed?.(reason);
         this.leave('reset');
       },
+      received: (method) => this.receive(method),
+      drained: () => socket.read(true),
+      closed: (reason) => this.closedByNode(reason === 'fin' ? 'end' : 'reset'),
     });
+    this.negotiation = new Negotiation(cluster, this.target, this.recorder);
   }
 
   /** The client's identity, known after the handshake. */
@@ -173,17 +129,17 @@ export class GatewayConnection implements TcpOwner {
     return this.negotiation.heartbeatUs;
   }
 
-  get journal(): Journal {
-    return this.simulation.journal;
+  get recorder(): ClientRecorder {
+    return this.link.recorder;
   }
 
   /** The tags of the connection's user, such as `administrator`. */
   get tags(): readonly string[] {
-    return this.cluster.tagsOn(this.node, this.user);
+    return this.target.getTags(this.user);
   }
 
   get model(): Version {
-    return this.cluster.modelOn(this.node);
+    return this.target.version;
   }
 
   get maxMessageBytes(): number {
@@ -199,7 +155,7 @@ export class GatewayConnection implements TcpOwner {
   }
 
   get nowUs(): number {
-    return this.simulation.nowUs;
+    return this.cluster.nowUs;
   }
 
   /** The request to open or close the connection, while the node has not answered it. */
@@ -231,10 +187,10 @@ export class GatewayConnection implements TcpOwner {
   received(frames: readonly Frame[], bytes: number): void {
     if (this.state === 'over') return;
     this.traffic.receivedBytes += bytes;
-    this.heartbeats.received(this.end);
+    this.link.noteActivity();
     for (const frame of frames) this.inbox.push(frame);
     this.readFrames();
-    if (this.end?.isFull === true) this.socket.read(false);
+    if (this.link.isFull) this.socket.read(false);
   }
 
   closedByClient(): void {
@@ -249,7 +205,7 @@ export class GatewayConnection implements TcpOwner {
   }
 
   clientReads(reads: boolean): void {
-    this.end?.stopReading(!reads);
+    this.link.setReading(reads);
   }
 
   /** Sends the waiting output, and ends the socket if the connection is over. */
@@ -277,7 +233,7 @@ export class GatewayConnection implements TcpOwner {
       channel,
       payloadMax: this.negotiation.payloadMax,
       epochSeconds: this.cluster.epochSeconds,
-      simulatedId: () => `${this.journal.text(message.publisher)}-${message.sequence}`,
+      simulatedId: () => `${this.cluster.broker.getPublisher(message)}-${message.sequence}`,
     });
     this.write(method, ...frames);
   }
@@ -286,7 +242,7 @@ export class GatewayConnection implements TcpOwner {
 
   /** Handles the received frames in order, unless they have to wait. */
   private readFrames(): void {
-    if (this.end === undefined) return;
+    if (!this.link.wasEstablished) return;
     while (this.state !== 'over' && this.state !== 'admission' && this.state !== 'mute') {
       const frame = this.inbox.shift();
       if (frame === undefined) return;
@@ -326,7 +282,7 @@ export class GatewayConnection implements TcpOwner {
       this.channels.get(channel)?.takeContent(type, payload);
     else if (type !== FrameType.heartbeat) this.refuseFrame(frame, 'unknown_frame');
     else if (channel !== 0) this.refuse(505, describeFrame(frame));
-    else this.end?.heartbeat();
+    else this.link.sendHeartbeat();
   }
 
   private refuseFrame(frame: Frame, why: string): void {
@@ -343,8 +299,8 @@ export class GatewayConnection implements TcpOwner {
       case 'connection.tune-ok': {
         const agreed = this.negotiation.tuneOk(method);
         this.negotiated(agreed);
-        if (agreed !== null && this.heartbeatUs > 0 && this.end !== undefined)
-          this.heartbeats.start(this.end, this.heartbeatUs, () => this.write(HEARTBEAT_FRAME));
+        if (agreed !== null && this.heartbeatUs > 0)
+          this.link.startHeartbeats(this.heartbeatUs, () => this.write(HEARTBEAT_FRAME));
         return;
       }
       case 'connection.open':
@@ -395,13 +351,12 @@ export class GatewayConnection implements TcpOwner {
   }
 
   toBroker(method: ClientMethod): void {
-    this.end?.send(method, estimateWireBytes(method));
+    this.link.send(method);
   }
 
   // --- methods of the broker ----------------------------------------------------------------------------------
 
-  receive(payload: object): void {
-    const method = payload as ServerMethod;
+  private receive(method: ServerMethod): void {
     if (this.state === 'over') return;
     if (!('channel' in method)) this.connectionAnswer(method);
     else {
@@ -411,8 +366,7 @@ export class GatewayConnection implements TcpOwner {
   }
 
   private connectionAnswer(method: ConnectionMethodFromServer): void {
-    const { journal } = this.simulation;
-    const nameId = this.negotiation.identity?.nameId ?? 0;
+    const { recorder } = this;
     switch (method.type) {
       case 'connection.start':
         return this.say('connection.start', this.negotiation.start());
@@ -420,7 +374,7 @@ export class GatewayConnection implements TcpOwner {
         return this.say('connection.tune', this.negotiation.tune(method));
       case 'connection.open-ok':
         this.state = 'open';
-        if (!this.isPlugin) journal.write(connectionOpened, nameId, this.nodeId);
+        if (!this.isPlugin) recorder.connectionOpened();
         this.say('connection.open-ok', {});
         return this.readFrames();
       case 'connection.close': {
@@ -428,8 +382,7 @@ export class GatewayConnection implements TcpOwner {
         const { state } = this;
         if (state === 'closing') return;
         if (state === 'open') this.noteLoss(code, text);
-        else if (state !== 'refusing' && !this.isPlugin)
-          journal.write(clientRefused, nameId, nameId, this.nodeId, journal.intern(text));
+        else if (state !== 'refusing' && !this.isPlugin) recorder.connectionRefused(text);
         if (isUnsaid) return this.leave('end');
         if (state === 'handshake' && !this.negotiation.supports('authentication_failure_close'))
           return this.leaveSilently();
@@ -437,7 +390,7 @@ export class GatewayConnection implements TcpOwner {
         return this.sayLast(code, text, isMethodName(during) ? during : undefined);
       }
       case 'connection.close-ok':
-        if (this.state === 'closing') return this.end?.close('fin');
+        if (this.state === 'closing') return this.link.shutDown();
         if (this.refusal !== undefined) {
           const { code, text, about } = this.refusal;
           this.refusal = undefined;
@@ -448,52 +401,39 @@ export class GatewayConnection implements TcpOwner {
         return this.awaitEnd();
       case 'connection.blocked':
         this.isBlocked = true;
-        journal.write(connectionBlocked, nameId, this.nodeId);
+        recorder.connectionBlocked();
         return this.say('connection.blocked', { reason: method.reason });
       case 'connection.unblocked':
         this.isBlocked = false;
-        journal.write(connectionUnblocked, nameId, this.nodeId);
+        recorder.connectionUnblocked();
         return this.say('connection.unblocked', {});
     }
   }
 
-  // --- what the journal learns --------------------------------------------------------------------------------
+  // --- what the simulator learns ------------------------------------------------------------------------------
 
-  /** The interned key of a queue in the connection's virtual host. */
-  resolveQueueId(queue: string): number {
-    return this.simulation.journal.intern(this.findQueueKey(queue));
+  /** The simulator's name for a queue in the connection's virtual host. */
+  getQueueKey(queue: string): string {
+    return this.target.getQueueKey(this.vhost, queue);
   }
 
-  findQueueKey(queue: string): string {
-    const cluster = this.cluster.clientContext.findCluster?.(this.node) ?? '';
-    return toQueueKey(cluster, toResourceName(this.vhost, queue));
-  }
-
-  delivers(queueId: number, message: BasicMessage): void {
-    this.cluster.onDelivery?.(queueId, message);
+  delivers(queueKey: string, message: BasicMessage): void {
+    this.cluster.onDelivery?.(queueKey, message);
   }
 
   private noteLoss(code: number, text: string): void {
     if (this.state !== 'open' || this.isPlugin) return;
-    const { journal } = this.simulation;
-    const { nameId, habits } = this.identity;
+    const { habits } = this.identity;
     if (habits.acksAutomatically) habits.leftUnfinished = true;
-    const because = this.end?.because ?? 0;
-    journal.write(connectionLost, nameId, this.nodeId, code, journal.intern(text), nameId, because);
+    this.recorder.connectionLost(code, text);
   }
 
   // --- ends ---------------------------------------------------------------------------------------------------
 
-  /** Reads from the client again, because the simulated connection has room. */
-  drained(): void {
-    this.heartbeats.resetTimeout();
-    this.socket.read(true);
-  }
-
-  closed(reason: CloseReason): void {
+  private closedByNode(how: 'end' | 'reset'): void {
     if (this.state === 'over') return;
     this.noteLoss(0, 'Socket closed unexpectedly');
-    this.leave(reason === 'fin' ? 'end' : 'reset');
+    this.leave(how);
   }
 
   /**
@@ -517,12 +457,12 @@ export class GatewayConnection implements TcpOwner {
   /** Ends the connection after a delay, which keeps a client that cannot agree from reconnecting at once. */
   private leaveSilently(): void {
     this.state = 'mute';
-    this.closingTimer = this.simulation.after(SILENT_CLOSE_DELAY_US, Priority.timer, () => this.leave('end'));
+    this.cancelClosingTimer = this.cluster.broker.setTimer(SILENT_CLOSE_DELAY_US, () => this.leave('end'));
   }
 
   private awaitEnd(): void {
     this.state = 'closing';
-    this.closingTimer = this.simulation.after(CLOSING_TIMEOUT_US, Priority.timer, () => this.leave('end'));
+    this.cancelClosingTimer = this.cluster.broker.setTimer(CLOSING_TIMEOUT_US, () => this.leave('end'));
   }
 
   /** Earlier methods of the client are still carried out, but it only gets `connection.close`. */
@@ -546,10 +486,8 @@ export class GatewayConnection implements TcpOwner {
   private leave(how: 'end' | 'reset', simulated: 'fin' | 'reset' = 'fin'): void {
     if (this.state === 'over') return;
     this.state = 'over';
-    this.heartbeats.stop();
-    this.simulation.cancel(this.closingTimer);
-    this.dialling.cancel();
-    this.end?.close(simulated);
+    this.cancelClosingTimer?.();
+    this.link.close(simulated);
     this.output.closeWith(how);
     if (this.negotiation.identity !== undefined) this.negotiation.identity.connections -= 1;
     this.cluster.hasOutput(this);

@@ -1,5 +1,6 @@
 /** The handshake of a real client: who it is, and the limits that it agrees on with its node. */
 import type { ClientMethod, ConnectionMethodFromServer } from '../../../../core/public/amqp.ts';
+import type { ClientRecorder, SimulatedNode } from '../../../../core/public/broker.ts';
 import { maskUrlPasswords } from '../../../../core/public/files.ts';
 import { getVersion, parseMinorVersion } from '../../../../core/public/versions.ts';
 import type { LiveCluster } from '../live-cluster.ts';
@@ -23,7 +24,8 @@ export class Negotiation {
 
   constructor(
     private readonly cluster: LiveCluster,
-    private readonly node: string,
+    private readonly node: SimulatedNode,
+    private readonly recorder: ClientRecorder,
   ) {}
 
   get payloadMax(): number {
@@ -31,7 +33,7 @@ export class Negotiation {
   }
 
   private get hasAnonymousLogin(): boolean {
-    return getVersion(parseMinorVersion(this.cluster.versionOn(this.node))).hasAnonymousLogin === true;
+    return getVersion(parseMinorVersion(this.node.release)).hasAnonymousLogin === true;
   }
 
   /** True if the client has announced this capability. */
@@ -45,7 +47,7 @@ export class Negotiation {
       versionMinor: 9,
       mechanisms: this.hasAnonymousLogin ? 'ANONYMOUS PLAIN AMQPLAIN' : 'PLAIN AMQPLAIN',
       locales: 'en_US',
-      serverProperties: buildServerProperties(this.cluster.versionOn(this.node), this.cluster.clusterName),
+      serverProperties: buildServerProperties(this.node.release, this.cluster.clusterName),
     };
   }
 
@@ -62,6 +64,7 @@ export class Negotiation {
       typeof name === 'string' ? maskUrlPasswords(name) : undefined,
       readProduct(clientProperties),
     );
+    this.recorder.nameClient(this.identity.name);
     this.identity.habits.library = identifyLibrary(clientProperties).name;
     const login =
       mechanism === 'ANONYMOUS' && this.hasAnonymousLogin ? DEFAULT_LOGIN : parseLogin(mechanism, response);

@@ -78,7 +78,7 @@ export class OpenPublishes {
 export interface OpenDelivery {
   readonly publisher: number;
   readonly sequence: number;
-  readonly queueId: number;
+  readonly queueKey: string;
 }
 
 export class OpenDeliveries {

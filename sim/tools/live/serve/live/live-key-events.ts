@@ -1,11 +1,5 @@
 /** The event log of a live cluster, newest first: steps, node failures and recoveries, new leaders, and losses. */
-import {
-  autohealWinner,
-  type History,
-  type Journal,
-  nodeState,
-  queuePromoted,
-} from '../../../../core/public/journal.ts';
+import type { SimulatedCluster } from '../../../../core/public/broker.ts';
 import { formatCounted, quote } from '../../../../core/public/wording.ts';
 
 export interface LiveTimelineEntry {
@@ -35,19 +29,21 @@ export class LiveKeyEvents {
   /** Queues that one node began to lead together, which the newest line reports. */
   private taken: { readonly node: string; readonly atUs: number; queues: number } | null = null;
 
-  constructor(journal: Journal, history: History) {
-    history.onStep((timeUs, _, text) => this.add(timeUs, text));
-    journal.on(nodeState, ({ timeUs, node, state }) => {
-      const now = journal.text(state);
-      this.add(timeUs, `${journal.text(node)} ${BEGINS[now] ?? now}`);
-    });
-    journal.on(queuePromoted, ({ timeUs, queue, node }) =>
-      this.notifyLeader(timeUs, journal.text(node), journal.text(queue)),
-    );
-    journal.on(autohealWinner, ({ timeUs, losers }) => {
-      const restarted = journal.text(losers).split(' ').join(' and ');
-      const text = `Autoheal restarts ${restarted} and discards that side of the partition`;
-      this.add(timeUs, text, { deletes: true });
+  constructor(broker: SimulatedCluster) {
+    broker.onClusterEvent((event) => {
+      const { timeUs } = event;
+      switch (event.kind) {
+        case 'step':
+          return this.add(timeUs, event.text);
+        case 'node_state':
+          return this.add(timeUs, `${event.node} ${BEGINS[event.state] ?? event.state}`);
+        case 'new_leader':
+          return this.notifyLeader(timeUs, event.node, event.queue);
+        case 'autoheal': {
+          const text = `Autoheal restarts ${event.losers.join(' and ')} and discards that side of the partition`;
+          return this.add(timeUs, text, { deletes: true });
+        }
+      }
     });
   }
 

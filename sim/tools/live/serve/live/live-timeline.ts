@@ -1,9 +1,8 @@
 /** The timelines of a live cluster so far. Counts are sampled, because the ledger dates messages only at the end. */
+import type { Downtime, SimulatedCluster } from '../../../../core/public/broker.ts';
 import type { TimelineSketch } from '../../../../core/public/figures.ts';
-import type { History, Span } from '../../../../core/public/journal.ts';
-import { buildNodeLanes, type SeriesKind } from '../../../../core/public/results.ts';
-import type { Scenario } from '../../../../core/public/scenario.ts';
-import { quote } from '../../../../core/public/wording.ts';
+import type { SeriesKind } from '../../../../core/public/results.ts';
+import { capitalise, quote } from '../../../../core/public/wording.ts';
 import { CLOSED_BY_APPLICATION } from '../gateway/gateway.ts';
 
 /** The page shows this much of the past. */
@@ -17,10 +16,7 @@ export class LiveTimeline {
   private readonly counts: { readonly kind: SeriesKind; readonly atUs: number; count: number }[] = [];
   private totals: Totals = {};
 
-  constructor(
-    private readonly history: History,
-    private readonly nodes: Scenario['nodes'],
-  ) {}
+  constructor(private readonly broker: SimulatedCluster) {}
 
   /** Dates the change since the previous sample. A total falls when missing messages turn up again. */
   sample(atUs: number, totals: Totals): void {
@@ -38,64 +34,31 @@ export class LiveTimeline {
     while ((this.counts[0]?.atUs ?? atUs) < atUs - WINDOW_US) this.counts.shift();
   }
 
-  until(endUs: number): TimelineSketch {
-    const { history } = this;
+  sketch(): TimelineSketch {
+    const endUs = this.broker.nowUs;
     const fromUs = Math.max(0, endUs - WINDOW_US);
-    const waits = [...this.clientWaits(fromUs, endUs), ...this.queueOutages(fromUs, endUs)];
+    const { nodeLanes, faults, downtimes } = this.broker.readHistorySince(fromUs);
     return {
       fromUs,
       endUs,
       counts: this.counts.filter(({ count }) => count > 0),
-      nodeLanes: buildNodeLanes(history, this.nodes, endUs),
-      faults: history.steps.all
-        .filter(({ untilUs }) => untilUs >= fromUs)
-        .slice(-FAULTS_MAX)
-        .map((step) => ({
-          fromUs: step.fromUs,
-          toUs: Math.min(step.untilUs, endUs),
-          label: step.label,
-          line: null,
-        })),
-      stalls: waits.toSorted((a, b) => a.fromUs - b.fromUs).slice(-STALLS_MAX),
+      nodeLanes,
+      faults: faults.slice(-FAULTS_MAX).map((fault) => ({ ...fault, line: null })),
+      stalls: downtimes
+        .filter(({ reason }) => reason !== CLOSED_BY_APPLICATION)
+        .toSorted((a, b) => a.fromUs - b.fromUs)
+        .slice(-STALLS_MAX)
+        .map(buildBar),
     };
-  }
-
-  private clientWaits(fromUs: number, endUs: number): TimelineSketch['stalls'] {
-    const { clients } = this.history;
-    return clients.connected().flatMap((name) =>
-      clients
-        .get(name)
-        .troubles.between(fromUs, endUs)
-        .filter(
-          ({ kind, text }) =>
-            kind === 'blocked' || (kind === 'disconnected' && text !== CLOSED_BY_APPLICATION),
-        )
-        .map((disruption) => buildBar('Client', name, disruption.kind, disruption, endUs)),
-    );
-  }
-
-  private queueOutages(fromUs: number, endUs: number): TimelineSketch['stalls'] {
-    return this.history.queues.all.flatMap(({ name, replicas }) =>
-      replicas.states
-        .between(fromUs, endUs)
-        .filter(({ state }) => state !== 'running' && state !== 'syncing')
-        .map((outage) => buildBar('Queue', name, 'unavailable', outage, endUs)),
-    );
   }
 }
 
-function buildBar(
-  noun: string,
-  name: string,
-  state: string,
-  { fromUs, untilUs }: Span,
-  endUs: number,
-): TimelineSketch['stalls'][number] {
+function buildBar({ fromUs, toUs, subject, name, state }: Downtime): TimelineSketch['stalls'][number] {
   return {
     fromUs,
-    toUs: Math.min(untilUs, endUs),
+    toUs,
     labels: [`${quote(name)} ${state}`, state],
-    sentence: `${noun} ${quote(name)} was ${state}.`,
+    sentence: `${capitalise(subject)} ${quote(name)} was ${state}.`,
     cause: '',
     queues: [],
     clients: [],

@@ -1,7 +1,5 @@
 /** Gathers the state that the page of a live cluster shows. */
 import type { ObservedQueue } from '../../../../core/public/journal.ts';
-import { countDropped } from '../../../../core/public/results.ts';
-import { getWorkloadClients } from '../../../../core/public/scenario.ts';
 import type { LiveCluster } from '../live-cluster.ts';
 import { ClientWatch, listConsumedQueues } from './client-watch.ts';
 import type { LiveQueue, LiveState, QueueSide } from './live-state.ts';
@@ -21,68 +19,56 @@ export class LiveWatch {
   private readonly clients: ClientWatch;
   private readonly keyEvents: LiveKeyEvents;
   private readonly timeline: LiveTimeline;
-  private readonly simulated: readonly { readonly name: string; readonly workload: string }[];
   private sampledUs = 0;
 
   constructor(private readonly cluster: LiveCluster) {
     this.clients = new ClientWatch(cluster);
-    this.simulated = cluster.scenario.workloads
-      .flatMap(getWorkloadClients)
-      .map(({ name, spec }) => ({ name, workload: spec.name }));
-    const { history } = cluster.run;
-    this.keyEvents = new LiveKeyEvents(cluster.simulation.journal, history);
-    this.timeline = new LiveTimeline(history, cluster.scenario.nodes);
+    const { broker } = cluster;
+    this.keyEvents = new LiveKeyEvents(broker);
+    this.timeline = new LiveTimeline(broker);
     // Samples are also taken while no page is open, so that a page opened later has the right times.
     cluster.onTurn(() => {
       if (cluster.nowUs - this.sampledUs >= SECOND_US * Math.max(1, cluster.speed)) this.sample();
     });
-    history.onStep((timeUs, _, text) => {
-      this.steps.unshift({ time_s: timeUs / SECOND_US, text });
+    broker.onClusterEvent((event) => {
+      if (event.kind !== 'step') return;
+      this.steps.unshift({ time_s: event.timeUs / SECOND_US, text: event.text });
       this.steps.length = Math.min(this.steps.length, STEPS_MAX);
     });
   }
 
   private sample(): LiveState['messages'] {
-    const { run, nowUs } = this.cluster;
-    const counts = run.messagesSoFar();
-    const { published, confirmed, delivered, acked: acknowledged, duplicated, redelivered } = counts;
-    const lost = run.confirmedLostSoFar();
+    const { broker, nowUs } = this.cluster;
+    const { published, confirmed, delivered, acknowledged, duplicated, redelivered, lost, dropped } =
+      broker.countMessages();
     this.sampledUs = nowUs;
     this.keyEvents.count(nowUs, lost);
     this.timeline.sample(nowUs, { lost, duplicated, redelivered });
-    return { published, confirmed, delivered, acknowledged, lost, dropped: countDropped(counts) };
+    return { published, confirmed, delivered, acknowledged, lost, dropped };
   }
 
   now(): LiveState {
     const { cluster } = this;
-    const { nodes, queues, seenBy, clients } = cluster.observe();
+    const { broker } = cluster;
+    const { nodes, queues, clients, cuts, alarms, splitQueues, clientNodes } = broker.takeSnapshot();
     const names = Object.keys(nodes);
-    const { history } = cluster.run;
     const messages = this.sample();
     const rows = Object.entries(queues).map(([name, queue]): LiveQueue => {
-      const sides = history.queues.rivalsOf(name).flatMap((leader) => {
-        const seen = seenBy[leader]?.[name];
-        return seen === undefined ? [] : [toQueueSide(seen)];
-      });
-      return { name, type: queue.type, ...toQueueSide(queue), ...(sides.length > 1 && { sides }) };
+      const sides = splitQueues.get(name)?.map(toQueueSide);
+      return { name, type: queue.type, ...toQueueSide(queue), ...(sides && { sides }) };
     });
     return {
       name: cluster.scenario.name,
-      version: [...new Set(names.map((name) => cluster.versionOn(name)))].toSorted().join(' and '),
+      version: [...new Set(names.map((name) => broker.node(name).release))].toSorted().join(' and '),
       time_s: cluster.nowUs / SECOND_US,
       nodes: Object.entries(nodes).map(([name, { state, partitions }]) => ({
         name,
         state,
         partitions,
-        version: cluster.versionOn(name),
+        version: broker.node(name).release,
       })),
-      cuts: names.flatMap((a, index) =>
-        names
-          .slice(index + 1)
-          .filter((b) => cluster.run.experiment.links.isCut(a, b))
-          .map((b) => [a, b] as const),
-      ),
-      alarms: history.alarms.lasting().map(({ node, resource }) => ({ node, resource })),
+      cuts,
+      alarms,
       queues: rows
         .toSorted((a, b) => b.ready + b.unacknowledged - a.ready - a.unacknowledged)
         .slice(0, QUEUES_MAX),
@@ -100,24 +86,18 @@ export class LiveWatch {
             consumes: listConsumedQueues(connection),
           })),
         // The observation also has an entry for each workload as a whole.
-        ...this.simulated.flatMap(({ name, workload }) => {
+        ...[...clientNodes].flatMap(([name, connected]) => {
           const state = clients[name];
-          const connected = new Set(
-            history.clients
-              .get(workload)
-              .connections.lasting()
-              .map(({ node }) => node),
-          );
           return state === undefined
             ? []
-            : [{ name, node: 'simulated', connected_to: [...connected], user: '', state }];
+            : [{ name, node: 'simulated', connected_to: connected, user: '', state }];
         }),
       ],
       messages,
       told: this.clients.events.slice(-CLIENT_EVENTS_MAX).toReversed(),
       steps: this.steps,
       story: this.keyEvents.lines,
-      timeline: this.timeline.until(cluster.nowUs),
+      timeline: this.timeline.sketch(),
     };
   }
 }

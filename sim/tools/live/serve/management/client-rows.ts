@@ -1,7 +1,7 @@
 /** The connections, channels and consumers of real and simulated clients, as the nodes see them. */
-import type { Channel, Connection } from '../../../../core/public/broker.ts';
+import type { ChannelSnapshot, ConnectionSnapshot } from '../../../../core/public/broker.ts';
 import { toPlainName } from '../../../../core/public/rabbitmq.ts';
-import { type ClientSpec, getWorkloadClients } from '../../../../core/public/scenario.ts';
+import type { ClientSpec } from '../../../../core/public/scenario.ts';
 import type { Asked } from './request.ts';
 import { formatConnectionName, toConnectionRow, toFullName, type ApiObject } from './rows.ts';
 import type { StatisticsReading } from './statistics.ts';
@@ -12,7 +12,7 @@ export interface ShownConnection {
   readonly user: string;
   readonly vhost: string;
   readonly row: ApiObject;
-  readonly channels: readonly Channel[];
+  readonly channels: readonly ChannelSnapshot[];
 }
 
 const JAVA = { product: 'RabbitMQ', platform: 'Java' };
@@ -32,17 +32,13 @@ const CLIENT_PROPERTIES: Readonly<Record<NonNullable<ClientSpec['library']> | 'a
 
 /** The connections that the user may see, in the virtual host of the path if it has one. */
 export function listShownConnections(asked: Asked): readonly ShownConnection[] {
-  const { reading, cluster, user: viewer, words } = asked;
-  const onBroker = new Map(
-    reading.nodes.flatMap(({ connections, node }) =>
-      connections.map(
-        (connection) => [connection.clientSocket.farEnd, { connection, node: node.name }] as const,
-      ),
-    ),
+  const { reading, user: viewer, words } = asked;
+  const onBroker = new Map<number | undefined, ConnectionSnapshot>(
+    reading.connections.map((each) => [each.id, each]),
   );
   const real = asked.connections().map((gateway): ShownConnection => {
-    const { node, user, vhost, socketEnd } = gateway;
-    const channels = (socketEnd && onBroker.get(socketEnd)?.connection.livingChannels()) ?? [];
+    const { node, user, vhost, link } = gateway;
+    const channels = onBroker.get(link.id)?.channels ?? [];
     return {
       name: formatConnectionName(gateway),
       node,
@@ -52,15 +48,7 @@ export function listShownConnections(asked: Asked): readonly ShownConnection[] {
       channels,
     };
   });
-  const clients = new Map(
-    cluster.scenario.workloads.flatMap(getWorkloadClients).map((client) => [`client-${client.name}`, client]),
-  );
-  const simulated = [...onBroker].flatMap(([{ host }, { connection, node }]) => {
-    const client = clients.get(host.name);
-    return client === undefined
-      ? []
-      : [describeSimulatedConnection(client.name, client.spec, connection, node, reading)];
-  });
+  const simulated = reading.connections.flatMap((each) => describeSimulatedConnection(each, reading) ?? []);
   return [...real, ...simulated.filter(({ user }) => asked.is('monitoring') || user === viewer.name)].filter(
     ({ vhost }) => vhost === (words['vhost'] ?? vhost),
   );
@@ -69,23 +57,22 @@ export function listShownConnections(asked: Asked): readonly ShownConnection[] {
 /** Frames around a message body, and the frame of an acknowledgement. */
 const WIRE_BYTES = { publish: 70, delivery: 110, ack: 21 };
 
+/** Null for the connection of a real client, a shovel or a federation link. */
 function describeSimulatedConnection(
-  client: string,
-  { library }: ClientSpec,
-  connection: Connection,
-  node: string,
+  connection: ConnectionSnapshot,
   reading: StatisticsReading,
-): ShownConnection {
-  const { user = 'guest', vhost, heartbeatUs } = connection;
+): ShownConnection | null {
+  const { workloadClient, node, user = 'guest', vhost, heartbeatUs, channels } = connection;
+  if (workloadClient === undefined) return null;
+  const { name: client, library } = workloadClient;
   const name = `${client} -> ${node}:5672`;
-  const channels = connection.livingChannels();
   let [received, sent] = [0, 0];
-  for (const { traffic } of channels.flatMap(({ counters }) => counters ?? [])) {
-    for (const { published, confirmed, bytes } of traffic.exchanges.values()) {
+  for (const { exchanges, queues } of channels) {
+    for (const { published, confirmed, bytes } of exchanges.values()) {
       received += bytes + published * WIRE_BYTES.publish;
       sent += confirmed * WIRE_BYTES.ack;
     }
-    for (const [queue, counts] of traffic.queues) {
+    for (const [queue, counts] of queues) {
       const deliveries =
         counts.deliveredManual + counts.deliveredAutomatic + counts.getManual + counts.getAutomatic;
       sent += deliveries * (reading.bodyBytesIn(queue) + WIRE_BYTES.delivery);
@@ -112,7 +99,7 @@ function describeSimulatedConnection(
 
 export function buildChannelDetails(
   { name, node, user }: ShownConnection,
-  { channel: number }: Channel,
+  { number }: ChannelSnapshot,
 ): ApiObject {
   return { name: `${name} (${number})`, number, connection_name: name, node: toFullName(node), user };
 }
@@ -123,33 +110,33 @@ export function buildChannelRows(
 ): readonly ApiObject[] {
   const { name, node, user, vhost } = connection;
   return connection.channels.map((channel) => ({
-    name: `${name} (${channel.channel})`,
-    number: channel.channel,
+    name: `${name} (${channel.number})`,
+    number: channel.number,
     node: toFullName(node),
     user,
     vhost,
     connection_details: { name },
-    confirm: channel.publishing.isConfirming,
-    transactional: channel.publishing.transaction !== null,
+    confirm: channel.isConfirming,
+    transactional: channel.isTransactional,
     prefetch_count: channel.prefetch,
-    global_prefetch_count: channel.limit.prefetch,
-    consumer_count: channel.consumers.size,
-    messages_unacknowledged: channel.delivering.unacked.size,
-    messages_unconfirmed: channel.publishing.confirms.unconfirmed,
-    ...reading.messageStats(channel),
+    global_prefetch_count: channel.globalPrefetch,
+    consumer_count: channel.consumers.length,
+    messages_unacknowledged: channel.unacknowledged,
+    messages_unconfirmed: channel.unconfirmed,
+    ...reading.messageStats(channel.id),
   }));
 }
 
 export function buildConsumerRows(connection: ShownConnection): readonly ApiObject[] {
   return connection.channels.flatMap((channel) =>
-    [...channel.consumers.values()].map(({ queue, spec }) => ({
-      queue: { name: toPlainName(queue), vhost: connection.vhost },
-      consumer_tag: spec.consumerTag,
-      exclusive: spec.exclusive,
-      ack_required: !spec.noAck,
-      prefetch_count: spec.prefetchAsked ?? spec.prefetch,
+    channel.consumers.map((consumer) => ({
+      queue: { name: toPlainName(consumer.queue), vhost: connection.vhost },
+      consumer_tag: consumer.consumerTag,
+      exclusive: consumer.exclusive,
+      ack_required: !consumer.noAck,
+      prefetch_count: consumer.prefetch,
       active: true,
-      arguments: spec.arguments,
+      arguments: consumer.arguments,
       channel_details: buildChannelDetails(connection, channel),
     })),
   );

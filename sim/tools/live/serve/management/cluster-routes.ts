@@ -18,7 +18,7 @@ import {
 
 const getOverview: RouteHandler = async (asked) => {
   const { cluster, node, questions } = asked;
-  const version = cluster.versionOn(node);
+  const version = cluster.broker.node(node).release;
   const vhosts = await asked.visibleVhosts();
   const queues = await questions.list('queues', vhosts);
   const exchanges = await questions.list('exchanges', vhosts);
@@ -63,7 +63,7 @@ const setClusterName: RouteHandler = (asked) => {
 const getNodes: RouteHandler = async (asked) => {
   const status = await asked.questions.status();
   const rows = [...status.discNodes, ...status.ramNodes].map((name): ApiObject => ({
-    ...toNodeRow(name, status, asked.cluster.world.nodes.get(name)!),
+    ...toNodeRow(name, status, asked.cluster.broker.node(name)),
     net_ticktime: Math.round(asked.cluster.scenario.netTicktimeUs / 1_000_000),
   }));
   const { node } = asked.words;
@@ -102,7 +102,7 @@ const getChannels: RouteHandler = (asked) =>
  */
 const getDefinitions: RouteHandler = async (asked) => {
   const { questions, words } = asked;
-  const version = asked.cluster.versionOn(asked.node);
+  const version = asked.cluster.broker.node(asked.node).release;
   const all = await questions.vhosts();
   if (words['vhost'] !== undefined && !all.includes(words['vhost'])) return badRequest('vhost_not_found');
   const vhosts = await asked.vhosts();

@@ -47,7 +47,7 @@ const checkQuorumCritical: RouteHandler = async ({ questions }) => {
 
 /** True if the node has the checks of RabbitMQ 4. */
 function hasNewChecks({ cluster, node }: Asked): boolean {
-  return cluster.modelOn(node).toolWords === 4;
+  return cluster.broker.node(node).version.toolWords === 4;
 }
 
 const checkIfSupported: RouteHandler = (asked) => (hasNewChecks(asked) ? checkResponsive(asked) : notFound);

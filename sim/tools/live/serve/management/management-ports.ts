@@ -40,7 +40,7 @@ async function answer(
 ): Promise<void> {
   // If a node does not run, its plugin does not run either. If a node is silent, the client waits until its own
   // time-out.
-  const state = cluster.getPortState(node);
+  const state = cluster.broker.node(node).portState;
   if (state === 'silent') return void request.resume();
   if (state === 'closed') {
     request.socket.destroy();

@@ -1,12 +1,11 @@
 /** Objects in the JSON form of RabbitMQ's HTTP API. Metrics that the simulator does not have are left out. */
 import { createHash } from 'node:crypto';
-import {
-  type BindingRecord,
-  type ClusterStatus,
-  type ExchangeRecord,
-  type QueueInfo,
-  RabbitNode,
-  type WorldNode,
+import type {
+  BindingRecord,
+  ClusterStatus,
+  ExchangeRecord,
+  ListedQueue,
+  SimulatedNode,
 } from '../../../../core/public/broker.ts';
 import { getVhost, type PolicyRecord, toPlainName } from '../../../../core/public/rabbitmq.ts';
 import type { FieldTable } from '../../../../core/public/scenario.ts';
@@ -17,7 +16,7 @@ export type ApiObject = Readonly<Record<string, unknown>>;
 
 export const toFullName = (node: string): string => `rabbit@${node}`;
 
-export function toNodeRow(name: string, status: ClusterStatus, { host }: WorldNode): ApiObject {
+export function toNodeRow(name: string, status: ClusterStatus, target: SimulatedNode): ApiObject {
   const isAlarmed = (resource: 'memory' | 'disk'): boolean =>
     status.alarms.some((alarm) => alarm.node === name && alarm.resource === resource);
   return {
@@ -28,24 +27,24 @@ export function toNodeRow(name: string, status: ClusterStatus, { host }: WorldNo
     partitions: (status.partitions.find(({ node }) => node === name)?.peers ?? []).map(toFullName),
     mem_alarm: isAlarmed('memory'),
     disk_free_alarm: isAlarmed('disk'),
-    ...(status.runningNodes.includes(name) && host instanceof RabbitNode && toUsageRow(host)),
+    ...(status.runningNodes.includes(name) && toUsageRow(target)),
   };
 }
 
-function toUsageRow({ resources, application }: RabbitNode): ApiObject {
-  if (application === null) return {};
-  const { memoryLimitBytes, diskLimitBytes } = application.resourceMonitors;
+function toUsageRow(node: SimulatedNode): ApiObject {
+  const usage = node.readUsage();
+  if (usage === null) return {};
   return {
-    mem_used: Math.round(resources.usedMemoryBytes),
-    mem_limit: Math.floor(memoryLimitBytes),
+    mem_used: Math.round(usage.usedMemoryBytes),
+    mem_limit: Math.floor(usage.memoryLimitBytes),
     mem_calculation_strategy: 'rss',
-    disk_free: Math.round(resources.freeDiskBytes),
-    disk_free_limit: Math.floor(diskLimitBytes),
+    disk_free: Math.round(usage.freeDiskBytes),
+    disk_free_limit: Math.floor(usage.diskLimitBytes),
   };
 }
 
-export function toQueueRow(queue: QueueInfo): ApiObject {
-  const { quorum, pid, slavePids, synchronisedSlavePids } = queue;
+export function toQueueRow(queue: ListedQueue): ApiObject {
+  const { quorum, node, mirrors, synchronisedMirrors } = queue;
   return {
     name: queue.name,
     vhost: queue.vhost,
@@ -62,15 +61,15 @@ export function toQueueRow(queue: QueueInfo): ApiObject {
     messages_ready: queue.messagesReady ?? 0,
     messages_unacknowledged: queue.messagesUnacknowledged ?? 0,
     consumers: queue.consumers ?? 0,
-    ...(pid !== null && { node: toFullName(pid.node) }),
+    ...(node !== null && { node: toFullName(node) }),
     ...(quorum !== undefined && {
       ...(quorum.leader !== null && { leader: toFullName(quorum.leader) }),
       members: quorum.members.map(toFullName),
       online: quorum.online.map(toFullName),
     }),
-    ...(slavePids.length > 0 && {
-      slave_nodes: slavePids.map(({ node }) => toFullName(node)),
-      synchronised_slave_nodes: synchronisedSlavePids.map(({ node }) => toFullName(node)),
+    ...(mirrors.length > 0 && {
+      slave_nodes: mirrors.map(toFullName),
+      synchronised_slave_nodes: synchronisedMirrors.map(toFullName),
     }),
   };
 }

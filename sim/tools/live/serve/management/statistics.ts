@@ -1,11 +1,5 @@
 /** The counters and rates of the HTTP API. They are read from the nodes without changing the run. */
-import {
-  type Channel,
-  type DeliveryCounts,
-  type ExchangeCounts,
-  RabbitNode,
-} from '../../../../core/public/broker.ts';
-import { ScrapedNode } from '../../../../core/public/metrics.ts';
+import type { ConnectionSnapshot, DeliveryCounts, ExchangeCounts } from '../../../../core/public/broker.ts';
 import { toResourceName } from '../../../../core/public/rabbitmq.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import type { LiveCluster } from '../live-cluster.ts';
@@ -13,8 +7,8 @@ import type { ApiObject } from './rows.ts';
 
 /** Counters by their names in the API. */
 type ApiCounters = Record<string, number>;
-/** A queue or an exchange as `queue NAME` or `exchange NAME`, `cluster`, `churn`, or a channel. */
-type CounterSubject = string | Channel;
+/** A queue or an exchange as `queue NAME` or `exchange NAME`, `cluster`, `churn`, or the id of a channel. */
+type CounterSubject = string | number;
 
 interface CounterSample {
   readonly timeUs: number;
@@ -63,9 +57,7 @@ export class Statistics {
   }
 
   read(): StatisticsReading {
-    const nodes = [...this.cluster.world.nodes.values()].flatMap(({ host }) =>
-      host instanceof RabbitNode ? (ScrapedNode.of(host) ?? []) : [],
-    );
+    const nodes = this.cluster.broker.readStatistics();
     const counts = new Map<CounterSubject, ApiCounters>();
     const add = (subject: CounterSubject, more: ApiCounters): void => {
       const own = getOrInsert(counts, subject, (): ApiCounters => ({}));
@@ -82,42 +74,40 @@ export class Statistics {
       const { messages = 0, bodyBytes = 0 } = backlog ?? {};
       mix(toResourceName(vhost, name), { messages, bytes: messages * bodyBytes, persistent: messages });
     }
-    for (const { counters, channels } of nodes) {
-      const { traffic } = counters;
+    for (const node of nodes) {
       add('churn', {
-        connection_created: counters.connectionsOpened,
-        connection_closed: counters.connectionsClosed,
-        channel_created: counters.channelsOpened,
-        channel_closed: counters.channelsClosed,
-        queue_created: counters.queuesCreated,
-        queue_deleted: counters.queuesDeleted,
+        connection_created: node.connectionsOpened,
+        connection_closed: node.connectionsClosed,
+        channel_created: node.channelsOpened,
+        channel_closed: node.channelsClosed,
+        queue_created: node.queuesCreated,
+        queue_deleted: node.queuesDeleted,
       });
-      for (const [name, own] of traffic.exchanges) {
+      for (const [name, own] of node.exchanges) {
         add('cluster', countPublishes(own));
         add(`exchange ${name}`, { publish_in: own.published });
       }
-      for (const [name, own] of traffic.queues)
+      for (const [name, own] of node.queues)
         for (const subject of ['cluster', `queue ${name}`]) add(subject, countDeliveries(own));
-      for (const { exchange, queue, isMissing, published, bytes, persistent } of traffic.routes.values()) {
-        if (isMissing) continue;
+      for (const { exchange, queue, published, bytes, persistent } of node.routes) {
         add(`exchange ${exchange}`, { publish_out: published });
         add(`queue ${queue}`, { publish: published });
         mix(queue, { messages: published, bytes, persistent });
       }
-      for (const channel of channels) {
-        for (const own of channel.counters?.traffic.exchanges.values() ?? [])
-          add(channel, countPublishes(own));
-        for (const own of channel.counters?.traffic.queues.values() ?? []) add(channel, countDeliveries(own));
-      }
     }
-    return new StatisticsReading(nodes, { timeUs: this.cluster.nowUs, counts }, this.older, mixes);
+    const connections = nodes.flatMap((node) => node.connections);
+    for (const { id, exchanges, queues } of connections.flatMap(({ channels }) => channels)) {
+      for (const own of exchanges.values()) add(id, countPublishes(own));
+      for (const own of queues.values()) add(id, countDeliveries(own));
+    }
+    return new StatisticsReading(connections, { timeUs: this.cluster.nowUs, counts }, this.older, mixes);
   }
 }
 
 /** The statistics at the moment of one request. */
 export class StatisticsReading {
   constructor(
-    readonly nodes: readonly ScrapedNode[],
+    readonly connections: readonly ConnectionSnapshot[],
     readonly sample: CounterSample,
     private readonly earlier: CounterSample,
     private readonly mixes: ReadonlyMap<string, Mix>,

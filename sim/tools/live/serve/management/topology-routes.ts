@@ -183,7 +183,7 @@ const getExchanges: RouteHandler = async (asked) => {
   if (found === undefined) return notFound;
   const incoming = listShownConnections(asked).flatMap((connection) =>
     connection.channels.flatMap((channel) => {
-      const counts = channel.counters?.traffic.exchanges.get(name);
+      const counts = channel.exchanges.get(name);
       if (counts === undefined) return [];
       return [
         { channel_details: buildChannelDetails(connection, channel), stats: { publish: counts.published } },

@@ -2,7 +2,7 @@
  * The ports for Prometheus: each node answers `/metrics` while it runs, like RabbitMQ's plugin `rabbitmq_prometheus`.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { formatPrometheusText, openMetricsText, scrape } from '../../../../core/public/metrics.ts';
+import { formatPrometheusText, openMetricsText } from '../../../../core/public/metrics.ts';
 import { HttpPorts } from '../http-ports.ts';
 import type { LiveCluster } from '../live-cluster.ts';
 import { isFromHere } from '../live/http.ts';
@@ -39,14 +39,12 @@ function answer(
   { method, url = '/', headers, socket }: IncomingMessage,
   response: ServerResponse,
 ): void {
-  if (cluster.getPortState(node) === 'closed') return void socket.destroy();
-  const asked = parseRequest(url, cluster.modelOn(node));
+  const target = cluster.broker.node(node);
+  if (target.portState === 'closed') return void socket.destroy();
+  const asked = parseRequest(url, target.version);
   if (method !== 'GET') return say(response, 405, 'only GET is supported');
   if ('status' in asked) return say(response, asked.status, asked.text);
-  const samples = scrape(cluster.world.nodes.get(node)!, {
-    ...asked,
-    clusterName: cluster.clusterNameOn(node),
-  });
+  const samples = target.scrape({ ...asked, clusterName: cluster.clusterNameOn(node) });
   // A node that is frozen or has no power gives no answer. The client waits until its own time-out.
   if (samples === null) return;
   if (headers.accept?.includes('application/openmetrics-text') === true)

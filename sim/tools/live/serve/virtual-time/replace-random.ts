@@ -4,16 +4,18 @@
  */
 import crypto from 'node:crypto';
 import process from 'node:process';
-import type { RandomStream } from '../../../../core/public/broker.ts';
 import { replace } from './replace.ts';
 
+/** Draws a number in [0, 1). */
+export type RandomSource = () => number;
+
 /** `streamOfCaller` returns the stream of the application that calls, or undefined for other code. */
-export function replaceRandom(streamOfCaller: () => RandomStream | undefined): void {
+export function replaceRandom(streamOfCaller: () => RandomSource | undefined): void {
   /** Replaces a function for applications. All other code gets the real function. */
   function draw<Owner extends object, Key extends keyof Owner>(
     owner: Owner,
     key: Key,
-    drawn: (random: RandomStream, args: readonly unknown[]) => unknown,
+    drawn: (random: RandomSource, args: readonly unknown[]) => unknown,
   ): void {
     replace(owner, key, (real) => {
       const dispatch = (...args: readonly unknown[]): unknown => {
@@ -25,7 +27,7 @@ export function replaceRandom(streamOfCaller: () => RandomStream | undefined): v
   }
 
   const { webcrypto } = crypto;
-  draw(Math, 'random', (random) => random.next());
+  draw(Math, 'random', (random) => random());
   draw(crypto, 'randomUUID', generateUuid);
   draw(webcrypto, 'randomUUID', generateUuid);
   draw(webcrypto, 'getRandomValues', (random, [array]) => fill(random, array as Uint8Array));
@@ -42,7 +44,7 @@ export function replaceRandom(streamOfCaller: () => RandomStream | undefined): v
   draw(crypto, 'randomInt', (random, args) => {
     const limits = args.filter((arg) => typeof arg === 'number');
     const [low, high] = limits.length > 1 ? [limits[0]!, limits[1]!] : [0, limits[0]!];
-    return handOver(low + Math.floor(random.next() * (high - low)), args.at(-1));
+    return handOver(low + Math.floor(random() * (high - low)), args.at(-1));
   });
 }
 
@@ -55,7 +57,7 @@ function handOver<Result>(result: Result, done: unknown): Result | undefined {
 
 /** Fills a part of an array, by default the whole array. As in Node.js, the part is given in elements of the array. */
 function fill<Target extends ArrayBuffer | ArrayBufferView>(
-  random: RandomStream,
+  random: RandomSource,
   target: Target,
   offset = 0,
   size?: number,
@@ -64,12 +66,12 @@ function fill<Target extends ArrayBuffer | ArrayBufferView>(
   const elementBytes = 'BYTES_PER_ELEMENT' in target ? Number(target.BYTES_PER_ELEMENT) : 1;
   const to = size === undefined ? target.byteLength : (offset + size) * elementBytes;
   const bytes = new Uint8Array(buffer, begin, to);
-  for (let at = offset * elementBytes; at < to; at += 1) bytes[at] = random.integer(256);
+  for (let at = offset * elementBytes; at < to; at += 1) bytes[at] = Math.floor(random() * 256);
   return target;
 }
 
 /** A random UUID of version 4. */
-function generateUuid(random: RandomStream): string {
+function generateUuid(random: RandomSource): string {
   const bytes = fill(random, Buffer.alloc(16));
   bytes[6] = (bytes[6]! & 0x0f) | 0x40;
   bytes[8] = (bytes[8]! & 0x3f) | 0x80;

@@ -4,15 +4,15 @@ import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
 import { TLSSocket } from 'node:tls';
 import { AMQP_PORT } from '../../../../core/public/amqp.ts';
-import type { RandomStream } from '../../../../core/public/broker.ts';
 import type { ScenarioRun } from '../../../../core/public/runs.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { LiveCluster } from '../live-cluster.ts';
-import { rebuildExperiment } from '../replay.ts';
+import { createReplayer } from '../replay.ts';
 import { describeBeginning, SessionRecording } from '../recording.ts';
 import { describeLongWaits } from '../waiting-clients.ts';
 import { VirtualTimerQueue } from './alarms.ts';
 import { OwnServers } from './own-servers.ts';
+import type { RandomSource } from './replace-random.ts';
 import { SimulatedSocket } from './simulated-socket.ts';
 import { type SocketAddress, replaceFor, restoreFor, runWithin } from './surroundings.ts';
 import { type NodeTimer, VirtualTimers } from './timers.ts';
@@ -67,7 +67,7 @@ export class NotOnVirtualTime extends Error {
 
 export class VirtualCluster {
   readonly cluster: LiveCluster;
-  readonly random: RandomStream;
+  readonly random: RandomSource;
   /** False after the end of the application. */
   isOpen = true;
   private readonly options: VirtualOptions;
@@ -107,7 +107,7 @@ export class VirtualCluster {
       ...(this.recorder && { recorder: this.recorder }),
     });
     if (this.recorder !== undefined) this.recorder.accepts = this.cluster.accepts;
-    this.random = this.cluster.simulation.random.stream('application');
+    this.random = this.cluster.broker.openRandomStream('application');
   }
 
   get urls(): readonly string[] {
@@ -131,7 +131,9 @@ export class VirtualCluster {
         (error: unknown) => this.fails(error),
       );
       while (this.state === 'running') await this.step();
-      const run = this.state === 'done' ? this.judge() : this.cluster.finish();
+      let run: ScenarioRun | undefined;
+      if (this.state === 'done') run = this.judge();
+      else this.cluster.finish();
       this.servers.close();
       // The application learns that its connections are closed. Otherwise code after the rehearsal, such as
       // `afterEach`, would wait for them.
@@ -140,7 +142,7 @@ export class VirtualCluster {
         await this.idle();
       }
       if (typeof this.state === 'object') throw this.state.error;
-      return run as ScenarioRun;
+      return run!;
     } finally {
       this.isOpen = false;
       this.timers.clear();
@@ -151,9 +153,7 @@ export class VirtualCluster {
 
   private judge(): ScenarioRun {
     const { recording, version } = this.options;
-    return this.cluster.end(
-      recording === undefined ? undefined : (listen) => rebuildExperiment(recording, version, listen),
-    );
+    return this.cluster.end(recording === undefined ? undefined : createReplayer(recording, version));
   }
 
   /** Moves the clock to the next thing that happens to the application, and does it. */
@@ -205,17 +205,17 @@ export class VirtualCluster {
   /** Does something to the application as soon as the application has nothing to do. */
   private whenIdle(action: () => void): void {
     this.arrivals.push(action);
-    this.cluster.simulation.stop();
+    this.cluster.broker.stop();
   }
 
   private moveClock(): void {
-    const { nowUs, run } = this.cluster;
+    const { nowUs, broker } = this.cluster;
     const { timeLimitUs } = this.options;
     if (nowUs >= timeLimitUs) {
       const limit = `${timeLimitUs / 1_000_000} s of virtual time`;
       const message = `the application is still running after ${limit}; raise \`timeLimit\` to allow more`;
       this.fails(new Error([message, ...describeLongWaits(this.cluster)].join('\n')));
-    } else run.experiment.advanceToStop(Math.min(this.alarms.nextUs, nowUs + LEAP_US, timeLimitUs));
+    } else broker.advanceToStop(Math.min(this.alarms.nextUs, nowUs + LEAP_US, timeLimitUs));
   }
 
   /** Resolves when the application has nothing to do at the present moment. */

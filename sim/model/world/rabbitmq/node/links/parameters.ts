@@ -12,6 +12,7 @@ export type Component = 'shovel' | 'federation-upstream' | 'federation-upstream-
 
 export const components: readonly Component[] = ['shovel', 'federation-upstream', 'federation-upstream-set'];
 
+/** True if the model has runtime parameters of this component, such as `shovel`. */
 export function isComponent(text: string): text is Component {
   return (components as readonly string[]).includes(text);
 }
