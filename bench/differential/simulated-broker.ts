@@ -15,7 +15,7 @@ import {
 import { ProgramDice } from './draw.ts';
 import { execute } from './execute.ts';
 import type { OperatorStep, Program, ProgramTrace } from './program.ts';
-import { type ClusterStarter, SimulatedCluster } from '../../sim/core/adapters/broker/simulated-cluster.ts';
+import { type ClusterStarter, BrokerCluster } from '../../sim/core/adapters/broker/broker-cluster.ts';
 import { OpenRun } from '../../sim/core/engine/simulate-with-version.ts';
 
 const NODE = 'rabbit1';
@@ -95,7 +95,7 @@ class SimulatedBroker implements BrokerAccess {
     simulation.journal.on(operator, ({ exit }) => void this.exitCodes.push(exit));
     if (schedule > 0) delayProcesses(simulation, drawDelays(schedule));
     if (stall !== undefined) delayProcesses(simulation, this.planStall(stall));
-    return new SimulatedCluster(scenario, run);
+    return new BrokerCluster(scenario, run);
   };
 
   beginStep(stepIndex: number): void {

@@ -10,9 +10,9 @@ export { findServedAdvice } from '../adapters/broker/served-advice.ts';
 export {
   type ClusterStarter,
   type Replayer,
-  type SimulatedCluster,
+  type BrokerCluster,
   startCluster,
-} from '../adapters/broker/simulated-cluster.ts';
+} from '../adapters/broker/broker-cluster.ts';
 export type { SimulatedNode } from '../adapters/broker/simulated-node.ts';
 
 // Connections

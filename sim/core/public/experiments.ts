@@ -16,7 +16,6 @@ export {
 } from '../experiments/runner.ts';
 
 // Rounds of runs, and probes that read a run in its worker
-export { simulate } from '../engine/simulate.ts';
 export type { FindingLister } from '../experiments/engine-types.ts';
 export type { JobEnd } from '../experiments/job.ts';
 export { formatCell } from '../experiments/plan.ts';
@@ -26,7 +25,6 @@ export { type AsyncFeature, measureAll, type Rounds, runAll } from '../experimen
 // Fixes that are tested in a worker
 export { testGivenFix } from '../fixes/given-fix.ts';
 export { answerWithRemedies } from '../fixes/remedy-probe.ts';
-export { addRemedies } from '../fixes/with-remedies.ts';
 
 // The search for failures
 export {

@@ -8,6 +8,3 @@ export { UNSET } from '../scenario/settings/setting.ts';
 // Diffs and patches
 export { type DiffLine, diffLines, formatUnifiedDiff } from '../fixes/diff.ts';
 export type { Patch } from '../fixes/patch.ts';
-
-// The search
-export { suggestUntested } from '../fixes/remedies.ts';

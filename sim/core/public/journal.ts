@@ -73,11 +73,6 @@ export {
   rabbitUp,
   waitingForTables,
 } from '../../model/world/records/cluster.ts';
-export type {
-  Observation,
-  ObservedClientState,
-  ObservedQueue,
-} from '../../model/world/records/observation.ts';
 
 // Memory and disk
 export type { ResourceLimitMetrics } from '../../model/world/records/resource-metrics.ts';

@@ -5,8 +5,7 @@ export { MonitoredRun } from '../adapters/measurements/monitored-run.ts';
 export type { Collection, Scrape } from '../engine/metrics/collect.ts';
 export { METRICS_PLUGIN, METRICS_PORT } from '../engine/metrics/endpoints.ts';
 export type { Labels, Sample, ScrapeRequest } from '../engine/metrics/sample.ts';
-export { planDetailedRequest, scrape } from '../engine/metrics/scrape.ts';
-export { ScrapedNode } from '../engine/metrics/scraped-node.ts';
+export { planDetailedRequest } from '../engine/metrics/scrape.ts';
 
 // Names
 export { judgeName, listMetricNames } from '../engine/metrics/names.ts';

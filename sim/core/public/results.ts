@@ -4,6 +4,12 @@
  */
 
 // The result of a run
+export type { ScenarioRun } from '../engine/scenario-run.ts';
+export type {
+  Observation,
+  ObservedClientState,
+  ObservedQueue,
+} from '../../model/world/records/observation.ts';
 export { tallyResult } from '../analysis/answer/tally.ts';
 export type { TimelineLine } from '../analysis/report-data/format/run-report.ts';
 export type {
@@ -53,7 +59,6 @@ export {
 } from '../analysis/result/finding.ts';
 
 // Lanes of a time axis
-export { buildNodeLanes } from '../analysis/report-data/lanes/lanes.ts';
 export {
   LANE_TITLES,
   listResultLanes,

@@ -51,7 +51,6 @@ export { computeNodeSizes, getWalSizeKey } from '../scenario/node-sizes.ts';
 export { toShortNodeName } from '../scenario/values/values.ts';
 
 // Steps
-export { buildManualStep } from '../scenario/chaos/by-hand.ts';
 export { listWrittenRows } from '../scenario/chaos/repeats.ts';
 export { getVerb } from '../scenario/chaos/verbs.ts';
 

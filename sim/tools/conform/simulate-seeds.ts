@@ -1,7 +1,6 @@
 /** The simulated side of `conform`. */
 import { type AsyncFeature, type FeatureOptions, runFeature } from '../../core/public/experiments.ts';
-import type { RunResult } from '../../core/public/results.ts';
-import type { ScenarioRun } from '../../core/public/runs.ts';
+import type { RunResult, ScenarioRun } from '../../core/public/results.ts';
 import type { Scenario } from '../../core/public/scenario.ts';
 import { type ConformanceEvidence, collectEvidence } from './conformance/evidence.ts';
 

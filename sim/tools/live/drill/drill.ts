@@ -1,11 +1,17 @@
 /** Puts an application through each failover, on a fresh cluster, and reports whether it recovers. */
-import type { Observation } from '../../../core/public/journal.ts';
-import { type Answer, classifyGroup, type JobGroup, type RunResult } from '../../../core/public/results.ts';
+import { createSecretMask } from '../../../core/public/files.ts';
+import {
+  type Observation,
+  type Answer,
+  classifyGroup,
+  type JobGroup,
+  type RunResult,
+} from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { setMaxListeners } from 'node:events';
 import pMap, { pMapSkip } from 'p-map';
 import { buildDrillAnswer } from './answer.ts';
-import { createSecretMask, identifyLibrary, type LiveCluster } from '../serve/index.ts';
+import { identifyLibrary, type LiveCluster } from '../serve/index.ts';
 import type { DrillApplication } from './application.ts';
 import { listCaveats } from './caveats.ts';
 import { DrilledCluster, type DrillMessage } from './drilled-cluster.ts';

@@ -1,6 +1,5 @@
 /** Advice to change a real client, in the words of its library. */
-import type { Answer } from '../../../core/public/results.ts';
-import type { ScenarioRun } from '../../../core/public/runs.ts';
+import type { Answer, ScenarioRun } from '../../../core/public/results.ts';
 import { NOT_TESTED, quote } from '../../../core/public/wording.ts';
 import type { ClientIdentity } from './gateway/clients.ts';
 

@@ -3,7 +3,7 @@
  * input the engine runs a little ahead of the real clock, so that quick answers are ready at once. If the engine is
  * too slow for the traffic, the virtual clock falls behind. A delay of more than `LAG_MAX_US` is not made up.
  */
-import type { SimulatedCluster } from '../../../core/public/broker.ts';
+import type { BrokerCluster } from '../../../core/public/broker.ts';
 
 /** The time that the engine runs ahead after an input. Most answers take less. */
 const LEAD_US = 3_000;
@@ -39,7 +39,7 @@ export class LiveClock {
   lostUs = 0;
 
   constructor(
-    private readonly broker: SimulatedCluster,
+    private readonly broker: BrokerCluster,
     private readonly options: ClockOptions,
   ) {
     this.zeroMs = options.nowMs() - broker.nowUs / 1_000 / options.speed;

@@ -10,7 +10,6 @@ export { NodeQuestions } from './management/node-questions.ts';
 export { PluginClient } from './management/plugin-client.ts';
 export { listen } from './ports.ts';
 export { ClientContent, type NamedProperties } from './protocol/content.ts';
-export { createSecretMask } from '../../../core/public/files.ts';
 export { ServedCluster } from './served-cluster.ts';
 export { runOutside, startProcess } from './virtual-time/surroundings.ts';
 export { NotOnVirtualTime, VirtualCluster } from './virtual-time/virtual-cluster.ts';

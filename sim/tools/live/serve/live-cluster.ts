@@ -5,11 +5,10 @@ import {
   type ClusterStarter,
   findServedAdvice,
   type Replayer,
-  type SimulatedCluster,
+  type BrokerCluster,
   startCluster,
 } from '../../../core/public/broker.ts';
-import type { Observation, ObservedClientState } from '../../../core/public/journal.ts';
-import type { ScenarioRun } from '../../../core/public/runs.ts';
+import type { Observation, ObservedClientState, ScenarioRun } from '../../../core/public/results.ts';
 import { type FieldValue, getWorkloadClients, type Scenario } from '../../../core/public/scenario.ts';
 import { LiveClock } from './clock.ts';
 import { adviseClients } from './client-advice.ts';
@@ -71,7 +70,7 @@ const NO_SOCKET: ClientSocket = { write: () => {}, end: () => {}, reset: () => {
 
 export class LiveCluster {
   readonly scenario: Scenario;
-  readonly broker: SimulatedCluster;
+  readonly broker: BrokerCluster;
   readonly identities: ClientIdentities;
   /** The speed of the virtual clock, as a multiple of the clients' clock. */
   readonly speed: number;

@@ -1,8 +1,7 @@
 /** Tests an application on a simulated cluster, as docs/reference/library.md describes. */
 import { loadFile, readPackageVersion } from '../../../core/public/files.ts';
-import type { Observation } from '../../../core/public/journal.ts';
 import { parseQuantity, time } from '../../../core/public/language.ts';
-import type { ScenarioRun } from '../../../core/public/runs.ts';
+import type { Observation, ScenarioRun } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import type { WrittenStep } from './live-input.ts';
 import type { LiveCluster } from './live-cluster.ts';

@@ -1,7 +1,7 @@
 /** Makes a recorded live run again, with the same inputs at the same moments. */
 import type { ClusterStarter, Replayer } from '../../../core/public/broker.ts';
 import { loadChosenCell } from '../../../core/public/playground.ts';
-import type { ScenarioRun } from '../../../core/public/runs.ts';
+import type { ScenarioRun } from '../../../core/public/results.ts';
 import { LiveCluster } from './live-cluster.ts';
 import { acceptsRecorded, readRecording, RecordingError } from './recording.ts';
 

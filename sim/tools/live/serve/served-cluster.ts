@@ -2,7 +2,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import type { ScenarioRun } from '../../../core/public/runs.ts';
+import type { ScenarioRun } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { runAtExit } from './at-exit.ts';
 import { bundleAuthorities } from './authorities.ts';

@@ -1,7 +1,7 @@
 /**
  * Says what real clients are waiting for. From outside, a request that a node never answers looks like a hung client.
  */
-import type { Observation } from '../../../core/public/journal.ts';
+import type { Observation } from '../../../core/public/results.ts';
 import { formatSeconds, quote } from '../../../core/public/wording.ts';
 import type { OpenRequest } from './gateway/channel.ts';
 import type { GatewayConnection } from './gateway/gateway.ts';

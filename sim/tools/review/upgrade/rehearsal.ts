@@ -6,6 +6,7 @@ import {
   type StagedProcedure,
 } from '../../../core/public/experiments.ts';
 import { formatDraft } from '../../../core/public/language.ts';
+import { listNodeUptimes, type NodeUptime } from '../../../core/public/metrics.ts';
 import {
   type Damage,
   findTemporaryQueues,
@@ -18,15 +19,14 @@ import {
   type RunResult,
   tallyResult,
   type WorkCounts,
+  type ScenarioRun,
 } from '../../../core/public/results.ts';
-import type { ScenarioRun } from '../../../core/public/runs.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
-import { DEFAULT_VERSION } from '../../../core/public/versions.ts';
 import { measureDowntimeSeconds, type ServicePeriod, collectServicePeriods } from './service-periods.ts';
 import { listVersionChanges, toProcedure, findStep } from './steps.ts';
 import type { UpgradeStrategy } from './strategies.ts';
 import { listAffectedJobs, needsControlRun } from './affected-jobs.ts';
-import { listNodeUptimes, type NodeUptime } from '../../../core/public/metrics.ts';
+import { DEFAULT_VERSION } from '../../../core/public/versions.ts';
 
 export interface RehearsedWait {
   readonly name: string;

@@ -1,6 +1,7 @@
 /** The containers of a drill: checks the command beforehand, and removes the project of each start afterwards. */
+import { createSecretMask } from '../../../../core/public/files.ts';
 import { quoteShellWord, toPrintable } from '../../../../core/public/wording.ts';
-import { createSecretMask, runAtExit } from '../../serve/index.ts';
+import { runAtExit } from '../../serve/index.ts';
 import { runCalls, runCallsSync } from './calls.ts';
 import { type ContainerCommand, parseContainerCommand } from './command.ts';
 import { type FixedNames, inspectProject, type Leftover, removeProject } from './project.ts';

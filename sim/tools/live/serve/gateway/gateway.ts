@@ -12,8 +12,8 @@ import {
   type ServerMethod,
 } from '../../../../core/public/amqp.ts';
 import type { ClientRecorder, NodeConnection, SimulatedNode } from '../../../../core/public/broker.ts';
-import type { ObservedClientState } from '../../../../core/public/journal.ts';
 import { DEFAULT_VHOST } from '../../../../core/public/rabbitmq.ts';
+import type { ObservedClientState } from '../../../../core/public/results.ts';
 import { fail, RingQueue } from '../../../../core/public/utilities.ts';
 import type { Version } from '../../../../core/public/versions.ts';
 import { encodeMessageFrames } from '../protocol/message-frames.ts';

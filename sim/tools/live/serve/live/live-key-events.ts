@@ -1,5 +1,5 @@
 /** The event log of a live cluster, newest first: steps, node failures and recoveries, new leaders, and losses. */
-import type { SimulatedCluster } from '../../../../core/public/broker.ts';
+import type { BrokerCluster } from '../../../../core/public/broker.ts';
 import { formatCounted, quote } from '../../../../core/public/wording.ts';
 
 export interface LiveTimelineEntry {
@@ -29,7 +29,7 @@ export class LiveKeyEvents {
   /** Queues that one node began to lead together, which the newest line reports. */
   private taken: { readonly node: string; readonly atUs: number; queues: number } | null = null;
 
-  constructor(broker: SimulatedCluster) {
+  constructor(broker: BrokerCluster) {
     broker.onClusterEvent((event) => {
       const { timeUs } = event;
       switch (event.kind) {

@@ -1,6 +1,6 @@
 /** The state of a live cluster, as the server sends it to its page. */
 import type { TimelineSketch } from '../../../../core/public/figures.ts';
-import type { Observation, ObservedClientState } from '../../../../core/public/journal.ts';
+import type { Observation, ObservedClientState } from '../../../../core/public/results.ts';
 import type { LiveTimelineEntry } from './live-key-events.ts';
 
 export interface LiveState {

@@ -1,5 +1,5 @@
 /** The timelines of a live cluster so far. Counts are sampled, because the ledger dates messages only at the end. */
-import type { Downtime, SimulatedCluster } from '../../../../core/public/broker.ts';
+import type { Downtime, BrokerCluster } from '../../../../core/public/broker.ts';
 import type { TimelineSketch } from '../../../../core/public/figures.ts';
 import type { SeriesKind } from '../../../../core/public/results.ts';
 import { capitalise, quote } from '../../../../core/public/wording.ts';
@@ -16,7 +16,7 @@ export class LiveTimeline {
   private readonly counts: { readonly kind: SeriesKind; readonly atUs: number; count: number }[] = [];
   private totals: Totals = {};
 
-  constructor(private readonly broker: SimulatedCluster) {}
+  constructor(private readonly broker: BrokerCluster) {}
 
   /** Dates the change since the previous sample. A total falls when missing messages turn up again. */
   sample(atUs: number, totals: Totals): void {

@@ -1,5 +1,5 @@
 /** Gathers the state that the page of a live cluster shows. */
-import type { ObservedQueue } from '../../../../core/public/journal.ts';
+import type { ObservedQueue } from '../../../../core/public/results.ts';
 import type { LiveCluster } from '../live-cluster.ts';
 import { ClientWatch, listConsumedQueues } from './client-watch.ts';
 import type { LiveQueue, LiveState, QueueSide } from './live-state.ts';

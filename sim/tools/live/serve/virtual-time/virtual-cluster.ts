@@ -4,7 +4,7 @@ import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
 import { TLSSocket } from 'node:tls';
 import { AMQP_PORT } from '../../../../core/public/amqp.ts';
-import type { ScenarioRun } from '../../../../core/public/runs.ts';
+import type { ScenarioRun } from '../../../../core/public/results.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { LiveCluster } from '../live-cluster.ts';
 import { createReplayer } from '../replay.ts';

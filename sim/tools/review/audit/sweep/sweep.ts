@@ -8,8 +8,7 @@ import {
 } from '../../../../core/public/experiments.ts';
 import { ScenarioError } from '../../../../core/public/parsing.ts';
 import { formatDisplayName } from '../../../../core/public/rabbitmq.ts';
-import { measureDamage } from '../../../../core/public/results.ts';
-import type { ScenarioRun } from '../../../../core/public/runs.ts';
+import { measureDamage, type ScenarioRun } from '../../../../core/public/results.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { formatCounted, quote } from '../../../../core/public/wording.ts';
 import { type Allowance, formatError } from '../allowance.ts';

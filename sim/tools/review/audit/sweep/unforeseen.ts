@@ -8,8 +8,7 @@ import {
 } from '../../../../core/public/experiments.ts';
 import { loadText } from '../../../../core/public/files.ts';
 import { isHazardId } from '../../../../core/public/rabbitmq.ts';
-import type { Advice, Answer } from '../../../../core/public/results.ts';
-import type { ScenarioRun } from '../../../../core/public/runs.ts';
+import type { Advice, Answer, ScenarioRun } from '../../../../core/public/results.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { formatNounWithNames } from '../../../../core/public/wording.ts';

@@ -33,14 +33,14 @@ interface StartOptions {
 }
 
 /** The signature of `startCluster`. */
-export type ClusterStarter = (scenario: Scenario, options: StartOptions) => SimulatedCluster;
+export type ClusterStarter = (scenario: Scenario, options: StartOptions) => BrokerCluster;
 
 /** Repeats a run: starts a cluster with `start`, and gives it the same inputs at the same moments. */
-export type Replayer = (start: ClusterStarter) => SimulatedCluster;
+export type Replayer = (start: ClusterStarter) => BrokerCluster;
 
 /** Forms a cluster, with the scenario's workloads and faults on its clock. Throws ScenarioError if it cannot form. */
-export function startCluster(scenario: Scenario, { version, ...options }: StartOptions): SimulatedCluster {
-  return new SimulatedCluster(scenario, new OpenRun(version, scenario, options));
+export function startCluster(scenario: Scenario, { version, ...options }: StartOptions): BrokerCluster {
+  return new BrokerCluster(scenario, new OpenRun(version, scenario, options));
 }
 
 /** The messages of all clients since the start. */
@@ -58,7 +58,7 @@ interface MessageTotals {
 }
 
 /** A cluster that has formed. Times count from the start of the scenario. */
-export class SimulatedCluster {
+export class BrokerCluster {
   private readonly nodes = new Map<string, SimulatedNode>();
   private readonly statistics: StatisticsReader;
 
@@ -212,7 +212,7 @@ export class SimulatedCluster {
     return this.run.close((onJournal) => {
       const copy = replay(
         (scenario, { version, ...options }) =>
-          new SimulatedCluster(scenario, new OpenRun(version, scenario, { ...options, onJournal })),
+          new BrokerCluster(scenario, new OpenRun(version, scenario, { ...options, onJournal })),
       );
       return copy.run.experiment.finish();
     });
