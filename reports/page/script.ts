@@ -57,7 +57,7 @@ export function renderJsonBlock(id: string, data: unknown): Html {
   return trusted(`<script type="application/json" id="${id}">${json}</script>`);
 }
 
-/** A packed text, in an element with this id. `unpacked` in the page's script reads it. */
+/** A packed text, in an element with this id. `start-play.ts` unpacks it. */
 export function renderPackedBlock(id: string, text: string): Html {
   const packed = toBase85(gzipSync(text, { level: 9 }));
   return trusted(`<script type="application/gzip" id="${id}">${packed}</script>`);

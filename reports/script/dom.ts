@@ -27,6 +27,7 @@ export function shape<Tag extends keyof SVGElementTagNameMap>(
   return fillElement(document.createElementNS(SVG, tag), attributes, children);
 }
 
+/** A button that calls `act` when it is clicked. */
 export function button(
   act: () => void,
   attributes: Attributes,
@@ -37,6 +38,7 @@ export function button(
   return made;
 }
 
+/** Replaces the content of `parent`. Children that are null, undefined or false are left out. */
 export function fill(parent: Element, ...children: readonly Child[]): void {
   parent.replaceChildren(...children.filter(isShown).map(asNode));
 }

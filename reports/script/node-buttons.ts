@@ -4,6 +4,7 @@ import { drawClusterPicture, PICTURE_WIDTH } from '../replay/cluster-picture.ts'
 import type { ClusterState } from '../replay/cluster-state.ts';
 import { fill } from './dom.ts';
 
+/** Draws a cluster to fit `place`, and calls `choose` with the name of a node that the reader selects. */
 export class NodeButtons {
   private state: ClusterState | null = null;
   private drawn = '';

@@ -5,6 +5,7 @@
  */
 import type { ChartFilter } from '../views/filter.ts';
 import type { Tab } from '../page/tab-names.ts';
+import type { TimeRange } from '../views/chart-data.ts';
 
 /** The tab of each view that an address can name. `story`, `cluster` and `rules` are sections of a tab. */
 export const TAB_OF_VIEW = {
@@ -70,17 +71,22 @@ export function formatMomentFragment(us: number, view: PageView | null = null): 
 }
 
 /** A range of time in an address, such as `from=12.5&to=17.5`; null if the address has none. */
-function readTimeRange({ more }: PageLocation): { readonly fromUs: number; readonly toUs: number } | null {
+function readTimeRange({ more }: PageLocation): TimeRange | null {
   const from = parseNumber(more.get('from') ?? null);
   const to = parseNumber(more.get('to') ?? null);
   if (from === null || to === null || from >= to) return null;
   return { fromUs: Math.round(from * 1_000_000), toUs: Math.round(to * 1_000_000) };
 }
 
+/** A range of time as a part of an address. */
+export function formatZoom({ fromUs, toUs }: TimeRange): string {
+  return `from=${fromUs / 1_000_000}&to=${toUs / 1_000_000}`;
+}
+
 export interface ChartsPlace {
   /** The pinned moment; null if there is none. */
   readonly pinnedUs: number | null;
-  readonly zoom: { readonly fromUs: number; readonly toUs: number } | null;
+  readonly zoom: TimeRange | null;
   readonly filter: ChartFilter;
 }
 
@@ -91,7 +97,7 @@ export function formatChartsFragment(
 ): string {
   const parts = [
     ...(pinnedUs === null ? [] : [`t=${pinnedUs / 1_000_000}`]),
-    ...(zoom === null ? [] : [`from=${zoom.fromUs / 1_000_000}`, `to=${zoom.toUs / 1_000_000}`]),
+    ...(zoom === null ? [] : [formatZoom(zoom)]),
     ...(['queue', 'client'] as const).flatMap((key) =>
       filter[key] === '' ? [] : `${key}=${encodeURIComponent(filter[key])}`,
     ),

@@ -1,6 +1,6 @@
 /**
- * Unpacks and starts the program of the playground. The page's policy names the hash of this program, and allows no
- * other program.
+ * Unpacks the program and the data of the playground, and starts it. The page's policy names the hash of this program,
+ * and allows no other program.
  */
 import { fromBase85 } from '../data/base85.ts';
 import { decodeWords } from '../data/word-codes.ts';
@@ -24,8 +24,17 @@ export async function startPlay(): Promise<void> {
   document.body.append(script);
 }
 
-export async function unpackText(id: string): Promise<string> {
-  return decompress(id).text();
+/**
+ * The data that the page carries for the playground: what it opens, and the scenarios to choose from. The latter are
+ * empty in a report, and in a page for one scenario.
+ */
+export async function readPlaygroundData(): Promise<{
+  readonly opened: unknown;
+  readonly scenarios: unknown;
+}> {
+  const opened: unknown = JSON.parse(getById('experiment').textContent);
+  const hasScenarios = document.getElementById('scenarios') !== null;
+  return { opened, scenarios: hasScenarios ? await decompress('scenarios').json() : [] };
 }
 
 function decompress(id: string): Response {

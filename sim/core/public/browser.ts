@@ -1,14 +1,18 @@
-/** The parts of a report's script that the pages of tools share. Only page code can import this module. */
+/**
+ * What the pages of tools are built from: helpers for the DOM that never read a text as markup, and the interactive
+ * parts of a report as whole components. It hides their markup, their drawing and the format of their addresses. Only
+ * page code can import this module.
+ */
 
 // The DOM
 export { copyText } from '../../../reports/script/copying.ts';
-export { button, type Child, element, fill, getById, whenClicked } from '../../../reports/script/dom.ts';
+export { button, element, fill, getById, whenClicked } from '../../../reports/script/dom.ts';
 
-// Interactive parts of a report
-export { ChartStack } from '../../../reports/script/chart-stack.ts';
-export { MomentPanel } from '../../../reports/script/moment-panel.ts';
+// Components
+export { followLinksInPlace } from '../../../reports/script/links-in-place.ts';
 export { NodeButtons } from '../../../reports/script/node-buttons.ts';
-export { parsePlace, readChartsPlace } from '../../../reports/script/place.ts';
-export { openRuleCards } from '../../../reports/script/rule-card.ts';
-export { unpackText } from '../../../reports/script/start-play.ts';
-export { reveal } from '../../../reports/script/tabs.ts';
+export { type DrawnAxis, PlayedCharts } from '../../../reports/script/played-charts.ts';
+export { PlayedReplay } from '../../../reports/script/played-replay.ts';
+
+// The data in the page
+export { readPlaygroundData } from '../../../reports/script/start-play.ts';

@@ -3,14 +3,12 @@
 // Markup
 export { markUpNames } from '../../../reports/page/mark-up-names.ts';
 export { type Html, html, trusted } from '../../../reports/page/markup.ts';
-export { assemblePage, renderPageBar } from '../../../reports/page/page.ts';
 export { chooseTextColour } from '../../../reports/page/palette.ts';
-export { renderPatternDefinitions } from '../../../reports/page/patterns.ts';
 export type { Drawings } from '../../../reports/page/render-page.ts';
 export { renderTableHead } from '../../../reports/page/table.ts';
 
 // The picture of a cluster, and its replay
-export { renderCaption, renderReplayBox } from '../../../reports/replay/box.ts';
+export { renderReplayBox } from '../../../reports/replay/box.ts';
 export { findNetworkParts } from '../../../reports/replay/boxes.ts';
 export { renderClusterFigure } from '../../../reports/replay/cluster-picture.ts';
 export type {
@@ -19,8 +17,6 @@ export type {
   PictureClient,
   PictureNode,
 } from '../../../reports/replay/cluster-state.ts';
-export { getClusterAt } from '../../../reports/replay/frame.ts';
-export type { Replay } from '../../../reports/replay/replay.ts';
 
 // Charts on a time axis
 export {
@@ -30,6 +26,4 @@ export {
 } from '../../../reports/sections/timelines.ts';
 export { renderSketchTimelines } from '../../../reports/sketch/draw-sketch.ts';
 export type { TimelineSketch } from '../../../reports/sketch/sketch.ts';
-export { type FaultPlace, listFaultPlaces } from '../../../reports/views/faults.ts';
-export type { ChartScene } from '../../../reports/views/scene.ts';
 export { chartUsage } from '../../../reports/views/usage-data.ts';

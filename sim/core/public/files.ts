@@ -22,12 +22,7 @@ export { isStream, readStreamBytes } from '../scenario/named-file.ts';
 export { createSecretMask, maskUrlPasswords } from '../scenario/redaction/secret-mask.ts';
 
 // Watership's own files, and pages with its scripts
-export {
-  loadPackedPlayPage,
-  loadPageScript,
-  renderJsonBlock,
-  renderPackedBlock,
-} from '../../../reports/page/script.ts';
+export { renderPlaygroundPage, renderServedPage } from '../../../reports/page/scripted-pages.ts';
 export { findPackageRoot, readPackageVersion } from '../engine/package.ts';
 export { describeFileError, tryReadOrdinaryFile } from '../scenario/ordinary-file.ts';
 export { readSourceData } from '../scenario/source-data.ts';

@@ -1,22 +1,9 @@
 /** The page of `watership play`: one file with the program, a scenario and the outcome of its first run. */
-import {
-  assemblePage,
-  type Html,
-  html,
-  renderPatternDefinitions,
-  renderReplayBox,
-  type Replay,
-  trusted,
-} from '../../../core/public/figures.ts';
-import {
-  loadPackedPlayPage,
-  loadPageScript,
-  renderJsonBlock,
-  renderPackedBlock,
-} from '../../../core/public/files.ts';
+import { type Html, html, renderReplayBox, trusted } from '../../../core/public/figures.ts';
+import { renderPlaygroundPage } from '../../../core/public/files.ts';
 import { ScenarioError } from '../../../core/public/parsing.ts';
 import { fail } from '../../../core/public/utilities.ts';
-import { type EngineReply, PlayEngine } from './engine/engine.ts';
+import { type EngineReply, PlayEngine, type DetailsAnswer, type RunAnswer } from './engine/engine.ts';
 import type { PlayExperiment } from '../../../core/public/playground.ts';
 import { STYLE } from './page/style.ts';
 
@@ -40,27 +27,27 @@ export function renderPlay(
   const { reasons } = remedies;
   const details = engine.answer({ ask: 'details', number: 0, experiment });
   if (details.kind !== 'details') return fail('the engine answered another question');
-  return assemblePage(
-    `${experiment.file}, Watership`,
-    STYLE,
-    html`${renderPatternDefinitions()}
-      <main class="lab">
-        <noscript><p>Enable JavaScript to edit the scenario.</p></noscript>
-        ${renderFirstOutcome(ran.headline, reasons, details.replay, ran.charts)}
-      </main>
-      ${renderJsonBlock('experiment', { experiment, ran: { ...ran, reasons }, details })}${
-        scenarios.length > 0 && renderPackedBlock('scenarios', JSON.stringify(scenarios))
-      }`,
-    { script: loadPageScript('play'), playPage: loadPackedPlayPage() },
+  const body = renderFirstOutcome(ran, reasons, details);
+  return renderPlaygroundPage(
+    { title: `${experiment.file}, Watership`, style: STYLE, body },
+    { experiment, ran: { ...ran, reasons }, details },
+    scenarios,
   );
 }
 
 /** The outcome of the first run, shown while the program is still being unpacked. */
-function renderFirstOutcome(headline: string, reasons: string, replay: Replay, charts: string): Html {
-  return html`<div class="now">${trusted(headline)}</div>
+function renderFirstOutcome(
+  { headline, charts }: RunAnswer,
+  reasons: string,
+  { replay }: DetailsAnswer,
+): Html {
+  return html`<main class="lab">
+    <noscript><p>Enable JavaScript to edit the scenario.</p></noscript>
+    <div class="now">${trusted(headline)}</div>
     <div class="top">
       <div class="reasons">${trusted(reasons)}</div>
       <div class="cluster">${renderReplayBox(replay, false)}</div>
     </div>
-    <section id="timeline">${trusted(charts)}</section>`;
+    <section id="timeline">${trusted(charts)}</section>
+  </main>`;
 }

@@ -1,6 +1,6 @@
 /** Writes the page of a cluster that real clients use. Its script polls the state twice a second and sends faults. */
-import { assemblePage, html, renderPageBar, renderPatternDefinitions } from '../../../core/public/figures.ts';
-import { loadPageScript } from '../../../core/public/files.ts';
+import { html } from '../../../core/public/figures.ts';
+import { renderServedPage } from '../../../core/public/files.ts';
 
 const STYLE = `
 .tiles dl{grid-template-columns:repeat(5,auto);margin-top:14px}
@@ -16,11 +16,11 @@ section h2:not(:first-child){margin-top:1.4rem}
 `;
 
 export function renderLive(name: string): string {
-  return assemblePage(
-    `${name} · live`,
-    STYLE,
-    html`${renderPatternDefinitions()} ${renderPageBar(name, html`<span id="clock"></span>`)}
-      <main>
+  return renderServedPage(
+    {
+      title: `${name} · live`,
+      style: STYLE,
+      body: html`<main>
         <section class="first-screen has-time">
           <div class="say">
             <p id="ended" role="status"></p>
@@ -52,6 +52,8 @@ export function renderLive(name: string): string {
         </section>
         <noscript>This page requires JavaScript.</noscript>
       </main>`,
-    { script: loadPageScript('live'), asksItsServer: true },
+    },
+    name,
+    html`<span id="clock"></span>`,
   );
 }

@@ -2,7 +2,8 @@
  * Keyboard control for a group of buttons: the group is one stop for the Tab key, and arrow keys lead from button to
  * button.
  */
-import { type Child, fill } from '../../../../core/public/browser.ts';
+import { fill } from '../../../../core/public/browser.ts';
+import type { Html } from '../../../../core/public/figures.ts';
 
 /** Lets the arrow keys move between the buttons in `place`, which stand in this number of columns. */
 export function arrowsWithin(place: HTMLElement, columns = (): number => 1): void {
@@ -19,7 +20,7 @@ export function arrowsWithin(place: HTMLElement, columns = (): number => 1): voi
 }
 
 /** Replaces the buttons in `place`. The Tab key, and a focus that was there, go to the pressed one. */
-export function refill(place: HTMLElement, ...children: readonly Child[]): void {
+export function refill(place: HTMLElement, ...children: readonly (Html | HTMLElement)[]): void {
   const hadFocus = place.contains(document.activeElement);
   fill(place, ...children);
   const stops = listFocusStops(place);

@@ -4,8 +4,7 @@
  * drag of the end, or Shift with an arrow key, changes the length. Delete removes the fault. `steps.ts` writes the
  * result into the text.
  */
-import { element } from '../../../../core/public/browser.ts';
-import { type ChartScene, type FaultPlace, listFaultPlaces } from '../../../../core/public/figures.ts';
+import { element, type DrawnAxis } from '../../../../core/public/browser.ts';
 import type { RunAnswer } from '../engine/engine.ts';
 import { MomentSlider } from './moment.ts';
 import {
@@ -51,7 +50,7 @@ export class FaultAxis {
   private ran: RunAnswer | null = null;
   private holds: HTMLElement = element('div');
   private isHeld = false;
-  private scene: ChartScene | null = null;
+  private axis: DrawnAxis | null = null;
   private focused: Focus | null = null;
   private readonly next = new MomentSlider();
 
@@ -73,42 +72,41 @@ export class FaultAxis {
    * Draws the charts of a run by `draw` and lays the buttons over them. A button that had the keyboard focus gets it
    * back.
    */
-  show(ran: RunAnswer, charts: HTMLElement, draw: () => ChartScene): void {
+  show(ran: RunAnswer, draw: () => DrawnAxis): void {
     this.ran = ran;
     // The focus is read before drawing, because the browser reports a lost focus when a button is removed.
     const { focused, next } = this;
     const isChoosing = document.activeElement === next.handle;
-    const scene = draw();
+    const axis = draw();
     this.focused = focused;
     // Zoomed charts already have their buttons.
-    if (!charts.contains(this.holds)) this.lay(scene, charts);
+    if (!axis.plot.contains(this.holds)) this.lay(axis);
     if (isChoosing) next.handle.focus({ preventScroll: true });
     this.refocus();
   }
 
-  /** Lays the buttons over charts that show the range `scene` of the run. */
-  lay(scene: ChartScene, charts: HTMLElement): void {
+  /** Lays the buttons over the row of faults. */
+  lay(axis: DrawnAxis): void {
     const { ran, next } = this;
-    const plot = charts.querySelector<HTMLElement>('.row-faults .plot');
-    if (plot === null || ran === null) return;
-    this.scene = scene;
-    const places = listFaultPlaces(scene);
+    if (ran === null) return;
+    const { plot } = axis;
+    this.axis = axis;
     const holds = element('div', { class: 'holds' });
     // The role `group` makes the buttons visible to screen readers, since a picture has no parts for them.
     plot.setAttribute('role', 'group');
     plot.setAttribute('aria-label', 'Steps on the time axis');
     holds.append(next.handle);
-    for (const held of listHeldFaults(ran)) holds.append(...this.createHandles(held, scene, places));
+    for (const held of listHeldFaults(ran)) holds.append(...this.createHandles(held, axis));
     plot.append(holds);
     plot.addEventListener('click', (event) => {
       if (event.target instanceof Element && event.target.closest('button, a, [role=slider]') !== null)
         return;
       const { left, width } = holds.getBoundingClientRect();
       const share = (event.clientX - left) / width;
-      if (share >= 0 && share <= 1) next.choose(scene.fromUs + share * (scene.endUs - scene.fromUs));
+      if (share >= 0 && share <= 1) next.choose(axis.fromUs + share * (axis.endUs - axis.fromUs));
     });
     this.holds = holds;
-    next.show(ran.endUs, scene);
+    next.show(ran.endUs, axis);
   }
 
   /** Moves the keyboard focus to a step, now or as soon as the step is drawn. */
@@ -119,9 +117,9 @@ export class FaultAxis {
 
   /** Marks the moment from which ending the fault no longer helps, until the charts are drawn again. */
   markTooLate(us: number): void {
-    const { scene } = this;
-    if (scene === null || us < scene.fromUs || us > scene.endUs) return;
-    const left = `left:${(100 * (us - scene.fromUs)) / (scene.endUs - scene.fromUs)}%`;
+    const { axis } = this;
+    if (axis === null || us < axis.fromUs || us > axis.endUs) return;
+    const left = `left:${(100 * (us - axis.fromUs)) / (axis.endUs - axis.fromUs)}%`;
     this.holds.append(
       element(
         'div',
@@ -140,19 +138,15 @@ export class FaultAxis {
       ?.focus({ preventScroll: true });
   }
 
-  private createHandles(
-    held: HeldFault,
-    scene: ChartScene,
-    places: readonly FaultPlace[],
-  ): readonly HTMLElement[] {
+  private createHandles(held: HeldFault, axis: DrawnAxis): readonly HTMLElement[] {
     const { step, fromUs, toUs, canStretch } = held;
-    const place = findFault(step, places);
+    const place = findFault(step, axis.faults);
     if (place === undefined || step.atUs === null) return [];
     const box = `top:${place.topPx}px;height:${place.heightPx}px;`;
-    const { endUs } = scene;
-    const lengthUs = endUs - scene.fromUs;
+    const { endUs } = axis;
+    const lengthUs = endUs - axis.fromUs;
     const percent = (us: number): string =>
-      `${(100 * (Math.min(Math.max(us, scene.fromUs), endUs) - scene.fromUs)) / lengthUs}%`;
+      `${(100 * (Math.min(Math.max(us, axis.fromUs), endUs) - axis.fromUs)) / lengthUs}%`;
     const length = toUs > fromUs ? `, until ${formatScenarioTime(roundToGrid(toUs, 1_000))}` : '';
     const form = chooseHandleClass(held);
     // Shorter faults lie on top, so that they stay clickable over a long one.
@@ -227,7 +221,7 @@ export class FaultAxis {
   /** Follows a drag until the pointer is released, although the button is drawn again with each outcome. */
   private hold(event: PointerEvent, held: HeldFault, isEnd: boolean): void {
     event.preventDefault();
-    const { fromUs: firstUs, endUs } = this.scene ?? { fromUs: 0, endUs: 1 };
+    const { fromUs: firstUs, endUs } = this.axis ?? { fromUs: 0, endUs: 1 };
     const before = this.actions.text();
     const startX = event.clientX;
     const gridUs = chooseGrid(endUs - firstUs);

@@ -1,14 +1,11 @@
 /** The page of `watership play`. The editor holds the experiment, and all other parts change it there or show it. */
 import {
-  ChartStack,
   copyText,
   element,
   fill,
-  MomentPanel,
-  openRuleCards,
-  reveal,
+  followLinksInPlace,
+  PlayedCharts,
 } from '../../../../core/public/browser.ts';
-import type { ChartScene } from '../../../../core/public/figures.ts';
 import type { Problem } from '../../../../core/public/parsing.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import type {
@@ -31,19 +28,12 @@ import { FaultAxis } from './axis.ts';
 import { Editor } from './editor.ts';
 import { DroppedError, EngineReserve, EngineWorker } from './engines.ts';
 import { SettingsPanel } from './settings-panel.ts';
-import { readPageContent, readScenarios } from './page-content.ts';
+import { readPageContent } from './page-content.ts';
 import { createParts } from './parts.ts';
 import { type Choosable, ScenarioPicker } from './scenario-picker.ts';
 import { PlayedPicture } from './picture.ts';
 import { showRemedies } from './remedies.ts';
-import {
-  formatCommand,
-  decodeExperiment,
-  chooseFileName,
-  encodeFragment,
-  type VisibleRange,
-  readTimeRange,
-} from './sharing.ts';
+import { formatCommand, decodeExperiment, chooseFileName, encodeFragment } from './sharing.ts';
 import { describeCells, extractFirstSentence, stripHazardId } from '../text/descriptions.ts';
 import { STYLE } from './style.ts';
 import { addFault, type MenuFault, chooseGrid, roundToGrid, formatScenarioTime } from '../text/steps.ts';
@@ -59,10 +49,10 @@ const REST_MS = 1_500;
 
 /** Opens the page. `script` is the text of this program, from which the workers are made. */
 export async function openPlayPage(script: string): Promise<void> {
-  const opened = readPageContent();
+  const opened = await readPageContent();
   const shared = await decodeExperiment(location.hash.slice(1));
   const experiment = shared ?? opened.experiment;
-  const page = new PlayPage(script, experiment, await readScenarios());
+  const page = new PlayPage(script, experiment, opened.scenarios);
   if (shared === null) page.begin(opened.ran, opened.details);
   else page.begin(null, null);
   await page.keepAddress(shared !== null);
@@ -84,10 +74,14 @@ class PlayPage {
     when: () => formatScenarioTime(this.axis.momentUs),
     choose: (fault) => this.add(fault),
   });
-  private readonly panel = new MomentPanel(
-    () => this.shown!.ran.data,
+  private readonly charts = new PlayedCharts(
+    this.parts.charts,
     'Hover over the charts to see the cluster and these values at that moment.',
-    null,
+    {
+      point: (us) => this.picture.at(us),
+      redrawn: (axis) => this.axis.lay(axis),
+      zoomed: () => void this.toAddress(this.editor.experiment),
+    },
   );
   private readonly controls: SettingsPanel;
   private readonly picker: ScenarioPicker;
@@ -105,9 +99,6 @@ class PlayPage {
   /** True while the page shows the outcome of an older experiment. */
   private isStale = true;
   private problems: readonly Problem[] = [];
-  /** The range of the run that the reader has chosen to see; null: all of it. */
-  private stretch: VisibleRange | null = readTimeRange(location.hash.slice(1));
-  private stack: ChartStack | null = null;
   private lastMs = 0;
   private beganMs = 0;
   /** Aborted by the next change of the experiment. Work for the present experiment then ends. */
@@ -146,6 +137,7 @@ class PlayPage {
       this.editor.setExperiment(this.remembered({ ...chosen, seed: null })),
     );
     this.picker.name(experiment.file);
+    this.charts.restoreZoom(location.hash.slice(1));
     this.listen();
   }
 
@@ -221,8 +213,11 @@ class PlayPage {
       const changes = JSON.parse(item?.getAttribute('data-set') ?? '[]') as readonly string[];
       if (changes.length > 0) this.set(changes.map(parsePathValue));
     });
-    openRuleCards();
-    this.root.addEventListener('click', (event) => this.follow(event));
+    // The address holds the experiment, so no link may change it.
+    followLinksInPlace(this.root, (line) => {
+      this.editor.reveal(line);
+      this.parts.editor.scrollIntoView({ block: 'center' });
+    });
     addEventListener('keydown', (event) => {
       const isHistory = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'z';
       if (
@@ -234,20 +229,6 @@ class PlayPage {
       if (event.shiftKey) this.editor.redo();
       else this.editor.undo();
     });
-  }
-
-  /**
-   * Follows a link to a line of the text or to a part of the page. The address stays, because it holds the experiment.
-   */
-  private follow(event: MouseEvent): void {
-    const link = event.target instanceof Element ? event.target.closest('a[href^="#"]') : null;
-    if (link === null) return;
-    event.preventDefault();
-    const id = decodeURIComponent(link.getAttribute('href')!.slice(1));
-    const [, line] = /^L(\d+)$/.exec(id) ?? [];
-    if (line === undefined) return reveal(id);
-    this.editor.reveal(Number(line));
-    this.parts.editor.scrollIntoView({ block: 'center' });
   }
 
   /** Remembers the experiment for "Start over", and returns it. */
@@ -354,7 +335,7 @@ class PlayPage {
     const isThere = this.followed !== null && isSame(experiment, this.followed);
     this.followed = null;
     if (isThere) return;
-    const fragment = `#${await encodeFragment(experiment, this.stretch)}`;
+    const fragment = `#${await encodeFragment(experiment, this.charts.saveZoom())}`;
     if (location.hash !== fragment) history.pushState(null, '', fragment);
   }
 
@@ -373,8 +354,7 @@ class PlayPage {
   /** Shows the experiment of the address, or the one with which the page was opened. */
   private async followAddress(opened: PlayExperiment): Promise<void> {
     const followed = (await decodeExperiment(location.hash.slice(1))) ?? opened;
-    this.stretch = readTimeRange(location.hash.slice(1));
-    this.stack?.showZoom(this.stretch);
+    this.charts.restoreZoom(location.hash.slice(1));
     if (isSame(followed, this.editor.experiment)) return;
     this.followed = followed;
     this.editor.setExperiment(this.remembered(followed));
@@ -472,29 +452,7 @@ class PlayPage {
     parts.now.className = `is-${ran.summary.gravity}`;
     if (this.before === null) fill(parts.was, 'Drag a fault, click a node, or change a setting.');
     else showChange(parts.was, this.before.ran.summary, ran.summary);
-    this.axis.show(ran, parts.charts, () => this.drawCharts(ran));
-  }
-
-  /** Draws the charts, of the same range as before if the reader has chosen one. */
-  private drawCharts(ran: RunAnswer): ChartScene {
-    const { charts } = this.parts;
-    putMarkup(charts, ran.charts);
-    const box = charts.querySelector<HTMLElement>('.stack')!;
-    charts.append(this.panel.element);
-    const stack = new ChartStack(box, () => ran.data, {
-      point: (us) => {
-        this.panel.point(us);
-        this.picture.at(us);
-      },
-      drawn: (scene) => {
-        this.stretch = stack.isZoomed ? { fromUs: scene.fromUs, toUs: scene.endUs } : null;
-        this.axis.lay(scene, charts);
-      },
-      zoomed: () => void this.toAddress(this.editor.experiment),
-    });
-    this.stack = stack;
-    stack.showZoom(this.stretch);
-    return stack.scene;
+    this.axis.show(ran, () => this.charts.show(ran));
   }
 
   /**

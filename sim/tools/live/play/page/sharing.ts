@@ -2,33 +2,18 @@
  * The state of the page as a few hundred characters after the `#` of its address, and the command for the same run in a
  * terminal.
  */
-import { parsePlace, readChartsPlace } from '../../../../core/public/browser.ts';
 import { formatReplayCommand } from '../../../../core/public/wording.ts';
 import type { PlayExperiment } from '../../../../core/public/playground.ts';
 
 const MARK = 'play=';
 
-/** The range of the run that the charts show. */
-export interface VisibleRange {
-  readonly fromUs: number;
-  readonly toUs: number;
-}
-
-/** `stretch` is null if the charts show the whole run. */
-export async function encodeFragment(
-  experiment: PlayExperiment,
-  range: VisibleRange | null,
-): Promise<string> {
+/** `zoom` is the range of the charts as `PlayedCharts` saves it; null if they show the whole run. */
+export async function encodeFragment(experiment: PlayExperiment, zoom: string | null): Promise<string> {
   const text = new Blob([JSON.stringify(experiment)]).stream();
   const packed = await new Response(text.pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer();
   const characters = Array.from(new Uint8Array(packed), (byte) => String.fromCharCode(byte)).join('');
-  const zoom = range === null ? '' : `&from=${range.fromUs / 1_000_000}&to=${range.toUs / 1_000_000}`;
-  return `${MARK}${btoa(characters).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}${zoom}`;
-}
-
-/** The range in an address; null if the address has none. */
-export function readTimeRange(fragment: string): VisibleRange | null {
-  return readChartsPlace(parsePlace(fragment)).zoom;
+  const code = btoa(characters).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return `${MARK}${code}${zoom === null ? '' : `&${zoom}`}`;
 }
 
 /** The experiment in an address. Null if the address has none, or was cut short. */

@@ -1,0 +1,39 @@
+/** The frames of the pages that tools fill, with the built scripts and the policy that lets them run. */
+import { type Html, html, trusted } from './markup.ts';
+import { assemblePage, renderPageBar } from './page.ts';
+import { renderPatternDefinitions } from './patterns.ts';
+import { loadPackedPlayPage, loadPageScript, renderJsonBlock, renderPackedBlock } from './script.ts';
+
+interface ScriptedPage {
+  readonly title: string;
+  /** Follows the common style sheet. It is never taken from a scenario. */
+  readonly style: string;
+  readonly body: Html;
+}
+
+/** A page that starts the playground, in which `readPlaygroundData` returns `opened` and `scenarios`. */
+export function renderPlaygroundPage(
+  { title, style, body }: ScriptedPage,
+  opened: object,
+  scenarios: readonly object[],
+): string {
+  const choices = scenarios.length > 0 && renderPackedBlock('scenarios', JSON.stringify(scenarios));
+  const data = html`${renderJsonBlock('experiment', opened)}${choices}`;
+  return assemblePage(title, style, joinLines(renderPatternDefinitions(), body, data), {
+    script: loadPageScript('play'),
+    playPage: loadPackedPlayPage(),
+  });
+}
+
+/** The page of a served cluster, which may send requests to its server. `name` and `about` stand in its top bar. */
+export function renderServedPage({ title, style, body }: ScriptedPage, name: string, about: Html): string {
+  const top = html`${renderPatternDefinitions()} ${renderPageBar(name, about)}`;
+  return assemblePage(title, style, joinLines(top, body), {
+    script: loadPageScript('live'),
+    asksItsServer: true,
+  });
+}
+
+function joinLines(...parts: readonly Html[]): Html {
+  return trusted(parts.map(({ text }) => text).join('\n'));
+}
