@@ -58,6 +58,7 @@ function getColumnName(column: ColumnHeading): string {
   return typeof column === 'string' ? column : column.numbers;
 }
 
+/** The head of a table. A column that is given as `{ numbers }` is aligned to the right. */
 export function renderTableHead(...columns: readonly ColumnHeading[]): Html {
   const cells = columns.map((column) => {
     if (typeof column !== 'string') return html`<th scope="col" class="n">${column.numbers}</th>`;

@@ -14,7 +14,7 @@ export function renderCaption(replay: Replay, us: number): Html {
     <small>${markUpNames(replay.subject)}</small>`;
 }
 
-/** `scripted`: the page has the script that plays the replay. */
+/** The cluster at the worst moment of a run. `scripted`: the page has the script that plays the replay. */
 export function renderReplayBox(replay: Replay, scripted: boolean): Html {
   const us = replay.worstUs;
   const caption = html`<p class="caption">${renderCaption(replay, us)}</p>`;

@@ -76,16 +76,25 @@ function findWidestPartition(
   return widest;
 }
 
-/** The groups of nodes that reach each other at this moment, directly or through others. */
+/** The groups of nodes that reach each other at this moment. */
 export function findNetworkParts(
   nodes: readonly string[],
   cuts: readonly LinkCut[],
   us: number,
 ): readonly (readonly string[])[] {
-  const isCut = (a: string, b: string): boolean =>
-    cuts.some(
-      ({ between, fromUs, toUs }) => fromUs <= us && us < toUs && between.includes(a) && between.includes(b),
-    );
+  const present = cuts.filter(({ fromUs, toUs }) => fromUs <= us && us < toUs);
+  return groupConnectedNodes(
+    nodes,
+    present.map(({ between }) => between),
+  );
+}
+
+/** The groups of nodes that reach each other, directly or through others. `cuts` are the pairs without a link. */
+export function groupConnectedNodes(
+  nodes: readonly string[],
+  cuts: readonly (readonly [string, string])[],
+): readonly (readonly string[])[] {
+  const isCut = (a: string, b: string): boolean => cuts.some((pair) => pair.includes(a) && pair.includes(b));
   const left = new Set(nodes);
   const parts: string[][] = [];
   for (const first of nodes) {

@@ -1,13 +1,15 @@
-/** A cluster at one moment, as every page draws it. Types only. */
+/** The input of the cluster picture, which every page shares. Types only. */
 import type { ClientLane } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import type { NodeState } from '../../sim/core/analysis/result/result.ts';
 import type { Tone } from '../../sim/core/document/document.ts';
 
+/** A short coloured label on a node or a client, such as `disk alarm`. */
 export interface Badge {
   readonly text: string;
   readonly tone: Tone;
 }
 
+/** The box of a node. */
 export interface PictureNode {
   readonly name: string;
   readonly state: NodeState;
@@ -32,6 +34,7 @@ export interface PictureNode {
   readonly falling?: { readonly messages: number; readonly progress: number };
 }
 
+/** The box of a client, or of several. */
 export interface PictureClient {
   readonly name: string;
   readonly kind: ClientLane['kind'];
@@ -57,6 +60,7 @@ export interface PictureProxy {
   readonly trouble: string;
 }
 
+/** A cluster at one moment. */
 export interface ClusterState {
   /** For screen readers. */
   readonly description: string;

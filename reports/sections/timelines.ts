@@ -12,9 +12,10 @@ import { buildNodesView } from '../views/nodes.ts';
 import { drawRows, buildSummaryViews } from '../views/rows.ts';
 import { frameEventfulPart, frameWholeRun } from '../views/scene.ts';
 import { AXIS_HEIGHT, PLOT_WIDTH, type ChartRow, type TimeAxis, renderTimeRow } from '../views/time-row.ts';
-import type { ChartedUsage } from '../views/usage-data.ts';
+import { chartUsage } from '../views/usage-data.ts';
 import { buildUsageView } from '../views/usage.ts';
 import { listClusterEntries, renderLegend, listPhaseEntries } from './legend.ts';
+import type { NodeResources, ResourceSeries } from '../../sim/core/analysis/result/result.ts';
 
 const SUMMARY_LABEL = 'Faults and their impact over time';
 const USAGE_HEIGHT = 140;
@@ -54,6 +55,7 @@ export function renderTimelinesFigure(data: ChartData, scripted = false): Html {
     </div>`;
 }
 
+/** Spans and points in named lanes, below optional rows for faults and nodes. */
 export interface TimelineLanes {
   /** For screen readers. */
   readonly label: string;
@@ -105,12 +107,14 @@ export function renderLanesFigure(figure: TimelineLanes): Html {
     <div class="below-stack">${renderLegend([...listClusterEntries({ faults, nodeLanes }), ...own])}</div>`;
 }
 
-/** Memory and disk during a period of `endUs`, on an axis of durations. */
+/** Memory and disk of the fullest nodes until `endUs`, on an axis of durations. `spans` are drawn like faults. */
 export function renderUsageFigure(
-  usage: readonly ChartedUsage[],
+  resources: Readonly<Record<string, NodeResources>>,
+  series: ResourceSeries,
   endUs: number,
   spans: readonly (TimeRange & { readonly label: string })[],
 ): Html {
+  const usage = chartUsage(resources, series);
   const faults = spans.map((span) => ({ ...span, line: null }));
   return html`${SIZES.map(([size, plotPx]) => {
     const axis = {

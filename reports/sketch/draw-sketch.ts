@@ -60,6 +60,7 @@ export function buildSketchScene(timeline: TimelineSketch, beside: readonly Time
   return buildScene(data, fromUs, timeline.endUs);
 }
 
+/** The timelines of a first screen, drawn from a sketch instead of a whole report. */
 export function renderSketchTimelines(
   timeline: TimelineSketch,
   beside: readonly TimelineSketch[] = [],

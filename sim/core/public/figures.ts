@@ -1,4 +1,7 @@
-/** The markup and the pictures of pages. Nothing here needs Node.js or a browser. */
+/**
+ * Markup that escapes its texts, and whole figures drawn from plain data: a cluster at one moment, and charts on a time
+ * axis. It hides their layout, scales and SVG, and needs neither Node.js nor a browser.
+ */
 
 // Markup
 export { markUpNames } from '../../../reports/page/mark-up-names.ts';
@@ -7,9 +10,9 @@ export { chooseTextColour } from '../../../reports/page/palette.ts';
 export type { Drawings } from '../../../reports/page/render-page.ts';
 export { renderTableHead } from '../../../reports/page/table.ts';
 
-// The picture of a cluster, and its replay
+// The picture of a cluster
 export { renderReplayBox } from '../../../reports/replay/box.ts';
-export { findNetworkParts } from '../../../reports/replay/boxes.ts';
+export { groupConnectedNodes } from '../../../reports/replay/boxes.ts';
 export { renderClusterFigure } from '../../../reports/replay/cluster-picture.ts';
 export type {
   Badge,
@@ -26,4 +29,3 @@ export {
 } from '../../../reports/sections/timelines.ts';
 export { renderSketchTimelines } from '../../../reports/sketch/draw-sketch.ts';
 export type { TimelineSketch } from '../../../reports/sketch/sketch.ts';
-export { chartUsage } from '../../../reports/views/usage-data.ts';

@@ -1,5 +1,5 @@
 /** The figures of a capacity plan: memory and disk during the outage, without and with the advised change. */
-import { chartUsage, type Drawings, type Html, renderUsageFigure } from '../../../core/public/figures.ts';
+import { type Drawings, type Html, renderUsageFigure } from '../../../core/public/figures.ts';
 import type { CapacityResult } from './capacity.ts';
 import { findAdvisedChange } from './details.ts';
 import { isCertain, type OutageTrial } from './fixes.ts';
@@ -19,5 +19,5 @@ function renderCharts({ run, forecast }: OutageTrial): Html {
   const away = { fromUs: 0, toUs: Math.min(reachedS, awayS) * S, label: 'Consumers are away' };
   const node = (forecast.find(isCertain) ?? forecast[0])?.node;
   const shown = node === undefined ? resources : { [node]: resources[node]! };
-  return renderUsageFigure(chartUsage(shown, series), Math.max(1, reachedS) * S, [away]);
+  return renderUsageFigure(shown, series, Math.max(1, reachedS) * S, [away]);
 }

@@ -2,7 +2,7 @@
 import {
   type Badge,
   type ClusterState,
-  findNetworkParts,
+  groupConnectedNodes,
   type PictureClient,
   type PictureNode,
 } from '../../../../core/public/figures.ts';
@@ -24,11 +24,9 @@ export function listBrokenLinks({ nodes, cuts }: LiveState): LiveState['cuts'] {
 }
 
 export function findSides(state: LiveState): readonly (readonly string[])[] {
-  const cuts = listBrokenLinks(state).map((between) => ({ between, fromUs: 0, toUs: 1 }));
-  return findNetworkParts(
+  return groupConnectedNodes(
     state.nodes.map(({ name }) => name),
-    cuts,
-    0,
+    listBrokenLinks(state),
   );
 }
 
