@@ -6,7 +6,7 @@ import type { RunResult } from '../analysis/result/result.ts';
 import type { DescribedCause } from '../analysis/explain/cause-list.ts';
 import type { Damage } from '../analysis/result/damage.ts';
 import { measureDamage } from '../analysis/result/ordering.ts';
-import { Digest } from '../../model/kernel/digest.ts';
+import { hashText } from '../../model/kernel/digest.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { type Change, formatChange, tryIfValid, type RereadOptions, toRereadOptions } from './change.ts';
 import { type Edits, listChanges } from './edit.ts';
@@ -205,11 +205,9 @@ export class Trials {
 
 /** Equal for scenarios that differ only in how they are written, such as a default that is spelt out. */
 function fingerprint(scenario: Scenario): string {
-  const digest = new Digest();
-  digest.text(
+  return hashText(
     JSON.stringify(scenario, (key: string, value: unknown) =>
       key === 'source' || key === 'line' ? undefined : value,
     ),
   );
-  return digest.hex();
 }

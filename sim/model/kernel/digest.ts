@@ -81,11 +81,16 @@ export class Digest {
   }
 }
 
-/** A 32-bit digest of a text. Gives a name a fixed number. */
-export function hashText32(text: string): number {
+/** The digest of one text, as 32 hex digits. */
+export function hashText(text: string): string {
   const digest = new Digest();
   digest.text(text);
-  return parseInt(digest.hex().slice(0, 8), 16) | 0;
+  return digest.hex();
+}
+
+/** A 32-bit digest of a text. Gives a name a fixed number. */
+export function hashText32(text: string): number {
+  return parseInt(hashText(text).slice(0, 8), 16) | 0;
 }
 
 function readCodeUnit(text: string, index: number): number {

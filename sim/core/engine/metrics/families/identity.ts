@@ -1,7 +1,7 @@
 /**
  * The two metrics without a metric, whose labels say which node, cluster and version answers. All endpoints have them.
  */
-import { Digest } from '../../../../model/kernel/digest.ts';
+import { hashText } from '../../../../model/kernel/digest.ts';
 import { getPrometheusClientVersion } from '../../../../model/catalog/versions/metrics-features.ts';
 import type { MetricFamily } from '../family.ts';
 import type { Endpoint, Labels } from '../sample.ts';
@@ -22,12 +22,11 @@ function buildLabels(
     prometheus_client_version: getPrometheusClientVersion(version.metrics),
     erlang_version: erlang,
   };
-  const digest = new Digest();
-  digest.text(`cluster ${cluster}`);
+  const digest = hashText(`cluster ${cluster}`);
   const identity = {
     rabbitmq_node: `rabbit@${name}`,
     rabbitmq_cluster: clusterName,
-    rabbitmq_cluster_permanent_id: `rabbitmq-cluster-id-${digest.hex().slice(0, 22)}`,
+    rabbitmq_cluster_permanent_id: `rabbitmq-cluster-id-${digest.slice(0, 22)}`,
     ...(version.metrics.includes('endpoint_label') && { rabbitmq_endpoint: endpoint }),
   };
   return [build, identity];

@@ -1,5 +1,5 @@
 /** Remembers outcomes, so that an undo costs nothing. The oldest are dropped, since a page may stay open all day. */
-import { Digest } from '../../../../core/public/utilities.ts';
+import { hashText } from '../../../../core/public/utilities.ts';
 import type { EngineRequest } from '../engine/engine.ts';
 import type { PlaySummary } from '../../../../core/public/playground.ts';
 
@@ -25,7 +25,5 @@ export class SummaryCache {
 
 /** A digest of the question, because the scenario in the question may have megabytes. */
 function digestQuestion(question: EngineRequest): string {
-  const digest = new Digest();
-  digest.text(JSON.stringify(question));
-  return digest.hex();
+  return hashText(JSON.stringify(question));
 }
