@@ -17,10 +17,10 @@ export interface LoadOptions {
 
 export const loadOptionTypes = { set: 'object', allowUnmodelled: 'boolean', realClients: 'boolean' } as const;
 
-/** The part of these options that features take. */
+/** The options with which the request of a feature changes its scenarios. */
 export type SetOptions = Pick<LoadOptions, 'set' | 'allowUnmodelled'>;
 
-/** Converts them into the options of the scenario reader. */
+/** Converts the options of a request into those of the scenario loader. */
 export function toReaderOptions({ set = {}, allowUnmodelled = false, realClients = false }: LoadOptions): {
   readonly overrides: readonly Override[];
   readonly allowUnmodelled: boolean;

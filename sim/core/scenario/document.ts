@@ -26,7 +26,9 @@ const depthLimit = 40;
  */
 export const nodesRepeatedMax = 100_000;
 
+/** The keys and list indexes that lead to a value. */
 export type Path = readonly (string | number)[];
+/** A value that JSON can hold. */
 export type Data = string | number | boolean | null | readonly Data[] | { readonly [key: string]: Data };
 
 export type DataMap = { readonly [key: string]: Data };
@@ -35,20 +37,23 @@ export function isDataMap(data: Data | undefined): data is DataMap {
   return typeof data === 'object' && data !== null && !Array.isArray(data);
 }
 
+/** Empty for anything but a map. */
 export function toMap(data: Data | undefined): DataMap {
   return isDataMap(data) ? data : {};
 }
 
+/** Empty for anything but a list. */
 export function toList(data: Data | undefined): readonly Data[] {
   return Array.isArray(data) ? (data as readonly Data[]) : [];
 }
 
+/** Undefined unless `data` is a map with this key of its own, so `constructor` finds nothing. */
 export function readField(data: Data | undefined, key: string): Data | undefined {
   const map = toMap(data);
   return Object.hasOwn(map, key) ? map[key] : undefined;
 }
 
-/** A source text of nodes: the file, or one `--set`. */
+/** A text in which values have places: a file, or one `--set`. */
 export interface Origin {
   readonly file: string;
   readonly text: string;
@@ -67,6 +72,7 @@ export interface SourceDocument extends Origin {
   readonly missing?: ReadonlyMap<string, string>;
 }
 
+/** Indexes the lines of a text, for `locateOffset`. */
 export function createOrigin(file: string, text: string): Origin {
   const lines = new LineCounter();
   lines.addNewLine(0);

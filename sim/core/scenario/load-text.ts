@@ -26,6 +26,7 @@ import { toShapeProblems } from './shape.ts';
 import { readStepImports } from './step-imports.ts';
 import { findLookAlike } from './syntax.ts';
 
+/** The options of the scenario loader. `toReaderOptions` makes them from those of a request. */
 export interface TextLoadOptions {
   /** Overrides from `--set path=value`, applied in order. */
   readonly overrides?: readonly Override[];

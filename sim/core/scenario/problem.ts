@@ -8,6 +8,7 @@ export interface Place {
   readonly excerpt: string;
 }
 
+/** One mistake in a file, at its place. */
 export interface Problem extends Place {
   /**
    * Kind of the problem. `syntax`: the text is not YAML, or uses YAML features that scenarios do not need. `invalid`:
@@ -53,6 +54,7 @@ export class ScenarioError extends Error {
   }
 }
 
+/** An `invalid` problem for a whole line, which counts from 1. */
 export function createProblem(
   source: { readonly file: string; readonly text: string },
   line: number,

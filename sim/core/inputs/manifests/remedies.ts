@@ -164,6 +164,7 @@ const lines: Readonly<Record<ManifestRemedy, Lines>> = {
   },
 };
 
+/** The lines to put into a file of this kind. They may contain `OVERRIDE_PLACEHOLDER`. */
 export function formatRemedyLines(remedy: ManifestRemedy, kind: FileKind): readonly string[] {
   // The usual lines are those of a scenario or a chart, which mean nothing in a Deployment.
   const alike = kind === 'Deployment' ? lines[remedy].StatefulSet : undefined;

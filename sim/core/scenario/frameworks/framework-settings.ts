@@ -17,6 +17,7 @@ export interface FrameworkSettings {
   write(key: string, value: Data): string;
 }
 
+/** `name` is what a scenario writes under `client`. */
 export function getFrameworkSettings(name: FrameworkName): FrameworkSettings {
   const framework = FRAMEWORKS[name];
   return {

@@ -20,6 +20,7 @@ const ASSIGNMENT = /(?<![\w.-])([\w.-]+)(["']?(?:=>?|: ?| => | = ))(?=("[^"\n]*"
 const SECRET_LENGTH_MIN = 4;
 const COMMON_VALUE = /^(?:guest|true|false|none|null)$/i;
 
+/** Masks the password of each URL in a text, and keeps the user name. */
 export function maskUrlPasswords(text: string): string {
   // A list of URLs has a password in each.
   return text
