@@ -37,4 +37,3 @@ export { type CompiledPermission, compilePermission } from '../scenario/predicti
 export { parseAmqpUri } from '../../model/world/rabbitmq/broker/amqp/uri.ts';
 
 // Memory
-export { DEFAULT_PAGING_RATIO } from '../engine/run/create-cluster.ts';

@@ -22,12 +22,7 @@ export type {
 export type { ClientSpec } from '../scenario/workload-model.ts';
 
 // Workloads
-export {
-  getWorkloadClients,
-  getWorkloadQueues,
-  listClientSpecs,
-  listDeclaredTargets,
-} from '../scenario/workload-clients.ts';
+export { getWorkloadClients, getWorkloadQueues, listDeclaredTargets } from '../scenario/workload-clients.ts';
 export {
   describeRole,
   isFinalConsumer,
@@ -45,9 +40,8 @@ export {
   listClusters,
   type ScenarioCluster,
 } from '../scenario/clusters.ts';
-export { collectDeclarations } from '../scenario/declared.ts';
 export { chooseMetadataStore } from '../scenario/metadata-store.ts';
-export { computeNodeSizes, getWalSizeKey } from '../scenario/node-sizes.ts';
+export { computeNodeSizes, getWalSizeKey, getPagingRatio } from '../scenario/node-sizes.ts';
 export { toShortNodeName } from '../scenario/values/values.ts';
 
 // Steps
@@ -56,3 +50,4 @@ export { getVerb } from '../scenario/chaos/verbs.ts';
 
 // The end of a run
 export { computeScheduledEndUs, fixEnd } from '../engine/run/schedule.ts';
+export { declaresQueueType } from '../scenario/declared.ts';

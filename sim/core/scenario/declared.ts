@@ -83,6 +83,11 @@ export function collectDeclarations(scenario: Scenario): Declarations {
   return { queues, exchanges, bindings };
 }
 
+/** True if the topology, a client or a step declares a queue of this type. */
+export function declaresQueueType(scenario: Scenario, type: QueueTypeName): boolean {
+  return collectDeclarations(scenario).queues.some((queue) => queue.type === type);
+}
+
 export function createHostClusterLookup({
   nodes,
   proxies,

@@ -8,6 +8,7 @@ import type { NodeSpec, Scenario } from './model.ts';
 const GIB = 1_073_741_824;
 const DEFAULT_MEMORY_BYTES = 8 * GIB;
 const DEFAULT_SEGMENT_ENTRIES = 4_096;
+const DEFAULT_PAGING_RATIO = 0.5;
 
 /** The defaults of the cluster operator (MEM-2, DSK-1). */
 const operator = {
@@ -38,6 +39,11 @@ export function getWalSizeKey(scenario: SizedCluster, node: NodeSpec) {
   return `${getVersion(node.rabbitmq ?? scenario.rabbitmq).footprint.walKeys}.wal_max_size_bytes` as const;
 }
 
+/** The share of the memory watermark at which classic queues begin to page out. */
+export function getPagingRatio({ config }: NodeSpec): number {
+  return config.pagingRatio ?? DEFAULT_PAGING_RATIO;
+}
+
 /** The most entries that a WAL and a segment hold. */
 export function computeEntryLimits({ walKeys, walMaxEntries }: Footprint, { wal = {} }: NodeSpec['config']) {
   return {
@@ -47,6 +53,7 @@ export function computeEntryLimits({ walKeys, walMaxEntries }: Footprint, { wal 
   };
 }
 
+/** The node's memory, disk and alarm limits in bytes, and which of them are assumed. */
 export function computeNodeSizes(scenario: SizedCluster, node: NodeSpec): ResourceLimitMetrics {
   const { config, disk, memoryBytes, containerLimitBytes } = node;
   const { footprint } = getVersion(node.rabbitmq ?? scenario.rabbitmq);

@@ -34,7 +34,12 @@ import {
   type Version,
 } from '../../../model/catalog/versions/versions.ts';
 import { chooseMetadataStore } from '../../scenario/metadata-store.ts';
-import { getDiskFreeLimit, computeEntryLimits, computeNodeSizes } from '../../scenario/node-sizes.ts';
+import {
+  getDiskFreeLimit,
+  computeEntryLimits,
+  computeNodeSizes,
+  getPagingRatio,
+} from '../../scenario/node-sizes.ts';
 import { createQueueTypes, createStoreFactory } from '../../../model/world/rabbitmq/node/parts.ts';
 import { declareByClients, selectTopology } from './declarations.ts';
 import { buildLinkSettings } from './link-settings.ts';
@@ -45,8 +50,6 @@ import { RabbitWorldNode } from './world-node.ts';
 /** Interval between two checks whether all nodes run, and the time to settle after the set-up. */
 const LOOK_INTERVAL_US = 10_000;
 const SETTLING_US = 1_000_000;
-/** The default of `vm_memory_high_watermark_paging_ratio`. */
-export const DEFAULT_PAGING_RATIO = 0.5;
 
 export function createCluster(options: ClusterOptions): World {
   const { simulation, internet, scenario, markRule } = options;
@@ -189,7 +192,7 @@ function buildNodeSettings(parts: ClusterAssembly, spec: NodeSpec, version: Vers
       sizes: computeNodeSizes(scenario, { ...spec, rabbitmq: version.name }),
       footprint: version.footprint,
       ...computeEntryLimits(version.footprint, spec.config),
-      pagingRatio: spec.config.pagingRatio ?? DEFAULT_PAGING_RATIO,
+      pagingRatio: getPagingRatio(spec),
       isKilledOnOom: scenario.oomKill === true,
     },
     broker: {

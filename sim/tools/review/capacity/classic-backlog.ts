@@ -1,5 +1,5 @@
 /** Two ways in which the backlog of a classic queue gets into memory, which runs of an outage do not show. */
-import { createQueueInspector, DEFAULT_PAGING_RATIO } from '../../../core/public/rabbitmq.ts';
+import { createQueueInspector } from '../../../core/public/rabbitmq.ts';
 import { getVersion } from '../../../core/public/versions.ts';
 import type { Assessment, ConsumerOutage } from './assess.ts';
 import { PEAK_MEMORY_ERROR } from './forecast.ts';
@@ -7,6 +7,7 @@ import type { OutagePlan } from './outage-plan.ts';
 import type { OutageRun } from './outage-run.ts';
 import { estimateBacklog } from './queue-limits.ts';
 import { backsUp, listConsumedQueues, type Inflow } from './traffic.ts';
+import { getPagingRatio } from '../../../core/public/scenario.ts';
 
 function selectClassicInflows({ inflows }: Pick<Assessment, 'inflows'>): readonly Inflow[] {
   return inflows.filter((inflow) => backsUp(inflow) && inflow.type === 'classic');
@@ -60,7 +61,7 @@ export function selectEagerInflows({
 export function createPagingLineLookup(plan: OutagePlan, { resources }: OutageRun): (node: string) => number {
   if (selectEagerInflows(plan).length === 0) return () => Infinity;
   return (node) => {
-    const { config } = plan.setup.scenario.nodes.find(({ name }) => name === node)!;
-    return (config.pagingRatio ?? DEFAULT_PAGING_RATIO) * resources[node]!.limits.memory_watermark_bytes;
+    const spec = plan.setup.scenario.nodes.find(({ name }) => name === node)!;
+    return getPagingRatio(spec) * resources[node]!.limits.memory_watermark_bytes;
   };
 }

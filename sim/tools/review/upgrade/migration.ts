@@ -1,6 +1,6 @@
 /** Migration of classic queues to quorum queues: the step of the plan that does it. */
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
-import { listClientSpecs, type Scenario } from '../../../core/public/scenario.ts';
+import { type Scenario, getWorkloadClients } from '../../../core/public/scenario.ts';
 import { chooseVerb, formatNounWithNames } from '../../../core/public/wording.ts';
 import type { UpgradeObstacle } from '../rules/index.ts';
 import type { PlannedStep } from './steps.ts';
@@ -16,8 +16,8 @@ export function selectStillClassic(
   { topology, workloads }: Scenario,
 ): readonly string[] {
   const declared = workloads
-    .flatMap(listClientSpecs)
-    .flatMap((spec) =>
+    .flatMap(getWorkloadClients)
+    .flatMap(({ spec }) =>
       'declare' in spec && spec.declare !== null && 'queue' in spec
         ? [{ vhost: spec.vhost ?? '/', name: spec.queue, arguments: spec.declare.arguments }]
         : [],

@@ -3,11 +3,11 @@ import type { ResourceLimitMetrics } from '../../../../core/public/journal.ts';
 import { computeOverrideBytes, hasUnknownHost } from '../../../../core/public/kubernetes.ts';
 import type { Place, Warning } from '../../../../core/public/parsing.ts';
 import {
-  collectDeclarations,
   computeNodeSizes,
   getWalSizeKey,
   type NodeSpec,
   type Scenario,
+  declaresQueueType,
 } from '../../../../core/public/scenario.ts';
 import { getVersion } from '../../../../core/public/versions.ts';
 import { formatBytes, formatConfiguredBytes } from '../../../../core/public/wording.ts';
@@ -107,7 +107,7 @@ export function findFileSizeProblems(
 
 function collectSizeProblems(scenarios: readonly Scenario[]): readonly SizeProblem[] {
   const problems = scenarios.flatMap((scenario) => {
-    const hasWal = collectDeclarations(scenario).queues.some(({ type }) => type === 'quorum');
+    const hasWal = declaresQueueType(scenario, 'quorum');
     return scenario.nodes.flatMap((node) => findProblems(scenario, node, hasWal));
   });
   return deduplicateProblems(problems);

@@ -3,8 +3,8 @@ import { type FindingLocation, isFireAndForget } from '../../../../core/public/r
 import {
   isPublisher,
   isSubscriber,
-  listClientSpecs,
   type Workload,
+  getWorkloadClients,
 } from '../../../../core/public/scenario.ts';
 import { brings } from '../../../../core/public/versions.ts';
 import { formatNounWithNames, formatNumber } from '../../../../core/public/wording.ts';
@@ -25,7 +25,7 @@ function listClients({ scenario }: Hop, { model }: ModelledCluster): readonly Up
   return scenario.workloads.flatMap((workload, index) => {
     const { name, kind } = workload;
     const client = model.findClient(name);
-    const [spec] = listClientSpecs(workload);
+    const spec = getWorkloadClients(workload)[0]?.spec;
     if (client === null || spec === undefined) return [];
     return {
       spec,

@@ -1,6 +1,6 @@
 /** Which classic queues can become quorum queues, and the changes that do it. */
 import type { Change } from '../../../../core/public/fixes.ts';
-import { listClientSpecs, type Scenario } from '../../../../core/public/scenario.ts';
+import { type Scenario, getWorkloadClients } from '../../../../core/public/scenario.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import { chooseVerb, formatNounWithNames } from '../../../../core/public/wording.ts';
 import type { QueueDefinition } from '../cluster/definitions.ts';
@@ -14,9 +14,9 @@ const withGlobalPrefetch = new WeakMap<Scenario, ReadonlySet<string>>();
 /** False for a queue that relies on what quorum queues lack: auto-delete, exclusivity or a global prefetch. */
 export function canMigrate({ name, autoDelete, exclusive }: QueueDefinition, scenario: Scenario): boolean {
   const limited = getOrInsert(withGlobalPrefetch, scenario, () => {
-    const specs = scenario.workloads.flatMap(listClientSpecs);
+    const clients = scenario.workloads.flatMap(getWorkloadClients);
     return new Set(
-      specs.flatMap((spec) =>
+      clients.flatMap(({ spec }) =>
         'globalPrefetch' in spec && spec.globalPrefetch !== undefined ? spec.queue : [],
       ),
     );
