@@ -116,10 +116,10 @@ function renderHazardItem(
       ${renderProse(hazard.preventedBy)}.
     </p>
     ${causes.map(
-      (cause) =>
+      (row) =>
         html`<p>
-          ${formatCounted(cause.messages, 'message')} ${cause.outcome}, ${formatNumber(cause.confirmed)}
-          confirmed, starting with ${renderMessageLink(links, cause.first)}
+          ${formatCounted(row.messages, 'message')} ${row.outcome}, ${formatNumber(row.confirmed)} confirmed,
+          starting with ${renderMessageLink(links, row.first)}
         </p>`,
     )}
     <p class="source-of">

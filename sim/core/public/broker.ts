@@ -6,7 +6,6 @@
 
 // The cluster
 export type { Downtime } from '../adapters/broker/recent-history.ts';
-export { findServedAdvice } from '../adapters/broker/served-advice.ts';
 export {
   type ClusterStarter,
   type Replayer,

@@ -22,7 +22,8 @@ export { formatCell } from '../experiments/plan.ts';
 export { defineProbe, type ProbeContext } from '../experiments/probe.ts';
 export { type AsyncFeature, measureAll, type Rounds, runAll } from '../experiments/rounds.ts';
 
-// Fixes that are tested in a worker
+// Tested fixes
+export { findServedAdvice } from '../adapters/broker/served-advice.ts';
 export { testGivenFix } from '../fixes/given-fix.ts';
 export { answerWithRemedies } from '../fixes/remedy-probe.ts';
 

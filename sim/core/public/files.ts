@@ -10,7 +10,6 @@ export { type LoadedFile, loadFiles, readScenario } from '../inputs/scenario-fil
 export { isFolder, readText, tryReadText } from '../inputs/text-file.ts';
 export { listHandlerModules } from '../scenario/handler-modules.ts';
 export { inspectText, loadText, type TextLoadOptions, loadFile } from '../scenario/load.ts';
-export { readStepImport } from '../scenario/step-imports.ts';
 
 // Other files of the user
 export { isClusterFile, isCompose } from '../inputs/cluster-file.ts';

@@ -32,7 +32,7 @@ export { formatReconciliationLines } from '../scenario/build/reconciliation-sett
 export { findUnmodelledKey, permittableFeatures, type UnmodelledKey } from '../scenario/rabbitmq-conf.ts';
 
 // Definitions
-export { LeftOut, isEssentialEntry } from '../scenario/left-out.ts';
+export { isEssentialEntry } from '../scenario/left-out.ts';
 
 // Frameworks
 export { classifySetting } from '../scenario/classify-setting.ts';

@@ -25,6 +25,7 @@ export { measureRoutes } from '../adapters/measurements/routes.ts';
 export { TIMER_SLACK_US } from '../engine/run/workloads.ts';
 export type {
   NodeResources,
+  ResourceLimitMetrics,
   ResourceSeries,
   UsageSeries,
 } from '../../model/world/records/resource-metrics.ts';

@@ -15,7 +15,7 @@ test('names from a public module are imported from the files that declare them',
 });
 
 test('other imports stay as they are', () => {
-  const source = "import { a } from './b.ts';\nimport * as records from '../../core/public/journal.ts';";
+  const source = "import { a } from './b.ts';\nimport * as records from '../../core/public/results.ts';";
   expect(makeImportsDirect(source, file)).toBe(source);
 });
 

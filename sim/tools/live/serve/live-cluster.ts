@@ -3,11 +3,11 @@ import type { BasicMessage } from '../../../core/public/amqp.ts';
 import {
   type AnsweredWith,
   type ClusterStarter,
-  findServedAdvice,
   type Replayer,
   type BrokerCluster,
   startCluster,
 } from '../../../core/public/broker.ts';
+import { findServedAdvice } from '../../../core/public/experiments.ts';
 import type { Observation, ObservedClientState, ScenarioRun } from '../../../core/public/results.ts';
 import { type FieldValue, getWorkloadClients, type Scenario } from '../../../core/public/scenario.ts';
 import { LiveClock } from './clock.ts';

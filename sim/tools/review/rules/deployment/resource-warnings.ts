@@ -1,5 +1,5 @@
 /** Warns about sizes of memory and disk that cannot work, whatever the traffic. */
-import type { ResourceLimitMetrics } from '../../../../core/public/journal.ts';
+import type { ResourceLimitMetrics } from '../../../../core/public/metrics.ts';
 import { computeOverrideBytes, hasUnknownHost } from '../../../../core/public/kubernetes.ts';
 import type { Place, Warning } from '../../../../core/public/parsing.ts';
 import {
