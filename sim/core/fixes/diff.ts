@@ -6,7 +6,7 @@ export interface DiffLine {
   readonly text: string;
   /** The line of the old text at which this line stands, or before which it is added. Counted from 1. */
   readonly line: number;
-  /** True if it or the line above changes. A patch needs both, or git expects the change at the end of the file. */
+  /** True for a changed line, and for the next: without that, git expects the change at the end of the file. */
   readonly isNeeded: boolean;
 }
 

@@ -8,7 +8,7 @@ import { UsageError } from './usage-error.ts';
 /** Largest file of a cluster in bytes. The definitions of a larger file would not fit into a scenario. */
 const CLUSTER_FILE_BYTES_MAX = 64_000_000;
 
-/** For telling what kind of file this is. Empty if it cannot be read, which the reader of that kind reports later. */
+/** Reads a file to detect its format. Empty if it cannot be read: the reader for that format reports why. */
 export function tryReadText(file: string): string {
   try {
     return readNamedFile(file, CLUSTER_FILE_BYTES_MAX);

@@ -31,8 +31,8 @@ export function readSourceData({ source, matrix }: Scenario): SourceData {
     typeof definitions === 'string'
       ? readDefinitionsFile(source.file, definitions, locatePath(own, ['definitions'], 'value'))
       : null;
-  const unheard = { note: () => {}, noteField: () => {}, reasons: new Map() };
-  const document = exported === null ? own : mergeDefinitions(own, exported, [], unheard);
+  const ignoreNotes = { note: () => {}, noteField: () => {}, reasons: new Map() };
+  const document = exported === null ? own : mergeDefinitions(own, exported, [], ignoreNotes);
   for (const override of overrides.filter((each) => !isImport(each) && !each[0].startsWith('matrix')))
     applyOverride(document, override);
   return {

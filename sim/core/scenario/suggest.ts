@@ -17,7 +17,7 @@ export function findMeantWord(word: string, candidates: readonly string[]): stri
   return findMisspelling(word, candidates) ?? findBySharedWords(word, candidates);
 }
 
-/** The closest candidate, if at most a third of the letters differ. Case and the joints between words do not count. */
+/** The closest candidate, if at most a third of the letters differ. Case and word separators are ignored. */
 export function findMisspelling(word: string, candidates: Iterable<string>): string | undefined {
   if (word.length > longestWord) return undefined;
   let best: string | undefined;

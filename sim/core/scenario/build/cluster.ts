@@ -63,8 +63,8 @@ export function resolveClusterVersion(checker: Checker, written: Written): Versi
 function checkStore(at: Checker, store: Version['metadataStore'], versions: readonly Version[]): void {
   const isKhepri = store === 'khepri';
   const unfit = versions.filter((version) => !supportsStore(version, store));
-  const [wrong] = isKhepri || unfit.length === versions.length ? unfit : [];
-  if (wrong !== undefined)
+  const [wrong] = unfit;
+  if (wrong !== undefined && (isKhepri || unfit.length === versions.length))
     at.problem(
       `RabbitMQ ${wrong.name} only supports ${isKhepri ? 'Mnesia' : 'Khepri'} as its metadata store`,
     );

@@ -1,4 +1,4 @@
-/** A framework's settings for those who read an application, without the schemas and the plans of its clients. */
+/** A framework's settings for the readers of applications, without its schemas and the plans of its clients. */
 import type { Data } from '../document.ts';
 import { type FrameworkName, FRAMEWORKS } from './frameworks.ts';
 import { findKey } from './written-settings.ts';

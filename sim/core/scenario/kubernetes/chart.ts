@@ -44,17 +44,17 @@ export function listChartChanges(): readonly string[] {
   ];
 }
 
+const STOP_COMMAND = 'rabbitmqctl stop_app';
+
 /** The stop hook: none at first, later a hook that stops the node, and since 8.2 a wait for quorum before. */
 function buildPreStopHook(version: string, graceSeconds: number): BuiltParts['template']['preStop'] {
   if (!isFrom(version, '7.4.6')) return null;
-  return readScript(isFrom(version, firstWithWait) ? formatChartStopScript(graceSeconds) : STOP);
+  return readScript(isFrom(version, firstWithWait) ? formatChartStopScript(graceSeconds) : STOP_COMMAND);
 }
-
-const STOP = 'rabbitmqctl stop_app';
 
 /** What the stop script of Bitnami's images runs. It keeps 10 s of the grace period for stopping the node. */
 export function formatChartStopScript(graceSeconds: number): string {
-  return `rabbitmq-upgrade await_online_quorum_plus_one -t ${Math.max(0, graceSeconds - 10)}; ${STOP}`;
+  return `rabbitmq-upgrade await_online_quorum_plus_one -t ${Math.max(0, graceSeconds - 10)}; ${STOP_COMMAND}`;
 }
 
 /** The first version whose hook waits, and whose grace period leaves time for that. */

@@ -5,7 +5,9 @@ import type { PodProbe, PodTemplate, ProbeCheck } from '../../../model/world/kub
 export interface ProbeBehaviour {
   /** Whether it passes on a node that is still booting, or has paused. Null: its command is not known. */
   readonly passesEarly: boolean | null;
+  /** True if it starts one of RabbitMQ's CLI tools. */
   readonly runsTool: boolean;
+  /** True if it fails on a healthy node that has a memory or disk alarm. */
   readonly failsWithAlarm: boolean;
   readonly timeoutSeconds: number;
   /** The earliest time at which it counts as failed if it never passes. */
