@@ -1,4 +1,6 @@
 /** Runs a program on the node that `watership serve` would offer, in this process and on virtual time. */
+import { BrokerCluster, type ClusterStarter } from '../../sim/core/adapters/broker/broker-cluster.ts';
+import { OpenRun } from '../../sim/core/engine/simulate-with-version.ts';
 import { LiveCluster } from '../../sim/tools/live/serve/live-cluster.ts';
 import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
 import { Priority, type Simulation } from '../../sim/model/kernel/simulation.ts';
@@ -15,8 +17,6 @@ import {
 import { ProgramDice } from './draw.ts';
 import { execute } from './execute.ts';
 import type { OperatorStep, Program, ProgramTrace } from './program.ts';
-import { type ClusterStarter, BrokerCluster } from '../../sim/core/adapters/broker/broker-cluster.ts';
-import { OpenRun } from '../../sim/core/engine/simulate-with-version.ts';
 
 const NODE = 'rabbit1';
 const REPLY_LIMIT_US = 20_000_000;

@@ -25,7 +25,7 @@ export function renderPlaygroundPage(
   });
 }
 
-/** The page of a served cluster, which may send requests to its server. `name` and `about` stand in its top bar. */
+/** The page of a served cluster, which may send requests to its server. `name` and `about` appear in its top bar. */
 export function renderServedPage({ title, style, body }: ScriptedPage, name: string, about: Html): string {
   const top = html`${renderPatternDefinitions()} ${renderPageBar(name, about)}`;
   return assemblePage(title, style, joinLines(top, body), {

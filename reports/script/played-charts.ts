@@ -19,7 +19,7 @@ export interface DrawnAxis {
 interface PlayedChartsActions {
   /** Called with the moment under the pointer; null if the pointer has left the charts. */
   readonly point: (us: number | null) => void;
-  /** Called when the charts were drawn again, for another range or width. */
+  /** Called after the charts have been redrawn for another range or width. */
   readonly redrawn: (axis: DrawnAxis) => void;
   /** Called when the reader has chosen another range. */
   readonly zoomed: () => void;
@@ -42,7 +42,7 @@ export class PlayedCharts {
     this.panel = new MomentPanel(() => this.data!, hint, null);
   }
 
-  /** Replaces the charts by those of another run. */
+  /** Replaces the charts with those of another run. */
   show({ charts, data }: LiveOutcome): DrawnAxis {
     const { place, panel, actions } = this;
     this.data = data;

@@ -26,7 +26,7 @@ interface StartOptions {
   /** The version of the package, which reports show. */
   readonly version: string;
   readonly seed: number;
-  /** Collects the data that only a report shows, too. */
+  /** Also collects the data that only a report shows. */
   readonly forReport: boolean;
   /** Nodes count what their clients do, for `readStatistics` and `scrape`. The run stays the same. */
   readonly countsMetrics: boolean;
@@ -102,7 +102,7 @@ export class BrokerCluster {
     return this.run.experiment.advanceToStop(timeUs);
   }
 
-  /** Runs to a moment that another run has reached. Returns false if this run has taken another course. */
+  /** Runs to a moment that another run has reached. Returns false if this run has diverged from it. */
   advanceTo(events: number, timeUs: number): boolean {
     return this.run.experiment.advanceTo(events, timeUs);
   }

@@ -108,7 +108,10 @@ export class ClientRecorder {
 
   // --- consuming ------------------------------------------------------------------------------------------------
 
-  /** Writes no record, but the queue's name enters the trace hash now, even if the node refuses the consumer. */
+  /**
+   * Writes no record, but adds the queue's name to the trace hash, even if the node refuses the consumer. Without this
+   * call, the hashes of existing recordings would change.
+   */
   consumerRequested(queue: string): void {
     this.journal.intern(queue);
   }

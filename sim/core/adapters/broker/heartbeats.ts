@@ -46,7 +46,7 @@ export class Heartbeats {
     end?.silentSince(null);
   }
 
-  /** Time during which the connection was too full to read from the client is not the client's silence. */
+  /** The client was not read from while the connection was full, so that time does not count as silence. */
   resetTimeout(): void {
     this.clientUs = this.simulation.nowUs;
   }

@@ -30,7 +30,7 @@ export interface ConnectionListener {
   received(method: ServerMethod): void;
   /** The connection was full, and has room again. */
   drained(): void;
-  /** The node or the network has ended the connection. */
+  /** The node or the network has closed the connection. */
   closed(reason: CloseReason): void;
 }
 
@@ -97,7 +97,7 @@ export class NodeConnection {
     this.end?.stopReading(!reads);
   }
 
-  /** From now on, the node notices a client without activity, and `onHeartbeat` gets the node's heartbeats. */
+  /** From now on, the node times out an idle client, and `onHeartbeat` is called for each heartbeat of the node. */
   startHeartbeats(timeoutUs: number, onHeartbeat: () => void): void {
     if (this.end !== undefined) this.heartbeats.start(this.end, timeoutUs, onHeartbeat);
   }
@@ -119,12 +119,12 @@ export class NodeConnection {
     return callee && { name: callee instanceof Pid ? callee.process.name : callee.name, node: callee.node };
   }
 
-  /** Closes the socket towards the node in order. The caller still has to call `close`. */
+  /** Sends a FIN to the node, but leaves the timers running. The caller still has to call `close`. */
   shutDown(): void {
     this.end?.close('fin');
   }
 
-  /** Ends the connection with its timers, or the attempt to connect. `reset` drops data that is under way. */
+  /** Ends the connection with its timers, or the attempt to connect. `reset` drops data in flight. */
   close(how: 'fin' | 'reset'): void {
     this.heartbeats.stop();
     this.dialling.cancel();

@@ -24,7 +24,7 @@ export interface RecentHistory {
   /** The states of each node since the start. */
   readonly nodeLanes: readonly NodeLane[];
   readonly faults: readonly (PastPeriod & { readonly label: string })[];
-  /** Those of clients, then those of queues. */
+  /** Clients first, then queues. */
   readonly downtimes: readonly Downtime[];
 }
 

@@ -1,4 +1,4 @@
-/** The scenario language at a place in a text: the keys and values that may stand there, and their meaning. */
+/** The scenario language at a place in a text: the keys and values that are valid there, and their meaning. */
 import type * as z from 'zod';
 import type { Path } from '../../scenario/document.ts';
 import { findSchemas, getShape, unwrap } from '../../scenario/schema-keys.ts';
@@ -22,7 +22,7 @@ export function listKeysAt(path: Path): readonly KeyHelp[] {
   return [...found.values()];
 }
 
-/** The words that may stand at a path, if the language has a fixed list for it. */
+/** The values that are valid at a path, if the language has a fixed list of them. */
 export function listValuesAt(path: Path): readonly string[] {
   return findSchemas(scenario, path).schemas.flatMap((each) => {
     const { def } = each._zod;

@@ -33,7 +33,7 @@ export interface ChaosStep {
   readonly atUs: number | null;
   readonly forUs: number | null;
   readonly takesFor: boolean;
-  /** The places of other steps in the list that end this step. */
+  /** The indexes of the steps that end this one. */
   readonly endings: readonly number[];
   readonly words: string;
 }
@@ -102,8 +102,8 @@ export class PlayedRun {
   }
 
   /**
-   * Starts the search for a fix. Each call of the returned function tries one more change, so that other work can come
-   * between. It returns null until the search ends, and then the outcome's `reasons` with the advice.
+   * Starts the search for a fix. Each call of the returned function tries one more change, so that other work can run
+   * in between. It returns null until the search ends, and then the outcome's `reasons` with the advice.
    */
   startFixSearch(): () => string | null {
     const { experiment, run, report, runVariant } = this.kept;

@@ -61,7 +61,7 @@ export function compareOutcomes(now: PlaySummary, before: PlaySummary): 'better'
   return order < 0 ? 'better' : 'worse';
 }
 
-/** The outcome with the most damage, and of equal ones the last. The runs must have the same workload. */
+/** The outcome with the most damage; the last one if there is a tie. The runs must have the same workload. */
 export function findWorstOutcome(summaries: readonly PlaySummary[]): PlaySummary | undefined {
   return summaries.toSorted((a, b) => sortByDamage(a.damage, b.damage)).at(-1);
 }

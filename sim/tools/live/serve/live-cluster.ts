@@ -2,9 +2,9 @@
 import type { BasicMessage } from '../../../core/public/amqp.ts';
 import {
   type AnsweredWith,
+  type BrokerCluster,
   type ClusterStarter,
   type Replayer,
-  type BrokerCluster,
   startCluster,
 } from '../../../core/public/broker.ts';
 import { findServedAdvice } from '../../../core/public/experiments.ts';
@@ -95,7 +95,7 @@ export class LiveCluster {
   readonly statistics = new Statistics(this);
   readonly accepts: (login: Login) => boolean;
   /** Called with each message that a client gets, and the key of its queue. */
-  onDelivery: ((queue: string, message: BasicMessage) => void) | undefined;
+  onDelivery: ((queueKey: string, message: BasicMessage) => void) | undefined;
   private readonly recorder: SessionRecording | undefined;
   private readonly clock: LiveClock | null;
   private readonly withOutput = new Set<GatewayConnection>();
