@@ -10,7 +10,13 @@ import { TraceEvents, type Station } from './trace-events.ts';
 const CLIENTS = 'clients';
 const SCENARIO = 'scenario';
 /** Records that appear as periods or counters, and not as events of their own. */
-const IN_PERIODS_AND_COUNTERS = new Set(['phase', 'node_state', 'fault_began', 'fault_ended', 'queue_depth']);
+const IN_PERIODS_AND_COUNTERS = new Set<JournalEntry['kind']>([
+  'phase',
+  'node_state',
+  'fault_began',
+  'fault_ended',
+  'queue_depth',
+]);
 /** Shortest time between two values of a publish counter. */
 const COUNTER_US = 100_000;
 
@@ -49,27 +55,27 @@ export class PerfettoTrace implements Exporter {
   }
 
   /** Writes a step of a message as a slice in the message's flow, and any other record as an instant. */
-  private writeEntry({ timeUs, record, fields, message }: JournalEntry): void {
-    if (IN_PERIODS_AND_COUNTERS.has(record)) return;
+  private writeEntry({ timeUs, record, kind, fields, message }: JournalEntry): void {
+    if (IN_PERIODS_AND_COUNTERS.has(kind)) return;
     if (message === null) return this.events.instant(chooseProcess(fields), 'events', timeUs, record, fields);
     const { workload, queue, node } = fields;
     const name = `${record} ${message.id}`;
-    const station = this.findStation(record, message.key);
+    const station = this.findStation(kind, message.key);
     if (workload !== undefined)
       return this.events.slice(CLIENTS, String(workload), timeUs, name, fields, station);
     // Routing is the work of a channel, although its record names a queue.
-    const isQueues = queue !== undefined && record !== 'routed' && record !== 'delivery_lost';
+    const isQueues = queue !== undefined && kind !== 'routed' && kind !== 'delivery_lost';
     const thread = isQueues ? `queue ${String(queue)}` : `channel of ${message.publisher}`;
     this.events.slice(nameNodeProcess(String(node)), thread, timeUs, name, fields, station);
   }
 
-  private findStation(record: string, flow: number): Station | null {
-    if (record === 'published' && !this.flows.has(flow)) {
+  private findStation(kind: JournalEntry['kind'], flow: number): Station | null {
+    if (kind === 'published' && !this.flows.has(flow)) {
       this.flows.add(flow);
       return { phase: 's', flow };
     }
     if (!this.flows.has(flow)) return null;
-    if (record !== 'delivered' && record !== 'drained') return { phase: 't', flow };
+    if (kind !== 'delivered' && kind !== 'drained') return { phase: 't', flow };
     this.flows.delete(flow);
     return { phase: 'f', flow };
   }
