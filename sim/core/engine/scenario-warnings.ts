@@ -1,4 +1,4 @@
-/** The warnings that a scenario file earns without a run. */
+/** The warnings about a scenario file that need no run. */
 import { collectWarnings } from '../analysis/notes/of-file.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { Warning } from '../scenario/problem.ts';

@@ -6,7 +6,7 @@ const TIMER_MAX_MS = 2 ** 31 - 1;
 
 let scope: Context | undefined;
 
-/** A time limit by the clock of this machine, with a signal for asynchronous work and `enforce` for the rest. */
+/** A wall-clock time limit, with a signal for asynchronous work and `enforce` for the rest. */
 export class Deadline {
   private readonly controller = new AbortController();
   /** Aborts with `reason` when the time is up. */

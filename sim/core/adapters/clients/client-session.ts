@@ -21,7 +21,7 @@ import { type ClientLoop, type ExternalClock, PacedLoop } from './paced-loop.ts'
 
 interface SessionOptions {
   readonly clock: ExternalClock;
-  /** Seeds what clients and a nemesis draw. */
+  /** Seeds the random choices of clients and of a nemesis. */
   readonly seed: string;
   readonly connect: OpenConnection;
 }

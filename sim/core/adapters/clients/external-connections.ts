@@ -16,7 +16,7 @@ import { formatMessageId, type MessageNumbers, parseMessageId } from '../events/
 
 const ANSWER_TIMEOUT_US = 15_000_000;
 
-/** Where a client connects, and how. Without a `user`, it sets up or drains the cluster and must be allowed all. */
+/** Where and how a client connects. One without a `user` sets up or drains the cluster, and needs all permissions. */
 export type ConnectionRequest = Pick<
   ConnectionOptions,
   'node' | 'user' | 'vhost' | 'heartbeatUs' | 'frameMaxBytes' | 'consumerCancelNotify'
@@ -28,7 +28,7 @@ export interface ExternalConnection {
   /** Bytes that were sent but have not left the client yet. */
   readonly bytesWaiting: number;
   send(method: ClientMethod): void;
-  /** Closes the connection in order. The owner is not notified. */
+  /** Closes the connection gracefully. The owner is not notified. */
   close(): void;
   /** Ends the connection as if the client had been killed. The owner is not notified. */
   abort(): void;

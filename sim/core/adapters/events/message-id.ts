@@ -11,7 +11,7 @@ export function formatMessageId(journal: Journal, { publisher, sequence }: Messa
   return `${journal.text(publisher)}-${sequence}`;
 }
 
-/** A text that is no id gives sequence 0 of a publisher without a name. */
+/** Parses an id such as `shop-17`. Any other text gives sequence 0 and an empty publisher name. */
 export function parseMessageId(journal: Journal, id: string): MessageNumbers {
   const [, publisher = '', sequence] = /^(.*)-(\d+)$/.exec(id) ?? [];
   return { publisher: journal.intern(publisher), sequence: Number(sequence ?? 0) };

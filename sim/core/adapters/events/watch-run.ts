@@ -11,7 +11,7 @@ import { type JournalEntry, toJournalEntry } from './journal-entries.ts';
 import { type MessageStep, watchMessage } from './message-steps.ts';
 import { listPeriods, type RunPeriod } from './periods.ts';
 
-/** Subscriptions to a run. Events arrive in the order of time, and nothing keeps them. */
+/** Subscriptions to a run. Events arrive in chronological order and are not stored. */
 export interface RunEvents {
   onWorkloadEvent(listener: (event: WorkloadEvent) => void): void;
   /** `id` is the id of a message as in results, such as `shop-17`. */

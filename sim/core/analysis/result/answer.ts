@@ -67,7 +67,7 @@ export interface ServiceEffect {
   readonly sentence: string;
 }
 
-/** One change to make, with its gain, its price and the runs that tested it. */
+/** One change to make, with its benefit, its cost and the runs that tested it. */
 export interface Advice {
   /** The change to make: `Set pause_minority, and let clients fail over.` */
   readonly sentence: string;

@@ -16,7 +16,7 @@ function isUnprocessed({ state, reason, poison }: JobGroup): boolean {
   return state === 'refused' || (reason === 'set_aside' && !poison);
 }
 
-/** How bad the end of these jobs is. */
+/** The severity of these jobs' outcome. */
 export function rateGroup(group: JobGroup): DamageLevel {
   const { state, reason } = group;
   if (state === 'gone') return 'gone';

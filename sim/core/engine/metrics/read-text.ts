@@ -7,7 +7,7 @@ const LABEL = /([a-zA-Z_]\w*)="((?:[^"\\]|\\.)*)"/g;
 const PARTS_OF_HISTOGRAM = /_(?:bucket|count|sum)$/;
 const SPECIAL: Readonly<Record<string, number>> = { '+Inf': Infinity, '-Inf': -Infinity };
 
-/** Reads the text format of Prometheus. Lines that are no samples are skipped. */
+/** Reads the text format of Prometheus. Lines that are not samples are skipped. */
 export function parseSamples(text: string): readonly Sample[] {
   const types = new Map<string, string>();
   const samples: Sample[] = [];
