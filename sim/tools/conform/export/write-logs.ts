@@ -1,7 +1,7 @@
 /** Makes a run and writes the logs of its nodes. Pauses after each slice of the run. */
+import { streamNodeEvents } from '../../../core/public/experiments.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { NodeLogs, type WriteLine } from './node-logs.ts';
-import { streamNodeEvents } from '../../../core/public/experiments.ts';
 
 export function* writeLogs(scenario: Scenario, writeLine: WriteLine, seed: number): Generator<void, void> {
   const logs = new NodeLogs(scenario, writeLine);

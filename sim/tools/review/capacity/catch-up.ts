@@ -1,5 +1,6 @@
 /** Measures how fast consumers work through a backlog, and how many of them a deadline needs. */
 import type { Rounds } from '../../../core/public/experiments.ts';
+import { measureConsumeRates, type TimedDrain } from '../../../core/public/metrics.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import { type Duration, getWorkloadClients } from '../../../core/public/scenario.ts';
 import { type ConsumeWorkload, createDirectPublisher, makeInstant, LEAD_US } from './clients.ts';
@@ -8,7 +9,6 @@ import { CONSUMERS_MAX, S } from './request.ts';
 import type { Setup } from './setup.ts';
 import { AMPLE_DISK, AMPLE_MEMORY, applySizes } from './sizes.ts';
 import { backsUp, listConsumedQueues, type Inflow, sumRates } from './traffic.ts';
-import { measureConsumeRates, type TimedDrain } from '../../../core/public/metrics.ts';
 
 /** Queues with the consumers that they share. */
 interface ConsumerPool {

@@ -8,6 +8,7 @@
  * A queue that drops its oldest messages holds the same bytes as one whose consumer keeps pace with its publishers,
  * and one that rejects publishes holds the same as one whose publishers have stopped. The run uses these stand-ins.
  */
+import type { OutageScenario } from '../../../core/public/metrics.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import { type FieldTable, isFinalConsumer, type Scenario } from '../../../core/public/scenario.ts';
 import {
@@ -25,7 +26,6 @@ import { HOUR_S, S } from './request.ts';
 import type { Setup } from './setup.ts';
 import { raiseAboveWatermark, type Sizes, applySafeguards, applySizes } from './sizes.ts';
 import { backsUp, listConsumedQueues, declaresTemporary, type Inflow, sumRates } from './traffic.ts';
-import type { OutageScenario } from '../../../core/public/metrics.ts';
 
 export interface OutagePlan {
   readonly setup: Setup;

@@ -1,5 +1,6 @@
 /** Finds out where the publishers' messages go, by sending one of each kind through the cluster. */
 import type { Rounds } from '../../../core/public/experiments.ts';
+import { measureRoutes } from '../../../core/public/metrics.ts';
 import { DEFAULT_VHOST, formatDisplayName, type QueueTypeName } from '../../../core/public/rabbitmq.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../../core/public/scenario.ts';
 import { type ConsumeWorkload, makeInstant, countLanes, LEAD_US, type PublishWorkload } from './clients.ts';
@@ -7,7 +8,6 @@ import { removeLimits } from './queue-limits.ts';
 import { S } from './request.ts';
 import type { Setup } from './setup.ts';
 import { AMPLE_DISK, AMPLE_MEMORY, applySizes } from './sizes.ts';
-import { measureRoutes } from '../../../core/public/metrics.ts';
 
 /** What arrives in one queue. */
 export interface Inflow {

@@ -1,8 +1,8 @@
 /** The old cluster beside a new one: their names, nodes and addresses in the scenario of a trial. */
+import type { DataMap } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { nameOfSecondSet } from './pods.ts';
 import { readNodes } from './wider-cluster.ts';
-import type { DataMap } from '../../../core/public/parsing.ts';
 
 export interface BothClusters {
   /** Name of the old cluster in the scenario. */

@@ -1,4 +1,5 @@
 /** Grow-then-shrink: new nodes join the cluster and take over the queues, then the old nodes leave. */
+import type { DataMap } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { listInitialFlags } from '../../../core/public/versions.ts';
 import { quoteShellWord } from '../../../core/public/wording.ts';
@@ -22,7 +23,6 @@ import {
   type WiderCluster,
   changeAddresses,
 } from './wider-cluster.ts';
-import type { DataMap } from '../../../core/public/parsing.ts';
 
 /** New nodes of the next series replace the old ones. `rolling` has the steps to later series. */
 export function planNewNodes(

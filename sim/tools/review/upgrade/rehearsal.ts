@@ -22,11 +22,11 @@ import {
   type ScenarioRun,
 } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
+import { DEFAULT_VERSION } from '../../../core/public/versions.ts';
 import { measureDowntimeSeconds, type ServicePeriod, collectServicePeriods } from './service-periods.ts';
 import { listVersionChanges, toProcedure, findStep } from './steps.ts';
 import type { UpgradeStrategy } from './strategies.ts';
 import { listAffectedJobs, needsControlRun } from './affected-jobs.ts';
-import { DEFAULT_VERSION } from '../../../core/public/versions.ts';
 
 export interface RehearsedWait {
   readonly name: string;
