@@ -30,7 +30,7 @@ import { phase } from '../../model/world/records/cluster.ts';
 import type { Observation } from '../../model/world/records/observation.ts';
 import { createCluster } from './run/create-cluster.ts';
 import type { FastForwardPlan } from './run/fast-forward/fast-forward.ts';
-import type { ChaosTime } from '../scenario/chaos/row.ts';
+import type { ChaosTime } from '../scenario/chaos/row-model.ts';
 import { formatFlowValue } from '../scenario/flow-text.ts';
 import { describeStep } from '../scenario/chaos/step-text.ts';
 import { type Experiment, OpenExperiment, runExperiment } from './run/experiment.ts';

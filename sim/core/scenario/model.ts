@@ -12,7 +12,7 @@ import type {
   ExchangeDeclaration,
   DeclaredObject,
 } from '../../model/world/rabbitmq/node/node-commands.ts';
-import type { ChaosRow } from './chaos/row.ts';
+import type { ChaosRow } from './chaos/row-model.ts';
 import type { Expectations } from './expect-model.ts';
 import type { Duration, LinkProperties, NodePair, NodeSpec } from './model-parts.ts';
 import type { StatefulSet } from '../../model/world/kubernetes/stateful-set.ts';
@@ -21,7 +21,7 @@ import type { Workload } from './workload-model.ts';
 export type { BrokerConfig } from '../../model/world/rabbitmq/broker/broker-config.ts';
 export type { MasterLocator } from '../../model/catalog/versions/defaults.ts';
 export type { PartitionHandling } from '../../model/world/rabbitmq/metadata/partitions/port.ts';
-export type { ChaosRow } from './chaos/row.ts';
+export type { ChaosRow } from './chaos/row-model.ts';
 export type * from './expect-model.ts';
 export type * from './model-parts.ts';
 export type * from './workload-model.ts';

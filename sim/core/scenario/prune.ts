@@ -1,6 +1,6 @@
 /** Removes data that does not fit the schema. `kept` has the places in the file of the remaining elements. */
 import { type Data, readField, type Path } from './document.ts';
-import type { ShapeProblem } from './shape.ts';
+import type { ShapeProblem } from './shape-problem.ts';
 
 export interface PrunedData {
   readonly data: Data;

@@ -7,15 +7,7 @@ import { findKeys } from './schema-keys.ts';
 import { formatValue } from './values/values.ts';
 import { didYouMean } from './suggest.ts';
 import { describeMissingSpace } from './syntax.ts';
-
-export interface ShapeProblem {
-  readonly path: Path;
-  /** Whether the key or its value is wrong. */
-  readonly at: 'key' | 'value';
-  readonly message: string;
-  readonly hint?: string;
-  readonly fault?: ProblemDetail;
-}
+import type { ShapeProblem } from './shape-problem.ts';
 
 type Issue = z.core.$ZodIssue;
 

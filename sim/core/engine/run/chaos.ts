@@ -11,7 +11,7 @@ import * as podRecords from '../../../model/world/records/pods.ts';
 import { NodesOfClients } from './nodes-of-clients.ts';
 import { drawNemesis, type NemesisStep } from '../../scenario/chaos/nemesis.ts';
 import { listOccurrences } from '../../scenario/chaos/repeats.ts';
-import type { ChaosRow, EventPattern } from '../../scenario/chaos/row.ts';
+import type { ChaosRow, EventPattern } from '../../scenario/chaos/row-model.ts';
 import type { ChaosTarget, CommandLine } from '../../scenario/chaos/target.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';

@@ -1,7 +1,7 @@
 /** Checks the order of steps: a `start` needs a stopped node, an `unfreeze` a frozen one, a `heal` a fault. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { listWrittenRows } from '../chaos/repeats.ts';
-import type { ChaosRow } from '../chaos/row.ts';
+import type { ChaosRow } from '../chaos/row-model.ts';
 import { toHostKeys } from '../chaos/verb.ts';
 import { getVerb } from '../chaos/verbs.ts';
 import type { NodeSpec } from '../model-parts.ts';

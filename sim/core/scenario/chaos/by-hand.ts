@@ -10,7 +10,8 @@ import { formatDisplayName } from '../../../model/world/records/resource-name.ts
 import { ScenarioError } from '../problem.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { toShapeProblems } from '../shape.ts';
-import { chaosRow, checkRows, type ChaosRow } from './row.ts';
+import { chaosRow, checkRows } from './row.ts';
+import type { ChaosRow } from './row-model.ts';
 
 const schema = z.strictObject({
   chaos: z.array(chaosRow.omit({ at: true, after: true, repeat: true, every: true })),

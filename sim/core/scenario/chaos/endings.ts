@@ -1,6 +1,6 @@
 /** Finds the steps that end a fault: the `start` after a `kill`, the `heal` after a `cut`. */
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
-import type { ChaosRow } from './row.ts';
+import type { ChaosRow } from './row-model.ts';
 import { EVERY_LINK, isLink } from './verb.ts';
 import { getVerb } from './verbs.ts';
 

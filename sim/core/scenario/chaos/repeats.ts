@@ -3,7 +3,7 @@ import * as z from 'zod';
 import type { Checker } from '../checks/checker.ts';
 import { positiveTime } from '../values/values.ts';
 import { formatTime } from '../units.ts';
-import type { ChaosRow, ChaosTime } from './row.ts';
+import type { ChaosRow, ChaosTime } from './row-model.ts';
 
 const REPEATS_MAX = 1_000;
 

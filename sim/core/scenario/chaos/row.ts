@@ -2,37 +2,14 @@
 import * as z from 'zod';
 import type { Checker } from '../checks/checker.ts';
 import { checkEventFields } from '../checks/events.ts';
-import type { TimelineEventName } from '../expect-model.ts';
 import type { FieldValue } from '../model-parts.ts';
 import { eventName, writtenEventFields } from '../values/events.ts';
 import { positiveTime, time } from '../values/values.ts';
-import type { ChaosAction, ChaosVerb } from './actions.ts';
+import type { ChaosVerb } from './actions.ts';
 import { expandRepeats, repeatKeys } from './repeats.ts';
 import { companions, type Companions } from './verb.ts';
 import { getVerb, verbs } from './verbs.ts';
-
-export interface ChaosRow {
-  /** Position in the file, from 0. Rows of the same time run in this order. */
-  readonly index: number;
-  readonly when: ChaosTime;
-  /** Duration from `for`. Null means that the row has no `for`, and the action lasts until something ends it. */
-  readonly forUs: number | null;
-  readonly action: ChaosAction;
-  /** The step as written in the file, on one line, for timelines and messages. */
-  readonly text: string;
-  readonly line: number;
-  /** Counts the later rows of a step with `repeat`, from 1. Absent on its first row. */
-  readonly repetition?: number;
-}
-
-export type ChaosTime =
-  | { readonly kind: 'at'; readonly atUs: number }
-  | { readonly kind: 'after'; readonly event: EventPattern; readonly plusUs: number };
-
-export interface EventPattern {
-  readonly event: TimelineEventName;
-  readonly fields: { readonly [field: string]: FieldValue };
-}
+import type { ChaosRow, ChaosTime } from './row-model.ts';
 
 const verbNames = Object.keys(verbs) as ChaosVerb[];
 

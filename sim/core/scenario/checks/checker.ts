@@ -11,7 +11,7 @@ import {
   type Version,
 } from '../../../model/catalog/versions/versions.ts';
 import type { StepImport } from '../step-import.ts';
-import type { ShapeProblem } from '../shape.ts';
+import type { ShapeProblem } from '../shape-problem.ts';
 import { didYouMean, formatSuggestion } from '../suggest.ts';
 import { CLIENT_NUMBER, isNumberedName, numberClient } from '../workload-clients.ts';
 import {
