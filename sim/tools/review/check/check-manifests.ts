@@ -1,11 +1,8 @@
 /** Checks the pods in manifests and Helm values that the user named one by one. */
 import { readText } from '../../../core/public/files.ts';
 import { UsageError, type Warning } from '../../../core/public/parsing.ts';
-import {
-  importClusterFiles,
-  type ScenarioOfCluster,
-  unknownClustering,
-} from '../readers/cluster-scenario.ts';
+import { importClusterFiles, unknownClustering } from '../readers/cluster-scenario.ts';
+import type { ScenarioOfCluster } from '../readers/cluster/scenario-of-cluster.ts';
 import { canBeSet } from '../readers/cluster/set-rows.ts';
 import { readSettingsFiles } from '../readers/project/settings-file.ts';
 import { applyPodRules, describeNamedFiles, type PodFinding } from '../rules/index.ts';

@@ -1,23 +1,22 @@
 /** Makes a scenario from the files of a real cluster. */
 import path from 'node:path';
 import { isStream, readText } from '../../../core/public/files.ts';
-import type { Part } from '../../../core/public/kubernetes.ts';
-import { UsageError, type Warning } from '../../../core/public/parsing.ts';
+import { UsageError } from '../../../core/public/parsing.ts';
 import { compilePattern, PatternError } from '../../../core/public/rabbitmq.ts';
 import { toShortNodeName } from '../../../core/public/scenario.ts';
 import { quoteFew } from '../../../core/public/wording.ts';
 import { choose, readDefinitions, readTextField, type DefinitionLists } from './cluster/definitions.ts';
 import { parseVersion, type VersionNumber } from './cluster/broker-version.ts';
-import type { ConfSetting } from './cluster/conf-file.ts';
 import type { DefinitionsSource } from './cluster/definition-sources.ts';
 import { isNodeSetting } from './cluster/yaml-settings.ts';
 import { isSeparate, type FoundSet } from './kubernetes/manifests/found-set.ts';
 import { formatWeakness } from './kubernetes/weakness.ts';
 import { findZoneWeaknesses } from './kubernetes/zones.ts';
-import { listGuesses, type Guess } from './cluster/guesses.ts';
+import { listGuesses } from './cluster/guesses.ts';
 import { listRefusedSettings } from './cluster/refused-settings.ts';
 import { joinSettings, readSettingsFiles, type SettingsFiles } from './project/settings-file.ts';
-import { chooseModelledVersion, writeFirstScenario, type FirstScenario } from './cluster/write-scenario.ts';
+import { chooseModelledVersion, writeFirstScenario } from './cluster/write-scenario.ts';
+import type { ScenarioOfCluster } from './cluster/scenario-of-cluster.ts';
 
 /** The files of a real cluster. */
 export interface ClusterFiles {
@@ -29,30 +28,6 @@ export interface ClusterFiles {
   readonly nodes?: string | null | undefined;
   /** A pattern as in a policy. Only matching queues are read. */
   readonly queues?: string | null | undefined;
-}
-
-export interface ScenarioOfCluster extends FirstScenario {
-  /** The files that were read. */
-  readonly files: readonly string[];
-  /** False if only definitions were read. */
-  readonly hasConfiguration: boolean;
-  /** The pods in the files; null if they have none. */
-  readonly set: FoundSet | null;
-  /** Settings of RabbitMQ in the files. */
-  readonly settings: readonly ConfSetting[];
-  /** Definitions in the files; null if they have none, and the queues are a guess. */
-  readonly exported: DefinitionsSource | null;
-  /** A PodDisruptionBudget in the files that selects no known pods, if the cluster has none. */
-  readonly strayBudget: Part | null;
-  /** True if no file names the version of the brokers. */
-  readonly isVersionGuessed: boolean;
-  /** Misspelt values of a chart, and lines of `rabbitmq.conf` with which RabbitMQ does not start. */
-  readonly warnings: readonly Warning[];
-  /** The zone in which each pod runs now; null if the files do not show that. */
-  readonly zones: readonly string[] | null;
-  readonly guesses: readonly Guess[];
-  /** Remarks for a user who does not read the comments in the scenario. */
-  readonly notes: readonly string[];
 }
 
 /** Makes the scenario of a cluster from its files, without writing it. Throws UsageError and ScenarioError. */

@@ -11,7 +11,8 @@ import { type SetOptions, toReaderOptions } from '../../../core/public/language.
 import { UsageError } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { formatNounWithNames, quote } from '../../../core/public/wording.ts';
-import { type ClusterFiles, type ScenarioOfCluster, importClusterFiles } from './cluster-scenario.ts';
+import { type ClusterFiles, importClusterFiles } from './cluster-scenario.ts';
+import type { ScenarioOfCluster } from './cluster/scenario-of-cluster.ts';
 import { isAddress } from './management/address.ts';
 import type { SnapshotRemark } from './management/facts.ts';
 import type { DerivedScenario } from './management/derived-data.ts';

@@ -1,6 +1,6 @@
 /** What the files of a repository say about RabbitMQ. Types only. */
 import type { FindingLocation } from '../../../../core/public/results.ts';
-import type { ScenarioOfCluster } from '../cluster-scenario.ts';
+import type { ScenarioOfCluster } from '../cluster/scenario-of-cluster.ts';
 import type { VersionNumber } from '../cluster/broker-version.ts';
 import type { ConfSetting } from '../cluster/conf-file.ts';
 import type { DefinitionFields } from '../cluster/definitions.ts';

@@ -10,7 +10,7 @@ import type { ClusterFacts } from '../../readers/management/facts.ts';
 import type { ProjectCluster } from '../../readers/project/project.ts';
 import type { ValueOrigin } from '../../readers/value-origin.ts';
 import type { OngoingLoss } from './ongoing-losses.ts';
-import type { ScenarioOfCluster } from '../../readers/cluster-scenario.ts';
+import type { ScenarioOfCluster } from '../../readers/cluster/scenario-of-cluster.ts';
 import type { Hop } from './hop.ts';
 import type { ClusterDefinitions, Locate } from './definitions.ts';
 

@@ -11,7 +11,7 @@ import {
   createUnknownOrigin,
   type ValueOrigin,
 } from '../../readers/value-origin.ts';
-import type { ScenarioOfCluster } from '../../readers/cluster-scenario.ts';
+import type { ScenarioOfCluster } from '../../readers/cluster/scenario-of-cluster.ts';
 import { findFeaturesInUse } from './version-in-use.ts';
 import {
   type Cluster,

@@ -1,7 +1,7 @@
 /** Describes a cluster from the manifests, configuration files and definitions that the user named one by one. */
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { DEFAULT_VERSION } from '../../../../core/public/versions.ts';
-import type { ScenarioOfCluster } from '../../readers/cluster-scenario.ts';
+import type { ScenarioOfCluster } from '../../readers/cluster/scenario-of-cluster.ts';
 import { readRows } from '../../readers/cluster/definition-sources.ts';
 import { isSeparate } from '../../readers/kubernetes/manifests/found-set.ts';
 import { sortDeclarations } from '../../readers/project/assemble.ts';

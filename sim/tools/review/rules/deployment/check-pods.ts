@@ -19,7 +19,7 @@ import { findValuesAnchor, type FoundSet } from '../../readers/kubernetes/manife
 import { beforePageProbe, firstWithPageProbe } from '../../readers/kubernetes/manifests/operator-clusters.ts';
 import { requiresZoneSpread } from '../../readers/kubernetes/manifests/placement.ts';
 import { fitChanges } from './pod-fix.ts';
-import type { ScenarioOfCluster } from '../../readers/cluster-scenario.ts';
+import type { ScenarioOfCluster } from '../../readers/cluster/scenario-of-cluster.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
 /** Weaknesses that one change of a file prevents. The headline is that of the first. */

@@ -5,7 +5,7 @@ import type { HazardId } from '../../../../core/public/rabbitmq.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import { toLocation } from '../../readers/project/project-files.ts';
-import type { ScenarioOfCluster } from '../../readers/cluster-scenario.ts';
+import type { ScenarioOfCluster } from '../../readers/cluster/scenario-of-cluster.ts';
 import { findLiterals } from '../cluster/file-origins.ts';
 import {
   checkSet,

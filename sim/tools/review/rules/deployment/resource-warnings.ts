@@ -11,7 +11,7 @@ import {
 } from '../../../../core/public/scenario.ts';
 import { getVersion } from '../../../../core/public/versions.ts';
 import { formatBytes, formatConfiguredBytes } from '../../../../core/public/wording.ts';
-import type { ScenarioOfCluster } from '../../readers/cluster-scenario.ts';
+import type { ScenarioOfCluster } from '../../readers/cluster/scenario-of-cluster.ts';
 
 const MIB = 1_048_576;
 

@@ -1,0 +1,32 @@
+/** The scenario that was made from the files of a real cluster, with what was read and what was guessed. */
+import type { Part } from '../../../../core/public/kubernetes.ts';
+import type { Warning } from '../../../../core/public/parsing.ts';
+import type { ConfSetting } from './conf-file.ts';
+import type { DefinitionsSource } from './definition-sources.ts';
+import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
+import type { Guess } from './guesses.ts';
+import type { FirstScenario } from './write-scenario.ts';
+
+export interface ScenarioOfCluster extends FirstScenario {
+  /** The files that were read. */
+  readonly files: readonly string[];
+  /** False if only definitions were read. */
+  readonly hasConfiguration: boolean;
+  /** The pods in the files; null if they have none. */
+  readonly set: FoundSet | null;
+  /** Settings of RabbitMQ in the files. */
+  readonly settings: readonly ConfSetting[];
+  /** Definitions in the files; null if they have none, and the queues are a guess. */
+  readonly exported: DefinitionsSource | null;
+  /** A PodDisruptionBudget in the files that selects no known pods, if the cluster has none. */
+  readonly strayBudget: Part | null;
+  /** True if no file names the version of the brokers. */
+  readonly isVersionGuessed: boolean;
+  /** Misspelt values of a chart, and lines of `rabbitmq.conf` with which RabbitMQ does not start. */
+  readonly warnings: readonly Warning[];
+  /** The zone in which each pod runs now; null if the files do not show that. */
+  readonly zones: readonly string[] | null;
+  readonly guesses: readonly Guess[];
+  /** Remarks for a user who does not read the comments in the scenario. */
+  readonly notes: readonly string[];
+}
