@@ -4,12 +4,12 @@ import type { BrokerLogEntry } from '../logs/entry.ts';
 import type { LoggedReason } from '../logs/exit-reasons.ts';
 import { extractEvents, type LogEvent } from '../logs/table.ts';
 import { messages, problems, recoveries } from './catalog/catalog.ts';
-import { type BrokerComponent, components } from './catalog/components.ts';
+import { components } from './catalog/components.ts';
+import type { BrokerComponent, Recovery, Signature } from './signature.ts';
 import { identifyCrash } from './catalog/crashes.ts';
 import { findErrorStarts, findLineStarts, findNestedMessages, readArguments } from './clauses.ts';
 import { extractErrorCode, findOwnFrame, readSubjects, type Subject } from './entry-text.ts';
 import { type Match, SignatureMatcher } from './matcher.ts';
-import type { Recovery, Signature } from './signature.ts';
 
 export interface Identified {
   readonly signature: Signature;

@@ -2,7 +2,6 @@
 import type { Severity } from '../../../core/public/results.ts';
 import type { LogEventName } from '../logs/table.ts';
 import type { IncidentKind } from '../summary.ts';
-import type { BrokerComponent } from './catalog/components.ts';
 
 /** What a log entry can name. A pattern captures a subject with a named group of the same name. */
 export type LogSubjectKind =
@@ -98,6 +97,25 @@ export type ContextKind =
   | 'reason';
 
 export type Prose = string | ((facts: DiagnosisFacts) => string);
+
+/** A part of a broker. `catalog/components.ts` lists them. */
+export interface BrokerComponent {
+  readonly label: string;
+  /** A step that only looks, whatever went wrong. */
+  readonly check: Prose;
+  /** Whose connections its errors are about. Those of a `remote` server say nothing about this node's clients. */
+  readonly talksTo?: 'clients' | 'remote';
+  readonly crash?: {
+    /** Matches a clue of a crash report: a module, a registered name, or the tag of a state record after `#`. */
+    readonly clue?: RegExp;
+    readonly process: Prose;
+    /** What the crash means for messages, and whether the process restarts by itself. */
+    readonly effect: string;
+    readonly severity: Severity;
+    /** The kind in `--json`, if it is not `process_crashed`. */
+    readonly kind?: string;
+  };
+}
 
 export interface Signature {
   /** The stable name in `--json`. */

@@ -2,10 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { signatures } from '../../../../sim/tools/incident/diagnoses/catalog/catalog.ts';
-import {
-  type BrokerComponent,
-  components,
-} from '../../../../sim/tools/incident/diagnoses/catalog/components.ts';
+import { components } from '../../../../sim/tools/incident/diagnoses/catalog/components.ts';
+import type { BrokerComponent } from '../../../../sim/tools/incident/diagnoses/signature.ts';
 import { diagnosed } from './diagnosed.ts';
 
 function readSections(file: string): readonly (readonly [name: string, log: string])[] {

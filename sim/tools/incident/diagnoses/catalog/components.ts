@@ -1,24 +1,5 @@
 /** The parts of a broker: how a crash report shows each, what its failure means, and what is safe to do next. */
-import type { Severity } from '../../../../core/public/results.ts';
-import type { DiagnosisFacts, Prose } from '../signature.ts';
-
-export interface BrokerComponent {
-  readonly label: string;
-  /** A step that only looks, whatever went wrong. */
-  readonly check: Prose;
-  /** Whose connections its errors are about. Those of a `remote` server say nothing about this node's clients. */
-  readonly talksTo?: 'clients' | 'remote';
-  readonly crash?: {
-    /** Matches a clue of a crash report: a module, a registered name, or the tag of a state record after `#`. */
-    readonly clue?: RegExp;
-    readonly process: Prose;
-    /** What the crash means for messages, and whether the process restarts by itself. */
-    readonly effect: string;
-    readonly severity: Severity;
-    /** The kind in `--json`, if it is not `process_crashed`. */
-    readonly kind?: string;
-  };
-}
+import type { DiagnosisFacts, BrokerComponent } from '../signature.ts';
 
 const checkReplicas = (f: DiagnosisFacts): string =>
   `Check with "rabbitmq-queues quorum_status ${f.queueOperands}" that the queue has a leader and all its replicas.`;

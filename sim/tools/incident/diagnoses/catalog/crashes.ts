@@ -1,8 +1,8 @@
 /** Explains a crash by the component that crashed, and by whether it was starting, running or already stopping. */
 import type { CrashPhase, CrashReport } from '../../logs/crash-reports.ts';
 import { renderProse } from '../facts.ts';
-import type { DiagnosisFacts, Signature } from '../signature.ts';
-import { type BrokerComponent, components } from './components.ts';
+import type { DiagnosisFacts, Signature, BrokerComponent } from '../signature.ts';
+import { components } from './components.ts';
 
 const describeError = (f: DiagnosisFacts): string =>
   `${f.value('reason', '') && ` with ${f.value('reason', '')}`}${f.value('function', '') && ` in ${f.value('function', '')}`}`;

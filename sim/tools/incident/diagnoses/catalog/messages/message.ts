@@ -1,7 +1,7 @@
 /** A message of the catalog that needs no advice of its own: its component and its arguments supply that. */
 import type { Severity } from '../../../../../core/public/results.ts';
-import type { DiagnosisFacts, Signature } from '../../signature.ts';
-import { type BrokerComponent, type ComponentName, components } from '../components.ts';
+import type { DiagnosisFacts, Signature, BrokerComponent } from '../../signature.ts';
+import { type ComponentName, components } from '../components.ts';
 
 /**
  * In the description, `{name}` is a phrase of `DiagnosisFacts`. A format has the words with which the message begins:
