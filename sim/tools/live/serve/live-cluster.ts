@@ -14,7 +14,7 @@ import { LiveClock } from './clock.ts';
 import { adviseClients } from './client-advice.ts';
 import { ClientIdentities } from './gateway/clients.ts';
 import type { ClientSocket } from './gateway/client-socket.ts';
-import { GatewayConnection } from './gateway/gateway.ts';
+import { GatewayConnection, type GatewayHost } from './gateway/gateway.ts';
 import { FRAME_MAX } from './gateway/negotiation.ts';
 import type { Login } from './gateway/handshake.ts';
 import { Passwords } from './gateway/passwords.ts';
@@ -68,13 +68,11 @@ interface VhostNotes {
 /** A socket without a client, for a run that is made again from a recording. */
 const NO_SOCKET: ClientSocket = { write: () => {}, end: () => {}, reset: () => {}, read: () => {} };
 
-export class LiveCluster {
+export class LiveCluster implements GatewayHost {
   readonly scenario: Scenario;
   readonly broker: BrokerCluster;
   readonly identities: ClientIdentities;
-  /** The speed of the virtual clock, as a multiple of the clients' clock. */
   readonly speed: number;
-  /** The clients' time at the engine's time 0, in seconds since 1970. */
   readonly epochSeconds: number;
   /** The connections of real clients, by their numbers. */
   readonly connections = new Map<number, GatewayConnection>();
@@ -92,9 +90,8 @@ export class LiveCluster {
     globalParameters: new Map<string, FieldValue>(),
   };
   /** Requires `countsMetrics`. */
-  readonly statistics = new Statistics(this);
+  readonly statistics: Statistics;
   readonly accepts: (login: Login) => boolean;
-  /** Called with each message that a client gets, and the key of its queue. */
   onDelivery: ((queueKey: string, message: BasicMessage) => void) | undefined;
   private readonly recorder: SessionRecording | undefined;
   private readonly clock: LiveClock | null;
@@ -114,6 +111,7 @@ export class LiveCluster {
     this.epochSeconds = epochSeconds - Math.floor(broker.formationUs / 1_000_000);
     this.maxMessageBytes = Math.max(...scenario.nodes.map(({ config }) => config.maxMessageSizeBytes));
     this.passwords = new Passwords(scenario);
+    this.statistics = new Statistics(broker, this.scenario);
     this.accepts = options.accepts ?? ((login) => this.passwords.areRight(login));
     this.recorder = recorder;
     const simulated = scenario.workloads.flatMap(getWorkloadClients).map(({ name }) => name);

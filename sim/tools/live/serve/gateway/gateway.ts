@@ -11,7 +11,12 @@ import {
   formatReplyText,
   type ServerMethod,
 } from '../../../../core/public/amqp.ts';
-import type { ClientRecorder, NodeConnection, SimulatedNode } from '../../../../core/public/broker.ts';
+import type {
+  BrokerCluster,
+  ClientRecorder,
+  NodeConnection,
+  SimulatedNode,
+} from '../../../../core/public/broker.ts';
 import { DEFAULT_VHOST } from '../../../../core/public/rabbitmq.ts';
 import type { ObservedClientState } from '../../../../core/public/results.ts';
 import { fail, RingQueue } from '../../../../core/public/utilities.ts';
@@ -38,10 +43,9 @@ import {
 } from '../protocol/methods.ts';
 import { GatewayChannel, type OpenRequest, type GatewayRefusal } from './channel.ts';
 import { describeFrame, formatErlangBinary } from './error-texts.ts';
-import type { LiveCluster } from '../live-cluster.ts';
 import type { ClientIdentity } from './clients.ts';
 import { type ClientSocket, SocketOutput } from './client-socket.ts';
-import { Negotiation } from './negotiation.ts';
+import { Negotiation, type NegotiationHost } from './negotiation.ts';
 
 /** The reason in the record of a lost connection that the application has closed itself. */
 export const CLOSED_BY_APPLICATION = 'the application closed its socket';
@@ -63,6 +67,21 @@ type GatewayState =
   /** The socket will be closed without a reply. */
   | 'mute'
   | 'over';
+
+/** What a connection needs of the cluster that owns it. */
+export interface GatewayHost extends NegotiationHost {
+  readonly broker: BrokerCluster;
+  readonly nowUs: number;
+  /** The clients' time at the engine's time 0, in seconds since 1970. */
+  readonly epochSeconds: number;
+  readonly maxMessageBytes: number;
+  /** Called with each message that a client gets, and the key of its queue. */
+  readonly onDelivery: ((queueKey: string, message: BasicMessage) => void) | undefined;
+  /** Asks for a call of the connection's `flush` after this turn of the engine. */
+  hasOutput(connection: GatewayConnection): void;
+  /** Forgets a connection that is over. Its last output is still flushed. */
+  ended(connection: GatewayConnection): void;
+}
 
 export class GatewayConnection {
   readonly node: string;
@@ -86,7 +105,7 @@ export class GatewayConnection {
   private cancelClosingTimer: (() => void) | undefined;
 
   constructor(
-    private readonly cluster: LiveCluster,
+    private readonly cluster: GatewayHost,
     readonly number: number,
     { node, isPlugin = false }: { readonly node: string; readonly isPlugin?: boolean },
     private readonly socket: ClientSocket,

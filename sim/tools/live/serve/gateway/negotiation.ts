@@ -3,15 +3,23 @@ import type { ClientMethod, ConnectionMethodFromServer } from '../../../../core/
 import type { ClientRecorder, SimulatedNode } from '../../../../core/public/broker.ts';
 import { maskUrlPasswords } from '../../../../core/public/files.ts';
 import { getVersion, parseMinorVersion } from '../../../../core/public/versions.ts';
-import type { LiveCluster } from '../live-cluster.ts';
 import { FRAME_OVERHEAD_BYTES } from '../protocol/frames.ts';
 import type { GivenFields, WireMethod } from '../protocol/methods.ts';
-import type { ClientIdentity } from './clients.ts';
-import { DEFAULT_LOGIN, parseLogin, readProduct, buildServerProperties } from './handshake.ts';
+import type { ClientIdentities, ClientIdentity } from './clients.ts';
+import { DEFAULT_LOGIN, type Login, parseLogin, readProduct, buildServerProperties } from './handshake.ts';
 import { identifyLibrary } from './libraries.ts';
 
 /** The largest frame size that the server offers to clients. */
 export const FRAME_MAX = 131_072;
+
+/** What a handshake needs of the cluster that the client connects to. */
+export interface NegotiationHost {
+  readonly clusterName: string;
+  readonly identities: ClientIdentities;
+  /** The speed of the virtual clock, as a multiple of the clients' clock. */
+  readonly speed: number;
+  accepts(login: Login): boolean;
+}
 
 export class Negotiation {
   /** Undefined until the client has sent `connection.start-ok`. */
@@ -23,7 +31,7 @@ export class Negotiation {
   private frameMaxBytes = FRAME_MAX;
 
   constructor(
-    private readonly cluster: LiveCluster,
+    private readonly cluster: NegotiationHost,
     private readonly node: SimulatedNode,
     private readonly recorder: ClientRecorder,
   ) {}

@@ -1,8 +1,13 @@
 /** The counters and rates of the HTTP API. They are read from the nodes without changing the run. */
-import type { ConnectionSnapshot, DeliveryCounts, ExchangeCounts } from '../../../../core/public/broker.ts';
+import type {
+  BrokerCluster,
+  ConnectionSnapshot,
+  DeliveryCounts,
+  ExchangeCounts,
+} from '../../../../core/public/broker.ts';
 import { toResourceName } from '../../../../core/public/rabbitmq.ts';
+import type { Scenario } from '../../../../core/public/scenario.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
-import type { LiveCluster } from '../live-cluster.ts';
 import type { ApiObject } from './rows.ts';
 
 /** Counters by their names in the API. */
@@ -47,17 +52,20 @@ export class Statistics {
   private older: CounterSample = { timeUs: 0, counts: new Map() };
   private newer: CounterSample = this.older;
 
-  constructor(private readonly cluster: LiveCluster) {}
+  constructor(
+    private readonly broker: BrokerCluster,
+    private readonly scenario: Scenario,
+  ) {}
 
   /** Keeps a sample from 5 to 10 s ago, against which rates are measured. */
   sampleIfDue(): void {
-    if (this.cluster.nowUs - this.newer.timeUs < INTERVAL_US) return;
+    if (this.broker.nowUs - this.newer.timeUs < INTERVAL_US) return;
     this.older = this.newer;
     this.newer = this.read().sample;
   }
 
   read(): StatisticsReading {
-    const nodes = this.cluster.broker.readStatistics();
+    const nodes = this.broker.readStatistics();
     const counts = new Map<CounterSubject, ApiCounters>();
     const add = (subject: CounterSubject, more: ApiCounters): void => {
       const own = getOrInsert(counts, subject, (): ApiCounters => ({}));
@@ -70,7 +78,7 @@ export class Statistics {
       own.bytes += bytes;
       own.persistent += persistent;
     };
-    for (const { vhost, name, backlog } of this.cluster.scenario.topology.queues) {
+    for (const { vhost, name, backlog } of this.scenario.topology.queues) {
       const { messages = 0, bodyBytes = 0 } = backlog ?? {};
       mix(toResourceName(vhost, name), { messages, bytes: messages * bodyBytes, persistent: messages });
     }
@@ -100,7 +108,7 @@ export class Statistics {
       for (const own of exchanges.values()) add(id, countPublishes(own));
       for (const own of queues.values()) add(id, countDeliveries(own));
     }
-    return new StatisticsReading(connections, { timeUs: this.cluster.nowUs, counts }, this.older, mixes);
+    return new StatisticsReading(connections, { timeUs: this.broker.nowUs, counts }, this.older, mixes);
   }
 }
 
