@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
 
 type Import = readonly [from: string, to: string];
 
@@ -21,11 +22,18 @@ describe('the public modules of the core', () => {
 });
 
 describe('cycles between folders', () => {
-  test('the sources have none', () => {
-    expect(findFoldersInCycles(['sim', 'reports'].flatMap(listImports))).toEqual([]);
+  const sourceImports = ['sim', 'reports'].flatMap(listImports);
+
+  test('no sibling folders import each other', () => {
+    expect(findFoldersInCycles(sourceImports)).toEqual([]);
   });
 
-  test('a cycle is found at any depth, and through any number of folders', () => {
+  // To break a cycle, move the shared types to a file of their own, or let the user declare the interface it needs.
+  test('no cycle of files leaves its folder', () => {
+    expect(findCrossingsInCycles(sourceImports)).toEqual([]);
+  });
+
+  test('a cycle of siblings is found at any depth, and through any number of folders', () => {
     const imports: Import[] = [
       ['sim/x/a/1.ts', 'sim/x/b/deep/1.ts'],
       ['sim/x/b/2.ts', 'sim/x/c/1.ts'],
@@ -35,35 +43,77 @@ describe('cycles between folders', () => {
     imports.push(['sim/x/c/2.ts', 'sim/x/a/2.ts']);
     expect(findFoldersInCycles(imports)).toEqual(['sim/x/a', 'sim/x/b', 'sim/x/c']);
   });
+
+  test('a cycle of files is found between a folder and its subfolder, but not within a folder', () => {
+    const imports: Import[] = [
+      ['sim/x/1.ts', 'sim/x/2.ts'],
+      ['sim/x/2.ts', 'sim/x/1.ts'],
+      ['sim/x/2.ts', 'sim/x/a/1.ts'],
+      ['sim/x/a/1.ts', 'sim/x/a/2.ts'],
+      ['sim/x/a/2.ts', 'sim/x/3.ts'],
+    ];
+    expect(findCrossingsInCycles(imports)).toEqual([]);
+    imports.push(['sim/x/3.ts', 'sim/x/1.ts']);
+    expect(findCrossingsInCycles(imports)).toEqual([
+      ['sim/x/2.ts', 'sim/x/a/1.ts'],
+      ['sim/x/a/2.ts', 'sim/x/3.ts'],
+    ]);
+  });
+
+  test.each([
+    "import { a } from '../a.ts';",
+    "import type { A } from '../a.ts';",
+    "export type * from '../a.ts';",
+    "import '../a.ts';",
+    "await import('../a.ts');",
+    "await import(\n  '../a.ts'\n);",
+  ])('%j counts as an import', (source) => {
+    expect(parseImports('sim/x/b/1.ts', source)).toEqual([['sim/x/b/1.ts', 'sim/x/a.ts']]);
+  });
 });
 
-/** Includes imports of types, and `import()`. The folder reports/ counts as a part of the core. */
 function listImports(top: string): Import[] {
-  const locate = (file: string): string => file.replace(/^reports\//, 'sim/core/reports/');
   return readdirSync(top, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
     .map((file) => `${top}/${file.replaceAll(path.sep, '/')}`)
-    .flatMap((file) =>
-      [...readFileSync(file, 'utf8').matchAll(/(?:\bfrom |\bimport[ (])'(\.[^']+\.ts)'/g)].map(
-        ([, specifier = '']): Import => [locate(file), locate(path.posix.join(file, '..', specifier))],
-      ),
-    );
+    .flatMap((file) => parseImports(file, readFileSync(file, 'utf8')));
+}
+
+/** Includes imports of types, and `import()`. The folder reports/ counts as a part of the core. */
+function parseImports(file: string, source: string): Import[] {
+  const locate = (each: string): string => each.replace(/^reports\//, 'sim/core/reports/');
+  return [...source.matchAll(/\b(?:from |import |import\(\s*)'(\.[^']+\.ts)'/g)].map(([, specifier = '']) => [
+    locate(file),
+    locate(path.posix.join(file, '..', specifier)),
+  ]);
 }
 
 /** Compares sibling folders. The files at the top of a folder may both use its subfolders and serve them. */
 function findFoldersInCycles(imports: readonly Import[]): string[] {
-  const uses = new Map<string, Set<string>>();
-  for (const files of imports) {
+  const betweenSiblings = imports.flatMap((files): Import[] => {
     const [from = [], to = []] = files.map((file) => file.split('/').slice(0, -1));
     const fork = from.findIndex((name, depth) => name !== to[depth]);
-    if (fork === -1 || fork === to.length) continue;
+    if (fork === -1 || fork === to.length) return [];
     const [user = '', used = ''] = [from, to].map((names) => names.slice(0, fork + 1).join('/'));
-    uses.set(user, (uses.get(user) ?? new Set<string>()).add(used));
-  }
-  const reachesItself = (folder: string): boolean => {
-    const reached = new Set(uses.get(folder));
+    return [[user, used]];
+  });
+  return [...new Set(findImportsInCycles(betweenSiblings).map(([user]) => user))].toSorted();
+}
+
+/** The imports by which a cycle of files passes from one folder to another, which may be its parent or its child. */
+function findCrossingsInCycles(imports: readonly Import[]): Import[] {
+  return findImportsInCycles(imports).filter(([from, to]) => path.dirname(from) !== path.dirname(to));
+}
+
+/** An import is part of a cycle if further imports lead back to the importer. */
+function findImportsInCycles(imports: readonly Import[]): Import[] {
+  const uses = new Map<string, Set<string>>();
+  for (const [from, to] of imports) getOrInsert(uses, from, () => new Set<string>()).add(to);
+  const findReachable = (start: string): Set<string> => {
+    const reached = new Set([start]);
     for (const each of reached) for (const next of uses.get(each) ?? []) reached.add(next);
-    return reached.has(folder);
+    return reached;
   };
-  return [...uses.keys()].filter(reachesItself).toSorted();
+  const reachable = new Map<string, Set<string>>();
+  return imports.filter(([from, to]) => getOrInsert(reachable, to, () => findReachable(to)).has(from));
 }
