@@ -10,11 +10,12 @@ export { Part } from '../inputs/manifests/part.ts';
 // Charts
 export { findValues, listCharts, hasRabbitmqKeys } from '../inputs/manifests/recognise-values.ts';
 export {
-  readsKey,
-  findFirstChartWith,
-  formatChartStopScript,
-  listChartChanges,
-} from '../scenario/kubernetes/chart.ts';
+  type ChartDescription,
+  type ChartRange,
+  describeChart,
+  guessChartVersion,
+} from '../inputs/manifests/chart-versions.ts';
+export { expandStopScript } from '../scenario/kubernetes/chart.ts';
 
 // Pods
 export type { StatefulSet, WorkerNode } from '../../model/world/kubernetes/stateful-set.ts';
@@ -42,5 +43,5 @@ export {
   OVERRIDE_PLACEHOLDER,
 } from '../inputs/manifests/remedies.ts';
 export { readExportPart } from '../inputs/manifests/export-part.ts';
-export { extractStartupWait, findChartProbe } from '../inputs/manifests/written-probe.ts';
+export { extractStartupWait } from '../inputs/manifests/written-probe.ts';
 export { type PodBehaviour, predictPodBehaviour } from '../scenario/predictions/pods.ts';

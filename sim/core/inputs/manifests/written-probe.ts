@@ -2,7 +2,6 @@
 import type { DataMap } from '../../scenario/document.ts';
 import type { PodProbe } from '../../../model/world/kubernetes/stateful-set.ts';
 import type { ScriptCommand } from '../../../model/world/kubernetes/script-command.ts';
-import { setOfChart } from '../../scenario/kubernetes/chart.ts';
 import { readScript } from '../../scenario/kubernetes/script.ts';
 
 const joints = { always: '; ', passed: ' && ', failed: ' || ' } as const;
@@ -26,16 +25,7 @@ export function extractStartupWait(hook: readonly string[]): string | null {
   return waits.length === 0 ? null : formatScript(waits);
 }
 
-/** A probe that this version of Bitnami's chart renders by default; null if it is off. */
-export function findChartProbe(
-  version: string,
-  key: 'startupProbe' | 'readinessProbe' | 'livenessProbe',
-): DataMap | null {
-  const probe = setOfChart(version).template[key];
-  return probe === null ? null : toWrittenProbe(probe);
-}
-
-function toWrittenProbe({ check, terminationGracePeriodSeconds: grace, ...times }: PodProbe): DataMap {
+export function toWrittenProbe({ check, terminationGracePeriodSeconds: grace, ...times }: PodProbe): DataMap {
   const { kind, ...fields } = check;
   return {
     [kind]: 'script' in fields ? { command: formatScript(fields.script) } : { ...fields },

@@ -1,6 +1,6 @@
 /** StatefulSets that Bitnami's chart builds, by the version of the chart. */
 import type { BuiltParts, ProbeCheck, PodProbe } from '../../../model/world/kubernetes/stateful-set.ts';
-import { CHART_DEFAULTS, FIRST_WITH_KEY } from './chart-table.ts';
+import { CHART_DEFAULTS } from './chart-table.ts';
 import { readScript } from './script.ts';
 import { isFrom } from '../../../model/world/kubernetes/version-order.ts';
 
@@ -24,26 +24,6 @@ function findDefault<Value>(
   return history.findLast(([from]) => isFrom(version, from))![1];
 }
 
-/** True if this key of the values changes what this version of the chart renders. */
-export function readsKey(version: string, key: string): boolean {
-  const first = FIRST_WITH_KEY[key] ?? null;
-  return first !== null && isFrom(version, first);
-}
-
-/** The first version that reads this key of the values, or does by default what it asks for; null if none does. */
-export function findFirstChartWith(key: string): string | null {
-  const byDefault = key === 'publishNotReadyAddresses' ? CHART_DEFAULTS[key].at(-1)![0] : null;
-  return FIRST_WITH_KEY[key] ?? byDefault;
-}
-
-/** The versions at which the chart begins to read a key or changes a default, in no particular order. */
-export function listChartChanges(): readonly string[] {
-  return [
-    ...Object.values(FIRST_WITH_KEY).filter((first) => first !== null),
-    ...Object.values(CHART_DEFAULTS).flatMap((history) => history.map(([first]) => first)),
-  ];
-}
-
 const STOP_COMMAND = 'rabbitmqctl stop_app';
 
 /** The stop hook: none at first, later a hook that stops the node, and since 8.2 a wait for quorum before. */
@@ -53,8 +33,14 @@ function buildPreStopHook(version: string, graceSeconds: number): BuiltParts['te
 }
 
 /** What the stop script of Bitnami's images runs. It keeps 10 s of the grace period for stopping the node. */
-export function formatChartStopScript(graceSeconds: number): string {
+function formatChartStopScript(graceSeconds: number): string {
   return `rabbitmq-upgrade await_online_quorum_plus_one -t ${Math.max(0, graceSeconds - 10)}; ${STOP_COMMAND}`;
+}
+
+/** A command of a probe or hook, with a call of Bitnami's stop script replaced by what the script runs. */
+export function expandStopScript(command: readonly string[]): readonly string[] {
+  const grace = /nodeshutdown\.sh\s+-t\s+"?(\d+)"?/.exec(command.join(' '))?.[1];
+  return grace === undefined ? command : ['sh', '-c', formatChartStopScript(Number(grace))];
 }
 
 /** The first version whose hook waits, and whose grace period leaves time for that. */

@@ -25,7 +25,7 @@ import {
 import { readClusterName, readTopologyRows } from './topology-objects.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
 import { findMisspeltValues } from '../kubernetes/manifests/misspelt-values.ts';
-import { isFrom, type Part } from '../../../../core/public/kubernetes.ts';
+import { type Part, describeChart } from '../../../../core/public/kubernetes.ts';
 import { parseInformationUnit } from '../../../../core/public/language.ts';
 import { createOrigin, redactExcerpt, type Warning } from '../../../../core/public/parsing.ts';
 import { readPodZones } from '../kubernetes/manifests/placement.ts';
@@ -257,7 +257,6 @@ function readChartSettings(
 }
 
 const FIRST_OF_4 = 4_000;
-const firstChartWithLeaderLocator = '16.0.14';
 
 /** Without the exact version of Bitnami's chart, images of 4.x are taken to come with the newer key. */
 function buildLocatorSetting({ values, version }: ChartValues, image: string): ConfSetting {
@@ -265,7 +264,7 @@ function buildLocatorSetting({ values, version }: ChartValues, image: string): C
   const isNewer =
     exact === undefined
       ? (parseImageVersion(image) ?? 0) >= FIRST_OF_4
-      : isFrom(exact, firstChartWithLeaderLocator);
+      : describeChart(exact).writesLeaderLocator;
   const old = values.textAt('queue_master_locator');
   if (!isNewer) return { key: 'queue_master_locator', value: old || 'min-masters' };
   return { key: 'queue_leader_locator', value: old || values.textAt('queue_leader_locator') || 'balanced' };

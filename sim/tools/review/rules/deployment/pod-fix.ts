@@ -2,10 +2,9 @@
 import {
   computeOverrideBytes,
   type FileKind,
-  findFirstChartWith,
   type ManifestRemedy,
   OVERRIDE_PLACEHOLDER,
-  readsKey,
+  describeChart,
 } from '../../../../core/public/kubernetes.ts';
 import { list } from '../../../../core/public/wording.ts';
 import { spellOutPreset } from '../../readers/kubernetes/manifests/bitnami.ts';
@@ -81,13 +80,14 @@ function findOtherAmqpPort({ home }: FoundSet, settings: PodFixSettings): string
 function adviseChartUpgrade({ dialect, keys }: FoundSet, changes: readonly string[]): string | null {
   const version = keys.find(({ key }) => key === 'chart')?.value;
   if (dialect !== 'bitnami' || typeof version !== 'string') return null;
+  const { readKeys, firstVersionWith } = describeChart(version);
   const key = changes
     .flatMap((line) => /^[a-z]\w*(?=: )/.exec(line) ?? [])
-    .find((each) => !readsKey(version, each));
+    .find((each) => !readKeys.has(each));
   if (key === undefined) return null;
-  const first = findFirstChartWith(key);
+  const first = firstVersionWith.get(key);
   const reason = `because version ${version} of the chart does not read ${key}`;
-  return first === null
+  return first === undefined
     ? `a patch of the rendered manifest, ${reason}`
     : `the chart in version ${first} or later, ${reason}`;
 }

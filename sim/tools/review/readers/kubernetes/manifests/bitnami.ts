@@ -1,53 +1,25 @@
 /** Reads values of Bitnami's chart: the pods that the chart makes from them, by the version of the chart. */
 import {
-  findChartProbe,
-  isFrom,
-  listChartChanges,
   type Part,
-  readsKey,
+  type ChartDescription,
+  describeChart,
+  guessChartVersion,
 } from '../../../../../core/public/kubernetes.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import { readAffinityKeys, readHook, readProbe, readStorageKeys } from './pod-spec.ts';
 import { readBudgetKeys, readFields, readWorkerNodeKeys } from './related-resources.ts';
-import { findExactVersion, isInRange, parseChartRange } from './chart-range.ts';
+import { findExactVersion, parseChartRange } from './chart-range.ts';
 import type { ChartValues } from './chart-values.ts';
 import { Keys, type FoundSet, type MemoryLimit } from './found-set.ts';
 import { readTolerationKeys } from './placement.ts';
 
-/** The last version of the chart for each series of RabbitMQ. Newer series run with the last chart of all. */
-const lastCharts = '3.8=8.20 3.9=9.1 3.10=10.3 3.11=11.16 3.12=13.0 3.13=14.7 4.0=15.5 4.1=16.0'
-  .split(' ')
-  .map((pair) => pair.split('=') as [series: string, chart: string]);
-
-/** The series of RabbitMQ whose images a version of the chart has. */
-function findChartSeries(chart: string): string {
-  const minor = chart.split('.').slice(0, 2).join('.');
-  const found = lastCharts.find(([, last]) => isFrom(last, minor));
-  return (found ?? lastCharts.at(-1)!)[0];
-}
-
-function guessChartVersion(written: string): string | undefined {
-  // `3-management` stands for the newest 3.x.
-  const tag = written.replace(/^(\d+)(?=-|$)/, '$1.99');
-  return lastCharts.findLast(([series]) => isFrom(tag, series))?.[1];
-}
-
-/** The last version in the range at which the chart is known to change. Undefined if the range has no end. */
-function findNewestAllowed(constraint: string): string | undefined {
-  const range = parseChartRange(constraint);
-  if (range.below === null) return undefined;
-  return [...lastCharts.map(([, last]) => last), ...listChartChanges()]
-    .filter((each) => isInRange(each, range))
-    .reduce((newest, each) => (isFrom(each, newest) ? each : newest), range.lowest);
-}
-
 function assumeChartVersion(constraint: string, tag: string): readonly [version: string, reason: string] {
-  const newest = lastCharts.at(-1)![1];
   if (/^[\d<>=~^*]|^v\d/.test(constraint))
-    return [findNewestAllowed(constraint) ?? newest, 'Helm installs the newest version of a range'];
-  return tag === ''
-    ? [newest, 'the chart version was not found']
-    : [guessChartVersion(tag) ?? newest, `the chart version that shipped RabbitMQ ${tag}`];
+    return [guessChartVersion(parseChartRange(constraint)), 'Helm installs the newest version of a range'];
+  return [
+    guessChartVersion({ imageTag: tag }),
+    tag === '' ? 'the chart version was not found' : `the chart version that shipped RabbitMQ ${tag}`,
+  ];
 }
 
 export function readBitnamiSet(chart: ChartValues, resources: readonly Part[]): FoundSet {
@@ -57,6 +29,7 @@ export function readBitnamiSet(chart: ChartValues, resources: readonly Part[]): 
   const [guessed, from] = assumeChartVersion(version?.text ?? '', tag);
   const keys = new Keys();
   const chartVersion = written ?? guessed;
+  const described = describeChart(chartVersion);
   keys.add(
     'chart',
     chartVersion,
@@ -69,15 +42,15 @@ export function readBitnamiSet(chart: ChartValues, resources: readonly Part[]): 
     'podManagementPolicy',
     'minReadySeconds',
     'updateStrategy',
-    ...(readsKey(chartVersion, 'terminationGracePeriodSeconds') ? ['terminationGracePeriodSeconds'] : []),
+    ...(described.readKeys.has('terminationGracePeriodSeconds') ? ['terminationGracePeriodSeconds'] : []),
   ])
     keys.add(key, values.get(key)?.data, values.get(key));
   const forced = values.get('clustering', 'forceBoot') ?? values.get('forceBoot', 'enabled');
   keys.add('forceBoot', forced?.data, forced);
-  keys.addAll(readProbeKeys(values, chartVersion).list);
+  keys.addAll(readProbeKeys(values, described).list);
   const hooks = values.get('lifecycleHooks');
   const hook = hooks?.get('preStop') ?? null;
-  if (hooks !== null && readsKey(chartVersion, 'lifecycleHooks') && hooks.entries.length > 0)
+  if (hooks !== null && described.readKeys.has('lifecycleHooks') && hooks.entries.length > 0)
     keys.add('preStop', hook === null ? null : readHook(hook), hook ?? hooks);
   keys.addAll(readAffinityKeys(values.get('affinity')).list);
   keys.addAll(readTolerationKeys(values.get('tolerations')).list);
@@ -86,7 +59,7 @@ export function readBitnamiSet(chart: ChartValues, resources: readonly Part[]): 
   keys.addAll(readVolumeKeys(values, resources).list);
   const addressType = values.get('clustering', 'addressType');
   if (addressType?.text === 'ip') keys.addNewName('address', addressType);
-  keys.addAll(readBudget(values, chartVersion).list);
+  keys.addAll(readBudget(values, described).list);
   // A PodDisruptionBudget from outside the chart selects the pods by release name.
   const labels = new Map([
     ['app.kubernetes.io/name', 'rabbitmq'],
@@ -96,7 +69,7 @@ export function readBitnamiSet(chart: ChartValues, resources: readonly Part[]): 
     readBudgetKeys(resources, { name, namespace: '', labels: release === '' ? null : labels, service: '' })
       .list,
   );
-  const memoryLimit = readMemoryLimit(values, chartVersion);
+  const memoryLimit = readMemoryLimit(values, described);
   keys.addSizes(memoryLimit, values.get('persistence', 'size'));
   const replicas = values.get('replicaCount') ?? values.get('replicas');
   return {
@@ -110,7 +83,7 @@ export function readBitnamiSet(chart: ChartValues, resources: readonly Part[]): 
     parentKey: chart.parentKey,
     losesName: keys.losesName,
     memoryLimit,
-    image: `rabbitmq:${tag || findChartSeries(chartVersion)}`,
+    image: `rabbitmq:${tag || described.series}`,
     isDefaultImage: tag === '',
   };
 }
@@ -133,15 +106,12 @@ export function spellOutPreset(preset: string): string {
   return `resources: { requests: { cpu: ${cpu}, memory: ${memory} }, limits: { cpu: ${cpuLimit}, memory: ${enough} } }`;
 }
 
-/** The first version of the chart whose `resourcesPreset` is `micro` by default. */
-const firstWithPreset = '13.0.0';
-
 /** Any `resources`, even without a limit, replace the preset. */
-function readMemoryLimit(values: Part, chart: string): MemoryLimit | null {
+function readMemoryLimit(values: Part, chart: ChartDescription): MemoryLimit | null {
   const resources = values.get('resources');
   if (resources !== null && resources.entries.length > 0) return resources.get('limits', 'memory');
   const written = values.get('resourcesPreset');
-  const preset = written?.text ?? (isFrom(chart, firstWithPreset) ? 'micro' : 'none');
+  const preset = written?.text ?? chart.resourcesPreset;
   const text = presets.get(preset)?.split(' ').at(-1);
   return text === undefined ? null : { text, preset, place: (written ?? values).place };
 }
@@ -158,14 +128,14 @@ export function nameStatefulSet(values: Part, release: string, chart: string): s
 const probes = ['startup', 'readiness', 'liveness'] as const;
 
 /** Probes that the values change. A probe of the chart with other times is written as a whole. */
-function readProbeKeys(values: Part, chart: string): Keys {
+function readProbeKeys(values: Part, chart: ChartDescription): Keys {
   const keys = new Keys();
   const isLoading = values.textAt('loadDefinition', 'enabled') === 'true';
   for (const name of probes) {
     const key = `${name}Probe` as const;
     const custom = values.get(`custom${name[0]!.toUpperCase()}${name.slice(1)}Probe`);
     const own = values.get(key);
-    const built = findChartProbe(chart, key);
+    const built = chart.probes[key];
     const { enabled = built !== null, ...times } = readFields(own);
     const needsCommand = isLoading && built?.['httpGet'] !== undefined;
     const isCustom = custom !== null && custom.entries.length > 0;
@@ -224,15 +194,12 @@ function readVolumeKeys(values: Part, resources: readonly Part[]): Keys {
   return keys;
 }
 
-/** The first chart version that creates a PodDisruptionBudget by default. */
-const firstWithBudget = '14.4.0';
-
-function readBudget(values: Part, chart: string): Keys {
+function readBudget(values: Part, chart: ChartDescription): Keys {
   const keys = new Keys();
   const pdb = values.get('pdb');
   const create = pdb?.get('create') ?? null;
   if (pdb === null) return keys;
-  const isMade = create === null ? isFrom(chart, firstWithBudget) : create.text === 'true';
+  const isMade = create === null ? chart.createsBudget : create.text === 'true';
   if (!isMade) {
     keys.add('podDisruptionBudget', null, create ?? pdb);
     return keys;
@@ -243,7 +210,7 @@ function readBudget(values: Part, chart: string): Keys {
   };
   const least = limit('minAvailable');
   const most = limit('maxUnavailable');
-  let budget: Data = isFrom(chart, firstWithBudget) ? { maxUnavailable: 1 } : { minAvailable: 1 };
+  let budget: Data = chart.budgetLimit;
   if (least !== null) budget = { minAvailable: least };
   if (most !== null) budget = { maxUnavailable: most };
   keys.add('podDisruptionBudget', budget, create ?? pdb);

@@ -1,11 +1,5 @@
 /** The versions of a chart that a constraint such as `^11.2.0` allows. Helm installs the newest of them. */
-import { isFrom } from '../../../../../core/public/kubernetes.ts';
-
-export interface ChartRange {
-  readonly lowest: string;
-  /** The first version that is too new; null if there is none. */
-  readonly below: string | null;
-}
+import { isFrom, type ChartRange } from '../../../../../core/public/kubernetes.ts';
 
 /** Null for a range, a branch or a variable. */
 export function findExactVersion(constraint: string): string | null {

@@ -1,9 +1,5 @@
 /** Reads the template of a StatefulSet: probes, hooks, the grace period, volumes, and the rule for machines. */
-import {
-  extractStartupWait,
-  formatChartStopScript,
-  type Part,
-} from '../../../../../core/public/kubernetes.ts';
+import { extractStartupWait, type Part, expandStopScript } from '../../../../../core/public/kubernetes.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import { readFields, isLocalClass, findResource } from './related-resources.ts';
 import { isBrokerImage } from './broker-image.ts';
@@ -105,13 +101,8 @@ function extractWait(hook: Part): Data | undefined {
   return command === null ? undefined : { exec: { command } };
 }
 
-/** The stop script of Bitnami's images waits at most 10 s less than the grace period, and stops in any case. */
-const stopScript = /nodeshutdown\.sh\s+-t\s+"?(\d+)"?/;
-
 function readCommand(exec: Part | null): readonly string[] {
-  const command = (exec?.get('command')?.items ?? []).map(({ text }) => text);
-  const grace = stopScript.exec(command.join(' '))?.[1];
-  return grace === undefined ? command : ['sh', '-c', formatChartStopScript(Number(grace))];
+  return expandStopScript((exec?.get('command')?.items ?? []).map(({ text }) => text));
 }
 
 export function readAffinityKeys(affinity: Part | null): Keys {
