@@ -28,9 +28,14 @@ function buildPreStopHook(graceSeconds: number): PodTemplate['preStop'] {
   );
 }
 
+/** True if this version has a startup probe that waits for all members, in whatever form. */
+export function hasSizeProbe(version: string): boolean {
+  return isFrom(version, '2.19.2');
+}
+
 /** The check of the startup probe, by version: none, a command, or a page that only newer brokers have. */
 function buildStartupProbe(version: string): PodProbe | null {
-  if (!isFrom(version, '2.19.2')) return null;
+  if (!hasSizeProbe(version)) return null;
   if (isFrom(version, '2.22'))
     return {
       ...startup,

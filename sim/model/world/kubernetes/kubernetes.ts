@@ -3,8 +3,7 @@ import type { Simulation } from '../../kernel/simulation.ts';
 import { operator } from '../records/cluster.ts';
 import { podsNameless } from '../records/pods.ts';
 import { rulesByName, type Rule } from '../../catalog/rules/registry.ts';
-import { isFrom } from './version-order.ts';
-import { getSilenceSeconds, updateRules } from './releases.ts';
+import { canScaleToZero, getSilenceSeconds, updateRules } from './releases.ts';
 import { formatPodName, type PodTemplate, type StatefulSet } from './stateful-set.ts';
 import type { KubectlTask } from './kubectl-task.ts';
 import { templateKeys, type WrittenSetChange, type WrittenStatefulSet } from './written.ts';
@@ -266,7 +265,7 @@ export class Kubernetes {
     const { builtBy, name } = statefulSet;
     if (replicas === undefined || builtBy?.kind !== 'operator' || replicas >= statefulSet.replicas)
       return false;
-    if (replicas === 0 && isFrom(builtBy.version, '2.16')) return false;
+    if (replicas === 0 && canScaleToZero(statefulSet)) return false;
     const pod = formatPodName(statefulSet, 0);
     const command = `scale ${name} --replicas=${replicas}`;
     api.simulation.journal.note(operator, command, pod, 1, 'Cluster Scale down not supported');

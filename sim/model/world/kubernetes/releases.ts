@@ -1,4 +1,5 @@
-/** Differences between versions of Kubernetes. */
+/** Differences between versions of Kubernetes, and of the cluster operator. */
+import type { StatefulSet } from './stateful-set.ts';
 import { isFrom } from './version-order.ts';
 
 /** Pods that hold up a rolling update (KB-4). */
@@ -24,4 +25,9 @@ function chooseCountedPods(kubernetes: string): UpdateRules['counts'] {
 /** The time after its last heartbeat at which a worker node becomes `NotReady` (KB-28). */
 export function getSilenceSeconds(kubernetes: string): number {
   return isFrom(kubernetes, '1.32') ? 50 : 40;
+}
+
+/** False if the set's operator is too old to scale a cluster to 0 and back. */
+export function canScaleToZero({ builtBy }: StatefulSet): boolean {
+  return builtBy?.kind !== 'operator' || isFrom(builtBy.version, '2.16');
 }

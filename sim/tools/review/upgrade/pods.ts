@@ -1,5 +1,5 @@
 /** The steps of an upgrade where the nodes are pods: the set gets a new image, and Kubernetes replaces its pods. */
-import { isFrom, type StatefulSet } from '../../../core/public/kubernetes.ts';
+import type { StatefulSet } from '../../../core/public/kubernetes.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { COMMAND_US, type PlannedStep, SECOND_US, type RehearsalRow } from './steps.ts';
 
@@ -41,14 +41,6 @@ export function planRollout(
     why: 'Kubernetes replaces the pods from the highest ordinal down, and waits for each one to become ready.',
     trial: [{ row: { kubectl: formatImageCommand(name, to) }, image: to, lastsUs: replicas * POD_US }],
   };
-}
-
-/** The first cluster operator that can scale a cluster to 0 and back. */
-const firstWithPause = '2.16';
-
-/** False for a set whose operator refuses to take all pods away. */
-export function canStopAll({ builtBy }: StatefulSet): boolean {
-  return builtBy?.kind !== 'operator' || isFrom(builtBy.version, firstWithPause);
 }
 
 /** All pods are stopped, and start again with the image of a version. */

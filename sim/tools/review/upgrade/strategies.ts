@@ -12,10 +12,10 @@ import {
   type RollingOptions,
   type UpgradeSubject,
 } from './rolling.ts';
-import { canStopAll } from './pods.ts';
 import { planSecondCluster } from './second-cluster.ts';
 import type { PlannedStep } from './steps.ts';
 import type { WiderCluster } from './wider-cluster.ts';
+import { predictPodBehaviour } from '../../../core/public/kubernetes.ts';
 
 export interface UpgradeStrategy {
   /**
@@ -108,7 +108,11 @@ function outlineDefaultStrategy(baseline: Scenario, subject: UpgradeSubject): Ou
 
 function outlineAllAtOnce(baseline: Scenario, subject: UpgradeSubject): readonly Outline[] {
   const { hops, statefulSet } = subject;
-  if (isSingleNode(baseline) || (statefulSet !== undefined && !canStopAll(statefulSet))) return [];
+  if (
+    isSingleNode(baseline) ||
+    (statefulSet !== undefined && !predictPodBehaviour(statefulSet).canScaleToZero)
+  )
+    return [];
   const all = statefulSet === undefined ? 'all nodes' : 'all pods';
   return [
     {

@@ -1,14 +1,10 @@
 /** Weaknesses that stall a cluster or stop it from restarting (KB-HAZ-1 to KB-HAZ-13). */
-import { isFrom } from '../../../../core/public/kubernetes.ts';
 import { describeRelease } from '../../../../core/public/versions.ts';
 import type { PodFacts } from './facts.ts';
 import type { PodWeakness } from '../../readers/kubernetes/weakness.ts';
 
 /** A probe that allows this long for booting does not interrupt recovery. */
 const longBootSeconds = 900;
-
-/** The operator whose startup probe waits for all members, in whatever form (KB-44). */
-const firstWithSizeProbe = '2.19.2';
 
 type PodStallCheck = (facts: PodFacts) => readonly PodWeakness[];
 
@@ -120,11 +116,10 @@ const checkMissingPage: PodStallCheck = ({ set: { template }, release }) => {
   ];
 };
 
-const checkTooFewMembers: PodStallCheck = ({ set }) => {
-  const { builtBy, replicas, template, machines, podAntiAffinity } = set;
+const checkTooFewMembers: PodStallCheck = ({ set, awaitsAllMembers }) => {
+  const { replicas, template, machines, podAntiAffinity } = set;
   const { targetClusterSizeHint: hint } = template;
-  const isProbed = builtBy?.kind === 'operator' && isFrom(builtBy.version, firstWithSizeProbe);
-  if (!isProbed || template.startupProbe === null) return [];
+  if (!awaitsAllMembers) return [];
   const probed = 'the startup probe waits for all members, so a restarted pod is killed every 5 min';
   if (hint !== null && hint > replicas)
     return [
