@@ -3,7 +3,7 @@
  * without them, a little more load or other timing brings the crash or a silent loss back.
  */
 import type { RunResult } from '../analysis/result/result.ts';
-import { findMemorySafeguard } from '../scenario/container-limit.ts';
+import { assessMemoryLimit } from '../scenario/container-limit.ts';
 import { isPublisher } from '../scenario/workload-roles.ts';
 import { listShortages } from './affected.ts';
 import { type Edit, type Edits, mergeEdits } from './edit.ts';
@@ -35,7 +35,7 @@ function* restoreAlarm(trials: Trials, fix: Trial): Steps<Edits> {
   const wasRaised = Object.values(result.resources ?? {}).some(({ alarm_count: count }) => count > 0);
   if (wasRaised) return yield* findUpgrade(trials);
   const [safeguard] = fix.fixed.nodes
-    .flatMap((node) => findMemorySafeguard(fix.fixed, node) ?? [])
+    .flatMap((node) => assessMemoryLimit(fix.fixed, node).safeguard ?? [])
     .toSorted((a, b) => a.bytes - b.bytes);
   if (safeguard === undefined || !listShortages(result).includes('memory')) return [];
   return listSites(fix.fixed, ['memory'])

@@ -26,10 +26,8 @@ export { redactCommand, redactPath } from '../inputs/manifests/allowed-commands.
 
 // Memory limits of containers
 export {
+  assessMemoryLimit,
   computeOverrideBytes,
-  findMemorySafeguard,
-  hasUnknownHost,
-  isUnawareOfLimit,
   type MemorySafeguard,
   WATERMARK_SHARE,
 } from '../scenario/container-limit.ts';
@@ -40,7 +38,6 @@ export {
   formatRemedyLines,
   type ManifestKind,
   type ManifestRemedy,
-  OVERRIDE_PLACEHOLDER,
 } from '../inputs/manifests/remedies.ts';
 export { readExportPart } from '../inputs/manifests/export-part.ts';
 export { extractStartupWait } from '../inputs/manifests/written-probe.ts';

@@ -5,22 +5,6 @@ import { computeNodeSizes } from './node-sizes.ts';
 /** The share of a node's memory that RabbitMQ uses as its watermark since 4.0. */
 export const WATERMARK_SHARE = 0.6;
 
-/** True if the watermark is a share of the host's memory, although the container has a lower limit (MEM-2). */
-export function isUnawareOfLimit(scenario: Scenario, node: NodeSpec): boolean {
-  const { config, containerLimitBytes: limitBytes, memoryBytes = Infinity } = node;
-  return (
-    (limitBytes ?? Infinity) < memoryBytes &&
-    scenario.statefulSet?.builtBy?.kind !== 'operator' &&
-    config.totalMemoryOverrideBytes === undefined &&
-    config.vmMemoryHighWatermark.kind === 'relative'
-  );
-}
-
-/** True if the watermark is a share of a host whose size is not known. */
-export function hasUnknownHost(scenario: Scenario, node: NodeSpec): boolean {
-  return isUnawareOfLimit(scenario, node) && node.memoryBytes === undefined;
-}
-
 /** The `total_memory_available_override_value` to advise for a container. It leaves a fifth for the page cache. */
 export function computeOverrideBytes(limitBytes: number): number {
   return Math.floor(0.8 * limitBytes);
@@ -32,15 +16,36 @@ export interface MemorySafeguard {
   readonly bytes: number;
 }
 
-/** Null if the node's watermark is below its limit. `limitBytes` is a limit that is to replace the present one. */
-export function findMemorySafeguard(
+/** How a node's memory watermark relates to its memory limit. */
+export interface MemoryLimitAssessment {
+  /** The watermark is a share of the host's memory, although the container has a lower limit (MEM-2). */
+  readonly isUnawareOfLimit: boolean;
+  /** The same, and the size of the host is not known. */
+  readonly hasUnknownHost: boolean;
+  /** Null if the watermark is below the limit. */
+  readonly safeguard: MemorySafeguard | null;
+}
+
+/** Says whether an alarm would precede an OOM kill. The safeguard suits `newLimitBytes`, or else the present limit. */
+export function assessMemoryLimit(
   scenario: Scenario,
   node: NodeSpec,
-  limitBytes = computeNodeSizes(scenario, node).memory_bytes,
-): MemorySafeguard | null {
+  newLimitBytes?: number,
+): MemoryLimitAssessment {
+  const { config, containerLimitBytes = Infinity, memoryBytes: hostBytes } = node;
+  const isUnawareOfLimit =
+    containerLimitBytes < (hostBytes ?? Infinity) &&
+    scenario.statefulSet?.builtBy?.kind !== 'operator' &&
+    config.totalMemoryOverrideBytes === undefined &&
+    config.vmMemoryHighWatermark.kind === 'relative';
   const { memory_bytes: ownBytes, memory_watermark_bytes: watermarkBytes } = computeNodeSizes(scenario, node);
-  if (watermarkBytes < ownBytes) return null;
-  return isUnawareOfLimit(scenario, node)
+  const limitBytes = newLimitBytes ?? ownBytes;
+  const safeguard: MemorySafeguard = isUnawareOfLimit
     ? { key: 'total_memory_available_override_value', bytes: computeOverrideBytes(limitBytes) }
     : { key: 'vm_memory_high_watermark.absolute', bytes: Math.floor(WATERMARK_SHARE * limitBytes) };
+  return {
+    isUnawareOfLimit,
+    hasUnknownHost: isUnawareOfLimit && hostBytes === undefined,
+    safeguard: watermarkBytes < ownBytes ? null : safeguard,
+  };
 }

@@ -1,7 +1,8 @@
 /** The settings that fix a weakness, in the format of the file that the user has to change. */
+import { computeOverrideBytes } from '../../scenario/container-limit.ts';
 
 /** Stands for the number where the memory limit is not known. */
-export const OVERRIDE_PLACEHOLDER = '80% of the limit, in bytes';
+const OVERRIDE_PLACEHOLDER = '80% of the limit, in bytes';
 
 /** A change of the manifest that prevents a weakness. */
 export type ManifestRemedy =
@@ -164,10 +165,17 @@ const lines: Readonly<Record<ManifestRemedy, Lines>> = {
   },
 };
 
-/** The lines to put into a file of this kind. They may contain `OVERRIDE_PLACEHOLDER`. */
-export function formatRemedyLines(remedy: ManifestRemedy, kind: FileKind): readonly string[] {
+/** The lines to put into a file of this kind. Without the container's memory limit, a size is given in words. */
+export function formatRemedyLines(
+  remedy: ManifestRemedy,
+  kind: FileKind,
+  memoryLimitBytes?: number,
+): readonly string[] {
   // The usual lines are those of a scenario or a chart, which mean nothing in a Deployment.
   const alike = kind === 'Deployment' ? lines[remedy].StatefulSet : undefined;
-  const own = (lines[remedy][kind] ?? alike ?? lines[remedy].usual).split('\n');
+  const text = lines[remedy][kind] ?? alike ?? lines[remedy].usual;
+  const override =
+    memoryLimitBytes === undefined ? OVERRIDE_PLACEHOLDER : `${computeOverrideBytes(memoryLimitBytes)}`;
+  const own = text.replace(OVERRIDE_PLACEHOLDER, override).split('\n');
   return remedy === 'hook' ? [...own, gracePeriod] : own;
 }

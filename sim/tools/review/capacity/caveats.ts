@@ -1,5 +1,5 @@
 /** What a capacity answer has guessed, left out or could not check. */
-import { isUnawareOfLimit } from '../../../core/public/kubernetes.ts';
+import { assessMemoryLimit } from '../../../core/public/kubernetes.ts';
 import { computeNodeSizes } from '../../../core/public/scenario.ts';
 import { getVersion } from '../../../core/public/versions.ts';
 import {
@@ -46,7 +46,7 @@ function listWatermarkCaveats({ scenario, guesses }: Setup): readonly string[] {
   const sizes = computeNodeSizes(scenario, node);
   const limit = formatConfiguredBytes(sizes.memory_bytes);
   const watermark = formatConfiguredBytes(sizes.memory_watermark_bytes);
-  if (!isUnawareOfLimit(scenario, node))
+  if (!assessMemoryLimit(scenario, node).isUnawareOfLimit)
     return [
       `The watermark (${watermark}) is not below the memory limit (${limit}), so no alarm prevents an OOM kill.`,
     ];

@@ -2,7 +2,7 @@
  * Turns any scenario into the steady state that capacity is about: publishers that never stop, their consumers, and
  * no faults. It also lists what had to be guessed or left out for that.
  */
-import { hasUnknownHost } from '../../../core/public/kubernetes.ts';
+import { assessMemoryLimit } from '../../../core/public/kubernetes.ts';
 import { toList, toMap, UsageError } from '../../../core/public/parsing.ts';
 import {
   computeNodeSizes,
@@ -204,7 +204,7 @@ function listGuesses(
     body: question.bodyBytes === null && (hasAssumedLoad || hasDefaultBody(model, publishers)),
     memory: assumed.includes('memory') && !scenario.nodes.every(hasOwnWatermark),
     disk: assumed.includes('disk'),
-    host: scenario.nodes.some((node) => hasUnknownHost(scenario, node)),
+    host: scenario.nodes.some((node) => assessMemoryLimit(scenario, node).hasUnknownHost),
   };
   return (Object.keys(guesses) as CapacityGuess[]).filter((guess) => guesses[guess]);
 }

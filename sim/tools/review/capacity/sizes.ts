@@ -1,10 +1,5 @@
 /** Changes the memory, disk and WAL of a scenario's nodes. */
-import {
-  findMemorySafeguard,
-  hasUnknownHost,
-  type MemorySafeguard,
-  WATERMARK_SHARE,
-} from '../../../core/public/kubernetes.ts';
+import { type MemorySafeguard, WATERMARK_SHARE, assessMemoryLimit } from '../../../core/public/kubernetes.ts';
 import {
   computeNodeSizes,
   getWalSizeKey,
@@ -75,7 +70,7 @@ const HOST_PER_LIMIT = 4;
 /** Assumes a large host where it decides the watermark. On a small one, an alarm would protect the pod by luck. */
 export function onLargeHosts(scenario: Scenario): Scenario {
   const nodes = scenario.nodes.map((node) =>
-    hasUnknownHost(scenario, node)
+    assessMemoryLimit(scenario, node).hasUnknownHost
       ? { ...node, memoryBytes: Math.max(HOST_BYTES, HOST_PER_LIMIT * node.containerLimitBytes!) }
       : node,
   );
@@ -98,7 +93,7 @@ export function applySafeguards(scenario: Scenario, sizes: Sizes): Scenario {
 /** The safeguard for a node with these sizes; null if its watermark is below its limit, or if the sizes set one. */
 export function findSafeguard(scenario: Scenario, node: NodeSpec, sizes: Sizes = {}): MemorySafeguard | null {
   if ((sizes.watermarkBytes ?? null) !== null || !hasMemoryLimit(scenario)) return null;
-  return findMemorySafeguard(scenario, node, sizes.memoryBytes ?? undefined);
+  return assessMemoryLimit(scenario, node, sizes.memoryBytes ?? undefined).safeguard;
 }
 
 /** False if only the watermark is known, or not even that. */

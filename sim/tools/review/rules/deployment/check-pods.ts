@@ -139,9 +139,9 @@ function locateInManifests(
   const selector = strayBudget?.get('spec', 'selector') ?? strayBudget;
   const locateKey = (key: string): Place =>
     key === 'podDisruptionBudget' && selector ? selector.place : locateInSet(set, key);
-  return toFindings(weaknesses, { kind: set.dialect, locate: locateKey }).map((each) => ({
+  return toFindings(weaknesses, { kind: set.dialect, locate: locateKey, limitBytes }).map((each) => ({
     ...each,
-    changes: fitChanges(each, set, values, limitBytes),
+    changes: fitChanges(each, set, values),
   }));
 }
 
@@ -161,14 +161,19 @@ function locateInSet(set: FoundSet, wanted: string): Place {
 interface Changed {
   readonly kind: FileKind;
   readonly locate: (key: string) => Place;
+  /** The memory limit of the broker's container, if it is known. */
+  readonly limitBytes?: number | undefined;
 }
 
-function toFindings(weaknesses: readonly PodWeakness[], { kind, locate }: Changed): readonly PodFinding[] {
+function toFindings(
+  weaknesses: readonly PodWeakness[],
+  { kind, locate, limitBytes }: Changed,
+): readonly PodFinding[] {
   return mergePodFindings(
     weaknesses.map((weakness) => {
       const { key, remedy, headline, lacksBudget, hazard } = weakness;
       const { file, line } = locate(key);
-      const changes = formatRemedyLines(remedy, kind);
+      const changes = formatRemedyLines(remedy, kind, limitBytes);
       return {
         file,
         line,

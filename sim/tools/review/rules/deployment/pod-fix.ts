@@ -1,11 +1,5 @@
 /** Says in one sentence what to change for a weakness of pods, and where that setting belongs. */
-import {
-  computeOverrideBytes,
-  type FileKind,
-  type ManifestRemedy,
-  OVERRIDE_PLACEHOLDER,
-  describeChart,
-} from '../../../../core/public/kubernetes.ts';
+import { type FileKind, type ManifestRemedy, describeChart } from '../../../../core/public/kubernetes.ts';
 import { list } from '../../../../core/public/wording.ts';
 import { spellOutPreset } from '../../readers/kubernetes/manifests/bitnami.ts';
 import type { FoundSet } from '../../readers/kubernetes/manifests/found-set.ts';
@@ -92,12 +86,11 @@ function adviseChartUpgrade({ dialect, keys }: FoundSet, changes: readonly strin
     : `the chart in version ${first} or later, ${reason}`;
 }
 
-/** Adapts the standard lines of a fix to one cluster: its name, listeners, limit, and key in a parent chart. */
+/** Adapts the standard lines of a fix to one cluster: its name, listeners, preset, and key in a parent chart. */
 export function fitChanges(
   { remedy, changes }: PodFinding,
   set: FoundSet,
   settings: PodFixSettings,
-  limitBytes: number | undefined,
 ): readonly string[] {
   // Members of a cluster need different hostnames.
   if (remedy === 'host-names' && set.dialect === 'Deployment') return [`hostname: ${set.name}`];
@@ -107,12 +100,7 @@ export function fitChanges(
   const preset = set.memoryLimit?.preset;
   const lines = changes
     .map((line) => (preset && line.startsWith('resources:') ? spellOutPreset(preset) : line))
-    .map((line) => (port === null ? line : line.replace(/port: (?:amqp|5672)/, `port: ${port}`)))
-    .map((line) =>
-      limitBytes === undefined
-        ? line
-        : line.replace(OVERRIDE_PLACEHOLDER, `${computeOverrideBytes(limitBytes)}`),
-    );
+    .map((line) => (port === null ? line : line.replace(/port: (?:amqp|5672)/, `port: ${port}`)));
   const areValues = remedy !== 'budget-selector' && lines.every((line) => /^[a-z]\w*: [^#]*$/.test(line));
   return set.parentKey !== undefined && areValues ? [`${set.parentKey}: { ${lines.join(', ')} }`] : lines;
 }

@@ -1,6 +1,6 @@
 /** Warns about sizes of memory and disk that cannot work, whatever the traffic. */
 import type { ResourceLimitMetrics } from '../../../../core/public/metrics.ts';
-import { computeOverrideBytes, hasUnknownHost } from '../../../../core/public/kubernetes.ts';
+import { computeOverrideBytes, assessMemoryLimit } from '../../../../core/public/kubernetes.ts';
 import type { Place, Warning } from '../../../../core/public/parsing.ts';
 import {
   computeNodeSizes,
@@ -120,7 +120,7 @@ function deduplicateProblems(problems: readonly SizeProblem[]): readonly SizePro
 
 /** For a cluster's files, the checks of the pods report this. */
 function checkUnknownLimit(scenario: Scenario, node: NodeSpec): SizeProblem | null {
-  if (!hasUnknownHost(scenario, node)) return null;
+  if (!assessMemoryLimit(scenario, node).hasUnknownHost) return null;
   const limitBytes = node.containerLimitBytes!;
   return {
     kind: 'watermark_above_limit',
@@ -145,7 +145,9 @@ function findProblems(scenario: Scenario, node: NodeSpec, hasWal: boolean): read
   const { vmMemoryHighWatermark: watermark, totalMemoryOverrideBytes: overrideBytes } = node.config;
   const isWatermarkKnown = isMemoryKnown || watermark.kind === 'absolute' || overrideBytes !== undefined;
   return [
-    isMemoryKnown && !hasUnknownHost(scenario, node) ? checkWatermarkAboveLimit(sizes) : null,
+    isMemoryKnown && !assessMemoryLimit(scenario, node).hasUnknownHost
+      ? checkWatermarkAboveLimit(sizes)
+      : null,
     isWatermarkKnown
       ? (checkWatermarkBelowIdle(sizes) ?? (hasWal ? checkWalAboveWatermark(sizes) : null))
       : null,
