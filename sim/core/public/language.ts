@@ -28,8 +28,7 @@ export { YamlWriter } from '../fixes/yaml-writer.ts';
 export { formatFlowValue, formatKey } from '../scenario/flow-text.ts';
 
 // rabbitmq.conf
-export { formatReconciliationLines } from '../scenario/build/reconciliation-settings.ts';
-export { findUnmodelledKey, permittableFeatures, type UnmodelledKey } from '../scenario/rabbitmq-conf.ts';
+export { formatConfLines } from '../scenario/format-conf.ts';
 
 // Definitions
 export { isEssentialEntry } from '../scenario/left-out.ts';

@@ -4,7 +4,6 @@
  */
 
 // The versions that a scenario can ask for
-export { RELAXED_CHECKS_KEY } from '../../model/catalog/versions/defaults.ts';
 export type { DeprecatedFeature } from '../../model/catalog/versions/version.ts';
 export {
   type BrokerVersion,

@@ -2,10 +2,7 @@
 import { lasting, newIn4, upTo3 } from './rabbitmq-keys.ts';
 import { hasFraction } from './value-kind.ts';
 
-export {
-  listDeniedFeatures,
-  permittableFeatures,
-} from '../../model/world/rabbitmq/broker/deprecated-features.ts';
+export { listDeniedFeatures } from '../../model/world/rabbitmq/broker/deprecated-features.ts';
 
 const partitionHandling = 'move cluster_partition_handling to the top level of the scenario';
 

@@ -3,20 +3,18 @@
  * settings that need Erlang terms. The laboratory adds settings so that several brokers fit on a small machine. No rule
  * depends on these.
  */
-import { classifySetting, findUnmodelledKey } from '../../core/public/language.ts';
+import { classifySetting, formatConfLines } from '../../core/public/language.ts';
 import type {
   BrokerConfig,
   FieldTable,
   FieldValue,
-  PartitionHandling,
   Scenario,
   StaticShovel,
 } from '../../core/public/scenario.ts';
-import { getVersion } from '../../core/public/versions.ts';
 import type { NodeAddress } from './addresses.ts';
-import { type BrokerDialect, chooseDialect, toMilliseconds } from './dialects.ts';
 
 const toSeconds = (us: number): number => Math.round(us / 1_000_000);
+const toMilliseconds = (us: number): number => Math.round(us / 1_000);
 
 /** Text of `rabbitmq.conf` for a node. `addresses`: its cluster. `peers`: where an empty node looks for a cluster. */
 export function formatRabbitmqConf(
@@ -25,111 +23,15 @@ export function formatRabbitmqConf(
   addresses: ReadonlyMap<string, NodeAddress>,
   peers: readonly string[] = [...addresses.keys()],
 ): string {
-  const members = [...addresses.values()].filter(({ name }) => peers.includes(name));
   const lines = [
     'listeners.tcp.default = 5672',
     'loopback_users = none',
-    'cluster_formation.peer_discovery_backend = classic_config',
-    ...members.map(
-      ({ erlangName }, at) => `cluster_formation.classic_config.nodes.${at + 1} = ${erlangName}`,
-    ),
-    ...formatPartitionLines(
-      scenario.partitionHandling,
-      (name) => addresses.get(name)?.erlangName ?? `rabbit@${name}`,
-    ),
-    ...formatSettingLines(scenario, config),
+    ...formatConfLines(scenario, config, {
+      peers: [...addresses.keys()].filter((name) => peers.includes(name)),
+      toErlangName: (name) => addresses.get(name)?.erlangName ?? `rabbit@${name}`,
+    }),
   ];
   return `${lines.join('\n')}\n`;
-}
-
-/** Lines of `rabbitmq.conf` for partition handling. `fullName` gives the Erlang name of a node. */
-export function formatPartitionLines(
-  handling: PartitionHandling,
-  fullName: (name: string) => string,
-): readonly string[] {
-  const key = 'cluster_partition_handling';
-  if (handling.kind !== 'pause_if_all_down') return [`${key} = ${handling.kind}`];
-  return [
-    `${key} = pause_if_all_down`,
-    `${key}.pause_if_all_down.recover = ${handling.recover}`,
-    ...handling.nodes.map((name, at) => `${key}.pause_if_all_down.nodes.${at + 1} = ${fullName(name)}`),
-  ];
-}
-
-/**
- * The line of a setting whose value is a text from the user, without characters that would change its meaning: a line
- * break begins another setting, a hash begins a comment. An empty text gives no line.
- */
-export function formatTextLine(key: string, text: string): readonly string[] {
-  // RabbitMQ replaces $(<FILE) by the content of the file.
-  const value = text
-    .replaceAll(/[\p{Cc}\u2028\u2029]/gu, ' ')
-    .replaceAll('#', '')
-    .replace(/^\s*\$\(</, '(<')
-    .trim();
-  return value === '' ? [] : [`${key} = ${value}`];
-}
-
-/** Writes a share with a decimal point and without an exponent, as RabbitMQ requires. */
-function formatDecimal(number: number): string {
-  return number.toFixed(9).replace(/(\.\d+?)0+$/, '$1');
-}
-
-function toText(value: FieldValue): string {
-  return typeof value === 'string' ? value : JSON.stringify(value);
-}
-
-/**
- * Lines for settings that the simulator does not model. A setting that the version's `rabbitmq.conf` does not have
- * becomes a comment.
- */
-function formatUnmodelledLines(
-  { unmodelled }: BrokerConfig,
-  { knows, version }: BrokerDialect,
-): readonly string[] {
-  return Object.entries(unmodelled).flatMap(([key, value]) => {
-    const known = findUnmodelledKey(key);
-    if (known === undefined) return [];
-    if (!knows(known)) return [`# ${key}: not supported by RabbitMQ ${version}`];
-    const isShare = known.needsDecimalPoint && Number.isFinite(Number(value));
-    return formatTextLine(key, isShare ? formatDecimal(Number(value)) : toText(value));
-  });
-}
-
-/** Lines for all other settings that have a place in `rabbitmq.conf`. */
-export function formatSettingLines(
-  scenario: Pick<Scenario, 'rabbitmq'>,
-  config: BrokerConfig,
-): readonly string[] {
-  const dialect = chooseDialect(scenario);
-  const memory = config.vmMemoryHighWatermark;
-  const disk = config.diskFreeLimit;
-  const walPrefix = getVersion(scenario.rabbitmq).footprint.walKeys;
-  return [
-    `heartbeat = ${toSeconds(config.heartbeatUs)}`,
-    // RabbitMQ has no word for "never" here. A year is longer than any experiment.
-    `consumer_timeout = ${toMilliseconds(config.consumerTimeoutUs ?? 31_536_000_000_000)}`,
-    `max_message_size = ${config.maxMessageSizeBytes}`,
-    `cluster_keepalive_interval = ${toMilliseconds(config.clusterKeepaliveIntervalUs)}`,
-    memory.kind === 'relative'
-      ? `vm_memory_high_watermark.relative = ${formatDecimal(memory.share)}`
-      : `vm_memory_high_watermark.absolute = ${memory.bytes}`,
-    disk.kind === 'relative'
-      ? `disk_free_limit.relative = ${formatDecimal(disk.share)}`
-      : `disk_free_limit.absolute = ${disk.bytes}`,
-    ...Object.entries({
-      total_memory_available_override_value: config.totalMemoryOverrideBytes,
-      vm_memory_high_watermark_paging_ratio: config.pagingRatio && formatDecimal(config.pagingRatio),
-      // A broker before 4.3 refuses to boot with the later names.
-      ...Object.fromEntries(
-        Object.entries(config.wal ?? {}).filter(
-          ([key]) => key.startsWith(walPrefix) || key === 'raft.segment_max_entries',
-        ),
-      ),
-    }).flatMap(([key, value]) => (value === undefined ? [] : [`${key} = ${value}`])),
-    ...dialect.settingLines(config),
-    ...formatUnmodelledLines(config, dialect),
-  ];
 }
 
 /** Text of `advanced.config`, for settings that need Erlang terms. */
@@ -147,7 +49,8 @@ export function formatAdvancedConfig(
     ...Object.entries(unmodelled)
       .filter(([key]) => classifySetting(key).kind === 'advanced')
       .map(
-        ([key, value]) => `{${key}, ${typeof value === 'string' ? formatStringTerm(value) : toText(value)}}`,
+        ([key, value]) =>
+          `{${key}, ${typeof value === 'string' ? formatStringTerm(value) : JSON.stringify(value)}}`,
       ),
   ];
   const terms = [

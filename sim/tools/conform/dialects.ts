@@ -1,15 +1,9 @@
 /**
- * Dialects hold the differences between versions of real brokers: settings that only one version has, the Erlang
- * functions that answer questions about the cluster, and the installation. No other file of the laboratory depends on
- * the version.
+ * Dialects hold the differences between versions of real brokers: the Erlang functions that answer questions about the
+ * cluster, and the installation. No other file of the laboratory depends on the version.
  */
-import {
-  formatReconciliationLines,
-  permittableFeatures,
-  type UnmodelledKey,
-} from '../../core/public/language.ts';
-import type { BrokerConfig, Scenario } from '../../core/public/scenario.ts';
-import { type BrokerVersion, getVersion, RELAXED_CHECKS_KEY } from '../../core/public/versions.ts';
+import type { Scenario } from '../../core/public/scenario.ts';
+import { type BrokerVersion, getVersion } from '../../core/public/versions.ts';
 
 /** Erlang expressions that are evaluated on a node. */
 export interface Questions {
@@ -27,15 +21,9 @@ export interface BrokerDialect {
   /** Installation command, shown as a hint if the broker is missing. */
   readonly install: string;
   readonly questions: Questions;
-  /** Lines of `rabbitmq.conf` that other versions do not know, or that have no meaning there. */
-  readonly settingLines: (config: BrokerConfig) => readonly string[];
-  /** Whether the version knows a key of `rabbitmq.conf`. A node with an unknown key does not start. */
-  readonly knows: (key: UnmodelledKey) => boolean;
   /** An Erlang expression that makes a node, by its full name, lead the metadata store. Null: it has no leader. */
   readonly leadMetadata: ((erlangName: string) => string) | null;
 }
-
-export const toMilliseconds = (us: number): number => Math.round(us / 1_000);
 
 /** Erlang expression that makes the node with this full name the leader of the metadata store's Raft group. */
 const formatMetadataTakeover = (erlangName: string): string => `
@@ -54,7 +42,7 @@ Move(50).`;
 /** Dialect of the version that a scenario runs. */
 export function chooseDialect({ rabbitmq }: Pick<Scenario, 'rabbitmq'>): BrokerDialect {
   const version = getVersion(rabbitmq);
-  const { name, release, metadataStore, mirrorsQueues, configKeys, channelMaxKey } = version;
+  const { name, release, metadataStore, mirrorsQueues } = version;
   const hasMnesia = metadataStore === 'mnesia';
   return {
     version: name,
@@ -71,58 +59,6 @@ export function chooseDialect({ rabbitmq }: Pick<Scenario, 'rabbitmq'>): BrokerD
       partitions: hasMnesia ? 'rabbit_node_monitor:partitions()' : '[]',
       classicKeys: mirrorsQueues ? 'pid, slave_pids, synchronised_slave_pids' : 'pid',
     },
-    settingLines: (config) => [
-      `${channelMaxKey} = ${config.channelMax}`,
-      ...(configKeys === 3 ? formatSettings3(config) : formatSettings4(config)),
-      ...(config.relaxesRedeclaration === true ? [`${RELAXED_CHECKS_KEY} = true`] : []),
-      ...(hasMnesia
-        ? [
-            `mnesia_table_loading_retry_timeout = ${toMilliseconds(config.mnesiaTableLoadingRetryTimeoutUs)}`,
-            `mnesia_table_loading_retry_limit = ${config.mnesiaTableLoadingRetryLimit}`,
-          ]
-        : []),
-    ],
-    knows: ({ isIn3, isIn4 }) => (configKeys === 3 ? isIn3 : isIn4),
     leadMetadata: hasMnesia ? null : formatMetadataTakeover,
   };
-}
-
-function formatSettings3(config: BrokerConfig): readonly string[] {
-  return [
-    `queue_master_locator = ${config.queueMasterLocator}`,
-    `queue_leader_locator = ${config.queueLeaderLocator}`,
-    `mirroring_sync_batch_size = ${config.mirroringSyncBatchSize}`,
-    `mirroring_sync_max_throughput = ${config.mirroringSyncMaxThroughput}`,
-  ];
-}
-
-/** Settings of RabbitMQ 4. Only given ones are written: a node that configures a forbidden feature does not start. */
-function formatSettings4({
-  queueMasterLocator,
-  queueLeaderLocator,
-  deniedFeatures = [],
-  consumerDisconnectedTimeoutUs,
-  clusterQueueLimit,
-  clusterExchangeLimit,
-  defaultQueueType,
-  membershipReconciliation,
-}: BrokerConfig): readonly string[] {
-  const given: readonly (readonly [string, string | number | undefined])[] = [
-    ['queue_master_locator', queueMasterLocator === 'client-local' ? undefined : queueMasterLocator],
-    ['queue_leader_locator', queueLeaderLocator === 'client-local' ? undefined : queueLeaderLocator],
-    [
-      'consumer_disconnected_timeout',
-      consumerDisconnectedTimeoutUs === undefined ? undefined : toMilliseconds(consumerDisconnectedTimeoutUs),
-    ],
-    ['cluster_queue_limit', clusterQueueLimit],
-    ['cluster_exchange_limit', clusterExchangeLimit],
-    ['default_queue_type', defaultQueueType === 'classic' ? undefined : defaultQueueType],
-  ];
-  return [
-    ...given.filter(([, value]) => value !== undefined).map(([key, value]) => `${key} = ${value}`),
-    ...formatReconciliationLines(membershipReconciliation),
-    ...permittableFeatures
-      .filter((feature) => !deniedFeatures.includes(feature))
-      .map((feature) => `deprecated_features.permit.${feature} = true`),
-  ];
 }

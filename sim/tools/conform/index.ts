@@ -1,9 +1,4 @@
 /** What other features may import: RabbitMQ's configuration files. */
-export {
-  formatAdvancedConfig,
-  formatPartitionLines,
-  formatSettingLines,
-  formatTextLine,
-} from './broker-config.ts';
+export { formatAdvancedConfig } from './broker-config.ts';
 export { toOperatorParameter, toVhostRow } from './definitions.ts';
 export { chooseDialect } from './dialects.ts';

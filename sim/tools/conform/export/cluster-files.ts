@@ -1,5 +1,5 @@
 /** Files for a real cluster. They cannot express links, disks, passwords, or where a queue is declared. */
-import { classifySetting } from '../../../core/public/language.ts';
+import { classifySetting, formatConfLines } from '../../../core/public/language.ts';
 import {
   type BrokerConfig,
   type FieldTable,
@@ -9,15 +9,7 @@ import {
   type Scenario,
   type ScenarioCluster,
 } from '../../../core/public/scenario.ts';
-import {
-  chooseDialect,
-  formatAdvancedConfig,
-  formatPartitionLines,
-  formatSettingLines,
-  formatTextLine,
-  toOperatorParameter,
-  toVhostRow,
-} from '../index.ts';
+import { chooseDialect, formatAdvancedConfig, toOperatorParameter, toVhostRow } from '../index.ts';
 
 export interface ClusterFile {
   readonly name: string;
@@ -87,20 +79,13 @@ function formatConf(
   members: readonly NodeSpec[],
   config: BrokerConfig,
 ): string {
-  const { name, nodes, netTicktimeUs, partitionHandling } = scenario;
-  const lines = [
-    ...formatTextLine(
-      'cluster_name',
-      cluster.givenName ?? (nodes.length > cluster.nodes.length ? cluster.name : name),
-    ),
-    `net_ticktime = ${Math.round(netTicktimeUs / 1_000_000)}`,
-    'cluster_formation.peer_discovery_backend = classic_config',
-    ...members.map(
-      (node, at) => `cluster_formation.classic_config.nodes.${at + 1} = ${toFullName(node.name)}`,
-    ),
-    ...formatPartitionLines(partitionHandling, toFullName),
-    ...formatSettingLines(scenario, config),
-  ];
+  const { name, nodes, netTicktimeUs } = scenario;
+  const lines = formatConfLines(scenario, config, {
+    clusterName: cluster.givenName ?? (nodes.length > cluster.nodes.length ? cluster.name : name),
+    netTicktimeUs,
+    peers: members.map((node) => node.name),
+    toErlangName: toFullName,
+  });
   return `${lines.join('\n')}\n`;
 }
 
