@@ -1,30 +1,29 @@
 /**
- * RabbitMQ on Kubernetes: the manifests and charts that describe it, the pods as the model sees them, and the lines
- * that fix them.
+ * What a deployment of RabbitMQ on Kubernetes amounts to, and the lines that fix it. It hides the tables of Bitnami's
+ * chart, the rules of Kubernetes and the cluster operator by version, and the parsing of shell scripts.
  */
 
-// Manifests
-export { readDocuments, readParts } from '../inputs/manifests/documents.ts';
-export { Part } from '../inputs/manifests/part.ts';
-
-// Charts
-export { findValues, listCharts, hasRabbitmqKeys } from '../inputs/manifests/recognise-values.ts';
+// Helm values, and the versions of Bitnami's chart
+export { findValues, hasRabbitmqKeys, listCharts } from '../inputs/manifests/recognise-values.ts';
 export {
   type ChartDescription,
   type ChartRange,
   describeChart,
   guessChartVersion,
 } from '../inputs/manifests/chart-versions.ts';
-export { expandStopScript } from '../scenario/kubernetes/chart.ts';
+export { isFrom } from '../../model/world/kubernetes/version-order.ts';
 
 // Pods
 export type { StatefulSet, WorkerNode } from '../../model/world/kubernetes/stateful-set.ts';
-export { isFrom } from '../../model/world/kubernetes/version-order.ts';
+export { type PodBehaviour, predictPodBehaviour } from '../scenario/predictions/pods.ts';
+export { selectsKubernetesDiscovery } from '../scenario/build/config.ts';
 
-// The commands of probes and hooks
+// Probes and hooks, reduced to what the model reads
 export { redactCommand, redactPath } from '../inputs/manifests/allowed-commands.ts';
+export { extractStartupWait } from '../inputs/manifests/written-probe.ts';
+export { expandStopScript } from '../scenario/kubernetes/chart.ts';
 
-// Memory limits of containers
+// Memory limits
 export {
   assessMemoryLimit,
   computeOverrideBytes,
@@ -32,13 +31,10 @@ export {
   WATERMARK_SHARE,
 } from '../scenario/container-limit.ts';
 
-// Fixes
+// Fixes, in the format of the user's file
 export {
   type FileKind,
   formatRemedyLines,
   type ManifestKind,
   type ManifestRemedy,
 } from '../inputs/manifests/remedies.ts';
-export { readExportPart } from '../inputs/manifests/export-part.ts';
-export { extractStartupWait } from '../inputs/manifests/written-probe.ts';
-export { type PodBehaviour, predictPodBehaviour } from '../scenario/predictions/pods.ts';

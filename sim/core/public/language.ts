@@ -1,17 +1,9 @@
 /**
- * The scenario language, for tools that write or edit scenarios: its schema, units and frameworks, and the
- * `rabbitmq.conf` keys and definitions that it accepts.
+ * The values of the scenario language, read and written. It hides their syntax and quoting: what these functions write,
+ * a scenario reads back unchanged.
  */
 
-// Loading from text, with overrides
-export { type SetOptions, toReaderOptions } from '../inputs/load-options.ts';
-export { type Override, parseOverride } from '../scenario/overrides.ts';
-
-// The schema
-export { workloadKinds } from '../scenario/schema/workloads/workload.ts';
-
-// Units
-export { isBareUnit, parseInformationUnit } from '../scenario/build/rabbitmq-sizes.ts';
+// Quantities, such as `250ms` or `2GiB`
 export {
   capacity,
   formatTime,
@@ -22,20 +14,15 @@ export {
   time,
 } from '../scenario/units.ts';
 
-// Writing YAML
+// Overrides, as `--set` takes them
+export { type Override, parseOverride } from '../scenario/overrides.ts';
+
+// Keys and values as one line of YAML
+export { formatFlowValue, formatKey } from '../scenario/flow-text.ts';
+export { workloadKinds } from '../scenario/schema/workloads/workload.ts';
+
+// Whole scenarios
+export { type SetOptions, toReaderOptions } from '../inputs/load-options.ts';
 export { formatDraft, setKeys } from '../fixes/draft.ts';
 export { YamlWriter } from '../fixes/yaml-writer.ts';
-export { formatFlowValue, formatKey } from '../scenario/flow-text.ts';
-
-// rabbitmq.conf
-export { formatConfLines } from '../scenario/format-conf.ts';
-
-// Definitions
-export { isEssentialEntry } from '../scenario/left-out.ts';
-
-// Frameworks
-export { classifySetting } from '../scenario/classify-setting.ts';
-export { selectsKubernetesDiscovery } from '../scenario/build/config.ts';
-export { readExport } from '../scenario/export-contents.ts';
-export { type FrameworkSettings, getFrameworkSettings } from '../scenario/frameworks/framework-settings.ts';
 export { SCENARIO_CHARACTERS_MAX } from '../scenario/document.ts';

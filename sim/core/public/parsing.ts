@@ -1,9 +1,10 @@
 /**
- * Reads a user's text, and says what is wrong with it. Throw `ScenarioError` for a place in a file, and `UsageError`
- * for a request. Redact whatever you quote.
+ * Reads a user's YAML or JSON with the place of each value, and says what is wrong with it. It hides the parsers'
+ * limits and the rules for secrets: throw `ScenarioError` for a place in a file and `UsageError` for a request, and
+ * redact whatever you quote.
  */
 
-// YAML and JSON with the place of each value
+// Plain data, and places in a text
 export {
   createOrigin,
   type Data,
@@ -17,8 +18,13 @@ export {
   toMap,
   readYaml,
 } from '../scenario/document.ts';
-export { readForeignYaml } from '../scenario/foreign-yaml.ts';
 export { tryParseJson } from '../scenario/json.ts';
+
+// Documents whose values keep their places
+export { Part } from '../inputs/manifests/part.ts';
+export { readDocuments, readParts } from '../inputs/manifests/documents.ts';
+export { readExportPart } from '../inputs/manifests/export-part.ts';
+export { readForeignYaml } from '../scenario/foreign-yaml.ts';
 
 // Errors
 export { UsageError } from '../inputs/usage-error.ts';
@@ -30,6 +36,8 @@ export {
   ScenarioError,
   type Warning,
 } from '../scenario/problem.ts';
+
+// Misspelt names
 export { didYouMean, findMisspelling } from '../scenario/suggest.ts';
 export { countEdits } from '../../model/catalog/rules/suggestions.ts';
 

@@ -1,6 +1,7 @@
 /**
- * RabbitMQ's rules as functions that need no running cluster: names, routing, policies and permissions. They are the
- * model's own code, so a tool that judges a real cluster agrees with a simulation of it.
+ * What RabbitMQ makes of names, settings, definitions and clients, without a running cluster. It hides the tables of
+ * keys and the broker's algorithms, which are the model's own: a tool that judges a real cluster agrees with its
+ * simulation.
  */
 
 // Rules and hazards
@@ -18,8 +19,17 @@ export {
   toResourceName,
 } from '../../model/world/records/resource-name.ts';
 
-// Routing
+// rabbitmq.conf
+export { classifySetting } from '../scenario/classify-setting.ts';
+export { isBareUnit, parseInformationUnit } from '../scenario/build/rabbitmq-sizes.ts';
+export { formatConfLines } from '../scenario/format-conf.ts';
+
+// Definitions, and what the model covers of them
+export { readExport } from '../scenario/export-contents.ts';
+export { isEssentialEntry } from '../scenario/left-out.ts';
 export { isModelledExchangeType } from '../../model/world/rabbitmq/broker/exchange.ts';
+
+// Routing
 export { createBindingMatcher } from '../scenario/predictions/binding-matcher.ts';
 
 // Policies, and the settings that they give a queue
@@ -31,9 +41,8 @@ export {
 export { compilePattern, PatternError } from '../../model/world/rabbitmq/broker/amqp/pattern.ts';
 export type { PolicyRecord } from '../../model/world/rabbitmq/broker/policies.ts';
 
-// Clients and their access
+// Clients, their frameworks and their access
+export { type FrameworkSettings, getFrameworkSettings } from '../scenario/frameworks/framework-settings.ts';
 export { predictBufferedSeconds } from '../scenario/predictions/clients.ts';
 export { type CompiledPermission, compilePermission } from '../scenario/predictions/permissions.ts';
 export { parseAmqpUri } from '../../model/world/rabbitmq/broker/amqp/uri.ts';
-
-// Memory

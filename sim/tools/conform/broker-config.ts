@@ -3,7 +3,7 @@
  * settings that need Erlang terms. The laboratory adds settings so that several brokers fit on a small machine. No rule
  * depends on these.
  */
-import { classifySetting, formatConfLines } from '../../core/public/language.ts';
+import { classifySetting, formatConfLines } from '../../core/public/rabbitmq.ts';
 import type {
   BrokerConfig,
   FieldTable,

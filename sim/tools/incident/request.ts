@@ -1,7 +1,13 @@
 /** The request to explain an incident, and the files that it names besides the logs. */
 import { readText } from '../../core/public/files.ts';
-import { readExportPart } from '../../core/public/kubernetes.ts';
-import { type DataMap, isDataMap, readYaml, toList, UsageError } from '../../core/public/parsing.ts';
+import {
+  readExportPart,
+  type DataMap,
+  isDataMap,
+  readYaml,
+  toList,
+  UsageError,
+} from '../../core/public/parsing.ts';
 import { parseMoment, parseZone } from './moments.ts';
 import { findLogFiles } from './logs/log-files.ts';
 

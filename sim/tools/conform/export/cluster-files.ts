@@ -1,5 +1,5 @@
 /** Files for a real cluster. They cannot express links, disks, passwords, or where a queue is declared. */
-import { classifySetting, formatConfLines } from '../../../core/public/language.ts';
+import { classifySetting, formatConfLines } from '../../../core/public/rabbitmq.ts';
 import {
   type BrokerConfig,
   type FieldTable,

@@ -1,6 +1,13 @@
 /** What a user asks about capacity, and the metrics with which they replace what the files do not say. */
 import type { ClusterRequest } from '../readers/read-cluster.ts';
-import * as units from '../../../core/public/language.ts';
+import {
+  capacity,
+  parseQuantity,
+  type Quantity,
+  rate,
+  suggestQuantity,
+  time,
+} from '../../../core/public/language.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
 
 /** Quantities are written as in a scenario: `6h`, `500/s`, `2kB`, `4GiB`. */
@@ -42,8 +49,8 @@ export const OUTAGE_MAX_S = 30 * DAY_S;
 export const CONSUMERS_MAX = 1_000;
 
 /** Outages can last for days, which scenarios have no unit for. */
-const longTime: units.Quantity = {
-  ...units.time,
+const longTime: Quantity = {
+  ...time,
   examples: '90s, 30m, 6h or 2d',
   pattern: /^(\d{1,9}(?:\.\d{1,9})?)(s|m|h|d)$/,
   units: { s: 1, m: 60, h: HOUR_S, d: DAY_S },
@@ -58,32 +65,32 @@ export function readQuestion(options: CapacityOptions): CapacityQuestion {
   return {
     awayS: read('consumers-away', options.consumersAway, longTime, '1s', '30d'),
     drainWithinS: read('drain-within', options.drainWithin, longTime, '1s', '30d'),
-    ratePerSecond: read('rate', options.rate, units.rate, '0.01/s', '100000/s'),
-    bodyBytes: whole(read('body', options.body, units.capacity, '1B', '512MiB')),
-    memoryBytes: whole(read('memory', options.memory, units.capacity, '64MiB', '16TiB')),
-    diskBytes: whole(read('disk', options.disk, units.capacity, '1MiB', '999TiB')),
+    ratePerSecond: read('rate', options.rate, rate, '0.01/s', '100000/s'),
+    bodyBytes: whole(read('body', options.body, capacity, '1B', '512MiB')),
+    memoryBytes: whole(read('memory', options.memory, capacity, '64MiB', '16TiB')),
+    diskBytes: whole(read('disk', options.disk, capacity, '1MiB', '999TiB')),
     consumers,
-    processingUs: whole(read('processing-time', options.processingTime, units.time, '1us', '1h')),
+    processingUs: whole(read('processing-time', options.processingTime, time, '1us', '1h')),
   };
 }
 
 function read(
   flag: string,
   written: string | undefined,
-  quantity: units.Quantity,
+  quantity: Quantity,
   least: string,
   most: string,
 ): number | null {
   if (written === undefined) return null;
-  const value = units.parseQuantity(quantity, written);
+  const value = parseQuantity(quantity, written);
   if (value === undefined) {
-    const meant = units.suggestQuantity(quantity === longTime ? units.time : quantity, written);
+    const meant = suggestQuantity(quantity === longTime ? time : quantity, written);
     throw new UsageError(
       `--${flag} expects ${quantity.what} such as ${quantity.examples}, not "${written}"`,
       meant === undefined || meant === written ? undefined : `did you mean ${meant}?`,
     );
   }
-  if (value < units.parseQuantity(quantity, least)! || value > units.parseQuantity(quantity, most)!)
+  if (value < parseQuantity(quantity, least)! || value > parseQuantity(quantity, most)!)
     throw new UsageError(`--${flag} must be between ${least} and ${most}, not ${written}`);
   return value;
 }

@@ -1,8 +1,9 @@
 /** The file of accepted risks: findings that a team has decided to live with, each with its reason. */
 import { isSeq } from 'yaml';
 import { readText } from '../../../../core/public/files.ts';
-import { type Part, readDocuments } from '../../../../core/public/kubernetes.ts';
 import {
+  type Part,
+  readDocuments,
   createOrigin,
   didYouMean,
   locateOffset,

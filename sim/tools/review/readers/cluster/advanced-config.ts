@@ -1,5 +1,6 @@
 /** Reads `advanced.config` and `rabbitmq.config`. Settings without a key in `rabbitmq.conf` become a remark. */
-import { classifySetting, formatFlowValue } from '../../../../core/public/language.ts';
+import { formatFlowValue } from '../../../../core/public/language.ts';
+import { classifySetting } from '../../../../core/public/rabbitmq.ts';
 import {
   createOrigin,
   type Data,

@@ -1,5 +1,5 @@
 /** Decides which values of `rabbitmq.conf` and `advanced.config` are copied. Of all other settings only the key is. */
-import { classifySetting } from '../../../../core/public/language.ts';
+import { classifySetting } from '../../../../core/public/rabbitmq.ts';
 import { isPlainValue, redactExcerpt, WITHHELD } from '../../../../core/public/parsing.ts';
 import type { ConfSetting } from './conf-file.ts';
 

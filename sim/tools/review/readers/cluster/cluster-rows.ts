@@ -1,5 +1,5 @@
 /** Turns the settings of a cluster into rows of a scenario. */
-import { isBareUnit } from '../../../../core/public/language.ts';
+import { isBareUnit } from '../../../../core/public/rabbitmq.ts';
 import type { Data } from '../../../../core/public/parsing.ts';
 import { describeRelease } from '../../../../core/public/versions.ts';
 import type { ConfSetting } from './conf-file.ts';

@@ -1,6 +1,11 @@
 /** Collects definitions from ConfigMaps, Secrets, Helm values and objects of the topology operator. */
-import { type Part, readExportPart } from '../../../../core/public/kubernetes.ts';
-import { type DataMap, type Place, toMap } from '../../../../core/public/parsing.ts';
+import {
+  type Part,
+  readExportPart,
+  type DataMap,
+  type Place,
+  toMap,
+} from '../../../../core/public/parsing.ts';
 import { isolateBlock } from '../kubernetes/manifests/chart-values.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 

@@ -1,5 +1,6 @@
 /** Reads a definitions file into plain rows, in the same way as `definitions:` in a scenario. */
-import { formatFlowValue, readExport } from '../../../../core/public/language.ts';
+import { formatFlowValue } from '../../../../core/public/language.ts';
+import { readExport } from '../../../../core/public/rabbitmq.ts';
 import { type DataMap, toList, toMap } from '../../../../core/public/parsing.ts';
 import { DEFAULT_VERSION } from '../../../../core/public/versions.ts';
 import { toPrintable } from '../../../../core/public/wording.ts';

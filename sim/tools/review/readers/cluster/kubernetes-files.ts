@@ -25,9 +25,9 @@ import {
 import { readClusterName, readTopologyRows } from './topology-objects.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
 import { findMisspeltValues } from '../kubernetes/manifests/misspelt-values.ts';
-import { type Part, describeChart } from '../../../../core/public/kubernetes.ts';
-import { parseInformationUnit } from '../../../../core/public/language.ts';
-import { createOrigin, redactExcerpt, type Warning } from '../../../../core/public/parsing.ts';
+import { describeChart } from '../../../../core/public/kubernetes.ts';
+import { type Part, createOrigin, redactExcerpt, type Warning } from '../../../../core/public/parsing.ts';
+import { parseInformationUnit } from '../../../../core/public/rabbitmq.ts';
 import { readPodZones } from '../kubernetes/manifests/placement.ts';
 import { readAdvancedConfig } from './advanced-config.ts';
 import { readConf, type ConfSetting } from './conf-file.ts';

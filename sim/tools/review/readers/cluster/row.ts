@@ -1,5 +1,6 @@
 /** Row of a scenario in the making. The part that the simulator refuses becomes a comment with the reason. */
-import { formatFlowValue, formatKey, isEssentialEntry } from '../../../../core/public/language.ts';
+import { formatFlowValue, formatKey } from '../../../../core/public/language.ts';
+import { isEssentialEntry } from '../../../../core/public/rabbitmq.ts';
 import { type Data, type DataMap as Fields, toMap } from '../../../../core/public/parsing.ts';
 
 /** Maps from which single entries can be removed, and a field that can be removed as a whole. */

@@ -1,6 +1,5 @@
 /** The scenario that was made from the files of a real cluster, with what was read and what was guessed. */
-import type { Part } from '../../../../core/public/kubernetes.ts';
-import type { Warning } from '../../../../core/public/parsing.ts';
+import type { Part, Warning } from '../../../../core/public/parsing.ts';
 import type { ConfSetting } from './conf-file.ts';
 import type { DefinitionsSource } from './definition-sources.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';

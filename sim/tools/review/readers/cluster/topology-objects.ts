@@ -1,6 +1,5 @@
 /** Translates the objects of RabbitMQ's Messaging Topology Operator into rows of a definitions export. */
-import type { Part } from '../../../../core/public/kubernetes.ts';
-import { type DataMap, redactExcerpt, toMap } from '../../../../core/public/parsing.ts';
+import { type Part, type DataMap, redactExcerpt, toMap } from '../../../../core/public/parsing.ts';
 import type { DefinitionRow } from './definition-sources.ts';
 
 /** The name of the RabbitmqCluster that an object belongs to; null if it is not a topology object. */

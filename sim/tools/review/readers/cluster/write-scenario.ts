@@ -1,10 +1,6 @@
 /** Writes a first scenario of a real cluster, with a plausible load, one fault, and common expectations. */
-import {
-  formatFlowValue,
-  formatKey,
-  SCENARIO_CHARACTERS_MAX,
-  selectsKubernetesDiscovery,
-} from '../../../../core/public/language.ts';
+import { selectsKubernetesDiscovery } from '../../../../core/public/kubernetes.ts';
+import { formatFlowValue, formatKey, SCENARIO_CHARACTERS_MAX } from '../../../../core/public/language.ts';
 import { type Problem, toMap, UsageError } from '../../../../core/public/parsing.ts';
 import { DEFAULT_VERSION, knownVersions } from '../../../../core/public/versions.ts';
 import { formatNumber } from '../../../../core/public/wording.ts';

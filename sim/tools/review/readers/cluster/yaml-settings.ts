@@ -1,7 +1,6 @@
 /** Common parts of the readers of YAML files: counted nodes, and embedded files of RabbitMQ. */
 import { isScalar } from 'yaml';
-import type { Part } from '../../../../core/public/kubernetes.ts';
-import { ScenarioError } from '../../../../core/public/parsing.ts';
+import { type Part, ScenarioError } from '../../../../core/public/parsing.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
 import { isolateBlock } from '../kubernetes/manifests/chart-values.ts';
 import type { DefinitionsSource } from './definition-sources.ts';

@@ -1,6 +1,6 @@
 /** The configuration that a broker finds in its container: mounted or copied files, and environment variables. */
 import path from 'node:path';
-import { Part } from '../../../../core/public/kubernetes.ts';
+import { Part } from '../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { readAdvancedConfig } from '../cluster/advanced-config.ts';
 import { readConf, type ConfSetting } from '../cluster/conf-file.ts';

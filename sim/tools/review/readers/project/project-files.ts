@@ -2,8 +2,7 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { tryReadOrdinaryFile } from '../../../../core/public/files.ts';
-import { type Part, readDocuments } from '../../../../core/public/kubernetes.ts';
-import { ScenarioError } from '../../../../core/public/parsing.ts';
+import { type Part, readDocuments, ScenarioError } from '../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import { formatCounted, formatNumber } from '../../../../core/public/wording.ts';

@@ -3,10 +3,9 @@ import {
   type FileKind,
   formatRemedyLines,
   type ManifestRemedy,
-  readDocuments,
   predictPodBehaviour,
 } from '../../../../core/public/kubernetes.ts';
-import type { Place } from '../../../../core/public/parsing.ts';
+import { readDocuments, type Place } from '../../../../core/public/parsing.ts';
 import { type HazardId, isHazardId } from '../../../../core/public/rabbitmq.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';

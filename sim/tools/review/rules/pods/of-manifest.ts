@@ -1,6 +1,5 @@
 /** Weaknesses that only the team's own files show, because a scenario has no words for them. */
-import type { Part } from '../../../../core/public/kubernetes.ts';
-import { isPlainValue, WITHHELD } from '../../../../core/public/parsing.ts';
+import { type Part, isPlainValue, WITHHELD } from '../../../../core/public/parsing.ts';
 import { isSeparate, type FoundSet } from '../../readers/kubernetes/manifests/found-set.ts';
 import type { PodWeakness } from '../../readers/kubernetes/weakness.ts';
 

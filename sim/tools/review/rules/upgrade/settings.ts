@@ -1,5 +1,5 @@
 /** Obstacles in the settings of nodes. */
-import { isBareUnit } from '../../../../core/public/language.ts';
+import { isBareUnit } from '../../../../core/public/rabbitmq.ts';
 import {
   brings,
   findSettingChange,

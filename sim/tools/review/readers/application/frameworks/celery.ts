@@ -1,5 +1,5 @@
 /** Reads Celery applications whose broker is RabbitMQ. */
-import { getFrameworkSettings } from '../../../../../core/public/language.ts';
+import { getFrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
 import type { Application, Stated } from '../application.ts';
 import type { Codebase } from '../codebase.ts';
 import type { Construction, Expression } from '../expressions.ts';

@@ -1,5 +1,5 @@
 /** Reads the options of NestJS's RabbitMQ transport, and the handlers of @golevelup/nestjs-rabbitmq. */
-import { getFrameworkSettings } from '../../../../../core/public/language.ts';
+import { getFrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
 import type { Application, AppQueue, QueueName, Stated } from '../application.ts';
 import { type FieldSet, readFields } from '../arguments.ts';
 import type { Codebase } from '../codebase.ts';

@@ -1,5 +1,5 @@
 /** Looks up a framework's settings, with the keys, defaults and syntax that the simulator has for it. */
-import type { FrameworkSettings } from '../../../../../core/public/language.ts';
+import type { FrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../../core/public/results.ts';
 import type { Application, Stated } from '../application.ts';

@@ -1,8 +1,7 @@
 /** Reads Spring Boot's RabbitMQ settings, and the queues, listeners and templates of Spring AMQP. */
 import path from 'node:path';
-import { type Part, readDocuments } from '../../../../../core/public/kubernetes.ts';
-import { getFrameworkSettings } from '../../../../../core/public/language.ts';
-import { type Data, ScenarioError } from '../../../../../core/public/parsing.ts';
+import { type Part, readDocuments, type Data, ScenarioError } from '../../../../../core/public/parsing.ts';
+import { getFrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
 import type { FindingLocation } from '../../../../../core/public/results.ts';
 import type { TextFile } from '../../kubernetes/manifests/cluster-files.ts';
 import { blankComments } from '../../project/comments.ts';

@@ -1,8 +1,7 @@
 /** Reads the AMQP transports of Symfony Messenger from its YAML settings. */
 import path from 'node:path';
-import { type Part, readDocuments } from '../../../../../core/public/kubernetes.ts';
-import { getFrameworkSettings } from '../../../../../core/public/language.ts';
-import { ScenarioError, toMap } from '../../../../../core/public/parsing.ts';
+import { type Part, readDocuments, ScenarioError, toMap } from '../../../../../core/public/parsing.ts';
+import { getFrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
 import { groupBy } from '../../../../../core/public/utilities.ts';
 import type { TextFile } from '../../kubernetes/manifests/cluster-files.ts';
 import { isInside, toLocation } from '../../project/project-files.ts';

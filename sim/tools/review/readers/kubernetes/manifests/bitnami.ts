@@ -1,11 +1,10 @@
 /** Reads values of Bitnami's chart: the pods that the chart makes from them, by the version of the chart. */
 import {
-  type Part,
   type ChartDescription,
   describeChart,
   guessChartVersion,
 } from '../../../../../core/public/kubernetes.ts';
-import type { Data } from '../../../../../core/public/parsing.ts';
+import type { Part, Data } from '../../../../../core/public/parsing.ts';
 import { readAffinityKeys, readHook, readProbe, readStorageKeys } from './pod-spec.ts';
 import { readBudgetKeys, readFields, readWorkerNodeKeys } from './related-resources.ts';
 import { findExactVersion, parseChartRange } from './chart-range.ts';

@@ -4,14 +4,8 @@
  * of Kustomize.
  */
 import { isScalar, Scalar, type Node } from 'yaml';
-import {
-  findValues,
-  hasRabbitmqKeys,
-  listCharts,
-  Part,
-  readDocuments,
-} from '../../../../../core/public/kubernetes.ts';
-import type { Data } from '../../../../../core/public/parsing.ts';
+import { findValues, hasRabbitmqKeys, listCharts } from '../../../../../core/public/kubernetes.ts';
+import { Part, readDocuments, type Data } from '../../../../../core/public/parsing.ts';
 import { findResource } from './related-resources.ts';
 
 export type Maker = 'bitnami' | 'groundhog2k' | 'cloudpirates' | 'rabbitmq-ha';

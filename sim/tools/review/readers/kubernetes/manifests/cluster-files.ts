@@ -1,11 +1,6 @@
 /** Reads all files of a team for Kubernetes together, because one file often has what another one leaves open. */
-import {
-  findValues,
-  isFrom,
-  listCharts,
-  type Part,
-  readDocuments,
-} from '../../../../../core/public/kubernetes.ts';
+import { findValues, isFrom, listCharts } from '../../../../../core/public/kubernetes.ts';
+import { type Part, readDocuments } from '../../../../../core/public/parsing.ts';
 import { findBrokerSets, readStatefulSet } from './stateful-sets.ts';
 import { readBitnamiSet } from './bitnami.ts';
 import {

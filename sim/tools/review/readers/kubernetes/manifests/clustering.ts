@@ -1,7 +1,7 @@
 /** Whether the pods of a team's own StatefulSet find each other, or are separate nodes. */
 import { findResource } from './related-resources.ts';
 import { listEmbeddedFiles, listMountedHolders } from './embedded-files.ts';
-import type { Part } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 import { findBrokerContainer } from './pod-spec.ts';
 
 /** `unknown`: the settings are in a file that was not given, or in the image. */

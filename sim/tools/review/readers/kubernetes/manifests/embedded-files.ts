@@ -1,6 +1,6 @@
 /** Files of RabbitMQ inside ConfigMaps and Secrets, such as `rabbitmq.conf` and definitions. */
 import { selectByKind } from './related-resources.ts';
-import type { Part } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 
 export interface EmbeddedFile {
   readonly name: string;

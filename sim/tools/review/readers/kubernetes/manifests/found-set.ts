@@ -1,6 +1,6 @@
 /** The pods of a cluster as a team's own files describe them, in the keys that `nodes` of a scenario has. */
-import type { ManifestKind, Part } from '../../../../../core/public/kubernetes.ts';
-import { type Data, isDataMap } from '../../../../../core/public/parsing.ts';
+import type { ManifestKind } from '../../../../../core/public/kubernetes.ts';
+import { type Part, type Data, isDataMap } from '../../../../../core/public/parsing.ts';
 import { redactKeyedValue } from './allowed-values.ts';
 import { refuseOtherWord } from './known-words.ts';
 import type { Clustering } from './clustering.ts';

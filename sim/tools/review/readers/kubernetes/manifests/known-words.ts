@@ -1,6 +1,11 @@
 /** Words that Kubernetes takes under a key. It refuses a manifest with others, so no set has them. */
-import type { Part } from '../../../../../core/public/kubernetes.ts';
-import { type Data, didYouMean, locateOffset, ScenarioError } from '../../../../../core/public/parsing.ts';
+import {
+  type Part,
+  type Data,
+  didYouMean,
+  locateOffset,
+  ScenarioError,
+} from '../../../../../core/public/parsing.ts';
 
 const words: Readonly<Record<string, readonly string[]>> = {
   podManagementPolicy: ['OrderedReady', 'Parallel'],

@@ -2,8 +2,12 @@
  * Refuses misspelt fields of manifests, as Kubernetes does. A cluster without `replica` would look like a cluster with
  * one pod.
  */
-import type { Part } from '../../../../../core/public/kubernetes.ts';
-import { findMisspelling, type Problem, ScenarioError } from '../../../../../core/public/parsing.ts';
+import {
+  type Part,
+  findMisspelling,
+  type Problem,
+  ScenarioError,
+} from '../../../../../core/public/parsing.ts';
 
 /** The fields of an object, and of the objects below. A field with a list stands for each element. */
 interface KnownFields {

@@ -1,6 +1,5 @@
 /** Finds misspelt values of the chart from Bitnami. Helm accepts all values, and the chart ignores unknown ones. */
-import type { Part } from '../../../../../core/public/kubernetes.ts';
-import { countEdits, type Warning } from '../../../../../core/public/parsing.ts';
+import { type Part, countEdits, type Warning } from '../../../../../core/public/parsing.ts';
 import type { ChartValues } from './chart-values.ts';
 
 const probe =

@@ -10,7 +10,7 @@ import {
 } from './related-resources.ts';
 import { findDefaultImage } from './default-images.ts';
 import { Keys, type FoundSet } from './found-set.ts';
-import type { Part } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 import { readTolerationKeys } from './placement.ts';
 
 /** Annotation with which a newer operator keeps the startup probe of its predecessors. */

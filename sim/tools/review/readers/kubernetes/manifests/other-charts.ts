@@ -3,8 +3,7 @@
  * plain StatefulSets for the official image, so the scenario gets every key that differs from the defaults of
  * Kubernetes.
  */
-import type { Part } from '../../../../../core/public/kubernetes.ts';
-import type { Data } from '../../../../../core/public/parsing.ts';
+import type { Part, Data } from '../../../../../core/public/parsing.ts';
 import { allowsOnlyOlder } from './chart-range.ts';
 import { readBudgetKeys, readFields, readWorkerNodeKeys } from './related-resources.ts';
 import { nameStatefulSet } from './bitnami.ts';

@@ -1,7 +1,7 @@
 /** Reads where the pods of a set run, and how long they stay on a worker node that has failed. */
 import { findResource, selectByKind, readZone } from './related-resources.ts';
 import { Keys, type FoundSet } from './found-set.ts';
-import type { Part } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 
 /** The zone of each pod, from `kubectl get pod,node`; null unless the files have all pods and their zones. */
 export function readPodZones(

@@ -1,6 +1,6 @@
 /** Reads the template of a StatefulSet: probes, hooks, the grace period, volumes, and the rule for machines. */
-import { extractStartupWait, type Part, expandStopScript } from '../../../../../core/public/kubernetes.ts';
-import type { Data } from '../../../../../core/public/parsing.ts';
+import { extractStartupWait, expandStopScript } from '../../../../../core/public/kubernetes.ts';
+import type { Part, Data } from '../../../../../core/public/parsing.ts';
 import { readFields, isLocalClass, findResource } from './related-resources.ts';
 import { isBrokerImage } from './broker-image.ts';
 import { Keys } from './found-set.ts';

@@ -1,8 +1,7 @@
 /**
  * Resources that affect the pods of a StatefulSet: Services, PodDisruptionBudgets, storage classes and worker nodes.
  */
-import type { Part } from '../../../../../core/public/kubernetes.ts';
-import type { Data } from '../../../../../core/public/parsing.ts';
+import type { Part, Data } from '../../../../../core/public/parsing.ts';
 import { Keys } from './found-set.ts';
 
 /** Where the pods of a set are found among other resources. */

@@ -1,6 +1,5 @@
 /** Finds the Kubernetes resources in documents, such as the lists that `kubectl get -o yaml` prints. */
-import type { Part } from '../../../../../core/public/kubernetes.ts';
-import { locateOffset, ScenarioError } from '../../../../../core/public/parsing.ts';
+import { type Part, locateOffset, ScenarioError } from '../../../../../core/public/parsing.ts';
 
 /** Kinds that are read, or that belong to the same manifests. */
 const kinds =

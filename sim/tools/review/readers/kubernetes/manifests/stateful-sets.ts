@@ -13,7 +13,7 @@ import { isBrokerImage } from './broker-image.ts';
 import { detectClustering } from './clustering.ts';
 import { listEmbeddedFiles } from './embedded-files.ts';
 import { Keys, type FoundSet } from './found-set.ts';
-import type { Part } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 import { findBrokerContainer, readDataVolumeSize, readSpecKeys, readVolumeKeys } from './pod-spec.ts';
 
 export function findBrokerSets(resources: readonly Part[]): readonly Part[] {

@@ -1,7 +1,7 @@
 /** The environment of a container in a pod, including what it takes from ConfigMaps and Secrets. */
 import { findResource } from './related-resources.ts';
 import { listFiles } from './embedded-files.ts';
-import type { Part } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 
 /** The value may be a secret, so it must not reach any output. */
 export interface Variable {

@@ -1,6 +1,6 @@
 /** Finds the Compose files of a project, decides which are used together, and groups their brokers into clusters. */
 import path from 'node:path';
-import type { Part } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 import { groupBy } from '../../../../../core/public/utilities.ts';
 import { joinDefinitions } from '../../cluster/definition-sources.ts';
 import { toSettingsFile } from '../settings-file.ts';

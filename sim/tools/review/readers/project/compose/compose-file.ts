@@ -1,6 +1,5 @@
 /** Reads a single Compose file as one cluster, with the configuration that its services mount. */
-import { readParts } from '../../../../../core/public/kubernetes.ts';
-import { createOrigin } from '../../../../../core/public/parsing.ts';
+import { readParts, createOrigin } from '../../../../../core/public/parsing.ts';
 import { composeSettings, isJoined } from './compose-settings.ts';
 import { readServiceBroker } from './service-broker.ts';
 import { readServices } from './services.ts';

@@ -1,5 +1,5 @@
 /** Reads which of RabbitMQ's ports a Compose service publishes. */
-import type { Part } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 import type { Broker } from '../project.ts';
 import { toLocation } from '../project-files.ts';
 import type { ComposeService } from './services.ts';

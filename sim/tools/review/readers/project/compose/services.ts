@@ -1,6 +1,6 @@
 /** The services of one or more Compose files, merged as Compose merges them. */
 import path from 'node:path';
-import type { Part } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 import type { Variable } from '../../kubernetes/manifests/variables.ts';
 import { parseEnvFile, interpolateText, type VariableLookup } from '../interpolate.ts';
 import type { ProjectFiles } from '../project-files.ts';

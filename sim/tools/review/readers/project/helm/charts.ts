@@ -1,6 +1,7 @@
 /** Finds the Helm charts and values files of a project. Values are only interpreted if their chart is identified. */
 import path from 'node:path';
-import { findValues, Part } from '../../../../../core/public/kubernetes.ts';
+import { findValues } from '../../../../../core/public/kubernetes.ts';
+import { Part } from '../../../../../core/public/parsing.ts';
 import { quoteShellWord } from '../../../../../core/public/wording.ts';
 import { findExactVersion, isInRange, parseChartRange } from '../../kubernetes/manifests/chart-range.ts';
 import {

@@ -1,8 +1,14 @@
 /** Renders a team's own chart, as far as its templates stay within the common functions of Helm. */
 import path from 'node:path';
 import { LineCounter } from 'yaml';
-import { type Part, readParts } from '../../../../../core/public/kubernetes.ts';
-import { type DataMap, type Origin, ScenarioError, toMap } from '../../../../../core/public/parsing.ts';
+import {
+  type Part,
+  readParts,
+  type DataMap,
+  type Origin,
+  ScenarioError,
+  toMap,
+} from '../../../../../core/public/parsing.ts';
 import type { ProjectFiles } from '../project-files.ts';
 import { type Rendered, Renderer } from './template-renderer.ts';
 import { type Nodes, parseTemplate, TemplateError, UnsetValueError } from './template-syntax.ts';

@@ -1,6 +1,6 @@
 /** Renders each of a team's own charts with its default values, and with every values file that fits it. */
 import path from 'node:path';
-import { Part } from '../../../../../core/public/kubernetes.ts';
+import { Part } from '../../../../../core/public/parsing.ts';
 import { quoteShellWord } from '../../../../../core/public/wording.ts';
 import { findBrokerSets } from '../../kubernetes/manifests/stateful-sets.ts';
 import { renderWithHelm } from '../installed-tools.ts';

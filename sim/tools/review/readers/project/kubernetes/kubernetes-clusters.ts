@@ -1,6 +1,7 @@
 /** Finds the clusters in manifests, kustomizations and Helm values, each with the resources that belong to it. */
 import path from 'node:path';
-import { listCharts, type Part } from '../../../../../core/public/kubernetes.ts';
+import { listCharts } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 import { quoteShellWord } from '../../../../../core/public/wording.ts';
 import { joinDefinitions } from '../../cluster/definition-sources.ts';
 import { readClusterName, readTopologyRows } from '../../cluster/topology-objects.ts';

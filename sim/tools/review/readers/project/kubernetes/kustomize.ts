@@ -1,7 +1,6 @@
 /** Builds kustomizations from local files, keeping the file and line of every value. */
 import path from 'node:path';
-import { Part, readParts } from '../../../../../core/public/kubernetes.ts';
-import { createOrigin } from '../../../../../core/public/parsing.ts';
+import { Part, readParts, createOrigin } from '../../../../../core/public/parsing.ts';
 import { isolateBlock } from '../../kubernetes/manifests/chart-values.ts';
 import { buildWithKustomize } from '../installed-tools.ts';
 import { parseEnvFile } from '../interpolate.ts';

@@ -1,5 +1,5 @@
 /** Applies the two kinds of patches that Kustomize knows. Patched values keep their place in the patch. */
-import { Part } from '../../../../../core/public/kubernetes.ts';
+import { Part } from '../../../../../core/public/parsing.ts';
 
 /** The keys by which Kubernetes merges the lists of a pod. Other lists are replaced. */
 const mergeKeys = new Map([

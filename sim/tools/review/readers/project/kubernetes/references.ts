@@ -2,7 +2,7 @@
 import type { ConfSetting } from '../../cluster/conf-file.ts';
 import { officialImage } from '../../kubernetes/manifests/clustering.ts';
 import { listEmbeddedFiles } from '../../kubernetes/manifests/embedded-files.ts';
-import type { Part } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 import { findBrokerContainer } from '../../kubernetes/manifests/pod-spec.ts';
 import type { Literal } from '../project.ts';
 import { toLocation } from '../project-files.ts';

@@ -9,7 +9,7 @@ import type { ChartValues } from '../../kubernetes/manifests/chart-values.ts';
 import { collectClusterFiles } from '../../kubernetes/manifests/cluster-files.ts';
 import { listMountedHolders, type MountedHolder } from '../../kubernetes/manifests/embedded-files.ts';
 import { type FoundSet, isSeparate } from '../../kubernetes/manifests/found-set.ts';
-import type { Part } from '../../../../../core/public/kubernetes.ts';
+import type { Part } from '../../../../../core/public/parsing.ts';
 import { findBrokerContainer } from '../../kubernetes/manifests/pod-spec.ts';
 import { readEnvironment, type Variable } from '../../kubernetes/manifests/variables.ts';
 import type { FoundCluster } from '../assemble.ts';

@@ -1,8 +1,7 @@
 /** Reads the brokers that scripts start with `docker run`, as if they were Compose services. */
 import path from 'node:path';
 import { Document } from 'yaml';
-import { Part } from '../../../../../core/public/kubernetes.ts';
-import { createOrigin } from '../../../../../core/public/parsing.ts';
+import { Part, createOrigin } from '../../../../../core/public/parsing.ts';
 import type { TextFile } from '../../kubernetes/manifests/cluster-files.ts';
 import type { FoundCluster } from '../assemble.ts';
 import { groupServices } from '../compose/compose-clusters.ts';
