@@ -3,6 +3,7 @@ import { advancedSettings, modelledSettings } from './build/config.ts';
 import { findUnmodelledKey, suggestOtherPlace } from './rabbitmq-conf.ts';
 import { describeAllowedValues } from './value-kind.ts';
 
+/** Where a key belongs, and whether the model reads it. */
 export type SettingClass =
   /** A key of `rabbitmq.conf` that the model reads from `config`. */
   | { readonly kind: 'modelled' }

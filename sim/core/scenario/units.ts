@@ -1,5 +1,6 @@
 /** Quantities in scenarios, such as `250ms` or `4kB`. A missing unit is an error. 1 kB is 1,000 bytes. */
 
+/** A kind of quantity: how it is written, and what each unit is worth in its base unit. */
 export interface Quantity {
   readonly name: string;
   /** The quantity with its article, for messages. */

@@ -23,6 +23,7 @@ const kinds = {
     .describe('an application that creates queue churn by repeatedly declaring, binding and deleting queues'),
 };
 
+/** The keys under which a written workload has the settings of its client, such as `publish`. */
 export const workloadKinds = Object.keys(kinds) as (keyof typeof kinds)[];
 
 export const workload = z.strictObject({
