@@ -10,7 +10,6 @@ export type {
   LinkProperties,
   NodePair,
   NodeSpec,
-  PartitionHandling,
   Policy,
   Proxy,
   Queue,
