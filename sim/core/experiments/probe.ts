@@ -1,16 +1,27 @@
 /**
  * A probe is what a job wants from its run. It runs next to the simulation, usually in a worker process, where it can
- * read the history, the journal or the metrics. Its input and its output cross the process boundary, so both must be
- * plain data.
+ * make several runs or follow one closely. Its input and its output cross the process boundary, so both must be plain
+ * data.
  */
 import type { Scenario } from '../scenario/model.ts';
-import type { RunWithHistory } from '../engine/scenario-run.ts';
+import type { RunWithHistory, ScenarioRun, SimulateOptions } from '../engine/scenario-run.ts';
+import { ENGINE } from './engine-key.ts';
 import type { SeededRunOptions, Simulate } from './engine-types.ts';
+
+type SimulateWithHistory = (
+  scenario: Scenario,
+  options?: Partial<SeededRunOptions>,
+) => Promise<RunWithHistory>;
 
 /** What a probe can do in the process that runs it. */
 export interface ProbeContext {
   /** Runs a scenario, with its own seed by default. Rejects if the feature is cancelled. */
-  readonly simulate: (scenario: Scenario, options?: Partial<SeededRunOptions>) => Promise<RunWithHistory>;
+  readonly simulate: (
+    scenario: Scenario,
+    options?: Omit<SimulateOptions, 'onJournal'>,
+  ) => Promise<ScenarioRun>;
+  /** The same runs, with access to their journal and history. */
+  readonly [ENGINE]: { readonly simulate: SimulateWithHistory };
   /** Call this between the steps of other long work. Rejects if the feature is cancelled. */
   readonly checkpoint: () => Promise<void>;
   /** Does long synchronous work, which Ctrl-C abandons at once. Rejects if the feature is cancelled. */
@@ -47,14 +58,14 @@ export function runProbe(
   { name, input }: ProbeCall,
   scenario: Scenario,
   engine: Simulate,
-  context: Omit<ProbeContext, 'simulate'>,
+  context: Omit<ProbeContext, 'simulate' | typeof ENGINE>,
 ): Promise<unknown> {
   const { checkpoint, onProgress } = context;
   const probe = probes.get(name);
   if (probe === undefined) throw new Error(`no probe is named ${name}: export its feature from the library`);
-  const simulate: ProbeContext['simulate'] = async (each, given) => {
+  const simulate: SimulateWithHistory = async (each, given) => {
     const options = { seed: each.seed, onProgress, ...given };
     return engine.inSlices?.(each, options, () => checkpoint().then(() => false)) ?? engine(each, options);
   };
-  return probe.measure(scenario, input, { simulate, ...context });
+  return probe.measure(scenario, input, { simulate, [ENGINE]: { simulate }, ...context });
 }

@@ -3,6 +3,7 @@ import type { RunPhase } from '../engine/scenario-run.ts';
 import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { computePlannedEndUs, hasLargeCluster } from '../scenario/planned-size.ts';
+import { ENGINE } from './engine-key.ts';
 import type { SeededRunOptions, FindingLister } from './engine-types.ts';
 import { Executor } from './executor.ts';
 import { getDefaultHost, type FeatureHost } from './host.ts';
@@ -56,13 +57,13 @@ export interface Session {
   /** Lets the event loop run, and rejects if the feature is cancelled. */
   readonly checkpoint: () => Promise<void>;
   /** For a short run that the feature has to observe in this process. */
-  readonly loadEngine: FeatureHost['loadEngine'];
+  readonly [ENGINE]: { readonly load: FeatureHost['loadEngine'] };
   readonly loadFindingLister: FeatureOptions['loadFindingLister'];
   /** The experiments that the budget allows, and whether this share of its time is used up. */
   readonly budget: { readonly experiments: number; readonly isSpent: (share: number) => boolean };
   /** Announces the number of all experiments, if later rounds are known, and a status for people. */
   readonly announce: (plan: { readonly total?: number; readonly status?: ProgressStatus }) => void;
-  /** Returns the `onProgress` for runs that the feature makes itself with `loadEngine`. */
+  /** Returns the `onProgress` for runs that the feature makes itself with the engine. */
   readonly trackProgress: (name: string, scenario: Scenario, seed: number) => (timeUs: number) => void;
   /** Returns a function that reports how much of other long work is done. It returns false until the pace is known. */
   readonly phaseProgress: (kind?: {
@@ -71,6 +72,11 @@ export interface Session {
   /** Does long synchronous work, which Ctrl-C abandons at once. Rejects if the feature is cancelled. */
   readonly interruptibly: <Result>(work: () => Result) => Promise<Result>;
   readonly brokenRuns: readonly BrokenRun[];
+}
+
+/** The clock by which the runner measures the budget and the progress of a feature with these options. */
+export function getClock({ host = getDefaultHost() }: FeatureOptions): () => number {
+  return host.nowMs;
 }
 
 /** Runs a feature to its result. Workers are shared by all of its rounds, and end with it. */
@@ -101,7 +107,7 @@ class Runner implements Session {
   readonly parallelism: number;
   readonly checkpoint: Session['checkpoint'];
   readonly interruptibly: Session['interruptibly'];
-  readonly loadEngine: Session['loadEngine'];
+  readonly [ENGINE]: Session[typeof ENGINE];
   readonly loadFindingLister: Session['loadFindingLister'];
   readonly budget: Session['budget'];
   readonly brokenRuns: BrokenRun[] = [];
@@ -125,7 +131,7 @@ class Runner implements Session {
     this.executor = new Executor(host, jobs ?? null, this.signal);
     this.checkpoint = this.executor.checkpoint;
     this.interruptibly = this.executor.interruptibly;
-    this.loadEngine = host.loadEngine;
+    this[ENGINE] = { load: host.loadEngine };
     this.loadFindingLister = options.loadFindingLister;
     this.onProgress = onProgress;
     this.budgetMs = 'ms' in budget ? budget.ms : Infinity;

@@ -18,7 +18,11 @@ export type {
 export type { ConnectionOwner } from '../../model/world/clients/amqp-connection.ts';
 
 // The caller's hosts and links
-export type { ExternalCluster, ExternalLinks } from '../adapters/clients/external-target.ts';
+export {
+  type ExternalCluster,
+  type ExternalLinks,
+  findExternalObstacle,
+} from '../adapters/clients/external-target.ts';
 export { createLinkLookup } from '../engine/run/topology.ts';
 export type { CommandLine, DirectedLink, Lasting, Step, TargetHost } from '../scenario/chaos/target.ts';
 export type { LinkParameters } from '../../model/world/network/network.ts';

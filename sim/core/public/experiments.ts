@@ -5,12 +5,12 @@
 
 // The runner
 export { Deadline } from '../experiments/deadline.ts';
-export { getDefaultHost } from '../experiments/host.ts';
 export { estimateRemainingMs, type FeatureProgress } from '../experiments/progress.ts';
 export {
   type BrokenRun,
   type Budget,
   type FeatureOptions,
+  getClock,
   runFeature,
   type Session,
 } from '../experiments/runner.ts';

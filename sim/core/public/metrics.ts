@@ -35,4 +35,4 @@ export type {
   Resource,
   RetentionReason,
 } from '../../model/world/records/resources.ts';
-export { listNodeUptimes, type NodeUptime } from '../adapters/measurements/node-uptimes.ts';
+export { measureUptimes, type NodeUptime } from '../adapters/measurements/node-uptimes.ts';

@@ -45,7 +45,6 @@ export { toShortNodeName } from '../scenario/values/values.ts';
 
 // Steps
 export { listWrittenRows } from '../scenario/chaos/repeats.ts';
-export { getVerb } from '../scenario/chaos/verbs.ts';
 
 // The end of a run
 export { computeScheduledEndUs, fixEnd } from '../engine/run/schedule.ts';

@@ -4,9 +4,9 @@
  * disk), faults that need a kernel feature which the laboratory does not require (latency), and scenarios that last too
  * long.
  */
+import { findExternalObstacle } from '../../core/public/clients.ts';
 import { createProblem, ScenarioError } from '../../core/public/parsing.ts';
 import {
-  getVerb,
   isPublisher,
   isSubscriber,
   type LinkProperties,
@@ -49,9 +49,10 @@ export function refuseUndoable(scenario: Scenario): void {
     if (isPublisher(workload) && workload.countdownUs !== undefined)
       refuse(line, `workload "${name}": countdown is not supported`);
   }
-  for (const { action, when, line } of listWrittenRows(scenario.chaos)) {
+  for (const row of listWrittenRows(scenario.chaos)) {
+    const { action, when, line } = row;
     if (when.kind === 'after') refuse(line, '"after" waits for a simulated event: give this step an "at"');
-    const why = getVerb(action).notOnRealCluster;
+    const why = findExternalObstacle(row);
     if (why !== null) refuse(line, `${action.verb}: ${why}`);
     if (action.verb === 'partition' && action.clients !== undefined)
       refuse(line, 'partition: all real clients share one host, so use cut_clients to cut them off');

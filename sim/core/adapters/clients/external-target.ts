@@ -16,11 +16,18 @@ import {
   type TargetLinks,
   type TargetNode,
 } from '../../scenario/chaos/target.ts';
+import { getVerb } from '../../scenario/chaos/verbs.ts';
+import type { ChaosRow } from '../../scenario/model.ts';
 import type { PacedLoop } from './paced-loop.ts';
+
+/** Why a step cannot be taken from outside a cluster; null if it can. */
+export function findExternalObstacle({ action }: ChaosRow): string | null {
+  return getVerb(action).notOnRealCluster;
+}
 
 /**
  * The faults that can be caused in a cluster from outside. Methods only start their work, and report errors to
- * `ClientLoop.fail`. The caller must refuse scenarios with other faults, whose verbs have `notOnRealCluster`.
+ * `ClientLoop.fail`. The caller must refuse scenarios with other faults: see `findExternalObstacle`.
  */
 export interface ExternalCluster {
   readonly links: ExternalLinks;

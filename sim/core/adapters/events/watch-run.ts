@@ -4,6 +4,7 @@ import { queueDepth } from '../../../model/world/records/cluster.ts';
 import type { History, OnStep } from '../../analysis/history/history.ts';
 import type { TimelineLine } from '../../analysis/report-data/format/run-report.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import { ENGINE } from '../../experiments/engine-key.ts';
 import type { ProbeContext } from '../../experiments/probe.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type WorkloadEvent, watchWorkloads } from './workload-events.ts';
@@ -43,13 +44,13 @@ export interface WatchedRun {
 
 /** Simulates every single message, without fast-forward. `subscribe` is called before the first event. */
 export async function watchRun(
-  { simulate }: Pick<ProbeContext, 'simulate'>,
+  context: Pick<ProbeContext, typeof ENGINE>,
   scenario: Scenario,
   seed: number,
   subscribe: (events: RunEvents) => void,
 ): Promise<WatchedRun> {
   let endUs = 0;
-  const run = await simulate(scenario, {
+  const run = await context[ENGINE].simulate(scenario, {
     seed,
     fastForward: false,
     onJournal: (journal, history) => {

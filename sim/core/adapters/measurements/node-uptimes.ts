@@ -1,7 +1,10 @@
 /** When each node of a run was up, and why it did not boot. */
 import type { BootFailure } from '../../analysis/history/node-history.ts';
 import type { Span } from '../../analysis/history/spans.ts';
-import type { RunWithHistory } from '../../engine/scenario-run.ts';
+import type { RunWithHistory, ScenarioRun } from '../../engine/scenario-run.ts';
+import { ENGINE } from '../../experiments/engine-key.ts';
+import type { ProbeContext } from '../../experiments/probe.ts';
+import type { Scenario } from '../../scenario/model.ts';
 
 /** A period that lasts to the end of the run has the end `Infinity`. */
 export interface NodeUptime {
@@ -13,7 +16,15 @@ export interface NodeUptime {
   readonly bootFailure: BootFailure | null;
 }
 
-/** One entry for each node of the run. */
+/** Runs a scenario in a probe. `uptimes` has one entry for each node. */
+export async function measureUptimes(
+  context: ProbeContext,
+  scenario: Scenario,
+): Promise<{ readonly run: ScenarioRun; readonly uptimes: readonly NodeUptime[] }> {
+  const run = await context[ENGINE].simulate(scenario);
+  return { run, uptimes: listNodeUptimes(run) };
+}
+
 export function listNodeUptimes({ history }: RunWithHistory): readonly NodeUptime[] {
   return [...history.nodes.all].map((node) => ({
     node: node.name,

@@ -1,4 +1,5 @@
 /** Turns the weaknesses of a cluster into scenarios, without minimising them or testing fixes. */
+import { ENGINE } from '../../experiments/engine-key.ts';
 import type { AsyncFeature } from '../../experiments/rounds.ts';
 import type { Session } from '../../experiments/runner.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -14,7 +15,7 @@ export async function* findFailureScenarios(
   { experiments, beginsUs }: { readonly experiments: number; readonly beginsUs: number },
   session: Session,
 ): AsyncFeature<readonly Scenario[]> {
-  const simulate = await session.loadEngine();
+  const simulate = await session[ENGINE].load();
   const { stage, findings } = yield* explore(cluster, {
     experiments,
     maxOutage: null,

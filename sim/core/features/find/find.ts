@@ -1,4 +1,5 @@
 /** Searches a cluster for the failures that cost messages, and for their remedies. */
+import { ENGINE } from '../../experiments/engine-key.ts';
 import type { AsyncFeature, Rounds } from '../../experiments/rounds.ts';
 import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../experiments/runner.ts';
 import type { Advice, Answer } from '../../analysis/result/answer.ts';
@@ -108,9 +109,9 @@ function getSearchedCluster({ scenario, groups }: SearchPlan): Scenario {
 async function buildSearchOptions(
   plan: SearchPlan,
   { memoryOf, onFindings }: SearchHooks,
-  { loadEngine, budget, announce }: Session,
+  { [ENGINE]: engine, budget, announce }: Session,
 ): Promise<SearchOptions> {
-  const simulate = await loadEngine();
+  const simulate = await engine.load();
   const { maxOutage, duplicates, racks, groups, ownFaults } = plan;
   return {
     experiments: budget.experiments,

@@ -1,6 +1,7 @@
 /** Makes the planned runs and collects them in their sets. An internal error costs only the run that has it. */
 import { getRating } from '../../analysis/result/headlines.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
+import { ENGINE } from '../../experiments/engine-key.ts';
 import type { SeededRunOptions, ScenarioRun } from '../../experiments/engine-types.ts';
 import type { RunJob, JobEnd } from '../../experiments/job.ts';
 import { type AsyncFeature, runEach } from '../../experiments/rounds.ts';
@@ -138,7 +139,7 @@ export class SetRunner {
     const { plan, worstSeed: seed, worstOutcome: worst } = set;
     if (seed === null || worst === null || getRating(worst) === 'good') return;
     if (this.listener.showsFix?.(set, set.verdict()) === false) return;
-    const simulate = await this.session.loadEngine();
+    const simulate = await this.session[ENGINE].load();
     const onProgress = this.session.trackProgress('Testing fixes', plan.scenario, seed);
     const run = await this.session.interruptibly(() => simulate(plan.scenario, { seed, onProgress }));
     const confirmed = yield* confirmBlame(plan.scenario, run);

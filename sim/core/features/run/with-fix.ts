@@ -1,5 +1,6 @@
 /** The search for a fix as part of a feature: it reports progress and can be cancelled. */
 import { formatReplayCommand } from '../../engine/replay.ts';
+import { ENGINE } from '../../experiments/engine-key.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
 import type { Session } from '../../experiments/runner.ts';
@@ -10,10 +11,10 @@ import { computePlannedEndUs } from '../../scenario/planned-size.ts';
 export async function addFix(
   run: ScenarioRun,
   { file, scenario }: Pick<PlannedSet, 'file' | 'scenario'>,
-  { loadEngine, loadFindingLister, interruptibly, trackProgress, phaseProgress }: Session,
+  { [ENGINE]: engine, loadFindingLister, interruptibly, trackProgress, phaseProgress }: Session,
   effort?: number,
 ): Promise<ScenarioRun> {
-  const simulate = await loadEngine();
+  const simulate = await engine.load();
   // Loaded on demand, because sweeps and passing tests do not need it.
   const { addRemediesInSteps } = await import('../../fixes/with-remedies.ts');
   const listFindings = isWorthSearching(run) ? await loadFindingLister?.() : undefined;

@@ -4,7 +4,7 @@ import {
   type Budget,
   Deadline,
   type FeatureOptions,
-  getDefaultHost,
+  getClock,
   runFeature,
 } from '../../../core/public/experiments.ts';
 import { readPackageVersion } from '../../../core/public/files.ts';
@@ -89,7 +89,7 @@ const NOTHING_READ: AuditExamination = {
 
 /** Rejects with UsageError or ScenarioError if the request is wrong or the cluster cannot be read. */
 export async function audit(request: AuditRequest, options: FeatureOptions = {}): Promise<AuditResult> {
-  const { nowMs } = options.host ?? getDefaultHost();
+  const nowMs = getClock(options);
   const beganMs = nowMs();
   const gate = buildGate(request);
   const startDeadline = (budget: Budget | undefined, graceMs = 0): Deadline | undefined =>

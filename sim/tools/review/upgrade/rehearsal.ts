@@ -6,7 +6,7 @@ import {
   type StagedProcedure,
 } from '../../../core/public/experiments.ts';
 import { formatDraft } from '../../../core/public/language.ts';
-import { listNodeUptimes, type NodeUptime } from '../../../core/public/metrics.ts';
+import { measureUptimes, type NodeUptime } from '../../../core/public/metrics.ts';
 import {
   type Damage,
   findTemporaryQueues,
@@ -121,11 +121,11 @@ interface PreparedRehearsal extends StagedProcedure {
 
 export const rehearsalProbe = defineProbe<UpgradeStrategy, Rehearsal>(
   'upgrade trial',
-  async (baseline, strategy, { simulate }) => {
+  async (baseline, strategy, context) => {
     const trial = prepareRehearsal(baseline, strategy);
-    const run = await simulate(trial.scenario);
-    const control = needsControlRun(run.result) ? await simulate(trial.control) : null;
-    return measureRehearsal(trial, run, listNodeUptimes(run), control?.result ?? null);
+    const { run, uptimes } = await measureUptimes(context, trial.scenario);
+    const control = needsControlRun(run.result) ? await context.simulate(trial.control) : null;
+    return measureRehearsal(trial, run, uptimes, control?.result ?? null);
   },
 );
 

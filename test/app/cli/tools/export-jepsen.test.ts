@@ -12,6 +12,7 @@ import type { Scenario } from '../../../../sim/core/scenario/model.ts';
 import { inFolder, perform } from '../captured.ts';
 import { totalQueue, type HistoryOperation } from './total-queue.ts';
 import { watchRun } from '../../../../sim/core/adapters/events/watch-run.ts';
+import { ENGINE } from '../../../../sim/core/experiments/engine-key.ts';
 
 const scenarios = path.join(import.meta.dirname, '../../../../scenarios');
 
@@ -25,8 +26,8 @@ async function exportHistory(
     asJson,
     (line) => void history.push(JSON.parse(line) as HistoryOperation),
   );
-  const context = { simulate: async (...args: Parameters<typeof simulate>) => simulate(...args) };
-  const run = await watchRun(context, scenario, seed, (events) => exporter.listen(events));
+  const engine = { simulate: async (...args: Parameters<typeof simulate>) => simulate(...args) };
+  const run = await watchRun({ [ENGINE]: engine }, scenario, seed, (events) => exporter.listen(events));
   exporter.end(run);
   return { history, result: run.result };
 }
