@@ -1,7 +1,7 @@
 /**
- * For `conform` only: runs a scenario's workloads and faults against a cluster that the caller provides, so that both
- * sides of a comparison share them. The caller supplies connections, hosts, links and a clock, and gets plain events;
- * the model's clients, their event queue and the journal stay hidden.
+ * For `conform` only: both sides of a comparison as the same plain events. It runs a scenario's workloads and faults
+ * against a cluster whose connections, hosts, links and clock the caller supplies, or follows a simulated run. The
+ * model's clients, their event queue and the journal stay hidden.
  */
 
 // A session, and what its clients do
@@ -26,3 +26,11 @@ export {
 export { createLinkLookup } from '../engine/run/topology.ts';
 export type { CommandLine, DirectedLink, Lasting, Step, TargetHost } from '../scenario/chaos/target.ts';
 export type { LinkParameters } from '../../model/world/network/network.ts';
+
+// A simulated run, event by event
+export type { JournalEntry } from '../adapters/events/journal-entries.ts';
+export type { MessageStep } from '../adapters/events/message-steps.ts';
+export type { RabbitNodeEvent } from '../adapters/events/node-events.ts';
+export { streamNodeEvents } from '../adapters/events/stream-node-events.ts';
+export { type RunEvents, type WatchedRun, watchRun } from '../adapters/events/watch-run.ts';
+export type { OutageKind } from '../../model/world/records/cluster.ts';

@@ -1,4 +1,7 @@
-/** A tool describes its result as a `Document`, and the renderers lay it out for the terminal, Markdown or a page. */
+/**
+ * A tool describes its result as a `Document`, and the renderers lay it out for the terminal, Markdown or a page. It
+ * hides widths, colours, styles and scripts. Code that runs in a page cannot import this module.
+ */
 
 // The document
 export type {
@@ -9,7 +12,6 @@ export type {
   TableRow,
   TextSpan,
   TimelineBlockEvent,
-  Tone,
 } from '../document/document.ts';
 
 // Blocks
@@ -58,3 +60,6 @@ export {
 } from '../document/answer.ts';
 export { describeDiff } from '../document/diff.ts';
 export { describeResources } from '../document/resources.ts';
+
+// The frames of pages that run a tool's script
+export { renderPlaygroundPage, renderServedPage } from '../../../reports/page/scripted-pages.ts';

@@ -1,9 +1,11 @@
 /**
  * Runs many scenarios for a tool. A tool is a generator that yields rounds, and the runner provides workers, progress,
- * cancellation and budgets. Pages cannot import this module.
+ * cancellation and budgets. It hides the engine: a tool gets results, never a journal or a running cluster. Pages
+ * cannot import this module.
  */
 
 // The runner
+export { readPackageVersion } from '../engine/package.ts';
 export { Deadline } from '../experiments/deadline.ts';
 export { estimateRemainingMs, type FeatureProgress } from '../experiments/progress.ts';
 export {
@@ -22,11 +24,6 @@ export { formatCell } from '../experiments/plan.ts';
 export { defineProbe, type ProbeContext } from '../experiments/probe.ts';
 export { type AsyncFeature, measureAll, type Rounds, runAll } from '../experiments/rounds.ts';
 
-// Tested fixes
-export { findServedAdvice } from '../adapters/broker/served-advice.ts';
-export { testGivenFix } from '../fixes/given-fix.ts';
-export { answerWithRemedies } from '../fixes/remedy-probe.ts';
-
 // The search for failures
 export {
   type Procedure,
@@ -44,7 +41,3 @@ export {
   type SearchSettings,
   type WeaknessKind,
 } from '../features/find/index.ts';
-
-// One run, event by event
-export { streamNodeEvents } from '../adapters/events/stream-node-events.ts';
-export { type RunEvents, type WatchedRun, watchRun } from '../adapters/events/watch-run.ts';

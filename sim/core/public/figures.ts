@@ -4,6 +4,7 @@
  */
 
 // Markup
+export type { Tone } from '../document/document.ts';
 export { markUpNames } from '../../../reports/page/mark-up-names.ts';
 export { type Html, html, trusted } from '../../../reports/page/markup.ts';
 export { chooseTextColour } from '../../../reports/page/palette.ts';
@@ -29,3 +30,11 @@ export {
 } from '../../../reports/sections/timelines.ts';
 export { renderSketchTimelines } from '../../../reports/sketch/draw-sketch.ts';
 export type { TimelineSketch } from '../../../reports/sketch/sketch.ts';
+
+// The lanes of a result, for charts in other formats
+export {
+  LANE_TITLES,
+  listResultLanes,
+  listStuckGroups,
+  type ResultLane,
+} from '../analysis/report-data/result-lanes.ts';

@@ -1,27 +1,26 @@
 /**
- * Everything that reads the disk: scenarios, other files of the user, and Watership's own. Pages cannot import this
- * module.
+ * Loads a tool's input: scenarios and the user's other files. It hides pipes and standard input, encodings, limits of
+ * size, imports and the wording of errors, and it keeps a command's outputs from overwriting what was read. Pages
+ * cannot import this module.
  */
 
 // Scenarios
-export { listScenarioWarnings } from '../engine/scenario-warnings.ts';
-export { reread, toScenarioData } from '../fixes/reread.ts';
+export { type SetOptions, toReaderOptions } from '../inputs/load-options.ts';
 export { type LoadedFile, loadFiles, readScenario } from '../inputs/scenario-files.ts';
-export { isFolder, readText, tryReadText } from '../inputs/text-file.ts';
-export { listHandlerModules } from '../scenario/handler-modules.ts';
-export { inspectText, loadText, type TextLoadOptions, loadFile } from '../scenario/load.ts';
+export { SCENARIO_CHARACTERS_MAX } from '../scenario/document.ts';
+export { inspectText, loadFile, loadText, type TextLoadOptions } from '../scenario/load.ts';
 
-// Other files of the user
+// The source of a loaded scenario
+export { listScenarioWarnings } from '../engine/scenario-warnings.ts';
+export { listHandlerModules } from '../scenario/handler-modules.ts';
+export { readSourceData } from '../scenario/source-data.ts';
+
+// Files that the user names, which may be pipes
 export { isClusterFile, isCompose } from '../inputs/cluster-file.ts';
 export { parseJsonFile } from '../inputs/json-file.ts';
-export { noteFileRead } from '../scenario/files-read.ts';
-export { isStream, readStreamBytes } from '../scenario/named-file.ts';
+export { isFolder, readText, tryReadText } from '../inputs/text-file.ts';
+export { isStream, openNamedFile, readNamedBytes } from '../scenario/named-file.ts';
 
-// The secrets of the environment
-export { createSecretMask, maskUrlPasswords } from '../scenario/redaction/secret-mask.ts';
-
-// Watership's own files, and pages with its scripts
-export { renderPlaygroundPage, renderServedPage } from '../../../reports/page/scripted-pages.ts';
-export { findPackageRoot, readPackageVersion } from '../engine/package.ts';
+// Files that a tool finds in a folder, or in the package
+export { findPackageRoot } from '../engine/package.ts';
 export { describeFileError, tryReadOrdinaryFile } from '../scenario/ordinary-file.ts';
-export { readSourceData } from '../scenario/source-data.ts';

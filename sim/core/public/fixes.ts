@@ -1,10 +1,24 @@
-/** Changes to a scenario: how to write them down, and the search for those that remove the damage of a run. */
+/**
+ * Changes a scenario, tests a change or searches for one, and shows it as a diff. It hides the candidates, the trials
+ * and the gate against harm, so a tool's advice is tested exactly as that of `run`. Pages cannot import this module.
+ */
 
-// Changes
+// Changes to a loaded scenario
 export { type Change, tryIfValid } from '../fixes/change.ts';
+export { reread } from '../fixes/reread.ts';
 export { listSettingChanges } from '../fixes/setting-edits.ts';
 export { UNSET } from '../scenario/settings/setting.ts';
 
-// Diffs and patches
+// A new scenario from the data of another
+export { formatDraft, setKeys } from '../fixes/draft.ts';
+export { toScenarioData } from '../fixes/reread.ts';
+
+// Tested advice
+export { findServedAdvice } from '../adapters/broker/served-advice.ts';
+export { testGivenFix } from '../fixes/given-fix.ts';
+export { answerWithRemedies } from '../fixes/remedy-probe.ts';
+
+// Edits of a user's file that keep its layout, and their diffs
 export { type DiffLine, diffLines, formatUnifiedDiff } from '../fixes/diff.ts';
 export type { Patch } from '../fixes/patch.ts';
+export { YamlWriter } from '../fixes/yaml-writer.ts';

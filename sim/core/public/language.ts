@@ -20,9 +20,3 @@ export { type Override, parseOverride } from '../scenario/overrides.ts';
 // Keys and values as one line of YAML
 export { formatFlowValue, formatKey } from '../scenario/flow-text.ts';
 export { workloadKinds } from '../scenario/schema/workloads/workload.ts';
-
-// Whole scenarios
-export { type SetOptions, toReaderOptions } from '../inputs/load-options.ts';
-export { formatDraft, setKeys } from '../fixes/draft.ts';
-export { YamlWriter } from '../fixes/yaml-writer.ts';
-export { SCENARIO_CHARACTERS_MAX } from '../scenario/document.ts';

@@ -42,6 +42,7 @@ export { didYouMean, findMisspelling } from '../scenario/suggest.ts';
 export { countEdits } from '../../model/catalog/rules/suggestions.ts';
 
 // Secrets
+export { createSecretMask, maskUrlPasswords } from '../scenario/redaction/secret-mask.ts';
 export { redactDefinitions } from '../scenario/definitions-text.ts';
 export { isPlainValue, redactExcerpt, redactUri, WITHHELD } from '../scenario/redaction/values.ts';
 export { redactStaticShovel } from '../scenario/redaction/definitions.ts';

@@ -4,10 +4,6 @@
  * simulation.
  */
 
-// Rules and hazards
-export { type CitedHazard, type HazardId, isHazardId } from '../../model/catalog/rules/hazard-id.ts';
-export { idPattern } from '../../model/catalog/rules/registry.ts';
-
 // Names of queues and exchanges
 export { toQueueKey } from '../../model/world/records/queue-key.ts';
 export type { QueueTypeName } from '../../model/world/records/queue-types.ts';

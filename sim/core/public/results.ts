@@ -58,16 +58,6 @@ export {
   type Severity,
 } from '../analysis/result/finding.ts';
 
-// Lanes of a time axis
-export {
-  LANE_TITLES,
-  listResultLanes,
-  listStuckGroups,
-  type ResultLane,
-} from '../analysis/report-data/result-lanes.ts';
-
-// The events of a run
-export type { JournalEntry } from '../adapters/events/journal-entries.ts';
-export type { MessageStep } from '../adapters/events/message-steps.ts';
-export type { RabbitNodeEvent } from '../adapters/events/node-events.ts';
-export type { OutageKind } from '../../model/world/records/cluster.ts';
+// The rules and hazards that they cite
+export { type CitedHazard, type HazardId, isHazardId } from '../../model/catalog/rules/hazard-id.ts';
+export { idPattern } from '../../model/catalog/rules/registry.ts';

@@ -39,13 +39,11 @@ export {
   listClusters,
   type ScenarioCluster,
 } from '../scenario/clusters.ts';
+export { declaresQueueType } from '../scenario/declared.ts';
 export { chooseMetadataStore } from '../scenario/metadata-store.ts';
 export { computeNodeSizes, getWalSizeKey, getPagingRatio } from '../scenario/node-sizes.ts';
 export { toShortNodeName } from '../scenario/values/values.ts';
 
-// Steps
+// Steps, and the end of a run
 export { listWrittenRows } from '../scenario/chaos/repeats.ts';
-
-// The end of a run
 export { computeScheduledEndUs, fixEnd } from '../engine/run/schedule.ts';
-export { declaresQueueType } from '../scenario/declared.ts';

@@ -3,14 +3,16 @@
  * `/dev/stdin` for standard input, named pipes, and `<(command)` of a shell. Data that can be read only once is kept,
  * because several readers may ask for the same file.
  */
-import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
+import { closeSync, createReadStream, existsSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
+import type { Readable } from 'node:stream';
 import { noteFileRead } from './files-read.ts';
 import { decodeText, readOrdinaryFile, UnreadableError, describeFileError } from './ordinary-file.ts';
 import { formatThousands } from './format-thousands.ts';
 
 const STDIN = 0;
 const CHUNK_BYTES = 65_536;
+const LARGE_CHUNK_BYTES = 1_048_576;
 const NAP_MS = 5;
 
 /** Names of standard input. */
@@ -25,8 +27,21 @@ export function readNamedFile(file: string, bytesMax: number): string {
   return stream === null ? readOrdinaryFile(file, bytesMax) : decodeText(stream);
 }
 
+/** The bytes of `file`. Only a pipe is limited to `pipedBytesMax`, because it may never end. */
+export function readNamedBytes(file: string, pipedBytesMax: number): Buffer {
+  return readStreamBytes(file, pipedBytesMax) ?? readFileSync(file);
+}
+
+/** Opens a file that may not fit into memory; `-` is `input`. The stream reports a file that cannot be read. */
+export function openNamedFile(file: string, input?: Readable): Readable {
+  noteFileRead(file);
+  return file === '-'
+    ? (input ?? process.stdin)
+    : createReadStream(file, { highWaterMark: LARGE_CHUNK_BYTES });
+}
+
 /** The data of a pipe or a device. Null: `file` is something else, or is not there. Throws UnreadableError. */
-export function readStreamBytes(file: string, bytesMax: number): Buffer | null {
+function readStreamBytes(file: string, bytesMax: number): Buffer | null {
   // Callers read an ordinary file themselves.
   noteFileRead(file);
   if (!isStream(file)) {

@@ -6,7 +6,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
-import { METRICS_PLUGIN } from '../../core/public/metrics.ts';
+import { METRICS_PLUGIN } from '../../core/public/measurements.ts';
 import { toQueueKey } from '../../core/public/rabbitmq.ts';
 import {
   type BrokerConfig,

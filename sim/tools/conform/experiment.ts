@@ -6,7 +6,7 @@
 import os from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
-import type { Collection } from '../../core/public/metrics.ts';
+import type { Collection } from '../../core/public/measurements.ts';
 import type { TimelineEvent } from '../../core/public/results.ts';
 import { listClusters, type Scenario, findClusterKey } from '../../core/public/scenario.ts';
 import type { RealCluster } from './cluster.ts';

@@ -7,7 +7,7 @@ import os from 'node:os';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ConformanceRecording } from './conformance/recording.ts';
-import type { Collection } from '../../core/public/metrics.ts';
+import type { Collection } from '../../core/public/measurements.ts';
 import type { Scenario } from '../../core/public/scenario.ts';
 import { stateFolder } from './addresses.ts';
 import { RealCluster } from './cluster.ts';

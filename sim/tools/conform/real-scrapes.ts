@@ -6,7 +6,7 @@ import {
   parseSamples,
   type Sample,
   type ScrapeRequest,
-} from '../../core/public/metrics.ts';
+} from '../../core/public/measurements.ts';
 import type { RealCluster } from './cluster.ts';
 
 /** Prometheus gives up after this time (`scrape_timeout`), and `up` is 0. */

@@ -1,7 +1,6 @@
 /** The time axis of an incident: its faults, and a lane for each diagnosis. */
 import type { DiagnosisReport, IncidentReport, ReportedPeriod } from './report-data.ts';
-import type { Tone } from '../../core/public/documents.ts';
-import { type Html, renderLanesFigure } from '../../core/public/figures.ts';
+import { type Html, renderLanesFigure, type Tone } from '../../core/public/figures.ts';
 import { capitalise } from '../../core/public/wording.ts';
 
 const DAY_MS = 86_400_000;

@@ -1,6 +1,6 @@
 /** Adds the faults and their replay to what the logs show, for the page about an incident. */
 import type { FaultReport, IncidentReport, LogReport, ReplayReport } from './report-data.ts';
-import { readPackageVersion } from '../../core/public/files.ts';
+import { readPackageVersion } from '../../core/public/experiments.ts';
 import { toPrintable } from '../../core/public/wording.ts';
 import { MINUTE_MS, toWallClock } from './logs/calendar.ts';
 import type { Logs } from './logs/log-book.ts';

@@ -1,8 +1,9 @@
 /**
  * Runs an incident again in the simulator, finds the runs that reproduce the logs, and says what became of messages.
  */
-import { answerWithRemedies, type Rounds, runAll } from '../../core/public/experiments.ts';
+import { type Rounds, runAll } from '../../core/public/experiments.ts';
 import { loadText } from '../../core/public/files.ts';
+import { answerWithRemedies } from '../../core/public/fixes.ts';
 import { type Override, parseOverride } from '../../core/public/language.ts';
 import type { RunResult } from '../../core/public/results.ts';
 import { isPublisher, type Scenario } from '../../core/public/scenario.ts';

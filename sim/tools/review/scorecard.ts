@@ -1,6 +1,5 @@
 /** Tiles with a count each, for the first screen of a page that has no run to draw. */
-import type { Tone } from '../../core/public/documents.ts';
-import { chooseTextColour, type Html, html } from '../../core/public/figures.ts';
+import { chooseTextColour, type Html, html, type Tone } from '../../core/public/figures.ts';
 import { formatNumber } from '../../core/public/wording.ts';
 
 /** A count of zero is grey, whatever its tone. */

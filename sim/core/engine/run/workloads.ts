@@ -30,6 +30,11 @@ import { drawUs } from './timings.ts';
  */
 export const TIMER_SLACK_US = 270;
 
+/** The processing time with which a consumer finishes a message every `intervalUs`. */
+export function chooseProcessingTime(intervalUs: number): Duration {
+  return { kind: 'fixed', us: Math.max(1, intervalUs - TIMER_SLACK_US) };
+}
+
 /** Makes the clients. `originUs` is the virtual time of the scenario's time 0, which must not have passed. */
 export function makeClients(
   context: ClientContext,

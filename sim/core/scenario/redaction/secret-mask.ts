@@ -2,7 +2,6 @@
  * Masks passwords in text that comes from the user's application, such as its log. Free text has no fields to copy
  * selectively, so this goes by the values that the application was given and by the usual notations.
  */
-import process from 'node:process';
 
 const MASK = '***';
 
@@ -32,7 +31,7 @@ export function maskUrlPasswords(text: string): string {
 /** Returns a function that masks the secrets of this command line and environment, and whatever looks like one. */
 export function createSecretMask(
   words: readonly string[],
-  environment: NodeJS.ProcessEnv = process.env,
+  environment: Readonly<Record<string, string | undefined>>,
 ): (text: string) => string {
   const variables = Object.entries(environment).filter(([name]) => !/^(?:OLD)?PWD$/.test(name));
   const secrets = [

@@ -1,14 +1,13 @@
 /** Writes a run or a cluster in the format of another tool. Output is streamed, so long runs need no more memory. */
+import { watchRun } from '../../../core/public/clients.ts';
 import {
   defineProbe,
   type FeatureOptions,
   measureAll,
   type ProbeContext,
   runFeature,
-  watchRun,
 } from '../../../core/public/experiments.ts';
-import { readScenario } from '../../../core/public/files.ts';
-import type { SetOptions } from '../../../core/public/language.ts';
+import { readScenario, type SetOptions } from '../../../core/public/files.ts';
 import { didYouMean, UsageError } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { exportClusterFiles } from './cluster-files.ts';

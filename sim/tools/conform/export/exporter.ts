@@ -1,6 +1,7 @@
 /** The common parts of exporters, and the journal as NDJSON. */
-import type { RunEvents, WatchedRun } from '../../../core/public/experiments.ts';
-import { listStuckGroups, type RunResult, type SeriesPoint } from '../../../core/public/results.ts';
+import type { RunEvents, WatchedRun } from '../../../core/public/clients.ts';
+import { listStuckGroups } from '../../../core/public/figures.ts';
+import type { RunResult, SeriesPoint } from '../../../core/public/results.ts';
 import { describeRole, getWorkloadClients, type Scenario } from '../../../core/public/scenario.ts';
 
 export type Write = (text: string) => void;

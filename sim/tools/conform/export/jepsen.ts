@@ -8,8 +8,7 @@
  * broker removed by policy (expired, or dropped by a limit), or that nobody had subscribed to, looks lost to such a
  * checker.
  */
-import type { WorkloadEvent, ClientMessage } from '../../../core/public/clients.ts';
-import type { RunEvents, WatchedRun } from '../../../core/public/experiments.ts';
+import type { WorkloadEvent, ClientMessage, RunEvents, WatchedRun } from '../../../core/public/clients.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { getOrInsert } from '../../../core/public/utilities.ts';
 import { type Exporter, type Write, listUnansweredClients } from './exporter.ts';

@@ -1,7 +1,6 @@
 /** Draws the life of a message. Steps name no senders, so these follow from the rules of the broker. */
-import type { RunEvents } from '../../../core/public/experiments.ts';
+import type { RunEvents, MessageStep } from '../../../core/public/clients.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
-import type { MessageStep } from '../../../core/public/results.ts';
 import type { Exporter, Write } from './exporter.ts';
 import { SequenceDiagram } from './mermaid-text.ts';
 

@@ -2,7 +2,7 @@
  * Writes the logs that the nodes of a run would have written, in RabbitMQ's own format. Only lines that say something
  * about the cluster and its clients are there. The run begins at midnight of the first day of 2026.
  */
-import type { RabbitNodeEvent, OutageKind } from '../../../core/public/results.ts';
+import type { RabbitNodeEvent, OutageKind } from '../../../core/public/clients.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import type { Version } from '../../../core/public/versions.ts';
 import { toUtcMs, toWallClock } from '../../incident/logs/calendar.ts';

@@ -5,7 +5,7 @@ import {
   openMetricsText,
   type Sample,
   MonitoredRun,
-} from '../../../core/public/metrics.ts';
+} from '../../../core/public/measurements.ts';
 import { listClusters, type Scenario } from '../../../core/public/scenario.ts';
 import type { Write } from './exporter.ts';
 

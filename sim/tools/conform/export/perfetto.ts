@@ -1,7 +1,5 @@
 /** Writes a run for Perfetto: a slice for each step of a message, spans for states and faults, and counters. */
-import type { WorkloadEvent } from '../../../core/public/clients.ts';
-import type { RunEvents, WatchedRun } from '../../../core/public/experiments.ts';
-import type { JournalEntry } from '../../../core/public/results.ts';
+import type { WorkloadEvent, RunEvents, WatchedRun, JournalEntry } from '../../../core/public/clients.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { getOrInsert } from '../../../core/public/utilities.ts';
 import { type Exporter, type Write, listUnansweredClients } from './exporter.ts';

@@ -1,7 +1,7 @@
 /** A run as a Vega-Lite specification with its data: the faults and the lanes of the report, on one time axis. */
 import type { TopLevelSpec } from 'vega-lite';
-import type { WatchedRun } from '../../../core/public/experiments.ts';
-import { LANE_TITLES, listResultLanes, type ResultLane } from '../../../core/public/results.ts';
+import type { WatchedRun } from '../../../core/public/clients.ts';
+import { LANE_TITLES, listResultLanes, type ResultLane } from '../../../core/public/figures.ts';
 import { formatNumber } from '../../../core/public/wording.ts';
 import { listStuckPoints } from './exporter.ts';
 

@@ -1,5 +1,5 @@
 /** Makes a run and writes the logs of its nodes. Pauses after each slice of the run. */
-import { streamNodeEvents } from '../../../core/public/experiments.ts';
+import { streamNodeEvents } from '../../../core/public/clients.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { NodeLogs, type WriteLine } from './node-logs.ts';
 

@@ -1,21 +1,17 @@
 /** Reads a log file, a support bundle or standard input line by line, so that memory stays flat. */
-import { createReadStream, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import type { Readable } from 'node:stream';
-import { noteFileRead } from '../../../core/public/files.ts';
+import { openNamedFile } from '../../../core/public/files.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
 import type { LogBook } from './log-book.ts';
 import { readLines } from './text-lines.ts';
 import { type Packed, readTexts } from './unpack.ts';
 
-const chunkBytes = 1_048_576;
-
 /** Reads a file into the book; `-` is `input`. Throws UsageError if it cannot be read. */
 export async function readLog(file: string, book: LogBook, input?: Readable): Promise<void> {
   const path = file === '-' ? null : file;
   const name = path ?? 'standard input';
-  noteFileRead(file);
-  const chunks =
-    path === null ? (input ?? process.stdin) : createReadStream(path, { highWaterMark: chunkBytes });
+  const chunks = openNamedFile(file, input);
   try {
     const modifiedMs = statSync(path ?? '/dev/stdin', { throwIfNoEntry: false })?.mtimeMs ?? 0;
     let texts = 0;

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createSecretMask } from '../../../core/public/files.ts';
+import { createSecretMask } from '../../../core/public/parsing.ts';
 import { buildAuthorityVariables, listen, runAtExit } from '../serve/index.ts';
 import { type DrillApplication, RESTART_MS } from './application.ts';
 import type { Containers } from './containers/containers.ts';
@@ -106,7 +106,7 @@ export class CommandApplication implements DrillApplication {
   }
 
   lastOutput(): string {
-    const mask = createSecretMask([...this.command, this.pokeCommand ?? '']);
+    const mask = createSecretMask([...this.command, this.pokeCommand ?? ''], process.env);
     return mask(extractLastWords((this.output.isEmpty ? this.outputBefore : this.output).text()));
   }
 

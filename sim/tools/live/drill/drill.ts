@@ -1,5 +1,5 @@
 /** Puts an application through each failover, on a fresh cluster, and reports whether it recovers. */
-import { createSecretMask } from '../../../core/public/files.ts';
+import { createSecretMask } from '../../../core/public/parsing.ts';
 import {
   type Observation,
   type Answer,
@@ -9,6 +9,7 @@ import {
 } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { setMaxListeners } from 'node:events';
+import process from 'node:process';
 import pMap, { pMapSkip } from 'p-map';
 import { buildDrillAnswer } from './answer.ts';
 import { identifyLibrary, type LiveCluster } from '../serve/index.ts';
@@ -138,7 +139,7 @@ export async function drillAll(options: DrillOptions, parts: DrillParts = partsH
   if (!Number.isInteger(jobs) || jobs < 1)
     throw new InvalidDrill(`jobs must be a positive integer, not ${jobs}`);
   if (!(waitMs >= 0)) throw new InvalidDrill('the wait must not be negative');
-  const mask = createSecretMask(words);
+  const mask = createSecretMask(words, process.env);
   options.signal?.throwIfAborted();
   try {
     return await runFailovers(options, parts, mask);

@@ -1,6 +1,6 @@
 /** Serves clusters for a drill on free ports of this machine. */
 import { rmSync } from 'node:fs';
-import { readPackageVersion } from '../../../core/public/files.ts';
+import { readPackageVersion } from '../../../core/public/experiments.ts';
 import type { RunResult } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { ServedCluster } from '../serve/index.ts';

@@ -1,5 +1,5 @@
 /** Gives a drill clusters on virtual time, for applications inside of this process. */
-import { readPackageVersion } from '../../../core/public/files.ts';
+import { readPackageVersion } from '../../../core/public/experiments.ts';
 import { VirtualCluster } from '../serve/index.ts';
 import type { OnCluster } from './drill.ts';
 

@@ -1,6 +1,6 @@
 /** The page of `watership play`: one file with the program, a scenario and the outcome of its first run. */
+import { renderPlaygroundPage } from '../../../core/public/documents.ts';
 import { type Html, html, renderReplayBox, trusted } from '../../../core/public/figures.ts';
-import { renderPlaygroundPage } from '../../../core/public/files.ts';
 import { ScenarioError } from '../../../core/public/parsing.ts';
 import { fail } from '../../../core/public/utilities.ts';
 import { type EngineReply, PlayEngine, type DetailsAnswer, type RunAnswer } from './engine/engine.ts';

@@ -7,7 +7,7 @@ import {
   type Replayer,
   startCluster,
 } from '../../../core/public/broker.ts';
-import { findServedAdvice } from '../../../core/public/experiments.ts';
+import { findServedAdvice } from '../../../core/public/fixes.ts';
 import type { Observation, ObservedClientState, ScenarioRun } from '../../../core/public/results.ts';
 import { type FieldValue, getWorkloadClients, type Scenario } from '../../../core/public/scenario.ts';
 import { LiveClock } from './clock.ts';

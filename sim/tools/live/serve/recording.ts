@@ -5,13 +5,14 @@
  *
  * The file is gzipped JSON lines: the beginning of the run, a line for each input, then the end.
  */
-import { createWriteStream, readdirSync, readFileSync, rmSync, statSync, type WriteStream } from 'node:fs';
+import { createWriteStream, readdirSync, rmSync, statSync, type WriteStream } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { finished } from 'node:stream/promises';
 import { createGzip, gunzipSync, type Gzip } from 'node:zlib';
+import { maskUrlPasswords } from '../../../core/public/parsing.ts';
 import type { PlayExperiment } from '../../../core/public/playground.ts';
-import { maskUrlPasswords, readStreamBytes } from '../../../core/public/files.ts';
+import { readNamedBytes } from '../../../core/public/files.ts';
 import type { Override } from '../../../core/public/language.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { parseLogin, type Login } from './gateway/handshake.ts';
@@ -209,7 +210,7 @@ export function readRecording(file: string): {
 } {
   let lines: Iterator<string>;
   try {
-    lines = readLines(gunzipSync(readStreamBytes(file, RECORDING_BYTES_MAX) ?? readFileSync(file)));
+    lines = readLines(gunzipSync(readNamedBytes(file, RECORDING_BYTES_MAX)));
   } catch (error) {
     throw new RecordingError(`${file} cannot be read as a recording: ${(error as Error).message}`);
   }

@@ -1,5 +1,6 @@
 /** Tests an application on a simulated cluster, as docs/reference/library.md describes. */
-import { loadFile, readPackageVersion } from '../../../core/public/files.ts';
+import { readPackageVersion } from '../../../core/public/experiments.ts';
+import { loadFile } from '../../../core/public/files.ts';
 import { parseQuantity, time } from '../../../core/public/language.ts';
 import type { Observation, ScenarioRun } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';

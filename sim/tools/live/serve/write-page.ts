@@ -1,6 +1,6 @@
 /** Writes the page of a cluster that real clients use. Its script polls the state twice a second and sends faults. */
+import { renderServedPage } from '../../../core/public/documents.ts';
 import { html } from '../../../core/public/figures.ts';
-import { renderServedPage } from '../../../core/public/files.ts';
 
 const STYLE = `
 .tiles dl{grid-template-columns:repeat(5,auto);margin-top:14px}

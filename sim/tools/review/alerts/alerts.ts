@@ -8,9 +8,14 @@ import {
   runFeature,
   type Session,
 } from '../../../core/public/experiments.ts';
-import { findPackageRoot, loadFiles, readText } from '../../../core/public/files.ts';
-import { type SetOptions, toReaderOptions } from '../../../core/public/language.ts';
-import type { Labels } from '../../../core/public/metrics.ts';
+import {
+  findPackageRoot,
+  loadFiles,
+  readText,
+  type SetOptions,
+  toReaderOptions,
+} from '../../../core/public/files.ts';
+import type { Labels } from '../../../core/public/measurements.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
 import type { Answer, Finding } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';

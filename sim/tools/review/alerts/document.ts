@@ -22,7 +22,7 @@ import {
   TERMINAL,
   tint,
 } from '../../../core/public/documents.ts';
-import { readPackageVersion } from '../../../core/public/files.ts';
+import { readPackageVersion } from '../../../core/public/experiments.ts';
 import { formatCounted, formatMoment, formatSeconds, quoteShellWord } from '../../../core/public/wording.ts';
 import { type AlertsAnswer, describeFalseAlarms, describeIdleAlerts, type ImpactRow } from './answer.ts';
 import { tabulateForClauses, type SettingRow, tabulateThresholds } from './other-settings.ts';

@@ -1,6 +1,12 @@
 /** The figures of tested alert rules: a scorecard, and each failure on a timeline with the alerts that detect it. */
-import { chooseTone, type Tone } from '../../../core/public/documents.ts';
-import { type Drawings, type Html, html, renderLanesFigure } from '../../../core/public/figures.ts';
+import { chooseTone } from '../../../core/public/documents.ts';
+import {
+  type Drawings,
+  type Html,
+  html,
+  renderLanesFigure,
+  type Tone,
+} from '../../../core/public/figures.ts';
 import { formatCounted, formatSeconds } from '../../../core/public/wording.ts';
 import { renderScorecard } from '../scorecard.ts';
 import type { AlertsAnswer, ImpactRow } from './answer.ts';

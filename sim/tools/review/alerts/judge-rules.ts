@@ -2,7 +2,7 @@
  * Judges rules without an evaluation: alerts that can never fire in a version, and alerts that the simulator cannot
  * judge.
  */
-import type { Labels } from '../../../core/public/metrics.ts';
+import type { Labels } from '../../../core/public/measurements.ts';
 import { isOfKbudde, isWrittenForKbudde } from './metric-names.ts';
 import { type MetricLookup, type Missing, MetricNeeds } from './needs.ts';
 import { listSelectors } from './promql.ts';

@@ -1,7 +1,7 @@
 /**
  * Finds mistakes in the name of a metric: gone in this version, of another exporter, misspelt, or not modelled.
  */
-import { judgeName, listMetricNames } from '../../../core/public/metrics.ts';
+import { judgeName, listMetricNames } from '../../../core/public/measurements.ts';
 import { findMisspelling } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { DEFAULT_VERSION, getVersion, type Version, compareVersions } from '../../../core/public/versions.ts';

@@ -1,5 +1,5 @@
 /** Runs a scenario, and collects the samples that Prometheus would scrape and the impacts that need an alert. */
-import { type Labels, type ScrapeRequest, MonitoredRun } from '../../../core/public/metrics.ts';
+import { type Labels, type ScrapeRequest, MonitoredRun } from '../../../core/public/measurements.ts';
 import type { RunResult } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { STEP_S } from './firing.ts';

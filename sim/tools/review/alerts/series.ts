@@ -1,5 +1,5 @@
 /** Keeps the samples that rules ask for, and writes each series in the notation of promtool. */
-import { type Labels, METRICS_PORT, type Scrape } from '../../../core/public/metrics.ts';
+import { type Labels, METRICS_PORT, type Scrape } from '../../../core/public/measurements.ts';
 
 const CLUSTER = 'rabbitmq';
 /** Stands for the name of the node in the value of a target label. */

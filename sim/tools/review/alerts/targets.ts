@@ -7,7 +7,7 @@ import {
   type Labels,
   type ScrapeRequest,
   planDetailedRequest,
-} from '../../../core/public/metrics.ts';
+} from '../../../core/public/measurements.ts';
 import { DEFAULT_VERSION, getVersion } from '../../../core/public/versions.ts';
 import { listGroupings, type LabelMatcher, listSelectors } from './promql.ts';
 import type { PrometheusRule } from './rule-file.ts';

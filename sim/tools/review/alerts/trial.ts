@@ -1,5 +1,5 @@
 /** Plans a trial of alert rules (what to scrape, and which rules to evaluate), and turns its runs into the answer. */
-import type { Labels } from '../../../core/public/metrics.ts';
+import type { Labels } from '../../../core/public/measurements.ts';
 import { getVhost } from '../../../core/public/rabbitmq.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { DEFAULT_VERSION } from '../../../core/public/versions.ts';

@@ -6,8 +6,8 @@ import {
   type FeatureOptions,
   getClock,
   runFeature,
+  readPackageVersion,
 } from '../../../core/public/experiments.ts';
-import { readPackageVersion } from '../../../core/public/files.ts';
 import { didYouMean, UsageError } from '../../../core/public/parsing.ts';
 import type { Answer } from '../../../core/public/results.ts';
 import { canReadTwice } from '../readers/patchable-files.ts';

@@ -1,6 +1,6 @@
 /** Measures how fast consumers work through a backlog, and how many of them a deadline needs. */
 import type { Rounds } from '../../../core/public/experiments.ts';
-import { measureConsumeRates, type TimedDrain } from '../../../core/public/metrics.ts';
+import { measureConsumeRates, type TimedDrain } from '../../../core/public/measurements.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import { type Duration, getWorkloadClients } from '../../../core/public/scenario.ts';
 import { type ConsumeWorkload, createDirectPublisher, makeInstant, LEAD_US } from './clients.ts';

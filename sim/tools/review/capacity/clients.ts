@@ -2,7 +2,7 @@
  * The clients of capacity runs. They store the same bytes as the scenario's clients, but have none of the habits that
  * rule out fast-forward.
  */
-import { TIMER_SLACK_US } from '../../../core/public/metrics.ts';
+import { chooseProcessingTime } from '../../../core/public/measurements.ts';
 import {
   chooseDeclaringNode,
   type ClientSpec,
@@ -109,10 +109,7 @@ export function toPlainConsumer(workload: Workload): ConsumeWorkload | null {
   const { consumes, intake } = describeRole(workload);
   if (intake === null) return null;
   const { ack, prefetch, pace } = intake;
-  const processingTime =
-    'everyUs' in pace
-      ? ({ kind: 'fixed', us: Math.max(1, pace.everyUs - TIMER_SLACK_US) } as const)
-      : pace.processingTime;
+  const processingTime = 'everyUs' in pace ? chooseProcessingTime(pace.everyUs) : pace.processingTime;
   const plain = {
     ...pickConnectionSettings(workload),
     ...CONSUMING,
@@ -189,6 +186,6 @@ const PACED_PER_SECOND_MAX = 1_000;
 /** Makes a helper take a backlog at this rate. */
 export function paceConsumer(helper: ConsumeWorkload, perSecond: number, startUs: number): ConsumeWorkload {
   const count = Math.ceil(perSecond / PACED_PER_SECOND_MAX);
-  const us = Math.round((count * S) / perSecond) - TIMER_SLACK_US;
-  return { ...helper, count, startUs, prefetch: 50, processingTime: { kind: 'fixed', us } };
+  const processingTime = chooseProcessingTime(Math.round((count * S) / perSecond));
+  return { ...helper, count, startUs, prefetch: 50, processingTime };
 }

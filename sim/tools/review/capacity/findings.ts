@@ -1,7 +1,11 @@
 /** The answer of `capacity` as findings, which an audit ranks with those of other features. */
 import type { Rounds } from '../../../core/public/experiments.ts';
-import { isHazardId } from '../../../core/public/rabbitmq.ts';
-import { createSkippedFinding, type Finding, rankFindings } from '../../../core/public/results.ts';
+import {
+  createSkippedFinding,
+  type Finding,
+  rankFindings,
+  isHazardId,
+} from '../../../core/public/results.ts';
 import { listClusters } from '../../../core/public/scenario.ts';
 import { quoteFew } from '../../../core/public/wording.ts';
 import type { ModelledCluster } from '../rules/index.ts';

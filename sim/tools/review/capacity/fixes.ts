@@ -1,6 +1,6 @@
 /** Finds the sizes that survive an outage, and tests them and their alternatives with runs. */
 import type { Rounds } from '../../../core/public/experiments.ts';
-import type { Resource } from '../../../core/public/metrics.ts';
+import type { Resource } from '../../../core/public/measurements.ts';
 import { WATERMARK_SHARE } from '../../../core/public/kubernetes.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import type { AdviceLine } from '../../../core/public/results.ts';

@@ -8,7 +8,7 @@ import type {
   Resource,
   RetentionReason,
   UsageSeries,
-} from '../../../core/public/metrics.ts';
+} from '../../../core/public/measurements.ts';
 import type { OutageRun } from './outage-run.ts';
 import { DAY_S } from './request.ts';
 

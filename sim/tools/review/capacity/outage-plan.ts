@@ -8,7 +8,7 @@
  * A queue that drops its oldest messages holds the same bytes as one whose consumer keeps pace with its publishers,
  * and one that rejects publishes holds the same as one whose publishers have stopped. The run uses these stand-ins.
  */
-import type { OutageScenario } from '../../../core/public/metrics.ts';
+import type { OutageScenario } from '../../../core/public/measurements.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import { type FieldTable, isFinalConsumer, type Scenario } from '../../../core/public/scenario.ts';
 import {

@@ -6,7 +6,7 @@ import {
   type OutageUsage,
   type ResourceSeries,
   type UsageSeries,
-} from '../../../core/public/metrics.ts';
+} from '../../../core/public/measurements.ts';
 import { LEAD_US } from './clients.ts';
 import type { Merge } from './merged-queues.ts';
 import { type OutagePlan, speedUpOutage, type SpedUpOutage } from './outage-plan.ts';

@@ -1,6 +1,6 @@
 /** Finds out where the publishers' messages go, by sending one of each kind through the cluster. */
 import type { Rounds } from '../../../core/public/experiments.ts';
-import { measureRoutes } from '../../../core/public/metrics.ts';
+import { measureRoutes } from '../../../core/public/measurements.ts';
 import { DEFAULT_VHOST, formatDisplayName, type QueueTypeName } from '../../../core/public/rabbitmq.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../../core/public/scenario.ts';
 import { type ConsumeWorkload, makeInstant, countLanes, LEAD_US, type PublishWorkload } from './clients.ts';

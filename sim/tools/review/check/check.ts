@@ -5,8 +5,9 @@ import {
   type LoadedFile,
   loadFiles,
   listScenarioWarnings,
+  type SetOptions,
+  toReaderOptions,
 } from '../../../core/public/files.ts';
-import { type SetOptions, toReaderOptions } from '../../../core/public/language.ts';
 import { UsageError, type Warning } from '../../../core/public/parsing.ts';
 import { type Finding, rankFindings } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';

@@ -6,8 +6,9 @@ import {
   loadText,
   readScenario,
   tryReadText,
+  type SetOptions,
+  toReaderOptions,
 } from '../../../core/public/files.ts';
-import { type SetOptions, toReaderOptions } from '../../../core/public/language.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { formatNounWithNames, quote } from '../../../core/public/wording.ts';

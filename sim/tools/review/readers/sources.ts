@@ -1,7 +1,6 @@
 /** Turns operands into clusters: the URL of a management API, a snapshot folder, a project's files, or a scenario. */
 import path from 'node:path';
-import { readScenario, readText, tryReadText } from '../../../core/public/files.ts';
-import type { SetOptions } from '../../../core/public/language.ts';
+import { readScenario, readText, tryReadText, type SetOptions } from '../../../core/public/files.ts';
 import { type Data, readField, tryParseJson, UsageError } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { list } from '../../../core/public/wording.ts';

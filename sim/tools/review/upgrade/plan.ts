@@ -1,6 +1,5 @@
 /** The plan of an upgrade: its obstacles, its upgrade path, and the strategies to rehearse. */
-import { reread } from '../../../core/public/files.ts';
-import { type Change, tryIfValid } from '../../../core/public/fixes.ts';
+import { type Change, tryIfValid, reread } from '../../../core/public/fixes.ts';
 import { isOriginator, type Scenario } from '../../../core/public/scenario.ts';
 import { findUpgradePath } from '../../../core/public/versions.ts';
 import {

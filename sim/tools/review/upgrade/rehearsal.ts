@@ -5,8 +5,8 @@ import {
   stageProcedure,
   type StagedProcedure,
 } from '../../../core/public/experiments.ts';
-import { formatDraft } from '../../../core/public/language.ts';
-import { measureUptimes, type NodeUptime } from '../../../core/public/metrics.ts';
+import { formatDraft } from '../../../core/public/fixes.ts';
+import { measureUptimes, type NodeUptime } from '../../../core/public/measurements.ts';
 import {
   type Damage,
   findTemporaryQueues,

@@ -1,6 +1,5 @@
 /** The default strategy with resilient clients, which know every node and republish unconfirmed messages. */
-import { reread } from '../../../core/public/files.ts';
-import { type Change, listSettingChanges, tryIfValid } from '../../../core/public/fixes.ts';
+import { type Change, listSettingChanges, tryIfValid, reread } from '../../../core/public/fixes.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { capitalise, listFew } from '../../../core/public/wording.ts';
 import type { UpgradeStrategy } from './strategies.ts';

@@ -1,6 +1,6 @@
 /** Blue-green: clients move to a second cluster, while shovels or federation bring over the backlog. */
 import { computeSettledUs } from '../../../core/public/experiments.ts';
-import { setKeys } from '../../../core/public/language.ts';
+import { setKeys } from '../../../core/public/fixes.ts';
 import { type Data, type DataMap, isDataMap, toList, toMap } from '../../../core/public/parsing.ts';
 import { compilePattern } from '../../../core/public/rabbitmq.ts';
 import { describeRole, isOriginator, type Scenario } from '../../../core/public/scenario.ts';

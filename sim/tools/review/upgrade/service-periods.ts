@@ -1,5 +1,5 @@
 /** Which version each node ran, and how long it was down. */
-import type { NodeUptime } from '../../../core/public/metrics.ts';
+import type { NodeUptime } from '../../../core/public/measurements.ts';
 
 /** A time for which a node served in one version, in seconds. */
 export interface ServicePeriod {

@@ -1,12 +1,12 @@
 /** Plans an upgrade and rehearses it. */
 import {
-  answerWithRemedies,
   type FeatureOptions,
   measureAll,
   type Rounds,
   runFeature,
 } from '../../../core/public/experiments.ts';
 import { loadText } from '../../../core/public/files.ts';
+import { answerWithRemedies } from '../../../core/public/fixes.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
 import type { Advice, Answer, Finding } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';

@@ -1,6 +1,7 @@
 /** Clusters with more nodes than the user's own, made from the data of the scenario. */
-import { inspectText, toScenarioData } from '../../../core/public/files.ts';
-import { formatDraft, setKeys, workloadKinds } from '../../../core/public/language.ts';
+import { inspectText } from '../../../core/public/files.ts';
+import { toScenarioData, formatDraft, setKeys } from '../../../core/public/fixes.ts';
+import { workloadKinds } from '../../../core/public/language.ts';
 import { type Data, type DataMap, isDataMap, toList, toMap } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { toText } from '../rules/index.ts';

@@ -366,7 +366,7 @@ function awaitProgram(
     };
     child.once('error', (error) => {
       finish();
-      reject(new UsageError(createSecretMask(program)(`cannot run ${name}: ${error.message}`)));
+      reject(new UsageError(createSecretMask(program, process.env)(`cannot run ${name}: ${error.message}`)));
     });
     child.once('exit', (code, signal) => {
       finish();

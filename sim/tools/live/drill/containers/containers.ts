@@ -1,5 +1,6 @@
 /** The containers of a drill: checks the command beforehand, and removes the project of each start afterwards. */
-import { createSecretMask } from '../../../../core/public/files.ts';
+import process from 'node:process';
+import { createSecretMask } from '../../../../core/public/parsing.ts';
 import { quoteShellWord, toPrintable } from '../../../../core/public/wording.ts';
 import { runAtExit } from '../../serve/index.ts';
 import { runCalls, runCallsSync } from './calls.ts';
@@ -49,7 +50,7 @@ export class Containers {
   }
 
   private report(leftovers: readonly Leftover[]): void {
-    const mask = createSecretMask(this.command.engine);
+    const mask = createSecretMask(this.command.engine, process.env);
     for (const { what, command } of leftovers) {
       const line = toPrintable(`${what}: ${command.map((word) => quoteShellWord(mask(word))).join(' ')}`);
       if (!this.reported.has(line)) this.warn(line);

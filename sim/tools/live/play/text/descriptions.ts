@@ -1,6 +1,6 @@
 /** Short texts that distinguish scenarios, and the cells of a matrix. */
 import { parse } from 'yaml';
-import { idPattern } from '../../../../core/public/rabbitmq.ts';
+import { idPattern } from '../../../../core/public/results.ts';
 import type { FieldValue } from '../../../../core/public/scenario.ts';
 
 const HAZARD = new RegExp(`^${idPattern}\\.\\s+`);

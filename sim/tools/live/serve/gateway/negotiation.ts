@@ -1,7 +1,7 @@
 /** The handshake of a real client: who it is, and the limits that it agrees on with its node. */
 import type { ClientMethod, ConnectionMethodFromServer } from '../../../../core/public/amqp.ts';
 import type { ClientRecorder, SimulatedNode } from '../../../../core/public/broker.ts';
-import { maskUrlPasswords } from '../../../../core/public/files.ts';
+import { maskUrlPasswords } from '../../../../core/public/parsing.ts';
 import { getVersion, parseMinorVersion } from '../../../../core/public/versions.ts';
 import { FRAME_OVERHEAD_BYTES } from '../protocol/frames.ts';
 import type { GivenFields, WireMethod } from '../protocol/methods.ts';

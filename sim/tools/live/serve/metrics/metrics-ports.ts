@@ -2,7 +2,7 @@
  * The ports for Prometheus: each node answers `/metrics` while it runs, like RabbitMQ's plugin `rabbitmq_prometheus`.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { formatPrometheusText, openMetricsText } from '../../../../core/public/metrics.ts';
+import { formatPrometheusText, openMetricsText } from '../../../../core/public/measurements.ts';
 import { HttpPorts } from '../http-ports.ts';
 import type { LiveCluster } from '../live-cluster.ts';
 import { isFromHere } from '../live/http.ts';

@@ -1,5 +1,5 @@
 /** Reads the address of a request for metrics, with the parameters that a real node takes. */
-import type { ScrapeRequest } from '../../../../core/public/metrics.ts';
+import type { ScrapeRequest } from '../../../../core/public/measurements.ts';
 import type { Version } from '../../../../core/public/versions.ts';
 
 /** A reply without samples. */

@@ -1,5 +1,5 @@
 /** The headline of the live page: the most severe thing that is true now. */
-import type { Tone } from '../../../../core/public/documents.ts';
+import type { Tone } from '../../../../core/public/figures.ts';
 import {
   chooseVerb,
   formatCounted,

@@ -1,6 +1,6 @@
 /** Runs a trial: the failure first, and the fix only if the failure has an impact. */
-import { defineProbe, testGivenFix } from '../../../../core/public/experiments.ts';
-import type { Change } from '../../../../core/public/fixes.ts';
+import { defineProbe } from '../../../../core/public/experiments.ts';
+import { type Change, testGivenFix } from '../../../../core/public/fixes.ts';
 import { type Cost, isFixed, isSignificant, measureCost, type TrialMeasure } from '../../rules/index.ts';
 
 export interface TrialInput {

@@ -11,7 +11,7 @@ import {
   stringify,
   type YAMLMap,
 } from 'yaml';
-import { YamlWriter } from '../../../../core/public/language.ts';
+import { YamlWriter } from '../../../../core/public/fixes.ts';
 import { type Data, isDataMap } from '../../../../core/public/parsing.ts';
 
 export type KeyPath = readonly (string | number)[];

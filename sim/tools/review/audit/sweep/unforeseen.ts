@@ -1,14 +1,13 @@
 /** Reports impacts from the general sweep that no check explains, with the cause and the fix that `run` would give. */
 import {
-  answerWithRemedies,
   type JudgedImpact,
   type Rounds,
   runAll,
   type WeaknessKind,
 } from '../../../../core/public/experiments.ts';
 import { loadText } from '../../../../core/public/files.ts';
-import { isHazardId } from '../../../../core/public/rabbitmq.ts';
-import type { Advice, Answer, ScenarioRun } from '../../../../core/public/results.ts';
+import { answerWithRemedies } from '../../../../core/public/fixes.ts';
+import { type Advice, type Answer, type ScenarioRun, isHazardId } from '../../../../core/public/results.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { formatNounWithNames } from '../../../../core/public/wording.ts';

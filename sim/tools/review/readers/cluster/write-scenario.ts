@@ -1,6 +1,7 @@
 /** Writes a first scenario of a real cluster, with a plausible load, one fault, and common expectations. */
+import { SCENARIO_CHARACTERS_MAX } from '../../../../core/public/files.ts';
 import { selectsKubernetesDiscovery } from '../../../../core/public/kubernetes.ts';
-import { formatFlowValue, formatKey, SCENARIO_CHARACTERS_MAX } from '../../../../core/public/language.ts';
+import { formatFlowValue, formatKey } from '../../../../core/public/language.ts';
 import { type Problem, toMap, UsageError } from '../../../../core/public/parsing.ts';
 import { DEFAULT_VERSION, knownVersions } from '../../../../core/public/versions.ts';
 import { formatNumber } from '../../../../core/public/wording.ts';

@@ -1,6 +1,6 @@
 /** A weakness of a cluster of pods: an event that the cluster does not survive. */
 import type { ManifestRemedy } from '../../../../core/public/kubernetes.ts';
-import type { CitedHazard } from '../../../../core/public/rabbitmq.ts';
+import type { CitedHazard } from '../../../../core/public/results.ts';
 
 export interface PodWeakness {
   /** Hazard of the weakness, such as `KB-HAZ-1`; empty if it has no number. */

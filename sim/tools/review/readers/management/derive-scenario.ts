@@ -1,5 +1,6 @@
 /** Derives the scenario of a running cluster from a snapshot of its management API. */
-import { formatFlowValue, formatKey, SCENARIO_CHARACTERS_MAX } from '../../../../core/public/language.ts';
+import { SCENARIO_CHARACTERS_MAX } from '../../../../core/public/files.ts';
+import { formatFlowValue, formatKey } from '../../../../core/public/language.ts';
 import { type DataMap, UsageError } from '../../../../core/public/parsing.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import {

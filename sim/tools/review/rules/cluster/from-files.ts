@@ -1,5 +1,6 @@
 /** Describes a cluster from the files that deploy it, from the code that uses it, or from both. */
-import { loadText, toScenarioData } from '../../../../core/public/files.ts';
+import { loadText } from '../../../../core/public/files.ts';
+import { toScenarioData } from '../../../../core/public/fixes.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { DEFAULT_VERSION, getVersion } from '../../../../core/public/versions.ts';

@@ -1,5 +1,6 @@
 /** Describes the cluster of a scenario. */
-import { toScenarioData, readSourceData } from '../../../../core/public/files.ts';
+import { readSourceData } from '../../../../core/public/files.ts';
+import { toScenarioData } from '../../../../core/public/fixes.ts';
 import { type DataMap, toList, toMap } from '../../../../core/public/parsing.ts';
 import { toResourceName } from '../../../../core/public/rabbitmq.ts';
 import { chooseMetadataStore, listClusters, type Scenario } from '../../../../core/public/scenario.ts';

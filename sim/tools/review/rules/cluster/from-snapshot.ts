@@ -1,5 +1,6 @@
 /** Describes a running cluster. It rests on the API's facts, not on what the derived scenario simulates. */
-import { loadText, toScenarioData } from '../../../../core/public/files.ts';
+import { loadText } from '../../../../core/public/files.ts';
+import { toScenarioData } from '../../../../core/public/fixes.ts';
 import { toResourceName } from '../../../../core/public/rabbitmq.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';

@@ -1,6 +1,6 @@
 /** Lets `find` search a real cluster: its files, a repository or a running cluster. */
 import type { ClusterReader, SearchSettings } from '../../../../core/public/experiments.ts';
-import { toReaderOptions } from '../../../../core/public/language.ts';
+import { toReaderOptions } from '../../../../core/public/files.ts';
 import { type ClusterRequest, listDerivedCaveats, readCluster } from '../../readers/read-cluster.ts';
 
 export interface FindRequest extends ClusterRequest, SearchSettings {}

@@ -6,7 +6,7 @@ import {
   predictPodBehaviour,
 } from '../../../../core/public/kubernetes.ts';
 import { readDocuments, type Place } from '../../../../core/public/parsing.ts';
-import { type HazardId, isHazardId } from '../../../../core/public/rabbitmq.ts';
+import { type HazardId, isHazardId } from '../../../../core/public/results.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { DEFAULT_VERSION, describeRelease } from '../../../../core/public/versions.ts';

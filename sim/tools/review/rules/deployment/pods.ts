@@ -1,8 +1,7 @@
 /** The Kubernetes checks of `check`, for the pods of a project's cluster. */
 import { loadText } from '../../../../core/public/files.ts';
 import type { ManifestRemedy } from '../../../../core/public/kubernetes.ts';
-import type { HazardId } from '../../../../core/public/rabbitmq.ts';
-import type { FindingLocation } from '../../../../core/public/results.ts';
+import type { FindingLocation, HazardId } from '../../../../core/public/results.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import { toLocation } from '../../readers/project/project-files.ts';
 import type { ScenarioOfCluster } from '../../readers/cluster/scenario-of-cluster.ts';

@@ -1,10 +1,10 @@
 /** Findings that need no simulation, and what their checks share. */
-import type { HazardId } from '../../../../core/public/rabbitmq.ts';
 import {
   type AdviceLine,
   createSkippedFinding,
   type Finding,
   type FindingLocation,
+  type HazardId,
 } from '../../../../core/public/results.ts';
 import type { Application } from '../../readers/application/application.ts';
 import type { ClusterFacts } from '../../readers/management/facts.ts';

@@ -1,5 +1,5 @@
 /** Warns about sizes of memory and disk that cannot work, whatever the traffic. */
-import type { ResourceLimitMetrics } from '../../../../core/public/metrics.ts';
+import type { ResourceLimitMetrics } from '../../../../core/public/measurements.ts';
 import { computeOverrideBytes, assessMemoryLimit } from '../../../../core/public/kubernetes.ts';
 import type { Place, Warning } from '../../../../core/public/parsing.ts';
 import {

@@ -1,7 +1,6 @@
 /** Obstacle to an upgrade: a part of the cluster that a new version refuses or treats differently. */
 import type { Change } from '../../../../core/public/fixes.ts';
-import type { HazardId } from '../../../../core/public/rabbitmq.ts';
-import type { AdviceLine, Finding, FindingLocation } from '../../../../core/public/results.ts';
+import type { AdviceLine, Finding, FindingLocation, HazardId } from '../../../../core/public/results.ts';
 import type { DeprecatedFeature } from '../../../../core/public/versions.ts';
 import { capitalise, formatNounWithNames } from '../../../../core/public/wording.ts';
 import type { Hop } from '../cluster/hop.ts';

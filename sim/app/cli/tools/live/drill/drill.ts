@@ -119,7 +119,7 @@ function formatRerunCommand({ operands, options, program = [] }: ParsedArguments
     '--',
     ...program,
   ];
-  return formatCommandLine(['drill', ...words.map(createSecretMask(words))]);
+  return formatCommandLine(['drill', ...words.map(createSecretMask(words, process.env))]);
 }
 
 /** Runs the drill and prints its progress. Null if the application does not work at all. */

@@ -1,4 +1,7 @@
-/** What Prometheus would scrape from the nodes of a run. */
+/**
+ * Measures what a result does not hold: the samples that Prometheus would scrape, routes, throughput, memory, disk and
+ * the uptime of nodes. It hides the probes that read the running cluster, and returns plain numbers.
+ */
 
 // Scrapes
 export { MonitoredRun } from '../adapters/measurements/monitored-run.ts';
@@ -7,7 +10,7 @@ export { METRICS_PLUGIN, METRICS_PORT } from '../engine/metrics/endpoints.ts';
 export type { Labels, Sample, ScrapeRequest } from '../engine/metrics/sample.ts';
 export { planDetailedRequest } from '../engine/metrics/scrape.ts';
 
-// Names
+// Names of metrics
 export { judgeName, listMetricNames } from '../engine/metrics/names.ts';
 
 // Text formats
@@ -22,7 +25,7 @@ export {
   type OutageUsage,
 } from '../adapters/measurements/consumer-outage.ts';
 export { measureRoutes } from '../adapters/measurements/routes.ts';
-export { TIMER_SLACK_US } from '../engine/run/workloads.ts';
+export { chooseProcessingTime } from '../engine/run/workloads.ts';
 export type {
   NodeResources,
   ResourceLimitMetrics,
@@ -35,4 +38,6 @@ export type {
   Resource,
   RetentionReason,
 } from '../../model/world/records/resources.ts';
+
+// Uptime
 export { measureUptimes, type NodeUptime } from '../adapters/measurements/node-uptimes.ts';
