@@ -32,7 +32,8 @@ const MARKS = { lost: '✗', stuck: '■', missed: '↷', duplicated: '2×', reo
 
 export function renderMessagesSection(report: RunReport, links: PageLinks): Html {
   const groups = groupFates(report);
-  const listed = report.messageLives.length;
+  const listedCount = report.messageLives.length;
+  const affectedMessageCount = report.messageLivesTotal;
   if (groups.length === 0) {
     return html`<section id="messages" data-views="life">
       <h2>Affected messages</h2>
@@ -54,9 +55,9 @@ export function renderMessagesSection(report: RunReport, links: PageLinks): Html
   return html`<section id="messages" data-views="life">
     <h2>Affected messages</h2>
     <p class="lead">
-      ${formatCounted(report.messageLivesTotal, 'message')} ${report.messageLivesTotal === 1 ? 'was' : 'were'}
-      not delivered exactly once and in
-      order.${listed < report.messageLivesTotal && html` ${formatNumber(listed)} of them are listed here.`}
+      ${formatCounted(affectedMessageCount, 'message')} ${affectedMessageCount === 1 ? 'was' : 'were'} not
+      delivered exactly once and in
+      order.${listedCount < affectedMessageCount && html` ${formatNumber(listedCount)} of them are listed here.`}
       Each row groups the messages with the same outcome and
       cause.${
         groups.length > shown.length && html` The first ${shown.length} of ${groups.length} rows are shown.`
