@@ -7,7 +7,7 @@ import path from 'node:path';
 import { oneNameForWhy } from './because.js';
 import { determinism } from './determinism.js';
 import { runsAreForgotten } from './memory.js';
-import { importError, locateModule, unknownFolder } from './layers.js';
+import { importError, isPublicModule, locateModule, unknownFolder } from './layers.js';
 import { functionsAreVerbs, typeNamesAreUnique } from './names.js';
 import { noRetiredWords } from './retired-words.js';
 import { featuresNotNames } from './versions.js';
@@ -27,9 +27,22 @@ const importsFollowLayers = {
       const to = path.posix.join(path.posix.dirname(from), specifier);
       const message = importError(from, to, typeOnly);
       if (message !== undefined) context.report({ node, message });
+      else if (isPublicModule(to) && !namesWhatItTakes(node))
+        context.report({
+          node,
+          message: 'name what you take from a public module, so that knip sees the rest',
+        });
     }
 
     return {
+      // The library's options carry the host, and with it the engine.
+      'Identifier[name="loadEngine"]'(node) {
+        if (from.startsWith('sim/tools/'))
+          context.report({
+            node,
+            message: 'a tool does not load the engine: yield a round, or define a probe',
+          });
+      },
       ImportDeclaration(node) {
         check(node, node.source, node.importKind === 'type' || allTypes(node.specifiers, 'importKind'));
       },
@@ -48,6 +61,10 @@ const importsFollowLayers = {
     };
   },
 };
+
+function namesWhatItTakes({ specifiers }) {
+  return specifiers?.every(({ type }) => type !== 'ImportNamespaceSpecifier') === true;
+}
 
 function allTypes(specifiers, kind) {
   return specifiers.length > 0 && specifiers.every((specifier) => specifier[kind] === 'type');

@@ -150,6 +150,10 @@ export function locateModule(file) {
   return { path, module, part: rest.length === 0 ? undefined : part };
 }
 
+export function isPublicModule(file) {
+  return locateModule(file)?.module === PUBLIC;
+}
+
 export function unknownFolder(file) {
   return `'${file}' is in no known module: move it, or add its folder to .oxlint/layers.js`;
 }

@@ -106,6 +106,16 @@ const boundary: readonly Fixture[] = [
     "import { a } from '../../core/public/clients.ts';\na();",
     "only 'tools/conform'",
   ),
+  refused(
+    'sim/tools/conform/everything.ts',
+    "import * as results from '../../core/public/results.ts';\nresults.a();",
+    'name what you take',
+  ),
+  refused(
+    'sim/tools/conform/engine.ts',
+    'export const a = (host: Record<string, () => void>) => host.loadEngine;',
+    'does not load the engine',
+  ),
   importing('sim/app/cli/tools/review', 'sim/tools/review/audit'),
   importing('sim/app/cli/run', 'sim/tools/review/audit', 'belongs to a tool'),
   importing('sim/app/cli/run', 'sim/app/cli/tools/review', 'belongs to a tool'),
