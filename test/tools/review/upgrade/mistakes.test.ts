@@ -227,6 +227,13 @@ const mistakes: readonly Mistake[] = [
     named: ['changes', 'disk_free_limit.absolute = 2G', 'disk_free_limit.absolute = 2GiB'],
   },
   {
+    name: 'a limit whose unit, in lower case, changes',
+    versions: ['3.12', '3.13'],
+    line: 'config: { disk_free_limit.absolute: 2g }',
+    fixed: 'config: { disk_free_limit.absolute: 2GiB }',
+    named: ['changes', 'disk_free_limit.absolute = 2g', 'disk_free_limit.absolute = 2GiB'],
+  },
+  {
     name: 'two limits for memory',
     versions: ['3.10', '3.11'],
     line: 'config: { vm_memory_high_watermark.relative: 0.4, vm_memory_high_watermark.absolute: 1GB }',

@@ -106,7 +106,7 @@ export const checkChangedLimits: UpgradeCheck = (hop, cluster) => {
           kind: 'changed_unit',
           effect: 'will mean a smaller amount: the unit now counts in powers of 1,000 instead of 1,024',
           remedy: 'use the binary unit',
-          copy: { place: 'rabbitmq.conf', text: `${key} = ${value}iB` },
+          copy: { place: 'rabbitmq.conf', text: `${key} = ${value.toUpperCase()}iB` },
         },
       ];
     const [, limit] = relative.exec(key) ?? [];
