@@ -11,7 +11,7 @@ export interface ChartDescription {
   /** The series of RabbitMQ whose images it has. */
   readonly series: string;
   /** Of the keys that advice can name, those that change what it renders. */
-  readonly readKeys: ReadonlySet<string>;
+  readonly supportedKeys: ReadonlySet<string>;
   /** For each other key, the first version that reads it or does by default what it asks for, if there is one. */
   readonly firstVersionWith: ReadonlyMap<string, string>;
   /** The default probes, as a manifest has them; null for one that is off. */
@@ -39,18 +39,18 @@ export function describeChart(version: string): ChartDescription {
   const { template, podDisruptionBudget } = setOfChart(version);
   const createsBudget = podDisruptionBudget !== null;
   const write = (probe: PodProbe | null): DataMap | null => probe && toWrittenProbe(probe);
-  const readKeys = new Set<string>();
+  const supportedKeys = new Set<string>();
   const firstVersionWith = new Map<string, string>([
     ['publishNotReadyAddresses', CHART_DEFAULTS.publishNotReadyAddresses.at(-1)![0]],
   ]);
   for (const [key, first] of Object.entries(FIRST_WITH_KEY)) {
     if (first === null) continue;
-    if (isFrom(version, first)) readKeys.add(key);
+    if (isFrom(version, first)) supportedKeys.add(key);
     else firstVersionWith.set(key, first);
   }
   return {
     series: findSeries(version),
-    readKeys,
+    supportedKeys,
     firstVersionWith,
     probes: {
       startupProbe: write(template.startupProbe),
@@ -78,7 +78,7 @@ export interface ChartRange {
 
 /**
  * The version of Bitnami's chart to assume: the newest known one in a range, or the last that shipped an image. If the
- * clue rules out none, it is the newest of all.
+ * range has no end, or the tag names no known series, it is the newest of all.
  */
 export function guessChartVersion(clue: ChartRange | { readonly imageTag: string }): string {
   const found = 'imageTag' in clue ? findLastWithImage(clue.imageTag) : findNewestInRange(clue);

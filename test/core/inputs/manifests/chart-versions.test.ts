@@ -4,8 +4,11 @@ import { expect, test } from 'vitest';
 import { describeChart, guessChartVersion } from '../../../../sim/core/inputs/manifests/chart-versions.ts';
 
 test('an older chart names the first version that reads a key', () => {
-  const { readKeys, firstVersionWith } = describeChart('8.20.0');
-  expect([readKeys.has('customStartupProbe'), readKeys.has('lifecycleHooks')]).toEqual([true, false]);
+  const { supportedKeys, firstVersionWith } = describeChart('8.20.0');
+  expect([supportedKeys.has('customStartupProbe'), supportedKeys.has('lifecycleHooks')]).toEqual([
+    true,
+    false,
+  ]);
   expect(firstVersionWith.get('lifecycleHooks')).toBe('9.0.0');
   expect(firstVersionWith.get('publishNotReadyAddresses')).toBe('8.24.4');
 });

@@ -74,10 +74,10 @@ function findOtherAmqpPort({ home }: FoundSet, settings: PodFixSettings): string
 function adviseChartUpgrade({ dialect, keys }: FoundSet, changes: readonly string[]): string | null {
   const version = keys.find(({ key }) => key === 'chart')?.value;
   if (dialect !== 'bitnami' || typeof version !== 'string') return null;
-  const { readKeys, firstVersionWith } = describeChart(version);
+  const { supportedKeys, firstVersionWith } = describeChart(version);
   const key = changes
     .flatMap((line) => /^[a-z]\w*(?=: )/.exec(line) ?? [])
-    .find((each) => !readKeys.has(each));
+    .find((each) => !supportedKeys.has(each));
   if (key === undefined) return null;
   const first = firstVersionWith.get(key);
   const reason = `because version ${version} of the chart does not read ${key}`;

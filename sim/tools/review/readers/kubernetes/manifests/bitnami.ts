@@ -41,7 +41,9 @@ export function readBitnamiSet(chart: ChartValues, resources: readonly Part[]): 
     'podManagementPolicy',
     'minReadySeconds',
     'updateStrategy',
-    ...(described.readKeys.has('terminationGracePeriodSeconds') ? ['terminationGracePeriodSeconds'] : []),
+    ...(described.supportedKeys.has('terminationGracePeriodSeconds')
+      ? ['terminationGracePeriodSeconds']
+      : []),
   ])
     keys.add(key, values.get(key)?.data, values.get(key));
   const forced = values.get('clustering', 'forceBoot') ?? values.get('forceBoot', 'enabled');
@@ -49,7 +51,7 @@ export function readBitnamiSet(chart: ChartValues, resources: readonly Part[]): 
   keys.addAll(readProbeKeys(values, described).list);
   const hooks = values.get('lifecycleHooks');
   const hook = hooks?.get('preStop') ?? null;
-  if (hooks !== null && described.readKeys.has('lifecycleHooks') && hooks.entries.length > 0)
+  if (hooks !== null && described.supportedKeys.has('lifecycleHooks') && hooks.entries.length > 0)
     keys.add('preStop', hook === null ? null : readHook(hook), hook ?? hooks);
   keys.addAll(readAffinityKeys(values.get('affinity')).list);
   keys.addAll(readTolerationKeys(values.get('tolerations')).list);
