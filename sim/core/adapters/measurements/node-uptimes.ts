@@ -25,6 +25,7 @@ export async function measureUptimes(
   return { run, uptimes: listNodeUptimes(run) };
 }
 
+/** One entry for each node of the run. */
 export function listNodeUptimes({ history }: RunWithHistory): readonly NodeUptime[] {
   return [...history.nodes.all].map((node) => ({
     node: node.name,

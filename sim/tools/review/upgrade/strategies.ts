@@ -1,4 +1,5 @@
 /** What to rehearse: the upgrade strategies, and common mistakes in the default one. */
+import { predictPodBehaviour } from '../../../core/public/kubernetes.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { list } from '../../../core/public/wording.ts';
 import { addResilientClients } from './resilient-clients.ts';
@@ -15,7 +16,6 @@ import {
 import { planSecondCluster } from './second-cluster.ts';
 import type { PlannedStep } from './steps.ts';
 import type { WiderCluster } from './wider-cluster.ts';
-import { predictPodBehaviour } from '../../../core/public/kubernetes.ts';
 
 export interface UpgradeStrategy {
   /**
