@@ -1,6 +1,6 @@
 /**
  * Changes a scenario, tests a change or searches for one, and shows it as a diff. It hides the candidates, the trials
- * and the gate against harm, so a tool's advice is tested exactly as that of `run`. Pages cannot import this module.
+ * and the safety checks, so a tool's advice is tested exactly as that of `run`. Pages cannot import this module.
  */
 
 // Changes to a loaded scenario
@@ -18,7 +18,7 @@ export { findServedAdvice } from '../adapters/broker/served-advice.ts';
 export { testGivenFix } from '../fixes/given-fix.ts';
 export { answerWithRemedies } from '../fixes/remedy-probe.ts';
 
-// Edits of a user's file that keep its layout, and their diffs
+// Edits of a user's file that keep its layout, and their diffs. `YamlWriter` takes nodes of the `yaml` package
 export { type DiffLine, diffLines, formatUnifiedDiff } from '../fixes/diff.ts';
 export type { Patch } from '../fixes/patch.ts';
 export { YamlWriter } from '../fixes/yaml-writer.ts';

@@ -20,7 +20,7 @@ export {
 } from '../scenario/document.ts';
 export { tryParseJson } from '../scenario/json.ts';
 
-// Documents whose values keep their places
+// Documents whose values keep their places. `Part.node` and `readForeignYaml` give nodes of the `yaml` package
 export { Part } from '../inputs/manifests/part.ts';
 export { readDocuments, readParts } from '../inputs/manifests/documents.ts';
 export { readExportPart } from '../inputs/manifests/export-part.ts';

@@ -31,7 +31,6 @@ export { classifyGroup } from '../analysis/result/job-outcomes.ts';
 export { measureDamage, NO_DAMAGE, rateGroup, sortByDamage } from '../analysis/result/ordering.ts';
 
 // Impacts
-export { findTemporaryQueues, isFireAndForget } from '../analysis/impacts/clients.ts';
 export { type Impact, mergeImpacts } from '../analysis/impacts/impact.ts';
 export { countDropped, describeUnroutable, listImpacts } from '../analysis/impacts/impacts.ts';
 

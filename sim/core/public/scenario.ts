@@ -1,4 +1,7 @@
-/** A loaded scenario, and questions about it. Ask what a workload does (`isPublisher`); never test its kind. */
+/**
+ * A loaded scenario, with the type that the library publishes, and questions about it. It hides how kinds of workload
+ * become clients, and how defaults are derived. Ask what a workload does (`isPublisher`), so that new kinds work too.
+ */
 
 // The scenario
 export type {
@@ -21,10 +24,16 @@ export type {
 export type { ClientSpec } from '../scenario/workload-model.ts';
 
 // Workloads
-export { getWorkloadClients, getWorkloadQueues, listDeclaredTargets } from '../scenario/workload-clients.ts';
+export {
+  findTemporaryQueues,
+  getWorkloadClients,
+  getWorkloadQueues,
+  listDeclaredTargets,
+} from '../scenario/workload-clients.ts';
 export {
   describeRole,
   isFinalConsumer,
+  isFireAndForget,
   isOriginator,
   isPublisher,
   isSubscriber,

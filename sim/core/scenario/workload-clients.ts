@@ -90,3 +90,14 @@ export function listDeclaredTargets(
   const { queueDeclaration: declaration, routingKeys = [] } = describeRole(workload).publishes ?? {};
   return declaration === undefined ? [] : [...new Set(routingKeys)].map((name) => ({ name, declaration }));
 }
+
+/** The exclusive and auto-delete queues that clients declare. */
+export function findTemporaryQueues(workloads: readonly Workload[]): ReadonlySet<string> {
+  return new Set(
+    workloads.flatMap(listClientSpecs).flatMap((spec) => {
+      const declared = 'declare' in spec ? spec.declare : null;
+      const isTemporary = declared?.exclusive === true || declared?.autoDelete === true;
+      return isTemporary && 'queue' in spec ? [spec.queue] : [];
+    }),
+  );
+}

@@ -170,3 +170,8 @@ export function computeLongestWorkUs(workload: Workload): number {
   const { processingTime: time } = workload;
   return time.kind === 'fixed' ? time.us : time.p99Us;
 }
+
+/** True for a publisher that cannot detect a loss, because it uses neither confirms nor transactions. */
+export function isFireAndForget(workload: Workload): boolean {
+  return isPublisher(workload) && !workload.confirms && workload.transaction === undefined;
+}

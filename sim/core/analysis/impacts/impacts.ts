@@ -6,7 +6,8 @@ import type { DropClock } from '../ledger/drop-clock.ts';
 import type { MessageMetrics, RunResult, Stall } from '../result/result.ts';
 import type { DescribedCause } from '../explain/cause-list.ts';
 import { formatCounted, formatNounWithNames, formatSeconds, formatSubject } from '../words/phrases.ts';
-import { findTemporaryQueues, findUnawarePublishers } from './clients.ts';
+import { findUnawarePublishers } from './unaware-publishers.ts';
+import { findTemporaryQueues } from '../../scenario/workload-clients.ts';
 import { BLANK_IMPACT, type DropReason, type Impact } from './impact.ts';
 import { STALL_OUTCOME } from '../result/released-names.ts';
 

@@ -23,7 +23,7 @@ import { createQueueClassifier } from './queue-classes.ts';
 import type { TimedFault } from './stage.ts';
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
 import { listImpacts } from '../../analysis/impacts/impacts.ts';
-import { findUnawarePublishers } from '../../analysis/impacts/clients.ts';
+import { findUnawarePublishers } from '../../analysis/impacts/unaware-publishers.ts';
 import type { DescribedCause } from '../../analysis/explain/cause-list.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Impact } from '../../analysis/impacts/impact.ts';

@@ -9,7 +9,6 @@ import { formatDraft } from '../../../core/public/fixes.ts';
 import { measureUptimes, type NodeUptime } from '../../../core/public/measurements.ts';
 import {
   type Damage,
-  findTemporaryQueues,
   type Headline,
   type Impact,
   type JobGroup,
@@ -21,7 +20,7 @@ import {
   type WorkCounts,
   type ScenarioRun,
 } from '../../../core/public/results.ts';
-import type { Scenario } from '../../../core/public/scenario.ts';
+import { type Scenario, findTemporaryQueues } from '../../../core/public/scenario.ts';
 import { DEFAULT_VERSION } from '../../../core/public/versions.ts';
 import { measureDowntimeSeconds, type ServicePeriod, collectServicePeriods } from './service-periods.ts';
 import { listVersionChanges, toProcedure, findStep } from './steps.ts';

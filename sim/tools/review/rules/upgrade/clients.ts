@@ -1,10 +1,11 @@
 /** Obstacles in clients. Those that the model of a cluster makes up do not count. */
-import { type FindingLocation, isFireAndForget } from '../../../../core/public/results.ts';
+import type { FindingLocation } from '../../../../core/public/results.ts';
 import {
   isPublisher,
   isSubscriber,
   type Workload,
   getWorkloadClients,
+  isFireAndForget,
 } from '../../../../core/public/scenario.ts';
 import { brings } from '../../../../core/public/versions.ts';
 import { formatNounWithNames, formatNumber } from '../../../../core/public/wording.ts';
