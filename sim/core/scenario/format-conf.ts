@@ -1,4 +1,4 @@
-/** Writes a node's settings as `rabbitmq.conf`, in the spelling and units of its version. `build/config.ts` reads them. */
+/** Writes `rabbitmq.conf` for a node, in the spelling and units of its version. `build/config.ts` reads it. */
 import { RELAXED_CHECKS_KEY } from '../../model/catalog/versions/defaults.ts';
 import { getVersion, type Version } from '../../model/catalog/versions/versions.ts';
 import { permittableFeatures } from '../../model/world/rabbitmq/broker/deprecated-features.ts';
