@@ -1,6 +1,7 @@
 /**
- * Changes a scenario, tests a change or searches for one, and shows it as a diff. It hides the candidates, the trials
- * and the safety checks, so a tool's advice is tested exactly as that of `run`. Pages cannot import this module.
+ * Changes a scenario, tests a change or searches for one, and shows it as a diff. It hides the candidates and the
+ * trials. Only the search applies the safety checks of `run`: `testGivenFix` reruns just the given scenario. Pages
+ * cannot import this module.
  */
 
 // Changes to a loaded scenario
@@ -13,7 +14,7 @@ export { UNSET } from '../scenario/settings/setting.ts';
 export { formatDraft, setKeys } from '../fixes/draft.ts';
 export { toScenarioData } from '../fixes/reread.ts';
 
-// Tested advice
+// Advice, and tests of a change
 export { findServedAdvice } from '../adapters/broker/served-advice.ts';
 export { testGivenFix } from '../fixes/given-fix.ts';
 export { answerWithRemedies } from '../fixes/remedy-probe.ts';
