@@ -3,6 +3,7 @@
  * leader and is cut off for twenty seconds. Times, counts and states come from the recording. The single messages are
  * invented, and their numbers match the counts.
  */
+import { createRuns } from '../core/analysis/scorecard/create-runs.ts';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import type { RunReport, TimelineStep } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { buildFlow } from './sample-flow.ts';
@@ -269,6 +270,8 @@ export function sampleReport(): RunReport {
         'PAR-17',
         'PAR-26',
       ],
+      scorecard: createRuns({})[0]!,
+      proof: { processed: 0, gaps: [] },
       trace_hash: '7c1e9f52a0b34d6e8f1a2b3c4d5e6f70',
     },
     description: 'autoheal; [1] | [2,3] for 20 s with the leader on the side that is alone',

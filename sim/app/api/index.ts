@@ -92,6 +92,7 @@ export type {
   Verdict,
   WorstClients,
 } from '../../core/analysis/result/result.ts';
+export type { ProofGap, RunProof } from '../../core/analysis/result/proof.ts';
 export type { Judgement } from '../../core/analysis/expectations/expectations.ts';
 export type { SeedsExpectation } from '../../core/analysis/expectations/judge-seeds.ts';
 export type { Scenario } from '../../core/scenario/model.ts';

@@ -38,6 +38,7 @@ export const COLUMN_TONES: Readonly<Record<ScorecardColumn, Tone>> = {
   lost: 'lost',
   unconfirmed: 'unconfirmed',
   dropped: 'unsure',
+  unroutable: 'unsure',
   stuck: 'stalled',
   parked: 'unsure',
   refused: 'unconfirmed',

@@ -1,5 +1,7 @@
 /** Simulates one run from scenario to verdict. */
 import { collectEvidence } from '../analysis/expectations/evidence.ts';
+import { describeUnboundKey } from '../analysis/notes/of-file.ts';
+import { measureProof } from '../analysis/notes/proof.ts';
 import { judge } from '../analysis/expectations/expectations.ts';
 import { Ledger, type LedgerMetrics } from '../analysis/ledger/ledger.ts';
 import { haveLives, traceLives, logBeginnings, logSteps } from '../analysis/report-data/steps/lives.ts';
@@ -230,6 +232,9 @@ export class OpenRun {
     yield;
     timeline.addMessages(metrics.groups);
     const resources = this.experiment.resources.summarise();
+    const performed = { ...scenario, chaos: experiment.chaos };
+    const notes = listRunNotes(performed, metrics, ledger.history, listeners.noteMoments, atEnd, experiment);
+    const proof = measureProof(performed, metrics, ledger.history, notes, atEnd && experiment);
     const evidence = collectEvidence(metrics, atEnd ?? nothingSeen, {
       resources,
       timeline: timeline.events,
@@ -244,7 +249,6 @@ export class OpenRun {
     const explainer = new Explainer(history, reasons, scenario, experiment, (shortage) =>
       describeShortage(shortage, { scenario, resources, shortages: history.shortages.all }),
     );
-    const performed = { ...scenario, chaos: experiment.chaos };
     const answered = runResult({
       scenario: performed,
       seed,
@@ -254,11 +258,12 @@ export class OpenRun {
       timeline,
       observation: atEnd ?? experiment.observations.at(-1) ?? nothingSeen,
       judgement,
+      proof,
       moreFailures: listOtherFailures(scenario, experiment, brokenOff),
       brokenOff,
       isChanged: options.isChanged === true,
       notes: [
-        ...listRunNotes(performed, metrics, ledger.history, listeners.noteMoments, atEnd, experiment),
+        ...notes,
         ...(brokenOff === null ? noteWaitingSteps(experiment.unmetRows, ledger.history) : []),
         ...experiment.skippedSteps
           .filter(({ row }) => !isRepair(row))
@@ -275,7 +280,12 @@ export class OpenRun {
       handlerLog: listeners.handlerLog,
       traceHash: computeTraceHash(scenario, seed, journalHash),
     });
-    const result = explainColumns(answered, { ...metrics, causes, explainer });
+    const result = explainColumns(answered, {
+      ...metrics,
+      causes,
+      explainer,
+      describeUnboundKey: () => describeUnboundKey(scenario),
+    });
     yield;
     const { endUs } = experiment;
     const lines = buildTimeline(listeners, experiment, metrics, atEnd);

@@ -27,6 +27,9 @@ export function listGains(
     switch (column) {
       case 'ends':
         return true;
+      // Only their author knows who should get these messages.
+      case 'unroutable':
+        return false;
       case 'outage':
         return (
           before.outage.end === 'never' ||

@@ -105,7 +105,7 @@ const ofWork = {
 export type WorkMetric = keyof typeof ofWork;
 export const workMetrics = Object.keys(ofWork) as readonly WorkMetric[];
 
-/** The ways in which a scenario can allow the jobs of a queue to end. */
+/** The ways in which a scenario can allow the jobs of a queue to end. `unroutable` is for an exchange. */
 export const intendedLosses = [
   'expired',
   'dropped_by_limit',
@@ -113,6 +113,7 @@ export const intendedLosses = [
   'rejected',
   'purged',
   'parked',
+  'unroutable',
 ] as const;
 export type IntendedLoss = (typeof intendedLosses)[number];
 
@@ -121,6 +122,8 @@ export const countLabels = {
   lost: 'messages that a failure destroyed unprocessed, without their publisher being told',
   unconfirmed: 'messages that were sent, but neither confirmed nor processed',
   dropped: 'messages that a limit, a TTL, a purge or a consumer discarded unprocessed',
+  unroutable:
+    'messages that the broker discarded because nobody had subscribed. They count as `dropped` instead if a consumer gets nothing or their publisher reaches no queue',
   stuck: 'messages that still wait at the end, and that a longer run would not process',
   parked: 'messages left in a queue that nobody consumes, such as a dead-letter queue',
   refused: 'messages that were nacked, returned, blocked or never sent, and calls that failed',
@@ -128,6 +131,16 @@ export const countLabels = {
 };
 export type ExpectedCount = keyof typeof countLabels;
 export const expectedCounts = Object.keys(countLabels) as readonly ExpectedCount[];
+
+/** The ways in which a run can prove less than it seems to. */
+export const proofGapKinds = [
+  'nothing_published',
+  'nothing_consumed',
+  'idle_consumer',
+  'idle_fault',
+  'idle_policy',
+] as const;
+export type ProofGapKind = (typeof proofGapKinds)[number];
 
 export const clusterEndings = [
   'healthy',

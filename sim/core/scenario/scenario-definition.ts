@@ -1790,6 +1790,8 @@ interface DefinedExpectAnyOf {
   readonly unconfirmed?: number | string | DefinedExpectLost;
   /** messages that a limit, a TTL, a purge or a consumer discarded unprocessed */
   readonly dropped?: number | string | DefinedExpectLost;
+  /** messages that the broker discarded because nobody had subscribed. They count as `dropped` instead if a consumer gets nothing or their publisher reaches no queue */
+  readonly unroutable?: number | string | DefinedExpectLost;
   /** messages that still wait at the end, and that a longer run would not process */
   readonly stuck?: number | string | DefinedExpectLost;
   /** messages left in a queue that nobody consumes, such as a dead-letter queue */
@@ -1852,6 +1854,8 @@ interface DefinedExpect {
   readonly unconfirmed?: number | string | DefinedExpectLost;
   /** messages that a limit, a TTL, a purge or a consumer discarded unprocessed */
   readonly dropped?: number | string | DefinedExpectLost;
+  /** messages that the broker discarded because nobody had subscribed. They count as `dropped` instead if a consumer gets nothing or their publisher reaches no queue */
+  readonly unroutable?: number | string | DefinedExpectLost;
   /** messages that still wait at the end, and that a longer run would not process */
   readonly stuck?: number | string | DefinedExpectLost;
   /** messages left in a queue that nobody consumes, such as a dead-letter queue */
@@ -1971,8 +1975,8 @@ export interface ScenarioDefinition {
   readonly workloads?: ReadonlyArray<DefinedWorkloads>;
   /** the faults and operator actions, and when they occur */
   readonly chaos?: ReadonlyArray<DefinedChaos>;
-  /** by queue, the ways in which its messages may end unprocessed, such as `{ prices: expired }`. Those messages count as `intended`, not as `gone` or `parked` */
-  readonly intended_loss?: { readonly [key: string]: 'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | ReadonlyArray<'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked'> };
+  /** by queue, the ways in which its messages may end unprocessed, such as `{ prices: expired }`; or `unroutable` for an exchange to which nobody has to listen. Those messages count as `intended`, and in no column of the scorecard */
+  readonly intended_loss?: { readonly [key: string]: 'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable' | ReadonlyArray<'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable'> };
   /** how long the run continues after the last step and the last `stop` of a client. Without it, the run continues until the cluster and the clients are quiet: at least 20s and at most 15m. With pods it continues for 15m, because Kubernetes timeouts are long */
   readonly settle?: string;
   /** whether to drain the queues at the end, to find out which messages survived (default: true) */

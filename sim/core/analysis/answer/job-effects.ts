@@ -305,11 +305,12 @@ function listNames(groups: readonly JobGroup[], key: 'consumers' | 'publishers')
 export function describeSuccess({ work, messages }: JobFacts): string {
   const { total, processed_once: processed, waiting, parked } = work;
   if (total === 0) return '';
-  const all = total === 1 ? 'The only message' : `All ${formatCounted(total, 'message')}`;
+  const noun = work.unroutable === undefined ? 'message' : 'routed message';
+  const all = total === 1 ? `The only ${noun}` : `All ${formatCounted(total, noun)}`;
   const fanOut = hasFanOut({ work, messages }) ? ` ${FAN_OUT_REMARK}` : '';
   if (processed === total) return `${all} ${total === 1 ? 'was' : 'were'} processed once.${fanOut}`;
   if (parked === total)
     return `${all} ${total === 1 ? 'is' : 'are'} still queued.${fanOut} The scenario has no consumer.`;
   const rest = waiting + parked;
-  return `Of ${formatCounted(total, 'message')}, ${formatNumber(processed)} ${processed === 1 ? 'was' : 'were'} processed once and ${formatNumber(rest)} ${rest === 1 ? 'is' : 'are'} still queued.${fanOut}`;
+  return `Of ${formatCounted(total, noun)}, ${formatNumber(processed)} ${processed === 1 ? 'was' : 'were'} processed once and ${formatNumber(rest)} ${rest === 1 ? 'is' : 'are'} still queued.${fanOut}`;
 }

@@ -48,6 +48,7 @@ import { listFastForwardCaveats } from '../words/fast-forward.ts';
 import { summariseNote } from '../notes/note-texts.ts';
 import { type BrokenOff, describeForesight, describeOutcome } from './outcome-sentence.ts';
 import type { JobGroup } from '../result/work.ts';
+import { measureLedger } from '../expectations/evidence.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -63,6 +64,7 @@ export interface ResultParts {
   readonly timeline: Timeline;
   readonly observation: Observation;
   readonly judgement: Judgement;
+  readonly proof: RunResult['proof'];
   /** Failures that are not expectations: an `after` that never came, the limit that was reached. */
   readonly moreFailures: readonly Failure[];
   /** The limit that ended the run; null if there is none. */
@@ -175,6 +177,8 @@ export function runResult(parts: ResultParts): RunResult {
     headline,
     outcome,
     expectations: countExpectations(verdict, judgement, parts.moreFailures.length, ofSeeds),
+    scorecard: measureLedger(metrics, observation, parts.durationUs, verdict),
+    proof: parts.proof,
     duration: parts.durationUs / 1_000_000,
     ...(parts.unsettled && { unsettled: parts.unsettled }),
     work: metrics.work,

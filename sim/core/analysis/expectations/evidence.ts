@@ -1,8 +1,8 @@
 /** The evidence of a run by which its expectations are judged. */
 import type { LedgerMetrics } from '../ledger/ledger.ts';
-import type { UnroutableSummary } from '../result/result.ts';
+import type { UnroutableSummary, Verdict } from '../result/result.ts';
 import { listMessageEvents } from '../ledger/timeline.ts';
-import { type ClusterAtEnd, measureScorecard } from '../scorecard/scorecard.ts';
+import { type ClusterAtEnd, measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
 import type { RunEvidence } from './expectations.ts';
 import type { MetricSet } from './expect-metrics.ts';
 
@@ -19,18 +19,28 @@ export function collectEvidence(
     causes: metrics.causes,
     series: metrics.series,
     work: metrics.work,
-    scorecard: measureScorecard({
-      ...atEnd,
-      ...metrics,
-      standstills: metrics.stalls,
-      worst_clients: metrics.worstClients,
-      duration: seen.durationUs / 1_000_000,
-      verdict: 'passed',
-    }),
+    scorecard: measureLedger(metrics, atEnd, seen.durationUs, 'passed'),
     ...seen,
   };
   if (metrics.unroutable.length === 0) return evidence;
   return { ...evidence, asBefore: countUnroutableAsLost(evidence, metrics) };
+}
+
+/** The scorecard of a run whose result has not been put together yet. */
+export function measureLedger(
+  metrics: LedgerMetrics,
+  atEnd: ClusterAtEnd,
+  durationUs: number,
+  verdict: Verdict,
+): Scorecard {
+  return measureScorecard({
+    ...atEnd,
+    ...metrics,
+    standstills: metrics.stalls,
+    worst_clients: metrics.worstClients,
+    duration: durationUs / 1_000_000,
+    verdict,
+  });
 }
 
 /** The evidence as earlier releases had it. They counted messages that no queue was meant to take as lost. */

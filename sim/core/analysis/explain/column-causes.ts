@@ -9,7 +9,6 @@ import {
   countColumns,
   findEnding,
   getColumn,
-  measureScorecard,
   type Scorecard,
 } from '../scorecard/scorecard.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
@@ -18,12 +17,14 @@ import { listShownSettings } from '../words/why-lines.ts';
 import { type TracedImpact, traceImpact, type TracingFacts } from './impact-tracer.ts';
 import { findImpactLink } from './shorten.ts';
 
-type ColumnFacts = TracingFacts & Pick<LedgerMetrics, 'queuesByPublisher'>;
+type ColumnFacts = TracingFacts &
+  Pick<LedgerMetrics, 'queuesByPublisher' | 'unroutableCauses'> & {
+    readonly describeUnboundKey: () => string | undefined;
+  };
 
 export function explainColumns(result: RunResult, facts: ColumnFacts): RunResult {
-  const scorecard = measureScorecard(result);
+  const { answer, scorecard } = result;
   const { outage, ends } = scorecard;
-  const { answer } = result;
   const explain = (
     column: ExplainedColumn['column'],
     count: number,
@@ -36,11 +37,36 @@ export function explainColumns(result: RunResult, facts: ColumnFacts): RunResult
   const columns = [
     ...countColumns
       .filter((column) => scorecard[column] > 0)
-      .map((column) => explain(column, scorecard[column], traceColumn(column, result, facts))),
+      .map((column) =>
+        column === 'unroutable'
+          ? { column, count: scorecard[column], cause: explainUnroutable(facts, answer) }
+          : explain(column, scorecard[column], traceColumn(column, result, facts)),
+      ),
     ...(isNoticeable(outage) ? [explain('outage', outage.seconds, traceOutage(outage, result, facts))] : []),
     ...(ending ? [explain('ends', ends.length, traceImpact(facts, { stall: ending }))] : []),
   ];
   return { ...result, answer: { ...answer, columns } };
+}
+
+/** These messages are no jobs, so no chain leads to them. The scenario may show which key has no binding. */
+function explainUnroutable(
+  { describeUnboundKey, unroutableCauses }: ColumnFacts,
+  { why }: Answer,
+): ColumnCause {
+  const [group] = unroutableCauses.sorted();
+  const text =
+    describeUnboundKey() ?? 'No binding matched these messages, or their only subscriber had left.';
+  return {
+    kind: 'unroutable',
+    text,
+    time: (group?.cause.timeUs ?? 0) / 1_000_000,
+    messages: null,
+    faults: [],
+    settings: [],
+    hazard: group?.cause.hazard ?? '',
+    rule: group?.cause.rule ?? '',
+    in_chain: why.includes(text),
+  };
 }
 
 function traceColumn(column: CountColumn, { work, messages }: RunResult, facts: ColumnFacts): TracedImpact {

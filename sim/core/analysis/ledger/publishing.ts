@@ -27,7 +27,7 @@ import type { History } from '../history/history.ts';
 import type { Accounts, PublisherAccount } from '../accounts/accounts.ts';
 import { CopyFlag, IdFlag } from '../accounts/message-flags.ts';
 
-const { K_32, B4_18 } = rulesByName;
+const { K_6, K_32, B4_18 } = rulesByName;
 
 /** Receives each confirm. `latencyUs` counts from the latest attempt; -1 if its time is no longer kept. */
 export type ConfirmListener = (
@@ -224,6 +224,15 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
     deletedExchange = exchange;
   });
 
+  /** A queue that is declared again does not get back the bindings that were deleted with it. */
+  const findLossOfBinding = (exchange: number, queue: number, rule: number): number => {
+    const wasBound = rule !== K_6.index && journal.text(exchange) !== '' && journal.text(queue) !== '';
+    const own = wasBound ? history.queue(journal.text(queue)) : undefined;
+    // No record deletes a transient queue that goes down with the last node.
+    const deletion = own?.durable === false ? own.lastGone : own?.deletions.at(-1);
+    return Math.max(history.removals.findUnbinding(exchange, queue), deletion?.number ?? 0);
+  };
+
   journal.on(unroutable, ({ timeUs, publisher: name, sequence, node, rule, queue, exchange }) => {
     const publisher = accounts.publisher(name, sequence, 'unroutable');
     const word = requireKnown(publisher, sequence, 'unroutable');
@@ -233,7 +242,7 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
       deletedBy.get(details.deletedExchange ?? -1) ??
       (rule === K_32.index
         ? history.node(journal.text(node)).cutOffBy
-        : history.queues.goneBy(queue) || history.removals.findUnbinding(exchange, queue));
+        : history.queues.goneBy(queue) || findLossOfBinding(exchange, queue, rule));
     const end = decisions.add('unroutable', { timeUs, node, queue, rule, because, details });
     publisher.ends.set(sequence, end);
   });

@@ -1,6 +1,13 @@
 /** Notes on faults that met no traffic: they came at the wrong time, or hit what nobody used. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { toApplicationKey, toHostKeys, toLinkKey, toProcessKeys } from '../../scenario/chaos/verb.ts';
+import {
+  EVERY_LINK,
+  isLink,
+  toApplicationKey,
+  toHostKeys,
+  toLinkKey,
+  toProcessKeys,
+} from '../../scenario/chaos/verb.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
@@ -8,38 +15,109 @@ import type { PerformedChaos } from '../explain/steps.ts';
 import type { StepFact } from '../history/fact.ts';
 import type { History } from '../history/history.ts';
 import type { LedgerMetrics } from '../ledger/ledger.ts';
+import { countEnds, findWorstImpact } from '../result/outcome.ts';
+import type { JobGroup } from '../result/work.ts';
+import { findBinEndUs } from '../work/publish-clock.ts';
 import type { Note, NoteOf } from './note.ts';
 import { disturbs } from './of-file.ts';
 
 type Miss = NoteOf<'fault_misses_traffic'>['miss'];
+type IdleFaultNote = NoteOf<'fault_misses_traffic' | 'load_over'>;
 
-/** For a run in which no message and no client came to harm. Otherwise, a fault evidently met something. */
+interface PerformedFault {
+  readonly step: StepFact;
+  readonly row: ChaosRow;
+}
+
 export function noteIdleFaults(
   scenario: Scenario,
-  { rowsOfSteps }: PerformedChaos,
-  { work, lastProgressUs }: LedgerMetrics,
+  performed: PerformedChaos,
+  metrics: LedgerMetrics,
   history: History,
 ): readonly Note[] {
-  const faults = history.steps.all.flatMap((step) => {
+  const faults = listPerformedFaults(performed, history);
+  if (faults.length === 0 || metrics.work.total === 0) return [];
+  return noteFaults(faults, createTrafficView(scenario, performed, metrics, history));
+}
+
+/** A note for each row of `chaos` of which no step met traffic. */
+export function noteIdleRows(
+  scenario: Scenario,
+  performed: PerformedChaos,
+  metrics: LedgerMetrics,
+  history: History,
+): readonly IdleFaultNote[] {
+  const faults = listPerformedFaults(performed, history);
+  const traffic = createTrafficView(scenario, performed, metrics, history);
+  return [...groupBy(faults, ({ row }) => row.index).values()]
+    .filter((own) => own.every((fault) => noteFaults([fault], traffic).length > 0))
+    .map((own) => noteFaults(own, traffic)[0]!);
+}
+
+function listPerformedFaults({ rowsOfSteps }: PerformedChaos, history: History): readonly PerformedFault[] {
+  return history.steps.all.flatMap((step) => {
     const row = rowsOfSteps.get(step.number);
     return row !== undefined && disturbs(row) ? { step, row } : [];
   });
-  if (faults.length === 0 || work.total === 0) return [];
-  const overUs = work.processed_once === work.total ? lastProgressUs : Infinity;
-  const findMiss = createMissFinder(scenario, history);
+}
+
+interface TrafficView {
+  /** From this time on, no message is under way. */
+  readonly overUs: number;
+  readonly findMiss: (step: StepFact, row: ChaosRow) => Miss | null;
+}
+
+function createTrafficView(
+  scenario: Scenario,
+  performed: PerformedChaos,
+  metrics: LedgerMetrics,
+  history: History,
+): TrafficView {
+  const overUs = findEndOfTrafficUs(scenario, metrics);
+  // If messages or clients came to harm, a fault evidently met something, however far away it seems.
+  const isHarmed =
+    findWorstImpact(countEnds(metrics.messages, metrics.causes)) !== null ||
+    metrics.stalls.some(({ clients }) => clients.length > 0);
+  return { overUs, findMiss: isHarmed ? () => null : createMissFinder(scenario, performed, history) };
+}
+
+/** Infinity if queues hold messages to the end. Dead letters that were set aside are no traffic. */
+function findEndOfTrafficUs(
+  { workloads }: Scenario,
+  { work, workCells, lastProgressUs }: LedgerMetrics,
+): number {
+  const isQueued = ({ state, reason }: JobGroup): boolean =>
+    state === 'waiting' || (state === 'parked' && reason !== 'set_aside');
+  // A message may have waited for a long time before it was lost, and not every loss has an exact time.
+  if (work.groups.some((group) => isQueued(group) || group.reason === 'lost')) return Infinity;
+  const failedUs = workCells
+    .filter(({ kind }) => kind !== 'repeated')
+    .reduce((lastUs, { atUs }) => Math.max(lastUs, findBinEndUs(atUs)), 0);
+  // Intended losses have no times.
+  const stopsUs =
+    work.intended === 0 ? [] : workloads.filter(isOriginator).map(({ stopUs }) => stopUs ?? Infinity);
+  return Math.max(lastProgressUs, failedUs, ...stopsUs);
+}
+
+function noteFaults(
+  faults: readonly PerformedFault[],
+  { overUs, findMiss }: TrafficView,
+): readonly IdleFaultNote[] {
   const misses = faults.flatMap(({ step, row }) => {
     const miss = step.fromUs > overUs ? null : findMiss(step, row);
     return miss === null ? [] : { line: row.line, atUs: step.fromUs, miss };
   });
-  const notes = [...groupBy(misses, ({ miss }) => JSON.stringify(miss)).values()].map((alike): Note => {
-    const { line, miss } = alike[0]!;
-    return {
-      kind: 'fault_misses_traffic',
-      line,
-      faultsUs: [...new Set(alike.map(({ atUs }) => atUs))],
-      miss,
-    };
-  });
+  const notes = [...groupBy(misses, ({ miss }) => JSON.stringify(miss)).values()].map(
+    (alike): IdleFaultNote => {
+      const { line, miss } = alike[0]!;
+      return {
+        kind: 'fault_misses_traffic',
+        line,
+        faultsUs: [...new Set(alike.map(({ atUs }) => atUs))],
+        miss,
+      };
+    },
+  );
   const late = faults.find(({ step }) => step.fromUs > overUs);
   return late === undefined
     ? notes
@@ -48,6 +126,7 @@ export function noteIdleFaults(
 
 function createMissFinder(
   scenario: Scenario,
+  { rowsOfSteps }: PerformedChaos,
   history: History,
 ): (step: StepFact, row: ChaosRow) => Miss | null {
   const hasBacklog = scenario.topology.queues.some(({ backlog }) => backlog !== undefined);
@@ -63,12 +142,23 @@ function createMissFinder(
       .flatMap((node) => history.node(node).outages.all)
       .map(({ number }) => history.behind(number, 'step')),
   );
+  const earlyRepairs = history.steps.all.flatMap(({ number, fromUs }) => {
+    const action = fromUs < firstUs ? rowsOfSteps.get(number)?.action : undefined;
+    return action === undefined ? [] : { number, parts: getVerb(action).repairs?.(action) ?? [] };
+  });
+  const isRepairedEarly = (step: StepFact, part: string): boolean =>
+    earlyRepairs.some(
+      ({ number, parts }) =>
+        number > step.number && (parts === EVERY_LINK ? isLink(part) : parts.includes(part)),
+    );
   return (step, { action }) => {
     const { fromUs, untilUs } = step;
-    // A step that is over at once, such as a kill, leaves something broken.
-    if (untilUs > fromUs && untilUs < firstUs) return { why: 'too_early', firstUs };
     const verb = getVerb(action);
-    const parts = [...verb.breaks(action), ...(verb.mayBreak?.(action) ?? [])];
+    // A step that is over at once, such as a kill, leaves something broken until another one repairs it.
+    const broken = verb.breaks(action);
+    const isRepaired = broken.length > 0 && broken.every((part) => isRepairedEarly(step, part));
+    if (isRepaired || (untilUs > fromUs && untilUs < firstUs)) return { why: 'too_early', firstUs };
+    const parts = [...broken, ...(verb.mayBreak?.(action) ?? [])];
     if (parts.length > 0 && parts.every(isUnused) && !reaching.has(step)) return { why: 'elsewhere', used };
     const clients = 'workloads' in action && verb.kind === 'fault' ? action.workloads : [];
     const wasConnected = (client: string): boolean =>

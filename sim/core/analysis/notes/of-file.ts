@@ -4,6 +4,7 @@ import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import type { Warning } from '../../scenario/problem.ts';
 import { type RowReference, RowPlaces } from '../../scenario/queries/row-place.ts';
+import { intendsLoss } from '../work/job-ledger.ts';
 import { noteSentence } from './note-texts.ts';
 import type { NoteOf, NoteOfFile } from './note.ts';
 import { listEffectNotes } from './no-effect.ts';
@@ -34,6 +35,14 @@ export function listFileNotes(scenario: Scenario): readonly NoteOfFile[] {
     ...loadNotesOfFile(scenario),
     ...listEffectNotes(scenario, declared),
   ];
+}
+
+/** The first routing key that matches no binding, although the scenario does not say that nobody has to listen. */
+export function describeUnboundKey(scenario: Scenario): string | undefined {
+  const note = listRoutingKeyNotes(scenario, collectDeclarations(scenario))
+    .filter((each) => each.kind === 'key_leads_nowhere')
+    .find(({ exchange }) => exchange !== '' && !intendsLoss(scenario, exchange, 'unroutable'));
+  return note && noteSentence(note);
 }
 
 /** Warnings for all cells of a file's matrix, each once and with its place, in the order of the file. */

@@ -47,7 +47,6 @@ export function listRunNotes(
     ofFile.filter((note) => note.kind === 'expires_late'),
     metrics,
   );
-  const isUnharmed = worst === null && metrics.stalls.every(({ clients }) => clients.length === 0);
   const lostFromQueues = metrics.lostFromQueues.map((lost): Note => ({ kind: 'lost_from_queue', lost }));
   return [
     ...lostFromQueues.slice(0, QUEUES_NAMED_MAX),
@@ -80,7 +79,7 @@ export function listRunNotes(
     ...noteUnappliedPolicies(scenario, ofFile),
     ...noteExceededClientLimits(scenario, metrics),
     ...(atEnd === null ? [] : noteUntriggeredStrategy(scenario, performed, history, ofFile)),
-    ...(atEnd !== null && isUnharmed ? noteIdleFaults(scenario, performed, metrics, history) : []),
+    ...(atEnd === null ? [] : noteIdleFaults(scenario, performed, metrics, history)),
   ];
 }
 

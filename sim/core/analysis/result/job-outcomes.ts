@@ -34,8 +34,11 @@ export type JobOutcome = (typeof jobOutcomes)[number];
 export type JobOutcomeCounts = Readonly<Record<JobOutcome, number>>;
 
 /** A message that missed a queue because of a failure is lost, whichever step dropped it. */
-export function isLostToFailure({ reason, queue }: JobGroup, messages: RunResult['messages']): boolean {
-  return reason === 'lost' || (reason === 'unroutable' && (queue !== '' || messages.unroutable === 0));
+export function isLostToFailure(group: JobGroup, messages: RunResult['messages']): boolean {
+  const { reason, queue, had_route: hadRoute = false } = group;
+  return (
+    reason === 'lost' || (reason === 'unroutable' && (hadRoute || queue !== '' || messages.unroutable === 0))
+  );
 }
 
 /** Null if nothing is wrong with the jobs. */

@@ -21,6 +21,8 @@ import type {
   MessageOutcome,
 } from '../../scenario/results.ts';
 import type { DamageLevel } from './damage.ts';
+import type { Scorecard } from './measured-run.ts';
+import type { RunProof } from './proof.ts';
 import type { Work } from './work.ts';
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
 import type { Gravity, HeadlineKind, OutcomeKind, StallKind } from './headline-kind.ts';
@@ -283,6 +285,9 @@ export interface RunResult {
   /** The fate of the messages, ignoring stalls. */
   readonly outcome: RunOutcome;
   readonly expectations: ExpectationCounts;
+  /** The figures that tables show and `expect` checks. */
+  readonly scorecard: Scorecard;
+  readonly proof: RunProof;
   /** Virtual seconds up to the drain. */
   readonly duration: number;
   /** What was still changing when the run ended. Absent if it was quiet. */
@@ -342,6 +347,8 @@ type AddedLater =
   | 'headline'
   | 'outcome'
   | 'expectations'
+  | 'scorecard'
+  | 'proof'
   | 'series'
   | 'work'
   | 'worst_clients'

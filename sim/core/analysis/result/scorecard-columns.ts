@@ -5,6 +5,7 @@ export const countColumns = [
   'lost',
   'unconfirmed',
   'dropped',
+  'unroutable',
   'stuck',
   'parked',
   'refused',

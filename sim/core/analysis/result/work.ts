@@ -48,7 +48,6 @@ export interface JobReasons {
    */
   readonly gone:
     | 'lost'
-    | 'unroutable'
     | 'discarded'
     | 'skipped'
     | 'dead_letter_unroutable'
@@ -73,6 +72,8 @@ export interface JobGroup {
   readonly confirmed: boolean;
   /** True if no attempt to process the messages can succeed. */
   readonly poison: boolean;
+  /** Present if the messages were unroutable because their route had been taken away. */
+  readonly had_route?: true;
   /** The queue in which the jobs ended up; empty if they reached none. */
   readonly queue: string;
   /** The workloads that were meant to process the jobs; empty if there is none, or if the run does not show which. */
@@ -111,6 +112,8 @@ export interface Work extends WorkCounts {
   readonly by_consumer: Readonly<Record<string, WorkCounts>>;
   /** All jobs that were not processed once, without intended losses. The worst come first. */
   readonly groups: readonly JobGroup[];
+  /** Messages that are nobody's jobs, because they had no subscriber. Not part of `total`; absent if there are none. */
+  readonly unroutable?: number;
   /** Deliveries that were acknowledged before they were processed, automatically or by the consumer. */
   readonly acknowledged_early: number;
   /** The time in seconds that the slowest draining backlog would still need after the run. */

@@ -12,6 +12,8 @@ export const impactOrder: readonly ScorecardColumn[] = [
   'parked',
   'outage',
   'refused',
+  // Such messages are often meant for nobody, and a publisher that is refused less often sends more of them.
+  'unroutable',
   'duplicates',
 ];
 

@@ -17,6 +17,7 @@ export const columnHeadings: Readonly<Record<ScorecardColumn, string>> = {
   lost: 'lost',
   unconfirmed: 'unconfirmed',
   dropped: 'dropped',
+  unroutable: 'unroutable',
   stuck: 'stuck',
   parked: 'parked',
   refused: 'refused',

@@ -67,6 +67,7 @@ export function measureScorecard(
   const { messages, outage } = measureKeyMetrics(result);
   const counts = Object.fromEntries(countColumns.map((column) => [column, 0])) as Record<CountColumn, number>;
   for (const [outcome, count] of Object.entries(messages)) counts[getColumn(outcome as JobOutcome)] += count;
+  counts.unroutable = result.work.unroutable ?? 0;
   const ends = badEndings.filter((ending) =>
     result.standstills.some((stall) => findEnding(stall) === ending),
   );

@@ -102,10 +102,22 @@ export class JobLedger {
       scenario.topology?.bindings.some(
         ({ source, vhost }) => formatDisplayName(vhost, source) === exchange,
       ) === true;
+    const mayBeUnroutable = (exchange: string): boolean => intendsLoss(scenario, exchange, 'unroutable');
     const ends = new Map<string, QueueEnd | null>();
     const getKnownEnd = (queue: string) => getOrInsert(ends, queue, () => getQueueEnd(queue));
     settleJobs(
-      { jobs, subscribers, roles, history, endUs, brokenOff, unsent, isBound, getQueueEnd: getKnownEnd },
+      {
+        jobs,
+        subscribers,
+        roles,
+        history,
+        endUs,
+        brokenOff,
+        unsent,
+        isBound,
+        mayBeUnroutable,
+        getQueueEnd: getKnownEnd,
+      },
       tally,
     );
 
@@ -142,6 +154,8 @@ export class JobLedger {
       lastProgressUs: jobs.lastProgressUs,
       work: {
         ...overall,
+        intended: overall.intended + tally.forNobody.intended,
+        ...(tally.forNobody.unroutable > 0 && { unroutable: tally.forNobody.unroutable }),
         by_consumer: Object.fromEntries(byConsumer),
         groups: listed.map(([, group]) => group).toSorted(compareGroups),
         acknowledged_early: jobs.acknowledgedEarly,
@@ -221,6 +235,7 @@ function closeGroup(
     messages,
     confirmed,
     poison,
+    ...(group.hadRoute && { had_route: true as const }),
     queue,
     consumers,
     ...(by.length > 0 && by.length < consumers.length && { by }),
@@ -230,12 +245,14 @@ function closeGroup(
   };
 }
 
-function isIntended({ state, reason, queue }: TracedJob, { intendedLoss }: WorkScenario): boolean {
-  if (state !== 'gone' && state !== 'parked') return false;
-  const ending = state === 'parked' ? state : reason;
-  return (
-    intendedLoss?.some((each) => each.queue === queue && each.endings.some((one) => one === ending)) === true
-  );
+function isIntended({ state, reason, queue }: TracedJob, scenario: WorkScenario): boolean {
+  if (state === 'parked') return intendsLoss(scenario, queue, state);
+  // An unroutable job had a subscriber, whose queue may well have the name of an exchange.
+  return state === 'gone' && reason !== 'unroutable' && intendsLoss(scenario, queue, reason);
+}
+
+export function intendsLoss({ intendedLoss = [] }: WorkScenario, name: string, ending: string): boolean {
+  return intendedLoss.some(({ queue, endings }) => queue === name && endings.some((one) => one === ending));
 }
 
 /** Returns whether the scenario gives a queue both a TTL and a dead-letter exchange. */

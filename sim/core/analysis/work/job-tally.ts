@@ -31,6 +31,7 @@ export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poiso
   readonly subscription: Subscription | null;
   /** The scenario says that this is how these jobs may end. */
   readonly isIntended: boolean;
+  readonly hadRoute: boolean;
   jobs: number;
   first: string;
   fromUs: number;
@@ -68,11 +69,13 @@ export class JobTally {
   };
   /** Jobs that were counted, apart from their groups. */
   counted = 0;
+  /** Messages without a job, because nobody had subscribed or the only subscriber had left. */
+  readonly forNobody = { unroutable: 0, intended: 0 };
   private readonly subscriptions = new Map<Subscription, number>();
 
   constructor(
     private readonly jobs: JobAccounts,
-    private readonly isIntended: (job: TracedJob) => boolean,
+    readonly isIntended: (job: TracedJob) => boolean,
   ) {}
 
   /** Counters for the jobs of one message, which also serve all messages with the same history. */
@@ -88,8 +91,10 @@ export class JobTally {
   }
 
   private createKey(job: TracedJob, { isConfirmed }: JobOrigin): string {
-    const { state, reason, queue, consumers, isPoison } = job;
-    return [state, reason, queue, consumers.join(), isConfirmed, isPoison, this.identify(job)].join('\n');
+    const { state, reason, queue, consumers, isPoison, hadRoute = false } = job;
+    return [state, reason, queue, consumers.join(), isConfirmed, isPoison, hadRoute, this.identify(job)].join(
+      '\n',
+    );
   }
 
   /** Only one job of a message counts it in its class. */
@@ -162,6 +167,7 @@ export class JobTally {
       poison: isPoison,
       publishers: new Set(),
       isIntended: this.isIntended(job),
+      hadRoute: job.hadRoute === true,
       jobs: 0,
       first: '',
       fromUs: Infinity,

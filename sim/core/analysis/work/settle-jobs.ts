@@ -30,6 +30,8 @@ export interface SettleContext extends Omit<TraceContext, 'listContinuations'> {
   readonly brokenOff: boolean;
   /** True if the scenario binds anything to the exchange. */
   readonly isBound: (exchange: string) => boolean;
+  /** True if the scenario says that nobody has to listen to the exchange. */
+  readonly mayBeUnroutable: (exchange: string) => boolean;
   /** The messages that each client should have sent and did not. */
   readonly unsent: ReadonlyMap<string, readonly UnsentBatch[]>;
 }
@@ -112,6 +114,8 @@ interface TracedHistory {
   readonly roots: readonly CopyAccount[];
   readonly jobs: readonly TracedJob[];
   readonly counters: readonly JobCounter[];
+  /** If all its subscribers have left: what would have been their jobs. */
+  readonly unwanted: readonly TracedJob[];
 }
 
 class PublisherSettlement {
@@ -145,13 +149,15 @@ class PublisherSettlement {
       settled += to - from;
       if (carriers?.has(from) === true) return;
       const known = canRemember ? this.remembered.find((each) => areEqual(each.words, words)) : undefined;
-      const { roots, jobs, counters } = known ?? this.traceHistory(from, words);
+      const { roots, jobs, counters, unwanted } = known ?? this.traceHistory(from, words);
       if (roots.length === 0 && this.audience.length === 0) this.postponed.push([from, to]);
       else if (roots.length === 0) this.settleUnrouted(from, to);
       const missing = roots.length > 0 && this.hasOneAudience ? this.followAudience(roots, to) : [];
       // All jobs of a message are counted together, so that the message counts once.
       const all = missing.length === 0 ? counters : this.createCounters([...jobs, ...missing], from);
       for (const counter of all) counter.add(publisher, from, to);
+      if (all.length === 0 && unwanted.some(({ queue }) => !isDirectReply(queue)))
+        this.countForNobody(to - from, unwanted.every(this.tally.isIntended));
     });
     for (const [from, to] of this.postponed) this.settleUnrouted(from, to);
     if (settled !== publishedIds)
@@ -192,8 +198,16 @@ class PublisherSettlement {
   private traceHistory(sequence: number, words: Int32Array): TracedHistory {
     const message = { publisher: this.publisher, sequence };
     const roots = listRoots(this.context.jobs, message);
-    const jobs = traceMessage(this.trace, message).filter((job) => this.isWanted(job, message));
-    const history = { words: words.slice(), roots, jobs, counters: this.createCounters(jobs, sequence) };
+    const traced = traceMessage(this.trace, message);
+    const jobs = traced.filter((job) => this.isWanted(job, message));
+    const unwanted = jobs.length === 0 ? traced : [];
+    const history = {
+      words: words.slice(),
+      roots,
+      jobs,
+      unwanted,
+      counters: this.createCounters(jobs, sequence),
+    };
     if (this.remembered.unshift(history) > REMEMBERED_MAX) this.remembered.pop();
     return history;
   }
@@ -250,14 +264,16 @@ class PublisherSettlement {
     const id = publisher.ids.get(from);
     const end = context.jobs.accounts.decisions.at(publisher.ends.get(from));
     const isRolledBack = (id & IdFlag.ended) !== 0;
+    const isForNobody = wasForNobody(end, context.history);
+    const isIntended = isForNobody && context.mayBeUnroutable(end!.exchange);
     const isUnwanted =
-      (id & IdFlag.returned) === 0 && wasForNobody(end, context.history) && !this.isMisrouted(end!.exchange);
+      (id & IdFlag.returned) === 0 && isForNobody && (isIntended || !this.isMisrouted(end!.exchange));
     if (isRolledBack) return;
     if (isUnwanted && !this.isCall(from)) {
       const missed = this.role.hasOneRoute
         ? audience.filter((copies) => this.wasDue(copies, end!.timeUs))
         : [];
-      if (missed.length === 0) return;
+      if (missed.length === 0) return this.countForNobody(to - from, isIntended);
       for (const counter of this.createCounters(this.listMissedJobs(missed), from))
         counter.add(publisher, from, to);
       return;
@@ -268,6 +284,9 @@ class PublisherSettlement {
       'gone',
       end?.kind === 'unroutable' ? 'unroutable' : 'lost',
     );
+    // The default exchange names a queue for any key, even if there never was one.
+    if (end?.kind === 'unroutable' && !isForNobody && (end.exchange !== '' || end.because !== 0))
+      jobs = jobs.map((job) => ({ ...job, hadRoute: true }));
     // A node that dies takes the messages of a blocked connection with it, long before the client notices.
     const hasEnded =
       end?.kind === 'unroutable' || (end?.kind === 'publish_dropped' && end.timeUs < context.endUs);
@@ -275,6 +294,10 @@ class PublisherSettlement {
     else if (from >= this.blockedFrom && !hasEnded && (id & IdFlag.nacked) === 0)
       jobs = listUnroutedJobs(context, audience, 'refused', 'blocked');
     for (const counter of this.createCounters(jobs, from)) counter.add(publisher, from, to);
+  }
+
+  private countForNobody(messages: number, isIntended: boolean): void {
+    this.tally.forNobody[isIntended ? 'intended' : 'unroutable'] += messages;
   }
 
   /**

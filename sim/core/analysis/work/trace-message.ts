@@ -31,6 +31,8 @@ export interface TracedJob {
   readonly queue: string;
   readonly consumers: readonly string[];
   readonly isPoison: boolean;
+  /** It was unroutable because its route had been taken away. */
+  readonly hadRoute?: boolean;
   /** What put the job into its state; null if no record did. */
   readonly mark: JobMark | null;
   /** When a copy was processed for the second time. Absent if none was. */

@@ -50,6 +50,8 @@ export interface Comparison {
 
 /** Parts of a result that are not compared as metrics, or that have a comparison of their own. */
 const noMetrics = new Set([
+  'scorecard',
+  'proof',
   'scenario',
   'seed',
   'matrix',
@@ -83,7 +85,7 @@ const newParts = ['work', 'remedies', 'headline', 'standstills', 'worst_clients'
 function flattenMetrics(result: StoredResult, absent: ReadonlySet<string>): ReadonlyMap<string, Scalar> {
   const leaves = new Map<string, Scalar>();
   if (result.work !== undefined && !absent.has('work')) {
-    const { groups: _groups, series: _series, ...counts } = result.work;
+    const { groups: _groups, series: _series, unroutable: _unroutable, ...counts } = result.work;
     flatten('work', counts, leaves);
   }
   // Parts that another version did not measure are left out, not set to null.

@@ -180,7 +180,7 @@ export class CaseTally {
       trace_hash,
       figures: pickMetrics(result),
       ...buildBurstsField(result.series),
-      scorecard: storeScorecard(scorecard),
+      scorecard: storeScorecard(scorecard, result.messages.unroutable > 0),
     });
     if (this.runs.length === 1) this.blindSpots = describeBlindSpots(result.notes);
     const { headline, answer } = result;

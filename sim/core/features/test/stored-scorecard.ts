@@ -26,10 +26,11 @@ export interface StoredRun {
   readonly scorecard?: StoredScorecard | undefined;
 }
 
-export function storeScorecard(scorecard: Scorecard): StoredScorecard {
+/** `hasUnrouted`: the metric `unroutable` is above 0. The column is then stored even as 0, to show that it is known. */
+export function storeScorecard(scorecard: Scorecard, hasUnrouted = false): StoredScorecard {
   const { outage, ends, absentNodes, isIncomplete } = scorecard;
   const counts = countColumns
-    .filter((column) => scorecard[column] > 0)
+    .filter((column) => scorecard[column] > 0 || (column === 'unroutable' && hasUnrouted))
     .map((column) => [column, scorecard[column]]);
   return {
     messages: Object.fromEntries(counts),
@@ -57,6 +58,7 @@ const OLDER_COUNTS: Partial<Record<ScorecardColumn, string>> = {
   lost: 'work.gone',
   unconfirmed: 'work.refused',
   dropped: 'work.gone',
+  unroutable: 'unroutable',
   stuck: 'work.unfinished',
   parked: 'work.parked',
   refused: 'work.refused',
@@ -64,7 +66,10 @@ const OLDER_COUNTS: Partial<Record<ScorecardColumn, string>> = {
 };
 
 export function listKnownColumns({ scorecard, figures: metrics }: StoredRun): readonly ScorecardColumn[] {
-  if (scorecard !== undefined) return scorecardColumns;
+  if (scorecard !== undefined) {
+    const lacksUnroutable = (metrics['unroutable'] ?? 0) > 0 && scorecard.messages.unroutable === undefined;
+    return scorecardColumns.filter((column) => column !== 'unroutable' || !lacksUnroutable);
+  }
   return scorecardColumns.filter((column) => {
     const older = OLDER_COUNTS[column];
     return older !== undefined && 'work.total' in metrics && (metrics[older] ?? 0) === 0;

@@ -142,7 +142,11 @@ function buildIntendedLoss(
   { intended_loss: byQueue }: Written,
 ): Pick<Scenario, 'intendedLoss'> {
   if (byQueue === undefined) return {};
-  for (const queue of Object.keys(byQueue)) checker.in('intended_loss', queue).key.known(queue, 'queue');
+  for (const [name, endings] of Object.entries(byQueue)) {
+    const { key } = checker.in('intended_loss', name);
+    if (endings.includes('unroutable')) key.known(name, 'exchange');
+    if (endings.some((ending) => ending !== 'unroutable')) key.known(name, 'queue');
+  }
   return { intendedLoss: Object.entries(byQueue).map(([queue, endings]) => ({ queue, endings })) };
 }
 

@@ -57,6 +57,7 @@ function parts(more: Partial<ResultParts> = {}): ResultParts {
     timeline,
     observation,
     judgement: { checked: [], failures: [], anyOf: [], sometimes: null, hazard: null },
+    proof: { processed: 0, gaps: [] },
     moreFailures: [],
     brokenOff: null,
     isChanged: false,
@@ -72,7 +73,7 @@ function parts(more: Partial<ResultParts> = {}): ResultParts {
 describe('the result', () => {
   test('the result has the keys of the contract in order', () => {
     expect(Object.keys(runResult(parts())).join(' ')).toBe(
-      'answer scenario rabbitmq seed matrix verdict failures headline outcome expectations duration work messages series availability worst_clients by_workload by_queue causes unroutable standstills notes members ' +
+      'answer scenario rabbitmq seed matrix verdict failures headline outcome expectations scorecard proof duration work messages series availability worst_clients by_workload by_queue causes unroutable standstills notes members ' +
         'running nodes queues views timeline rules trace_hash',
     );
   });

@@ -19,7 +19,7 @@ describe('events without a subscriber', () => {
     expect(messages).toMatchObject({ unroutable: 19, confirmed_lost: 0 });
     expect(unroutable).toEqual([{ exchange: 'celeryev', workload: 'worker', messages: 19, confirmed: 19 }]);
     expect(answer.in_short).toMatchInlineSnapshot(
-      `"All 19 messages were processed once. 19 messages from publisher "worker" were unroutable because no queue had a matching binding to exchange "celeryev"."`,
+      `"All 19 routed messages were processed once. 19 messages from publisher "worker" were unroutable because no queue had a matching binding to exchange "celeryev"."`,
     );
     expect(causes).toEqual([]);
   });

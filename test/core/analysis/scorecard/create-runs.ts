@@ -5,6 +5,7 @@ const SOUND: Scorecard = {
   unconfirmed: 0,
   dropped: 0,
   stuck: 0,
+  unroutable: 0,
   parked: 0,
   refused: 0,
   duplicates: 0,

@@ -83,7 +83,7 @@ function noteUnrouted(
   { exchange }: DeadLetterTarget,
   from: string,
 ): void {
-  const former = context.router.formerQueue(exchange, message.routingKey);
+  const former = context.missingTopology?.formerRoutes.findTaken(exchange, message.routingKey) ?? null;
   context.vm.simulation.journal.record(deadLetterUnrouted, {
     message,
     from: context.queueId(from),

@@ -151,7 +151,13 @@ export function changeBinding(operation: Operation, method: BindingMethod): void
   const binding = buildBinding(operation, method);
   if (binding === null) return;
   const isNew = method.type === 'queue.bind' || method.type === 'exchange.bind';
-  const done = (): void => operation.finish({ type: `${method.type}-ok`, channel: operation.channel });
+  const { database, missingTopology } = operation.context;
+  if (!isNew) missingTopology?.formerRoutes.removeBinding(binding);
+  const done = (): void => {
+    const source = database.read(rabbitExchange, binding.source);
+    if (isNew && source !== undefined) missingTopology?.formerRoutes.addBinding(binding, source.type);
+    operation.finish({ type: `${method.type}-ok`, channel: operation.channel });
+  };
   const late = errors.metadataTimedOut(`Could not ${isNew ? 'add' : 'remove'} binding due to timeout`);
   run(operation, { locks: listLocks(binding) }, done, late, (transaction) =>
     (isNew ? bind : unbind)(operation, transaction, binding),

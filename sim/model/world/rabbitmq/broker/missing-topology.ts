@@ -1,11 +1,12 @@
 /**
  * Facts that the cluster itself does not keep, but that records report: bindings that an import of definitions did not
- * create or that were deleted under a running queue, and closed channels to which direct replies still come. Used for
- * records only.
+ * create or that were deleted under a running queue, former routes, and closed channels to which direct replies still
+ * come. Used for records only.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { BindingRecord } from './binding.ts';
 import type { ExchangeType } from './exchange.ts';
+import { FormerRoutes } from './former-routes.ts';
 
 export interface MissingBinding {
   readonly binding: BindingRecord;
@@ -15,6 +16,7 @@ export interface MissingBinding {
 export class MissingTopology {
   /** The record of the cause for each closed channel, by the channel's reply address. */
   readonly channelsGone = new Map<string, number>();
+  readonly formerRoutes = new FormerRoutes();
   private readonly byExchange = new Map<string, MissingBinding[]>();
 
   missBinding(unmade: MissingBinding): void {

@@ -207,7 +207,7 @@ export class Publishing {
       message,
       node: node.nodeId,
       rule: decidedBy,
-      queue: this.queueMissed(message),
+      queue: this.queueMissed(message, decidedBy),
       exchange,
     });
     if (mandatory) {
@@ -251,11 +251,16 @@ export class Publishing {
   }
 
   /** The queue that the message has missed, as the `unroutable` record stores it. */
-  private queueMissed({ exchange, routingKey }: BasicMessage): QueueId {
+  private queueMissed({ exchange, routingKey, properties }: BasicMessage, decidedBy: Rule): QueueId {
     const { context, owner } = this.channel;
     const source = toResourceName(owner.vhost, exchange);
+    const missing = context.missingTopology;
+    // The other rules are about routes that still exist.
+    const isGone = decidedBy === BRK_9 || decidedBy === BRK_10;
     const queue =
-      context.router.formerQueue(source, routingKey) ?? context.missingTopology?.queueFor(source, routingKey);
+      missing?.formerRoutes.findTaken(source, routingKey, properties.headers) ??
+      missing?.queueFor(source, routingKey) ??
+      (isGone ? missing?.formerRoutes.findBound(source, routingKey, properties.headers) : null);
     return queue ? context.queueId(queue) : context.intern('');
   }
 

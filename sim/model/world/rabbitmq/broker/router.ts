@@ -23,6 +23,7 @@ import {
   type ExchangeRecord,
 } from './exchange.ts';
 import { hasTravelled, mayLeave } from './federation-upstream.ts';
+import { type FormerRoutes, MOST_KEYS } from './former-routes.ts';
 import { HASH_HEADER, findRingEntry } from './hash-ring.ts';
 import { hasSenderSelectedKeys, headersMatch, listRoutingKeys } from './headers-match.ts';
 import { rabbitQueue, type QueueRecord } from './queue-record.ts';
@@ -30,9 +31,6 @@ import { rabbitQueue, type QueueRecord } from './queue-record.ts';
 const { BRK_1, BRK_2, BRK_3, BRK_4, BRK_5, BRK_6, BRK_7, BRK_62, B4_18 } = rulesByName;
 
 const NO_HEADERS: FieldTable = {};
-
-/** The most cached routes of an exchange. Applications that never repeat a key would fill the memory. */
-const MOST_KEYS = 10_000;
 
 /** The queues of one type to which a message goes. */
 export interface RouteGroup {
@@ -72,8 +70,6 @@ export class Router {
   private routeVersion = -1;
   private exchangeVersion = -1;
   private readonly routes = new Map<string, Map<string, Route>>();
-  /** The queue to which each routing key led before the latest change of the metadata, by exchange. */
-  private readonly formerQueues = new Map<string, Map<string, string>>();
   /** Cached routes that depend on headers, by the table of headers. */
   private routesByHeaders = new WeakMap<FieldTable, Map<string, Route>>();
   private sources: Map<string, Source> | undefined;
@@ -87,6 +83,7 @@ export class Router {
     private readonly vm: Vm,
     private readonly database: Database,
     private readonly queueId: (queue: string) => QueueId,
+    private readonly formerRoutes?: FormerRoutes,
   ) {}
 
   /** The route of a message with this key and these headers, or undefined if the exchange does not exist. */
@@ -102,6 +99,7 @@ export class Router {
     if (byKey === undefined || byKey.size >= MOST_KEYS) this.routes.set(exchange, (byKey = new Map()));
     const route = this.compute(record, [routingKey], NO_HEADERS);
     byKey.set(routingKey, route);
+    if (route.names.length > 0) this.formerRoutes?.addTaken(exchange, routingKey, route.names[0]!);
     return route;
   }
 
@@ -149,25 +147,9 @@ export class Router {
     this.queueVersion = queueVersion;
     this.routeVersion = routeVersion;
     this.exchangeVersion = exchangeVersion;
-    this.rememberQueues();
     this.routes.clear();
     this.routesByHeaders = new WeakMap();
     if (!sameBindings) this.sources = undefined;
-  }
-
-  private rememberQueues(): void {
-    for (const [exchange, byKey] of this.routes) {
-      if (isNameless(exchange)) continue;
-      const former = getOrInsert(this.formerQueues, exchange, () => new Map<string, string>());
-      for (const [key, { names }] of byKey)
-        if (names.length > 0 && former.size < MOST_KEYS) former.set(key, names[0]!);
-    }
-  }
-
-  /** The queue to which this key led earlier, or null. For the default exchange: the queue of that name. */
-  formerQueue(exchange: string, routingKey: string): string | null {
-    if (!isNameless(exchange)) return this.formerQueues.get(exchange)?.get(routingKey) ?? null;
-    return toResourceName(getVhost(exchange), routingKey);
   }
 
   private compute(exchange: ExchangeRecord, keys: readonly string[], headers: FieldTable): Route {

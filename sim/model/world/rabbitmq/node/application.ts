@@ -85,7 +85,7 @@ export class ApplicationMaster {
       database,
       config: owner.settings.config,
       queueTypes: new Map(this.queueTypes.map((type) => [type.name, type])),
-      router: new Router(vm, database, queueId),
+      router: new Router(vm, database, queueId, owner.settings.missingTopology.formerRoutes),
       serials: owner.settings.serials,
       missingTopology: owner.settings.missingTopology,
       ...(owner.settings.mayUpgrade && { featureFlags: owner.flags }),

@@ -1,0 +1,17 @@
+/** How much a run proves, as `result.proof` has it. A clean scorecard means little without it. Types only. */
+import type { ProofGapKind } from '../../scenario/results.ts';
+
+export interface RunProof {
+  /** Messages that were processed. With fan-out, a message counts once for each subscriber. */
+  readonly processed: number;
+  /** Empty if the run has put everything in the scenario to the test. */
+  readonly gaps: readonly ProofGap[];
+}
+
+/** Something that the run did not test. Each consumer, row of `chaos` and policy has an entry of its own. */
+export interface ProofGap {
+  readonly kind: ProofGapKind;
+  /** Its line in the scenario; absent if the gap is one of the whole run. */
+  readonly line?: number;
+  readonly sentence: string;
+}
