@@ -2,8 +2,8 @@
 name: U-HAZ-35-old-version-after-new-flags
 description: >-
   U-HAZ-35. All nodes run 4.2, with its feature flags enabled, and one is then started as 4.1 again. It does not support
-  one of the flags, so the others reject it (U-4), and flags cannot be disabled. A rollback is only possible before they
-  are enabled.
+  one of the flags, so the others reject it (U-4), and flags cannot be disabled. Even before they are enabled, RabbitMQ
+  does not support a downgrade (U-HAZ-34).
 
 rabbitmq: "4.1"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -197,7 +197,7 @@ U-HAZ-34 stall: Quorum queues cannot be downgraded
 U-HAZ-35 stall: A node is downgraded after new flags were enabled
   When: A feature flag of the new version is enabled, and a node is started on the old version
   What: The other nodes reject it
-  Prevented by: enabling flags only once a rollback is ruled out; a consistent backup of all nodes
+  Prevented by: rolling forward, since downgrades are unsupported even before the flags are enabled; a consistent backup of all nodes
   Follows from: U-4
 U-HAZ-36 loss: A single node is restored from a backup
   When: A node's disk is restored to its state before the upgrade, while the other nodes have moved on

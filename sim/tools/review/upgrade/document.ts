@@ -124,7 +124,8 @@ function describeRehearsal({ plan, trial, trials }: UpgradeAnswer): Blocks {
       plan.clients === 0 &&
       paragraph('The scenario has no clients. Add workloads to see which messages an upgrade would lose.'),
     absences.length > 0 && paragraph(`Longest downtime per node: ${absences.join(', ')}.`),
-    rollback !== null && paragraph(`You can roll back ${rollback}.`),
+    rollback !== null &&
+      paragraph(`You can call off the upgrade ${rollback}. RabbitMQ does not support downgrades.`),
     trial !== null && plan.baseline.statefulSet !== undefined && paragraph(untriedWithPods),
   ];
 }

@@ -264,15 +264,11 @@ function remarkOn(obstacle: UpgradeObstacle): string {
   return toRemark(`${subject}${where}: ${formatWholeRemedy(obstacle)}`);
 }
 
-/** True if a node that has started in the newer series does not start in the older one again (U-12). */
-export function isFinalStart({ before, after }: Hop): boolean {
-  return before.configKeys < after.configKeys;
-}
-
-function describeNoRollback(hop: Hop): Pick<PlannedStep, 'no_way_back'> {
-  const { to, from } = hop;
-  if (!isFinalStart(hop)) return {};
-  return { no_way_back: `Once a node has started on ${to}, it cannot be downgraded to ${from}.` };
+/** Feature flags are not the only obstacle: a node's data (U-12) and quorum queues (U-HAZ-34) change without them. */
+function describeNoRollback({ to, from }: Hop): Pick<PlannedStep, 'no_way_back'> {
+  return {
+    no_way_back: `RabbitMQ does not support downgrading a node to ${from} once it has started on ${to}.`,
+  };
 }
 
 /** Lines of `rabbitmq.conf` that change together with the version. */
@@ -370,12 +366,12 @@ function planAllNodes(hop: Hop, subject: UpgradeSubject): PlannedStep {
 
 /** The state machine that a quorum queue runs: `quorum_status` only shows what the node could run. */
 function describeMachineCheck(hop: Hop): readonly string[] {
-  const { scenario, after } = hop;
+  const { scenario, before, after } = hop;
   // A name with other characters could end the quotes of the command.
   const queue = scenario.topology.queues.find(
     (each) => each.arguments['x-queue-type'] === 'quorum' && /^[\w./-]+$/.test(each.vhost + each.name),
   );
-  if (queue === undefined || !isFinalStart(hop)) return [];
+  if (queue === undefined || before.configKeys >= after.configKeys) return [];
   const group = `${encodeURIComponent(queue.vhost)}_${queue.name}`;
   return [
     `# run this for each quorum queue on its leader's node; it must print ${after.quorumMachine}`,

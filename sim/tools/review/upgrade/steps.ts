@@ -50,7 +50,7 @@ export function installComment(to: string): string {
 }
 
 export function describeIrreversibleFlags(to: string): string {
-  return `Feature flags cannot be disabled, and older nodes cannot start once the ${to} flags are enabled.`;
+  return `The ${to} feature flags cannot be disabled again.`;
 }
 
 /** A command in the rehearsal. */

@@ -6,13 +6,7 @@ import { addResilientClients } from './resilient-clients.ts';
 import { listMigratedQueues, planMigrationSteps, selectStillClassic } from './migration.ts';
 import { planNewNodes } from './new-nodes.ts';
 import { endsMirroring, isSingleNode, listMirrored, losesMirrors } from '../rules/index.ts';
-import {
-  isFinalStart,
-  recommended,
-  planRollingSteps,
-  type RollingOptions,
-  type UpgradeSubject,
-} from './rolling.ts';
+import { recommended, planRollingSteps, type RollingOptions, type UpgradeSubject } from './rolling.ts';
 import { planSecondCluster } from './second-cluster.ts';
 import type { PlannedStep } from './steps.ts';
 import { isTooWide } from './wider-cluster.ts';
@@ -251,7 +245,7 @@ function growThenShrink(baseline: Scenario, subject: UpgradeSubject): readonly O
       how: 'by replacing nodes (grow-then-shrink)',
       steps: [...planMigrationSteps(first!.to, subject), ...wider.steps],
       cluster: wider.scenario,
-      rollback: 'until the first old node is removed',
+      rollback: `until the first ${first!.to} node joins the cluster`,
       instead: '',
     },
   ];
@@ -274,8 +268,5 @@ function outlineBlueGreen(baseline: Scenario, { hops }: UpgradeSubject): readonl
 }
 
 function describeRollback({ hops }: UpgradeSubject): string {
-  const [first] = hops;
-  return isFinalStart(first!)
-    ? `until the first node starts on ${first!.to}`
-    : `until the ${first!.to} feature flags are enabled`;
+  return `until the first node starts on ${hops[0]!.to}`;
 }

@@ -48,11 +48,14 @@ describe('the steps of an upgrade plan', () => {
     expect(() => stageProcedure(moving.cluster!, toProcedure(moving.steps), 0)).not.toThrow();
   });
 
-  test('an upgrade plan names the step that rules out a rollback', () => {
-    const ends = planned('', '3.13', '4.2').strategies[0]!.steps.flatMap(({ no_way_back: end = [] }) => end);
-    expect(ends[0]).toMatchInlineSnapshot(
-      `"Once a node has started on 4.2, it cannot be downgraded to 3.13."`,
-    );
+  test.each([
+    ['3.13', '4.2'],
+    ['4.2', '4.3'],
+  ])('from %s to %s, the first upgraded node rules out a rollback', (from, to) => {
+    const { steps, rollback } = planned('', from, to).strategies[0]!;
+    const final = steps.find(({ no_way_back: end }) => end !== undefined)!;
+    expect(final.trial[0]!.row).toMatchObject({ upgrade: expect.anything(), to });
+    expect(rollback).toContain('first node');
   });
 
   test('an upgrade plan upgrades the node with the most leaders last', () => {
