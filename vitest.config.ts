@@ -39,11 +39,16 @@ const sharedWorkers = {
   server: { deps: { external: [new RegExp(`^${rootPattern}/(?:sim|reports)/`)] } },
 };
 
+/** Groups run one after another, so tests with time limits of their own do not run beside simulations. */
+const afterSimulations = { sequence: { groupOrder: 1 } };
+const last = { sequence: { groupOrder: 2 } };
+
 /** A file belongs to the first project that includes it. */
 const projects: readonly Project[] = [
   // The tests of these two projects keep up with the clocks of real clients and brokers, and mostly wait.
   {
     name: 'real-time:program',
+    ...last,
     include: ['test/long/{real*,differential*,frameworks,drill-*,client-examples,go-clients}.test.ts'],
     globalSetup: [build],
     // The examples of clients wait longest, so all of them run at once.
@@ -51,6 +56,7 @@ const projects: readonly Project[] = [
   },
   {
     name: 'real-time:sources',
+    ...last,
     include: [
       'test/app/cli/tools/drill.test.ts',
       'test/tools/conform/clients.test.ts',
@@ -62,6 +68,7 @@ const projects: readonly Project[] = [
   },
   {
     name: 'long:browser',
+    ...afterSimulations,
     include: ['test/**/*-in-browser.test.ts', 'test/promises/{accessible-pages,report-sizes}.test.ts'],
     globalSetup: [pageScripts],
     ...sharedWorkers,

@@ -2,12 +2,10 @@
  * Follows a page as a reader would, and captures what its commands print. CONTRIBUTING.md describes the blocks:
  * files are saved, diffs are applied, and each `$` line of a `console` block is run.
  */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { env, execPath } from 'node:process';
-import { text as readText } from 'node:stream/consumers';
+import { WatchedProcess } from '../../test/processes.ts';
 import { CODE_BLOCK, pages, sections } from './pages.ts';
 
 /** Pages that share a working folder, in reading order: the whole tutorial, and every other page on its own. */
@@ -89,9 +87,8 @@ export class Workspace {
     for (const [file] of script.matchAll(/\bscenarios\/[\w./-]+/g))
       if (existsSync(file) && !existsSync(path.join(this.folder, file)))
         cpSync(file, path.join(this.folder, file), { recursive: true });
-    const child = spawn(
-      'bash',
-      ['-o', 'pipefail', '-c', `npx() { shift; "$NODE" "$PROGRAM" "$@"; }\n${script}`],
+    const shell = new WatchedProcess(
+      ['bash', '-o', 'pipefail', '-c', `npx() { shift; "$NODE" "$PROGRAM" "$@"; }\n${script}`],
       {
         cwd: this.folder,
         env: {
@@ -102,15 +99,12 @@ export class Workspace {
           PROGRAM: this.program,
           NO_COLOR: '1',
         },
-        stdio: ['ignore', 'pipe', 'pipe'],
+        // Outside tests, somebody watches, and can interrupt it.
+        ...(env['VITEST'] === undefined && { deadlineMs: Infinity }),
       },
     );
-    const [stdout, stderr] = await Promise.all([
-      readText(child.stdout),
-      readText(child.stderr),
-      once(child, 'close'),
-    ]);
-    const status = child.exitCode;
+    const status = await shell.waitForExit();
+    const { stdout, stderr } = shell;
     // 1 reports a finding, and 141 means that `head` closed the pipe.
     if (status !== 0 && status !== 1 && status !== 141)
       throw new Error(`${page}: "${command}" exited with ${status}:\n${stderr}${stdout}`);

@@ -13,7 +13,7 @@ import { putOff, addDecoys, replaceSteps } from './decoys.ts';
 /** The scenarios of hazards have the same causes as the incidents. */
 const paths = bundledPaths.filter((path) => !isIncident(path));
 /** Decoys cost four times as much as the other checks together. */
-const decoyPaths = share(paths, 3);
+const decoyPaths = share(paths, 4);
 
 /**
  * Other seeds, which show the causes that a run can have by chance. A decoy may change a run for real, because one

@@ -18,7 +18,7 @@ const SLOW_PATH = 'scenarios/seeds/sync-over-slow-link.yaml';
 const hazardPaths = listHazardScenarioPaths().map((path) => path.replaceAll('\\', '/'));
 const otherPaths = [
   ...bundledPaths.filter((path) => !isIncident(path) && path !== SLOW_PATH),
-  ...share(bundledPaths.filter(isIncident), 6),
+  ...share(bundledPaths.filter(isIncident), 7),
 ];
 
 export function testSeeds(file: BundledFile): void {

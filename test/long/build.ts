@@ -1,6 +1,6 @@
 /** Runs before the tests that start the built program: builds it, if the sources have changed. */
-import { execFileSync } from 'node:child_process';
 import path from 'node:path';
+import { execFileSync } from '../processes.ts';
 
 export const program = path.resolve(import.meta.dirname, '../../dist/program/main.cjs');
 

@@ -2,16 +2,14 @@
  * Promise: the examples in docs/examples/clients run as they stand. They survive a killed node, but not a partition
  * with autoheal.
  */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { text } from 'node:stream/consumers';
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../sim/app/api/index.ts';
 import { program } from './build.ts';
+import { WatchedProcess } from '../processes.ts';
 
 const folder = 'docs/examples/clients';
 
@@ -40,12 +38,11 @@ const examples = [
 async function served(
   scenario: string,
   command: readonly string[],
-): Promise<{ readonly code: number; readonly result: RunResult }> {
+): Promise<{ readonly code: number | string; readonly result: RunResult }> {
   const words = [program, 'serve', scenario, '--port', '0', '--json', '--', ...command];
   const env = { ...process.env, GO111MODULE: 'off', GOPATH: '/usr/share/gocode' };
-  const child = spawn(process.execPath, words, { cwd: folder, env, stdio: ['ignore', 'pipe', 'inherit'] });
-  const [output, [code]] = await Promise.all([text(child.stdout), once(child, 'exit') as Promise<[number]>]);
-  return { code, result: JSON.parse(output) as RunResult };
+  const server = new WatchedProcess([process.execPath, ...words], { cwd: folder, env });
+  return { code: await server.waitForExit(), result: await server.readJson<RunResult>() };
 }
 
 describe.concurrent.each(examples)('$library', ({ command, file }) => {
@@ -81,6 +78,9 @@ test
     const npx = `#!/bin/sh\nshift\nexec "${process.execPath}" "${path.resolve(program)}" "$@"\n`;
     writeFileSync(path.join(bin, 'npx'), npx, { mode: 0o755 });
     const env = { ...process.env, PATH: `${bin}:${process.env['PATH']}` };
-    const child = spawn('/usr/bin/python3', ['test_orders.py'], { cwd: folder, env, stdio: 'inherit' });
-    expect(await once(child, 'exit')).toEqual([0, null]);
+    const tests = new WatchedProcess(['/usr/bin/python3', 'test_orders.py'], { cwd: folder, env });
+    expect({ code: await tests.waitForExit(), errors: tests.stderr }).toEqual({
+      code: 0,
+      errors: expect.stringContaining('OK'),
+    });
   });

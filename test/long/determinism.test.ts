@@ -1,7 +1,6 @@
 // The same file and seed give the same run: twice in one process, in two processes, and on every supported version of
 // Node. The hashes are compared with each other, not with stored ones, because the behaviour may change from version
 // to version.
-import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -10,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadFile } from '../../sim/core/scenario/load.ts';
 import type { Printed } from './hashes-of-runs.ts';
+import { execFileSync } from '../processes.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 

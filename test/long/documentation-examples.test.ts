@@ -1,6 +1,5 @@
 // Every example in README.md and under docs/ works as it stands: scenarios run and meet their expectations, and
 // command lines succeed in a folder with a reader's files.
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -8,6 +7,7 @@ import { pages } from '../../bench/docs/pages.ts';
 import { snapshotFolder } from '../tools/review/readers/management/snapshots.ts';
 import { program } from './build.ts';
 import { inFolder, perform, scenarioText } from '../app/cli/captured.ts';
+import { spawnSync } from '../processes.ts';
 
 /** The fenced code blocks of a language in a page. */
 function listBlocks(page: string, language: string): readonly string[] {

@@ -1,11 +1,11 @@
 // Whatever the documentation quotes from the program is current. `npm run docs:update` regenerates it.
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { REPLAY_IMAGE, replaySvg } from '../../bench/docs/replay.ts';
 import { walkthroughs, Workspace } from '../../bench/docs/transcripts.ts';
 import { inFolder } from '../app/cli/captured.ts';
 import { program } from './build.ts';
+import { spawnSync } from '../processes.ts';
 
 const canRunAlerts = process.env['CI'] !== undefined || spawnSync('promtool', ['--version']).status === 0;
 

@@ -2,16 +2,14 @@
  * Promise: the examples in docs/examples/drill have a common bug, which a drill finds. The line marked `fix:` makes
  * them come back. Most applications wait in real time, so all tests run at once.
  */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { text } from 'node:stream/consumers';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { DrillResult } from '../../sim/app/api/index.ts';
 import { program } from './build.ts';
+import { WatchedProcess } from '../processes.ts';
 
 const jars = ['/usr/share/java/amqp-client.jar', '/usr/share/java/slf4j-api.jar'];
 
@@ -75,11 +73,9 @@ function folderWith(files: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-async function drilled(command: readonly string[], only = usual): Promise<DrillResult> {
+function drilled(command: readonly string[], only = usual): Promise<DrillResult> {
   const words = [path.resolve(program), 'drill', '--json', '--only', only, '--wait', '15s', '--', ...command];
-  const child = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] });
-  const [output] = await Promise.all([text(child.stdout), once(child, 'exit')]);
-  return JSON.parse(output) as DrillResult;
+  return new WatchedProcess([process.execPath, ...words]).readJson();
 }
 
 describe.concurrent.each(examples)('$name', ({ name, command, file, only }) => {

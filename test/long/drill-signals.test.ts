@@ -1,15 +1,14 @@
 /** Promise: after a signal, `drill` and `serve` leave no process, container or temporary file behind. */
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import path from 'node:path';
 import process from 'node:process';
-import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { listen } from '../../sim/tools/live/serve/ports.ts';
 import { inFolder } from '../file-folder.ts';
 import { program } from './build.ts';
+import { DEADLINE_MS, WatchedProcess } from '../processes.ts';
 
 /** Starts Watership with a stand-in for `docker`. Its application holds a connection to the test while it lives. */
 async function started(name: string, words: (docker: string) => readonly string[]) {
@@ -30,19 +29,21 @@ esac
 `,
   );
   chmodSync(docker, 0o755);
-  const child = spawn(process.execPath, [program, ...words(docker)], {
+  const watched = new WatchedProcess([process.execPath, program, ...words(docker)], {
     env: { ...process.env, TMPDIR: temporary },
-    stdio: ['ignore', 'ignore', 'pipe'],
   });
-  const err = text(child.stderr);
-  const [application] = (await once(server, 'connection')) as [Socket];
+  const [application] = (await watched.waitFor('the application', once(server, 'connection'))) as [Socket];
   server.close();
   return async (signal: NodeJS.Signals) => {
-    const ended = Promise.all([once(child, 'exit'), once(application.resume(), 'close')]);
-    child.kill(signal);
-    const [[code]] = await ended;
+    const closed = once(application.resume(), 'close', { signal: AbortSignal.timeout(DEADLINE_MS) }).catch(
+      (cause: unknown) => {
+        throw new Error(`the application did not disconnect\n${watched.describe()}`, { cause });
+      },
+    );
+    watched.child.kill(signal);
+    const [code] = await Promise.all([watched.waitForExit(), closed]);
     const files = readdirSync(temporary, { recursive: true, encoding: 'utf8' });
-    return { code: code as number, err: await err, calls: readFileSync(`${docker}.calls`, 'utf8'), files };
+    return { code, err: watched.stderr, calls: readFileSync(`${docker}.calls`, 'utf8'), files };
   };
 }
 

@@ -1,11 +1,10 @@
 /** Promise: the integration tests of Go's AMQP libraries, as packaged by Debian, pass with a served cluster. */
-import { execFile } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { parse, rehearse } from '../../sim/app/api/index.ts';
+import { WatchedProcess } from '../processes.ts';
 
 const sources = '/usr/share/gocode';
 const libraries = ['github.com/rabbitmq/amqp091-go', 'github.com/streadway/amqp'];
@@ -36,10 +35,9 @@ describe.skipIf(isSkipped)(`the tests of Go's AMQP libraries${why}`, () => {
     await rehearse(scenario!, async ({ url }) => {
       const words = ['test', '-tags', 'integration', '-count=1', '-run', integrationTests(folder), '.'];
       const env = { ...process.env, GO111MODULE: 'off', GOPATH: sources, AMQP_URL: url };
-      const { stdout } = await promisify(execFile)('/usr/bin/go', words, { cwd: folder, env }).catch(
-        (error: { readonly stdout: string }) => error,
-      );
-      output = stdout;
+      const go = new WatchedProcess(['/usr/bin/go', ...words], { cwd: folder, env });
+      await go.waitForExit();
+      output = go.stdout + go.stderr;
     });
     expect(output).toMatch(/^ok\s/m);
   });

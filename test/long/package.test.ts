@@ -1,6 +1,6 @@
 // The package works after installation: the library with its types, the program, and the example. The test packs the
 // build and installs it, without a network, into an empty project.
-import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import type { SpawnSyncReturns } from 'node:child_process';
 import {
   copyFileSync,
   existsSync,
@@ -17,6 +17,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mapLinks } from '../../bench/docs/pages.ts';
+import { spawnSync } from '../processes.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const modules = path.join(root, 'node_modules');

@@ -1,13 +1,11 @@
 // The built program behaves like its sources, in one process and in several. It cleans up whenever and however it is
 // ended.
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, watch } from 'node:fs';
 import path from 'node:path';
-import { text } from 'node:stream/consumers';
 import { describe, expect, test } from 'vitest';
 import { fileWith, inFolder, perform, scenarioText } from '../app/cli/captured.ts';
 import { program } from './build.ts';
+import { spawnSync, WatchedProcess } from '../processes.ts';
 
 const file = fileWith(
   'pooled.yaml',
@@ -19,8 +17,7 @@ expect: { messages: { published: { min: 90 } } }
 `,
 );
 const run = (...args: string[]) => spawnSync(process.execPath, [program, ...args], { encoding: 'utf8' });
-const start = (...args: string[]) =>
-  spawn(process.execPath, [program, ...args], { stdio: ['ignore', 'pipe', 'pipe'] });
+const start = (...args: string[]) => new WatchedProcess([process.execPath, program, ...args]);
 
 test('the program prints its help, and returns the exit code 2 for a wrong option', () => {
   expect(run('--help')).toMatchObject({
@@ -81,14 +78,11 @@ test.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)(
   'a served cluster ends on %s with its result and its report',
   async (signal) => {
     const report = inFolder(`${signal}.html`);
-    const child = start('serve', '--port', '0', '--json', '--report', report);
-    const output = text(child.stdout);
-    let said = '';
-    while (!said.includes('ready\n')) said += String((await once(child.stderr, 'data'))[0]);
-    child.stderr.resume();
-    child.kill(signal);
-    expect(await once(child, 'close')).toEqual([0, null]);
-    expect(JSON.parse(await output)).toMatchObject({ verdict: 'passed' });
+    const running = start('serve', '--port', '0', '--json', '--report', report);
+    await running.waitUntil('the cluster', () => running.stderr.includes('ready\n'));
+    running.child.kill(signal);
+    expect(await running.waitForExit()).toBe(0);
+    expect(JSON.parse(running.stdout)).toMatchObject({ verdict: 'passed' });
     expect(readFileSync(report, 'utf8')).toContain('<html');
   },
 );
@@ -110,17 +104,15 @@ limits: { events: 10000000000, messages: 10000000, virtual_time: 20000s }
       if (kind === 'change') resolve();
     });
   });
-  const child = start('run', endless, '--trace', path.join(folder, 'trace.ndjson'));
-  const output = text(child.stdout);
-  const errors = text(child.stderr);
-  await isUnderWay;
+  const running = start('run', endless, '--trace', path.join(folder, 'trace.ndjson'));
+  await running.waitFor('the trace', isUnderWay);
   watcher.close();
-  child.kill('SIGINT');
-  expect(await once(child, 'close')).toEqual([130, null]);
-  expect(await output).toMatch(
+  running.child.kill('SIGINT');
+  expect(await running.waitForExit()).toBe(130);
+  expect(running.stdout).toMatch(
     /interrupted at [\d.]+ s of virtual time, so the\s+result\s+is\s+inconclusive\.\s+Also\s+Up\s+to\s+that\s+point,/,
   );
-  expect(await errors).toMatch(
+  expect(running.stderr).toMatch(
     /^This run simulates about 10,000,000 messages[^]*\nwatership: interrupted\n$/,
   );
   expect(readdirSync(folder)).toEqual([]);
@@ -129,27 +121,23 @@ limits: { events: 10000000000, messages: 10000000, virtual_time: 20000s }
 describe('a run of many seeds', () => {
   const begin = async (folder: string) => {
     const report = inFolder(`${folder}/report.html`);
-    const child = start('run', file, '--seeds', '100000', '--jobs', '2', '--json', '--report', report);
-    await once(child.stdout, 'data');
-    return child;
+    const running = start('run', file, '--seeds', '100000', '--jobs', '2', '--json', '--report', report);
+    await running.waitUntil('the first result', () => running.stdout !== '');
+    return running;
   };
 
   test('a long run ends with 141 and leaves no file behind when its output is closed', async () => {
-    const child = await begin('unread');
-    child.stdout.destroy();
-    child.stderr.resume();
-    expect(await once(child, 'close')).toEqual([141, null]);
+    const running = await begin('unread');
+    running.child.stdout.destroy();
+    expect(await running.waitForExit()).toBe(141);
     expect(readdirSync(inFolder('unread'))).toEqual([]);
   });
 
   test('a long run ends with 130 and leaves no file behind when it is interrupted', async () => {
-    const child = await begin('interrupted');
-    child.stdout.resume();
-    let err = '';
-    child.stderr.on('data', (data) => (err += String(data)));
-    child.kill('SIGINT');
-    expect(await once(child, 'close')).toEqual([130, null]);
-    expect(err).toBe('watership: interrupted\n');
+    const running = await begin('interrupted');
+    running.child.kill('SIGINT');
+    expect(await running.waitForExit()).toBe(130);
+    expect(running.stderr).toBe('watership: interrupted\n');
     expect(readdirSync(inFolder('interrupted'))).toEqual([]);
   });
 });

@@ -1,16 +1,19 @@
 /** Starts Debian's RabbitMQ for a test, on free ports of this machine. It runs in CI, and elsewhere on request. */
-import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { promisify } from 'node:util';
 import { onTestFinished } from 'vitest';
 import { listen } from '../../sim/tools/live/serve/ports.ts';
+import { WatchedProcess } from '../processes.ts';
 
-const run = promisify(execFile);
+async function run(command: readonly string[], env: NodeJS.ProcessEnv): Promise<string> {
+  const tool = new WatchedProcess(command, { env });
+  if ((await tool.waitForExit()) !== 0) throw new Error(tool.describe());
+  return tool.stdout;
+}
 
 const releases = '/usr/lib/rabbitmq/lib';
 
@@ -84,16 +87,15 @@ export async function startBroker({ amqpPort, httpPort, definitions }: BrokerOpt
     RABBITMQ_ADVANCED_CONFIG_FILE: at('advanced.config'),
     RABBITMQ_ENABLED_PLUGINS_FILE: at('enabled_plugins'),
   };
-  const control = async (...words: readonly string[]): Promise<string> =>
-    (await run(program('rabbitmqctl'), ['--quiet', ...words], { env })).stdout;
-  const broker = spawn(program('rabbitmq-server'), { env, stdio: 'ignore' });
-  const ended = once(broker, 'exit');
+  const control = (...words: readonly string[]): Promise<string> =>
+    run([program('rabbitmqctl'), '--quiet', ...words], env);
+  const broker = new WatchedProcess([program('rabbitmq-server')], { env });
   onTestFinished(async () => {
     await control('shutdown');
-    await ended;
-    await run('epmd', ['-port', epmdPort, '-kill'], { env });
+    await broker.waitForExit();
+    await run(['epmd', '-port', epmdPort, '-kill'], env);
     rmSync(folder, { recursive: true });
   });
-  await control('wait', at('pid'), '--timeout', '240');
+  await broker.waitFor('the broker to boot', control('wait', at('pid'), '--timeout', '240'));
   return control;
 }

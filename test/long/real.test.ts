@@ -2,7 +2,6 @@
 // nothing is left behind. The test starts brokers as root. So it runs in CI, where it must succeed, and elsewhere
 // only on request.
 
-import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -16,6 +15,7 @@ import { recordOnRealCluster } from '../../sim/tools/conform/laboratory.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { program } from './build.ts';
 import { scenarioWith } from '../tools/conform/scenario.ts';
+import { execFileSync, spawnSync } from '../processes.ts';
 
 const isWanted = process.env['CI'] !== undefined || process.env['WATERSHIP_REAL'] === '1';
 const skipped = isWanted ? '' : ' (skipped: it starts real brokers; set WATERSHIP_REAL=1)';

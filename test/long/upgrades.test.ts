@@ -22,7 +22,7 @@ const versions = ['3.10', '3.11', '3.12', '3.13', '4.0', '4.1', '4.2', '4.3'].fi
 );
 const steps = versions.flatMap((from, nth) => versions.slice(nth + 1).map((to) => [from, to] as const));
 
-describe.each(share(steps, 9))('an upgrade from %s to %s', (from, to) => {
+describe.each(share(steps, 6))('an upgrade from %s to %s', (from, to) => {
   const isOld = from.startsWith('3.');
   const names = Object.keys(kinds) as Kind[];
   test.each(names.filter((kind) => kind !== 'mirrored' || isOld))(

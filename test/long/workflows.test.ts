@@ -1,5 +1,4 @@
 // The chapter about CI and its example workflows are correct: their commands exist and work together as described.
-import { spawnSync } from 'node:child_process';
 import {
   chmodSync,
   copyFileSync,
@@ -16,6 +15,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { perform } from '../app/cli/captured.ts';
 import { program } from './build.ts';
+import { spawnSync } from '../processes.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const chapter = readFileSync(path.join(root, 'docs/guides/run-in-ci.md'), 'utf8');

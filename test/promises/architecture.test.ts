@@ -2,11 +2,11 @@
 // one rule, and runs the real oxlint with the real configuration on it. If a rule no longer finds its error, the test
 // fails.
 
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { spawnSync } from '../processes.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 

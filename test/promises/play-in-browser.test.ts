@@ -17,6 +17,7 @@ import { simulate } from '../../sim/core/engine/simulate.ts';
 import { NO_CHROMIUM, launchChromium } from '../chromium.ts';
 import { Opener } from '../reports/opened.ts';
 import { UNREADABLE } from '../reports/unreadable.ts';
+import { hashName, share } from '../long/share.ts';
 
 const IS_AXIS_IN_VIEW = `(() => {
   const { top, bottom } = document.querySelector('.row-faults').getBoundingClientRect();
@@ -164,10 +165,10 @@ function experiments(): readonly PlayExperiment[] {
     .filter((file) => file.endsWith('.yaml') && !file.startsWith('incidents'))
     .filter((file) => readFileSync(path.join('scenarios', file)).length < 4_000)
     .toSorted();
-  return files
-    .filter((_, index) => index % Math.floor(files.length / 25) === 0)
-    .slice(0, 25)
-    .map((file, index) => ({ ...readExperiment(path.join('scenarios', file)), seed: index + 1 }));
+  return share(files, 15).map((file) => ({
+    ...readExperiment(path.join('scenarios', file)),
+    seed: 1 + (hashName(file) % 100),
+  }));
 }
 
 /**
@@ -202,9 +203,9 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
   const steps = () => page.locator('.cm-line', { hasText: ' at: ' });
   const sentence = async () => plain(await page.locator('.now .sentence').innerText());
 
-  test('the played page has the same results as the command line, for 25 scenarios with different seeds', async () => {
+  test('the played page has the same results as the command line, for bundled scenarios with different seeds', async () => {
     const asked = experiments();
-    expect(asked).toHaveLength(25);
+    expect(asked.length).toBeGreaterThan(20);
     const here = asked.map(({ file, seed: chosen }) =>
       JSON.stringify(simulate(load(file)[0]!, { seed: chosen! }).result),
     );

@@ -1,9 +1,9 @@
 // What contributors rely on: the entry point of bench/, the workflows, and the list of generated files.
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { pages } from '../../bench/docs/pages.ts';
+import { spawnSync } from '../processes.ts';
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 const listMatches = (text: string, pattern: RegExp): string[] =>

@@ -1,5 +1,4 @@
 // Remedies are searched only after single runs with an impact. They are shown as commands that a shell reads correctly.
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
@@ -8,6 +7,7 @@ import type { Simulate } from '../../../sim/core/experiments/engine-types.ts';
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
 import { engine, fileWith, inFolder, perform, scenarioText, terminalTo } from './captured.ts';
+import { spawnSync } from '../../processes.ts';
 
 const file = fileWith('healing.yaml', `${scenarioText}cluster_partition_handling: autoheal\n`);
 

@@ -1,9 +1,9 @@
 // Commands read their files from pipes, and write them into pipes. `test/long/program.test.ts` has standard input.
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fileWith, inFolder, perform, scenarioText } from './captured.ts';
+import { DEADLINE_MS, execFileSync, WatchedProcess } from '../../processes.ts';
 
 function pipeNamed(name: string): string {
   const pipe = inFolder(name);
@@ -14,7 +14,7 @@ function pipeNamed(name: string): string {
 /** A pipe into which another program writes the text, as `<(command)` does. */
 function pipeWith(name: string, text: string): string {
   const pipe = pipeNamed(name);
-  spawn('sh', ['-c', 'cat "$0" > "$1"', fileWith(`${name}.text`, text), pipe]);
+  spawn('sh', ['-c', 'cat "$0" > "$1"', fileWith(`${name}.text`, text), pipe], { timeout: DEADLINE_MS });
   return pipe;
 }
 
@@ -54,10 +54,9 @@ test('`init` reads definitions and settings from pipes', async () => {
 test('`init` writes into a pipe', async () => {
   const pipe = pipeNamed('out');
   const file = inFolder('out.yaml');
-  const reader = spawn('sh', ['-c', 'cat "$0" > "$1"', pipe, file]);
-  const ended = once(reader, 'exit');
+  const reader = new WatchedProcess(['sh', '-c', 'cat "$0" > "$1"', pipe, file]);
   const from = fileWith('definitions.json', definitions);
   expect((await perform(['init', '--definitions', from, '--nodes', 'a', '--out', pipe])).code).toBe(0);
-  await ended;
+  await reader.waitForExit();
   expect(readFileSync(file, 'utf8')).toContain('name: orders');
 });

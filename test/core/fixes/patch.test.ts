@@ -1,5 +1,4 @@
 // A fix is written into the user's file without disturbing anything else, or not at all.
-import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -7,6 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { formatUnifiedDiff } from '../../../sim/core/fixes/diff.ts';
 import { createPatch } from '../../../sim/core/fixes/patch.ts';
 import { showPatch } from '../../../sim/core/fixes/show-patch.ts';
+import { execFileSync } from '../../processes.ts';
 
 function patch(text: string, ...set: readonly string[]) {
   return createPatch({ source: { file: 'a.yaml', text }, matrix: {} }, set);

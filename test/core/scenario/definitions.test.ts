@@ -1,6 +1,5 @@
 // The key `definitions:` takes the export of a real broker. `definitions/rabbitmq-3.10.8.json` is such a file,
 // written by `rabbitmqctl export_definitions` of RabbitMQ 3.10.8, without the password hashes.
-import { execFileSync } from 'node:child_process';
 import {
   mkdirSync,
   mkdtempSync,
@@ -16,6 +15,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { loadFile, type TextLoadOptions } from '../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import { printScenarioError, ScenarioError } from '../../../sim/core/scenario/problem.ts';
+import { execFileSync } from '../../processes.ts';
 
 const root = mkdtempSync(path.join(tmpdir(), 'watership-definitions-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));

@@ -2,7 +2,6 @@
 // its own network, and all of its processes end with the test. The test runs in CI, where it must succeed, and
 // elsewhere only on request.
 
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -11,6 +10,7 @@ import { exportClusterFiles } from '../../../sim/tools/conform/export/cluster-fi
 import { chooseDialect } from '../../../sim/tools/conform/dialects.ts';
 import { checkComputer, thisComputer } from '../../../sim/tools/conform/this-computer.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
+import { spawnSync } from '../../processes.ts';
 
 const isWanted = process.env['CI'] !== undefined || process.env['WATERSHIP_REAL'] === '1';
 const skipped = isWanted ? '' : ' (skipped: it starts a real broker; set WATERSHIP_REAL=1)';

@@ -1,10 +1,11 @@
 // docs/install-broker.sh makes a complete folder or none. A test program stands for Debian's tool and writes the same
 // files.
-import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import type { SpawnSyncReturns } from 'node:child_process';
 import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { spawnSync } from '../../processes.ts';
 
 const script = path.resolve(import.meta.dirname, '../../../docs/install-broker.sh');
 const place = mkdtempSync(path.join(tmpdir(), 'watership-install-'));

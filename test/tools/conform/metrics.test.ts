@@ -2,7 +2,6 @@
 // their own network, and all of their processes end with the test. The test runs in CI, where it must succeed, and
 // elsewhere only on request.
 
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -13,6 +12,7 @@ import { chooseDialect } from '../../../sim/tools/conform/dialects.ts';
 import { checkComputer, thisComputer } from '../../../sim/tools/conform/this-computer.ts';
 import { parseMinorVersion, getVersion } from '../../../sim/model/catalog/versions/versions.ts';
 import { listNames, simulatedSamples } from '../../core/engine/metrics/simulated-names.ts';
+import { spawnSync } from '../../processes.ts';
 
 const isWanted = process.env['CI'] !== undefined || process.env['WATERSHIP_REAL'] === '1';
 const skipped = isWanted ? '' : ' (skipped: it starts a real broker; set WATERSHIP_REAL=1)';

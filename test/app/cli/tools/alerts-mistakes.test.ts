@@ -1,8 +1,8 @@
 // Promise: rules with the usual mistakes get the right judgement in RabbitMQ 3.10 and 4.3: silent, late, always on, and
 // impossible in this version.
-import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { fileWith, perform } from '../captured.ts';
+import { spawnSync } from '../../../processes.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 

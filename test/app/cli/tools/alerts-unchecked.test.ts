@@ -1,10 +1,10 @@
 // Promise: `watership alerts` never reports what it could not check as passed or as silent, never replaces a user's
 // file, and leaves no temporary files.
-import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { watership } from '../../../../sim/app/cli/watership.ts';
 import { fileWith, inFolder, perform, terminalTo } from '../captured.ts';
+import { spawnSync } from '../../../processes.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 const withoutPromtool = { environment: { PATH: '/nowhere' } };

@@ -1,9 +1,9 @@
 // Promise: `watership alerts` has Prometheus evaluate a team's rules on simulated failures, and reports those that go
 // undetected. Without promtool these tests are skipped, except in CI, where they fail.
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fileWith, inFolder, perform } from '../captured.ts';
+import { spawnSync } from '../../../processes.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 if (!hasPromtool && process.env['CI'] !== undefined)

@@ -1,8 +1,8 @@
 // `watership export --format openmetrics` writes what Prometheus would have scraped, in a form that promtool takes.
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fileWith, inFolder, perform } from '../captured.ts';
+import { spawnSync } from '../../../processes.ts';
 
 const SHOP = fileWith(
   'shop.yaml',

@@ -1,10 +1,10 @@
 // Promise: promtool's limit of 10,000 samples in a query hides no alert, however many are on at once.
-import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { listFirings } from '../../../../sim/tools/review/alerts/firing.ts';
 import { readRuleGroups } from '../../../../sim/tools/review/alerts/rule-file.ts';
 import { evaluate } from '../../../../sim/tools/review/alerts/evaluate.ts';
 import { Promtool } from '../../../../sim/tools/review/alerts/promtool.ts';
+import { spawnSync } from '../../../processes.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 

@@ -1,13 +1,13 @@
 // Promise: during a kill, a cut and an alarm, the same alerts fire on simulated nodes as on real ones, within two
 // scrapes. `watership conform FILE --rules docs/alerts/silent-harms.yml --repeat 1 --out RECORDING` made the
 // recordings.
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { renderTerminal } from '../../../../sim/core/document/terminal/render-terminal.ts';
 import { asRecording } from '../../../../sim/tools/conform/conformance/recording.ts';
 import { loadFile } from '../../../../sim/core/scenario/load.ts';
 import { AlertsOfBoth } from '../../../../sim/app/cli/tools/conform/conform-alerts.ts';
+import { spawnSync } from '../../../processes.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 const folder = 'test/tools/review/alerts/real';

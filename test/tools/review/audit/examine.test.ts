@@ -1,5 +1,4 @@
 // Promise: an examination reports early, and never hides what a budget, an interruption or a crash left undone.
-import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { getDefaultHost } from '../../../../sim/core/experiments/host.ts';
@@ -8,6 +7,7 @@ import type { AuditExamination } from '../../../../sim/tools/review/audit/audit-
 import { examine } from '../../../../sim/tools/review/audit/examine.ts';
 import { inFolder } from '../../../file-folder.ts';
 import { examined, getOnlyFinding, provenIn, scenarioSource } from './examined.ts';
+import { spawnSync } from '../../../processes.ts';
 
 const twoMistakes = scenarioSource(`rabbitmq: "3.13"
 nodes: [mq]

@@ -1,10 +1,10 @@
 // Promise: a diff is the whole fix in the team's own file, applies with git, and shows no secret.
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { auditStatically } from '../readers/application/audited.ts';
 import { compose, repository } from '../readers/project/repository.ts';
+import { spawnSync } from '../../../processes.ts';
 
 const auditWithDiffs = (root: string) => auditStatically(root, { diffs: true });
 

@@ -1,9 +1,9 @@
 // Promise: with `render`, the real tools decide what is deployed, and findings still point into the team's files.
-import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { auditStatically } from '../application/audited.ts';
 import { type Files, repository } from './repository.ts';
+import { spawnSync } from '../../../../processes.ts';
 
 const lacks = (tool: string): boolean => spawnSync(tool, ['version']).status !== 0;
 
