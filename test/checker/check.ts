@@ -7,6 +7,7 @@ import { checkCounts } from './check-counts.ts';
 import { checkImpact } from './check-impact.ts';
 import { checkNames } from './check-names.ts';
 import { checkSizes } from './check-sizes.ts';
+import { checkSum } from './check-sum.ts';
 import { checkTimes } from './check-times.ts';
 import { checkJobEffects, checkWork } from './check-work.ts';
 import { checkPictures } from './pictures.ts';
@@ -36,6 +37,7 @@ export function checkRun(
   const pictures = run.report === null ? [] : checkPictures(scenario, run);
   return [
     ...checkWork(run.result.work, recording),
+    ...checkSum(recording),
     ...checkAnswer(run.result.answer, recording),
     ...pictures.map((violation) => ({ kind: 'false picture', ...violation })),
     ...(blame ? checkConfirmedBlame(recording) : []),

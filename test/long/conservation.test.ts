@@ -6,7 +6,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
+import { checkSum } from '../checker/check-sum.ts';
+import { RunRecording } from '../checker/recording.ts';
 import {
   expectAnswers,
   expectCalls,
@@ -35,7 +36,9 @@ function findLeastImpact(
   fc.assert(
     fc.property(experiments, (scenario) => {
       try {
-        const { result } = simulate(loadText('random.yaml', JSON.stringify(scenario))[0]!, { seed: 1 });
+        const recording = new RunRecording(loadText('random.yaml', JSON.stringify(scenario))[0]!, 1);
+        const { result } = recording.run;
+        if (!recording.isIncomplete) expect(checkSum(recording)).toEqual([]);
         for (const hold of promises) hold(result);
         for (const [nth, count] of impacts(result).entries()) seen[nth] = (seen[nth] ?? 0) + count;
       } catch (error) {

@@ -13,7 +13,7 @@ import { describeVerification, listFailures, listWarnings } from '../../core/fea
 import { readSubject, type ScenarioInput } from '../../core/features/verify/subject.ts';
 import { runSets, type VerificationStatus, VerifiedSet } from '../../core/features/verify/verify-runs.ts';
 import { checkOptionTypes } from '../../core/inputs/check-arguments.ts';
-import { toReaderOptions, type SetOptions } from '../../core/inputs/load-options.ts';
+import { applyStrict, toReaderOptions, type SetOptions } from '../../core/inputs/load-options.ts';
 import { listInputFiles } from '../../core/inputs/scenario-files.ts';
 import { UsageError } from '../../core/inputs/usage-error.ts';
 import type { ScenarioDefinition } from '../../core/scenario/scenario-definition.ts';
@@ -28,6 +28,8 @@ export interface VerifyOptions extends SetOptions {
   readonly seed?: number;
   /** Replaces the `expect` of the scenario. */
   readonly expect?: ScenarioDefinition['expect'];
+  /** Adds `strict: true` to the expectations, like `test --strict`. */
+  readonly strict?: boolean;
   /** Writes the HTML report of the first failing run, or else of the first run, to this file. */
   readonly report?: string;
   /** False skips the search for a fix, which takes some seconds. */
@@ -66,9 +68,10 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
   const { seed = null, seeds = null, expect, report = null, fix = true, fixEffort = 1, jobs = 1 } = options;
   const { overrides, allowUnmodelled } = toReaderOptions(options);
   const expected = expect === undefined ? [] : [['expect', JSON.stringify(expect)] as const];
-  const sets = readSubject(scenario, { overrides: [...overrides, ...expected], allowUnmodelled }).map(
-    (subject) => new VerifiedSet(subject, { seed, seeds }),
-  );
+  const sets = readSubject(
+    scenario,
+    applyStrict({ overrides: [...overrides, ...expected], allowUnmodelled }, options.strict === true),
+  ).map((subject) => new VerifiedSet(subject, { seed, seeds }));
   const running = chooseHost(jobs);
   await runFeature(() => runSets(sets), running);
 
@@ -103,8 +106,8 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
 }
 
 function checkOptions(options: VerifyOptions): void {
-  const misplaced = Object.keys(Object(options)).find((key) =>
-    findKeys(schema, ['expect']).keys.includes(key),
+  const misplaced = Object.keys(Object(options)).find(
+    (key) => key !== 'strict' && findKeys(schema, ['expect']).keys.includes(key),
   );
   if (misplaced !== undefined)
     throw new UsageError(`"${misplaced}" is an expectation: write { expect: { ${misplaced}: ... } }`);
@@ -114,6 +117,7 @@ function checkOptions(options: VerifyOptions): void {
     set: 'object',
     expect: 'object',
     report: 'string',
+    strict: 'boolean',
     fix: 'boolean',
     fixEffort: 'number',
     jobs: 'number',

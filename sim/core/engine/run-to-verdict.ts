@@ -2,6 +2,7 @@
 import { collectEvidence } from '../analysis/expectations/evidence.ts';
 import { describeUnboundKey } from '../analysis/notes/of-file.ts';
 import { measureProof } from '../analysis/notes/proof.ts';
+import { addColumnCauses } from '../analysis/expectations/strict.ts';
 import { judge } from '../analysis/expectations/expectations.ts';
 import { Ledger, type LedgerMetrics } from '../analysis/ledger/ledger.ts';
 import { haveLives, traceLives, logBeginnings, logSteps } from '../analysis/report-data/steps/lives.ts';
@@ -236,6 +237,7 @@ export class OpenRun {
     const notes = listRunNotes(performed, metrics, ledger.history, listeners.noteMoments, atEnd, experiment);
     const proof = measureProof(performed, metrics, ledger.history, notes, atEnd && experiment);
     const evidence = collectEvidence(metrics, atEnd ?? nothingSeen, {
+      gaps: proof.gaps,
       resources,
       timeline: timeline.events,
       observations: experiment.observations,
@@ -280,12 +282,13 @@ export class OpenRun {
       handlerLog: listeners.handlerLog,
       traceHash: computeTraceHash(scenario, seed, journalHash),
     });
-    const result = explainColumns(answered, {
+    const explained = explainColumns(answered, {
       ...metrics,
       causes,
       explainer,
       describeUnboundKey: () => describeUnboundKey(scenario),
     });
+    const result = scenario.expect?.strictness ? addColumnCauses(explained, judgement.checked) : explained;
     yield;
     const { endUs } = experiment;
     const lines = buildTimeline(listeners, experiment, metrics, atEnd);
@@ -495,6 +498,7 @@ const uncounted: ReadonlySet<string> = new Set([
   'seeds',
   'isVersionAssumed',
   'settlesUntilQuiet',
+  'strictness',
 ]);
 
 /** Fixed, so that a release that leaves a run alone also leaves its hash alone, and stored baselines still match. */

@@ -30,6 +30,14 @@ export function toReaderOptions({ set = {}, allowUnmodelled = false, realClients
   return { overrides, allowUnmodelled, realClients };
 }
 
+/** `--strict` is an override like any other, so the commands that rerun a failure carry it. */
+export function applyStrict<Load extends { readonly overrides: readonly Override[] }>(
+  load: Load,
+  isStrict: boolean,
+): Load {
+  return isStrict ? { ...load, overrides: [...load.overrides, ['expect.strict', 'true']] } : load;
+}
+
 function isList(set: NonNullable<LoadOptions['set']>): set is readonly Override[] {
   return Array.isArray(set);
 }

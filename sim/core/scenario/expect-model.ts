@@ -1,6 +1,6 @@
 /** Expectations of a scenario with their lines. `anyOf` and `sometimes` say for which seeds a block must hold. */
 import type { ObservedClientState, ObservedNodeState } from '../../model/world/records/observation.ts';
-import type { FieldValue } from './model-parts.ts';
+import type { FieldTable, FieldValue } from './model-parts.ts';
 import type {
   ApplicationMetric,
   AvailabilityMetric,
@@ -9,6 +9,7 @@ import type {
   Guarantee,
   MessageMetric,
   MessageOutcome,
+  ProofGapKind,
   TimelineEventName,
   WorkMetric,
 } from './results.ts';
@@ -23,6 +24,11 @@ export interface Expectations extends ExpectBlock {
   /** Further blocks that some seed must satisfy, each possibly by a different seed. Absent if there are none. */
   readonly otherSometimes?: readonly ExpectBlock[];
   readonly hazard?: HazardExpectation;
+  /** Present under `strict`. `written` is the whole of `expect` as data, from which an accepting line is made. */
+  readonly strictness?: { readonly written: FieldTable };
+  /** The columns that may have `any` value. Absent if there are none. */
+  readonly openColumns?: readonly ColumnExpectation['column'][];
+  readonly allowedGaps?: readonly ProofGapKind[];
 }
 
 export interface ExpectBlock {

@@ -1803,7 +1803,7 @@ interface DefinedExpectAnyOf {
   /** the longest time in which a client could not work, such as `"< 30s"`; 0 allows waits below 0.5 s */
   readonly outage?: number | string | DefinedExpectLost;
   /** the state of the cluster when the run ends, or its worst if several apply; a list allows any of its states */
-  readonly ends?: 'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | ReadonlyArray<'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down'>;
+  readonly ends?: 'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any' | ReadonlyArray<'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any'>;
   /** `at_least_once`: no message is lost, dropped or stuck, and only poison messages are parked. `exactly_once`: no duplicates either */
   readonly guarantee?: 'at_least_once' | 'exactly_once';
   /** counts for the whole run of whether each message was processed, and how often */
@@ -1848,6 +1848,10 @@ interface DefinedExpectHazard {
 }
 
 interface DefinedExpect {
+  /** every column that is not named must be 0, the cluster must end healthy, and the run must prove something. `any` lifts the limit of a column (default: false) */
+  readonly strict?: boolean;
+  /** what a strict check may leave untested */
+  readonly allow?: 'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | ReadonlyArray<'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy'>;
   /** messages that a failure destroyed unprocessed, without their publisher being told */
   readonly lost?: number | string | DefinedExpectLost;
   /** messages that were sent, but neither confirmed nor processed */
@@ -1867,7 +1871,7 @@ interface DefinedExpect {
   /** the longest time in which a client could not work, such as `"< 30s"`; 0 allows waits below 0.5 s */
   readonly outage?: number | string | DefinedExpectLost;
   /** the state of the cluster when the run ends, or its worst if several apply; a list allows any of its states */
-  readonly ends?: 'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | ReadonlyArray<'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down'>;
+  readonly ends?: 'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any' | ReadonlyArray<'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any'>;
   /** `at_least_once`: no message is lost, dropped or stuck, and only poison messages are parked. `exactly_once`: no duplicates either */
   readonly guarantee?: 'at_least_once' | 'exactly_once';
   /** counts for the whole run of whether each message was processed, and how often */

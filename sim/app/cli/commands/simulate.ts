@@ -102,6 +102,7 @@ const test: Command = {
       'Run only scenarios whose file, name or matrix cell contains this text (* and ? are wildcards); repeatable',
     ),
     seeds: text('Run this many seeds of each scenario (default: the number in its file)'),
+    strict: flag('Check every scenario as if it expected "strict: true"'),
     'vary-faults': flag('Also try each fault with the other lengths and seeds that "run" tries'),
     shard: text('Run one shard of the tests: --shard 1/3'),
     bail: {

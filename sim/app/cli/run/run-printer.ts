@@ -5,7 +5,7 @@ import { toPrintable } from '../../../core/analysis/words/printable.ts';
 import { group, paragraph } from '../../../core/document/blocks.ts';
 import type { ScenarioRun } from '../../../core/experiments/engine-types.ts';
 import type { BrokenRun } from '../../../core/experiments/runner.ts';
-import { formatFailure } from '../../../core/features/run/documents/failures.ts';
+import { describeAcceptingLines, formatFailure } from '../../../core/features/run/documents/failures.ts';
 import { describeRun, describeRunHead } from '../../../core/features/run/documents/run.ts';
 import { describeRunbook } from '../../../core/features/run/documents/runbook.ts';
 import {
@@ -83,7 +83,12 @@ export class RunPrinter {
   }
 
   async end(sweep: SweepReport | null): Promise<void> {
-    if (this.options.json || this.options.quiet) return;
+    const { json, quiet, form } = this.options;
+    if (json) return;
+    // The answer of one run, or of all together, has these lines itself.
+    if (form === null && (quiet || (this.plan.total > 1 && !this.hasOneAnswer)))
+      printOut(this.terminal, describeAcceptingLines(this.plan.sets));
+    if (quiet) return;
     await this.printSummary(this.plan.sets, this.hasOneAnswer ? sweep : null);
   }
 
@@ -149,6 +154,7 @@ export class RunPrinter {
       notJudged: set.notJudged(),
       hasReport: this.options.report !== null,
       omitsHead: this.isHeadPrinted,
+      acceptance: this.plan.total === 1 && !this.options.quiet && describeAcceptingLines([set]),
     });
     const sheet = { about, answer, failures: [...failures, ...set.setFailures()].map(formatFailure) };
     print({ data: [], document, sheet }, this.options, this.terminal);

@@ -31,6 +31,12 @@ const missedDurable: Test = ({ history, decision }) => history.queue(decision!.q
 /** True if a shovel had declared the missing queue for itself, because it reads from an exchange. */
 const wasOfShovel = ({ history, decision }: LostCase): boolean =>
   /(?:^|\/)amq\.gen-/.test(decision?.queue ?? '') && history.queue(decision!.queue).link !== null;
+const wasDeclaredAgain: Test = ({ history, decision }) => {
+  const { queue, exchange, because, timeUs } = decision!;
+  const goneUs = history.behind(because, 'queue_gone')!.timeUs;
+  const { leaders } = history.queue(queue).replicas;
+  return exchange !== '' && leaders.all.some(({ fromUs }) => fromUs > goneUs && fromUs <= timeUs);
+};
 const wasMissed = endedAs('unroutable');
 const whenNotImported = ({ history, decision }: LostCase) =>
   history.behind(decision!.because, 'not_imported');
@@ -109,6 +115,14 @@ export const asUnroutable: LossCauseRows = [
     rule: citedOr('BRK-10'),
     text: ({ node, queue }) =>
       `The node that hosts ${queue} was unreachable, so ${node} had no route to the queue and dropped new messages as unroutable`,
+  },
+  {
+    kind: 'unbound',
+    when: all(wasMissed, wentWithNode, not(missedDurable), wasDeclaredAgain),
+    hazard: 'HAZ-1',
+    rule: citedOr('BRK-10'),
+    text: ({ node, queue, exchange }) =>
+      `${capitalise(queue)} was declared again without its binding to exchange "${exchange}", so ${node} dropped its messages as unroutable`,
   },
   {
     kind: 'transient_unroutable',

@@ -9,7 +9,7 @@ import type { MetricSet } from './expect-metrics.ts';
 export function collectEvidence(
   metrics: LedgerMetrics,
   atEnd: ClusterAtEnd,
-  seen: Pick<RunEvidence, 'timeline' | 'observations' | 'exercised' | 'durationUs' | 'resources'>,
+  seen: Pick<RunEvidence, 'timeline' | 'observations' | 'exercised' | 'durationUs' | 'resources' | 'gaps'>,
 ): RunEvidence {
   const evidence = {
     messages: { ...metrics.messages },

@@ -50,8 +50,13 @@ function checkColumn(expected: ColumnExpectation, scorecard: Scorecard): ColumnC
   return { expected: `${column} ${formatBounds(bounds, '')}`, observed, held };
 }
 
-function checkEnding(anyOf: readonly ClusterEnding[], { ends, absentNodes }: Scorecard): ColumnCheck {
-  const ending = ends[0] ?? (absentNodes === undefined ? 'healthy' : 'degraded');
+export function getEnding({ ends, absentNodes }: Scorecard): ClusterEnding {
+  return ends[0] ?? (absentNodes === undefined ? 'healthy' : 'degraded');
+}
+
+function checkEnding(anyOf: readonly ClusterEnding[], scorecard: Scorecard): ColumnCheck {
+  const { absentNodes } = scorecard;
+  const ending = getEnding(scorecard);
   const held = anyOf.includes(ending);
   // No answer explains this failure, because the cluster did nothing wrong.
   const observed =

@@ -14,6 +14,8 @@ import { checkMoment } from './expect-moment.ts';
 import { checkSeries } from './expect-series.ts';
 import { checkTimeline } from './expect-timeline.ts';
 import { checkWork } from './expect-work.ts';
+import { applyStrictness } from './strict.ts';
+import type { ProofGap } from '../result/proof.ts';
 import type { Work } from '../result/work.ts';
 import type { CauseSummary, Failure, RunResult, RunSeries } from '../result/result.ts';
 import { prefixPaths, type CheckedExpectation, type ImpactExpected } from '../result/checked-expectation.ts';
@@ -32,6 +34,7 @@ export interface RunEvidence {
   readonly series: RunSeries;
   readonly work: Work;
   readonly scorecard: Scorecard;
+  readonly gaps?: readonly ProofGap[];
   readonly resources?: RunResult['resources'];
   /** The virtual time up to the drain. */
   readonly durationUs: number;
@@ -60,7 +63,11 @@ export interface Judgement {
 
 export function judge(expect: Expectations | null, evidence: RunEvidence): Judgement {
   if (expect === null) return { checked: [], failures: [], anyOf: [], sometimes: null, hazard: null };
-  const checked = prefixPaths(['expect'], checkBlock(expect, evidence));
+  const named = checkBlock(expect, evidence);
+  const checked = prefixPaths(
+    ['expect'],
+    expect.strictness ? applyStrictness(expect, named, evidence.scorecard, evidence.gaps ?? []) : named,
+  );
   const blocks = expect.anyOf.map((block) => checkBlock(block, evidence));
   const anyOf = blocks.map(allHold);
   if (blocks.length > 0) checked.push(checkAlternatives(expect.anyOf, blocks));
@@ -69,7 +76,12 @@ export function judge(expect: Expectations | null, evidence: RunEvidence): Judge
   const failures = checked.filter(({ held }) => !held);
   return {
     checked,
-    failures: failures.map(({ line, expected, observed }) => ({ line, expected, observed })),
+    failures: failures.map(({ line, expected, observed, gap, cause }) => ({
+      line,
+      expected,
+      observed,
+      ...(gap && { gap, cause }),
+    })),
     anyOf,
     sometimes: expect.sometimes === null ? null : allHold(checkBlock(expect.sometimes, evidence)),
     ...(expect.otherSometimes && {
@@ -111,7 +123,7 @@ function checkBlock(block: ExpectBlock, evidence: RunEvidence): CheckedExpectati
 
 function checkOnce(block: ExpectBlock, evidence: RunEvidence): CheckedExpectation[] {
   const checked = [
-    ...checkColumns(block.scorecard ?? [], evidence.scorecard),
+    ...checkColumns(block.scorecard ?? [], includeMisrouted(block, evidence)),
     ...checkWork(block, evidence.work, evidence.scorecard),
     ...prefixPaths(['messages'], checkMetrics(block.messages, evidence.messages)),
     ...prefixPaths(['availability'], checkMetrics(block.availability, evidence.availability)),
@@ -142,6 +154,16 @@ function checkOnce(block: ExpectBlock, evidence: RunEvidence): CheckedExpectatio
     ),
   ];
   return checked.toSorted((a, b) => a.line - b.line);
+}
+
+/** Unroutable messages count as `dropped` if they are plainly a mistake. A limit on `unroutable` alone must see them. */
+function includeMisrouted(block: ExpectBlock, { scorecard, work }: RunEvidence): Scorecard {
+  const names = (column: string): boolean => block.scorecard?.some((each) => each.column === column) === true;
+  if (!names('unroutable') || names('dropped') || 'strictness' in block) return scorecard;
+  const misrouted = work.groups
+    .filter(({ reason }) => reason === 'unroutable')
+    .reduce((sum, { messages }) => sum + messages, 0);
+  return { ...scorecard, unroutable: scorecard.unroutable + Math.min(misrouted, scorecard.dropped) };
 }
 
 function findObservation(timeUs: ObservedMoment, { observations }: RunEvidence): Observation | null {

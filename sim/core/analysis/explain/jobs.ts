@@ -344,9 +344,7 @@ export class JobTracer {
 
   private traceMissingQueue(group: JobGroup): Explanation {
     const { queue, consumers, from } = group;
-    const deletion = this.history
-      .queue(queue)
-      .deletions.findLast(({ timeUs }) => timeUs <= (from + 1) * SECOND_US);
+    const deletion = this.history.queue(queue).findDeletion((from + 1) * SECOND_US);
     const ofConsumers = formatNounWithNames('consumer', consumers);
     const outage = this.history.queue(queue).findAbsence(from * SECOND_US, SECOND_US);
     if (outage !== undefined && outage.fromUs > (deletion?.timeUs ?? -1)) {

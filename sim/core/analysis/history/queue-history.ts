@@ -127,6 +127,13 @@ export class QueueHistory {
     return lastGone.number > ledSince ? lastGone.timeUs : null;
   }
 
+  /** The latest loss of the queue and its bindings. No record deletes a transient queue that ends with the last node. */
+  findDeletion(untilUs: number): QueueGone | undefined {
+    const deletion = this.deletions.findLast(({ timeUs }) => timeUs <= untilUs);
+    const { durable, lastGone } = this;
+    return deletion ?? (!durable && lastGone !== null && lastGone.timeUs <= untilUs ? lastGone : undefined);
+  }
+
   /** The latest period around this time in which the queue was down, at least for some nodes. */
   findAbsence(timeUs: number, toleranceUs: number): QueueOutage | undefined {
     const isMeant = ({ fromUs, untilUs }: Span): boolean =>

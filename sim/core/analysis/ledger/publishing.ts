@@ -227,9 +227,7 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
   /** A queue that is declared again does not get back the bindings that were deleted with it. */
   const findLossOfBinding = (exchange: number, queue: number, rule: number): number => {
     const wasBound = rule !== K_6.index && journal.text(exchange) !== '' && journal.text(queue) !== '';
-    const own = wasBound ? history.queue(journal.text(queue)) : undefined;
-    // No record deletes a transient queue that goes down with the last node.
-    const deletion = own?.durable === false ? own.lastGone : own?.deletions.at(-1);
+    const deletion = wasBound ? history.queue(journal.text(queue)).findDeletion(Infinity) : undefined;
     return Math.max(history.removals.findUnbinding(exchange, queue), deletion?.number ?? 0);
   };
 

@@ -1,10 +1,10 @@
 /** Expectations of a scenario, compared with a run. */
 import type { Path } from '../../scenario/text/document.ts';
 import type { ColumnExpectation } from '../../scenario/expect-model.ts';
-import type { MessageOutcome, Scalar } from './result.ts';
+import type { Failure, MessageOutcome, Scalar } from './result.ts';
 
 /** An expectation with its result. Expectations keep the order of the file. */
-export interface CheckedExpectation {
+export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap'> {
   /** The line in the scenario file, counted from 1. */
   readonly line: number;
   /** The path of the expectation in the scenario, such as `expect`, `messages`, `confirmed_lost`. */

@@ -19,6 +19,7 @@ import type {
   LimitName,
   MessageMetric,
   MessageOutcome,
+  ProofGapKind,
 } from '../../scenario/results.ts';
 import type { DamageLevel } from './damage.ts';
 import type { Scorecard } from './measured-run.ts';
@@ -40,6 +41,10 @@ export interface Failure {
   /** The expectation as the scenario wrote it, on one line. */
   readonly expected: string;
   readonly observed: Scalar;
+  /** Under `strict`: the reason as a sentence, unless the answer's "Why" gives it. */
+  readonly cause?: string;
+  /** Under `strict`: what the run did not test, if this is the failure. */
+  readonly gap?: ProofGapKind;
   /** The limit that ended the run early, if this is the failure. */
   readonly limit?: LimitName;
   /** A fault did not happen, because no node had its role, or two did. */

@@ -240,7 +240,7 @@ class PublisherSettlement {
       const { clients } = subscribers.get(name);
       if (roots.includes(copies) || clients.every((client) => present.has(client))) return false;
       const queue = history.queue(name);
-      const deletion = queue.deletions.findLast(({ timeUs }) => timeUs <= publishedUs + ROUTING_US);
+      const deletion = queue.findDeletion(publishedUs + ROUTING_US);
       return deletion === undefined
         ? queue.findAbsence(publishedUs, ROUTING_US) !== undefined
         : !history.queues.wasLeft(deletion);

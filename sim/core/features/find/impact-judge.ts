@@ -343,7 +343,11 @@ export class ImpactJudge {
 
   private judgeExpectations({ failures }: RunResult): readonly JudgedImpact[] {
     return failures
-      .filter(({ line }) => this.usual?.failures.some((known) => known.line === line) !== true)
+      .filter(({ gap }) => gap === undefined)
+      .filter(
+        ({ line, expected }) =>
+          this.usual?.failures.some((known) => known.line === line && known.expected === expected) !== true,
+      )
       .map(({ expected, observed }) => ({
         kind: 'expectation',
         // A missing value means that publishing has stopped, which is a different weakness.

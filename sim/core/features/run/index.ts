@@ -1,5 +1,5 @@
 /** What other features may import: sets of seeded runs. */
-export { announceFailure, listRunFailures } from './documents/failures.ts';
+export { announceFailure, describeAcceptingLines, listRunFailures } from './documents/failures.ts';
 export { repeatForReport } from './repeat-for-report.ts';
 export { SeedSet, setMetrics } from './seed-set.ts';
 export { addFix } from './with-fix.ts';

@@ -44,7 +44,7 @@ export class SetRunner {
   readonly refusals: ScenarioError[] = [];
   /** Internal errors in the search for a fix. The run itself still counts. */
   readonly brokenSearches: BrokenRun[] = [];
-  /** The set whose run a report shows: the first that did not pass, or else the first. Only it keeps its run. */
+  /** The first set that did not pass, or else the first. Only it keeps its run. */
   shown: SeedSet | null = null;
   private failed = 0;
 

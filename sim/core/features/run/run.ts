@@ -1,4 +1,6 @@
 /** Runs scenario files: once each (`run`), over many seeds (`seeds`), or to compare configurations (`matrix`). */
+import { isSerious } from '../../analysis/scorecard/impact-order.ts';
+import { compareRuns, rankRun } from '../../analysis/sweep/ranked-run.ts';
 import type { DrawnExamples } from '../../../../reports/sweep/examples.ts';
 import type { ReportForm } from '../../../../reports/write-report.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
@@ -60,7 +62,7 @@ export interface RunsResult {
     readonly sweep: SweepReport | null;
     /** The SVG that `--picture` writes; null if there is no run to show. It may repeat runs. */
     readonly drawPicture: (options?: FeatureOptions) => Promise<string | null>;
-    /** The run of `result` with its report data, and the command that reruns it. */
+    /** The run that a report shows, and the command that reruns it. */
     readonly shown: {
       readonly scenario: Scenario;
       readonly command: string;
@@ -128,10 +130,7 @@ export function runScenarios(
           const { renderSweepPage } = await import('./sweep-page.ts');
           return renderSweepPage(sweep, await loadExamples(sweep, own), form);
         }
-        return (
-          shown &&
-          runPage(await shown.load(own), runner.shown!.plan.scenario, shown.command, { form, ...own })
-        );
+        return shown && runPage(await shown.load(own), shown.scenario, shown.command, { form, ...own });
       },
       internal: { sweep, shown, drawPicture },
     };
@@ -191,19 +190,32 @@ function toConfigurationResult(set: SeedSet): ConfigurationResult {
 }
 
 function getShownRun(
-  { rerun }: RunPlan,
+  { rerun, sets }: RunPlan,
   { shown }: SetRunner,
   remedies: boolean,
   { loadFindingLister }: Session,
 ): RunsResult['internal']['shown'] {
   if (shown === null) return null;
-  const kept = shown.shownRun!;
-  let loaded = kept.report === null ? undefined : kept;
+  const first = shown.shownRun!;
+  // The terminal leads with the worst run, so a page must not open with a better one.
+  const worst = sets
+    .filter(({ worstRun }) => worstRun !== null)
+    .toSorted((a, b) => compareRuns(a.worstRun!, b.worstRun!))[0]!;
+  const [own, other] = [rankRun(first.result), worst.worstRun!];
+  const isWorse =
+    other.scorecard.lost > own.scorecard.lost ||
+    (own.verdict === 'passed' &&
+      compareRuns(other, own) < 0 &&
+      (other.kind !== own.kind || isSerious(other.scorecard)));
+  const [set, result] = isWorse
+    ? [worst, { seed: other.seed, trace_hash: worst.worstTraceHash }]
+    : [shown, first.result];
+  let loaded = isWorse || first.report === null ? undefined : first;
   return {
-    scenario: shown.plan.scenario,
-    command: rerun(shown, kept.result.seed),
+    scenario: set.plan.scenario,
+    command: rerun(set, result.seed),
     load: async (options) =>
-      (loaded ??= await repeatForReport(shown.plan, kept.result, {
+      (loaded ??= await repeatForReport(set.plan, result, {
         loadFindingLister,
         ...options,
         remedies,

@@ -2,6 +2,7 @@
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { Judgement } from '../../analysis/expectations/expectations.ts';
 import { keepForSeeds, judgeSeeds, type SeedsExpectation } from '../../analysis/expectations/judge-seeds.ts';
+import { type StrictRun, toStrictRun } from '../../analysis/expectations/accepting-line.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { findWorstKind } from '../../analysis/result/headlines.ts';
 import { ReactionTally } from '../../analysis/sweep/reactions.ts';
@@ -39,9 +40,12 @@ export class SeedSet {
   refused = 0;
   readonly reactions = new ReactionTally();
   readonly failing: FailingSeed[] = [];
+  /** Empty unless the check is strict. */
+  readonly strictRuns: StrictRun[] = [];
   /** The answer of the worst run. */
   worstAnswer: Answer | null = null;
   worstRun: RankedRun | null = null;
+  worstTraceHash = '';
   private readonly values = new Map<SetMetric, (number | null)[]>();
   private readonly judgements: Judgement[] = [];
   private firstRun: ScenarioRun | null = null;
@@ -69,6 +73,7 @@ export class SeedSet {
     this.outcomes.set(ranked.kind, (this.outcomes.get(ranked.kind) ?? 0) + 1);
     if (this.worstRun === null || compareRuns(ranked, this.worstRun) < 0) {
       this.worstRun = ranked;
+      this.worstTraceHash = result.trace_hash;
       this.worstAnswer = result.answer;
     }
     const metrics = { ...result.messages, ...result.availability };
@@ -82,6 +87,7 @@ export class SeedSet {
     this.counts[verdict] += 1;
     this.firstRun ??= run;
     this.judgements.push(keepForSeeds(run.judgement));
+    if (this.plan.scenario.expect?.strictness) this.strictRuns.push(toStrictRun(run.result, run.judgement));
     if (verdict === 'passed') return;
     this.firstBadRun ??= run;
     if (this.failing.length < failingSeedsListed)

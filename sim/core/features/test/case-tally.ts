@@ -2,6 +2,12 @@
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { Judgement } from '../../analysis/expectations/expectations.ts';
 import { keepForSeeds, judgeSeeds, NOT_JUDGED } from '../../analysis/expectations/judge-seeds.ts';
+import {
+  formatAcceptingLine,
+  type StrictRun,
+  toStrictRun,
+} from '../../analysis/expectations/accepting-line.ts';
+import { Overlooked } from '../../analysis/expectations/overlooked.ts';
 import { describeBlindSpots } from '../../analysis/notes/blind-spots.ts';
 import { compareKinds } from '../../analysis/result/headlines.ts';
 import type { Failure, RunResult } from '../../analysis/result/result.ts';
@@ -51,6 +57,7 @@ export class CaseTally {
   private readonly variedRuns: VariedRunReport[] = [];
   private readonly findings = new Map<string, TestFinding>();
   private readonly causes = new ColumnCauses();
+  private readonly overlooked: Overlooked;
   private summary: RunSummary | null = null;
   /** The run behind the summary, for the search for remedies. */
   private failed: { readonly run: ScenarioRun; readonly scenario: Scenario } | null = null;
@@ -68,7 +75,11 @@ export class CaseTally {
     private readonly planned: PlannedCase,
     private readonly getPlaces: () => ExpectationPlaces,
     private readonly load: LoadWords,
-  ) {}
+    /** Shared by the cases of a file, because one `expect` serves all cells of its matrix. */
+    private readonly strictRuns: StrictRun[] = [],
+  ) {
+    this.overlooked = new Overlooked(planned.plan.scenario.expect);
+  }
 
   matchesCase({ nth }: CaseReport): boolean {
     return nth === this.planned.nth;
@@ -130,13 +141,20 @@ export class CaseTally {
       findings: [...this.findings.values()].toSorted(compareByPlace),
       notes: [
         ...ofTheSet.filter(({ judged }) => !judged).map(({ line }) => `line ${line}: ${NOT_JUDGED}`),
-        ...(this.unguardedLoss === null ? [] : [this.unguardedLoss]),
-        ...(this.worst === 'passed' ? [...this.blindSpots, ...this.describeBasis()] : []),
+        ...this.listCaveats(),
       ],
-      story: this.summary,
+      story: this.addAcceptingLine(this.summary),
       ...(causes.length > 0 && { column_causes: causes }),
       ...(isEmpty(expect) && this.worstRun && { headline: toHeadline(this.worstRun) }),
     };
+  }
+
+  /** The line covers the runs of the file so far. */
+  addAcceptingLine(summary: RunSummary | null): RunSummary | null {
+    if (summary === null) return null;
+    const { accept: _earlier, ...rest } = summary;
+    const accept = formatAcceptingLine(this.planned.plan.scenario, this.strictRuns);
+    return accept === null ? rest : { ...rest, accept };
   }
 
   /** Returns the answer for the summary with a remedy that `seek` has found; null if the case has no summary. */
@@ -169,6 +187,8 @@ export class CaseTally {
   private addRun(run: ScenarioRun): void {
     const { result, judgement } = run;
     this.judgements.push(keepForSeeds(judgement));
+    this.overlooked.add(result, judgement.checked);
+    if (this.planned.plan.scenario.expect?.strictness) this.strictRuns.push(toStrictRun(result, judgement));
     const { seed, verdict, trace_hash } = result;
     const scorecard = measureScorecard(result);
     this.causes.add(result, scorecard);
@@ -213,6 +233,9 @@ export class CaseTally {
       scorecard: storeScorecard(measureScorecard(result)),
       replay: varied.replay,
     });
+    // A step that did not happen fails no variation.
+    if (varied.scenario.expect?.strictness && result.verdict !== 'unknown')
+      this.strictRuns.push(toStrictRun({ ...result, failures: judgement.failures }, judgement));
     if (broken.length === 0) return;
     this.keepFirstFailure(run, varied.scenario);
     this.worsen('failed');
@@ -224,6 +247,14 @@ export class CaseTally {
     this.summary = summariseRun(run);
     // Its report would keep the whole history in memory.
     this.failed = { run: { ...run, report: null }, scenario };
+  }
+
+  /** One note for all that the expectations overlook, and then what else limits a pass. */
+  private listCaveats(): readonly string[] {
+    const hasPassed = this.worst === 'passed';
+    const note = [this.unguardedLoss ?? [], (hasPassed && this.overlooked.describe()) || []].flat().join(' ');
+    const others = hasPassed ? [...this.blindSpots, ...this.describeBasis()] : [];
+    return note === '' ? others : [note, ...others.filter((sentence) => !note.includes(sentence))];
   }
 
   /** What a pass rests on, where that is less than a reader would assume. */
@@ -243,11 +274,11 @@ export class CaseTally {
     ];
   }
 
-  private fail({ line, expected, observed, limit }: Failure, path: Path, run: FindingRun): void {
+  private fail({ line, expected, observed, limit, cause }: Failure, path: Path, run: FindingRun): void {
     const saw = observed === null ? 'nothing' : String(observed);
     const message =
       limit === undefined
-        ? `${expected}, observed ${saw}`
+        ? `${expected}, observed ${saw}${cause === undefined ? '' : `. ${cause.replace(/\.$/, '')}`}`
         : `expected that ${expected}, but the limit was ${saw}`;
     const column = this.getPlaces().findColumn(line, path);
     this.find('expectation', { line, column, message }, run, expected);
@@ -308,7 +339,13 @@ function pickMetrics({ messages, availability, work }: RunResult): RunMetrics['f
 /** True without an `expect`, and for one that has no entries. */
 function isEmpty(expect: Expectations | null): boolean {
   if (expect === null) return true;
-  const { line: _line, allReached: _allReached, ...entries } = expect;
+  const {
+    line: _line,
+    allReached: _allReached,
+    openColumns: _open,
+    allowedGaps: _allowed,
+    ...entries
+  } = expect;
   return Object.values(entries).every(
     (entry) => entry === null || (Array.isArray(entry) && entry.length === 0),
   );

@@ -140,11 +140,16 @@ function describeFailure(file: string, report: CaseReport, bugNotice: string): B
     summary && describeRunSummary(summary),
     { kind: 'problems', problems },
     countRest(own.length - FINDINGS_MAX),
+    describeAcceptance(summary),
     describeBaseline(report),
     only('full', listDeviations(report).map(paragraph)),
     listReplays(report).map((text) => command('Rerun', text)),
     status === 'defect' && paragraph(bugNotice),
   );
+}
+
+export function describeAcceptance(summary: RunSummary | null): Blocks {
+  return summary?.accept !== undefined && command('Accept', summary.accept);
 }
 
 function listReplays(report: CaseReport): readonly string[] {

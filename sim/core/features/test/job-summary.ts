@@ -16,7 +16,7 @@ import {
   table,
 } from '../../document/blocks.ts';
 import type { Document } from '../../document/document.ts';
-import { describeRunSummary } from './document.ts';
+import { describeAcceptance, describeRunSummary } from './document.ts';
 import type { CaseReport, RunSummary, TestReport } from './report.ts';
 import {
   formatBaselineCounts,
@@ -119,6 +119,7 @@ function describeCaseSummary(report: CaseReport, summary: RunSummary): Blocks {
     `${formatCaseTitle(report)}, seed ${summary.seed}`,
     describeRunSummary(summary),
     events.length > 0 && code(formatMermaidTimeline(events), 'mermaid'),
+    describeAcceptance(report.story),
     command('Rerun', report.findings[0]?.replay ?? ''),
   );
 }

@@ -130,6 +130,8 @@ const runSummary = z.strictObject({
   causes: z.array(z.string()),
   /** Remarks on parts of the file that explain the impact, with their lines. Absent in reports of earlier versions. */
   remarks: z.array(z.string()).optional(),
+  /** For a strict check: the `expect` line with which all runs of the file would pass. Absent if there is none. */
+  accept: z.string().optional(),
   lines: z.array(
     z.strictObject({
       time: z.number(),

@@ -42,6 +42,7 @@ export function summariseRun({
     sentence: verdictSentence,
     causes: causeSentences,
     remarks: result.notes
+      .filter(({ sentence }) => !result.failures.some(({ cause }) => cause === sentence))
       .slice(0, timelineRemarks)
       .map(({ line, sentence }) => (line === undefined ? sentence : `line ${line}: ${sentence}`)),
     lines: keyEvents.slice(0, KEY_EVENTS_MAX).map(({ timeUs, sentence, follows, because }) => ({

@@ -10,6 +10,7 @@ import { Durations, toReportedProblem, type CaseReport, type FileReport } from '
 import type { PlannedCase, PlannedFile } from './test-plan.ts';
 import { type AsyncFeature, runEach } from '../../experiments/rounds.ts';
 import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../experiments/runner.ts';
+import type { StrictRun } from '../../analysis/expectations/accepting-line.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 
 export interface TestOptions {
@@ -68,6 +69,7 @@ async function* testRounds(
     },
   });
   tests.skipRest();
+  tests.completeAcceptingLines();
   await tests.findRemedies(async (plan, run) => (await addFix(run, plan, session)).result.answer);
   return { files: tests.files, durations: tests.durations, brokenRuns: session.brokenRuns };
 }
@@ -126,6 +128,16 @@ class TestSession {
     for (const { file, tally } of this.units.slice(this.reported)) this.reportOne(file, tally, true);
   }
 
+  /** Later cells of a matrix may need wider limits than those that were reported first. */
+  completeAcceptingLines(): void {
+    for (const { file, tally } of this.units) {
+      const nth = file.cases.findIndex((report) => tally?.matchesCase(report) === true);
+      const report = file.cases[nth];
+      if (report?.story?.accept !== undefined)
+        file.cases[nth] = { ...report, story: tally!.addAcceptingLine(report.story) };
+    }
+  }
+
   /** Adds remedies to the first summaries. */
   async findRemedies(find: (plan: PlannedSet, run: ScenarioRun) => Promise<Answer>): Promise<void> {
     const withSummary = this.units
@@ -167,5 +179,6 @@ function createTallies(file: string, cases: readonly PlannedCase[], load: LoadWo
   let places: ExpectationPlaces | undefined;
   const text = cases[0]?.plan.scenario.source.text ?? '';
   const getPlaces = (): ExpectationPlaces => (places ??= new ExpectationPlaces(file, text));
-  return cases.map((planned) => new CaseTally(planned, getPlaces, load));
+  const strictRuns: StrictRun[] = [];
+  return cases.map((planned) => new CaseTally(planned, getPlaces, load, strictRuns));
 }

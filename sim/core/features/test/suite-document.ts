@@ -25,7 +25,7 @@ import {
 } from '../../document/blocks.ts';
 import type { Document, Inline, TableColumn, TableRow, TextSpan } from '../../document/document.ts';
 import { describeVerdict } from './baseline-verdict.ts';
-import { describeRunSummary, listDeviations } from './document.ts';
+import { describeAcceptance, describeRunSummary, listDeviations } from './document.ts';
 import type { CaseReport, FileReport, RunMetrics, TestReport } from './report.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import {
@@ -202,6 +202,7 @@ function describeFailure(entry: SuiteEntry): Blocks {
     ]),
     field('Also failed', '', bullets(others.map((each) => formatFinding(each, report)))),
     report.story && describeRunSummary(report.story, { asFields: true }),
+    describeAcceptance(report.story),
     ofBaseline === null
       ? field('Baseline', verdict === null ? '' : `${verdict.label}: ${verdict.text}`)
       : field('Why', '', ofBaseline.why.map(paragraph)),

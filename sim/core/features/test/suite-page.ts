@@ -57,7 +57,7 @@ export async function renderSuitePage(
   return renderPage(describeSuite(suite, entries), drawSuite(pages));
 }
 
-/** The first run that did not pass, or the one that got worst against the baseline, or else the first. */
+/** The first run that did not pass, or the one that got worst against the baseline, or lost messages, or else the first. */
 function findTellingRun(
   report: CaseReport,
   { plan, varied }: PlannedCase,
@@ -71,7 +71,11 @@ function findTellingRun(
     return { plan: { ...plan, scenario }, run: badVariation, rerun: replay };
   }
   const worstSeed = describeVerdict(report)?.seed ?? report.headline?.seed;
-  const run = bad ?? runs.find(({ seed }) => seed === worstSeed) ?? runs[0];
+  const run =
+    bad ??
+    runs.find(({ seed }) => seed === worstSeed) ??
+    runs.find(({ scorecard }) => scorecard?.messages.lost) ??
+    runs[0];
   if (run === undefined) return null;
   const rerun = formatReplayCommand({
     file: plan.file,

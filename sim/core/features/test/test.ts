@@ -1,6 +1,6 @@
 /** Runs scenario files as tests, and checks their expectations. */
 import type { BrokenRun, FeatureOptions } from '../../experiments/runner.ts';
-import { toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
+import { applyStrict, toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
 import { loadFiles } from '../../inputs/scenario-files.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { checkCount } from '../../experiments/check-count.ts';
@@ -20,6 +20,8 @@ export interface TestRequest extends SetOptions {
   readonly seeds?: number;
   /** Also tries the other fault lengths and seeds of `run`, like `--vary-faults`. */
   readonly varyFaults?: boolean;
+  /** Makes every check strict, like `--strict`. */
+  readonly strict?: boolean;
   /** Skips the rest when this many scenarios have not passed. */
   readonly bail?: number;
   /** Runs one part of the tests. `index` counts from 1. */
@@ -86,7 +88,7 @@ export async function test(request: TestRequest = {}, options?: FeatureOptions):
   checkCount('bail', bail);
   checkCount('shard.of', shard?.of, SHARDS_MAX);
   checkCount('shard.index', shard?.index, shard?.of);
-  const load = toReaderOptions(request);
+  const load = applyStrict(toReaderOptions(request), request.strict === true);
   const loaded = loadFiles(findFiles(request.files ?? []), load);
   const planned = planTests(loaded, {
     seeds,

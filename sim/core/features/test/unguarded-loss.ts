@@ -1,8 +1,7 @@
 /** Notes on impact that the expectations of a passing run leave open, although their author hardly meant to. */
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
-import { formatCounted, formatNounWithNames, list } from '../../analysis/words/phrases.ts';
+import { formatCounted, formatNounWithNames } from '../../analysis/words/phrases.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
 import type { Work } from '../../analysis/result/work.ts';
 
 /** A note on a check for losses that held in spite of other impact; null if there is none. */
@@ -10,30 +9,9 @@ export function describeUnguardedLoss(
   checked: readonly CheckedExpectation[],
   result: RunResult,
 ): string | null {
-  return (
-    describeUnprocessed(checked, result.work) ??
-    describeSplitBrain(checked, result.standstills) ??
-    describeOpenColumns(checked, result)
-  );
-}
-
-/** Every outage refuses some messages, so refusals only count if they are the majority. */
-function describeOpenColumns(checked: readonly CheckedExpectation[], result: RunResult): string | null {
-  const isGuarantee = ({ path }: CheckedExpectation): boolean => path.at(-1) === 'guarantee';
-  const check = checked.find((each) => isGuarantee(each) || (each.column === 'lost' && each.observed === 0));
-  if (check === undefined || result.verdict !== 'passed') return null;
-  const scorecard = measureScorecard(result);
-  const { refused, total } = result.work;
-  const open = [
-    ...(checked.some(isGuarantee) ? [] : (['dropped', 'stuck'] as const)),
-    ...(2 * refused > total ? (['unconfirmed', 'refused'] as const) : []),
-  ].filter((column) => scorecard[column] > 0 && !checked.some(({ path }) => path.at(-1) === column));
-  if (open.length === 0) return null;
-  const harm = open.map(
-    (column) => `${formatCounted(scorecard[column], 'message was', 'messages were')} ${column}`,
-  );
-  const keys = open.map((column) => `"${column}: 0"`);
-  return `line ${check.line}: no message was lost, but ${list(harm)}. To fail on this, expect ${list(keys)}.`;
+  // A strict check leaves nothing open by accident.
+  if (checked.some(({ path }) => path[1] === 'strict')) return null;
+  return describeUnprocessed(checked, result.work) ?? describeSplitBrain(checked, result.standstills);
 }
 
 /** `confirmed_lost` leaves out messages that are dropped, or exist on only one side of a split-brain. */

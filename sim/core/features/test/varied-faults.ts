@@ -1,5 +1,6 @@
 /** `--vary-faults`: the further runs of a case, with the other fault lengths and seeds that `run` tries. */
 import { isUpperLimit } from '../../analysis/expectations/expect-columns.ts';
+import { keepStrictLimits } from '../../analysis/expectations/strict.ts';
 import { formatSeconds } from '../../analysis/words/phrases.ts';
 import { type FaultVariation, listFaults, listFaultVariations } from '../../experiments/fault-lengths.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
@@ -56,7 +57,7 @@ function keepUpperLimits(expect: Expectations): Expectations | null {
   const work = (expect.work ?? []).map((each) => ({ ...each, figures: each.figures.filter(isZero) }));
   const { line, guarantee } = expect;
   const count = scorecard.length + messages.length + work.flatMap(({ figures: metrics }) => metrics).length;
-  if (count === 0 && guarantee === undefined) return null;
+  if (count === 0 && guarantee === undefined && expect.strictness === undefined) return null;
   const none = { availability: [], workloads: [], queues: [], at: [], timeline: [], anyOf: [] };
   return {
     ...none,
@@ -65,6 +66,7 @@ function keepUpperLimits(expect: Expectations): Expectations | null {
     messages,
     work,
     ...(guarantee && { guarantee }),
+    ...keepStrictLimits(expect),
     allReached: false,
     sometimes: null,
   };

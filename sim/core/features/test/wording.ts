@@ -67,9 +67,12 @@ export function formatExplanationLines(summary: RunSummary): readonly string[] {
   const { answer, sentence, causes, remarks = [] } = summary;
   if (answer === undefined) return [sentence, ...causes.slice(0, 1), ...remarks];
   const { verdict, label = verdict, in_short: inShort, why, do_this: advice } = answer;
-  const parts = Object.entries({ [label]: inShort, Why: why, 'Do this': advice }).filter(
-    ([, text]) => text !== '',
-  );
+  const parts = Object.entries({
+    [label]: inShort,
+    Why: why,
+    'Do this': advice,
+    Accept: summary.accept ?? '',
+  }).filter(([, text]) => text !== '');
   return [...parts.map(([name, text]) => `${name}: ${text}`), ...listRemarks(summary)];
 }
 

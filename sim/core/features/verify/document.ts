@@ -8,7 +8,7 @@ import { type Blocks, command, group, keepFirst, paragraph, pointToFile } from '
 import { describeFix } from '../../document/run-answer.ts';
 import { formatCell } from '../../experiments/plan.ts';
 import { parseOverride } from '../../scenario/settings/overrides.ts';
-import { announceFailure, listRunFailures } from '../run/index.ts';
+import { announceFailure, describeAcceptingLines, listRunFailures } from '../run/index.ts';
 import type { VerifiedSet } from './verify-runs.ts';
 
 const LINES_MAX = 12;
@@ -25,7 +25,8 @@ export function describeVerification(
 ): Blocks {
   const { file, pipe, scenario } = set.subject;
   const others = sets.filter((each) => each !== set && each.status !== 'passed').map(summarize);
-  const hasLines = pipe === '' && !(scenario.source.overrides ?? []).some(([path]) => /^expect\b/.test(path));
+  const hasLines =
+    pipe === '' && !(scenario.source.overrides ?? []).some(([path]) => /^expect\b(?!\.strict$)/.test(path));
   const failures = listFailures(set).map((failure) => announceFailure(failure, hasLines ? file : null));
   const shown = pipe === '' ? answer : detachFromFile(answer, scenario.source.file);
   return [
@@ -35,6 +36,7 @@ export function describeVerification(
       keepFirst(failures, LINES_MAX),
       describeAnswer({ ...shown, do_this: null }),
       describeFix(shown.do_this),
+      describeAcceptingLines(sets.map(({ seeds }) => seeds)),
       command('Rerun', rerun),
       pointToFile('Report', report),
     ),
@@ -52,7 +54,11 @@ export function listWarnings(sets: readonly VerifiedSet[]): readonly string[] {
       leftOut === undefined
         ? null
         : `${formatCounted(leftOut.length, 'item of the definitions is', 'items of the definitions are')} not simulated; "watership check" lists them.`;
-    return [set.unguardedLoss, unsimulated].flatMap((text) =>
+    const overlooked = [
+      set.unguardedLoss ?? [],
+      (set.status === 'passed' && set.overlooked.describe()) || [],
+    ].flat();
+    return [overlooked.join(' ') || null, unsimulated].flatMap((text) =>
       text === null ? [] : `${nameSet(set)}: ${text}`,
     );
   });

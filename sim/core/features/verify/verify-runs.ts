@@ -1,6 +1,7 @@
 /** Runs the seeds of `verify`, and decides whether the expectations held, failed or could not be judged. */
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { judgeSeeds } from '../../analysis/expectations/judge-seeds.ts';
+import { Overlooked } from '../../analysis/expectations/overlooked.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
@@ -24,6 +25,7 @@ export class VerifiedSet {
   shown: RunResult | null = null;
   /** A loss that the expectations do not cover. */
   unguardedLoss: string | null = null;
+  readonly overlooked: Overlooked;
   private idleRuns = 0;
 
   constructor(
@@ -33,13 +35,15 @@ export class VerifiedSet {
     const { scenario, file } = subject;
     const [plan] = planRuns([{ file, scenarios: [scenario] }], { ...wanted, seedsLeast: SEEDS_LEAST });
     this.seeds = new SeedSet(plan!);
+    this.overlooked = new Overlooked(scenario.expect);
     if (scenario.expect === null) this.refuseEmpty();
   }
 
   add(run: ScenarioRun): void {
     const { result, judgement } = run;
+    const { expect } = this.subject.scenario;
     const hasNoChecks =
-      judgement.checked.length === 0 && judgeSeeds(this.subject.scenario.expect, []).length === 0;
+      judgement.checked.length === 0 && judgeSeeds(expect, []).length === 0 && !expect?.strictness;
     if (hasNoChecks && result.verdict === 'passed') this.refuseEmpty();
     this.seeds.add(run);
     this.seeds.release();
@@ -47,6 +51,7 @@ export class VerifiedSet {
     if (this.shown === null || order.indexOf(result.verdict) > order.indexOf(this.shown.verdict))
       this.shown = result;
     if (holdsForLackOfMessages(judgement.checked, result)) this.idleRuns += 1;
+    this.overlooked.add(result, judgement.checked);
     this.unguardedLoss ??= describeUnguardedLoss(judgement.checked, result);
   }
 
@@ -74,7 +79,7 @@ export class VerifiedSet {
   private refuseEmpty(): never {
     throw new UsageError(
       `scenario "${this.subject.scenario.name}" expects nothing, so it cannot fail: ` +
-        'add "expect: { lost: 0, stuck: 0 }" to it',
+        'add "expect: { strict: true }" to it',
     );
   }
 }

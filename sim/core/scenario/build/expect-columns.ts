@@ -11,11 +11,11 @@ export function buildColumns(block: Checker, written: WrittenBlock): readonly Co
   return [
     ...expectedCounts.flatMap((column) => {
       const bound = written[column];
-      return bound === undefined
+      return bound === undefined || bound === 'any'
         ? []
         : { column, bounds: buildCount(block.in(column), bound), line: getLine(column) };
     }),
-    ...(outage === undefined
+    ...(outage === undefined || outage === 'any'
       ? []
       : [
           {
@@ -24,8 +24,17 @@ export function buildColumns(block: Checker, written: WrittenBlock): readonly Co
             line: getLine('outage'),
           } as const,
         ]),
-    ...(ends === undefined ? [] : [{ column: 'ends', anyOf: ends, line: getLine('ends') } as const]),
+    ...(ends === undefined || !ends.every((ending) => ending !== 'any')
+      ? []
+      : [{ column: 'ends', anyOf: ends, line: getLine('ends') } as const]),
   ];
+}
+
+/** The columns that may have `any` value. They have no expectation. */
+export function listOpenColumns(written: WrittenBlock): readonly ColumnExpectation['column'][] {
+  return [...expectedCounts, 'outage' as const, 'ends' as const].filter((column) =>
+    [written[column]].flat().includes('any'),
+  );
 }
 
 function buildCount(at: Checker, written: WrittenBound): readonly Bound[] {

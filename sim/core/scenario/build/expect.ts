@@ -1,4 +1,6 @@
 /** Builds the expectations, each with its line in the file. */
+import type { Node } from 'yaml';
+import type { FieldTable } from '../model-parts.ts';
 import type {
   ExpectBlock,
   Expectations,
@@ -32,7 +34,7 @@ import type {
 } from '../schema/expect.ts';
 import { formatTime } from '../units.ts';
 import { formatBounds, buildBounds, buildByteBounds, buildTimeBounds } from './bounds.ts';
-import { buildColumns } from './expect-columns.ts';
+import { buildColumns, listOpenColumns } from './expect-columns.ts';
 import { buildCause, buildHazard, type MatrixCell } from './causes.ts';
 import type { Checker } from '../checks/checker.ts';
 import { checkEventFields } from '../checks/events.ts';
@@ -52,8 +54,12 @@ export function buildExpect(
   const [sometimes = null, ...others] = blocks.map((each, index) =>
     buildBlock(blocks.length > 1 ? at.in('sometimes', index) : at.in('sometimes'), each, endUs),
   );
+  const openColumns = listOpenColumns(written);
   return {
     ...buildBlock(at, written, endUs),
+    ...(written.strict && { strictness: { written: readWritten(at) } }),
+    ...(openColumns.length > 0 && { openColumns }),
+    ...(written.allow && { allowedGaps: written.allow }),
     anyOf: anyOf.map((each, index) => buildBlock(at.in('any_of', index), each, endUs)),
     allReached,
     sometimes,
@@ -62,6 +68,11 @@ export function buildExpect(
       hazard: buildHazard(at.in('hazard'), hazard, cell, (place, shows) => buildBlock(place, shows, endUs)),
     }),
   };
+}
+
+/** `expect` after all overrides, without the defaults and conversions of the schema. */
+function readWritten({ file: { document } }: Checker): FieldTable {
+  return (document.yaml.get('expect', true) as Node | undefined)?.toJS(document.yaml) ?? {};
 }
 
 function buildBlock(at: Checker, written: WrittenBlock, endUs: number | null): ExpectBlock {

@@ -41,6 +41,7 @@ export function expandMatrix(document: SourceDocument, read: () => SourceDocumen
     const data = toData(cell) as { readonly matrix?: { readonly [path: string]: readonly FieldValue[] } };
     const values: Record<string, FieldValue> = {};
     let rest = index;
+    const strict = cell.yaml.getIn(['expect', 'strict'], true);
     for (const { path, length } of axes.toReversed()) {
       const choice = rest % length;
       rest = Math.floor(rest / length);
@@ -49,6 +50,8 @@ export function expandMatrix(document: SourceDocument, read: () => SourceDocumen
       const node = isAlias(written) ? (written.resolve(cell.yaml) ?? written) : written;
       const problem = setPath(cell, path, node);
       if (problem) fail(cell, ['matrix', path], problem.message, problem.hint);
+      // An axis that replaces all expectations must not undo `--strict`.
+      if (path === 'expect' && isScalar(strict)) setPath(cell, 'expect.strict', strict);
       // The source text is used, because YAML reads an unquoted 3.10 as the number 3.1.
       const isVersion = path === 'rabbitmq' && isScalar(node) && typeof node.source === 'string';
       values[path] = isVersion ? node.source! : (data.matrix?.[path]?.[choice] ?? null);

@@ -11,6 +11,7 @@ import {
   messageMetrics,
   messageOutcomes,
   nodeStates,
+  proofGapKinds,
   queueStates,
   workMetrics,
 } from '../results.ts';
@@ -168,7 +169,7 @@ const blockKeys = {
     .describe(
       'the longest time in which a client could not work, such as `"< 30s"`; 0 allows waits below 0.5 s',
     ),
-  ends: oneOrMore(z.enum(clusterEndings))
+  ends: oneOrMore(z.enum([...clusterEndings, 'any']))
     .optional()
     .describe(
       'the state of the cluster when the run ends, or its worst if several apply; a list allows any of its states',
@@ -221,6 +222,11 @@ const hazard = z.strictObject({
 });
 
 export const expect = z.strictObject({
+  strict: flag(
+    false,
+    'every column that is not named must be 0, the cluster must end healthy, and the run must prove something. `any` lifts the limit of a column',
+  ),
+  allow: oneOrMore(z.enum(proofGapKinds)).optional().describe('what a strict check may leave untested'),
   ...blockKeys,
   any_of: z
     .array(block)

@@ -53,6 +53,13 @@ function writeFirstFault({ nodes, queues }: ClusterFacts): string {
       { at: '10s', kill: busiest },
       { at: '40s', start: busiest },
     ],
-    expect: { guarantee: 'at_least_once' },
+    expect: {
+      strict: true,
+      guarantee: 'at_least_once',
+      unconfirmed: 'any',
+      refused: 'any',
+      duplicates: 'any',
+      outage: 'any',
+    },
   });
 }

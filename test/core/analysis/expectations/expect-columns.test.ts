@@ -9,7 +9,7 @@ import {
   type Scorecard,
 } from '../../../../sim/core/analysis/scorecard/scorecard.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
-import { describeUnguardedLoss } from '../../../../sim/core/features/test/unguarded-loss.ts';
+import { Overlooked } from '../../../../sim/core/analysis/expectations/overlooked.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { ScenarioError } from '../../../../sim/core/scenario/problem.ts';
 import { expectedCounts } from '../../../../sim/core/scenario/results.ts';
@@ -95,7 +95,9 @@ expect: { ends: healthy }
 
 test('a pass says so if most messages were refused', () => {
   const { result, judgement } = simulate(load('lost: 0'));
-  expect(describeUnguardedLoss(judgement.checked, result)).toContain('"refused: 0"');
+  const overlooked = new Overlooked(load('lost: 0').expect);
+  overlooked.add(result, judgement.checked);
+  expect(overlooked.describe()).toContain(`${result.scorecard.refused} refused`);
 });
 
 test('older metrics of time take a unit, too', () => {
@@ -156,11 +158,11 @@ test('bad values get a line and a hint', () => {
       "outage: true  9: expected a number or a string or a map, not true: write "< 30s", { max: 2m } or 0",
       "outage: { min: 2m, max: 1m }  9: max must not be less than min: write "< 30s", { max: 2m } or 0",
       "outage: "< -5s"  9: no run is below zero: write "< 30s", { max: 2m } or 0",
-      "ends: helthy  9: expected one of healthy, degraded, node_down, partitioned, queue_down, cluster_down or a list, not "helthy": did you mean "healthy"?",
-      "ends: ok  9: expected one of healthy, degraded, node_down, partitioned, queue_down, cluster_down or a list, not "ok": for a cluster that has recovered, write healthy",
-      "ends: true  9: expected one of healthy, degraded, node_down, partitioned, queue_down, cluster_down or a list, not true: for a cluster that has recovered, write healthy",
+      "ends: helthy  9: expected one of healthy, degraded, node_down, partitioned, queue_down, cluster_down, any or a list, not "helthy": did you mean "healthy"?",
+      "ends: ok  9: expected one of healthy, degraded, node_down, partitioned, queue_down, cluster_down, any or a list, not "ok": for a cluster that has recovered, write healthy",
+      "ends: true  9: expected one of healthy, degraded, node_down, partitioned, queue_down, cluster_down, any or a list, not true: for a cluster that has recovered, write healthy",
       "ends: []  9: the list must not be empty: for a cluster that has recovered, write healthy",
-      "ends: "queue down"  9: expected one of healthy, degraded, node_down, partitioned, queue_down, cluster_down or a list, not "queue down": did you mean "queue_down"?",
+      "ends: "queue down"  9: expected one of healthy, degraded, node_down, partitioned, queue_down, cluster_down, any or a list, not "queue down": did you mean "queue_down"?",
       "messages: { lost: 0 }  9: unknown key "lost": it applies to the whole run: write expect: { lost: ... }",
       "queues: { orders: { duplicates: 0 } }  9: unknown key "duplicates": it applies to the whole run: write expect: { duplicates: ... }",
       "duplicated: 0  9: unknown key "duplicated": did you mean "duplicates"?",

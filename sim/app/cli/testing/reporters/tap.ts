@@ -55,6 +55,7 @@ function formatCasePoint(file: string, report: CaseReport, nth: number): string 
     ['severity', status === 'failed' || status === 'unknown' ? 'fail' : 'error'],
     ...(first === undefined ? [] : listPlaceFields(file, first)),
     ...(summary === null ? [] : [['story', summary.sentence] as const]),
+    ...(summary?.accept === undefined ? [] : [['accept', summary.accept] as const]),
     ...(replay === null ? [] : [['replay', replay] as const]),
   ]);
   return [`not ok ${nth} - ${name}`, ...lines, ...comments].join('\n');

@@ -1,9 +1,12 @@
 /** Failed expectations, each with its place in the file. */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { formatAcceptingLine } from '../../../analysis/expectations/accepting-line.ts';
 import { NOT_JUDGED } from '../../../analysis/expectations/judge-seeds.ts';
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
 import { toExcerpt, toPrintable } from '../../../analysis/words/printable.ts';
-import { type Blocks, column, countRest, paragraph, table, tint } from '../../../document/blocks.ts';
+import { type Blocks, column, command, countRest, paragraph, table, tint } from '../../../document/blocks.ts';
 import type { Block } from '../../../document/document.ts';
+import type { SeedSet } from '../seed-set.ts';
 
 export const FAILURES_MAX = 12;
 const EXPECTED_CHARACTERS_MAX = 200;
@@ -14,12 +17,29 @@ export function listRunFailures({ verdict, failures }: RunResult): readonly Fail
 }
 
 /** A failed expectation with the observed value: `expected confirmed_lost = 0, observed 6`. */
-export function formatFailure({ expected, observed, limit }: Omit<Failure, 'line'>): string {
+export function formatFailure({ expected, observed, limit, cause }: Omit<Failure, 'line'>): string {
   const saw = observed === null ? 'nothing' : String(observed);
   if (limit === 'interrupt') return `the run was ${toPrintable(saw)}`;
   if (limit !== undefined)
     return `expected that ${toPrintable(expected)}, but the limit was ${toPrintable(saw)}`;
-  return `expected ${toExcerpt(expected, EXPECTED_CHARACTERS_MAX)}, observed ${toExcerpt(saw, EXPECTED_CHARACTERS_MAX)}`;
+  return `expected ${toExcerpt(expected, EXPECTED_CHARACTERS_MAX)}, observed ${toExcerpt(saw, EXPECTED_CHARACTERS_MAX)}${formatFailureCause(cause)}`;
+}
+
+export function formatFailureCause(cause: Failure['cause']): string {
+  return cause === undefined ? '' : `. ${toExcerpt(cause, EXPECTED_CHARACTERS_MAX)}`;
+}
+
+/** For each file whose strict check has failed, the line that would accept all its runs. */
+export function describeAcceptingLines(sets: readonly SeedSet[]): Blocks {
+  const files = [...groupBy(sets, ({ plan }) => plan.scenario.source.text).values()];
+  return files.map((own) => {
+    const { scenario, file } = own[0]!.plan;
+    const line = formatAcceptingLine(
+      scenario,
+      own.flatMap(({ strictRuns }) => strictRuns),
+    );
+    return line !== null && command('Accept', files.length === 1 ? line : `${line} # ${toPrintable(file)}`);
+  });
 }
 
 /** For above an answer. `file` is null if the expectation is in no file. */

@@ -29,6 +29,8 @@ export interface RunDocumentOptions extends RunSetting {
   readonly hasReport: boolean;
   /** True if `describeRunHead` was printed before the search for a fix. */
   readonly omitsHead?: boolean;
+  /** The line that would accept a failed strict check. */
+  readonly acceptance?: Blocks;
 }
 
 /** What no trial changes: failed expectations, the verdict, and why. */
@@ -51,7 +53,7 @@ export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Docu
         !omitsHead && describeRunHead(result, file, setFailures),
         describeVariations(result.answer),
         describeFix(result.answer.do_this, answer.do_this),
-        only(TERMINAL, describeNotJudged(notJudged, file), command('Rerun', rerun)),
+        only(TERMINAL, describeNotJudged(notJudged, file), options.acceptance, command('Rerun', rerun)),
         !hasReport && pointToMore(null),
         describeTrials(answer),
       ),

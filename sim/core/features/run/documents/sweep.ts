@@ -44,7 +44,13 @@ import type { Document, Medium } from '../../../document/document.ts';
 import { describeFix, describeVariations } from '../../../document/run-answer.ts';
 import type { SeedSet } from '../seed-set.ts';
 import { setNames } from '../set-names.ts';
-import { announceFailure, describeNotJudged, formatFailure } from './failures.ts';
+import {
+  announceFailure,
+  describeNotJudged,
+  describeAcceptingLines,
+  formatFailureCause,
+  formatFailure,
+} from './failures.ts';
 import {
   describeConfigurations,
   describeEachWorstRun,
@@ -252,7 +258,7 @@ function describeFailures(sets: readonly SeedSet[]): Blocks {
     const describe = (failure: Failure): string =>
       plan.seeds === 1
         ? formatFailure(failure)
-        : `expected ${toExcerpt(failure.expected, EXPECTED_CHARACTERS_MAX)}; ${share}`;
+        : `expected ${toExcerpt(failure.expected, EXPECTED_CHARACTERS_MAX)}; ${share}${formatFailureCause(failure.cause)}`;
     const ofRuns = failing.flatMap(({ failures }) => failures).toReversed();
     const distinct = new Map(ofRuns.map((failure) => [`${failure.line} ${failure.expected}`, failure]));
     return [
@@ -275,6 +281,7 @@ function describeNextSteps(options: SweepDocumentOptions): Blocks {
   return [
     sets.slice(0, 1).map((set) => describeNotJudged(set.notJudged(), set.plan.file)),
     interrupted && field('Seeds', formatInterruption(interrupted)),
+    describeAcceptingLines(sets),
     rerun !== undefined && command('Rerun', rerun),
     !hasReport && pointToMore(null),
   ];

@@ -353,8 +353,10 @@ function formatFooter(nodes: readonly string[], lasts: string, arePods: boolean)
     '# seeds: 10',
     '',
     'expect:',
+    '  strict: true # whatever is not named here must be zero, and a run that proves nothing fails',
     '  guarantee: at_least_once # every message is processed, unless its publisher was told that it failed',
     '  ends: healthy # and every node is back in the cluster. If a fault never ends, write: degraded',
-    '  # You can also limit: lost, stuck, refused, duplicates, outage: "< 30s"',
+    '  # Replace "any" with your limits, such as "< 50", or "< 30s" for the outage:',
+    ...['unconfirmed', 'refused', 'duplicates', 'outage'].map((column) => `  ${column}: any`),
   ];
 }
