@@ -135,7 +135,7 @@ class SimulatedBroker implements BrokerAccess {
   }
 
   async awaitTimeouts(): Promise<void> {
-    const { queuesTimeConsumers } = this.cluster.broker.node(NODE).version.defaults;
+    const { queuesTimeConsumers } = this.cluster.broker.node(NODE).version;
     this.advance(TIMEOUT_CHECK_US[queuesTimeConsumers === true ? 'byQueue' : 'byChannel']);
   }
 

@@ -51,10 +51,9 @@ export function chooseDialect({ rabbitmq }: Pick<Scenario, 'rabbitmq'>): BrokerD
       ? 'on Debian 12: apt-get install rabbitmq-server iproute2 nftables'
       : `on Debian: apt-get install iproute2 nftables mmdebstrap, then docs/install-broker.sh ${name}`,
     questions: {
-      running:
-        version.defaults.asksWhoIsRunning === true
-          ? 'rabbit_nodes:list_running()'
-          : 'rabbit_mnesia:cluster_nodes(running)',
+      running: version.asksWhoIsRunning
+        ? 'rabbit_nodes:list_running()'
+        : 'rabbit_mnesia:cluster_nodes(running)',
       // A metadata store that is a Raft group reports no partitions.
       partitions: hasMnesia ? 'rabbit_node_monitor:partitions()' : '[]',
       classicKeys: mirrorsQueues ? 'pid, slave_pids, synchronised_slave_pids' : 'pid',

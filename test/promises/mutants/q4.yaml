@@ -52,8 +52,8 @@
 - rule: Q4-27
   breaks: 'counts a nack as a failure'
   file: sim/model/world/rabbitmq/queues/quorum/quorum-parts.ts
-  original: "failures: ['requeue', 'discard'],"
-  replacement: "failures: ['requeue', 'release', 'discard'],"
+  original: "? ['requeue', 'discard']"
+  replacement: "? ['requeue', 'release', 'discard']"
   noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.test.ts, test: 'a message that is refused with a nack never reaches the delivery' }
 
 - rule: Q4-28
@@ -115,7 +115,7 @@
 - rule: Q4-38
   breaks: 'keeps dead letters in a purge'
   file: sim/model/world/rabbitmq/queues/quorum/quorum-parts.ts
-  original: 'purgesDeadLetters: true,'
+  original: 'purgesDeadLetters: version.purgesDeadLetters,'
   replacement: 'purgesDeadLetters: false,'
   noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed.test.ts, test: 'in 4.3, a purge deletes delayed messages and kept dead letters' }
 

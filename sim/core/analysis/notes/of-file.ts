@@ -194,7 +194,7 @@ function listVersionNotes(scenario: Scenario): readonly NoteOfFile[] {
       ? []
       : [{ kind: 'near_version', line: findLine(scenario, 'rabbitmq'), asked: rabbitmq, model } as const]),
     ...(version.mirrorsQueues ? [] : noteMirrorsWithoutEffect(scenario)),
-    ...(version.defaults.ignoresPartitions === true ? notePartitionsWithoutEffect(scenario) : []),
+    ...(version.ignoresPartitions ? notePartitionsWithoutEffect(scenario) : []),
   ];
 }
 

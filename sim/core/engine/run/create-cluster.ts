@@ -3,7 +3,8 @@
  * durations. When all members run, the topology is declared through the usual AMQP calls and commands. The experiment
  * begins when the cluster has settled after that.
  */
-import { findPatchBehaviour } from '../../../model/catalog/versions/patches.ts';
+import { pickBehaviours } from '../../../model/catalog/versions/behaviours.ts';
+import { findPatchBehaviours } from '../../../model/catalog/versions/patches.ts';
 import { DEFAULT_VHOST, toResourceName } from '../../../model/world/records/resource-name.ts';
 import { MessageSerials } from '../../../model/world/rabbitmq/broker/message-serials.ts';
 import { MissingTopology } from '../../../model/world/rabbitmq/broker/missing-topology.ts';
@@ -155,6 +156,7 @@ function buildNodeSettings(parts: ClusterAssembly, spec: NodeSpec, version: Vers
       members === undefined ? [] : [[toResourceName(vhost, queue), members] as const],
     ),
   );
+  const patched = { ...version, ...findPatchBehaviours(version.name, scenario.statedRelease) };
   return {
     version,
     inVersion: (next, store) => {
@@ -177,12 +179,8 @@ function buildNodeSettings(parts: ClusterAssembly, spec: NodeSpec, version: Vers
     partitionHandling: scenario.partitionHandling,
     metadataLeader: joined.find((node) => node.name === scenario.metadataLeader)?.name ?? null,
     config: {
-      unknownExchangeTypeCode: version.unknownExchangeTypeCode,
-      hasConsumerTimeouts: version.hasConsumerTimeouts,
-      comparesDefaultType: version.comparesDefaultType,
-      deletesLostTransientQueues: version.deletesLostTransientQueues,
       ...spec.config,
-      ...findPatchBehaviour(version.name, scenario.patchRelease),
+      ...pickBehaviours(patched),
       ...(placed.size > 0 && {
         startingMembers: (queue) => (formation.over ? undefined : placed.get(queue)),
       }),
@@ -218,7 +216,7 @@ function buildNodeSettings(parts: ClusterAssembly, spec: NodeSpec, version: Vers
     },
     serials,
     missingTopology,
-    queueTypes: () => createQueueTypes(version, safety),
+    queueTypes: () => createQueueTypes(patched, safety),
   };
 }
 

@@ -168,7 +168,10 @@ export function checkQueueArguments(at: Checker, table: FieldTable, queue?: stri
   const masterLocator = table['x-queue-master-locator'];
   if (masterLocator !== undefined) isValid(at.in('x-queue-master-locator'), masterLocator, locator);
   if (queue === undefined) return;
-  const refused = findRefusedArgument(queue, readQueueType(table), table, at.file.version.defaults);
+  const refused = findRefusedArgument(queue, readQueueType(table), table, {
+    ...at.file.version,
+    ...at.file.version.defaults,
+  });
   if (refused !== null)
     at.in(refused.argument).problem(refused.error.text, suggestDigits(table[refused.argument]));
 }

@@ -34,8 +34,8 @@ const changes = {
   firstStorageIsGone: hasNoFirstStorage,
   /** `enable_feature_flag all` moves the metadata to Khepri. */
   khepriIsStable: ({ metadataStore }: Version) => metadataStore === 'khepri',
-  firstStorageIsRefused: ({ defaults }: Version) => defaults.refusesFirstStorage === true,
-  classicQueuesKeepSlowConsumers: ({ defaults }: Version) => defaults.queuesTimeConsumers === true,
+  firstStorageIsRefused: (version: Version) => version.refusesFirstStorage,
+  classicQueuesKeepSlowConsumers: (version: Version) => version.queuesTimeConsumers,
   /** The strategies against partitions belong to Mnesia, which is gone. */
   partitionStrategiesAreGone: hasNoMnesia,
   /** Exchanges of type `x-modulus-hash` spread messages in another way. */

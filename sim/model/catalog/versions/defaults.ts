@@ -1,7 +1,4 @@
-/**
- * Default settings and behaviours of a broker: each version has a set of them, for everything that the configuration
- * files do not say.
- */
+/** Default settings of a broker: each version has a set of them, for all that the configuration files do not say. */
 import type { QueueOptions } from './queue-options.ts';
 import type { DeprecatedFeature } from './version.ts';
 
@@ -58,7 +55,12 @@ export interface MembershipReconciliation {
 }
 
 /** The keys of `rabbitmq.conf` that have an effect, each with its own field. */
-interface BrokerSettings {
+export interface BrokerDefaults {
+  /** Not a key: the arguments and policy keys of each queue type. */
+  readonly queueOptions: QueueOptions;
+  /** Not keys: the behaviours of these names, for those who know only a node's configuration. */
+  readonly ignoresPartitions?: boolean;
+  readonly queuesTimeConsumers?: boolean;
   readonly queueMasterLocator: MasterLocator;
   /** Where leaders of quorum queues and streams begin, and of classic queues that have this locator. */
   readonly queueLeaderLocator: LeaderLocator;
@@ -119,120 +121,3 @@ interface BrokerSettings {
   /** RabbitMQ's own keys that the simulator does not model. No version sets any of them. */
   readonly unmodelled: { readonly [key: string]: never };
 }
-
-/** The behaviours of a version that no key changes. */
-export interface BrokerBehaviour {
-  /** The arguments and policy keys of each queue type. */
-  readonly queueOptions: QueueOptions;
-  /** True: nodes of a newer version made this node deny mirrored queues, although its own version has them (U-7). */
-  readonly deniesMirroring?: true;
-  /**
-   * True: queues apply `consumer_timeout` themselves, if their type has the timeout. Absent: channels apply it
-   * (BRK-35).
-   */
-  readonly queuesTimeConsumers?: true;
-  /** True: alarms also block connections within a node (BRK-60). Absent: they do not. */
-  readonly blocksDirectConnections?: true;
-  /** True: `x-queue-mode` may have any value, since no queue has modes any more. */
-  readonly ignoresQueueModes?: true;
-  /** True: `cluster_partition_handling` is read and has no effect. */
-  readonly ignoresPartitions?: true;
-  /**
-   * True: an `x-death` header from a client is passed on, but the broker counts deaths from zero (B4-13). Absent: the
-   * broker continues the client's counts.
-   */
-  readonly countsOwnDeaths?: true;
-  /** True: each new death turns the order of the earlier ones in `x-death` round (BRK-59). Absent: it stays. */
-  readonly turnsDeathsRound?: true;
-  /**
-   * True: `basic.get` of a quorum queue adds `x-delivery-count: 0` to a message that was never returned. Absent: such a
-   * message has no count, as with `basic.consume` in every version (QQ-22).
-   */
-  readonly countsFirstGet?: true;
-  /**
-   * True: routing keys and deaths are annotations of a message, and its content stays as published (BRK-63, S4-22).
-   * Absent: the broker edits the content.
-   */
-  readonly hasMessageContainers?: true;
-  /**
-   * What a commit does with a publish whose queue was deleted meanwhile (BRK-66): the publish is refused, or the
-   * connection is closed. Absent: the queue is skipped.
-   */
-  readonly commitToDeletedQueue?: 'refused' | 'closes';
-  /** True: a quorum queue that drops several messages at once dead-letters the newest first (QQ-34). */
-  readonly dropsNewestFirst?: true;
-  /** True: a channel passes `basic.nack` and `basic.reject` on as different operations (Q4-27, BRK-64). */
-  readonly tellsNackFromReject?: true;
-  /** True: classic queues flag each message as redelivered, and count its failed deliveries (C4-7, BRK-68). */
-  readonly classicQueuesCountFailures?: true;
-  /** True: a purged classic queue recovers from its next clean shutdown as from a crash (BRK-71). */
-  readonly purgeLosesRecoveryTerms?: true;
-  /** True: the `user_id` of a publish is checked after its other properties. Absent: before them (BRK-67). */
-  readonly checksUserIdLast?: true;
-  /** True: a classic queue crashes if a new message can be delivered while older ones are ready (BRK-38). */
-  readonly crashesWhenOvertaken?: true;
-  /** True: after a cancel, a classic queue hands its ready messages to the next single active consumer (BRK-38). */
-  readonly deliversAfterCancel?: true;
-  /** True: classic queues keep only the next message in memory, and leave the others encoded (BRK-69). */
-  readonly leavesBacklogEncoded?: true;
-  /** True: classic queues write transient messages to disk as soon as they wait behind another message (BRK-75). */
-  readonly pagesOutBacklog?: true;
-  /** A lower `x-max-priority` is raised to this one (BRK-78). */
-  readonly lowestMaxPriority?: number;
-  /** True: a channel does not check its state for a queue against the queue's record before it uses it (BRK-74). */
-  readonly trustsQueueState?: true;
-  /** True: a missing queue type is added to the arguments for their checks, even if it is not stored (BRK-67). */
-  readonly checksWithQueueType?: true;
-  /** True: a member counts as running if it says so. Absent: if Mnesia runs together with it (CLU-30). */
-  readonly asksWhoIsRunning?: true;
-  /** True: a node lists the leader that its member of a quorum queue follows. Absent: the recorded one (QQ-42). */
-  readonly listsFollowedLeader?: true;
-  /** True: an `x-delivery-limit` that is a string switches off the default limit (QQ-43). */
-  readonly takesStringAsLimit?: true;
-  /** True: a deleted exchange keeps its buckets in the rings of consistent-hash exchanges (B4-18). */
-  readonly keepsStaleBuckets?: true;
-  /** True: a redeclaration may give a stream's `x-max-age` in another unit. False: not in this patch (BRK-81). */
-  readonly comparesAgesAsDurations?: boolean;
-  /** True: a quorum queue does not prompt the publishers of a node that is back to send again (QQ-40). */
-  readonly forgetsReturnedPublishers?: true;
-  /** True: an error text shows the type of a queue as an Erlang binary. */
-  readonly printsTypeAsBinary?: true;
-  /** True: the error for a stream consumer without a prefetch limit puts the queue in quotes (S4-9). */
-  readonly quotesStreamInError?: true;
-  /** True: an invalid `x-stream-offset` closes the channel. Absent: it crashes the channel. */
-  readonly checksStreamOffsets?: true;
-  /** True: a stream consumer gets the rest of a chunk beyond its prefetch limit (S4-23). */
-  readonly streamsSendWholeChunks?: true;
-  /** True: any answer to a stream's delivery other than an acknowledgement closes the connection (S4-24). */
-  readonly streamsOnlyTakeAcks?: true;
-  /** True: a stream ignores a message that is dead-lettered to it at most once (S4-25). */
-  readonly streamsIgnoreDeadLetters?: true;
-  /** True: consumers of a lost leader are cancelled. Absent: their channel subscribes again for them (MIR-43). */
-  readonly cancelsLostConsumers?: true;
-  /**
-   * True: mirrors handle all copies in the order of their arrival, and a publish costs one credit for a mirror. Absent:
-   * copies from the ring go first (MIR-11), and a publish costs two credits (MIR-47).
-   */
-  readonly mirrorsKeepOrder?: true;
-  /**
-   * True: a durable classic queue stays on record while its node is away (V40-1). Absent: with Mnesia, the record is
-   * missing until the node is back (BRK-14).
-   */
-  readonly keepsLostQueues?: true;
-  /** True: after losing a peer, the node monitor tries to connect to every member before it reacts (V40-4). */
-  readonly dialsLostNodes?: true;
-  /** True: the autoheal leader ignores requests while it lists no partition itself (PAR-34). */
-  readonly healsListedPartitionsOnly?: true;
-  /** True: a waiting autoheal winner restarts if another node is named the winner (PAR-35). */
-  readonly waitingWinnerYields?: true;
-  /** True: a forced disconnect from a peer that is already gone does not block the node monitor (PAR-36). */
-  readonly skipsNeedlessDisconnect?: true;
-  /** True: a node announces its application again on every new connection (PAR-37). */
-  readonly announcesOnNodeup?: true;
-  /** True: the application takes the lock of the feature flags before it stops (PAR-38). */
-  readonly locksFlagsToStop?: true;
-  /** True: classic queues can no longer use the first storage format (`x-queue-version: 1`, C4-24). */
-  readonly refusesFirstStorage?: true;
-}
-
-export interface BrokerDefaults extends BrokerSettings, BrokerBehaviour {}

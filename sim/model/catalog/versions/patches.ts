@@ -1,23 +1,24 @@
 /**
- * Bugs of early patch releases. A series is modelled as its recorded release, which has the fix. A scenario that names
- * an affected patch release gets the bug.
+ * Differences between the patch releases of a series. A series alone runs as its modelled release. A scenario that
+ * names another patch release gets the exceptions in the cells of the table of behaviours.
  */
-import type { BrokerBehaviour } from './defaults.ts';
-import type { BrokerVersion } from './version.ts';
+import { behaviourRows, type Behaviours } from './behaviours.ts';
+import { names, type BrokerVersion } from './names.ts';
 
 interface PatchBug {
   readonly rule: string;
   readonly series: BrokerVersion;
   /** The first patch number with the fix. */
   readonly fixedIn: number;
-  readonly behaviour: Partial<BrokerBehaviour>;
 }
 
-export const PATCH_BUGS: readonly PatchBug[] = [
-  { rule: 'QQ-40', series: '4.1', fixedIn: 5, behaviour: { forgetsReturnedPublishers: true } },
-  { rule: 'B4-18', series: '4.3', fixedIn: 6, behaviour: { keepsStaleBuckets: true } },
-  { rule: 'BRK-81', series: '4.3', fixedIn: 6, behaviour: { comparesAgesAsDurations: false } },
-];
+const cells = names.flatMap((series) =>
+  behaviourRows.map(([key, row]) => ({ series, key, cell: row.in[series] })),
+);
+
+export const PATCH_BUGS: readonly PatchBug[] = cells.flatMap(({ series, cell: { before } }) =>
+  before?.bug === undefined ? [] : [{ rule: before.bug, series, fixedIn: before.patch }],
+);
 
 /** The bugs of a release such as `4.3.2`. A series alone has none. */
 export function findPatchBugs(release = ''): readonly PatchBug[] {
@@ -28,7 +29,14 @@ export function findPatchBugs(release = ''): readonly PatchBug[] {
 }
 
 /** What a node of this series does differently because the scenario names `release`. */
-export function findPatchBehaviour(series: BrokerVersion, release?: string): Partial<BrokerBehaviour> {
-  const bugs = findPatchBugs(release).filter((bug) => bug.series === series);
-  return Object.assign({}, ...bugs.map(({ behaviour }) => behaviour)) as Partial<BrokerBehaviour>;
+export function findPatchBehaviours(series: BrokerVersion, release = ''): Partial<Behaviours> {
+  if (!release.startsWith(`${series}.`)) return {};
+  const patch = Number(release.split('.')[2]);
+  const differences = cells
+    .filter((each) => each.series === series)
+    .flatMap(({ key, cell: { before, since } }) => {
+      if (before !== undefined && patch < before.patch) return [[key, before.value]];
+      return since !== undefined && patch >= since.patch ? [[key, since.value]] : [];
+    });
+  return Object.fromEntries(differences) as Partial<Behaviours>;
 }

@@ -8,13 +8,13 @@ import type { ExchangeDeclare, QueueDeclare } from './amqp/methods.ts';
 import { formatExchange, inequivalent, formatQueue, type ChannelError } from './errors.ts';
 import { ALTERNATE_EXCHANGE, type ExchangeRecord } from './exchange.ts';
 import type { QueueRecord } from './queue-record.ts';
-import type { BrokerBehaviour } from '../../../catalog/versions/defaults.ts';
+import type { ProcessConfig } from './node-context.ts';
 import { parseAgeUs } from '../../../catalog/versions/max-age.ts';
 
 export function checkQueueEquivalence(
   record: QueueRecord,
   asked: Pick<QueueDeclare, 'durable' | 'autoDelete' | 'arguments'>,
-  behaviour: Pick<BrokerBehaviour, 'queueOptions' | 'comparesAgesAsDurations'>,
+  behaviour: Pick<ProcessConfig, 'queueOptions' | 'comparesAgesAsDurations'>,
 ): ChannelError | null {
   const normalise = (table: FieldTable): FieldTable =>
     behaviour.comparesAgesAsDurations === true ? convertAgeToMs(table) : table;

@@ -59,7 +59,7 @@ export function declareExchange(operation: Operation, method: ExchangeDeclare): 
   const declared = (): void => operation.finish({ type: 'exchange.declare-ok', channel });
   const found = context.database.read(rabbitExchange, name);
   if (!method.passive && !isExchangeType(exchangeType)) {
-    const { unknownExchangeTypeCode: code = 503 } = context.config;
+    const { unknownExchangeTypeCode: code } = context.config;
     operation.refuse({ code, text: `unknown exchange type '${exchangeType}'` });
   } else if (isNameless(name)) operation.refuse(DEFAULT_EXCHANGE_REFUSED);
   else if (method.passive) {

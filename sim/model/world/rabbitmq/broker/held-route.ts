@@ -17,7 +17,7 @@ export function resolveHeldRoute(channel: Channel, route: Route): Route | Channe
   const held = route.groups.flatMap(({ queues }) => queues);
   const findPresent = ({ name }: QueueRecord): QueueRecord | undefined => database.read(rabbitQueue, name);
   if (held.some((record) => findPresent(record)?.pid !== record.pid)) vm.markRule(BRK_66);
-  if (config.commitToDeletedQueue === undefined) return router.renewed(route);
+  if (config.commitToDeletedQueue === null) return router.renewed(route);
   for (const record of held) {
     const error = findStateError(channel, record, findPresent(record));
     if (error !== null) return error;

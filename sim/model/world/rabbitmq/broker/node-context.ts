@@ -7,6 +7,7 @@ import type { Database } from '../metadata/database.ts';
 import type { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { Vm } from '../../erlang/vm.ts';
 import type { MessageSerials } from './message-serials.ts';
+import type { Behaviours } from '../../../catalog/versions/behaviours.ts';
 import type { BrokerConfig } from './broker-config.ts';
 import type { NodeCounters } from './counters.ts';
 import type { QueueType } from './queue-type.ts';
@@ -16,12 +17,11 @@ import type { NodeName, QueueId } from '../../records/names.ts';
 import type { TextId } from '../../../kernel/record-values.ts';
 
 /** The settings of the node and the behaviours of its version, for the processes of a broker. */
-export type ProcessConfig = Omit<BrokerConfig, 'unmodelled'> & {
-  readonly unknownExchangeTypeCode?: 406 | undefined;
-  readonly hasConsumerTimeouts?: true | undefined;
-  readonly comparesDefaultType?: true | undefined;
-  readonly deletesLostTransientQueues?: true | undefined;
-};
+export type ProcessConfig = Omit<BrokerConfig, 'unmodelled'> &
+  Behaviours & {
+    /** True: nodes of a newer version made this node deny mirrored queues, although its own version has them (U-7). */
+    readonly deniesMirroring?: true;
+  };
 
 export interface NodeContext {
   readonly vm: Vm;

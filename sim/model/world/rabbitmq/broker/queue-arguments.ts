@@ -3,7 +3,7 @@
  * Arguments that RabbitMQ does not know are accepted and have no effect.
  */
 import type { FieldTable, FieldValue } from './amqp/basic-message.ts';
-import type { BrokerConfig } from './broker-config.ts';
+import type { ProcessConfig } from './node-context.ts';
 import { nameType } from './amqp/number-types.ts';
 import { notAnExchangeName, preconditionFailed, formatQueue, type ChannelError } from './errors.ts';
 import { queueTypes, type QueueTypeName } from '../../records/queue-types.ts';
@@ -101,7 +101,7 @@ interface RefusedArgument {
 type ArgumentKind = 'queueArguments' | 'consumerArguments';
 
 /** The settings of a broker's version that change the checks. */
-type CheckSettings = Pick<BrokerConfig, 'queueOptions' | 'ignoresQueueModes' | 'refusesFirstStorage'>;
+type CheckSettings = Pick<ProcessConfig, 'queueOptions' | 'ignoresQueueModes' | 'refusesFirstStorage'>;
 
 /** The error for a declaration with arguments that the queue type does not accept, or null. */
 export function checkArguments(

@@ -89,7 +89,7 @@ function declareActively(operation: Operation, name: string, written: QueueDecla
   const compare = (record: QueueRecord, retry: () => void): void => {
     const isRelaxed = hasRelaxedChecks(context, record, written, method);
     if (isRelaxed) context.vm.markRule(BRK_61);
-    if (context.config.comparesAgesAsDurations !== undefined && respellsAge(record, method.arguments))
+    if (context.config.comparesAgesAsDurations !== null && respellsAge(record, method.arguments))
       context.vm.markRule(BRK_81);
     const mismatch = isRelaxed
       ? checkRelaxedEquivalence(record, method.arguments)

@@ -51,9 +51,8 @@ export class RabbitNodeCommands extends ApplicationCommands {
   }
 
   /** The settings of the node that change a tool's answer. */
-  get config(): Pick<
-    ProcessConfig,
-    'deniedFeatures' | 'defaultQueueType' | 'deniesMirroring' | 'hasConsumerTimeouts'
+  get config(): Partial<
+    Pick<ProcessConfig, 'deniedFeatures' | 'defaultQueueType' | 'deniesMirroring' | 'hasConsumerTimeouts'>
   > {
     return this.node.settings.config;
   }

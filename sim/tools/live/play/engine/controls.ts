@@ -45,8 +45,7 @@ const buildVersionControl: MakeControl = ({ rabbitmq, nodes, chaos }) => {
 };
 
 const buildPartitionHandlingControl: MakeControl = ({ nodes, partitionHandling: present, rabbitmq }) =>
-  nodes.length < 2 ||
-  nodes.every((node) => getVersion(node.rabbitmq ?? rabbitmq).defaults.ignoresPartitions === true)
+  nodes.length < 2 || nodes.every((node) => getVersion(node.rabbitmq ?? rabbitmq).ignoresPartitions === true)
     ? null
     : {
         name: 'cluster_partition_handling',

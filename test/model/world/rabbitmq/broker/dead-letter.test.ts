@@ -10,7 +10,8 @@ import {
   publishDeadLetter,
   takesDeadLetters,
 } from '../../../../../sim/model/world/rabbitmq/broker/dead-letter.ts';
-import { getVersion, type BrokerVersion } from '../../../../../sim/model/catalog/versions/versions.ts';
+import type { BrokerVersion } from '../../../../../sim/model/catalog/versions/versions.ts';
+import { getDefaultConfig } from './test-context.ts';
 import { deliveredTo, BrokerWorld } from './world.ts';
 import type { DeathReason } from '../../../../../sim/model/world/records/messages.ts';
 
@@ -34,7 +35,7 @@ class Morgue {
     const { seen } = this.world.queues;
     const before = seen.length;
     const { context } = this.world;
-    const config = getVersion(this.version).defaults;
+    const config = getDefaultConfig(this.version);
     publishDeadLetter({ ...context, config }, this.process, message, reason, { exchange, routingKey }, queue);
     const last = seen.slice(before).at(-1);
     return last?.what === 'deliver' ? last.delivery.message : undefined;

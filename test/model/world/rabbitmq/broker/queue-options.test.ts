@@ -7,6 +7,7 @@ import {
 } from '../../../../../sim/model/world/rabbitmq/broker/queue-arguments.ts';
 import type { QueueTypeName } from '../../../../../sim/model/world/records/queue-types.ts';
 import { getVersion } from '../../../../../sim/model/catalog/versions/versions.ts';
+import { getDefaultConfig } from './test-context.ts';
 
 const OTHER_TYPE = / of queue type rabbit_\w+_queue$/;
 
@@ -34,8 +35,7 @@ test.each<
 ])(
   'RabbitMQ %s: declaring a %s queue with %s = %s gives the error %s',
   (version, type, argument, value, error) => {
-    const { defaults } = getVersion(version);
-    const complaint = checkArguments('q', type, { [argument]: value }, defaults);
+    const complaint = checkArguments('q', type, { [argument]: value }, getDefaultConfig(version));
     if (error === null) expect(complaint).toBeNull();
     else expect(complaint).toMatchObject({ code: 406, text: expect.stringMatching(error) as string });
   },
@@ -49,7 +49,7 @@ test.each<[version: string, type: QueueTypeName, argument: string, isRefused: bo
   ['4.2', 'classic', 'x-consumer-timeout', false],
 ])('RabbitMQ %s: a consumer of a %s queue with %s is refused: %s', (version, type, argument, isRefused) => {
   const value = { 'x-stream-offset': 'first', 'x-consumer-timeout': 1_000 }[argument] ?? true;
-  const complaint = consumeComplaint('q', type, { [argument]: value }, getVersion(version).defaults);
+  const complaint = consumeComplaint('q', type, { [argument]: value }, getDefaultConfig(version));
   expect(complaint !== null).toBe(isRefused);
 });
 

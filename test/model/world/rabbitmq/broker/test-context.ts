@@ -29,7 +29,7 @@ export function testContext({
     vm,
     node: vm.node,
     database,
-    config: getVersion('3.10').defaults,
+    config: getDefaultConfig('3.10'),
     queueTypes: new Map([['classic', type]]),
     router: new Router(vm, database, intern),
     serials,
@@ -37,4 +37,9 @@ export function testContext({
     intern,
     queueId: intern,
   };
+}
+
+export function getDefaultConfig(minor: string): NodeContext['config'] {
+  const version = getVersion(minor);
+  return { ...version.defaults, ...version };
 }

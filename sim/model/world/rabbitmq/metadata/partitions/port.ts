@@ -3,7 +3,7 @@
  * application, and the death of a peer removes queue records, but partition handling does not depend on the code for
  * either.
  */
-import type { BrokerDefaults } from '../../../../catalog/versions/defaults.ts';
+import type { Behaviours } from '../../../../catalog/versions/behaviours.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import { defineName, type Message } from '../../../erlang/message.ts';
 import type { Vm } from '../../../erlang/vm.ts';
@@ -11,14 +11,16 @@ import type { MonitorMessage } from './node-monitor.ts';
 import type { StatusCall } from './autoheal.ts';
 
 /** What the versions of RabbitMQ do differently in partition handling. */
-export type MonitorBehaviour = Pick<
-  BrokerDefaults,
-  | 'dialsLostNodes'
-  | 'asksWhoIsRunning'
-  | 'healsListedPartitionsOnly'
-  | 'waitingWinnerYields'
-  | 'skipsNeedlessDisconnect'
-  | 'announcesOnNodeup'
+export type MonitorBehaviour = Partial<
+  Pick<
+    Behaviours,
+    | 'dialsLostNodes'
+    | 'asksWhoIsRunning'
+    | 'healsListedPartitionsOnly'
+    | 'waitingWinnerYields'
+    | 'skipsNeedlessDisconnect'
+    | 'announcesOnNodeup'
+  >
 >;
 
 export interface MonitorPort {

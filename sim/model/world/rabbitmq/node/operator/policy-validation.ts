@@ -96,9 +96,8 @@ export function validatePolicy(
   pattern: string,
   definition: FieldTable,
   operator: boolean,
-  config: Pick<
-    ProcessConfig,
-    'deniedFeatures' | 'queuesTimeConsumers' | 'deniesMirroring' | 'hasConsumerTimeouts'
+  config: Partial<
+    Pick<ProcessConfig, 'deniedFeatures' | 'queuesTimeConsumers' | 'deniesMirroring' | 'hasConsumerTimeouts'>
   >,
 ): string | PatternError | null {
   const values = {

@@ -66,11 +66,11 @@ const version2: StorageTraits = {
 export const storageVersions = { 1: version1, 2: version2 };
 
 /** The redelivered flag changed in 4.3, without a new storage version (C4-7). */
-export function chooseStorage({ classicStorage, defaults }: Version): StorageTraits {
-  return extend(storageVersions[classicStorage], {
-    flagsEachMessage: defaults.classicQueuesCountFailures === true,
-    pagesOutBacklog: defaults.pagesOutBacklog === true,
-    lowestMaxPriority: defaults.lowestMaxPriority,
-    purgeLosesTerms: defaults.purgeLosesRecoveryTerms === true,
+export function chooseStorage(version: Version): StorageTraits {
+  return extend(storageVersions[version.classicStorage], {
+    flagsEachMessage: version.classicQueuesCountFailures,
+    pagesOutBacklog: version.pagesOutBacklog,
+    lowestMaxPriority: version.lowestMaxPriority ?? undefined,
+    purgeLosesTerms: version.purgeLosesRecoveryTerms,
   });
 }

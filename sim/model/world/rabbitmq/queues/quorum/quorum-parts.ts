@@ -1,11 +1,10 @@
-/** The parts of quorum queues that differ between versions of RabbitMQ. */
+/** The parts of quorum queues that differ between versions of RabbitMQ, derived from the table of behaviours. */
 import type { NodeContext } from '../../broker/node-context.ts';
 import type { QueueRecord } from '../../broker/queue-record.ts';
 import type { SettleOperation } from '../../broker/queue-type.ts';
 import type { RaftRules } from '../../../raft/rules.ts';
 import { getRule, type Rule } from '../../../../catalog/rules/registry.ts';
-import type { Version } from '../../../../catalog/versions/versions.ts';
-import { extend } from '../../../../kernel/extend.ts';
+import type { Behaviours } from '../../../../catalog/versions/behaviours.ts';
 import {
   buildFifoConfig,
   buildFifoConfigWithDeadlines,
@@ -33,35 +32,21 @@ export interface QuorumParts {
 }
 
 /** A version of the state machine (`rabbit_fifo`). All else is the same in all versions, or a setting of the queue. */
-export interface FifoVersion {
-  /** RabbitMQ's number of the version. */
-  readonly number: 2 | 3 | 5 | 7 | 8;
-  /** Order of waiting messages: by arrival, in two bands (V40-3), or in one band for each priority (Q4-25). */
-  readonly priorities: 'none' | 'two_bands' | 'all';
-  /**
-   * True if a single active consumer also hands over to one of higher priority when it returns its last message. Until
-   * 4.2.0 it only handed over when it settled the message; after a return, deliveries stopped until a consumer came or
-   * went (rabbitmq-server issue 14141).
-   */
-  readonly returnsHandOver: boolean;
-  /** True if channels on a lost node that returns are told who leads, and send pending commands again (Q4-16). */
-  readonly tellsReturned: boolean;
-  /** True if dead letters carry their failed deliveries along, and a queue goes on counting from there (V40-5). */
-  readonly failuresTravel: boolean;
-  /** True if only failed deliveries count against the delivery limit (Q4-28). False: every return counts (QQ-24). */
-  readonly limitsFailures: boolean;
-  /** True if a purge also removes kept dead letters (Q4-38). */
-  readonly purgesDeadLetters: boolean;
-  /** True if subscriptions are keyed by their index in the log, and not by their tag (QQ-33). */
-  readonly keysConsumersByIndex: boolean;
-  /** True if publishers that were refused may go on when the queue's limits are removed (QQ-32). */
-  readonly unblocksWithoutLimits: boolean;
-  /** True if a byte limit counts the properties of messages, too (QQ-36). */
-  readonly limitsPropertyBytes: boolean;
-  /** True if each returned message updates its consumer's place, and not only one that is dropped (QQ-39). */
-  readonly updatesOnEveryReturn: boolean;
-  /** True if the log drops messages that have left the queue, although an older one is still in it (Ra 3). */
-  readonly compactsLog: boolean;
+export interface FifoVersion extends Pick<
+  Behaviours,
+  | 'returnsHandOver'
+  | 'tellsReturned'
+  | 'failuresTravel'
+  | 'limitsFailures'
+  | 'purgesDeadLetters'
+  | 'keysConsumersByIndex'
+  | 'unblocksWithoutLimits'
+  | 'limitsPropertyBytes'
+  | 'updatesOnEveryReturn'
+  | 'compactsLog'
+> {
+  readonly number: Behaviours['quorumMachine'];
+  readonly priorities: Behaviours['quorumPriorities'];
   readonly rules: FifoRules;
 }
 
@@ -95,169 +80,116 @@ export interface DeclaringParts {
 }
 
 /** Differences in the channel's part of quorum queues. */
-export interface ClientParts {
+export interface ClientParts extends Pick<
+  Behaviours,
+  'asksLeadersVersion' | 'resendAfterUs' | 'tellsAcquiredCount'
+> {
   /** Nodes of a queue's members. The leader that this node knows comes first. */
   members(context: NodeContext, record: QueueRecord): readonly string[];
-  /**
-   * True if a channel asks the leader's node for its version before it registers as a publisher, and fails if that node
-   * is down (QQ-10). False if it does not ask, and waits for the next leader (Q4-14).
-   */
-  readonly asksLeadersVersion: boolean;
-  /** Time after which a slow channel looks for the leader (QQ-12); null: it waits for news of the leader (Q4-16). */
-  readonly resendAfterUs: number | null;
   /**
    * The answers of a consumer that mean a failed delivery. In 4.3 `basic.reject` does, and `basic.nack` does not
    * (Q4-27). In older versions each answer does that makes a message a dead letter, and none that returns the message
    * (V40-5).
    */
   readonly failures: readonly SettleOperation[];
-  /** True if redelivered messages have a header for all deliveries besides the one for failures (Q4-27). */
-  readonly tellsAcquiredCount: boolean;
 }
 
-const raft: RaftRules = {
-  membership: getRule('QQ-2'),
-  majority: getRule('QQ-3'),
-  commit: getRule('QQ-4'),
-  election: getRule('QQ-5'),
-  detection: getRule('QQ-6'),
-  oldLeader: getRule('QQ-7'),
-  replication: getRule('QQ-9'),
-  redirection: getRule('QQ-12'),
-  leaderChange: getRule('QQ-19'),
-  restart: getRule('QQ-27'),
-  trustsOwnLog: getRule('QQ-29'),
+const RULES: FifoRules = {
+  redelivered: getRule('QQ-22'),
+  returned: getRule('QQ-22'),
+  deliveryLimit: getRule('QQ-24'),
+  lengthLimit: getRule('QQ-15'),
+  expired: getRule('BRK-39'),
+  lostNode: getRule('QQ-20'),
+  singleActive: getRule('BRK-38'),
+  purge: getRule('BRK-52'),
 };
 
-/** Quorum queues of 3.10. */
-const machine2: QuorumParts = {
-  fifo: {
-    number: 2,
-    priorities: 'none',
-    returnsHandOver: false,
-    tellsReturned: false,
-    failuresTravel: false,
-    limitsFailures: false,
-    purgesDeadLetters: false,
-    keysConsumersByIndex: false,
-    unblocksWithoutLimits: false,
-    limitsPropertyBytes: false,
-    updatesOnEveryReturn: false,
-    compactsLog: false,
-    rules: {
-      redelivered: getRule('QQ-22'),
-      returned: getRule('QQ-22'),
-      deliveryLimit: getRule('QQ-24'),
-      lengthLimit: getRule('QQ-15'),
-      expired: getRule('BRK-39'),
-      lostNode: getRule('QQ-20'),
-      singleActive: getRule('BRK-38'),
-      purge: getRule('BRK-52'),
+const RULES_BY_PRIORITIES: Readonly<Record<FifoVersion['priorities'], FifoRules>> = {
+  none: RULES,
+  two_bands: { ...RULES, deliveryLimit: getRule('V40-2'), priorities: getRule('V40-3') },
+  all: {
+    redelivered: getRule('Q4-27'),
+    returned: getRule('Q4-26'),
+    deliveryLimit: getRule('Q4-28'),
+    lengthLimit: getRule('Q4-19'),
+    expired: getRule('Q4-20'),
+    lostNode: getRule('Q4-32'),
+    singleActive: getRule('Q4-34'),
+    purge: getRule('Q4-38'),
+    priorities: getRule('Q4-25'),
+  },
+};
+
+function buildFifoVersion(version: Behaviours): FifoVersion {
+  return {
+    number: version.quorumMachine,
+    priorities: version.quorumPriorities,
+    returnsHandOver: version.returnsHandOver,
+    tellsReturned: version.tellsReturned,
+    failuresTravel: version.failuresTravel,
+    limitsFailures: version.limitsFailures,
+    purgesDeadLetters: version.purgesDeadLetters,
+    keysConsumersByIndex: version.keysConsumersByIndex,
+    unblocksWithoutLimits: version.unblocksWithoutLimits,
+    limitsPropertyBytes: version.limitsPropertyBytes,
+    updatesOnEveryReturn: version.updatesOnEveryReturn,
+    compactsLog: version.compactsLog,
+    rules: RULES_BY_PRIORITIES[version.quorumPriorities],
+  };
+}
+
+function buildRaftRules(version: Behaviours): RaftRules {
+  const citeIf = (holds: boolean, id: string): Rule | undefined => (holds ? getRule(id) : undefined);
+  return {
+    membership: getRule('QQ-2'),
+    majority: getRule('QQ-3'),
+    commit: getRule(version.hasTimedQuorumQueues ? 'Q4-6' : 'QQ-4'),
+    election: getRule('QQ-5'),
+    detection: getRule('QQ-6'),
+    oldLeader: getRule('QQ-7'),
+    replication: getRule('QQ-9'),
+    redirection: getRule(version.resendAfterUs === null ? 'Q4-16' : 'QQ-12'),
+    leaderChange: getRule('QQ-19'),
+    restart: getRule('QQ-27'),
+    trustsOwnLog: citeIf(version.trustsOwnLog, 'QQ-29'),
+    learning: citeIf(version.newMembersLearn, 'Q4-4'),
+    handover: citeIf(version.handsOverToVotersOnly, 'Q4-12'),
+    unwatched: citeIf(version.unwatchesRegainedLeader, 'Q4-8'),
+    downOvertakes: citeIf(version.closeOvertakesPublishes, 'QQ-31'),
+    groupsOfOneName: citeIf(version.confusesGroupsOfOneName, 'Q4-40'),
+    keepsFormerLogs: version.keepsFormerLogs || undefined,
+  };
+}
+
+function buildConfig({ config }: NodeContext, record: QueueRecord): FifoConfig {
+  if (config.hasTimedQuorumQueues) return buildFifoConfigWithDeadlines(record, config);
+  // The default delivery limit came together with the means to switch it off.
+  return config.hasUnlimitedDeliveries
+    ? buildFifoConfigWithLimit(record, config.takesStringAsLimit)
+    : buildFifoConfig(record);
+}
+
+export function getQuorumParts(version: Behaviours): QuorumParts {
+  const { configuresLeader } = version;
+  return {
+    fifo: buildFifoVersion(version),
+    raft: buildRaftRules(version),
+    batchSize: version.raftBatchSize,
+    declaring: version.declaresPatiently
+      ? { looksUs: [10_000_000, 1_000_000], startUs: null, configuresLeader }
+      : { looksUs: [], startUs: START_TIMEOUT_US, configuresLeader },
+    client: {
+      members: version.findsLeaderLocally
+        ? listMembersLocalFirst
+        : (_context, record) => listMemberNodes(record),
+      asksLeadersVersion: version.asksLeadersVersion,
+      resendAfterUs: version.resendAfterUs,
+      failures: version.tellsNackFromReject ? ['requeue', 'discard'] : ['discard', 'pass_over'],
+      tellsAcquiredCount: version.tellsAcquiredCount,
     },
-  },
-  raft,
-  batchSize: 25,
-  declaring: { looksUs: [], startUs: START_TIMEOUT_US, configuresLeader: false },
-  client: {
-    members: (_context, record) => listMemberNodes(record),
-    asksLeadersVersion: true,
-    resendAfterUs: 10_000_000,
-    failures: ['discard', 'pass_over'],
-    tellsAcquiredCount: false,
-  },
-  anew: 'waits',
-  drainsBy: 'transfer',
-  config: (_context, record) => buildFifoConfig(record),
-};
-
-/** Quorum queues of 3.11 to 3.13: new members learn before they vote. */
-const machine3: QuorumParts = {
-  ...machine2,
-  fifo: { ...machine2.fifo, number: 3 },
-  raft: { ...raft, learning: getRule('Q4-4') },
-};
-
-/** Quorum queues of 4.0: with two bands of priority, and a default limit for returns. */
-const machine5: QuorumParts = {
-  ...machine2,
-  fifo: {
-    ...machine2.fifo,
-    number: 5,
-    priorities: 'two_bands',
-    failuresTravel: true,
-    keysConsumersByIndex: true,
-    unblocksWithoutLimits: true,
-    rules: { ...machine2.fifo.rules, deliveryLimit: getRule('V40-2'), priorities: getRule('V40-3') },
-  },
-  raft: { ...raft, learning: getRule('Q4-4') },
-  declaring: { ...machine2.declaring, configuresLeader: true },
-  config: ({ config }, record) => buildFifoConfigWithLimit(record, config.takesStringAsLimit),
-};
-
-/** Quorum queues of 4.1 and 4.2: a channel that was unreachable for a short time is told who leads. */
-const machine7: QuorumParts = {
-  ...machine5,
-  fifo: { ...machine5.fifo, number: 7, returnsHandOver: true, tellsReturned: true },
-  raft: {
-    ...machine5.raft,
-    trustsOwnLog: undefined,
-    handover: getRule('Q4-12'),
-    unwatched: getRule('Q4-8'),
-    groupsOfOneName: getRule('Q4-40'),
-    keepsFormerLogs: true,
-  },
-  drainsBy: 'stop',
-};
-
-/** Quorum queues of 4.3: priorities, a count of failures, deadlines for consumers, and a wait for lost nodes. */
-const machine8: QuorumParts = {
-  ...machine7,
-  fifo: {
-    ...machine7.fifo,
-    number: 8,
-    priorities: 'all',
-    limitsFailures: true,
-    purgesDeadLetters: true,
-    limitsPropertyBytes: true,
-    updatesOnEveryReturn: true,
-    compactsLog: true,
-    rules: {
-      redelivered: getRule('Q4-27'),
-      returned: getRule('Q4-26'),
-      deliveryLimit: getRule('Q4-28'),
-      lengthLimit: getRule('Q4-19'),
-      expired: getRule('Q4-20'),
-      lostNode: getRule('Q4-32'),
-      singleActive: getRule('Q4-34'),
-      purge: getRule('Q4-38'),
-      priorities: getRule('Q4-25'),
-    },
-  },
-  raft: {
-    ...machine7.raft,
-    keepsFormerLogs: undefined,
-    commit: getRule('Q4-6'),
-    redirection: getRule('Q4-16'),
-  },
-  batchSize: 16,
-  declaring: { looksUs: [10_000_000, 1_000_000], startUs: null, configuresLeader: true },
-  client: {
-    members: listMembersLocalFirst,
-    asksLeadersVersion: false,
-    resendAfterUs: null,
-    failures: ['requeue', 'discard'],
-    tellsAcquiredCount: true,
-  },
-  anew: 'stands',
-  config: ({ config }, record) => buildFifoConfigWithDeadlines(record, config),
-};
-
-/** The parts by the version of the state machine that the members run. */
-export const quorumParts = { 2: machine2, 3: machine3, 5: machine5, 7: machine7, 8: machine8 };
-
-/** The parts of a node's version. The order of a leader's commands depends on Ra, not on the state machine. */
-export function getQuorumParts({ quorumMachine, closeOvertakesPublishes }: Version): QuorumParts {
-  const parts = quorumParts[quorumMachine];
-  if (closeOvertakesPublishes !== true) return parts;
-  return extend(parts, { raft: extend(parts.raft, { downOvertakes: getRule('QQ-31') }) });
+    anew: version.memberWithoutLog,
+    drainsBy: version.drainsByStopping ? 'stop' : 'transfer',
+    config: buildConfig,
+  };
 }

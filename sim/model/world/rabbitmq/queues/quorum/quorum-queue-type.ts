@@ -51,10 +51,11 @@ import {
   toMemberName,
   toQueueName,
   getRecordedLeader,
+  listMembersLocalFirst,
   SUPERVISOR,
 } from './queue-group.ts';
 import { QuorumMachine } from './quorum-machine.ts';
-import { quorumParts, type QuorumParts } from './quorum-parts.ts';
+import type { QuorumParts } from './quorum-parts.ts';
 import { Reconciler } from './reconciler.ts';
 
 const { QQ_1, QQ_2, QQ_3, QQ_16, QQ_27, QQ_28 } = rulesByName;
@@ -79,7 +80,7 @@ const TICK_INTERVAL_US = 5_000_000;
 const DEFAULT_SIZE = 3;
 
 /** Creates the queue type `quorum` from the parts of a version. All nodes of an experiment share `safety`. */
-export function createQuorumQueueType(safety: RaftSafety, parts: QuorumParts = quorumParts[2]): QueueType {
+export function createQuorumQueueType(safety: RaftSafety, parts: QuorumParts): QueueType {
   return new QuorumQueueType(safety, parts);
 }
 
@@ -256,7 +257,9 @@ class QuorumQueueType implements QueueType {
     done: (result: StatisticsResult) => void,
   ): void {
     const request: AskStatistics = { type: 'statistics' };
-    const leader = this.parts.client.members(context, record)[0]!;
+    const leader = context.config.countsAtFollowedLeader
+      ? listMembersLocalFirst(context, record)[0]!
+      : getRecordedLeader(record);
     caller.call(toMemberName(record.name, leader), request, {
       reply: done,
       failed: () => {

@@ -12,7 +12,8 @@ import type {
   DeliveryItem,
 } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/commands.ts';
 import { Consumption } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/consumption.ts';
-import { quorumParts } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/quorum-parts.ts';
+import { getQuorumParts } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/quorum-parts.ts';
+import { getVersion } from '../../../../../../sim/model/catalog/versions/versions.ts';
 import { pid } from './machine.ts';
 
 /** The message with this number for its consumer. Its sequence number is the same. */
@@ -55,7 +56,12 @@ class Channel {
       deliver: (_noAck: boolean, deliveries: readonly QueueDelivery[]) =>
         void this.got.push(...deliveries.map(({ messageId }) => messageId)),
     };
-    this.consumption = new Consumption(port as unknown as ChannelPort, quorumParts[2].client, 'q', () => {});
+    this.consumption = new Consumption(
+      port as unknown as ChannelPort,
+      getQuorumParts(getVersion('3.10')).client,
+      'q',
+      () => {},
+    );
     this.consumption.add('c', false);
   }
 

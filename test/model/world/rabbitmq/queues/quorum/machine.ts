@@ -17,9 +17,10 @@ import type { FifoConfig } from '../../../../../../sim/model/world/rabbitmq/queu
 import { FifoState } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/fifo-state.ts';
 import type { MachineEffects } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/machine-effects.ts';
 import {
-  quorumParts,
+  getQuorumParts,
   type FifoVersion,
 } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/quorum-parts.ts';
+import { getVersion } from '../../../../../../sim/model/catalog/versions/versions.ts';
 import type { QuorumRecords } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/quorum-records.ts';
 
 /** The settings of a queue without any arguments. */
@@ -56,7 +57,10 @@ export class TestMachine {
   released: number[] = [];
   private index = 0;
 
-  constructor(config: Partial<FifoConfig> = {}, version: FifoVersion = quorumParts[2].fifo) {
+  constructor(
+    config: Partial<FifoConfig> = {},
+    version: FifoVersion = getQuorumParts(getVersion('3.10')).fifo,
+  ) {
     this.state = new FifoState({ ...NOTHING, ...config }, version);
   }
 

@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest';
 import type { ChannelPid } from '../../../../../../sim/model/world/rabbitmq/broker/queue-type.ts';
 import { ConsumerId } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/commands.ts';
 import type { FifoConfig } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/fifo-config.ts';
-import { quorumParts } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/quorum-parts.ts';
+import { getQuorumParts } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/quorum-parts.ts';
+import { getVersion } from '../../../../../../sim/model/catalog/versions/versions.ts';
 import { TestMachine, pid } from './machine.ts';
 
 const SECOND = 1_000_000;
@@ -12,7 +13,7 @@ const SHOP = pid('a');
 
 function queue(config: Partial<FifoConfig> = {}): TestMachine {
   const usual = { returnsGoFirst: true, deliveryLimit: 20, keepsForLostNodesUs: 60 * SECOND };
-  return new TestMachine({ ...usual, ...config }, quorumParts[8].fifo);
+  return new TestMachine({ ...usual, ...config }, getQuorumParts(getVersion('4.3')).fifo);
 }
 
 /** A queue with this number of messages. */
@@ -226,7 +227,10 @@ describe('a consumer', () => {
   });
 
   test('in 4.0, a single active consumer that returns its messages gives way only when another consumer comes', () => {
-    const machine = new TestMachine({ singleActive: true, returnsGoFirst: true }, quorumParts[5].fifo);
+    const machine = new TestMachine(
+      { singleActive: true, returnsGoFirst: true },
+      getQuorumParts(getVersion('4.0')).fifo,
+    );
     const [first, urgent] = [pid('a'), pid('b')];
     machine.publish(SHOP, 1);
     machine.consume(first, 'first', 5);

@@ -1,14 +1,15 @@
 // Promise: quorum queues of 4.0 deliver two messages with high priority for each other message, like `rabbit_fifo_q`
 // of that version.
 import { expect, test } from 'vitest';
-import { quorumParts } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/quorum-parts.ts';
+import { getQuorumParts } from '../../../../../../sim/model/world/rabbitmq/queues/quorum/quorum-parts.ts';
+import { getVersion } from '../../../../../../sim/model/catalog/versions/versions.ts';
 import { TestMachine, pid } from './machine.ts';
 
 const SHOP = pid('shop');
 
 /** The order in which a consumer gets messages with these priorities. The messages are numbered from 1. */
 function findDeliveryOrder(...priorities: readonly (number | undefined)[]): readonly number[] {
-  const machine = new TestMachine({}, quorumParts[5].fifo);
+  const machine = new TestMachine({}, getQuorumParts(getVersion('4.0')).fifo);
   for (const [at, priority] of priorities.entries()) machine.publish(SHOP, at + 1, undefined, priority);
   machine.consume(pid('till'), 'c', priorities.length);
   return machine.got('c');

@@ -1,0 +1,159 @@
+/** Membership and partition handling, by release. */
+import { assumed, defineRow, read } from './cell.ts';
+
+export const cluster = {
+  /** True: deprecated features can be listed and denied, and one command removes mirroring from all policies. */
+  hasDeprecatedFeatures: defineRow({
+    rules: ['C4-21'],
+    source: 'rabbit_deprecated_features:is_permitted',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: a joining node takes over the cluster's feature flags, so that it can join older nodes. */
+  takesFlagsOnJoin: defineRow({
+    rules: [],
+    source: 'rabbit_feature_flags:check_node_compatibility',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: the version's metadata store has no partition handling, so no node pauses or restarts. */
+  ignoresPartitions: defineRow({
+    rules: ['K-30'],
+    step: 'confirm',
+    source: 'rabbit_node_monitor:handle_dead_node',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9', { onMnesia: false }),
+      '4.3': read(true, 'v4.3.5', { onMnesia: false }),
+    },
+  }),
+  /** True: a member counts as running if it says so. False: if Mnesia runs together with it. */
+  asksWhoIsRunning: defineRow({
+    rules: ['CLU-30'],
+    step: 'connect',
+    source: 'rabbit_nodes:do_filter_running',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: after losing a peer, the node monitor tries to connect to every member before it reacts. */
+  dialsLostNodes: defineRow({
+    rules: ['V40-4'],
+    step: 'close',
+    source: 'rabbit_node_monitor:alive_rabbit_nodes',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9', { onMnesia: true }),
+      '4.3': read(false, 'v4.3.5', { onMnesia: true }),
+    },
+  }),
+  /** True: the autoheal leader ignores requests while it lists no partition itself. */
+  healsListedPartitionsOnly: defineRow({
+    rules: ['PAR-34'],
+    source: 'rabbit_autoheal:handle_msg',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': assumed(true, '4.2'),
+    },
+  }),
+  /** True: a waiting autoheal winner restarts if another node is named the winner. */
+  waitingWinnerYields: defineRow({
+    rules: ['PAR-35'],
+    source: 'rabbit_autoheal:handle_msg',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': assumed(true, '4.2'),
+    },
+  }),
+  /** True: a forced disconnect from a peer that is already gone does not block the node monitor. */
+  skipsNeedlessDisconnect: defineRow({
+    rules: ['PAR-36'],
+    source: 'rabbit_node_monitor:disconnect',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': assumed(true, '4.2'),
+    },
+  }),
+  /** True: a node announces its application again on every new connection. */
+  announcesOnNodeup: defineRow({
+    rules: ['PAR-37'],
+    step: 'close',
+    source: 'rabbit_node_monitor:handle_info',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: the application takes the lock of the feature flags before it stops. */
+  locksFlagsToStop: defineRow({
+    rules: ['PAR-38'],
+    source: 'rabbit:prep_stop',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+};

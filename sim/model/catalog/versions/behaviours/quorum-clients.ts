@@ -1,0 +1,153 @@
+/** The channel's part of quorum queues, by release. */
+import { assumed, defineRow, read } from './cell.ts';
+
+export const quorumClients = {
+  /**
+   * True if a channel asks the leader's node for its version before it registers as a publisher, and fails if that node
+   * is down. False if it does not ask, and waits for the next leader.
+   */
+  asksLeadersVersion: defineRow({
+    rules: ['QQ-10'],
+    step: 'publish',
+    source: 'rabbit_fifo_client:enqueue',
+    in: {
+      '3.10': read(true, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': assumed(true, '3.10'),
+      '3.13': assumed(true, '3.10'),
+      '4.0': assumed(true, '3.10'),
+      '4.1': assumed(true, '3.10'),
+      '4.2': assumed(true, '3.10'),
+      '4.3': read(false, 'v4.3.5'),
+    },
+  }),
+  /** Time after which a slow channel looks for the leader; null: it waits for news of the leader. */
+  resendAfterUs: defineRow<number | null>({
+    rules: ['QQ-12', 'QQ-30'],
+    step: 'confirm',
+    source: 'rabbit_fifo_client:enqueue',
+    in: {
+      '3.10': read(10_000_000, 'v3.10.8'),
+      '3.11': read(10_000_000, 'v3.11.28'),
+      '3.12': read(10_000_000, 'v3.12.14'),
+      '3.13': read(10_000_000, 'v3.13.7'),
+      '4.0': read(10_000_000, 'v4.0.5'),
+      '4.1': assumed(10_000_000, '3.10'),
+      '4.2': assumed(10_000_000, '3.10'),
+      '4.3': read(null, 'v4.3.5'),
+    },
+  }),
+  /** True if redelivered messages have a header for all deliveries besides the one for failures. */
+  tellsAcquiredCount: defineRow({
+    rules: ['Q4-27'],
+    source: 'rabbit_fifo_client:add_delivery_count_header',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /**
+   * True: `basic.get` of a quorum queue adds `x-delivery-count: 0` to a message that was never returned. False: such a
+   * message has no count, as with `basic.consume` in every version.
+   */
+  countsFirstGet: defineRow({
+    rules: ['QQ-22'],
+    source: 'rabbit_fifo_client:add_delivery_count_header',
+    in: {
+      '3.10': read(true, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.5'),
+    },
+  }),
+  /** True: a node lists the leader that its member of a quorum queue follows. False: the recorded one. */
+  listsFollowedLeader: defineRow({
+    rules: ['QQ-42'],
+    source: 'rabbit_quorum_queue:leader',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /**
+   * True: a channel first turns to the leader that its node's member follows. False: to the one in the queue's record,
+   * which Mnesia cannot update while a node is silent.
+   */
+  findsLeaderLocally: defineRow({
+    rules: ['Q4-13'],
+    step: 'publish',
+    source: 'rabbit_quorum_queue:init',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': assumed(false, '3.10'),
+      '3.13': assumed(false, '3.10'),
+      '4.0': assumed(false, '3.10'),
+      '4.1': assumed(false, '3.10'),
+      '4.2': assumed(false, '3.10'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: a redeclaration asks the followed leader for the message count. False: it asks the recorded one. */
+  countsAtFollowedLeader: defineRow({
+    rules: ['QQ-28'],
+    step: 'declare',
+    source: 'rabbit_quorum_queue:stat',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': assumed(false, '3.10'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: a declaration waits for silent nodes. */
+  declaresPatiently: defineRow({
+    rules: ['QQ-2'],
+    source: 'rabbit_quorum_queue:start_cluster',
+    in: {
+      '3.10': assumed(false, '3.10'),
+      '3.11': assumed(false, '3.10'),
+      '3.12': assumed(false, '3.10'),
+      '3.13': assumed(false, '3.10'),
+      '4.0': assumed(false, '3.10'),
+      '4.1': assumed(false, '3.10'),
+      '4.2': assumed(false, '3.10'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True if the new leader gets the settings as a command. If it ends meanwhile, only the declaration fails. */
+  configuresLeader: defineRow({
+    rules: ['QQ-2'],
+    source: 'rabbit_quorum_queue:start_cluster',
+    in: {
+      '3.10': assumed(false, '3.10'),
+      '3.11': assumed(false, '3.10'),
+      '3.12': assumed(false, '3.10'),
+      '3.13': assumed(false, '3.10'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+};

@@ -1,0 +1,161 @@
+/** The Raft groups of quorum queues, by release. */
+import { assumed, defineRow, read } from './cell.ts';
+
+export const raft = {
+  /** True: a quorum queue handles the end of a channel ahead of that channel's buffered publishes. */
+  closeOvertakesPublishes: defineRow({
+    rules: ['QQ-31'],
+    step: 'close',
+    source: 'ra_server:handle_down',
+    in: {
+      '3.10': read(true, 'ra v2.2.0'),
+      '3.11': read(true, 'ra v2.6.3'),
+      '3.12': read(true, 'ra v2.6.3'),
+      '3.13': read(false, 'ra v2.13.5'),
+      '4.0': read(false, 'ra v2.14.0'),
+      '4.1': read(false, 'ra v2.16.13'),
+      '4.2': read(false, 'ra v2.17.3'),
+      '4.3': read(false, 'ra v3.1.10'),
+    },
+  }),
+  /** Number of publishes that a leader writes at once, after acknowledgements and returns. */
+  raftBatchSize: defineRow<number>({
+    rules: ['QQ-4', 'Q4-6'],
+    step: 'confirm',
+    source: 'ra_server_proc:FLUSH_COMMANDS_SIZE',
+    in: {
+      '3.10': read(25, 'ra v2.2.0'),
+      '3.11': assumed(25, '3.10'),
+      '3.12': assumed(25, '3.10'),
+      '3.13': assumed(25, '3.10'),
+      '4.0': assumed(25, '3.10'),
+      '4.1': assumed(25, '3.10'),
+      '4.2': assumed(25, '3.10'),
+      '4.3': read(16, 'ra v3.1.10'),
+    },
+  }),
+  /** True: new members vote only when they have all earlier entries. False: they vote at once. */
+  newMembersLearn: defineRow({
+    rules: ['Q4-4'],
+    source: 'rabbit_quorum_queue:add_member',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': assumed(true, '3.13'),
+      '3.12': assumed(true, '3.13'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: the leader's role only goes to a voter to which all entries were sent. False: it can go to any member. */
+  handsOverToVotersOnly: defineRow({
+    rules: ['Q4-12'],
+    source: 'ra_server:handle_leader',
+    in: {
+      '3.10': read(false, 'ra v2.2.0'),
+      '3.11': read(false, 'ra v2.6.3'),
+      '3.12': read(false, 'ra v2.6.3'),
+      '3.13': read(false, 'ra v2.13.5'),
+      '4.0': read(false, 'ra v2.14.0'),
+      '4.1': assumed(true, '4.3'),
+      '4.2': assumed(true, '4.3'),
+      '4.3': read(true, 'ra v3.1.10'),
+    },
+  }),
+  /** True: a follower whose connection was interrupted is no longer notified of a silent leader. False: it still is. */
+  unwatchesRegainedLeader: defineRow({
+    rules: ['Q4-8'],
+    step: 'confirm',
+    source: 'ra_server_proc:follower_leader_change',
+    in: {
+      '3.10': assumed(false, '3.10'),
+      '3.11': assumed(false, '3.10'),
+      '3.12': assumed(false, '3.10'),
+      '3.13': assumed(false, '3.10'),
+      '4.0': assumed(false, '3.10'),
+      '4.1': read(true, 'ra v2.16.13'),
+      '4.2': read(true, 'ra v2.17.3'),
+      '4.3': read(true, 'ra v3.1.10'),
+    },
+  }),
+  /** True: a follower treats its own last entries as its leader's, without comparing them. */
+  trustsOwnLog: defineRow({
+    rules: ['QQ-29'],
+    step: 'confirm',
+    source: 'ra_server:handle_follower',
+    in: {
+      '3.10': read(true, 'ra v2.2.0'),
+      '3.11': read(true, 'ra v2.6.3'),
+      '3.12': read(true, 'ra v2.6.3'),
+      '3.13': read(true, 'ra v2.13.5'),
+      '4.0': read(true, 'ra v2.14.0'),
+      '4.1': read(false, 'ra v2.16.13'),
+      '4.2': read(false, 'ra v2.17.3'),
+      '4.3': read(false, 'ra v3.1.10'),
+    },
+  }),
+  /**
+   * True: members of a deleted group are taken for members of the next group of that name. False: they are told apart.
+   */
+  confusesGroupsOfOneName: defineRow({
+    rules: ['Q4-40'],
+    source: 'ra_server:process_pre_vote',
+    in: {
+      '3.10': assumed(false, '3.10'),
+      '3.11': assumed(false, '3.10'),
+      '3.12': assumed(false, '3.10'),
+      '3.13': assumed(false, '3.10'),
+      '4.0': assumed(false, '3.10'),
+      '4.1': read(true, 'ra v2.16.13'),
+      '4.2': read(true, 'ra v2.17.3'),
+      '4.3': read(true, 'ra v3.1.10'),
+    },
+  }),
+  /** True: a booting node takes the log of a deleted queue for that of the next queue of that name. */
+  keepsFormerLogs: defineRow({
+    rules: ['Q4-40'],
+    source: 'rabbit_quorum_queue:recover',
+    in: {
+      '3.10': assumed(false, '3.10'),
+      '3.11': assumed(false, '3.10'),
+      '3.12': assumed(false, '3.10'),
+      '3.13': assumed(false, '3.10'),
+      '4.0': assumed(false, '3.10'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.5'),
+    },
+  }),
+  /** A member that is only in the record, as after a failed declaration, waits for a leader or stands for election. */
+  memberWithoutLog: defineRow<'waits' | 'stands'>({
+    rules: ['QQ-27'],
+    source: 'rabbit_quorum_queue:recover',
+    in: {
+      '3.10': read('waits', 'v3.10.8'),
+      '3.11': read('waits', 'v3.11.28'),
+      '3.12': read('waits', 'v3.12.14'),
+      '3.13': read('waits', 'v3.13.7'),
+      '4.0': read('waits', 'v4.0.5'),
+      '4.1': read('waits', 'v4.1.8'),
+      '4.2': read('waits', 'v4.2.9'),
+      '4.3': read('stands', 'v4.3.5'),
+    },
+  }),
+  /** True: a node in maintenance stops its leaders. */
+  drainsByStopping: defineRow({
+    rules: ['Q4-12'],
+    source: 'rabbit_maintenance:drain',
+    in: {
+      '3.10': assumed(false, '3.10'),
+      '3.11': assumed(false, '3.10'),
+      '3.12': assumed(false, '3.10'),
+      '3.13': assumed(false, '3.10'),
+      '4.0': assumed(false, '3.10'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+};
