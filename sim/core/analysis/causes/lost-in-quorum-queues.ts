@@ -70,7 +70,7 @@ export const quorumWords = indexByKind({
     hazard: 'HAZ-50',
     rule: 'QQ-13',
     text: ({ queue }) =>
-      `The connection to the leader of ${queue} dropped briefly, along with the messages in flight. Too few messages followed for the channel to notice the gap and resend them`,
+      `The connection to the leader of ${queue} dropped briefly, along with the messages in flight. The channel never filled that gap, so the queue ignored its later messages too`,
   },
 });
 

@@ -77,12 +77,11 @@ export function noteUnappliedPolicies(scenario: Scenario, known: readonly Note[]
 
 /** A note on a partition strategy that never came into play, because no node noticed the faults. */
 export function noteUntriggeredStrategy(
-  { partitionHandling: { kind: strategy }, netTicktimeUs }: Scenario,
+  { partitionHandling: { kind: strategy }, netTicktimeUs, nodes }: Scenario,
   { rowsOfSteps, drawnSteps }: PerformedChaos,
   history: History,
-  known: readonly Note[],
 ): readonly Note[] {
-  const isInForce = strategy !== 'ignore' && !known.some(({ kind }) => kind === 'setting_without_effect');
+  const isInForce = strategy !== 'ignore' && nodes[0]!.config.ignoresPartitions !== true;
   const wasSilenced = [...rowsOfSteps.values(), ...drawnSteps].some(
     ({ action }) => getVerb(action).silencesNodes,
   );

@@ -206,13 +206,14 @@ function noteMirrorsWithoutEffect({ topology }: Scenario): readonly NoteOfFile[]
   });
 }
 
-/** A note on a partition strategy, which has no effect with Khepri. */
+/** A note on a partition strategy without effect on Khepri. One that pauses may still withhold confirms (K-30). */
 function notePartitionsWithoutEffect(scenario: Scenario): readonly NoteOfFile[] {
   const key = 'cluster_partition_handling';
   // The cluster operator and the chart set a strategy that nobody has written.
   const isOfBuilder = (scenario.statefulSet?.builtBy ?? null) !== null && !hasKey(scenario, key);
   if (scenario.partitionHandling.kind === 'ignore' || isOfBuilder) return [];
-  const model = getVersion(scenario.rabbitmq).name;
+  const { name: model, guardsConfirms } = getVersion(scenario.rabbitmq);
+  if (guardsConfirms && scenario.partitionHandling.kind !== 'autoheal') return [];
   return [{ kind: 'setting_without_effect', line: findLine(scenario, key), key, model }];
 }
 

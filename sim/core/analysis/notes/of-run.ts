@@ -78,7 +78,7 @@ export function listRunNotes(
     ),
     ...noteUnappliedPolicies(scenario, ofFile),
     ...noteExceededClientLimits(scenario, metrics),
-    ...(atEnd === null ? [] : noteUntriggeredStrategy(scenario, performed, history, ofFile)),
+    ...(atEnd === null ? [] : noteUntriggeredStrategy(scenario, performed, history)),
     ...(atEnd === null ? [] : noteIdleFaults(scenario, performed, metrics, history)),
   ];
 }

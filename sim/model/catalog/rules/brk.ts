@@ -166,7 +166,7 @@ BRK-55 Queue federation
   A federation link pulls messages from the upstream only when the local queue has idle consumers and no messages. Each message is therefore in only one of the queues.
   rabbit_federation_queue_link
 BRK-56 Maintenance mode
-  A node that is being drained closes its listeners and client connections, and transfers its quorum queue leaders. Classic queue leaders stay where they are.
+  A node that is being drained closes its listeners and client connections, and stops its quorum queue members, so that other nodes elect new leaders. Classic queue leaders stay where they are.
   rabbit_maintenance:do_drain/0
 BRK-57 A failed node's queues are deleted by name
   Every surviving node lists the failed node's queues once, and deletes them by name, ten at a time. A queue that is redeclared before the last node has finished is deleted as well, without its process or its consumers being notified.

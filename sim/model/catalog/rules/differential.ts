@@ -61,7 +61,7 @@ BRK-81 From 4.3.6 on, a stream's maximum age is compared as a duration
   A stream that was declared with an "x-max-age" of "1D" can be redeclared with "24h", and the error for a different age gives milliseconds. Earlier releases compare the text.
   rabbit_amqqueue:assert_equivalence/5 | observed
 CLU-30 From 3.12 on, a member is running if it says so
-  "rabbitmqctl cluster_status" asks every member whether RabbitMQ runs on it. So it lists the other side of a healed partition as running, although Mnesia stays partitioned. Earlier versions list only the nodes with which Mnesia runs.
+  "rabbitmqctl cluster_status" asks every member whether RabbitMQ runs on it. So it lists the other side of a healed partition as running, although Mnesia stays partitioned. Earlier versions list only the nodes with which Mnesia runs. A silent member is left out after 10 s. With a connection or channel limit, each open waits for that; earlier versions wait until the member is declared down.
   rabbit_nodes:list_running/0 | observed
 QQ-32 A full queue accepts publishes again at 80% of its limit
   A "reject-publish" queue tells its publishers to go on when a delivery, a "basic.get", an expiry or a purge takes it down to 80% of its limit. From RabbitMQ 4.0 on, it also does so when its limits are removed. Before that, and whenever a policy switches it to "drop-head", channels that were refused stay refused until they are reopened.

@@ -76,7 +76,7 @@ K-26 An even number of nodes adds no fault tolerance
   A two-node cluster tolerates no failures, three or four nodes tolerate one, and five tolerate two. The survivor of a two-node cluster serves its existing queues but cannot declare new ones.
   ra_server:required_quorum/1 | read | replaces PAR-8
 K-30 There is no partition handling strategy
-  No node pauses, restarts or reports a partition. "cluster_partition_handling" is accepted but has no effect. Missing members are pinged every second.
+  No node pauses, restarts or reports a partition. "cluster_partition_handling" is accepted, and has no effect in 4.3. Before that, "pause_minority" and "pause_if_all_down" still make channels withhold confirms where the node would have paused (PAR-10). Missing members are pinged every second.
   rabbit_node_monitor:handle_info/2 | observed | replaces PAR-1 PAR-2 PAR-4
 K-31 A failed node's queues stay in the metadata
   The records and bindings of a failed node's queues are kept, even for transient and exclusive queues. Those are deleted once the application is back and finds that their processes are dead.

@@ -140,8 +140,8 @@ const texts = `
   4.0: the maximum message size is 16 MiB. 4.1: a client’s frame limit must be 8,192 bytes or more.
   4.0 and 4.1 notes
 4.x: BRK-46
-  4.0.x accidentally disabled credit flow between channels and classic queues; 4.1 restores it.
-  4.1.0 notes (#12907)
+  4.0.0 to 4.0.4 have no credit flow between channels and classic queues. This is modelled if the scenario names such a release.
+  4.0.5 notes (#12907)
 4.x: BRK-51
   4.3 ignores "x-queue-mode", and rejects "x-queue-version: 1".
   observed
@@ -157,17 +157,17 @@ const texts = `
 4.x: QQ-5 QQ-6
   4.1: leadership transfers are faster, and no longer pick a dead candidate. 4.2: large numbers of transfers are done gradually.
   4.1.0 notes (#13190, #12727), 4.2.0 notes (#14401)
-4.x: QQ-10
-  4.3: the channel asks the members at once. 3.10 first asks the last leader which version it runs, and nacks if that node is down, although another member may soon lead.
-  sources of 3.10.8 and 4.3.5 (rabbit_fifo_client:enqueue/4); observed on 4.3.6
+3.11 to 3.13: QQ-10
+  3.12.5: the channel asks the members at once. 3.10 first asks the last leader which version it runs, and nacks if that node is down, although another member may soon lead.
+  sources of 3.10.0 to 4.3.5 (rabbit_fifo_client:enqueue/4); observed on 3.13.7, 4.2.5 and 4.3.6
 4.x: QQ-12 QQ-13 QQ-16
-  4.2: some messages in flight to a quorum queue during a partition were not resent. That bug is fixed.
-  4.2.0 notes (#14589)
+  Before 4.1.5, some messages in flight to a quorum queue during a partition were not resent.
+  4.2.0 notes (#14589); sources of 4.1.4 and 4.1.5
 4.x: QQ-27
   4.0: checkpoints speed up recovery. The recovered state is the same.
   4.0 notes; the second half is inferred
 4.x: CLU-7 CLU-8 CLU-9 CLU-10 CLU-11 CLU-12 CLU-13 CLU-14 CLU-17 CLU-19 CLU-20 CLU-21 PAR
-  With Khepri, the default since 4.2, partition handling strategies have no effect. With Mnesia, nothing changes.
+  With Khepri, the default since 4.2, partition handling strategies pause and restart no node (K-30). With Mnesia, nothing changes.
   4.2.0 and 4.3.0 notes
 4.x: CLU-2 CLU-3
   4.1: a node that was reset leaves and rejoins automatically, including with Mnesia.

@@ -13,13 +13,13 @@ Q4-8 After a connection reset, the leader is no longer monitored
   A follower can lose its connection to the leader and hear from it again before starting an election. From then on, it is not notified if that leader stops responding. If the leader's host then loses power, only the net tick triggers an election.
   ra_server_proc:follower_leader_change/2, aten_detector:handle_cast/2 | observed
 Q4-12 Leadership transfer
-  A leader only transfers leadership to a voter that it has sent its entire log to. In maintenance mode, a node stops its leaders and waits for the other members to elect new ones. If none takes over, the queue stays stopped after the node is revived, until the application is restarted.
+  A leader only transfers leadership to a voter, and from 4.3 on only to one that it has sent its entire log to. In maintenance mode, a node stops its leaders, and from 4.2 on waits for the other members to elect new ones. If none takes over, the queue stays stopped after the node is revived, until the application is restarted.
   ra_server:handle_leader/2 (transfer_leadership), rabbit_quorum_queue:drain/1
 Q4-13 A node learns the leader from its local member
-  A channel asks the queue's member on its own node for the current leader. The metadata record is updated on the leader's next tick, if it can be written at all.
+  From 3.12.5 on, a channel asks the queue's member on its own node for the current leader. The metadata record is updated on the leader's next tick, if it can be written at all.
   rabbit_quorum_queue:find_leader/1, rabbit_quorum_queue:repair_leader_record/2
 Q4-16 A channel resends when the leader prompts it
-  A channel resends its pending commands when a leader announces itself, which it does after being elected and whenever it sees the channel's node reconnect. There is no resend timer any more.
+  A channel resends its pending commands when a leader announces itself, which it does after being elected and whenever it sees the channel's node reconnect. From 4.1.5 on, there is no resend timer. Before 4.3, a channel that only consumes is not prompted on a reconnect: if more than 32 of its acknowledgements were lost, it withholds all later ones.
   rabbit_fifo:apply_/3, rabbit_fifo_client:resend_all_pending/1 | read | replaces QQ-12 QQ-13
 Q4-19 What a length limit counts, and what it drops
   A length limit counts ready, requeued and delayed messages and those awaiting dead-lettering, but not unacknowledged ones. A full queue drops the message that it would deliver next, which is the one with the highest priority.

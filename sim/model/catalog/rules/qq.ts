@@ -4,7 +4,7 @@ QQ-1 Requirements for quorum queues
   A quorum queue must be durable, non-exclusive and explicitly named. It does not support mirroring policies, priorities, global QoS prefetch or lazy mode. It persists every message.
   rabbit_quorum_queue:capabilities/0, rabbit_quorum_queue:declare/2
 QQ-2 Membership is set at declaration
-  The locator places the leader, and the followers go to the running nodes with the fewest replicas. After that, membership changes only on command, one member at a time.
+  The locator places the leader, and the followers go to the running nodes with the fewest replicas. After that, membership changes only on command, one member at a time. A silent node delays the declaration: by 10 s from 3.12 on, by another second from 4.1 on, and then until it is declared down. If that takes a further minute, the declaration fails.
   rabbit_queue_location:select_leader_and_followers/2, rabbit_quorum_queue:add_member/4
 QQ-3 A quorum queue needs a majority
   A quorum queue can commit only while a majority of its members are reachable. Without quorum, publishes are not confirmed, nothing is delivered, and operations time out.
@@ -28,17 +28,17 @@ QQ-9 Raft never blocks on a connection
   Raft drops any message that it cannot send immediately, and fills the gap on the next round or tick.
   ra_server_proc:send_rpc/3, ra_server:make_rpcs/1
 QQ-10 The first publish registers the channel
-  Without quorum, a channel's first publish to a quorum queue waits up to 65 s for a leader. It is then nacked without having been sent.
+  Without quorum, a channel's first publish to a quorum queue waits up to 65 s for a leader. It is then nacked without having been sent. Before 3.12.5, the channel first calls the node of the recorded leader: it waits while that node is silent, and nacks while it is down.
   rabbit_fifo_client:enqueue/3
 QQ-11 Enqueues have sequence numbers
   A quorum queue accepts only the next sequence number from each channel: it ignores duplicates and rejects gaps. A channel that resends commands therefore cannot duplicate or reorder messages.
   rabbit_fifo:maybe_enqueue/7, rabbit_fifo_client:seq_applied/2
 QQ-12 When pending commands are resent
-  A channel resends its pending commands when the leader changes, when it is redirected to another leader, or when a 10 s timer fires. The timer only starts once 32 commands are pending.
+  A channel resends its pending commands when the leader changes, when it is redirected to another leader, or when a 10 s timer fires. The timer only starts once 32 commands are pending, and 4.1.5 removes it. From 4.0.6 on, an answer from another leader also makes the channel resend.
   rabbit_fifo_client:handle_ra_event/3, rabbit_fifo_client:set_timer/1
 QQ-13 Confirms can get stuck
-  Commands can be lost between a channel and the leader without a leader change. The channel does not resend them while fewer than 32 are pending, and they hold up all later commands.
-  QQ-11, QQ-12 | inferred?
+  Commands can be lost between a channel and the leader without a leader change. The channel does not resend them while fewer than 32 are pending, and they hold up all later commands. Before 4.1.5, a channel without confirms forgets each publish that is held up, so the queue ignores all that this channel publishes from then on.
+  rabbit_fifo_client:seq_applied/2, rabbit_fifo:maybe_enqueue/7 | observed
 QQ-14 32 pending commands block a channel
   With 32 commands to a queue outstanding, the channel buffers its acks until the queue catches up, and loses them if it closes. If a publish exceeded the limit, the channel also stops reading from its client.
   rabbit_fifo_client:enqueue/3, rabbit_fifo_client:settle/3
@@ -76,7 +76,7 @@ QQ-25 At-most-once and at-least-once dead-lettering
   By default, a quorum queue publishes a dead-lettered message once and forgets it. With at-least-once, it keeps the message, which counts towards its limits, until all target queues have confirmed it. A worker on the leader's node publishes it, and retries after 3 min.
   rabbit_fifo_dlx, rabbit_fifo_dlx_worker, rabbit_quorum_queue:dlh/5
 QQ-26 Prefetch and consumer order
-  Each consumer of a quorum queue has its own prefetch limit, 2,000 if none is set. Consumers are served by priority, and then by how long they have been waiting.
+  Each consumer of a quorum queue has its own prefetch limit, 2,000 if none is set. Consumers are served by priority, and then by how long they have been waiting. The channel sends "basic.consume-ok" before it asks the leader, so that answer does not show that the queue is available.
   rabbit_quorum_queue:consume/3, rabbit_fifo:checkout/4
 QQ-27 Restarts never lose confirmed messages
   A restarted member replays its snapshot and log and catches up with the leader, even if all members were killed.
@@ -89,7 +89,7 @@ QQ-28 An unresponsive queue reports zero messages
 /** The rule that came to the chapter last. */
 export const qqLast = `
 QQ-30 A channel looks up the leader only once
-  Up to RabbitMQ 4.0, a channel with 32 unconfirmed publishes waits 10 s, resends them to whichever leader it finds, and never looks again. If the channel is partitioned together with the old leader, that leader accepts the publishes, steps down when the partition heals, and never replies. All later messages on the channel are stuck behind them indefinitely.
+  Before RabbitMQ 4.1.5, a channel with 32 unconfirmed publishes waits 10 s, resends them to whichever leader it finds, and never looks again. If the channel is partitioned together with the old leader, that leader accepts the publishes, steps down when the partition heals, and never replies. All later messages on the channel are stuck behind them indefinitely.
   rabbit_fifo_client:handle_ra_event/4 (timeout), rabbit_fifo_client:enqueue/4 | observed
 `;
 

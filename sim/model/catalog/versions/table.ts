@@ -270,7 +270,7 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
     timings: timingsOf42,
     distributionShare: 0.72,
     onMnesia: stillOnMnesia,
-    rules: ['Q4-3', 'Q4-4', 'Q4-8', 'Q4-12', 'Q4-13', 'Q4-19', 'Q4-20', 'Q4-40'],
+    rules: ['Q4-3', 'Q4-19', 'Q4-20'],
   },
   '4.3': {
     release: { rabbitmq: '4.3.6', erlang: '29.1.1' },

@@ -1,8 +1,11 @@
 /** The leader that a member follows, monitors, and names to callers. Callers wait while no leader is known. */
 import type { CallFrom, Destination, DownMessage, MonitorRef } from '../erlang/message.ts';
+import { rulesByName } from '../../catalog/rules/registry.ts';
 import { Aten } from './aten.ts';
 import { addressMember, type LeaderRequest } from './raft-messages.ts';
 import { MemberPart } from './raft-state.ts';
+
+const { Q4_8 } = rulesByName;
 
 interface PendingLeaderCall {
   readonly request: LeaderRequest;
@@ -21,12 +24,11 @@ export class FollowedLeader extends MemberPart<'demonitor' | 'monitor' | 'pid', 
     state.leader = leader;
     this.stopWatching();
     this.monitor = member.monitor(addressMember(leader, state.group));
-    const { detection, unwatched } = member.rules;
-    const detector = Aten.of(member.vm, detection);
+    const detector = Aten.of(member.vm, member.rules.detection);
     detector.watch(leader, member);
     // Ra stops watching the former leader after it has started to watch the new one, even if both are the same.
-    if (former === leader && unwatched !== undefined) member.vm.markRule(unwatched);
-    if (former !== null && (former !== leader || unwatched !== undefined)) detector.unwatch(former, member);
+    if (former === leader) member.vm.markRule(Q4_8);
+    if (former !== null) detector.unwatch(former, member);
     for (const { from } of this.takePending()) member.reply(from, { redirect: leader });
   }
 

@@ -267,12 +267,12 @@ export class Leading extends MemberPart<
 
   private refusalOfTransfer(node: string): TransferRefusal | null {
     const { member, state, replicating } = this;
-    const { handover } = member.rules;
+    const { handover, handsOverToLaggards } = member.rules;
     if (!state.members.includes(node)) return 'unknown_member';
     if (handover === undefined) return null;
     member.vm.markRule(handover);
     if (!state.isVoter(node)) return 'non_voter';
-    return replicating.hasSentAll(node) ? null : 'not_up_to_date';
+    return handsOverToLaggards === true || replicating.hasSentAll(node) ? null : 'not_up_to_date';
   }
 
   // --- monitors for the machine ------------------------------------------------------------------------------

@@ -55,12 +55,8 @@ export type MemberEnd = 'deleted' | 'removed';
 export type RaftSupervisorCall =
   /** Starts a member on this node. */
   | (CallRequest<'start_member', 'ok' | 'already_started'> & { readonly spec: MemberSpec })
-  /**
-   * Starts all members and lets them elect a leader. Goes to the node of the first leader. `patienceUs` is the time to
-   * wait for a silent node, or null: until it is declared down.
-   */
-  | (CallRequest<'start_cluster', 'ok' | 'cluster_not_formed'> &
-      Readonly<{ spec: MemberSpec; patienceUs?: number | null }>)
+  /** Starts all members and lets them elect a leader. Goes to the node of the first leader. */
+  | (CallRequest<'start_cluster', 'ok' | 'cluster_not_formed'> & { readonly spec: MemberSpec })
   /** Ends the member on this node and deletes its data. `because` is the record of the event behind it, or 0. */
   | (CallRequest<'delete_member', 'ok'> &
       Pick<MemberSpec, 'group' | 'cluster'> &
@@ -77,6 +73,8 @@ type RaftCallOf<Type extends RaftSupervisorCall['type']> = Extract<
 
 /** Time to wait for a node, and, for each member, for the first leader. */
 const START_TIMEOUT_US = 5_000_000;
+/** A new group fails if a member's node neither answers nor is declared down in this time (`partition_parallel`). */
+const MEMBER_START_TIMEOUT_US = 60_000_000;
 /** For calls whose answer does not matter. */
 const IGNORED = { reply: () => {}, failed: () => {} };
 
@@ -175,11 +173,9 @@ export class MemberSupervisor extends ErlangProcess<ExitMessage, RaftSupervisorC
 
   // --- a new group -------------------------------------------------------------------------------------------
 
-  private startCluster(
-    { spec, patienceUs = START_TIMEOUT_US }: RaftCallOf<'start_cluster'>,
-    from: CallFrom<RaftSupervisorCall>,
-  ): void {
+  private startCluster({ spec }: RaftCallOf<'start_cluster'>, from: CallFrom<RaftSupervisorCall>): void {
     const started: string[] = [];
+    let isLate = false;
     const request: RaftSupervisorCall = { type: 'start_member', spec };
     const start = (node: string, over: () => void): void =>
       this.ask({ node, name: this.system.supervisor }, request, {
@@ -187,29 +183,39 @@ export class MemberSupervisor extends ErlangProcess<ExitMessage, RaftSupervisorC
           if (answer === 'ok') started.push(node);
           over();
         },
-        failed: over,
-        ...(patienceUs !== null && { timeoutUs: patienceUs }),
+        failed: (reason) => {
+          isLate ||= reason === 'timeout';
+          over();
+        },
+        timeoutUs: MEMBER_START_TIMEOUT_US,
       });
-    allAtOnce(spec.members, start, () => this.elect(spec, started, from));
+    allAtOnce(spec.members, start, () =>
+      isLate ? this.abandon(spec, started, from) : this.elect(spec, started, from),
+    );
   }
 
   /** Lets one of the started members stand for election, and waits until there is a leader. */
-  private elect(
-    { group, cluster, members }: MemberSpec,
-    started: readonly string[],
-    from: CallFrom<RaftSupervisorCall>,
-  ): void {
+  private elect(spec: MemberSpec, started: readonly string[], from: CallFrom<RaftSupervisorCall>): void {
+    const { group, members } = spec;
     const node = started.includes(this.vm.node) ? this.vm.node : started[0];
     if (node === undefined) return this.reply(from, 'cluster_not_formed');
     this.vm.markRule(this.system.rules.majority);
     this.triggerElection(node, group);
     const timeoutUs = START_TIMEOUT_US * members.length;
     askLeader({ caller: this, group, members: [node], timeoutUs, suspends: false }, (answer) => {
-      if ('value' in answer) return this.reply(from, 'ok');
-      const undo: RaftSupervisorCall = { type: 'delete_member', group, cluster, why: 'deleted', because: 0 };
-      for (const one of started) this.ask({ node: one, name: this.system.supervisor }, undo, IGNORED);
-      this.reply(from, 'cluster_not_formed');
+      if ('value' in answer) this.reply(from, 'ok');
+      else this.abandon(spec, started, from);
     });
+  }
+
+  private abandon(
+    { group, cluster }: MemberSpec,
+    started: readonly string[],
+    from: CallFrom<RaftSupervisorCall>,
+  ): void {
+    const undo: RaftSupervisorCall = { type: 'delete_member', group, cluster, why: 'deleted', because: 0 };
+    for (const one of started) this.ask({ node: one, name: this.system.supervisor }, undo, IGNORED);
+    this.reply(from, 'cluster_not_formed');
   }
 
   // --- ends --------------------------------------------------------------------------------------------------

@@ -20,8 +20,8 @@ export interface RaftRules {
   readonly learning?: Rule;
   /** The leader's role only goes to a voter to which all entries were sent. Absent: it can go to any member. */
   readonly handover?: Rule;
-  /** A follower whose connection was interrupted is no longer notified of a silent leader. Absent: it still is. */
-  readonly unwatched?: Rule;
+  /** True: that voter may still lack entries. */
+  readonly handsOverToLaggards?: boolean;
   /**
    * Up to Ra 2.15, a follower treats its own last entries as its leader's without comparing them. A new leader first
    * sends an empty message, which removes such entries. Absent: a follower reports and applies only compared entries,

@@ -254,4 +254,20 @@ export const classicQueues = {
       '4.3': read(1, 'v4.3.5'),
     },
   }),
+  /** True: a classic queue that falls behind or is silent blocks its publishers. */
+  classicQueuesGrantCredit: defineRow({
+    rules: ['BRK-46', 'C4-15', 'MIR-47'],
+    step: 'publish',
+    source: 'rabbit_channel:init (delivery_flow)',
+    in: {
+      '3.10': read(true, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5', { before: { patch: 5, value: false } }),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
 };

@@ -156,4 +156,20 @@ export const cluster = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
+  /** True: with a pausing strategy, channels withhold confirms in a minority, even on Khepri, where no node pauses. */
+  guardsConfirms: defineRow({
+    rules: ['PAR-10', 'K-30'],
+    step: 'confirm',
+    source: 'rabbit_channel:send_confirms_and_nacks',
+    in: {
+      '3.10': read(true, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.5'),
+    },
+  }),
 };

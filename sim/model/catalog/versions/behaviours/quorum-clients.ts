@@ -1,5 +1,5 @@
 /** The channel's part of quorum queues, by release. */
-import { assumed, defineRow, read } from './cell.ts';
+import { defineRow, read } from './cell.ts';
 
 export const quorumClients = {
   /**
@@ -13,11 +13,11 @@ export const quorumClients = {
     in: {
       '3.10': read(true, 'v3.10.8'),
       '3.11': read(true, 'v3.11.28'),
-      '3.12': assumed(true, '3.10'),
-      '3.13': assumed(true, '3.10'),
-      '4.0': assumed(true, '3.10'),
-      '4.1': assumed(true, '3.10'),
-      '4.2': assumed(true, '3.10'),
+      '3.12': read(false, 'v3.12.14', { before: { patch: 5, value: true } }),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
       '4.3': read(false, 'v4.3.5'),
     },
   }),
@@ -32,8 +32,8 @@ export const quorumClients = {
       '3.12': read(10_000_000, 'v3.12.14'),
       '3.13': read(10_000_000, 'v3.13.7'),
       '4.0': read(10_000_000, 'v4.0.5'),
-      '4.1': assumed(10_000_000, '3.10'),
-      '4.2': assumed(10_000_000, '3.10'),
+      '4.1': read(null, 'v4.1.8', { before: { patch: 5, value: 10_000_000 } }),
+      '4.2': read(null, 'v4.2.9'),
       '4.3': read(null, 'v4.3.5'),
     },
   }),
@@ -96,11 +96,11 @@ export const quorumClients = {
     in: {
       '3.10': read(false, 'v3.10.8'),
       '3.11': read(false, 'v3.11.28'),
-      '3.12': assumed(false, '3.10'),
-      '3.13': assumed(false, '3.10'),
-      '4.0': assumed(false, '3.10'),
-      '4.1': assumed(false, '3.10'),
-      '4.2': assumed(false, '3.10'),
+      '3.12': read(true, 'v3.12.14', { before: { patch: 5, value: false } }),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
       '4.3': read(true, 'v4.3.5'),
     },
   }),
@@ -116,38 +116,72 @@ export const quorumClients = {
       '3.13': read(false, 'v3.13.7'),
       '4.0': read(false, 'v4.0.5'),
       '4.1': read(false, 'v4.1.8'),
-      '4.2': assumed(false, '3.10'),
+      '4.2': read(true, 'v4.2.9', { before: { patch: 4, value: false } }),
       '4.3': read(true, 'v4.3.5'),
     },
   }),
-  /** True: a declaration waits for silent nodes. */
-  declaresPatiently: defineRow({
-    rules: ['QQ-2'],
-    source: 'rabbit_quorum_queue:start_cluster',
+  /** True: a channel sends its pending commands again when another leader than the known one answers. */
+  resendsOnNewLeadersAnswer: defineRow({
+    rules: ['QQ-12'],
+    step: 'confirm',
+    source: 'rabbit_fifo_client:handle_ra_event (applied)',
     in: {
-      '3.10': assumed(false, '3.10'),
-      '3.11': assumed(false, '3.10'),
-      '3.12': assumed(false, '3.10'),
-      '3.13': assumed(false, '3.10'),
-      '4.0': assumed(false, '3.10'),
-      '4.1': assumed(false, '3.10'),
-      '4.2': assumed(false, '3.10'),
-      '4.3': read(true, 'v4.3.5'),
-    },
-  }),
-  /** True if the new leader gets the settings as a command. If it ends meanwhile, only the declaration fails. */
-  configuresLeader: defineRow({
-    rules: ['QQ-2'],
-    source: 'rabbit_quorum_queue:start_cluster',
-    in: {
-      '3.10': assumed(false, '3.10'),
-      '3.11': assumed(false, '3.10'),
-      '3.12': assumed(false, '3.10'),
-      '3.13': assumed(false, '3.10'),
-      '4.0': read(true, 'v4.0.5'),
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5', { since: { patch: 6, value: true } }),
       '4.1': read(true, 'v4.1.8'),
       '4.2': read(true, 'v4.2.9'),
       '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: without confirms, a channel forgets a publish that the queue skipped because an earlier one is missing. */
+  forgetsSkippedPublishes: defineRow({
+    rules: ['QQ-13'],
+    step: 'publish',
+    source: 'rabbit_fifo_client:seq_applied',
+    in: {
+      '3.10': read(true, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8', { before: { patch: 5, value: true } }),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.5'),
+    },
+  }),
+  /** True: a declaration asks the nodes of the future members for their versions, and gives them 1 s. */
+  asksMembersVersions: defineRow({
+    rules: ['QQ-2'],
+    step: 'declare',
+    source: 'rabbit_quorum_queue:start_cluster',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** The time that a declaration waits for a queue whose first leader is on another node. */
+  remoteStartTimeoutUs: defineRow<number>({
+    rules: ['QQ-3'],
+    step: 'declare',
+    source: 'rabbit_quorum_queue:START_CLUSTER_RPC_TIMEOUT',
+    in: {
+      '3.10': read(7_000_000, 'v3.10.8'),
+      '3.11': read(60_000_000, 'v3.11.28', { before: { patch: 24, value: 7_000_000 } }),
+      '3.12': read(60_000_000, 'v3.12.14', { before: { patch: 7, value: 7_000_000 } }),
+      '3.13': read(60_000_000, 'v3.13.7'),
+      '4.0': read(60_000_000, 'v4.0.5'),
+      '4.1': read(60_000_000, 'v4.1.8'),
+      '4.2': read(60_000_000, 'v4.2.9'),
+      '4.3': read(60_000_000, 'v4.3.5'),
     },
   }),
 };

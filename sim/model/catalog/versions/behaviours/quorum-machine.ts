@@ -82,7 +82,7 @@ export const quorumMachine = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
-  /** True if channels on a lost node that returns are told who leads, and send pending commands again. */
+  /** True: when a lost node returns, the leader prompts its publishing channels to send pending commands again. */
   tellsReturned: defineRow({
     rules: ['Q4-16'],
     step: 'close',
@@ -259,6 +259,22 @@ export const quorumMachine = {
       '4.1': recorded(true, 'QQ-43: how often a message returns if the delivery limit is a string'),
       '4.2': assumed(false, '4.3'),
       '4.3': recorded(false, 'QQ-43: how often a message returns if the delivery limit is a string'),
+    },
+  }),
+  /** True: when a lost node returns, the leader also prompts the channels that only consume. */
+  tellsReturnedConsumers: defineRow({
+    rules: ['Q4-16'],
+    step: 'consume',
+    source: 'rabbit_fifo:apply (nodeup)',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
     },
   }),
 };

@@ -1,5 +1,5 @@
 /** The Raft groups of quorum queues, by release. */
-import { assumed, defineRow, read } from './cell.ts';
+import { defineRow, read } from './cell.ts';
 
 export const raft = {
   /** True: a quorum queue handles the end of a channel ahead of that channel's buffered publishes. */
@@ -25,12 +25,12 @@ export const raft = {
     source: 'ra_server_proc:FLUSH_COMMANDS_SIZE',
     in: {
       '3.10': read(25, 'ra v2.2.0'),
-      '3.11': assumed(25, '3.10'),
-      '3.12': assumed(25, '3.10'),
-      '3.13': assumed(25, '3.10'),
-      '4.0': assumed(25, '3.10'),
-      '4.1': assumed(25, '3.10'),
-      '4.2': assumed(25, '3.10'),
+      '3.11': read(16, 'ra v2.6.3'),
+      '3.12': read(16, 'ra v2.6.3'),
+      '3.13': read(16, 'ra v2.13.5'),
+      '4.0': read(16, 'ra v2.14.0'),
+      '4.1': read(16, 'ra v2.16.13'),
+      '4.2': read(16, 'ra v2.17.3'),
       '4.3': read(16, 'ra v3.1.10'),
     },
   }),
@@ -40,8 +40,8 @@ export const raft = {
     source: 'rabbit_quorum_queue:add_member',
     in: {
       '3.10': read(false, 'v3.10.8'),
-      '3.11': assumed(true, '3.13'),
-      '3.12': assumed(true, '3.13'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
       '3.13': read(true, 'v3.13.7'),
       '4.0': read(true, 'v4.0.5'),
       '4.1': read(true, 'v4.1.8'),
@@ -49,7 +49,7 @@ export const raft = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
-  /** True: the leader's role only goes to a voter to which all entries were sent. False: it can go to any member. */
+  /** True: a leader refuses to hand its role to a member that does not vote yet. */
   handsOverToVotersOnly: defineRow({
     rules: ['Q4-12'],
     source: 'ra_server:handle_leader',
@@ -59,22 +59,6 @@ export const raft = {
       '3.12': read(false, 'ra v2.6.3'),
       '3.13': read(false, 'ra v2.13.5'),
       '4.0': read(false, 'ra v2.14.0'),
-      '4.1': assumed(true, '4.3'),
-      '4.2': assumed(true, '4.3'),
-      '4.3': read(true, 'ra v3.1.10'),
-    },
-  }),
-  /** True: a follower whose connection was interrupted is no longer notified of a silent leader. False: it still is. */
-  unwatchesRegainedLeader: defineRow({
-    rules: ['Q4-8'],
-    step: 'confirm',
-    source: 'ra_server_proc:follower_leader_change',
-    in: {
-      '3.10': assumed(false, '3.10'),
-      '3.11': assumed(false, '3.10'),
-      '3.12': assumed(false, '3.10'),
-      '3.13': assumed(false, '3.10'),
-      '4.0': assumed(false, '3.10'),
       '4.1': read(true, 'ra v2.16.13'),
       '4.2': read(true, 'ra v2.17.3'),
       '4.3': read(true, 'ra v3.1.10'),
@@ -103,11 +87,11 @@ export const raft = {
     rules: ['Q4-40'],
     source: 'ra_server:process_pre_vote',
     in: {
-      '3.10': assumed(false, '3.10'),
-      '3.11': assumed(false, '3.10'),
-      '3.12': assumed(false, '3.10'),
-      '3.13': assumed(false, '3.10'),
-      '4.0': assumed(false, '3.10'),
+      '3.10': read(true, 'ra v2.2.0'),
+      '3.11': read(true, 'ra v2.6.3'),
+      '3.12': read(true, 'ra v2.6.3'),
+      '3.13': read(true, 'ra v2.13.5'),
+      '4.0': read(true, 'ra v2.14.0'),
       '4.1': read(true, 'ra v2.16.13'),
       '4.2': read(true, 'ra v2.17.3'),
       '4.3': read(true, 'ra v3.1.10'),
@@ -118,11 +102,11 @@ export const raft = {
     rules: ['Q4-40'],
     source: 'rabbit_quorum_queue:recover',
     in: {
-      '3.10': assumed(false, '3.10'),
-      '3.11': assumed(false, '3.10'),
-      '3.12': assumed(false, '3.10'),
-      '3.13': assumed(false, '3.10'),
-      '4.0': assumed(false, '3.10'),
+      '3.10': read(true, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
       '4.1': read(true, 'v4.1.8'),
       '4.2': read(true, 'v4.2.9'),
       '4.3': read(false, 'v4.3.5'),
@@ -143,19 +127,35 @@ export const raft = {
       '4.3': read('stands', 'v4.3.5'),
     },
   }),
-  /** True: a node in maintenance stops its leaders. */
-  drainsByStopping: defineRow({
-    rules: ['Q4-12'],
-    source: 'rabbit_maintenance:drain',
+  /** True: a node in maintenance waits for the successors of the leaders that it has stopped. */
+  drainAwaitsElections: defineRow({
+    rules: ['Q4-12', 'BRK-56'],
+    source:
+      'rabbit_maintenance:transfer_leadership_of_quorum_queues, rabbit_quorum_queue:transfer_leadership',
     in: {
-      '3.10': assumed(false, '3.10'),
-      '3.11': assumed(false, '3.10'),
-      '3.12': assumed(false, '3.10'),
-      '3.13': assumed(false, '3.10'),
-      '4.0': assumed(false, '3.10'),
-      '4.1': read(true, 'v4.1.8'),
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
       '4.2': read(true, 'v4.2.9'),
       '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: a leader refuses to hand its role to a member to which it has not sent all entries. */
+  handsOverToCurrentOnly: defineRow({
+    rules: ['Q4-12'],
+    source: 'ra_server:handle_leader',
+    in: {
+      '3.10': read(false, 'ra v2.2.0'),
+      '3.11': read(false, 'ra v2.6.3'),
+      '3.12': read(false, 'ra v2.6.3'),
+      '3.13': read(false, 'ra v2.13.5'),
+      '4.0': read(false, 'ra v2.14.0'),
+      '4.1': read(false, 'ra v2.16.13'),
+      '4.2': read(false, 'ra v2.17.3'),
+      '4.3': read(true, 'ra v3.1.10'),
     },
   }),
 };

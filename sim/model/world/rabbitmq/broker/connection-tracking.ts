@@ -7,6 +7,7 @@ import type { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { Vm } from '../../erlang/vm.ts';
 import { CONNECTION_COUNTER } from '../metadata/partitions/autoheal-actions.ts';
 import type { NodeContext } from './node-context.ts';
+import { findRunningNodes } from './running-nodes.ts';
 
 /** The kinds of counts. Each is taken for the name of a virtual host or a user. */
 export type TrackedCountKind = 'connections of vhost' | 'connections of user' | 'channels of user';
@@ -38,8 +39,10 @@ export function countTracked(
   done: (count: number) => void,
 ): void {
   const count = (vm: Vm): number => findTracking(vm)?.count(what, name) ?? 0;
-  process.callNodes(context.database.runningNodes(), count, (counts) =>
-    done([...counts.values()].reduce((sum, each) => sum + each, 0)),
+  findRunningNodes(context, process, (nodes) =>
+    process.callNodes(nodes, count, (counts) =>
+      done([...counts.values()].reduce((sum, each) => sum + each, 0)),
+    ),
   );
 }
 

@@ -46,13 +46,14 @@ export function consume(channel: Channel, method: BasicConsume): void {
     ...(noAck && { prefetchAsked: channel.prefetch }),
     arguments: method.arguments,
   };
-  subscribe(
-    channel,
-    queue,
-    spec,
-    () => channel.finish({ type: 'basic.consume-ok', channel: channel.channel, consumerTag }),
-    (error) => channel.refuse(error),
-  );
+  const reply = { type: 'basic.consume-ok', channel: channel.channel, consumerTag } as const;
+  let isAnswered = false;
+  const answerEarly = (): void => {
+    isAnswered = true;
+    channel.write(reply);
+  };
+  const succeeded = (): void => (isAnswered ? channel.end() : channel.finish(reply));
+  subscribe(channel, queue, spec, succeeded, (error) => channel.refuse(error), answerEarly);
 }
 
 function subscribe(
@@ -61,6 +62,7 @@ function subscribe(
   spec: ConsumeRequest,
   succeeded: () => void,
   failed: (error: ChannelError) => void,
+  accepted?: () => void,
 ): void {
   const attempt = (record: QueueRecord, retry: () => void): void => {
     const refusal =
@@ -73,7 +75,7 @@ function subscribe(
     if (crashes && !crashesLate) return failed(CHANNEL_CRASHED);
     const limiter = channel.limit.pid;
     const limited = limiter === null ? spec : { ...spec, limiter };
-    channel.getQueueClient(record).consume(record, limited, (outcome) => {
+    const done = (outcome: ChannelError | 'retry' | null): void => {
       if (outcome === 'retry') retry();
       else if (outcome !== null) failed(outcome);
       else if (crashes) failed(CHANNEL_CRASHED);
@@ -81,7 +83,8 @@ function subscribe(
         channel.consumers.set(spec.consumerTag, { queue, spec });
         succeeded();
       }
-    });
+    };
+    channel.getQueueClient(record).consume(record, limited, done, accepted);
   };
   tryOnQueue(channel, queue, attempt, (_why, error) => failed(error));
 }

@@ -20,6 +20,7 @@ export type MonitorBehaviour = Partial<
     | 'waitingWinnerYields'
     | 'skipsNeedlessDisconnect'
     | 'announcesOnNodeup'
+    | 'guardsConfirms'
   >
 >;
 

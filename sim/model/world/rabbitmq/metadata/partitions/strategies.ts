@@ -44,6 +44,17 @@ export function chooseStrategyFactory(handling: PartitionHandling): StrategyFact
   }
 }
 
+/** What is left of a strategy with Khepri: nothing triggers its actions, but channels still ask its guard (K-30). */
+export function createConfirmGuard(port: MonitorPort, handling: PartitionHandling): () => boolean {
+  const none = (): void => {};
+  const strategy = chooseStrategyFactory(handling)(port, {
+    pauseUntil: none,
+    upgradeToFullPartition: none,
+    autohealNodeDown: none,
+  });
+  return () => strategy.mayConfirm();
+}
+
 /** `ignore`: a node does nothing when it loses a peer. A partial partition becomes a full one (PAR-5, PAR-14). */
 function ignore(port: MonitorPort, actions: StrategyActions): PartitionStrategy {
   return {

@@ -23,6 +23,7 @@ import type {
   OpenStore,
   PresentStore,
 } from '../metadata-store.ts';
+import { createConfirmGuard } from '../../metadata/partitions/strategies.ts';
 import type { Refusal } from '../node-commands.ts';
 import { discover, type DiscoveredCluster } from '../peer-discovery.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
@@ -63,6 +64,7 @@ export function createKhepriStores(
 
 export class KhepriStore implements MetadataStore {
   readonly kind = 'khepri';
+  readonly partitionHandling: NodeSettings['partitionHandling'];
   private readonly name: string;
   private readonly discovery: PeerDiscovery | null;
   /** True: the disk has never been used, or it was emptied. */
@@ -72,7 +74,7 @@ export class KhepriStore implements MetadataStore {
   private latest: Khepri | undefined;
 
   constructor(
-    { name, schema, discovery, isEmpty = false }: NodeSettings,
+    { name, schema, discovery, partitionHandling, isEmpty = false }: NodeSettings,
     readonly safety: RaftSafety,
     public formation: Formation,
     /** All nodes of the experiment. */
@@ -82,6 +84,7 @@ export class KhepriStore implements MetadataStore {
     this.discovery = discovery === undefined || discovery.nodes.length === 0 ? null : discovery;
     this.isEmpty = isEmpty;
     this.name = name;
+    this.partitionHandling = partitionHandling;
     this.membersAtFirst = schema.map((member) => member.name);
   }
 
@@ -202,7 +205,11 @@ export class OpenKhepri implements OpenStore, PresentStore {
   }
 
   startMonitor(port: MonitorPort): void {
-    this.monitor = new PeerMonitor(port, this.running);
+    const guard =
+      port.behaviour.guardsConfirms === true
+        ? createConfirmGuard(port, this.store.partitionHandling)
+        : () => true;
+    this.monitor = new PeerMonitor(port, this.running, guard);
   }
 
   recover(context: NodeContext, steps: TaskProcess, done: () => void): void {

@@ -48,16 +48,13 @@ export class PeerMonitor extends ErlangProcess<PeerMonitorMailbox, StatusCall> i
     private readonly port: MonitorPort,
     /** Nodes whose application runs. */
     private readonly running: Set<string>,
+    readonly mayConfirm: () => boolean,
   ) {
     super(port.vm, NODE_MONITOR);
     port.vm.register(PEER_MONITOR, this);
     port.vm.monitorNodes(this);
     for (const node of running) this.watch(node);
     this.lookForMissing();
-  }
-
-  mayConfirm(): boolean {
-    return true;
   }
 
   announce(): void {

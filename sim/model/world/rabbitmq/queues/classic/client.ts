@@ -367,13 +367,14 @@ export class ClassicQueueClient implements QueueClient {
   // --- credit ------------------------------------------------------------------------------------------------
 
   private spend(replica: KnownReplica): void {
-    if (!replica.account.spend()) return;
+    if (!replica.account.spend() || !this.port.context.config.classicQueuesGrantCredit) return;
     this.port.context.vm.markRule(MIR_47);
     this.blockedReplicas += 1;
     if (this.blockedReplicas === 1) this.port.flow(true);
   }
 
   private unblocked(): void {
+    if (!this.port.context.config.classicQueuesGrantCredit) return;
     this.blockedReplicas -= 1;
     if (this.blockedReplicas === 0) this.port.flow(false);
   }

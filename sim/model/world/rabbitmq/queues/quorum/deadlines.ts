@@ -147,6 +147,7 @@ export function nodeReturned(state: FifoState, context: ApplyContext, node: stri
     if (enqueuer.isSuspected) suspected.add(enqueuer.pid);
     enqueuer.isSuspected = false;
   }
+  const publishers = [...suspected];
   for (const consumer of state.everyConsumer()) {
     const { status, id } = consumer;
     if (id.pid.node !== node || (status !== 'up' && status !== 'suspected')) continue;
@@ -158,10 +159,11 @@ export function nodeReturned(state: FifoState, context: ApplyContext, node: stri
     updateOrRemove(state, consumer);
   }
   for (const pid of suspected) context.effects.monitor(pid);
-  if (state.version.tellsReturned && suspected.size > 0) {
+  const prompted = state.version.tellsReturnedConsumers ? [...suspected] : publishers;
+  if (state.version.tellsReturned && prompted.length > 0) {
     const isSilent = context.effects.forgetsReturnedPublishers;
     context.records.markRule(isSilent ? QQ_40 : Q4_16);
-    if (!isSilent) for (const pid of suspected) context.effects.notifyLeaderChange(pid);
+    if (!isSilent) for (const pid of prompted) context.effects.notifyLeaderChange(pid);
   }
   activateNext(state, context);
 }

@@ -36,6 +36,7 @@ const { QQ_10, QQ_11, QQ_12, QQ_13, QQ_14, QQ_15, QQ_30 } = rulesByName;
 /** Pending commands of a slow channel (QQ-14), and the time for each member in its search for the leader (QQ-12). */
 const SOFT_LIMIT = 32;
 const FIND_LEADER_TIMEOUT_US = 500_000;
+const MEMBERS_TIMEOUT_US = 5_000_000;
 /** Time that a synchronous command waits, in addition to `net_ticktime`. */
 const BEYOND_TICKTIME_US = 5_000_000;
 
@@ -291,7 +292,9 @@ export class FifoClient {
   handleEvent({ from, event }: QuorumEvent, deleted: (client: FifoClient) => void): void {
     switch (event.kind) {
       case 'applied':
-        return this.applied(from, event.commands);
+        if (from === this.leader || !this.port.context.config.resendsOnNewLeadersAnswer)
+          return this.applied(from, event.commands);
+        return this.appliedByOther(from, event.commands);
       case 'delivery':
         return this.consumption.take(from, event.tag, event.items);
       case 'timed_out':
@@ -310,6 +313,17 @@ export class FifoClient {
     }
   }
 
+  /** Answers of another leader than the known one. They may be stale, so the channel asks who leads (QQ-12). */
+  private appliedByOther(from: string, commands: readonly Applied[]): void {
+    const { leader: former } = this;
+    this.applied(from, commands);
+    askLeader({ ...this.leaderCall(MEMBERS_TIMEOUT_US), members: [from] }, (answer) => {
+      if ('error' in answer || answer.leader === former) return;
+      this.leader = answer.leader;
+      this.resendAll();
+    });
+  }
+
   /** Handles the leader's answers: forgets the commands, and tells the channel which publishes are confirmed. */
   private applied(from: string, commands: readonly Applied[]): void {
     this.leader = from;
@@ -321,7 +335,8 @@ export class FifoClient {
         // An earlier enqueue was lost on the way. This one waits until the earlier one is sent again (QQ-13).
         this.port.context.vm.markRule(QQ_13);
         this.noteHeldUp(commandNumber, from);
-        if (pending.confirmNumber > 0 || pending.command.kind === 'enqueue') continue;
+        // Older versions forget it if it needs no confirm, which leaves a gap that is never filled.
+        if (pending.confirmNumber > 0 || !this.port.context.config.forgetsSkippedPublishes) continue;
       }
       this.pending.delete(commandNumber);
       if (pending.confirmNumber > 0) confirmed = appendTo(confirmed, pending.confirmNumber);

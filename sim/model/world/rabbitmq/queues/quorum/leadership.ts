@@ -41,12 +41,13 @@ function listLedQueues(supervisor: MemberSupervisor | undefined, { database }: N
   );
 }
 
-/** Stops the leaders that another node can replace, waits for their successors, and stops the other members. */
+/** Stops the leaders that another node can replace, and then the other members. */
 export function stopMembers(context: NodeContext, caller: ErlangProcess, done: () => void): void {
   const { database, node, vm } = context;
   const supervisor = MemberSupervisor.running(vm, SUPERVISOR);
   const others = excludeDrained(database, database.runningNodes()).filter((other) => other !== node);
   const led = others.length === 0 ? [] : listLedQueues(supervisor, context);
+  vm.markRule(BRK_56);
   const because = vm.why.acts(caller);
   for (const { name } of led) supervisor!.member(toGroupName(name))!.shutdownFor(because);
   const awaitLeader = (record: QueueRecord, next: () => void): void => {
@@ -59,23 +60,5 @@ export function stopMembers(context: NodeContext, caller: ErlangProcess, done: (
     done();
   };
   // The supervisor answers after the members have ended. So the other members know of the end before they are asked.
-  caller.sleep(1, () => inTurn(led, awaitLeader, stopOthers));
-}
-
-/** Transfers the leaders on this node to other nodes, then stops the members that are left on this node. */
-export function drainMembers(context: NodeContext, caller: ErlangProcess, done: () => void): void {
-  const { database, node, vm } = context;
-  const supervisor = MemberSupervisor.running(vm, SUPERVISOR);
-  const random = vm.simulation.random.stream(`maintenance/${node}`);
-  const transfer = (record: QueueRecord, next: () => void): void => {
-    vm.markRule(BRK_56);
-    const others = listMemberNodes(record).filter((name) => name !== node && database.isRunning(name));
-    const candidates = excludeDrained(database, others);
-    if (candidates.length === 0) next();
-    else leadership.transfer(context, caller, record, random.pick([...candidates]), next);
-  };
-  inTurn(listLedQueues(supervisor, context), transfer, () => {
-    supervisor?.stopFollowers(vm.why.acts(caller));
-    done();
-  });
+  caller.sleep(1, () => inTurn(context.config.drainAwaitsElections ? led : [], awaitLeader, stopOthers));
 }

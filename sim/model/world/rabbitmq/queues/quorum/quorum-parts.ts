@@ -22,12 +22,6 @@ export interface QuorumParts {
   readonly client: ClientParts;
   /** A member that is only in the record, as after a failed declaration, waits for a leader or stands for election. */
   readonly anew: 'waits' | 'stands';
-  readonly declaring: DeclaringParts;
-  /**
-   * The way in which a node in maintenance gives up its leaders. `transfer`: it hands each to a random member (BRK-56).
-   * `stop`: it stops them, and the other members elect new ones (Q4-12).
-   */
-  readonly drainsBy: 'transfer' | 'stop';
   config(context: NodeContext, record: QueueRecord): FifoConfig;
 }
 
@@ -36,6 +30,7 @@ export interface FifoVersion extends Pick<
   Behaviours,
   | 'returnsHandOver'
   | 'tellsReturned'
+  | 'tellsReturnedConsumers'
   | 'failuresTravel'
   | 'limitsFailures'
   | 'purgesDeadLetters'
@@ -64,19 +59,6 @@ interface FifoRules {
   readonly purge: Rule;
   /** Messages wait by priority. Absent in versions without priorities. */
   readonly priorities?: Rule;
-}
-
-/** Time that `ra:start_cluster` gives each node. */
-const START_TIMEOUT_US = 5_000_000;
-
-/** Times that a declaration waits for silent nodes. */
-export interface DeclaringParts {
-  /** Time limits of the rounds in which all nodes are asked whether they run, before anything is written. */
-  readonly looksUs: readonly number[];
-  /** Time for a member to start; null: until its node is declared down. */
-  readonly startUs: number | null;
-  /** True if the new leader gets the settings as a command. If it ends meanwhile, only the declaration fails. */
-  readonly configuresLeader: boolean;
 }
 
 /** Differences in the channel's part of quorum queues. */
@@ -127,6 +109,7 @@ function buildFifoVersion(version: Behaviours): FifoVersion {
     priorities: version.quorumPriorities,
     returnsHandOver: version.returnsHandOver,
     tellsReturned: version.tellsReturned,
+    tellsReturnedConsumers: version.tellsReturnedConsumers,
     failuresTravel: version.failuresTravel,
     limitsFailures: version.limitsFailures,
     purgesDeadLetters: version.purgesDeadLetters,
@@ -140,24 +123,23 @@ function buildFifoVersion(version: Behaviours): FifoVersion {
 }
 
 function buildRaftRules(version: Behaviours): RaftRules {
-  const citeIf = (holds: boolean, id: string): Rule | undefined => (holds ? getRule(id) : undefined);
   return {
     membership: getRule('QQ-2'),
     majority: getRule('QQ-3'),
-    commit: getRule(version.hasTimedQuorumQueues ? 'Q4-6' : 'QQ-4'),
+    commit: version.hasTimedQuorumQueues ? getRule('Q4-6') : getRule('QQ-4'),
     election: getRule('QQ-5'),
     detection: getRule('QQ-6'),
     oldLeader: getRule('QQ-7'),
     replication: getRule('QQ-9'),
-    redirection: getRule(version.resendAfterUs === null ? 'Q4-16' : 'QQ-12'),
+    redirection: version.resendAfterUs === null ? getRule('Q4-16') : getRule('QQ-12'),
     leaderChange: getRule('QQ-19'),
     restart: getRule('QQ-27'),
-    trustsOwnLog: citeIf(version.trustsOwnLog, 'QQ-29'),
-    learning: citeIf(version.newMembersLearn, 'Q4-4'),
-    handover: citeIf(version.handsOverToVotersOnly, 'Q4-12'),
-    unwatched: citeIf(version.unwatchesRegainedLeader, 'Q4-8'),
-    downOvertakes: citeIf(version.closeOvertakesPublishes, 'QQ-31'),
-    groupsOfOneName: citeIf(version.confusesGroupsOfOneName, 'Q4-40'),
+    trustsOwnLog: version.trustsOwnLog ? getRule('QQ-29') : undefined,
+    learning: version.newMembersLearn ? getRule('Q4-4') : undefined,
+    handover: version.handsOverToVotersOnly ? getRule('Q4-12') : undefined,
+    handsOverToLaggards: !version.handsOverToCurrentOnly,
+    downOvertakes: version.closeOvertakesPublishes ? getRule('QQ-31') : undefined,
+    groupsOfOneName: version.confusesGroupsOfOneName ? getRule('Q4-40') : undefined,
     keepsFormerLogs: version.keepsFormerLogs || undefined,
   };
 }
@@ -171,14 +153,10 @@ function buildConfig({ config }: NodeContext, record: QueueRecord): FifoConfig {
 }
 
 export function getQuorumParts(version: Behaviours): QuorumParts {
-  const { configuresLeader } = version;
   return {
     fifo: buildFifoVersion(version),
     raft: buildRaftRules(version),
     batchSize: version.raftBatchSize,
-    declaring: version.declaresPatiently
-      ? { looksUs: [10_000_000, 1_000_000], startUs: null, configuresLeader }
-      : { looksUs: [], startUs: START_TIMEOUT_US, configuresLeader },
     client: {
       members: version.findsLeaderLocally
         ? listMembersLocalFirst
@@ -189,7 +167,6 @@ export function getQuorumParts(version: Behaviours): QuorumParts {
       tellsAcquiredCount: version.tellsAcquiredCount,
     },
     anew: version.memberWithoutLog,
-    drainsBy: version.drainsByStopping ? 'stop' : 'transfer',
     config: buildConfig,
   };
 }

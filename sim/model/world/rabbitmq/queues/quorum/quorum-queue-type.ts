@@ -16,10 +16,8 @@ import type {
   StatisticsResult,
 } from '../../broker/queue-type.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
-import type { Vm } from '../../../erlang/vm.ts';
-import { allAtOnce, inTurn } from '../../../../kernel/callbacks.ts';
+import { findRunningNodes, pollNodes } from '../../broker/running-nodes.ts';
 import { perform, wait, type Task } from '../../../../kernel/task.ts';
-import { Priority } from '../../../../kernel/simulation.ts';
 import { processCommand } from '../../../raft/leader-calls.ts';
 import {
   MemberSupervisor,
@@ -41,7 +39,7 @@ import {
 import { checkReplicatedProperties } from '../shared/replicated-properties.ts';
 import type { AskCheckedOut, AskStatistics, FifoCommand, FifoReply, ReturnCommand } from './commands.ts';
 import { eraseLog } from './erase-log.ts';
-import { drainMembers, leadership, stopMembers } from './leadership.ts';
+import { leadership, stopMembers } from './leadership.ts';
 import { createMembership, deleteMembers, isCritical } from './membership.ts';
 import { QuorumQueueClient } from './quorum-client.ts';
 import {
@@ -70,9 +68,7 @@ declare module '../../../raft/state-machine.ts' {
   }
 }
 
-const START_CLUSTER_TIMEOUT_US = 7_000_000;
-/** Time limit in versions that wait for each member until its node is declared down. */
-const PATIENT_CLUSTER_TIMEOUT_US = 60_000_000;
+const VERSIONS_TIMEOUT_US = 1_000_000;
 const STAT_TIMEOUT_US = 250_000;
 const COMMAND_TIMEOUT_US = 30_000_000;
 /** Interval of the leader's ticks (`quorum_tick_interval`). */
@@ -143,8 +139,16 @@ class QuorumQueueType implements QueueType {
     const nodes = placeQueue(context, record);
     const wanted: QueueRecord = { ...record, quorum: { cluster: this.safety.newCluster(), nodes } };
     const start = (): void => this.startCluster(context, caller, wanted, done);
-    lookAround(context, caller, this.parts.declaring.looksUs, () =>
-      createQueue(context, caller, wanted, start, done),
+    const asked = context.config.asksMembersVersions ? nodes.filter((node) => node !== context.node) : [];
+    // A silent node that is not declared down yet delays both questions, before anything is written (QQ-2).
+    findRunningNodes(context, caller, () =>
+      pollNodes(
+        caller,
+        asked,
+        () => true,
+        VERSIONS_TIMEOUT_US,
+        () => createQueue(context, caller, wanted, start, done),
+      ),
     );
   }
 
@@ -158,10 +162,9 @@ class QuorumQueueType implements QueueType {
     done: DeclareCallback,
   ): void {
     const { name } = record;
-    const { startUs: patienceUs, configuresLeader } = this.parts.declaring;
     const spec = this.buildMemberSpec(context, record);
     const leader = spec.members[0]!;
-    const request: RaftSupervisorCall = { type: 'start_cluster', spec, patienceUs };
+    const request: RaftSupervisorCall = { type: 'start_cluster', spec };
     const failed = (reason: string): void => {
       context.vm.markRule(QQ_3);
       const text =
@@ -173,12 +176,11 @@ class QuorumQueueType implements QueueType {
       Reconciler.changed(context);
       done({ record: context.database.read(rabbitQueue, name) ?? record, existing: false });
     };
-    const timeoutUs = patienceUs === null ? PATIENT_CLUSTER_TIMEOUT_US : START_CLUSTER_TIMEOUT_US;
+    const timeoutUs = context.config.remoteStartTimeoutUs;
     caller.call({ node: leader, name: SUPERVISOR }, request, {
       reply: (answer) => {
         if (answer !== 'ok') return failed(answer);
         noteDeclared(context, record, leader);
-        if (!configuresLeader) return declared();
         // The declaration fails if the leader ends meanwhile.
         this.configure(context, caller, record, leader, (isAlive) =>
           isAlive ? declared() : done({ code: 541, text: '' }),
@@ -334,8 +336,7 @@ class QuorumQueueType implements QueueType {
   }
 
   drain(context: NodeContext, caller: ErlangProcess, done: () => void): void {
-    const drain = this.parts.drainsBy === 'stop' ? stopMembers : drainMembers;
-    drain(context, caller, done);
+    stopMembers(context, caller, done);
   }
 
   /** Starts members that were stopped for maintenance. A recorded leader only starts with the node's next start. */
@@ -366,37 +367,4 @@ function placeQueue(context: NodeContext, record: QueueRecord): string[] {
   return placeMembers(context, size, listMemberNodes, (members) =>
     isBalanced(context, record) ? findLeastLeading(context, members.toSorted(), getLeaderNode) : context.node,
   );
-}
-
-/**
- * Asks all other nodes whether they run, once for each time limit. Each round ends when all nodes have answered, or at
- * its limit. So a silent node that is not declared down yet delays a declaration (Q4-2).
- */
-function lookAround(
-  { vm, database, node }: NodeContext,
-  caller: ErlangProcess,
-  limitsUs: readonly number[],
-  done: () => void,
-): void {
-  const look = (limitUs: number, next: () => void): void => {
-    const others = database.members().filter((other) => other !== node);
-    if (others.length === 0) next();
-    else caller.blockUntil((resumeWith) => askAll(vm, others, limitUs, () => resumeWith(next)));
-  };
-  inTurn(limitsUs, look, done);
-}
-
-/** Asks these nodes whether they run. Calls `over` when all have answered, or at the time limit. */
-function askAll(vm: Vm, nodes: readonly string[], limitUs: number, over: () => void): void {
-  let isOver = false;
-  const end = (): void => {
-    if (isOver) return;
-    isOver = true;
-    vm.simulation.cancel(timer);
-    over();
-  };
-  const timer = vm.simulation.after(limitUs, Priority.timer, end);
-  const ask = (node: string, answered: () => void): void =>
-    vm.remoteCall(node, () => true, { reply: answered, failed: answered });
-  allAtOnce(nodes, ask, end);
 }

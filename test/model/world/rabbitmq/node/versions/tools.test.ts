@@ -344,7 +344,7 @@ settle: 10s
   };
   expect(statesOn('4.3', '[rabbit1, rabbit2]')).toEqual(['noproc', 'pre_vote']);
   expect(statesOn('4.3', '[rabbit1, rabbit2, rabbit3]')).toEqual(['follower', 'follower', 'leader']);
-  expect(statesOn('3.10', '[rabbit1, rabbit2]')).toEqual(['follower', 'leader']);
+  expect(statesOn('3.10', '[rabbit1, rabbit2]')).toEqual(['noproc', 'pre_vote']);
 });
 
 test('4.3 accepts policies for queues of one type, and settings for streams', () => {
