@@ -136,7 +136,7 @@ class SimulatedBroker implements BrokerAccess {
 
   async awaitTimeouts(): Promise<void> {
     const { queuesTimeConsumers } = this.cluster.broker.node(NODE).version;
-    this.advance(TIMEOUT_CHECK_US[queuesTimeConsumers === true ? 'byQueue' : 'byChannel']);
+    this.advance(TIMEOUT_CHECK_US[queuesTimeConsumers ? 'byQueue' : 'byChannel']);
   }
 
   async operate(step: OperatorStep): Promise<boolean> {

@@ -312,7 +312,7 @@
 - rule: BRK-38
   breaks: 'goes on with what was ready when the active consumer is cancelled'
   file: sim/model/world/rabbitmq/queues/classic/leader.ts
-  original: 'if (!removed || this.context.config.deliversAfterCancel !== true) return;'
+  original: 'if (!removed || !this.context.config.deliversAfterCancel) return;'
   replacement: ''
   noticed_by: { file: test/model/world/rabbitmq/queues/classic/single-active.test.ts, test: 'after a cancel of the active consumer' }
 

@@ -24,8 +24,8 @@
 - rule: C4-11
   breaks: 'consumes again for the consumers of a lost queue'
   file: sim/model/world/rabbitmq/broker/consuming.ts
-  original: 'const isCancelled = config.cancelsLostConsumers === true;'
-  replacement: 'const isCancelled = config.cancelsLostConsumers !== true;'
+  original: 'const isCancelled = config.cancelsLostConsumers;'
+  replacement: 'const isCancelled = !config.cancelsLostConsumers;'
   noticed_by: { file: test/model/world/rabbitmq/node/versions/classic-home.test.ts, test: 'C4-11' }
 
 - rule: C4-13
@@ -59,7 +59,7 @@
 - rule: C4-24
   breaks: 'takes the first storage version'
   file: sim/model/world/rabbitmq/broker/queue-arguments.ts
-  original: '(value === 1 && refusesFirstStorage !== true)'
+  original: '(value === 1 && !refusesFirstStorage)'
   replacement: 'value === 1'
   noticed_by: { file: test/model/world/rabbitmq/node/versions/deprecated.test.ts, test: '4.3 refuses x-queue-version 1, but accepts x-queue-mode' }
 

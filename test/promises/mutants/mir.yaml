@@ -73,7 +73,7 @@
 - rule: MIR-11
   breaks: 'lets direct copies and the ring wait in one line'
   file: sim/model/world/rabbitmq/queues/mirrored/mirror.ts
-  original: 'const ofRing = this.context.config.mirrorsKeepOrder === true ? 0 : 5;'
+  original: 'const ofRing = this.context.config.mirrorsKeepOrder ? 0 : 5;'
   replacement: 'const ofRing = 0;'
   noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/survivors.test.ts, test: 'MIR-11: a busy mirror handles messages from the ring' }
 
@@ -347,7 +347,7 @@
 - rule: MIR-47
   breaks: 'spends one credit for a message to a mirror'
   file: sim/model/world/rabbitmq/queues/classic/client.ts
-  original: 'if (context.config.mirrorsKeepOrder !== true) this.spend(mirror);'
+  original: 'if (!context.config.mirrorsKeepOrder) this.spend(mirror);'
   replacement: ''
   noticed_by: { file: test/model/world/rabbitmq/queues/classic/client.test.ts, test: 'MIR-47: a channel is blocked at the 200th publish by a silent' }
 

@@ -270,21 +270,21 @@
 - rule: PAR-35
   breaks: 'keeps a waiting winner waiting'
   file: sim/model/world/rabbitmq/metadata/partitions/autoheal.ts
-  original: 'waitingWinnerYields !== true'
+  original: '!waitingWinnerYields'
   replacement: 'waitingWinnerYields !== null'
   noticed_by: { file: test/model/world/rabbitmq/metadata/partitions/decision.test.ts, test: 'PAR-35: a waiting winner restarts' }
 
 - rule: PAR-37
   breaks: 'announces itself in every version'
   file: sim/model/world/rabbitmq/metadata/partitions/node-monitor.ts
-  original: 'announcesOnNodeup !== true'
+  original: '!announcesOnNodeup'
   replacement: 'announcesOnNodeup === null'
   noticed_by: { file: test/model/world/rabbitmq/node/versions/partition-handling.test.ts, test: 'PAR-37: from 4.2 on' }
 
 - rule: PAR-38
   breaks: 'stops without the lock'
   file: sim/model/world/rabbitmq/node/mnesia/mnesia-store.ts
-  original: 'locksFlagsToStop !== true'
+  original: '!locksFlagsToStop'
   replacement: 'locksFlagsToStop !== null'
   noticed_by: { file: test/model/world/rabbitmq/node/versions/partition-handling.test.ts, test: 'PAR-38: from 3.13 on' }
 

@@ -131,6 +131,6 @@
 - rule: S4-25
   breaks: 'stores at-most-once dead letters in every version'
   file: sim/model/world/rabbitmq/queues/stream/stream-queue-type.ts
-  original: 'context.config.streamsIgnoreDeadLetters === true'
+  original: 'context.config.streamsIgnoreDeadLetters'
   replacement: 'false'
   noticed_by: { file: test/model/world/rabbitmq/queues/stream/run.test.ts, test: 'messages that are dead-lettered to a stream' }

@@ -196,7 +196,7 @@ export function addTypeArguments(at: Checker, { type, arguments: table }: TypedQ
 
 type Has = (version: Version) => boolean;
 const keepsTime: Has = ({ hasTimedQuorumQueues }) => hasTimedQuorumQueues;
-const hasTimeouts: Has = ({ hasConsumerTimeouts }) => hasConsumerTimeouts === true;
+const hasTimeouts: Has = ({ hasConsumerTimeouts }) => hasConsumerTimeouts;
 
 function checkValues(
   at: Checker,
@@ -332,7 +332,7 @@ export function checkOperatorDefinition(at: Checker, definition: FieldTable): Fi
     // Later versions have these, too.
     'overflow',
     'queue-version',
-    ...(operatorsMirrorQueues === true ? ['ha-mode', 'ha-params', 'ha-sync-mode'] : []),
+    ...(operatorsMirrorQueues ? ['ha-mode', 'ha-params', 'ha-sync-mode'] : []),
   ];
   for (const key of Object.keys(definition))
     if (policyKeys.has(key) && !allowed.includes(key))

@@ -113,7 +113,7 @@ function planFlagsBefore({ to }: Hop, olds: readonly string[], isMirrored: boole
  * the flags of the cluster when they join it.
  */
 function listInitialNodeFlags({ before, after }: Hop): readonly string[] | null {
-  return after.takesFlagsOnJoin === true ? null : listInitialFlags(before);
+  return after.takesFlagsOnJoin ? null : listInitialFlags(before);
 }
 
 /** Commands that add or remove the replicas of streams on a node. `rabbitmq-queues` leaves streams out. */

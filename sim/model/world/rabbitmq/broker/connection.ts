@@ -224,7 +224,7 @@ export class Connection extends ErlangProcess<ConnectionMailbox> implements Sock
       this.isAdmitted = true;
       this.node.context.counters?.connectionOpened();
       this.say({ type: 'connection.open-ok' });
-      if (!this.isDirect || node.context.config.blocksDirectConnections === true)
+      if (!this.isDirect || node.context.config.blocksDirectConnections)
         this.gate.begin(node.alarms.register(this.pid));
       else this.vm.markRule(BRK_60);
     });

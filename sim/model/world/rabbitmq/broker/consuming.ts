@@ -71,7 +71,7 @@ function subscribe(
     if (refusal !== null) return failed(refusal);
     const crashes = channel.hasForeignState(record);
     // Newer versions touch the state only after a classic queue has accepted the consumer.
-    const crashesLate = channel.context.config.trustsQueueState === true && record.type === 'classic';
+    const crashesLate = channel.context.config.trustsQueueState && record.type === 'classic';
     if (crashes && !crashesLate) return failed(CHANNEL_CRASHED);
     const limiter = channel.limit.pid;
     const limited = limiter === null ? spec : { ...spec, limiter };
@@ -108,7 +108,7 @@ export function cancel(channel: Channel, method: BasicCancel): void {
  */
 export function recoverConsumers(channel: Channel, queue: string, because: number): void {
   const { vm, config } = channel.context;
-  const isCancelled = config.cancelsLostConsumers === true;
+  const isCancelled = config.cancelsLostConsumers;
   vm.markRule(isCancelled ? C4_11 : MIR_43);
   const lost = [...channel.consumers.values()].filter((consumer) => consumer.queue === queue);
   lost.sort((a, b) => (a.spec.consumerTag < b.spec.consumerTag ? -1 : 1));

@@ -181,14 +181,14 @@ export function createDeadLetter(
     ...(expirationMs !== undefined && { 'original-expiration': String(expirationMs) }),
   };
   const replacesKeys = target.routingKey !== null;
-  const removesHeader = replacesKeys && context.config.hasMessageContainers !== true;
+  const removesHeader = replacesKeys && !context.config.hasMessageContainers;
   return addressDeadLetter(context, message, target, routingKey, {
     ...others,
     ...(replacesKeys && others.senderKeys && { senderKeys: { ...others.senderKeys, active: [] } }),
     headers: {
       ...addDeath(context, removesHeader ? omitKey(headers, 'CC') : headers, death),
       // The versions that keep deaths apart from the headers also tell of the last one.
-      ...(context.config.turnsDeathsRound !== true && buildDeathHeaders('last', death)),
+      ...(!context.config.turnsDeathsRound && buildDeathHeaders('last', death)),
     },
   });
 }
@@ -199,7 +199,7 @@ function listVisibleKeys(
   { routingKey, properties }: BasicMessage,
 ): readonly string[] {
   const { headers = NO_HEADERS, senderKeys } = properties;
-  if (config.hasMessageContainers !== true) return [routingKey, ...listHeaderKeys(headers, 'CC')];
+  if (!config.hasMessageContainers) return [routingKey, ...listHeaderKeys(headers, 'CC')];
   const keys = [routingKey, ...(senderKeys?.active ?? [])];
   for (const blind of senderKeys?.blind ?? []) if (keys.includes(blind)) keys.splice(keys.indexOf(blind), 1);
   return keys;
@@ -234,7 +234,7 @@ function stripClientDeaths(
   { flow }: BasicMessage,
   headers: FieldTable,
 ): FieldTable {
-  if (!flow || config.countsOwnDeaths !== true || headers['x-death'] === undefined) return headers;
+  if (!flow || !config.countsOwnDeaths || headers['x-death'] === undefined) return headers;
   vm.markRule(B4_13);
   return omitKey(headers, 'x-death');
 }
@@ -245,13 +245,13 @@ function stripClientDeaths(
  */
 function addDeath({ config, vm }: NodeContext, headers: FieldTable, death: FieldTable): FieldTable {
   let earlier = readDeaths(headers);
-  if (config.turnsDeathsRound === true && earlier.length > 1) {
+  if (config.turnsDeathsRound && earlier.length > 1) {
     vm.markRule(BRK_59);
     earlier = earlier.toReversed();
   }
   if (earlier.length === 0) {
     // Without containers, any `x-death` header counts as an earlier death, even an invalid one.
-    const isFirst = config.hasMessageContainers === true || headers['x-death'] === undefined;
+    const isFirst = config.hasMessageContainers || headers['x-death'] === undefined;
     return { ...headers, ...(isFirst && buildDeathHeaders('first', death)), 'x-death': [death] };
   }
   const isSame = (other: FieldTable): boolean =>

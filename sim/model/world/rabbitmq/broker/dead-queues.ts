@@ -64,7 +64,7 @@ export function purgeDeadQueues(
 }
 
 function isKept({ config, vm }: NodeContext, { durable }: QueueRecord): boolean {
-  if (!durable || config.keepsLostQueues !== true) return false;
+  if (!durable || !config.keepsLostQueues) return false;
   vm.markRule(V40_1);
   return true;
 }

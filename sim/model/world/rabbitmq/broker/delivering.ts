@@ -135,7 +135,7 @@ export class Delivering {
   /** The time for which a client may hold a message of this queue: the limit of the queue, or else of the node. */
   private getTimeoutUs(queue: string): number | null {
     const { config, database } = this.channel.node.context;
-    const record = config.hasConsumerTimeouts === true ? database.read(rabbitQueue, queue) : undefined;
+    const record = config.hasConsumerTimeouts ? database.read(rabbitQueue, queue) : undefined;
     return (
       (record === undefined ? null : readTimeSetting(record, 'consumer-timeout')) ?? config.consumerTimeoutUs
     );
@@ -147,7 +147,7 @@ export class Delivering {
     const { context } = this.channel.node;
     const oldest = this.unacked.oldest();
     if (oldest === undefined || this.channel.closing) return;
-    if (context.config.queuesTimeConsumers === true) return context.vm.markRule(B4_10);
+    if (context.config.queuesTimeConsumers) return context.vm.markRule(B4_10);
     const timeoutUs = this.getTimeoutUs(oldest.delivery.queue);
     if (timeoutUs !== null && context.vm.simulation.nowUs - oldest.deliveredAtUs > timeoutUs) {
       context.vm.markRule(BRK_35);

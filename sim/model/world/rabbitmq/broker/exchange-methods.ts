@@ -121,7 +121,7 @@ export function deleteExchange(operation: Operation, method: ExchangeDelete): vo
       if (ifUnused && isSource(transaction, name))
         return errors.preconditionFailed(`${errors.formatExchange(name)} in use`);
       removeExchange(transaction, name, {
-        keepsBuckets: operation.context.config.keepsStaleBuckets === true,
+        keepsBuckets: operation.context.config.keepsStaleBuckets,
       });
       return null;
     });

@@ -40,7 +40,7 @@ const priority = integer(
   (value) => negative(value) ?? (value > PRIORITY_MAX ? `{max_value_exceeded,${value}}` : null),
 );
 const version = integer((value, { refusesFirstStorage }) => {
-  const isKnown = value === 2 || (value === 1 && refusesFirstStorage !== true);
+  const isKnown = value === 2 || (value === 1 && !refusesFirstStorage);
   return negative(value) ?? (isKnown ? null : `"unsupported queue version '${value}'"`);
 });
 const mode = text((value) =>
@@ -146,7 +146,7 @@ function findFirstRefusal(
   for (const [argument, check] of checks) {
     const value = args[argument];
     if (value === undefined || !own.includes(argument)) continue;
-    if (argument === 'x-queue-mode' && settings.ignoresQueueModes === true) continue;
+    if (argument === 'x-queue-mode' && settings.ignoresQueueModes) continue;
     const complaint = check(value, nameType(args, argument), args, settings);
     if (complaint !== null) return invalid(argument, queue, `: ${complaint}`);
   }

@@ -125,7 +125,7 @@ function hasRelaxedChecks(
 ): boolean {
   if (config.relaxesRedeclaration !== true || record.type !== 'quorum') return false;
   const hasDefault =
-    config.comparesDefaultType === true || getDefaultQueueType(database, getVhost(record.name)) !== undefined;
+    config.comparesDefaultType || getDefaultQueueType(database, getVhost(record.name)) !== undefined;
   return (hasDefault ? typed : written).arguments['x-queue-type'] === 'classic';
 }
 
@@ -144,7 +144,7 @@ function applyDefaultType(
 ): QueueDeclare {
   const { durable, exclusive, autoDelete, arguments: args } = method;
   if (args['x-queue-type'] !== undefined) return method;
-  const isImplied = config.defaultQueueType === 'classic' && config.comparesDefaultType !== true;
+  const isImplied = config.defaultQueueType === 'classic' && !config.comparesDefaultType;
   const defaultQueueType =
     getDefaultQueueType(database, getVhost(queue)) ?? (isImplied ? undefined : config.defaultQueueType);
   const isClassic = !durable || exclusive || autoDelete;
@@ -187,7 +187,7 @@ function create(operation: Operation, name: string, method: QueueDeclare, durabl
       errors.preconditionFailed(`invalid arg 'x-queue-type' for ${errors.formatQueue(name)}: ${reason}`),
     );
   }
-  const addsType = context.config.checksWithQueueType === true && !('x-queue-type' in method.arguments);
+  const addsType = context.config.checksWithQueueType && !('x-queue-type' in method.arguments);
   const checked = addsType ? addQueueType(method.arguments, type.name) : method.arguments;
   const complaint =
     checkArguments(name, type.name, checked, context.config) ??

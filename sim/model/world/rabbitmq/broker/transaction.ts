@@ -67,7 +67,7 @@ export class ChannelTransaction {
 
   /** `basic.nack` and `basic.reject` only differ in versions whose queues distinguish failures from returns (Q4-27). */
   private classify(operation: SettleOperation): SettleOperation {
-    if (this.channel.context.config.tellsNackFromReject === true) return operation;
+    if (this.channel.context.config.tellsNackFromReject) return operation;
     if (operation === 'release') return 'requeue';
     return operation === 'pass_over' ? 'discard' : operation;
   }

@@ -160,7 +160,7 @@ export class ApplicationMaster {
   /** The members that are connected, but whose Mnesia is apart from this node's. They may count as running (CLU-30). */
   listPeersApart(): readonly string[] {
     const { config, database } = this.context;
-    if (config.asksWhoIsRunning !== true || database.group !== undefined) return [];
+    if (!config.asksWhoIsRunning || database.group !== undefined) return [];
     const connected = this.vm.connectedNodes();
     return database
       .members()

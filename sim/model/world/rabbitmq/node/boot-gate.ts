@@ -140,7 +140,7 @@ export function mayJoin(node: VersionedNode, target: string): boolean {
   const seed = node.everyNode().find(({ name }) => name === target);
   const isAnswering = seed?.application?.isUp === true && node.vm?.why.apart(target) === 0;
   if (!isAnswering || seed.settings.version.name === version.name) return true;
-  const may = fits(node, seed) && (version.takesFlagsOnJoin === true || fits(seed, node));
+  const may = fits(node, seed) && (version.takesFlagsOnJoin || fits(seed, node));
   if (!may) node.vm?.markRule(U_4);
   return may;
 }

@@ -453,7 +453,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     for (const path of this.disk.list('')) this.disk.remove(path);
     this.resources.wiped();
     this.store.forget();
-    if (kind === 'joined' && this.settings.version.takesFlagsOnJoin === true) this.flags.clear();
+    if (kind === 'joined' && this.settings.version.takesFlagsOnJoin) this.flags.clear();
   }
 
   eraseQueues(decidedBy: Rule, because: number): void {

@@ -45,7 +45,7 @@ const buildVersionControl: MakeControl = ({ rabbitmq, nodes, chaos }) => {
 };
 
 const buildPartitionHandlingControl: MakeControl = ({ nodes, partitionHandling: present, rabbitmq }) =>
-  nodes.length < 2 || nodes.every((node) => getVersion(node.rabbitmq ?? rabbitmq).ignoresPartitions === true)
+  nodes.length < 2 || nodes.every((node) => getVersion(node.rabbitmq ?? rabbitmq).ignoresPartitions)
     ? null
     : {
         name: 'cluster_partition_handling',

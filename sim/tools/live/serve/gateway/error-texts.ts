@@ -30,7 +30,7 @@ export function checkProperties(
   const { user } = publisher;
   const isForged = userId !== undefined && userId !== user && !publisher.tags.includes('impersonator');
   if (!isForged) return checkContent(header);
-  const earlier = publisher.model.checksUserIdLast === true ? checkContent(header) : null;
+  const earlier = publisher.model.checksUserIdLast ? checkContent(header) : null;
   return earlier ?? `user_id property set to '${userId}' but authenticated user was '${user}'`;
 }
 

@@ -41,7 +41,7 @@ export class Negotiation {
   }
 
   private get hasAnonymousLogin(): boolean {
-    return getVersion(parseMinorVersion(this.node.release)).hasAnonymousLogin === true;
+    return getVersion(parseMinorVersion(this.node.release)).hasAnonymousLogin;
   }
 
   /** True if the client has announced this capability. */

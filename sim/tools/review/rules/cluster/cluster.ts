@@ -51,7 +51,7 @@ export interface Cluster {
   readonly pods: { readonly set: StatefulSet; readonly written: DataMap } | null;
   readonly proxies: readonly DataMap[];
   readonly metadataStore: 'mnesia' | 'khepri';
-  /** Khepri ignores it. */
+  /** With Khepri, it pauses and restarts no node. */
   readonly partitionHandling: string;
   readonly netTicktimeSeconds: number;
   /** Only queues that the sources show, without those that are meant to end with their client. */

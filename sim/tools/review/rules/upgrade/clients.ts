@@ -74,7 +74,7 @@ export const checkConnectionLimits: UpgradeCheck = (hop, cluster) => {
 export const checkChangedPublishing: UpgradeCheck = (hop, cluster) => {
   const { before, after } = hop;
   const clients = listClients(hop, cluster);
-  const counts = before.countsOwnDeaths !== true && after.countsOwnDeaths === true;
+  const counts = !before.countsOwnDeaths && after.countsOwnDeaths;
   const quorum = new Set(
     listKnownQueues(cluster)
       .filter(({ type }) => type === 'quorum')
@@ -112,7 +112,7 @@ export const checkChangedPublishing: UpgradeCheck = (hop, cluster) => {
 export const checkChangedConsuming: UpgradeCheck = (hop, cluster) => {
   const { before, after } = hop;
   const queueOf = new Map(listKnownQueues(cluster).map((queue) => [queue.name, queue]));
-  const cancels = before.cancelsLostConsumers !== true && after.cancelsLostConsumers === true;
+  const cancels = !before.cancelsLostConsumers && after.cancelsLostConsumers;
   return listClients(hop, cluster).flatMap(({ spec, who, at }): CheckOutcome => {
     if (!isSubscriber(spec)) return [];
     const type = queueOf.get(spec.queue)?.type;

@@ -44,7 +44,7 @@ export function listMirrored({ scenario }: Hop, cluster: Cluster): readonly Queu
  * mirroring, a quorum queue is the fix that lasts.
  */
 export const checkSingleCopies: UpgradeCheck = ({ before, after, target, to, scenario }, cluster) => {
-  if (before.keepsLostQueues === true || after.keepsLostQueues !== true) return [];
+  if (before.keepsLostQueues || !after.keepsLostQueues) return [];
   if (isSingleNode(scenario)) return [];
   const single = listKnownQueues(cluster).filter(
     (queue) => isClassic(queue) && !queue.exclusive && !queue.autoDelete && !isMirrored(queue),

@@ -218,8 +218,7 @@ export class OpenKhepri implements OpenStore, PresentStore {
 
   /** Deletes nothing, because the node may come back (K-31). Older versions delete its transient queues (V40-6). */
   peerDown(context: NodeContext, caller: ErlangProcess, peer: string, done: () => void): void {
-    if (context.config.deletesLostTransientQueues === true)
-      deleteQueuesOfLostNode(context, caller, peer, done);
+    if (context.config.deletesLostTransientQueues) deleteQueuesOfLostNode(context, caller, peer, done);
     else done();
   }
 

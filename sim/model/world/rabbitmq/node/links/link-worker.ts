@@ -337,7 +337,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   /** Records that the link publishes within its node in spite of an alarm. */
   private noteAlarm(): void {
     const { context, alarms } = this.home;
-    if (this.uris.destination?.isDirect !== true || context.config.blocksDirectConnections === true) return;
+    if (this.uris.destination?.isDirect !== true || context.config.blocksDirectConnections) return;
     const [alarm] = alarms.list();
     if (alarm !== undefined)
       context.vm.simulation.journal.record(linkPassesAlarm, {

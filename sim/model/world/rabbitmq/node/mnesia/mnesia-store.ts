@@ -137,7 +137,7 @@ export class OpenMnesia implements OpenStore, PresentStore {
   }
 
   takeLeave(steps: TaskProcess, done: () => void): void {
-    if (this.owner.settings.config.locksFlagsToStop !== true) return done();
+    if (!this.owner.settings.config.locksFlagsToStop) return done();
     this.vm.markRule(PAR_38);
     waitForLock(steps, done);
   }

@@ -113,7 +113,7 @@ export class ClassicQueueClient implements QueueClient {
         // Before 3.11 a publish costs two credits for a mirror: one for this copy, one for the copy from the leader
         // (MIR-47).
         this.spend(mirror);
-        if (context.config.mirrorsKeepOrder !== true) this.spend(mirror);
+        if (!context.config.mirrorsKeepOrder) this.spend(mirror);
         if (fanOut === null) process.send(mirror.pid, forMirrors, bytes);
         else fanOut.add(mirror.pid);
       }

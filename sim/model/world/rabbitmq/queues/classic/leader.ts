@@ -337,7 +337,7 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     this.expiry.touch();
     reply();
     // In older versions, the next single active consumer gets no ready messages until the next event (BRK-38).
-    if (!removed || this.context.config.deliversAfterCancel !== true) return;
+    if (!removed || !this.context.config.deliversAfterCancel) return;
     this.work.limits.afterConsumerLeft();
     this.work.run();
   }

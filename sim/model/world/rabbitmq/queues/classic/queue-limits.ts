@@ -152,7 +152,7 @@ export class QueueLimits {
 
   beforePublish(message: BasicMessage): void {
     const { context, backingQueue } = this.limited;
-    if (message.properties.expirationMs === undefined || context.config.leavesBacklogEncoded !== true) return;
+    if (message.properties.expirationMs === undefined || !context.config.leavesBacklogEncoded) return;
     if (backingQueue.length > 0) (this.encoded ??= new WeakSet()).add(message);
   }
 
@@ -207,7 +207,7 @@ export class QueueLimits {
   /** Counts a failed delivery for each of these messages. Only their dead letters show the count (BRK-68). */
   countFailures(ackTags: readonly number[]): void {
     const { context, backingQueue } = this.limited;
-    if (context.config.classicQueuesCountFailures !== true) return;
+    if (!context.config.classicQueuesCountFailures) return;
     if (this.settings.deadLetter !== null) context.vm.markRule(BRK_68);
     for (const ackTag of ackTags) backingQueue.countFailure?.(ackTag);
   }

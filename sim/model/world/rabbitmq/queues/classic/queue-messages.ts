@@ -151,7 +151,7 @@ export class QueueMessages {
     } else if (
       this.consumers.isSingleActive &&
       this.backingQueue.length > 0 &&
-      this.context.config.crashesWhenOvertaken === true
+      this.context.config.crashesWhenOvertaken
     ) {
       // A consumer that became active by a cancel has not been given the ready messages. Old versions assume this
       // state to be impossible and crash. In later ones, the new message overtakes those that wait.

@@ -365,7 +365,7 @@ export class VariableQueue implements BackingQueue {
   }
 
   private listPagedOut(): ReadonlySet<number> {
-    if (this.storage.pagesOutBacklog !== true) return new Set();
+    if (!this.storage.pagesOutBacklog) return new Set();
     const isPagedOut = (sequence: number): boolean =>
       (this.log.flags(sequence) & (READY | PAGED_OUT | PERSISTENT)) === (READY | PAGED_OUT);
     return new Set([...this.log.sequences()].filter(isPagedOut));

@@ -100,7 +100,7 @@ export class Mirror implements QueueBehaviour {
   // --- the behaviour of the process ------------------------------------------------------------------------------
 
   getPriority(message: Incoming<QueueMailbox, QueueRequest>): number {
-    const ofRing = this.context.config.mirrorsKeepOrder === true ? 0 : 5;
+    const ofRing = this.context.config.mirrorsKeepOrder ? 0 : 5;
     switch (message.type) {
       case 'run_backing_queue':
       case 'sync_timeout':

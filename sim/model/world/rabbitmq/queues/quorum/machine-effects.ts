@@ -33,11 +33,11 @@ export class MachineEffects {
   }
 
   get forgetsReturnedPublishers(): boolean {
-    return this.replica.context.config.forgetsReturnedPublishers === true;
+    return this.replica.context.config.forgetsReturnedPublishers;
   }
 
   get dropsNewestFirst(): boolean {
-    return this.replica.context.config.dropsNewestFirst === true;
+    return this.replica.context.config.dropsNewestFirst;
   }
 
   /** Runs `act` after all entries at hand are applied, if this member leads and does not replay old entries. */

@@ -62,7 +62,7 @@ export function listMembersLocalFirst({ vm }: NodeContext, record: QueueRecord):
 
 /** The leader that this node names to an operator (QQ-42). */
 export function findListedLeader({ vm, config, node }: NodeContext, record: QueueRecord): string | null {
-  const followed = config.listsFollowedLeader === true ? findFollowedLeader(vm, record) : null;
+  const followed = config.listsFollowedLeader ? findFollowedLeader(vm, record) : null;
   const isConnected = followed !== null && (followed === node || vm.connectedNodes().includes(followed));
   return isConnected ? followed : (record.pid?.node ?? null);
 }

@@ -108,13 +108,13 @@ export class QuorumQueueClient extends ChannelClient<FifoClient> implements Queu
       client.leader = leader;
       if (typeof value === 'object' && 'item' in value) {
         const delivery = client.consumption.delivery(tag, value.item);
-        const isCounted = delivery.redelivered || this.port.context.config.countsFirstGet !== true;
+        const isCounted = delivery.redelivered || !this.port.context.config.countsFirstGet;
         const message = isCounted
           ? delivery.message
           : delivery.message.copyWithHeaders({ 'x-delivery-count': 0 });
         done({ delivery: { ...delivery, message }, messagesReady: value.ready });
       } else if (value === 'single_active') {
-        done(getFromSingleActive(queue.name, this.port.context.config.printsTypeAsBinary === true));
+        done(getFromSingleActive(queue.name, this.port.context.config.printsTypeAsBinary));
       } else done(null);
     });
   }

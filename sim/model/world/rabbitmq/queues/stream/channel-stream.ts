@@ -197,7 +197,7 @@ export class ChannelStream implements LogReaders {
     const { queue, port } = this;
     const { consumerTag } = cursor;
     const queuePid = port.process.pid;
-    const wholeChunks = port.context.config.streamsSendWholeChunks === true;
+    const wholeChunks = port.context.config.streamsSendWholeChunks;
     const deliveries: QueueDelivery[] = [];
     for (let taken = cursor.take(wholeChunks); taken !== undefined; taken = cursor.take(wholeChunks)) {
       const { entry, offset: messageId } = taken;

@@ -6,8 +6,8 @@ import type { NodeContext } from '../../broker/node-context.ts';
 /** The message as a consumer gets it, with its offset in a header (S4-11). */
 export function readStored({ config }: NodeContext, message: BasicMessage, offset: number): BasicMessage {
   const { properties, flow: isFromClient } = message;
-  const ignoresDeaths = isFromClient && config.countsOwnDeaths === true;
-  const hasContainers = config.hasMessageContainers === true;
+  const ignoresDeaths = isFromClient && config.countsOwnDeaths;
+  const hasContainers = config.hasMessageContainers;
   const headers: Record<string, FieldTable[string]> = { 'x-stream-offset': offset };
   for (const [name, value] of Object.entries(properties.headers ?? {})) {
     // Only the broker's own record of deaths is stored, and not a header of that name from a client.

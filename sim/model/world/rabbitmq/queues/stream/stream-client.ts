@@ -54,9 +54,9 @@ export class StreamClient extends ChannelClient<ChannelStream> implements QueueC
     const { checksStreamOffsets, quotesStreamInError } = this.port.context.config;
     const offset = spec.arguments['x-stream-offset'];
     if (typeof offset === 'string' && !isNamedOffset(offset))
-      return done(checksStreamOffsets === true ? invalidOffset(queue.name, offset) : CHANNEL_CRASHED);
+      return done(checksStreamOffsets ? invalidOffset(queue.name, offset) : CHANNEL_CRASHED);
     const credit = spec.prefetchAsked ?? spec.prefetch;
-    const refusal = findRefusal(queue.name, credit, spec, quotesStreamInError === true);
+    const refusal = findRefusal(queue.name, credit, spec, quotesStreamInError);
     if (refusal !== null) {
       this.port.context.vm.markRule(S4_9);
       return done(refusal);
@@ -81,7 +81,7 @@ export class StreamClient extends ChannelClient<ChannelStream> implements QueueC
 
   settle(how: SettleOperation, queue: string, _pid: Pid, tag: string, ids: readonly number[]): void {
     const { port } = this;
-    if (how !== 'complete' && port.context.config.streamsOnlyTakeAcks === true) {
+    if (how !== 'complete' && port.context.config.streamsOnlyTakeAcks) {
       port.context.vm.markRule(S4_24);
       if (![...this.clients.values()].some((stream) => stream.queue === queue)) return;
       const text = `basic.nack and basic.reject not supported by stream queues ${formatQueue(queue)}`;

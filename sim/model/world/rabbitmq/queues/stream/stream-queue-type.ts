@@ -214,7 +214,7 @@ class StreamQueueType implements QueueType {
     queues: readonly QueueRecord[],
     message: BasicMessage,
   ): void {
-    if (context.config.streamsIgnoreDeadLetters === true) {
+    if (context.config.streamsIgnoreDeadLetters) {
       context.vm.markRule(S4_25);
       for (const { name } of queues) new StreamRecords(context, name).ignored(message, S4_25);
       return;
