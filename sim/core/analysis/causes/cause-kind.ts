@@ -104,6 +104,7 @@ export const CAUSE_IDENTITIES = {
   paused_unconfirmed: ['node', 'queue'],
   paused_after_releasing: ['node', 'queue'],
   paused_after_links_returned: ['node', 'queue'],
+  paused_after_new_channel: ['node', 'queue'],
   crashed_mirror_restarted: ['queue', 'leader'],
   dropped_mirror_promoted: ['queue', 'leader', 'other'],
   paused_after_confirming_alone: ['node'],

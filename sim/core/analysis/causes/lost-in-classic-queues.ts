@@ -57,13 +57,16 @@ const leaderLost = ({ history, successor }: LostCase): LeaderLost | null => {
  */
 const wasCalledAnew = ({ history, outage }: LostCase): boolean =>
   history.behind(outage?.because ?? 0, 'lost_peer')?.reason === 'called_anew';
-/** True if the node sent withheld confirms between the fault that paused it and the end of its replica. */
-const releasedConfirms: Test = ({ history, outage, replica }) => {
-  const fault = history.behind(outage!.because, 'step');
-  if (fault === null || replica === null) return false;
-  const { confirmsReleasedUs } = history.node(outage!.node);
-  return confirmsReleasedUs.some((timeUs) => timeUs >= fault.timeUs && timeUs <= replica.timeUs);
-};
+/** True if the node confirmed in this way between the fault that paused it and the end of its replica. */
+const confirmedBeforePause =
+  (times: 'confirmsReleasedUs' | 'confirmsUnguardedUs'): Test =>
+  ({ history, outage, replica }) => {
+    const fault = history.behind(outage!.because, 'step');
+    if (fault === null || replica === null) return false;
+    return history
+      .node(outage!.node)
+      [times].some((timeUs) => timeUs >= fault.timeUs && timeUs <= replica.timeUs);
+  };
 /** The promotion of a node that still has the copy, while the first leader went on. */
 const partedBy = ({ heldBy, queue }: LostCase): Leadership | undefined =>
   queue?.promotions.findLast(({ node }) => heldBy.includes(node));
@@ -215,7 +218,7 @@ export const inClassicQueues: LossCauseRows = [
   },
   {
     kind: 'paused_after_links_returned',
-    when: all(inOutage('paused'), not(promotedUnsynchronised), releasedConfirms),
+    when: all(inOutage('paused'), not(promotedUnsynchronised), confirmedBeforePause('confirmsReleasedUs')),
     hazard: 'HAZ-89',
     rule: 'PAR-40',
     text: ({ node, queue }) =>
@@ -223,6 +226,17 @@ export const inClassicQueues: LossCauseRows = [
     after: 'paused',
     rest: ({ node }) =>
       `The links returned before ${node} had stopped, so it sent the confirms that it had withheld. On resuming, it discarded those messages`,
+  },
+  {
+    kind: 'paused_after_new_channel',
+    when: all(inOutage('paused'), not(promotedUnsynchronised), confirmedBeforePause('confirmsUnguardedUs')),
+    hazard: 'HAZ-90',
+    rule: 'PAR-41',
+    text: ({ node, queue }) =>
+      `${node} had lost all its peers but not paused yet, and confirmed messages for ${queue} on a new channel. It discarded those messages on resuming`,
+    after: 'paused',
+    rest: ({ node }) =>
+      `On resuming, ${node} discarded the messages that it had confirmed on a new channel, between losing its peers and pausing`,
   },
   {
     kind: 'paused_after_confirming_alone',

@@ -42,6 +42,8 @@ export class NodeHistory {
   overruled: OtherFact | null = null;
   /** The times at which the node sent confirms that it had withheld (PAR-40). */
   readonly confirmsReleasedUs: number[] = [];
+  /** The times at which a new channel began to confirm although the node had no peers (PAR-41). */
+  readonly confirmsUnguardedUs: number[] = [];
   /** The number of the record that cut the node off from the metadata of the others; 0 if there is none. */
   cutOffBy = 0;
   /** The last outage in which the node lost the content of its disk without a command to empty it. */
@@ -200,6 +202,9 @@ export class NodeHistories {
     journal.on(records.metadataOverruled, ({ timeUs, node, because }) => {
       getNode(node).overruled = log.add('overruled', timeUs, node, because, K_19.index);
     });
+    journal.on(records.confirmsUnguarded, ({ timeUs, node }) =>
+      getNode(node).confirmsUnguardedUs.push(timeUs),
+    );
     journal.on(records.confirmsReleased, ({ timeUs, node }) => getNode(node).confirmsReleasedUs.push(timeUs));
   }
 }

@@ -445,4 +445,9 @@ HAZ-89 loss: A pausing node releases its confirms
   What: The node confirms everything that it accepted during the partition. It pauses all the same, and discards those messages when it resumes
   Prevented by: {quorum_queue}
   Follows from: PAR-40 PAR-10 PAR-9
+HAZ-90 loss: An isolated node confirms on a new channel
+  When: With "pause_minority", a publisher gets its channel's first confirm from a node that has lost all its peers but has not paused yet. Since 3.12 that lasts 7 to 14 s
+  What: The node leads the mirrored queue on its own and confirms the messages. It discards them when it resumes
+  Prevented by: {quorum_queue}
+  Follows from: PAR-41 PAR-10 PAR-9
 `;

@@ -22,8 +22,8 @@ NET-7 An undetected partition loses nothing
   Data sent during a short partition waits in buffers, and arrives exactly once and in order when the partition heals. Applications see higher latency, and no node is reported down.
   property of TCP and kernel/dist_util | inferred
 NET-8 Traffic resumes some time after the network heals
-  TCP first retransmits after the round trip time plus 200 ms, and doubles the wait each time, up to 120 s. So after the network heals, traffic can take about as long as the partition lasted to resume. The net tick may declare the peer down in the meantime.
-  Linux TCP, not RabbitMQ | inferred?
+  TCP first retransmits after the round trip time plus a little over 200 ms, and doubles the wait each time, up to 120 s. So after the network heals, traffic can take about as long as the partition lasted to resume. The net tick may declare the peer down in the meantime.
+  Linux TCP, not RabbitMQ | observed
 NET-9 How peers detect a node failure
   When a VM is killed, its sockets close immediately. When only the application stops, the VM stays connected. A power failure, a freeze or dropped packets go unnoticed until the net tick times out. A connection reset causes an immediate nodedown at both ends.
   kernel/dist_util, rabbit_node_monitor:handle_info/2
@@ -37,7 +37,7 @@ NET-12 Signals are ordered per pair of processes
   Signals from one sender to one receiver arrive in order for as long as the connection lasts. A process's exit notification arrives after all the signals it sent. Signals from an old connection never arrive on a new one.
   Erlang signal semantics (documented), kernel/dist_util | documented
 NET-13 Delegates can reorder messages
-  A message to several processes on a remote node goes through one of that node's 16 delegates, while a message to a single process is sent directly. Two publishes from one channel can therefore reach a queue in reverse order.
+  A message to several processes on a remote node goes through one of that node's 16 delegates, while a message to a single process is sent directly. Two publishes from one channel can therefore reach a queue in reverse order. This ended with 3.10.10 and 3.11.2 (V40-7).
   delegate:invoke_no_result/2, delegate:group_pids_by_node/1 | observed
 NET-14 A full distribution buffer suspends senders
   Once the output buffer of a connection exceeds its limit (128,000 kB), every process that sends over it is suspended until about half has drained. If a sender has opted out of suspension, its message is dropped.

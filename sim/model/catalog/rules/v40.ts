@@ -26,7 +26,9 @@ V40-5 The delivery count follows a dead-lettered message
 
 /** Hazards of 3.10 that came with mirrors, and went with them. */
 export const goneIn40: ReadonlySet<string> = new Set(
-  [3, 4, 5, 6, 7, 8, 9, 12, 14, 15, 19, 37, 41, 47, 49, 51, 63, 65, 88, 89].map((number) => `HAZ-${number}`),
+  [3, 4, 5, 6, 7, 8, 9, 12, 14, 15, 19, 37, 41, 47, 49, 51, 63, 65, 88, 89, 90].map(
+    (number) => `HAZ-${number}`,
+  ),
 );
 
 /** Hazards whose texts classic queues of 4.0 share with those of 4.3. */

@@ -139,13 +139,14 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ['V40-1', (version) => version.keepsLostQueues],
   ['V40-2', hasTwoPriorities],
   ['V40-3', hasTwoPriorities],
+  ['V40-7', (version) => version.delegatesEveryCast],
   ['V40-4', (version) => version.dialsLostNodes],
   ['PAR-34', (version) => canUseMnesia(version) && version.healsListedPartitionsOnly],
   ['PAR-35', (version) => canUseMnesia(version) && version.waitingWinnerYields],
   ['PAR-36', (version) => canUseMnesia(version) && version.skipsNeedlessDisconnect],
   ['PAR-37', (version) => version.announcesOnNodeup],
   ['PAR-38', (version) => version.locksFlagsToStop],
-  ...['PAR-39', 'PAR-40'].map(
+  ...['PAR-39', 'PAR-40', 'PAR-41'].map(
     (rule) => [rule, ({ metadataStore }: Version) => metadataStore === 'mnesia'] as const,
   ),
   ['V40-5', ({ quorumMachine }) => quorumMachine >= 5],

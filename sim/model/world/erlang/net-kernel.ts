@@ -107,6 +107,11 @@ export class NetKernel {
     return nodes;
   }
 
+  get hasConnection(): boolean {
+    if (this.peers.size === 0) return false;
+    return this.connectedNodes().length > 0;
+  }
+
   /** The nodes to which this VM tries to connect. */
   nodesBeingDialled(): string[] {
     const nodes: string[] = [];

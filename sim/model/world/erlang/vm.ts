@@ -393,6 +393,12 @@ export class Vm implements ProcessHost, DistributedVm {
     if (!this.dead) this.suspension.whenRunning(action);
   }
 
+  /** Runs `action` as a process would: now, or after a thaw when the schedulers have caught up. */
+  whenScheduled(action: () => void): void {
+    if (this.runnable) action();
+    else if (!this.dead) this.defer({ thaw: action });
+  }
+
   /** Stops the execution of the VM. Its kernel keeps the sockets open (NET-9, NET-21). */
   freeze(): void {
     if (this.dead || this.isFrozen) return;

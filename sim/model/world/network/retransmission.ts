@@ -1,4 +1,5 @@
 /** Linux's retransmission timer (NET-8). */
+import type { RandomStream } from '../../kernel/random.ts';
 import type { Link } from './network.ts';
 
 const RETRANSMISSION_MIN_US = 200_000;
@@ -12,6 +13,17 @@ const TIMER_TICK_US = 1_000;
 export function computeTimeoutUs(roundTripUs: number): number {
   const timeoutUs = RETRANSMISSION_MIN_US + roundTripUs - (roundTripUs % TIMER_TICK_US);
   return Math.min(timeoutUs, RETRANSMISSION_MAX_US);
+}
+
+/**
+ * What a connection's timeout exceeds the minimum by: its measured round trips include delayed acknowledgements, and
+ * long timers are rounded up. On bare sockets, the backoff doubled from 208 to 230 ms.
+ */
+const TIMEOUT_EXCESS_US = { least: 8_000, most: 30_000 } as const;
+
+/** Draws the timeout from which the backoff doubles. After a minute, its excess has grown to seconds. */
+export function drawBackoffUs(timeoutUs: number, random: RandomStream): number {
+  return timeoutUs + random.uniformUs(TIMEOUT_EXCESS_US.least, TIMEOUT_EXCESS_US.most);
 }
 
 /** Draws whether a packet fails to cross the link now. */

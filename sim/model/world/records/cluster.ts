@@ -53,6 +53,8 @@ export const nodeState = record('node_state', 'node state why', takes<{ state: O
 export const nodePaused = record('node_paused', 'node');
 /** A node that had withheld confirms sends them, because it is connected to enough members again (PAR-40). */
 export const confirmsReleased = record('confirms_released', 'node');
+/** A channel begins to confirm although its node has no peers left, and is about to pause (PAR-41). */
+export const confirmsUnguarded = record('confirms_unguarded', 'node');
 export const nodeResumed = record('node_resumed', 'node');
 export const nodeStopped = record('node_stopped', 'node');
 export const nodeStarted = record('node_started', 'node');

@@ -107,6 +107,7 @@ export const WITNESSES: Readonly<Record<Exclude<CauseKind, (typeof UNWITNESSED)[
   paused_unconfirmed: 'scenarios/hazards/HAZ-14-what-a-minority-did-unnoticed-is-undone.yaml',
   paused_after_releasing: 'scenarios/hazards/HAZ-70-cut-that-ends-as-it-is-detected.yaml',
   paused_after_links_returned: 'scenarios/hazards/HAZ-89-pausing-node-releases-confirms.yaml',
+  paused_after_new_channel: 'scenarios/hazards/HAZ-90-new-channel-on-an-isolated-node.yaml',
   paused_after_confirming_alone: 'scenarios/hazards/HAZ-15-false-majority-confirms-alone.yaml',
   restarted_after_split: 'scenarios/hazards/HAZ-09-side-restarted-by-hand-is-wiped.yaml',
   leader_moved: 'scenarios/hazards/HAZ-19-leader-moves-to-an-unsynchronised-mirror.yaml',

@@ -144,24 +144,24 @@ describe('a TCP connection', () => {
     );
   });
 
-  test('NET-8: after a cut, data arrive with a repeat 0.2, 0.6, 1.4, 3.0, 6.2 or 12.6 s after the first packet', () => {
-    for (const [healedS, backS] of [
-      [1, 1.4],
-      [4, 6.2],
-      [7, 12.6],
-    ] as const) {
-      const wire = Wire.connected();
-      wire.cut();
-      wire.say('one');
-      wire.run(healedS * SECOND);
-      wire.heal();
-      wire.run(30 * SECOND);
-      expect(wire.far.heard).toHaveLength(1);
-      expect(Math.abs(wire.far.heard[0]!.atUs / SECOND - backS)).toBeLessThan(0.02);
-    }
+  // The ranges are those of bare sockets on Linux.
+  test.each([
+    { healedS: 2, fromS: 3.1, toS: 3.62 },
+    { healedS: 8, fromS: 13.1, toS: 14.58 },
+    { healedS: 30, fromS: 53, toS: 58.83 },
+  ])('NET-8: after a cut of $healedS s, data arrive after $fromS to $toS s', ({ healedS, fromS, toS }) => {
+    const wire = Wire.connected();
+    wire.cut();
+    wire.say('one');
+    wire.run(healedS * SECOND);
+    wire.heal();
+    wire.run(70 * SECOND);
+    expect(wire.far.heard).toHaveLength(1);
+    expect(wire.far.heard[0]!.atUs).toBeGreaterThan(fromS * SECOND);
+    expect(wire.far.heard[0]!.atUs).toBeLessThan(toS * SECOND);
   });
 
-  test('NET-8: with a round trip of 300 ms, the repeats come after 0.5, 1.5, 3.5, 7.5 and 15.5 s', () => {
+  test('NET-8: with a round trip of 300 ms, the backoff doubles from 508 to 530 ms', () => {
     const latency = { medianUs: 150 * MS, p99Us: 150 * MS };
     const wire = Wire.connected({ parameters: { ...PERFECT_LINK, latency }, chatterIntervalUs: SECOND });
     wire.cut();
@@ -169,7 +169,10 @@ describe('a TCP connection', () => {
     wire.run(14 * SECOND);
     wire.heal();
     wire.run(30 * SECOND);
-    expect(wire.far.heard).toEqual([{ atUs: SECOND + 15_500 * MS + 150 * MS, what: 'one' }]);
+    expect(wire.far.words).toEqual(['one']);
+    const backoffUs = (wire.far.heard[0]!.atUs - SECOND - 500 * MS - 150 * MS) / (2 + 4 + 8 + 16);
+    expect(backoffUs).toBeGreaterThanOrEqual(508 * MS);
+    expect(backoffUs).toBeLessThanOrEqual(530 * MS);
   });
 
   test('NET-8: a cut without any traffic does not delay later data', () => {

@@ -52,6 +52,22 @@ export const classicQueues = {
       '4.3': read(false, 'v4.3.5'),
     },
   }),
+  /** True: every cast to a queue on another node needs a delegate, so a new channel first waits for that node. */
+  delegatesEveryCast: defineRow({
+    rules: ['V40-7', 'NET-13'],
+    step: 'publish',
+    source: 'delegate:invoke_no_result',
+    in: {
+      '3.10': read(false, 'v3.10.8', { since: { patch: 10, value: true } }),
+      '3.11': read(true, 'v3.11.28', { before: { patch: 2, value: false } }),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
   /** True: Mnesia keeps a durable classic queue on record while its node is away. Khepri always does. */
   keepsLostQueues: defineRow({
     rules: ['V40-1', 'BRK-14'],

@@ -158,7 +158,7 @@ export const cluster = {
   }),
   /** True: with a pausing strategy, channels withhold confirms in a minority, even on Khepri, where no node pauses. */
   guardsConfirms: defineRow({
-    rules: ['PAR-10', 'K-30'],
+    rules: ['PAR-10', 'PAR-41', 'K-30'],
     step: 'confirm',
     source: 'rabbit_channel:send_confirms_and_nacks',
     in: {

@@ -1,10 +1,13 @@
 /**
- * A socket of a broker's VM. Payloads that arrive while the VM is paused wait in the kernel. The VM reads them in order
- * when it runs again (NET-21).
+ * A socket of a broker's VM. Payloads that arrive while the VM is paused wait in the kernel. The reader takes them in
+ * order when processes run again, and only then sees a close that came behind them (NET-28).
  */
 import { RingQueue } from '../../../kernel/ring-queue.ts';
 import type { CloseReason, TcpEnd, TcpOwner } from '../../network/tcp.ts';
 import type { Vm } from '../../erlang/vm.ts';
+import { rulesByName } from '../../../catalog/rules/registry.ts';
+
+const { NET_28 } = rulesByName;
 
 export interface SocketReader {
   read(payload: object): void;
@@ -26,13 +29,13 @@ export class BrokerSocket implements TcpOwner {
 
   receive(payload: object): void {
     if (this.vm.runnable) return this.reader?.read(payload);
-    // The payload is queued before the VM is asked to read it, because a VM that has just woken up reads at once.
     this.waiting.push(payload);
-    if (this.waiting.length === 1) this.vm.whenRunning(() => this.readWaiting());
+    if (this.waiting.length === 1) this.vm.whenScheduled(() => this.readWaiting());
   }
 
   /** Hands all waiting payloads to the reader, also if the VM is paused again: the VM has already read them. */
   private readWaiting(): void {
+    if (!this.end.isOpen) this.vm.markRule(NET_28);
     for (let payload = this.waiting.shift(); payload !== undefined; payload = this.waiting.shift())
       this.reader?.read(payload);
   }
@@ -48,6 +51,6 @@ export class BrokerSocket implements TcpOwner {
   }
 
   closed(reason: CloseReason): void {
-    this.vm.whenRunning(() => this.reader?.socketClosed(reason));
+    this.vm.whenScheduled(() => this.reader?.socketClosed(reason));
   }
 }

@@ -307,6 +307,7 @@ export class Channel extends ErlangProcess<ChannelMailbox> implements Operation 
     if (this.operating) return;
     super.resume();
     if (this.interrupted.length > 0) this.deliverUrgent(() => this.continueInterrupted());
+    if (this.exitAfterOperation !== undefined) this.shutdown(this.exitAfterOperation);
   }
 
   /** Runs `rest` now, or after the call that the channel waits for, ahead of everything in its mailbox. */
@@ -441,9 +442,9 @@ export class Channel extends ErlangProcess<ChannelMailbox> implements Operation 
     vm.simulation.after(SUPERVISORS * SLICE_US, Priority.timer, () => vm.whenRunning(hear));
   }
 
-  /** Handles the end of the connection before all waiting messages, but after a running operation (BRK-37). */
+  /** Handles the end of the connection before all waiting messages, but after a running call (BRK-37). */
   protected override onShutdown(reason: ExitReason): void {
-    if (!this.operating) return this.exit(reason);
+    if (!this.operating && !this.isSuspended) return this.exit(reason);
     this.exitAfterOperation = reason;
     this.vm.simulation.after(SHUTDOWN_PATIENCE_US, Priority.timer, () => this.kill());
   }

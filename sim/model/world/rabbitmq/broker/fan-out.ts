@@ -7,10 +7,14 @@
  * same way, for the start and end of a channel's shared limit, and for the end of a channel, which is a call. All other
  * messages go directly to one process: acknowledgements, refusals, credit, consuming and getting, the resume of a
  * limiter, and the messages of queues to channels, mirrors and rings. Quorum queues are reached without delegates.
+ *
+ * Later releases delegate every cast to another node (V40-7). A sender's casts then keep their order, so the hop
+ * itself is left out. What a client notices is the channel's wait for the number of delegates.
  */
 import type { BasicMessage } from './amqp/basic-message.ts';
 import type { CallOutcome, ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { Message, Pid } from '../../erlang/message.ts';
+import { rulesByName } from '../../../catalog/rules/registry.ts';
 import {
   addressDelegateSupervisor,
   chooseDelegate,
@@ -18,6 +22,8 @@ import {
   type DelegatedCast,
   type DelegateName,
 } from './delegate.ts';
+
+const { V40_7 } = rulesByName;
 
 const COUNT: Message<'count_delegates'> = { type: 'count_delegates' };
 
@@ -66,8 +72,9 @@ export function castToAll<Sent extends Message = never>(
   sender: ErlangProcess,
   receivers: readonly Pid<Sent>[],
   cast: Cast<NoInfer<Sent>>,
+  delegatesEveryCast: boolean,
 ): void {
-  const shared = findSharedNodes(sender, receivers);
+  const shared = delegatesEveryCast ? null : findSharedNodes(sender, receivers);
   if (shared !== null) castBy(chooseDelegate(sender), sender, receivers, shared, cast);
   else for (const receiver of receivers) sender.send(receiver, cast.message, cast.bytes);
 }
@@ -110,11 +117,26 @@ export class FanOut<Sent extends Message> {
   /** Casts that the channel makes while it asks for the number of delegates. Undefined when it does not ask. */
   private held: (() => void)[] | undefined;
 
-  constructor(private readonly sender: ErlangProcess) {}
+  constructor(
+    private readonly sender: ErlangProcess,
+    private readonly delegatesEveryCast: boolean,
+  ) {}
 
-  /** True while the channel asks for the number of delegates. All its casts must go through this object then. */
-  get isAsking(): boolean {
-    return this.held !== undefined;
+  /** Casts a message to a receiver that shares its node with no other receiver. */
+  castTo(receiver: Pid<Sent>, message: Sent, bytes?: number): void {
+    if (this.held === undefined && !this.mustAskFor(receiver))
+      return this.sender.send(receiver, message, bytes);
+    this.add(receiver);
+    this.cast(message, bytes);
+  }
+
+  /** True until the channel knows the number of delegates, if any cast may make it ask. */
+  get mayBlock(): boolean {
+    return this.held !== undefined || (this.delegatesEveryCast && this.delegate === undefined);
+  }
+
+  private mustAskFor({ node }: Pid): boolean {
+    return this.delegatesEveryCast && this.delegate === undefined && node !== this.sender.vm.node;
   }
 
   add(receiver: Pid<Sent>): void {
@@ -133,13 +155,17 @@ export class FanOut<Sent extends Message> {
 
   private castNow(receivers: readonly Pid<Sent>[], cast: Cast<Sent>): void {
     const { sender, delegate } = this;
-    const shared = findSharedNodes(sender, receivers);
-    if (shared === null) for (const receiver of receivers) sender.send(receiver, cast.message, cast.bytes);
-    else if (delegate !== undefined) castBy(delegate, sender, receivers, shared, cast);
-    else {
-      this.held = [() => this.castNow(receivers, cast)];
-      this.ask([...shared.keys()].toSorted());
+    const shared = this.delegatesEveryCast ? null : findSharedNodes(sender, receivers);
+    if (delegate === undefined) {
+      const delegated = receivers.filter((pid) => this.mustAskFor(pid) || shared?.has(pid.node));
+      if (delegated.length > 0) {
+        if (this.delegatesEveryCast) sender.vm.markRule(V40_7);
+        this.held = [() => this.castNow(receivers, cast)];
+        return this.ask([...new Set(delegated.map(({ node }) => node))].toSorted());
+      }
     }
+    if (shared === null) for (const receiver of receivers) sender.send(receiver, cast.message, cast.bytes);
+    else castBy(delegate!, sender, receivers, shared, cast);
   }
 
   /** Asks one node after the other for its number of delegates. The first answer counts for all; none means 1. */

@@ -12,7 +12,7 @@ import {
 import { BasicAck, BasicNack, type BasicPublish } from './amqp/message-methods.ts';
 import { METHOD_BYTES, estimateWireBytes, type BasicReturn, DIRECT_REPLY_TO } from './amqp/methods.ts';
 import { formatReplyText } from './amqp/reply-codes.ts';
-import { metadataOutOfReach, staleBucketHit } from '../../records/cluster.ts';
+import { confirmsUnguarded, metadataOutOfReach, staleBucketHit } from '../../records/cluster.ts';
 import { NO_REPLY_CONSUMER, replyDirectly, type DirectReplies } from './direct-reply.ts';
 import { linkRouted } from '../../records/links.ts';
 import { publishDropped, unroutable } from '../../records/messages.ts';
@@ -37,7 +37,7 @@ import type { Route } from './router.ts';
 import type { ChannelTransaction } from './transaction.ts';
 
 const { BRK_8, BRK_9, BRK_10, BRK_42, BRK_43, BRK_46, BRK_47, BRK_67, BRK_74, BRK_77 } = rulesByName;
-const { K_6, K_32, B4_18, PAR_10 } = rulesByName;
+const { K_6, K_32, B4_18, PAR_10, PAR_41 } = rulesByName;
 
 export class Publishing {
   readonly confirms = new Confirms();
@@ -46,6 +46,7 @@ export class Publishing {
   /** The channel's transaction, or null if the channel is not transactional. */
   transaction: ChannelTransaction | null = null;
   private lastNumber = 0;
+  private guard: 'initial' | 'active' | 'bypassed' = 'initial';
   /** True once the channel can make up the IDs that classic queues need for their messages. */
   private hasIdSeed = false;
   /** The publishes until the next credit for the connection. `grantsDeferred`: grants held back by slow queues. */
@@ -309,12 +310,25 @@ export class Publishing {
     if (!this.confirms.hasNews) return;
     const { context } = this.channel.node;
     if (this.channel.closing) this.confirms.discard();
-    else if (context.mayConfirm()) {
+    else if (this.mayConfirm()) {
       if (this.transaction === null) {
         const confirmed = this.confirms.flush(this.tell);
         this.channel.counters?.confirmed(confirmed);
       } else this.transaction.maybeComplete();
     } else context.vm.markRule(PAR_10);
+  }
+
+  /** The guard starts from "no peers, and all is well", and looks again only when the peers change (PAR-41). */
+  private mayConfirm(): boolean {
+    const { context, vm } = this.channel;
+    if (this.guard !== 'active' && vm.netKernel.hasConnection) this.guard = 'active';
+    if (context.mayConfirm()) return true;
+    if (this.guard === 'initial') {
+      this.guard = 'bypassed';
+      vm.markRule(PAR_41);
+      vm.simulation.journal.record(confirmsUnguarded, { node: vm.node });
+    }
+    return this.guard === 'bypassed';
   }
 
   private readonly tell = (number: number, multiple: boolean, refused: boolean): void => {

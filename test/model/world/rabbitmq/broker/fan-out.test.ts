@@ -35,7 +35,7 @@ class Receiver extends ErlangProcess<Message, Message> {
 }
 
 class Sender extends ErlangProcess<Message> {
-  readonly fanOut = new FanOut(this);
+  readonly fanOut = new FanOut(this, false);
   handled = 0;
 
   protected handleMessage(): void {

@@ -71,6 +71,8 @@ export class BrokerWorld {
       tickPhaseUs: 1,
       markRule: (rule) => this.cited.add(rule.index),
     });
+    // A test that withholds confirms stands for a minority that still has a peer (PAR-41).
+    Object.defineProperty(this.vm.netKernel, 'hasConnection', { value: true });
     this.context = testContext({
       vm: this.vm,
       journal: this.simulation.journal,

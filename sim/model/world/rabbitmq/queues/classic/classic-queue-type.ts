@@ -191,7 +191,7 @@ class ClassicQueueType implements QueueType {
    * (MIR-8, BRK-40). Replicas treat the sender as its channel.
    */
   deliverUntracked(
-    _context: NodeContext,
+    { config }: NodeContext,
     sender: ErlangProcess,
     queues: readonly QueueRecord[],
     message: BasicMessage,
@@ -208,8 +208,8 @@ class ClassicQueueType implements QueueType {
     const bytes = message.wireBytes;
     const leaders = queues.flatMap((record) => getLeaderPid(record) ?? []);
     const mirrors = queues.flatMap((record) => getMirrors(record).slavePids);
-    castToAll(sender, leaders, { message: copy(false), bytes, content: message });
-    castToAll(sender, mirrors, { message: copy(true), bytes, content: message });
+    castToAll(sender, leaders, { message: copy(false), bytes, content: message }, config.delegatesEveryCast);
+    castToAll(sender, mirrors, { message: copy(true), bytes, content: message }, config.delegatesEveryCast);
   }
 
   /** True if the durable record names this node and no process of the queue lives here (MIR-20). */

@@ -81,7 +81,7 @@ export class ClassicQueueClient implements QueueClient {
   private blockedReplicas = 0;
 
   constructor(private readonly port: ChannelPort) {
-    this.fanOut = new FanOut(port.process);
+    this.fanOut = new FanOut(port.process, port.context.config.delegatesEveryCast);
   }
 
   /** Sends a publish to all leaders, then to all mirrors, as the records name them at this moment (MIR-8). */
@@ -92,9 +92,9 @@ export class ClassicQueueClient implements QueueClient {
     const bytes = delivery.message.wireBytes;
     const channel = process.pid;
     const forLeaders: DeliverToQueue = { type: 'deliver', delivery, channel, asMirror: false };
-    // All replicas of one queue are on different nodes, and messages to a single process of a node need no fan-out
-    // (NET-13).
-    const fanOut = queues.length > 1 || this.fanOut.isAsking ? this.fanOut : null;
+    const { fanOut } = this;
+    // All replicas of one queue are on different nodes, so their copies need no grouping (NET-13).
+    const isGrouped = queues.length > 1;
     let mirrored = false;
     for (const record of queues) {
       const state = this.getState(record);
@@ -102,10 +102,10 @@ export class ClassicQueueClient implements QueueClient {
       if (state.mirrors.length > 0) mirrored = true;
       if (state.leaderReplica === undefined) continue;
       this.spend(state.leaderReplica);
-      if (fanOut === null) process.send(state.leaderReplica.pid, forLeaders, bytes);
-      else fanOut.add(state.leaderReplica.pid);
+      if (isGrouped) fanOut.add(state.leaderReplica.pid);
+      else fanOut.castTo(state.leaderReplica.pid, forLeaders, bytes);
     }
-    fanOut?.cast(forLeaders, bytes, delivery.message);
+    fanOut.cast(forLeaders, bytes, delivery.message);
     if (!mirrored) return;
     const forMirrors: DeliverToQueue = { type: 'deliver', delivery, channel, asMirror: true };
     for (const record of queues) {
@@ -114,11 +114,11 @@ export class ClassicQueueClient implements QueueClient {
         // (MIR-47).
         this.spend(mirror);
         if (!context.config.mirrorsKeepOrder) this.spend(mirror);
-        if (fanOut === null) process.send(mirror.pid, forMirrors, bytes);
-        else fanOut.add(mirror.pid);
+        if (isGrouped || fanOut.mayBlock) fanOut.add(mirror.pid);
+        else process.send(mirror.pid, forMirrors, bytes);
       }
     }
-    fanOut?.cast(forMirrors, bytes, delivery.message);
+    fanOut.cast(forMirrors, bytes, delivery.message);
   }
 
   consume(
@@ -174,7 +174,7 @@ export class ClassicQueueClient implements QueueClient {
     const requeue = operation === 'requeue' || operation === 'release';
     const type = operation === 'complete' ? 'ack' : 'reject';
     const isFailure = operation === 'requeue' || operation === 'discard';
-    process.send(leader, { type, ackTags: messageIds, channel, requeue, isFailure });
+    this.fanOut.castTo(leader, { type, ackTags: messageIds, channel, requeue, isFailure });
   }
 
   hasState(queue: string): boolean {

@@ -104,7 +104,7 @@ nodes: [rabbit1, rabbit2]
 policies: [{ name: ha, pattern: "^q", definition: { ha-mode: all } }]
 queues: [{ name: q, declare_on: rabbit1 }]
 workloads:
-  - { name: shop, publish: { routing_key: q, via: rabbit1, rate: 500/s, start: 2s, stop: 8s } }
+  - { name: shop, publish: { routing_key: q, via: rabbit1, rate: 500/s, start: 990ms, stop: 8s } }
   - { name: till, consume: { queue: q, via: rabbit1, ack: auto } }
 chaos: [{ at: 1s, freeze: rabbit2 }]
 settle: 1s

@@ -1,0 +1,64 @@
+// What a publisher's reconnects leave behind in classic queues. test/long/races.test.ts has the real figures.
+import { describe, expect, test } from 'vitest';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parseScenario } from '../../../../sim/core/inputs/load.ts';
+
+function run(rabbitmq: string, publish: string, fault: string) {
+  const scenario = parseScenario(`
+name: failing-over
+rabbitmq: "${rabbitmq}"
+nodes: [mq1, mq2, mq3]
+net_ticktime: 20s
+cluster_partition_handling: pause_minority
+policies: [{ name: ha, pattern: ^jobs$, definition: { ha-mode: all, ha-sync-mode: automatic } }]
+queues: [{ name: jobs, declare_on: mq1 }]
+workloads:
+  - { name: web, publish: { routing_key: jobs, confirms: true, ${publish} } }
+chaos: [{ at: 2s, ${fault} }]
+settle: 40s
+`);
+  return simulate(scenario).result.messages;
+}
+
+describe('V40-7: a new channel beside a silent leader, whose client gives up after 20 publishes', () => {
+  const publish = 'via: [mq2], rate: 10/s, start: 3s, messages: 20, watchdog: 5s';
+
+  test.each([
+    ['3.10.8', 20],
+    ['3.10.10', 1],
+    ['3.11.1', 20],
+    ['3.13', 1],
+  ])('on %s, the promoted mirror has %i of them', (rabbitmq, drained) => {
+    expect(run(rabbitmq, publish, 'power_off: mq1')).toMatchObject({ published: 20, confirmed: 0, drained });
+  });
+});
+
+describe('NET-28: a thawed node, whose client has left', () => {
+  const freeze = 'freeze: mq1, for: 6s';
+
+  test('enqueues what the socket holds', () => {
+    const messages = run('3.13', 'via: [mq1], rate: 10/s, messages: 50, watchdog: 4s', freeze);
+    expect(messages).toMatchObject({ published: 50, confirmed: 20, drained: 50 });
+  });
+
+  test('ends the channel before it has worked off a long backlog', () => {
+    // Of 200 such publishes, 3.13.7 enqueued 62 to 85 in eight runs.
+    const { drained, confirmed } = run('3.13', 'via: [mq1], rate: 50/s, messages: 300, watchdog: 5s', freeze);
+    expect(drained - confirmed).toBeGreaterThanOrEqual(62);
+    expect(drained - confirmed).toBeLessThanOrEqual(85);
+  });
+});
+
+describe('PAR-41: an isolated node that has not paused yet', () => {
+  const isolate = 'partition: [mq1], for: 60s';
+
+  test('confirms on a new channel, and loses the messages', () => {
+    const messages = run('3.13', 'via: [mq1], rate: 10/s, start: 28s, messages: 5', isolate);
+    expect(messages).toMatchObject({ confirmed: 5, confirmed_lost: 5 });
+  });
+
+  test('withholds the confirms of a channel that has confirmed before', () => {
+    const messages = run('3.13', 'via: [mq1], rate: 10/s, stop: 29s', isolate);
+    expect(messages).toMatchObject({ confirmed: 19, confirmed_lost: 0 });
+  });
+});
