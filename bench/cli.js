@@ -64,8 +64,8 @@ const TASKS = {
   races: {
     entry: 'races/main.ts',
     usage:
-      'draw FOLDER SEED COUNT | record FOLDER [NAME...] [--repeat N] [--jobs N] [--broker FOLDER]... | compare FOLDER [NAME...] [--seeds N] | save FOLDER [NAME...]',
-    purpose: 'Repeat random partitions on real clusters, and compare the shares of their outcomes.',
+      'draw FOLDER SEED COUNT [--failovers] [--advised] | advise FOLDER FILE... | record FOLDER [NAME...] [--repeat N] [--jobs N] [--broker FOLDER]... | compare FOLDER [NAME...] [--seeds N] | save FOLDER [NAME...]',
+    purpose: 'Repeat partitions, failovers and advice on real clusters, and compare outcomes and scorecards.',
   },
   resources: {
     entry: 'resources/main.ts',

@@ -1,7 +1,13 @@
-/** Puts the real and the simulated outcomes of races side by side. It needs no broker. */
+/** Puts the real and the simulated outcomes and metrics of races side by side. It needs no broker. */
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { classifySimulatedRun } from '../../sim/tools/conform/conformance/evidence.ts';
+import { classifySimulatedRun, measureSimulatedRun } from '../../sim/tools/conform/conformance/evidence.ts';
+import {
+  isNear,
+  MATCH_SEEDS,
+  type MatchedRuns,
+  matchRuns,
+} from '../../sim/tools/conform/conformance/match.ts';
 import {
   type ClusterOutcome,
   compareOutcomes,
@@ -10,6 +16,8 @@ import {
   isWithinInterval,
   type ComparedShare,
 } from '../../sim/tools/conform/conformance/outcome.ts';
+import { formatUnmatchedRuns } from '../../sim/tools/conform/match-table.ts';
+import type { RealRaceRun, RecordedRace } from './folder.ts';
 
 export const RACE_SEEDS = 200;
 /** A simulated share above this, of an outcome that no real run had, counts as noise. */
@@ -18,6 +26,66 @@ const NOISE_SHARE = 0.3;
 export interface RaceComparison {
   readonly name: string;
   readonly shares: readonly ComparedShare[];
+}
+
+export interface RaceMatches {
+  readonly name: string;
+  readonly isMirrored: boolean;
+  readonly matches: MatchedRuns;
+}
+
+/** Seeds beyond `MATCH_SEEDS` only count for the shares of outcomes. */
+export function compareRace(
+  { name, scenario, runs, measured }: RecordedRace,
+  seeds: number,
+): RaceComparison & RaceMatches {
+  const simulated = Array.from(
+    { length: runs.length === 0 ? Math.min(seeds, MATCH_SEEDS) : seeds },
+    (_, index) => {
+      const { result } = simulate(scenario, { seed: index + 1 });
+      return {
+        seed: result.seed,
+        outcome: classifySimulatedRun(result),
+        metrics: measureSimulatedRun(result),
+      };
+    },
+  );
+  const [real = [], ofSeeds = []] = [runs, simulated].map((side) => side.map(({ outcome }) => outcome));
+  return {
+    name,
+    isMirrored:
+      scenario.topology.policies.some(({ definition }) => 'ha-mode' in definition) &&
+      scenario.topology.queues.some((queue) => (queue.arguments['x-queue-type'] ?? 'classic') === 'classic'),
+    shares: runs.length === 0 ? [] : compareOutcomes(real, ofSeeds),
+    matches: matchRuns(measured, simulated.slice(0, MATCH_SEEDS)),
+  };
+}
+
+/** Simulates no more seeds than it takes to match the runs that have metrics. */
+export function listUnmatchedRuns(scenario: Scenario, runs: readonly RealRaceRun[]): readonly RealRaceRun[] {
+  let unmatched = runs.filter(({ metrics }) => metrics !== undefined);
+  for (let seed = 1; seed <= MATCH_SEEDS && unmatched.length > 0; seed += 1) {
+    const simulated = measureSimulatedRun(simulate(scenario, { seed }).result);
+    unmatched = unmatched.filter(({ metrics }) => !isNear(metrics!, simulated));
+  }
+  return unmatched;
+}
+
+export function formatMatchSummary(races: readonly RaceMatches[]): string {
+  const formatShare = (all: readonly boolean[]): string => {
+    const count = all.filter(Boolean).length;
+    return `${count} of ${all.length}${all.length === 0 ? '' : ` (${((100 * count) / all.length).toFixed(1)}%)`}`;
+  };
+  const listMatched = ({ matches }: RaceMatches): boolean[] => matches.real.map(({ matched }) => matched);
+  return [
+    `Real runs matched: ${formatShare(races.flatMap(listMatched))}`,
+    ...races.flatMap(({ name, matches }) =>
+      formatUnmatchedRuns(matches.real).map((line) => `  ${name}: ${line}`),
+    ),
+    `Real runs with a mirrored queue matched: ${formatShare(races.filter(({ isMirrored }) => isMirrored).flatMap(listMatched))}`,
+    `Seeds near some real run: ${formatShare(races.flatMap(({ matches }) => matches.simulated.map(({ near }) => near)))}`,
+    '',
+  ].join('\n');
 }
 
 export function simulateOutcome(scenario: Scenario, seed: number): ClusterOutcome {

@@ -1,12 +1,14 @@
 /**
  * A folder of races. `NAME.yaml` is a scenario, and `NAME.runs.jsonl` has one line for each of its real runs. The
- * folders in `test/promises/races/` have the same form, with fewer timelines.
+ * folders in `test/promises/races/` have the same form, with fewer timelines. Runs from another recorder can be in
+ * `figures.json`, which has a list of their metrics under each NAME.
  */
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { type ComparedMetrics, comparedMetricsShape } from '../../sim/tools/conform/conformance/match.ts';
 import { CLUSTER_OUTCOMES } from '../../sim/tools/conform/conformance/outcome.ts';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
 
@@ -22,6 +24,10 @@ const runShape = z.strictObject({
   load: z.number().optional(),
   /** Metrics of the result format, without those that are zero. */
   counts: z.record(z.string(), z.number()),
+  /** What a seed must be near. Absent from older runs. */
+  metrics: comparedMetricsShape.optional(),
+  /** No seed matched the run when it was saved: a known difference. */
+  unmatched: z.literal(true).optional(),
   /** Events with their times in seconds, and then each node's final view. */
   timeline: z.array(z.string()).optional(),
 });
@@ -32,6 +38,13 @@ export interface RecordedRace {
   readonly name: string;
   readonly scenario: Scenario;
   readonly runs: readonly RealRaceRun[];
+  /** The metrics of those runs that have them, and of the runs in `figures.json`. */
+  readonly measured: readonly ComparedMetrics[];
+}
+
+export interface RaceFile {
+  readonly name: string;
+  readonly text: string;
 }
 
 /** The races whose names contain one of `parts`, or all. Throws LaboratoryError if a part matches none. */
@@ -61,11 +74,27 @@ export function readRace(folder: string, name: string): RecordedRace {
       throw new LaboratoryError(`${runsFile}:${index + 1}: this is not a recorded run`, 'delete the line');
     }
   });
-  return { name, scenario: loadText(file, readFileSync(file, 'utf8'))[0]!, runs };
+  const measured = [...runs.flatMap(({ metrics }) => metrics ?? []), ...readImportedRuns(folder, name)];
+  return { name, scenario: loadText(file, readFileSync(file, 'utf8'))[0]!, runs, measured };
+}
+
+function readImportedRuns(folder: string, name: string): readonly ComparedMetrics[] {
+  const file = path.join(folder, 'figures.json');
+  if (!existsSync(file)) return [];
+  try {
+    return (
+      z.record(z.string(), z.array(comparedMetricsShape)).parse(JSON.parse(readFileSync(file, 'utf8')))[
+        name
+      ] ?? []
+    );
+  } catch (error) {
+    const hint = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message;
+    throw new LaboratoryError(`${file} does not list the metrics of runs by scenario`, hint);
+  }
 }
 
 /** Throws LaboratoryError, and writes nothing, if one would replace another scenario: its runs would be wrong. */
-export function writeScenarios(folder: string, scenarios: readonly { name: string; text: string }[]): void {
+export function writeScenarios(folder: string, scenarios: readonly RaceFile[]): void {
   const files = scenarios.map(({ name, text }) => ({ file: path.join(folder, `${name}.yaml`), text }));
   for (const { file, text } of files)
     if (existsSync(file) && readFileSync(file, 'utf8') !== text)

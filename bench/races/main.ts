@@ -1,34 +1,60 @@
 /**
- * `npm run bench -- races STEP FOLDER` compares how often each outcome occurs on real clusters and in the simulator.
+ * `npm run bench -- races STEP FOLDER` compares the outcomes and scorecards of real clusters and of the simulator.
  * Each NAME selects the scenarios whose names contain it.
  *
- * - `draw FOLDER SEED COUNT` writes random scenarios. The other steps also take scenarios that you put there.
+ * - `draw FOLDER SEED COUNT` writes random partitions, or with `--failovers` scenarios whose clients fail over. With
+ *   `--advised`, it goes on until COUNT of them get advice, and writes those as `advise` does. The other steps also
+ *   take scenarios that you put there.
+ * - `advise FOLDER FILE...` writes each scenario as written, and with the change that `run` advises.
  * - `record FOLDER [NAME...]` runs each on real clusters until it has `--repeat` runs (10), with `--jobs` clusters at
  *   once (4). It needs what `watership conform` needs, and a `--broker FOLDER` for each broker outside the usual
- *   places. It resumes after an interrupt. The brokers' logs stay in `FOLDER/logs`. A failure of the laboratory goes
- *   to `FOLDER/failures.log`, and the run is repeated. Exits with 1 if a scenario fails three times in a row.
- * - `compare FOLDER [NAME...]` simulates `--seeds` seeds (200). Exits with 1 if no seed reaches a real loss, or another
- *   outcome that occurred twice.
- * - `save FOLDER [NAME...]` copies the runs to a folder of the same name in `test/promises/races/`.
+ *   places. Clusters inherit its `nice` value. It resumes after an interrupt. The clients' events and the brokers' logs
+ *   stay in `FOLDER/logs`. A failure of the laboratory goes to `FOLDER/failures.log`, and the run is repeated. Exits
+ *   with 1 if a scenario fails three times in a row.
+ * - `compare FOLDER [NAME...]` simulates `--seeds` seeds (200), and matches each real run with the first 60. It says
+ *   which columns advice really improved. Exits with 1 if no seed reaches a real loss, or another outcome that occurred
+ *   twice.
+ * - `save FOLDER [NAME...]` copies the runs to a folder of the same name in `test/promises/races/`. It marks those that
+ *   no seed matches, and a test keeps the others matched.
  *
  * Exits with 2 for invalid arguments or a missing broker.
  */
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process, { stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import { renderTerminal } from '../../sim/core/document/terminal/render-terminal.ts';
 import { ScenarioError } from '../../sim/core/public/parsing.ts';
-import { compareOutcomes } from '../../sim/tools/conform/conformance/outcome.ts';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
+import { describeMatches } from '../../sim/tools/conform/match-table.ts';
 import { describeOutcomeShares } from '../../sim/tools/conform/outcome-table.ts';
-import { formatRaceSummary, missesRequiredOutcome, RACE_SEEDS, simulateOutcome } from './compare.ts';
+import { ADVISED_SUFFIX, adviseOn, describeAdviceTrial, formatAdviceSummary, judgeAdvice } from './advice.ts';
+import {
+  compareRace,
+  formatMatchSummary,
+  formatRaceSummary,
+  listUnmatchedRuns,
+  missesRequiredOutcome,
+  RACE_SEEDS,
+} from './compare.ts';
+import { drawFailovers } from './draw-failovers.ts';
 import { drawRaces } from './draw.ts';
-import { readRaces, type RecordedRace, saveCompactly, STORED_RACES, writeScenarios } from './folder.ts';
+import {
+  type RaceFile,
+  readRaces,
+  type RecordedRace,
+  saveCompactly,
+  STORED_RACES,
+  writeScenarios,
+} from './folder.ts';
 import { LABORATORIES_MAX, recordRaces } from './record.ts';
 
 const USAGE = 'see npm run bench -- races --help';
+const DRAWS_MAX = 999;
 
 const OPTIONS = {
+  failovers: { type: 'boolean', default: false },
+  advised: { type: 'boolean', default: false },
   repeat: { type: 'string', default: '10' },
   jobs: { type: 'string', default: '4' },
   broker: { type: 'string', multiple: true },
@@ -50,10 +76,24 @@ async function runStep(): Promise<boolean> {
   if (folder === undefined) throw new LaboratoryError('expected a step and a folder', USAGE);
   switch (step) {
     case 'draw': {
-      const races = drawRaces(readNumber('SEED', rest[0], 0, 1e9), readNumber('COUNT', rest[1], 1, 999));
-      writeScenarios(folder, races);
-      for (const { name, scenario } of readRaces(folder)) stdout.write(`${name}: ${scenario.description}\n`);
-      return true;
+      const draw = values.failovers ? drawFailovers : drawRaces;
+      const seed = readNumber('SEED', rest[0], 0, 1e9);
+      const count = readNumber('COUNT', rest[1], 1, DRAWS_MAX);
+      if (values.advised) await writeAdvised(folder, (index) => draw(seed, index + 1)[index]!, count);
+      else writeScenarios(folder, draw(seed, count));
+      return printScenarios(folder);
+    }
+    case 'advise': {
+      if (rest.length === 0) throw new LaboratoryError('expected scenario files', USAGE);
+      const files: RaceFile[] = [];
+      for (const file of rest) {
+        if (!existsSync(file)) throw new LaboratoryError(`there is no file ${file}`);
+        const advised = await adviseOn(path.parse(file).name, file, readFileSync(file, 'utf8'));
+        if (advised.length === 0) throw new LaboratoryError(`no change is advised for ${file}`);
+        files.push(...advised);
+      }
+      writeScenarios(folder, files);
+      return printScenarios(folder);
     }
     case 'record':
       return recordRaces(folder, readRaces(folder, rest), {
@@ -65,25 +105,79 @@ async function runStep(): Promise<boolean> {
       return compare(readRecorded(folder, rest), readNumber('--seeds', values.seeds, 1, 10_000));
     case 'save': {
       const target = path.join(STORED_RACES, path.basename(path.resolve(folder)));
-      saveCompactly(target, readRecorded(folder, rest));
+      const races = readRecorded(folder, rest);
+      const imported = races.find(({ runs }) => runs.length === 0);
+      if (imported !== undefined)
+        throw new LaboratoryError(`${imported.name} only has runs of another recorder`, 'record it first');
+      saveCompactly(target, races.map(markUnmatched));
       stdout.write(`Saved in ${target}\n`);
       return true;
     }
     default:
-      throw new LaboratoryError(`there is no step "${step}"`, 'choose from draw, record, compare, save');
+      throw new LaboratoryError(
+        `there is no step "${step}"`,
+        'choose from draw, advise, record, compare, save',
+      );
   }
 }
 
+function printScenarios(folder: string): true {
+  for (const { name, scenario } of readRaces(folder)) stdout.write(`${name}: ${scenario.description}\n`);
+  return true;
+}
+
+/** Keeps the pairs that the folder has, and names each scenario that it leaves out. */
+async function writeAdvised(folder: string, draw: (index: number) => RaceFile, count: number): Promise<void> {
+  for (let index = 0, written = 0; written < count && index < DRAWS_MAX; index += 1) {
+    const { name, text } = draw(index);
+    const hasPair = (): boolean => existsSync(path.join(folder, `${name}${ADVISED_SUFFIX}.yaml`));
+    try {
+      if (!hasPair()) writeScenarios(folder, await adviseOn(name, `${name}.yaml`, text));
+      if (hasPair()) written += 1;
+      else stdout.write(`${name}: left out, no change is advised\n`);
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      stdout.write(`${name}: left out, ${error.message}\n`);
+    }
+  }
+}
+
+function markUnmatched(race: RecordedRace): RecordedRace {
+  const { name, scenario, runs } = race;
+  const unmatched = listUnmatchedRuns(scenario, runs);
+  if (unmatched.length > 0)
+    stdout.write(`${name}: ${unmatched.length} of ${runs.length} runs are marked as unmatched\n`);
+  return { ...race, runs: runs.map((run) => ({ ...run, unmatched: unmatched.includes(run) || undefined })) };
+}
+
 function compare(races: readonly RecordedRace[], seeds: number): boolean {
-  const compared = races.map(({ name, scenario, runs }) => {
-    const simulated = Array.from({ length: seeds }, (_, index) => simulateOutcome(scenario, index + 1));
-    const real = runs.map(({ outcome }) => outcome);
-    const shares = compareOutcomes(real, simulated);
-    stdout.write(`${name}: ${scenario.description}\n${formatConditions(runs)}\n`);
-    stdout.write(`${renderTerminal(describeOutcomeShares(shares))}\n`);
-    return { name, shares };
+  const compared = races.map((race) => {
+    const { name, scenario, runs, measured } = race;
+    const comparison = compareRace(race, seeds);
+    stdout.write(`${name}: ${scenario.description}\n`);
+    if (runs.length > 0)
+      stdout.write(
+        `${formatConditions(runs)}\n${renderTerminal(describeOutcomeShares(comparison.shares))}\n`,
+      );
+    if (measured.length > 0) stdout.write(`${renderTerminal(describeMatches(comparison.matches))}\n`);
+    return comparison;
   });
-  stdout.write(formatRaceSummary(compared));
+  const withOutcomes = compared.filter(({ shares }) => shares.length > 0);
+  const withMetrics = compared.filter(({ matches }) => matches.real.length > 0);
+  const trials = withMetrics.flatMap(({ name, matches }) => {
+    const advised = withMetrics.find((other) => other.name === `${name}${ADVISED_SUFFIX}`)?.matches;
+    if (advised === undefined) return [];
+    stdout.write(
+      `${name}, as written and as advised\n${renderTerminal(describeAdviceTrial(matches, advised))}\n`,
+    );
+    return [judgeAdvice(matches, advised).map((effect) => ({ name, ...effect }))];
+  });
+  if (withOutcomes.length > 0) stdout.write(formatRaceSummary(withOutcomes));
+  if (withMetrics.length > 0) stdout.write(formatMatchSummary(withMetrics));
+  const older = races.flatMap(({ runs }) => runs).filter(({ metrics }) => metrics === undefined);
+  if (older.length > 0)
+    stdout.write(`Real runs without a scorecard, compared only by outcome: ${older.length}\n`);
+  if (trials.length > 0) stdout.write(formatAdviceSummary(trials.flat()));
   return !compared.some(missesRequiredOutcome);
 }
 
@@ -98,10 +192,10 @@ function formatConditions(runs: RecordedRace['runs']): string {
 /** The races that have runs. The others are named, so that they do not pass for compared. */
 function readRecorded(folder: string, names: readonly string[]): readonly RecordedRace[] {
   const races = readRaces(folder, names);
-  const recorded = races.filter(({ runs }) => runs.length > 0);
+  const recorded = races.filter(({ runs, measured }) => runs.length + measured.length > 0);
   if (recorded.length === 0) throw new LaboratoryError('there are no real runs yet', 'record some first');
-  for (const { name, runs } of races)
-    if (runs.length === 0) stdout.write(`${name}: left out, no real runs\n`);
+  for (const race of races)
+    if (!recorded.includes(race)) stdout.write(`${race.name}: left out, no real runs\n`);
   return recorded;
 }
 

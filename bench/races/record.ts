@@ -5,7 +5,6 @@ import { appendFileSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync 
 import { createServer } from 'node:net';
 import path from 'node:path';
 import process, { stdout } from 'node:process';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { computeScheduledEndUs, type Scenario } from '../../sim/core/public/scenario.ts';
 import { LABORATORY_VARIABLE } from '../../sim/tools/conform/addresses.ts';
 import { chooseDialect } from '../../sim/tools/conform/dialects.ts';
@@ -15,14 +14,12 @@ import { showsOutcome } from '../../sim/tools/conform/recording.ts';
 import { refuseUndoable } from '../../sim/tools/conform/refusals.ts';
 import { checkComputer, thisComputer } from '../../sim/tools/conform/this-computer.ts';
 import { appendRun, type RecordedRace } from './folder.ts';
-import type { RaceOrder, RaceReply } from './worker.ts';
+import type { RaceMessage, RaceOrder, RaceReply } from './worker.ts';
 
 /** Laboratory 0 is left to `conform`. */
-export const LABORATORIES_MAX = 9;
+export const LABORATORIES_MAX = 24;
 /** A race is given up after this many failures in a row. */
 const FAILURES_MAX = 3;
-/** Booting takes most of a run's processor time, so the laboratories start one after the other. */
-const STAGGER_MS = 12_000;
 /** The time that a run may take beyond its scenario. */
 const OVERTIME_MS = 360_000;
 
@@ -48,20 +45,29 @@ export async function recordRaces(
       begun: runs.length,
       failures: 0,
     }));
-  // The race with the fewest runs is next, so that changes of the load spread over all races.
+  // The race with the fewest runs is next, so that changes of the load spread over all races. Among
+  // those, the longest goes first, so that the last laboratories end together.
   const findNext = () =>
     states
       .filter(({ begun, failures }) => begun < repeats && failures < FAILURES_MAX)
-      .toSorted((a, b) => a.begun - b.begun)[0];
+      .toSorted((a, b) => a.begun - b.begun || b.limitMs - a.limitMs)[0];
+  // Booting takes most of a run's processor time, so one cluster boots at a time.
+  let lastBoot = Promise.resolve();
+  const awaitTurnToBoot = (): Promise<() => void> =>
+    new Promise((begin) => {
+      lastBoot = lastBoot.then(() => new Promise((end) => begin(end)));
+    });
   const work = async (laboratory: LaboratoryProcess): Promise<void> => {
     for (let race = findNext(); race !== undefined; race = findNext()) {
       const { name, brokerFolder, limitMs } = race;
       race.begun += 1;
+      const endBoot = await awaitTurnToBoot();
       const logs = path.join(folder, 'logs', name);
       mkdirSync(logs, { recursive: true });
       const logFolder = mkdtempSync(path.join(logs, 'unfinished-'));
       const beganMs = Date.now();
-      const reply = await laboratory.run({ folder, name, brokerFolder, logFolder }, limitMs);
+      const reply = await laboratory.run({ folder, name, brokerFolder, logFolder }, limitMs, endBoot);
+      endBoot();
       if ('failure' in reply) {
         race.begun -= 1;
         race.failures += 1;
@@ -84,8 +90,7 @@ export async function recordRaces(
   const missing = states.reduce((sum, { saved }) => sum + repeats - saved, 0);
   const numbers = await reserveLaboratories(Math.min(jobs, missing));
   await Promise.all(
-    numbers.map(async (number, index) => {
-      await sleep(index * STAGGER_MS);
+    numbers.map(async (number) => {
       const laboratory = new LaboratoryProcess(number);
       await work(laboratory).finally(() => laboratory.close());
     }),
@@ -136,19 +141,20 @@ class LaboratoryProcess {
 
   constructor(private readonly number: number) {}
 
-  run(order: RaceOrder, limitMs: number): Promise<RaceReply> {
+  run(order: RaceOrder, limitMs: number, onBooted: () => void): Promise<RaceReply> {
     const child = this.child?.connected === true ? this.child : this.start();
     return new Promise((resolve) => {
       // The laboratory cleans up on SIGTERM.
       const watchdog = setTimeout(() => child.kill(), limitMs);
       const finish = (reply: RaceReply): void => {
         clearTimeout(watchdog);
-        child.off('message', finish).off('exit', onExit);
+        child.off('message', onMessage).off('exit', onExit);
         resolve(reply);
       };
       const onExit = (): void =>
         finish({ failure: child.killed ? 'the run took too long' : 'its process died' });
-      child.on('message', finish).on('exit', onExit).send(order);
+      const onMessage = (message: RaceMessage): void => (message === 'booted' ? onBooted() : finish(message));
+      child.on('message', onMessage).on('exit', onExit).send(order);
     });
   }
 

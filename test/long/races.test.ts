@@ -3,7 +3,12 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { listRequiredOutcomes, RACE_SEEDS, simulateOutcome } from '../../bench/races/compare.ts';
+import {
+  listRequiredOutcomes,
+  listUnmatchedRuns,
+  RACE_SEEDS,
+  simulateOutcome,
+} from '../../bench/races/compare.ts';
 import { readRaces, STORED_RACES } from '../../bench/races/folder.ts';
 
 const races = readdirSync(STORED_RACES).flatMap((folder) => readRaces(path.join(STORED_RACES, folder)));
@@ -20,5 +25,13 @@ test.each(races.map((race) => [race.name, race] as const))(
     for (let seed = 1; seed <= RACE_SEEDS && unreached.size > 0; seed += 1)
       unreached.delete(simulateOutcome(scenario, seed));
     expect([...unreached]).toEqual([]);
+  },
+);
+
+test.each(races.filter(({ measured }) => measured.length > 0).map((race) => [race.name, race] as const))(
+  '%s: a seed matches the scorecard of each real run that is no known difference',
+  (_, { scenario, runs }) => {
+    const required = runs.filter(({ unmatched }) => unmatched !== true);
+    expect(listUnmatchedRuns(scenario, required).map(({ metrics }) => metrics)).toEqual([]);
   },
 );

@@ -1,12 +1,15 @@
 // The task that draws races, stores their real runs, and sums up the comparison.
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { formatRaceSummary, listRequiredOutcomes } from '../../bench/races/compare.ts';
+import { judgeAdvice } from '../../bench/races/advice.ts';
+import { formatMatchSummary, formatRaceSummary, listRequiredOutcomes } from '../../bench/races/compare.ts';
+import { drawFailovers } from '../../bench/races/draw-failovers.ts';
 import { drawRaces, type RaceTraits } from '../../bench/races/draw.ts';
 import { appendRun, readRaces, saveCompactly, writeScenarios } from '../../bench/races/folder.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
+import { type ComparedMetrics, matchRuns } from '../../sim/tools/conform/conformance/match.ts';
 import { compareOutcomes } from '../../sim/tools/conform/conformance/outcome.ts';
 import { showsOutcome } from '../../sim/tools/conform/recording.ts';
 import { refuseUndoable } from '../../sim/tools/conform/refusals.ts';
@@ -61,4 +64,52 @@ test('the summary counts misses, shares outside their intervals, and noise', () 
   ]);
   expect(summary.match(/(?<=: )\d+ of \d+/g)).toEqual(['1 of 4', '1 of 2', '0 of 0', '1 of 2', '1 of 2']);
   expect(summary).toContain('other: lost (1 of 2)');
+});
+
+test.each([1, 2])('failovers %i have each fault with each queue, and a real cluster can run them', (seed) => {
+  const failovers = drawFailovers(seed, 12);
+  const traits = failovers.map((one) => one.traits);
+  expect(new Set(traits.map(({ queue, fault }) => `${queue} ${fault}`)).size).toBe(12);
+  expect(new Set(traits.map(({ queue, release }) => `${queue} ${release}`)).size).toBe(8);
+  expect(traits.filter(({ ticktimeS }) => ticktimeS === 60)).toHaveLength(6);
+  for (const { name, text } of failovers) refuseUndoable(loadText(`${name}.yaml`, text)[0]!);
+  expect(drawFailovers(seed, 24).slice(0, 12)).toEqual(failovers);
+});
+
+test('a folder can hold the metrics of another recorder, but none that is unknown', () => {
+  const folder = mkdtempSync(path.join(os.tmpdir(), 'races-'));
+  writeScenarios(folder, [{ name: 'one', text: 'name: one\nnodes: [a]' }]);
+  writeFileSync(path.join(folder, 'figures.json'), '{ "one": [{ "drained": 3 }] }');
+  expect(readRaces(folder)[0]!.measured).toEqual([{ drained: 3 }]);
+  writeFileSync(path.join(folder, 'figures.json'), '{ "one": [{ "draind": 3 }] }');
+  expect(() => readRaces(folder)).toThrow('figures.json');
+});
+
+const matchOne = (real: ComparedMetrics, ...seeds: ComparedMetrics[]) =>
+  matchRuns(
+    [real],
+    seeds.map((metrics, index) => ({ seed: index + 1, metrics })),
+  );
+
+test('the summary counts matched runs, the mirrored ones, and near seeds', () => {
+  const summary = formatMatchSummary([
+    { name: 'a', isMirrored: false, matches: matchOne({ outage: 10 }, { outage: 70 }, { outage: 11 }) },
+    { name: 'b', isMirrored: true, matches: matchOne({ duplicates: 1 }, { duplicates: 250 }) },
+  ]);
+  expect(summary.match(/(?<=: )\d+ of \d+/g)).toEqual(['1 of 2', '0 of 1', '1 of 3']);
+});
+
+test('advice is judged by column on each side, and an unmeasured column is no improvement', () => {
+  const before = { lost: 500, stuck: 90, outage: 80, duplicates: 0, partitioned: 1 };
+  const advised = matchOne(
+    { lost: 0, outage: 79, duplicates: 50, partitioned: 0 },
+    { lost: 0, stuck: 0, outage: 11, duplicates: 0, partitioned: 0 },
+  );
+  expect(judgeAdvice(matchOne(before, before), advised).map(Object.values)).toEqual([
+    ['lost', 'better', 'better'],
+    ['stuck', 'better', 'not measured'],
+    ['duplicates', 'same', 'worse'],
+    ['outage', 'better', 'same'],
+    ['ends', 'better', 'better'],
+  ]);
 });

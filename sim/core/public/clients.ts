@@ -9,6 +9,11 @@ export { ClientSession } from '../adapters/clients/client-session.ts';
 export type { ClientLoop, ExternalClock } from '../adapters/clients/paced-loop.ts';
 export type { WorkloadEvent, ClientMessage } from '../adapters/events/workload-events.ts';
 
+// Their waits, as a result measures them
+export { LONG_WAIT_US, SHORT_WAIT_US } from '../analysis/accounts/accounts.ts';
+export { computeTurnUs } from '../analysis/accounts/availability.ts';
+export { GapMeter, type GapSpan } from '../analysis/accounts/gap-meter.ts';
+
 // The caller's connections
 export type {
   ConnectionRequest,

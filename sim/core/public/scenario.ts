@@ -31,6 +31,7 @@ export {
   listDeclaredTargets,
 } from '../scenario/workload-clients.ts';
 export {
+  computeLongestWorkUs,
   describeRole,
   isFinalConsumer,
   isFireAndForget,

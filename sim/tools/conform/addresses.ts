@@ -5,9 +5,9 @@
  */
 import path from 'node:path';
 
-/** A process with a digit in this variable has its own names and addresses, so it can run beside other laboratories. */
+/** A process with a number below 100 in this variable has its own names and addresses, so it can run beside others. */
 export const LABORATORY_VARIABLE = 'WATERSHIP_LABORATORY';
-const number = Number(/^\d$/.exec(process.env[LABORATORY_VARIABLE] ?? '')?.[0] ?? 0);
+const number = Number(/^\d\d?$/.exec(process.env[LABORATORY_VARIABLE] ?? '')?.[0] ?? 0);
 
 /** Prefix of all namespaces of the laboratory. Namespaces with this prefix are removed before and after a run. */
 export const namespacePrefix = `watership${number || ''}-`;

@@ -4,21 +4,21 @@
  */
 import type { ExternalClock } from '../../core/public/clients.ts';
 
-/** Interval at which the clients look for timers that are due. */
-const tickMs = 1;
-
 export class LaboratoryClock implements ExternalClock {
   /** Time 0, in milliseconds since 1970. */
   readonly originMs = Date.now();
   private readonly beganMs = performance.now();
   private readonly timers: NodeJS.Timeout[] = [];
 
+  /** `tickMs`: the interval at which the clients look for timers that are due. */
+  constructor(private readonly tickMs = 1) {}
+
   get nowUs(): number {
     return Math.floor((performance.now() - this.beganMs) * 1_000);
   }
 
   onTick(listener: () => void): void {
-    this.timers.push(setInterval(listener, tickMs));
+    this.timers.push(setInterval(listener, this.tickMs));
   }
 
   stop(): void {

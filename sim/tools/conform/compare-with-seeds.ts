@@ -1,6 +1,7 @@
 /** The verdict of `conform`. A few seeds can show that the two sides agree, but not that they differ. */
 import type { ConformanceEvidence } from './conformance/evidence.ts';
 import { type ConformanceRow, judge, seedsOfAFullRange } from './conformance/judge.ts';
+import { MATCH_SEEDS, type MatchedRuns, matchRuns } from './conformance/match.ts';
 import { compareOutcomes, isUnreached, type ComparedShare } from './conformance/outcome.ts';
 import { type ConformanceRecording, FEW_REPEATS } from './conformance/recording.ts';
 
@@ -8,6 +9,8 @@ interface ConformanceRequest {
   readonly recording: ConformanceRecording;
   readonly seeds: number;
   readonly ratePerSecond: number;
+  /** True: a real run that no seed matches is a difference, too. */
+  readonly isStrict?: boolean;
 }
 
 export interface SeedsComparison {
@@ -15,25 +18,30 @@ export interface SeedsComparison {
   readonly rows: readonly ConformanceRow[];
   /** Empty if the recording has no outcomes. */
   readonly shares: readonly ComparedShare[];
+  /** Null if the recording is too old to have the metrics of single runs. */
+  readonly matches: MatchedRuns | null;
   readonly agrees: boolean;
 }
 
 /** `simulate` runs `seeds` seeds after the `skipped` ones that it has run before. */
 export async function compareWithSeeds(
-  { recording, seeds, ratePerSecond }: ConformanceRequest,
+  { recording, seeds, ratePerSecond, isStrict = false }: ConformanceRequest,
   simulate: (more: { seeds: number; skipped: number }) => Promise<readonly ConformanceEvidence[]>,
 ): Promise<SeedsComparison> {
   const compare = (evidence: readonly ConformanceEvidence[]): SeedsComparison => {
     const rows = judge({ recording, note: FEW_REPEATS, evidence, ratePerSecond });
     const simulated = evidence.map(({ outcome }) => outcome);
     const shares = recording.outcomes === undefined ? [] : compareOutcomes(recording.outcomes, simulated);
-    const agrees = !shares.some(isUnreached) && rows.every(({ verdict }) => verdict !== 'unexplained');
-    return { evidence, rows, shares, agrees };
+    const ofSeeds = evidence.map(({ seed, compared = {} }) => ({ seed, metrics: compared }));
+    const matches = recording.runs === undefined ? null : matchRuns(recording.runs, ofSeeds);
+    const agrees =
+      !shares.some(isUnreached) &&
+      rows.every(({ verdict }) => verdict !== 'unexplained') &&
+      (!isStrict || matches?.real.every(({ matched }) => matched) === true);
+    return { evidence, rows, shares, matches, agrees };
   };
   const first = compare(await simulate({ seeds, skipped: 0 }));
-  if (first.agrees || seeds >= seedsOfAFullRange) return first;
-  return compare([
-    ...first.evidence,
-    ...(await simulate({ seeds: seedsOfAFullRange - seeds, skipped: seeds })),
-  ]);
+  const enoughSeeds = isStrict ? MATCH_SEEDS : seedsOfAFullRange;
+  if (first.agrees || seeds >= enoughSeeds) return first;
+  return compare([...first.evidence, ...(await simulate({ seeds: enoughSeeds - seeds, skipped: seeds }))]);
 }

@@ -6,21 +6,27 @@
 import os from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
+import type { WorkloadEvent } from '../../core/public/clients.ts';
 import type { Collection } from '../../core/public/measurements.ts';
 import type { TimelineEvent } from '../../core/public/results.ts';
 import { listClusters, type Scenario, findClusterKey } from '../../core/public/scenario.ts';
 import type { RealCluster } from './cluster.ts';
+import type { ComparedMetrics } from './conformance/match.ts';
+import { measureEnding } from './conformance/outcome.ts';
 import { buildHostingDefinitions, buildLinkDefinitions } from './definitions.ts';
 import type { RealNodeView } from './end-state.ts';
 import { LaboratoryError } from './laboratory-error.ts';
 import { parseLogEvents } from './rabbit-log.ts';
 import { runWithClients } from './real-clients.ts';
+import { measureRealRun } from './real-metrics.ts';
 import { RealScrapes } from './real-scrapes.ts';
 import { RealTarget } from './real-target.ts';
+import { classifyRealRun } from './recording.ts';
 import { type ClientMetrics, type TalliedCounts, type QueueMetrics, MessageTally } from './tally.ts';
 
 export interface Observations {
   readonly metrics: TalliedCounts;
+  readonly compared: ComparedMetrics;
   readonly byQueue: ReadonlyMap<string, Readonly<QueueMetrics>>;
   readonly byClient: ReadonlyMap<string, Readonly<ClientMetrics>>;
   /** Latencies of confirms in seconds, ascending. */
@@ -30,6 +36,13 @@ export interface Observations {
   readonly commandSeconds: readonly number[];
   /** True if other work on the machine delayed this process. */
   readonly wasBusy: boolean;
+}
+
+export interface RealClientOptions {
+  /** The precision of the clients' timers. A coarser one saves processor time, and adds to the measured latencies. */
+  readonly tickMs?: number;
+  /** `originMs` is time 0 of the scenario on the clock of the brokers' logs. */
+  readonly onWorkloadEvent?: (event: WorkloadEvent, originMs: number) => void;
 }
 
 /** Time before the start in which the cluster is complete and idle. */
@@ -47,6 +60,7 @@ export async function observeOnce(
   scenario: Scenario,
   cluster: RealCluster,
   collection: Collection | null = null,
+  { tickMs, onWorkloadEvent }: RealClientOptions = {},
 ): Promise<Observations> {
   await declareTopology(scenario, cluster);
   await setTimeout(quietBeforeMs);
@@ -54,32 +68,43 @@ export async function observeOnce(
   const delays = monitorEventLoopDelay({ resolution: 10 });
   delays.enable();
   try {
-    return await runWithClients(scenario, cluster.getAddress, async (session, { originMs }) => {
-      const tally = new MessageTally();
-      session.onWorkloadEvent((event) => tally.add(event));
-      const target = new RealTarget(cluster, scenario, session.loop);
-      const scrapes = collection === null ? null : new RealScrapes(cluster, session.loop, collection);
-      const { endUs, timeline } = await session.runWorkloads(target);
-      const wasBusy = isLoaded || delays.percentile(busyPercentile) / 1e6 > busyDelayMs;
-      await session.finish(() => listQueuesByNode(cluster));
-      const views = await cluster.views();
-      await scrapes?.answered();
-      const logged = cluster.nodes
-        .flatMap((node) =>
-          parseLogEvents(node.name, node.log(), originMs, findClusterKey(scenario.nodes, node.name)),
-        )
-        .filter(({ time }) => time * 1_000_000 <= endUs);
-      return {
-        metrics: tally.summarise(),
-        byQueue: tally.byQueue(),
-        byClient: tally.byClient(),
-        confirmLatencies: tally.confirmLatencies(),
-        timeline: [...timeline, ...logged].toSorted((a, b) => a.time - b.time),
-        views,
-        commandSeconds: target.commandSeconds,
-        wasBusy,
-      };
-    });
+    return await runWithClients(
+      scenario,
+      cluster.getAddress,
+      async (session, { originMs }) => {
+        const tally = new MessageTally();
+        session.onWorkloadEvent((event) => {
+          tally.add(event);
+          onWorkloadEvent?.(event, originMs);
+        });
+        const target = new RealTarget(cluster, scenario, session.loop);
+        const scrapes = collection === null ? null : new RealScrapes(cluster, session.loop, collection);
+        const { endUs, timeline } = await session.runWorkloads(target);
+        const wasBusy = isLoaded || delays.percentile(busyPercentile) / 1e6 > busyDelayMs;
+        await session.finish(() => listQueuesByNode(cluster));
+        const views = await cluster.views();
+        await scrapes?.answered();
+        const logged = cluster.nodes
+          .flatMap((node) =>
+            parseLogEvents(node.name, node.log(), originMs, findClusterKey(scenario.nodes, node.name)),
+          )
+          .filter(({ time }) => time * 1_000_000 <= endUs);
+        const metrics = tally.summarise();
+        const ending = measureEnding(classifyRealRun({ metrics, views }), [...views.values()]);
+        return {
+          metrics,
+          compared: measureRealRun(scenario, tally, ending, endUs),
+          byQueue: tally.byQueue(),
+          byClient: tally.byClient(),
+          confirmLatencies: tally.confirmLatencies(),
+          timeline: [...timeline, ...logged].toSorted((a, b) => a.time - b.time),
+          views,
+          commandSeconds: target.commandSeconds,
+          wasBusy,
+        };
+      },
+      tickMs,
+    );
   } finally {
     delays.disable();
   }

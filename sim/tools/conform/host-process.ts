@@ -2,7 +2,7 @@
  * A program on a host of its own: its folder, its start in the host's network namespace, and signals to its process.
  */
 import { spawn } from 'node:child_process';
-import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type { NodeAddress } from './addresses.ts';
@@ -49,6 +49,14 @@ export abstract class HostProcess {
   /** Id of the program's process; null if it does not run. */
   processId(): number | null {
     return findProcess(this.address.namespace, (words) => this.isProgram(words));
+  }
+
+  /** Gives the running program the present priority of this process. On Linux, each thread has its own. */
+  inheritPriority(): void {
+    const id = this.processId();
+    if (id === null) return;
+    passOnPriority(id);
+    for (const thread of readdirSync(`/proc/${id}/task`)) os.setPriority(Number(thread), os.getPriority());
   }
 
   /** Sends a signal to the process, if it runs. */

@@ -11,7 +11,7 @@ import type { Collection } from '../../core/public/measurements.ts';
 import type { Scenario } from '../../core/public/scenario.ts';
 import { stateFolder } from './addresses.ts';
 import { RealCluster } from './cluster.ts';
-import { observeOnce, type Observations } from './experiment.ts';
+import { observeOnce, type Observations, type RealClientOptions } from './experiment.ts';
 import { chooseDialect } from './dialects.ts';
 import { LaboratoryError } from './laboratory-error.ts';
 import { checkComputer, readOr, thisComputer, type ComputerFacts } from './this-computer.ts';
@@ -27,7 +27,7 @@ export interface LaboratoryProgress {
   readonly phase: 'boots' | 'runs' | 'over';
 }
 
-export interface LaboratoryOptions {
+export interface LaboratoryOptions extends RealClientOptions {
   readonly repeats: number;
   readonly onProgress?: (progress: LaboratoryProgress) => void;
   /**
@@ -40,6 +40,8 @@ export interface LaboratoryOptions {
   readonly metrics?: (repeat: number) => Collection;
   /** Priority of brokers and clients, which inherit it. By default, other work on the machine has to wait for them. */
   readonly priority?: number;
+  /** A lower priority until the cluster has formed, so that its boot does not delay other laboratories' runs. */
+  readonly bootPriority?: number;
   /** Called at the end of each repeat, also of a failed one, while the nodes and their logs still exist. */
   readonly inspect?: (cluster: RealCluster) => void;
 }
@@ -87,9 +89,12 @@ export async function observeOnRealCluster(
       await buildNetwork(cluster.addresses);
       await removeDisks(stateFolder);
       try {
+        os.setPriority(options.bootPriority ?? priority);
         await cluster.boot();
+        os.setPriority(priority);
+        for (const name of cluster.addresses.keys()) cluster.host(name).inheritPriority();
         notify('runs');
-        observed.push(await observeOnce(scenario, cluster, metrics?.(repeat)));
+        observed.push(await observeOnce(scenario, cluster, metrics?.(repeat), options));
       } finally {
         options.inspect?.(cluster);
       }

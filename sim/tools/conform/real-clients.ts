@@ -14,8 +14,9 @@ export async function runWithClients<Result>(
   scenario: Scenario,
   getAddress: (node: string) => BrokerAddress,
   work: (session: ClientSession, clock: LaboratoryClock) => Promise<Result>,
+  tickMs?: number,
 ): Promise<Result> {
-  const clock = new LaboratoryClock();
+  const clock = new LaboratoryClock(tickMs);
   const connections: RealConnection[] = [];
   const session: ClientSession = new ClientSession(scenario, {
     clock,

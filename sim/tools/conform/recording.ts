@@ -34,6 +34,7 @@ export function buildRecording(
     machine: repeats.some(({ wasBusy }) => wasBusy) ? 'busy' : 'quiet',
     repeats: repeats.length,
     ...(showsOutcome(scenario) && { outcomes: observed.map(classifyRealRun) }),
+    runs: observed.map(({ compared }) => compared),
     figures: groupPerRepeat(repeats.map(({ metrics }) => metrics)),
     queue_figures: collectQueueMetrics(repeats),
     workload_figures: collectWorkloadMetrics(scenario, repeats),

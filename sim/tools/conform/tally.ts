@@ -11,6 +11,7 @@ import { getOrInsert } from '../../core/public/utilities.ts';
 interface TalliedMessage {
   /** Time of the latest attempt. Confirm latencies count from this time, as in the simulator. */
   publishedUs: number;
+  readonly firstPublishedUs: number;
   readonly publisher: string;
   publishes: number;
   confirmedUs: number | null;
@@ -18,7 +19,14 @@ interface TalliedMessage {
   isReturned: boolean;
   /** Copies of the message, by queue. */
   readonly copies: Map<string, CopyTally>;
-  isDrained: boolean;
+  /** The queue in which the final drain found it. */
+  drainedFrom: string | null;
+}
+
+export interface TalliedDelivery {
+  readonly timeUs: number;
+  /** The time at which its message was first published. */
+  readonly sentUs: number;
 }
 
 interface CopyTally {
@@ -44,6 +52,11 @@ export class MessageTally {
   private readonly taken = new Map<string, { delivered: number; acked: number }>();
   /** Greatest sequence number delivered from a queue, by queue and publisher. */
   private readonly highest = new Map<string, number>();
+  private readonly deliveries = new Map<string, TalliedDelivery[]>();
+  private readonly lastDisconnectsUs = new Map<string, number>();
+  /** Publishers that have had a turn. The first comes before any connection can be open, so it is no refusal. */
+  private readonly started = new Set<string>();
+  private unsent = 0;
   private skipped = 0;
   private redelivered = 0;
   private delivered = 0;
@@ -54,6 +67,9 @@ export class MessageTally {
 
   add(event: WorkloadEvent): void {
     if (event.kind === 'publish_skipped') this.skipped += 1;
+    if (event.kind === 'publish_skipped' && this.started.has(event.client)) this.unsent += 1;
+    if (event.kind === 'publish_skipped' || event.kind === 'published') this.started.add(event.client);
+    if (event.kind === 'connection_lost') this.lastDisconnectsUs.set(event.client, event.timeUs);
     if (!('message' in event)) return;
     if (event.kind === 'published') return this.publish(event.message, event.timeUs);
     const message = this.messages.get(event.message.id);
@@ -73,6 +89,10 @@ export class MessageTally {
       case 'delivered':
         this.takenBy(event.client).delivered += 1;
         if (event.isRedelivered) this.redelivered += 1;
+        getOrInsert(this.deliveries, event.queue, () => []).push({
+          timeUs: event.timeUs,
+          sentUs: message.firstPublishedUs,
+        });
         this.deliver(message, event.message.sequence, event.queue);
         break;
       case 'acked':
@@ -86,7 +106,7 @@ export class MessageTally {
       case 'drained':
         this.drained += 1;
         this.getQueueMetrics(event.queue).drained_deliveries += 1;
-        message.isDrained = true;
+        message.drainedFrom = event.queue;
         break;
     }
   }
@@ -119,10 +139,27 @@ export class MessageTally {
     else this.highest.set(key, sequence);
   }
 
+  /** In the order of their first publishes. */
+  listMessages(): readonly Readonly<TalliedMessage>[] {
+    return [...this.messages.values()];
+  }
+
+  listDeliveries(queue: string): readonly TalliedDelivery[] {
+    return this.deliveries.get(queue) ?? [];
+  }
+
+  /** -1 if the client never lost a connection. */
+  getLastDisconnectUs(client: string): number {
+    return this.lastDisconnectsUs.get(client) ?? -1;
+  }
+
+  countUnsent(): number {
+    return this.unsent;
+  }
+
   summarise(): TalliedCounts {
     const all = [...this.messages.values()];
     const count = (is: (message: TalliedMessage) => boolean): number => all.filter(is).length;
-    const isSeen = (message: TalliedMessage): boolean => message.isDrained || isDelivered(message);
     return {
       published: all.length,
       publishes: all.reduce((sum, { publishes }) => sum + publishes, 0),
@@ -185,8 +222,12 @@ export class MessageTally {
 }
 
 function createMessage(publisher: string, publishedUs: number): TalliedMessage {
-  const fate = { confirmedUs: null, isNacked: false, isReturned: false, isDrained: false };
-  return { publisher, publishedUs, publishes: 1, ...fate, copies: new Map() };
+  const fate = { confirmedUs: null, isNacked: false, isReturned: false, drainedFrom: null };
+  return { publisher, publishedUs, firstPublishedUs: publishedUs, publishes: 1, ...fate, copies: new Map() };
+}
+
+export function isSeen(message: TalliedMessage): boolean {
+  return message.drainedFrom !== null || isDelivered(message);
 }
 
 function isDelivered({ copies }: TalliedMessage): boolean {

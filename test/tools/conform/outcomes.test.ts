@@ -64,17 +64,18 @@ describe('a comparison with two seeds', () => {
   };
 
   /** Only the seed `rare` loses messages and pauses a node. */
-  async function compare(real: Partial<ConformanceRecording>, rare: number) {
+  async function compare(real: Partial<ConformanceRecording>, rare: number, isStrict = false) {
     const recording = { ...quiet, ...real };
     const toEvidence = (seed: number): ConformanceEvidence => ({
       seed,
       outcome: seed === rare ? 'lost' : 'kept',
       answers: seed === rare ? { 'a node_paused': 'yes' } : {},
       metrics: {},
+      compared: { outage: seed === rare ? 11 : 77 },
       times: {},
     });
     const found = await compareWithSeeds(
-      { recording, seeds: 2, ratePerSecond: 5 },
+      { recording, seeds: 2, ratePerSecond: 5, isStrict },
       async ({ seeds, skipped }) =>
         Array.from({ length: seeds }, (_, index) => toEvidence(skipped + index + 1)),
     );
@@ -82,6 +83,13 @@ describe('a comparison with two seeds', () => {
     const text = renderTerminal(describeExperiment(recording, evidence.length, rows, evidence, shares));
     return { agrees, seeds: evidence.length, text };
   }
+
+  test('fails on an unmatched scorecard only if it is strict, and after 60 seeds', async () => {
+    const real = { runs: [{ outage: 12 }] };
+    expect(await compare(real, 61)).toMatchObject({ agrees: true, seeds: 2 });
+    expect(await compare(real, 60, true)).toMatchObject({ agrees: true, seeds: 60 });
+    expect(await compare(real, 61, true)).toMatchObject({ agrees: false, seeds: 60 });
+  });
 
   test('stays with them if they reach everything', async () => {
     expect(await compare({ outcomes: ['kept', 'lost', 'kept'] }, 2)).toMatchObject({

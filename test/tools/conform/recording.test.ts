@@ -17,6 +17,7 @@ const running: RealNodeView = {
 function repeat(more: Partial<Observations>): Observations {
   return {
     metrics: { published: 10, confirmed: 10 },
+    compared: { lost: 0, outage: 1.5 },
     byQueue: new Map(),
     byClient: new Map(),
     confirmLatencies: [0.001, 0.002, 0.0034],

@@ -4,13 +4,21 @@
  * log always shows, so that a missing entry means that nothing happened. Events that the timeline and the log count
  * differently are left out (mirrors added, synchronisations begun).
  */
-import type { QueueAtEnd, RunResult, TimelineEvent } from '../../../core/public/results.ts';
-import { type ClusterOutcome, classifyOutcome, isServing } from './outcome.ts';
+import {
+  measureScorecard,
+  type QueueAtEnd,
+  type RunResult,
+  type TimelineEvent,
+} from '../../../core/public/results.ts';
+import type { ComparedMetrics } from './match.ts';
+import { type ClusterOutcome, classifyOutcome, isServing, measureEnding } from './outcome.ts';
 
 export interface ConformanceEvidence {
   readonly seed: number;
   readonly outcome: ClusterOutcome;
   readonly metrics: Readonly<Record<string, number>>;
+  /** What is compared with each single real run. */
+  readonly compared?: ComparedMetrics;
   readonly answers: Record<string, string>;
   readonly times: Record<string, number>;
   /** The questions about quorum queues and streams, of which only the leader is compared. */
@@ -69,9 +77,38 @@ export function collectEvidence(result: RunResult): ConformanceEvidence {
     seed: result.seed,
     outcome: classifySimulatedRun(result),
     metrics,
+    compared: measureSimulatedRun(result),
     answers,
     times,
     leaderQuestions,
+  };
+}
+
+export function measureSimulatedRun(result: RunResult): ComparedMetrics {
+  const { messages, availability, nodes } = result;
+  const { lost, dropped, unconfirmed, stuck, parked, refused, duplicates, outage } = measureScorecard(result);
+  // An outage that is still going on hides a longer one that has ended.
+  const ended = measureScorecard({
+    ...result,
+    standstills: result.standstills.filter(({ until }) => until !== null),
+  });
+  return {
+    lost: lost + dropped,
+    unconfirmed,
+    stuck,
+    parked,
+    refused,
+    duplicates,
+    outage: Math.max(outage.seconds, ended.outage.seconds),
+    ...measureEnding(classifySimulatedRun(result), Object.values(nodes)),
+    ...countLostToObserver(result),
+    duplicated: messages.duplicated,
+    drained: messages.drained_deliveries,
+    skipped_while_disconnected: messages.skipped_while_disconnected,
+    republished: messages.publishes - messages.published,
+    never_confirmed: messages.published - messages.confirmed,
+    longest_without_confirm: availability.longest_without_confirm ?? undefined,
+    longest_without_delivery: availability.longest_without_delivery ?? undefined,
   };
 }
 

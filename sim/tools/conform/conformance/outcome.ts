@@ -3,6 +3,7 @@
  * the two sides are compared by how often each outcome occurs.
  */
 import { computeShareInterval, type Interval, type QueueAtEnd } from '../../../core/public/results.ts';
+import type { ComparedMetrics } from './match.ts';
 
 export const CLUSTER_OUTCOMES = [
   'kept',
@@ -43,6 +44,17 @@ export function classifyOutcome(confirmedUnseen: number, views: readonly FinalNo
   const ofMessages = confirmedUnseen > 0 ? 'lost' : 'kept';
   const fate = isDown ? 'queue down' : ofMessages;
   return running.some(({ partitions }) => (partitions ?? []).length > 0) ? `${fate}, partitioned` : fate;
+}
+
+export function measureEnding(
+  outcome: ClusterOutcome,
+  nodes: readonly Pick<FinalNodeView, 'state'>[],
+): ComparedMetrics {
+  return {
+    partitioned: Number(outcome.endsWith('partitioned')),
+    queue_down: Number(outcome.startsWith('queue down')),
+    nodes_down: nodes.filter(({ state }) => state !== 'running').length,
+  };
 }
 
 /** In other states, a real cluster only reports that the queue is down. */

@@ -4,6 +4,7 @@
  * the types and checks the shape of the data. The laboratory and `watership conform` make the recordings.
  */
 import * as z from 'zod';
+import { comparedMetricsShape } from './match.ts';
 import { CLUSTER_OUTCOMES } from './outcome.ts';
 
 const perRepeat = z.array(z.number());
@@ -21,6 +22,8 @@ const recordingShape = z.strictObject({
   repeats: z.int().positive(),
   /** The outcome of each repeat. Absent from older recordings, and where clients cannot tell that a message is lost. */
   outcomes: z.array(z.enum(CLUSTER_OUTCOMES)).optional(),
+  /** The scorecard and the other metrics by which each repeat is matched. Absent from older recordings. */
+  runs: z.array(comparedMetricsShape).optional(),
   /** Metrics of the result format for each repeat. `never_seen`: messages neither delivered nor drained. */
   figures: z.record(z.string(), perRepeat),
   queue_figures: z.record(z.string(), z.record(z.string(), perRepeat)),

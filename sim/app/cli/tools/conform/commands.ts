@@ -1,7 +1,7 @@
 /** The commands that take a scenario to real brokers, or a run to other programs. */
 import type { Command } from '../../command.ts';
-import { scenarioOptions, text } from '../../options.ts';
-import { oneFile, seed, jobs, quiet } from '../../shared-options.ts';
+import { flag, scenarioOptions, text } from '../../options.ts';
+import { oneFile, seed, jobs, json, quiet } from '../../shared-options.ts';
 
 const exportRun: Command = {
   name: 'export',
@@ -54,9 +54,11 @@ const conform: Command = {
     broker: text(
       'A conda-forge environment, or a folder created by docs/install-broker.sh (default: /var/lib/watership-brokers/VERSION)',
     ),
+    strict: flag('Also fail if no seed matches the scorecard of a real run; tries at least 60 seeds'),
     rules: text('Also compare which alerts in this rule file fire, and when'),
     out: text('Save the real runs as a recording for the conformance suite'),
     ...scenarioOptions,
+    json,
     jobs,
     quiet,
   },

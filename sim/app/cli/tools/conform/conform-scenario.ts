@@ -10,6 +10,7 @@ import { sumPublishingRate } from '../../../../tools/conform/conformance/toleran
 import { describeExperiment } from '../../../../tools/conform/document.ts';
 import { LaboratoryError } from '../../../../tools/conform/laboratory-error.ts';
 import { recordOnRealCluster, type LaboratoryProgress } from '../../../../tools/conform/laboratory.ts';
+import { describeMatches } from '../../../../tools/conform/match-table.ts';
 import { formatRecording } from '../../../../tools/conform/recording.ts';
 import { fixEnd } from '../../../../core/engine/run/schedule.ts';
 import { computePlannedEndUs } from '../../../../core/scenario/queries/planned-size.ts';
@@ -53,7 +54,12 @@ export async function conform(
     );
     output?.write(formatRecording(recording));
     output?.commit();
-    return await compare(scenario, { recording, seeds, alerts }, flags, context);
+    return await compare(
+      scenario,
+      { recording, seeds, alerts, isStrict: options.strict === true },
+      flags,
+      context,
+    );
   });
 }
 
@@ -96,9 +102,11 @@ async function compare(
     recording,
     seeds,
     alerts,
+    isStrict,
   }: {
     readonly recording: ConformanceRecording;
     readonly seeds: number;
+    readonly isStrict: boolean;
     readonly alerts: AlertsOfBoth | null;
   },
   flags: OutputOptions,
@@ -106,12 +114,36 @@ async function compare(
 ): Promise<ExitCode> {
   const { terminal } = context;
   const observe = alerts && ((seed: number) => alerts.simulate(seed));
-  const { evidence, rows, shares, agrees } = await compareWithSeeds(
-    { recording, seeds, ratePerSecond: sumPublishingRate(scenario.workloads) },
+  const { evidence, rows, shares, matches, agrees } = await compareWithSeeds(
+    { recording, seeds, isStrict, ratePerSecond: sumPublishingRate(scenario.workloads) },
     (more) => callFeature((run) => simulateSeeds(scenario, { ...more, observe }, run), flags, context),
   );
-  printOut(terminal, describeExperiment(recording, evidence.length, rows, evidence, shares));
+  if (flags.isText) {
+    printOut(terminal, describeExperiment(recording, evidence.length, rows, evidence, shares));
+    if (matches !== null) printOut(terminal, describeMatches(matches), { continues: true });
+  }
   const compared = await alerts?.compare(recording.metrics ?? {});
-  printOut(terminal, compared?.blocks, { continues: true });
-  return agrees && compared?.agrees !== false ? ExitCode.held : ExitCode.failed;
+  const passed = agrees && compared?.agrees !== false;
+  if (flags.json) {
+    const { name, broker, machine } = recording;
+    const data = {
+      scenario: name,
+      broker,
+      machine,
+      passed,
+      strict: isStrict,
+      ...matches,
+      outcomes: shares.map(({ outcome, realRuns, simulatedRuns }) => ({
+        outcome,
+        real: realRuns,
+        simulated: simulatedRuns,
+      })),
+      differences: rows
+        .filter(({ verdict }) => verdict === 'unexplained')
+        .map((row) => ({ kind: row.kind, name: row.name, real: row.real, simulated: row.simulated })),
+      alerts_agree: compared?.agrees ?? null,
+    };
+    terminal.out(`${JSON.stringify(data)}\n`);
+  } else printOut(terminal, compared?.blocks, { continues: true });
+  return passed ? ExitCode.held : ExitCode.failed;
 }

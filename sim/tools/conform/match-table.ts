@@ -1,0 +1,68 @@
+/** The metrics of real runs beside those of the seeds, and the runs that no seed matches. */
+import { type Blocks, column, group, paragraph, table } from '../../core/public/documents.ts';
+import {
+  COMPARED_METRICS,
+  type ComparedMetric,
+  type ComparedMetrics,
+  isInSeconds,
+  type MatchedRuns,
+} from './conformance/match.ts';
+
+export function describeMatches({ real, simulated }: MatchedRuns): Blocks {
+  const sides = [real, real.map(({ nearest }) => nearest), simulated].map((runs) =>
+    runs.map(({ metrics }) => metrics),
+  );
+  const countShowing = (metric: ComparedMetric): number =>
+    real.filter(({ metrics }) => metrics[metric] !== undefined).length;
+  const cells = COMPARED_METRICS.filter((metric) => countShowing(metric) > 0).map((metric) => [
+    metric,
+    ...sides.map((runs) => formatMetricRange(metric, runs)),
+  ]);
+  const columns = ['', 'real', 'nearest seeds', 'all seeds'].map((heading) => column('text', heading));
+  const unmeasured = COMPARED_METRICS.flatMap((metric) => {
+    const missing = real.length - countShowing(metric);
+    if (missing === 0) return [];
+    return missing === real.length ? metric : `${metric} (in ${missing} of ${real.length} runs)`;
+  });
+  const matched = real.filter((run) => run.matched).length;
+  const near = simulated.filter((seed) => seed.near).length;
+  return [
+    group(table(columns, cells)),
+    [
+      paragraph(
+        `Real runs matched by a seed: ${matched} of ${real.length}. Seeds near a real run: ${near} of ${simulated.length}.`,
+      ),
+      ...formatUnmatchedRuns(real).map((line) => paragraph(line)),
+      paragraph(
+        `Not measured on the real cluster: ${['dropped (clients cannot tell it from lost)', ...unmeasured].join(', ')}.`,
+      ),
+    ],
+  ];
+}
+
+export function formatUnmatchedRuns(real: MatchedRuns['real']): readonly string[] {
+  return real.flatMap(({ matched, nearest, differences }, index) => {
+    const parts = differences.map(
+      ({ metric, ...sides }) =>
+        `${metric} ${formatValues(metric, [sides.simulated])} (real: ${formatValues(metric, [sides.real])})`,
+    );
+    return matched
+      ? []
+      : `Run ${index + 1} is UNMATCHED. The nearest seed, ${nearest.seed}, has ${parts.join(', ')}.`;
+  });
+}
+
+export function formatMetricRange(metric: ComparedMetric, runs: readonly ComparedMetrics[]): string {
+  return formatValues(
+    metric,
+    runs.flatMap((run) => run[metric] ?? []),
+  );
+}
+
+function formatValues(metric: ComparedMetric, values: readonly number[]): string {
+  if (values.length === 0) return 'not measured';
+  const ends = new Set(
+    [Math.min(...values), Math.max(...values)].map((value) => Math.round(value * 10) / 10),
+  );
+  return `${[...ends].join('..')}${isInSeconds(metric) ? ' s' : ''}`;
+}

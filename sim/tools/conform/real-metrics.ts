@@ -1,0 +1,97 @@
+/**
+ * Measures the compared metrics from what clients saw. A metric that they cannot know is left out, never guessed. Given
+ * the clients of a simulated run, it arrives at the metrics of that run's result.
+ */
+import { LONG_WAIT_US } from '../../core/public/clients.ts';
+import {
+  getWorkloadClients,
+  getWorkloadQueues,
+  isPublisher,
+  isSubscriber,
+  type Scenario,
+} from '../../core/public/scenario.ts';
+import type { ComparedMetrics } from './conformance/match.ts';
+import { listConsumedQueues, measureWaits } from './real-waits.ts';
+import { showsOutcome } from './recording.ts';
+import { isSeen, type MessageTally } from './tally.ts';
+
+/** `ending` is the result of `measureEnding`, and `endUs` the time at which the workloads ended. */
+export function measureRealRun(
+  scenario: Scenario,
+  tally: MessageTally,
+  ending: ComparedMetrics,
+  endUs: number,
+): ComparedMetrics {
+  const counts = tally.summarise();
+  const get = (name: string): number => counts[name]!;
+  const hasConfirms = scenario.workloads.some((workload) => isPublisher(workload) && workload.confirms);
+  const isPlain = hasPlainWorkloads(scenario, tally);
+  const waits = isPlain ? measureWaits(scenario, tally, endUs) : {};
+  // What a queue holds that is down, or is not drained, is unknown. So is whether its consumers wait for anything.
+  const showsQueues = scenario.drain && ending.queue_down === 0;
+  const { outage: _outage, longest_without_delivery: _delivery, ...waitsOfPublishers } = waits;
+  return {
+    ...(isPlain && showsQueues && showsOutcome(scenario) && countFates(scenario, tally, endUs)),
+    ...(showsQueues ? waits : waitsOfPublishers),
+    ...ending,
+    ...(showsOutcome(scenario) && {
+      confirmed_lost: get('confirmed_lost'),
+      unconfirmed_lost: get('unconfirmed_lost'),
+    }),
+    duplicated: get('duplicated'),
+    ...(scenario.drain && { drained: get('drained_deliveries') }),
+    skipped_while_disconnected: get('skipped_while_disconnected'),
+    republished: get('publishes') - get('published'),
+    ...(hasConfirms && { never_confirmed: get('published') - get('confirmed') }),
+  };
+}
+
+/** True if there are only publishers, and consumers of queues whose names are known. */
+function hasPlainWorkloads({ workloads }: Scenario, tally: MessageTally): boolean {
+  const named = new Set(workloads.filter(isSubscriber).flatMap(getWorkloadQueues));
+  return (
+    workloads.every(({ kind }) => kind === 'publish' || kind === 'consume') &&
+    [...tally.byQueue()].every(([queue, { delivered }]) => delivered === 0 || named.has(queue))
+  );
+}
+
+/** The counts of the scorecard. They are known if each message is for one queue, and a delivery completes it. */
+function countFates({ workloads, topology }: Scenario, tally: MessageTally, endUs: number): ComparedMetrics {
+  const messages = tally.listMessages();
+  const mayFail = workloads
+    .filter(isSubscriber)
+    .some(({ fail, failFirst = 0, poison = 0 }) => fail + failFirst + poison > 0);
+  const hasStream = topology.queues.some((queue) => queue.arguments['x-queue-type'] === 'stream');
+  const isFannedOut = messages.some(
+    ({ copies, drainedFrom }) => copies.size + Number(drainedFrom !== null && !copies.has(drainedFrom)) > 1,
+  );
+  if (mayFail || hasStream || isFannedOut) return {};
+
+  const confirming = new Set(
+    workloads
+      .filter((workload) => isPublisher(workload) && workload.confirms)
+      .flatMap(getWorkloadClients)
+      .map(({ name }) => name),
+  );
+  const missing = messages.filter((message) => !isSeen(message));
+  const accepted = missing.filter(
+    ({ isNacked, isReturned, confirmedUs }) => !isReturned && (!isNacked || confirmedUs !== null),
+  );
+  const lost = accepted.filter(
+    ({ confirmedUs, publisher }) => confirmedUs !== null || !confirming.has(publisher),
+  );
+  const queues = listConsumedQueues(workloads, tally, endUs);
+  const unconsumed = messages.filter(
+    ({ drainedFrom }) => drainedFrom !== null && queues.every(({ name }) => name !== drainedFrom),
+  );
+  // Only a longer run would show whether a backlog that is still being consumed ever drains.
+  const showsStuck = queues.every(({ left, unservedUs }) => left === 0 || unservedUs >= LONG_WAIT_US);
+  return {
+    lost: lost.length,
+    unconfirmed: accepted.length - lost.length,
+    ...(showsStuck && { stuck: queues.reduce((sum, { left }) => sum + left, 0) }),
+    parked: queues.length === 0 ? 0 : unconsumed.length,
+    refused: missing.length - accepted.length + tally.countUnsent(),
+    duplicates: tally.summarise()['duplicated'],
+  };
+}

@@ -1,0 +1,99 @@
+// When a seed matches a real run, and that both are measured alike.
+import { expect, test } from 'vitest';
+import { watchWorkloads } from '../../../sim/core/adapters/events/workload-events.ts';
+import { simulate } from '../../../sim/core/engine/simulate.ts';
+import { measureSimulatedRun } from '../../../sim/tools/conform/conformance/evidence.ts';
+import {
+  type ComparedMetric,
+  type ComparedMetrics,
+  isNear,
+  matchRuns,
+} from '../../../sim/tools/conform/conformance/match.ts';
+import { measureRealRun } from '../../../sim/tools/conform/real-metrics.ts';
+import { MessageTally } from '../../../sim/tools/conform/tally.ts';
+import { scenarioWith } from './scenario.ts';
+
+test.each<[ComparedMetrics, ComparedMetrics, boolean]>([
+  [{ duplicates: 0, outage: 1 }, { duplicates: 25, outage: 6 }, true],
+  [{ duplicates: 0 }, { duplicates: 26 }, false],
+  [{ outage: 1 }, { outage: 6.1 }, false],
+  [{ stuck: 400 }, { stuck: 500 }, true],
+  [{ stuck: 400 }, { stuck: 501 }, false],
+  [{ stuck: 400 }, { stuck: 299 }, false],
+  [{ confirmed_lost: 1 }, { confirmed_lost: 0 }, false],
+  [{ lost: 0 }, { lost: 1 }, false],
+  [{ lost: 1 }, { lost: 20 }, true],
+  [{ unconfirmed_lost: 0 }, { unconfirmed_lost: 1 }, false],
+  [{ unconfirmed_lost: 0, never_confirmed: 0 }, { unconfirmed_lost: 1, never_confirmed: 1 }, true],
+  [{ partitioned: 1 }, { partitioned: 0 }, false],
+  [{ lost: 0 }, { lost: 0, outage: 99 }, true],
+])('real %j and simulated %j are near: %s', (real, simulated, expected) => {
+  expect(isNear(real, simulated)).toBe(expected);
+});
+
+test('one seed must be near in all metrics at once', () => {
+  const seeds = [
+    { seed: 1, metrics: { outage: 77, duplicates: 0 } },
+    { seed: 2, metrics: { outage: 11, duplicates: 50 } },
+  ];
+  expect(matchRuns([{ outage: 11, duplicates: 0 }], seeds).real).toMatchObject([
+    { matched: false, nearest: { seed: 2 }, differences: [{ metric: 'duplicates', real: 0, simulated: 50 }] },
+  ]);
+});
+
+/** Measures one simulated run from its result, and from its clients as the laboratory does. */
+function measureTwice({
+  handling = 'ignore',
+  policy = 'ha-mode: all',
+  publish = 'confirms: true',
+  fault = 'partition: [rabbit1], for: 50s',
+}) {
+  const scenario = scenarioWith(`rabbitmq: "3.13"
+net_ticktime: 12s
+cluster_partition_handling: ${handling}
+policies: [{ name: p, pattern: q, definition: { ${policy} } }]
+queues: [{ name: q, declare_on: rabbit1 }]
+workloads:
+  - { name: shop, publish: { routing_key: q, via: [rabbit1, rabbit2], rate: 5/s, stop: 65s, ${publish} } }
+  - { name: worker, consume: { queue: q, via: [rabbit2] } }
+chaos: [{ at: 3s, ${fault} }]
+settle: 20s`);
+  const tally = new MessageTally();
+  const { result } = simulate(scenario, {
+    fastForward: false,
+    onJournal: (journal) => watchWorkloads(journal, (event) => tally.add(event)),
+  });
+  const printed = measureSimulatedRun(result);
+  return {
+    printed,
+    seen: measureRealRun(scenario, tally, { queue_down: printed.queue_down }, result.duration * 1e6),
+  };
+}
+
+test.each<[ComparedMetric, Parameters<typeof measureTwice>[0]]>([
+  ['stuck', {}],
+  ['lost', { handling: 'autoheal' }],
+  ['unconfirmed', { handling: 'pause_minority' }],
+  ['lost', { handling: 'pause_minority', publish: 'confirms: false' }],
+  ['refused', { fault: 'kill: rabbit1' }],
+  ['outage', { fault: 'freeze: rabbit1, for: 7s' }],
+  [
+    'duplicates',
+    {
+      fault: 'freeze: rabbit3, for: 8s',
+      publish: 'confirms: true, republish_unconfirmed: true, watchdog: 3s',
+    },
+  ],
+])('clients arrive at the printed metrics of a run with %s: %j', (shown, setup) => {
+  const { printed, seen } = measureTwice(setup);
+  expect(seen[shown]).toBeGreaterThan(0);
+  for (const [metric, value] of Object.entries(seen))
+    expect(value, metric).toBeCloseTo(printed[metric as ComparedMetric]!, 0);
+});
+
+test('what clients cannot know is left out', () => {
+  const limited = measureTwice({ policy: 'ha-mode: all, max-length: 5' }).seen;
+  expect([limited.lost, limited.confirmed_lost]).toEqual([undefined, undefined]);
+  const down = measureTwice({ policy: 'queue-mode: lazy', fault: 'kill: rabbit1' }).seen;
+  expect([down.queue_down, down.lost, down.stuck, down.outage]).toEqual([1, undefined, undefined, undefined]);
+});
