@@ -48,8 +48,9 @@ async function findAdvice(
   cells: readonly Scenario[],
 ): Promise<{ cell: number; answer: Answer | undefined }> {
   if (cells.length === 1) return { cell: 0, answer: findFix(cells[0]!, simulate(cells[0]!)).result.answer };
-  const { sweep } = (await runScenarios('run', { files: [file] }, { ...fixGate, jobs: 1 }, { showsComparison: true }))
-    .internal;
+  const { sweep } = (
+    await runScenarios('run', { files: [file] }, { ...fixGate, jobs: 1 }, { showsComparison: true })
+  ).internal;
   return { cell: sweep?.recommendations[0]?.cell ?? 0, answer: sweep?.winnerAnswer };
 }
 

@@ -121,7 +121,8 @@ function buildScenario(dice: ProgramDice, name: string, traits: FailoverTraits):
       { name: 'shop', publish },
       { name: 'warehouse', consume },
     ],
-    chaos: [{ at: `${FAULT_AT_S}s`, ...actions[fault], for: `${lengthS}s` }],
+    // On a whole second, every fault would coincide with a publish.
+    chaos: [{ at: `${FAULT_AT_S * 1_000 - dice.between(0, 999)}ms`, ...actions[fault], for: `${lengthS}s` }],
     settle: '20s',
   };
 }

@@ -46,7 +46,10 @@ export function measureWaits({ workloads }: Scenario, tally: MessageTally, endUs
   const outageUs = findGreatest(outagesUs);
   // The wait for a missing message, and a short wait for any, counts from its arrival in the queue. Only a confirm
   // would show that.
-  const isUncertain = confirming.length < publishers.length && ((outageUs > 0 && outageUs < LONG_WAIT_US) || queues.some(({ possibleWaitUs }) => possibleWaitUs > outageUs + SHORT_WAIT_US));
+  const isUncertain =
+    confirming.length < publishers.length &&
+    ((outageUs > 0 && outageUs < LONG_WAIT_US) ||
+      queues.some(({ possibleWaitUs }) => possibleWaitUs > outageUs + SHORT_WAIT_US));
   return {
     ...(!isUncertain && { outage: toRoundedSeconds(outageUs) }),
     ...(confirming.length > 0 && { longest_without_confirm: toRoundedSeconds(withoutConfirmUs) }),
@@ -98,14 +101,22 @@ export function listConsumedQueues(workloads: readonly Workload[], tally: Messag
     };
     const deliveries = tally.listDeliveries(name);
     // Messages that never came kept the consumers waiting too, if they had reached the queue.
-    const senders = new Set(messages.filter(({ copies }) => copies.has(name)).map(({ publisher }) => publisher));
-    const missed = messages.filter(({ publisher, copies, isNacked, isReturned }) => senders.has(publisher) && copies.size === 0 && !isNacked && !isReturned);
+    const senders = new Set(
+      messages.filter(({ copies }) => copies.has(name)).map(({ publisher }) => publisher),
+    );
+    const missed = messages.filter(
+      ({ publisher, copies, isNacked, isReturned }) =>
+        senders.has(publisher) && copies.size === 0 && !isNacked && !isReturned,
+    );
     const measureLongestWaitUs = (waiting: typeof missed): number => {
       let next = 0;
       const waitsUs = deliveries.map(({ timeUs, sentUs }, index) => {
         const lastUs = deliveries[index - 1]?.timeUs ?? 0;
         while (next < waiting.length && waiting[next]!.firstPublishedUs < lastUs) next += 1;
-        return measureWaitUs(Math.max(lastUs, Math.min(sentUs, waiting[next]?.firstPublishedUs ?? sentUs)), timeUs);
+        return measureWaitUs(
+          Math.max(lastUs, Math.min(sentUs, waiting[next]?.firstPublishedUs ?? sentUs)),
+          timeUs,
+        );
       });
       return findGreatest(waitsUs);
     };
@@ -116,7 +127,7 @@ export function listConsumedQueues(workloads: readonly Workload[], tally: Messag
       deliveries,
       left: left.length,
       longestWaitUs: measureLongestWaitUs(missed.filter(({ confirmedUs }) => confirmedUs !== null)),
-possibleWaitUs: measureLongestWaitUs(missed),
+      possibleWaitUs: measureLongestWaitUs(missed),
       unservedUs: measureWaitUs(sinceUs, endUs),
     };
   });
