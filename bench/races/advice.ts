@@ -36,7 +36,7 @@ export async function adviseOn(name: string, file: string, text: string): Promis
   const { set = [], sentence = '' } = answer?.do_this ?? {};
   if (set.length === 0) return [];
   const written = cells.map((scenario) => {
-    const values = Object.values(scenario.matrix).map((value) => String(value).replaceAll(/[^\w.]+/g, '-'));
+    const values = JSON.stringify(Object.values(scenario.matrix)).match(/[\w.]+/g) ?? [];
     return toRaceFile([name, ...values].join('-'), scenario);
   });
   const advised = loadText(file, written[cell]!.text, { overrides: set.map(parseOverride) })[0]!;
@@ -104,7 +104,7 @@ function toScorecard(metrics: ComparedMetrics): Scorecard {
   const ends = ENDING_METRICS.filter((metric) => (metrics[metric] ?? 0) > 0).map((metric) =>
     metric === 'nodes_down' ? 'node_down' : metric,
   );
-  const counts = { lost, unconfirmed, dropped: 0, stuck, parked, refused, duplicates };
+  const counts = { lost, unconfirmed, dropped: 0, unroutable: 0, stuck, parked, refused, duplicates };
   return { ...counts, outage: { seconds: outage, end: 'recovered' }, ends, isIncomplete: false };
 }
 

@@ -34,7 +34,7 @@ export function describeMatches({ real, simulated }: MatchedRuns): Blocks {
       ),
       ...formatUnmatchedRuns(real).map((line) => paragraph(line)),
       paragraph(
-        `Not measured on the real cluster: ${['dropped (clients cannot tell it from lost)', ...unmeasured].join(', ')}.`,
+        `Not measured on the real cluster: ${['dropped and unroutable (counted as lost)', ...unmeasured].join(', ')}.`,
       ),
     ],
   ];

@@ -87,8 +87,8 @@ test.each<[ComparedMetric, Parameters<typeof measureTwice>[0]]>([
 ])('clients arrive at the printed metrics of a run with %s: %j', (shown, setup) => {
   const { printed, seen } = measureTwice(setup);
   expect(seen[shown]).toBeGreaterThan(0);
-  for (const [metric, value] of Object.entries(seen))
-    expect(value, metric).toBeCloseTo(printed[metric as ComparedMetric]!, 0);
+  const close = Object.entries(seen).map(([metric, value]) => [metric, expect.closeTo(value, 0)]);
+  expect(printed).toMatchObject(Object.fromEntries(close));
 });
 
 test('what clients cannot know is left out', () => {

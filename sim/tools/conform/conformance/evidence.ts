@@ -86,14 +86,15 @@ export function collectEvidence(result: RunResult): ConformanceEvidence {
 
 export function measureSimulatedRun(result: RunResult): ComparedMetrics {
   const { messages, availability, nodes } = result;
-  const { lost, dropped, unconfirmed, stuck, parked, refused, duplicates, outage } = measureScorecard(result);
+  const { lost, dropped, unroutable, unconfirmed, stuck, parked, refused, duplicates, outage } =
+    measureScorecard(result);
   // An outage that is still going on hides a longer one that has ended.
   const ended = measureScorecard({
     ...result,
     standstills: result.standstills.filter(({ until }) => until !== null),
   });
   return {
-    lost: lost + dropped,
+    lost: lost + dropped + unroutable,
     unconfirmed,
     stuck,
     parked,

@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 
-/** The scorecard without `dropped`, which clients cannot tell from `lost`. */
+/** The scorecard without `dropped` and `unroutable`, which clients cannot tell from `lost`. */
 export const SCORECARD_METRICS = [
   'lost',
   'unconfirmed',
