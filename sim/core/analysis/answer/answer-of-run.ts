@@ -17,12 +17,14 @@ import { type ShortageFacts, addShortages } from './shortages.ts';
 import { isBlocked, summarise, type AnswerSummary, type SummaryFacts } from './what-happened.ts';
 import { describeSurvived } from './survival.ts';
 import { appendNote } from './append-note.ts';
+import { listAssumedCauseCaveats } from './version-caveats.ts';
 import { type IdleClusterFacts, describeClusterEvents } from './without-traffic.ts';
 
 export interface AnswerFacts extends SummaryFacts, IdleClusterFacts, TracingFacts {
   readonly byQueue: ReadonlyMap<string, Partial<MessageMetrics>>;
   readonly checked?: readonly CheckedExpectation[];
   readonly hasClients: boolean;
+  readonly rabbitmq?: string | undefined;
   readonly notes: readonly NoteSummary[];
   readonly caveats?: Answer['caveats'];
   readonly ofShortages?: ShortageFacts | undefined;
@@ -69,7 +71,14 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
       reason === undefined ? '' : NOT_TESTED,
     ),
     table: null,
-    caveats: [...describeBlindSpots(facts.notes.filter((each) => each !== reason)), ...(facts.caveats ?? [])],
+    caveats: [
+      ...describeBlindSpots(facts.notes.filter((each) => each !== reason)),
+      ...listAssumedCauseCaveats(
+        facts.rabbitmq,
+        [cause, ...facts.causes].flatMap((link) => link?.rule ?? []),
+      ),
+      ...(facts.caveats ?? []),
+    ],
   };
   return facts.ofShortages === undefined
     ? answer

@@ -138,6 +138,7 @@ export function runResult(parts: ResultParts): RunResult {
           })
         : [],
       chaos: scenario.chaos,
+      rabbitmq: scenario.rabbitmq,
       hasClients: metrics.byWorkload.size > 0,
       timeline,
       nodes: observation.nodes,

@@ -1,6 +1,7 @@
 /** Caveats for a run whose version of RabbitMQ was assumed, substituted, or modelled after another version. */
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { findAssumedOrigin } from '../../../model/catalog/versions/behaviours.ts';
 import { borrowedParts, unrecorded } from '../../../model/catalog/versions/evidence.ts';
 import { findPatchBugs, PATCH_BUGS } from '../../../model/catalog/versions/patches.ts';
 import { DEFAULT_VERSION, getVersion } from '../../../model/catalog/versions/versions.ts';
@@ -20,6 +21,21 @@ export function listScenarioVersionCaveats(
   rules: readonly string[],
 ): readonly string[] {
   return [...listVersionCaveats(scenario, rules), ...describePatchBugs(scenario, rules)];
+}
+
+/** One line if the rule of a cause rests on a cell that the version only assumes. */
+export function listAssumedCauseCaveats(
+  minor: string | undefined,
+  rules: readonly string[],
+): readonly string[] {
+  const { name } = getVersion(minor);
+  const assumed = [...new Set(rules)].flatMap((rule) => {
+    const origin = findAssumedOrigin(name, rule);
+    return origin === undefined ? [] : `${rule} from ${origin}`;
+  });
+  return assumed.length === 0
+    ? []
+    : [`Not verified on RabbitMQ ${name}: the cause rests on behaviour that is assumed (${list(assumed)}).`];
 }
 
 /** Clients and steps declare queues too, so the types come from what the run left, and from the file. */
@@ -90,7 +106,7 @@ function listVersionCaveats(scenario: VersionFacts, rules: readonly string[]): r
     if (!hasFault) return [];
     const borrowed = borrowedParts.filter(
       (part) =>
-        part.borrowers.includes(name) &&
+        part.isBorrowedBy[name] &&
         (part.onlyAfter === undefined || hasStep(part.onlyAfter)) &&
         part.rules.some((rule) =>
           isUsed(

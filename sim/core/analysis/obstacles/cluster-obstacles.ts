@@ -14,6 +14,7 @@ import { explainRecord, createReason, type StallScenario } from '../reasons/crea
 import type { Reason } from '../reasons/explanation.ts';
 import { type Citation, type QueueRoles, type ReasonText, reasonTexts } from '../reasons/reason-texts.ts';
 import { findRecords } from '../reasons/trace.ts';
+import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { listQueueClients } from './queue-clients.ts';
 
 const REJOINING_US = 2_000_000;
@@ -393,6 +394,12 @@ export class ClusterObstacles {
     return this.history.queue(queue).type === 'stream' ? ['HAZ4-Q-44', 'S4-6'] : ['HAZ-45', 'NET-3'];
   }
 
+  private get withholdsWithoutPause(): boolean {
+    const { nodes, partitionHandling, rabbitmq } = this.scenario;
+    const isOnKhepri = nodes[0]!.config.ignoresPartitions === true;
+    return isOnKhepri && partitionHandling.kind === 'pause_minority' && getVersion(rabbitmq).guardsConfirms;
+  }
+
   /** A node went on without a majority of its cluster. */
   private explainMinority(
     node: string,
@@ -409,9 +416,20 @@ export class ClusterObstacles {
     const wasSilent = last.reason === 'net_tick_timeout';
     const ofLeader =
       roles?.leader === node ? reasonTexts.leaderCutOff(node, roles, wasSilent) : describeLoss(last);
-    const text = hasClient
-      ? reasonTexts.cutOff(node, period.workloads[0]!.name, type, roles)
-      : (this.describeOutvoting(node, period) ?? ofLeader);
+    // A classic queue needs no other node for the publishers on its own.
+    const isWithheld =
+      period.wants === 'confirm' &&
+      type === 'classic' &&
+      this.withholdsWithoutPause &&
+      history
+        .queue(period.queue)
+        .replicas.leaders.at(sinceUs)
+        .some((leader) => leader.node === node);
+    const describeClient = (): ReasonText =>
+      isWithheld
+        ? reasonTexts.confirmsWithheld(node)
+        : reasonTexts.cutOff(node, period.workloads[0]!.name, type, roles);
+    const text = hasClient ? describeClient() : (this.describeOutvoting(node, period) ?? ofLeader);
     return createReason(
       history,
       text,

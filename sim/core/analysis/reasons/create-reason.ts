@@ -10,7 +10,7 @@ import type { ReasonText } from './reason-texts.ts';
 
 /** The parts of a scenario that stalls depend on. */
 export type StallScenario = Pick<Scenario, 'workloads' | 'nodes' | 'partitionHandling' | 'chaos'> &
-  Partial<Pick<Scenario, 'topology'>>;
+  Partial<Pick<Scenario, 'topology' | 'rabbitmq'>>;
 
 /** The moment of a reason, as a fact or a span has it. */
 export interface ReasonMoment {

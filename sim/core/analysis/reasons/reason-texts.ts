@@ -302,6 +302,12 @@ const reasons = {
       type === 'classic' ? 'PAR-33' : 'QQ-3',
       `Client "${client}" stayed connected to ${node}, which could not reach ${describeNeededNodes(node, queue)}`,
     ),
+  confirmsWithheld: (node: string) =>
+    cited(
+      '',
+      'K-30',
+      `${node} was in a minority, where pause_minority withholds all confirms, although with Khepri no node pauses`,
+    ),
   mirrorNeverConfirms: (node: string, queue: string) =>
     cited(
       'HAZ-49',

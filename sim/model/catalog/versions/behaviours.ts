@@ -6,9 +6,11 @@ import type { BehaviourRow } from './behaviours/cell.ts';
 import { channels } from './behaviours/channels.ts';
 import { classicQueues } from './behaviours/classic-queues.ts';
 import { cluster } from './behaviours/cluster.ts';
+import { fixedRules } from './behaviours/fixed-rules.ts';
 import { quorumClients } from './behaviours/quorum-clients.ts';
 import { quorumMachine } from './behaviours/quorum-machine.ts';
 import { raft } from './behaviours/raft.ts';
+import { settings } from './behaviours/settings.ts';
 import { streams } from './behaviours/streams.ts';
 import type { BrokerVersion } from './names.ts';
 
@@ -28,6 +30,21 @@ export type Behaviours = {
 };
 
 export const behaviourRows = Object.entries(rows) as readonly [keyof Behaviours, BehaviourRow<unknown>][];
+
+/** The whole table, with the rows that a node does not read as behaviours. */
+export const allRows: Readonly<Record<string, BehaviourRow<unknown>>> = {
+  ...rows,
+  ...settings,
+  ...fixedRules,
+};
+
+/** The version from which this series takes a behaviour of the rule unchecked. Undefined: it takes none. */
+export function findAssumedOrigin(series: BrokerVersion, rule: string): BrokerVersion | undefined {
+  return Object.values(allRows)
+    .filter(({ rules }) => rules.includes(rule))
+    .map((row) => row.in[series]?.basis)
+    .find((basis) => basis !== undefined && 'assumedFrom' in basis)?.assumedFrom;
+}
 
 /** The behaviours of a series as its modelled release, on its default metadata store or else on Mnesia. */
 export function readBehaviours(series: BrokerVersion, isOnMnesia = false): Behaviours {

@@ -1,6 +1,6 @@
 /**
  * The parts of the model that a version borrows from another one, without a recording of its own. The recordings are
- * listed in docs/internals/conformance.md. When a version gets a recording of a part, take the version out of that row.
+ * listed in docs/internals/conformance.md. When a version gets a recording of a part, set its cell to false.
  */
 import type { BrokerVersion } from './version.ts';
 
@@ -13,25 +13,58 @@ export interface BorrowedPart {
   readonly except?: readonly string[];
   /** The verb of the only fault for which the part is unverified. Absent: any fault. */
   readonly onlyAfter?: string;
-  readonly borrowers: readonly BrokerVersion[];
+  readonly isBorrowedBy: Readonly<Record<BrokerVersion, boolean>>;
   /** The version in which the part was read and recorded. */
   readonly from: BrokerVersion;
 }
 
 export const borrowedParts: readonly BorrowedPart[] = [
-  { name: 'Khepri', rules: ['K'], except: ['K-38'], borrowers: ['3.13', '4.0', '4.1'], from: '4.3' },
+  {
+    name: 'Khepri',
+    rules: ['K'],
+    except: ['K-38'],
+    isBorrowedBy: {
+      '3.10': false,
+      '3.11': false,
+      '3.12': false,
+      '3.13': true,
+      '4.0': true,
+      '4.1': true,
+      '4.2': false,
+      '4.3': false,
+    },
+    from: '4.3',
+  },
   // 3.10 has one recording of a stream, and its rules were read in a much later version.
   {
     name: 'streams',
     rules: ['S4'],
-    borrowers: ['3.10', '3.11', '3.12', '3.13', '4.0', '4.1', '4.2'],
+    isBorrowedBy: {
+      '3.10': true,
+      '3.11': true,
+      '3.12': true,
+      '3.13': true,
+      '4.0': true,
+      '4.1': true,
+      '4.2': true,
+      '4.3': false,
+    },
     from: '4.3',
   },
   {
     name: 'classic queue storage',
     rules: ['C4-5'],
     onlyAfter: 'power_off',
-    borrowers: ['4.0', '4.1', '4.2'],
+    isBorrowedBy: {
+      '3.10': false,
+      '3.11': false,
+      '3.12': false,
+      '3.13': false,
+      '4.0': true,
+      '4.1': true,
+      '4.2': true,
+      '4.3': false,
+    },
     from: '4.3',
   },
 ];
