@@ -61,7 +61,9 @@ test('a patch release differs from its series only beyond a boundary', () => {
 
 test('the defaults keep the form that stored trace hashes include', () => {
   const released = names.slice(0, names.indexOf('4.3') + 1);
-  expect(hashText(JSON.stringify(released.map((name) => getVersion(name).defaults)))).toMatchInlineSnapshot(`"b3df454b5927008b3be04ad3c234f2dc"`);
+  expect(hashText(JSON.stringify(released.map((name) => getVersion(name).defaults)))).toMatchInlineSnapshot(
+    `"b3df454b5927008b3be04ad3c234f2dc"`,
+  );
 });
 
 test('an answer says so if its cause rests on an assumed cell', () => {

@@ -73,6 +73,8 @@ export class Connection extends ErlangProcess<ConnectionMailbox> implements Sock
   private readonly end: TcpEnd;
   private readonly whenEnded: (connection: Connection) => void;
   private state: BrokerConnectionState = 'handshake';
+  /** True from `connection.open` on. A reader that counts connections sees its handshake timer only afterwards. */
+  private isOpening = false;
   /** The next method of the handshake. */
   expected: ClientMethod['type'] = 'protocol-header';
   private readonly byNumber: (Channel | undefined)[] = [];
@@ -100,7 +102,7 @@ export class Connection extends ErlangProcess<ConnectionMailbox> implements Sock
     this.whenEnded = ended;
     socket.reader = this;
     this.later(HANDSHAKE_TIMEOUT_US, () => {
-      if (this.state !== 'handshake') return;
+      if (this.state !== 'handshake' || this.isOpening) return;
       this.vm.markRule(BRK_47);
       this.stop('handshake_timeout');
     });
@@ -214,6 +216,7 @@ export class Connection extends ErlangProcess<ConnectionMailbox> implements Sock
   open({ virtualHost = DEFAULT_VHOST }: ConnectionOpen): void {
     const { node, user } = this;
     this.vhost = virtualHost;
+    this.isOpening = true;
     admitConnection(node.context, this, virtualHost, user, (refusal) => {
       if (this.state !== 'handshake') return;
       this.state = 'running';
