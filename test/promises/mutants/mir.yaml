@@ -291,8 +291,8 @@
 - rule: MIR-39
   breaks: 'sends acknowledgements to the leader that delivered'
   file: sim/model/world/rabbitmq/queues/classic/client.ts
-  original: "process.send(leader, { type, ackTags"
-  replacement: "process.send(queuePid, { type, ackTags"
+  original: "this.fanOut.castTo(leader, { type, ackTags"
+  replacement: "this.fanOut.castTo(queuePid, { type, ackTags"
   noticed_by: { file: test/model/world/rabbitmq/queues/classic/client.test.ts, test: 'MIR-39: a channel sends acknowledgements to the current leader' }
 
 - rule: MIR-40
@@ -347,7 +347,7 @@
 - rule: MIR-47
   breaks: 'spends one credit for a message to a mirror'
   file: sim/model/world/rabbitmq/queues/classic/client.ts
-  original: 'if (!context.config.mirrorsKeepOrder) this.spend(mirror);'
+  original: 'if (!context.config.mirrorsCostOneCredit) this.spend(mirror);'
   replacement: ''
   noticed_by: { file: test/model/world/rabbitmq/queues/classic/client.test.ts, test: 'MIR-47: a channel is blocked at the 200th publish by a silent' }
 

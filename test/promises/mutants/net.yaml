@@ -54,7 +54,7 @@
   file: sim/model/world/network/tcp-stream.ts
   original: 'this.backoffUs = Math.min(2 * this.backoffUs, RETRANSMISSION_MAX_US);'
   replacement: 'this.backoffUs = Math.min(this.backoffUs, RETRANSMISSION_MAX_US);'
-  noticed_by: { file: test/model/world/network/tcp.test.ts, test: 'NET-8: after a cut, data arrive with a repeat 0.2' }
+  noticed_by: { file: test/model/world/network/tcp.test.ts, test: 'NET-8: after a cut of' }
 
 - rule: NET-9
   breaks: 'leaves the clients of a killed VM without a word'

@@ -270,22 +270,22 @@
 - rule: PAR-35
   breaks: 'keeps a waiting winner waiting'
   file: sim/model/world/rabbitmq/metadata/partitions/autoheal.ts
-  original: '!waitingWinnerYields'
+  original: 'waitingWinnerYields !== true'
   replacement: 'waitingWinnerYields !== null'
   noticed_by: { file: test/model/world/rabbitmq/metadata/partitions/decision.test.ts, test: 'PAR-35: a waiting winner restarts' }
 
 - rule: PAR-37
   breaks: 'announces itself in every version'
   file: sim/model/world/rabbitmq/metadata/partitions/node-monitor.ts
-  original: '!announcesOnNodeup'
+  original: 'announcesOnNodeup !== true'
   replacement: 'announcesOnNodeup === null'
   noticed_by: { file: test/model/world/rabbitmq/node/versions/partition-handling.test.ts, test: 'PAR-37: from 4.2 on' }
 
 - rule: PAR-38
   breaks: 'stops without the lock'
   file: sim/model/world/rabbitmq/node/mnesia/mnesia-store.ts
-  original: '!locksFlagsToStop'
-  replacement: 'locksFlagsToStop !== null'
+  original: '!this.owner.settings.config.locksFlagsToStop'
+  replacement: 'true'
   noticed_by: { file: test/model/world/rabbitmq/node/versions/partition-handling.test.ts, test: 'PAR-38: from 3.13 on' }
 
 - rule: PAR-39

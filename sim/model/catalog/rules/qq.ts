@@ -76,7 +76,7 @@ QQ-25 At-most-once and at-least-once dead-lettering
   By default, a quorum queue publishes a dead-lettered message once and forgets it. With at-least-once, it keeps the message, which counts towards its limits, until all target queues have confirmed it. A worker on the leader's node publishes it, and retries after 3 min.
   rabbit_fifo_dlx, rabbit_fifo_dlx_worker, rabbit_quorum_queue:dlh/5
 QQ-26 Prefetch and consumer order
-  Each consumer of a quorum queue has its own prefetch limit, 2,000 if none is set. Consumers are served by priority, and then by how long they have been waiting. The channel sends "basic.consume-ok" before it asks the leader, so that answer does not show that the queue is available.
+  Each consumer of a quorum queue has its own prefetch limit, 2,000 if none is set. Consumers are served by priority, and then by how long they have been waiting.
   rabbit_quorum_queue:consume/3, rabbit_fifo:checkout/4
 QQ-27 Restarts never lose confirmed messages
   A restarted member replays its snapshot and log and catches up with the leader, even if all members were killed.

@@ -13,7 +13,7 @@ cluster_partition_handling: pause_minority
 policies: [{ name: ha, pattern: ^jobs$, definition: { ha-mode: all, ha-sync-mode: automatic } }]
 queues: [{ name: jobs, declare_on: mq1 }]
 workloads:
-  - { name: web, publish: { routing_key: jobs, confirms: true, ${publish} } }
+  - { name: web, publish: { routing_key: jobs, confirms: ${!publish.includes('transaction')}, ${publish} } }
 chaos: [{ at: 2s, ${fault} }]
 settle: 40s
 `);
@@ -55,6 +55,11 @@ describe('PAR-41: an isolated node that has not paused yet', () => {
   test('confirms on a new channel, and loses the messages', () => {
     const messages = run('3.13', 'via: [mq1], rate: 10/s, start: 28s, messages: 5', isolate);
     expect(messages).toMatchObject({ confirmed: 5, confirmed_lost: 5 });
+  });
+
+  test('withholds the first commit of a channel that was opened while the node had peers', () => {
+    const messages = run('3.13', 'via: [mq1], rate: 1/s, messages: 5, transaction: 5', isolate);
+    expect(messages).toMatchObject({ published: 5, confirmed: 0 });
   });
 
   test('withholds the confirms of a channel that has confirmed before', () => {

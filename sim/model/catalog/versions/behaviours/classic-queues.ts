@@ -33,17 +33,30 @@ export const classicQueues = {
       '4.3': read(false, 'v4.3.5'),
     },
   }),
-  /**
-   * True: mirrors handle all copies in the order of their arrival, and a publish costs one credit for a mirror. False:
-   * copies from the ring go first, and a publish costs two credits.
-   */
+  /** True: mirrors handle all copies in the order of their arrival. False: copies from the ring go first. */
   mirrorsKeepOrder: defineRow({
-    rules: ['MIR-11', 'MIR-47'],
+    rules: ['MIR-11'],
     step: 'publish',
     source: 'rabbit_mirror_queue_slave:prioritise_cast',
     in: {
-      '3.10': read(false, 'v3.10.8'),
-      '3.11': read(true, 'v3.11.28'),
+      '3.10': read(false, 'v3.10.8', { since: { patch: 14, value: true } }),
+      '3.11': read(true, 'v3.11.28', { before: { patch: 4, value: false } }),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.5'),
+    },
+  }),
+  /** True: a publish costs one credit for a mirror, instead of two. */
+  mirrorsCostOneCredit: defineRow({
+    rules: ['MIR-47'],
+    step: 'publish',
+    source: 'rabbit_classic_queue:deliver',
+    in: {
+      '3.10': read(false, 'v3.10.8', { since: { patch: 10, value: true } }),
+      '3.11': read(true, 'v3.11.28', { before: { patch: 2, value: false } }),
       '3.12': read(true, 'v3.12.14'),
       '3.13': read(true, 'v3.13.7'),
       '4.0': read(false, 'v4.0.5'),

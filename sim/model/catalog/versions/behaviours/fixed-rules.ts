@@ -216,10 +216,11 @@ export const fixedRules = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
-  acceptsConsumerAtOnce: defineRow({
+  /** `basic.consume-ok` is cast to the channel itself, so it leaves only after the leader has answered. */
+  awaitsLeaderToConsume: defineRow({
     rules: ['QQ-26'],
     step: 'consume',
-    source: 'rabbit_quorum_queue:consume',
+    source: 'rabbit_quorum_queue:consume, rabbit_channel:send_command',
     in: {
       '3.10': read(true, 'v3.10.8'),
       '3.11': read(true, 'v3.11.28'),

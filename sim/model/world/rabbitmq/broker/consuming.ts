@@ -46,14 +46,13 @@ export function consume(channel: Channel, method: BasicConsume): void {
     ...(noAck && { prefetchAsked: channel.prefetch }),
     arguments: method.arguments,
   };
-  const reply = { type: 'basic.consume-ok', channel: channel.channel, consumerTag } as const;
-  let isAnswered = false;
-  const answerEarly = (): void => {
-    isAnswered = true;
-    channel.write(reply);
-  };
-  const succeeded = (): void => (isAnswered ? channel.end() : channel.finish(reply));
-  subscribe(channel, queue, spec, succeeded, (error) => channel.refuse(error), answerEarly);
+  subscribe(
+    channel,
+    queue,
+    spec,
+    () => channel.finish({ type: 'basic.consume-ok', channel: channel.channel, consumerTag }),
+    (error) => channel.refuse(error),
+  );
 }
 
 function subscribe(
@@ -62,7 +61,6 @@ function subscribe(
   spec: ConsumeRequest,
   succeeded: () => void,
   failed: (error: ChannelError) => void,
-  accepted?: () => void,
 ): void {
   const attempt = (record: QueueRecord, retry: () => void): void => {
     const refusal =
@@ -75,7 +73,7 @@ function subscribe(
     if (crashes && !crashesLate) return failed(CHANNEL_CRASHED);
     const limiter = channel.limit.pid;
     const limited = limiter === null ? spec : { ...spec, limiter };
-    const done = (outcome: ChannelError | 'retry' | null): void => {
+    channel.getQueueClient(record).consume(record, limited, (outcome) => {
       if (outcome === 'retry') retry();
       else if (outcome !== null) failed(outcome);
       else if (crashes) failed(CHANNEL_CRASHED);
@@ -83,8 +81,7 @@ function subscribe(
         channel.consumers.set(spec.consumerTag, { queue, spec });
         succeeded();
       }
-    };
-    channel.getQueueClient(record).consume(record, limited, done, accepted);
+    });
   };
   tryOnQueue(channel, queue, attempt, (_why, error) => failed(error));
 }

@@ -307,6 +307,8 @@ export class Publishing {
 
   /** Sends the collected confirms to the client, unless the node is about to pause (PAR-10). */
   sendConfirms(): void {
+    // A transactional channel asks the guard after every message, and others only when they have confirms to send.
+    if (this.transaction !== null) this.activateGuard();
     if (!this.confirms.hasNews) return;
     const { context } = this.channel.node;
     if (this.channel.closing) this.confirms.discard();
@@ -319,9 +321,13 @@ export class Publishing {
   }
 
   /** The guard starts from "no peers, and all is well", and looks again only when the peers change (PAR-41). */
+  private activateGuard(): void {
+    if (this.guard !== 'active' && this.channel.vm.netKernel.hasConnection) this.guard = 'active';
+  }
+
   private mayConfirm(): boolean {
     const { context, vm } = this.channel;
-    if (this.guard !== 'active' && vm.netKernel.hasConnection) this.guard = 'active';
+    this.activateGuard();
     if (context.mayConfirm()) return true;
     if (this.guard === 'initial') {
       this.guard = 'bypassed';

@@ -113,12 +113,10 @@ export interface QueueClient {
   /** Registers with the queue before a message goes to queues of any type. It may block the channel. */
   prepare?(queue: QueueRecord): void;
   deliver(queues: readonly QueueRecord[], delivery: Delivery): void;
-  /** `accepted` sends `basic.consume-ok` ahead of `done`, for a type that does not wait for its queue with that. */
   consume(
     queue: QueueRecord,
     spec: ConsumeRequest,
     done: (error: ChannelError | 'retry' | null) => void,
-    accepted?: () => void,
   ): void;
   cancel(queue: QueueRecord, consumerTag: string, done: () => void): void;
   /** Fetches a message for `basic.get`. */

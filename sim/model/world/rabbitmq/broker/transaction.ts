@@ -92,6 +92,7 @@ export class ChannelTransaction {
           operation,
           taken.toSorted((a, b) => a.tag - b.tag),
         );
+    if (channel.isSuspended && !channel.closing) return channel.whenFree(() => this.dispatchRest());
     this.isDispatching = false;
     if (!channel.closing) this.maybeComplete();
   }

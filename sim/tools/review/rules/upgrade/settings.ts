@@ -133,7 +133,9 @@ export const checkPartitionStrategies: UpgradeCheck = (hop, { definitions: { set
       place,
       subject: `cluster_partition_handling = ${value}`,
       effect:
-        'has no effect with Khepri: in a network partition, minority nodes keep serving their classic queues but cannot declare anything',
+        hop.after.guardsConfirms && value !== 'autoheal'
+          ? 'pauses no node with Khepri: in a network partition, minority nodes keep their clients, but withhold confirms and cannot declare anything'
+          : 'has no effect with Khepri: in a network partition, minority nodes keep serving their classic queues but cannot declare anything',
       remedy: isSingleNode(hop.scenario)
         ? 'remove this line'
         : 'remove this line, and use quorum queues, which handle partitions themselves',

@@ -110,10 +110,9 @@ export class ClassicQueueClient implements QueueClient {
     const forMirrors: DeliverToQueue = { type: 'deliver', delivery, channel, asMirror: true };
     for (const record of queues) {
       for (const mirror of this.getState(record).mirrors) {
-        // Before 3.11 a publish costs two credits for a mirror: one for this copy, one for the copy from the leader
-        // (MIR-47).
+        // Older releases spend a second credit, for the copy from the leader (MIR-47).
         this.spend(mirror);
-        if (!context.config.mirrorsKeepOrder) this.spend(mirror);
+        if (!context.config.mirrorsCostOneCredit) this.spend(mirror);
         if (isGrouped || fanOut.mayBlock) fanOut.add(mirror.pid);
         else process.send(mirror.pid, forMirrors, bytes);
       }

@@ -46,7 +46,6 @@ export class QuorumQueueClient extends ChannelClient<FifoClient> implements Queu
     queue: QueueRecord,
     spec: ConsumeRequest,
     done: (error: ChannelError | 'retry' | null) => void,
-    accepted?: () => void,
   ): void {
     const { port } = this;
     const { consumerTag: tag, noAck, prefetchAsked: prefetch = spec.prefetch } = spec;
@@ -69,7 +68,6 @@ export class QuorumQueueClient extends ChannelClient<FifoClient> implements Queu
       timeoutUs: typeof timeoutMs === 'number' ? timeoutMs * US_PER_MS : null,
       ...client.form,
     };
-    accepted?.();
     processCommand<FifoReply>(client.leaderCall(), checkout, (answer) => {
       if ('error' in answer) {
         client.consumption.remove(tag);
