@@ -28,6 +28,11 @@ const TASKS = {
     usage: 'SEED COUNT [--hazards] [--reruns-every N]',
     purpose: 'Add a harmless fault to each scenario, and check that "Why" names the same causes.',
   },
+  edits: {
+    entry: 'edits/main.ts',
+    usage: 'SEED COUNT',
+    purpose: 'Edit sound scenarios, and count the edits that strict checks and baselines judge wrongly.',
+  },
   planted: {
     entry: 'planted/main.ts',
     usage:

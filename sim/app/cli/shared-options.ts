@@ -25,6 +25,7 @@ export const reporterOptions = {
   ),
   junit,
   baseline: text('Compare with this baseline file, and say whether each scenario got worse or better'),
+  'fail-on': text('Which differences from the baseline fail: worse, or changed for all (default)'),
   update: flag('Update the baseline instead of comparing with it'),
   tolerance: texts(
     'Allowed deviation from the baseline: 5%, duplicated=3, or bursts=2 (seconds). --update saves it; repeatable',

@@ -10,7 +10,7 @@ import {
   readWholeNumber,
 } from '../options.ts';
 import type { Terminal } from '../terminal.ts';
-import type { BaselineRequest } from '../../../core/features/test/baseline.ts';
+import { type BaselineRequest, parseFailOn } from '../../../core/features/test/baseline.ts';
 import { readReporters } from './reporters.ts';
 import { parseTolerances } from '../../../core/features/test/tolerance.ts';
 import { applyStrict } from '../../../core/inputs/load-options.ts';
@@ -46,14 +46,14 @@ export function readTestRequest(given: ParsedArguments, terminal: Terminal) {
 
 export function readReportRequest({ options }: ParsedArguments, { environment }: Terminal) {
   const file = readTextOption(options, 'baseline');
-  for (const option of ['update', 'tolerance', 'exact'])
+  for (const option of ['update', 'tolerance', 'exact', 'fail-on'])
     if (options[option] !== undefined && file === null)
       throw new UsageError(`--${option} needs --baseline`, 'for example: --baseline baseline.json');
   const tolerances = parseTolerances(readListOption(options, 'tolerance'));
+  const exact = options.exact === true;
+  const failOn = parseFailOn(readTextOption(options, 'fail-on'), exact);
   const baseline: BaselineRequest | null =
-    file === null
-      ? null
-      : { file, tolerances, update: options.update === true, exact: options.exact === true };
+    file === null ? null : { file, tolerances, update: options.update === true, exact, failOn };
   const junit = readTextOption(options, 'junit');
   const reporters = [
     ...readListOption(options, 'reporter'),

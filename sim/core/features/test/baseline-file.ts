@@ -1,8 +1,8 @@
 /** The baseline file: metrics and trace hashes, one line per run, so that a code review shows what changed. */
 import { existsSync } from 'node:fs';
 import { parseJsonFile } from '../../inputs/json-file.ts';
-import { bursts, type ReadonlyDeep } from './report.ts';
-import { storedScorecard } from './stored-scorecard.ts';
+import { bursts, fingerprint, type ReadonlyDeep } from './report.ts';
+import { storedFaults, storedScorecard } from './stored-scorecard.ts';
 import { isTolerance } from './tolerance.ts';
 import path from 'node:path';
 import * as z from 'zod';
@@ -16,6 +16,7 @@ const run = z.strictObject({
   bursts: bursts.optional(),
   /** Absent in baselines of earlier versions. */
   scorecard: storedScorecard.optional(),
+  faults: storedFaults.optional(),
 });
 
 const entry = z.strictObject({
@@ -23,6 +24,8 @@ const entry = z.strictObject({
   file: z.string(),
   /** Cell of the matrix: `key=value key=value`; empty without a matrix. */
   cell: z.string(),
+  /** Absent in baselines of earlier versions. */
+  fingerprint: fingerprint.optional(),
   runs: z.array(run),
 });
 
@@ -54,12 +57,13 @@ export function formatBaseline({ version, figures: metrics, tolerances, entries 
     ` "tolerances": ${JSON.stringify(tolerances)},`,
     ` "entries": [`,
   ];
-  entries.forEach(({ file, cell, runs }, nth) => {
+  entries.forEach(({ file, cell, fingerprint: hashes, runs }, nth) => {
     lines.push(`  { "file": ${JSON.stringify(file)}, "cell": ${JSON.stringify(cell)}, "runs": [`);
     runs.forEach((run, index) =>
       lines.push(`   ${JSON.stringify(run)}${index + 1 < runs.length ? ',' : ''}`),
     );
-    lines.push(`  ]}${nth + 1 < entries.length ? ',' : ''}`);
+    const rest = hashes === undefined ? '' : `, "fingerprint": ${JSON.stringify(hashes)} `;
+    lines.push(`  ]${rest}}${nth + 1 < entries.length ? ',' : ''}`);
   });
   return `${[...lines, ' ]', '}'].join('\n')}\n`;
 }

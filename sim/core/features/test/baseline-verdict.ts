@@ -18,27 +18,43 @@ import {
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { isTimeMetric } from '../../scenario/results.ts';
 import type { BaselineComparison, CaseReport, MovedMetric } from './report.ts';
-import { listKnownColumns, readScorecard, type StoredRun } from './stored-scorecard.ts';
+import { listShortfalls } from './shortfalls.ts';
+import { listKnownColumns, readScorecard, type BaselinePair } from './stored-scorecard.ts';
 
-/** The same seeds before and after. Needs at least one pair. */
-export function compareWithBaseline(
-  pairs: readonly (readonly [before: StoredRun, after: StoredRun])[],
-): BaselineComparison {
+const GRAVE_COLUMNS: readonly ScorecardColumn[] = ['lost', 'dropped', 'stuck', 'ends'];
+
+/** Needs at least one pair. `isRenamed`: only names or their order differ, so the runs differ as seeds do. */
+export function compareWithBaseline(pairs: readonly BaselinePair[], isRenamed = false): BaselineComparison {
   const known = scorecardColumns.filter((column) =>
     pairs.every((pair) => pair.every((run) => listKnownColumns(run).includes(column))),
   );
   const before = pairs.map(([run]) => readScorecard(run));
   const after = pairs.map(([, run]) => readScorecard(run));
+  // Names can matter, as when autoheal breaks a tie. Grave damage that no seed had and every seed has is never excused.
+  const isChance =
+    isRenamed &&
+    !GRAVE_COLUMNS.some(
+      (column) =>
+        !before.some((run) => hasImpact(run, column)) && after.every((run) => hasImpact(run, column)),
+    );
   const columns = known.flatMap((column): BaselineComparison['columns'] => {
     const [was, is] = [formatScorecardCell(before, column), formatScorecardCell(after, column)];
-    const change = judgeColumn(column, before, after);
+    const change = isChance ? 'noise' : judgeColumn(column, before, after);
     if (change === 'noise' && was.text === is.text) return [];
     return [{ column, change, was: was.value, is: is.value, text: formatChange(column, before, after) }];
   });
+  const shortfalls = isChance
+    ? []
+    : listShortfalls(
+        pairs,
+        columns.some(({ change }) => change === 'better'),
+      );
   return {
-    verdict: chooseVerdict(columns),
+    verdict: shortfalls.length > 0 ? 'worse' : chooseVerdict(columns),
     seeds: pairs.length,
     columns,
+    ...(shortfalls.length > 0 && { shortfalls }),
+    ...(isRenamed && { renamed: true }),
     not_compared: scorecardColumns.filter((column) => !known.includes(column)),
   };
 }
@@ -81,12 +97,13 @@ function rankEnding({ ends: [worst], absentNodes }: Scorecard): number {
 
 /**
  * A gain in a lesser column makes up for nothing: a queue that is down delivers no duplicates either. A gain in a
- * graver column has its price, which the user must weigh.
+ * graver column has its price, which the user must weigh, but discarding messages is never a fair one.
  */
 function chooseVerdict(columns: BaselineComparison['columns']): BaselineComparison['verdict'] {
   const select = (change: ColumnTrend): readonly ScorecardColumn[] =>
     columns.filter((each) => each.change === change).map(({ column }) => column);
   const worse = select('worse');
+  if (worse.includes('dropped') || worse.includes('unroutable')) return 'worse';
   const decisive = findDecisiveColumn({ worse, better: select('better') });
   if (decisive === null) return 'changed';
   if (!decisive.isBetter) return 'worse';
@@ -126,20 +143,29 @@ function formatChange(
   return `${name(formatMean(after))} on average (was ${formatMean(before)})`;
 }
 
-/** The columns that moved, in one or two sentences; empty if none did. */
-export function describeColumns({ verdict, columns, seeds }: BaselineComparison): string {
+/** The shortfalls and the columns that moved, in a few sentences; empty if there is nothing to say. */
+export function describeColumns({
+  verdict,
+  columns,
+  seeds,
+  shortfalls = [],
+  renamed,
+}: BaselineComparison): string {
   const describe = (change: string, lead: string): readonly string[] => {
     const texts = columns.filter((each) => each.change === change).map(({ text }) => text);
     return texts.length === 0 ? [] : [`${lead}${texts.join(', ')}.`];
   };
   const clear = [
     ...describe('worse', verdict === 'worse' ? '' : 'Worse: '),
-    ...describe('better', verdict === 'better' ? '' : 'Better: '),
+    // Doing less also does less damage.
+    ...(shortfalls.length > 0 ? [] : describe('better', verdict === 'better' ? '' : 'Better: ')),
   ];
-  const sentences = clear.length > 0 ? clear : describe('noise', 'Within noise: ');
+  const sentences = clear.length + shortfalls.length > 0 ? clear : describe('noise', 'Within noise: ');
   return [
+    ...(renamed ? ['Only names or their order changed.'] : []),
     ...sentences.map(capitalise),
     ...(sentences.length > 0 && seeds > 1 ? [`Worst of ${seeds} seeds.`] : []),
+    ...shortfalls.map(({ text }) => `${text}.`),
   ].join(' ');
 }
 
@@ -156,7 +182,7 @@ export interface BaselineVerdict {
 
 const METRICS_NAMED_MAX = 3;
 
-/** Null unless the case fails because of its baseline. */
+/** Null unless the case differs from its baseline. */
 export function describeVerdict({
   moved,
   comparison,
@@ -170,8 +196,11 @@ export function describeVerdict({
   );
   const metrics = findings.filter(({ kind }) => kind === 'moved').map(({ message }) => message);
   const rest = metrics.length - METRICS_NAMED_MAX;
-  const others = `${metrics.slice(0, METRICS_NAMED_MAX).join('; ')}${rest > 0 ? `; and ${formatCounted(rest, 'more metric')}` : ''}.`;
-  const isClear = columns.some(({ change }) => change !== 'noise');
+  const others =
+    metrics.length === 0
+      ? ''
+      : ` Other metrics: ${metrics.slice(0, METRICS_NAMED_MAX).join('; ')}${rest > 0 ? `; and ${formatCounted(rest, 'more metric')}` : ''}.`;
+  const isClear = verdict === 'worse' || columns.some(({ change }) => change !== 'noise');
   const isWhole = comparison?.not_compared.length === 0;
   const ofColumns = comparison === undefined ? '' : describeColumns(comparison);
   const alike = [...groupBy(worse, ({ text }) => text)];
@@ -180,7 +209,7 @@ export function describeVerdict({
     label: verdict.toUpperCase(),
     text: isClear
       ? ofColumns
-      : `${ofColumns || `No column ${isWhole ? '' : 'that the baseline has '}moved.`} Other metrics: ${others}`,
+      : `${ofColumns || `No column ${isWhole ? '' : 'that the baseline has '}moved.`}${others}`,
     why: alike.map(([text, own]) =>
       alike.length === 1 ? text : `${list(own.map(({ column }) => column))}: ${text}`,
     ),

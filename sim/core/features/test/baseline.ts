@@ -1,6 +1,7 @@
 /** Compares runs with a baseline. A changed trace hash is only a note, because any release can change hashes. */
 import { formatCounted, listFew } from '../../analysis/words/phrases.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
+import { didYouMean } from '../../scenario/text/suggest.ts';
 import { formatCell } from '../../experiments/plan.ts';
 import {
   formatBaseline,
@@ -13,6 +14,7 @@ import {
 } from './baseline-file.ts';
 import {
   addFinding,
+  type BaselineComparison,
   type CaseReport,
   type FileReport,
   type TestFinding,
@@ -21,6 +23,8 @@ import {
 } from './report.ts';
 import { compareWithBaseline, describeColumns, describeMoved, describeVerdict } from './baseline-verdict.ts';
 import { lacksBursts, findMovedBursts } from './bursts.ts';
+import { isOnlyRenamed } from './fingerprint.ts';
+import { listRegressions } from './regressions.ts';
 import { computeAllowedRange, baselineMetrics, hasWork, type Tolerances } from './tolerance.ts';
 
 export interface BaselineRequest {
@@ -29,6 +33,20 @@ export interface BaselineRequest {
   /** Tolerances from the command line. They override those of the file. */
   readonly tolerances: Tolerances;
   readonly exact: boolean;
+  readonly failOn: 'worse' | 'changed';
+}
+
+/** Reads `--fail-on`. Throws UsageError. */
+export function parseFailOn(written: string | null, exact: boolean): BaselineRequest['failOn'] {
+  if (written === null || written === 'changed') return 'changed';
+  if (written !== 'worse')
+    throw new UsageError(
+      `--fail-on must be worse or changed, not "${written}"`,
+      didYouMean(written, ['worse', 'changed']),
+    );
+  if (exact)
+    throw new UsageError('--exact cannot be combined with --fail-on worse', '--exact fails on any change');
+  return written;
 }
 
 export interface ClosedBaseline {
@@ -46,6 +64,7 @@ export class Baseline {
   private unknownRuns = 0;
   private runsWithoutBursts = 0;
   private runsWithoutWork = 0;
+  private casesWithoutFingerprint = 0;
   private readonly columnsNotCompared = new Set<string>();
 
   /** Throws UsageError. */
@@ -90,21 +109,17 @@ export class Baseline {
     this.hashesMoved += hashesMoved;
     if (hashesMoved > 0) this.casesWithMovedHash.push(file);
     if (pairs.length === 0) return { ...report, moved };
-    const comparison = compareWithBaseline(pairs);
+    const comparison = compareWithBaseline(pairs, isOnlyRenamed(entry!.fingerprint, report.fingerprint));
     for (const column of comparison.not_compared) this.columnsNotCompared.add(column);
-    if (moved.length === 0) {
-      if (!comparison.columns.some(({ change }) => change === 'worse')) return { ...report, moved };
-      const note = `it got worse, but passes because no metric left its tolerance. ${describeColumns(comparison)}`;
-      return { ...report, moved, comparison, notes: [...report.notes, note] };
-    }
-    const seed = describeVerdict({ ...report, moved, comparison })!.seed;
-    return {
-      ...report,
-      status: report.status === 'passed' ? 'failed' : report.status,
-      findings: [...report.findings, ...toFindings(moved, replay)],
-      moved,
-      comparison: { ...comparison, ...(seed !== null && replay !== null && { replay: replay(seed) }) },
-    };
+    const compared = { ...report, moved, comparison };
+    if (this.request.failOn === 'changed')
+      return moved.length > 0 ? failCase(compared, replay) : passCase(compared);
+    if (entry!.fingerprint === undefined) this.casesWithoutFingerprint += 1;
+    const regressions = listRegressions(comparison, pairs, this.tolerances);
+    if (regressions.length === 0) return passCase(compared);
+    // No metric shows how the cluster ends, or that a fault is idle.
+    if (moved.length === 0) moved.push(...regressions.map((each) => ({ seed: pairs[0]![1].seed, ...each })));
+    return failCase(compared, replay);
   }
 
   /** `complete`: no case of these files was filtered out, so entries without a case are obsolete. */
@@ -142,6 +157,10 @@ export class Baseline {
       notes.push(
         `not compared, because an earlier version did not record them: ${[...this.columnsNotCompared].join(', ')}. Use --update`,
       );
+    if (this.casesWithoutFingerprint > 0)
+      notes.push(
+        `renames and removed faults are not recognised in ${formatCounted(this.casesWithoutFingerprint, 'scenario')} recorded by an earlier version: use --update`,
+      );
     const gone = complete ? this.goneEntries(files).length : 0;
     if (gone > 0)
       notes.push(
@@ -168,17 +187,19 @@ export class Baseline {
     const { version, tolerances } = this;
     const fresh = new Map<string, BaselineEntry>();
     for (const { file, cases } of files)
-      for (const { matrix, runs } of cases) {
+      for (const { matrix, runs, fingerprint } of cases) {
         if (runs.length === 0) continue;
         const entry: BaselineEntry = {
           file: toBaselineName(this.request.file, file),
           cell: formatCell(matrix),
-          runs: runs.map(({ seed, trace_hash, figures: metrics, bursts, scorecard }) => ({
+          fingerprint,
+          runs: runs.map(({ seed, trace_hash, figures: metrics, bursts, scorecard, faults }) => ({
             seed,
             trace_hash,
             figures: metrics,
             bursts,
             scorecard,
+            faults,
           })),
         };
         fresh.set(toEntryKey(entry), entry);
@@ -207,6 +228,36 @@ export class Baseline {
     );
     return this.was.entries.filter(({ file, cell }) => tested.get(file)?.has(cell) === false);
   }
+}
+
+type ComparedCase = CaseReport & {
+  readonly moved: readonly MovedMetric[];
+  readonly comparison: BaselineComparison;
+};
+
+function failCase(report: ComparedCase, replay: ((seed: number) => string) | null): CaseReport {
+  const { seed } = describeVerdict(report)!;
+  return {
+    ...report,
+    status: report.status === 'passed' ? 'failed' : report.status,
+    findings: [...report.findings, ...toFindings(report.moved, replay)],
+    comparison: { ...report.comparison, ...(seed !== null && replay !== null && { replay: replay(seed) }) },
+  };
+}
+
+/** A difference that does not fail the case becomes a note. */
+function passCase(compared: ComparedCase): CaseReport {
+  const { comparison, ...report } = compared;
+  const addNote = (note: string): CaseReport => ({ ...compared, notes: [...report.notes, note] });
+  const found = describeVerdict({ ...compared, findings: toFindings(report.moved, null) });
+  if (found !== null && found.verdict !== 'worse')
+    return report.status === 'passed'
+      ? addNote(`${found.label}: ${found.text} --update accepts this.`)
+      : compared;
+  if (comparison.verdict !== 'worse' && comparison.columns.every(({ change }) => change !== 'worse'))
+    return report;
+  const reason = found === null ? 'no metric left its tolerance' : 'that is within the tolerance';
+  return addNote(`it got worse, but passes because ${reason}. ${describeColumns(comparison)}`);
 }
 
 function toEntryKey({ file, cell }: Pick<BaselineEntry, 'file' | 'cell'>): string {

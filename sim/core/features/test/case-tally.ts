@@ -32,6 +32,9 @@ import {
 } from './report.ts';
 import { buildBurstsField } from './bursts.ts';
 import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
+import { readPackageVersion } from '../../engine/package.ts';
+import { computeFingerprint } from './fingerprint.ts';
+import { countFaults } from './shortfalls.ts';
 import { ColumnCauses } from './column-causes.ts';
 import { storeScorecard } from './stored-scorecard.ts';
 import type { PlannedCase } from './test-plan.ts';
@@ -136,6 +139,7 @@ export class CaseTally {
     return {
       ...this.skipped(),
       status: this.worst,
+      fingerprint: computeFingerprint(this.planned.plan.scenario, readPackageVersion()),
       runs: this.runs,
       ...(this.variedRuns.length > 0 && { varied_runs: this.variedRuns }),
       findings: [...this.findings.values()].toSorted(compareByPlace),
@@ -201,6 +205,7 @@ export class CaseTally {
       figures: pickMetrics(result),
       ...buildBurstsField(result.series),
       scorecard: storeScorecard(scorecard, result.messages.unroutable > 0),
+      faults: countFaults(this.planned.plan.scenario, result),
     });
     if (this.runs.length === 1) this.blindSpots = describeBlindSpots(result.notes);
     const { headline, answer } = result;

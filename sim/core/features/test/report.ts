@@ -7,7 +7,7 @@
 import * as z from 'zod';
 import { headlineKinds, outcomeKinds } from '../../analysis/result/headlines.ts';
 import { scorecardColumns } from '../../analysis/scorecard/scorecard.ts';
-import { storedScorecard } from './stored-scorecard.ts';
+import { storedFaults, storedScorecard } from './stored-scorecard.ts';
 import type { Problem } from '../../scenario/problem.ts';
 
 export type ReadonlyDeep<T> = { readonly [K in keyof T]: ReadonlyDeep<T[K]> };
@@ -46,6 +46,7 @@ const run = z.strictObject({
   bursts: bursts.optional(),
   /** Absent in reports of earlier versions. */
   scorecard: storedScorecard.optional(),
+  faults: storedFaults.optional(),
 });
 
 const variedRun = z.strictObject({
@@ -88,7 +89,18 @@ const moved = z.strictObject({
 
 const column = z.enum(scorecardColumns);
 
-/** The scorecards of a case beside those of its baseline. It never decides whether the case fails. */
+/** Hashes of what a scenario simulates: `structure` without its names and their order, and `written` with them. */
+export const fingerprint = z.strictObject({ structure: z.string(), written: z.string() });
+
+/** Less work was done, or fewer faults met traffic. */
+const shortfall = z.strictObject({
+  kind: z.enum(['work', 'faults']),
+  was: z.number(),
+  is: z.number(),
+  text: z.string(),
+});
+
+/** The scorecards of a case beside those of its baseline. Only with `--fail-on worse` does it decide on failure. */
 const comparison = z.strictObject({
   /** `changed`: no column moved beyond noise, or some other than `lost` got worse and others better. */
   verdict: z.enum(['worse', 'better', 'changed']),
@@ -104,6 +116,10 @@ const comparison = z.strictObject({
       text: z.string(),
     }),
   ),
+  /** Absent if there are none. Any of them makes the verdict `worse`. */
+  shortfalls: z.array(shortfall).optional(),
+  /** Present if only names or their order have changed. */
+  renamed: z.literal(true).optional(),
   /** The columns that the baseline lacks. */
   not_compared: z.array(column),
   /** The command for the run that shows best what got worse. */
@@ -164,6 +180,8 @@ const caseReport = z.strictObject({
   notes: z.array(z.string()),
   /** Summary of the first seed that did not pass; null if all passed. */
   story: runSummary.nullable(),
+  /** Absent for a skipped case, and in reports of earlier versions. */
+  fingerprint: fingerprint.optional(),
   /** The further runs of `--vary-faults`. A baseline leaves them out. Absent if there are none. */
   varied_runs: z.array(variedRun).optional(),
   /** For each column that is not empty, its worst seed and its cause there. Absent if all are empty. */
@@ -227,6 +245,8 @@ export type RunMetrics = ReadonlyDeep<z.infer<typeof run>>;
 export type VariedRunReport = ReadonlyDeep<z.infer<typeof variedRun>>;
 export type MovedMetric = ReadonlyDeep<z.infer<typeof moved>>;
 export type BaselineComparison = ReadonlyDeep<z.infer<typeof comparison>>;
+export type BaselineShortfall = ReadonlyDeep<z.infer<typeof shortfall>>;
+export type ScenarioFingerprint = ReadonlyDeep<z.infer<typeof fingerprint>>;
 export type TestFinding = ReadonlyDeep<z.infer<typeof finding>>;
 export type ReportedAnswer = NonNullable<RunSummary['answer']>;
 export type RunSummary = ReadonlyDeep<z.infer<typeof runSummary>>;

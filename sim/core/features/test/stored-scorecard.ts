@@ -20,7 +20,15 @@ export const storedScorecard = z.strictObject({
 
 type StoredScorecard = Readonly<z.infer<typeof storedScorecard>>;
 
+/** The steps of `chaos` that disturb the cluster, by whether they met traffic. */
+export const storedFaults = z.strictObject({ with_traffic: z.int(), idle: z.int() });
+
+/** The same seed in the baseline and now. */
+export type BaselinePair = readonly [before: StoredRun, after: StoredRun];
+
 export interface StoredRun {
+  /** Absent if an earlier version recorded the run. */
+  readonly faults?: Readonly<z.infer<typeof storedFaults>> | undefined;
   readonly figures: Readonly<Record<string, number | null>>;
   /** Absent if an earlier version recorded the run. */
   readonly scorecard?: StoredScorecard | undefined;
@@ -54,7 +62,7 @@ export function readScorecard({ scorecard }: Pick<StoredRun, 'scorecard'>): Scor
 }
 
 /** The older count that includes each column. It counts differently, so it only tells if the column was 0. */
-const OLDER_COUNTS: Partial<Record<ScorecardColumn, string>> = {
+export const OLDER_COUNTS: Partial<Record<ScorecardColumn, string>> = {
   lost: 'work.gone',
   unconfirmed: 'work.refused',
   dropped: 'work.gone',

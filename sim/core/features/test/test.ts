@@ -4,7 +4,7 @@ import { applyStrict, toReaderOptions, type SetOptions } from '../../inputs/load
 import { loadFiles } from '../../inputs/scenario-files.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { checkCount } from '../../experiments/check-count.ts';
-import { Baseline } from './baseline.ts';
+import { Baseline, parseFailOn } from './baseline.ts';
 import { parseTolerances } from './tolerance.ts';
 import type { Problem } from '../../scenario/problem.ts';
 import { findFiles } from './find-files.ts';
@@ -34,6 +34,8 @@ export interface TestRequest extends SetOptions {
     readonly tolerances?: readonly string[];
     /** Also fails if only a trace hash differs. */
     readonly exact?: boolean;
+    /** With `worse`, other differences are only notes. The default is `changed`. */
+    readonly failOn?: 'worse' | 'changed';
   };
 }
 
@@ -70,6 +72,8 @@ interface TestedCase {
   readonly comparison?:
     | {
         readonly verdict: 'worse' | 'better' | 'changed';
+        /** Less work was processed, or fewer faults met traffic. */
+        readonly shortfalls?: readonly { readonly kind: string; readonly text: string }[] | undefined;
         readonly columns: readonly {
           readonly column: string;
           readonly change: string;
@@ -109,5 +113,9 @@ export async function test(request: TestRequest = {}, options?: FeatureOptions):
 function loadBaseline({ baseline }: TestRequest): Baseline | null {
   if (baseline === undefined) return null;
   const { file, update = false, exact = false, tolerances = [] } = baseline;
-  return new Baseline({ file, update, exact, tolerances: parseTolerances(tolerances) }, readPackageVersion());
+  const failOn = parseFailOn(baseline.failOn ?? null, exact);
+  return new Baseline(
+    { file, update, exact, failOn, tolerances: parseTolerances(tolerances) },
+    readPackageVersion(),
+  );
 }

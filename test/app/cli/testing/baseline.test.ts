@@ -163,6 +163,9 @@ describe('a baseline', () => {
   test.each([
     { args: ['--baseline', inFolder('nowhere.json')], says: 'create it with --update' },
     { args: ['--update'], says: 'needs --baseline' },
+    { args: ['--fail-on', 'worse'], says: 'needs --baseline' },
+    { args: ['--baseline', baseline, '--fail-on', 'wrose'], says: 'did you mean' },
+    { args: ['--baseline', baseline, '--fail-on', 'worse', '--exact'], says: 'cannot be combined' },
     { args: ['--baseline', baseline, '--tolerance', 'dupilcated=3'], says: 'did you mean' },
     { args: ['--baseline', baseline, '--tolerance', 'duplicated=lots'], says: 'is not a valid amount' },
     { args: ['--baseline', baseline, '--tolerance=-5%'], says: 'is not a valid amount' },
@@ -225,7 +228,8 @@ describe('the verdict of a baseline', () => {
       verdict: 'changed',
       changes: ['duplicates noise'],
     },
-    { runner: createEngine({ published: 90, duplicated: 10 }), verdict: 'changed', changes: [] },
+    { runner: createEngine({ published: 90, duplicated: 10 }), verdict: 'worse', changes: [] },
+    { runner: createEngine({ published: 110, duplicated: 10 }), verdict: 'changed', changes: [] },
   ])('is $verdict for $changes, and the exit code is 1', async ({ runner, verdict, changes }) => {
     const { code, report } = await readCase(runner);
     expect([code, report.comparison!.verdict]).toEqual([1, verdict]);
@@ -267,6 +271,47 @@ describe('the verdict of a baseline', () => {
   ])('is %s if %s', (verdict, _, before, after) => {
     const pairs = before.map((run, nth) => [store(run), store(after[nth]!)] as const);
     expect(compareWithBaseline(pairs).verdict).toBe(verdict);
+  });
+
+  test.each([
+    { messages: { duplicated: 0 }, options: [], code: 0 },
+    { messages: { duplicated: 11 }, options: [], code: 0 },
+    { messages: { duplicated: 20 }, options: [], code: 1 },
+    { messages: { duplicated: 20, published: 110 }, options: ['--tolerance', 'duplicated=10'], code: 0 },
+    { messages: { duplicated: 21 }, options: ['--tolerance', 'duplicated=10'], code: 1 },
+    { messages: { published: 95 }, options: [], code: 1 },
+    { messages: { published: 95 }, options: ['--tolerance', 'published=5%'], code: 0 },
+  ])('with `--fail-on worse`, $messages and $options end with $code', async ({ messages, options, code }) => {
+    const ended = await readCase(
+      createEngine({ published: 100, ...messages }),
+      '--fail-on',
+      'worse',
+      ...options,
+    );
+    expect([ended.code, ended.report.findings.length > 0]).toEqual([code, code === 1]);
+  });
+
+  test('excuses the figures of a rename, but not a loss that is new in every seed', () => {
+    const [clean, losing] = [store({}), store({ messages: { lost: 5 } })];
+    expect(compareWithBaseline([[losing, clean]], true).verdict).toBe('changed');
+    expect(
+      compareWithBaseline(
+        [
+          [clean, losing],
+          [clean, clean],
+        ],
+        true,
+      ).verdict,
+    ).toBe('changed');
+    expect(
+      compareWithBaseline(
+        [
+          [clean, losing],
+          [clean, losing],
+        ],
+        true,
+      ).verdict,
+    ).toBe('worse');
   });
 
   test('offers `--update` only if no expectation failed', async () => {

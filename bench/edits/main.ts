@@ -1,0 +1,99 @@
+/**
+ * `npm run bench -- edits SEED COUNT` edits sound scenarios until it has COUNT breaking and COUNT harmless edits. A
+ * strict check and a baseline with `--fail-on worse` must each fail 98 % of the former, and together at most 3 % of the
+ * latter. It prints each wrong result with its scenario, and exits with 1 if a limit is missed.
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import process, { argv, stdout } from 'node:process';
+import { isDeepStrictEqual } from 'node:util';
+import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { SetupDice } from '../planted/dice.ts';
+import { riskyEdits, routineEdits } from './edits.ts';
+import { drawSoundSetup } from './setups.ts';
+import { prepareTrial } from './trial.ts';
+
+const CAUGHT_SHARE_MIN = 0.98;
+const FALSE_ALARM_SHARE_MAX = 0.03;
+/** Edits share the runs of their sound setup. Many risky ones do not apply to a given setup, or do no harm there. */
+const EDITS_PER_SETUP = { risky: 8, routine: 3 };
+
+interface CountedEdit {
+  readonly kind: string;
+  readonly strict: boolean;
+  readonly baseline: boolean;
+}
+
+const [seed = 1, count = 200] = argv.slice(2).map(Number);
+const counted = {
+  breaking: [] as CountedEdit[],
+  harmless: [] as CountedEdit[],
+  debatable: [] as CountedEdit[],
+};
+const leftOut = { setups: 0, edits: 0 };
+
+function editSetup(index: number, folder: string): void {
+  const dice = new SetupDice(`edits/${seed}/${index}`);
+  const sound = drawSoundSetup(dice);
+  const tryEdit = prepareTrial(sound, folder);
+  if (tryEdit === null) return void (leftOut.setups += 1);
+  const draw = (edits: typeof riskyEdits, most: number) => dice.shuffle(Object.entries(edits)).slice(0, most);
+  for (const [kind, edit] of [
+    ...(counted.breaking.length < count ? draw(riskyEdits, EDITS_PER_SETUP.risky) : []),
+    ...(counted.harmless.length < count ? draw(routineEdits, EDITS_PER_SETUP.routine) : []),
+  ]) {
+    const edited = structuredClone(sound);
+    edit(edited, dice);
+    if (isDeepStrictEqual(edited, sound)) continue;
+    const outcome = tryEdit(edited);
+    if (outcome === null) {
+      leftOut.edits += 1;
+      continue;
+    }
+    const { fails, evidence } = outcome;
+    // A mistake that this fault did not expose, such as a policy that matches nothing, is still a mistake.
+    const truth = outcome.truth === 'harmless' && kind in riskyEdits ? 'debatable' : outcome.truth;
+    if (truth !== 'debatable' && counted[truth].length === count) continue;
+    counted[truth].push({ kind, ...fails });
+    if (truth !== 'debatable' && Object.values(fails).includes(truth === 'harmless'))
+      stdout.write(`WRONG setup ${index}, ${truth}: ${kind} ${JSON.stringify({ fails, ...evidence })}\n`);
+  }
+}
+
+function countFailures(edits: readonly CountedEdit[]) {
+  return {
+    strict: edits.filter(({ strict }) => strict).length,
+    baseline: edits.filter(({ baseline }) => baseline).length,
+    either: edits.filter(({ strict, baseline }) => strict || baseline).length,
+  };
+}
+
+function printRow(name: string, edits: readonly CountedEdit[]): void {
+  const { strict, baseline, either } = countFailures(edits);
+  stdout.write(
+    `${name}: of ${edits.length}, strict fails ${strict}, baseline ${baseline}, either ${either}\n`,
+  );
+}
+
+const folder = mkdtempSync(path.join(tmpdir(), 'watership-edits-'));
+let setups = 0;
+try {
+  while (Math.min(counted.breaking.length, counted.harmless.length) < count) editSetup(setups++, folder);
+} finally {
+  rmSync(folder, { recursive: true });
+}
+for (const [truth, edits] of Object.entries(counted)) {
+  const kinds = groupBy(edits, ({ kind }) => kind);
+  printRow(`${truth}, ${kinds.size} kinds`, edits);
+  for (const [kind, own] of kinds) printRow(`  ${kind}`, own);
+}
+stdout.write(
+  `${leftOut.setups} of ${setups} setups were not sound, and ${leftOut.edits} edits were invalid.\n`,
+);
+const { strict, baseline } = countFailures(counted.breaking);
+if (
+  Math.min(strict, baseline) < CAUGHT_SHARE_MIN * count ||
+  countFailures(counted.harmless).either > FALSE_ALARM_SHARE_MAX * count
+)
+  process.exitCode = 1;

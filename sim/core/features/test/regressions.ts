@@ -1,0 +1,46 @@
+/** What fails a test under `--fail-on worse`. */
+import { formatScorecardCell } from '../../analysis/scorecard/scorecard-table.ts';
+import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
+import type { BaselineComparison, MovedMetric } from './report.ts';
+import { OLDER_COUNTS, readScorecard, type BaselinePair, type StoredRun } from './stored-scorecard.ts';
+import { computeAllowedRange, type Tolerances } from './tolerance.ts';
+
+/** What got worse by more than the tolerance of the metric that measures the same. */
+export function listRegressions(
+  { verdict, columns, shortfalls = [] }: BaselineComparison,
+  pairs: readonly BaselinePair[],
+  tolerances: Tolerances,
+): readonly Omit<MovedMetric, 'seed'>[] {
+  if (verdict !== 'worse') return [];
+  return [
+    ...columns
+      .filter(
+        ({ column, change }) =>
+          change === 'worse' && !pairs.every((pair) => isTolerated(column, pair, tolerances)),
+      )
+      .map(({ column, was, is }) => ({ figure: column, was, is, allowed: null })),
+    ...shortfalls
+      .filter(
+        ({ kind, was, is }) =>
+          kind === 'faults' || is < computeAllowedRange('work.total', was, tolerances)![0],
+      )
+      .map(({ kind, was, is }) => ({ figure: kind, was, is, allowed: null })),
+  ];
+}
+
+function isTolerated(
+  column: ScorecardColumn,
+  [before, after]: BaselinePair,
+  tolerances: Tolerances,
+): boolean {
+  if (column === 'ends') return false;
+  const read = (run: StoredRun): number | null => formatScorecardCell([readScorecard(run)], column).value;
+  const metrics =
+    column === 'outage'
+      ? ['longest_without_confirm', 'longest_without_delivery']
+      : [OLDER_COUNTS[column] ?? column];
+  return metrics.some(
+    (metric) =>
+      (read(after) ?? Infinity) <= (computeAllowedRange(metric, read(before), tolerances)?.[1] ?? Infinity),
+  );
+}

@@ -1,0 +1,85 @@
+/** What runs do less than their baseline. No column shows that: a setup that does nothing has a clean scorecard. */
+import { disturbs } from '../../analysis/notes/of-file.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import {
+  compareMeans,
+  computeRange,
+  TIMING_SLACK_MESSAGES,
+} from '../../analysis/scorecard/compare-scorecards.ts';
+import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { BaselineShortfall } from './report.ts';
+import type { BaselinePair, StoredRun } from './stored-scorecard.ts';
+import { hasWork } from './tolerance.ts';
+
+export function countFaults({ chaos }: Scenario, { proof }: RunResult): NonNullable<StoredRun['faults']> {
+  const idle = proof.gaps.filter(({ kind }) => kind === 'idle_fault').length;
+  return { with_traffic: chaos.filter(disturbs).length - idle, idle };
+}
+
+/** `hasGain`: a column got better. */
+export function listShortfalls(
+  pairs: readonly BaselinePair[],
+  hasGain: boolean,
+): readonly BaselineShortfall[] {
+  return [findLessWork(pairs), findFewerFaults(pairs, hasGain)].filter((each) => each !== null);
+}
+
+const readWork = ({ figures: metrics }: StoredRun, state: string): number => metrics[`work.${state}`] ?? 0;
+
+function countProcessed(run: StoredRun): number {
+  return ['parked', 'waiting', 'refused', 'gone'].reduce(
+    (rest, state) => rest - readWork(run, state),
+    readWork(run, 'total'),
+  );
+}
+
+/** Messages that were processed, or that a column counts. */
+function countAccounted(run: StoredRun): number {
+  return readWork(run, 'total') - readWork(run, 'waiting') + readWork(run, 'unfinished');
+}
+
+function findLessWork(pairs: readonly BaselinePair[]): BaselineShortfall | null {
+  const findDrop = (
+    read: (run: StoredRun) => number,
+    verb: string,
+    noiseShare?: number,
+  ): BaselineShortfall | null => {
+    const before = computeRange(pairs.map(([run]) => read(run)))!;
+    const after = computeRange(pairs.map(([, run]) => read(run)))!;
+    if (compareMeans(after, before, after.max === 0 ? 0 : TIMING_SLACK_MESSAGES, noiseShare) >= 0)
+      return null;
+    const [was, is] = [Math.round(before.mean), Math.round(after.mean)];
+    const average = pairs.length > 1 ? ' on average' : '';
+    return {
+      kind: 'work',
+      was,
+      is,
+      text: `${formatCounted(is, 'message')} ${verb}${average} (was ${formatNumber(was)})`,
+    };
+  };
+  const readMetric = (metric: string) => (run: StoredRun) => run.figures[metric] ?? 0;
+  if (!pairs.flat().every(hasWork)) return findDrop(readMetric('delivered_unique'), 'delivered');
+  if (pairs.every(([run]) => countProcessed(run) === 0))
+    return findDrop(readMetric('published'), 'published');
+  // Timing moves messages between "processed" and a column, but it does not make them vanish from both.
+  const hasVanished = findDrop(countAccounted, 'accounted for', 0) !== null;
+  return findDrop(countProcessed, 'processed', hasVanished ? 0 : undefined);
+}
+
+function findFewerFaults(pairs: readonly BaselinePair[], hasGain: boolean): BaselineShortfall | null {
+  const counts = pairs.map(([before, { faults }]) => {
+    if (faults === undefined) return { was: 0, is: 0 };
+    // An older baseline has no count. If damage is gone and a fault is idle, assume that this fault caused it.
+    const was = before.faults?.with_traffic ?? faults.with_traffic + (hasGain ? faults.idle : 0);
+    return { was, is: faults.with_traffic };
+  });
+  if (counts.some(({ was, is }) => is >= was)) return null;
+  const { was, is } = counts[0]!;
+  return {
+    kind: 'faults',
+    was,
+    is,
+    text: `${formatCounted(is, 'fault meets', 'faults meet')} traffic (was ${was})`,
+  };
+}
