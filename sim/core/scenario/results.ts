@@ -121,9 +121,8 @@ export type IntendedLoss = (typeof intendedLosses)[number];
 export const countLabels = {
   lost: 'messages that a failure destroyed unprocessed, without their publisher being told',
   unconfirmed: 'messages that were sent, but neither confirmed nor processed',
-  dropped: 'messages that a limit, a TTL, a purge or a consumer discarded unprocessed',
-  unroutable:
-    'messages that the broker discarded because nobody had subscribed. They count as `dropped` instead if a consumer gets nothing or their publisher reaches no queue',
+  dropped: 'messages that a limit, a TTL, a purge, a consumer or a wrong route discarded unprocessed',
+  unroutable: 'messages without a subscriber, unless they count as `dropped`',
   stuck: 'messages that still wait at the end, and that a longer run would not process',
   parked: 'messages left in a queue that nobody consumes, such as a dead-letter queue',
   refused: 'messages that were nacked, returned, blocked or never sent, and calls that failed',

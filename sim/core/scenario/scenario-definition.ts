@@ -1788,9 +1788,9 @@ interface DefinedExpectAnyOf {
   readonly lost?: number | string | DefinedExpectLost;
   /** messages that were sent, but neither confirmed nor processed */
   readonly unconfirmed?: number | string | DefinedExpectLost;
-  /** messages that a limit, a TTL, a purge or a consumer discarded unprocessed */
+  /** messages that a limit, a TTL, a purge, a consumer or a wrong route discarded unprocessed */
   readonly dropped?: number | string | DefinedExpectLost;
-  /** messages that the broker discarded because nobody had subscribed. They count as `dropped` instead if a consumer gets nothing or their publisher reaches no queue */
+  /** messages without a subscriber, unless they count as `dropped` */
   readonly unroutable?: number | string | DefinedExpectLost;
   /** messages that still wait at the end, and that a longer run would not process */
   readonly stuck?: number | string | DefinedExpectLost;
@@ -1856,9 +1856,9 @@ interface DefinedExpect {
   readonly lost?: number | string | DefinedExpectLost;
   /** messages that were sent, but neither confirmed nor processed */
   readonly unconfirmed?: number | string | DefinedExpectLost;
-  /** messages that a limit, a TTL, a purge or a consumer discarded unprocessed */
+  /** messages that a limit, a TTL, a purge, a consumer or a wrong route discarded unprocessed */
   readonly dropped?: number | string | DefinedExpectLost;
-  /** messages that the broker discarded because nobody had subscribed. They count as `dropped` instead if a consumer gets nothing or their publisher reaches no queue */
+  /** messages without a subscriber, unless they count as `dropped` */
   readonly unroutable?: number | string | DefinedExpectLost;
   /** messages that still wait at the end, and that a longer run would not process */
   readonly stuck?: number | string | DefinedExpectLost;
@@ -1979,7 +1979,7 @@ export interface ScenarioDefinition {
   readonly workloads?: ReadonlyArray<DefinedWorkloads>;
   /** the faults and operator actions, and when they occur */
   readonly chaos?: ReadonlyArray<DefinedChaos>;
-  /** by queue, the ways in which its messages may end unprocessed, such as `{ prices: expired }`; or `unroutable` for an exchange to which nobody has to listen. Those messages count as `intended`, and in no column of the scorecard */
+  /** by queue, the ways in which its messages may end unprocessed, such as `{ prices: expired }`; or `unroutable` for an exchange to which nobody has to listen. They count as `intended` */
   readonly intended_loss?: { readonly [key: string]: 'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable' | ReadonlyArray<'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable'> };
   /** how long the run continues after the last step and the last `stop` of a client. Without it, the run continues until the cluster and the clients are quiet: at least 20s and at most 15m. With pods it continues for 15m, because Kubernetes timeouts are long */
   readonly settle?: string;

@@ -3,6 +3,7 @@ import { DEFAULT_VHOST, formatDisplayName } from '../../../model/world/records/r
 import { collectDeclarations } from '../../scenario/declared.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listFallbackQueues } from '../../scenario/queries/fallback-queues.ts';
+import { matchesExchange } from '../../scenario/queries/policies-in-force.ts';
 import type { ProofGapKind } from '../../scenario/results.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { describeRole } from '../../scenario/workload-roles.ts';
@@ -25,7 +26,7 @@ export function measureProof(
   performed: PerformedChaos | null,
 ): RunProof {
   const processed = metrics.work.processed_once + metrics.work.processed_repeatedly;
-  const policies = [...notes, ...noteOperatorPolicies(scenario)]
+  const policies = [...notes, ...noteOtherPolicies(scenario)]
     .filter((note) => note.kind === 'policy_matches_nothing')
     .map((note) => toGap('idle_policy', note));
   if (performed === null) return { processed, gaps: policies };
@@ -47,12 +48,23 @@ function toGap(kind: ProofGapKind, note: Note & { readonly line: number }): Proo
   return { kind, line: note.line, sentence: noteSentence(note) };
 }
 
-function noteOperatorPolicies(scenario: Scenario): readonly Note[] {
-  const { operatorPolicies: policies = [] } = scenario.topology;
-  if (policies.length === 0) return [];
+const EXCHANGE_KEY = /^(?:alternate-exchange|federation-upstream)/;
+
+/** The notes of a run leave out operator policies, and policies for queues that happen to match an exchange. */
+function noteOtherPolicies(scenario: Scenario): readonly Note[] {
+  const { topology } = scenario;
+  const { operatorPolicies = [] } = topology;
+  if (topology.policies.length + operatorPolicies.length === 0) return [];
+  const declared = collectDeclarations(scenario);
+  const misplaced = topology.policies.filter(
+    (policy) =>
+      !Object.keys(policy.definition).some((key) => EXCHANGE_KEY.test(key)) &&
+      matchesExchange(policy, declared.exchanges),
+  );
+  const policies = [...misplaced, ...operatorPolicies];
   return listPolicyNotes(
-    { ...scenario, topology: { ...scenario.topology, policies } },
-    collectDeclarations(scenario),
+    { ...scenario, topology: { ...topology, policies } },
+    { ...declared, exchanges: [] },
   );
 }
 

@@ -146,8 +146,6 @@ const runSummary = z.strictObject({
   causes: z.array(z.string()),
   /** Remarks on parts of the file that explain the impact, with their lines. Absent in reports of earlier versions. */
   remarks: z.array(z.string()).optional(),
-  /** For a strict check: the `expect` line with which all runs of the file would pass. Absent if there is none. */
-  accept: z.string().optional(),
   lines: z.array(
     z.strictObject({
       time: z.number(),
@@ -158,6 +156,8 @@ const runSummary = z.strictObject({
       rule: z.string().nullable(),
     }),
   ),
+  /** For a strict check: the `expect` line with which all runs of the file would pass. Absent if there is none. */
+  accept: z.string().optional(),
 });
 
 /** One scenario (a cell of a matrix is one) with all its seeds. */

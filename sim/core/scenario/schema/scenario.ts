@@ -47,7 +47,7 @@ export const scenario = z.strictObject({
       .record(name, oneOrMore(z.enum(intendedLosses)))
       .optional()
       .describe(
-        'by queue, the ways in which its messages may end unprocessed, such as `{ prices: expired }`; or `unroutable` for an exchange to which nobody has to listen. Those messages count as `intended`, and in no column of the scorecard',
+        'by queue, the ways in which its messages may end unprocessed, such as `{ prices: expired }`; or `unroutable` for an exchange to which nobody has to listen. They count as `intended`',
       ),
   ),
   settle: fact(

@@ -57,6 +57,7 @@ describe('a strict check', () => {
       { 'workloads.sorter': '{ name: other, publish: { routing_key: spare, rate: 1/s, stop: 5s } }' },
     ],
     ['idle_consumer', SPARE_CONSUMER],
+    ['idle_policy', { 'policies.cap.pattern': '^events$' }],
     ['idle_policy', { 'policies.cap.pattern': '^parcel$' }],
     ['idle_fault', { chaos: '[{ at: 5s, kill: mq1, for: 2s }, { at: 40s, power_off: mq1, for: 2s }]' }],
     ['idle_fault', { ...LATE_START, chaos: '[{ at: 1s, kill: mq1 }, { at: 2s, start: mq1 }]' }],
