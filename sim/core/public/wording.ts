@@ -10,6 +10,7 @@ export {
   formatNounWithNames,
   formatNumber,
   formatSeconds,
+  formatShortList,
   formatSubject,
   list,
   listFew,

@@ -140,6 +140,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
       isFloating,
       hasDefinitions: hasQueues,
       hasNodes,
+      queueUses: scenario.queueUses,
     }),
     notes: [
       ...separateNotes(settings),

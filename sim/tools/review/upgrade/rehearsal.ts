@@ -20,7 +20,7 @@ import {
   type WorkCounts,
   type ScenarioRun,
 } from '../../../core/public/results.ts';
-import { type Scenario, findTemporaryQueues } from '../../../core/public/scenario.ts';
+import { getWorkloadQueues, type Scenario, findTemporaryQueues } from '../../../core/public/scenario.ts';
 import { DEFAULT_VERSION } from '../../../core/public/versions.ts';
 import { measureDowntimeSeconds, type ServicePeriod, collectServicePeriods } from './service-periods.ts';
 import { listVersionChanges, toProcedure, findStep } from './steps.ts';
@@ -205,7 +205,7 @@ export function measureRehearsal(
     parked: count(parked),
     work,
     without_replica: strategy.withoutReplica,
-    longest_wait: findLongestClientWait(impacts, result),
+    longest_wait: findLongestClientWait(impacts, result, cluster),
     waits_for_ever: longestWait === null,
     // Nodes that come and go by plan are not away.
     away:
@@ -252,13 +252,21 @@ function findUnfinishedUs(affected: readonly JobGroup[], beginsUs: number): numb
   return since.length === 0 ? null : Math.min(...since);
 }
 
-/** A consumer that never received a message had nothing to wait for, so it does not count. */
+/** A consumer that received nothing, or just the backlog of its queue, had nothing to wait for, so it does not count. */
 function findLongestClientWait(
   impacts: readonly Impact[],
   { by_workload: workloads }: RunResult,
+  scenario: Scenario,
 ): RehearsedWait | null {
+  const isFed = (client: string): boolean => {
+    const queues = scenario.workloads.filter(({ name }) => name === client).flatMap(getWorkloadQueues);
+    const backlogs = scenario.topology.queues.flatMap(({ name, backlog }) =>
+      queues.includes(name) ? (backlog?.messages ?? 0) : [],
+    );
+    return ![0, ...backlogs].includes(workloads[client]?.['delivered'] ?? 0);
+  };
   const waits = impacts.flatMap(({ awaited, clients: [name = ''], fromS, untilS }) =>
-    awaited === 'confirm' || (awaited === 'delivery' && (workloads[name]?.['delivered'] ?? 0) > 0)
+    awaited === 'confirm' || (awaited === 'delivery' && isFed(name))
       ? [{ name, seconds: roundToThousandths(untilS! - fromS!) }]
       : [],
   );

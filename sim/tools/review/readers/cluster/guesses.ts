@@ -1,6 +1,10 @@
 /** What a scenario assumes because a cluster's files do not say it. Commands show these before their results. */
+import { chooseVerb, formatShortList, quote } from '../../../../core/public/wording.ts';
+import { DEAD_LETTER_BACKLOG, isUntested, type QueueUse } from './queue-uses.ts';
 import { parseVersion, formatVersion, type VersionNumber } from './broker-version.ts';
 import { chooseModelledVersion } from './write-scenario.ts';
+
+const NAMES_MAX = 3;
 
 export interface Guess {
   readonly kind: 'version' | 'nodes' | 'queues' | 'clients';
@@ -15,6 +19,7 @@ interface KnownClusterFacts {
   readonly isFloating: boolean;
   readonly hasDefinitions: boolean;
   readonly hasNodes: boolean;
+  readonly queueUses: readonly QueueUse[];
 }
 
 export function listGuesses({
@@ -23,6 +28,7 @@ export function listGuesses({
   isFloating,
   hasDefinitions,
   hasNodes,
+  queueUses,
 }: KnownClusterFacts): readonly Guess[] {
   const sentences: readonly (readonly [Guess['kind'], string | null])[] = [
     ['version', describeVersionGuess(version, isDefaultImage, isFloating)],
@@ -32,8 +38,39 @@ export function listGuesses({
       'clients',
       'Client behaviour is assumed: publishers use confirms, consumers acknowledge manually, and all clients reconnect.',
     ],
+    ...describeUses(queueUses).map((sentence) => ['clients', sentence] as const),
   ];
   return sentences.flatMap(([kind, sentence]) => (sentence === null ? [] : [{ kind, sentence }]));
+}
+
+function describeUses(uses: readonly QueueUse[]): readonly string[] {
+  const describe = (
+    applies: (use: QueueUse) => boolean,
+    ofOne: string,
+    ofMany: string,
+  ): readonly string[] => {
+    const names = uses.filter(applies).map(({ name }) => name);
+    return names.length === 0
+      ? []
+      : [`${chooseVerb(names, ofOne, ofMany)}: ${formatShortList(names.map(quote), NAMES_MAX)}.`];
+  };
+  return [
+    ...describe(
+      (use) => use.role === 'delay' && !isUntested(use),
+      'Assumed to be a delay queue, in which messages wait',
+      'Assumed to be delay queues, in which messages wait',
+    ),
+    ...describe(
+      ({ backlog }) => backlog > 0,
+      `Assumed to hold up to ${DEAD_LETTER_BACKLOG} dead letters`,
+      `Assumed to hold up to ${DEAD_LETTER_BACKLOG} dead letters each`,
+    ),
+    ...describe(
+      isUntested,
+      'Not tested, because it gets no messages',
+      'Not tested, because they get no messages',
+    ),
+  ];
 }
 
 function describeVersionGuess(

@@ -12,6 +12,7 @@ import { readTextField, type DefinitionLists, type DefinitionFields } from './de
 import { ScenarioDraft, type DraftSection } from './draft.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
 import { canBeSet, setHead, setRows } from './set-rows.ts';
+import { guessQueueUses, isUntested, type QueueUse } from './queue-uses.ts';
 import { DraftRow } from './row.ts';
 import { parseVersion, type VersionNumber } from './broker-version.ts';
 import { type ClientNodes, generateTraffic } from './traffic.ts';
@@ -64,6 +65,7 @@ export interface FirstScenario {
   readonly leftOut: number;
   /** Problems of settings that RabbitMQ itself refuses, by the keys of the settings. */
   readonly invalidSettings: ReadonlyMap<string, Problem>;
+  readonly queueUses: readonly QueueUse[];
 }
 
 /** Addresses by which pods find each other. A StatefulSet in a scenario needs none. */
@@ -96,6 +98,12 @@ export function writeFirstScenario(request: InitRequest): FirstScenario {
   const { happened } = request;
   const stop = happened?.stop ?? `${10 + lastsS + 20}s`;
   const clusterName = settings.clusterName ?? request.definitions.clusterName;
+  const guessedUses = guessQueueUses(
+    request.definitions,
+    getVersion(chooseModelledVersion(request.version ?? null)),
+  );
+  // An incident is not charged with messages that were invented before it.
+  const queueUses = happened === undefined ? guessedUses : guessedUses.map((use) => ({ ...use, backlog: 0 }));
   const draft = new ScenarioDraft(
     [
       ...formatHeader(clusterName ?? request.name, nodes, set !== null, request),
@@ -105,7 +113,15 @@ export function writeFirstScenario(request: InitRequest): FirstScenario {
       ...(set === null ? [] : [{ key: null, continuesHead: true, rows: setRows(set), remarks: [] } as const]),
       ...buildFlagsSection(request),
       ...buildMemorySection(request.memoryBytes),
-      ...buildSections(request.definitions, { ...settings, clusterName }, nodes, set, stop, happened),
+      ...buildSections(
+        request.definitions,
+        queueUses,
+        { ...settings, clusterName },
+        nodes,
+        set,
+        stop,
+        happened,
+      ),
     ],
     happened === undefined ? formatFooter(nodes, `${lastsS}s`, set !== null) : ['settle: 20s'],
   );
@@ -120,6 +136,7 @@ export function writeFirstScenario(request: InitRequest): FirstScenario {
     withoutGuessedFault: draft.withoutFoot,
     leftOut: draft.leftOut,
     invalidSettings: draft.invalidSettings,
+    queueUses,
   };
 }
 
@@ -214,6 +231,7 @@ export function chooseModelledVersion(version: VersionNumber | null): string {
 
 function buildSections(
   definitions: DefinitionLists,
+  uses: readonly QueueUse[],
   settings: ClusterSettings,
   nodes: readonly string[],
   set: FoundSet | null,
@@ -222,15 +240,27 @@ function buildSections(
 ): readonly DraftSection[] {
   const rows = (list: readonly DefinitionFields[]): DraftRow[] =>
     list.map((fields) => DraftRow.fromList(omitDefaults(fields)));
-  const queues = definitions.queues.map((queue, index) =>
-    DraftRow.fromList({
+  const queues = definitions.queues.map((queue, index) => {
+    const use = uses[index]!;
+    const row = DraftRow.fromList({
       ...omitDefaults(queue),
       declare_on: happened?.homes[index] ?? nodes[index % nodes.length] ?? '',
-    }),
-  );
+      ...(use.backlog > 0 && { backlog: use.backlog }),
+    });
+    if (happened === undefined && isUntested(use)) row.remark('not tested: this queue gets no messages');
+    return row;
+  });
   // Clients connect to the Service in front of the pods, which has the name of the set.
   const hosts = set === null ? nodes : [set.name];
-  const traffic = generateTraffic(definitions, queues, hosts, stop, happened?.rate, happened?.clientNodes);
+  const traffic = generateTraffic(
+    definitions,
+    queues,
+    uses,
+    hosts,
+    stop,
+    happened?.rate,
+    happened?.clientNodes,
+  );
   const { publishers, consumers, invented, clients } = traffic;
   const own = happened?.clients?.map((client) => DraftRow.fromList(client)) ?? null;
   const section = (key: string | null, its: readonly DraftRow[], ...remarks: string[]): DraftSection => ({
@@ -347,7 +377,7 @@ function formatFooter(nodes: readonly string[], lasts: string, arePods: boolean)
     '',
     'chaos:',
     ...formatFaultRows(nodes, lasts, arePods),
-    `settle: ${arePods ? restart : '20s'}`,
+    ...(arePods ? [`settle: ${restart}`] : []),
     '',
     '# The outcome of a fault can depend on timing. Enable this line to make every run and test try ten seeds:',
     '# seeds: 10',

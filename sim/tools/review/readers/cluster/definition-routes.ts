@@ -1,0 +1,117 @@
+/** How messages reach the queues of a definitions file. */
+import { toMap } from '../../../../core/public/parsing.ts';
+import { createBindingMatcher } from '../../../../core/public/rabbitmq.ts';
+import { getOrInsert, groupBy } from '../../../../core/public/utilities.ts';
+import {
+  type DefinitionFields,
+  type DefinitionLists,
+  readTextField,
+  readVhost,
+  toRowKey,
+} from './definitions.ts';
+
+const ROUTING_KEY_BYTES_MAX = 255;
+
+const PREDECLARED_TYPES: ReadonlyMap<string, string> = new Map([
+  ['amq.direct', 'direct'],
+  ['amq.fanout', 'fanout'],
+  ['amq.topic', 'topic'],
+  ['amq.headers', 'headers'],
+  ['amq.match', 'headers'],
+]);
+
+export interface PublishAddress {
+  readonly exchange: string;
+  readonly routing_key: string;
+  readonly headers?: DefinitionFields;
+}
+
+type RowsByKey = ReadonlyMap<string, readonly DefinitionFields[]>;
+
+export class DefinitionRoutes {
+  private readonly queues: RowsByKey;
+  private readonly exchanges: RowsByKey;
+  private readonly bySource: RowsByKey;
+  private readonly byQueue: RowsByKey;
+  private readonly matchers = new Map<
+    string,
+    (key: string) => readonly { readonly binding: DefinitionFields }[]
+  >();
+
+  constructor({ queues, exchanges, bindings }: DefinitionLists) {
+    this.queues = groupBy(queues, (queue) => toRowKey(queue, 'name'));
+    this.exchanges = groupBy(exchanges, (exchange) => toRowKey(exchange, 'name'));
+    this.bySource = groupBy(bindings, (binding) => toRowKey(binding, 'source'));
+    this.byQueue = groupBy(bindings.filter(endsInQueue), (binding) => toRowKey(binding, 'destination'));
+  }
+
+  /** An address for each binding that a client can publish through, and then that of the default exchange. */
+  listAddresses(queue: DefinitionFields): readonly PublishAddress[] {
+    const bindings = this.byQueue.get(toRowKey(queue, 'name')) ?? [];
+    return [
+      ...bindings
+        .filter((binding) => this.exchanges.get(toRowKey(binding, 'source'))?.[0]?.['internal'] !== true)
+        .flatMap((binding) => this.toAddress(binding) ?? []),
+      { exchange: '', routing_key: readTextField(queue, 'name') },
+    ];
+  }
+
+  /** A routing key for each binding of the exchange. */
+  listKeys(vhost: string, name: string): readonly string[] {
+    const bindings = this.bySource.get(toRowKey({ vhost, name }, 'name')) ?? [];
+    return bindings.flatMap((binding) => this.toAddress(binding)?.routing_key ?? []);
+  }
+
+  /** The queues that a message can reach, also through other exchanges. Headers are taken to match. */
+  route(vhost: string, exchange: string, key: string): readonly DefinitionFields[] {
+    if (exchange === '') return this.queues.get(toRowKey({ vhost, key }, 'key')) ?? [];
+    const reached: DefinitionFields[] = [];
+    const exchanges = new Set([exchange]);
+    for (const name of exchanges) {
+      const id = toRowKey({ vhost, name }, 'name');
+      const match = getOrInsert(this.matchers, id, () =>
+        createBindingMatcher(
+          this.findType(vhost, name),
+          (this.bySource.get(id) ?? []).map((binding) => ({
+            binding,
+            key: readTextField(binding, 'routing_key'),
+          })),
+        ),
+      );
+      for (const { binding } of match(key))
+        if (endsInQueue(binding)) reached.push(...(this.queues.get(toRowKey(binding, 'destination')) ?? []));
+        else exchanges.add(readTextField(binding, 'destination'));
+    }
+    return reached;
+  }
+
+  findType(vhost: string, name: string): string {
+    if (name === '') return 'direct';
+    const [exchange = {}] = this.exchanges.get(toRowKey({ vhost, name }, 'name')) ?? [];
+    return PREDECLARED_TYPES.get(name) ?? readTextField(exchange, 'type');
+  }
+
+  /** Null if the binding does not show plainly what it routes. */
+  private toAddress(binding: DefinitionFields): PublishAddress | null {
+    const exchange = readTextField(binding, 'source');
+    if (exchange === '') return null;
+    const key = readTextField(binding, 'routing_key');
+    const type = this.findType(readVhost(binding), exchange);
+    if (type === 'direct' || type === 'fanout') return { exchange, routing_key: key };
+    if (type === 'topic') {
+      const sample = key
+        .split('.')
+        .map((word) => (word === '*' || word === '#' ? 'any' : word))
+        .join('.');
+      return Buffer.byteLength(sample) > ROUTING_KEY_BYTES_MAX ? null : { exchange, routing_key: sample };
+    }
+    if (type !== 'headers') return null;
+    const given = Object.entries(toMap(binding['arguments']));
+    const headers = Object.fromEntries(given.filter(([header]) => !header.startsWith('x-')));
+    return { exchange, routing_key: '', headers };
+  }
+}
+
+function endsInQueue(binding: DefinitionFields): boolean {
+  return binding['destination_type'] !== 'exchange';
+}

@@ -1,0 +1,83 @@
+// The traffic that `init` invents puts every queue at the risk that it has in production, and fails no sound cluster.
+import { expect, test } from 'vitest';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { assembleScenario } from '../../../../../sim/tools/review/readers/cluster-scenario.ts';
+
+const queue = (name: string, table: object = {}) => ({ name, vhost: '/', durable: true, arguments: table });
+const into = (key: string | undefined, ttlMs?: number, exchange = '') => ({
+  'x-dead-letter-exchange': exchange,
+  'x-dead-letter-routing-key': key,
+  'x-message-ttl': ttlMs,
+});
+const bind = (source: string, key: string, destination: string) => ({
+  vhost: '/',
+  source,
+  routing_key: key,
+  destination,
+  destination_type: 'queue',
+});
+
+function importQueues(queues: readonly object[], bindings: readonly object[] = []) {
+  return assembleScenario({
+    kubernetes: null,
+    settings: [],
+    definitions: { file: 'd.json', text: JSON.stringify({ rabbit_version: '4.2.1', queues, bindings }) },
+    nodes: ['a', 'b', 'c'],
+    queues: null,
+    name: 'own',
+    files: [],
+  });
+}
+
+test.each([
+  ['a TTL before a work queue', [queue('soon', into('jobs', 5_000)), queue('jobs')], ['delay', 'work']],
+  ['a work queue with a TTL', [queue('jobs', into('dlq', 5_000)), queue('dlq')], ['work', 'dead_letters']],
+  ['TTLs of messages', [queue('retry', into('jobs')), queue('jobs')], ['delay', 'work']],
+  [
+    'a loop with two TTLs',
+    [queue('jobs', into('retry', 1_000)), queue('retry', into('jobs', 5_000))],
+    ['work', 'delay'],
+  ],
+])('the roles for %s', (_, queues, roles) => {
+  expect(importQueues(queues).queueUses.map(({ role }) => role)).toEqual(roles);
+});
+
+test('on a shared exchange, only the queue with the dead-letter key holds dead letters', () => {
+  const { queueUses } = importQueues(
+    [queue('jobs', into('bad', undefined, 'amq.direct')), queue('kept'), queue('bills')],
+    [bind('amq.direct', 'bad', 'kept'), bind('amq.direct', 'bill', 'bills')],
+  );
+  expect(queueUses.map(({ address }) => address?.routing_key)).toEqual(['jobs', undefined, 'bill']);
+});
+
+test('a delayed message has a routing key that leads on', () => {
+  const { queueUses } = importQueues(
+    [queue('retry', into(undefined, 5_000, 'amq.direct')), queue('jobs')],
+    [bind('amq.topic', '#', 'retry'), bind('amq.direct', 'job', 'jobs')],
+  );
+  expect(queueUses[0]!.address).toEqual({ exchange: 'amq.topic', routing_key: 'job' });
+});
+
+test('a queue without messages is named once', () => {
+  const { guesses } = importQueues([queue('retry', into('elsewhere', 5_000))]);
+  const sentences = guesses.map(({ sentence }) => sentence).filter((each) => each.includes('"retry"'));
+  expect(sentences).toEqual([expect.stringContaining('Not tested')]);
+});
+
+test.each([
+  ['a delay queue', [queue('retry', into('jobs', 10_000)), queue('jobs')], 200],
+  ['a delay of a day', [queue('retry', into('jobs', 86_400_000)), queue('jobs')], 380],
+  ['a dead-letter queue', [queue('kept'), queue('jobs', into('kept'))], 10],
+])('%s passes without a fault, and loses what it holds with its disk', (_, queues, held) => {
+  const { text } = importQueues(queues);
+  const run = (chaos: string) =>
+    simulate(loadText('own.yaml', text.replaceAll('120s', '25s'), { overrides: [['chaos', chaos]] })[0]!)
+      .result;
+  expect(run('[]').verdict).toBe('passed');
+  expect(run('[{ at: 20s, wipe_disk: a }]').answer.lost).toBeCloseTo(held, -1);
+});
+
+test('the first scenario runs until the cluster is quiet', () => {
+  expect(loadText('own.yaml', importQueues([queue('jobs')]).text)[0]!.settlesUntilQuiet).toBe(true);
+});
