@@ -13,7 +13,7 @@ const CHARACTERS_MAX = 70;
 /** Without `--details`, only the first lines, and only the changed parts of long ones. */
 export function describeDiff({ lines }: AdviceDiff): Blocks {
   const findIndent = (some: readonly string[]): number =>
-    Math.min(...some.map((text) => text.length - text.trimStart().length));
+    some.reduce((least, text) => Math.min(least, text.length - text.trimStart().length), Infinity);
   // Right beside the sign of a diff, the dash of a YAML list would read as a second sign.
   const outermost = findIndent(lines.map(({ text }) => text));
   const texts = lines.map(({ text }) =>
@@ -26,11 +26,12 @@ export function describeDiff({ lines }: AdviceDiff): Blocks {
     ...line,
     text: texts[index]!.slice(indent).replaceAll('\t', '  '),
   }));
+  const partners = findPartners(lines);
   const focused = whole.map((line, index) => {
-    const partner = findPartner(lines, index);
+    const partner = partners[index];
     return partner === undefined ? line : { ...line, text: focus(line.text, whole[partner]!.text) };
   });
-  const first = lines.length <= CHANGED_LINES_MAX + 1 ? new Set(lines.keys()) : pickFirstPairs(lines);
+  const first = lines.length <= CHANGED_LINES_MAX + 1 ? new Set(lines.keys()) : pickFirstPairs(partners);
   const hidden = lines.length - first.size;
   return [
     only(
@@ -50,25 +51,24 @@ function listLines(lines: DiffLines): Block {
 }
 
 /** The places of the first lines. A removed line without its replacement would read as a deletion. */
-function pickFirstPairs(lines: DiffLines): ReadonlySet<number> {
+function pickFirstPairs(partners: readonly (number | undefined)[]): ReadonlySet<number> {
   const picked = new Set<number>();
-  for (let index = 0; index < lines.length && picked.size < CHANGED_LINES_MAX; index += 1)
-    picked.add(index).add(findPartner(lines, index) ?? index);
+  for (let index = 0; index < partners.length && picked.size < CHANGED_LINES_MAX; index += 1)
+    picked.add(index).add(partners[index] ?? index);
   return picked;
 }
 
-/** The line that replaces this one, or that this one replaces. */
-function findPartner(lines: DiffLines, index: number): number | undefined {
-  const findPlace = (at: number): number => {
-    const { sign, line } = lines[at]!;
-    return sign === '-'
-      ? line
-      : line + lines.slice(0, at).filter((each) => each.sign === '+' && each.line === line).length;
-  };
-  const partner = lines.findIndex(
-    ({ sign }, at) => sign !== lines[index]!.sign && findPlace(at) === findPlace(index),
-  );
-  return partner === -1 ? undefined : partner;
+/** For each line, the one that replaces it, or that it replaces. */
+function findPartners(lines: DiffLines): readonly (number | undefined)[] {
+  const byPlace = { '+': new Map<number, number>(), '-': new Map<number, number>() };
+  const addedAt = new Map<number, number>();
+  const places = lines.map(({ sign, line }, index) => {
+    const earlier = sign === '+' ? (addedAt.get(line) ?? 0) : 0;
+    if (sign === '+') addedAt.set(line, earlier + 1);
+    if (!byPlace[sign].has(line + earlier)) byPlace[sign].set(line + earlier, index);
+    return line + earlier;
+  });
+  return lines.map(({ sign }, index) => byPlace[sign === '+' ? '-' : '+'].get(places[index]!));
 }
 
 /** Shortens a long line to the entries that open it or a map, and those that differ from `other`. */

@@ -10,7 +10,7 @@ import {
   formatColumn,
   summariseWorst,
 } from '../analysis/scorecard/scorecard-words.ts';
-import { formatCounted } from '../analysis/words/phrases.ts';
+import { formatCounted, list, quote } from '../analysis/words/phrases.ts';
 import { describeAdvice, describeAnswer, describeLines, describeTable, splitCoverage } from './answer.ts';
 import { BEYOND_BRIEF, type Blocks, command, details, field, only, paragraph, TERMINAL } from './blocks.ts';
 import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
@@ -87,9 +87,23 @@ export function describeFix(exact: Advice | null, shown = exact): Blocks {
       only('brief', describeLines(ofApplications), describeLines(ofCluster, CHANGED_LINES_MAX)),
       only(TERMINAL, diff && describeDiff(diff)),
     ),
+    only(BEYOND_BRIEF, describeMigrations(exact)),
     set.length > 0 && only(isLong ? 'full' : TERMINAL, command('Try it', tryIt)),
     set.length > 0 && isLong && only('brief', field('Try it', pointer)),
   ];
+}
+
+const MIGRATION_GUIDE = 'https://www.rabbitmq.com/docs/migrate-mcq-to-qq';
+
+export function describeMigrations({ migrations = [] }: Advice): Blocks {
+  const names = list(migrations.map(quote));
+  return (
+    migrations.length > 0 &&
+    field(
+      'Migrate',
+      `A broker refuses a changed declaration, so drain, delete and redeclare ${names}. The steps: ${MIGRATION_GUIDE}`,
+    )
+  );
 }
 
 /** The evidence for the advice, which a terminal shows only with `--details`. */

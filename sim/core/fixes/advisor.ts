@@ -30,7 +30,8 @@ import { listCandidates } from './candidates.ts';
 import { type Change, formatChange, toRereadOptions } from './change.ts';
 import type { SteppedFix } from './choose-fix.ts';
 import { formatInstruction, formatName, groupAlike, isCorrection, listChanges, listLines } from './edit.ts';
-import { expandChanges, expandInstruction } from './groups/representatives.ts';
+import { expandChanges, expandInstruction, expandQueues } from './groups/representatives.ts';
+import { listMigrations } from './migrations.ts';
 import { listImpactsToRemedy } from './impacts-to-remedy.ts';
 import type { FixPartOrder, SafetyGate, Safety } from './safety-gate.ts';
 import { createPatch } from './patch.ts';
@@ -105,7 +106,9 @@ export class Advisor {
     const { set, command } = this.formatChanges(changes);
     const instruction = formatInstruction(edits) + ORDER_WORDS[order];
     const isRepair = trial === repair;
-    const patch = isRepair || this.runner.representatives ? null : createPatch(scenario, set);
+    const { representatives } = this.runner;
+    const migrations = listMigrations(scenario, trial.fixed);
+    const patch = isRepair || representatives ? null : createPatch(scenario, set);
     const preventions = isRepair ? [] : listRealised(this.trials, trial);
     const isSound =
       !isMitigation && (preventions.length > 0 || edits.some(isCorrection) || best!.steps !== undefined);
@@ -140,6 +143,9 @@ export class Advisor {
       kind: isRepair ? 'repair' : kind,
       preventions,
       ...(safety && { safety: safety.checks }),
+      ...(migrations.length > 0 && {
+        migrations: representatives ? expandQueues(representatives, migrations) : migrations,
+      }),
       ...(patch !== null && { diff: showPatch(patch) }),
     };
   }

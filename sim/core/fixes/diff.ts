@@ -15,6 +15,7 @@ export function diffLines(before: string, after: string): readonly DiffLine[] {
   const old = before.split(/(?<=\n)/);
   const changed = after.split(/(?<=\n)/);
   const lines: Omit<DiffLine, 'isNeeded'>[] = [];
+  const [inOld, inChanged] = [new Set(old), new Set(changed)];
   let oldAt = 0;
   let changedAt = 0;
   const measureGap = (): { readonly removed: number; readonly added: number } => {
@@ -25,8 +26,11 @@ export function diffLines(before: string, after: string): readonly DiffLine[] {
         (ahead) => oldAt + ahead < old.length && old[oldAt + ahead] === changed[changedAt + ahead],
       );
     if (isReplaced) return { removed: 1, added: 1 };
-    for (let distance = 0; ; distance += 1)
-      for (let removed = 0; removed <= distance; removed += 1) {
+    // Lines that the other text lacks cannot end the gap, and a fix may change thousands in a row.
+    const gone = countForeign(old, oldAt, inChanged);
+    const fresh = countForeign(changed, changedAt, inOld);
+    for (let distance = gone + fresh; ; distance += 1)
+      for (let removed = gone; removed <= distance - fresh; removed += 1) {
         const added = distance - removed;
         const fits = oldAt + removed <= old.length && changedAt + added <= changed.length;
         if (fits && old[oldAt + removed] === changed[changedAt + added]) return { removed, added };
@@ -42,6 +46,12 @@ export function diffLines(before: string, after: string): readonly DiffLine[] {
   }
   const isChanged = (index: number): boolean => (lines[index]?.sign ?? ' ') !== ' ';
   return lines.map((line, index) => ({ ...line, isNeeded: isChanged(index) || isChanged(index - 1) }));
+}
+
+function countForeign(lines: readonly string[], from: number, known: ReadonlySet<string>): number {
+  let at = from;
+  while (at < lines.length && !known.has(lines[at]!)) at += 1;
+  return at - from;
 }
 
 const CONTEXT_LINES = 3;
@@ -69,18 +79,21 @@ export function formatUnifiedDiff(
   const name = (side: string): string =>
     /["\\\t\n ]/.test(path) ? JSON.stringify(`${side}/${path}`) : `${side}/${path}`;
   const parts = [`--- ${name('a')}\n+++ ${name('b')}\n`];
+  let removedAbove = 0;
+  let addedAbove = 0;
   for (let start = 0; start < lines.length; start += 1) {
     if (!isShown(start)) continue;
     let end = start;
     while (end < lines.length && isShown(end)) end += 1;
-    const above = lines.slice(0, start);
     const hunk = lines.slice(start, end);
     parts.push(
-      `@@ -${count(above, '+') + 1},${count(hunk, '+')} +${count(above, '-') + 1},${count(hunk, '-')} @@\n`,
+      `@@ -${start - addedAbove + 1},${count(hunk, '+')} +${start - removedAbove + 1},${count(hunk, '-')} @@\n`,
       ...hunk.map(
         ({ sign, text }) => `${sign}${text}${text.endsWith('\n') ? '' : '\n\\ No newline at end of file\n'}`,
       ),
     );
+    addedAbove += hunk.length - count(hunk, '+');
+    removedAbove += hunk.length - count(hunk, '-');
     start = end;
   }
   return parts.join('');

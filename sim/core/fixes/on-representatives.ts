@@ -1,11 +1,13 @@
 /** Tests fixes for a large run on one queue of each kind, where the whole cluster would allow only a trial or two. */
-import type { Answer } from '../analysis/result/answer.ts';
+import type { Advice, Answer } from '../analysis/result/answer.ts';
 import type { CauseRemedies } from '../analysis/result/result.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { groupQueues } from './groups/groups.ts';
 import { describeGrouping } from './groups/representatives.ts';
 import { tryIfValid, type RereadOptions } from './change.ts';
 import { type FixSearchOptions, searchRemedies, type Sought } from './remedies.ts';
+import { createPatch } from './patch.ts';
+import { showPatch } from './show-patch.ts';
 import type { ScenarioRunner, TriedRun } from './trials.ts';
 
 /** Up to this number of events, the budget allows enough trials of the whole scenario. */
@@ -37,7 +39,10 @@ export function* searchOnRepresentatives(
     do_this:
       advice === null || table === null
         ? (answer.do_this ?? advice)
-        : { ...advice, coverage: `${advice.coverage ?? ''} ${describeGrouping(representatives)}`.trim() },
+        : {
+            ...addDiff(scenario, advice),
+            coverage: `${advice.coverage ?? ''} ${describeGrouping(representatives)}`.trim(),
+          },
   });
   const sought = yield* searchRemedies(
     groups.scenario,
@@ -48,6 +53,12 @@ export function* searchOnRepresentatives(
   );
   const remedies = sought.remedies.flatMap((each) => attachToWholeRun(each, small, run));
   return { answer: forWhole(sought.answer), remedies };
+}
+
+function addDiff(scenario: Scenario, advice: Advice): Advice {
+  const patch =
+    advice.set === undefined || advice.kind === 'repair' ? null : createPatch(scenario, advice.set);
+  return patch === null ? advice : { ...advice, diff: showPatch(patch) };
 }
 
 /** Attaches remedies to the matching cause of the whole run. Empty if it has none. */

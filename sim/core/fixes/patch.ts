@@ -1,18 +1,11 @@
 /** Writes a fix into the text of the user's scenario. Comments, order and layout stay as they are. */
-import { isMap, isNode, isSeq, type Pair, parse, YAMLMap, type YAMLSeq } from 'yaml';
-import { type Data, isDataMap, readKeyText, readDocument, toData } from '../scenario/text/document.ts';
-import { formatKey } from '../scenario/text/flow-text.ts';
+import { type Data, type DataMap, isDataMap, readField, toList, toMap } from '../scenario/text/document.ts';
 import type { Scenario } from '../scenario/model.ts';
-import {
-  applyOverride,
-  findLongestKey,
-  type Override,
-  parseOverride,
-} from '../scenario/settings/overrides.ts';
-import { UNSET } from '../scenario/settings/setting.ts';
+import { parseOverride } from '../scenario/settings/overrides.ts';
 import { tryIfValid } from './change.ts';
 import { type DiffLine, diffLines } from './diff.ts';
-import { YamlWriter } from './yaml-writer.ts';
+import { alignEntries, isSameData, rewriteYaml } from './rewrite-yaml.ts';
+import { inspectCopy, toWrittenForm } from './sites.ts';
 
 export interface Patch {
   readonly file: string;
@@ -20,108 +13,72 @@ export interface Patch {
   readonly lines: readonly DiffLine[];
 }
 
-/** The text is parsed again for each change, so a patch is limited to this many characters times changes. */
-const WORK_MAX = 2_000_000;
+/** Keys that mean the same when they are empty as when they are absent. */
+const IDLE_IF_EMPTY = new Set(['arguments', 'config', 'advanced_config', 'settings', 'limits', 'policies']);
 
 /**
- * `set` has the arguments of `--set`. Returns null if the file alone cannot hold the change: it concerns an imported
- * file, an alias, an axis of the matrix, or a value from the command line.
+ * `set` has the arguments of `--set`. The patched text is loaded, and has to give the changed scenario. Null if it
+ * does not: the change concerns an axis of the matrix, a value from the command line or an imported binding.
  */
-export function createPatch(
-  { source, matrix }: Pick<Scenario, 'source' | 'matrix'>,
-  set: readonly string[],
-): Patch | null {
-  const { file, text, overrides = [] } = source;
+export function createPatch(scenario: Scenario, set: readonly string[]): Patch | null {
+  const { file, text } = scenario.source;
   const changes = set.map(parseOverride);
-  const isAxis = ([path]: Override): boolean =>
-    Object.keys(matrix).some((axis) => `${path}.`.startsWith(`${axis}.`));
-  if (changes.length === 0 || changes.length * text.length > WORK_MAX || changes.some(isAxis)) return null;
+  const axes = Object.keys(scenario.matrix);
+  if (changes.some(([path]) => axes.some((axis) => `${path}.`.startsWith(`${axis}.`)))) return null;
   return tryIfValid(() => {
-    const patched = changes.reduce((sofar, change) => writeChange(sofar, change, isJson(text)), text);
-    const isFaithful = describeData(patched, overrides) === describeData(text, [...overrides, ...changes]);
-    return isFaithful && patched !== text ? { file, lines: diffLines(text, patched) } : null;
+    const before = toWrittenForm(scenario);
+    const wanted = inspectCopy(scenario, text, changes);
+    const after = toMap(wanted.written()[0]);
+    const imports = 'definitions' in before;
+    const patched = rewriteYaml(text, (own) => carryOver(toMap(own), before, after, imports));
+    if (patched === text) return null;
+    const loaded = inspectCopy(scenario, patched);
+    const isFaithful = isSameData(normalise(toMap(loaded.written()[0]), imports), normalise(after, imports));
+    return isFaithful && loaded.problems.length === 0 ? { file, lines: diffLines(text, patched) } : null;
   });
 }
 
-/** The data of a text in a form that ignores the order of keys, and empty maps. */
-function describeData(text: string, overrides: readonly Override[]): string {
-  const document = readDocument('', text);
-  for (const override of overrides) applyOverride(document, override);
-  const normalise = (data: Data): unknown => {
-    if (Array.isArray(data)) return data.map(normalise);
-    if (!isDataMap(data)) return data;
-    const entries = Object.keys(data)
-      .toSorted()
-      .map((key) => [key, normalise(data[key]!)] as const);
-    const kept = entries.filter(([, value]) => value !== undefined);
-    return kept.length === 0 ? undefined : Object.fromEntries(kept);
-  };
-  return JSON.stringify(normalise(toData(document)));
+/** Makes the changes from `before` to `after` in the file's `own` data, which lacks imports and overrides. */
+function carryOver(own: DataMap, before: DataMap, after: DataMap, imports = false): DataMap {
+  const entries = Object.keys({ ...own, ...after }).flatMap((key) => {
+    const [written, old, changed] = [own, before, after].map((map) => readField(map, key));
+    const value = carryValue(written, old, changed, imports);
+    return value === undefined || (value !== written && isIdle(key, value)) ? [] : [[key, value] as const];
+  });
+  return Object.fromEntries(entries);
 }
 
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
+function carryValue(
+  own: Data | undefined,
+  before: Data | undefined,
+  after: Data | undefined,
+  imports = false,
+): Data | undefined {
+  if (isSameData(before, after)) return own;
+  if (isDataMap(before) && isDataMap(after)) return carryOver(toMap(own), before, after);
+  const rows = toList(before);
+  if (rows.length === 0 || !rows.every(isDataMap) || !Array.isArray(after)) return after;
+  const { successors, added } = alignEntries(rows, toList(after));
+  // Imported rows come first, and a row of the scenario replaces the imported one of the same name.
+  const imported = imports ? Math.max(0, rows.length - toList(own).length) : 0;
+  return [
+    ...toList(own).map((row, index) => carryValue(row, rows[imported + index], successors[imported + index])),
+    ...successors.slice(0, imported).filter((row, index) => !isSameData(row, rows[index])),
+    ...added,
+  ].filter((row) => row !== undefined);
+}
+
+function isIdle(key: string, value: Data): boolean {
+  return IDLE_IF_EMPTY.has(key) && Object.keys(value ?? {}).length === 0;
+}
+
+/** Ignores the order of keys, and with `sortsRows` that of the outermost lists. */
+function normalise(data: Data, sortsRows = false): Data {
+  if (Array.isArray(data)) {
+    const rows = toList(data).map((row) => normalise(row));
+    return sortsRows ? rows.map((row) => JSON.stringify(row)).toSorted() : rows;
   }
-}
-
-/** YAML flow text as JSON, on one line. */
-function toJson(flowText: string): string {
-  return JSON.stringify(parse(flowText), null, 1).replaceAll(/\n */g, ' ');
-}
-
-function writeChange(text: string, [path, value]: Override, inJson: boolean): string {
-  const format = (flowText: string): string => (inJson ? toJson(flowText) : flowText);
-  const writer = new YamlWriter(text);
-  let steps = path.split('.');
-  let node: unknown = readDocument('', text).yaml.contents;
-  let owner: { readonly map: YAMLMap; readonly pair: Pair } | undefined;
-  for (;;) {
-    if (isSeq(node)) {
-      if (steps[0] === '+') return writer.append(node, format(value));
-      const [item, length] = findItem(node, steps);
-      steps = steps.slice(length);
-      node = item;
-      owner = undefined;
-      if (steps.length === 0) return isNode(item) ? writer.replace(item, format(value)) : text;
-      continue;
-    }
-    if (!isMap(node)) return text;
-    const map: YAMLMap = node;
-    const { key, length } = findLongestKey(map, steps, (owner && readKeyText(owner.pair)) ?? '');
-    const pair = map.items.find((each) => readKeyText(each) === key);
-    steps = steps.slice(length);
-    if (pair === undefined) {
-      const head = inJson ? `${JSON.stringify(key)}:` : formatKey(key);
-      return value === UNSET ? text : writer.append(map, `${head} ${format(nest(key, steps, value))}`);
-    }
-    if (steps.length === 0 && value === UNSET)
-      return map.items.length === 1 && owner !== undefined
-        ? writer.remove(owner.map, owner.pair)
-        : writer.remove(map, pair);
-    if (steps.length === 0 || !(isMap(pair.value) || isSeq(pair.value)))
-      return writer.assign(pair, format(nest(key, steps, value)));
-    owner = { map, pair };
-    node = pair.value;
-  }
-}
-
-function findItem(list: YAMLSeq, steps: readonly string[]): readonly [item: unknown, length: number] {
-  for (let length = steps.length; length > 0; length -= 1) {
-    const name = steps.slice(0, length).join('.');
-    const item = list.items.find((each) => isMap(each) && each.get('name') === name);
-    if (item !== undefined) return [item, length];
-  }
-  return [list.items[Number(steps[0])], 1];
-}
-
-/** The value inside the maps and lists that the rest of its path has to create. */
-function nest(parentKey: string, steps: readonly string[], value: string): string {
-  if (steps.length === 0) return value;
-  if (steps[0] === '+') return `[${value}]`;
-  const { key, length } = findLongestKey(new YAMLMap(), steps, parentKey);
-  return `{ ${formatKey(key)} ${nest(key, steps.slice(length), value)} }`;
+  if (!isDataMap(data)) return data;
+  const keys = Object.keys(data).filter((key) => !isIdle(key, data[key]!));
+  return Object.fromEntries(keys.toSorted().map((key) => [key, normalise(data[key]!, sortsRows)]));
 }

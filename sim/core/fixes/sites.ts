@@ -3,7 +3,9 @@ import type { z } from 'zod';
 import { getOrInsert, groupBy } from '../../model/kernel/get-or-insert.ts';
 import { type ReadDefinitions, redactDefinitions } from '../scenario/imports/definitions-text.ts';
 import { type Data, type DataMap, readField, isDataMap, toList, toMap } from '../scenario/text/document.ts';
-import { inspect } from '../scenario/reading/load-text.ts';
+import { listHandlerModules } from '../scenario/files/handler-modules.ts';
+import type { Override } from '../scenario/settings/overrides.ts';
+import { inspect, type Inspection } from '../scenario/reading/load-text.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { getElementSchema, getShape, unwrap } from '../scenario/checks/schema-keys.ts';
 import { scenario as scenarioSchema } from '../scenario/schema/scenario.ts';
@@ -55,7 +57,9 @@ export function listSites(
 
 /** The scenario as one file would have it. */
 export function toWrittenForm(scenario: Scenario): DataMap {
-  return getOrInsert(writtenForms, scenario, () => readWritten(scenario));
+  return getOrInsert(writtenForms, scenario, () =>
+    toMap(inspectCopy(scenario, scenario.source.text).written()[0]),
+  );
 }
 
 /** Imports come from the scenario's own copies, which have no passwords. */
@@ -63,15 +67,16 @@ export function createCopyReader({ source: { files = {} } }: Scenario): ReadDefi
   return (_, name) => redactDefinitions(name, files[name] ?? '{}');
 }
 
-function readWritten(scenario: Scenario): DataMap {
-  const { file, text, allowUnmodelled = false } = scenario.source;
-  const { written } = inspect(file, text, {
-    overrides: toOverrides(toRereadOptions(scenario, [])),
+/** Loads a text in the place of the scenario's own, without reading a file. */
+export function inspectCopy(scenario: Scenario, text: string, more: readonly Override[] = []): Inspection {
+  const { file, allowUnmodelled = false } = scenario.source;
+  return inspect(file, text, {
+    overrides: [...toOverrides(toRereadOptions(scenario, [])), ...more],
     allowUnmodelled,
     realClients: true,
     readDefinitions: createCopyReader(scenario),
+    readHandler: (written) => listHandlerModules(scenario)[written]!,
   });
-  return toMap(written()[0]);
 }
 
 function* visit(schema: Schema, place: SiteLocation, inherited?: Setting): Generator<SettingSite> {

@@ -1,14 +1,36 @@
 /** Edits a YAML or JSON text at the positions of its nodes, so that comments and layout stay as they are. */
 import { isMap, isNode, isPair, isSeq, type Node, type Pair, type YAMLMap, type YAMLSeq } from 'yaml';
 
-export class YamlWriter {
-  constructor(private readonly text: string) {}
+/** Replaces the characters from `start` up to `end`. */
+export interface TextSplice {
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
+}
 
-  replace(node: Node, value: string): string {
+/** Insertions at one place keep their order. */
+export function applySplices(text: string, splices: readonly TextSplice[]): string {
+  let done = 0;
+  let result = '';
+  for (const splice of splices.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
+    result += text.slice(done, splice.start) + splice.text;
+    done = Math.max(done, splice.end);
+  }
+  return result + text.slice(done);
+}
+
+export class YamlWriter {
+  private readonly newline: string;
+
+  constructor(private readonly text: string) {
+    this.newline = text.includes('\r\n') ? '\r\n' : '\n';
+  }
+
+  replace(node: Node, value: string): TextSplice {
     return this.splice(findStart(node), this.findEnd(node), value);
   }
 
-  assign(pair: Pair, value: string): string {
+  assign(pair: Pair, value: string): TextSplice {
     const old = pair.value;
     const isInline = isNode(old) && findStart(old) < this.findEnd(old) && !isBlock(old);
     if (isInline) return this.replace(old, value);
@@ -19,30 +41,38 @@ export class YamlWriter {
     );
   }
 
-  append(collection: YAMLMap | YAMLSeq, item: string): string {
-    const last = collection.items.at(-1);
+  append(collection: YAMLMap | YAMLSeq, item: string, removed?: ReadonlySet<unknown>): TextSplice {
+    const last: unknown = collection.items.findLast((each) => !removed?.has(each));
     if (last === undefined) return this.replace(collection, isMap(collection) ? `{ ${item} }` : `[${item}]`);
     const end = this.findEnd(last);
     if (collection.flow === true) return this.splice(end, end, `, ${item}`);
     const start = findStart(collection);
     const indent = ' '.repeat(start - this.findLineStart(start));
     const lineEnd = end + this.text.slice(end).search(/\r?\n|$/);
-    const newline = this.text.includes('\r\n') ? '\r\n' : '\n';
+    const { newline } = this;
     const lines = item.replaceAll('\n', `${newline}${indent}${isSeq(collection) ? '  ' : ''}`);
     return this.splice(lineEnd, lineEnd, `${newline}${indent}${isSeq(collection) ? '- ' : ''}${lines}`);
   }
 
-  remove(map: YAMLMap, pair: Pair): string {
-    const index = map.items.indexOf(pair);
-    const previous = map.items[index - 1];
-    const next = map.items[index + 1];
-    const start = findStart(pair.key);
-    const end = this.findEnd(pair);
-    const lineStart = this.findLineStart(start);
-    if (map.flow !== true && this.text.slice(lineStart, start).trim() === '')
-      return this.splice(lineStart, end + /^[^\n]*\n?/.exec(this.text.slice(end))![0].length, '');
-    if (next !== undefined) return this.splice(start, findStart(next.key), '');
-    return previous === undefined ? this.replace(map, '{}') : this.splice(this.findEnd(previous), end, '');
+  remove({ items, flow }: YAMLMap | YAMLSeq, removed: ReadonlySet<unknown>): readonly TextSplice[] {
+    if (removed.size === 0) return [];
+    const starts = items.map((item) => findStart(isPair(item) ? item.key : item));
+    const firstKept = items.findIndex((item) => !removed.has(item));
+    const lastKept = items.findLastIndex((item) => !removed.has(item));
+    // The first key of a list entry shares its line with the dash, which has to stay.
+    const followsDash =
+      isPair(items[0]) && this.text.slice(this.findLineStart(starts[0]!), starts[0]).trim() !== '';
+    return items.flatMap((item, index) => {
+      if (!removed.has(item)) return [];
+      const start = starts[index]!;
+      const end = this.findEnd(item);
+      if (flow === true ? index < lastKept : followsDash && index < firstKept)
+        return this.splice(start, starts[index + 1]!, '');
+      if (flow === true) return this.splice(index === 0 ? start : this.findEnd(items[index - 1]), end, '');
+      if (followsDash && index === 0) return this.splice(start, end, '{}');
+      const lineStart = this.findLineStart(isPair(item) ? start : this.text.lastIndexOf('-', start - 1));
+      return this.splice(lineStart, this.text.indexOf('\n', end) + 1 || this.text.length, '');
+    });
   }
 
   /** The end of the last value, before any comment or line break that the parser counts to a block. */
@@ -58,8 +88,8 @@ export class YamlWriter {
     return offset === 0 ? 0 : this.text.lastIndexOf('\n', offset - 1) + 1;
   }
 
-  private splice(start: number, end: number, inserted: string): string {
-    return this.text.slice(0, start) + inserted + this.text.slice(end);
+  private splice(start: number, end: number, text: string): TextSplice {
+    return { start, end, text };
   }
 }
 

@@ -22,4 +22,5 @@ export { answerWithRemedies } from '../fixes/remedy-probe.ts';
 // Edits of a user's file that keep its layout, and their diffs. `YamlWriter` takes nodes of the `yaml` package
 export { type DiffLine, diffLines, formatUnifiedDiff } from '../fixes/diff.ts';
 export type { Patch } from '../fixes/patch.ts';
-export { YamlWriter } from '../fixes/yaml-writer.ts';
+export { isJson, rewriteYaml } from '../fixes/rewrite-yaml.ts';
+export { applySplices, type TextSplice, YamlWriter } from '../fixes/yaml-writer.ts';

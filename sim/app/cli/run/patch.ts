@@ -1,11 +1,27 @@
 /** `--patch`: the fix of a run as a file for `git apply`. The scenario itself is never written. */
 import { readFileSync, realpathSync } from 'node:fs';
 import path from 'node:path';
+import type { Advice } from '../../../core/analysis/result/answer.ts';
+import { quoteShellWord } from '../../../core/analysis/words/shell-word.ts';
+import { type Blocks, command, field, only } from '../../../core/document/blocks.ts';
+import { describeMigrations } from '../../../core/document/run-answer.ts';
 import type { Scenario } from '../../../core/scenario/model.ts';
 import { isStream } from '../../../core/scenario/files/named-file.ts';
 import type { OutputFile } from '../../shared/output-file.ts';
 
 const BYTE_ORDER_MARK = '\uFEFF';
+
+/** How to apply the patch, and what is left to do for the real cluster. */
+export function describePatch(output: OutputFile, advice: Advice): Blocks {
+  return [
+    only('brief', describeMigrations(advice)),
+    field(
+      'Note',
+      'The patch changes only the scenario. For your configuration and definitions, use "watership audit FOLDER --patch FILE".',
+    ),
+    command('Patch', `git apply ${quoteShellWord(output.path)}`),
+  ];
+}
 
 /** Returns why there is no patch, or null if it was written. Its paths start in the working directory. */
 export async function writePatch(
@@ -28,8 +44,7 @@ export async function writePatch(
   const { createPatch } = await import('../../../core/fixes/patch.ts');
   const { diffLines, formatUnifiedDiff } = await import('../../../core/fixes/diff.ts');
   const patch = createPatch(scenario, set);
-  if (patch === null)
-    return 'the fix changes an imported file, an alias, the matrix or a value of --set, or is too large';
+  if (patch === null) return 'the fix changes the matrix, a value of --set or an imported binding';
   const patched = patch.lines.flatMap((line) => (line.sign === '-' ? [] : line.text)).join('');
   output.write(formatUnifiedDiff(file, diffLines(stored, mark + patched)));
   output.commit();

@@ -1,8 +1,7 @@
 /** The command `watership run`. */
 import path from 'node:path';
 import { formatCounted, formatNumber, formatSeconds } from '../../../core/analysis/words/phrases.ts';
-import { quoteShellWord } from '../../../core/analysis/words/shell-word.ts';
-import { type Blocks, command, pointToFile, pointToMore } from '../../../core/document/blocks.ts';
+import { type Blocks, pointToFile, pointToMore } from '../../../core/document/blocks.ts';
 import type { RunPlan } from '../../../core/features/run/plan.ts';
 import type { RunListener } from '../../../core/features/run/run-sets.ts';
 import { runScenarios, type RunsResult } from '../../../core/features/run/run.ts';
@@ -16,7 +15,7 @@ import { ExitCode, Interrupted, pickWorse } from '../../shared/errors.ts';
 import { OutputError, type OutputFile, guardOutputs } from '../../shared/output-file.ts';
 import { printOut } from '../print-blocks.ts';
 import { writeReport } from '../write-report.ts';
-import { writePatch } from './patch.ts';
+import { describePatch, writePatch } from './patch.ts';
 import { writePicture } from './picture.ts';
 import { type RunCommandOptions, readRunOptions } from './run-options.ts';
 import { RunPrinter } from './run-printer.ts';
@@ -125,8 +124,9 @@ async function writeFiles(
     print(pointToFile('Trace', trace.path));
   }
   if (patch && shown !== null) {
-    const obstacle = await writePatch(patch, shown.scenario, result.answer?.do_this?.set ?? []);
-    if (obstacle === null) print(command('Patch', `git apply ${quoteShellWord(patch.path)}`));
+    const advice = result.answer?.do_this;
+    const obstacle = await writePatch(patch, shown.scenario, advice?.set ?? []);
+    if (obstacle === null) print(describePatch(patch, advice!));
     else terminal.err(`No patch was written: ${obstacle}.\n`);
   }
   const svg = picture && (await callFeature(result.internal.drawPicture, flags, context));

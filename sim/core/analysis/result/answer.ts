@@ -106,6 +106,8 @@ export interface Advice {
   readonly set?: readonly string[];
   /** The same as a change of the scenario file; absent if the file alone cannot hold it. */
   readonly diff?: AdviceDiff;
+  /** The queues whose declaration changes, which a real broker refuses while they exist. Absent if there are none. */
+  readonly migrations?: readonly string[];
   /** The damage of the run without and with the change. */
   readonly damage?: { readonly before: Damage; readonly after: Damage };
   /** The number of different changes that were tested. */

@@ -1,5 +1,5 @@
 /** Reads the user's files byte for byte, as a patch of them has to. */
-import { readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { tryReadOrdinaryFile } from '../../../core/public/files.ts';
 
@@ -27,4 +27,14 @@ export function readExactText(file: string, bytesMax: number): string | null {
 /** The path that `git apply` takes in the working directory. */
 export function toPatchPath(file: string): string {
   return path.relative('.', file).replaceAll(path.sep, '/');
+}
+
+/** The same for a patch in git's own format, whose paths start at the root of the repository, if there is one. */
+export function toRepositoryPath(file: string): string {
+  const own = toPatchPath(file);
+  if (own.startsWith('../')) return own;
+  for (let folder = path.resolve('.'); ; folder = path.dirname(folder)) {
+    if (existsSync(path.join(folder, '.git'))) return path.relative(folder, file).replaceAll(path.sep, '/');
+    if (folder === path.dirname(folder)) return own;
+  }
 }

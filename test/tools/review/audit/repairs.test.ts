@@ -1,7 +1,7 @@
 // Promise: a diff is the whole fix in the team's own file, applies with git, and shows no secret.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { auditStatically } from '../readers/application/audited.ts';
 import { compose, repository } from '../readers/project/repository.ts';
 import { spawnSync } from '../../../processes.ts';
@@ -127,3 +127,41 @@ test('a change that an overlay undoes is not offered', async () => {
   const probe = { op: 'remove', path: '/spec/template/spec/containers/0/readinessProbe' };
   expect(await findDiffs([policy, probe])).toEqual([]);
 });
+
+test.each([false, true])(
+  'an export on one line is patched without its secrets; below a git root: %s',
+  async (inGit) => {
+    const vhosts = ['mill', 'bäckerei'];
+    const formatExport = (more: object): string =>
+      JSON.stringify({
+        rabbit_version: '3.13.7',
+        users: [{ name: 'miller', password_hash: 'hush'.repeat(500), tags: [] }],
+        vhosts: vhosts.map((name) => ({ name })),
+        policies: vhosts.map((vhost) => ({
+          vhost,
+          name: 'ha',
+          pattern: '',
+          definition: { 'ha-mode': 'all', ...more },
+        })),
+        queues: vhosts.map((vhost) => ({ vhost, name: 'sacks', durable: true })),
+      });
+    const root = repository({
+      'mq/definitions.json': formatExport({}),
+      'mq/rabbitmq.conf': [1, 2, 3]
+        .map((nth) => `cluster_formation.classic_config.nodes.${nth} = rabbit@mq${nth}\n`)
+        .join(''),
+    });
+    if (inGit) spawnSync('git', ['init'], { cwd: root });
+    const cwd = path.join(root, 'mq');
+    vi.spyOn(process, 'cwd').mockReturnValue(cwd);
+    onTestFinished(() => void vi.restoreAllMocks());
+    const { patch, findings } = await auditWithDiffs(cwd);
+    expect(patch + JSON.stringify(findings)).not.toContain('hush');
+    expect(patch.length).toBeLessThan(1_500);
+    expect(spawnSync('git', ['apply'], { cwd, input: patch, encoding: 'utf8' }).stderr).toBe('');
+    expect(JSON.parse(readFileSync(path.join(cwd, 'definitions.json'), 'utf8'))).toEqual(
+      JSON.parse(formatExport({ 'ha-sync-mode': 'automatic' })),
+    );
+    expect(readFileSync(path.join(cwd, 'rabbitmq.conf'), 'utf8')).toContain('pause_minority');
+  },
+);

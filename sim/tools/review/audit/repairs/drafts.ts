@@ -1,5 +1,5 @@
 /** Which fixes can be written as edits of the team's files, and how. */
-import type { DataMap } from '../../../../core/public/parsing.ts';
+import { type DataMap, toList, toMap } from '../../../../core/public/parsing.ts';
 import { type Cluster, knows, type Risk } from '../../rules/index.ts';
 import { DeploymentEditor, type EditDraft, editAt, joinDrafts, parseLine } from './deployment-edits.ts';
 
@@ -59,14 +59,18 @@ function editPolicies({ risk, cluster, editor }: DraftRequest): EditDraft {
     place === 'policy' ? parseLine(text) : null,
   );
   if (keys.includes(null)) return null;
-  const queues = cluster.queues.filter(
-    ({ vhost, name }) => vhost === risk.vhost && risk.queues.includes(name),
-  );
+  const names = new Set(risk.queues);
+  const queues = cluster.queues.filter(({ vhost, name }) => vhost === risk.vhost && names.has(name));
+  const policies = new Map(queues.map(({ policy }) => [policy?.name, policy]));
   return joinDrafts(
-    queues.map(({ policy }) => {
+    [...policies.values()].map((policy) => {
       if (!policy?.location) return null;
       const named = editor.locate(policy.location);
-      const path = editor.read(named, 'kind') === undefined ? named.path.slice(0, 2) : ['spec'];
+      // An export has everything on one line, so the line does not identify the policy.
+      const index = toList(editor.read(named, 'policies'))
+        .map(toMap)
+        .findLastIndex(({ name, vhost = risk.vhost }) => name === policy.name && vhost === risk.vhost);
+      const path = editor.read(named, 'kind') === undefined ? ['policies', index] : ['spec'];
       return editor.read(named, ...path, 'name') === policy.name
         ? [editAt(named, [...path, 'definition'], Object.assign({}, ...keys) as DataMap)]
         : null;

@@ -11,8 +11,14 @@ import {
   stringify,
   type YAMLMap,
 } from 'yaml';
-import { YamlWriter } from '../../../../core/public/fixes.ts';
-import { type Data, isDataMap } from '../../../../core/public/parsing.ts';
+import {
+  applySplices,
+  isJson,
+  rewriteYaml,
+  type TextSplice,
+  YamlWriter,
+} from '../../../../core/public/fixes.ts';
+import { type Data, isDataMap, readField, toList, toMap } from '../../../../core/public/parsing.ts';
 
 export type KeyPath = readonly (string | number)[];
 
@@ -23,12 +29,8 @@ export interface DataPlace {
   readonly path: KeyPath;
 }
 
-/** Replaces the characters of a file from `start` up to `end`. */
-interface Splice {
+interface Splice extends TextSplice {
   readonly file: string;
-  readonly start: number;
-  readonly end: number;
-  readonly text: string;
 }
 
 /** Maps are merged, and a scalar is replaced. Undefined removes the key. */
@@ -60,7 +62,31 @@ export function applyEdits(text: string, edits: readonly FileEdit[]): string {
     .filter((edit) => 'start' in edit)
     .toSorted((a, b) => b.start - a.start)
     .reduce((sofar, edit) => sofar.slice(0, edit.start) + edit.text + sofar.slice(edit.end), text);
-  return distinct.filter((edit) => 'path' in edit).reduce(applyDataEdit, spliced);
+  const ofData = distinct.filter((edit) => 'path' in edit);
+  if (!isJson(spliced)) return ofData.reduce(applyDataEdit, spliced);
+  // Exported definitions can be large, and share no values, so they are parsed once.
+  return rewriteYaml(spliced, (data) =>
+    ofData.reduce((sofar, { path, value }) => mergeAt(sofar, path, value) ?? null, data),
+  );
+}
+
+function mergeAt(
+  data: Data | undefined,
+  [step, ...rest]: KeyPath,
+  value: Data | undefined,
+): Data | undefined {
+  if (step === undefined)
+    return isDataMap(value)
+      ? Object.entries(value).reduce<Data | undefined>(
+          (sofar, [key, inner]) => mergeAt(sofar, [key], inner),
+          toMap(data),
+        )
+      : value;
+  if (Array.isArray(data))
+    return toList(data).map((item, index) => (index === step ? (mergeAt(item, rest, value) ?? null) : item));
+  const { [step]: _old, ...others } = toMap(data);
+  const merged = mergeAt(readField(data, String(step)), rest, value);
+  return merged === undefined ? data && others : { ...toMap(data), [step]: merged };
 }
 
 /** Each setting that an edit writes, with its value. */
@@ -107,7 +133,7 @@ export function readData(text: string, { document, path }: DataPlace): Data | un
 }
 
 function applyDataEdit(text: string, edit: DataEdit): string {
-  const { file, document, path, value } = edit;
+  const { document, path, value } = edit;
   const writer = new YamlWriter(text);
   let node: unknown = parseDocuments(text)[document]?.contents;
   for (const [depth, key] of path.entries()) {
@@ -119,19 +145,19 @@ function applyDataEdit(text: string, edit: DataEdit): string {
     const pair = node.items.findLast((each) => String(each.key) === key);
     const isLast = depth === path.length - 1;
     if (value === undefined && (pair === undefined || isLast))
-      return pair === undefined ? text : writer.remove(node, pair);
+      return pair === undefined ? text : applySplices(text, writer.remove(node, new Set([pair])));
     const nested = path
       .slice(depth + 1)
       .reduceRight<Data>((inner, each) => ({ [each]: inner }), value ?? null);
     if (pair === undefined) {
       if (node.has('<<') && typeof nested === 'object') throw new SharedValueError();
-      return writer.append(node, formatPair(String(key), nested, node, file.endsWith('.json')));
+      return applySplices(text, [writer.append(node, formatPair(String(key), nested, node))]);
     }
     if (isAlias(pair.value) || (isNode(pair.value) && pair.value.anchor !== undefined))
       throw new SharedValueError();
     if (!isCollection(pair.value) || (isLast && (typeof value !== 'object' || value === null))) {
       const isSame = isScalar(pair.value) && pair.value.value === nested;
-      return isSame ? text : writer.assign(pair, formatFlow(nested, file.endsWith('.json')));
+      return isSame ? text : applySplices(text, [writer.assign(pair, formatFlow(nested))]);
     }
     node = pair.value;
   }
@@ -142,20 +168,16 @@ function applyDataEdit(text: string, edit: DataEdit): string {
   );
 }
 
-function formatFlow(data: Data, isJson: boolean): string {
-  return isJson
-    ? JSON.stringify(data)
-    : stringify(data, {
-        collectionStyle: 'flow',
-        lineWidth: 0,
-        flowCollectionPadding: isDataMap(data),
-      }).trimEnd();
+function formatFlow(data: Data): string {
+  return stringify(data, {
+    collectionStyle: 'flow',
+    lineWidth: 0,
+    flowCollectionPadding: isDataMap(data),
+  }).trimEnd();
 }
 
-function formatPair(key: string, data: Data, { flow }: YAMLMap, isJson: boolean): string {
-  return flow === true
-    ? `${formatFlow(key, isJson)}: ${formatFlow(data, isJson)}`
-    : formatBlock({ [key]: data });
+function formatPair(key: string, data: Data, { flow }: YAMLMap): string {
+  return flow === true ? `${formatFlow(key)}: ${formatFlow(data)}` : formatBlock({ [key]: data });
 }
 
 export function formatBlock(data: Data): string {

@@ -4,7 +4,13 @@ import { ScenarioError, UsageError } from '../../../../core/public/parsing.ts';
 import type { AdviceDiff } from '../../../../core/public/results.ts';
 import { getOrInsert, groupBy } from '../../../../core/public/utilities.ts';
 import type { AuditSources } from '../../readers/audit-sources.ts';
-import { BYTE_ORDER_MARK, readExactText, toPatchPath } from '../../readers/patchable-files.ts';
+import { formatDeltaPatch } from '../../readers/delta-patch.ts';
+import {
+  BYTE_ORDER_MARK,
+  readExactText,
+  toPatchPath,
+  toRepositoryPath,
+} from '../../readers/patchable-files.ts';
 import { runInTime, type ReadingLimit } from '../../readers/read-context.ts';
 import type { Risk } from '../../rules/index.ts';
 import { OUT_OF_TIME } from '../allowance.ts';
@@ -13,6 +19,12 @@ import type { JudgedFinding } from '../gate/gate.ts';
 import { survey, type Survey } from '../survey.ts';
 import { draftEdits } from './drafts.ts';
 import { applyEdits, type FileEdit, listAssignments, SharedValueError } from './file-edits.ts';
+import { diffIndented, isOneLineExport } from './one-line-json.ts';
+
+interface FileChange extends Patch {
+  readonly original: string;
+  readonly changed: string;
+}
 
 interface RiskRepair {
   readonly audit: ClusterAudit;
@@ -23,7 +35,8 @@ interface RiskRepair {
 /** Diffs reach terminals, reports and CI logs. A long line may be a whole file. */
 const MAY_BE_SECRET = /passw|pass\b|pwd|secret|token|cookie|credential|api_?key|:\/\/\S*@/i;
 const LINE_CHARACTERS_MAX = 240;
-/** Each edit parses its file again. */
+const JSON_BYTES_MAX = 10_000_000;
+/** Each edit of YAML parses its file again. */
 const FILE_BYTES_MAX = 200_000;
 const EDITS_MAX = 100;
 
@@ -69,9 +82,7 @@ export class Repairs {
 
   formatPatch(findings: readonly JudgedFinding[]): string {
     return this.compare(findings.flatMap((finding) => this.findEdits(finding)))
-      .map(({ file, lines }) =>
-        formatUnifiedDiff(toPatchPath(file), lines, (index) => mayHoldSecret(lines, index)),
-      )
+      .map(formatChange)
       .join('');
   }
 
@@ -107,11 +118,13 @@ export class Repairs {
     return new Map([...byFile].map(([file, own]) => [file, applyEdits(this.readText(file), own)]));
   }
 
-  private compare(edits: readonly FileEdit[]): readonly Patch[] {
+  private compare(edits: readonly FileEdit[]): readonly FileChange[] {
     return [...this.apply(edits)].flatMap(([file, text]) => {
       const original = this.originals.get(file)!;
       const changed = original.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK + text : text;
-      return changed === original ? [] : { file, lines: diffLines(original, changed) };
+      if (changed === original) return [];
+      const lines = (isOneLineExport(original) ? diffIndented : diffLines)(original, changed);
+      return { file, original, changed, lines };
     });
   }
 
@@ -120,6 +133,12 @@ export class Repairs {
     const original = getOrInsert(this.originals, file, () => readPlainFile(file));
     return original.startsWith(BYTE_ORDER_MARK) ? original.slice(1) : original;
   }
+}
+
+function formatChange({ file, original, changed, lines }: FileChange): string {
+  if (!isOneLineExport(original))
+    return formatUnifiedDiff(toPatchPath(file), lines, (index) => mayHoldSecret(lines, index));
+  return formatDeltaPatch(toRepositoryPath(file), Buffer.from(original), Buffer.from(changed));
 }
 
 /** Deployments that share a line may need different values there, and only the owner can choose. */
@@ -141,7 +160,7 @@ function mayHoldSecret(lines: readonly DiffLine[], index: number): boolean {
 }
 
 function readPlainFile(file: string): string {
-  const text = readExactText(file, FILE_BYTES_MAX);
+  const text = readExactText(file, file.endsWith('.json') ? JSON_BYTES_MAX : FILE_BYTES_MAX);
   if (text === null || (/(?:^|[\\/])templates[\\/]/.test(file) && text.includes('{{')))
     throw new UnpatchableError();
   return text;

@@ -151,7 +151,7 @@ function save(file: OutputFile | null, text: string): void {
 function savePatch(file: OutputFile, patch: string, isCutShort: boolean, terminal: Terminal): void {
   const hint = isCutShort ? ' A larger --budget may yield some.' : '';
   if (patch === '') return terminal.err(`No patch was written: no open finding has a diff.${hint}\n`);
-  if (/^--- "?a\/\.\.\//m.test(patch))
+  if (/^(?:---|diff --git) "?a\/\.\.\//m.test(patch))
     return terminal.err('No patch was written: git can only patch files below the working directory.\n');
   save(file, patch);
   terminal.err(
