@@ -31,6 +31,7 @@ import { type Change, formatChange, toRereadOptions } from './change.ts';
 import type { SteppedFix } from './choose-fix.ts';
 import { formatInstruction, formatName, groupAlike, isCorrection, listChanges, listLines } from './edit.ts';
 import { expandChanges, expandInstruction, expandQueues } from './groups/representatives.ts';
+import { describeUnconvertible } from './to-quorum.ts';
 import { listMigrations } from './migrations.ts';
 import { listImpactsToRemedy } from './impacts-to-remedy.ts';
 import type { FixPartOrder, SafetyGate, Safety } from './safety-gate.ts';
@@ -107,7 +108,9 @@ export class Advisor {
     const instruction = formatInstruction(edits) + ORDER_WORDS[order];
     const isRepair = trial === repair;
     const { representatives } = this.runner;
-    const migrations = listMigrations(scenario, trial.fixed);
+    const expand = (names: readonly string[]) =>
+      representatives ? expandQueues(representatives, names) : names;
+    const migrations = expand(listMigrations(scenario, trial.fixed));
     const patch = isRepair || representatives ? null : createPatch(scenario, set);
     const preventions = isRepair ? [] : listRealised(this.trials, trial);
     const isSound =
@@ -122,6 +125,7 @@ export class Advisor {
       ...this.tabulateSteps(best!, steps),
       price: join(
         drawbacks.length === 0 ? '' : `Trade-off: ${drawbacks.join('; ')}.`,
+        describeUnconvertible(trial.fixed, edits, expand),
         isRepair && next ? `To prevent a recurrence: ${formatInstruction(next.trial.edits)}.` : '',
         needsProcedure ? this.formatProcedures() : '',
       ),
@@ -143,9 +147,7 @@ export class Advisor {
       kind: isRepair ? 'repair' : kind,
       preventions,
       ...(safety && { safety: safety.checks }),
-      ...(migrations.length > 0 && {
-        migrations: representatives ? expandQueues(representatives, migrations) : migrations,
-      }),
+      ...(migrations.length > 0 && { migrations }),
       ...(patch !== null && { diff: showPatch(patch) }),
     };
   }

@@ -3,7 +3,7 @@ import type { AdviceLine } from '../analysis/result/answer.ts';
 import { capitalise, quoteFew } from '../analysis/words/phrases.ts';
 import type { PreventionKind } from '../../model/catalog/rules/preventions.ts';
 import { groupBy } from '../../model/kernel/get-or-insert.ts';
-import type { Setting } from '../scenario/settings/setting.ts';
+import { type Setting, UNSET } from '../scenario/settings/setting.ts';
 import { type Change, formatChange } from './change.ts';
 
 /** The strongest first: the scenario sets it and it is on the causal chain, only the first, or only the second. */
@@ -39,6 +39,37 @@ export interface Edit {
   readonly prevention?: PreventionKind | undefined;
   /** Smaller steps in the same direction, the smallest first. */
   readonly milder?: readonly Edit[];
+  readonly leftPolicies?: readonly LeftPolicy[];
+}
+
+/** A mirroring policy that no longer applies to `queues`. A fix that takes all of its queues away removes it. */
+interface LeftPolicy {
+  readonly path: string;
+  readonly index: number;
+  readonly queues: readonly string[];
+  readonly userCount: number;
+  readonly line: AdviceLine;
+}
+
+/** The last first, because a removal changes the numbers of the later ones. */
+function listUnusedPolicies(edits: Edits): readonly LeftPolicy[] {
+  const left = groupBy(
+    edits.flatMap(({ leftPolicies = [] }) => leftPolicies),
+    ({ path }) => path,
+  );
+  return [...left.values()]
+    .filter((own) => new Set(own.flatMap(({ queues }) => queues)).size === own[0]!.userCount)
+    .map(([first]) => first!)
+    .toSorted((a, b) => b.index - a.index);
+}
+
+/** What several edits change, for one edit that stands for them all. */
+export function joinEffects(edits: Edits): Required<Pick<Edit, 'changes' | 'lines' | 'leftPolicies'>> {
+  return {
+    changes: edits.flatMap(({ changes }) => changes),
+    lines: edits.flatMap(({ lines }) => lines),
+    leftPolicies: edits.flatMap(({ leftPolicies = [] }) => leftPolicies),
+  };
 }
 
 export type Edits = readonly Edit[];
@@ -70,7 +101,8 @@ export function isCorrection(edit: Edit): boolean {
 
 /** Two changes of one path replace each other. Entries that are added to a list do not. */
 export function listChanges(edits: Edits): readonly Change[] {
-  const changes = edits.flatMap((edit) => edit.changes);
+  const removals = listUnusedPolicies(edits).map(({ path }) => ({ path, value: UNSET }));
+  const changes = [...edits.flatMap((edit) => edit.changes), ...removals];
   const identify = (change: Change): string =>
     change.path.endsWith('.+') ? formatChange(change) : change.path;
   return [...new Map(changes.map((change) => [identify(change), change])).values()];
@@ -124,6 +156,9 @@ function nameEntries(edits: Edits): string {
 }
 
 export function listLines(edits: Edits): readonly AdviceLine[] {
-  const lines = edits.flatMap((edit) => edit.lines);
+  const lines = [
+    ...edits.flatMap((edit) => edit.lines),
+    ...listUnusedPolicies(edits).map(({ line }) => line),
+  ];
   return [...new Map(lines.map((line) => [`${line.place} ${line.text}`, line])).values()];
 }

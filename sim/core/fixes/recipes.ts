@@ -1,10 +1,8 @@
 /** Structural changes, which no single setting describes. Each applies wherever the scenario allows it. */
 import { buildAdviceLines } from '../analysis/answer/advice-lines.ts';
-import { list, quoteFew } from '../analysis/words/phrases.ts';
 import { measureDamage } from '../analysis/result/ordering.ts';
 import type { RecipeName } from '../../model/catalog/rules/preventions.ts';
-import { findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
-import { getVersion, versions } from '../../model/catalog/versions/versions.ts';
+import { getVersion } from '../../model/catalog/versions/versions.ts';
 import { collectDeclarations } from '../scenario/declared.ts';
 import { type DataMap, toMap } from '../scenario/text/document.ts';
 import type { FieldTable, Queue, Scenario } from '../scenario/model.ts';
@@ -15,12 +13,15 @@ import { declaresLastingQueue, isSubscriber } from '../scenario/workload-roles.t
 import { toResourceName } from '../../model/world/records/resource-name.ts';
 import { listShortages } from './affected.ts';
 import type { Change } from './change.ts';
-import { createEdit, type Edit, type Edits, listChanges, listLines, mergeEdits } from './edit.ts';
+import { createEdit, type Edit, type Edits, joinEffects, mergeEdits } from './edit.ts';
 import { findPolicy } from '../scenario/queries/queue-policy.ts';
-import { changePolicy, listClassicKeys, locate } from './policies.ts';
+import { changeExchangePolicy, changePolicy, locate } from './policies.ts';
+import { listNamedQueues, type NamedQueue } from './declarations.ts';
 import { createSettingEdit } from './setting-edits.ts';
 import { listSites } from './sites.ts';
+import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
 import type { TriedRun } from './trials.ts';
+import { listUpgrades, rehearsesUpgrade } from './upgrade-edits.ts';
 
 export interface Ingredients {
   readonly scenario: Scenario;
@@ -69,32 +70,12 @@ export function addFailover(ingredients: Ingredients, edits: Edits): readonly Ed
   return edits.length === 0 ? [] : [mergeEdits(edits, pick(ingredients, ...FAILOVER_KEYS))];
 }
 
-const QUEUE_TYPE_KEYS = ['type', 'x-queue-type'];
-
 export function pickQuorum(ingredients: Ingredients): Edits {
-  return pick(ingredients, ...QUEUE_TYPE_KEYS)
-    .filter(({ changes }) => changes[0]?.value === 'quorum')
-    .map((edit) => keepPolicy(ingredients.scenario, edit));
+  return pick(ingredients, ...QUEUE_TYPE_KEYS).filter(({ changes }) => changes[0]?.value === 'quorum');
 }
 
-/** A quorum queue ignores all of a policy that has keys of classic queues, so these go if the policy has others. */
-function keepPolicy(scenario: Scenario, toQuorum: Edit): Edit {
-  const queue = scenario.topology.queues.find(({ name }) => name === toQuorum.entryName);
-  const policy = queue && findPolicy(scenario, queue);
-  const keys = policy === undefined ? [] : listClassicKeys(scenario, policy);
-  if (policy === undefined || keys.length === 0 || keys.length === Object.keys(policy.definition).length)
-    return toQuorum;
-  const removals = keys.map((key) => ({ path: `policies.${policy.name}.definition.${key}`, value: UNSET }));
-  return {
-    ...toQuorum,
-    instruction: `${toQuorum.instruction} (without ${list(keys)} in policy "${policy.name}")`,
-    changes: [...toQuorum.changes, ...removals],
-    lines: [...toQuorum.lines, ...keys.map((key) => ({ place: 'policy', text: `# remove ${key}` }) as const)],
-  };
-}
-
-function listQueues({ scenario, affected }: Ingredients): readonly Queue[] {
-  return scenario.topology.queues.filter(
+function listQueues({ scenario, affected }: Ingredients): readonly NamedQueue[] {
+  return listNamedQueues(scenario).filter(
     ({ name, arguments: table }) => affected.has(name) && table['x-queue-type'] !== 'stream',
   );
 }
@@ -109,8 +90,9 @@ function createQueueRow(
   return { name, ...(members.length >= MAJORITY_NODES && { type: 'quorum' }), ...locate(beside) };
 }
 
-function addLines(edit: Edit): Edit {
-  return { ...edit, lines: buildAdviceLines(edit.changes) };
+/** An edit whose lines say all that it changes. */
+function deriveEdit({ rabbitmq }: Scenario, edit: Parameters<typeof createEdit>[0]): Edit {
+  return createEdit({ ...edit, lines: [...(edit.lines ?? []), ...buildAdviceLines(edit.changes, rabbitmq)] });
 }
 
 const failOver: FixRecipe = (ingredients) => [pick(ingredients, ...FAILOVER_KEYS)];
@@ -146,8 +128,7 @@ function combine(nodes: Edit, parts: Edits, words: string): Edit {
     suspicion: parts[0]!.suspicion,
     label: `${nodes.label}, ${parts[0]!.label}`,
     instruction: `${nodes.instruction} ${words}`,
-    changes: [...nodes.changes, ...listChanges(parts)],
-    lines: [...nodes.lines, ...listLines(parts)],
+    ...joinEffects([nodes, ...parts]),
   };
 }
 
@@ -165,28 +146,36 @@ const pushBack: FixRecipe = (ingredients) => {
   return overflow.length === 0 ? [] : [[...overflow, ...pick(ingredients, 'republish_unconfirmed')]];
 };
 
-function hasDeadLetterExchange(scenario: Scenario, queue: Queue): boolean {
+function hasDeadLetterExchange(scenario: Scenario, queue: NamedQueue): boolean {
   const ofPolicy = findPolicy(scenario, queue)?.definition['dead-letter-exchange'];
   return (queue.arguments['x-dead-letter-exchange'] ?? ofPolicy) !== undefined;
 }
 
-function addDeadLetterQueues(ingredients: Ingredients): Edits {
-  const { scenario } = ingredients;
-  const consumed = new Set(scenario.workloads.flatMap(getWorkloadQueues));
-  return listQueues(ingredients)
-    .filter((queue) => consumed.has(queue.name) && !hasDeadLetterExchange(scenario, queue))
-    .map((queue) => {
-      const isShared = findPolicy(scenario, queue) !== undefined;
-      const name = isShared ? 'dead-letters' : `${queue.name}.dead`;
-      const changes = [
-        { path: 'queues.+', value: createQueueRow(scenario, name, queue) },
-        ...changePolicy(scenario, queue, { 'dead-letter-exchange': '', 'dead-letter-routing-key': name }),
-      ];
-      const instruction = 'give {name} a dead-letter queue';
-      return addLines(
-        createEdit({ label: 'a dead-letter queue', instruction, entryName: queue.name, changes }),
-      );
-    });
+function listConsumedQueues(ingredients: Ingredients): readonly NamedQueue[] {
+  const consumed = new Set(ingredients.scenario.workloads.flatMap(getWorkloadQueues));
+  return listQueues(ingredients).filter(({ name }) => consumed.has(name));
+}
+
+/** Only one policy applies to a queue, so it also gets the keys in `more`. */
+function planDeadLetterQueue(scenario: Scenario, queue: NamedQueue, more: DataMap = {}): readonly Change[] {
+  const name = findPolicy(scenario, queue) === undefined ? `${queue.name}.dead` : 'dead-letters';
+  return [
+    { path: 'queues.+', value: createQueueRow(scenario, name, queue) },
+    ...changePolicy(scenario, queue, {
+      ...more,
+      'dead-letter-exchange': '',
+      'dead-letter-routing-key': name,
+    }),
+  ];
+}
+
+function addDeadLetterQueue(scenario: Scenario, queue: NamedQueue): Edits {
+  if (hasDeadLetterExchange(scenario, queue)) return [];
+  const changes = planDeadLetterQueue(scenario, queue);
+  const instruction = 'give {name} a dead-letter queue';
+  return [
+    deriveEdit(scenario, { label: 'a dead-letter queue', instruction, entryName: queue.name, changes }),
+  ];
 }
 
 /** Failed messages leave the queue, and are kept. */
@@ -201,7 +190,9 @@ const parkFailures: FixRecipe = (ingredients) => {
       standsFor.includes('refuse_with') ||
       (standsFor.includes('requeue') && changes[0]?.value === false),
   );
-  const queues = addDeadLetterQueues(ingredients);
+  const queues = listConsumedQueues(ingredients).flatMap((queue) =>
+    addDeadLetterQueue(ingredients.scenario, queue),
+  );
   const alone = (measureDamage(ingredients.run.result).discarded ?? 0) > 0 ? [queues] : [];
   return rejecting.length === 0 ? alone : [[...rejecting, ...queues], ...alone];
 };
@@ -232,6 +223,30 @@ const deadLetterAtLeastOnce: FixRecipe = (ingredients) => {
 
 const DELIVERY_LIMIT = 2;
 
+/** A policy reaches an existing queue. Only a listed queue that is converted anyway gets an argument. */
+function limitQueue(scenario: Scenario, queue: NamedQueue): Edits {
+  const { name: entryName, arguments: table } = queue;
+  const target = `queues.${entryName}.arguments.x-delivery-limit`;
+  const label = `delivery-limit: ${DELIVERY_LIMIT}`;
+  const limit = { target, entryName, label, instruction: `limit {name} to ${DELIVERY_LIMIT} redeliveries` };
+  const [parking] = addDeadLetterQueue(scenario, queue);
+  if (table['x-queue-type'] !== 'quorum' && scenario.topology.queues.some((each) => each === queue)) {
+    const changes = [{ path: target, value: DELIVERY_LIMIT }];
+    return [deriveEdit(scenario, { ...limit, label: `x-${label}`, changes }), ...(parking ? [parking] : [])];
+  }
+  const keys = { 'delivery-limit': DELIVERY_LIMIT };
+  if (parking === undefined)
+    return [deriveEdit(scenario, { ...limit, changes: changePolicy(scenario, queue, keys) })];
+  return [
+    deriveEdit(scenario, {
+      ...limit,
+      label: `${label}, ${parking.label}`,
+      instruction: `${limit.instruction} with ${parking.label}`,
+      changes: planDeadLetterQueue(scenario, queue, keys),
+    }),
+  ];
+}
+
 /** A message that takes its consumer down is parked after a few attempts, and takes no others with it. */
 const limitDeliveries: FixRecipe = (ingredients) => {
   const { scenario, run } = ingredients;
@@ -241,19 +256,8 @@ const limitDeliveries: FixRecipe = (ingredients) => {
     !work.groups.some(({ poison, reason }) => poison || reason === 'circling')
   )
     return [];
-  const limits = listQueues(ingredients).map(({ name }) =>
-    addLines(
-      createEdit({
-        target: `queues.${name}.arguments.x-delivery-limit`,
-        label: `x-delivery-limit: ${DELIVERY_LIMIT}`,
-        instruction: `limit {name} to ${DELIVERY_LIMIT} redeliveries`,
-        entryName: name,
-        changes: [{ path: `queues.${name}.arguments.x-delivery-limit`, value: DELIVERY_LIMIT }],
-      }),
-    ),
-  );
   const prefetches = pick(ingredients, 'prefetch').map(({ target, entryName }) =>
-    createEdit({
+    deriveEdit(scenario, {
       target,
       entryName,
       label: 'prefetch: 1',
@@ -262,13 +266,12 @@ const limitDeliveries: FixRecipe = (ingredients) => {
     }),
   );
   const isConsumed = ({ entryName }: Edit): boolean =>
-    scenario.workloads.some((each) => getWorkloadQueues(each).includes(entryName));
+    scenario.workloads.some((each) => each.name === entryName || getWorkloadQueues(each).includes(entryName));
   return [
     [
       ...pickQuorum(ingredients).filter(isConsumed),
-      ...limits.filter(isConsumed),
-      ...prefetches.map(addLines),
-      ...addDeadLetterQueues(ingredients),
+      ...listConsumedQueues(ingredients).flatMap((queue) => limitQueue(scenario, queue)),
+      ...prefetches,
     ],
   ];
 };
@@ -308,19 +311,17 @@ const addBinding: FixRecipe = (ingredients) => {
     .slice(0, BINDINGS_MAX)
     .map((destination) =>
       routes.map(({ exchange, key, vhost }) =>
-        addLines(
-          createEdit({
-            label: `a binding with the key "${key}"`,
-            instruction: `bind {name} to "${exchange}" with the key "${key}"`,
-            entryName: destination,
-            changes: [
-              {
-                path: 'bindings.+',
-                value: { source: exchange, destination, routing_key: key, ...locate({ vhost }) },
-              },
-            ],
-          }),
-        ),
+        deriveEdit(ingredients.scenario, {
+          label: `a binding with the key "${key}"`,
+          instruction: `bind {name} to "${exchange}" with the key "${key}"`,
+          entryName: destination,
+          changes: [
+            {
+              path: 'bindings.+',
+              value: { source: exchange, destination, routing_key: key, ...locate({ vhost }) },
+            },
+          ],
+        }),
       ),
     );
 };
@@ -349,14 +350,14 @@ const predeclare: FixRecipe = ({ scenario, run }) => {
           ...locate({ vhost }),
         },
       }));
-      return createEdit({
+      return deriveEdit(scenario, {
         label: 'a predeclared queue',
         instruction: 'declare and bind {name} before publishers start',
         entryName: queue,
         changes: [{ path: 'queues.+', value: { ...row, ...locate({ vhost }) } }, ...bindings],
       });
     });
-  return [edits.map(addLines)];
+  return [edits];
 };
 
 /** A queue that nobody reads fills any amount of memory or disk. */
@@ -392,12 +393,19 @@ const catchUnroutable: FixRecipe = (ingredients) => [
       add('exchanges', { name: UNROUTED, type: 'fanout' }),
       { path: 'queues.+', value: createQueueRow(ingredients.scenario, UNROUTED, { vhost }) },
       add('bindings', { source: UNROUTED, destination: UNROUTED }),
-      { path: `exchanges.${exchange}.arguments.alternate-exchange`, value: UNROUTED },
+      ...changeExchangePolicy(
+        ingredients.scenario,
+        { name: exchange, vhost },
+        { 'alternate-exchange': UNROUTED },
+      ),
     ];
     const instruction = 'give {name} an alternate exchange';
-    return addLines(
-      createEdit({ label: 'an alternate exchange', instruction, entryName: exchange, changes }),
-    );
+    return deriveEdit(ingredients.scenario, {
+      label: 'an alternate exchange',
+      instruction,
+      entryName: exchange,
+      changes,
+    });
   }),
 ];
 
@@ -413,7 +421,7 @@ const nameShovelSource: FixRecipe = ({ scenario }) => [
       { path: 'bindings.+', value: { source, destination: queue, routing_key: key, ...locate(shovel) } },
       { path: `${path}.src-queue`, value: queue },
     ];
-    return createEdit({
+    return deriveEdit(scenario, {
       label: 'a durable source queue',
       instruction: 'let {name} consume from a durable queue',
       entryName: shovel.name,
@@ -422,7 +430,6 @@ const nameShovelSource: FixRecipe = ({ scenario }) => [
         { path: `${path}.src-exchange`, value: UNSET },
         { path: `${path}.src-exchange-key`, value: UNSET },
       ],
-      lines: buildAdviceLines(added),
     });
   }),
 ];
@@ -438,7 +445,7 @@ const mirror: FixRecipe = (ingredients) => {
         findPolicy(scenario, queue)?.definition['ha-mode'] === undefined,
     )
     .map((queue) =>
-      createEdit({
+      deriveEdit(scenario, {
         label: 'mirrors',
         instruction: 'mirror {name} to every node',
         entryName: queue.name,
@@ -447,7 +454,7 @@ const mirror: FixRecipe = (ingredients) => {
         drawback: 'later versions of RabbitMQ have no mirrored queues',
       }),
     );
-  return addFailover(ingredients, edits.map(addLines));
+  return addFailover(ingredients, edits);
 };
 
 const addNodes: FixRecipe = (ingredients) => {
@@ -476,16 +483,13 @@ export function growCluster(scenario: Scenario): Edit | null {
     nodes.map(({ name }) => name),
     size,
   );
-  const discovery =
-    nodes[0]!.config.discovery === undefined
-      ? []
-      : [
-          { path: 'config.cluster_formation.peer_discovery_backend', value: 'classic_config' },
-          ...names.map((name, index) => ({
-            path: `config.cluster_formation.classic_config.nodes.${index + 1}`,
-            value: `rabbit@${name}`,
-          })),
-        ];
+  const discovery = [
+    { path: 'config.cluster_formation.peer_discovery_backend', value: 'classic_config' },
+    ...names.map((name, index) => ({
+      path: `config.cluster_formation.classic_config.nodes.${index + 1}`,
+      value: `rabbit@${name}`,
+    })),
+  ];
   const direct = workloads.filter(({ via }) => via[0]?.kind === 'node');
   // A new node that belongs to no side would bridge the partition. It breaks a tie for the side of the first queue.
   const home = nodes.length > 2 ? scenario.topology.queues[0]?.declareOn : undefined;
@@ -497,18 +501,19 @@ export function growCluster(scenario: Scenario): Edit | null {
     const value = action.groups.with(side, [...action.groups.at(side)!, ...names.slice(nodes.length)]);
     return { path: `chaos.${index}.partition`, value };
   });
-  return createEdit({
+  return deriveEdit(scenario, {
     label: size === MAJORITY_NODES ? 'three nodes' : `${size} nodes`,
     instruction: size === MAJORITY_NODES ? 'run three nodes' : `run ${size} nodes in three failure domains`,
     changes: [
       { path: 'nodes', value: names },
-      ...discovery,
+      ...(nodes[0]!.config.discovery === undefined ? [] : discovery),
       ...direct.map(({ name, kind, via }) => ({
         path: `workloads.${name}.${kind}.via`,
         value: [...new Set([...via.map((target) => target.name), ...names])],
       })),
       ...sides,
     ],
+    // Real nodes need these in every version.
     lines: buildAdviceLines(discovery),
     cost: 'high',
   });
@@ -525,44 +530,6 @@ function nameNodes(present: readonly string[], size: number): readonly string[] 
   for (let number = Number(/\d+$/.exec(last)?.[0] ?? present.length) + 1; names.size < size; number += 1)
     names.add(`${stem}${number}`);
   return [...names];
-}
-
-function rehearsesUpgrade({ chaos }: Scenario): boolean {
-  return chaos.some(({ action }) => action.verb === 'upgrade');
-}
-
-/** The later series, the oldest first. Each comes with its path, and with the migration of mirrored queues. */
-export function listUpgrades(scenario: Scenario): Edits {
-  // A scenario that rehearses an upgrade starts from the version that the cluster has.
-  if (rehearsesUpgrade(scenario)) return [];
-  const own = getVersion(scenario.rabbitmq);
-  const migration = own.mirrorsQueues ? migrateMirroredQueues(scenario) : [];
-  const migrated = quoteFew([...new Set(migration.map(({ entryName }) => entryName))], 'queues');
-  return versions
-    .slice(versions.findIndex(({ name }) => name === own.name) + 1)
-    .map(({ name, mirrorsQueues }) => {
-      const before = mirrorsQueues ? [] : migration;
-      const between = findUpgradePath(own.name, name)?.slice(0, -1) ?? [];
-      const first = before.length === 0 ? '' : `migrate ${migrated} from mirroring to quorum queues, then `;
-      return createEdit({
-        target: 'rabbitmq',
-        label: `RabbitMQ ${name}`,
-        instruction: `${first}upgrade to RabbitMQ ${name}${between.length === 0 ? '' : ` (through ${list(between)})`}`,
-        changes: [...listChanges(before), { path: 'rabbitmq', value: name }],
-        lines: listLines(before),
-        cost: 'high',
-      });
-    });
-}
-
-function migrateMirroredQueues(scenario: Scenario): Edits {
-  const mirrored = scenario.topology.queues
-    .filter((queue) => findPolicy(scenario, queue)?.definition['ha-mode'] !== undefined)
-    .map(({ name }) => name);
-  return (mirrored.length === 0 ? [] : listSites(scenario, []))
-    .filter(({ context, entryName }) => QUEUE_TYPE_KEYS.includes(context.key) && mirrored.includes(entryName))
-    .filter(({ path }) => path.startsWith('queues.'))
-    .map((site) => keepPolicy(scenario, createSettingEdit(site, 'quorum')));
 }
 
 const upgrade: FixRecipe = ({ scenario, run }) => {

@@ -8,7 +8,7 @@ import { isPublisher } from '../scenario/workload-roles.ts';
 import { listShortages } from './affected.ts';
 import { type Edit, type Edits, mergeEdits } from './edit.ts';
 import { isNearlyEqual } from './progress.ts';
-import { listUpgrades } from './recipes.ts';
+import { listUpgrades } from './upgrade-edits.ts';
 import { createSettingEdit, listEdits } from './setting-edits.ts';
 import { listSites } from './sites.ts';
 import type { Steps, Trial, Trials } from './trials.ts';

@@ -11,6 +11,7 @@ import type { Change } from './change.ts';
 import { type Edit, listChanges } from './edit.ts';
 import { writePodLines } from './pod-lines.ts';
 import { listSites, type SettingSite } from './sites.ts';
+import { completeConversion, isTypeWithheld } from './to-quorum.ts';
 
 /** The boldest step is tried first, because it shows whether the setting matters at all. */
 const STEPS_UP = { usual: [10, 100], costly: [2, 4, 10] } as const;
@@ -26,6 +27,7 @@ export interface SiteEdits {
 }
 
 export function listEdits(site: SettingSite): SiteEdits {
+  if (isTypeWithheld(site)) return { edits: [], longShots: [] };
   const { setting, context, typeValues, defaultValue } = site;
   const isWritten = context.value !== undefined;
   const present = isWritten ? context.value : defaultValue;
@@ -115,7 +117,7 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
   ).filter(([key, each]) => formatFlowValue(site.readEffective(key) ?? UNSET) !== formatFlowValue(each));
   const instruction = formatAdvice(site, value);
   const companions = needed.flatMap(([key, each]) => (each === UNSET ? [] : formatSetting(key, each)));
-  return {
+  return completeConversion(site, {
     target: path,
     key: context.key,
     standsFor: setting.standsFor,
@@ -127,13 +129,13 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
       (value === UNSET || value === null ? `no ${context.key}` : formatSetting(context.key, value)),
     lines: [
       ...writeLines(site, value, instruction),
-      ...needed.flatMap(([key, each]) => (each === UNSET ? [] : writeNeeded(site, key, each))),
+      ...needed.flatMap(([key, each]) => writeNeeded(site, key, each)),
     ],
     cost: setting.cost,
     addsRoom: setting.addsRoom === true,
     drawback:
       typeof setting.drawback === 'function' ? setting.drawback(context) : pickText(setting.drawback, value),
-  };
+  });
 }
 
 /** A longer value is left to the diff. */
@@ -183,9 +185,9 @@ function writeLines(site: SettingSite, value: Data, instruction: string): readon
   if (place === 'manifest' && statefulSet !== undefined && write === undefined)
     return writePodLines(statefulSet, path, value);
   const create = (text: string): AdviceLine => ({ place, ...(file !== undefined && { file }), text });
-  if (value === UNSET) return [create(`# remove ${context.key}`)];
+  if (value === UNSET && place !== 'shell') return [create(`# remove ${context.key}`)];
   if (write !== undefined)
-    return write(value, context)
+    return write(value, context, site)
       .split('\n')
       .filter((text) => text !== '')
       .map(create);
@@ -198,8 +200,17 @@ function writeLines(site: SettingSite, value: Data, instruction: string): readon
 
 function writeNeeded(site: SettingSite, key: string, value: Data): readonly AdviceLine[] {
   const setting = site.table?.[key];
-  if (setting === undefined || setting.owner === 'nobody' || setting.write === undefined)
-    return [{ place: site.setting.place, text: `${key}: ${formatFlowValue(value)}` }];
+  if (
+    setting === undefined ||
+    setting.owner === 'nobody' ||
+    (setting.place === 'clients' && setting.write === undefined)
+  )
+    return [
+      {
+        place: site.setting.place,
+        text: value === UNSET ? `# remove ${key}` : `${key}: ${formatFlowValue(value)}`,
+      },
+    ];
   return writeLines({ ...site, setting, context: { ...site.context, key } }, value, '');
 }
 

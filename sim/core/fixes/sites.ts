@@ -147,21 +147,29 @@ function* visitList(
 ): Generator<SettingSite> {
   const element = findElement(branches, 'array');
   if (element === undefined) return;
-  const byName = groupBy(items, (item) => readField(item, 'name'));
+  const steps = listPathSteps(items);
   for (const [index, item] of items.entries()) {
     if (!isDataMap(item)) continue;
-    const { name } = item;
-    const isAddressable =
-      typeof name === 'string' && byName.get(name)?.length === 1 && !/=|^\+$|^\.|\.\.|\.$/.test(name);
-    const label = name ?? item['destination'];
+    const label = item['name'] ?? item['destination'];
     yield* visit(element, {
       context: { ...place.context, value: item, entry: place.entryName === '' ? item : place.context.entry },
-      path: `${place.path}.${isAddressable ? name : index}`,
+      path: `${place.path}.${steps[index]}`,
       numberedPath: `${place.numberedPath}.${index}`,
       entryName: typeof label === 'string' ? label : place.entryName,
       readEffective: () => undefined,
     });
   }
+}
+
+/** How a path selects each entry of a list: by its name if that is unambiguous, or else by its number. */
+export function listPathSteps(items: readonly Data[]): readonly string[] {
+  const byName = groupBy(items, (item) => readField(item, 'name'));
+  return items.map((item, index) => {
+    const name = readField(item, 'name');
+    const isAddressable =
+      typeof name === 'string' && byName.get(name)?.length === 1 && !/=|^\+$|^\.|\.\.|\.$/.test(name);
+    return isAddressable ? name : String(index);
+  });
 }
 
 /** Of several forms of a list or map, the last one has the settings: `nodes` may be names only. */

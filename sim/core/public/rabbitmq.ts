@@ -37,6 +37,13 @@ export {
 export { compilePattern, PatternError } from '../../model/world/rabbitmq/broker/amqp/pattern.ts';
 export type { PolicyRecord } from '../../model/world/rabbitmq/broker/policies.ts';
 
+// Classic queues as quorum queues
+export {
+  findQuorumObstacle,
+  listRefusedArguments,
+  toQuorumArguments,
+} from '../scenario/predictions/quorum-conversion.ts';
+
 // Clients, their frameworks and their access
 export { type FrameworkSettings, getFrameworkSettings } from '../scenario/frameworks/framework-settings.ts';
 export { predictBufferedSeconds } from '../scenario/predictions/clients.ts';

@@ -110,7 +110,7 @@ test('a message that crashes its consumer is parked after a few attempts', () =>
     '4.3',
     '3.13',
   );
-  expect(findAdvice(text).set?.join()).toMatch(/dead-letter-exchange.*x-delivery-limit=2/);
+  expect(findAdvice(text).set?.join()).toMatch(/policies.*delivery-limit: 2, dead-letter-exchange/);
 });
 
 test('poison messages are parked, although a larger prefetch would let the others pass for a while', () => {

@@ -60,7 +60,7 @@ describe('--set with !unset', () => {
     expect(load('config.heartbeat').topology.queues).toHaveLength(1);
   });
 
-  it('refuses a list entry', () => {
-    expect(() => load('queues.q')).toThrow('removes a key, not a list entry');
+  it('removes a list entry', () => {
+    expect(load('queues.q').topology.queues).toEqual([]);
   });
 });

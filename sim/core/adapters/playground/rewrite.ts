@@ -3,8 +3,10 @@
  */
 import { formatFlowValue, formatKey } from '../../scenario/text/flow-text.ts';
 import { type Override, setPath, parseOverride } from '../../scenario/settings/overrides.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
+import { rewriteYaml } from '../../fixes/rewrite-yaml.ts';
 import { scenario } from '../../scenario/schema/scenario.ts';
-import { readDocument, readKeyText, type SourceDocument } from '../../scenario/text/document.ts';
+import { readDocument, readKeyText, type SourceDocument, toData } from '../../scenario/text/document.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import type { FieldValue } from '../../scenario/model.ts';
 import { fail } from '../../../model/kernel/invariant.ts';
@@ -31,7 +33,8 @@ export function setValue(text: string, path: string, value: FieldValue): string 
     const before = readDocument('scenario', text);
     const after = readDocument('scenario', text);
     const node = after.yaml.createNode(value);
-    if (setPath(after, path, node) !== undefined) return null;
+    if (setPath(after, path, node, { removes: value === UNSET }) !== undefined) return null;
+    if (value === UNSET) return rewriteYaml(text, () => toData(after));
     const steps = findPath(after.yaml.contents, node);
     return steps && writeAtPath(text, before, steps, value);
   } catch (error) {
@@ -60,7 +63,7 @@ export function parsePathValue(change: string): PathValue {
 
 /** A version such as 3.10 stays a text, since YAML would read the number 3.1. */
 function toPathValue([path, written]: Override): PathValue {
-  return [path, /^\d+\.\d*0$/.test(written) ? written : (parse(written) as FieldValue)];
+  return [path, written === UNSET || /^\d+\.\d*0$/.test(written) ? written : (parse(written) as FieldValue)];
 }
 
 /**

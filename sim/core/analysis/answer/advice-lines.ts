@@ -4,7 +4,10 @@
  */
 import type { FieldTable, FieldValue } from '../../scenario/model.ts';
 import { list } from '../words/phrases.ts';
-import { quoteShellWord } from '../words/shell-word.ts';
+import { DEFAULT_VERSION, getVersion } from '../../../model/catalog/versions/versions.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
+import { formatShellCommand, selectVhost, toWord } from '../../scenario/settings/shell-commands.ts';
+import { toMap } from '../../scenario/text/document.ts';
 import type { AdviceLine } from '../result/answer.ts';
 import { formatFlowValue } from '../../scenario/text/flow-text.ts';
 
@@ -33,6 +36,7 @@ const CLIENT_KEY = /^workloads\..+?\.(?:publish|consume|service|get|rpc)\.(\w+)(
 /** The lines for these changes, without repeats. */
 export function buildAdviceLines(
   changes: readonly { readonly path: string; readonly value: FieldValue }[],
+  rabbitmq: string = DEFAULT_VERSION,
 ): readonly AdviceLine[] {
   const lines = new Map<string, AdviceLine>();
   const clients = new Set<string>();
@@ -46,7 +50,7 @@ export function buildAdviceLines(
       if (words !== undefined) clients.add(words);
       continue;
     }
-    const line = toAdviceLine(path, value);
+    const line = toAdviceLine(path, value, rabbitmq);
     if (line !== null) lines.set(`${line.place} ${line.text}`, line);
   }
   const ofAll = [...clients].join(', and ');
@@ -54,10 +58,16 @@ export function buildAdviceLines(
 }
 
 /** Null for parts of a scenario that no file or command of a real cluster has, such as a step of `chaos`. */
-function toAdviceLine(path: string, data: FieldValue): AdviceLine | null {
+function toAdviceLine(path: string, data: FieldValue, rabbitmq: string): AdviceLine | null {
   const [, group = '', rest = ''] = /^(\w+)(?:\.(.+))?$/.exec(path) ?? [];
-  if (rest === '+') return buildShellLine(group, data as FieldTable);
-  const value = formatFlowValue(data);
+  if (rest === '+') {
+    const text = formatAddition(group, data as FieldTable, rabbitmq);
+    return text === null ? null : { place: 'shell', text };
+  }
+  // In a configuration file, quotes would become part of the value.
+  const value = unquoteValue(data);
+  const formatKey = (key: string): string =>
+    data === UNSET ? `# remove ${key}` : `${key}: ${formatFlowValue(data)}`;
   switch (group) {
     case 'cluster_partition_handling':
       return { place: 'rabbitmq.conf', text: `${path} = ${value}` };
@@ -72,12 +82,12 @@ function toAdviceLine(path: string, data: FieldValue): AdviceLine | null {
     case 'advanced_config':
       return { place: 'advanced.config', text: `{rabbit, [{${rest}, ${value}}]}` };
     case 'policies':
-      return { place: 'policy', text: `${rest.replace(/^.+\.definition\./, '')}: ${value}` };
+      return { place: 'policy', text: formatKey(rest.replace(/^.+\.definition\./, '')) };
     case 'queues':
     case 'workloads':
-      return { place: 'queue', text: `${rest.replace(/^.+\.(?=[\w-]+$)/, '')}: ${value}` };
+      return { place: 'queue', text: formatKey(rest.replace(/^.+\.(?=[\w-]+$)/, '')) };
     case 'parameters':
-      return { place: 'parameter', text: `${rest.replace(/^.+\.(?=[\w-]+$)/, '')}: ${value}` };
+      return { place: 'parameter', text: formatKey(rest.replace(/^.+\.(?=[\w-]+$)/, '')) };
     case 'shovels':
       return { place: 'advanced.config', text: `{${rest.replace(/^.+\./, '')}, ${value}}` };
     default:
@@ -98,53 +108,62 @@ function unquoteValue(value: FieldValue): string {
 }
 
 /** The command that adds such a row to a running cluster. */
-function buildShellLine(group: string, row: FieldTable): AdviceLine | null {
-  const text = (key: string, otherwise = ''): string => {
-    const value = row[key];
-    return typeof value === 'string' ? value : otherwise;
-  };
-  const vhost = text('vhost');
-  const declare = (what: string, properties: readonly string[]): AdviceLine => {
-    const inVhost = vhost === '' ? [] : [`--vhost=${vhost}`];
-    const words = ['rabbitmqadmin', ...inVhost, 'declare', what, ...properties];
-    return { place: 'shell', text: words.map(quoteShellWord).join(' ') };
+function formatAddition(group: string, row: FieldTable, rabbitmq: string): string | null {
+  const { vhost = '/', ...fields } = row;
+  const isFirstAdmin = getVersion(rabbitmq).rabbitmqadmin === 1;
+  const declare = (what: string, { cluster: _cluster, ...properties }: FieldTable): string => {
+    const words = Object.entries(properties).flatMap(([key, value]) =>
+      isFirstAdmin ? [`${key}=${toWord(value)}`] : [`--${key.replace('_', '-')}`, value],
+    );
+    return formatShellCommand(
+      'rabbitmqadmin',
+      ...(vhost === '/' ? [] : ['--vhost', vhost]),
+      'declare',
+      what,
+      ...words,
+    );
   };
   switch (group) {
     case 'exchanges':
-      return declare('exchange', [`name=${text('name')}`, `type=${text('type')}`]);
-    case 'queues':
-      return declare('queue', [
-        `name=${text('name')}`,
-        'durable=true',
-        ...(text('type') === '' ? [] : [`arguments=${JSON.stringify({ 'x-queue-type': text('type') })}`]),
-      ]);
+      return declare('exchange', fields);
+    case 'queues': {
+      const { type: writtenType, arguments: written, ...others } = fields;
+      const { 'x-queue-type': type = writtenType, ...table } = toMap(written);
+      return declare('queue', {
+        ...others,
+        durable: others['durable'] ?? true,
+        ...(type !== undefined && { [isFirstAdmin ? 'queue_type' : 'type']: type }),
+        ...(Object.keys(table).length > 0 && { arguments: table }),
+      });
+    }
     case 'bindings':
-      return declare('binding', [
-        `source=${text('source')}`,
-        `destination=${text('destination')}`,
-        `routing_key=${text('routing_key')}`,
-      ]);
+      return declare('binding', {
+        source: '',
+        destination_type: 'queue',
+        destination: '',
+        routing_key: '',
+        ...fields,
+      });
     case 'policies': {
+      const { name = '', pattern = '', priority, 'apply-to': applyTo = 'all', definition = {} } = row;
       const options = [
-        ...(vhost === '' ? [] : ['-p', vhost]),
-        ...(typeof row['priority'] === 'number' ? ['--priority', String(row['priority'])] : []),
-        ...['--apply-to', text('apply-to', 'all')],
+        ...selectVhost(vhost),
+        ...(priority === undefined ? [] : ['--priority', priority]),
+        '--apply-to',
+        applyTo,
       ];
-      const definition = JSON.stringify(row['definition'] ?? {});
-      const words = ['rabbitmqctl', 'set_policy', ...options, text('name'), text('pattern'), definition];
-      return { place: 'shell', text: words.map(quoteShellWord).join(' ') };
+      return formatShellCommand('rabbitmqctl', 'set_policy', ...options, name, pattern, definition);
     }
     case 'chaos':
-      return 'rabbitmq-streams' in row
-        ? { place: 'shell', text: `rabbitmq-streams ${text('rabbitmq-streams')}` }
-        : startLine(row['start'] ?? null);
+      return formatStep(row);
     default:
       return null;
   }
 }
 
-function startLine(started: FieldValue): AdviceLine | null {
-  const nodes = [started].flat().filter((node): node is string => typeof node === 'string');
-  if (nodes.length === 0) return null;
-  return { place: 'shell', text: `systemctl start rabbitmq-server # on ${list(nodes)}` };
+function formatStep({ start, on, rabbitmqctl, 'rabbitmq-streams': streams }: FieldTable): string | null {
+  if (streams !== undefined) return `rabbitmq-streams ${toWord(streams)}`;
+  const nodes = list([start ?? on].flat().filter((node) => typeof node === 'string'));
+  if (rabbitmqctl !== undefined) return `rabbitmqctl ${toWord(rabbitmqctl)} # on ${nodes}`;
+  return start === undefined ? null : `systemctl start rabbitmq-server # on ${nodes}`;
 }

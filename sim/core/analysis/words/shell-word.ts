@@ -1,4 +1,1 @@
-/** Quotes a word for a POSIX shell, if it needs quotes. */
-export function quoteShellWord(word: string): string {
-  return /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
-}
+export { quoteShellWord } from '../../scenario/text/shell-words.ts';

@@ -134,7 +134,7 @@ export interface Framework<Table extends FrameworkKeys = FrameworkKeys> {
   /** The name that a key has under these values, if that is another than in `keys`. */
   rename?(key: string, values: KeyValues<NoInfer<Table>>): string;
   /** A setting in the framework's own syntax. */
-  write(key: string, value: Data): string;
+  write(key: string, value: Data, role?: FrameworkRole): string;
   planConsumer(values: KeyValues<NoInfer<Table>>, context: FrameworkContext): ConsumerParts;
   planPublisher(values: KeyValues<NoInfer<Table>>, context: FrameworkContext): PublisherParts;
 }

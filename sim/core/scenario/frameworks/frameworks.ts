@@ -1,5 +1,5 @@
 /** The frameworks that `client` can name, and the reading of their `settings`. */
-import { type DataMap, isDataMap } from '../text/document.ts';
+import { type Data, type DataMap, isDataMap } from '../text/document.ts';
 import {
   FACT,
   IN_CLIENT,
@@ -8,7 +8,7 @@ import {
   type SettingsByKey,
 } from '../settings/setting.ts';
 import { celery } from './celery.ts';
-import type { FrameworkRole, Framework } from './framework.ts';
+import type { FrameworkKey, FrameworkRole, Framework } from './framework.ts';
 import { golevelup } from './golevelup.ts';
 import { massTransit } from './masstransit.ts';
 import { nestjs } from './nestjs.ts';
@@ -82,7 +82,7 @@ export function declareSettings({ siblings }: SettingContext): SettingsByKey {
         file: framework.findFile(key),
         standsFor: decides,
         advice: `set ${rename(key)} of {name} to {value}`,
-        write: (value) => framework.write(rename(key), value),
+        write: (value) => framework.write(rename(key), toOwnUnit(framework.keys[key]!, value), role),
         ...(usual !== undefined && { default: usual }),
         ...(typeof usual === 'boolean' && { values: [true, false] }),
         ...(needs && {
@@ -93,6 +93,13 @@ export function declareSettings({ siblings }: SettingContext): SettingsByKey {
       return [spell(key), setting];
     }),
   );
+}
+
+/** A scenario may give any time a unit. A framework takes a plain number, unless its own default has a unit. */
+function toOwnUnit({ type, default: usual }: FrameworkKey, value: Data): Data {
+  if (typeof value !== 'string' || typeof usual === 'string') return value;
+  const [us, unitUs] = [value, 1].map((each) => type.safeParse(each).data);
+  return typeof us === 'number' && typeof unitUs === 'number' ? us / unitUs : value;
 }
 
 /** False for a general key that the client's framework has a setting for, unless the scenario sets it. */

@@ -155,7 +155,9 @@ export const massTransit = defineFramework({
     UseKillSwitch UseCircuitBreaker UseRateLimit UseTimeout UseEntityFrameworkOutbox UseBusOutbox BindDeadLetterQueue
     PurgeOnStartup RequestedConnectionTimeout Configure*`),
   leavesToCode: [],
-  write(name, value) {
+  write(name, value, role) {
+    if (name === 'Mandatory' || (name === 'Durable' && role === 'publisher'))
+      return `await bus.Publish(message, context => context.${name} = ${formatPlain(value)});`;
     const owner = HOST_KEYS.includes(name) ? 'h' : 'e';
     if (name === 'UseMessageRetry') return `e.UseMessageRetry(r => r.${formatPlain(value)});`;
     if (name.endsWith('StopTimeout')) return `options.${name} = TimeSpan.FromSeconds(${formatPlain(value)});`;

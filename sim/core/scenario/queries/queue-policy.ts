@@ -5,7 +5,10 @@ import { readQueueType } from '../checks/arguments.ts';
 import type { Policy, Queue, Scenario } from '../model.ts';
 
 /** The policy that the broker applies to the queue. */
-export function findPolicy({ topology, rabbitmq }: Scenario, queue: Queue): Policy | undefined {
+export function findPolicy(
+  { topology, rabbitmq }: Scenario,
+  queue: Pick<Queue, 'name' | 'vhost' | 'cluster' | 'arguments'>,
+): Policy | undefined {
   const own = topology.policies.filter(
     ({ vhost, cluster }) => vhost === queue.vhost && cluster === queue.cluster,
   );

@@ -1,5 +1,6 @@
 /** Schema of a scenario's cluster: nodes, partition handling, links, disks, limits and timings. */
 import * as z from 'zod';
+import { writeNodeType } from '../settings/shell-commands.ts';
 import { canPartition, isWritten, lacksDisk, lacksMemory } from '../settings/alternatives.ts';
 import { advancedConfigSettings, confSettings, findNodeSettings } from '../settings/conf-keys.ts';
 import { hasTwoNodeCluster, fact, setting, settingsTable, IN_CONF } from '../settings/setting.ts';
@@ -74,7 +75,7 @@ const nodeSettings = z.strictObject({
       place: 'shell',
       cost: 'medium',
       values: ['disc'],
-      write: () => 'rabbitmqctl change_cluster_node_type disc',
+      write: writeNodeType,
     },
   ),
   cookie: fact(

@@ -1,6 +1,7 @@
 /** Schema of the declarations at time 0, in the form of a `definitions.json`. */
 import * as z from 'zod';
 import { listServers, listUnboundKeys, listWiderPatterns } from '../settings/alternatives.ts';
+import { writeLimits, writeNewMembers } from '../settings/shell-commands.ts';
 import { findParameterSettings } from '../settings/link-keys.ts';
 import { exchangeArgumentSettings, policySettings, queueArgumentSettings } from '../settings/queue-keys.ts';
 import {
@@ -14,7 +15,7 @@ import {
   TO_QUORUM,
 } from '../settings/setting.ts';
 import { USER_EXCHANGE_TYPES } from '../../../model/world/rabbitmq/broker/exchange.ts';
-import { readField, toList } from '../text/document.ts';
+import { readField, toMap } from '../text/document.ts';
 import { formatFlowValue } from '../text/flow-text.ts';
 import {
   clusterName,
@@ -42,10 +43,11 @@ const table = fieldTable.default({});
 /** A limit; -1 means no limit. */
 const limit = setting(z.int().min(-1).max(1_000_000_000).optional(), {
   owner: 'operator',
-  place: 'parameter',
+  place: 'shell',
   cost: 'low',
   values: [UNSET],
   scale: 'up',
+  write: writeLimits,
 });
 
 const user = z.strictObject({
@@ -147,10 +149,6 @@ const queue = z.strictObject({
     ...TO_QUORUM,
     applies: ({ value, siblings }) =>
       value !== 'stream' && readField(siblings['arguments'], 'x-queue-type') === undefined,
-    needs: {
-      durable: true,
-      auto_delete: false,
-    },
     advice: 'make {name} a quorum queue',
     label: { quorum: 'a quorum queue' },
     write: () => 'x-queue-type: quorum',
@@ -184,10 +182,7 @@ const queue = z.strictObject({
       cost: 'low',
       values: listServers,
       advice: 'give {name} a member on every node',
-      write: (nodes) =>
-        toList(nodes)
-          .map((node) => `rabbitmq-queues grow rabbit@${formatFlowValue(node)} all`)
-          .join('; '),
+      write: writeNewMembers,
     },
   ),
   backlog: fact(
@@ -234,7 +229,13 @@ const policy = z.strictObject({
       .enum(['all', 'queues', 'exchanges', 'classic_queues', 'quorum_queues', 'streams'])
       .default('all')
       .describe('the kinds of queues or exchanges that the policy applies to'),
-    { ...IN_POLICY, values: ['all'], applies: ({ value }) => value !== 'queues' },
+    {
+      ...IN_POLICY,
+      values: ['all'],
+      applies: ({ value, siblings }) =>
+        value !==
+        (Object.keys(toMap(siblings['definition'])).join() === 'alternate-exchange' ? 'exchanges' : 'queues'),
+    },
   ),
   priority: setting(
     z.int().default(0).describe('if several policies match, the one with the highest priority applies'),

@@ -4,7 +4,8 @@
  *
  * A path consists of keys with dots between them. Some keys contain dots (`config.vm_memory_high_watermark.relative`,
  * `policies.ha.all.priority`); then the longest existing key counts. An element of a list is given by its number, from
- * 0, or by its `name`. `+` adds a new element at the end. The value `!unset` removes a key.
+ * 0, or by its `name`. `+` adds a new element at the end. The value `!unset` removes a key
+ * or an element.
  */
 import {
   isAlias,
@@ -154,8 +155,12 @@ export function setPath(
       }
       at += found?.length ?? 1;
       if (at === steps.length) {
-        if (removes) return { message: `"${path}": ${UNSET} removes a key, not a list entry` };
         keepRepeated(document, list.items[index]);
+        if (removes) {
+          namesOfLists.get(document)?.delete(list);
+          list.items.splice(index, 1);
+          return undefined;
+        }
         if (readName(list.items[index]) !== readName(value)) namesOfLists.get(document)?.delete(list);
         list.items[index] = value;
         return undefined;

@@ -2,7 +2,8 @@
 import { matches } from '../../../model/world/rabbitmq/broker/amqp/pattern.ts';
 import { toPlainName } from '../../../model/world/records/resource-name.ts';
 import { collectDeclarations } from '../declared.ts';
-import { type Data, readField } from '../text/document.ts';
+import { type Data, readField, toList } from '../text/document.ts';
+import { toFullNodeName } from './shell-commands.ts';
 import { getWorkloadQueues } from '../workload-clients.ts';
 import { isWritten, lacksMemory, listBacklogLimits, listEndpoints, readsStream } from './alternatives.ts';
 import {
@@ -43,6 +44,10 @@ function isMirrored({ siblings }: SettingContext): boolean {
 /** The exchanges that have bindings. Only these can stand in for a misspelt one. */
 function listBoundExchanges({ scenario }: SettingContext): readonly string[] {
   return [...new Set(scenario.topology.bindings.map(({ source }) => source))];
+}
+
+function isUnbound(context: SettingContext): boolean {
+  return typeof context.value === 'string' && !listBoundExchanges(context).includes(context.value);
 }
 
 /** The routing keys with which the dead-letter exchange reaches a queue. */
@@ -192,6 +197,8 @@ const mirroringKeys: Readonly<Record<string, QueueKey>> = {
       3: 'set {key} of {name} to 3',
       '*': 'add {value} to {key} of {name}',
     },
+    write: (value) =>
+      `ha-params: ${JSON.stringify(Array.isArray(value) ? toList(value).map(toFullNodeName) : value)}`,
     applies: isWritten,
   },
   'ha-sync-mode': {
@@ -227,14 +234,14 @@ export const policySettings: SettingsByKey = {
     needs: { overflow: 'reject-publish' },
   },
   'target-group-size': { ...IN_POLICY, values: [3, 5], applies: isWritten },
-  'alternate-exchange': { ...IN_POLICY, values: listBoundExchanges, applies: isWritten },
+  'alternate-exchange': { ...IN_POLICY, values: listBoundExchanges, applies: isUnbound },
   'federation-upstream': FACT,
   'federation-upstream-set': FACT,
   'federation-upstream-pattern': FACT,
 };
 
 export const exchangeArgumentSettings: SettingsByKey = {
-  'alternate-exchange': { ...IN_DECLARATION, values: listBoundExchanges, applies: isWritten },
+  'alternate-exchange': { ...IN_DECLARATION, values: listBoundExchanges, applies: isUnbound },
   'hash-header': FACT,
 };
 

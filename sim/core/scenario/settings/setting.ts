@@ -39,6 +39,12 @@ export type SettingPlace =
   | 'clients'
   | 'shell';
 
+export interface SettingEntry {
+  /** The setting's path for `--set`. */
+  readonly path: string;
+  readonly entryName: string;
+}
+
 export interface Setting {
   readonly owner: 'operator' | 'developer';
   /**
@@ -85,7 +91,7 @@ export interface Setting {
   /** For a protective timeout or bound: the drawback of raising a sound value, which only hides a fault. */
   readonly drawbackIfRaised?: string;
   /** The line for the real world. By default `KEY = VALUE` in `rabbitmq.conf`, and `KEY: VALUE` elsewhere. */
-  readonly write?: (value: Data, context: SettingContext) => string;
+  readonly write?: (value: Data, context: SettingContext, entry: SettingEntry) => string;
 }
 
 /** A key that nobody can change, because it describes the workload, the failure or the experiment. */

@@ -50,3 +50,8 @@ function readJson(command: string, at: number): string {
     return '';
   }
 }
+
+/** Quotes a word for a POSIX shell, if it needs quotes. */
+export function quoteShellWord(word: string): string {
+  return /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+}

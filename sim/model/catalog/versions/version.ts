@@ -58,6 +58,8 @@ export interface Version extends Behaviours {
   readonly unknownKeys: readonly string[];
   /** The key of `rabbitmq.conf` for the most channels of a connection. */
   readonly channelMaxKey: 'channel_max' | 'max_channels_per_connection';
+  /** The major version of `rabbitmqadmin`: 1 for as long as the management plugin ships it. */
+  readonly rabbitmqadmin: 1 | 2;
   /** The rules by which limits of memory and disk are read. */
   readonly limits: LimitReading;
 

@@ -4,7 +4,7 @@ import { findFix, parse, simulate } from '../../../../sim/app/api/index.ts';
 import { listCriticalFindings } from '../../../../sim/tools/review/rules/critical-findings.ts';
 import { describeScenario } from '../../../../sim/tools/review/rules/index.ts';
 import type { FindingLister } from '../../../../sim/core/experiments/engine-types.ts';
-import { listUpgrades } from '../../../../sim/core/fixes/recipes.ts';
+import { listUpgrades } from '../../../../sim/core/fixes/upgrade-edits.ts';
 import { text, scenario, findObjection } from '../../../core/fixes/gate-trials.ts';
 
 test('a change that brings a critical finding of audit is refused', () => {

@@ -1,5 +1,6 @@
 /** The keys that several kinds of workload share. */
 import * as z from 'zod';
+import { readField } from '../../text/document.ts';
 import { frameworkNames, isLeftToCode } from '../../frameworks/frameworks.ts';
 import { isWritten, listEndpoints } from '../../settings/alternatives.ts';
 import { queueArgumentSettings } from '../../settings/queue-keys.ts';
@@ -104,10 +105,8 @@ export const ownQueue = z.strictObject({
   type: setting(queueType.clone(), {
     ...IN_DECLARATION,
     ...TO_QUORUM,
-    needs: {
-      durable: true,
-    },
-    applies: ({ value }) => value !== 'stream',
+    applies: ({ value, siblings }) =>
+      value !== 'stream' && readField(siblings['arguments'], 'x-queue-type') === undefined,
     advice: 'let {name} declare a quorum queue',
     label: { quorum: 'a quorum queue' },
     write: () => 'x-queue-type: quorum',

@@ -1,11 +1,17 @@
 import type { AdviceLine } from '../../../../core/public/results.ts';
-import { quote } from '../../../../core/public/wording.ts';
+import {
+  findQuorumObstacle,
+  listRefusedArguments,
+  toQuorumArguments,
+} from '../../../../core/public/rabbitmq.ts';
+import { chooseVerb, formatShortList, list, quote } from '../../../../core/public/wording.ts';
 import { killed, nodeLost, createTarget } from '../trials/failures.ts';
 import { createFlow, rotateNodes, changeQueue } from '../trials/flow.ts';
 import { isRunning, knows, type Cluster, type ClusterQueue } from '../cluster/cluster.ts';
 import {
   concernQueues,
   groupAlike,
+  type Risk,
   type RuleCheck,
   estimateExposure,
   formatSubjectAndVerb,
@@ -14,6 +20,7 @@ import {
   SAFE_REPLICAS,
 } from '../rule.ts';
 import { COMMANDS_MAX, toVhostOption, toShellLine } from './fix-lines.ts';
+import { toExactPattern } from '../trials/queue-rows.ts';
 import { cutHoldingMessages } from '../trials/common-trials.ts';
 
 /** A node that is down this long is an outage, not a failover. */
@@ -60,6 +67,22 @@ function listUnreplicated({ nodes, queues }: Cluster): readonly ClusterQueue[] {
   );
 }
 
+const NAMES_MAX = 10;
+
+function adviseQuorum({ version }: Cluster, queues: readonly ClusterQueue[], advice: string): Risk['fix'] {
+  const obstacles = new Set(queues.flatMap((queue) => findQuorumObstacle(queue) ?? []));
+  const names = queues.filter((queue) => findQuorumObstacle(queue) !== null).map(({ name }) => quote(name));
+  const refused = new Set(queues.flatMap((queue) => listRefusedArguments(queue.arguments, version)));
+  const warning = ` Quorum queues do not support ${list([...obstacles])}, so ${formatShortList(names, NAMES_MAX)} cannot be converted unless ${chooseVerb(names, 'its', 'their')} clients can do without.`;
+  return {
+    summary: advice + (names.length === 0 ? '' : warning),
+    lines: ['x-queue-type: quorum', ...[...refused].map((key) => `# remove ${key}`)].map((text) => ({
+      place: 'queue',
+      text,
+    })),
+  };
+}
+
 /** A declaration in code is a finding on every deployment: a note, unless a cluster is known not to replicate it. */
 export const noteUnreplicatedQueue: RuleCheck = (cluster) => {
   const risky = new Set(
@@ -80,10 +103,7 @@ export const noteUnreplicatedQueue: RuleCheck = (cluster) => {
       'Such a queue lives on one node even in a cluster, unless the deployment makes quorum the default type, or mirrors it before RabbitMQ 4.0.',
     hazard: 'HAZ-48',
     ...concernQueues(cluster, queues),
-    fix: {
-      summary: 'On a cluster, use a quorum queue.',
-      lines: [{ place: 'queue', text: 'x-queue-type: quorum' }],
-    },
+    fix: adviseQuorum(cluster, queues, 'On a cluster, use a quorum queue.'),
     trials: [],
   }));
 };
@@ -111,11 +131,15 @@ export const checkUnreplicatedQueue: RuleCheck = (cluster) =>
       message: `${outranked}A classic queue lives on one node. While that node is down, the queue can neither accept nor deliver messages. If the node's disk is lost, so is the queue.${isPolicyIgnored ? ' This version of RabbitMQ has no mirroring, so the ha-mode policy has no effect.' : ''}`,
       hazard: 'HAZ-48',
       ...concernQueues(cluster, queues),
-      fix: {
-        summary: `${third} a quorum queue. A queue's type cannot be changed, so declare a new queue and move the messages with a shovel.`,
-        lines: [{ place: 'queue', text: 'x-queue-type: quorum' }],
-      },
-      trials: tryLosingOnlyCopy(cluster, queues[0], { type: 'quorum', arguments: {} }),
+      fix: adviseQuorum(
+        cluster,
+        queues,
+        `${third} a quorum queue. A queue's type cannot be changed, so declare a new queue and move the messages with a shovel.`,
+      ),
+      trials: tryLosingOnlyCopy(cluster, queues[0], {
+        type: 'quorum',
+        arguments: toQuorumArguments(queues[0].arguments, cluster.version),
+      }),
       explains: () => true,
     };
   });
@@ -175,7 +199,16 @@ function growLines(cluster: Cluster, queues: readonly ClusterQueue[]): readonly 
   const missing = (queue: ClusterQueue) => growReplicas(cluster, queue).slice(queue.replicas.length);
   if (!isStream && queues.length > COMMANDS_MAX)
     return [...new Set(queues.flatMap(missing))].map((node) =>
-      toShellLine('rabbitmq-queues', 'grow', fullName(node), 'all'),
+      toShellLine(
+        'rabbitmq-queues',
+        'grow',
+        fullName(node),
+        'all',
+        '--vhost-pattern',
+        toExactPattern([queues[0]!.vhost]),
+        '--queue-pattern',
+        toExactPattern(queues.filter((queue) => missing(queue).includes(node)).map(({ name }) => name)),
+      ),
     );
   const command = isStream ? ['rabbitmq-streams', 'add_replica'] : ['rabbitmq-queues', 'add_member'];
   return queues

@@ -1,13 +1,12 @@
 /** Which classic queues can become quorum queues, and the changes that do it. */
 import type { Change } from '../../../../core/public/fixes.ts';
+import { listRefusedArguments, toQuorumArguments } from '../../../../core/public/rabbitmq.ts';
+import { getVersion } from '../../../../core/public/versions.ts';
 import { type Scenario, getWorkloadClients } from '../../../../core/public/scenario.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import { chooseVerb, formatNounWithNames } from '../../../../core/public/wording.ts';
 import type { QueueDefinition } from '../cluster/definitions.ts';
 import { type HopObstacle, toQueuePath } from './obstacle.ts';
-
-/** Arguments that quorum queues refuse. */
-const classicOnly = ['x-max-priority', 'x-queue-mode', 'x-queue-version', 'x-queue-master-locator'];
 
 const withGlobalPrefetch = new WeakMap<Scenario, ReadonlySet<string>>();
 
@@ -29,7 +28,8 @@ export function planMigration(
   queues: readonly QueueDefinition[],
   scenario: Scenario,
 ): Required<Pick<HopObstacle, 'remedy' | 'copy' | 'changes' | 'migrates'>> {
-  const dropped = classicOnly.filter((key) => queues.some((queue) => key in queue.arguments));
+  const version = getVersion(scenario.rabbitmq);
+  const dropped = [...new Set(queues.flatMap((queue) => listRefusedArguments(queue.arguments, version)))];
   const without = dropped.length === 0 ? '' : ` without ${dropped.join(' or ')}`;
   const names = [...new Set(queues.map(({ shownName }) => shownName))];
   return {
@@ -40,7 +40,7 @@ export function planMigration(
   };
 }
 
-function asQuorumQueue(queue: QueueDefinition, { topology }: Scenario): readonly Change[] {
+function asQuorumQueue(queue: QueueDefinition, { topology, rabbitmq }: Scenario): readonly Change[] {
   const { declarer, writtenType, name, vhost, arguments: table } = queue;
   const index = topology.queues.findIndex((each) => each.name === name && each.vhost === vhost);
   const isDeclaredByClient = declarer !== undefined;
@@ -49,10 +49,9 @@ function asQuorumQueue(queue: QueueDefinition, { topology }: Scenario): readonly
   // A path by name would find the queue of the same name in another virtual host.
   const isAmbiguous = topology.queues.some((each) => each.name === name && each.vhost !== vhost);
   const path = !isDeclaredByClient && isAmbiguous ? `queues.${index}` : toQueuePath(queue);
-  const kept = Object.entries(table).filter(([key]) => !classicOnly.includes(key));
   return [
     ...(!isDeclaredByClient && writtenType !== undefined ? [{ path: `${path}.type`, value: 'quorum' }] : []),
-    { path: `${path}.arguments`, value: { ...Object.fromEntries(kept), 'x-queue-type': 'quorum' } },
+    { path: `${path}.arguments`, value: toQuorumArguments(table, getVersion(rabbitmq)) },
     ...(queue.durable ? [] : [{ path: `${path}.durable`, value: true }]),
   ];
 }

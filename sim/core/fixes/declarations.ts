@@ -1,0 +1,119 @@
+/** The places at which a scenario declares a queue. They have to agree, or the broker refuses a client with 406. */
+import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
+import { DEFAULT_VHOST, toResourceName } from '../../model/world/records/resource-name.ts';
+import { createHostClusterLookup } from '../scenario/declared.ts';
+import type { Queue, Scenario } from '../scenario/model.ts';
+import { type Data, type DataMap, isDataMap, toList, toMap } from '../scenario/text/document.ts';
+import { listClientSpecs } from '../scenario/workload-clients.ts';
+import { listOwnObjects } from '../scenario/workload-roles.ts';
+import { listPathSteps, toWrittenForm } from './sites.ts';
+
+export type NamedQueue = Pick<Queue, 'name' | 'vhost' | 'cluster' | 'arguments'>;
+
+export interface WrittenDeclaration {
+  /** The path of `fields`, for `--set`. */
+  readonly path: string;
+  readonly fields: DataMap;
+  /** True for an entry of `queues`, and false for a client's `declare`. */
+  readonly isListed: boolean;
+  readonly queues: readonly NamedQueue[];
+}
+
+export function toQueueId({ cluster = '', vhost, name }: Omit<NamedQueue, 'arguments'>): string {
+  return `${cluster} ${toResourceName(vhost, name)}`;
+}
+
+/** Each queue once, whether the scenario lists it, or a client or its framework declares it. */
+export function listNamedQueues(scenario: Scenario): readonly NamedQueue[] {
+  const findCluster = createHostClusterLookup(scenario);
+  const ofClients = scenario.workloads.flatMap(listClientSpecs).flatMap((spec) => {
+    const cluster = findCluster(spec.via[0]!.name);
+    return listOwnObjects(spec)
+      .queues.filter(({ exclusive }) => !exclusive)
+      .map(({ queue, arguments: table }) => ({
+        name: queue,
+        vhost: spec.vhost ?? DEFAULT_VHOST,
+        arguments: table,
+        ...(cluster !== '' && { cluster }),
+      }));
+  });
+  const byId = new Map<string, NamedQueue>();
+  for (const queue of [...scenario.topology.queues, ...ofClients])
+    getOrInsert(byId, toQueueId(queue), () => queue);
+  return [...byId.values()];
+}
+
+const knownGroups = new WeakMap<Scenario, ReadonlyMap<string, readonly WrittenDeclaration[]>>();
+
+/** For the path of each declaration, all that have to change together. One client may declare several queues. */
+export function groupDeclarations(scenario: Scenario): ReadonlyMap<string, readonly WrittenDeclaration[]> {
+  return getOrInsert(knownGroups, scenario, () => {
+    const all = listDeclarations(scenario);
+    const byQueue = new Map<string, WrittenDeclaration[]>();
+    for (const each of all)
+      for (const queue of each.queues) getOrInsert(byQueue, toQueueId(queue), () => []).push(each);
+    const groups = new Map<string, readonly WrittenDeclaration[]>();
+    for (const first of all) {
+      if (groups.has(first.path)) continue;
+      const found = new Set([first]);
+      for (const { queues } of found)
+        for (const other of queues.flatMap((queue) => byQueue.get(toQueueId(queue))!)) found.add(other);
+      const group = [...found];
+      for (const { path } of group) groups.set(path, group);
+    }
+    return groups;
+  });
+}
+
+function listDeclarations(scenario: Scenario): readonly WrittenDeclaration[] {
+  const written = toWrittenForm(scenario);
+  const findCluster = createHostClusterLookup(scenario);
+  const hosts = new Map(scenario.workloads.map(({ name, via }) => [name, via[0]!.name]));
+  const listRows = (key: string) => {
+    const rows = toList(written[key]);
+    return listPathSteps(rows).map((step, index) => ({ path: `${key}.${step}`, row: toMap(rows[index]) }));
+  };
+  const nameQueues = (names: Data | undefined, { vhost }: DataMap, fields: DataMap, host = '') => {
+    const cluster = findCluster(host || scenario.nodes[0]!.name);
+    return toTexts(names).map((name) => ({
+      name,
+      vhost: toTexts(vhost)[0] ?? DEFAULT_VHOST,
+      arguments: toMap(fields['arguments']),
+      ...(cluster !== '' && { cluster }),
+    }));
+  };
+  const listed = listRows('queues').map(({ path, row }) => {
+    const nodes = toTexts(row['cluster']).map((name) =>
+      scenario.nodes.find(({ cluster }) => cluster === name),
+    );
+    const queues = (nodes.length === 0 ? [undefined] : nodes).flatMap((node) =>
+      nameQueues(row['name'], row, row, node?.name),
+    );
+    return { path, fields: row, isListed: true, queues };
+  });
+  const ofClients = listRows('workloads').flatMap(({ path, row }) =>
+    Object.entries(row).flatMap(([kind, value]) => {
+      const client = toMap(value);
+      const host = hosts.get(toTexts(row['name'])[0] ?? '');
+      const parts = [
+        [kind, client],
+        [`${kind}.publish`, toMap(client['publish'])],
+      ] as const;
+      return parts.flatMap(([key, { declare: fields, queue, routing_key: routingKeys }]) =>
+        isDataMap(fields)
+          ? {
+              path: `${path}.${key}.declare`,
+              fields,
+              isListed: false,
+              queues: nameQueues(queue ?? routingKeys, client, fields, host),
+            }
+          : [],
+      );
+    }),
+  );
+  return [...listed, ...ofClients];
+}
+
+function toTexts(data: Data | undefined): readonly string[] {
+  return [data].flat().filter((each) => typeof each === 'string');
+}

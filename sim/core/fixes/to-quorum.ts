@@ -1,0 +1,160 @@
+/** Converts a queue of a scenario to a quorum queue: every declaration of it, and its policy. */
+import { getVersion } from '../../model/catalog/versions/versions.ts';
+import { getOrInsert, groupBy } from '../../model/kernel/get-or-insert.ts';
+import { formatDisplayName } from '../../model/world/records/resource-name.ts';
+import { formatShortList, list, quote } from '../analysis/words/phrases.ts';
+import { formatShellCommand, selectVhost } from '../scenario/settings/shell-commands.ts';
+import type { Policy, Scenario } from '../scenario/model.ts';
+import { findQuorumObstacle, listRefusedArguments } from '../scenario/predictions/quorum-conversion.ts';
+import { findPolicy } from '../scenario/queries/queue-policy.ts';
+import { UNSET } from '../scenario/settings/setting.ts';
+import { toMap } from '../scenario/text/document.ts';
+import type { Change } from './change.ts';
+import {
+  groupDeclarations,
+  listNamedQueues,
+  type NamedQueue,
+  toQueueId,
+  type WrittenDeclaration,
+} from './declarations.ts';
+import type { Edit, Edits } from './edit.ts';
+import { isMirroringKey, listClassicKeys, toPolicyPath } from './policies.ts';
+import { type SettingSite, toWrittenForm } from './sites.ts';
+
+export const QUEUE_TYPE_KEYS = ['type', 'x-queue-type'];
+const TYPE_PATH = /\.(?:type|arguments\.x-queue-type)$/;
+const NAMES_MAX = 10;
+
+/** Empty unless the site is the type of a queue. */
+function findGroup({ path, context }: SettingSite): readonly WrittenDeclaration[] {
+  return TYPE_PATH.test(path)
+    ? (groupDeclarations(context.scenario).get(path.replace(TYPE_PATH, '')) ?? [])
+    : [];
+}
+
+function findObstacle({ fields }: WrittenDeclaration): string | null {
+  const { auto_delete: autoDelete, exclusive, arguments: table } = fields;
+  return findQuorumObstacle({
+    autoDelete: autoDelete === true,
+    exclusive: exclusive === true,
+    arguments: toMap(table),
+  });
+}
+
+function isClassic({ fields }: WrittenDeclaration): boolean {
+  return (fields['type'] ?? toMap(fields['arguments'])['x-queue-type'] ?? 'classic') === 'classic';
+}
+
+/** True for the type of a queue that cannot be converted, and for a client's that changes with the listed queue. */
+export function isTypeWithheld(site: SettingSite): boolean {
+  const isOfClient = site.path.startsWith('workloads.');
+  return findGroup(site).some(
+    (each) => findObstacle(each) !== null || (isOfClient && each.isListed && isClassic(each)),
+  );
+}
+
+/** Adds to the edit of a queue's type everything that has to change with it. Other edits stay as they are. */
+export function completeConversion(site: SettingSite, edit: Edit): Edit {
+  const { scenario } = site.context;
+  const group = findGroup(site).filter(isClassic);
+  if (group.length === 0) return edit;
+  const listRefused = ({ fields }: WrittenDeclaration): readonly string[] =>
+    listRefusedArguments(toMap(fields['arguments']), getVersion(scenario.rabbitmq));
+  const isTransient = ({ fields, isListed }: WrittenDeclaration): boolean => !(fields['durable'] ?? isListed);
+  const changes = group.flatMap((each): readonly Change[] => {
+    const { path, fields } = each;
+    const key = 'x-queue-type' in toMap(fields['arguments']) ? 'arguments.x-queue-type' : 'type';
+    return [
+      { path: `${path}.${key}`, value: 'quorum' },
+      ...(isTransient(each) ? [{ path: `${path}.durable`, value: true }] : []),
+      ...listRefused(each).map((name) => ({ path: `${path}.arguments.${name}`, value: UNSET })),
+    ];
+  });
+  const refused = [...new Set(group.flatMap(listRefused))];
+  const durable = group.some(isTransient) ? ['durable: true'] : [];
+  const remarks = [
+    ...durable.map((text) => `with ${text}`),
+    ...(refused.length > 0 ? [`without ${list(refused)}`] : []),
+    ...(group.length > 1 ? ['in every declaration'] : []),
+  ];
+  const texts = [...durable, ...refused.map((name) => `# remove ${name}`)];
+  const queues = group.flatMap((each) => each.queues);
+  return [...groupBy(queues, (queue) => findPolicy(scenario, queue))].reduce<Edit>(
+    (sofar, [policy, own]) => (policy === undefined ? sofar : leavePolicy(scenario, sofar, policy, own)),
+    {
+      ...edit,
+      changes,
+      instruction: edit.instruction + (remarks.length === 0 ? '' : ` (${remarks.join(', ')})`),
+      lines: [...edit.lines, ...texts.map((text) => ({ place: 'queue', text }) as const)],
+    },
+  );
+}
+
+const policyUsers = new WeakMap<Scenario, ReadonlyMap<Policy | undefined, readonly NamedQueue[]>>();
+
+/** A quorum queue ignores all of a policy that has keys of classic queues, so these go if the policy has others. */
+function leavePolicy(scenario: Scenario, edit: Edit, policy: Policy, queues: readonly NamedQueue[]): Edit {
+  const keys = listClassicKeys(scenario, policy);
+  if (keys.length === 0) return edit;
+  const path = toPolicyPath(scenario, policy);
+  if (keys.length < Object.keys(policy.definition).length)
+    return {
+      ...edit,
+      instruction: `${edit.instruction} (without ${list(keys)} in policy "${policy.name}")`,
+      changes: [...edit.changes, ...keys.map((key) => ({ path: `${path}.definition.${key}`, value: UNSET }))],
+      lines: [...edit.lines, ...keys.map((key) => ({ place: 'policy', text: `# remove ${key}` }) as const)],
+    };
+  // A scenario cannot take a policy out of an imported file, or out of one of several clusters.
+  const isRemovable =
+    !('definitions' in toWrittenForm(scenario)) &&
+    new Set(scenario.nodes.map(({ cluster }) => cluster)).size === 1;
+  if (
+    !keys.some(isMirroringKey) ||
+    !isRemovable ||
+    Object.keys(scenario.matrix).some((axis) => axis.startsWith('policies'))
+  )
+    return edit;
+  const users = getOrInsert(policyUsers, scenario, () =>
+    groupBy(listNamedQueues(scenario), (queue) => findPolicy(scenario, queue)),
+  );
+  const command = formatShellCommand(
+    'rabbitmqctl',
+    'clear_policy',
+    ...selectVhost(policy.vhost),
+    policy.name,
+  );
+  const left = {
+    path,
+    index: scenario.topology.policies.indexOf(policy),
+    queues: queues.map(toQueueId),
+    userCount: users.get(policy)?.length ?? 0,
+    line: { place: 'shell', text: `${command} # once no classic queue needs it` },
+  } as const;
+  return { ...edit, leftPolicies: [...(edit.leftPolicies ?? []), left] };
+}
+
+/** For advice that converts queues: those that have to stay classic queues. Empty if there are none. */
+export function describeUnconvertible(
+  fixed: Scenario,
+  edits: Edits,
+  expand: (names: readonly string[]) => readonly string[],
+): string {
+  if (
+    !edits.some(({ changes }) =>
+      changes.some(({ path, value }) => value === 'quorum' && TYPE_PATH.test(path)),
+    )
+  )
+    return '';
+  // Nobody expects an exclusive queue to outlive its connection.
+  const declarations = [...new Set(groupDeclarations(fixed).values())]
+    .flat()
+    .filter(({ fields }) => fields['exclusive'] !== true);
+  const parts = [...groupBy(declarations, findObstacle)].flatMap(([obstacle, own]) => {
+    if (obstacle === null) return [];
+    const names = own.flatMap(({ queues }) =>
+      queues.map(({ vhost, name }) => formatDisplayName(vhost, name)),
+    );
+    return `${formatShortList(expand([...new Set(names)]).map(quote), NAMES_MAX)} (${obstacle})`;
+  });
+  return parts.length === 0 ? '' : `Cannot be converted: ${parts.join('; ')}.`;
+}

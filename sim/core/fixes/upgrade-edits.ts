@@ -1,0 +1,49 @@
+/** A later version of RabbitMQ as a fix. */
+import { findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
+import { getVersion, versions } from '../../model/catalog/versions/versions.ts';
+import { list, quoteFew } from '../analysis/words/phrases.ts';
+import type { Scenario } from '../scenario/model.ts';
+import { findPolicy } from '../scenario/queries/queue-policy.ts';
+import { createEdit, type Edits, joinEffects } from './edit.ts';
+import { listEdits } from './setting-edits.ts';
+import { listSites } from './sites.ts';
+import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
+
+export function rehearsesUpgrade({ chaos }: Scenario): boolean {
+  return chaos.some(({ action }) => action.verb === 'upgrade');
+}
+
+/** The later series, the oldest first. Each comes with its path, and with the migration of mirrored queues. */
+export function listUpgrades(scenario: Scenario): Edits {
+  // A scenario that rehearses an upgrade starts from the version that the cluster has.
+  if (rehearsesUpgrade(scenario)) return [];
+  const own = getVersion(scenario.rabbitmq);
+  const migration = own.mirrorsQueues ? migrateMirroredQueues(scenario) : [];
+  const migrated = quoteFew([...new Set(migration.map(({ entryName }) => entryName))], 'queues');
+  return versions
+    .slice(versions.findIndex(({ name }) => name === own.name) + 1)
+    .map(({ name, mirrorsQueues }) => {
+      const before = mirrorsQueues ? [] : migration;
+      const effects = joinEffects(before);
+      const between = findUpgradePath(own.name, name)?.slice(0, -1) ?? [];
+      const first = before.length === 0 ? '' : `migrate ${migrated} from mirroring to quorum queues, then `;
+      return createEdit({
+        target: 'rabbitmq',
+        label: `RabbitMQ ${name}`,
+        instruction: `${first}upgrade to RabbitMQ ${name}${between.length === 0 ? '' : ` (through ${list(between)})`}`,
+        ...effects,
+        changes: [...effects.changes, { path: 'rabbitmq', value: name }],
+        cost: 'high',
+      });
+    });
+}
+
+function migrateMirroredQueues(scenario: Scenario): Edits {
+  const mirrored = scenario.topology.queues
+    .filter((queue) => findPolicy(scenario, queue)?.definition['ha-mode'] !== undefined)
+    .map(({ name }) => name);
+  return (mirrored.length === 0 ? [] : listSites(scenario, []))
+    .filter(({ context, entryName }) => QUEUE_TYPE_KEYS.includes(context.key) && mirrored.includes(entryName))
+    .filter(({ path }) => path.startsWith('queues.'))
+    .flatMap((site) => listEdits(site).edits);
+}

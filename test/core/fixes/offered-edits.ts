@@ -1,0 +1,23 @@
+/** The edits that the search would try, without a search. */
+import type { RecipeName } from '../../../sim/model/catalog/rules/preventions.ts';
+import { listNamedQueues } from '../../../sim/core/fixes/declarations.ts';
+import type { Edits } from '../../../sim/core/fixes/edit.ts';
+import { applyRecipe } from '../../../sim/core/fixes/recipes.ts';
+import { listEdits } from '../../../sim/core/fixes/setting-edits.ts';
+import { listSites } from '../../../sim/core/fixes/sites.ts';
+import type { TriedRun } from '../../../sim/core/fixes/trials.ts';
+import type { Scenario } from '../../../sim/core/scenario/model.ts';
+
+/** The last choice of each matching setting, which is a new value wherever there is one. */
+export function offerSettings(scenario: Scenario, paths: RegExp): Edits {
+  return listSites(scenario, ['disk'])
+    .filter(({ path }) => paths.test(path))
+    .flatMap((site) => listEdits(site).edits.slice(-1));
+}
+
+const POISONED = { result: { messages: { redelivered: 1 }, work: { gone: 1, groups: [{ poison: true }] } } };
+
+export function offerRecipe(scenario: Scenario, name: RecipeName, ...queues: readonly string[]): Edits {
+  const affected = new Set(queues.length > 0 ? queues : listNamedQueues(scenario).map((queue) => queue.name));
+  return applyRecipe(name, { scenario, run: POISONED as unknown as TriedRun, affected, edits: [] })[0]!;
+}
