@@ -16,6 +16,7 @@ export {
 } from '../../model/world/records/resource-name.ts';
 
 // rabbitmq.conf
+export { QUORUM_SIZE } from '../../model/catalog/versions/defaults.ts';
 export { classifySetting } from '../scenario/queries/classify-setting.ts';
 export { isBareUnit, parseInformationUnit } from '../scenario/build/rabbitmq-sizes.ts';
 export { formatConfLines } from '../scenario/generators/format-conf.ts';

@@ -37,7 +37,12 @@ export function formatRabbitmqConf(
 /** Text of `advanced.config`, for settings that need Erlang terms. */
 export function formatAdvancedConfig(
   { netTicktimeUs }: Pick<Scenario, 'netTicktimeUs'>,
-  { channelOperationTimeoutUs, deadLetterConfirmTimeoutUs: confirmTimeoutUs, unmodelled }: BrokerConfig,
+  {
+    channelOperationTimeoutUs,
+    deadLetterConfirmTimeoutUs: confirmTimeoutUs,
+    quorumClusterSize,
+    unmodelled,
+  }: BrokerConfig,
   shovels: readonly StaticShovel[] = [],
 ): string {
   const kernel = `{kernel, [{net_ticktime, ${toSeconds(netTicktimeUs)}}]}`;
@@ -46,6 +51,7 @@ export function formatAdvancedConfig(
     ...(confirmTimeoutUs === undefined
       ? []
       : [`{dead_letter_worker_publisher_confirm_timeout, ${toMilliseconds(confirmTimeoutUs)}}`]),
+    ...(quorumClusterSize === undefined ? [] : [`{quorum_cluster_size, ${quorumClusterSize}}`]),
     ...Object.entries(unmodelled)
       .filter(([key]) => classifySetting(key).kind === 'advanced')
       .map(

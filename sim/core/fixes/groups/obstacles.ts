@@ -76,6 +76,7 @@ function hasChosenReplicas(scenario: Scenario): boolean {
   ];
   const sizes = [
     ...(types.some((type) => type !== 'classic') ? [USUAL_REPLICAS] : []),
+    ...nodes.flatMap(({ config }) => config.quorumClusterSize ?? []),
     ...collectValues(scenario, 'quorum-initial-group-size', 'initial-cluster-size', 'target-group-size'),
     ...topology.policies.flatMap(({ definition }) =>
       definition['ha-mode'] === 'exactly' ? [definition['ha-params']] : [],

@@ -10,7 +10,12 @@ import {
 } from '../settings/rabbitmq-conf.ts';
 import { formatValue } from '../values/values.ts';
 import { findMeantWord } from '../text/suggest.ts';
-import { RELAXED_CHECKS_KEY, segmentKeys, walKeys } from '../../../model/catalog/versions/defaults.ts';
+import {
+  QUORUM_SIZE,
+  RELAXED_CHECKS_KEY,
+  segmentKeys,
+  walKeys,
+} from '../../../model/catalog/versions/defaults.ts';
 import type { LimitReading } from '../../../model/catalog/versions/version.ts';
 import { optionsOf40 } from '../../../model/catalog/versions/queue-options.ts';
 import { describeAllowedValues } from '../settings/value-kind.ts';
@@ -65,6 +70,7 @@ function proportion(set: (share: number) => ConfigPatch): ConfigReader {
 
 const locators: readonly MasterLocator[] = ['client-local', 'min-masters', 'random'];
 
+const quorumSize = whole('a positive integer', 1, (quorumClusterSize) => ({ quorumClusterSize }));
 const channelMax = whole('an integer (0 for unlimited)', 0, (channelMax) => ({ channelMax }));
 const consumerTimeout = milliseconds('consumerTimeoutUs');
 const syncBatchSize = whole(
@@ -158,6 +164,7 @@ const readers: ReadonlyMap<string, ConfigReader> = new Map<string, ConfigReader>
     RELAXED_CHECKS_KEY,
     (value) => (typeof value === 'boolean' ? { relaxesRedeclaration: value } : 'true or false'),
   ],
+  [QUORUM_SIZE.key, quorumSize],
   ['cluster_queue_limit', createClusterLimitReader('clusterQueueLimit')],
   ['cluster_exchange_limit', createClusterLimitReader('clusterExchangeLimit')],
   ['cluster_name', (value) => (value === '' ? 'a name' : { clusterName: String(value) })],
@@ -167,6 +174,7 @@ export const modelledSettings: readonly string[] = [...readers.keys()];
 
 /** Settings of the `rabbit` application that can only be set in advanced.config. */
 const advancedReaders: ReadonlyMap<string, ConfigReader> = new Map([
+  [QUORUM_SIZE.advancedKey, quorumSize],
   ['channel_operation_timeout', milliseconds('channelOperationTimeoutUs')],
   ['dead_letter_worker_publisher_confirm_timeout', milliseconds('deadLetterConfirmTimeoutUs')],
 ]);

@@ -1,5 +1,10 @@
 /** Declarations of the keys of `rabbitmq.conf` and `advanced.config`. `build/config.ts` reads them. */
-import { segmentKeys, RELAXED_CHECKS_KEY, walKeys } from '../../../model/catalog/versions/defaults.ts';
+import {
+  QUORUM_SIZE,
+  segmentKeys,
+  RELAXED_CHECKS_KEY,
+  walKeys,
+} from '../../../model/catalog/versions/defaults.ts';
 import { permittableFeatures } from '../../../model/world/rabbitmq/broker/deprecated-features.ts';
 import { type Data, toMap } from '../text/document.ts';
 import { listDeniedFeatures } from './rabbitmq-conf.ts';
@@ -19,6 +24,13 @@ import {
 const tuned: Setting = { ...IN_CONF, values: [UNSET], scale: 'both' };
 const limit: Setting = { ...IN_CONF, values: [UNSET], scale: 'up' };
 const restored: Setting = { ...IN_CONF, values: [UNSET] };
+const quorumSize: Setting = {
+  ...IN_CONF,
+  values: [3, 5],
+  recommended: { min: 3 },
+  applies: isWritten,
+  drawback: 'existing queues keep their members until you grow them',
+};
 
 const LOWER_DISK_LIMIT = 'with a lower limit, the disk can fill up before the alarm blocks publishers';
 
@@ -122,6 +134,7 @@ export const confSettings: SettingsByKey = {
     { ...IN_CONF, values: [true], applies: (context) => context.value === false || isFeatureWanted(context) },
   ),
   [RELAXED_CHECKS_KEY]: { ...IN_CONF, values: [true], applies: ({ value }) => value === false },
+  [QUORUM_SIZE.key]: quorumSize,
   cluster_queue_limit: limit,
   cluster_exchange_limit: limit,
   cluster_name: {
@@ -141,7 +154,10 @@ export function findNodeSettings({ value }: SettingContext): SettingsByKey {
   return Object.fromEntries(Object.entries(confSettings).filter(([key]) => key in toMap(value)));
 }
 
-export const advancedConfigSettings: SettingsByKey = declareAll(
-  ['channel_operation_timeout', 'dead_letter_worker_publisher_confirm_timeout'],
-  { ...tuned, ...IN_ADVANCED_CONFIG },
-);
+export const advancedConfigSettings: SettingsByKey = {
+  ...declareAll(['channel_operation_timeout', 'dead_letter_worker_publisher_confirm_timeout'], {
+    ...tuned,
+    ...IN_ADVANCED_CONFIG,
+  }),
+  [QUORUM_SIZE.advancedKey]: { ...quorumSize, ...IN_ADVANCED_CONFIG },
+};

@@ -19,7 +19,7 @@ export const advancedKeys: readonly string[] = (
   'autoheal_state_transition_timeout channel_tick_interval default_consumer_prefetch feature_flags_file ' +
   'lazy_queue_explicit_gc_run_operation_threshold msg_store_credit_disc_bound msg_store_file_size_limit ' +
   'msg_store_io_batch_size msg_store_shutdown_timeout queue_explicit_gc_run_operation_threshold ' +
-  'queue_index_max_journal_entries quorum_cluster_size quorum_commands_soft_limit quorum_tick_interval ' +
+  'queue_index_max_journal_entries quorum_commands_soft_limit quorum_tick_interval ' +
   'slave_wait_timeout trace_vhosts tracking_execution_timeout'
 ).split(' ');
 

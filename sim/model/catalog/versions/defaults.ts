@@ -4,6 +4,13 @@ import type { DeprecatedFeature } from './version.ts';
 
 export const RELAXED_CHECKS_KEY = 'quorum_queue.property_equivalence.relaxed_checks_on_redeclaration';
 
+/** The number of members of a new quorum queue: its key in each configuration file, and its default. */
+export const QUORUM_SIZE = {
+  key: 'quorum_queue.initial_cluster_size',
+  advancedKey: 'quorum_cluster_size',
+  usual: 3,
+} as const;
+
 export type MasterLocator = 'client-local' | 'min-masters' | 'random';
 export type LeaderLocator = 'client-local' | 'balanced';
 
@@ -101,6 +108,8 @@ export interface BrokerDefaults {
   readonly deniedFeatures?: readonly DeprecatedFeature[];
   /** The deprecated features that the user permits (true) or denies (false), whatever the version does by default. */
   readonly permits?: Readonly<Partial<Record<DeprecatedFeature, boolean>>>;
+  /** Absent: `QUORUM_SIZE.usual`. */
+  readonly quorumClusterSize?: number;
   /** The most queues, and the most exchanges, of the whole cluster. Absent: no limit. */
   readonly clusterQueueLimit?: number;
   readonly clusterExchangeLimit?: number;

@@ -7,7 +7,7 @@
  */
 import { readBehaviours, type Behaviours } from './behaviours.ts';
 import { settings } from './behaviours/settings.ts';
-import { RELAXED_CHECKS_KEY, type BrokerDefaults } from './defaults.ts';
+import { QUORUM_SIZE, RELAXED_CHECKS_KEY, type BrokerDefaults } from './defaults.ts';
 import { footprints } from './footprint.ts';
 import { HASHED_IN_3, HASHED_IN_40, HASHED_IN_42, toHashedDefaults } from './hashed-defaults.ts';
 import { metricsOf } from './metrics-features.ts';
@@ -141,7 +141,7 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
     standsFor: ['3.8', '3.9'],
     metadataStore: 'mnesia',
     configKeys: 3,
-    unknownKeys: ['cluster_queue_limit', 'cluster_exchange_limit', RELAXED_CHECKS_KEY],
+    unknownKeys: ['cluster_queue_limit', 'cluster_exchange_limit', RELAXED_CHECKS_KEY, QUORUM_SIZE.key],
     channelMaxKey: 'channel_max',
     rabbitmqadmin: 1,
     // The last patches of 3.10 prefer the absolute limit, too. 3.10 stands for the patches before them.
@@ -160,7 +160,7 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
     standsFor: [],
     metadataStore: 'mnesia',
     configKeys: 3,
-    unknownKeys: ['cluster_queue_limit', 'cluster_exchange_limit'],
+    unknownKeys: ['cluster_queue_limit', 'cluster_exchange_limit', QUORUM_SIZE.key],
     channelMaxKey: 'channel_max',
     rabbitmqadmin: 1,
     limits: { bareUnit: 1_024, preferred: 'absolute' },
@@ -179,7 +179,7 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
     standsFor: [],
     metadataStore: 'mnesia',
     configKeys: 3,
-    unknownKeys: ['cluster_queue_limit', 'cluster_exchange_limit'],
+    unknownKeys: ['cluster_queue_limit', 'cluster_exchange_limit', QUORUM_SIZE.key],
     channelMaxKey: 'channel_max',
     rabbitmqadmin: 1,
     limits: { bareUnit: 1_024, preferred: 'absolute' },
@@ -197,7 +197,7 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
     standsFor: [],
     metadataStore: 'mnesia',
     configKeys: 3,
-    unknownKeys: ['cluster_exchange_limit'],
+    unknownKeys: ['cluster_exchange_limit', QUORUM_SIZE.key],
     channelMaxKey: 'channel_max',
     rabbitmqadmin: 1,
     limits: { bareUnit: 1_000, preferred: 'absolute' },
@@ -215,7 +215,7 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
     standsFor: [],
     metadataStore: 'mnesia',
     configKeys: 4,
-    unknownKeys: ['cluster_exchange_limit'],
+    unknownKeys: ['cluster_exchange_limit', QUORUM_SIZE.key],
     channelMaxKey: 'channel_max',
     rabbitmqadmin: 1,
     limits: { bareUnit: 1_000, preferred: 'absolute' },

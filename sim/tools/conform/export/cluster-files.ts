@@ -63,6 +63,7 @@ function exportErlangFiles(
   const needsTerms =
     shovels.length > 0 ||
     config.channelOperationTimeoutUs !== defaultOperationTimeoutUs ||
+    config.quorumClusterSize !== undefined ||
     config.deadLetterConfirmTimeoutUs !== undefined ||
     Object.keys(config.unmodelled).some((name) => classifySetting(name).kind === 'advanced');
   return [

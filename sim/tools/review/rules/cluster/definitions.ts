@@ -13,6 +13,7 @@ import {
   PatternError,
   toResourceName,
   createQueueResolver,
+  QUORUM_SIZE,
 } from '../../../../core/public/rabbitmq.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import type { Version } from '../../../../core/public/versions.ts';
@@ -142,4 +143,10 @@ export function findSetting({ definitions }: Cluster, key: string): string | und
 
 export function setsKey({ fields }: DefinitionEntry, key: string): boolean {
   return key in toMap(fields['definition']);
+}
+
+/** The number of members that the nodes give a quorum queue which asks for none. */
+export function findQuorumSize({ settings }: Pick<ClusterDefinitions, 'settings'>): number {
+  const own = settings.findLast(({ key }) => key === QUORUM_SIZE.key || key === QUORUM_SIZE.advancedKey);
+  return Number(own?.value) || QUORUM_SIZE.usual;
 }

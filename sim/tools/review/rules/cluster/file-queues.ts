@@ -14,6 +14,7 @@ import {
   type ClusterSetting,
   type DefinitionEntry,
   findExportedRelease,
+  findQuorumSize,
   hasKnownPattern,
   type DefinedQueue,
   resolveDefinitions,
@@ -51,9 +52,10 @@ export function collectDefinitions(
 
 export function collectQueues(
   files: ProjectCluster | null,
-  { queues, policies }: ClusterDefinitions,
+  definitions: ClusterDefinitions,
   placement: Pick<Cluster, 'nodes' | 'version'>,
 ): readonly ClusterQueue[] {
+  const { queues, policies } = definitions;
   const ofUsers = policies.filter((policy) => policy.isOperatorPolicy !== true && hasKnownPattern(policy));
   const findOutranked = createOutrankedPolicyFinder(ofUsers.map(({ fields }) => fields));
   const findDeadLetterQueue = createDeadLetterFinder(files?.declared.bindings.map(({ fields }) => fields));
@@ -64,7 +66,7 @@ export function collectQueues(
       return {
         ...queue,
         durable: queue.durable || type !== 'classic',
-        replicas: placeReplicas(queue, undefined, placement),
+        replicas: placeReplicas(queue, undefined, placement, findQuorumSize(definitions)),
         isSynchronised: true,
         persistentBacklog: 0,
         transientBacklog: 0,

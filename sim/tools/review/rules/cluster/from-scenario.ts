@@ -6,7 +6,7 @@ import { toResourceName } from '../../../../core/public/rabbitmq.ts';
 import { chooseMetadataStore, listClusters, type Scenario } from '../../../../core/public/scenario.ts';
 import { DEFAULT_VERSION, getVersion } from '../../../../core/public/versions.ts';
 import { createDefaultOrigin, readAt } from '../../readers/value-origin.ts';
-import type { ClusterDefinitions } from './definitions.ts';
+import { type ClusterDefinitions, findQuorumSize } from './definitions.ts';
 import { collectWrittenDefinitions, type WrittenScenario } from './written-scenario.ts';
 import { addWorkloads } from './from-workloads.ts';
 import {
@@ -17,8 +17,6 @@ import {
   toText,
 } from './scenario-data.ts';
 import { type Cluster, type ClusterQueue, type ModelledCluster, NO_TARGET } from './cluster.ts';
-
-const USUAL_MEMBERS = 3;
 
 export function describeScenario(name: string, scenario: Scenario): ModelledCluster {
   const file = readSourceData(scenario);
@@ -123,7 +121,8 @@ function buildQueues(
     const model = models.get(key);
     if (seen.has(key) || queue.exclusive || isTemporaryName(name) || model?.cluster !== undefined) return [];
     seen.add(key);
-    const replicas = model?.members ?? placeReplicas(queue, model?.declareOn, cluster);
+    const replicas =
+      model?.members ?? placeReplicas(queue, model?.declareOn, cluster, findQuorumSize(definitions));
     return {
       name,
       vhost,
@@ -152,11 +151,12 @@ export function placeReplicas(
   { type, settings }: Pick<ClusterQueue, 'type' | 'settings'>,
   leader: string | undefined,
   { nodes, version }: Placement,
+  quorumSize: number,
 ): string[] {
   const first = Math.max(0, nodes.indexOf(leader ?? ''));
   const inOrder = [...nodes.slice(first), ...nodes.slice(0, first)];
   const some = (count: unknown): string[] => inOrder.slice(0, Math.max(1, Number(count) || 1));
-  if (type === 'quorum') return some(settings['quorum-initial-group-size'] ?? USUAL_MEMBERS);
+  if (type === 'quorum') return some(settings['quorum-initial-group-size'] ?? quorumSize);
   if (type === 'stream') return some(settings['initial-cluster-size'] ?? nodes.length);
   const { 'ha-mode': mode, 'ha-params': params } = settings;
   if (mode === undefined || !version.mirrorsQueues) return some(1);

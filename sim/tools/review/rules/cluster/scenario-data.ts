@@ -15,11 +15,17 @@ const CLUSTER_KEYS = [
 ];
 
 /** Proofs choose their own placement, queue types and heartbeats, and their load says nothing about resources. */
-const IRRELEVANT_SETTING = /locator$|^default_queue_type$|^cluster_name$|^heartbeat$|memory|^disk_free_limit/;
+const IRRELEVANT_SETTING =
+  /locator$|^quorum.*_cluster_size$|^default_queue_type$|^cluster_name$|^heartbeat$|memory|^disk_free_limit/;
 
 export function readClusterSettings(data: DataMap): DataMap {
-  const config = Object.entries(toMap(data['config'])).filter(([key]) => !IRRELEVANT_SETTING.test(key));
-  return { ...pickKeys(data, CLUSTER_KEYS), config: Object.fromEntries(config) };
+  const keepRelevant = (list: string): DataMap =>
+    Object.fromEntries(Object.entries(toMap(data[list])).filter(([key]) => !IRRELEVANT_SETTING.test(key)));
+  return {
+    ...pickKeys(data, CLUSTER_KEYS),
+    ...('advanced_config' in data && { advanced_config: keepRelevant('advanced_config') }),
+    config: keepRelevant('config'),
+  };
 }
 
 export function pickKeys(data: DataMap, keys: readonly string[]): DataMap {

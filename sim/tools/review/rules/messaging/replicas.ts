@@ -21,6 +21,7 @@ import {
 } from '../rule.ts';
 import { COMMANDS_MAX, toVhostOption, toShellLine } from './fix-lines.ts';
 import { toExactPattern } from '../trials/queue-rows.ts';
+import { findQuorumSize } from '../cluster/definitions.ts';
 import { cutHoldingMessages } from '../trials/common-trials.ts';
 
 /** A node that is down this long is an outage, not a failover. */
@@ -69,14 +70,20 @@ function listUnreplicated({ nodes, queues }: Cluster): readonly ClusterQueue[] {
 
 const NAMES_MAX = 10;
 
-function adviseQuorum({ version }: Cluster, queues: readonly ClusterQueue[], advice: string): Risk['fix'] {
+function adviseQuorum(
+  { version, definitions }: Cluster,
+  queues: readonly ClusterQueue[],
+  advice: string,
+): Risk['fix'] {
   const obstacles = new Set(queues.flatMap((queue) => findQuorumObstacle(queue) ?? []));
   const names = queues.filter((queue) => findQuorumObstacle(queue) !== null).map(({ name }) => quote(name));
   const refused = new Set(queues.flatMap((queue) => listRefusedArguments(queue.arguments, version)));
+  const size =
+    findQuorumSize(definitions) < SAFE_REPLICAS ? [`x-quorum-initial-group-size: ${SAFE_REPLICAS}`] : [];
   const warning = ` Quorum queues do not support ${list([...obstacles])}, so ${formatShortList(names, NAMES_MAX)} cannot be converted unless ${chooseVerb(names, 'its', 'their')} clients can do without.`;
   return {
     summary: advice + (names.length === 0 ? '' : warning),
-    lines: ['x-queue-type: quorum', ...[...refused].map((key) => `# remove ${key}`)].map((text) => ({
+    lines: ['x-queue-type: quorum', ...size, ...[...refused].map((key) => `# remove ${key}`)].map((text) => ({
       place: 'queue',
       text,
     })),

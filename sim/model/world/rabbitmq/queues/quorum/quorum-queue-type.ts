@@ -1,4 +1,5 @@
 /** Quorum queues as a queue type: how a node declares, deletes, recovers and stops them. */
+import { QUORUM_SIZE } from '../../../../catalog/versions/defaults.ts';
 import type { Message } from '../../../erlang/message.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import { QUEUE_DELETION_TIMED_OUT, formatQueue } from '../../broker/errors.ts';
@@ -73,7 +74,6 @@ const STAT_TIMEOUT_US = 250_000;
 const COMMAND_TIMEOUT_US = 30_000_000;
 /** Interval of the leader's ticks (`quorum_tick_interval`). */
 const TICK_INTERVAL_US = 5_000_000;
-const DEFAULT_SIZE = 3;
 
 /** Creates the queue type `quorum` from the parts of a version. All nodes of an experiment share `safety`. */
 export function createQuorumQueueType(safety: RaftSafety, parts: QuorumParts): QueueType {
@@ -360,7 +360,8 @@ function placeQueue(context: NodeContext, record: QueueRecord): string[] {
   if (given !== undefined) return [...given];
   context.vm.markRule(QQ_2);
   const asked = record.arguments['x-quorum-initial-group-size'];
-  const size = typeof asked === 'number' && asked > 0 ? asked : DEFAULT_SIZE;
+  const size =
+    typeof asked === 'number' && asked > 0 ? asked : (context.config.quorumClusterSize ?? QUORUM_SIZE.usual);
   const listMemberNodes = ({ quorum }: QueueRecord): readonly string[] => quorum?.nodes ?? [];
   const getLeaderNode = ({ quorum, pid }: QueueRecord): string | undefined =>
     quorum && (pid?.node ?? quorum.nodes[0]);
