@@ -109,7 +109,7 @@ const projects: readonly Project[] = [
     // Searches for fixes and failures, and other tests that simulate for many seconds.
     name: 'long:searches',
     include: [
-      'test/long/{planted,remedies,upgrades}.test.ts',
+      'test/long/{dangerous-lengths,planted,remedies,upgrades}.test.ts',
       'test/core/analysis/answer/{reported-problems,shortages}.test.ts',
       'test/core/analysis/stalls/after-a-partition.test.ts',
       'test/app/api/features.test.ts',

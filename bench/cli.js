@@ -33,6 +33,11 @@ const TASKS = {
     usage: 'SEED COUNT',
     purpose: 'Edit sound scenarios, and count the edits that strict checks and baselines judge wrongly.',
   },
+  lengths: {
+    entry: 'lengths/main.ts',
+    usage: 'SEED COUNT [--file SCENARIO] [--results FILE]',
+    purpose: 'Check that variations find the losses that a dense sweep of fault lengths finds.',
+  },
   planted: {
     entry: 'planted/main.ts',
     usage:

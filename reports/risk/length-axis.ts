@@ -1,5 +1,4 @@
 /** The axis of a fault's length. It is logarithmic, because lengths range widely, and cluster where nodes react. */
-import { formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
 import { log10 } from '../views/scale.ts';
 
 /** Free space at each end, so that the outer marks and labels fit. */
@@ -36,9 +35,4 @@ export function keepApart<Item>(
   for (const item of items)
     if (kept.every((other) => Math.abs(place(other) - place(item)) >= distance)) kept.push(item);
   return kept;
-}
-
-/** Neighbouring lengths are easier to compare in one unit. */
-export function formatLength(seconds: number): string {
-  return seconds < 600 ? `${Number(seconds.toFixed(1))} s` : formatSeconds(seconds);
 }

@@ -1,16 +1,21 @@
 /**
  * The map of risk: the outcome against the length of the fault, with a strip for each configuration. Only the marks
- * were measured, so a window of risk fades out towards the nearest lengths that were safe.
+ * were measured, so a strip is hatched wherever no range of tried lengths covers it.
  */
 import { compareRunsByImpact, impactOrder } from '../../sim/core/analysis/scorecard/impact-order.ts';
 import { hasImpact } from '../../sim/core/analysis/scorecard/scorecard-table.ts';
-import { formatColumn } from '../../sim/core/analysis/scorecard/scorecard-words.ts';
-import { isGrave } from '../../sim/core/analysis/scorecard/scorecard.ts';
+import {
+  formatColumn,
+  formatLength,
+  formatLengths,
+} from '../../sim/core/analysis/scorecard/scorecard-words.ts';
+import { describeRange, listRiskRanges } from '../../sim/core/analysis/scorecard/risk-ranges.ts';
+import type { RiskRange } from '../../sim/core/analysis/result/measured-run.ts';
 import type { TriedVariation } from '../../sim/core/analysis/scorecard/tried-variation.ts';
 import { capitalise, formatCounted, list } from '../../sim/core/analysis/words/phrases.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { type Html, type HtmlContent, html } from '../page/markup.ts';
-import { createLengthAxis, formatLength, keepApart, type LengthAxis } from './length-axis.ts';
+import { createLengthAxis, keepApart, type LengthAxis } from './length-axis.ts';
 import {
   classifyRun,
   renderRiskLegend,
@@ -22,18 +27,23 @@ import {
 export const RISK_MAP_STYLE = `${RUN_MARKS_STYLE}
 .risk-map{margin:14px 0}.risk-map h2{font-size:15px;margin:0 0 4px}
 .risk-strip{display:grid;grid-template-columns:230px minmax(0,1fr);margin-bottom:4px;align-items:center}
-.risk-strip>p{margin:0;padding-right:10px;line-height:1.25;overflow-wrap:anywhere}.risk-strip>p small{display:block}
+.risk-strip>p{margin:0;padding-right:10px;line-height:1.25;overflow-wrap:anywhere}.risk-strip>small{grid-column:-2;margin:2px 0 6px;display:flex;flex-wrap:wrap;gap:0 .8em}
 .risk-axis,.risk-track{position:relative}.risk-axis{height:24px}.risk-track{height:56px;border:1px solid var(--hairline);border-radius:4px}
 .risk-axis>span,.risk-track>span,.risk-point{position:absolute;left:var(--at);transform:translateX(-50%);white-space:nowrap;font-size:13px}
 .risk-axis>span{color:var(--muted)}.risk-axis>span::after{content:"";display:block;width:1px;height:7px;margin:auto;background:currentColor}.risk-axis>.is-written{color:var(--ink);font-weight:700}
-.risk-window{position:absolute;inset-block:0;left:var(--at);width:var(--width);--tint:color-mix(in srgb,var(--bad) 24%,transparent);background:linear-gradient(90deg,transparent,var(--tint) var(--from),var(--tint) var(--to),transparent);print-color-adjust:exact}
+.risk-track{background:repeating-linear-gradient(135deg,var(--hairline) 0 1px,transparent 1px 7px) 0 0/100% 36px no-repeat;print-color-adjust:exact}
+.risk-band{position:absolute;top:0;height:36px;left:calc(var(--at) - 2px);width:calc(var(--width) + 4px);background:var(--sunken)}.risk-band[data-outcome=safe]{background:var(--running)}
+.risk-band[data-outcome=lost]{background:color-mix(in srgb,var(--bad) 35%,var(--page))}.risk-band[data-outcome=at_risk]{background:color-mix(in srgb,var(--stalled) 30%,var(--page))}
 .risk-point{top:4px;width:clamp(4px,var(--width) - 1px,26px)}.risk-point>button{display:block;width:100%;min-width:0;height:28px;overflow:hidden;container-type:inline-size;font-weight:650}
-.risk-point>button:is(.risk-none,.risk-minor,.risk-endless,.risk-unknown){box-shadow:inset 0 0 0 1px var(--muted)}.risk-point>[popover]{white-space:normal}
+.risk-point>button:is(.risk-none,.risk-minor,.risk-endless,.risk-unknown){box-shadow:inset 0 0 0 1px var(--muted)}.risk-point:has(.risk-lost){z-index:1}.risk-point>[popover]{white-space:normal}
 @container (max-width:11px){.risk-point i{display:none}}
-.risk-track>span{top:33px;transform:translateX(calc(-1*var(--shift)))}
-@media (max-width:900px){.risk-strip{grid-template-columns:minmax(0,1fr)}.risk-strip>p small{display:inline}.risk-axis>span,.risk-track>span{font-size:12px}.risk-track>.is-minor{display:none}}
+.risk-track>span{top:35px;transform:translateX(calc(-1*var(--shift)))}
+@media (max-width:900px){.risk-strip{grid-template-columns:minmax(0,1fr)}.risk-axis>span,.risk-track>span{font-size:12px}.risk-track>.is-minor{display:none}}
 .risk-map .risk-ends{--fill:var(--fault);--on:var(--page)}.at-risk{color:var(--bad);font-weight:650}
 `.replaceAll('\n', '');
+
+const LEGEND_NOTE =
+  'Hatched lengths were not tried. Runs are aimed at the moments when the cluster reacts, so their shares are not probabilities. Each mark is the worst run of its length, on a logarithmic axis; select it for the command.';
 
 /** The room that a figure needs below its mark, in percent of the strip. */
 const FIGURE_PERCENT = { desktop: 24, phone: 70 };
@@ -47,9 +57,6 @@ interface TriedLength {
   readonly runs: readonly TimedVariation[];
 }
 
-/** The first and last of neighbouring lengths at which a run was grave, as indices. */
-type RiskWindow = readonly [first: number, last: number];
-
 /** False unless the fault was tried with several lengths. */
 export function renderRiskMap(variations: readonly TriedVariation[] = []): Html | false {
   const tried = variations.filter((each): each is TimedVariation => (each.faultSeconds ?? 0) > 0);
@@ -61,7 +68,7 @@ export function renderRiskMap(variations: readonly TriedVariation[] = []): Html 
   const axis = createLengthAxis(lengths, written);
   const strips = [...groupBy(tried, ({ configuration }) => configuration)].map(([name, own], row) => {
     const points = listTriedLengths(own, axis);
-    const windows = findWindows(points);
+    const ranges = listRiskRanges(own).filter(({ outcome }) => outcome !== 'untried');
     const marks = points.map(({ seconds, percent, runs }, nth) => {
       const title = `${name === '' ? capitalise(fault) : `${name}, ${fault}`} of ${formatLength(seconds)}`;
       const gaps = [points[nth - 1], points[nth + 1]].map((next) =>
@@ -75,10 +82,11 @@ export function renderRiskMap(variations: readonly TriedVariation[] = []): Html 
       </div>`;
     });
     return html`<div class="risk-strip">
-      <p><b>${name || 'As written'}</b> <small>${describeWindows(points, windows)}</small></p>
+      <p><b>${name || 'As written'}</b></p>
       <div class="risk-track">
-        ${windows.map((each) => renderWindow(points, each))}${marks}${renderFigures(points)}
+        ${ranges.map((each) => renderBand(each, axis))}${marks}${renderFigures(points)}
       </div>
+      <small>${describeRanges(ranges)}</small>
     </div>`;
   });
   const ticks = axis.ticks.map(
@@ -95,8 +103,7 @@ export function renderRiskMap(variations: readonly TriedVariation[] = []): Html 
       <p></p>
       <div class="risk-axis">${ticks}</div>
     </div>
-    ${strips}
-    ${renderRiskLegend(tried, 'Logarithmic axis. Each mark is the worst run of a tried length; select it for the command.')}
+    ${strips} ${renderRiskLegend(tried, LEGEND_NOTE)}
   </div>`;
 }
 
@@ -112,21 +119,13 @@ function listTriedLengths(runs: readonly TimedVariation[], axis: LengthAxis): re
     .toSorted((a, b) => a.seconds - b.seconds);
 }
 
-function findWindows(points: readonly TriedLength[]): readonly RiskWindow[] {
-  const isAtRisk = points.map(({ runs }) => runs.some(({ scorecard }) => isGrave(scorecard)));
-  return isAtRisk.flatMap((isFirst, first): RiskWindow[] =>
-    isFirst && isAtRisk[first - 1] !== true ? [[first, [...isAtRisk, false].indexOf(false, first) - 1]] : [],
-  );
-}
-
-/** Without a safe length beyond it, a window stays open at that end. */
-function renderWindow(points: readonly TriedLength[], [first, last]: RiskWindow): Html {
-  const [before, after] = [points[first - 1], points[last + 1]];
-  const at = before?.percent ?? 0;
-  const width = (after?.percent ?? 100) - at;
-  const within = (nth: number): number => (100 * (points[nth]!.percent - at)) / width;
-  const solid = { from: before ? within(first) : 0, to: after ? within(last) : 100 };
-  return html`<div class="risk-window" style="${formatPercents({ at, width, ...solid })}"></div>`;
+function renderBand({ outcome, fromSeconds, toSeconds }: RiskRange, { place }: LengthAxis): Html {
+  const [at, width] = [place(fromSeconds), place(toSeconds) - place(fromSeconds)];
+  return html`<div
+    class="risk-band"
+    data-outcome="${outcome}"
+    style="${formatPercents({ at, width })}"
+  ></div>`;
 }
 
 /** The figures below the marks, as many as fit, the worst first. */
@@ -161,14 +160,18 @@ function formatFigure({ runs }: TriedLength): string {
   );
 }
 
-function describeWindows(points: readonly TriedLength[], windows: readonly RiskWindow[]): HtmlContent {
-  const spans = windows.map((window) =>
-    [...new Set(window)].map((nth) => formatLength(points[nth]!.seconds)).join(' to '),
-  );
-  if (spans.length > 0) return html`<span class="at-risk">at risk: ${list(spans)}</span>`;
-  const runs = points.flatMap((point) => point.runs);
-  const unfinished = runs.filter(({ scorecard }) => scorecard.isIncomplete).length;
-  return unfinished > 0
-    ? `${formatCounted(unfinished, 'run')} did not finish`
-    : `nothing lost or stuck in ${formatCounted(runs.length, 'run')}`;
+/** Each bad range, and then the safe ones together. */
+function describeRanges(ranges: readonly RiskRange[]): HtmlContent {
+  const safe = ranges.filter(({ outcome }) => outcome === 'safe');
+  const lengths = safe.map(({ fromSeconds, toSeconds }) => formatLengths([fromSeconds, toSeconds]));
+  const runs = safe.reduce((sum, range) => sum + range.runs, 0);
+  return [
+    ranges
+      .filter((range) => !safe.includes(range))
+      .map(
+        (range) =>
+          html`<span class="${range.outcome === 'lost' && 'at-risk'}">${describeRange(range)}. </span>`,
+      ),
+    safe.length > 0 && `${list(lengths)}: nothing lost or stuck in ${formatCounted(runs, 'run')}.`,
+  ];
 }

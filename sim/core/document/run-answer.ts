@@ -10,7 +10,8 @@ import {
   formatColumn,
   summariseWorst,
 } from '../analysis/scorecard/scorecard-words.ts';
-import { formatCounted, list, quote } from '../analysis/words/phrases.ts';
+import { describeAllRanges, describeWorstRange, listRiskRanges } from '../analysis/scorecard/risk-ranges.ts';
+import { capitalise, formatCounted, list, quote } from '../analysis/words/phrases.ts';
 import { describeAdvice, describeAnswer, describeLines, describeTable, splitCoverage } from './answer.ts';
 import { BEYOND_BRIEF, type Blocks, command, details, field, only, paragraph, TERMINAL } from './blocks.ts';
 import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
@@ -51,19 +52,25 @@ export function describeVariations(
   const { scorecard } = worst;
   const { worse } = compareScorecards([own.scorecard], [scorecard]);
   const isNews = compareRunsByImpact(scorecard, own.scorecard) > 0 && worse.length > 0;
+  const window = describeWorstRange(variations);
+  const outcome = window ?? describeOtherRuns(others);
   const hasTable = advice?.steps !== undefined;
   const summary = summariseWorst(scorecard, WORST_COLUMNS_MAX);
   // The line has counted the endings already.
   const ofWorst =
-    isNews && !hasTable && summary !== formatColumn([scorecard], 'ends') ? `; worst: ${summary}` : '';
+    isNews && !hasTable && summary !== formatColumn([scorecard], 'ends')
+      ? `${window === null ? '; worst' : '. Worst run'}: ${summary}`
+      : '';
   const isWarning = isSerious(scorecard) && !isSerious(own.scorecard);
   const isMinor = hasTable && !worse.some((column) => seriousColumns.includes(column));
   const rerun = command('Worst', worst.command);
+  const ranges = listRiskRanges(variations);
   return [
     {
-      ...field('Varied', `${opening}${describeOtherRuns(others)}${ofWorst}.`),
+      ...field('Varied', capitalise(`${opening}${outcome}${ofWorst}.`)),
       ...(isWarning && { tone: 'unsure' }),
     },
+    ranges.length > 0 && only(['full', 'markdown'], field('Lengths', describeAllRanges(ranges))),
     isNews && (isMinor ? only(BEYOND_BRIEF, rerun) : rerun),
   ];
 }

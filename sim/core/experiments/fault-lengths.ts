@@ -2,15 +2,11 @@
  * One run is one sample, so a fault is tried again with other seeds and other lengths. Each variation is a seed and a
  * list of `--set` overrides, so anybody can repeat it.
  */
-import { POLL_INTERVAL_US } from '../../model/world/raft/aten.ts';
 import type { ChaosAction } from '../scenario/chaos/actions.ts';
 import { findEndings } from '../scenario/chaos/endings.ts';
 import { listOccurrences, listWrittenRows } from '../scenario/chaos/repeats.ts';
 import { getVerb } from '../scenario/chaos/verbs.ts';
-import { declaresQueueType } from '../scenario/declared.ts';
-import { chooseMetadataStore } from '../scenario/predictions/metadata-store.ts';
 import type { ChaosRow, Scenario } from '../scenario/model.ts';
-import { computePlannedEndUs, countPlannedMessages } from '../scenario/queries/planned-size.ts';
 import { formatTime } from '../scenario/units.ts';
 
 /** A new time for a key of the scenario: `--set path=value`. */
@@ -29,97 +25,11 @@ export interface FaultVariation {
   readonly changes: readonly TimeChange[];
 }
 
-/** With the run as written, that makes a dozen. */
-const VARIATIONS_MAX = 11;
-/** Without a length to vary, further seeds soon repeat each other. */
-const SEEDS_ONLY_MAX = 5;
-/** What the variations of one scenario may cost together, in messages. */
-const BUDGET_MESSAGES = 120_000;
-/** What a queue or a client costs to set up, and a node for each second of its timers, in messages. */
-const ENTRY_MESSAGES = 20;
-const NODE_SECOND_MESSAGES = 0.2;
-
-/** A node notices a silent peer after 0.75 to 1.25 times net_ticktime, and then takes a while to react. */
-const TICK_WINDOW = { from: 0.75, until: 1.35 };
-/** Shares of that window, in an order in which every prefix is spread over it. */
-const TICK_WINDOW_SHARES = [0.6, 0.3, 0.8, 0.45, 0.95];
-
 /** The run as written, in the form of a variation. */
 export function describeOwnRun(scenario: Scenario, seed = scenario.seed): FaultVariation {
   const fault = findMainFault(scenario);
   return { seed, fault: fault?.noun ?? '', faultSeconds: fault && fault.lastsUs / 1_000_000, changes: [] };
 }
-
-/**
- * The other runs to make beside the one with `seed`, the most telling first. Empty for a scenario without a fault, and
- * for one that is too large to repeat. `budgetShare` scales the budget, as for the cells of a matrix.
- */
-export function listFaultVariations(
-  scenario: Scenario,
-  { seed = scenario.seed, budgetShare = 1 } = {},
-): readonly FaultVariation[] {
-  if (listFaults(scenario).length === 0) return [];
-  const own = describeOwnRun(scenario, seed);
-  const fault = findMainFault(scenario);
-  const resized = (fault === null ? [] : listLengthsUs(scenario, fault)).flatMap((us) => {
-    const resize = resizeFault(scenario, fault!, us);
-    return resize === null ? [] : { ...own, ...resize, faultSeconds: us / 1_000_000 };
-  });
-  const same = { ...own, addedUs: 0 };
-  const count = Math.min(VARIATIONS_MAX, resized.length + SEEDS_ONLY_MAX);
-  const [cost, endUs] = [estimateCost(scenario), Math.max(1, computePlannedEndUs(scenario))];
-  const variations: FaultVariation[] = [];
-  let left = BUDGET_MESSAGES * budgetShare;
-  for (let nth = 0; nth < count; nth++) {
-    // Every third run has the fault as written.
-    const { addedUs, ...variation } = (nth % 3 === 1 ? undefined : resized.shift()) ?? same;
-    const needed = cost * (1 + addedUs / endUs);
-    if (needed > left) continue;
-    left -= needed;
-    variations.push({ ...variation, seed: seed + 1 + nth });
-  }
-  return variations;
-}
-
-/** The arguments of `run` that repeat the variation. */
-export function listVariationArguments({ seed, changes }: FaultVariation): readonly string[] {
-  return ['--seed', String(seed), ...changes.flatMap(({ path, value }) => ['--set', `${path}=${value}`])];
-}
-
-function estimateCost(scenario: Scenario): number {
-  const { nodes, topology, workloads } = scenario;
-  const backlog = topology.queues.reduce((sum, queue) => sum + (queue.backlog?.messages ?? 0), 0);
-  return (
-    countPlannedMessages(scenario) +
-    backlog +
-    ENTRY_MESSAGES * (topology.queues.length + workloads.length) +
-    (NODE_SECOND_MESSAGES * nodes.length * computePlannedEndUs(scenario)) / 1_000_000
-  );
-}
-
-/** Shorter, longer, and the lengths at which the fault ends just as the nodes detect it. */
-function listLengthsUs(scenario: Scenario, { lastsUs, isSilent }: FaultWithLength): readonly number[] {
-  const { netTicktimeUs: tickUs } = scenario;
-  const { from, until } = TICK_WINDOW;
-  const [first, ...rest] = TICK_WINDOW_SHARES.map((share) => tickUs * (from + share * (until - from)));
-  const hasRaft = chooseMetadataStore(scenario) === 'khepri' || declaresQueueType(scenario, 'quorum');
-  const lengths = isSilent
-    ? [
-        first!,
-        Math.max(1.5 * lastsUs, 2 * tickUs),
-        // Raft has a failure detector of its own, which is much quicker.
-        Math.min(lastsUs / 2, hasRaft ? 1.5 * POLL_INTERVAL_US : tickUs / 3),
-        ...rest,
-      ]
-    : [2 * lastsUs, lastsUs / 2, lastsUs / 10];
-  const rounded = lengths.map((us) => {
-    const stepUs = us < 10_000_000 ? 100_000 : 1_000_000;
-    return Math.round(us / stepUs) * stepUs;
-  });
-  return [...new Set(rounded)].filter((us) => us > 0 && us !== lastsUs);
-}
-
-// --- the length of a fault -----------------------------------------------------------------------------------
 
 export interface FaultWithLength {
   readonly row: ChaosRow;
@@ -155,7 +65,7 @@ export function listFaults({ chaos }: Scenario): readonly ChaosRow[] {
 }
 
 /** Races with failure detectors depend most on a length, so a silent fault comes first. */
-function findMainFault(scenario: Scenario): FaultWithLength | null {
+export function findMainFault(scenario: Scenario): FaultWithLength | null {
   const timed = listFaults(scenario).flatMap((row) => measureFault(scenario, row) ?? []);
   return timed.find(({ isSilent }) => isSilent) ?? timed[0] ?? null;
 }
@@ -185,7 +95,12 @@ interface ResizedFault {
   readonly addedUs: number;
 }
 
-function resizeFault(scenario: Scenario, fault: FaultWithLength, lengthUs: number): ResizedFault | null {
+/** Null if the fault cannot be that short. */
+export function resizeFault(
+  scenario: Scenario,
+  fault: FaultWithLength,
+  lengthUs: number,
+): ResizedFault | null {
   return lengthUs > fault.lastsUs
     ? lengthenFault(scenario, fault, lengthUs)
     : shortenFault(scenario, fault, lengthUs);

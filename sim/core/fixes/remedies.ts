@@ -1,6 +1,7 @@
 /** The search for the fixes of one run, and its outcome as a part of the result. */
 import type { Advice, Answer } from '../analysis/result/answer.ts';
 import { isSerious } from '../analysis/scorecard/impact-order.ts';
+import { buildRangesField } from '../analysis/scorecard/risk-ranges.ts';
 import type { CauseRemedies } from '../analysis/result/result.ts';
 import { compareDamage, sortByDamage } from '../analysis/result/ordering.ts';
 import type { Scenario } from '../scenario/model.ts';
@@ -22,7 +23,7 @@ import {
   repeatsAgainstExpectation,
 } from './progress.ts';
 import { listRepairs } from './repairs.ts';
-import { Samples } from './samples.ts';
+import { JUDGED_MAX, Samples } from './samples.ts';
 import { type CheckedFix, type RankingOptions, searchFixes } from './search.ts';
 import { isAboutFailover } from './standard-setup.ts';
 import { arrangeSteps, measureSteps } from './step-table.ts';
@@ -77,7 +78,7 @@ export function* searchRemedies(
   const trials = new Trials(scenario, run, runner.read, shortcut, options.effort);
   const samples = new Samples(trials, hasMoreToTry(scenario, run) ? options.variationsMax : 0);
   const steps = advise(trials, samples, run, runner, options);
-  let sampleRunsLeft = RUNS_PER_VARIATION * samples.listFor([]).length;
+  let sampleRunsLeft = RUNS_PER_VARIATION * (1 + Math.min(JUDGED_MAX, samples.variationsMax));
   let step = steps.next();
   while (step.done !== true) {
     const { value: changed } = step;
@@ -101,7 +102,10 @@ function* advise(
   const advisor = new Advisor(trials, gate, run, runner);
   const variations = yield* samples.runAsWritten(runner.command);
   const runs = variations.map(({ scorecard }) => scorecard);
-  const answer = variations.length > 1 ? { ...run.result.answer, variations } : run.result.answer;
+  const answer =
+    variations.length > 1
+      ? { ...run.result.answer, variations, ...buildRangesField(variations) }
+      : run.result.answer;
   const leaveAlone = (): Sought => ({
     remedies: advisor.listByCause([]).map((cause) => ({ ...cause, advice: NOT_NEEDED })),
     answer,

@@ -9,8 +9,9 @@ import { hasImpact } from '../analysis/scorecard/scorecard-table.ts';
 import { measureScorecard, type Scorecard, type ScorecardColumn } from '../analysis/scorecard/scorecard.ts';
 import { findWorstVariation } from '../analysis/scorecard/scorecard-words.ts';
 import type { TriedVariation } from '../analysis/scorecard/tried-variation.ts';
-import { describeOwnRun, type FaultVariation, listFaultVariations } from '../experiments/fault-lengths.ts';
+import { describeOwnRun, type FaultVariation, listFaults } from '../experiments/fault-lengths.ts';
 import { hasTwoNodeCluster } from '../scenario/settings/setting.ts';
+import { aimVariations, RUN_BUDGET } from '../experiments/aim-variations.ts';
 import { formatChange, toRereadOptions } from './change.ts';
 import { type Edits, listChanges } from './edit.ts';
 import type { ScenarioRunner, Steps, Trial, Trials } from './trials.ts';
@@ -22,6 +23,9 @@ const VARIATION_EVENTS_MAX = 2_400_000;
 /** The same for those that each change is judged on. */
 const JUDGED_EVENTS_MAX = 1_100_000;
 
+const VARIATIONS_MAX = RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2;
+/** Each variation that a change is judged on is run many times. The worst one comes on top. */
+export const JUDGED_MAX = 9;
 const FEW_RUNS = 3;
 
 /** A partition that remains in more of the runs is the rule. */
@@ -36,6 +40,7 @@ export interface SampledRun extends Scorecard {
 }
 
 export class Samples {
+  readonly variationsMax: number;
   /** The scenario's own run comes first. */
   private variations: readonly FaultVariation[];
   private readonly known = new Map<string, SampledRun | null>();
@@ -46,10 +51,9 @@ export class Samples {
   ) {
     const { scenario, seed, shortcut, baseline } = trials;
     const affordable = shortcut === null ? Math.floor(VARIATION_EVENTS_MAX / baseline.run.events) : 0;
-    this.variations = [
-      describeOwnRun(scenario, seed),
-      ...listFaultVariations(scenario, { seed }).slice(0, Math.min(most, affordable)),
-    ];
+    const planned = listFaults(scenario).length === 0 ? 0 : VARIATIONS_MAX;
+    this.variationsMax = Math.min(most, affordable, planned);
+    this.variations = [describeOwnRun(scenario, seed)];
   }
 
   get own(): FaultVariation {
@@ -62,7 +66,7 @@ export class Samples {
    */
   *runAsWritten(command: ScenarioRunner['command']): Steps<readonly TriedVariation[]> {
     const tried = new Map<FaultVariation, TriedVariation>();
-    for (const variation of this.variations) {
+    for (const variation of [this.own, ...(yield* this.aim())]) {
       const sample = yield* this.measure([], variation);
       if (sample === null) continue;
       const { confirmWaitS: _, endCause: __, isResized, ...scorecard } = sample;
@@ -72,9 +76,23 @@ export class Samples {
     }
     const worst = findWorstVariation([...tried.values()]);
     const others = [...tried.keys()].slice(1);
-    const count = Math.floor(JUDGED_EVENTS_MAX / this.trials.baseline.run.events) - 1;
+    const count = Math.min(JUDGED_MAX, Math.floor(JUDGED_EVENTS_MAX / this.trials.baseline.run.events) - 1);
     this.variations = [this.own, ...others.filter((each, nth) => nth < count || tried.get(each) === worst)];
     return [...tried.values()];
+  }
+
+  private *aim(): Steps<readonly FaultVariation[]> {
+    const { trials, variationsMax } = this;
+    if (variationsMax === 0) return [];
+    const aimed = Math.ceil((RUN_BUDGET.aimed * variationsMax) / VARIATIONS_MAX);
+    const rounds = aimVariations(trials.scenario, trials.seed, { ...RUN_BUDGET, aimed }, (changes) =>
+      trials.apply(changes),
+    );
+    for (;;) {
+      const { done, value } = rounds.next();
+      if (done === true) return value.slice(0, variationsMax);
+      for (const [nth, pilot] of value.scenarios.entries()) value.onRun(nth, yield pilot);
+    }
   }
 
   /** Edits that move or add steps would not fit a fault of another length. */

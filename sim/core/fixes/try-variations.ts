@@ -2,11 +2,21 @@
 import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
 import type { TriedVariation } from '../analysis/scorecard/tried-variation.ts';
 import { formatReplayCommand } from '../engine/replay.ts';
+import { aimVariations, type VariationBudget } from '../experiments/aim-variations.ts';
 import type { FaultVariation } from '../experiments/fault-lengths.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import { toRereadOptions, tryIfValid } from './change.ts';
 import { reread } from './reread.ts';
+
+/** `aimVariations` for a scenario that can be read again from its file. */
+export function planVariations(
+  scenario: Scenario,
+  seed: number,
+  budget: VariationBudget,
+): ReturnType<typeof aimVariations> {
+  return aimVariations(scenario, seed, budget, (changes) => tryIfValid(() => reread(scenario, changes)));
+}
 
 /** The scenario of a variation, with its seed; null if it is not valid. */
 export function applyVariation(scenario: Scenario, { seed, changes }: FaultVariation): Scenario | null {
@@ -18,11 +28,10 @@ export function recordVariation(
   { scenario, file }: { readonly scenario: Scenario; readonly file: string },
   { seed, fault, faultSeconds, changes }: FaultVariation,
   result: RunResult,
-  configuration = '',
 ): TriedVariation {
   const { allowUnmodelled = false } = scenario.source;
   return {
-    configuration,
+    configuration: '',
     fault,
     faultSeconds,
     isResized: changes.length > 0,

@@ -38,8 +38,9 @@ test('a partition that ends unnoticed is no all-clear, and every figure is that 
   expect(variations.some(({ scorecard }) => scorecard.ends.includes('partitioned'))).toBe(true);
   expect(advice?.set?.join()).toContain('cluster_partition_handling');
   const { columns, rows } = advice!.steps!;
+  const judged = variations.filter(({ seed }) => advice!.seeds!.includes(seed));
   for (const { set, cells } of rows) {
-    const runs = variations.map(({ seed, command }) => {
+    const runs = judged.map(({ seed, command }) => {
       const overrides = [...set.map(parseOverride), ...(JSON.parse(command) as Override[])];
       return measureScorecard(simulate(loadText('setup.yaml', text, { overrides })[0]!, { seed }).result);
     });

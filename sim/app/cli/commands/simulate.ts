@@ -103,7 +103,7 @@ const test: Command = {
     ),
     seeds: text('Run this many seeds of each scenario (default: the number in its file)'),
     strict: flag('Check every scenario as if it expected "strict: true"'),
-    'vary-faults': flag('Also try each fault with the other lengths and seeds that "run" tries'),
+    'vary-faults': flag('Also end the fault just as the cluster reacts to it, with many seeds'),
     shard: text('Run one shard of the tests: --shard 1/3'),
     bail: {
       ...text('Skip the remaining scenarios after this many have failed (default: 1)'),

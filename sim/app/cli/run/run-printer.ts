@@ -2,7 +2,8 @@
 import type { SweepReport } from '../../../core/analysis/sweep/sweep.ts';
 import type { RunResult } from '../../../core/analysis/result/result.ts';
 import { toPrintable } from '../../../core/analysis/words/printable.ts';
-import { group, paragraph } from '../../../core/document/blocks.ts';
+import { flatten, group, paragraph, pointToMore } from '../../../core/document/blocks.ts';
+import { describeVariations } from '../../../core/document/run-answer.ts';
 import type { ScenarioRun } from '../../../core/experiments/engine-types.ts';
 import type { BrokenRun } from '../../../core/experiments/runner.ts';
 import { describeAcceptingLines, formatFailure } from '../../../core/features/run/documents/failures.ts';
@@ -42,6 +43,7 @@ export class RunPrinter {
   };
   private names: readonly string[] = [];
   private isHeadPrinted = false;
+  private isSummaryPrinted = false;
 
   constructor(
     private readonly options: RunCommandOptions,
@@ -56,6 +58,7 @@ export class RunPrinter {
       return plan.seeds > 1 ? !json && !quiet : !quiet || json || report !== null || verdict !== 'passed';
     },
     onSearchForFix: (set, run) => this.printHead(set, run),
+    onVaryFaults: (sweep) => this.printEarly(sweep),
     onRefused: (error) => this.printError(error),
     onSet: (set) => this.printSet(set),
   };
@@ -89,7 +92,21 @@ export class RunPrinter {
     if (form === null && (quiet || (this.plan.total > 1 && !this.hasOneAnswer)))
       printOut(this.terminal, describeAcceptingLines(this.plan.sets));
     if (quiet) return;
-    await this.printSummary(this.plan.sets, this.hasOneAnswer ? sweep : null);
+    if (!this.isSummaryPrinted) return this.printSummary(this.plan.sets, this.hasOneAnswer ? sweep : null);
+    const { details, report } = this.options;
+    const blocks = flatten(
+      describeVariations({ variations: sweep?.variations ?? [], do_this: null }),
+      report === null && pointToMore(null),
+    );
+    printOut(this.terminal, blocks, { details });
+  }
+
+  /** Prints the answer of the seeds, so that the user can read it while other fault lengths are tried. */
+  private async printEarly(sweep: SweepReport): Promise<void> {
+    const { json, quiet, form } = this.options;
+    if (json || quiet || form !== null || sweep.cells[0]!.runs === 0) return;
+    this.isSummaryPrinted = true;
+    await this.printSummary(this.plan.sets, sweep);
   }
 
   /** True if the runs are answered together. `--answer` gives programs an answer for each run of one seed. */
@@ -101,7 +118,7 @@ export class RunPrinter {
   async interrupted(): Promise<void> {
     const { sets, rerun } = this.plan;
     const started = sets.filter(({ ended }) => ended > 0);
-    if (this.options.json || started.length === 0) return;
+    if (this.options.json || this.isSummaryPrinted || started.length === 0) return;
     for (const set of started) if (set.ended < set.size) this.printSet(set);
     const { buildSweepReport } = await import('../../../core/features/run/sweep-report.ts');
     await this.printSummary(
@@ -172,7 +189,7 @@ export class RunPrinter {
       sets,
       rerun: formatCommand(this.options),
       rerunSeed: this.plan.rerun,
-      hasReport: report !== null,
+      defersMore: report !== null || this.isSummaryPrinted,
     });
     const failures = sets.flatMap((set) => [
       ...set.failing.flatMap((each) => each.failures),

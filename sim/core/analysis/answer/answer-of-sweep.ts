@@ -86,7 +86,10 @@ function describeChoice(choice: Recommendation, cells: readonly SweepCell[]): Sw
   const chosen = Object.entries(cell.values).filter(([path]) => !(path in choice.given) && path !== 'file');
   return {
     verdict: 'Take',
-    label: cell.damage.gone.max + cell.damage.unfinished.max > 0 ? 'Least bad' : 'Recommended',
+    label:
+      cell.damage.gone.max + cell.damage.unfinished.max > 0 || losesInVariation(cell)
+        ? 'Least bad'
+        : 'Recommended',
     what_happened: `Use ${cell.name}.`,
     in_short: when + gain,
     why: '',
@@ -98,6 +101,10 @@ function describeChoice(choice: Recommendation, cells: readonly SweepCell[]): Sw
       command: cell.replayCommand,
     },
   };
+}
+
+function losesInVariation({ variations = [] }: SweepCell): boolean {
+  return variations.some(({ scorecard }) => scorecard.lost > 0);
 }
 
 function describeTie(own: SweepCell, equals: readonly SweepCell[], isTaken: boolean): readonly string[] {
@@ -118,7 +125,7 @@ function rateChoices(choices: readonly Recommendation[], cells: readonly SweepCe
   const isInDoubt = cells.some(
     (cell) => cell.goneShare === null || countUnfinishedRuns(cell) + countRunsWith(cell, 'stalled') > 0,
   );
-  return ratings.has('unsure') || isInDoubt ? 'unsure' : 'good';
+  return ratings.has('unsure') || isInDoubt || chosen.some(losesInVariation) ? 'unsure' : 'good';
 }
 
 function listUnfinishedCaveats(cells: readonly SweepCell[]): readonly string[] {

@@ -6,7 +6,7 @@ import type { Chain } from './chain.ts';
 import type { ExplainedColumn } from './column-cause.ts';
 import type { StatedEffect } from './stated-effect.ts';
 import type { SettingPlace } from '../../scenario/settings/setting.ts';
-import type { TriedVariation } from './measured-run.ts';
+import type { RiskRange, TriedVariation } from './measured-run.ts';
 import type { Damage } from './damage.ts';
 import type { Gravity, HeadlineKind } from './headline-kind.ts';
 
@@ -52,6 +52,8 @@ export interface Answer {
   readonly trials?: AnswerTable;
   /** For one run: this run, and those with other seeds and fault lengths. Absent if no other run was made. */
   readonly variations?: readonly TriedVariation[];
+  /** The outcome by the length of the fault. Absent unless several lengths were tried. */
+  readonly risk_ranges?: readonly RiskRange[];
   /** Other effects, the worst first, in a sentence each. */
   readonly smaller_harms: readonly string[];
   /** What was guessed or not checked, in a sentence each. Every format shows these with the answer. */

@@ -41,3 +41,19 @@ export interface TriedVariation {
   /** The command that repeats this run. */
   readonly command: string;
 }
+
+/** Neighbouring lengths of a fault with one outcome. Their runs were aimed, so a share of them is no probability. */
+export interface RiskRange extends Pick<TriedVariation, 'configuration' | 'fault'> {
+  /**
+   * `at_risk`: no run lost messages, but some dropped or stranded them, or ended partitioned or down. `unknown`: a
+   * limit ended some. `safe`: none of that in these runs. `untried`: no run lies strictly between the two lengths.
+   */
+  readonly outcome: 'lost' | 'at_risk' | 'unknown' | 'safe' | 'untried';
+  readonly fromSeconds: number;
+  readonly toSeconds: number;
+  readonly runs: number;
+  /** The runs that had the outcome; 0 if it is `safe`. */
+  readonly affectedRuns: number;
+  /** `messages lost in 9 of 60 runs`. */
+  readonly summary: string;
+}

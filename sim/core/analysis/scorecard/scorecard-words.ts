@@ -50,26 +50,42 @@ const IMPACTS_MAX = 3;
 export function describeOtherRuns(others: readonly TriedVariation[]): string {
   const runs = others.map(({ scorecard }) => scorecard);
   const lengths = others.flatMap(({ faultSeconds }) => faultSeconds ?? []);
-  const [least, most] = [Math.min(...lengths), Math.max(...lengths)].map(formatSeconds);
   const { fault } = others[0]!;
   const subject = others.some(({ isResized }) => isResized)
-    ? `${formatCounted(runs.length, 'run')}, ${least === most ? `${fault} of ${most}` : `${fault}s of ${formatRange(least!, most!)}`}`
+    ? `${formatCounted(runs.length, 'run')}, ${describeFaultLengths(fault, lengths)}`
     : formatCounted(runs.length, 'other seed');
+  return `${subject}: ${countImpacts(runs).join(', ') || 'nothing lost'}`;
+}
+
+/** `messages lost in 2`, `stuck in 1`: the worst impacts, each with its number of runs. */
+export function countImpacts(runs: readonly Scorecard[]): readonly string[] {
   const all = [
     ...seriousColumns.flatMap((column) => listImpacts(runs, column)),
     ...runs.flatMap(({ isIncomplete }) => (isIncomplete ? 'stopped by a limit' : [])),
   ];
   const counts = [...groupBy(all, (words) => words)].slice(0, IMPACTS_MAX);
   // `6 lost messages` would read as a number of messages.
-  const impacts = counts.map(([words, { length: count }], nth) => {
+  return counts.map(([words, { length: count }], nth) => {
     const isOfMessages = countColumns.some((column) => column === words);
     return `${nth === 0 && isOfMessages ? 'messages ' : ''}${words} in ${formatNumber(count)}`;
   });
-  return `${subject}: ${impacts.join(', ') || 'nothing lost'}`;
 }
 
-/** `7.5 to 68 s`, `20 s to 2 min`. */
-function formatRange(least: string, most: string): string {
+/** Neighbouring lengths are easier to compare in one unit, and a tenth of a second can decide a race. */
+export function formatLength(seconds: number): string {
+  return seconds >= 0.1 && seconds < 600 ? `${Number(seconds.toFixed(1))} s` : formatSeconds(seconds);
+}
+
+/** `partitions of 55 to 80 s`, `an outage of 9 s`. */
+export function describeFaultLengths(fault: string, seconds: readonly number[]): string {
+  const subject = new Set(seconds).size > 1 ? `${fault}s` : `${/^[aeiou]/.test(fault) ? 'an' : 'a'} ${fault}`;
+  return `${subject} of ${formatLengths(seconds)}`;
+}
+
+/** From the shortest to the longest: `7.5 to 68 s`, `20 s to 15 min`. */
+export function formatLengths(seconds: readonly number[]): string {
+  const [least, most] = [formatLength(Math.min(...seconds)), formatLength(Math.max(...seconds))];
+  if (least === most) return most;
   return `${[least, most].every((text) => /^\S+ s$/.test(text)) ? least.slice(0, -2) : least} to ${most}`;
 }
 

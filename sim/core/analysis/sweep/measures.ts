@@ -7,7 +7,7 @@ import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import type { RunStatistics, SweepCell, SweepOutcome } from './sweep.ts';
 
 /** A configuration of a matrix, or one side of `compare`. */
-export type Contender = RunStatistics & Pick<SweepCell, 'name' | 'liabilities'>;
+export type Contender = RunStatistics & Pick<SweepCell, 'name' | 'liabilities' | 'variations'>;
 
 /** The number of runs with this outcome. */
 export function countRunsWith({ outcomes }: RunStatistics, wanted: SweepOutcome): number {

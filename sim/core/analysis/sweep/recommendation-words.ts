@@ -3,7 +3,7 @@ import type { Liability } from '../../../model/catalog/rules/liabilities.ts';
 import { compareScorecards } from '../scorecard/compare-scorecards.ts';
 import { compareRunsByImpact, impactOrder, seriousColumns } from '../scorecard/impact-order.ts';
 import { formatScorecardCell, hasImpact, mergeScorecards } from '../scorecard/scorecard-table.ts';
-import { formatColumn } from '../scorecard/scorecard-words.ts';
+import { describeFaultLengths, formatColumn } from '../scorecard/scorecard-words.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import { capitalise, formatSeconds, list, listFew } from '../words/phrases.ts';
 import { averageRuns, type Contender, findLead, listOwnLiabilities } from './measures.ts';
@@ -15,16 +15,40 @@ type Measured = Exclude<ScorecardColumn, 'ends'> | 'latency';
 const COLUMNS_MAX = 2;
 
 /** Whether anything is lost, and the worst of `columns` and of the serious ones that have anything to show. */
-function listMetrics(runs: readonly Scorecard[], columns: readonly ScorecardColumn[]): readonly string[] {
+function listMetrics(
+  runs: readonly Scorecard[],
+  columns: readonly ScorecardColumn[],
+  sides: readonly Contender[],
+): readonly string[] {
   const worst = mergeScorecards(runs);
   const shown = impactOrder.filter(
     (column) => hasImpact(worst, column) && (columns.includes(column) || seriousColumns.includes(column)),
   );
   const isLossless = worst.lost + worst.dropped === 0 && !worst.isIncomplete;
   return [
-    ...(isLossless ? ['nothing lost'] : []),
+    ...(isLossless ? [describeLossElsewhere(sides)] : []),
     ...shown.slice(0, COLUMNS_MAX).map((column) => formatColumn(runs, column)),
   ];
+}
+
+/** For configurations that lose nothing in the runs that are compared: what their variations add to that. */
+function describeLossElsewhere(sides: readonly Contender[]): string {
+  for (const column of ['lost', 'dropped'] as const) {
+    const bad = sides.flatMap(({ variations = [] }) =>
+      variations.filter(({ scorecard }) => scorecard[column] > 0),
+    );
+    if (bad.length === 0) continue;
+    const lengths = bad.flatMap(({ faultSeconds }) => faultSeconds ?? []);
+    const where =
+      lengths.length === 0 ? 'with other seeds' : `in ${describeFaultLengths(bad[0]!.fault, lengths)}`;
+    const losers = sides.filter(({ name }) => bad.some(({ configuration }) => configuration === name));
+    const whose = losers.length < sides.length ? ` with ${listNames(losers)}` : '';
+    const runs = bad.map(({ scorecard }) => scorecard);
+    return `${formatColumn(runs, column)} ${where}${whose}`;
+  }
+  return sides.some(({ variations }) => variations?.length === 0)
+    ? 'nothing lost as written'
+    : 'nothing lost';
 }
 
 function nameWithMetrics({ name }: Contender, metrics: readonly string[]): string {
@@ -49,7 +73,7 @@ export function describeLead(own: Contender, rival: Contender, isUnfinished = fa
     ...visible.map((column) => formatColumn(rival.scorecards, column)),
     ...(isUnfinished ? ['some runs did not finish'] : []),
   ];
-  return `${addAverage(own, listMetrics(own.scorecards, [...visible, ...worse]))} beats ${addAverage(rival, theirs)}.`;
+  return `${addAverage(own, listMetrics(own.scorecards, [...visible, ...worse], [own]))} beats ${addAverage(rival, theirs)}.`;
 }
 
 function formatAverage(side: Contender, column: Measured): string {
@@ -86,7 +110,7 @@ export function describeDraw(all: readonly Contender[], subject: string): string
   const [worst] = all.toSorted((a, b) =>
     compareRunsByImpact(mergeScorecards(b.scorecards), mergeScorecards(a.scorecards)),
   );
-  const metrics = listMetrics(worst!.scorecards, []);
+  const metrics = listMetrics(worst!.scorecards, [], all);
   const spans = listDifferences(all).map((column) => formatSpan(all, column));
   const draw =
     spans.length === 0

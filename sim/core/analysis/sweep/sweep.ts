@@ -124,6 +124,8 @@ export interface SweepCell extends RunStatistics {
   readonly worstAnswer: Answer | null;
   /** The command that repeats the worst run. */
   readonly worstCommand: string;
+  /** Its runs with other seeds and fault lengths. Empty if none was made, although its outcome depends on a length. */
+  readonly variations?: readonly TriedVariation[];
   readonly reactions: readonly Reaction[];
   /** The command that repeats the first run of the configuration. */
   readonly replayCommand: string;

@@ -2,6 +2,7 @@
 import type { Answer } from '../../analysis/result/answer.ts';
 import { getRating } from '../../analysis/result/headlines.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
+import type { SweepReport } from '../../analysis/sweep/sweep.ts';
 import { ENGINE } from '../../experiments/engine-key.ts';
 import type { SeededRunOptions, ScenarioRun } from '../../experiments/engine-types.ts';
 import type { RunJob, JobEnd } from '../../experiments/job.ts';
@@ -24,6 +25,8 @@ export interface RunListener {
   showsFix?(set: SeedSet, verdict: Verdict): boolean;
   /** The only run has ended, and the search for its fix is about to start. It waits for the listener. */
   onSearchForFix?(set: SeedSet, run: ScenarioRun): void | Promise<void>;
+  /** The seeds of the only set have their answer, and other fault lengths are about to be tried. */
+  onVaryFaults?(sweep: SweepReport): Promise<void>;
   /** The only run was interrupted. Its answer follows after the analysis. */
   readonly onInterrupted?: SeededRunOptions['onInterrupted'];
   /** The cluster of a set cannot form. Called once for each such set. */

@@ -12,7 +12,6 @@ import type { AsyncFeature } from '../../experiments/rounds.ts';
 import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../experiments/runner.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { ScenarioError } from '../../scenario/problem.ts';
-import { completeMatrix } from './after-matrix.ts';
 import {
   buildRunPlan,
   requireMatrix,
@@ -104,8 +103,14 @@ export function runScenarios(
       (plan.isSweep || plan.isComparison) && plan.sets.length > 0
         ? (await import('./sweep-report.ts')).buildSweepReport(plan.sets, runner.worst, plan.rerun)
         : null;
-    const isRead = plan.isComparison && request.remedies && listener.showsComparison === true;
-    const sweep = compared !== null && isRead ? yield* completeMatrix(compared, plan, runner) : compared;
+    const hasMoreSeeds = kind === 'run' && plan.sets.length === 1 && request.seeds !== undefined;
+    const isRead = request.remedies && listener.showsComparison === true;
+    let sweep = compared;
+    if (compared !== null && isRead && (plan.isComparison || hasMoreSeeds)) {
+      if (hasMoreSeeds) await listener.onVaryFaults?.(compared);
+      const { completeSweep } = await import('./after-sweep.ts');
+      sweep = yield* completeSweep(compared, plan, runner, request.seeds);
+    }
     const shown = getShownRun(plan, runner, request.remedies, session);
     const isOfMany = kind !== 'run' || plan.isComparison;
     let examples: DrawnExamples | undefined;
@@ -130,11 +135,25 @@ export function runScenarios(
           const { renderSweepPage } = await import('./sweep-page.ts');
           return renderSweepPage(sweep, await loadExamples(sweep, own), form);
         }
-        return shown && runPage(await shown.load(own), shown.scenario, shown.command, { form, ...own });
+        return (
+          shown &&
+          runPage(showVariations(await shown.load(own), sweep), shown.scenario, shown.command, {
+            form,
+            ...own,
+          })
+        );
       },
       internal: { sweep, shown, drawPicture },
     };
   }, options);
+}
+
+/** The page of one of several seeds has the map of risk of all, as the terminal has. */
+function showVariations(run: ScenarioRun, sweep: SweepReport | null): ScenarioRun {
+  const { variations } = sweep ?? {};
+  if (variations === undefined) return run;
+  const result = { ...run.result, answer: { ...run.result.answer, variations } };
+  return { ...run, report: (...given) => ({ ...run.report!(...given), result }) };
 }
 
 /** The page of a run. If the run was too long to keep the steps of its messages, this repeats it. */

@@ -1,6 +1,9 @@
 /** Builds the answer and the report of a sweep from the metrics that its sets have kept. */
 import { type Interval, computeQuantile, computeQuantileInterval } from '../../analysis/sweep/intervals.ts';
 import { computeRange } from '../../analysis/scorecard/compare-scorecards.ts';
+import { buildRangesField } from '../../analysis/scorecard/risk-ranges.ts';
+import type { TriedVariation } from '../../analysis/scorecard/tried-variation.ts';
+import { findMainFault } from '../../experiments/fault-lengths.ts';
 import { computeShare, computeStatistics } from '../../analysis/sweep/statistics.ts';
 import { recommend } from '../../analysis/sweep/recommendation.ts';
 import type {
@@ -49,6 +52,21 @@ export function buildSweepReport(
     worst: worst.runs.map((run) => toWorstRun(run, sets.indexOf(run.set), replay)),
     seeds: sets.length === 1 && only !== undefined ? listPoints(only) : [],
   };
+}
+
+/** The report with an answer that takes these runs into account. */
+export function addVariations(
+  sweep: SweepReport,
+  sets: readonly SeedSet[],
+  variations: readonly TriedVariation[],
+): SweepReport {
+  if (variations.length === 0) return sweep;
+  const byName = groupBy(variations, ({ configuration }) => configuration);
+  const cells = sweep.cells.map((cell) =>
+    byName.has(cell.name) ? { ...cell, variations: byName.get(cell.name)! } : cell,
+  );
+  const answer = { ...answerSweep(sets, cells, sweep.recommendations), ...buildRangesField(variations) };
+  return { ...sweep, answer, cells, variations };
 }
 
 /** The answer of all runs together. The sets may have released their runs. */
@@ -135,6 +153,7 @@ function buildCell(set: SeedSet, name: string, values: SweepCell['values'], repl
     verdict: set.verdict(),
     worstAnswer: set.worstAnswer,
     worstCommand: replay(set, statistics.worstSeed ?? plan.firstSeed),
+    ...(findMainFault(plan.scenario)?.isSilent === true && { variations: [] }),
     setFailures: set.setFailures(),
     outcomes: [...statistics.outcomes, ...ofDeliveries],
     figures: setMetrics.flatMap((metric) => computeSpread(set, metric)),

@@ -18,6 +18,8 @@ import { availabilityMetrics, messageMetrics } from '../../scenario/results.ts';
 import { formatReplayCommand, type Replayable } from '../../engine/replay.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { formatCellValues, type PlannedSet } from '../../experiments/plan.ts';
+import type { Rounds } from '../../experiments/rounds.ts';
+import { describeWorstRange, type MappedRun } from '../../analysis/scorecard/risk-ranges.ts';
 import type { RunJob, JobEnd } from '../../experiments/job.ts';
 import {
   addFinding,
@@ -40,7 +42,13 @@ import { storeScorecard } from './stored-scorecard.ts';
 import type { PlannedCase } from './test-plan.ts';
 import { trackedWorkMetrics } from './tolerance.ts';
 import { describeUnguardedLoss } from './unguarded-loss.ts';
-import { describeOneSample, describeVariation, type VariedRun } from './varied-faults.ts';
+import {
+  describeOneSample,
+  describeVariation,
+  planVariedRuns,
+  type VariedPlan,
+  type VariedRun,
+} from './varied-faults.ts';
 import { summariseRun, toHeadline, toReportedAnswer } from './run-summary.ts';
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
@@ -71,6 +79,9 @@ export class CaseTally {
   /** The first run with the worst headline. */
   private worstRun: Pick<RunResult, 'seed' | 'headline' | 'answer'> | null = null;
   private worst: CaseStatus = 'passed';
+  /** Undefined without `--vary-faults`. */
+  private varied: VariedPlan | undefined;
+  private readonly mappedRuns: MappedRun[] = [];
   private added = 0;
   elapsedMs = 0;
 
@@ -89,13 +100,22 @@ export class CaseTally {
   }
 
   get isComplete(): boolean {
-    return this.added === countRuns(this.planned);
+    return this.added === this.runCount;
+  }
+
+  get runCount(): number {
+    return this.planned.plan.seeds + (this.varied?.runs.length ?? 0);
+  }
+
+  /** Makes the pilot runs of `--vary-faults`, which decide the further jobs. */
+  *aim(): Rounds<void> {
+    if (this.planned.variesFaults === true) this.varied = yield* planVariedRuns(this.planned.plan);
   }
 
   *jobs(): Iterable<TestJob> {
     const { scenario, firstSeed, seeds } = this.planned.plan;
     for (let nth = 0; nth < seeds; nth++) yield { scenario, seed: firstSeed + nth, tally: this };
-    for (const varied of this.planned.varied?.runs ?? [])
+    for (const varied of this.varied?.runs ?? [])
       yield { scenario: varied.scenario, seed: varied.variation.seed, tally: this, varied };
   }
 
@@ -136,6 +156,7 @@ export class CaseTally {
     const ofTheSet = judgeSeeds(expect, this.judgements);
     for (const check of ofTheSet) if (check.judged && !check.held) this.fail(check, check.path, null);
     const causes = this.causes.list();
+    const window = describeWorstRange(this.mappedRuns);
     return {
       ...this.skipped(),
       status: this.worst,
@@ -144,6 +165,7 @@ export class CaseTally {
       ...(this.variedRuns.length > 0 && { varied_runs: this.variedRuns }),
       findings: [...this.findings.values()].toSorted(compareByPlace),
       notes: [
+        ...(window === null ? [] : [`${window}.`]),
         ...ofTheSet.filter(({ judged }) => !judged).map(({ line }) => `line ${line}: ${NOT_JUDGED}`),
         ...this.listCaveats(),
       ],
@@ -230,12 +252,14 @@ export class CaseTally {
     const { result, judgement } = run;
     const { seed, fault, faultSeconds, changes } = varied.variation;
     const broken = result.verdict === 'unknown' ? [] : judgement.checked.filter(({ held }) => !held);
+    const scorecard = measureScorecard(result);
+    this.mappedRuns.push({ configuration: '', fault, faultSeconds, scorecard });
     this.variedRuns.push({
       seed,
       fault: changes.length === 0 ? null : { name: fault, seconds: faultSeconds! },
       verdict: result.verdict === 'failed' && broken.length === 0 ? 'unknown' : result.verdict,
       trace_hash: result.trace_hash,
-      scorecard: storeScorecard(measureScorecard(result)),
+      scorecard: storeScorecard(scorecard),
       replay: varied.replay,
     });
     // A step that did not happen fails no variation.
@@ -264,7 +288,8 @@ export class CaseTally {
 
   /** What a pass rests on, where that is less than a reader would assume. */
   private describeBasis(): readonly string[] {
-    const { plan, varied } = this.planned;
+    const { varied } = this;
+    const { plan } = this.planned;
     if (varied === undefined)
       return isEmpty(plan.scenario.expect) ? [] : [describeOneSample(plan) ?? []].flat();
     const open = this.variedRuns.filter(({ verdict }) => verdict === 'unknown');
@@ -316,10 +341,6 @@ export class CaseTally {
     const rank = (each: CaseStatus): number => statusesWorstFirst.indexOf(each);
     if (rank(status) < rank(this.worst)) this.worst = status;
   }
-}
-
-export function countRuns({ plan, varied }: PlannedCase): number {
-  return plan.seeds + (varied?.runs.length ?? 0);
 }
 
 function compareByPlace(a: TestFinding, b: TestFinding): number {

@@ -5,10 +5,10 @@ import type { PlannedSet } from '../../experiments/plan.ts';
 import { addFix } from '../run/index.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { JobEnd } from '../../experiments/job.ts';
-import { CaseTally, countRuns, type LoadWords, type TestJob } from './case-tally.ts';
+import { CaseTally, type LoadWords, type TestJob } from './case-tally.ts';
 import { Durations, toReportedProblem, type CaseReport, type FileReport } from './report.ts';
 import type { PlannedCase, PlannedFile } from './test-plan.ts';
-import { type AsyncFeature, runEach } from '../../experiments/rounds.ts';
+import { type AsyncFeature, type Rounds, runEach } from '../../experiments/rounds.ts';
 import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../experiments/runner.ts';
 import type { StrictRun } from '../../analysis/expectations/accepting-line.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
@@ -53,7 +53,7 @@ async function* testRounds(
 ): AsyncFeature<TestRun> {
   const tests = new TestSession(planned, options);
   let failed = 0;
-  const total = planned.flatMap(({ cases }) => cases).reduce((sum, each) => sum + countRuns(each), 0);
+  const total = yield* tests.aim();
   session.announce({ total, status: () => `${failed} failed` });
   tests.reportCompleted();
   yield* runEach(tests.jobs(), {
@@ -101,6 +101,19 @@ class TestSession {
     this.units = units.flatMap(({ report, tallies }) =>
       (tallies.length === 0 ? [null] : tallies).map((tally) => ({ file: report, tally })),
     );
+  }
+
+  /** Makes the pilot runs of all cases. Returns the number of all runs, with those. */
+  *aim(): Rounds<number> {
+    let total = 0;
+    for (const tally of this.units.flatMap((unit) => unit.tally ?? [])) {
+      for (const round of tally.aim()) {
+        total += round.scenarios.length;
+        yield round;
+      }
+      total += tally.runCount;
+    }
+    return total;
   }
 
   *jobs(): Iterable<TestJob> {

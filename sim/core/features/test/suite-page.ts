@@ -10,6 +10,7 @@ import type { LoadWords } from './case-tally.ts';
 import type { CaseReport, RunMetrics, TestReport } from './report.ts';
 import { describeSuite } from './suite-document.ts';
 import type { PlannedCase, PlannedFile } from './test-plan.ts';
+import { rebuildVariation } from './varied-faults.ts';
 import { isGood } from './wording.ts';
 
 /** Each takes another run, and makes the file larger. */
@@ -58,17 +59,13 @@ export async function renderSuitePage(
 }
 
 /** The first run that did not pass, or the one that got worst against the baseline, or lost messages, or else the first. */
-function findTellingRun(
-  report: CaseReport,
-  { plan, varied }: PlannedCase,
-  load: LoadWords,
-): TellingRun | null {
+function findTellingRun(report: CaseReport, { plan }: PlannedCase, load: LoadWords): TellingRun | null {
   const { runs, varied_runs: variedRuns = [] } = report;
   const bad = runs.find(({ verdict }) => verdict !== 'passed');
   const badVariation = bad === undefined ? variedRuns.find(({ verdict }) => verdict === 'failed') : undefined;
   if (badVariation !== undefined) {
-    const { scenario, replay } = varied!.runs.find(({ variation }) => variation.seed === badVariation.seed)!;
-    return { plan: { ...plan, scenario }, run: badVariation, rerun: replay };
+    const scenario = rebuildVariation(plan.scenario, badVariation.fault?.seconds);
+    return { plan: { ...plan, scenario }, run: badVariation, rerun: badVariation.replay };
   }
   const worstSeed = describeVerdict(report)?.seed ?? report.headline?.seed;
   const run =

@@ -4,7 +4,6 @@ import { UsageError } from '../../inputs/usage-error.ts';
 import { formatCell, type PlannedSet, planRuns } from '../../experiments/plan.ts';
 import type { LoadedFile } from '../../inputs/scenario-files.ts';
 import type { Shard } from './report.ts';
-import { planVariedRuns, type VariedPlan } from './varied-faults.ts';
 
 export const SHARDS_MAX = 10_000;
 
@@ -19,8 +18,7 @@ export interface PlannedFile {
 export interface PlannedCase {
   readonly nth: number;
   readonly plan: PlannedSet;
-  /** Absent without `--vary-faults`. */
-  readonly varied?: VariedPlan;
+  readonly variesFaults?: boolean;
 }
 
 interface TestSelection {
@@ -53,7 +51,7 @@ export function planTests(
   if (!varyFaults) return mine;
   return mine.map((file) => ({
     ...file,
-    cases: file.cases.map((each) => ({ ...each, varied: planVariedRuns(each.plan) })),
+    cases: file.cases.map((each) => ({ ...each, variesFaults: true })),
   }));
 }
 

@@ -18,7 +18,7 @@ export interface TestRequest extends SetOptions {
   readonly grep?: readonly string[];
   /** Number of seeds of each scenario; by default the number in its file. */
   readonly seeds?: number;
-  /** Also tries the other fault lengths and seeds of `run`, like `--vary-faults`. */
+  /** Also tries other fault lengths and seeds, like `--vary-faults`. */
   readonly varyFaults?: boolean;
   /** Makes every check strict, like `--strict`. */
   readonly strict?: boolean;

@@ -1,12 +1,20 @@
-/** `--vary-faults`: the further runs of a case, with the other fault lengths and seeds that `run` tries. */
+/** `--vary-faults`: the further runs of a case, aimed as those of `run` are, with a larger budget. */
 import { isUpperLimit } from '../../analysis/expectations/expect-columns.ts';
 import { keepStrictLimits } from '../../analysis/expectations/strict.ts';
-import { formatSeconds } from '../../analysis/words/phrases.ts';
-import { type FaultVariation, listFaults, listFaultVariations } from '../../experiments/fault-lengths.ts';
+import { describeFaultLengths } from '../../analysis/scorecard/scorecard-words.ts';
+import {
+  type FaultVariation,
+  findMainFault,
+  listFaults,
+  resizeFault,
+} from '../../experiments/fault-lengths.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
+import type { Rounds } from '../../experiments/rounds.ts';
+import type { VariationBudget } from '../../experiments/aim-variations.ts';
 import { toRereadOptions } from '../../fixes/change.ts';
-import { applyVariation } from '../../fixes/try-variations.ts';
+import { reread } from '../../fixes/reread.ts';
+import { applyVariation, planVariations } from '../../fixes/try-variations.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { Expectations, MetricExpectation, Scenario } from '../../scenario/model.ts';
 
@@ -23,13 +31,20 @@ export interface VariedPlan {
   readonly obstacle: string | null;
 }
 
-export function planVariedRuns({ file, scenario, firstSeed, seeds }: PlannedSet): VariedPlan {
+/** For each seed of the case. With its pilot runs, that stays below 100 runs. */
+const BUDGET: VariationBudget = { aimed: 55, endsPerSeed: 2, asWritten: 4, messages: 600_000 };
+/** All variations of a suite are in memory at once. */
+const FACTOR_MAX = 20;
+
+export function* planVariedRuns({ file, scenario, firstSeed, seeds }: PlannedSet): Rounds<VariedPlan> {
   if (scenario.expect === null || listFaults(scenario).length === 0) return { runs: [], obstacle: null };
   const expect = keepUpperLimits(scenario.expect);
   if (expect === null)
     return { runs: [], obstacle: 'it expects no upper limit for the whole run, such as "lost: 0"' };
   const { allowUnmodelled = false } = scenario.source;
-  const variations = listFaultVariations(scenario, { seed: firstSeed });
+  const factor = Math.min(seeds, FACTOR_MAX);
+  const budget = { ...BUDGET, aimed: BUDGET.aimed * factor, messages: BUDGET.messages * factor };
+  const variations = yield* planVariations(scenario, firstSeed, budget);
   const runs = variations
     .filter(({ seed, changes }) => changes.length > 0 || seed >= firstSeed + seeds)
     .flatMap((variation) => {
@@ -46,6 +61,16 @@ export function planVariedRuns({ file, scenario, firstSeed, seeds }: PlannedSet)
   if (runs.some(({ variation }) => variation.changes.length > 0)) return { runs, obstacle: null };
   if (variations.length === 0) return { runs, obstacle: 'the scenario is too large to repeat' };
   return { runs, obstacle: 'no fault has a fixed time and a length that could vary' };
+}
+
+/** The scenario of a variation that has run. `seconds` is undefined for the fault as written. */
+export function rebuildVariation(scenario: Scenario, seconds: number | undefined): Scenario {
+  const resized =
+    seconds === undefined
+      ? null
+      : resizeFault(scenario, findMainFault(scenario)!, Math.round(seconds * 1_000_000));
+  const varied = resized === null ? scenario : reread(scenario, resized.changes);
+  return { ...varied, expect: keepUpperLimits(scenario.expect!) };
 }
 
 /** Times, events and exact counts were written for the fault as it is. Null if nothing else is expected. */
@@ -75,7 +100,7 @@ function keepUpperLimits(expect: Expectations): Expectations | null {
 /** `with seed 4 and a partition of 75 s`. */
 export function describeVariation({ seed, fault, faultSeconds, changes }: FaultVariation): string {
   if (changes.length === 0) return `with seed ${seed}`;
-  return `with seed ${seed} and ${/^[aeiou]/.test(fault) ? 'an' : 'a'} ${fault} of ${formatSeconds(faultSeconds!)}`;
+  return `with seed ${seed} and ${describeFaultLengths(fault, [faultSeconds!])}`;
 }
 
 /** The note on a pass that rests on one run of a fault whose outcome is a race; null if there is no such fault. */

@@ -3,6 +3,7 @@ import { listColumnLines } from '../../../analysis/words/why-lines.ts';
 import { selectCompared } from '../../../../../reports/sweep/answer.ts';
 import { formatCellLabel, formatCellName } from '../../../../../reports/sweep/label.ts';
 import { hasImpact } from '../../../analysis/scorecard/scorecard-table.ts';
+import { findWorstVariation } from '../../../analysis/scorecard/scorecard-words.ts';
 import { scorecardColumns } from '../../../analysis/scorecard/scorecard.ts';
 import { countRunsWith, countUnfinishedRuns, selectEligible } from '../../../analysis/sweep/measures.ts';
 import { describeLead } from '../../../analysis/sweep/recommendation-words.ts';
@@ -68,8 +69,8 @@ export interface SweepDocumentOptions {
   readonly sets: readonly SeedSet[];
   readonly rerun: string;
   readonly rerunSeed: (set: SeedSet, seed: number) => string;
-  /** The place of the page is printed once the page is written. */
-  readonly hasReport: boolean;
+  /** `More` is printed later, after the variations or once the page is written. */
+  readonly defersMore: boolean;
 }
 
 export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions): Document {
@@ -133,17 +134,25 @@ function describeComparison(sweep: SweepReport): Blocks {
     only(AS_TEXT, group(tabulateConfigurations(answer))),
     only('page', explainLoser(sweep, taken)),
     only(['markdown', 'page'], describeLines(advice?.lines)),
-    taken !== null && describeWinner(sweep, taken),
+    taken === null ? describeWorstVaried(sweep) : describeWinner(sweep, taken),
   ];
 }
 
+/** Without a winner, a loss that only a variation shows still needs its command. */
+function describeWorstVaried({ cells }: SweepReport): Blocks {
+  const lossless = cells.filter(({ scorecards }) => scorecards.every(({ lost }) => lost === 0));
+  const worst = findWorstVariation(lossless.flatMap(({ variations = [] }) => variations));
+  if (worst === undefined || worst.scorecard.lost === 0) return null;
+  const { name, variations = [] } = cells.find((cell) => cell.name === worst.configuration)!;
+  return describeVariations({ variations, do_this: null }, `With ${name}, `);
+}
+
 /** How the winner fares with other lengths of the fault, and what is left to change. */
-function describeWinner({ cells, variations = [], winnerAnswer }: SweepReport, taken: number): Blocks {
-  const { name } = cells[taken]!;
-  const tried = winnerAnswer?.variations ?? variations.filter(({ configuration }) => configuration === name);
+function describeWinner({ cells, winnerAnswer }: SweepReport, taken: number): Blocks {
+  const { name, variations = [] } = cells[taken]!;
   const advice = winnerAnswer?.do_this ?? null;
   const varied = (shown: Advice | null): Blocks =>
-    describeVariations({ variations: tried, do_this: shown }, `With ${name}, `);
+    describeVariations({ variations, do_this: shown }, `With ${name}, `);
   if (advice === null || (advice.set ?? []).length === 0) return varied(null);
   const whole = {
     ...advice,
@@ -275,7 +284,7 @@ function findFailedRerun({ sets, rerunSeed }: SweepDocumentOptions): string | un
 }
 
 function describeNextSteps(options: SweepDocumentOptions): Blocks {
-  const { sets, hasReport } = options;
+  const { sets, defersMore } = options;
   const rerun = findFailedRerun(options);
   const interrupted = sets.find(({ ended, size }) => ended < size);
   return [
@@ -283,7 +292,7 @@ function describeNextSteps(options: SweepDocumentOptions): Blocks {
     interrupted && field('Seeds', formatInterruption(interrupted)),
     describeAcceptingLines(sets),
     rerun !== undefined && command('Rerun', rerun),
-    !hasReport && pointToMore(null),
+    !defersMore && pointToMore(null),
   ];
 }
 
