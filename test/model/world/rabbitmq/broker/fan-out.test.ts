@@ -233,7 +233,7 @@ describe('casting to several processes', () => {
     const { world, b, c, sender, handedOn } = setUp();
     sender.do(() => {
       const receivers = [b[0].pid, b[1].pid, c[0].pid];
-      castToAll(sender, receivers, { message: numbered(7), bytes: 100, content: content(7) });
+      castToAll(sender, receivers, { message: numbered(7), bytes: 100, content: content(7) }, false);
     });
     world.runUntil(1);
     expect([...handedOn]).toEqual([['b', [7]]]);
@@ -255,7 +255,7 @@ describe('asking several processes', () => {
           failed: () => answers.push(-1),
         });
       const waits = { message: numbered(2), bytes: 100, content: null };
-      castToAll(sender, [b[0].pid, b[1].pid], waits);
+      castToAll(sender, [b[0].pid, b[1].pid], waits, false);
     });
     world.runUntil(1.4);
     expect([b[0].got, b[1].got, c[0].got]).toEqual([[1], [], [1]]);
