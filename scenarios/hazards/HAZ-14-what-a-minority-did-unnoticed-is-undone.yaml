@@ -15,7 +15,7 @@ queues:
 
 workloads:
   - name: till
-    publish: { routing_key: ha.q, via: [rabbit1, rabbit2], rate: 20/s, messages: 40, start: 2500ms, confirms: true, republish_unconfirmed: false }
+    publish: { routing_key: ha.q, via: [rabbit1, rabbit2], rate: 20/s, messages: 40, start: 1900ms, confirms: true, republish_unconfirmed: false }
 
 chaos:
   - { at: 2s, partition: [[rabbit1], [rabbit2, rabbit3]], for: 8s }

@@ -132,7 +132,7 @@ proxies: [{ name: haproxy, balance: first }]
 workloads:
   - { name: shop, publish: { routing_key: orders, via: haproxy, rate: 20/s, messages: 50, start: 10s, confirms: true } }
 chaos:
-  - { at: 2s, partition: [[rabbit1], [rabbit2, rabbit3]], for: 20s }
+  - { at: 2s, partition: [[rabbit1], [rabbit2, rabbit3]], for: 30s }
 settle: 15s
 `);
   expect(result.causes).toMatchObject([{ hazard: 'HAZ-48', fault: { time: 2 } }]);

@@ -69,7 +69,7 @@ nodes: [mq1, mq2, mq3]
 queues: [{ name: orders, declare_on: mq1 }]
 workloads:
   - name: shop
-    publish: { routing_key: orders, via: mq3, rate: 1/s, start: 0.3s, stop: 10s, confirms: true, reconnect: never, heartbeat: 1s }
+    publish: { routing_key: orders, via: mq3, rate: 50/s, start: 0.3s, stop: 10s, confirms: true, reconnect: never, heartbeat: 1s }
 chaos:
   - { at: 1.6s, for: 2.85s, freeze: mq3 }
   - { at: 3.3s, rolling_restart: [mq3], downtime: 1s }
