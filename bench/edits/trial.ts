@@ -29,6 +29,8 @@ export function prepareTrial(
   const file = path.join(folder, 'setup.yaml');
   const before = runCase(file, sound);
   if (before === null || !before.clients.every(isSoundRun)) return null;
+  // Clients do not notice a node that fails to boot. The check would fail before the edit, and say nothing about it.
+  if (before.report.runs.some((run) => readScorecard(run).ends.length > 0)) return null;
   const request = {
     file: path.join(folder, 'baseline.json'),
     tolerances: {},
