@@ -4,8 +4,7 @@ description: >-
   HAZ-73. A partition heals just as it is detected. By then rabbit1 has declared both peers down, but one of them
   still considers its connection alive. Because rabbit1 synchronises its global name server with the other peer
   first, it skips the handshake with that one (NET-25). Nothing shows until the application on rabbit1 is restarted:
-  startup hangs in `global:sync`, permanently on Erlang/OTP 25.1 and later (CLU-29). Restarting the whole node fixes
-  it.
+  startup hangs in `global:sync`, permanently before 3.10.9 (CLU-29). Restarting the whole node fixes it.
 
 seeds: 24
 nodes: [rabbit1, rabbit2, rabbit3]

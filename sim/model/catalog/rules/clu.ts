@@ -85,6 +85,6 @@ CLU-28 The younger transaction backs off
   A transaction does not wait for a lock held by an older one. It releases its own locks and retries after 2 to 10 ms, backing off further on each attempt.
   mnesia_locker:can_lock/4, mnesia_tm:restart/9, mnesia_lib:random_time/2
 CLU-29 Startup waits for the global name servers
-  The database phase of every startup ends with "global:sync". If that call hangs, the application does not start. RabbitMQ's workaround runs about 20 s later, but has no effect on Erlang/OTP 25.1 and later. The simulated nodes run 25.2.3.
+  The database phase of every startup ends with "global:sync". If that call hangs, the application does not start. RabbitMQ's workaround repeats a missing handshake 20 s later. Before 3.10.9 and 3.11.1, it has no effect on Erlang/OTP 25.1 and later, which the simulated nodes run.
   rabbit_mnesia:init/0, rabbit_node_monitor:global_sync/0
 `;

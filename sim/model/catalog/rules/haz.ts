@@ -362,7 +362,7 @@ HAZ-72 loss: A federation link abandons its upstream queue
   Follows from: BRK-58 BRK-54
 HAZ-73 stall: The RabbitMQ application hangs during startup
   When: After a node was partitioned from several others, the links are restored one at a time. Its application is then started manually, after a pause or by autoheal
-  What: Startup hangs in "global:sync" until the connection to the peer is lost again
+  What: Startup hangs in "global:sync" until the connection to the peer is lost again. From 3.10.9 and 3.11.1 on, a workaround usually frees it after 20 s
   Prevented by: restarting the whole node, not just the application
   Follows from: CLU-29 NET-25 NET-24 NET-23
 HAZ-74 loss-by-design: A dead-letter cycle drops messages

@@ -5,7 +5,7 @@
  * without a greeting. Global names are left out, because RabbitMQ does not use them. The locks that let only one pair
  * of nodes agree at a time are left out too.
  *
- * Two errors can happen, and last as long as the connection:
+ * Two errors can happen, and last as long as the connection unless RabbitMQ steps in:
  * - A greeting for a lost connection travels on the next connection, beside the right greeting. Each side then assumes
  * that the other side starts again, cancels, and greets again, without end (NET-24).
  * - A server that has heard of a node from a third node does not greet it when it comes back. If the node had not
@@ -35,7 +35,14 @@ const CONNECT_RETRIES = 5;
 
 /** A message from the name server of another VM. `nodes` are the nodes that it knows. */
 interface Word extends Message {
-  readonly type: 'init_connect' | 'cancel_connect' | 'lock_set' | 'resolved' | 'new_nodes' | 'in_sync';
+  readonly type:
+    | 'init_connect'
+    | 'cancel_connect'
+    | 'lock_set'
+    | 'resolved'
+    | 'new_nodes'
+    | 'in_sync'
+    | 'start_over';
   readonly node: string;
   readonly nodes: readonly string[];
 }
@@ -85,6 +92,20 @@ export class GlobalNameServer extends ErlangProcess<NameServerMailbox, NameServe
     else this.syncers.push({ nodes, done });
   }
 
+  /** Makes both sides of each missing handshake start over, as if their connection were new (CLU-29). */
+  repeatHandshakes(): void {
+    for (const node of this.blockedBy) {
+      if (this.greeted.get(node) === 'at odds') continue;
+      this.tell(node, 'start_over');
+      this.startOver(node);
+    }
+  }
+
+  private startOver(node: string): void {
+    this.forget(node);
+    this.greet(node);
+  }
+
   protected handleMessage(message: NameServerMailbox): void {
     switch (message.type) {
       case 'nodeup':
@@ -132,6 +153,8 @@ export class GlobalNameServer extends ErlangProcess<NameServerMailbox, NameServe
         return;
       case 'new_nodes':
         return this.countIn(nodes.filter((each) => each !== this.vm.node && !this.known.has(each)));
+      case 'start_over':
+        return this.startOver(node);
       case 'in_sync':
         return this.takeAsAgreed(node);
       default:

@@ -21,9 +21,9 @@ export function computeTimeoutUs(roundTripUs: number): number {
  */
 const TIMEOUT_EXCESS_US = { least: 8_000, most: 30_000 } as const;
 
-/** Draws the timeout from which the backoff doubles. After a minute, its excess has grown to seconds. */
-export function drawBackoffUs(timeoutUs: number, random: RandomStream): number {
-  return timeoutUs + random.uniformUs(TIMEOUT_EXCESS_US.least, TIMEOUT_EXCESS_US.most);
+/** One draw holds for a whole run, because sockets with the same traffic on the same kernel had the same excess. */
+export function drawTimeoutExcessUs(random: RandomStream): number {
+  return random.uniformUs(TIMEOUT_EXCESS_US.least, TIMEOUT_EXCESS_US.most);
 }
 
 /** Draws whether a packet fails to cross the link now. */

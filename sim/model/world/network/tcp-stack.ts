@@ -4,6 +4,7 @@
  */
 import type { RandomStream } from '../../kernel/random.ts';
 import { Priority, type Simulation } from '../../kernel/simulation.ts';
+import { drawTimeoutExcessUs } from './retransmission.ts';
 
 /** The part of a `TcpStream` that handles arrivals. */
 interface ArrivalHandler {
@@ -13,6 +14,8 @@ interface ArrivalHandler {
 /** All `TcpStream`s of the simulation by number. So an arrival can be scheduled as an event of two integers. */
 export class TcpStack {
   readonly random: RandomStream;
+  /** Doubles with the backoff, so after a minute it has grown to seconds. */
+  readonly timeoutExcessUs: number;
   private readonly streams: (ArrivalHandler | undefined)[] = [];
   private readonly freeIds: number[] = [];
   private readonly arriveOperation: number;
@@ -20,6 +23,7 @@ export class TcpStack {
 
   constructor(readonly simulation: Simulation) {
     this.random = simulation.random.stream('tcp');
+    this.timeoutExcessUs = drawTimeoutExcessUs(simulation.random.stream('tcp/backoff'));
     this.arriveOperation = simulation.operation((id, epoch) => this.streams[id]?.arrive(epoch));
   }
 

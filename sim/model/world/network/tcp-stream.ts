@@ -8,13 +8,7 @@ import { RingQueue } from '../../kernel/ring-queue.ts';
 import { Priority, type EventHandle } from '../../kernel/simulation.ts';
 import type { Link, LinkListener } from './network.ts';
 import { PacketFlow, type FlowOwner } from './packet-flow.ts';
-import {
-  computeTimeoutUs,
-  drawBackoffUs,
-  GIVE_UP_AFTER_US,
-  losesPacket,
-  RETRANSMISSION_MAX_US,
-} from './retransmission.ts';
+import { computeTimeoutUs, GIVE_UP_AFTER_US, losesPacket, RETRANSMISSION_MAX_US } from './retransmission.ts';
 import type { TcpStack } from './tcp-stack.ts';
 
 /** Reason for the end of a connection, as the other end sees it. */
@@ -362,7 +356,7 @@ export class TcpStream implements LinkListener {
     if (this.stalled) return;
     this.noteStall();
     this.epoch = this.stack.nextEpoch();
-    this.backoffUs = drawBackoffUs(this.timeoutUs, this.stack.simulation.random.stream('tcp/backoff'));
+    this.backoffUs = this.timeoutUs + this.stack.timeoutExcessUs;
     this.retransmission = this.stack.simulation.after(firstRetransmissionUs, Priority.network, () =>
       this.retransmit(),
     );

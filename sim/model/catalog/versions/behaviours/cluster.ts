@@ -80,6 +80,21 @@ export const cluster = {
       '4.3': read(false, 'v4.3.5', { onMnesia: true }),
     },
   }),
+  /** True: the workaround for a start that hangs in `global:sync` has an effect on Erlang/OTP 25.1 and later. */
+  unblocksGlobalSync: defineRow({
+    rules: ['CLU-29'],
+    source: 'rabbit_node_monitor:unblock_global_peer',
+    in: {
+      '3.10': read(false, 'v3.10.8', { since: { patch: 9, value: true } }),
+      '3.11': read(true, 'v3.11.28', { before: { patch: 1, value: false } }),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
   /** True: the autoheal leader ignores requests while it lists no partition itself. */
   healsListedPartitionsOnly: defineRow({
     rules: ['PAR-34'],

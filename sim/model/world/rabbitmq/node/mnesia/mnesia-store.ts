@@ -37,6 +37,8 @@ const { CLU_4, CLU_13, CLU_21, CLU_29, PAR_38 } = rulesByName;
 const NOTICEABLE_WAIT_US = 1_000_000;
 /** The time after which name servers that have not agreed will never agree. */
 const NAMES_AGREE_WITHIN_US = 5_000_000;
+/** RabbitMQ waits 10 s, and then looks twice, 10 s apart, for a handshake that makes no progress. */
+const GLOBAL_WORKAROUND_US = 20_000_000;
 
 export class MnesiaStore implements MetadataStore {
   readonly kind = 'mnesia';
@@ -235,7 +237,11 @@ export class OpenMnesia implements OpenStore, PresentStore {
       for (const peer of names.blockedBy)
         vm.simulation.journal.record(records.waitingForGlobal, { node: vm.node, peer });
     });
+    const workaround = vm.simulation.after(GLOBAL_WORKAROUND_US, Priority.timer, () => {
+      if (this.owner.settings.config.unblocksGlobalSync) names.deliverUrgent(() => names.repeatHandshakes());
+    });
     names.sync(() => {
+      vm.simulation.cancel(workaround);
       vm.simulation.cancel(hangs);
       steps.deliverUrgent(then);
     });

@@ -42,3 +42,25 @@ test('some applications that start after a cut hang until the two nodes disconne
 test('no application hangs after a cut with a longer net_ticktime', () => {
   for (const seed of seeds) expect(startedAt(run(seed, '8s'))).toBeLessThan(26);
 });
+
+test.each([
+  ['3.10.8', 'never'],
+  ['3.10.9', 'after 20 s'],
+])('on %s, a start without a handshake is freed %s', (rabbitmq, expected) => {
+  const [scenario] = parse(`name: heals-as-it-is-detected
+rabbitmq: "${rabbitmq}"
+nodes: [n1, n2, n3]
+net_ticktime: 16s
+chaos:
+  - { at: 3s, partition: [n1], for: 17s }
+  - { at: 30s, rabbitmqctl: stop_app, on: n1 }
+  - { at: 50s, rabbitmqctl: start_app, on: n1 }
+settle: 60s
+`);
+  const waits = seeds
+    .map((seed) => simulate(scenario!, { seed }).result)
+    .filter(({ timeline }) => timeline.some(({ event }) => event === 'waiting_for_global'))
+    .map(startedAt)
+    .map((timeS) => (timeS === undefined ? 'never' : `after ${10 * Math.floor((timeS - 50) / 10)} s`));
+  expect(new Set(waits)).toEqual(new Set([expected]));
+});
