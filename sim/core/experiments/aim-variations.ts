@@ -48,6 +48,8 @@ const PILOTS_BUDGET_SHARE = 0.5;
 const PILOT_RATE_PER_SECOND = 0.5;
 /** A loop of redeliveries does not get thinner with the traffic. */
 const PILOT_EVENTS_MAX = 200_000;
+/** The window in which a silent node is detected, as shares of net_ticktime. */
+const DETECTION_SHARES = [1, 1.25];
 /** After detection, a node waits for several attempts to connect, whatever its net_ticktime. */
 const REACTING_US = 45_000_000;
 /** What a queue or a client costs to set up, and a node for each second of its timers, in messages. */
@@ -107,11 +109,37 @@ function* findGaps(
   const gaps: ReactionGap[] = [];
   yield {
     scenarios: seeds.map((seed) => ({ ...pilot, seed })),
-    onRun: (nth, run) =>
-      void gaps.push(...listReactionGaps(run?.result.timeline ?? [], { ...span, seed: seeds[nth]! })),
+    onRun: (nth, run) => {
+      const timeline = completeTimeline(run?.result.timeline ?? [], scenario, fault);
+      gaps.push(...listReactionGaps(timeline, { ...span, seed: seeds[nth]! }));
+    },
   };
   return gaps.filter(
     ({ fromS, untilS }) => resizeFault(scenario, fault, toMicroseconds((fromS + untilS) / 2)) !== null,
+  );
+}
+
+/** A pilot can reach its limit before any node has detected the fault. The times at which they can do so stand in. */
+function completeTimeline(
+  timeline: readonly TimelineEvent[],
+  { nodes, netTicktimeUs }: Scenario,
+  { isSilent, atUs }: FaultWithLength,
+): readonly TimelineEvent[] {
+  const isDetected = timeline.some(({ time, peer }) => peer !== undefined && time >= atUs / 1_000_000);
+  if (isDetected || !isSilent || nodes.length === 1) return timeline;
+  return DETECTION_SHARES.map((share, nth) => ({
+    time: (atUs + share * netTicktimeUs) / 1_000_000,
+    event: 'nodedown',
+    node: nodes[nth]!.name,
+  }));
+}
+
+/** True if the fault cannot end while nodes detect it, because another step comes later and needs it. */
+export function isDetectionUntried(scenario: Scenario): boolean {
+  const fault = findMainFault(scenario);
+  if (fault === null || !fault.isSilent || scenario.nodes.length === 1) return false;
+  return (
+    fault.lastsUs > scenario.netTicktimeUs && resizeFault(scenario, fault, scenario.netTicktimeUs) === null
   );
 }
 

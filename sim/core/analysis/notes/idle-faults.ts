@@ -74,11 +74,19 @@ function createTrafficView(
   history: History,
 ): TrafficView {
   const overUs = findEndOfTrafficUs(scenario, metrics);
-  // If messages or clients came to harm, a fault evidently met something, however far away it seems.
-  const isHarmed =
-    findWorstImpact(countEnds(metrics.messages, metrics.causes)) !== null ||
-    metrics.stalls.some(({ clients }) => clients.length > 0);
-  return { overUs, findMiss: isHarmed ? () => null : createMissFinder(scenario, performed, history) };
+  const findMiss = createMissFinder(scenario, performed, history);
+  const waits = metrics.stalls.filter(({ clients }) => clients.length > 0);
+  if (waits.length === 0 && findWorstImpact(countEnds(metrics.messages, metrics.causes)) === null)
+    return { overUs, findMiss };
+  // A fault that may be behind the impact met something, however far away it seems. One elsewhere may have helped.
+  const causeLines = new Set([...waits, ...metrics.causes].map(({ fault }) => fault?.line));
+  return {
+    overUs,
+    findMiss: (step, row) => {
+      const miss = causeLines.has(row.line) || causeLines.has(undefined) ? null : findMiss(step, row);
+      return miss?.why === 'elsewhere' ? null : miss;
+    },
+  };
 }
 
 /** Infinity if queues hold messages to the end. Dead letters that were set aside are no traffic. */

@@ -30,12 +30,13 @@ export function compareWithBaseline(pairs: readonly BaselinePair[], isRenamed = 
   );
   const before = pairs.map(([run]) => readScorecard(run));
   const after = pairs.map(([, run]) => readScorecard(run));
-  // Names can matter, as when autoheal breaks a tie. Grave damage that no seed had and every seed has is never excused.
+  // Names can matter, as when autoheal breaks a tie. Grave damage that no seed had and most have is never excused.
   const isChance =
     isRenamed &&
     !GRAVE_COLUMNS.some(
       (column) =>
-        !before.some((run) => hasImpact(run, column)) && after.every((run) => hasImpact(run, column)),
+        !before.some((run) => hasImpact(run, column)) &&
+        2 * after.filter((run) => hasImpact(run, column)).length > after.length,
     );
   const columns = known.flatMap((column): BaselineComparison['columns'] => {
     const [was, is] = [formatScorecardCell(before, column), formatScorecardCell(after, column)];

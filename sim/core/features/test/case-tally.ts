@@ -1,4 +1,5 @@
 /** Collects the results of one case, in the order of its seeds. A failure is kept once for all its seeds. */
+import { isDetectionUntried } from '../../experiments/aim-variations.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { Judgement } from '../../analysis/expectations/expectations.ts';
 import { keepForSeeds, judgeSeeds, NOT_JUDGED } from '../../analysis/expectations/judge-seeds.ts';
@@ -295,6 +296,9 @@ export class CaseTally {
     const open = this.variedRuns.filter(({ verdict }) => verdict === 'unknown');
     return [
       ...(varied.obstacle === null ? [] : [`no other fault length was tried: ${varied.obstacle}.`]),
+      ...(varied.obstacle === null && varied.runs.length > 0 && isDetectionUntried(plan.scenario)
+        ? ['the fault was not ended while nodes detect it, because another step of "chaos" lies within it.']
+        : []),
       ...open
         .slice(0, 1)
         .map(

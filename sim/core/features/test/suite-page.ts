@@ -58,21 +58,31 @@ export async function renderSuitePage(
   return renderPage(describeSuite(suite, entries), drawSuite(pages));
 }
 
-/** The first run that did not pass, or the one that got worst against the baseline, or lost messages, or else the first. */
+type ScoredRun = Pick<CaseReport['runs'][number], 'scorecard'>;
+
+function countLost({ scorecard }: ScoredRun): number {
+  return scorecard?.messages.lost ?? 0;
+}
+
+/** The first run, if none lost anything. */
+function findGreatestLoss<Run extends ScoredRun>(runs: readonly Run[]): Run | undefined {
+  return runs.toSorted((a, b) => countLost(b) - countLost(a))[0];
+}
+
+/** A run that did not pass, or the one that got worst against the baseline, or else any. A loss comes first. */
 function findTellingRun(report: CaseReport, { plan }: PlannedCase, load: LoadWords): TellingRun | null {
   const { runs, varied_runs: variedRuns = [] } = report;
-  const bad = runs.find(({ verdict }) => verdict !== 'passed');
-  const badVariation = bad === undefined ? variedRuns.find(({ verdict }) => verdict === 'failed') : undefined;
-  if (badVariation !== undefined) {
+  const bad = findGreatestLoss(runs.filter(({ verdict }) => verdict !== 'passed'));
+  const badVariation = findGreatestLoss(variedRuns.filter(({ verdict }) => verdict === 'failed'));
+  if (
+    badVariation !== undefined &&
+    (bad === undefined || (countLost(bad) === 0 && countLost(badVariation) > 0))
+  ) {
     const scenario = rebuildVariation(plan.scenario, badVariation.fault?.seconds);
     return { plan: { ...plan, scenario }, run: badVariation, rerun: badVariation.replay };
   }
   const worstSeed = describeVerdict(report)?.seed ?? report.headline?.seed;
-  const run =
-    bad ??
-    runs.find(({ seed }) => seed === worstSeed) ??
-    runs.find(({ scorecard }) => scorecard?.messages.lost) ??
-    runs[0];
+  const run = bad ?? runs.find(({ seed }) => seed === worstSeed) ?? findGreatestLoss(runs);
   if (run === undefined) return null;
   const rerun = formatReplayCommand({
     file: plan.file,

@@ -6,10 +6,9 @@ import { describeRole, isSubscriber, listOwnObjects } from '../workload-roles.ts
 /** The plain names of the queues behind dead-letter exchanges, alternate exchanges and consumers' error targets. */
 export function listFallbackQueues({ topology, workloads }: Scenario): ReadonlySet<string> {
   const own = workloads.map(listOwnObjects);
+  const queues = [...topology.queues, ...own.flatMap((each) => each.queues)];
   const tables: readonly FieldTable[] = [
-    ...[...topology.queues, ...topology.exchanges, ...own.flatMap(({ queues }) => queues)].map(
-      (each) => each.arguments,
-    ),
+    ...[...queues, ...topology.exchanges].map((each) => each.arguments),
     ...topology.policies.map(({ definition }) => definition),
   ];
   const listValues = (key: string): readonly string[] =>
@@ -35,5 +34,9 @@ export function listFallbackQueues({ topology, workloads }: Scenario): ReadonlyS
     const match = createBindingMatcher('topic', [{ key: routingKey }]);
     return !regular.has(exchange) || keys.some((key) => match(key).length > 0);
   });
-  return new Set([...(exchanges.has('') ? keys : []), ...bound.map(({ queue }) => queue)]);
+  // In a retry loop, the work queue gets dead letters too. Unlike a final destination, it passes its own on.
+  const passesOn = (queue: string): boolean =>
+    queues.some((each) => each.name === queue && each.arguments['x-dead-letter-exchange'] !== undefined);
+  const destinations = [...(exchanges.has('') ? keys : []), ...bound.map(({ queue }) => queue)];
+  return new Set(destinations.filter((queue) => !passesOn(queue)));
 }
