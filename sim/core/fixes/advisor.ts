@@ -30,7 +30,7 @@ import { listCandidates } from './candidates.ts';
 import { type Change, formatChange, toRereadOptions } from './change.ts';
 import type { SteppedFix } from './choose-fix.ts';
 import { formatInstruction, formatName, groupAlike, isCorrection, listChanges, listLines } from './edit.ts';
-import { expandChanges, expandInstruction, expandQueues } from './groups/representatives.ts';
+import { expandChanges, expandInstruction, expandLines, expandQueues } from './groups/representatives.ts';
 import { describeUnconvertible } from './to-quorum.ts';
 import { listMigrations } from './migrations.ts';
 import { listImpactsToRemedy } from './impacts-to-remedy.ts';
@@ -138,7 +138,7 @@ export class Advisor {
         `${formatCounted(made.length, 'change was', 'changes were')} tested${shortcut === null ? '' : ` ${shortcut.words}`}.`,
         isCutShort ? CUT_SHORT : '',
       ),
-      lines: listLines(edits),
+      lines: representatives ? expandLines(representatives, changes, listLines(edits)) : listLines(edits),
       command,
       checks: checkMetrics(checks),
       set,

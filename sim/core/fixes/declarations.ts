@@ -6,6 +6,7 @@ import type { Queue, Scenario } from '../scenario/model.ts';
 import { type Data, type DataMap, isDataMap, toList, toMap } from '../scenario/text/document.ts';
 import { listClientSpecs } from '../scenario/workload-clients.ts';
 import { listOwnObjects } from '../scenario/workload-roles.ts';
+import type { Change } from './change.ts';
 import { listPathSteps, toWrittenForm } from './sites.ts';
 
 export type NamedQueue = Pick<Queue, 'name' | 'vhost' | 'cluster' | 'arguments'>;
@@ -63,6 +64,25 @@ export function groupDeclarations(scenario: Scenario): ReadonlyMap<string, reado
     }
     return groups;
   });
+}
+
+const groupsByQueue = new WeakMap<Scenario, ReadonlyMap<string, readonly WrittenDeclaration[]>>();
+
+/** All declarations that have to change with this queue. */
+export function findDeclarations(scenario: Scenario, queue: NamedQueue): readonly WrittenDeclaration[] {
+  const groups = getOrInsert(groupsByQueue, scenario, () => {
+    const entries = [...new Set(groupDeclarations(scenario).values())].flatMap((group) =>
+      group.flatMap(({ queues }) => queues).map((each) => [toQueueId(each), group] as const),
+    );
+    return new Map(entries);
+  });
+  return groups.get(toQueueId(queue)) ?? [];
+}
+
+export function changeArguments(scenario: Scenario, queue: NamedQueue, table: DataMap): readonly Change[] {
+  return findDeclarations(scenario, queue).flatMap(({ path }) =>
+    Object.entries(table).map(([key, value]) => ({ path: `${path}.arguments.${key}`, value })),
+  );
 }
 
 function listDeclarations(scenario: Scenario): readonly WrittenDeclaration[] {

@@ -3,8 +3,10 @@ import type { AdviceLine } from '../analysis/result/answer.ts';
 import { capitalise, quoteFew } from '../analysis/words/phrases.ts';
 import type { PreventionKind } from '../../model/catalog/rules/preventions.ts';
 import { groupBy } from '../../model/kernel/get-or-insert.ts';
-import { type Setting, UNSET } from '../scenario/settings/setting.ts';
+import type { Setting } from '../scenario/settings/setting.ts';
 import { type Change, formatChange } from './change.ts';
+import type { EditChange } from './policies.ts';
+import { planPolicies } from './shared-policies.ts';
 
 /** The strongest first: the scenario sets it and it is on the causal chain, only the first, or only the second. */
 export const SUSPICIONS = ['chain', 'written', 'default'] as const;
@@ -16,7 +18,8 @@ export interface Edit {
   readonly key: string;
   /** The general keys that a framework's key stands for. */
   readonly standsFor?: readonly string[] | undefined;
-  readonly changes: readonly Change[];
+  /** To be applied through `listChanges`. */
+  readonly changes: readonly EditChange[];
   /** The workload, queue or other entry; empty for the whole cluster. */
   readonly entryName: string;
   /** An instruction in lower case, in which `{name}` stands for the entries. */
@@ -39,36 +42,13 @@ export interface Edit {
   readonly prevention?: PreventionKind | undefined;
   /** Smaller steps in the same direction, the smallest first. */
   readonly milder?: readonly Edit[];
-  readonly leftPolicies?: readonly LeftPolicy[];
-}
-
-/** A mirroring policy that no longer applies to `queues`. A fix that takes all of its queues away removes it. */
-interface LeftPolicy {
-  readonly path: string;
-  readonly index: number;
-  readonly queues: readonly string[];
-  readonly userCount: number;
-  readonly line: AdviceLine;
-}
-
-/** The last first, because a removal changes the numbers of the later ones. */
-function listUnusedPolicies(edits: Edits): readonly LeftPolicy[] {
-  const left = groupBy(
-    edits.flatMap(({ leftPolicies = [] }) => leftPolicies),
-    ({ path }) => path,
-  );
-  return [...left.values()]
-    .filter((own) => new Set(own.flatMap(({ queues }) => queues)).size === own[0]!.userCount)
-    .map(([first]) => first!)
-    .toSorted((a, b) => b.index - a.index);
 }
 
 /** What several edits change, for one edit that stands for them all. */
-export function joinEffects(edits: Edits): Required<Pick<Edit, 'changes' | 'lines' | 'leftPolicies'>> {
+export function joinEffects(edits: Edits): Pick<Edit, 'changes' | 'lines'> {
   return {
     changes: edits.flatMap(({ changes }) => changes),
     lines: edits.flatMap(({ lines }) => lines),
-    leftPolicies: edits.flatMap(({ leftPolicies = [] }) => leftPolicies),
   };
 }
 
@@ -101,8 +81,12 @@ export function isCorrection(edit: Edit): boolean {
 
 /** Two changes of one path replace each other. Entries that are added to a list do not. */
 export function listChanges(edits: Edits): readonly Change[] {
-  const removals = listUnusedPolicies(edits).map(({ path }) => ({ path, value: UNSET }));
-  const changes = [...edits.flatMap((edit) => edit.changes), ...removals];
+  const wanted = edits.flatMap((edit) => edit.changes);
+  const { effects, removals } = planPolicies(wanted);
+  const changes = [
+    ...wanted.flatMap((each) => effects.get(each)?.changes ?? each),
+    ...removals.flatMap((each) => each.changes),
+  ];
   const identify = (change: Change): string =>
     change.path.endsWith('.+') ? formatChange(change) : change.path;
   return [...new Map(changes.map((change) => [identify(change), change])).values()];
@@ -156,9 +140,13 @@ function nameEntries(edits: Edits): string {
 }
 
 export function listLines(edits: Edits): readonly AdviceLine[] {
+  const { effects, removals } = planPolicies(edits.flatMap(({ changes }) => changes));
   const lines = [
-    ...edits.flatMap((edit) => edit.lines),
-    ...listUnusedPolicies(edits).map(({ line }) => line),
+    ...edits.flatMap((edit) => [
+      ...edit.lines,
+      ...edit.changes.flatMap((each) => effects.get(each)?.lines ?? []),
+    ]),
+    ...removals.flatMap((each) => each.lines),
   ];
   return [...new Map(lines.map((line) => [`${line.place} ${line.text}`, line])).values()];
 }

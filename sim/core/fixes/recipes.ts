@@ -15,11 +15,11 @@ import { listShortages } from './affected.ts';
 import type { Change } from './change.ts';
 import { createEdit, type Edit, type Edits, joinEffects, mergeEdits } from './edit.ts';
 import { findPolicy } from '../scenario/queries/queue-policy.ts';
-import { changeExchangePolicy, changePolicy, locate } from './policies.ts';
-import { listNamedQueues, type NamedQueue } from './declarations.ts';
+import { changeExchangePolicy, changePolicy, type EditChange, locate } from './policies.ts';
+import { changeArguments, listNamedQueues, type NamedQueue } from './declarations.ts';
 import { createSettingEdit } from './setting-edits.ts';
 import { listSites } from './sites.ts';
-import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
+import { mustStayClassic, QUEUE_TYPE_KEYS } from './to-quorum.ts';
 import type { TriedRun } from './trials.ts';
 import { listUpgrades, rehearsesUpgrade } from './upgrade-edits.ts';
 
@@ -90,9 +90,10 @@ function createQueueRow(
   return { name, ...(members.length >= MAJORITY_NODES && { type: 'quorum' }), ...locate(beside) };
 }
 
-/** An edit whose lines say all that it changes. */
+/** An edit whose lines say all that it changes. `listLines` adds those for an existing policy. */
 function deriveEdit({ rabbitmq }: Scenario, edit: Parameters<typeof createEdit>[0]): Edit {
-  return createEdit({ ...edit, lines: [...(edit.lines ?? []), ...buildAdviceLines(edit.changes, rabbitmq)] });
+  const changes = edit.changes.filter(({ use }) => use === undefined);
+  return createEdit({ ...edit, lines: [...(edit.lines ?? []), ...buildAdviceLines(changes, rabbitmq)] });
 }
 
 const failOver: FixRecipe = (ingredients) => [pick(ingredients, ...FAILOVER_KEYS)];
@@ -157,7 +158,11 @@ function listConsumedQueues(ingredients: Ingredients): readonly NamedQueue[] {
 }
 
 /** Only one policy applies to a queue, so it also gets the keys in `more`. */
-function planDeadLetterQueue(scenario: Scenario, queue: NamedQueue, more: DataMap = {}): readonly Change[] {
+function planDeadLetterQueue(
+  scenario: Scenario,
+  queue: NamedQueue,
+  more: DataMap = {},
+): readonly EditChange[] {
   const name = findPolicy(scenario, queue) === undefined ? `${queue.name}.dead` : 'dead-letters';
   return [
     { path: 'queues.+', value: createQueueRow(scenario, name, queue) },
@@ -200,14 +205,11 @@ const parkFailures: FixRecipe = (ingredients) => {
 /** Only a quorum queue keeps a dead letter until its target has confirmed it. */
 const deadLetterAtLeastOnce: FixRecipe = (ingredients) => {
   const { scenario } = ingredients;
-  const strategy = { 'dead-letter-strategy': 'at-least-once', overflow: 'reject-publish' };
+  const strategy = { 'x-dead-letter-strategy': 'at-least-once', 'x-overflow': 'reject-publish' };
   const edits = pickQuorum(ingredients).flatMap((toQuorum): Edits => {
     const queue = listQueues(ingredients).find(({ name }) => name === toQuorum.entryName);
     if (queue === undefined || !hasDeadLetterExchange(scenario, queue)) return [];
-    const changes = Object.entries(strategy).map(([key, value]) => ({
-      path: `queues.${queue.name}.arguments.x-${key}`,
-      value,
-    }));
+    const changes = changeArguments(scenario, queue, strategy);
     return [
       {
         ...toQuorum,
@@ -225,13 +227,14 @@ const DELIVERY_LIMIT = 2;
 
 /** A policy reaches an existing queue. Only a listed queue that is converted anyway gets an argument. */
 function limitQueue(scenario: Scenario, queue: NamedQueue): Edits {
+  if (mustStayClassic(scenario, queue)) return [];
   const { name: entryName, arguments: table } = queue;
   const target = `queues.${entryName}.arguments.x-delivery-limit`;
   const label = `delivery-limit: ${DELIVERY_LIMIT}`;
   const limit = { target, entryName, label, instruction: `limit {name} to ${DELIVERY_LIMIT} redeliveries` };
   const [parking] = addDeadLetterQueue(scenario, queue);
   if (table['x-queue-type'] !== 'quorum' && scenario.topology.queues.some((each) => each === queue)) {
-    const changes = [{ path: target, value: DELIVERY_LIMIT }];
+    const changes = changeArguments(scenario, queue, { 'x-delivery-limit': DELIVERY_LIMIT });
     return [deriveEdit(scenario, { ...limit, label: `x-${label}`, changes }), ...(parking ? [parking] : [])];
   }
   const keys = { 'delivery-limit': DELIVERY_LIMIT };

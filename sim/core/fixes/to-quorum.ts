@@ -1,9 +1,8 @@
 /** Converts a queue of a scenario to a quorum queue: every declaration of it, and its policy. */
 import { getVersion } from '../../model/catalog/versions/versions.ts';
-import { getOrInsert, groupBy } from '../../model/kernel/get-or-insert.ts';
+import { groupBy } from '../../model/kernel/get-or-insert.ts';
 import { formatDisplayName } from '../../model/world/records/resource-name.ts';
 import { formatShortList, list, quote } from '../analysis/words/phrases.ts';
-import { formatShellCommand, selectVhost } from '../scenario/settings/shell-commands.ts';
 import type { Policy, Scenario } from '../scenario/model.ts';
 import { findQuorumObstacle, listRefusedArguments } from '../scenario/predictions/quorum-conversion.ts';
 import { findPolicy } from '../scenario/queries/queue-policy.ts';
@@ -12,14 +11,13 @@ import { toMap } from '../scenario/text/document.ts';
 import type { Change } from './change.ts';
 import {
   groupDeclarations,
-  listNamedQueues,
   type NamedQueue,
-  toQueueId,
+  findDeclarations,
   type WrittenDeclaration,
 } from './declarations.ts';
 import type { Edit, Edits } from './edit.ts';
-import { isMirroringKey, listClassicKeys, toPolicyPath } from './policies.ts';
-import { type SettingSite, toWrittenForm } from './sites.ts';
+import { changePolicy, listClassicKeys } from './policies.ts';
+import type { SettingSite } from './sites.ts';
 
 export const QUEUE_TYPE_KEYS = ['type', 'x-queue-type'];
 const TYPE_PATH = /\.(?:type|arguments\.x-queue-type)$/;
@@ -39,6 +37,10 @@ function findObstacle({ fields }: WrittenDeclaration): string | null {
     exclusive: exclusive === true,
     arguments: toMap(table),
   });
+}
+
+export function mustStayClassic(scenario: Scenario, queue: NamedQueue): boolean {
+  return findDeclarations(scenario, queue).some((each) => isClassic(each) && findObstacle(each) !== null);
 }
 
 function isClassic({ fields }: WrittenDeclaration): boolean {
@@ -90,47 +92,21 @@ export function completeConversion(site: SettingSite, edit: Edit): Edit {
   );
 }
 
-const policyUsers = new WeakMap<Scenario, ReadonlyMap<Policy | undefined, readonly NamedQueue[]>>();
-
-/** A quorum queue ignores all of a policy that has keys of classic queues, so these go if the policy has others. */
+/** A quorum queue ignores all of a policy that has keys of classic queues, so it needs one without them. */
 function leavePolicy(scenario: Scenario, edit: Edit, policy: Policy, queues: readonly NamedQueue[]): Edit {
   const keys = listClassicKeys(scenario, policy);
   if (keys.length === 0) return edit;
-  const path = toPolicyPath(scenario, policy);
-  if (keys.length < Object.keys(policy.definition).length)
-    return {
-      ...edit,
-      instruction: `${edit.instruction} (without ${list(keys)} in policy "${policy.name}")`,
-      changes: [...edit.changes, ...keys.map((key) => ({ path: `${path}.definition.${key}`, value: UNSET }))],
-      lines: [...edit.lines, ...keys.map((key) => ({ place: 'policy', text: `# remove ${key}` }) as const)],
-    };
-  // A scenario cannot take a policy out of an imported file, or out of one of several clusters.
-  const isRemovable =
-    !('definitions' in toWrittenForm(scenario)) &&
-    new Set(scenario.nodes.map(({ cluster }) => cluster)).size === 1;
-  if (
-    !keys.some(isMirroringKey) ||
-    !isRemovable ||
-    Object.keys(scenario.matrix).some((axis) => axis.startsWith('policies'))
-  )
-    return edit;
-  const users = getOrInsert(policyUsers, scenario, () =>
-    groupBy(listNamedQueues(scenario), (queue) => findPolicy(scenario, queue)),
-  );
-  const command = formatShellCommand(
-    'rabbitmqctl',
-    'clear_policy',
-    ...selectVhost(policy.vhost),
-    policy.name,
-  );
-  const left = {
-    path,
-    index: scenario.topology.policies.indexOf(policy),
-    queues: queues.map(toQueueId),
-    userCount: users.get(policy)?.length ?? 0,
-    line: { place: 'shell', text: `${command} # once no classic queue needs it` },
-  } as const;
-  return { ...edit, leftPolicies: [...(edit.leftPolicies ?? []), left] };
+  const removed = Object.fromEntries(keys.map((key) => [key, UNSET]));
+  const changes = queues.flatMap((queue) => changePolicy(scenario, queue, removed));
+  const remark =
+    changes[0]!.use!.userCount > 1
+      ? ` (with the keys of policy "${policy.name}" except ${list(keys)})`
+      : ` (without ${list(keys)} in policy "${policy.name}")`;
+  return {
+    ...edit,
+    instruction: edit.instruction + (keys.length < Object.keys(policy.definition).length ? remark : ''),
+    changes: [...edit.changes, ...changes],
+  };
 }
 
 /** For advice that converts queues: those that have to stay classic queues. Empty if there are none. */

@@ -1,13 +1,17 @@
 /** A later version of RabbitMQ as a fix. */
 import { findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
 import { getVersion, versions } from '../../model/catalog/versions/versions.ts';
-import { list, quoteFew } from '../analysis/words/phrases.ts';
+import { formatDisplayName } from '../../model/world/records/resource-name.ts';
+import { formatShortList, list, quote, quoteFew } from '../analysis/words/phrases.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { findPolicy } from '../scenario/queries/queue-policy.ts';
+import { listNamedQueues, type NamedQueue, toQueueId } from './declarations.ts';
 import { createEdit, type Edits, joinEffects } from './edit.ts';
 import { listEdits } from './setting-edits.ts';
 import { listSites } from './sites.ts';
 import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
+
+const NAMES_MAX = 10;
 
 export function rehearsesUpgrade({ chaos }: Scenario): boolean {
   return chaos.some(({ action }) => action.verb === 'upgrade');
@@ -20,6 +24,7 @@ export function listUpgrades(scenario: Scenario): Edits {
   const own = getVersion(scenario.rabbitmq);
   const migration = own.mirrorsQueues ? migrateMirroredQueues(scenario) : [];
   const migrated = quoteFew([...new Set(migration.map(({ entryName }) => entryName))], 'queues');
+  const drawback = own.mirrorsQueues ? describeLostMirrors(scenario, migration) : undefined;
   return versions
     .slice(versions.findIndex(({ name }) => name === own.name) + 1)
     .map(({ name, mirrorsQueues }) => {
@@ -34,13 +39,28 @@ export function listUpgrades(scenario: Scenario): Edits {
         ...effects,
         changes: [...effects.changes, { path: 'rabbitmq', value: name }],
         cost: 'high',
+        ...(!mirrorsQueues && { drawback }),
       });
     });
 }
 
+function isMirrored(scenario: Scenario, queue: NamedQueue): boolean {
+  return findPolicy(scenario, queue)?.definition['ha-mode'] !== undefined;
+}
+
+function describeLostMirrors(scenario: Scenario, migration: Edits): string | undefined {
+  const migrated = new Set(joinEffects(migration).changes.map(({ use }) => use?.queueId));
+  const names = listNamedQueues(scenario)
+    .filter((queue) => isMirrored(scenario, queue) && !migrated.has(toQueueId(queue)))
+    .map(({ vhost, name }) => quote(formatDisplayName(vhost, name)));
+  return names.length === 0
+    ? undefined
+    : `the upgrade leaves ${formatShortList(names, NAMES_MAX)} without mirrors`;
+}
+
 function migrateMirroredQueues(scenario: Scenario): Edits {
   const mirrored = scenario.topology.queues
-    .filter((queue) => findPolicy(scenario, queue)?.definition['ha-mode'] !== undefined)
+    .filter((queue) => isMirrored(scenario, queue))
     .map(({ name }) => name);
   return (mirrored.length === 0 ? [] : listSites(scenario, []))
     .filter(({ context, entryName }) => QUEUE_TYPE_KEYS.includes(context.key) && mirrored.includes(entryName))

@@ -19,5 +19,14 @@ const POISONED = { result: { messages: { redelivered: 1 }, work: { gone: 1, grou
 
 export function offerRecipe(scenario: Scenario, name: RecipeName, ...queues: readonly string[]): Edits {
   const affected = new Set(queues.length > 0 ? queues : listNamedQueues(scenario).map((queue) => queue.name));
-  return applyRecipe(name, { scenario, run: POISONED as unknown as TriedRun, affected, edits: [] })[0]!;
+  return offerRecipeWith(scenario, name, affected, []);
+}
+
+export function offerRecipeWith(
+  scenario: Scenario,
+  name: RecipeName,
+  affected: ReadonlySet<string>,
+  edits: Edits,
+): Edits {
+  return applyRecipe(name, { scenario, run: POISONED as unknown as TriedRun, affected, edits })[0]!;
 }

@@ -3,13 +3,19 @@ import type { ClusterRemedy } from './cluster-remedies.ts';
 import { addQueues } from './impact-judge.ts';
 import type { SearchResult } from './search.ts';
 import type { Weakness } from './weaknesses.ts';
-import { expandChanges, expandQueues, type Representatives } from '../../fixes/groups/representatives.ts';
+import {
+  expandChanges,
+  expandLines,
+  expandQueues,
+  type Representatives,
+} from '../../fixes/groups/representatives.ts';
 
 export function expandResult(representatives: Representatives, found: SearchResult): SearchResult {
   const weakness = <Found extends Weakness>(each: Found): Found => expandWeakness(representatives, each);
   const remedy = <Remedy extends ClusterRemedy>(each: Remedy): Remedy => ({
     ...each,
     changes: expandChanges(representatives, each.changes),
+    lines: expandLines(representatives, each.changes, each.lines),
   });
   return {
     ...found,

@@ -1,4 +1,6 @@
 /** Carries findings and fixes over from representatives to all queues and clients that they stand for. */
+import { buildAdviceLines } from '../../analysis/answer/advice-lines.ts';
+import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { formatNumber } from '../../analysis/words/phrases.ts';
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
 import { isMap } from '../draft.ts';
@@ -36,6 +38,26 @@ export function expandChanges(
   changes: readonly Change[],
 ): readonly Change[] {
   return changes.flatMap((change) => expandChange(representatives, change));
+}
+
+/** The `lines` of these changes, with commands that do what `expandChanges` does. A command keeps its comment. */
+export function expandLines(
+  representatives: Representatives,
+  changes: readonly Change[],
+  lines: readonly AdviceLine[],
+): readonly AdviceLine[] {
+  const commands = changes
+    .filter(({ path }) => path.endsWith('.+'))
+    .flatMap((change) => buildAdviceLines([change]).map(({ text }) => ({ change, text })));
+  return lines.flatMap((line) => {
+    const command = commands.find(({ text }) => line.text === text || line.text.startsWith(`${text} #`));
+    if (command === undefined) return line;
+    const comment = line.text.slice(command.text.length);
+    return buildAdviceLines(expandChange(representatives, command.change)).map(({ place, text }) => ({
+      place,
+      text: text + comment,
+    }));
+  });
 }
 
 /** What may follow the name of a queue in a path. Names contain dots too. */

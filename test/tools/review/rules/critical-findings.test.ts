@@ -4,6 +4,7 @@ import { findFix, parse, simulate } from '../../../../sim/app/api/index.ts';
 import { listCriticalFindings } from '../../../../sim/tools/review/rules/critical-findings.ts';
 import { describeScenario } from '../../../../sim/tools/review/rules/index.ts';
 import type { FindingLister } from '../../../../sim/core/experiments/engine-types.ts';
+import { listChanges } from '../../../../sim/core/fixes/edit.ts';
 import { listUpgrades } from '../../../../sim/core/fixes/upgrade-edits.ts';
 import { text, scenario, findObjection } from '../../../core/fixes/gate-trials.ts';
 
@@ -45,5 +46,5 @@ chaos: [{ at: 5s, kill: n1 }, { at: 7s, start: n1 }]
 test('an upgrade names its path, migrates mirrored queues and keeps their policy, and so passes', () => {
   const upgrade = listUpgrades(scenario!).find(({ label }) => label === 'RabbitMQ 4.3')!;
   expect(upgrade.instruction).toMatch(/^migrate "q" .* 4\.3 \(through 4\.2\)$/);
-  expect(findObjection(upgrade.changes, listCriticalFindings)).toBeNull();
+  expect(findObjection(listChanges([upgrade]), listCriticalFindings)).toBeNull();
 });

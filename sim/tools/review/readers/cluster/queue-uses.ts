@@ -11,8 +11,11 @@ import { DefinitionRoutes, type PublishAddress } from './definition-routes.ts';
 import { type DefinitionFields, type DefinitionLists, readTextField, readVhost } from './definitions.ts';
 
 /** A work queue with a TTL is declared just like a delay queue. Only names tell the two apart. */
-const DELAY_NAME = /retry|retries|delay|wait|backoff|defer/i;
-const DEAD_LETTER_NAME = /dead|dl[qx]|error|fail|park|poison|expired|reject/i;
+const DELAY_NAME = /\b(?:retry|retrie[sd]|delay|wait|back ?off|deferr?)(?:s|ed|ing)?(?:queue)?\b/i;
+const DEAD_LETTER_NAME =
+  /\b(?:dead(?:letter)?|dl[qx]|error|fail(?:ure)?|park(?:inglot)?|poison|expired|reject)(?:s|ed|ing)?(?:queue)?\b/i;
+/** Words end at punctuation, at digits, and where camel case starts another. */
+const WORD = /[A-Z]+(?![a-z])|[A-Z]?[a-z]+/g;
 
 export const DEAD_LETTER_BACKLOG = 10;
 /** No first scenario runs this long. */
@@ -86,7 +89,7 @@ export function isUntested({ address, backlog }: QueueUse): boolean {
 }
 
 function isNamed(queue: DefinitionFields, pattern: RegExp): boolean {
-  return pattern.test(readTextField(queue, 'name'));
+  return pattern.test(readTextField(queue, 'name').match(WORD)?.join(' ') ?? '');
 }
 
 function readLimit(settings: DataMap, key: string): number {

@@ -43,6 +43,14 @@ test.each([
   expect(importQueues(queues).queueUses.map(({ role }) => role)).toEqual(roles);
 });
 
+test.each([
+  ['work', ['spark-jobs', 'deadline', 'failover', 'waitlist']],
+  ['dead_letters', ['jobs_failed', 'jobsDLQ', 'DeadLetters', 'deadletter', 'parking-lot', 'errors2']],
+])('whole words of a name show the role %s', (role, names) => {
+  for (const name of names)
+    expect(importQueues([queue('soon', into(name, 5_000)), queue(name)]).queueUses[1]!.role).toBe(role);
+});
+
 test('on a shared exchange, only the queue with the dead-letter key holds dead letters', () => {
   const { queueUses } = importQueues(
     [queue('jobs', into('bad', undefined, 'amq.direct')), queue('kept'), queue('bills')],
