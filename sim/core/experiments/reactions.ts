@@ -12,6 +12,8 @@ export interface ReactionGap {
   readonly untilS: number;
   /** The kinds of reactions so far, sorted. Gaps that agree in them are alike, whatever their seeds. */
   readonly state: readonly string[];
+  /** The reactions so far to nodes that have not reacted to any peer themselves. */
+  readonly oneSided: number;
 }
 
 export interface AimedEnd {
@@ -33,24 +35,29 @@ export function listReactionGaps(
   timeline: readonly TimelineEvent[],
   { seed, atS, lastsS }: { readonly seed: number; readonly atS: number; readonly lastsS: number },
 ): readonly ReactionGap[] {
-  const firsts = new Map<string, { readonly event: string; readonly timeS: number }>();
-  for (const { time, event, node, peer } of timeline) {
+  const firsts = new Map<string, TimelineEvent>();
+  for (const entry of timeline) {
+    const { time, event, node, peer } = entry;
     // A retry is no new reaction, and neither is the same one for a further queue or client.
     const key = JSON.stringify([event, node, peer]);
     if (time >= atS && time < atS + lastsS && !event.startsWith('message_') && !firsts.has(key))
-      firsts.set(key, { event, timeS: time - atS });
+      firsts.set(key, { ...entry, time: time - atS });
   }
   const reactions = [...firsts.values()];
   const gaps: ReactionGap[] = [];
   const state = new Set<string>();
-  let fromS = Math.max(0, (reactions[0]?.timeS ?? 0) - MARGIN_S);
+  let fromS = Math.max(0, (reactions[0]?.time ?? 0) - MARGIN_S);
+  const ofPeers: { readonly node: unknown; readonly peer: unknown }[] = [];
   const closeGap = (untilS: number): void => {
-    if (untilS - fromS >= GAP_MIN_S) gaps.push({ seed, fromS, untilS, state: [...state].toSorted() });
+    if (untilS - fromS < GAP_MIN_S) return;
+    const oneSided = ofPeers.filter(({ peer }) => !ofPeers.some(({ node }) => node === peer)).length;
+    gaps.push({ seed, fromS, untilS, state: [...state].toSorted(), oneSided });
   };
-  for (const { event, timeS } of reactions) {
-    closeGap(timeS);
+  for (const { event, time, node, peer } of reactions) {
+    closeGap(time);
     state.add(event);
-    fromS = timeS;
+    if (peer !== undefined) ofPeers.push({ node, peer });
+    fromS = time;
   }
   if (reactions.length > 0) closeGap(fromS + MARGIN_S);
   return gaps;
@@ -65,8 +72,9 @@ export function* aimEnds(gaps: readonly ReactionGap[], endsPerSeed: number): Gen
   const ends = new Map<number, number>();
   const visits = new Map<string, number>();
   const countVisits = ({ state }: ReactionGap): number => visits.get(state.join()) ?? 0;
+  // An old leader that has noticed nothing still confirms messages, although the others have moved on without it.
   const earlyFailover: GapRanking = (gap) =>
-    mayHaveTwoLeaders(gap) ? [gap.state.length, -measureGap(gap)] : null;
+    mayHaveTwoLeaders(gap) ? [-gap.oneSided, gap.state.length, -measureGap(gap)] : null;
   const longRivalry: GapRanking = (gap) => (mayHaveTwoLeaders(gap) ? [-measureGap(gap)] : null);
   // TCP backs off, so the first reaction can still come after the end, and is then the only one.
   const loneReaction: GapRanking = ({ seed, state }) =>

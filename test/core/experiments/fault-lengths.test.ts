@@ -1,6 +1,8 @@
 // A fault is tried again with other seeds and lengths, which follow from the reactions in its pilot runs.
 import { expect, test } from 'vitest';
 import { RUN_BUDGET } from '../../../sim/core/experiments/aim-variations.ts';
+import type { TimelineEvent } from '../../../sim/core/analysis/result/result.ts';
+import { aimEnds, listReactionGaps } from '../../../sim/core/experiments/reactions.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import { countPlannedMessages } from '../../../sim/core/scenario/queries/planned-size.ts';
 import { applyVariation, planVariations } from '../../../sim/core/fixes/try-variations.ts';
@@ -84,4 +86,15 @@ test('an outage is not shortened past a step that happens during it', () => {
 test('a large scenario gets fewer variations, and one without a fault gets none', () => {
   expect(aim(load(PARTITION, { rate: '200/s' }), pause).variations).toHaveLength(3);
   expect(aim(load('[]'))).toMatchObject({ pilots: [], variations: [] });
+});
+
+test('a fault first ends when most nodes have given up on a leader that has noticed nothing', () => {
+  const timeline: TimelineEvent[] = [
+    { time: 50, event: 'rabbit_down', node: 'b', peer: 'a' },
+    { time: 50, event: 'queue_promoted', node: 'b' },
+    { time: 60, event: 'rabbit_down', node: 'c', peer: 'a' },
+    { time: 62, event: 'rabbit_down', node: 'a', peer: 'b' },
+  ];
+  const [first] = aimEnds(listReactionGaps(timeline, { seed: 1, atS: 0, lastsS: 90 }), 1);
+  expect(first).toEqual({ seed: 1, lengthS: 61 });
 });
