@@ -65,15 +65,15 @@ function countLost({ scorecard }: ScoredRun): number {
 }
 
 /** The first run, if none lost anything. */
-function findGreatestLoss<Run extends ScoredRun>(runs: readonly Run[]): Run | undefined {
-  return runs.toSorted((a, b) => countLost(b) - countLost(a))[0];
+function findFirstLoss<Run extends ScoredRun>(runs: readonly Run[]): Run | undefined {
+  return runs.find((run) => countLost(run) > 0) ?? runs[0];
 }
 
 /** A run that did not pass, or the one that got worst against the baseline, or else any. A loss comes first. */
 function findTellingRun(report: CaseReport, { plan }: PlannedCase, load: LoadWords): TellingRun | null {
   const { runs, varied_runs: variedRuns = [] } = report;
-  const bad = findGreatestLoss(runs.filter(({ verdict }) => verdict !== 'passed'));
-  const badVariation = findGreatestLoss(variedRuns.filter(({ verdict }) => verdict === 'failed'));
+  const bad = findFirstLoss(runs.filter(({ verdict }) => verdict !== 'passed'));
+  const badVariation = findFirstLoss(variedRuns.filter(({ verdict }) => verdict === 'failed'));
   if (
     badVariation !== undefined &&
     (bad === undefined || (countLost(bad) === 0 && countLost(badVariation) > 0))
@@ -82,7 +82,7 @@ function findTellingRun(report: CaseReport, { plan }: PlannedCase, load: LoadWor
     return { plan: { ...plan, scenario }, run: badVariation, rerun: badVariation.replay };
   }
   const worstSeed = describeVerdict(report)?.seed ?? report.headline?.seed;
-  const run = bad ?? runs.find(({ seed }) => seed === worstSeed) ?? findGreatestLoss(runs);
+  const run = bad ?? runs.find(({ seed }) => seed === worstSeed) ?? findFirstLoss(runs);
   if (run === undefined) return null;
   const rerun = formatReplayCommand({
     file: plan.file,

@@ -64,7 +64,8 @@ settle: 60s\n`);
 
   test.each([
     ['durable: true', ['queue_master_locator']],
-    ['durable: false', ['transient_nonexcl_queues', 'queue_master_locator']],
+    // Without auto_delete, it could become a quorum queue, which needs neither setting.
+    ['durable: false, auto_delete: true', ['transient_nonexcl_queues', 'queue_master_locator']],
   ])(
     'a client that declares a deprecated queue gets the settings that permit the queue (%s)',
     (durable, features) => {
