@@ -2,7 +2,7 @@
  * Chooses the seeds and fault lengths with which a scenario is tried again. Pilot runs, with a long fault and thin
  * traffic, show when the cluster reacts. They only aim: each variation is a run of the real scenario.
  */
-import type { TimelineEvent } from '../analysis/result/result.ts';
+import type { RunResult, TimelineEvent } from '../analysis/result/result.ts';
 import {
   describeOwnRun,
   type FaultVariation,
@@ -35,8 +35,8 @@ export const RUN_BUDGET: VariationBudget = { aimed: 10, endsPerSeed: 1, asWritte
 
 type ChangeReader = (changes: readonly TimeChange[]) => Scenario | null;
 
-/** A round that needs no more of a run than its timeline. */
-type PilotRound = Round<{ readonly result: { readonly timeline: readonly TimelineEvent[] } }>;
+type PilotResult = Pick<RunResult, 'timeline'> & Partial<Pick<RunResult, 'failures'>>;
+type PilotRound = Round<{ readonly result: PilotResult }>;
 
 /** Without a length to vary, further seeds soon repeat each other. */
 const SEEDS_ONLY = 5;
@@ -110,7 +110,7 @@ function* findGaps(
   yield {
     scenarios: seeds.map((seed) => ({ ...pilot, seed })),
     onRun: (nth, run) => {
-      const timeline = completeTimeline(run?.result.timeline ?? [], scenario, fault);
+      const timeline = completeTimeline(run?.result, scenario, fault);
       gaps.push(...listReactionGaps(timeline, { ...span, seed: seeds[nth]! }));
     },
   };
@@ -121,12 +121,14 @@ function* findGaps(
 
 /** A pilot can reach its limit before any node has detected the fault. The times at which they can do so stand in. */
 function completeTimeline(
-  timeline: readonly TimelineEvent[],
+  pilot: PilotResult | undefined,
   { nodes, netTicktimeUs }: Scenario,
   { isSilent, atUs }: FaultWithLength,
 ): readonly TimelineEvent[] {
+  const timeline = pilot?.timeline ?? [];
+  const isCutShort = pilot === undefined || pilot.failures?.some(({ limit }) => limit === 'events') === true;
   const isDetected = timeline.some(({ time, peer }) => peer !== undefined && time >= atUs / 1_000_000);
-  if (isDetected || !isSilent || nodes.length === 1) return timeline;
+  if (!isCutShort || isDetected || !isSilent || nodes.length === 1) return timeline;
   return DETECTION_SHARES.map((share, nth) => ({
     time: (atUs + share * netTicktimeUs) / 1_000_000,
     event: 'nodedown',

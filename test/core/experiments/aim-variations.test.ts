@@ -14,10 +14,12 @@ const parse = (moreSteps = '') =>
 
 test('without any pilot that reaches detection, ends are aimed by net_ticktime', () => {
   const scenario = parse();
+  const failures = [{ line: 1, expected: 'an end', observed: null, limit: 'events' } as const];
   const rounds = aimVariations(scenario, 1, RUN_BUDGET, () => scenario);
   let next = rounds.next();
   for (; next.done !== true; next = rounds.next())
-    for (const nth of next.value.scenarios.keys()) next.value.onRun(nth, { result: { timeline: [] } });
+    for (const nth of next.value.scenarios.keys())
+      next.value.onRun(nth, { result: { timeline: [], failures } });
   const inWindow = next.value.filter(({ faultSeconds }) => faultSeconds! > 55 && faultSeconds! < 80);
   expect(inWindow).toHaveLength(RUN_BUDGET.aimed);
 });
