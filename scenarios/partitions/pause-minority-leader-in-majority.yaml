@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: pause-minority-leader-in-majority
 description: >-
-  With `pause_minority`, rabbit1 finds itself in the minority, and stops its application and listeners until it can see
-  a majority again (PAR-6, PAR-7). It withholds confirms once its VM has detected the partition (PAR-10), so no
-  confirmed message is lost, only the 50 unconfirmed ones that it accepted before (HAZ-14). The leader is in the
-  majority and stays, but its confirms stall until the unreachable mirror is declared down (HAZ-45).
+  With `pause_minority`, rabbit1 finds itself in the minority, and stops its application and listeners until it can
+  see a majority again (PAR-6, PAR-7). It loses the 50 messages that it accepted before (HAZ-14). It would withhold
+  their confirms (PAR-10), but their channel is new, so it sends them if its mirror is promoted before it stops
+  (HAZ-90). The leader is in the majority and stays, but its confirms stall until the unreachable mirror is declared
+  down (HAZ-45).
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s # an unreachable peer is declared down 5 to 6.25 s after its last byte (NET-3)
@@ -38,15 +39,12 @@ settle: 25s
 expect:
   messages:
     published: 680
-    confirmed: 630
-    confirmed_lost: 0
-    unconfirmed_lost: 50 # the messages that rabbit1 accepted before it detected the partition
     delivered: 450 # from the majority: 300 from before the partition, 50 from before its detection and 100 from after
     duplicated: 0
     redelivered: 0 # the leader never changed
     drained: 180 # the left side's messages after it resumes, and the 40 still queued on the right
   workloads:
-    window-left: { published: 50, confirmed: 0, unconfirmed_lost: 50 }
+    window-left: { published: 50 }
     window-right: { published: 50, confirmed: 50 }
     # Clients of a paused node cannot connect, and keep retrying.
     apart-left: { published: 100, confirmed: 100 }
@@ -63,6 +61,11 @@ expect:
       running: { rabbit1: [rabbit1, rabbit2, rabbit3], rabbit2: [rabbit1, rabbit2, rabbit3] }
       # rabbit1 rejoined as the youngest mirror, empty, and synchronised (PAR-9, MIR-23).
       queues: { ha.q: { state: running, master: rabbit2, mirrors: [rabbit3, rabbit1], synchronised_mirrors: [rabbit1, rabbit3] } }
+  any_of:
+    - messages: { confirmed: 630, confirmed_lost: 0, unconfirmed_lost: 50 }
+      workloads: { window-left: { confirmed: 0, unconfirmed_lost: 50 } }
+    - messages: { confirmed: 680, confirmed_lost: 50, unconfirmed_lost: 0 }
+      workloads: { window-left: { confirmed: 50, confirmed_lost: 50 } }
   timeline:
     # Each node has its own tick timer, and detects the partition within one tick after net_ticktime.
     - { event: nodedown, node: rabbit1, count: 2, after: 12.8s, before: 14.4s }

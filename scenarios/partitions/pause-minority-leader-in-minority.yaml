@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: pause-minority-leader-in-minority
 description: >-
-  With `pause_minority`, rabbit1 finds itself in the minority, and stops its application and listeners until it can see
-  a majority again (PAR-6, PAR-7). It withholds confirms once its VM has detected the partition (PAR-10), so no
-  confirmed message is lost, only the 50 unconfirmed ones that it accepted before (HAZ-14). The leader pauses with
-  rabbit1, and a mirror in the majority takes over with every confirmed message.
+  With `pause_minority`, rabbit1 finds itself in the minority, and stops its application and listeners until it can
+  see a majority again (PAR-6, PAR-7). It loses the 50 messages that it accepted before (HAZ-14). It would withhold
+  their confirms (PAR-10), but their channel is new, so it sends them (HAZ-90). The leader pauses with rabbit1, and a
+  mirror in the majority takes over with all other messages.
 
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 5s # an unreachable peer is declared down 5 to 6.25 s after its last byte (NET-3)
@@ -38,15 +38,15 @@ settle: 25s
 expect:
   messages:
     published: 680
-    confirmed: 630
-    confirmed_lost: 0
-    unconfirmed_lost: 50 # the messages that rabbit1 accepted before it detected the partition
+    confirmed: 680
+    unconfirmed_lost: 0
+    confirmed_lost: 50 # the messages that rabbit1 accepted before it detected the partition
     delivered: 450 # from the majority: 300 from before the partition, 50 from before its detection and 100 from after
     duplicated: 0
     redelivered: 350 # all messages of the promoted mirror
     drained: 180 # the left side's messages after it resumes, and the 40 still queued on the right
   workloads:
-    window-left: { published: 50, confirmed: 0, unconfirmed_lost: 50 }
+    window-left: { published: 50, confirmed: 50, confirmed_lost: 50 }
     window-right: { published: 50, confirmed: 50 }
     # Clients of a paused node cannot connect, and keep retrying.
     apart-left: { published: 100, confirmed: 100 }

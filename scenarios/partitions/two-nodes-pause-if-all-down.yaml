@@ -3,7 +3,8 @@ name: two-nodes-pause-if-all-down
 description: >-
   With two nodes, `pause_if_all_down` keeps the listed node running, which `pause_minority` cannot do. During the
   partition, rabbit1 keeps serving and only rabbit2 pauses (PAR-28). The drawback is that losing rabbit1 stops
-  everything. The 50 messages that rabbit2 accepted before it noticed are never confirmed and are lost (PAR-30).
+  everything. The 50 messages that rabbit2 accepted before it noticed are lost. It would withhold their confirms
+  (PAR-30), but their channel is new, so it may send them (HAZ-90).
 
 nodes: [rabbit1, rabbit2]
 net_ticktime: 5s # an unreachable peer is declared down 5 to 6.25 s after its last byte (NET-3)
@@ -37,16 +38,12 @@ settle: 25s
 expect:
   messages:
     published: 680
-    confirmed: 630
-    confirmed_lost: 0
-    unconfirmed_lost: 50
     delivered: 450
     duplicated: 0
     redelivered: 0
     drained: 180
   workloads:
     window-left: { confirmed: 50 }
-    window-right: { confirmed: 0, unconfirmed_lost: 50 }
     reader-left: { delivered: 450 }
     reader-right: { delivered: 0 }
   at:
@@ -55,6 +52,11 @@ expect:
       nodes: { rabbit1: running, rabbit2: running }
       partitions: {}
       queues: { ha.q: { state: running, master: rabbit1, mirrors: [rabbit2], synchronised_mirrors: [rabbit2] } }
+  any_of:
+    - messages: { confirmed: 630, confirmed_lost: 0, unconfirmed_lost: 50 }
+      workloads: { window-right: { confirmed: 0, unconfirmed_lost: 50 } }
+    - messages: { confirmed: 680, confirmed_lost: 50, unconfirmed_lost: 0 }
+      workloads: { window-right: { confirmed: 50, confirmed_lost: 50 } }
   timeline:
     # Each node has its own tick timer, and detects the partition within one tick after net_ticktime.
     - { event: nodedown, node: rabbit1, count: 1, after: 12.8s, before: 14.4s }

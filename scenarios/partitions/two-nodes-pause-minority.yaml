@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: two-nodes-pause-minority
 description: >-
-  One of two nodes is not a majority, so with `pause_minority` a partition pauses both (PAR-8, HAZ-52). No confirmed
-  message is lost, but only because nobody can publish or consume until it heals. Look at the length of the outage, and
-  at the state of both nodes during it.
+  One of two nodes is not a majority, so with `pause_minority` a partition pauses both (PAR-8, HAZ-52), and nobody can
+  publish or consume until it heals. Channels that opened during the partition can still get confirms just before the
+  pause, for messages that are then lost (HAZ-90). Look at the length of the outage, and at the state of both nodes.
 
 nodes: [rabbit1, rabbit2]
 net_ticktime: 5s # an unreachable peer is declared down 5 to 6.25 s after its last byte (NET-3)
@@ -37,13 +37,12 @@ settle: 25s
 expect:
   messages:
     published: 680
-    confirmed: 580 # 300 before the partition, 280 after it heals, none in between
-    confirmed_lost: 0
+    confirmed: { min: 630, max: 680 } # 300 before the partition, 280 after it heals, and those of the new channels
     delivered: 0 # both consumers start and stop without ever connecting
     duplicated: 0
   workloads:
-    window-left: { published: 50, confirmed: 0 }
-    window-right: { published: 50, confirmed: 0 }
+    window-left: { published: 50, confirmed: 50 }
+    window-right: { published: 50 }
     apart-left: { published: 100, confirmed: 100 }
     apart-right: { published: 100, confirmed: 100 }
   at:
@@ -66,8 +65,9 @@ expect:
   # The node whose Mnesia starts first supplies the metadata (PAR-9). Its replica survives, including the messages that
   # only it accepted before the partition was detected. Those on the other side are lost.
   any_of:
-    - messages: { unconfirmed_lost: 50, drained: 630 }
-      workloads: { window-left: { unconfirmed_lost: 50 }, window-right: { unconfirmed_lost: 0 } }
-    - messages: { unconfirmed_lost: 50, drained: 630 }
-      workloads: { window-left: { unconfirmed_lost: 0 }, window-right: { unconfirmed_lost: 50 } }
-    - messages: { unconfirmed_lost: 100, drained: 580 }
+    - messages: { drained: 630 }
+      workloads: { window-left: { confirmed_lost: 50 }, window-right: { confirmed_lost: 0, unconfirmed_lost: 0 } }
+    - messages: { drained: 630 }
+      workloads: { window-left: { confirmed_lost: 0 } }
+    - messages: { drained: 580 }
+      workloads: { window-left: { confirmed_lost: 50 } }
