@@ -63,9 +63,8 @@ const confirmedBeforePause =
   ({ history, outage, replica }) => {
     const fault = history.behind(outage!.because, 'step');
     if (fault === null || replica === null) return false;
-    return history
-      .node(outage!.node)
-      [times].some((timeUs) => timeUs >= fault.timeUs && timeUs <= replica.timeUs);
+    const timesUs = history.node(outage!.node)[times];
+    return timesUs.some((timeUs) => timeUs >= fault.timeUs && timeUs <= replica.timeUs);
   };
 /** The promotion of a node that still has the copy, while the first leader went on. */
 const partedBy = ({ heldBy, queue }: LostCase): Leadership | undefined =>

@@ -226,9 +226,12 @@ class PublisherSettlement {
 
   /** The jobs of subscribers whose queues a failure deleted or took down. They still want what the others get. */
   private followAudience(roots: readonly CopyAccount[], to: number): readonly TracedJob[] {
-    const { audience, context, publisher } = this;
-    if (roots === audience) return [];
+    const { context, publisher } = this;
+    if (roots === this.audience) return [];
     const { subscribers, history, jobs } = context;
+    // A publisher that starts during a failure shows its whole audience only later.
+    const audience =
+      this.audience.length > 0 ? this.audience : listRoots(jobs, { publisher, sequence: publisher.highestPublished });
     const publishedUs = jobs.getPublisherJobs(publisher).clock.estimateUs(to - 1);
     const present = new Set(
       roots

@@ -241,7 +241,7 @@ function createKeyNode(document: SourceDocument, key: string, value: Node): Scal
 }
 
 /** The key of the map that the next steps of a path name, and the number of these steps. */
-export function findLongestKey(
+function findLongestKey(
   map: YAMLMap,
   steps: readonly string[],
   parentKey: string,

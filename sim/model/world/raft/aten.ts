@@ -11,7 +11,7 @@ import { CHATTER_GAPS_KEPT } from '../network/packet-flow.ts';
 import type { Rule } from '../../catalog/rules/registry.ts';
 
 const ATEN_NAME = 'aten_detector';
-export const POLL_INTERVAL_US = 5_000_000;
+const POLL_INTERVAL_US = 5_000_000;
 /** Silence after which a node is suspected: a gap of 100 ms, half as much again, and the variation of heartbeats. */
 const SUSPICIOUS_SILENCE_US = 200_000;
 /** A silence is not suspicious if more than this share of the latest gaps, times `GAP_FACTOR`, were as long. */

@@ -28,7 +28,7 @@ function* differencesAt(report: RunReport, history: History, timeUs: number): Ge
   for (const { node, spans } of report.nodeLanes) {
     const drawn = spans.find(lastsNow)?.state;
     const known = history.node(node).at(timeUs);
-    if (spans.length < SPANS_COMPARED_MAX && drawn !== known)
+    if (history.node(node).states.all.length < SPANS_COMPARED_MAX && drawn !== known)
       yield `${node} is drawn as ${drawn}, not ${known}`;
   }
   for (const { queue, leaders } of report.queueLanes) {

@@ -31,3 +31,19 @@ workloads:
 `);
   expect(proof.gaps).toMatchObject([{ kind: 'idle_consumer' }]);
 });
+
+test('a subscriber loses what a publisher that starts during its outage sends to the others', () => {
+  const { scorecard, by_workload: clients } = simulateResult(`rabbitmq: "3.10"
+nodes: [mq1, mq2]
+exchanges: [{ name: events, type: fanout }]
+queues: [{ name: audit, declare_on: mq1 }, { name: mail, declare_on: mq2 }]
+bindings: [{ source: events, destination: audit }, { source: events, destination: mail }]
+workloads:
+  - { name: web, publish: { exchange: events, via: mq2, rate: 1/s, start: 10s, stop: 40s, confirms: true } }
+  - { name: auditor, consume: { queue: audit, via: mq2 } }
+  - { name: mailer, consume: { queue: mail, via: mq2 } }
+chaos: [{ at: 5s, kill: mq1, for: 15s }]
+`);
+  expect(scorecard.lost).toBeGreaterThan(9);
+  expect(scorecard.lost).toBe(clients['mailer']!.delivered! - clients['auditor']!.delivered!);
+});
