@@ -6,10 +6,11 @@
 const WORD =
   /this\.|\)?=>|[=!]==|\$\{|&&|\|\||\?\?|\.\.\.|\.length|\[0\]|if\(|(?:function|return|let|new| of) |[A-Z][a-z]{2,}|[a-z]{3,}/g;
 const USES_MIN = 3;
-/** Codes use the 128 bytes above ASCII. The first 96 are whole codes; the others are followed by a second byte. */
+/** Codes use the 128 bytes above ASCII. The first 108 are whole codes; the others are followed by a second byte. */
 const BASE = 128;
-const SHORT_CODES = 96;
-const CODES = SHORT_CODES + (BASE - SHORT_CODES) * BASE;
+const SHORT_CODES = 108;
+const BYTE_VALUES = 256;
+const CODES = SHORT_CODES + (BASE - SHORT_CODES) * BYTE_VALUES;
 const NEWLINE = 10;
 
 export function encodeWords(text: string): Uint8Array {
@@ -32,7 +33,7 @@ export function encodeWords(text: string): Uint8Array {
 function formatCode(index: number): string {
   if (index < SHORT_CODES) return String.fromCharCode(BASE + index);
   const long = index - SHORT_CODES;
-  return String.fromCharCode(BASE + SHORT_CODES + Math.floor(long / BASE), BASE + (long % BASE));
+  return String.fromCharCode(BASE + SHORT_CODES + Math.floor(long / BYTE_VALUES), long % BYTE_VALUES);
 }
 
 export function decodeWords(bytes: Uint8Array): string {
@@ -50,7 +51,7 @@ export function decodeWords(bytes: Uint8Array): string {
     else if (code < SHORT_CODES) parts.push(words[code]!);
     else {
       at += 1;
-      parts.push(words[SHORT_CODES + (code - SHORT_CODES) * BASE + bytes[at]! - BASE]!);
+      parts.push(words[SHORT_CODES + (code - SHORT_CODES) * BYTE_VALUES + bytes[at]!]!);
     }
   }
   return parts.join('');

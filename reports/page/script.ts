@@ -6,7 +6,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { toBase85 } from '../data/base85.ts';
+import { toBase91 } from '../data/base91.ts';
 import { type Html, toPrintableLabel, trusted } from './markup.ts';
 import type { PageScript } from './page.ts';
 
@@ -61,7 +61,7 @@ export function renderJsonBlock(id: string, data: unknown): Html {
 
 /** A packed text, in an element with this id. `start-play.ts` unpacks it. */
 export function renderPackedBlock(id: string, text: string): Html {
-  const packed = toBase85(gzipSync(text, { level: 9 }));
+  const packed = toBase91(gzipSync(text, { level: 9 }));
   return trusted(`<script type="application/gzip" id="${id}">${packed}</script>`);
 }
 

@@ -2,7 +2,7 @@
  * Unpacks the program and the data of the playground, and starts it. The page's policy names the hash of this program,
  * and allows no other program.
  */
-import { fromBase85 } from '../data/base85.ts';
+import { fromBase91 } from '../data/base91.ts';
 import { decodeWords } from '../data/word-codes.ts';
 import { getById, element } from './dom.ts';
 
@@ -38,6 +38,6 @@ export async function readPlaygroundData(): Promise<{
 }
 
 export function decompress(id: string): Response {
-  const packed = fromBase85(getById(id).textContent);
+  const packed = fromBase91(getById(id).textContent);
   return new Response(new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip')));
 }

@@ -5,7 +5,7 @@ import { join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipAsync } from '@gfx/zopfli';
 import { rolldown } from 'rolldown';
-import { toBase85 } from '../../../reports/data/base85.ts';
+import { toBase91 } from '../../../reports/data/base91.ts';
 import { encodeWords } from '../../../reports/data/word-codes.ts';
 import { escapeNonAscii } from './bundling.ts';
 import { makeImportsDirect } from './direct-imports.ts';
@@ -41,7 +41,7 @@ export async function bundlePlayPage(): Promise<readonly string[]> {
   const program = escapeNonAscii(bundle.code);
   // Zopfli's gzip is 5% smaller than zlib's best. Further iterations would slow every build.
   const packed = await gzipAsync(encodeWords(program), { numiterations: 1 });
-  writeFileSync(join(folder, 'play-page.txt'), toBase85(packed));
+  writeFileSync(join(folder, 'play-page.txt'), toBase91(packed));
   writeFileSync(join(folder, 'play-page.sha256'), createHash('sha256').update(program).digest('base64'));
   // Rolldown marks the modules that it generates with a null byte.
   const files = bundle.moduleIds.filter((id) => !id.startsWith('\0'));

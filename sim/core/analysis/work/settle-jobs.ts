@@ -231,7 +231,9 @@ class PublisherSettlement {
     const { subscribers, history, jobs } = context;
     // A publisher that starts during a failure shows its whole audience only later.
     const audience =
-      this.audience.length > 0 ? this.audience : listRoots(jobs, { publisher, sequence: publisher.highestPublished });
+      this.audience.length > 0
+        ? this.audience
+        : listRoots(jobs, { publisher, sequence: publisher.highestPublished });
     const publishedUs = jobs.getPublisherJobs(publisher).clock.estimateUs(to - 1);
     const present = new Set(
       roots

@@ -36,7 +36,11 @@ export function listFallbackQueues({ topology, workloads }: Scenario): ReadonlyS
   });
   // In a retry loop, the work queue gets dead letters too. Unlike a final destination, it passes its own on.
   const passesOn = (queue: string): boolean =>
-    queues.some((each) => ('name' in each ? each.name : each.queue) === queue && each.arguments['x-dead-letter-exchange'] !== undefined);
+    queues.some(
+      (each) =>
+        ('name' in each ? each.name : each.queue) === queue &&
+        each.arguments['x-dead-letter-exchange'] !== undefined,
+    );
   const destinations = [...(exchanges.has('') ? keys : []), ...bound.map(({ queue }) => queue)];
   return new Set(destinations.filter((queue) => !passesOn(queue)));
 }

@@ -1,7 +1,7 @@
 // `watership test` checks the expectations of all selected scenarios, and returns the result in its exit code.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { fromBase85 } from '../../../../reports/data/base85.ts';
+import { fromBase91 } from '../../../../reports/data/base91.ts';
 import { describe, expect, test } from 'vitest';
 import { engine, inFolder, perform, fileWith } from '../captured.ts';
 import { byName, isTrial, scenario } from './setting.ts';
@@ -155,7 +155,7 @@ describe('`test --report`', () => {
 
   const readRuns = (page: string): readonly string[] =>
     [...page.matchAll(/id="run-\d+">([^<]*)</g)].map(([, packed]) =>
-      gunzipSync(fromBase85(packed!)).toString(),
+      gunzipSync(fromBase91(packed!)).toString(),
     );
 
   test('lists every scenario, failures first, each led by its failed expectation', async () => {

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { fromBase85, toBase85 } from '../../reports/data/base85.ts';
+import { fromBase91, toBase91 } from '../../reports/data/base91.ts';
 
-test('bytes survive base85, and the text cannot end its element', () => {
+test('bytes survive base91, and the text cannot end its element', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 13 }), (bytes) => {
-      expect([...fromBase85(toBase85(bytes))]).toEqual([...bytes]);
-      expect(toBase85(bytes)).toMatch(/^[(-;=-}]*$/);
+      expect([...fromBase91(toBase91(bytes))]).toEqual([...bytes]);
+      expect(toBase91(bytes)).toMatch(/^[#-;=-~]*$/);
     }),
     {
       seed: 1,
