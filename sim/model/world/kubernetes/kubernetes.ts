@@ -298,6 +298,13 @@ export class Kubernetes {
     const { api } = this;
     const { simulation } = api;
     const zones = new Map(names.map((name) => [name, api.machines.get(name)?.zone ?? '']));
+    // A machine that is still shutting down when the step ends is replaced once it is gone.
+    const leaving = new Set(names);
+    let hasEnded = false;
+    const replace = (name: string): void => {
+      this.addMachine(name, zones.get(name)!);
+      this.kubelets.get(name)!.powerOn();
+    };
     api.markRule(KB_30);
     for (const name of names) {
       const machine = api.machines.get(name);
@@ -308,16 +315,18 @@ export class Kubernetes {
           for (const pod of api.podList)
             if (pod.machine === name) api.removePod(pod, `${name} was taken away`);
           this.volumes.machineGone(name);
+          leaving.delete(name);
+          if (!hasEnded) return;
+          replace(name);
+          api.changed();
         }),
       );
     }
     api.changed();
     return {
       end: () => {
-        for (const [name, zone] of zones) {
-          this.addMachine(name, zone);
-          this.kubelets.get(name)!.powerOn();
-        }
+        hasEnded = true;
+        for (const name of zones.keys()) if (!leaving.has(name)) replace(name);
         api.changed();
         step.ended();
       },
