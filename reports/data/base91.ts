@@ -14,7 +14,7 @@ export function toBase91(bytes: Uint8Array): string {
   for (let bit = 0; bit < bytes.length * 8; bit += PAIR_BITS) {
     const at = bit >> 3;
     const window = bytes[at]! | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16);
-    const value = (window >> (bit % 8)) % 2 ** PAIR_BITS;
+    const value = (window >> (bit % 8)) % (1 << PAIR_BITS);
     digits.push(value % BASE);
     if (bytes.length * 8 - bit > SINGLE_BITS) digits.push(Math.floor(value / BASE));
   }
