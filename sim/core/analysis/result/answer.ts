@@ -100,6 +100,14 @@ export interface Advice {
   readonly checks?: readonly AdviceCheck[];
   /** The scorecard as written and after each step of the change. Absent if the change was not tested. */
   readonly steps?: AnswerTable;
+  /** The scorecard as written and with the whole change, over all variations. Absent if nothing was tested. */
+  readonly comparison?: AnswerTable;
+  /** What still goes wrong with the change, and what would end it, in a sentence each. */
+  readonly remains?: readonly string[];
+  /** The upgrade, the further nodes or the operator's step that `remains` names. `set` includes the change itself. */
+  readonly second_choice?: { readonly sentence: string; readonly set: readonly string[] };
+  /** False if the budget ran out while the search still had changes to try. */
+  readonly settled?: boolean;
   /** The seeds of the answer's `variations` that `steps` sums up. */
   readonly seeds?: readonly number[];
   /** The other failures in which the change is worse, or does not hold. Absent if there are none. */
