@@ -1,5 +1,5 @@
 /** The blocks of an `Answer`, with which nearly every document begins. */
-import type { Advice, AdviceLine, Answer, AnswerCell, AnswerTable } from '../analysis/result/answer.ts';
+import type { Advice, AdviceLine, Answer, AnswerTable } from '../analysis/result/answer.ts';
 import type { Chain } from '../analysis/result/chain.ts';
 import { formatCounted } from '../analysis/words/phrases.ts';
 import { abridgeCaveat, abridgeOtherEffects } from '../analysis/words/brief.ts';
@@ -17,11 +17,10 @@ import {
   group,
   IN_FULL,
   only,
-  strong,
   TERMINAL,
-  tint,
 } from './blocks.ts';
-import type { Block, ChangesBlock, FieldBlock, Inline, TableBlock, Tone, VerdictBlock } from './document.ts';
+import type { Block, ChangesBlock, FieldBlock, TableBlock, Tone, VerdictBlock } from './document.ts';
+import { describeCell } from './measures.ts';
 
 export interface AnswerBlockOptions {
   /** By default it follows from the lost and duplicated messages, and from the rating. */
@@ -172,11 +171,6 @@ export function describeTable({ title, columns, rows }: AnswerTable): TableBlock
         set,
       })),
   };
-}
-
-function describeCell({ text, mark }: AnswerCell): Inline {
-  if (mark === 'better') return [strong(`✓ ${text}`)];
-  return mark === 'lost' ? [tint('lost', text)] : text;
 }
 
 /** For Markdown and pages: what helped, beside the unchanged run, and the lines to copy. */

@@ -161,6 +161,10 @@ export interface TableBlock extends Abridged {
   readonly rows: readonly TableRow[];
   /** The rows are alternatives, among which the reader chooses. */
   readonly isChoice?: boolean;
+  /** The alternatives are the columns instead, and each row is a measure. A terminal never wraps such a row. */
+  readonly isByMeasure?: boolean;
+  /** The same table by measure, for where this one is too wide. It has a column for each row, but no remarks. */
+  readonly transposed?: TableBlock;
 }
 
 export interface TableColumn {

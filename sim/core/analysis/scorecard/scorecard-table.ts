@@ -26,7 +26,8 @@ export const columnHeadings: Readonly<Record<ScorecardColumn, string>> = {
   ends: 'ends',
 };
 
-const endingNames: Readonly<Record<BadEnding, string>> = {
+/** Worst first. */
+export const endingNames: Readonly<Record<BadEnding, string>> = {
   cluster_down: 'cluster down',
   queue_down: 'queue down',
   partitioned: 'partitioned',
