@@ -19,8 +19,9 @@ import {
   only,
   TERMINAL,
 } from './blocks.ts';
+import { describeRemains } from './comparison.ts';
 import type { Block, ChangesBlock, FieldBlock, TableBlock, Tone, VerdictBlock } from './document.ts';
-import { describeCell } from './measures.ts';
+import { addRunUnit, describeCell, listMeasureRows, tabulateMeasures } from './measures.ts';
 
 export interface AnswerBlockOptions {
   /** By default it follows from the lost and duplicated messages, and from the rating. */
@@ -110,6 +111,7 @@ export function describeAdvice(advice: Advice | null, ...below: readonly Blocks[
   return [
     describeAdviceInWords({ ...advice, gain: '', coverage: '' }),
     [steps, worseIn].map((table) => table && group(describeTable(table))),
+    describeRemains({ ...advice, steps: undefined, worse_in: undefined }),
     only(['full', 'markdown', 'page'], field('Coverage', coverage)),
     field('Change', '', below),
   ];
@@ -157,19 +159,26 @@ const ROLES = {
 } as const;
 
 /** All rows, with the changes that did not help at the end. */
-export function describeTable({ title, columns, rows }: AnswerTable): TableBlock {
+export function describeTable(table: AnswerTable): TableBlock {
+  const { title, columns } = table;
+  const rows = table.rows.toSorted((a, b) => Number(a.role === 'in_vain') - Number(b.role === 'in_vain'));
+  const measures = listMeasureRows({ ...table, rows });
+  const isScorecard = measures.length > 0;
+  const names = rows.map(({ name, role }) => (role === 'advice' ? `> ${name}` : name));
   return {
     kind: 'table',
     isChoice: true,
     columns: [column('prose', title), ...columns.map((heading) => column('number', heading))],
-    rows: rows
-      .toSorted((a, b) => Number(a.role === 'in_vain') - Number(b.role === 'in_vain'))
-      .map(({ name, cells, role, remark, set }) => ({
-        cells: [name, ...cells.map(describeCell)],
-        role: ROLES[role],
-        remark,
-        set,
-      })),
+    rows: rows.map(({ name, cells, role, remark, set }) => ({
+      cells: [
+        name,
+        ...cells.map((cell) => describeCell(isScorecard ? { ...cell, text: addRunUnit(cell.text) } : cell)),
+      ],
+      role: ROLES[role],
+      remark,
+      set,
+    })),
+    ...(isScorecard && { transposed: tabulateMeasures(title, names, measures) }),
   };
 }
 

@@ -18,14 +18,48 @@ export function findComparison(advice: Advice | null): AnswerTable | undefined {
   );
 }
 
-/** The table with a row for each measure; null if the advice was not tested. */
-export function tabulateComparison(answer: ComparedAnswer): TableBlock | null {
+/** The table with a row for each measure; null if the advice was not tested. For `most`, see `omitCured`. */
+export function tabulateComparison(answer: ComparedAnswer, most = Infinity): TableBlock | null {
   const compared = compareMeasures(answer);
   if (compared === null) return null;
   const { title, measures, isChanged } = compared;
   const after = answer.do_this!.kind === 'mitigation' ? 'mitigated' : 'fixed';
-  const rows = measures.map((measure) => addOwnRun(measure, answer));
+  const rows = omitCured(measures, most, answer).map((measure) => addOwnRun(measure, answer));
   return tabulateMeasures(title, isChanged ? ['as written', after] : ['as written'], rows);
+}
+
+/** The same as a sentence, for where another table has the room. Empty if the advice was not tested. */
+export function formatComparison(answer: ComparedAnswer, isShown?: (measure: MeasureRow) => boolean): string {
+  const compared = compareMeasures(answer);
+  if (compared === null) return '';
+  const { title, measures } = compared;
+  const shown = isShown ? measures.filter(isShown) : omitCured(measures, 1, answer);
+  return `${title}: ${shown.map(formatMeasure).join('; ')}.`;
+}
+
+/** Of more than `most` measures, omits lesser ones that the change brings to zero. Whatever it leaves is kept. */
+function omitCured(
+  measures: readonly MeasureRow[],
+  most: number,
+  answer: ComparedAnswer,
+): readonly MeasureRow[] {
+  const omitted = sortByImpact(measures)
+    .slice(1)
+    .filter((each) => ['0', 'no', 'none'].includes(each.cells.at(-1)!.text) && !isInHeadline(each, answer))
+    .toReversed()
+    .slice(0, Math.max(0, measures.length - most));
+  return measures.filter((each) => !omitted.includes(each));
+}
+
+/** Those of the scorecard, the gravest first. */
+function sortByImpact(measures: readonly MeasureRow[]): readonly MeasureRow[] {
+  return impactOrder.flatMap((key) => measures.filter(({ column }) => column === key));
+}
+
+function isInHeadline({ column }: MeasureRow, { variations: [own] = [], effects }: ComparedAnswer): boolean {
+  if (own === undefined || effects === undefined || column === undefined || column === 'ends') return false;
+  if (column === 'outage') return effects[0]?.seconds !== undefined;
+  return column === 'lost' || effects[0]?.count === own.scorecard[column];
 }
 
 function compareMeasures({ do_this: advice, variations = [] }: ComparedAnswer) {
@@ -59,28 +93,34 @@ function readRemarks(rows: readonly AnswerRow[]): readonly MeasureRow[] {
 }
 
 /** The headline is about one run and the table about the worst of many, so the row of its figure has both. */
-function addOwnRun(measure: MeasureRow, { variations = [], effects = [] }: ComparedAnswer): MeasureRow {
+function addOwnRun(measure: MeasureRow, answer: ComparedAnswer): MeasureRow {
+  if (!isInHeadline(measure, answer)) return measure;
   const { column, name, cells } = measure;
-  if (variations[0] === undefined || column === undefined || column === 'ends') return measure;
-  const { value, text } = formatScorecardCell([variations[0].scorecard], column);
-  const isStated = column === 'outage' ? effects[0]?.seconds !== undefined : effects[0]?.count === value;
-  const differs = (isStated || column === 'lost') && text !== cells[0]!.text;
-  return differs ? { ...measure, name: `${name} (this run: ${text})` } : measure;
+  const { value, text } = formatScorecardCell([answer.variations![0]!.scorecard], column!);
+  return value === null || text === cells[0]!.text
+    ? measure
+    : { ...measure, name: `${name} (this run: ${text})` };
 }
 
 /** What still goes wrong with the change, and the other failures in which it does worse. */
 export function describeRemains(advice: Advice | null): FieldBlock {
+  // Markdown limits the length of each span.
+  return field(
+    'Remains',
+    listRemains(advice).map((text, nth) => (nth === 0 ? text : ` ${text}`)),
+  );
+}
+
+export function listRemains(advice: Advice | null): readonly string[] {
   // Earlier releases explained a bad ending in a sentence below the last step.
   const { remark = '' } = advice?.steps?.rows.at(-1) ?? {};
   const { remains = remark.endsWith('.') ? [remark] : [], worse_in: worseIn } = advice ?? {};
-  return field('Remains', [...remains, ...(worseIn ? [formatOtherFailures(worseIn)] : [])].join(' '));
+  return worseIn ? [...remains, formatOtherFailures(worseIn)] : remains;
 }
 
 /** Each failure with the gravest measure that rises. One without a row as written is one that the change misses. */
 function formatOtherFailures(table: AnswerTable): string {
-  const measures = listMeasureRows(table).toSorted(
-    (a, b) => impactOrder.indexOf(a.column!) - impactOrder.indexOf(b.column!),
-  );
+  const measures = sortByImpact(listMeasureRows(table));
   const failures = table.rows.flatMap(({ name, role }, nth) => {
     if (role === 'as_it_is') return [];
     const isWorse = table.rows[nth - 1]?.role === 'as_it_is';
@@ -97,7 +137,12 @@ function formatOtherFailures(table: AnswerTable): string {
   return `The change ${clauses.join(', and ')}.`;
 }
 
-/** `messages lost: 730 → 0`. */
-function formatMeasure({ name, cells }: MeasureRow): string {
-  return `${name}: ${cells.map(({ text }) => text).join(' → ')}`;
+/** `messages lost 730 → 0`, `duplicates still 3`, `partitioned at the end in 3 → 1 of 9 runs`. */
+function formatMeasure({ column, name, cells }: MeasureRow): string {
+  const [from, to] = cells.map(({ text }) => text);
+  if ((to ?? from) === 'yes') return from === to ? `still ${name}` : name;
+  if (to === undefined) return `${name} ${from}`;
+  if (from === to) return `${name} still ${to}`;
+  if (column !== 'ends' || !to.startsWith('in ') || from === '-') return `${name} ${from} → ${to}`;
+  return `${name} in ${formatNumber(cells[0]!.value!)} → ${to.slice('in '.length)}`;
 }

@@ -22,7 +22,8 @@ export function listMeasureRows({ columns, rows }: AnswerTable, runs?: string): 
     const cells = rows.map((row) => row.cells[nth]!);
     if (key === 'ends') return splitEndings(cells, runs);
     if (key !== 'outage') return { column: key, name: key === 'duplicates' ? key : `messages ${key}`, cells };
-    return { column: key, name: 'longest outage', cells };
+    const outages = cells.map((cell) => (cell.text === 'ongoing' ? { ...cell, text: 'never ends' } : cell));
+    return { column: key, name: 'longest outage', cells: outages };
   });
 }
 

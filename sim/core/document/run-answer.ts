@@ -3,7 +3,7 @@ import type { Advice, Answer } from '../analysis/result/answer.ts';
 import type { NoteSummary, RunResult } from '../analysis/result/result.ts';
 import { sortNotes } from '../analysis/notes/note-texts.ts';
 import { compareScorecards } from '../analysis/scorecard/compare-scorecards.ts';
-import { compareRunsByImpact, isSerious, seriousColumns } from '../analysis/scorecard/impact-order.ts';
+import { compareRunsByImpact, isSerious } from '../analysis/scorecard/impact-order.ts';
 import {
   describeOtherRuns,
   findWorstVariation,
@@ -13,7 +13,17 @@ import {
 import { describeAllRanges, describeWorstRange, listRiskRanges } from '../analysis/scorecard/risk-ranges.ts';
 import { capitalise, formatCounted, list, quote } from '../analysis/words/phrases.ts';
 import { describeAdvice, describeAnswer, describeLines, describeTable, splitCoverage } from './answer.ts';
-import { BEYOND_BRIEF, type Blocks, command, details, field, only, paragraph, TERMINAL } from './blocks.ts';
+import {
+  BEYOND_BRIEF,
+  type Blocks,
+  command,
+  details,
+  field,
+  IN_FULL,
+  only,
+  paragraph,
+  TERMINAL,
+} from './blocks.ts';
 import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
 import type { Inline } from './document.ts';
 import { chooseTone } from './tone.ts';
@@ -62,16 +72,14 @@ export function describeVariations(
       ? `${window === null ? '; worst' : '. Worst run'}: ${summary}`
       : '';
   const isWarning = isSerious(scorecard) && !isSerious(own.scorecard);
-  const isMinor = hasTable && !worse.some((column) => seriousColumns.includes(column));
-  const rerun = command('Worst', worst.command);
   const ranges = listRiskRanges(variations);
   return [
     {
       ...field('Varied', capitalise(`${opening}${outcome}${ofWorst}.`)),
       ...(isWarning && { tone: 'unsure' }),
     },
-    ranges.length > 0 && only(['full', 'markdown'], field('Lengths', describeAllRanges(ranges))),
-    isNews && (isMinor ? only(BEYOND_BRIEF, rerun) : rerun),
+    ranges.length > 0 && only('full', field('Lengths', describeAllRanges(ranges))),
+    isNews && only(IN_FULL, command('Worst', worst.command)),
   ];
 }
 

@@ -1,7 +1,8 @@
 /** The command `watership run`. */
 import path from 'node:path';
 import { formatCounted, formatNumber, formatSeconds } from '../../../core/analysis/words/phrases.ts';
-import { type Blocks, pointToFile, pointToMore } from '../../../core/document/blocks.ts';
+import { type Blocks, pointToFile } from '../../../core/document/blocks.ts';
+import { pointToNext } from '../../../core/document/first-screen.ts';
 import type { RunPlan } from '../../../core/features/run/plan.ts';
 import type { RunListener } from '../../../core/features/run/run-sets.ts';
 import { runScenarios, type RunsResult } from '../../../core/features/run/run.ts';
@@ -135,12 +136,13 @@ async function writeFiles(
     print(pointToFile('Picture', picture.path));
   }
   if (!report) return ExitCode.held;
+  const unwritten = kind === 'run' && !patch ? (result.answer?.do_this ?? null) : null;
   return writeReport(
     report,
     {
       render: () => callFeature((run) => result.report({ ...run, form: reportForm }), flags, context),
       rerun: kind === 'run' ? (shown?.command ?? null) : null,
-      onWritten: (file) => print(details ? pointToFile('Report', file) : pointToMore(file)),
+      onWritten: (file) => print(details ? pointToFile('Report', file) : pointToNext(unwritten, file)),
       open,
     },
     context,

@@ -3,7 +3,7 @@ import type { SweepReport } from '../../../core/analysis/sweep/sweep.ts';
 import type { RunResult } from '../../../core/analysis/result/result.ts';
 import { toPrintable } from '../../../core/analysis/words/printable.ts';
 import { flatten, group, paragraph, pointToMore } from '../../../core/document/blocks.ts';
-import { describeVariations } from '../../../core/document/run-answer.ts';
+import { describeOtherLengths } from '../../../core/document/first-screen.ts';
 import type { ScenarioRun } from '../../../core/experiments/engine-types.ts';
 import type { BrokenRun } from '../../../core/experiments/runner.ts';
 import { describeAcceptingLines, formatFailure } from '../../../core/features/run/documents/failures.ts';
@@ -95,7 +95,7 @@ export class RunPrinter {
     if (!this.isSummaryPrinted) return this.printSummary(this.plan.sets, this.hasOneAnswer ? sweep : null);
     const { details, report } = this.options;
     const blocks = flatten(
-      describeVariations({ variations: sweep?.variations ?? [], do_this: null }),
+      describeOtherLengths({ variations: sweep?.variations ?? [], do_this: null }),
       report === null && pointToMore(null),
     );
     printOut(this.terminal, blocks, { details });
@@ -170,6 +170,7 @@ export class RunPrinter {
       setFailures: set.setFailures(),
       notJudged: set.notJudged(),
       hasReport: this.options.report !== null,
+      hasPatch: this.options.patch !== null,
       omitsHead: this.isHeadPrinted,
       acceptance: this.plan.total === 1 && !this.options.quiet && describeAcceptingLines([set]),
     });

@@ -12,12 +12,14 @@ import {
 } from './scorecard.ts';
 import type { TriedVariation } from './tried-variation.ts';
 
-/** `3 lost`, `outage 81 s`, `ends partitioned in 2`. */
+/** `3 lost`, `outage 81 s`, `ends partitioned in 2 of 5 runs`. */
 export function formatColumn(runs: readonly Scorecard[], column: ScorecardColumn): string {
   const { text, value } = formatScorecardCell(runs, column);
   if (column === 'outage' && value === null) return 'an outage without end';
   if (column === 'duplicates' && value === 1) return '1 duplicate';
   const heading = columnHeadings[column];
+  if (column === 'ends' && runs.length > 1 && value !== 0)
+    return `${heading} ${text} of ${formatCounted(runs.length, 'run')}`;
   return column === 'outage' || column === 'ends' ? `${heading} ${text}` : `${text} ${heading}`;
 }
 

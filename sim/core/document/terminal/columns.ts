@@ -12,6 +12,7 @@ import {
   type TerminalSpace,
   wrapText,
 } from './lines.ts';
+import { splitTable } from './split-table.ts';
 
 const GAP = '  ';
 /** If the column that wraps would get less room than this, headings are wrapped first. */
@@ -23,10 +24,28 @@ const SOURCE_COLUMN = 58;
 
 /** `footnote` follows the rows. */
 export function layOutTable(table: TableBlock, space: TerminalSpace, footnote = ''): readonly string[] {
-  const { rows, isChoice = false } = table;
+  if (!keepsRows(table)) return layOutRows(table, space, footnote);
+  const { parts, notes } = splitTable(
+    table,
+    Number.isFinite(space.columns) ? space.columns : space.proseColumns,
+  );
+  return [
+    ...parts
+      .flatMap((part) => ['', ...layOutRows(part, space, part === parts.at(-1) ? footnote : '')])
+      .slice(1),
+    ...notes.flatMap((note) => hang('', 4, wrapText(note, space.paint, space.proseColumns - 4))),
+  ];
+}
+
+function keepsRows({ isByMeasure = false, transposed }: TableBlock): boolean {
+  return isByMeasure || transposed !== undefined;
+}
+
+function layOutRows(table: TableBlock, space: TerminalSpace, footnote: string): readonly string[] {
+  const { rows, isChoice = false, isByMeasure = false } = table;
   const { paint } = space;
   const hasMarks = rows.some(({ mark }) => mark !== undefined);
-  const margin = (isChoice ? 2 : 0) + (hasMarks ? 4 : 0);
+  const margin = (isChoice && !isByMeasure ? 2 : 0) + (hasMarks ? 4 : 0);
   const blank = ' '.repeat(margin);
   const { columns } = table;
   const inner = narrow(space, margin);
@@ -75,13 +94,15 @@ export function layOutTable(table: TableBlock, space: TerminalSpace, footnote = 
 }
 
 /** True for named choices with several figures each, such as rows of the scorecard. */
-function hasFigures({ isChoice = false, columns }: TableBlock): boolean {
+function hasFigures(table: TableBlock): boolean {
+  const { isChoice = false, columns } = table;
+  if (keepsRows(table)) return true;
   return isChoice && columns.length > 2 && columns.slice(1).every(({ holds }) => holds === 'number');
 }
 
 /** The figures of a row stay on one line, and its name gets what is left. Only a list in the last column may wrap. */
 function fitFigures(table: TableBlock, space: TerminalSpace): readonly number[] {
-  const [, ...figures] = chooseWidths(table, space);
+  const [, ...figures] = chooseWidths(table, keepsRows(table) ? { ...space, proseColumns: Infinity } : space);
   const room = figures.reduce((left, width) => left - width - GAP.length, space.proseColumns);
   const measureColumn = (texts: readonly Inline[]): number =>
     Math.max(0, ...texts.map((text) => measureText(text)));

@@ -5,7 +5,7 @@ import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
 import { toPrintable } from '../../analysis/words/printable.ts';
 import { describeAnswer } from '../../document/answer.ts';
 import { type Blocks, command, group, keepFirst, paragraph, pointToFile } from '../../document/blocks.ts';
-import { describeFix } from '../../document/run-answer.ts';
+import { describeChange, describeHowToApply } from '../../document/first-screen.ts';
 import { formatCell } from '../../experiments/plan.ts';
 import { parseOverride } from '../../scenario/settings/overrides.ts';
 import { announceFailure, describeAcceptingLines, listRunFailures } from '../run/index.ts';
@@ -35,7 +35,8 @@ export function describeVerification(
     group(
       keepFirst(failures, LINES_MAX),
       describeAnswer({ ...shown, do_this: null }),
-      describeFix(shown.do_this),
+      describeChange(shown),
+      shown.do_this && describeHowToApply(shown.do_this),
       describeAcceptingLines(sets.map(({ seeds }) => seeds)),
       command('Rerun', rerun),
       pointToFile('Report', report),

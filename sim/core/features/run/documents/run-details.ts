@@ -153,7 +153,7 @@ function describeJobs(result: RunResult): Blocks {
   );
 }
 
-export function describeKeyEvents({ story: keyEvents }: Pick<ScenarioRun, 'story'>): Blocks {
+function describeKeyEvents({ story: keyEvents }: Pick<ScenarioRun, 'story'>): Blocks {
   const events = keyEvents.slice(0, EVENTS_MAX).map(({ timeUs, sentence }) => ({
     time: formatPreciseSeconds(timeUs / 1_000_000),
     text: toExcerpt(sentence, SENTENCE_CHARACTERS_MAX),
@@ -166,7 +166,7 @@ export function describeKeyEvents({ story: keyEvents }: Pick<ScenarioRun, 'story
 }
 
 /** The metrics that are not zero, and who waited longest. */
-export function describeMetrics(result: RunResult): Blocks {
+function describeMetrics(result: RunResult): Blocks {
   const { messages, availability, worst_clients: worst, duration } = result;
   const items = [
     ...messageMetrics

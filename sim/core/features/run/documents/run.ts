@@ -10,23 +10,25 @@ import {
   group,
   keepFirst,
   only,
-  pointToMore,
   TERMINAL,
 } from '../../../document/blocks.ts';
 import type { Document } from '../../../document/document.ts';
 import {
-  describeFix,
-  describeOutcome,
-  describeTrials,
-  describeVariations,
-} from '../../../document/run-answer.ts';
+  describeChange,
+  describeChangeInFull,
+  describeOtherLengths,
+  pointToNext,
+} from '../../../document/first-screen.ts';
+import { describeOutcome, describeTrials } from '../../../document/run-answer.ts';
 import type { ScenarioRun } from '../../../experiments/engine-types.ts';
 import { announceFailure, describeNotJudged, FAILURES_MAX, listRunFailures } from './failures.ts';
-import { describeMetrics, describeRunDetails, describeKeyEvents, type RunSetting } from './run-details.ts';
+import { describeRunDetails, type RunSetting } from './run-details.ts';
 
 export interface RunDocumentOptions extends RunSetting {
   /** The place of the report is printed once the report is written. */
   readonly hasReport: boolean;
+  /** With `--patch`, there is no need to suggest it. */
+  readonly hasPatch?: boolean;
   /** True if `describeRunHead` was printed before the search for a fix. */
   readonly omitsHead?: boolean;
   /** The line that would accept a failed strict check. */
@@ -41,7 +43,7 @@ export function describeRunHead(result: RunResult, file: string, setFailures: re
 }
 
 export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Document {
-  const { file, rerun, setFailures, notJudged, hasReport, omitsHead = false } = options;
+  const { file, rerun, setFailures, notJudged, hasReport, hasPatch = false, omitsHead = false } = options;
   const { result } = run;
   const answer = shortenTexts(result.answer, Object.keys(result.nodes));
   const hasFailed = listRunFailures(result).length + setFailures.length > 0;
@@ -51,13 +53,14 @@ export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Docu
     blocks: flatten(
       firstScreen(
         !omitsHead && describeRunHead(result, file, setFailures),
-        describeVariations(result.answer),
-        describeFix(result.answer.do_this, answer.do_this),
-        only(TERMINAL, describeNotJudged(notJudged, file), options.acceptance, command('Rerun', rerun)),
-        !hasReport && pointToMore(null),
+        describeOtherLengths(result.answer),
+        describeChange(answer),
+        describeChangeInFull(result.answer.do_this, answer.do_this),
+        only(TERMINAL, describeNotJudged(notJudged, file), options.acceptance),
+        only(hasFailed || !answer.do_this?.set?.length ? TERMINAL : 'full', command('Rerun', rerun)),
+        !hasReport && pointToNext(hasPatch ? null : answer.do_this, null),
         describeTrials(answer),
       ),
-      hasFailed && only('brief', describeMetrics(result), describeKeyEvents(run)),
       only(
         'full',
         describeTried(answer.trials ?? null),

@@ -21,6 +21,7 @@ import {
 } from '../../../document/blocks.ts';
 import { CONFIGURATIONS_MAX } from '../../../document/configurations.ts';
 import type { Inline } from '../../../document/document.ts';
+import { tabulateMeasures } from '../../../document/measures.ts';
 
 const VERDICTS = { passed: '✓ passed', failed: '✗ failed', unknown: '? undecided' } as const;
 const RANKING = 'Ranked by their worst outcome, and then by the columns of the scorecard.';
@@ -64,8 +65,18 @@ export function describeMeans(cells: readonly SweepCell[]): Blocks {
       : '',
   }));
   const numbers = [...outcomes, 'confirm wait', 'delivery wait'].map((heading) => column('number', heading));
+  const title = 'Messages, mean per run';
+  const measures = numbers.map(({ heading }, nth) => ({
+    name: heading,
+    cells: rows.map((row) => ({ value: null, text: row.cells[nth + 1]!, mark: 'none' as const })),
+  }));
+  const transposed = tabulateMeasures(
+    title,
+    shown.map((cell) => formatCellName(cell)),
+    measures,
+  );
   return group(
-    { kind: 'table', isChoice: true, columns: [column('prose', 'Messages, mean per run'), ...numbers], rows },
+    { kind: 'table', isChoice: true, columns: [column('prose', title), ...numbers], rows, transposed },
     countRest(cells.length - shown.length, 'in the report'),
   );
 }

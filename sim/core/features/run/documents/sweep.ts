@@ -13,7 +13,6 @@ import type { Failure } from '../../../analysis/result/result.ts';
 import { formatCounted, formatNumber } from '../../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../../analysis/words/printable.ts';
 import {
-  describeAdvice,
   describeAnswer,
   describeCaveat,
   describeChoice,
@@ -21,7 +20,6 @@ import {
   describeTried,
   describeVerdict,
   describeWhy,
-  splitCoverage,
 } from '../../../document/answer.ts';
 import {
   aside,
@@ -42,7 +40,11 @@ import {
 } from '../../../document/blocks.ts';
 import { tabulateConfigurations } from '../../../document/configurations.ts';
 import type { Document, Medium } from '../../../document/document.ts';
-import { describeFix, describeVariations } from '../../../document/run-answer.ts';
+import {
+  describeChange,
+  describeChangeInFull,
+  describeOtherLengths,
+} from '../../../document/first-screen.ts';
 import type { SeedSet } from '../seed-set.ts';
 import { setNames } from '../set-names.ts';
 import {
@@ -144,7 +146,7 @@ function describeWorstVaried({ cells }: SweepReport): Blocks {
   const worst = findWorstVariation(lossless.flatMap(({ variations = [] }) => variations));
   if (worst === undefined || worst.scorecard.lost === 0) return null;
   const { name, variations = [] } = cells.find((cell) => cell.name === worst.configuration)!;
-  return describeVariations({ variations, do_this: null }, `With ${name}, `);
+  return describeOtherLengths({ variations, do_this: null }, `With ${name}, `);
 }
 
 /** How the winner fares with other lengths of the fault, and what is left to change. */
@@ -152,7 +154,7 @@ function describeWinner({ cells, winnerAnswer }: SweepReport, taken: number): Bl
   const { name, variations = [] } = cells[taken]!;
   const advice = winnerAnswer?.do_this ?? null;
   const varied = (shown: Advice | null): Blocks =>
-    describeVariations({ variations, do_this: shown }, `With ${name}, `);
+    describeOtherLengths({ variations, do_this: shown }, `With ${name}, `);
   if (advice === null || (advice.set ?? []).length === 0) return varied(null);
   const whole = {
     ...advice,
@@ -160,17 +162,9 @@ function describeWinner({ cells, winnerAnswer }: SweepReport, taken: number): Bl
   };
   return [
     varied(advice),
-    only('brief', describeFix(skipSteps(whole, name))),
-    only(BEYOND_BRIEF, describeFix(whole)),
+    describeChange({ do_this: whole, variations }, { followsTable: true }),
+    describeChangeInFull(whole),
   ];
-}
-
-/** Below the table of configurations, the winner before and after the whole change is enough. */
-function skipSteps(advice: Advice, name: string): Advice {
-  if (advice.steps === undefined) return advice;
-  const [first, ...later] = advice.steps.rows;
-  const last = later.length > 1 ? [{ ...later.at(-1)!, name: '+ these changes' }] : later;
-  return { ...advice, steps: { ...advice.steps, rows: [{ ...first!, name }, ...last] } };
 }
 
 /** The worst run of the configuration that the winner beat, or that ties with more risks, or else the worst of all. */
@@ -214,7 +208,8 @@ function describeSpread({ answer, cells: [cell] }: SweepReport, rerun: string | 
     hasWorst && cell!.worstCommand !== rerun && only(AS_TEXT, command('Worst', cell!.worstCommand)),
     only('page', { ...field('Worst run', answer.why), cites: { hazard, rule } }),
     describeTried(trials),
-    describeAdvice(splitCoverage(advice).advice),
+    describeChange({ do_this: advice }, { followsTable: true }),
+    describeChangeInFull(advice),
     aside(figure('worst run')),
     figure('risk'),
     describeChoice(answer),

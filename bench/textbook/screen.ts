@@ -1,0 +1,41 @@
+/** Measures the default answer of a run, as a terminal of 80 columns shows it. */
+import { selectBlocks, stripStyles } from '../../sim/core/document/blocks.ts';
+import type { Block, TableBlock } from '../../sim/core/document/document.ts';
+import { measureText, USUAL_COLUMNS } from '../../sim/core/document/terminal/lines.ts';
+import { renderTerminal } from '../../sim/core/document/terminal/render-terminal.ts';
+import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
+import { describeRun } from '../../sim/core/features/run/documents/run.ts';
+
+export interface MeasuredScreen {
+  readonly text: string;
+  /** A line that overflows counts as often as the terminal breaks it. */
+  readonly lines: number;
+  /** Some row of a table is not on one line. */
+  readonly wraps: boolean;
+  readonly overflows: boolean;
+}
+
+/** The commands of the run's variations take room too, so they should be real ones. */
+export function measureScreen(run: ScenarioRun, file = 'textbook.yaml'): MeasuredScreen {
+  const rerun = `npx watership run ${file} --seed ${run.result.seed}`;
+  const { blocks } = describeRun(run, { file, rerun, setFailures: [], notJudged: [], hasReport: false });
+  const text = renderTerminal(blocks, { columns: USUAL_COLUMNS });
+  const lines = text.trimEnd().split('\n');
+  const heights = lines.map((line) => Math.ceil(measureText(line) / USUAL_COLUMNS) || 1);
+  const squeeze = (line: string): string => line.replaceAll(/^>|\s/g, '');
+  const intact = new Set(lines.filter((_, nth) => heights[nth] === 1).map(squeeze));
+  const rows = listTables(blocks).flatMap((table) => table.rows);
+  return {
+    text,
+    lines: heights.reduce((sum, height) => sum + height, 0),
+    wraps: rows.some(({ cells }) => !intact.has(squeeze(cells.map(stripStyles).join('')))),
+    overflows: heights.some((height) => height > 1),
+  };
+}
+
+function listTables(blocks: readonly Block[]): readonly TableBlock[] {
+  return selectBlocks(blocks, 'brief').flatMap((block) => {
+    if (block.kind === 'table') return block;
+    return 'blocks' in block ? listTables(block.blocks) : [];
+  });
+}
