@@ -40,13 +40,13 @@ test('a matrix says where its winner loses, and how much', async () => {
     '--set',
     'matrix.cluster_partition_handling=[pause_minority, ignore]',
   ]);
-  const { messages } = await repeat(/^Worst +(.*)/m.exec(out)![1]!);
+  const { messages } = await repeat(/^Worse [^]*?(npx .*)/m.exec(out)![1]!);
   expect(out).toMatch(new RegExp(`pause_minority \\(${messages.confirmed_lost} lost in .*partition`));
 });
 
-test('run --seeds adds the window to its answer, and keeps its exit code', async () => {
+test('run --seeds adds a losing length to its answer, and keeps its exit code', async () => {
   const { code, out } = await perform(['run', file, '--seeds', '2']);
   expect(code).toBe(0);
-  expect(out.match(/^(?:Varied|More)/gm)).toEqual(['Varied', 'More']);
-  expect(out).toMatch(/ s: messages lost in \d+ of \d+/);
+  expect(out.match(/^(?:Varied|Worse|More)/gm)).toEqual(['Worse', 'More']);
+  expect(out).toMatch(/ s, seed \d+: \d+ messages lost/);
 });

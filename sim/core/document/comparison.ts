@@ -1,5 +1,5 @@
 /** What the advice achieves: the scenario as written beside the fixed one, and what remains. */
-import type { Advice, Answer, AnswerRow, AnswerTable } from '../analysis/result/answer.ts';
+import type { Advice, Answer, AnswerCell, AnswerRow, AnswerTable } from '../analysis/result/answer.ts';
 import { impactOrder } from '../analysis/scorecard/impact-order.ts';
 import { formatScorecardCell } from '../analysis/scorecard/scorecard-table.ts';
 import { formatLengths } from '../analysis/scorecard/scorecard-words.ts';
@@ -45,10 +45,15 @@ function omitCured(
 ): readonly MeasureRow[] {
   const omitted = sortByImpact(measures)
     .slice(1)
-    .filter((each) => ['0', 'no', 'none'].includes(each.cells.at(-1)!.text) && !isInHeadline(each, answer))
+    .filter((each) => isZero(each.cells.at(-1)!) && !isInHeadline(each, answer))
     .toReversed()
     .slice(0, Math.max(0, measures.length - most));
   return measures.filter((each) => !omitted.includes(each));
+}
+
+/** By its text, since a lower bound of zero is not zero. */
+function isZero({ text }: AnswerCell): boolean {
+  return ['0', 'no', 'none'].includes(text);
 }
 
 /** Those of the scorecard, the gravest first. */
@@ -71,9 +76,11 @@ function compareMeasures({ do_this: advice, variations = [] }: ComparedAnswer) {
   const lengths = covered.flatMap(({ faultSeconds }) => faultSeconds ?? []);
   const hasRange = formatNumber(lengths.length) === runs && new Set(lengths).size > 1;
   const subject = hasRange ? `Worst of ${runs} ${covered[0]!.fault}s, ${formatLengths(lengths)}` : opening;
+  const all = [...listMeasureRows(table, runs), ...readRemarks(table.rows)];
+  const telling = all.filter(({ cells }) => !cells.every(isZero));
   return {
     title: subject + table.title.slice(opening.length),
-    measures: [...listMeasureRows(table, runs), ...readRemarks(table.rows)],
+    measures: telling.length > 0 ? telling : all,
     isChanged: table.rows.length > 1,
   };
 }

@@ -23,7 +23,7 @@ const lossy = engine((_, { seed }) => ({
 }));
 
 describe('the output for a single run', () => {
-  test('a failed expectation is printed first, then the answer, the figures and the story', async () => {
+  test('a failed expectation is printed first, then the answer', async () => {
     const { out } = await perform(['run', quiet, '--seed', '6'], { runner: lossy });
     expect(out.replaceAll(quiet, 'quiet.yaml')).toMatchInlineSnapshot(`
       "FAILED  quiet.yaml:2  expected confirmed_lost = 0, observed 6
@@ -31,32 +31,6 @@ describe('the output for a single run', () => {
       Do this None of 4 tested changes helped.
       Rerun   npx watership run quiet.yaml --seed 6
       More    --report FILE, or --details
-
-      published              1,000     end_to_end_latency_p50   0.021 s
-      confirmed                906     end_to_end_latency_p99   5.610 s
-      confirmed_lost             6     end_to_end_latency_max   5.730 s
-      confirm_latency_p50  0.002 s     duration                46.000 s
-      confirm_latency_p99  5.546 s
-      Publisher "pub2" waited 13 s for a confirm, from 8.0 s to 20.5 s.
-      Consumer "con3" waited 5.3 s for a message, from 10.0 s to 15.3 s.
-
-      What happened
-       0.000 s  event 0
-       1.000 s  event 1
-       2.000 s  event 2
-       3.000 s  event 3
-       4.000 s  event 4
-       5.000 s  event 5
-       6.000 s  event 6
-       7.000 s  event 7
-       8.000 s  event 8
-       9.000 s  event 9
-      10.000 s  event 10
-      11.000 s  event 11
-      12.000 s  event 12
-      13.000 s  event 13
-      14.000 s  event 14
-      and 25 more in the report (--report FILE)
       "
     `);
     expect(out.split('\n').length).toBeLessThanOrEqual(40);
@@ -147,7 +121,7 @@ describe('the output for a single run', () => {
   });
 
   test('figures that are zero are not printed', async () => {
-    const { out } = await perform(['run', quiet, '--seed', '6'], { runner: lossy });
+    const { out } = await perform(['run', quiet, '--seed', '6', '--details'], { runner: lossy });
     expect(out).toMatch(/confirmed_lost +6\b/);
     expect(out).not.toContain('dead_lettered');
   });

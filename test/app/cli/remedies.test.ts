@@ -47,9 +47,7 @@ describe('when remedies are tried', () => {
     const { out } = await perform(['run', file, '--details'], { runner });
     // The run and its trial, and then both against each of six other failures.
     expect(runs).toEqual(Array.from({ length: 7 }, () => ['autoheal', 'pause_minority']).flat());
-    expect(out).toMatch(
-      /^Do this Switch to pause_minority\.\n\n.* lost.*\n {2}as written +10\b.*\n> .*pause_minority +0\b/m,
-    );
+    expect(out).toMatch(/^Do this Switch to pause_minority\.\n\n.*\n.* lost +10 +0$/m);
     expect(out).toMatch(
       /^Change +- cluster_partition_handling: autoheal\n +\+ cluster_partition_handling: pause_minority\nTry it {2}npx /m,
     );

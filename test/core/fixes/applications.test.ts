@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { load, parse, simulate, withRemedies } from '../../../sim/app/api/index.ts';
-import { describeFix } from '../../../sim/core/document/run-answer.ts';
+import { describeChange } from '../../../sim/core/document/first-screen.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
 
 test.each([
@@ -36,9 +36,9 @@ workloads:
 chaos: [{ at: 1s, dependency_down: worker, for: 3s }]
 `);
   const advice = withRemedies(scenario!, simulate(scenario!)).result.answer.do_this;
-  const printed = renderTerminal(describeFix(advice))
+  const printed = renderTerminal(describeChange({ do_this: advice }))
     .split('\n')
-    .map((line) => line.replace(/^Change/, '').trim());
+    .map((line) => line.trim());
   expect(printed.filter((line) => line.startsWith('tasks.py'))).toEqual([
     'tasks.py: autoretry_for=(Exception,)  # in @app.task(...)',
     'tasks.py: retry_backoff=True  # in @app.task(...)',

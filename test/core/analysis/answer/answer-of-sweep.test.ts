@@ -45,7 +45,7 @@ describe('the price of a recommendation', () => {
     const answer = answerTo(cell('a', {}, split), cell('b', {}, split));
     expect(answer).toMatchObject({ verdict: 'Alike', gravity: 'unsure' });
     expect(answer.in_short).toMatchInlineSnapshot(
-      `"This scenario cannot tell the 2 configurations apart: nothing lost, ends partitioned in 8."`,
+      `"This scenario cannot tell the 2 configurations apart: nothing lost, ends partitioned in 8 of 8 runs."`,
     );
   });
 
@@ -139,7 +139,7 @@ describe('the benefit of a recommendation', () => {
       cell('pausing'),
     );
     expect(answer.do_this?.gain).toBe(
-      'pausing (nothing lost) beats autoheal (500 lost, ends partitioned in 8).',
+      'pausing (nothing lost) beats autoheal (500 lost, ends partitioned in 8 of 8 runs).',
     );
   });
 

@@ -60,11 +60,13 @@ test('a table that is too wide keeps the figures of a row on one line', () => {
   ]);
   expect(`\n${renderTerminal(describeTable(table))}`).toMatchInlineSnapshot(`
     "
-      Worst of 2 runs
-                unconfirmed  stuck  refused  duplicates     outage              ends
-      as written        870  1,598       10          19  2 min 7 s  partitioned in 1
-    > + quorum queue, every address
-                          0      0        0           0       none           healthy
+    Worst of 2 runs         as written  > + quorum queue, every address
+    messages unconfirmed           870                                0
+    messages stuck               1,598                                0
+    messages refused                10                                0
+    duplicates                      19                                0
+    longest outage           2 min 7 s                             none
+    partitioned at the end    in 1 run                               no
     "
   `);
   expect(renderTerminal(describeTable(table), { columns: 120 }).trimEnd().split('\n')).toHaveLength(3);

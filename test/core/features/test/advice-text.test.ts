@@ -19,10 +19,22 @@ const advice = {
 };
 
 test.each([
-  [['lost'], 'Use a quorum queue. 1 run: lost 103 → 0; duplicates 0 → 3.'],
-  [['lost', 'parked'], 'Use a quorum queue. 1 run: lost 103 → 0; parked still 4; duplicates 0 → 3.'],
+  [['lost'], 'Use a quorum queue. 1 run: messages lost 103 → 0; duplicates 0 → 3.'],
+  [
+    ['lost', 'parked'],
+    'Use a quorum queue. 1 run: messages lost 103 → 0; messages parked still 4; duplicates 0 → 3.',
+  ],
   [['parked'], 'No fix was found for "parked".'],
-  [[], 'Use a quorum queue. 1 run: lost 103 → 0; parked still 4; refused 50 → 0; duplicates 0 → 3.'],
+  [
+    [],
+    'Use a quorum queue. 1 run: messages lost 103 → 0; messages parked still 4; messages refused 50 → 0; duplicates 0 → 3.',
+  ],
 ] as const)('with the failed columns %j', (failed, text) => {
   expect(formatAdvice(advice, failed)).toBe(text);
+});
+
+test('what remains follows the figures', () => {
+  expect(formatAdvice({ ...advice, remains: ['Four stay parked.'] }, ['lost'])).toMatch(
+    /→ 3\. Four stay parked\.$/,
+  );
 });

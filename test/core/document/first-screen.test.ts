@@ -1,0 +1,194 @@
+// The default answer is short, but hides nothing that the advice leaves broken or makes worse.
+import { describe, expect, test } from 'vitest';
+import { measureScreen } from '../../../bench/textbook/screen.ts';
+import type { Advice, Answer } from '../../../sim/core/analysis/result/answer.ts';
+import { createAnswer } from '../../../sim/core/analysis/result/create-answer.ts';
+import type { Scorecard } from '../../../sim/core/analysis/result/measured-run.ts';
+import { buildScorecardTable } from '../../../sim/core/analysis/scorecard/scorecard-table.ts';
+import { describeTable } from '../../../sim/core/document/answer.ts';
+import { renderMarkdown } from '../../../sim/core/document/render-markdown.ts';
+import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
+import { simulate } from '../../../sim/core/engine/simulate.ts';
+import { describeRun } from '../../../sim/core/features/run/documents/run.ts';
+import { loadText } from '../../../sim/core/scenario/load.ts';
+import { createRuns } from '../analysis/scorecard/create-runs.ts';
+
+const idle = simulate(loadText('a.yaml', 'name: a\nnodes: [mq]\n')[0]!);
+const wait = (seconds: number) => ({ outage: { seconds, end: 'recovered' } }) as const;
+const endless = { outage: { seconds: 90, end: 'never' } } as const;
+const before = createRuns(
+  { lost: 120, ...wait(60) },
+  { lost: 900, unconfirmed: 28, stuck: 1, ends: ['queue_down'], ...endless },
+  { refused: 4, ends: ['partitioned'] },
+);
+const after = createRuns(wait(11), { duplicates: 3 }, { refused: 4, ends: ['partitioned'] });
+
+function vary(runs: readonly Scorecard[], options = ''): Answer['variations'] {
+  return runs.map((scorecard, nth) => ({
+    configuration: '',
+    fault: 'partition',
+    faultSeconds: 60 + 10 * nth,
+    isResized: nth > 0,
+    seed: nth + 1,
+    scorecard,
+    command: `npx watership run a.yaml --seed ${nth + 1}${options}`,
+  }));
+}
+
+function compare(from: readonly Scorecard[], to: readonly Scorecard[], remarks: readonly string[] = []) {
+  return buildScorecardTable([
+    { name: 'as written', role: 'as_it_is', runs: from, remark: remarks[0] },
+    { name: 'fixed', role: 'advice', runs: to, remark: remarks[1] },
+  ]);
+}
+
+const advice: Advice = {
+  sentence: 'Make "orders" a quorum queue.',
+  gain: 'All figures.',
+  price: 'Trade-off: more disk writes.',
+  lines: [],
+  set: ['queues.orders.type=quorum'],
+  command: 'npx watership run a.yaml --set queues.orders.type=quorum',
+  diff: { file: 'a.yaml', lines: [{ sign: '+', line: 4, text: 'type: quorum' }] },
+  comparison: compare(before, after),
+  remains: ['A partition of 80 s can leave the cluster split.'],
+  second_choice: { sentence: 'Upgrade to RabbitMQ 4.2.', set: ['rabbitmq="4.2"'] },
+  worse_in: buildScorecardTable([
+    { name: 'a freeze, as written', role: 'as_it_is', runs: createRuns({ lost: 9, ...wait(10) }) },
+    { name: 'a freeze, changed', runs: createRuns(wait(40)) },
+    { name: 'a lost disk, changed', runs: createRuns({ stuck: 7 }) },
+  ]),
+};
+
+function createRun(fields: Partial<Answer> = {}) {
+  const answer = createAnswer({
+    verdict: 'Lost',
+    in_short: '120 of 1,000 confirmed messages were lost.',
+    why: 'Autoheal restarted mq1.',
+    caveats: ['The rate is a guess.'],
+    effects: [],
+    variations: vary(before),
+    do_this: advice,
+    ...fields,
+  });
+  return { ...idle, result: { ...idle.result, answer } };
+}
+
+const show = (fields?: Partial<Answer>): string => measureScreen(createRun(fields), 'a.yaml').text;
+const options = { file: 'a.yaml', rerun: 'again', setFailures: [], notJudged: [], hasReport: false };
+
+test('an answer with a fix', () => {
+  expect(`\n${show()}`).toMatchInlineSnapshot(`
+    "
+    LOST    120 of 1,000 confirmed messages were lost.
+    Caveat  The rate is a guess.
+    Why     Autoheal restarted mq1.
+    Do this Make "orders" a quorum queue. Trade-off: more disk writes.
+
+            Worst of 3 partitions, 60 to 80 s      as written           fixed
+            messages lost (this run: 120)                 900               0
+            messages refused                                4               4
+            duplicates                                      0               3
+            longest outage                         never ends            11 s
+            partitioned at the end             in 1 of 3 runs  in 1 of 3 runs
+
+    Remains A partition of 80 s can leave the cluster split. The change does worse
+            with a freeze (longest outage 10 s → 40 s), and is not enough for a lost
+            disk (messages stuck 7).
+    Next    --patch fix.diff writes the fix. More: --report FILE, --details
+    "
+  `);
+});
+
+test('an answer without advice has its seed, and one command for a worse run', () => {
+  const variations = vary(createRuns(wait(9), { stuck: 5 }, { lost: 2 }));
+  const headline = { verdict: 'Stalled', in_short: 'Clients waited 9 s.' };
+  expect(`\n${show({ ...headline, variations, do_this: null })}`).toMatchInlineSnapshot(`
+    "
+    STALLED Clients waited 9 s.
+    Caveat  The rate is a guess.
+    Why     Autoheal restarted mq1.
+    Worse   A partition of 80 s, seed 3: 2 messages lost.
+            npx watership run a.yaml --seed 3
+    Rerun   npx watership run a.yaml --seed 1
+    More    --report FILE, or --details
+    "
+  `);
+});
+
+test('--details has what the screen leaves out', () => {
+  const details = renderTerminal(describeRun(createRun(), options).blocks, { details: true });
+  for (const part of [/unconfirmed +28 +0/, /\+ type: quorum/, /type=quorum/, /rabbitmq="4.2"/, /--seed 2/]) {
+    expect(details).toMatch(part);
+    expect(show()).not.toMatch(part);
+  }
+});
+
+test('Markdown has the same table, and what remains', () => {
+  const text = renderMarkdown(describeRun(createRun(), options));
+  expect(text).toContain('| duplicates | 0 | 3 |');
+  expect(text).toContain(advice.remains![0]);
+});
+
+test('a stored result with steps alone gets the same table', () => {
+  const steps = buildScorecardTable([before, before.slice(1), after].map((runs) => ({ name: 'step', runs })));
+  expect(show({ do_this: { ...advice, comparison: undefined, steps } })).toBe(show());
+});
+
+test('no measure is omitted that the change leaves above zero', () => {
+  const text = show({ do_this: { ...advice, comparison: compare(before, before) } });
+  expect(text).toMatch(/unconfirmed +28 +28\n.*stuck +1 +1\n/);
+});
+
+test.each([
+  [['latency 4 min', 'latency 2 s'], /latency +4 min +2 s/],
+  [['2 alarms', 'no alarm'], /2 alarms +no alarm/],
+])('the remarks %j are a row, and a qualifier stays in the title', (remarks, row) => {
+  const comparison = { ...compare(before, after, remarks), title: 'Worst of 3 runs, on 9 of 120 queues' };
+  const { text, ...size } = measureScreen(createRun({ do_this: { ...advice, comparison } }));
+  expect(text).toMatch(row);
+  expect(text).toContain('60 to 80 s, on 9 of 120 queues');
+  expect(size).toMatchObject({ wraps: false, overflows: false });
+});
+
+test('the measurement notices a row that does not fit', () => {
+  const comparison = compare(before, after, ['x'.repeat(70), 'y']);
+  expect(measureScreen(createRun({ do_this: { ...advice, comparison } }))).toMatchObject({ wraps: true });
+});
+
+describe('a variation', () => {
+  test.each<[Partial<Scorecard>, Partial<Scorecard>, boolean]>([
+    [{ lost: 1 }, { lost: 900 }, false],
+    [{ lost: 1 }, { stuck: 900 }, false],
+    [{ stuck: 900 }, { lost: 1 }, true],
+    [wait(10), wait(80), false],
+    [wait(10), endless, true],
+    [{ ends: ['partitioned'] }, { ends: ['cluster_down'] }, true],
+    [{ ends: ['cluster_down'] }, { ends: ['partitioned'] }, false],
+  ])('of a run with %j that has %j gets a command: %s', (own, other, isShown) => {
+    expect(show({ variations: vary(createRuns(own, other)) }).includes('--seed 2')).toBe(isShown);
+  });
+
+  test('with a very long command is named by its seed and length', () => {
+    const text = show({ variations: vary(createRuns({}, { lost: 1 }), ' --set a=b'.repeat(40)) });
+    expect(text).toMatch(/70 s, seed 2.*--details/);
+    expect(text).not.toContain('a=b');
+  });
+});
+
+test.each([
+  [3, 8],
+  [3, 90],
+  [24, 20],
+  [24, 90],
+])('a wide scorecard of %i rows with names of %i characters loses no figure', (length, characters) => {
+  const rows = Array.from({ length }, (_, nth) => ({
+    name: `r${nth}:`.padEnd(characters, ' ab'),
+    runs: [...before, ...createRuns({ duplicates: 700 + nth })],
+    remark: `note${nth}.`,
+  }));
+  const text = renderTerminal(describeTable(buildScorecardTable(rows)), { columns: 80 });
+  expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);
+  expect(text.match(/\b7\d\d\b/g)).toEqual(rows.map((_, nth) => String(700 + nth)));
+  expect(text.match(/note\d+\./g)).toEqual(rows.map(({ remark }) => remark));
+});
