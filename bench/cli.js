@@ -108,6 +108,11 @@ const TASKS = {
     usage: 'record FOLDER [--sample N] [--seed N] [--only TEXT] | compare FOLDER FOLDER',
     purpose: 'Record all output before and after a refactoring, and compare the records.',
   },
+  estate: {
+    entry: 'estate/main.ts',
+    usage: '[QUEUES...] [--program FILE]',
+    purpose: 'Import clusters of 120 and 1,200 queues, and measure a run without and with its patch.',
+  },
   performance: {
     entry: 'main.ts',
     usage: '[--only PART] [--previous FOLDER]',

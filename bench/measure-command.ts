@@ -1,6 +1,6 @@
 /** Measures the CPU time and memory of a whole command, of this build or of an earlier release. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process, { execPath } from 'node:process';
@@ -37,7 +37,13 @@ export function measure(
   main: string,
   input: string,
   words: readonly string[],
-): { readonly status: 0 | 1; readonly cpuSeconds: number; readonly peakMiB: number } | null {
+  timeoutS = TIMEOUT_S,
+): {
+  readonly status: 0 | 1;
+  readonly cpuSeconds: number;
+  readonly peakMiB: number;
+  readonly files: readonly string[];
+} | null {
   const folder = mkdtempSync(path.join(tmpdir(), 'watership-bench-'));
   try {
     writeFileSync(path.join(folder, 'input'), input);
@@ -46,13 +52,18 @@ export function measure(
       cwd: folder,
       stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
       encoding: 'utf8',
-      timeout: TIMEOUT_S * 1_000,
+      timeout: timeoutS * 1_000,
       killSignal: 'SIGKILL',
     });
     if (error !== undefined && 'code' in error && error.code === 'ETIMEDOUT') return null;
     if (status !== 0 && status !== 1) throw new Error(`${words.join(' ')} failed: ${output[2]}`);
     const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(output[3]!) as NodeJS.ResourceUsage;
-    return { status, cpuSeconds: (userCPUTime + systemCPUTime) / 1_000_000, peakMiB: maxRSS / 1_024 };
+    return {
+      status,
+      cpuSeconds: (userCPUTime + systemCPUTime) / 1_000_000,
+      peakMiB: maxRSS / 1_024,
+      files: readdirSync(folder),
+    };
   } finally {
     rmSync(folder, { recursive: true });
   }
