@@ -19,6 +19,7 @@ import { describeOverview } from './sections/answer.ts';
 import { renderReportBar } from './sections/bar.ts';
 import { renderClusterSection } from './sections/cluster.ts';
 import { renderMetrics } from './sections/metrics.ts';
+import { buildQueueTableStyle, renderQueueTable } from './sections/queue-table.ts';
 import { listRunFigures } from './sections/run-metrics.ts';
 import { renderEventsSection } from './sections/timeline.ts';
 import { renderTimelinesFigure } from './sections/timelines.ts';
@@ -51,13 +52,14 @@ export async function renderReport(run: RunReport, form: ReportForm = 'scripted'
     timelines: renderTimelinesFigure(data, links.scripted),
     risk: renderRiskMap(answer.variations),
     metrics: renderMetrics(report),
+    queues: renderQueueTable(report.result),
     cluster: renderClusterSection(report),
     commands: listCommandOutputs(report, links),
     events: !links.scripted && renderEventsSection(report, links),
   };
   return assemblePage(
     `${answer.label ?? answer.verdict}: ${scenario}, seed ${seed}, Watership`,
-    figures.risk === false ? '' : RISK_MAP_STYLE,
+    (figures.risk === false ? '' : RISK_MAP_STYLE) + (figures.queues === false ? '' : buildQueueTableStyle()),
     html`${renderPatternDefinitions()} ${renderReportBar(report, links, domain)}
       <main>
         <h1 class="in-short" data-views="${OTHER_VIEWS}">${renderInline(answer.what_happened)}</h1>

@@ -30,6 +30,7 @@ import {
 } from './place.ts';
 import type { Tab } from '../page/tab-names.ts';
 import { type ReplayData, ReplayView } from './replay-view.ts';
+import { addQueueTableControls } from './queue-table.ts';
 import { openRuleCards } from './rule-card.ts';
 import { isModern, sayTooOld, startPlay } from './start-play.ts';
 
@@ -75,6 +76,7 @@ class ReportPage {
     for (const source of document.querySelectorAll<HTMLElement>('.mermaid pre, .to-copy dd > code, .command'))
       addCopyButton(source);
     openRuleCards();
+    addQueueTableControls();
     listenForKeys(() => !this.isPlayed);
     addEventListener('click', keepPlace, { capture: true });
     addEventListener('hashchange', () => this.follow());

@@ -21,6 +21,7 @@ import {
   describeVariations,
 } from '../../sim/core/document/run-answer.ts';
 import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { describeQueueSection } from './queue-table.ts';
 
 const TYPOS_MAX = 2;
 
@@ -47,6 +48,7 @@ export function describeOverview(report: RunReport, isScripted: boolean): readon
       aside(figure('replay')),
       figure('risk'),
     ),
+    describeQueueSection(result),
     describeSidelights(result),
     details({ title: 'All metrics', summary: `${counts}, ${expected}` }, figure('metrics')),
     details(

@@ -1,7 +1,8 @@
-/** Adds the rules of `audit` to the gate that every fix has to pass. */
+/** Gives the core the rules of `audit`: for the gate that every fix has to pass, and for the queues at risk. */
 import type { FeatureOptions } from '../../core/experiments/runner.ts';
 
 export const fixGate: FeatureOptions = {
   loadFindingLister: async () =>
     (await import('../../tools/review/rules/critical-findings.ts')).listCriticalFindings,
+  loadQueueSurveyor: async () => (await import('../../tools/review/rules/queue-survey.ts')).surveyScenario,
 };

@@ -1,4 +1,5 @@
 /** Interface between the runner and the engine: types only, which do not load the engine. */
+import type { QueueSurvey } from '../analysis/result/queue-risks.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { RunWithHistory, RunOptions as EngineOptions, ScenarioRun } from '../engine/scenario-run.ts';
 
@@ -19,3 +20,6 @@ export interface Simulate {
 
 /** The critical findings of the rules of `audit`, which live in a higher layer: titles by what identifies them. */
 export type FindingLister = (scenario: Scenario) => ReadonlyMap<string, string>;
+
+/** The findings of the same rules by queue. */
+export type QueueSurveyor = (scenario: Scenario) => QueueSurvey;

@@ -4,7 +4,7 @@ import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { computePlannedEndUs, hasLargeCluster } from '../scenario/queries/planned-size.ts';
 import { ENGINE } from './engine-key.ts';
-import type { SeededRunOptions, FindingLister } from './engine-types.ts';
+import type { SeededRunOptions, FindingLister, QueueSurveyor } from './engine-types.ts';
 import { Executor } from './executor.ts';
 import { getDefaultHost, type FeatureHost } from './host.ts';
 import type { RunJob, JobEnd } from './job.ts';
@@ -31,6 +31,8 @@ export interface FeatureOptions {
   readonly host?: FeatureHost | undefined;
   /** For Watership's own command line and library. A fix must not bring a finding that this lister reports. */
   readonly loadFindingLister?: (() => Promise<FindingLister>) | undefined;
+  /** For Watership's own command line and library. Without it, a result has no `queue_risks`. */
+  readonly loadQueueSurveyor?: (() => Promise<QueueSurveyor>) | undefined;
 }
 
 /** A number of experiments, or a time by the clock of this machine. */
@@ -59,6 +61,7 @@ export interface Session {
   /** For a short run that the feature has to observe in this process. */
   readonly [ENGINE]: { readonly load: FeatureHost['loadEngine'] };
   readonly loadFindingLister: FeatureOptions['loadFindingLister'];
+  readonly loadQueueSurveyor: FeatureOptions['loadQueueSurveyor'];
   /** The experiments that the budget allows, whether this share of its time is used up, and what is left of it. */
   readonly budget: {
     readonly experiments: number;
@@ -113,6 +116,7 @@ class Runner implements Session {
   readonly interruptibly: Session['interruptibly'];
   readonly [ENGINE]: Session[typeof ENGINE];
   readonly loadFindingLister: Session['loadFindingLister'];
+  readonly loadQueueSurveyor: Session['loadQueueSurveyor'];
   readonly budget: Session['budget'];
   readonly brokenRuns: BrokenRun[] = [];
   private readonly executor: Executor;
@@ -137,6 +141,7 @@ class Runner implements Session {
     this.interruptibly = this.executor.interruptibly;
     this[ENGINE] = { load: host.loadEngine };
     this.loadFindingLister = options.loadFindingLister;
+    this.loadQueueSurveyor = options.loadQueueSurveyor;
     this.onProgress = onProgress;
     this.budgetMs = 'ms' in budget ? budget.ms : Infinity;
     this.budget = {

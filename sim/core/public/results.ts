@@ -60,6 +60,7 @@ export {
   rankFindings,
   type Severity,
 } from '../analysis/result/finding.ts';
+export { type QueueRisk, type QueueSurvey, SURVEYED_QUEUES_MIN } from '../analysis/result/queue-risks.ts';
 
 // The rules and hazards that they cite
 export { type CitedHazard, type HazardId, isHazardId } from '../../model/catalog/rules/hazard-id.ts';

@@ -67,6 +67,21 @@ export function countJobOutcomes({ work, messages }: Pick<RunResult, 'work' | 'm
   return counts;
 }
 
+/** Only queues in which something went wrong have an entry. */
+export function countOutcomesByQueue({
+  work,
+  messages,
+}: RunResult): ReadonlyMap<string, Partial<JobOutcomeCounts>> {
+  const byQueue = new Map<string, Partial<JobOutcomeCounts>>();
+  for (const group of work.groups) {
+    const outcome = classifyGroup(group, messages);
+    if (outcome === null || group.queue === '') continue;
+    const counts = byQueue.get(group.queue);
+    byQueue.set(group.queue, { ...counts, [outcome]: (counts?.[outcome] ?? 0) + group.jobs });
+  }
+  return byQueue;
+}
+
 /** As in the headline, a message counts once, however many subscribers it was meant for. */
 export function countMessages(
   { work, messages }: Pick<RunResult, 'work' | 'messages'>,

@@ -24,6 +24,7 @@ import type {
 import type { DamageLevel } from './damage.ts';
 import type { Scorecard } from './measured-run.ts';
 import type { RunProof } from './proof.ts';
+import type { QueueRisks } from './queue-risks.ts';
 import type { Work } from './work.ts';
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
 import type { Gravity, HeadlineKind, OutcomeKind, StallKind } from './headline-kind.ts';
@@ -309,6 +310,8 @@ export interface RunResult {
   readonly worst_clients: WorstClients;
   readonly by_workload: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly by_queue: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** What the rules of `audit` find. Only `run` adds it, to a single run of three or more queues. */
+  readonly queue_risks?: QueueRisks;
   readonly causes: readonly CauseFigures[];
   readonly unroutable: readonly UnroutableFigures[];
   /** Stalls, the worst first. */

@@ -1,6 +1,7 @@
 /** Makes the planned runs and collects them in their sets. An internal error costs only the run that has it. */
 import type { Answer } from '../../analysis/result/answer.ts';
 import { getRating } from '../../analysis/result/headlines.ts';
+import { SURVEYED_QUEUES_MIN } from '../../analysis/result/queue-risks.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
 import type { SweepReport } from '../../analysis/sweep/sweep.ts';
 import { ENGINE } from '../../experiments/engine-key.ts';
@@ -63,7 +64,7 @@ export class SetRunner {
     const { forReport = false, onTraceLine, remedies = true } = request;
     const { onInterrupted } = this.listener;
     const isSingle = plan.total === 1;
-    /** The only run, which is held back until its fix is known. */
+    /** The only run, which is held back until its fix and its queues at risk are known. */
     const held: { set: SeedSet; run: ScenarioRun }[] = [];
     const total = plan.sets.reduce((sum, { size }) => sum + size, 0);
     session.announce({ total, status: () => `${this.failed} failed` });
@@ -77,13 +78,16 @@ export class SetRunner {
           (file) =>
             plan.rerun(set, seed, file),
         onOutcome: (outcome, job) => {
-          if (isSingle && remedies && outcome.kind === 'ended') held.push({ set: job.set, run: outcome.run });
+          if (isSingle && outcome.kind === 'ended') held.push({ set: job.set, run: outcome.run });
           else this.add(outcome, job.set);
         },
       });
       for (const each of held) {
-        each.run = yield* confirmBlame(each.set.plan.scenario, each.run);
-        each.run = await this.fixed(each.run, each.set);
+        if (remedies) {
+          each.run = yield* confirmBlame(each.set.plan.scenario, each.run);
+          each.run = await this.fixed(each.run, each.set);
+        }
+        each.run = await this.surveyQueues(each.run, each.set);
       }
     } finally {
       // If the search is cancelled, the run is still reported, without a fix.
@@ -121,11 +125,33 @@ export class SetRunner {
 
   private async fixed(run: ScenarioRun, set: SeedSet): Promise<ScenarioRun> {
     const { listener, session } = this;
-    const { seed, verdict } = run.result;
-    if (listener.showsFix?.(set, verdict) === false) return run;
+    if (listener.showsFix?.(set, run.result.verdict) === false) return run;
     await listener.onSearchForFix?.(set, run);
+    return this.tryToExtend(run, set, () => addFix(run, set.plan, session));
+  }
+
+  private async surveyQueues(run: ScenarioRun, set: SeedSet): Promise<ScenarioRun> {
+    const { loadQueueSurveyor, interruptibly } = this.session;
+    const { scenario } = set.plan;
+    const isShown = !this.plan.isSweep && this.listener.showsFix?.(set, run.result.verdict) !== false;
+    if (!isShown || !loadQueueSurveyor || scenario.topology.queues.length < SURVEYED_QUEUES_MIN) return run;
+    const [survey, { addQueueRisks }] = await Promise.all([
+      loadQueueSurveyor(),
+      import('./with-queue-risks.ts'),
+    ]);
+    return this.tryToExtend(run, set, async () => interruptibly(() => addQueueRisks(run, scenario, survey)));
+  }
+
+  /** After an internal error, the run is reported as it is. */
+  private async tryToExtend(
+    run: ScenarioRun,
+    set: SeedSet,
+    extend: () => Promise<ScenarioRun>,
+  ): Promise<ScenarioRun> {
+    const { listener, session } = this;
+    const { seed } = run.result;
     try {
-      return await addFix(run, set.plan, session);
+      return await extend();
     } catch (error) {
       session.signal.throwIfAborted();
       const rerun = (file?: string): string => this.plan.rerun(set, seed, file);

@@ -156,6 +156,13 @@ function showVariations(run: ScenarioRun, sweep: SweepReport | null): ScenarioRu
   return { ...run, report: (...given) => ({ ...run.report!(...given), result }) };
 }
 
+/** A single run that is repeated for its page has the same queues at risk. */
+function keepQueueRisks(run: ScenarioRun, { queue_risks: risks }: RunResult): ScenarioRun {
+  if (risks === undefined) return run;
+  const result = { ...run.result, queue_risks: risks };
+  return { ...run, result, report: (...given) => ({ ...run.report!(...given), result }) };
+}
+
 /** The page of a run. If the run was too long to keep the steps of its messages, this repeats it. */
 function runPage(
   run: ScenarioRun,
@@ -234,10 +241,9 @@ function getShownRun(
     scenario: set.plan.scenario,
     command: rerun(set, result.seed),
     load: async (options) =>
-      (loaded ??= await repeatForReport(set.plan, result, {
-        loadFindingLister,
-        ...options,
-        remedies,
-      })),
+      (loaded ??= keepQueueRisks(
+        await repeatForReport(set.plan, result, { loadFindingLister, ...options, remedies }),
+        first.result,
+      )),
   };
 }

@@ -70,6 +70,7 @@ export class ClusterAudit {
     const {
       trials: _trials,
       explains: _explains,
+      exposes: _exposes,
       isHappening: _isHappening,
       detail: _detail,
       needsJudgement: _needsJudgement,

@@ -1,12 +1,19 @@
 /** Makes a first scenario from the files of a real cluster, or from a running one. */
 import type { FeatureOptions } from '../../../core/public/experiments.ts';
 import { UsageError, type Warning } from '../../../core/public/parsing.ts';
+import { type QueueRisk, SURVEYED_QUEUES_MIN } from '../../../core/public/results.ts';
 import { groupBy } from '../../../core/public/utilities.ts';
 import { type ClusterFiles, importClusterFiles } from '../readers/cluster-scenario.ts';
 import type { ClusterFacts } from '../readers/management/facts.ts';
 import { formatScenarioData } from '../readers/management/format-scenario-data.ts';
 import { type ClusterSources, readFirstSource } from '../readers/read-cluster.ts';
-import { describeNamedFiles, describeSource, type ModelledCluster, requireModel } from '../rules/index.ts';
+import {
+  describeNamedFiles,
+  describeSource,
+  type ModelledCluster,
+  requireModel,
+  surveyQueues,
+} from '../rules/index.ts';
 
 export interface InitResult {
   /** The text of the scenario file. */
@@ -18,6 +25,8 @@ export interface InitResult {
   readonly notes: readonly string[];
   /** Number of parts that are not modelled, or not exactly. Comments in the scenario name them. */
   readonly leftOut: number;
+  /** What the rules of `audit` find, without simulating. Absent for fewer than three queues. */
+  readonly queueRisks?: readonly QueueRisk[];
 }
 
 /** Simulates nothing, so it reports no progress. Rejects with UsageError or ScenarioError if the input is wrong. */
@@ -36,11 +45,19 @@ export async function init(
   return { ...result, notes: [...notes, ...result.notes] };
 }
 
-function writeFirstScenario({ model, runtime }: ModelledCluster): InitResult {
+function writeFirstScenario(cluster: ModelledCluster): InitResult {
+  const { model, runtime, queues } = cluster;
   const { text, warnings, notes, leftOut } = model.generated!;
   // The scenario of a cluster's files comes with a fault.
   const scenario = runtime === null ? text : text + writeFirstFault(runtime);
-  return { scenario, caveats: model.assumptions.map(({ message }) => message), warnings, notes, leftOut };
+  return {
+    scenario,
+    caveats: model.assumptions.map(({ message }) => message),
+    warnings,
+    notes,
+    leftOut,
+    ...(queues.length >= SURVEYED_QUEUES_MIN && { queueRisks: surveyQueues(cluster).risks }),
+  };
 }
 
 /** The first fault to try is the loss of the node that leads the most queues. */

@@ -25,6 +25,7 @@ export { toPodFinding } from './deployment/pod-finding.ts';
 export { reportUnknown, type StaticFinding } from './deployment/problem.ts';
 export { listResourceWarnings } from './deployment/resource-warnings.ts';
 export { canPartition } from './messaging/partitions.ts';
+export { surveyQueues } from './queue-survey.ts';
 export { applyPodRules, applyRules, findObstacles, type SkippedRules, temper } from './registry.ts';
 export { concernCluster, concernQueues, estimateExposure, listQueueClients, type Risk } from './rule.ts';
 export { listConsumedQueues, listPublishedQueues } from './trials/common-trials.ts';

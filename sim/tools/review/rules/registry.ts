@@ -373,7 +373,7 @@ function keepTruthful(cluster: Cluster, { trials }: Risk): Risk['trials'] {
 }
 
 /** A node that loses its data when it is replaced. */
-const FORGETFUL: ReadonlySet<string> = new Set([
+export const FORGETFUL: ReadonlySet<string> = new Set([
   'no_data_volume',
   'unstable_node_name',
   'volumes',

@@ -46,6 +46,8 @@ export interface Risk extends Omit<Finding, 'feature' | 'status' | 'fix'> {
   readonly title: string;
   readonly vhost: string | null;
   readonly queues: readonly string[];
+  /** For a risk of the whole cluster: whether a queue, of any virtual host, is exposed to it. */
+  readonly exposes?: (queue: ClusterQueue) => boolean;
   readonly clients: readonly string[];
   readonly nodes: readonly string[];
   /** Tells findings of one kind apart that concern no queue, client or node: a setting, a variable or a policy. */

@@ -1,5 +1,6 @@
 /** The command `watership init`. */
 import { quoteShellWord } from '../../../../core/analysis/words/shell-word.ts';
+import { describeQueueClasses } from '../../../../core/document/queue-risks.ts';
 import { printWarnings } from '../../../../core/scenario/problem.ts';
 import { toPrintable } from '../../../../core/analysis/words/printable.ts';
 import { readClusterFileOptions, hasSourceFlags, readSourceOperands } from './cluster-options.ts';
@@ -8,7 +9,7 @@ import { appendChecksum, writeEditable } from '../../editable-file.ts';
 import { ExitCode } from '../../../shared/errors.ts';
 import { readTextOption } from '../../options.ts';
 import { wantsColour } from '../../terminal.ts';
-import { printCaveats } from '../../print-blocks.ts';
+import { printCaveats, printErr } from '../../print-blocks.ts';
 import { init } from '../../../../tools/review/init/init.ts';
 
 export async function runInitCommand(
@@ -20,8 +21,9 @@ export async function runInitCommand(
     operands.length > 0 || hasSourceFlags(options)
       ? readSourceOperands(given, terminal)
       : readClusterFileOptions(options);
-  const { scenario, leftOut, caveats, notes, warnings } = await init(cluster);
+  const { scenario, leftOut, caveats, notes, warnings, queueRisks = [] } = await init(cluster);
   printCaveats(caveats, terminal);
+  printErr(terminal, describeQueueClasses('At risk', queueRisks));
   const out = readTextOption(options, 'out');
   if (out === null) terminal.out(appendChecksum(scenario));
   else if (!writeEditable(out, scenario, terminal).isStream)

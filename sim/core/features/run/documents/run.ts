@@ -13,6 +13,7 @@ import {
   TERMINAL,
 } from '../../../document/blocks.ts';
 import type { Document } from '../../../document/document.ts';
+import { describeExposedQueues, describeQueuesAtRisk } from '../../../document/queue-risks.ts';
 import {
   describeChange,
   describeChangeInFull,
@@ -54,8 +55,10 @@ export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Docu
       firstScreen(
         !omitsHead && describeRunHead(result, file, setFailures),
         describeOtherLengths(result.answer),
+        describeQueuesAtRisk(result),
         describeChange(answer),
         describeChangeInFull(result.answer.do_this, answer.do_this),
+        describeExposedQueues(result),
         only(TERMINAL, describeNotJudged(notJudged, file), options.acceptance),
         only(hasFailed || !answer.do_this?.set?.length ? TERMINAL : 'full', command('Rerun', rerun)),
         !hasReport && pointToNext(hasPatch ? null : answer.do_this, null),

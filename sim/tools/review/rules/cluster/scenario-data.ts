@@ -72,11 +72,14 @@ export function createDeadLetterFinder(
     .map(toMap)
     .filter((row) => row['destination_type'] !== 'exchange');
   const bySource = groupBy(toQueues, (row) => toResourceName(readVhost(row), toText(row['source'])));
+  const byKey = new Map(
+    [...bySource].map(([source, rows]) => [source, groupBy(rows, (row) => row['routing_key'])]),
+  );
   return (vhost, name, { 'dead-letter-exchange': exchange, 'dead-letter-routing-key': key = name }) => {
     if (typeof exchange !== 'string') return null;
     if (exchange === '') return toText(key);
-    const bound = bySource.get(toResourceName(vhost, exchange)) ?? [];
-    const binding = bound.find((row) => row['routing_key'] === key) ?? bound[0];
+    const source = toResourceName(vhost, exchange);
+    const [binding] = byKey.get(source)?.get(key) ?? bySource.get(source) ?? [];
     return binding === undefined ? null : toText(binding['destination']);
   };
 }

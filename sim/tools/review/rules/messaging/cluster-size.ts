@@ -1,7 +1,7 @@
 import { killed, createTarget } from '../trials/failures.ts';
 import { locate } from '../../readers/value-origin.ts';
 import { createFlow, changeQueue } from '../trials/flow.ts';
-import { type Cluster, knows } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterQueue, knows } from '../cluster/cluster.ts';
 import { concernCluster, type RuleCheck, estimateExposure, createTrial } from '../rule.ts';
 import { growReplicas, LONG_DOWNTIME_S, growToThreeNodes } from './replicas.ts';
 import { brings } from '../../../../core/public/versions.ts';
@@ -25,6 +25,7 @@ export const checkSingleNode: RuleCheck = (cluster) =>
             'Every restart is an outage, and its data directory holds the only copy of each message. A power loss can take the last messages of a classic queue. That is fine wherever some downtime is acceptable.',
           hazard: null,
           ...concernCluster(cluster),
+          exposes: () => true,
           location: locate(cluster.origins.nodes),
           fix: { summary: 'For high availability, run three nodes and use quorum queues.', lines: [] },
           trials: [],
@@ -108,10 +109,14 @@ export const checkTwoNodesOnKhepri: UpgradeCheck = (hop, cluster) => [
     },
 ];
 
+function needsBothNodes({ type, replicas }: ClusterQueue): boolean {
+  return type !== 'classic' && replicas.length === 2;
+}
+
 export const checkTwoNodes: RuleCheck = (cluster) => {
   if (!hasTwoNodes(cluster)) return [];
   const [replicated] = cluster.queues
-    .filter(({ type, replicas }) => type !== 'classic' && replicas.length === 2)
+    .filter(needsBothNodes)
     .toSorted((a, b) => estimateExposure(b) - estimateExposure(a));
   // With pause_minority the survivor stops serving, whatever the queues are.
   const queue = replicated ?? (pausesMinority(cluster) ? cluster.queues[0] : undefined);
@@ -132,6 +137,7 @@ export const checkTwoNodes: RuleCheck = (cluster) => {
         summary: 'Add a third node, and give every quorum queue and stream a replica on it.',
         lines: (pod && toPodFinding(pod).fix?.lines) ?? [],
       },
+      exposes: (each) => needsBothNodes(each) || pausesMinority(cluster),
       detail: { pod },
       trials: (queue === undefined ? [] : [createFlow(queue)]).map((flow) =>
         createTrial(

@@ -65,6 +65,7 @@ export const checkPartitionHandling: RuleCheck = (cluster) => {
         vhost: queue.vhost,
         queues: listNames(mirrored.filter(({ vhost }) => vhost === queue.vhost)),
       }),
+      exposes: isMirrored,
       location: locate(origins.partitionHandling),
       fix: {
         summary: `${needsNode ? 'Add a third node, and pause' : 'Pause'} the minority side of a partition. Clients need the addresses of all nodes to fail over.`,
