@@ -60,6 +60,15 @@ function checkTime(
   const { text, value, rounding, before, after } = quantity;
   if (before.endsWith('lasted ') && sentence.masked.startsWith('the alarm'))
     return checkAlarm(quantity, sentence, recording);
+  if (before.endsWith('out of service for '))
+    return checkLength(quantity, sentence, 'blackout', listBlackouts(recording));
+  if (before.endsWith('messages waited up to '))
+    return checkLength(quantity, sentence, 'age', ages(recording));
+  if (before.endsWith('back at work within ')) {
+    const { min, max } = longestWait(spansOf(recording));
+    const reconnectUs = measureLongestReconnect(recording);
+    return checkLength(quantity, sentence, 'recovery', [{ min, max: Math.max(max, reconnectUs) }]);
+  }
   if (/stayed in .* for up to $/.test(before)) return checkStay(quantity, sentence, recording);
   const isMoment = /\b(?:since|at|from|until) (?:about )?$/.test(before) || text.includes(':');
   const kinds: readonly TimeKind[] | undefined = sentence.text.includes('(median)')
@@ -79,9 +88,45 @@ function checkTime(
   ];
 }
 
+function checkLength(
+  { text, value, rounding }: StatedQuantity,
+  { text: claim }: Sentence,
+  kind: string,
+  rangesUs: readonly AllowedRange[],
+): readonly Violation[] {
+  const ranges = rangesUs.map(inSeconds);
+  if (ranges.some((range) => contains(range, value, rounding + 1e-6))) return [];
+  const problem = `${text} is stated; the journal has ${nearestText(ranges, value)} s`;
+  return [{ kind: `wrong duration: ${kind}`, claim, problem }];
+}
+
+/** The lengths of the periods in which no node ran. */
+function listBlackouts(recording: RunRecording): readonly AllowedRange[] {
+  const running = new Set<unknown>();
+  const lengths: AllowedRange[] = [];
+  let sinceUs = 0;
+  for (const { timeUs, fields } of recording.events('node_state')) {
+    if (fields['state'] === 'running') {
+      if (running.size === 0) lengths.push(exactly(Math.min(timeUs, recording.endUs) - sinceUs));
+      running.add(fields['node']);
+    } else if (running.delete(fields['node'])) sinceUs = timeUs;
+  }
+  return lengths;
+}
+
+function measureLongestReconnect(recording: RunRecording): number {
+  const opened = recording.events('connection_opened');
+  return largest(
+    recording.events('connection_lost').map(({ timeUs, fields: { workload } }) => {
+      const next = opened.find((each) => each.timeUs >= timeUs && each.fields['workload'] === workload);
+      return (next?.timeUs ?? timeUs) - timeUs;
+    }),
+  );
+}
+
 /** An alarm lasts from its record until it is cleared, or its node changes state. */
 function checkAlarm(
-  { text, value, rounding }: StatedQuantity,
+  quantity: StatedQuantity,
   sentence: Sentence,
   recording: RunRecording,
 ): readonly Violation[] {
@@ -93,11 +138,9 @@ function checkAlarm(
         each.fields['node'] === node &&
         (each.fields['resource'] ?? resource) === resource,
     );
-    return end === undefined ? [] : inSeconds(exactly(end.timeUs - timeUs));
+    return end === undefined ? [] : exactly(end.timeUs - timeUs);
   });
-  if (ranges.some((range) => contains(range, value, rounding + 1e-6))) return [];
-  const problem = `${text} is stated; the journal has ${nearestText(ranges, value)} s`;
-  return [{ kind: 'wrong duration: alarm', claim: sentence.text, problem }];
+  return checkLength(quantity, sentence, 'alarm', ranges);
 }
 
 /** In `9 messages stayed in queue "a" for up to 3 s`, one has stayed that long, and nine no longer. */

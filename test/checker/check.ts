@@ -4,6 +4,7 @@ import { addRemedies } from '../../sim/core/fixes/with-remedies.ts';
 import { checkAdvice } from './check-advice.ts';
 import { checkConfirmedBlame } from './check-blame.ts';
 import { checkCounts } from './check-counts.ts';
+import { checkFlow } from './check-flow.ts';
 import { checkImpact } from './check-impact.ts';
 import { checkNames } from './check-names.ts';
 import { checkSizes } from './check-sizes.ts';
@@ -71,6 +72,7 @@ export function checkAnswer(answer: Answer, recording: RunRecording): readonly V
     ...distinct.values(),
     ...(chain ? checkChain(chain, recording) : []),
     ...checkJobEffects(answer, recording),
+    ...checkFlow(answer, recording),
     ...checkImpact(answer, recording),
   ];
 }

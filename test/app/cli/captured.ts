@@ -136,7 +136,7 @@ function fakeRun(
     ...facts,
     headline,
     effects,
-    worstClients: sample.result.worst_clients,
+    outage: sample.result.scorecard.outage,
     availability: sample.result.availability,
     causes: run.causes ?? [],
     chaos: scenario.chaos,

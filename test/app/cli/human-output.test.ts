@@ -40,8 +40,8 @@ describe('the output for a single run', () => {
     const runner = engine(() => ({ messages: { published: 9, confirmed: 9, duplicated: 2 } }));
     const { out } = await perform(['run', quiet], { runner });
     expect(out.replaceAll(quiet, 'quiet.yaml')).toMatchInlineSnapshot(`
-      "DUPLICATES  2 of 9 messages were processed more than once by a consumer; no
-              message was lost.
+      "DUPLICATES  2 of 9 messages were processed more than once by a consumer; this
+              run lost no message.
       Do this None of 4 tested changes helped.
       Rerun   npx watership run quiet.yaml --seed 1
       More    --report FILE, or --details

@@ -84,7 +84,7 @@ workloads:
 chaos: [{ at: 12s, kill: n1 }]
 `);
   expect(answer.effects?.map(({ kind }) => kind)).toEqual(['duplicated', 'long_wait']);
-  expect(describeVerdict(answer).text).toMatch(/^[^.]*; no message was lost\.$/);
+  expect(describeVerdict(answer).text).toMatch(/^[^.]*; this run lost no message\.$/);
   expect(answer.do_this?.set).toEqual([
     'workloads.depot.consume.prefetch=10',
     'workloads.depot.consume.dedupe=true',

@@ -5,7 +5,7 @@ import type { CheckedExpectation } from '../result/checked-expectation.ts';
 import { describeBlindSpots } from '../notes/blind-spots.ts';
 import { formatWhy, listWhyLines } from '../words/why-lines.ts';
 import { buildVerdictAndLabel } from '../result/released-names.ts';
-import type { MessageMetrics, NoteSummary } from '../result/result.ts';
+import type { NoteSummary } from '../result/result.ts';
 import { sortNotes } from '../notes/note-texts.ts';
 import type { Advice, Answer, ServiceEffect } from '../result/answer.ts';
 import { isBacklog } from '../result/stated-effect.ts';
@@ -21,7 +21,6 @@ import { listAssumedCauseCaveats } from './version-caveats.ts';
 import { type IdleClusterFacts, describeClusterEvents } from './without-traffic.ts';
 
 export interface AnswerFacts extends SummaryFacts, IdleClusterFacts, TracingFacts {
-  readonly byQueue: ReadonlyMap<string, Partial<MessageMetrics>>;
   readonly checked?: readonly CheckedExpectation[];
   readonly hasClients: boolean;
   readonly rabbitmq?: string | undefined;

@@ -9,7 +9,7 @@ import { formatCounted } from '../words/phrases.ts';
 import { compareLevels, LONG_DELAY_US, rateStall } from '../result/ordering.ts';
 import type { JobGroup } from '../result/work.ts';
 import type { Effect } from './effect.ts';
-import { isBacklog, type StatedEffect } from '../result/stated-effect.ts';
+import { isBacklog, MANY_MORE, type StatedEffect } from '../result/stated-effect.ts';
 import { describeJobs, type JobFacts } from './job-effects.ts';
 
 export interface EffectFacts extends JobFacts {
@@ -23,8 +23,6 @@ export interface EffectFacts extends JobFacts {
 
 /** A wait outranks the messages that publishers could not get through if it is this much longer than their outage. */
 const MUCH_LONGER = 3;
-/** Duplicates outrank the messages that a publisher skipped while it reconnected if they are this many more. */
-const MANY_MORE = 10;
 
 /** The worst comes first. Empty if every message was processed once, or soon would be, and nobody waited long. */
 export function rankEffects(facts: EffectFacts): readonly Effect[] {
@@ -35,7 +33,8 @@ export function rankEffects(facts: EffectFacts): readonly Effect[] {
   const ofStalls = stalls
     .filter(({ kind, clients }) => kind !== 'long_wait' || clients.length !== 1 || !callers.has(clients[0]!))
     .filter((stall) => !isStatedByMessages(stall, work.groups))
-    .map((stall): Effect => ({ kind: stall.kind, level: rateStall(stall), sentence: stall.sentence, stall }));
+    .map((stall): Effect => ({ kind: stall.kind, level: rateStall(stall), sentence: stall.sentence, stall }))
+    .map((each) => (each.stall!.messages > 0 ? { ...each, count: each.stall!.messages } : each));
   const groups = work.groups.filter(
     (group) =>
       (mindsLeftovers || group.reason !== 'unattended') && !stalls.some((stall) => covers(stall, group)),
@@ -53,11 +52,14 @@ export function rankEffects(facts: EffectFacts): readonly Effect[] {
     0,
     ...ofMessages.map(({ kind, count = 0 }) => (kind === 'duplicated' ? count : 0)),
   );
-  // Any reconnect skips a few turns of a publisher.
+  // Any reconnect skips a few turns of a publisher, so many more duplicates outrank these.
   const isSlight = (effect: Effect): boolean =>
-    effect.groups?.every(({ reason }) => reason === 'unsent') === true &&
+    isUnsent(effect) &&
     measureOutageS(effect, facts) < LONG_DELAY_US / 1_000_000 &&
     effect.count! * MANY_MORE < duplicates;
+  // A consumer that gets nothing matters less while nothing waits for it.
+  const isIdle = ({ kind, stall }: Effect): boolean =>
+    kind === 'not_consumed' && stall?.messages === 0 && work.waiting === 0 && work.refused > 0;
   // A backlog that drains comes from the consumer's own pace, so it ranks below every other impact.
   const isLast = (effect: Effect): boolean => isBacklog(effect) || isSlight(effect);
   const rankLevel = (effect: Effect): Effect['level'] => (isLast(effect) ? 'repeated' : effect.level);
@@ -70,10 +72,15 @@ export function rankEffects(facts: EffectFacts): readonly Effect[] {
         compareLevels(rankLevel(a), rankLevel(b)) ||
         Number(isLast(a)) - Number(isLast(b)) ||
         Number(isSecondary(a)) - Number(isSecondary(b)) ||
+        Number(isIdle(a)) - Number(isIdle(b)) ||
         compareKinds(a.kind, b.kind) ||
         (b.count ?? 0) - (a.count ?? 0) ||
         measureStallS(b.stall) - measureStallS(a.stall),
     );
+}
+
+export function isUnsent({ groups }: Effect): boolean {
+  return groups?.every(({ reason }) => reason === 'unsent') === true;
 }
 
 /** 0 for a stall without an end, whose size is in its messages. */

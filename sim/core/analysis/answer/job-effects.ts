@@ -1,7 +1,7 @@
 /** What became of jobs, in sentences that name who suffered and how. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { LateBacklog } from '../../../model/world/records/pending-change.ts';
-import type { HeadlineKind, MessageMetrics } from '../result/result.ts';
+import type { HeadlineKind } from '../result/result.ts';
 import { FAN_OUT_REMARK, hasFanOut } from '../words/job-table.ts';
 import {
   capitalise,
@@ -13,134 +13,75 @@ import {
 } from '../words/phrases.ts';
 import { MINOR_SHARE, rateGroup } from '../result/ordering.ts';
 import { isLostToFailure } from '../result/job-outcomes.ts';
-import type { WorkMetrics } from '../work/job-ledger.ts';
+import type { LedgerMetrics } from '../ledger/ledger.ts';
 import type { JobGroup, JobReason } from '../result/work.ts';
 import type { Effect } from './effect.ts';
 
-export interface JobFacts extends Pick<WorkMetrics, 'work' | 'countMessages'> {
-  readonly messages: MessageMetrics;
+export interface JobFacts extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'> {
+  readonly byQueue?: LedgerMetrics['byQueue'];
+  readonly measureFlow?: LedgerMetrics['measureFlow'];
   readonly byWorkload: ReadonlyMap<string, { readonly published?: number; readonly calls?: number | null }>;
   readonly durationUs: number;
   readonly lateBacklog?: LateBacklog | null | undefined;
 }
 
-/** The parts of a sentence about some groups of jobs. */
-interface Phrases {
-  /** `103 of 399 messages` */
-  readonly share: string;
-  /** `103 messages` */
-  readonly some: string;
-  readonly were: string;
-  readonly are: string;
-  readonly queues: string;
-  /** `consumer "warehouse"`, or `a consumer`. */
-  readonly consumers: string;
-  readonly publishers: string;
-  /** ` before consumer "warehouse" processed them`; empty if nobody was meant, or nobody else could be. */
-  readonly before: string;
-  readonly them: string;
-}
+type Phrases = ReturnType<typeof createPhrases>;
+type AdverseReason = Exclude<JobReason, 'draining' | 'stored'>;
 
-type Description = readonly [kind: HeadlineKind, describe: (phrases: Phrases) => string];
+/** The kind of an effect is that of its reason, or else that of its state. */
+const KINDS: Readonly<Partial<Record<JobReason | JobGroup['state'], HeadlineKind>>> = {
+  lost: 'confirmed_lost',
+  unroutable: 'unroutable',
+  skipped: 'missed',
+  unreachable: 'confirmed_unreachable',
+  gone: 'dropped',
+  waiting: 'not_consumed',
+  parked: 'parked',
+  refused: 'refused',
+  processed_repeatedly: 'duplicated',
+};
 
-const describeDropped = (how: (phrases: Phrases) => string): Description => [
-  'dropped',
-  (phrases) => `${phrases.share} ${how(phrases)}${phrases.before}.`,
-];
-
-const DESCRIPTIONS: Readonly<Record<Exclude<JobReason, 'draining' | 'stored'>, Description>> = {
-  lost: ['confirmed_lost', ({ share, were, before }) => `${share} ${were} lost${before}.`],
-  unroutable: [
-    'unroutable',
-    ({ share, were, publishers }) => `${share} from ${publishers} ${were} discarded as unroutable.`,
-  ],
-  dead_letter_unroutable: describeDropped(
-    ({ were, queues }) => `${were} dead-lettered by ${queues} to no queue`,
-  ),
-  dead_letter_cycle: describeDropped(
-    ({ were, queues }) => `${were} dropped by ${queues} to break a dead-letter cycle`,
-  ),
-  expired: describeDropped(({ queues }) => `expired in ${queues}`),
-  dropped_by_limit: describeDropped(({ were, queues }) => `${were} dropped by the length limit of ${queues}`),
-  dropped_by_delivery_limit: describeDropped(
-    ({ were, queues }) => `${were} dropped by the delivery limit of ${queues}`,
-  ),
-  purged: describeDropped(({ were, queues }) => `${were} purged from ${queues}`),
-  rejected: [
-    'dropped',
-    ({ share, were, consumers }) => `${share} ${were} rejected by ${consumers} and discarded.`,
-  ],
-  discarded: [
-    'dropped',
-    ({ share, were, consumers }) => `${share} ${were} acknowledged by ${consumers} without being processed.`,
-  ],
-  skipped: [
-    'missed',
-    ({ share, were, consumers, queues }) => `${share} in ${queues} ${were} skipped by ${consumers}.`,
-  ],
-  unreachable: [
-    'confirmed_unreachable',
-    ({ share, are, queues }) => `${share} ${are} stranded in unavailable ${queues}.`,
-  ],
-  circling: [
-    'not_consumed',
-    ({ share, are, queues, consumers }) =>
-      `${share} ${are} still being retried in ${queues}: every attempt by ${consumers} has failed.`,
-  ],
-  stalled: [
-    'not_consumed',
-    ({ share, are, queues, consumers, them }) =>
-      `${share} ${are} stuck in ${queues}, waiting for ${consumers} to process ${them}.`,
-  ],
-  unattended: [
-    'not_consumed',
-    ({ share, are, queues, consumers }) =>
-      `${share} ${are} left in ${queues}, unprocessed, because ${consumers} stopped.`,
-  ],
-  delayed: [
-    'not_consumed',
-    ({ share, are, queues }) => `${share} ${are} still held in delay ${queues}, whose TTL outlasts the run.`,
-  ],
-  growing: [
-    'not_consumed',
-    ({ some, are, queues, consumers }) =>
-      `The backlog of ${consumers} keeps growing: ${some} ${are} waiting in ${queues}.`,
-  ],
-  no_reply: [
-    'not_consumed',
-    ({ share, were, publishers }) => `${share} ${were} processed, but ${publishers} never got a reply.`,
-  ],
-  set_aside: [
-    'parked',
-    ({ share, were, queues, before }) => `${share} ${were} parked in ${queues}${before}.`,
-  ],
-  no_consumer: [
-    'parked',
-    ({ some, are, queues }) => `${some} ${are} parked in ${queues}, which nobody consumes.`,
-  ],
-  unsent: ['refused', ({ share, publishers }) => `${capitalise(publishers)} could not send ${share}.`],
-  blocked: [
-    'refused',
-    ({ share, were, publishers }) => `${share} from ${publishers} ${were} blocked by an alarm.`,
-  ],
-  nacked: ['refused', ({ share, were, publishers }) => `${share} from ${publishers} ${were} nacked.`],
-  returned: [
-    'refused',
-    ({ share, were, publishers }) => `${share} ${were} returned to ${publishers} as unroutable.`,
-  ],
-  unconfirmed: [
-    'refused',
-    ({ share, were, publishers }) => `${share} from ${publishers} ${were} neither confirmed nor processed.`,
-  ],
-  timed_out: ['refused', ({ share, publishers }) => `${share} of ${publishers} timed out.`],
-  call_failed: [
-    'refused',
-    ({ share, publishers }) => `${share} of ${publishers} failed with the connection.`,
-  ],
-  processed: [
-    'duplicated',
-    ({ share, were, consumers }) => `${share} ${were} processed more than once by ${consumers}.`,
-  ],
+const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>> = {
+  lost: ({ share, were, before }) => `${share} ${were} lost${before}.`,
+  unroutable: ({ share, were, publishers }) => `${share} from ${publishers} ${were} discarded as unroutable.`,
+  dead_letter_unroutable: ({ share, were, queues, before }) =>
+    `${share} ${were} dead-lettered by ${queues} to no queue${before}.`,
+  dead_letter_cycle: ({ share, were, queues, before }) =>
+    `${share} ${were} dropped by ${queues} to break a dead-letter cycle${before}.`,
+  expired: ({ share, queues, before }) => `${share} expired in ${queues}${before}.`,
+  dropped_by_limit: ({ share, were, queues, before }) =>
+    `${share} ${were} dropped by the length limit of ${queues}${before}.`,
+  dropped_by_delivery_limit: ({ share, were, queues, before }) =>
+    `${share} ${were} dropped by the delivery limit of ${queues}${before}.`,
+  purged: ({ share, were, queues, before }) => `${share} ${were} purged from ${queues}${before}.`,
+  rejected: ({ share, were, consumers }) => `${share} ${were} rejected by ${consumers} and discarded.`,
+  discarded: ({ share, were, consumers }) =>
+    `${share} ${were} acknowledged by ${consumers} without being processed.`,
+  skipped: ({ share, were, consumers, queues }) => `${share} in ${queues} ${were} skipped by ${consumers}.`,
+  unreachable: ({ share, are, queues }) => `${share} ${are} stranded in unavailable ${queues}.`,
+  circling: ({ share, are, queues, consumers }) =>
+    `${share} ${are} still being retried in ${queues}: every attempt by ${consumers} has failed.`,
+  stalled: ({ share, are, queues, consumers, them }) =>
+    `${share} ${are} stuck in ${queues}, waiting for ${consumers} to process ${them}.`,
+  unattended: ({ share, are, queues, consumers }) =>
+    `${share} ${are} left in ${queues}, unprocessed, because ${consumers} stopped.`,
+  delayed: ({ share, are, queues }) =>
+    `${share} ${are} still held in delay ${queues}, whose TTL outlasts the run.`,
+  growing: ({ some, are, queues, consumers, rates }) =>
+    `The backlog of ${consumers} keeps growing${rates}: ${some} ${are} waiting in ${queues}.`,
+  no_reply: ({ share, were, publishers }) =>
+    `${share} ${were} processed, but ${publishers} never got a reply.`,
+  set_aside: ({ share, were, queues, before }) => `${share} ${were} parked in ${queues}${before}.`,
+  no_consumer: ({ some, are, queues }) => `${some} ${are} parked in ${queues}, which nobody consumes.`,
+  unsent: ({ share, publishers }) => `${capitalise(publishers)} could not send ${share}.`,
+  blocked: ({ share, were, publishers }) => `${share} from ${publishers} ${were} blocked by an alarm.`,
+  nacked: ({ share, were, publishers }) => `${share} from ${publishers} ${were} nacked.`,
+  returned: ({ share, were, publishers }) => `${share} ${were} returned to ${publishers} as unroutable.`,
+  unconfirmed: ({ share, were, publishers }) =>
+    `${share} from ${publishers} ${were} neither confirmed nor processed.`,
+  timed_out: ({ share, publishers }) => `${share} of ${publishers} timed out.`,
+  call_failed: ({ share, publishers }) => `${share} of ${publishers} failed with the connection.`,
+  processed: ({ share, were, consumers }) => `${share} ${were} processed more than once by ${consumers}.`,
 };
 
 function describePartialLoss({ share, were, queues, before }: Phrases): string {
@@ -169,7 +110,7 @@ function classify(group: JobGroup, { messages }: JobFacts): JobReason {
 
 function describeEnding(groups: readonly JobGroup[], facts: JobFacts): Effect {
   const first = groups[0]!;
-  const reason = classify(first, facts) as keyof typeof DESCRIPTIONS;
+  const reason = classify(first, facts) as AdverseReason;
   const count = facts.countMessages(groups);
   const isOfConfirmed = (reason === 'lost' || reason === 'unreachable') && first.confirmed;
   const total = isOfConfirmed ? facts.messages.confirmed : countComparable(groups, facts);
@@ -177,9 +118,9 @@ function describeEnding(groups: readonly JobGroup[], facts: JobFacts): Effect {
   const of = isOfPublishers ? Math.max(count, countPlanned(listNames(groups, 'publishers'), facts)) : total;
   const level = reason === 'unsent' && count < total * MINOR_SHARE ? 'delayed' : rateGroup(first);
   const noun = CALL_REASONS.has(reason) ? 'call' : `${isOfConfirmed ? 'confirmed ' : ''}message`;
-  const [usual, describeAsUsual] = DESCRIPTIONS[reason];
-  const kind = chooseKind(usual, first, facts);
-  const describe = kind === 'lost_from_queue' && reason === 'lost' ? describePartialLoss : describeAsUsual;
+  const kind = chooseKind(KINDS[reason] ?? KINDS[first.state]!, first, facts);
+  const describe =
+    kind === 'lost_from_queue' && reason === 'lost' ? describePartialLoss : DESCRIPTIONS[reason];
   const phrases = createPhrases(groups, count, of, noun, facts);
   const sentence =
     level === 'contained' && first.poison
@@ -231,13 +172,15 @@ function countPlanned(publishers: readonly string[], { work, byWorkload, countMe
   );
 }
 
+/** The parts of a sentence about some groups of jobs. */
 function createPhrases(
   groups: readonly JobGroup[],
   count: number,
   of: number,
   noun: string,
-  { work }: JobFacts,
-): Phrases {
+  facts: JobFacts,
+) {
+  const queues = [...new Set(groups.map(({ queue }) => queue))];
   const isOne = count === 1;
   const consumers = [...new Set(groups.flatMap((group) => group.by ?? group.consumers))];
   const consumersText = consumers.length === 0 ? 'a consumer' : formatNounWithNames('consumer', consumers);
@@ -247,14 +190,15 @@ function createPhrases(
     some: formatCounted(count, noun),
     were: isOne ? 'was' : 'were',
     are: isOne ? 'is' : 'are',
-    queues: formatNounWithNames('queue', [...new Set(groups.map(({ queue }) => queue))]),
+    queues: formatNounWithNames('queue', queues),
+    rates: queues.length === 1 ? formatRates(queues[0]!, facts) : '',
     consumers: consumersText,
     publishers: formatNounWithNames(
       noun === 'call' ? 'RPC client' : 'publisher',
       listNames(groups, 'publishers'),
     ),
     before:
-      Object.keys(work.by_consumer).length > 1 && groups.every((group) => group.consumers.length > 0)
+      Object.keys(facts.work.by_consumer).length > 1 && groups.every((group) => group.consumers.length > 0)
         ? ` before ${consumersText} processed ${them}`
         : '',
     them,
@@ -282,15 +226,27 @@ function describeBacklog(groups: readonly JobGroup[], facts: JobFacts): readonly
     return [];
   if (backlog.length === 0 || work.time_to_drain === 0) {
     if (!late) return [];
-    const sentence = `Processing fell behind: the backlog of queue "${late.queue}" took longer to drain than the scenario itself lasted.`;
+    const longest = facts.byQueue?.get(late.queue)?.end_to_end_latency_max;
+    const wait = longest ? `: messages waited up to ${formatSeconds(longest)}` : '';
+    const sentence = `Processing fell behind in queue "${late.queue}"${formatRates(late.queue, facts)}${wait}.`;
     return [{ kind: 'long_wait', level: 'delayed', sentence, laggingQueue: late.queue }];
   }
   const count = countMessages(backlog);
-  const { some, are, queues } = createPhrases(backlog, count, 0, 'message', facts);
+  const { some, are, queues, rates } = createPhrases(backlog, count, 0, 'message', facts);
   const consumers = listNames(backlog, 'consumers');
   const who = consumers.length === 0 ? 'Processing' : formatSubject('consumer', consumers);
-  const sentence = `${who} fell behind: ${some} ${are} waiting in ${queues}, a backlog of ${formatSeconds(work.time_to_drain)}.`;
+  const sentence = `${who} fell behind${rates}: ${some} ${are} waiting in ${queues}, a backlog of ${formatSeconds(work.time_to_drain)}.`;
   return [{ kind: 'long_wait', level: 'delayed', sentence, count, groups: backlog }];
+}
+
+/** Empty unless the mean rates explain a backlog. */
+function formatRates(queue: string, { measureFlow, byQueue, work }: JobFacts): string {
+  // Messages that never reached the queue would distort the first rate.
+  const hasMissed = work.groups.some((group) => group.reason !== 'unsent' && group.state === 'refused');
+  if (hasMissed || work.gone > 0 || work.unroutable !== undefined) return '';
+  const rates = measureFlow?.(queue, byQueue?.get(queue)?.published ?? 0) ?? [];
+  const [into = 0, out = 0] = rates.map((rate) => Number(rate.toPrecision(2)));
+  return into > out ? ` (${formatNumber(into)}/s published, ${formatNumber(out)}/s processed)` : '';
 }
 
 export function countJobs(groups: readonly JobGroup[]): number {

@@ -6,7 +6,7 @@ import { capitalise, formatCounted, formatNumber } from '../words/phrases.ts';
 import { describeRejected } from '../words/rejected.ts';
 import { readUnconfirmed, describeUnconfirmed } from '../words/unconfirmed.ts';
 import type { Workload } from '../../scenario/workload-model.ts';
-import type { Failure, Foreseen, MessageMetrics, UnconfirmedCounts } from '../result/result.ts';
+import type { Failure, MessageMetrics, UnconfirmedCounts } from '../result/result.ts';
 import type { LimitName } from '../../scenario/results.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 import { type Ends, findWorstImpact, type WorstEnd } from '../result/outcome.ts';
@@ -53,15 +53,9 @@ function describeFate(
   const ofAll = `${formatNumber(count)} of ${formatCounted(of, 'message')}`;
   switch (kind) {
     case 'confirmed_lost':
-      return [
-        `${ofConfirmed} ${were(count)} lost${remark}`,
-        ...describeOtherFates(ends, unconfirmed, true),
-      ].join('; ');
+      return `${ofConfirmed} ${were(count)} lost${remark}${describeOtherFates(ends, unconfirmed, true)}`;
     case 'confirmed_unreachable':
-      return [
-        `${ofConfirmed} ${are(count)} unreachable${remark}`,
-        ...describeOtherFates(ends, unconfirmed, false),
-      ].join('; ');
+      return `${ofConfirmed} ${are(count)} unreachable${remark}${describeOtherFates(ends, unconfirmed, false)}`;
     case 'held_back':
       return `${ofAll} ${are(count)} stuck${remark}: the queue is running but is not delivering ${count === 1 ? 'it' : 'them'}`;
     case 'unconfirmed_lost':
@@ -97,7 +91,7 @@ function describeOtherFates(
   { confirmedUnreachable, unconfirmedLost }: Ends,
   unconfirmed: UnconfirmedCounts,
   isLost: boolean,
-): readonly string[] {
+): string {
   const parts: string[] = [];
   if (isLost && confirmedUnreachable > 0)
     parts.push(`${formatNumber(confirmedUnreachable)} more ${are(confirmedUnreachable)} unreachable`);
@@ -106,7 +100,7 @@ function describeOtherFates(
     parts.push(
       `${formatCounted(unconfirmedLost, 'unconfirmed message')} ${were(unconfirmedLost)} ${isLost ? 'also ' : ''}lost`,
     );
-  return parts;
+  return parts.map((part) => `; ${part}`).join('');
 }
 
 function describeNothingLost(ends: Ends): string {
@@ -127,13 +121,6 @@ function describeNothingLost(ends: Ends): string {
   return `nothing was lost: ${count === 1 ? `the only ${noun}` : `all ${formatCounted(count, noun)}`} ${ways.join(' or ')}`;
 }
 
-const foreseenWords: { readonly [foreseen in Foreseen]: string } = {
-  expected: ', as expected',
-  allowed: ', which the scenario allows',
-  ruled_out: '',
-  unmentioned: '',
-};
-
 export function describeForesight(
   { foreseen, against }: Foresight,
   { kind }: Pick<WorstEnd, 'kind'>,
@@ -143,7 +130,8 @@ export function describeForesight(
   // The broker promises nothing for messages that it has not confirmed.
   const isPromise = kind === 'confirmed_lost' || kind === 'confirmed_unreachable';
   if (foreseen === 'unmentioned' && isPromise && expects) return ', which no expectation covers';
-  return foreseenWords[foreseen];
+  if (foreseen === 'allowed') return ', which the scenario allows';
+  return foreseen === 'expected' ? ', as expected' : '';
 }
 
 /** The reached limit as a failure of the result. */
@@ -181,11 +169,8 @@ export function describeUnsent(
     if (!isPublisher(workload) || workload.messages === null) return [];
     const wanted = workload.messages * workload.count;
     const published = byWorkload.get(workload.name)?.published ?? 0;
-    return published < wanted
-      ? [
-          `Publisher "${workload.name}" had sent only ${formatNumber(published)} of its ${formatCounted(wanted, 'message')} when the run ended.`,
-        ]
-      : [];
+    if (published >= wanted) return [];
+    return `Publisher "${workload.name}" had sent only ${formatNumber(published)} of its ${formatCounted(wanted, 'message')} when the run ended.`;
   });
 }
 

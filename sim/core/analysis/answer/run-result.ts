@@ -94,22 +94,18 @@ export function runResult(parts: ResultParts): RunResult {
   const { outcome, remark } = decideOutcome(parts, verdict);
   const ofSeeds = judgeSeeds(scenario.expect, [judgement]).length;
   const { stalls, worstClients } = metrics;
+  const stopsUs = scenario.workloads.map((each) => (each.kind === 'publish' ? (each.stopUs ?? Infinity) : 0));
   const effectFacts = {
     ...metrics,
     outcome,
     durationUs: parts.durationUs,
     lateBacklog: parts.lateBacklog,
-    publishingUs: Math.min(
-      parts.durationUs,
-      Math.max(
-        0,
-        ...scenario.workloads.map((each) => (each.kind === 'publish' ? (each.stopUs ?? Infinity) : 0)),
-      ) || Infinity,
-    ),
+    publishingUs: Math.min(parts.durationUs, Math.max(0, ...stopsUs) || Infinity),
     mindsLeftovers: failsOnWaiting(judgement.checked),
   };
   const effects = rankEffects(effectFacts);
   const headline = createHeadline(effects, outcome, remark);
+  const scorecard = measureLedger(metrics, observation, parts.durationUs, verdict);
   const timeline = parts.timeline.toJson();
   const effect = describeEffect(headline.kind, metrics, effects[0]?.groups ?? []);
   const notes = parts.notes.map((note) => summariseNote(note, isReason(note, effect)));
@@ -119,6 +115,7 @@ export function runResult(parts: ResultParts): RunResult {
       ...effectFacts,
       headline,
       effects,
+      outage: scorecard.outage,
       causes: parts.causes,
       explainer: parts.explainer,
       checked: parts.isChanged ? [] : judgement.checked,
@@ -178,7 +175,7 @@ export function runResult(parts: ResultParts): RunResult {
     headline,
     outcome,
     expectations: countExpectations(verdict, judgement, parts.moreFailures.length, ofSeeds),
-    scorecard: measureLedger(metrics, observation, parts.durationUs, verdict),
+    scorecard,
     proof: parts.proof,
     duration: parts.durationUs / 1_000_000,
     ...(parts.unsettled && { unsettled: parts.unsettled }),
@@ -225,6 +222,7 @@ function stripInternals({
   statesCrash: _statesCrash,
   withoutCount: _withoutCount,
   isAfterStop: _isAfterStop,
+  withoutBroker: _withoutBroker,
   ...stall
 }: FoundStall): Stall {
   return stall;
@@ -237,15 +235,10 @@ function describeEffect(
 ): HeadlineEffect {
   const ofJobs = { jobReason: jobs[0]?.reason, publishers: jobs.flatMap(({ publishers }) => publishers) };
   const stall = stalls.find((each) => each.kind === kind);
-  if (stall !== undefined)
-    return {
-      kind,
-      queues: stall.queues,
-      clients: stall.clients,
-      reason: stall.reason?.kind ?? null,
-      hazard: stall.hazard,
-      ...ofJobs,
-    };
+  if (stall !== undefined) {
+    const { queues, clients, hazard, reason } = stall;
+    return { kind, queues, clients, hazard, reason: reason?.kind ?? null, ...ofJobs };
+  }
   // Jobs that were set aside are in another queue than the one that gave them up.
   const home = ofJobs.jobReason === 'set_aside' ? undefined : jobs[0]?.queue;
   const worst = home ?? (isLoss(kind) ? groups[0]?.queue : undefined);
@@ -296,9 +289,7 @@ function keyByName(metrics: ReadonlyMap<string, object>): Record<string, Record<
 
 /** The metrics that have a value. */
 function keepMeasured(metrics: object): Record<string, number> {
-  const numbers: Record<string, number> = {};
-  for (const [name, value] of Object.entries(metrics)) if (typeof value === 'number') numbers[name] = value;
-  return numbers;
+  return Object.fromEntries(Object.entries(metrics).filter(([, value]) => typeof value === 'number'));
 }
 
 /** Views of queues for which nodes disagree about the leader or the state. */
@@ -309,17 +300,12 @@ function findDifferingViews({ seenBy }: Observation): Record<string, Record<stri
       getOrInsert(all, name, () => new Set()).add(`${getQueueLeader(queue)} ${queue.state}`);
     }
   }
-  const views: [string, Record<string, QueueView>][] = [];
-  for (const [node, queues] of Object.entries(seenBy)) {
-    const differing = Object.entries(queues).filter(([name]) => all.get(name)!.size > 1);
-    if (differing.length === 0) continue;
-    views.push([
-      node,
-      Object.fromEntries(
-        differing.map(([name, queue]) => [name, { master: getQueueLeader(queue), state: queue.state }]),
-      ),
-    ]);
-  }
+  const views = Object.entries(seenBy).flatMap(([node, queues]) => {
+    const differing = Object.entries(queues)
+      .filter(([name]) => all.get(name)!.size > 1)
+      .map(([name, queue]) => [name, { master: getQueueLeader(queue), state: queue.state }] as const);
+    return differing.length === 0 ? [] : [[node, Object.fromEntries(differing)] as const];
+  });
   return Object.fromEntries(views);
 }
 

@@ -128,15 +128,14 @@ function findAlarm(
 /** The headline of a run in which clients hardly noticed that a node raised an alarm or exceeded its limit. */
 function describeWarning(answer: Answer, shortage: Shortage, facts: ShortageFacts): Partial<Answer> {
   const { node, resource, effect, owner } = shortage;
-  const warning = (label: string, sentence: string, advice: string): Partial<Answer> => ({
-    ...openWith(answer, label, sentence),
+  const warning = (sentence: string, advice: string): Partial<Answer> => ({
+    ...openWith(answer, ALARM_LABEL, sentence),
     gravity: 'unsure',
     do_this: { sentence: advice, gain: '', price: '', coverage: NOT_TESTED, lines: [], command: '' },
   });
   const { peak_memory_bytes: peakBytes, limits, alarms, alarm_count: count } = facts.resources[node]!;
   if (effect !== 'alarm')
     return warning(
-      ALARM_LABEL,
       `${node} needed ${formatBytes(peakBytes)} of memory, more than its limit of ${formatConfiguredBytes(limits.memory_bytes)}.`,
       `Give ${node} more memory${limits.memory_watermark_bytes < limits.memory_bytes ? '' : ', and set the watermark below the limit'}. To have fixes tested, simulate the kill.`,
     );
@@ -144,7 +143,6 @@ function describeWarning(answer: Answer, shortage: Shortage, facts: ShortageFact
   const { from, until } = findAlarm(shortage, facts)!;
   if (until === null)
     return warning(
-      ALARM_LABEL,
       `${node} still has a ${resource} alarm at the end of the run, so the next publisher will be blocked.`,
       advice,
     );
@@ -154,7 +152,7 @@ function describeWarning(answer: Answer, shortage: Shortage, facts: ShortageFact
       ? `${node} raised ${formatCounted(count, `${resource} alarm`)}, which blocked publishers for up to ${formatSeconds(until - from)} each.`
       : `${node} raised a ${resource} alarm at ${formatMoment(from)}, which blocked publishers for ${formatSeconds(until - from)}.`;
   // The alarm has cleared, and no client waited for long.
-  return { ...warning(ALARM_LABEL, sentence, advice), gravity: answer.gravity };
+  return { ...warning(sentence, advice), gravity: answer.gravity };
 }
 
 /** What filled a node, and what followed. */

@@ -3,7 +3,7 @@ import type { ChaosRow } from '../../scenario/model.ts';
 import { isCrash } from '../causes/causes-of-shortages.ts';
 import type { DistinctCounts } from '../result/outcome.ts';
 import { getHeadlineLabel } from '../result/headlines.ts';
-import type { AvailabilityMetrics, Headline, UnroutableSummary, WorstClients } from '../result/result.ts';
+import type { AvailabilityMetrics, Headline, UnroutableSummary } from '../result/result.ts';
 import type { Reason } from '../reasons/explanation.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
 import {
@@ -13,20 +13,25 @@ import {
   formatSeconds,
   formatSubject,
   chooseVerb,
+  joinClauses,
 } from '../words/phrases.ts';
-import { NOTHING_LOST } from '../words/headline.ts';
+import type { Explainer } from '../explain/explainer.ts';
+import type { LongestOutage } from '../result/measured-run.ts';
+import { findLargerEffect, isBacklog } from '../result/stated-effect.ts';
+import { FEW_SHARE } from '../words/brief.ts';
 import { describeUnroutable } from '../words/unroutable.ts';
-import { compareLevels, measureLongestWait, MINOR_SHARE, OUTAGE_MIN_SECONDS } from '../result/ordering.ts';
+import { compareLevels, LONG_DELAY_US, MINOR_SHARE, OUTAGE_MIN_SECONDS } from '../result/ordering.ts';
 import type { JobReason } from '../result/work.ts';
 import type { Answer, ServiceEffect } from '../result/answer.ts';
 import type { Effect } from './effect.ts';
-import type { EffectFacts } from './effects.ts';
+import { type EffectFacts, isUnsent } from './effects.ts';
 import { describeSuccess } from './job-effects.ts';
 
 export interface SummaryFacts extends EffectFacts {
   readonly headline: Headline;
   readonly effects: readonly Effect[];
-  readonly worstClients: WorstClients;
+  readonly outage: LongestOutage;
+  readonly explainer?: Explainer | undefined;
   readonly availability: AvailabilityMetrics;
   readonly unroutable: readonly UnroutableSummary[];
   readonly chaos: readonly ChaosRow[];
@@ -52,29 +57,24 @@ const LATE_SECONDS = 60;
 export function summarise(facts: SummaryFacts, explained?: Effect): AnswerSummary {
   const [worst, ...others] = facts.effects;
   if (worst === undefined) return summariseSuccess(facts);
+  const needed = new Set([explained, findLargerEffect(facts.effects)]);
   const serious = others
-    .filter((effect) => effect === explained || isSerious(effect, worst))
-    .filter(
-      (effect, index, all) =>
-        effect === explained || all.findIndex((each) => each.kind === effect.kind) === index,
-    )
-    .filter((effect, index) => effect === explained || index < SERIOUS_MAX);
+    .filter((effect) => needed.has(effect) || isSerious(effect, worst))
+    .filter((effect, _, all) => needed.has(effect) || all.find(({ kind }) => kind === effect.kind) === effect)
+    .filter((effect, index) => needed.has(effect) || index < SERIOUS_MAX);
   const minor = others.filter((effect) => !serious.includes(effect));
-  const isAllClear = compareLevels(worst.level, 'repeated') >= 0;
   const ownReason = findOwnReason(serious[0]?.stall, worst);
-  const more = [
-    ...serious.map(
-      (effect, index) =>
-        describeAsConsequence(effect.stall, worst) ??
-        (index === 0 && ownReason !== null ? `${effect.sentence} ${ownReason.sentence}.` : effect.sentence),
-    ),
-    ...(isAllClear ? [NOTHING_LOST] : []),
-  ];
-  const [sentence, inShort = sentence] = worst.stall ? describeStall(worst.stall) : [worst.sentence];
+  const more = serious.map(
+    (effect, index) =>
+      describeAsConsequence(effect.stall, worst) ??
+      (index === 0 && ownReason !== null ? `${effect.sentence} ${ownReason.sentence}.` : effect.sentence),
+  );
+  const [label, sentence] = describeCoping(worst, facts) ?? [chooseLabel(worst), describeWorst(worst, facts)];
+  const text = [sentence, ...more].join(' ');
   return {
-    label: chooseLabel(worst),
-    what_happened: [sentence, ...more].join(' '),
-    in_short: [inShort, ...more].join(' '),
+    label,
+    what_happened: text,
+    in_short: text,
     statesCrash:
       [worst, ...serious].some(({ stall }) => stall?.statesCrash === true) ||
       (ownReason !== null && isCrash(ownReason.kind)),
@@ -91,6 +91,31 @@ export function summarise(facts: SummaryFacts, explained?: Effect): AnswerSummar
   };
 }
 
+/** The label and the opening if even the worst effect shows a setup that works: parked poison, or a quick failover. */
+function describeCoping(worst: Effect, facts: SummaryFacts): readonly [string, string] | undefined {
+  const { effects, work, outage, chaos, explainer, durationUs, publishingUs } = facts;
+  if (
+    worst.level === 'contained' &&
+    work.groups.every(({ poison }) => poison) &&
+    work.intended === 0 &&
+    work.processed_once > 0
+  )
+    return ['Contained', joinClauses('Every healthy message was processed.', ', and', worst.sentence)];
+  const isGap = isUnsent(worst) && effects.every((each) => each === worst || each.kind === 'duplicated');
+  if (!isGap || outage.end !== 'recovered' || chaos.length === 0 || !explainer) return undefined;
+  const { clients } = explainer.history;
+  const gaps = clients.connected().flatMap((name) => clients.get(name).troubles.all);
+  const gapUs = gaps.reduce(
+    (most, { fromUs, untilUs }) => Math.max(most, fromUs < durationUs ? untilUs - fromUs : 0),
+    0,
+  );
+  const share = worst.count! / worst.of!;
+  if (gapUs === 0 || share > FEW_SHARE || Math.max(gapUs, share * publishingUs) >= LONG_DELAY_US)
+    return undefined;
+  const longest = formatSeconds(Math.max(outage.seconds, gapUs / 1_000_000));
+  return ['Recovered', `Clients were back at work within ${longest}. ${worst.sentence}`];
+}
+
 /** Consumers that wait for the very messages of the worst effect need neither a count nor a cause of their own. */
 function describeAsConsequence(stall: FoundStall | undefined, worst: Effect): string | undefined {
   if (stall === undefined) return undefined;
@@ -103,40 +128,33 @@ function describeAsConsequence(stall: FoundStall | undefined, worst: Effect): st
 
 /** A client that never recovers needs its cause even beside a worse effect, since "Why" is about that one. */
 function findOwnReason(stall: FoundStall | undefined, worst: Effect): Reason | null {
-  const isStuckClient = stall !== undefined && stall.until === null && stall.clients.length > 0;
+  const isStuckClient = stall?.until === null && stall.clients.length > 0 && !stall.withoutBroker;
   if (!isStuckClient || stall.cause === '' || stall.cause === worst.stall?.cause) return null;
+  if (worst.kind === 'queue_down' && stall.queues.some((name) => worst.stall?.queues.includes(name)))
+    return null;
   return stall.hazard !== '' && stall.hazard === worst.stall?.hazard ? null : stall.reason;
 }
 
 function summariseSuccess(facts: SummaryFacts): AnswerSummary {
-  const { worstClients, availability, stalls, unroutable, messages } = facts;
+  const { outage, unroutable, messages } = facts;
   const none = { lost: 0, twice: 0, smaller_harms: describeDetails(facts) };
   if (messages.published === 0) {
     const sentence = 'No messages were published.';
     return { ...none, what_happened: sentence, in_short: sentence };
   }
-  const idleSeconds = (2 * facts.durationUs) / 1_000_000 / messages.published;
-  const longest = measureLongestWait(
-    { worst_clients: worstClients, availability, standstills: stalls },
-    idleSeconds,
-  );
   const { intended } = facts.work;
   // The pauses between late confirms would understate the wait.
   const areConfirmsSlow = facts.serviceEffects?.some(({ kind }) => kind === 'slow_confirms') === true;
   const sentences = [
     describeSuccess(facts),
     intended === 0 ? '' : `${formatCounted(intended, 'other')} went unprocessed, as intended.`,
-    longest < OUTAGE_MIN_SECONDS || areConfirmsSlow
+    outage.seconds < OUTAGE_MIN_SECONDS || areConfirmsSlow
       ? ''
-      : `A client's longest wait was ${formatSeconds(longest)}.`,
+      : `A client's longest wait was ${formatSeconds(outage.seconds)}.`,
     describeUnroutable(unroutable),
   ];
-  const inShort = sentences.filter((text) => text !== '').join(' ');
-  return {
-    ...none,
-    what_happened: NOTHING_LOST,
-    in_short: inShort || 'No message was meant for a consumer.',
-  };
+  const inShort = sentences.filter((text) => text !== '').join(' ') || 'No message was meant for a consumer.';
+  return { ...none, what_happened: 'Nothing was lost.', in_short: inShort };
 }
 
 /** A publisher handles each of these differently, and only a nack or a return is the broker's refusal. */
@@ -156,6 +174,8 @@ export function isBlocked({ kind, stall, groups: [group] = [] }: Effect): boolea
 
 function chooseLabel(effect: Effect): string {
   if (isBlocked(effect)) return 'Blocked';
+  if (effect.stall?.withoutBroker) return 'Outage';
+  if (isBacklog(effect)) return 'Backlog';
   const { kind, level, groups: [group] = [] } = effect;
   const isStranded = kind === 'unconfirmed_lost' && level === 'unfinished';
   return (group && PUBLISHER_LABELS[group.reason]) ?? getHeadlineLabel(isStranded ? 'queue_down' : kind);
@@ -165,6 +185,9 @@ function chooseLabel(effect: Effect): string {
 function isSerious({ level, stall, share = 1 }: Effect, worst: Effect): boolean {
   if (level === 'contained') return false;
   if (stall === undefined) return compareLevels(level, 'unfinished') <= 0 || share >= MINOR_SHARE;
+  const isNamed =
+    stall.clients.length > 0 && stall.clients.every((name) => worst.stall?.withoutBroker?.includes(name));
+  if (isNamed && stall.messages === 0) return false;
   if (stall.kind === 'queue_down')
     return worst.kind !== 'confirmed_unreachable' && worst.kind !== 'cluster_down';
   if (stall.kind === 'not_consumed' && worst.kind === 'held_back') return false;
@@ -172,15 +195,8 @@ function isSerious({ level, stall, share = 1 }: Effect, worst: Effect): boolean 
 }
 
 /** Things that a reader may wonder about, although no job suffered from them. */
-function describeDetails({
-  messages,
-  distinct,
-  work,
-  chaos,
-  availability,
-  stalls,
-  effects,
-}: SummaryFacts): readonly string[] {
+function describeDetails(facts: SummaryFacts): readonly string[] {
+  const { messages, distinct, work, chaos, availability, stalls, effects } = facts;
   const details: string[] = [];
   const { redelivered } = messages;
   const duplicated = distinct?.duplicated ?? messages.duplicated;
@@ -200,23 +216,19 @@ function describeDetails({
   return details;
 }
 
-/** The sentence on its own, and the text that follows the label if that differs. */
-function describeStall({
-  kind,
-  sentence,
-  queues,
-  nodes,
-  messages,
-  until,
-  from,
-}: FoundStall): readonly [string, string?] {
+/** In the headline, the sentence of a stall includes the messages that it leaves waiting. */
+function describeWorst({ stall, sentence }: Effect, { work, countMessages }: SummaryFacts): string {
+  if (stall === undefined) return sentence;
+  const { kind, queues, nodes, from } = stall;
+  const isUncounted = kind === 'not_consumed' && stall.messages === 0;
+  const stuck = work.groups.filter(({ reason, queue }) => reason === 'stalled' && queues.includes(queue));
+  const messages = isUncounted ? countMessages(stuck) : stall.messages;
   // With nodes, the queue is unavailable only to the clients of those nodes.
-  if (kind !== 'queue_down' || nodes.length > 0) return [sentence];
-  const state =
-    until === null
-      ? `${chooseVerb(queues, 'has', 'have')} been unavailable since ${from < 1 ? 'the start of the run' : formatMoment(from)}`
-      : `${chooseVerb(queues, 'was', 'were')} unavailable`;
-  const down = `${formatSubject('queue', queues)} ${state}.`;
-  const waiting = `${formatCounted(messages, 'message')} ${messages === 1 ? 'is' : 'are'} waiting in ${chooseVerb(queues, 'it', 'them')}.`;
-  return [down, messages === 0 ? down : `${down} ${waiting}`];
+  const opening =
+    kind === 'queue_down' && nodes.length === 0
+      ? `${formatSubject('queue', queues)} ${chooseVerb(queues, 'has', 'have')} been unavailable since ${from < 1 ? 'the start of the run' : formatMoment(from)}.`
+      : stall.withoutCount;
+  if (messages === 0 || (opening === undefined && !isUncounted)) return opening ?? sentence;
+  const waiting = `${formatCounted(messages, 'message')} ${messages === 1 ? 'is' : 'are'} waiting there.`;
+  return joinClauses(opening ?? sentence, ', and', waiting);
 }

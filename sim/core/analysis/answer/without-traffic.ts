@@ -30,21 +30,25 @@ const SLOW_REPLY_SECONDS = 10;
 
 /** The most important events first, in a sentence each. Empty if nothing happened. */
 export function describeClusterEvents(facts: IdleClusterFacts): readonly string[] {
-  const disruptions = [
-    describeNodesDown,
-    describeFailedRequest,
-    describeSlowRequest,
-    describeFailedCommand,
-    describePartition,
-    describeDisconnections,
-  ].flatMap((describe) => describe(facts));
-  const events = [...disruptions, ...describeRestarts(facts), ...describeDeclarations(facts)];
+  const isRunning = (node: string): boolean => facts.nodes?.[node]?.state === 'running';
+  const started = listDistinct(selectEvents(facts, 'node_started'), 'node').filter(isRunning);
+  // A node that the scenario never starts has not gone down.
+  const gone = listDistinct(selectEvents(facts, 'node_killed', 'node_stopped'), 'node');
+  const down = gone.filter((node) => facts.nodes?.[node] !== undefined && !isRunning(node));
+  const back = gone.filter((node) => started.includes(node));
+  const events = [
+    ...describeNodes(down, 'still down at the end of the run'),
+    ...describeFailedRequest(facts),
+    ...describeSlowRequest(facts),
+    ...describeFailedCommand(facts),
+    ...describePartition(facts, gone),
+    ...describeDisconnections(facts),
+    ...describeNodes(back, 'running again', 'restarted'),
+    ...describeDeclarations(facts),
+  ];
   if (events.length > 0) return events.slice(0, SENTENCES_MAX);
-  return (
-    [describeFirstStarts, describeUnnoticedLinkFault, describeLeaders]
-      .map((describe) => describe(facts))
-      .find((each) => each.length > 0) ?? []
-  );
+  const firstStarts = describeNodes(started, 'running', 'started');
+  return [...firstStarts, ...describeUnnoticedLinkFault(facts), ...describeLeaders(facts)].slice(0, 1);
 }
 
 const selectEvents = (
@@ -60,18 +64,10 @@ function hasFailed(event: TimelineEvent): boolean {
   return event[field] !== success;
 }
 
-function listDownAtEnd(facts: IdleClusterFacts): readonly string[] {
-  // A node that the scenario never starts has not gone down.
-  return listDistinct(selectEvents(facts, 'node_killed', 'node_stopped'), 'node').filter(
-    (node) => (facts.nodes?.[node]?.state ?? 'running') !== 'running',
-  );
-}
-
-function describeNodesDown(facts: IdleClusterFacts): readonly string[] {
-  const down = listDownAtEnd(facts);
-  return down.length === 0
-    ? []
-    : [`${listFew(down, 'nodes')} ${chooseVerb(down, 'is', 'are')} still down at the end of the run.`];
+/** A sentence about these nodes, if there are any. */
+function describeNodes(nodes: readonly string[], state: string, past = ''): readonly string[] {
+  if (nodes.length === 0) return [];
+  return [`${listFew(nodes, 'nodes')} ${past && `${past} and `}${chooseVerb(nodes, 'is', 'are')} ${state}.`];
 }
 
 function describeFailedRequest(facts: IdleClusterFacts): readonly string[] {
@@ -110,7 +106,7 @@ function describeFailedCommand(facts: IdleClusterFacts): readonly string[] {
     : [`A command failed on ${String(failed['on'])}: ${String(failed['command'])}.`];
 }
 
-function describePartition(facts: IdleClusterFacts): readonly string[] {
+function describePartition(facts: IdleClusterFacts, gone: readonly string[]): readonly string[] {
   const paused = listDistinct(selectEvents(facts, 'node_paused'), 'node');
   if (paused.length > 0) return [`${listFew(paused, 'nodes')} paused during a network partition.`];
   const healed = listDistinct(selectEvents(facts, 'node_restarting'), 'node');
@@ -120,7 +116,6 @@ function describePartition(facts: IdleClusterFacts): readonly string[] {
   const mutual = losses.filter(({ node, peer }) =>
     losses.some((other) => other['node'] === peer && other['peer'] === node),
   );
-  const gone = listDistinct(selectEvents(facts, 'node_killed', 'node_stopped'), 'node');
   const cut = mutual.find(({ node, peer }) => !gone.includes(String(node)) || !gone.includes(String(peer)));
   const [split] = selectEvents(facts, 'partition_detected');
   const event = split ?? cut;
@@ -138,31 +133,10 @@ function describeDisconnections(facts: IdleClusterFacts): readonly string[] {
     : [`${formatSubject('client', lost)} ${chooseVerb(lost, 'was', 'were')} disconnected.`];
 }
 
-function describeRestarts(facts: IdleClusterFacts): readonly string[] {
-  const down = listDownAtEnd(facts);
-  const started = listDistinct(selectEvents(facts, 'node_started'), 'node');
-  const back = listDistinct(selectEvents(facts, 'node_killed', 'node_stopped'), 'node').filter(
-    (node) => started.includes(node) && !down.includes(node),
-  );
-  return back.length === 0
-    ? []
-    : [`${listFew(back, 'nodes')} restarted and ${chooseVerb(back, 'is', 'are')} running again.`];
-}
-
 function describeDeclarations({ longestDeclarationS: seconds = 0 }: IdleClusterFacts): readonly string[] {
   if (seconds === 0) return [];
   const wait = seconds < 0.1 ? `${formatNumber(Math.ceil(seconds * 1_000))} ms` : formatSeconds(seconds);
   return [`Clients waited at most ${wait} for the reply to a declaration.`];
-}
-
-/** Nodes that a step started, and that had not been running before. */
-function describeFirstStarts(facts: IdleClusterFacts): readonly string[] {
-  const started = listDistinct(selectEvents(facts, 'node_started'), 'node').filter(
-    (node) => facts.nodes?.[node]?.state === 'running',
-  );
-  return started.length === 0
-    ? []
-    : [`${listFew(started, 'nodes')} started and ${chooseVerb(started, 'is', 'are')} running.`];
 }
 
 const LINK_FAULTS: ReadonlySet<string> = new Set(['partition', 'cut', 'cut_one_way']);

@@ -35,6 +35,19 @@ export function isBacklog({
   return kind === 'long_wait' && stall === undefined;
 }
 
+/** An effect dwarfs another if it concerns more than this many times the messages. */
+export const MANY_MORE = 10;
+
+/** An effect that ranks below the first, although it keeps many more messages from being processed. */
+export function findLargerEffect<Stated extends EffectMetrics>([worst, ...others]: readonly Stated[]):
+  | Stated
+  | undefined {
+  return others.find(
+    ({ level, count = 0 }) =>
+      ['gone', 'unfinished', 'unprocessed'].includes(level) && count > (worst!.count ?? Infinity) * MANY_MORE,
+  );
+}
+
 /** The effect that "Why" is about; undefined if there is none, or if it is about a metric that no effect states. */
 export function findExplainedEffect({
   effects,

@@ -39,6 +39,9 @@ export type StallDraft = Pick<Stall, 'kind' | 'sentence'> & {
   readonly statesCrash?: boolean;
   readonly withoutCount?: string;
   readonly isAfterStop?: boolean;
+  readonly withoutBroker?: readonly string[];
+  /** Such as `149 of 199 messages`, if publishers could not send some. */
+  readonly unsent?: string | undefined;
 } & Partial<Pick<Stall, 'nodes' | 'queues' | 'clients' | 'messages' | 'longest_wait' | 'waited_until_stop'>>;
 
 /** The members of each quorum queue and stream at the end; none for other queues. */

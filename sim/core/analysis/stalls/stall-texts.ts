@@ -99,19 +99,19 @@ export const stallTexts = {
     `Consumer "${consumer}" has been subscribed to a deleted queue, "${queue}", since ${formatMomentUs(sinceUs)}.`,
   unanswered: (caller: string, unanswered: number, calls: number) =>
     `RPC client "${caller}" timed out on ${formatNumber(unanswered)} of its ${formatCounted(calls, 'call')}.`,
+  unsent: formatUnsent,
   notPublished: (waits: readonly ClientWait[], how: HeldUp) => {
     const names = listWorkloadNames(waits);
-    const unsent = waits.reduce((sum, wait) => sum + wait.unsent, 0);
-    const planned = waits.reduce((sum, wait) => sum + wait.planned, 0);
+    const unsent = formatUnsent(waits);
     const longest = waits.toSorted(compareByLength)[0]!;
     const hasStopped = longest.untilUs === longest.workload.stopUs;
     const lasting = hasStopped
       ? `from ${formatMomentUs(longest.fromUs)} until ${chooseVerb(names, 'it', 'they')} stopped publishing`
       : formatUntilTheEnd(longest.fromUs);
     const period = longest.isLasting ? lasting : `for ${formatLength(longest)}`;
-    if (unsent === 0)
+    if (unsent === undefined)
       return `${how === 'stalled' ? `${formatSubject('publisher', names)} got no confirms` : describeHeldUp(names, how)} ${period}.`;
-    return `${describeHeldUp(names, how)} ${period}, and could not send ${formatNumber(unsent)} of ${formatCounted(planned, 'message')}.`;
+    return `${describeHeldUp(names, how)} ${period}, and could not send ${unsent}.`;
   },
   neverConfirmed: (waits: readonly ClientWait[]) => {
     const names = listWorkloadNames(waits);
@@ -146,6 +146,12 @@ export const stallTexts = {
       : clauses.map((clause) => `${capitalise(clause)}.`).join(' ');
   },
 } as const;
+
+function formatUnsent(waits: readonly ClientWait[]): string | undefined {
+  const unsent = waits.reduce((sum, wait) => sum + wait.unsent, 0);
+  const planned = waits.reduce((sum, wait) => sum + wait.planned, 0);
+  return unsent === 0 ? undefined : `${formatNumber(unsent)} of ${formatCounted(planned, 'message')}`;
+}
 
 /** True if one length describes all of these waits. */
 function areAlike(waits: readonly ClientWait[]): boolean {

@@ -27,6 +27,7 @@ import {
   findUnansweredCallers,
   findUnboundConsumers,
 } from './starved-clients.ts';
+import { stateMissingBroker } from './no-broker.ts';
 import type { Reasons } from './reasons.ts';
 import { type ClientWait, isAfterStop } from './waits.ts';
 import { findStep } from '../reasons/trace.ts';
@@ -41,6 +42,8 @@ export interface FoundStall extends Stall {
   readonly withoutCount?: string;
   /** True if its publishers had finished, and only wait for confirms that never come. */
   readonly isAfterStop?: boolean;
+  /** The clients of which the sentence says that they had no broker. */
+  readonly withoutBroker?: readonly string[];
 }
 
 export function findStalls(facts: StallFacts): readonly FoundStall[] {
@@ -78,7 +81,7 @@ export function findStalls(facts: StallFacts): readonly FoundStall[] {
     ...findBlockedPublishers(facts),
   ];
   return [
-    ...found,
+    ...stateMissingBroker(found, facts),
     ...findOrphanedConsumers(facts, found),
     ...findLockedOutConsumers(facts, found),
     ...findUnboundConsumers(facts, found),
@@ -89,7 +92,7 @@ export function findStalls(facts: StallFacts): readonly FoundStall[] {
 }
 
 function finishStall(draft: StallDraft, { backlogs, history }: Reasons): FoundStall {
-  const { kind, sentence, reason, fromUs, untilUs, ...concerned } = draft;
+  const { kind, sentence, reason, fromUs, untilUs, unsent: _unsent, ...concerned } = draft;
   if (reason !== null) backlogs.extend(reason);
   const step = reason && findStep(getCauses(reason), history);
   return {
@@ -529,6 +532,7 @@ function findClientWaits(
       reason,
       clients: listWorkloadNames(together),
       messages: together.reduce((sum, wait) => sum + wait.unsent, 0),
+      unsent: texts.unsent(together),
       ...mergeSpans(together),
       ...markOutlived(together),
     })),

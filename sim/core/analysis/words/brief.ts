@@ -4,12 +4,12 @@ import type { ChainLink } from '../result/chain.ts';
 import type { ExplainedColumn } from '../result/column-cause.ts';
 import type { HeadlineKind } from '../result/headline-kind.ts';
 import type { ScorecardColumn } from '../result/scorecard-columns.ts';
-import { findExplainedEffect, type StatedEffect } from '../result/stated-effect.ts';
+import { findExplainedEffect, findLargerEffect, type StatedEffect } from '../result/stated-effect.ts';
 import { splitFirstSentence, splitHeadline } from './headline.ts';
 import { formatSeconds } from './phrases.ts';
 
 /** Any failover refuses or repeats a few messages. Up to this share and this number, they need no explanation. */
-const FEW_SHARE = 0.05;
+export const FEW_SHARE = 0.05;
 const FEW_MAX = 100;
 
 /** One length describes waits of which the shorter has this share of the longer. */
@@ -53,13 +53,15 @@ export function abridgeOtherEffects(answer: Answer): string {
   const { effects = [], service_effects: ofService = [] } = answer;
   const [worst, ...lesser] = effects;
   const { further } = splitHeadline(answer.in_short, answer);
-  const omitted = lesser.filter((each) => each !== findExplainedEffect(answer) && isCovered(each, answer));
+  const stated = new Set([findExplainedEffect(answer), findLargerEffect(effects)]);
+  const omitted = lesser.filter((each) => !stated.has(each) && isCovered(each, answer));
   // How to heal a partition is advice.
   const procedures = effects.flatMap(({ kind, sentence }) =>
     kind === 'partitioned' ? splitFirstSentence(sentence).rest : [],
   );
   const longest = Math.max(0, ...omitted.map(({ seconds = 0 }) => seconds));
-  const isLonger = longest * ALIKE_SHARE > (worst !== undefined && isWait(worst) ? worst.seconds! : 0);
+  const known = [worst, ...stated].map((each) => (each && isWait(each) ? each.seconds! : 0));
+  const isLonger = longest * ALIKE_SHARE > Math.max(...known);
   const isEndless = effects.some(({ stall, level }) => stall !== undefined && level === 'unfinished');
   const all = [
     further,
@@ -88,9 +90,11 @@ function isCovered(effect: StatedEffect, { columns = [], effects }: Answer): boo
   return isFew(column, effects) || column.cause?.in_chain === false;
 }
 
-function isNews({ kind, count, is_expected: isExpected }: ServiceEffect, { why, chain }: Answer): boolean {
+function isNews({ kind, count, is_expected: isExpected }: ServiceEffect, answer: Answer): boolean {
+  const { why, chain, in_short: said } = answer;
+  if (kind === 'paused' && mentions(said, kind)) return false;
   // "Why" names one pause, and the nodes that autoheal restarted last.
-  if (kind === 'autoheal' || (kind === 'paused' && count === 1)) return !mentions(why, kind);
+  if (kind === 'autoheal' || (kind === 'paused' && count === 1)) return !mentions(`${said} ${why}`, kind);
   if (kind === 'disconnections') return !chain?.links.some(({ fault }) => fault !== undefined);
   return isExpected !== true;
 }

@@ -17,11 +17,8 @@ export function explainDeliveryCounts(result: Pick<RunResult, 'work' | 'messages
       'A message that was nacked or never confirmed is not lost in the headline, because its publisher can tell.',
     explainDuplicates(countMessages(result, 'duplicates'), messages.duplicated),
   ].filter((sentence) => sentence !== false);
-  return sentences.length === 0
-    ? ''
-    : ['These counts are of deliveries, and those of the headline are of processing.', ...sentences].join(
-        ' ',
-      );
+  const opening = 'These counts are of deliveries, and those of the headline are of processing.';
+  return sentences.length === 0 ? '' : [opening, ...sentences].join(' ');
 }
 
 function formatSome(count: number): string {

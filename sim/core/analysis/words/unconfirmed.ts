@@ -12,25 +12,18 @@ const fates: { readonly [fate in UnconfirmedFate]: readonly [one: string, many: 
   unreachable: ['is unconfirmed in an unavailable queue', 'are unconfirmed in an unavailable queue'],
 };
 
-/** The fates that occur, the most frequent first. */
-function sortFates(metrics: UnconfirmedCounts): readonly UnconfirmedFate[] {
-  return (Object.keys(fates) as UnconfirmedFate[])
-    .filter((fate) => metrics[fate] > 0)
-    .toSorted((a, b) => metrics[b] - metrics[a]);
-}
-
 /** `59 of 600 messages were nacked and 1 was lost without a confirm`. Without `of`, the total is left out. */
 export function describeUnconfirmed(metrics: UnconfirmedCounts, of?: number): string {
-  return list(
-    sortFates(metrics).map((fate, nth) => {
-      const count = metrics[fate];
-      const first =
-        of === undefined
-          ? formatCounted(count, 'message')
-          : `${formatNumber(count)} of ${formatCounted(of, 'message')}`;
-      return `${nth === 0 ? first : formatNumber(count)} ${fates[fate][count === 1 ? 0 : 1]}`;
-    }),
-  );
+  const occurring = (Object.keys(fates) as UnconfirmedFate[])
+    .filter((fate) => metrics[fate] > 0)
+    .toSorted((a, b) => metrics[b] - metrics[a]);
+  const parts = occurring.map((fate, nth) => {
+    const count = metrics[fate];
+    const first =
+      (of === undefined ? '' : `${formatNumber(count)} of `) + formatCounted(of ?? count, 'message');
+    return `${nth === 0 ? first : formatNumber(count)} ${fates[fate][count === 1 ? 0 : 1]}`;
+  });
+  return list(parts);
 }
 
 /** The metrics of an outcome. Results of earlier releases have only the total. */

@@ -7,20 +7,13 @@ export function describeUnroutable(metrics: readonly UnroutableSummary[]): strin
   const events = metrics.filter(({ exchange }) => exchange !== '');
   const answers = metrics.filter(({ exchange }) => exchange === '');
   const exchanges = [...new Set(events.map(({ exchange }) => exchange))];
-  return [
-    ...(events.length === 0
-      ? []
-      : [
-          `${formatMessagesWere(events)} unroutable because no queue had a matching binding to ${formatNounWithNames('exchange', exchanges)}.`,
-        ]),
-    ...(answers.length === 0
-      ? []
-      : [`${formatMessagesWere(answers)} unroutable because the only recipient had already left.`]),
-  ].join(' ');
+  const unbound = `no queue had a matching binding to ${formatNounWithNames('exchange', exchanges)}`;
+  return `${describe(events, unbound)} ${describe(answers, 'the only recipient had already left')}`.trim();
 }
 
-function formatMessagesWere(metrics: readonly UnroutableSummary[]): string {
+function describe(metrics: readonly UnroutableSummary[], reason: string): string {
+  if (metrics.length === 0) return '';
   const count = metrics.reduce((sum, { messages }) => sum + messages, 0);
   const publishers = formatNounWithNames('publisher', [...new Set(metrics.map(({ workload }) => workload))]);
-  return `${formatCounted(count, 'message')} from ${publishers} ${count === 1 ? 'was' : 'were'}`;
+  return `${formatCounted(count, 'message')} from ${publishers} ${count === 1 ? 'was' : 'were'} unroutable because ${reason}.`;
 }

@@ -138,7 +138,9 @@ function formatColumn({ column, count, cause }: ExplainedColumn): string {
 }
 
 function appendSettings(sentence: string, settings: readonly ChainSetting[], brief = false): string {
-  const texts = settings.map((setting) => formatSetting(setting, brief ? sentence : ''));
+  // The sentence names the node of a client without a `via`.
+  const cited = settings.filter(({ key, file }) => key !== 'via' || file !== null);
+  const texts = cited.map((setting) => formatSetting(setting, brief ? sentence : ''));
   return texts.length === 0 ? sentence : `${sentence.slice(0, -1)} (${texts.join('; ')}).`;
 }
 

@@ -54,6 +54,7 @@ export interface JobMark {
 /** Counts jobs that leave a queue, and remembers the recent past. */
 class JobProgress {
   count = 0;
+  firstUs = -1;
   lastUs = -1;
   private readonly checkpoints: { readonly timeUs: number; readonly count: number }[] = [];
   private nextCheckpointUs = 0;
@@ -63,6 +64,7 @@ class JobProgress {
       if (this.checkpoints.push({ timeUs, count: this.count }) > CHECKPOINTS_MAX) this.checkpoints.shift();
       this.nextCheckpointUs = timeUs + CHECKPOINT_US;
     }
+    if (this.count === 0) this.firstUs = timeUs;
     this.count += jobs;
     this.lastUs = timeUs;
   }
@@ -183,6 +185,23 @@ export class JobAccounts {
   get lastProgressUs(): number {
     const all = [...this.subscriptions.values(), ...this.readerSubscriptions.values()];
     return all.reduce((lastUs, { progress }) => Math.max(lastUs, progress.lastUs), -1);
+  }
+
+  /**
+   * The mean rates per second at which the `messages` of a queue were published and processed, each from the first to
+   * the last. Null for a burst, a stream, or a queue that exchanges messages with others: two rates do not describe it.
+   */
+  measureFlow(queue: string, messages: number): readonly [published: number, processed: number] | null {
+    const own = [...this.byCopies.keys()].filter((copies) => copies.queue.name === queue);
+    if (own.length === 0 || [...this.routes].some(([from, to]) => from === queue || to.has(queue)))
+      return null;
+    const clocks = own.map(({ publisher }) => this.getPublisherJobs(publisher).clock);
+    const inUs =
+      Math.max(...clocks.map((clock) => clock.estimateUs(Infinity))) -
+      Math.min(...clocks.map((clock) => clock.estimateUs(0)));
+    const { count, firstUs, lastUs } = this.getSubscription(own[0]!.queue.nameId).progress;
+    if (Math.min(inUs, lastUs - firstUs) < CHECKPOINT_US) return null;
+    return [((messages - 1) * 1_000_000) / inUs, ((count - 1) * 1_000_000) / (lastUs - firstUs)];
   }
 
   getCopyJobs(copies: CopyAccount): CopyJobs {

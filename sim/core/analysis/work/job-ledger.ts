@@ -49,6 +49,7 @@ export interface WorkMetrics {
   readonly countUnsent: (client: string) => number;
   /** The number of messages that have a job in any of these groups. */
   readonly countMessages: (groups: readonly JobGroup[]) => number;
+  readonly measureFlow: JobAccounts['measureFlow'];
 }
 
 export interface WorkEnd {
@@ -172,6 +173,7 @@ export class JobLedger {
       },
       workCells,
       workSources: new Map(listed.map(([{ sources }, group]) => [group, sources])),
+      measureFlow: (queue, messages) => jobs.measureFlow(queue, messages),
       countUnsent: (client) => (unsent.get(client) ?? []).reduce((sum, { messages }) => sum + messages, 0),
       countMessages: (groups) => {
         const meant = new Set(groups);
