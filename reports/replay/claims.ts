@@ -9,12 +9,12 @@ export type CaptionClaim =
       readonly leaders: readonly { readonly queue: string; readonly nodes: readonly string[] }[];
       readonly replicasOn: readonly (readonly string[])[];
     }
-  /** Several nodes lead the queue, and only those in `confirming` can confirm messages; null: not stated. */
+  /** Several nodes lead the queue, and at least those in `unable` cannot confirm messages. */
   | {
       readonly kind: 'several_leaders';
       readonly queue: string;
       readonly nodes: readonly string[];
-      readonly confirming: readonly string[] | null;
+      readonly unable: readonly string[];
     }
   /** The queues have no leader, or none of their members reaches a majority. */
   | { readonly kind: 'no_leader' | 'no_majority'; readonly queues: readonly string[] }

@@ -99,32 +99,39 @@ function describeSeveralLeaders(lane: QueueLane, endUs: number): readonly Statem
   const { queue, leaders, majorities = [], cannotConfirm = [] } = lane;
   return findPeriods([...leaders, ...majorities, ...cannotConfirm], endUs, (us) => {
     const nodes = listLeadersAt(lane, us).toSorted();
-    const confirming = nodes.filter(
-      (node) => !cannotConfirm.some((span) => span.node === node && covers(span, us)),
+    const unable = nodes.filter((node) =>
+      cannotConfirm.some((span) => span.node === node && covers(span, us)),
     );
     // A leader that was removed goes on with a group of its own, of which the lane knows nothing.
     const members = majorities.find((span) => covers(span, us))?.members ?? nodes;
     const isKnown = nodes.every((node) => members.includes(node));
-    return nodes.length > 1 ? { nodes, confirming: isKnown ? confirming : null } : null;
-  }).map(({ fromUs, toUs, value: { nodes, confirming } }) => ({
+    return nodes.length > 1 ? { nodes, unable: isKnown ? unable : [] } : null;
+  }).map(({ fromUs, toUs, value: { nodes, unable } }) => ({
     fromUs,
     toUs,
-    words: formatSeveralLeaders(lane, nodes, confirming),
-    claim: { kind: 'several_leaders', queue, nodes, confirming },
-    weight: confirming?.length === nodes.length ? 8.5 : 8,
+    words: formatSeveralLeaders(lane, nodes, unable),
+    claim: { kind: 'several_leaders', queue, nodes, unable },
+    weight: lane.type === 'classic' && unable.length === 0 ? 8.5 : 8,
   }));
 }
 
+/**
+ * It never says that a leader can confirm. The lane knows only the obstacles in replication, and there are others: a
+ * node that is about to pause withholds its confirms, for example.
+ */
 function formatSeveralLeaders(
   { queue, type }: QueueLane,
   nodes: readonly string[],
-  confirming: readonly string[] | null,
+  unable: readonly string[],
 ): string {
   const each = nodes.length === 2 ? 'both' : 'all';
-  const leaders = `${list(nodes)} ${each} ${type === 'classic' ? 'lead' : 'claim to lead'} "${queue}"`;
-  if (confirming === null) return `${leaders}.`;
-  if (confirming.length === nodes.length) return `Split-brain: ${leaders}, and ${each} can confirm messages.`;
-  return `${leaders}. ${confirming.length === 0 ? 'None of them' : `Only ${list(confirming)}`} can confirm messages.`;
+  const leaders =
+    type === 'classic'
+      ? `Split-brain: ${list(nodes)} ${each} lead "${queue}"`
+      : `${list(nodes)} ${each} claim to lead "${queue}"`;
+  if (unable.length === 0) return `${leaders}.`;
+  const who = unable.length === nodes.length ? 'none of them can' : `${list(unable)} cannot`;
+  return `${leaders}, but ${who} confirm messages.`;
 }
 
 type QueueClaimKind = Extract<CaptionClaim, { queues: unknown }>['kind'];

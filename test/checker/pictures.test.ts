@@ -127,13 +127,13 @@ describe('the leader of a quorum queue is partitioned from the majority', () => 
 
   test('only the new leader can confirm', () => {
     expect(withReplay({})).toEqual([]);
-    expect(captionAt(30 * S)).toMatch(/both claim to lead "orders". Only rabbit[23] can confirm/);
+    expect(captionAt(30 * S)).toMatch(/both claim to lead "orders", but rabbit1 cannot confirm/);
     const captions = replay.captions.map(([us, words, claim]): Replay['captions'][number] =>
       claim.kind === 'several_leaders'
-        ? [us, 'Both sides confirm.', { ...claim, confirming: claim.nodes }]
+        ? [us, 'Neither side confirms.', { ...claim, unable: claim.nodes }]
         : [us, words, claim],
     );
-    expect(withReplay({ captions })).toEqual(['caption: Both sides confirm.']);
+    expect(withReplay({ captions })).toEqual(['caption: Neither side confirms.']);
     expect(checkLane({ cannotConfirm: [] })).toEqual(['chart of orders: rabbit1 can confirm']);
   });
 

@@ -40,12 +40,8 @@ function findProblem(claim: CaptionClaim, us: number, replay: Replay, truth: Tru
     case 'several_leaders': {
       const leaders = truth.leaders(claim.queue, us);
       if (!sameNames(leaders, claim.nodes)) return `the leaders are [${leaders.join(', ')}]`;
-      const { confirming } = claim;
-      if (confirming === null) return null;
-      const wrong = leaders.find(
-        (node) => truth.canConfirm(claim.queue, node, us) === !confirming.includes(node),
-      );
-      return wrong === undefined ? null : `${wrong} ${confirming.includes(wrong) ? 'cannot' : 'can'} confirm`;
+      const wrong = claim.unable.find((node) => truth.canConfirm(claim.queue, node, us) === true);
+      return wrong === undefined ? null : `${wrong} can confirm`;
     }
     case 'no_leader': {
       const led = claim.queues.find(
