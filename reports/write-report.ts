@@ -1,10 +1,9 @@
 /** Writes the report of a run, one HTML file that needs no network. Equal reports give equal bytes. */
-import type { RunReport } from '../sim/core/analysis/report-data/format/run-report.ts';
+import type { FixedRunReport, RunReport } from '../sim/core/analysis/report-data/format/run-report.ts';
 import { packRows } from './data/rows.ts';
 import { shortenNames } from './data/short-names.ts';
 import { toExperiment } from './page/experiment.ts';
 import { renderGlossary } from './page/glossary.ts';
-import { renderKeyFigures } from './page/key-metrics.ts';
 import { type Html, html } from './page/markup.ts';
 import { assemblePage } from './page/page.ts';
 import { renderPatternDefinitions } from './page/patterns.ts';
@@ -12,17 +11,16 @@ import { renderBytesBlock, renderJsonBlock, loadPackedPlayPage, loadPageScript }
 import { buildPageData } from './page-data.ts';
 import { describePicture } from './picture/picture-of-report.ts';
 import { buildReplay } from './replay/build-replay.ts';
-import { renderHtml, renderInline } from './page/render-html.ts';
+import { renderInline } from './page/render-html.ts';
 import { renderReplayBox } from './replay/box.ts';
 import { renderRiskMap, RISK_MAP_STYLE } from './risk/risk-map.ts';
-import { describeOverview } from './sections/answer.ts';
+import { OVERVIEW_STYLE, renderOverview } from './sections/answer.ts';
 import { renderReportBar } from './sections/bar.ts';
 import { renderClusterSection } from './sections/cluster.ts';
 import { renderMetrics } from './sections/metrics.ts';
 import { buildQueueTableStyle, renderQueueTable } from './sections/queue-table.ts';
-import { listRunFigures } from './sections/run-metrics.ts';
 import { renderEventsSection } from './sections/timeline.ts';
-import { renderTimelinesFigure } from './sections/timelines.ts';
+import { chartFixedRun, renderRunTimelines, RUN_TIMELINES_STYLE } from './sections/run-timelines.ts';
 import { renderMessagesSection } from './sections/messages.ts';
 import { renderScenarioSection } from './sections/scenario.ts';
 import { renderStackSection } from './sections/stack.ts';
@@ -40,16 +38,17 @@ const OTHER_VIEWS = 'charts life explorer scenario';
 export type ReportForm = 'scripted' | 'static';
 
 /** The report as the text of an HTML file (UTF-8). Rejects only if there is a defect in the program. */
-export async function renderReport(run: RunReport, form: ReportForm = 'scripted'): Promise<string> {
+export async function renderReport(run: RunReport, form: ReportForm = 'scripted', fixed?: FixedRunReport): Promise<string> {
   const { report, domain } = shortenNames(run);
   const links = { scripted: form === 'scripted' };
   const replay = buildReplay(report);
   const data = buildChartData(report);
+  const fixedRuns = typeof fixed === 'object' ? [chartFixedRun(fixed, data)] : [];
+  const omission = typeof fixed === 'string' ? fixed : null;
   const { scenario, seed, matrix, answer } = report.result;
   const figures = {
-    'key figures': renderKeyFigures(listRunFigures(report)),
     replay: renderReplayBox(replay, links.scripted),
-    timelines: renderTimelinesFigure(data, links.scripted),
+    timelines: renderRunTimelines([{ report, data }, ...fixedRuns], omission, links.scripted),
     risk: renderRiskMap(answer.variations),
     metrics: renderMetrics(report),
     queues: renderQueueTable(report.result),
@@ -59,12 +58,12 @@ export async function renderReport(run: RunReport, form: ReportForm = 'scripted'
   };
   return assemblePage(
     `${answer.label ?? answer.verdict}: ${scenario}, seed ${seed}, Watership`,
-    (figures.risk === false ? '' : RISK_MAP_STYLE) + (figures.queues === false ? '' : buildQueueTableStyle()),
+    OVERVIEW_STYLE + RUN_TIMELINES_STYLE + (figures.risk === false ? '' : RISK_MAP_STYLE) + (figures.queues === false ? '' : buildQueueTableStyle()),
     html`${renderPatternDefinitions()} ${renderReportBar(report, links, domain)}
       <main>
         <h1 class="in-short" data-views="${OTHER_VIEWS}">${renderInline(answer.what_happened)}</h1>
         <section data-views="overview">
-          ${renderHtml(describeOverview(report, links.scripted), { figures })}
+          ${renderOverview(report, links.scripted, figures)}
         </section>
         ${renderStackSection(report, data)} ${renderKeyEvents(report, links)}
         ${links.scripted && [renderEmptyView('cluster-views', 'charts'), renderEmptyView('life', 'life')]}
@@ -80,6 +79,7 @@ export async function renderReport(run: RunReport, form: ReportForm = 'scripted'
             packRows({ replay, answer, picture: describePicture(report, domain) }),
           ),
           renderJsonBlock('chart-data', packRows(data)),
+          fixedRuns.map((each) => renderJsonBlock('fixed-chart-data', packRows(each.data))),
           renderBytesBlock('flow-data', report.flow.bytes),
         ]
       }

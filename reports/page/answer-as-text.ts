@@ -12,6 +12,7 @@ export function formatAnswer(
     ...(why === '' ? [] : [`Why: ${why}`]),
     ...(advised === '' ? [] : [`Do this: ${advised}`]),
     ...(advice?.lines ?? []).map(({ place, file = place, text }) => `  ${file}: ${text}`),
+    ...(advice?.remains ?? []).map((sentence) => `Remains: ${sentence}`),
     `Simulated by Watership. Rerun: ${command}`,
   ].join('\n');
 }

@@ -1,3 +1,13 @@
+/** Without room for its columns, a table of choices lists the figures of each row below its name. */
+function listChoices(table: string, roomPx: number): string {
+  return `@container (max-width:${roomPx}px){
+${table},${table} :is(thead,tbody){display:block}${table} thead th+*,${table} td:empty{display:none}
+${table} tr{display:flex;flex-wrap:wrap;gap:0 14px}${table} tbody tr{padding-bottom:7px}
+${table} tr th{width:100%;padding-bottom:2px}${table} tr td{border:0;padding:0;text-align:left}
+${table} [data-head]::before{content:attr(data-head) " ";color:var(--muted);font-weight:400}
+}`;
+}
+
 /** The style of the first screen. Its order on a phone: sentences, picture, time, table. */
 export const FIRST_SCREEN = `
 .page-bar{max-width:1280px;margin:0 auto;padding:12px 24px 14px;display:flex;gap:0 16px;align-items:baseline;font-size:14px;color:var(--muted)}
@@ -43,8 +53,10 @@ export const FIRST_SCREEN = `
 .choices-tried th:first-child{text-align:left;padding-left:0;overflow-wrap:anywhere;min-width:7.5rem}
 .choices-tried thead th{color:var(--muted);font-size:13px;border:0;padding-top:0;padding-bottom:4px}
 .choices-tried .recommended>*{font-weight:650}
-.choices-tried td{white-space:nowrap}.choices-tried td span{font-weight:650}
-.choices-tried small{display:block;font-size:13px;font-weight:400}
+.choices-tried td{white-space:normal}.choices-tried td span{font-weight:650}
+.choices-tried .remark td{border:0;padding:0 0 7px;text-align:left;font-size:13px;color:var(--muted);overflow-wrap:anywhere}
+.scroll:has(>.is-wide){container-type:inline-size}
+${listChoices('.is-wide', 500)}${listChoices('.is-widest', 860)}
 .to-copy{display:grid;grid-template-columns:auto minmax(0,1fr);gap:4px 12px;align-items:baseline;font-size:14px;background:var(--sunken);border-radius:6px;padding:8px 8px 8px 12px;margin:10px 0 0}
 .to-copy dt{color:var(--muted)}.to-copy dd{margin:0;overflow-wrap:anywhere;display:flex;gap:12px;align-items:baseline;justify-content:space-between}
 .to-copy button{flex-shrink:0;background:var(--page);font-size:14px;padding:1px 10px}
@@ -86,7 +98,7 @@ export const FIRST_SCREEN = `
 @media (max-width:729px){h1>.rest{display:block;font-size:16px;font-weight:400;letter-spacing:0}}
 @media (max-width:520px){
 .choices-tried{font-size:13px}.choices-tried th,.choices-tried td{padding-left:6px}.choices-tried thead th{font-size:12px}
-.choices-tried th:first-child{min-width:0;overflow-wrap:break-word}.choices-tried td:last-child{white-space:normal}
+.choices-tried th:first-child{min-width:6rem}
 .to-copy{grid-template-columns:minmax(0,1fr);gap:0}.to-copy dd+dt{margin-top:6px}
 }
 @media print{.fold>summary small{font-size:inherit}.fold:not([open])>summary::before{content:""}.replay-controls,.how,#change-it,.to-copy button{display:none}}

@@ -18,6 +18,7 @@ import { renderHowCard } from './card.ts';
 import { type HtmlContent, type Html, html } from './markup.ts';
 import { markUpNames } from './mark-up-names.ts';
 import { chooseTextColour } from './palette.ts';
+import { hasLongWord } from './table.ts';
 
 export interface HtmlScope {
   /** The drawing of each figure, by its name. */
@@ -36,6 +37,8 @@ const FIRST_CLAUSE =
   /^(?:"[^"]*"|\([^()"]*\)|[^"(]){25,}?(?= (?:and|because|before|but|by|since|so|while) [^"]|(?<=[:;]) )/;
 /** A table with more columns becomes a list on a phone. */
 const PHONE_COLUMNS_MAX = 3;
+/** A table of choices with more columns also becomes a list in one half of a page. */
+const HALF_PAGE_COLUMNS_MAX = 6;
 
 export function renderHtml(blocks: readonly Block[], scope: HtmlScope = {}): Html {
   const selected = selectBlocks(blocks, 'page');
@@ -189,18 +192,18 @@ function renderEvent({ time, text, source = '', remark = '' }: TimelineBlockEven
 }
 
 function renderTable({ columns, rows, isChoice }: TableBlock, { triesChanges }: HtmlScope): Html {
-  const stacks = columns.length > PHONE_COLUMNS_MAX && columns.some(({ holds }) => holds === 'prose');
-  const renderRow = ({ cells: [first = '', ...others], role, mark, remark, set = [] }: TableRow): Html =>
+  const stacks = columns.length > PHONE_COLUMNS_MAX;
+  const renderRow = ({ cells: [first = '', ...others], role, mark, set = [] }: TableRow): Html =>
     html`<tr class="${role}">
-      <th scope="row">
+      <th scope="row" class="${hasLongWord(stripStyles(first)) && 'breaks'}">
         ${mark && renderSpan(mark)} ${renderInline(first)}
         ${triesChanges && set.length > 0 && html`<button type="button" data-set="${JSON.stringify(set)}">Try it</button>`}
-        ${isChoice && remark && html`<small>${renderInline(remark)}</small>`}
       </th>
       ${others.map((cell, nth) => {
         const { holds, heading } = columns[nth + 1]!;
+        const kind = holds === 'number' ? 'n' : hasLongWord(stripStyles(cell)) && 'breaks';
         const head = stacks && heading !== '' && html`data-head="${heading}"`;
-        return html`<td class="${holds === 'number' && 'n'}" ${head}>${renderInline(cell)}</td>`;
+        return html`<td class="${kind}" ${head}>${renderInline(cell)}</td>`;
       })}
     </tr>`;
   const renderRemark = ({ remark = '' }: TableRow): HtmlContent =>
@@ -214,8 +217,9 @@ function renderTable({ columns, rows, isChoice }: TableBlock, { triesChanges }: 
       : html`<th scope="col" class="${holds === 'number' && 'numbers'}">${heading}</th>`,
   );
   const plainClass = stacks ? 'grid stacks' : 'grid';
+  const choiceClass = ['choices-tried', stacks && ' is-wide', columns.length > HALF_PAGE_COLUMNS_MAX && ' is-widest'];
   return html`<div class="scroll" tabindex="0">
-    <table class="${isChoice ? 'choices-tried' : plainClass}">
+    <table class="${isChoice ? choiceClass : plainClass}">
       ${
         columns.some(({ heading }) => heading !== '') &&
         html`<thead>
@@ -225,7 +229,7 @@ function renderTable({ columns, rows, isChoice }: TableBlock, { triesChanges }: 
         </thead>`
       }
       <tbody>
-        ${rows.map((row) => [renderRow(row), !isChoice && renderRemark(row)])}
+        ${rows.map((row) => [renderRow(row), renderRemark(row)])}
       </tbody>
     </table>
   </div>`;

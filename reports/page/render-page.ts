@@ -27,11 +27,11 @@ const STYLE = `
 .picture>.fields{margin-top:10px;border:1px solid var(--hairline);border-radius:8px;padding:12px 16px;background:var(--sunken)}
 ul.prose{margin:0 0 .6rem;padding-left:1.2rem}ul.prose li{margin-bottom:4px}
 .grid{width:100%;font-size:15px;margin:0 0 .6rem}.grid tbody th{font-weight:400}.grid .remark{color:var(--muted);font-size:14px}.grid tr:has(+.remark),.grid tr:has(+.remark)>*{border-bottom:0}
-.grid th,.grid td{overflow-wrap:break-word}.grid .numbers{text-align:right}
+.grid .remark{overflow-wrap:anywhere}.grid .numbers{text-align:right}
 .scorecard{display:grid;grid-template-columns:repeat(3,minmax(0,1fr));gap:12px;margin:0}
 .scorecard>div{display:flex;flex-direction:column-reverse;justify-content:flex-end;background:var(--sunken);border-radius:6px;padding:10px 12px}
 .scorecard dt{font-size:14px;color:var(--muted)}.scorecard dd{margin:0;font-size:30px;font-weight:650;line-height:1.2}
-@media screen and (max-width:800px){.grid.stacks tbody th{border:0;padding:0;width:100%;font-weight:650}.grid.stacks td{white-space:normal}}
+@media screen and (max-width:800px){.grid.stacks tbody th{font-weight:650}}
 `.replaceAll('\n', '');
 
 export function renderPage(

@@ -32,6 +32,7 @@ caption{text-align:left;font-weight:650;padding:.3rem 0}
 th,td{text-align:left;padding:.22rem .9rem .22rem 0;border-bottom:1px solid var(--hairline);vertical-align:top}
 thead th{color:var(--muted);font-weight:500;font-size:.82rem}
 .n{text-align:right;white-space:nowrap}
+.breaks,#configuration :is(th,td){overflow-wrap:anywhere;min-width:5.5em}caption,.figures td a{overflow-wrap:anywhere}
 `;
 
 const HEAD = `
@@ -135,9 +136,9 @@ time{font-variant-numeric:tabular-nums;color:var(--muted);white-space:nowrap}
 .life li:last-child::after{display:none}
 .life li:last-child::before{background:var(--fate)}
 .life .place,.life .step{min-width:0}
-.siblings{min-width:0}
-.siblings td,.siblings th{white-space:nowrap}
-.siblings td+td,.siblings th+th{text-align:right}
+.siblings{min-width:0;position:relative}
+.siblings table,.siblings tbody{display:block}.siblings td:first-child{font-weight:600}.siblings tr{display:flex;flex-wrap:wrap;gap:0 .7rem;padding:.2rem 0;border-bottom:1px solid var(--hairline)}
+.siblings td{border:0;padding:0;min-width:0;white-space:normal;overflow-wrap:anywhere}
 .tall thead th{position:sticky;top:0;background:var(--surface)}
 .columns{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,33rem),1fr));gap:1rem 2.4rem;margin-top:1.2rem}
 .figures{width:100%}
@@ -159,7 +160,7 @@ tr.failed td:first-child{color:var(--unsure);font-weight:650}
 .source table{width:100%;font-size:.86rem}
 .source th,.source td{border:0;padding:0 .9rem;line-height:1.55}
 .source th{width:3.6rem;text-align:right;color:var(--muted);font-weight:400;user-select:none;border-left:4px solid transparent;font-variant-numeric:tabular-nums}
-.source td code{white-space:pre;overflow-wrap:normal}
+.source td code{white-space:pre-wrap}.source .note{white-space:normal;overflow-wrap:anywhere}
 .source b{font-weight:600}
 .source i{color:var(--muted)}
 .source tr.failed{background:var(--unsureGround)}.source tr.failed th{border-left-color:var(--unsure);color:var(--unsure);font-weight:700}
@@ -256,10 +257,10 @@ const NARROW = `
 .key{padding:5px 2px 0 8px;font-size:12px}.key svg{width:12px}
 }
 @media screen and (max-width:800px){
-.stacks{min-width:0!important}.stacks,.stacks tbody{display:block}.stacks thead{display:none}
+.stacks{min-width:0!important}.stacks,.stacks tbody,.stacks caption{display:block}.stacks tbody th{border:0;padding:0;width:100%}.stacks thead{display:none}
 .stacks tr{display:flex;flex-wrap:wrap;gap:0 .9rem;padding:.4rem .6rem;border-bottom:1px solid var(--hairline)}
 .stacks tr.missed{background:var(--unsureGround)}
-.stacks td{background:none!important;border:0;padding:0!important;width:auto!important;min-width:0;text-align:left;overflow-wrap:anywhere}
+.stacks td{background:none!important;border:0;padding:0!important;width:auto!important;min-width:0;text-align:left;overflow-wrap:anywhere;white-space:normal}
 .stacks td[data-head]::before{content:attr(data-head) " ";color:var(--muted);font-weight:400}
 .stacks td:empty{display:none}.stacks .values{display:inline}
 }
@@ -269,13 +270,12 @@ main,footer{padding:0 14px}
 .events,.events tbody,.steps,.steps tbody{display:block}.events thead,.steps thead{display:none}
 .events tbody tr,.steps tbody tr{display:flex;flex-wrap:wrap;gap:0 .7rem;padding:.3rem 0;border-bottom:1px solid var(--hairline)}
 .events td,.steps td{border:0;padding:0;overflow-wrap:anywhere;min-width:0;max-width:100%}.events td a{display:inline-block;min-height:24px}.events td code{white-space:normal}.events td:empty,.steps td:empty{display:none}
-caption{display:block}.figures td,.expectations td{overflow-wrap:anywhere}
-.siblings table,.siblings tbody{display:block}.siblings thead{display:none}.siblings tr{display:flex;flex-wrap:wrap;gap:0 .7rem;padding:.2rem 0;border-bottom:1px solid var(--hairline)}
-.siblings td{border:0;padding:0;min-width:0;white-space:normal;overflow-wrap:anywhere}
+.compact :is(th,td){font-size:12px;padding-right:6px;white-space:normal}
+:is(.events,.steps,#cluster) caption{display:block}.figures td,.expectations td{overflow-wrap:anywhere}
 #cluster table,#cluster tbody,#cluster td{display:block}#cluster thead{display:none}
 #cluster tr{display:block;padding:.3rem 0;border-bottom:1px solid var(--hairline)}
 #cluster td{display:flex;gap:.6rem;border:0;padding:0;text-align:left;white-space:normal}#cluster td[data-head]::before{content:attr(data-head);flex:0 0 7.4rem;color:var(--muted)}#cluster td span{min-width:0;overflow-wrap:anywhere}
-.source td code{white-space:pre-wrap;overflow-wrap:anywhere}.source .note{white-space:normal;overflow-wrap:anywhere}.source th,.source td{padding:0 .4rem}.source th{width:2.4rem}
+.source th,.source td{padding:0 .4rem}.source th{width:2.4rem}
 .story li{grid-template-columns:1.7rem 1fr}.story li span:last-child{grid-column:2}
 .fate>summary{grid-template-columns:auto 1fr auto}.why{grid-column:1/-1;grid-row:2}
 .life li{grid-template-columns:4.6rem 1fr;gap:0 1.5rem}.life .step{grid-column:2}.life time{grid-row:span 2}.key svg{margin-right:3px}
@@ -295,7 +295,7 @@ html:not([data-view=life]) #life,#cluster-views,html:not([data-view=life]) #mess
 h2,h3,summary{break-after:avoid}.stack,.fate,.row,.tile,.legend,tr{break-inside:avoid}
 .block:not([open]),#rules .block>:not(summary):not(.relevant){display:none}
 .in-print{display:block}
-.source td code{white-space:pre-wrap}.source tr:nth-child(n+151){display:none}
+.source tr:nth-child(n+151){display:none}
 .rule{break-inside:avoid}.sequence-box,.explorer-box{overflow:visible}.explorer-chart{max-width:100%}
 *{print-color-adjust:exact;-webkit-print-color-adjust:exact}
 }

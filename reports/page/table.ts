@@ -3,16 +3,23 @@ import { type HtmlContent, type Html, html } from './markup.ts';
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
 const TABLE_ROWS_MAX = 600;
+/** A table with more columns becomes a list on a phone. */
+const PHONE_COLUMNS_MAX = 4;
+
+/** Only such cells may break within a word. If all could, a browser would also split times and short words. */
+export function hasLongWord(cell: HtmlContent): boolean {
+  return /\S{15}/.test(html`${cell}`.text.replaceAll(/<[^>]*>|&#?\w+;/g, ''));
+}
 
 /** A row of the table. If `labelled`, each cell carries its heading, so that a phone can show the row as a list. */
 function renderRow(row: readonly HtmlContent[], head: readonly ColumnHeading[], labelled: boolean): Html {
   const cells = row.map((cell, column) => {
-    const kind = typeof cell === 'number' && 'n';
+    const kind = typeof cell === 'number' ? 'n' : hasLongWord(cell) && 'breaks';
     if (labelled)
       return html`<td class="${kind}" data-head="${getColumnName(head[column] ?? '')}">
         <span>${cell}</span>
       </td>`;
-    return kind === false ? html`<td>${cell}</td>` : html`<td class="n">${cell}</td>`;
+    return kind === false ? html`<td>${cell}</td>` : html`<td class="${kind}">${cell}</td>`;
   });
   return html`<tr>
     ${cells}
@@ -27,8 +34,9 @@ export function renderDataTable(
   labelled = false,
 ): Html {
   const shown = rows.slice(0, TABLE_ROWS_MAX);
+  const stacks = !labelled && head.length > PHONE_COLUMNS_MAX;
   return html`<div class="scroll">
-    <table>
+    <table class="${stacks ? 'stacks' : !labelled && 'compact'}">
       <caption>
         ${caption}${
           rows.length > shown.length &&
@@ -39,7 +47,7 @@ export function renderDataTable(
       </caption>
       ${renderTableHead(...head)}
       <tbody>
-        ${shown.map((row) => renderRow(row, head, labelled))}
+        ${shown.map((row) => renderRow(row, head, labelled || stacks))}
         ${
           rows.length === 0 &&
           html`<tr>

@@ -5,6 +5,7 @@ import { describeVerdict } from '../../sim/core/document/answer.ts';
 import { shortenNames } from '../data/short-names.ts';
 import { describeSetup } from '../sections/bar.ts';
 import { listRunFigures } from '../sections/run-metrics.ts';
+import { alignRuns } from '../views/align-runs.ts';
 import { buildChartData } from '../views/chart-data.ts';
 import { frameEventfulPart } from '../views/scene.ts';
 import { inlineColours } from './colours.ts';
@@ -26,6 +27,7 @@ export function describePicture(report: RunReport, domain: string): RunPictureWo
       ...listColumnLines(answer),
       ...caveats,
       advice?.sentence ? `Do this: ${advice.sentence}` : '',
+      advice?.remains?.length ? `Remains: ${advice.remains.join(' ')}` : '',
     ].filter((remark) => remark !== ''),
     provenance: `Simulated with Watership ${report.version}: ${scenario}, ${describeSetup(report, domain)}`,
   };
@@ -35,6 +37,6 @@ export function describePicture(report: RunReport, domain: string): RunPictureWo
 export function drawPictureFile(run: RunReport): string {
   const { report, domain } = shortenNames(run);
   return inlineColours(
-    drawRunPicture(frameEventfulPart(buildChartData(report)), describePicture(report, domain)),
+    drawRunPicture(frameEventfulPart(alignRuns([buildChartData(report)])[0]!), describePicture(report, domain)),
   );
 }

@@ -5,6 +5,7 @@
 import { type DecodedFlow, unpackFlow } from '../data/flow.ts';
 import { unpackRows } from '../data/rows.ts';
 import type { PageData } from '../page-data.ts';
+import { alignRuns } from '../views/align-runs.ts';
 import type { ChartData, TimeRange } from '../views/chart-data.ts';
 import { NO_FILTER } from '../views/filter.ts';
 import type { ChartScene } from '../views/scene.ts';
@@ -48,9 +49,9 @@ class ReportPage {
   private readonly chartData = unpackRows(readJson('chart-data')) as ChartData;
   private readonly clusterView = new ClusterView(this.data);
   private readonly replay = new ReplayView(unpackRows(readJson('replay-data')) as ReplayData, {
-    shown: (us) => this.charts.overview.stack.showMoment(us),
+    shown: (us) => this.charts.overview.stacks.forEach((stack) => stack.showMoment(us)),
     pinned: (us) => this.goToCharts('overview', { pinnedUs: us }),
-    getScene: (): ChartScene => this.charts.overview.stack.scene,
+    getScene: (): ChartScene => this.charts.overview.stacks[0]!.scene,
   });
   private readonly panel = new MomentPanel(
     () => this.chartData,
@@ -58,8 +59,8 @@ class ReportPage {
     () => this.goToCharts('charts', { pinnedUs: null }),
   );
   private readonly charts = {
-    overview: this.chartsIn('overview', '.opening', (us) => this.replay.preview(us)),
-    charts: this.chartsIn('charts', '#timeline', (us) => this.panel.point(us)),
+    overview: this.chartsIn('overview', '.run-timelines', alignRuns([this.chartData, ...readFixedRun()]), (us) => this.replay.preview(us)),
+    charts: this.chartsIn('charts', '#timeline', [this.chartData], (us) => this.panel.point(us)),
   };
   private lifeView: LifeView | null = null;
   private explorerView: ExplorerView | null = null;
@@ -84,17 +85,21 @@ class ReportPage {
     this.follow();
   }
 
-  private chartsIn(tab: ChartTab, selector: string, point: NonNullable<ChartStackActions['point']>) {
+  private chartsIn(tab: ChartTab, selector: string, runs: readonly ChartData[], point: NonNullable<ChartStackActions['point']>) {
     const section = document.querySelector(selector)!;
-    const stack = new ChartStack(section.querySelector('.stack')!, () => this.chartData, {
+    const boxes = section.querySelectorAll<HTMLElement>('.stack');
+    const ofWrittenRun: ChartStackActions = {
       point,
+      listMessages: (burst) => listBurstMessages(this.readFlow(), this.chartData.timelines, burst),
+    };
+    const stacks = runs.map((run, nth) => new ChartStack(boxes[nth]!, () => run, {
       choose: (us) => this.goToCharts(tab, { pinnedUs: us }),
       zoomed: (zoom) => this.goToCharts(tab, { zoom }),
-      listMessages: (burst) => listBurstMessages(this.readFlow(), this.chartData.timelines, burst),
-    });
+      ...(nth === 0 && ofWrittenRun),
+    }));
     const filters = new FilterControls(this.chartData, (filter) => this.goToCharts(tab, { filter }));
     section.querySelector('.below-stack')!.append(filters.element);
-    return { stack, filters };
+    return { stacks, filters };
   }
 
   private follow(): void {
@@ -112,6 +117,9 @@ class ReportPage {
     const section = view === null ? undefined : SECTIONS[view];
     if (view === null && anchor !== null) reveal(anchor);
     else if (section !== undefined && !isSameView) getById(section).scrollIntoView();
+    else if (this.tab === 'overview' && place.timeUs !== null)
+      document.querySelector('.caption')!.scrollIntoView({ block: 'nearest' });
+    else if (this.tab === 'overview' && place.more.size > 0) document.querySelector('.run-timelines')!.scrollIntoView();
     else if (section === undefined && place.view === null) scrollTo(0, 0);
     const left = readScrollPosition(history.state);
     if (left !== null) scrollTo(0, left);
@@ -140,14 +148,15 @@ class ReportPage {
 
   private showCharts(tab: ChartTab, place: ChartsPlace): void {
     const { pinnedUs, zoom, filter } = place;
-    const { stack, filters } = this.charts[tab];
+    const { stacks, filters } = this.charts[tab];
     this.place = place;
     this.selectRange(zoom);
     filters.show(filter);
-    stack.showFilter(filter);
-    stack.showZoom(zoom);
+    for (const stack of stacks) {
+stack.showFilter(filter);
+    stack.showZoom(zoom);}
     if (tab === 'overview') return this.replay.show(pinnedUs);
-    stack.showMoment(pinnedUs);
+    stacks[0]!.showMoment(pinnedUs);
     markKeyEvents(this.chartData, zoom);
     this.panel.pin(pinnedUs);
     this.clusterView.show(pinnedUs ?? this.clusterView.worthALookUs);
@@ -201,6 +210,12 @@ function readScrollPosition(state: unknown): number | null {
 function keepPlace(event: MouseEvent): void {
   if (event.target instanceof Element && event.target.closest('a[href^="#"]') !== null)
     history.replaceState({ scrollY }, '');
+}
+
+/** Empty if the page has only the run as written. */
+function readFixedRun(): readonly ChartData[] {
+  const id = 'fixed-chart-data';
+  return document.getElementById(id) === null ? [] : [unpackRows(readJson(id)) as ChartData];
 }
 
 function readJson(id: string): unknown {

@@ -2,52 +2,86 @@
 import { describeExpectations, describeFailure } from '../../sim/core/analysis/words/outcome-words.ts';
 import type { RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { sortNotes } from '../../sim/core/analysis/notes/note-texts.ts';
-import {
-  aside,
-  type Blocks,
-  command,
-  details,
-  figure,
-  firstScreen,
-  flatten,
-} from '../../sim/core/document/blocks.ts';
+import type { Advice } from '../../sim/core/analysis/result/answer.ts';
+import { describeAdviceInWords, describeLines, describeTable, splitCoverage } from '../../sim/core/document/answer.ts';
+import { type Blocks, command, details, figure, flatten, section, selectBlocks } from '../../sim/core/document/blocks.ts';
+import { describeRemains, tabulateComparison } from '../../sim/core/document/comparison.ts';
+import { describeDiff } from '../../sim/core/document/diff.ts';
 import type { Block } from '../../sim/core/document/document.ts';
 import {
   citeNote,
-  describeFix,
+  describeMigrations,
   describeOutcome,
   describeSidelights,
-  describeTrials,
   describeVariations,
 } from '../../sim/core/document/run-answer.ts';
 import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { describeQueueSection } from './queue-table.ts';
+import { type Html, html } from '../page/markup.ts';
+import { type HtmlScope, renderHtml } from '../page/render-html.ts';
 
 const TYPOS_MAX = 2;
 
-/** Its figures are `key figures`, `replay`, `timelines`, `risk`, `metrics`, `cluster`, `commands` and `events`. */
-export function describeOverview(report: RunReport, isScripted: boolean): readonly Block[] {
+export const OVERVIEW_STYLE = `
+.halves{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));gap:0 48px;margin-bottom:16px}
+.halves>div{grid-area:auto;min-width:0}.halves>div:empty{display:none}.halves .say>.fields:first-child{margin-top:0}
+.halves .choices-tried{margin-top:4px}.halves .choices-tried tbody :is(th,td){padding-block:4px}
+.halves .to-copy{margin-bottom:10px}.halves .part{margin:0}.halves h2{font-size:1rem}.halves .replay-part{max-width:720px}
+.fold .choices-tried{margin:0 0 10px;width:auto;min-width:min(100%,40rem)}
+`.replaceAll('\n', '');
+
+/**
+ * The answer in the order of the terminal, then the timelines, then the rest. `figures` has `replay`, `timelines`,
+ * `risk`, `metrics`, `cluster`, `commands` and `events`.
+ */
+export function renderOverview(report: RunReport, isScripted: boolean, figures: HtmlScope['figures']): Html {
+  const { answer } = report.result;
+  const render = (...blocks: readonly Blocks[]): Html => renderHtml(flatten(blocks), { figures, level: 1, isNested: true });
+  const outcome = selectBlocks(flatten(describeOutcome(report.result)), 'page');
+  const { advice } = splitCoverage(answer.do_this);
+  const comparison = tabulateComparison(answer);
+  const inWords = describeAdviceInWords(advice && comparison ? { ...advice, gain: '' } : advice);
+  const headline = render(describeFailedExpectations(report), describeTypos(report), outcome.filter(isHeadline));
+  const reasons = render(outcome.filter((block) => !isHeadline(block)), describeVariations(answer));
+  const lines = render(section('What to change', describeLines(advice?.lines), advice && describeMigrations(advice)));
+  return html`<div class="opening say">${headline}</div>
+    <div class="halves">
+      <div class="say">${reasons}</div>
+      <div class="say">${render(inWords, comparison, describeRemains(advice))}</div>
+    </div>
+    ${render(figure('timelines'))}
+    <div class="halves">
+      <div class="replay-part">${render(section('Replay of the run as written', figure('replay')))}</div>
+      <div>${lines}</div>
+    </div>
+    ${renderHtml(flatten(figure('risk'), advice && describeChange(advice), describeRest(report, isScripted)), { figures })}`;
+}
+
+/** The evidence for the advice, and the means to apply it. */
+function describeChange(advice: Advice): Blocks {
+  const { steps, worse_in: worseIn, diff, set = [] } = advice;
+  return [
+    details({ title: 'Steps of the change', summary: 'what each one gains' }, steps && steps.rows.length > 2 && describeTable(steps)),
+    details(
+      { title: 'Other failures', summary: 'in which the change does worse, or is not enough' },
+      worseIn && describeTable(worseIn),
+    ),
+    details(
+      { title: 'Apply the change', summary: diff ? 'as a diff, and as a command' : 'as a command' },
+      diff && describeDiff(diff),
+      set.length > 0 && command('Try it', advice.command),
+    ),
+  ];
+}
+
+function describeRest(report: RunReport, isScripted: boolean): Blocks {
   const { result } = report;
-  const { answer, messages, expectations } = result;
+  const { messages, expectations } = result;
   const commands = result.timeline.filter(({ event }) => event === 'operator');
   const failed = commands.filter(({ exit }) => exit !== 0).length;
   const expected = report.expectations.length === 0 ? 'no expectations' : describeExpectations(expectations);
   const counts = `${formatNumber(messages.published)} published, ${formatNumber(messages.delivered_unique)} delivered`;
-  const outcome = flatten(describeOutcome(result));
   return flatten(
-    firstScreen(
-      figure('key figures'),
-      describeFailedExpectations(report),
-      describeTypos(report),
-      outcome.filter(isHeadline),
-      figure('timelines'),
-      outcome.filter((block) => !isHeadline(block)),
-      describeVariations(answer),
-      describeFix(answer.do_this),
-      describeTrials(answer),
-      aside(figure('replay')),
-      figure('risk'),
-    ),
     describeQueueSection(result),
     describeSidelights(result),
     details({ title: 'All metrics', summary: `${counts}, ${expected}` }, figure('metrics')),

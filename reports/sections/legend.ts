@@ -72,6 +72,11 @@ export function listLeaderEntries(scenes: readonly ChartScene[]): readonly Legen
 export function listAlignedEntries(scenes: readonly ChartScene[]): readonly LegendEntry[] {
   const kinds = new Set(scenes.flatMap(({ timelines }) => timelines.cells.map(({ kind }) => kind)));
   const refusals = REFUSED_AT_PUBLISH.filter((kind) => kinds.has(kind));
+  return [...listNodeEntries(scenes), refusals.length > 0 && [colour('unconfirmed'), refusals.join(' / ')]];
+}
+
+/** The entries for the faults, the nodes and the leaders of all these runs. */
+export function listNodeEntries(scenes: readonly ChartScene[]): readonly LegendEntry[] {
   return [
     ...listClusterEntries({
       faults: scenes.flatMap(({ faults }) => faults),
@@ -79,7 +84,6 @@ export function listAlignedEntries(scenes: readonly ChartScene[]): readonly Lege
       fastForwarded: scenes.flatMap(({ fastForwarded }) => fastForwarded),
     }),
     ...listLeaderEntries(scenes),
-    refusals.length > 0 && [colour('unconfirmed'), refusals.join(' / ')],
   ];
 }
 
@@ -104,7 +108,7 @@ export function listQueueEntries({ queueLanes, depth }: ChartScene): readonly Le
 const PHASE_WORDS = { settle: 'scenario ends', drain: 'queues are drained' } as const;
 
 /** The dotted lines of the axis. The rows of messages carry their colour in their own titles. */
-export function listPhaseEntries(axis: TimeAxis): readonly string[] {
-  const names = listPhases(axis).map(({ name }) => name);
+export function listPhaseEntries(...axes: readonly TimeAxis[]): readonly string[] {
+  const names = [...new Set(axes.flatMap(listPhases).map(({ name }) => name))];
   return names.length === 0 ? [] : [names.map((name) => PHASE_WORDS[name]).join('; ')];
 }

@@ -180,14 +180,14 @@ function renderSiblingLinks(siblings: readonly MessageLife[], links: PageLinks):
 function renderSiblingsTable(course: Course, siblings: readonly MessageLife[]): Html {
   const shown = siblings.slice(0, SIBLINGS_MAX);
   return html`<div class="siblings">
-    <h3>${formatCounted(siblings.length, 'other message')} took the same path</h3>
+    <h3>${formatCounted(siblings.length, 'other message')} took the same path, at these times</h3>
     ${
       shown.length < siblings.length &&
       html`<p class="cut">Showing the first ${shown.length} of ${formatNumber(siblings.length)}.</p>`
     }
     <div class="scroll tall" tabindex="0">
       <table>
-        <thead>
+        <thead class="unseen">
           <tr>
             <th scope="col">message</th>
             ${course.steps.map(

@@ -199,7 +199,7 @@ export function renderMetrics(report: RunReport): Html {
 function renderResourcesTable({ result: { resources } }: RunReport): Html | false {
   if (resources === undefined) return false;
   return html`<div class="scroll">
-      <table>
+      <table class="stacks">
         <caption>
           Memory and disk
         </caption>
@@ -209,7 +209,7 @@ function renderResourcesTable({ result: { resources } }: RunReport): Html | fals
             ([node, ...cells]) =>
               html`<tr>
                 <th scope="row">${node}</th>
-                ${cells.map((cell) => html`<td class="n">${cell}</td>`)}
+                ${cells.map((cell, nth) => html`<td class="n" data-head="${RESOURCE_COLUMNS[nth]}">${cell}</td>`)}
               </tr>`,
           )}
         </tbody>

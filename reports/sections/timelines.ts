@@ -14,7 +14,7 @@ import { frameEventfulPart, frameWholeRun, pinWhy } from '../views/scene.ts';
 import { AXIS_HEIGHT, PLOT_WIDTH, type ChartRow, type TimeAxis, renderTimeRow } from '../views/time-row.ts';
 import { chartUsage } from '../views/usage-data.ts';
 import { buildUsageView } from '../views/usage.ts';
-import { listClusterEntries, listLeaderEntries, renderLegend, listPhaseEntries } from './legend.ts';
+import { listClusterEntries, listNodeEntries, renderLegend, listPhaseEntries } from './legend.ts';
 import type { NodeResources, ResourceSeries } from '../../sim/core/analysis/result/result.ts';
 
 const SUMMARY_LABEL = 'Faults and their impact over time';
@@ -40,19 +40,29 @@ export function renderStack(rows: readonly ChartRow[], axis: TimeAxis, label: st
   </div>`;
 }
 
-/** `scripted`: the page redraws the timelines to fit, with a `ChartStack`. */
-export function renderTimelinesFigure(data: ChartData, scripted = false): Html {
+export function renderTimelinesFigure(data: ChartData): Html {
+  return html`${renderSummaryStacks(data, false, SUMMARY_LABEL)}${renderSummaryLegend([data])}`;
+}
+
+/** `isScripted`: the page redraws the timelines to fit, with a `ChartStack`. */
+export function renderSummaryStacks(data: ChartData, isScripted: boolean, label: string): Html {
   const scene = pinWhy(frameEventfulPart(data));
-  const { endUs } = frameWholeRun(data);
-  const stacks = scripted
-    ? renderStack(buildSummaryViews(scene), scene, SUMMARY_LABEL, 'summary')
-    : SIZES.map(([size, plotPx]) =>
-        renderStack(buildSummaryViews({ ...scene, plotPx }), scene, SUMMARY_LABEL, `summary ${size}`),
-      );
-  return html`${stacks}
-    <div class="below-stack">
-      ${renderLegend([...listClusterEntries(scene), ...listLeaderEntries([scene])], listPhaseEntries(scene), scene.endUs < endUs ? `no further change until the run ends at ${formatMoment(toSeconds(data.drainFromUs ?? endUs))}` : '')}
-    </div>`;
+  if (isScripted) return renderStack(buildSummaryViews(scene), scene, label, 'summary');
+  return html`${SIZES.map(([size, plotPx]) =>
+    renderStack(buildSummaryViews({ ...scene, plotPx }), scene, label, `summary ${size}`),
+  )}`;
+}
+
+/** One legend for runs on the same axis. */
+export function renderSummaryLegend(runs: readonly ChartData[]): Html {
+  const scenes = runs.map(frameEventfulPart);
+  const ends = runs.flatMap((run, nth) => {
+    const { endUs } = frameWholeRun(run);
+    return scenes[nth]!.endUs < endUs ? [run.drainFromUs ?? endUs] : [];
+  });
+  const note =
+    ends.length === 0 ? '' : `no further change until the run ends at ${formatMoment(toSeconds(Math.max(...ends)))}`;
+  return html`<div class="below-stack">${renderLegend(listNodeEntries(scenes), listPhaseEntries(...scenes), note)}</div>`;
 }
 
 /** Spans and points in named lanes, below optional rows for faults and nodes. */

@@ -7,6 +7,7 @@ import type {
   RunReport,
   TimelineLine,
 } from '../../sim/core/analysis/report-data/format/run-report.ts';
+import { isBacklog } from '../../sim/core/analysis/result/stated-effect.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { listNodeConditions } from '../replay/node-conditions.ts';
 import { covers, findPeriods } from '../replay/periods.ts';
@@ -68,6 +69,12 @@ export interface ChartData extends Pick<RunReport, ChartedParts> {
   readonly timelinesBefore: MessageTimelines | null;
   /** The timelines of other runs on the same page, whose rows and scales this run shares. */
   readonly timelinesBeside?: readonly MessageTimelines[];
+  /** True if the answer says that consumers fell behind. */
+  readonly hasBacklog?: boolean;
+  /** The queue whose depth the summary charts, and the top of its scale. */
+  readonly backlog?: { readonly queue: string; readonly peakMessages: number };
+  /** The end of the summary's axis, if other runs share it. */
+  readonly sharedEndUs?: number;
   /** True for one row of a comparison, which has no empty lanes, and leaves the numbers to its metrics. */
   readonly isBrief?: boolean;
   /** True if the data is narrowed to one queue or client. */
@@ -85,6 +92,7 @@ const DEPTHS_MAX = 4;
 /** `before` is the run to compare with. */
 export function buildChartData(report: RunReport, before: RunReport | null = null): ChartData {
   const { nodes, endUs, settleFromUs, drainFromUs, perSecond, confirmLatency, timelines } = report;
+  const { effects = [], service_effects: ofService = [] } = report.result.answer;
   const stalls = chartStalls(report);
   const affected = new Set([
     ...timelines.cells.map(({ queue }) => queue),
@@ -104,6 +112,7 @@ export function buildChartData(report: RunReport, before: RunReport | null = nul
     queueLanes: buildQueueLanes(report.queueLanes, affected),
     queues: report.queueLanes.map(({ queue }) => queue),
     clients: report.clientLanes.map(({ name }) => name),
+    hasBacklog: effects.some(isBacklog) || ofService.some(({ kind }) => kind === 'backlog'),
     depth: selectDeepest(report.depth),
     usage: chartUsage(report.result.resources, report.resourceSeries),
     fastForwarded: (report.result.fast_forward?.periods ?? []).map(({ from, until }) => ({
@@ -152,11 +161,13 @@ function buildQueueLanes(
     .map(([first, ...others]) => ({ ...first!, alike: others.map(({ queue }) => queue) }));
 }
 
+export function findPeakDepth({ points }: DepthSeries): number {
+  return points.reduce((most, point) => Math.max(most, (point.ready ?? 0) + (point.unacknowledged ?? 0)), 0);
+}
+
 /** The few queues that grew longest. Queues with the same depth at every moment count as one. */
 function selectDeepest(all: readonly DepthSeries[]): readonly DepthSeries[] {
-  const findPeak = ({ points }: DepthSeries): number =>
-    points.reduce((most, point) => Math.max(most, (point.ready ?? 0) + (point.unacknowledged ?? 0)), 0);
-  const peaks = new Map(all.map((series) => [series, findPeak(series)]));
+  const peaks = new Map(all.map((series) => [series, findPeakDepth(series)]));
   const curves = new Map<string, DepthSeries>();
   for (const series of all.toSorted((a, b) => peaks.get(b)! - peaks.get(a)!)) {
     if (curves.size === DEPTHS_MAX) break;

@@ -23,7 +23,7 @@ function buildDepthView(scene: ChartScene, series: DepthSeries, isFirst: boolean
     (sofar, point) => Math.max(sofar, point.ready ?? 0, point.unacknowledged ?? 0),
     1,
   );
-  const scale = countScale(HEIGHT, most);
+  const scale = countScale(HEIGHT, Math.max(most, scene.backlog?.peakMessages ?? 0));
   const plotCurve = (field: 'ready' | 'unacknowledged') =>
     points.map(({ timeUs, [field]: count }) => ({
       x: toPixel(scene, timeUs),

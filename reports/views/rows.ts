@@ -20,6 +20,7 @@ export function buildSummaryViews(scene: ChartScene): readonly ChartView[] {
     buildNodesView(scene),
     ...buildUsageViews(scene, true),
     buildTrafficView(scene),
+    ...buildDepthViews({ ...scene, depth: scene.depth.filter(({ queue }) => queue === scene.backlog?.queue) }),
     ...buildMessageViews(scene),
     buildStallsView(scene),
   ].filter((view) => view !== null);

@@ -41,6 +41,8 @@ const QUIET_SHARE_MIN = 0.5;
 /** The range of the first screen: the whole run, without a long settling period in which nothing changes. */
 export function frameEventfulPart(data: ChartData): ChartScene {
   const whole = frameWholeRun(data);
+  const { sharedEndUs } = data;
+  if (sharedEndUs !== undefined) return sharedEndUs === whole.endUs ? whole : buildScene(data, 0, sharedEndUs);
   if (data.usage.some(({ isProminent }) => isProminent)) return whole;
   const { settleFromUs, drainFromUs, faults, stalls, nodeLanes, timelines } = data;
   const edges = [...faults, ...stalls, ...nodeLanes.flatMap(({ spans }) => spans)]

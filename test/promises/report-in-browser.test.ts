@@ -5,9 +5,13 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { renderReport, type ReportForm } from '../../reports/write-report.ts';
+import { TABS } from '../../reports/page/tab-names.ts';
+import { renderHtmlReport } from '../../sim/core/engine/html-report.ts';
 import { NO_CHROMIUM, launchChromium } from '../chromium.ts';
+import { barriers } from '../reports/accessible.ts';
+import { makeAdvisedRun } from '../reports/advised-run.ts';
 import { answered, follow, readFragment, Opener, SKELETON, waitForLife } from '../reports/opened.ts';
-import { HEADINGS, OVERLAPPING, SIDEWAYS } from '../reports/laid-out.ts';
+import { CLIPPED_TABLES, HEADINGS, OVERLAPPING, SIDEWAYS } from '../reports/laid-out.ts';
 import { sampleReport } from '../reports/sample.ts';
 import { UNREADABLE } from '../reports/unreadable.ts';
 import { HARMLESS, HOSTILE, largestReport, reportWithText } from '../reports/variants.ts';
@@ -113,7 +117,7 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
   test('the timelines are on the first screen, can be filtered, and each burst opens its cause and messages', async () => {
     const { page, complaints } = await opener!.open(await drawn());
     await page.setViewportSize({ width: 1440, height: 900 });
-    const time = page.locator('.opening');
+    const time = page.locator('.run-timelines');
     const { y, height } = (await time.boundingBox())!;
     expect(y + height).toBeLessThanOrEqual(900);
     const titles = async () =>
@@ -140,6 +144,8 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     ['view=cluster&t=20.5', '.side.apart >> nth=0'],
     ['messages', '#messages'],
     ['events', '#explorer'],
+    ['t=20.5', '.replay'],
+    ['from=13&to=15', '.run-timelines'],
     ['figures', '#figures'],
     ['rules', '#rules'],
   ])('the released link #%s still shows its content', async (fragment, selector) => {
@@ -340,6 +346,34 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
       const boxes: string[] = await page.evaluate(SIDEWAYS);
       expect(boxes.map((box) => `${fragment}: ${box}`)).toEqual([]);
     }
+  });
+
+  test.each([1440, 390])('no table is clipped at a width of %i pixels', async (width) => {
+    const pages = [await renderHtmlReport(makeAdvisedRun()), await drawn('long'), await drawn('usual', 'static')];
+    for (const html of pages) {
+      const { page } = await opener!.open(html, { width });
+      for (const tab of TABS) {
+        await follow(page, tab);
+        expect(await page.evaluate(CLIPPED_TABLES)).toEqual([]);
+      }
+      await page.context().close();
+    }
+  });
+
+  test('the run as written and the fixed run follow the answer, and zoom together', async () => {
+    const { page, complaints } = await opener!.open(await renderHtmlReport(makeAdvisedRun()));
+    expect(await page.locator('.say > dl > dt').allTextContents()).toEqual(
+      expect.arrayContaining(['Why', 'Do this', 'Remains']),
+    );
+    const [written, fixed] = await page.locator('.charted-run .stack').all();
+    expect((await page.locator('table:visible').boundingBox())!.y).toBeLessThan((await written!.boundingBox())!.y);
+    expect(await barriers(page)).toEqual([]);
+    await fixed!.press('+');
+    const ticks = await written!.locator('.row-faults .role-axis-label text').allTextContents();
+    expect(ticks[0]).not.toBe('0:00');
+    expect(await fixed!.locator('.row-faults .role-axis-label text').allTextContents()).toEqual(ticks);
+    expect(complaints).toEqual([]);
+    await page.context().close();
   });
 
   test('words in the charts do not overlap', async () => {

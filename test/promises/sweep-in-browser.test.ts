@@ -9,6 +9,7 @@ import { fileWith } from '../app/cli/captured.ts';
 import { barriers } from '../reports/accessible.ts';
 import { renderSweep } from '../reports/pages.ts';
 import { NO_CHROMIUM, launchChromium } from '../chromium.ts';
+import { CLIPPED_TABLES } from '../reports/laid-out.ts';
 import { Opener } from '../reports/opened.ts';
 import { keepsStill } from '../reports/still-page.ts';
 import { sampleSweep } from '../reports/sweep-sample.ts';
@@ -45,7 +46,7 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
   keepsStill(opener, draw);
 
   test.each([1440, 768, 390])(
-    'the page of a sweep shows each chart in full, %i pixels wide',
+    'the page of a sweep shows each chart and table in full, %i pixels wide',
     async (width) => {
       const page = await openCharts();
       await page.setViewportSize({ width, height: 800 });
@@ -56,6 +57,7 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
         const box = await chart.boundingBox();
         expect(box!.x + box!.width).toBeLessThanOrEqual(width);
       }
+      expect(await page.evaluate(CLIPPED_TABLES)).toEqual([]);
     },
   );
 
@@ -73,9 +75,24 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
     await page.locator('.configuration .stack').first().press('+');
     const labels = page.locator('.shared-axis .role-axis-label text');
     expect(await labels.first().textContent()).not.toBe('0:00');
+    for (const width of [390, 1440]) {
+      await page.setViewportSize({ width, height: 800 });
+      expect(await page.evaluate(CLIPPED_TABLES)).toEqual([]);
+    }
     await page.locator('.open-run').last().click();
     await page.locator('.choices [aria-pressed=true]', { hasText: 'autoheal' }).waitFor();
     expect(complaints).toEqual([]);
+    await page.context().close();
+  });
+
+  test('the page of many seeds clips no table', async () => {
+    const file = fileWith('seeds.yaml', STRATEGIES.replace(/^matrix.*/m, ''));
+    const result = await runScenarios('seeds', { files: [file], seeds: 2, remedies: false }, { jobs: 1 });
+    const { page } = await opener!.open((await result.report({ jobs: 1, form: 'static' }))!);
+    for (const width of [390, 1440]) {
+      await page.setViewportSize({ width, height: 800 });
+      expect(await page.evaluate(CLIPPED_TABLES)).toEqual([]);
+    }
     await page.context().close();
   });
 

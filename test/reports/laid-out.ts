@@ -18,3 +18,12 @@ export const OVERLAPPING = `[...document.querySelectorAll('.plot svg')].flatMap(
 /** The levels of the visible headings, in order. */
 export const HEADINGS = `[...document.querySelectorAll('h1,h2,h3,h4,h5,h6')]
   .filter((heading) => heading.checkVisibility()).map((heading) => Number(heading.tagName[1]))`;
+
+/** Opens every folded part, and lists the tables that are wider than their box or than the window. */
+export const CLIPPED_TABLES = `(() => {
+  for (const details of document.querySelectorAll('details')) details.open = true;
+  return [...document.querySelectorAll('table')]
+    .filter((table) => table.checkVisibility() && table.getBoundingClientRect().left + table.scrollWidth
+      > Math.min(innerWidth, table.parentElement.getBoundingClientRect().right) + 1)
+    .map((table) => table.textContent.replace(/\\s+/g, ' ').slice(0, 80));
+})()`;

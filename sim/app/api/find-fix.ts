@@ -1,5 +1,7 @@
 /** The search for a fix as `watership run` makes it, with the rules of `audit` in its gate. */
 import type { ScenarioRun } from '../../core/engine/scenario-run.ts';
+import { simulate } from '../../core/engine/simulate.ts';
+import { offerFixedRun } from '../../core/features/run/fixed-run.ts';
 import { listCriticalFindings } from '../../tools/review/rules/critical-findings.ts';
 import { addRemedies, type RemedyOptions } from '../../core/fixes/with-remedies.ts';
 import type { Scenario } from '../../core/scenario/model.ts';
@@ -10,5 +12,6 @@ import type { Scenario } from '../../core/scenario/model.ts';
  * failures (`do_this.safety`). A run in which every message was processed without a long wait is returned unchanged.
  */
 export function findFix(scenario: Scenario, run: ScenarioRun, options: RemedyOptions = {}): ScenarioRun {
-  return addRemedies(scenario, run, { listFindings: listCriticalFindings, ...options });
+  const advised = addRemedies(scenario, run, { listFindings: listCriticalFindings, ...options });
+  return offerFixedRun(scenario, advised, simulate);
 }

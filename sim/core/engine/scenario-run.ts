@@ -6,7 +6,7 @@ import type { ResourceSeries } from '../../model/world/records/resource-metrics.
 import type { Judgement } from '../analysis/expectations/expectations.ts';
 import type { ClientOutage, MessageFigures, RunResult } from '../analysis/result/result.ts';
 import type { DescribedCause } from '../analysis/explain/cause-list.ts';
-import type { RunReport, StoryStep } from '../analysis/report-data/format/run-report.ts';
+import type { FixedRunReport, RunReport, StoryStep } from '../analysis/report-data/format/run-report.ts';
 
 export interface SimulateOptions {
   /** Seed, a safe integer; the scenario's own seed if absent. */
@@ -78,6 +78,8 @@ export interface ScenarioRun {
    * run. If the steps of messages were too many to keep, the seed is run a second time, which `onProgress` follows.
    */
   readonly report: ((replayCommand: string, onProgress?: (timeUs: number) => void) => RunReport) | null;
+  /** Runs the same seed with the advised change, for the page. Absent without `report`, or without such a change. */
+  readonly reportFixed?: (onProgress?: (timeUs: number) => void) => FixedRunReport;
 }
 
 /** Run of this process, with its history. The history stays here: it cannot be sent to another process. */

@@ -175,7 +175,7 @@ function runPage(
     const { renderReport } = await import('../../../../reports/write-report.ts');
     const onProgress = trackProgress('Writing the report', scenario, run.result.seed);
     onProgress(0);
-    return interruptibly(() => renderReport(run.report!(command, onProgress), form));
+    return interruptibly(() => renderReport(run.report!(command, onProgress), form, run.reportFixed?.(onProgress)));
   }, options);
 }
 

@@ -17,6 +17,7 @@ export async function addFix(
   const simulate = await engine.load();
   // Loaded on demand, because sweeps and passing tests do not need it.
   const { addRemediesInSteps } = await import('../../fixes/with-remedies.ts');
+  const { offerFixedRun } = await import('./fixed-run.ts');
   const listFindings = hasMoreToTry(scenario, run) ? await loadFindingLister?.() : undefined;
   const { seed } = run.result;
   const { allowUnmodelled = false } = scenario.source;
@@ -41,6 +42,6 @@ export async function addFix(
   });
   for (;;) {
     const { done, value } = await interruptibly(() => steps.next());
-    if (done === true) return value;
+    if (done === true) return offerFixedRun(scenario, value, simulate);
   }
 }

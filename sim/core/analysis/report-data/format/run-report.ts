@@ -470,5 +470,8 @@ export interface RunReport {
   readonly version: string;
 }
 
+/** The report of the same seed with the advised change, or the reason why that run was not made. */
+export type FixedRunReport = RunReport | 'too_large' | 'invalid';
+
 // The library released these types under the names on the left. The rest of the code uses the ones on the right.
 export type { StoryLine as TimelineLine, StoryStep as TimelineStep };

@@ -1,0 +1,37 @@
+/** The run with the advised change and the same seed, which a report draws below the run as written. */
+import { parse } from 'yaml';
+import type { ScenarioRun, SeededRunOptions } from '../../experiments/engine-types.ts';
+import { tryIfValid } from '../../fixes/change.ts';
+import { reread } from '../../fixes/reread.ts';
+import type { FieldValue, Scenario } from '../../scenario/model.ts';
+import { parseOverride } from '../../scenario/settings/overrides.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
+
+/** Repeating a larger run would delay the report by more than a few seconds. */
+const EVENTS_MAX = 2_000_000;
+
+/** Adds `reportFixed` to a run that has a report and a tested change. Nothing runs until that is called. */
+export function offerFixedRun(scenario: Scenario, run: ScenarioRun, simulate: (scenario: Scenario, options: SeededRunOptions) => ScenarioRun): ScenarioRun {
+  const { seed, answer, fast_forward: fastForward } = run.result;
+  const { set = [] } = answer.do_this ?? {};
+  if (run.report === null || set.length === 0) return run;
+  return {
+    ...run,
+    reportFixed: (onProgress) => {
+      if (run.events > EVENTS_MAX) return 'too_large';
+      const changes = set
+        .map(parseOverride)
+        .map(([path, text]) => ({ path, value: text === UNSET ? UNSET : (parse(text) as FieldValue) }));
+      const options = {
+        seed,
+        forReport: true,
+        isSketch: true,
+        isChanged: true,
+        ...(fastForward !== undefined && { fastForward: true }),
+        ...(onProgress && { onProgress }),
+      };
+      // The search may have tested the change on a few representative queues only.
+      return tryIfValid(() => simulate(reread(scenario, changes), options).report!('')) ?? 'invalid';
+    },
+  };
+}
