@@ -38,7 +38,11 @@ const OTHER_VIEWS = 'charts life explorer scenario';
 export type ReportForm = 'scripted' | 'static';
 
 /** The report as the text of an HTML file (UTF-8). Rejects only if there is a defect in the program. */
-export async function renderReport(run: RunReport, form: ReportForm = 'scripted', fixed?: FixedRunReport): Promise<string> {
+export async function renderReport(
+  run: RunReport,
+  form: ReportForm = 'scripted',
+  fixed?: FixedRunReport,
+): Promise<string> {
   const { report, domain } = shortenNames(run);
   const links = { scripted: form === 'scripted' };
   const replay = buildReplay(report);
@@ -62,9 +66,7 @@ export async function renderReport(run: RunReport, form: ReportForm = 'scripted'
     html`${renderPatternDefinitions()} ${renderReportBar(report, links, domain)}
       <main>
         <h1 class="in-short" data-views="${OTHER_VIEWS}">${renderInline(answer.what_happened)}</h1>
-        <section data-views="overview">
-          ${renderOverview(report, links.scripted, figures)}
-        </section>
+        <section data-views="overview">${renderOverview(report, links.scripted, figures)}</section>
         ${renderStackSection(report, data)} ${renderKeyEvents(report, links)}
         ${links.scripted && [renderEmptyView('cluster-views', 'charts'), renderEmptyView('life', 'life')]}
         ${renderMessagesSection(report, links)} ${links.scripted && renderEmptyView('explorer', 'explorer')}

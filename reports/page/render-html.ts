@@ -217,7 +217,11 @@ function renderTable({ columns, rows, isChoice }: TableBlock, { triesChanges }: 
       : html`<th scope="col" class="${holds === 'number' && 'numbers'}">${heading}</th>`,
   );
   const plainClass = stacks ? 'grid stacks' : 'grid';
-  const choiceClass = ['choices-tried', stacks && ' is-wide', columns.length > HALF_PAGE_COLUMNS_MAX && ' is-widest'];
+  const choiceClass = [
+    'choices-tried',
+    stacks && ' is-wide',
+    columns.length > HALF_PAGE_COLUMNS_MAX && ' is-widest',
+  ];
   return html`<div class="scroll" tabindex="0">
     <table class="${isChoice ? choiceClass : plainClass}">
       ${

@@ -32,7 +32,7 @@ caption{text-align:left;font-weight:650;padding:.3rem 0}
 th,td{text-align:left;padding:.22rem .9rem .22rem 0;border-bottom:1px solid var(--hairline);vertical-align:top}
 thead th{color:var(--muted);font-weight:500;font-size:.82rem}
 .n{text-align:right;white-space:nowrap}
-.breaks,#configuration :is(th,td){overflow-wrap:anywhere;min-width:5.5em}caption,.figures td a{overflow-wrap:anywhere}
+.breaks,.expectations td:nth-child(n+2):not(:last-child),#configuration :is(th,td){overflow-wrap:anywhere;min-width:5.5em}caption,.figures td a{overflow-wrap:anywhere}
 `;
 
 const HEAD = `
@@ -269,7 +269,7 @@ main,footer{padding:0 14px}
 .row-queues .lane-heading{max-width:calc(100vw - 50px);direction:rtl}
 .events,.events tbody,.steps,.steps tbody{display:block}.events thead,.steps thead{display:none}
 .events tbody tr,.steps tbody tr{display:flex;flex-wrap:wrap;gap:0 .7rem;padding:.3rem 0;border-bottom:1px solid var(--hairline)}
-.events td,.steps td{border:0;padding:0;overflow-wrap:anywhere;min-width:0;max-width:100%}.events td a{display:inline-block;min-height:24px}.events td code{white-space:normal}.events td:empty,.steps td:empty{display:none}
+.events td,.steps td{border:0;padding:0;overflow-wrap:anywhere;min-width:0;max-width:100%}.events td a{display:inline-block;min-height:24px}.events td code,.steps td:last-child code{white-space:normal}.events td:empty,.steps td:empty{display:none}
 .compact :is(th,td){font-size:12px;padding-right:6px;white-space:normal}
 :is(.events,.steps,#cluster) caption{display:block}.figures td,.expectations td{overflow-wrap:anywhere}
 #cluster table,#cluster tbody,#cluster td{display:block}#cluster thead{display:none}

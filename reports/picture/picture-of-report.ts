@@ -37,6 +37,9 @@ export function describePicture(report: RunReport, domain: string): RunPictureWo
 export function drawPictureFile(run: RunReport): string {
   const { report, domain } = shortenNames(run);
   return inlineColours(
-    drawRunPicture(frameEventfulPart(alignRuns([buildChartData(report)])[0]!), describePicture(report, domain)),
+    drawRunPicture(
+      frameEventfulPart(alignRuns([buildChartData(report)])[0]!),
+      describePicture(report, domain),
+    ),
   );
 }

@@ -59,7 +59,12 @@ class ReportPage {
     () => this.goToCharts('charts', { pinnedUs: null }),
   );
   private readonly charts = {
-    overview: this.chartsIn('overview', '.run-timelines', alignRuns([this.chartData, ...readFixedRun()]), (us) => this.replay.preview(us)),
+    overview: this.chartsIn(
+      'overview',
+      '.run-timelines',
+      alignRuns([this.chartData, ...readFixedRun()]),
+      (us) => this.replay.preview(us),
+    ),
     charts: this.chartsIn('charts', '#timeline', [this.chartData], (us) => this.panel.point(us)),
   };
   private lifeView: LifeView | null = null;
@@ -85,18 +90,26 @@ class ReportPage {
     this.follow();
   }
 
-  private chartsIn(tab: ChartTab, selector: string, runs: readonly ChartData[], point: NonNullable<ChartStackActions['point']>) {
+  private chartsIn(
+    tab: ChartTab,
+    selector: string,
+    runs: readonly ChartData[],
+    point: NonNullable<ChartStackActions['point']>,
+  ) {
     const section = document.querySelector(selector)!;
     const boxes = section.querySelectorAll<HTMLElement>('.stack');
     const ofWrittenRun: ChartStackActions = {
       point,
       listMessages: (burst) => listBurstMessages(this.readFlow(), this.chartData.timelines, burst),
     };
-    const stacks = runs.map((run, nth) => new ChartStack(boxes[nth]!, () => run, {
-      choose: (us) => this.goToCharts(tab, { pinnedUs: us }),
-      zoomed: (zoom) => this.goToCharts(tab, { zoom }),
-      ...(nth === 0 && ofWrittenRun),
-    }));
+    const stacks = runs.map(
+      (run, nth) =>
+        new ChartStack(boxes[nth]!, () => run, {
+          choose: (us) => this.goToCharts(tab, { pinnedUs: us }),
+          zoomed: (zoom) => this.goToCharts(tab, { zoom }),
+          ...(nth === 0 && ofWrittenRun),
+        }),
+    );
     const filters = new FilterControls(this.chartData, (filter) => this.goToCharts(tab, { filter }));
     section.querySelector('.below-stack')!.append(filters.element);
     return { stacks, filters };
@@ -119,7 +132,8 @@ class ReportPage {
     else if (section !== undefined && !isSameView) getById(section).scrollIntoView();
     else if (this.tab === 'overview' && place.timeUs !== null)
       document.querySelector('.caption')!.scrollIntoView({ block: 'nearest' });
-    else if (this.tab === 'overview' && place.more.size > 0) document.querySelector('.run-timelines')!.scrollIntoView();
+    else if (this.tab === 'overview' && place.more.size > 0)
+      document.querySelector('.run-timelines')!.scrollIntoView();
     else if (section === undefined && place.view === null) scrollTo(0, 0);
     const left = readScrollPosition(history.state);
     if (left !== null) scrollTo(0, left);
@@ -153,8 +167,9 @@ class ReportPage {
     this.selectRange(zoom);
     filters.show(filter);
     for (const stack of stacks) {
-stack.showFilter(filter);
-    stack.showZoom(zoom);}
+      stack.showFilter(filter);
+      stack.showZoom(zoom);
+    }
     if (tab === 'overview') return this.replay.show(pinnedUs);
     stacks[0]!.showMoment(pinnedUs);
     markKeyEvents(this.chartData, zoom);

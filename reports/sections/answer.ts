@@ -3,8 +3,21 @@ import { describeExpectations, describeFailure } from '../../sim/core/analysis/w
 import type { RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { sortNotes } from '../../sim/core/analysis/notes/note-texts.ts';
 import type { Advice } from '../../sim/core/analysis/result/answer.ts';
-import { describeAdviceInWords, describeLines, describeTable, splitCoverage } from '../../sim/core/document/answer.ts';
-import { type Blocks, command, details, figure, flatten, section, selectBlocks } from '../../sim/core/document/blocks.ts';
+import {
+  describeAdviceInWords,
+  describeLines,
+  describeTable,
+  splitCoverage,
+} from '../../sim/core/document/answer.ts';
+import {
+  type Blocks,
+  command,
+  details,
+  figure,
+  flatten,
+  section,
+  selectBlocks,
+} from '../../sim/core/document/blocks.ts';
 import { describeRemains, tabulateComparison } from '../../sim/core/document/comparison.ts';
 import { describeDiff } from '../../sim/core/document/diff.ts';
 import type { Block } from '../../sim/core/document/document.ts';
@@ -36,14 +49,24 @@ export const OVERVIEW_STYLE = `
  */
 export function renderOverview(report: RunReport, isScripted: boolean, figures: HtmlScope['figures']): Html {
   const { answer } = report.result;
-  const render = (...blocks: readonly Blocks[]): Html => renderHtml(flatten(blocks), { figures, level: 1, isNested: true });
+  const render = (...blocks: readonly Blocks[]): Html =>
+    renderHtml(flatten(blocks), { figures, level: 1, isNested: true });
   const outcome = selectBlocks(flatten(describeOutcome(report.result)), 'page');
   const { advice } = splitCoverage(answer.do_this);
   const comparison = tabulateComparison(answer);
   const inWords = describeAdviceInWords(advice && comparison ? { ...advice, gain: '' } : advice);
-  const headline = render(describeFailedExpectations(report), describeTypos(report), outcome.filter(isHeadline));
-  const reasons = render(outcome.filter((block) => !isHeadline(block)), describeVariations(answer));
-  const lines = render(section('What to change', describeLines(advice?.lines), advice && describeMigrations(advice)));
+  const headline = render(
+    describeFailedExpectations(report),
+    describeTypos(report),
+    outcome.filter(isHeadline),
+  );
+  const reasons = render(
+    outcome.filter((block) => !isHeadline(block)),
+    describeVariations(answer),
+  );
+  const lines = render(
+    section('What to change', describeLines(advice?.lines), advice && describeMigrations(advice)),
+  );
   return html`<div class="opening say">${headline}</div>
     <div class="halves">
       <div class="say">${reasons}</div>
@@ -61,7 +84,10 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
 function describeChange(advice: Advice): Blocks {
   const { steps, worse_in: worseIn, diff, set = [] } = advice;
   return [
-    details({ title: 'Steps of the change', summary: 'what each one gains' }, steps && steps.rows.length > 2 && describeTable(steps)),
+    details(
+      { title: 'Steps of the change', summary: 'what each one gains' },
+      steps && steps.rows.length > 2 && describeTable(steps),
+    ),
     details(
       { title: 'Other failures', summary: 'in which the change does worse, or is not enough' },
       worseIn && describeTable(worseIn),

@@ -58,7 +58,9 @@ export function renderRunTimelines(
       return html`<div class="charted-run">
         <div class="run-head">
           <div>
-            <h2>${titles[nth]} <small>${nth === 0 ? `seed ${seed}` : 'the same seed, with the change'}</small></h2>
+            <h2>
+              ${titles[nth]} <small>${nth === 0 ? `seed ${seed}` : 'the same seed, with the change'}</small>
+            </h2>
             ${nth > 0 && html`<p>${renderInline(describeVerdict(answer).headline ?? '')}</p>`}
           </div>
           ${renderKeyFigures(listRunFigures(report))}

@@ -61,8 +61,12 @@ export function renderSummaryLegend(runs: readonly ChartData[]): Html {
     return scenes[nth]!.endUs < endUs ? [run.drainFromUs ?? endUs] : [];
   });
   const note =
-    ends.length === 0 ? '' : `no further change until the run ends at ${formatMoment(toSeconds(Math.max(...ends)))}`;
-  return html`<div class="below-stack">${renderLegend(listNodeEntries(scenes), listPhaseEntries(...scenes), note)}</div>`;
+    ends.length === 0
+      ? ''
+      : `no further change until the run ends at ${formatMoment(toSeconds(Math.max(...ends)))}`;
+  return html`<div class="below-stack">
+    ${renderLegend(listNodeEntries(scenes), listPhaseEntries(...scenes), note)}
+  </div>`;
 }
 
 /** Spans and points in named lanes, below optional rows for faults and nodes. */

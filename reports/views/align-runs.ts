@@ -10,7 +10,9 @@ export function alignRuns(runs: readonly ChartData[]): readonly ChartData[] {
   return runs.map((run) => {
     const others = runs.filter((other) => other !== run);
     const usage = run.usage.map((own) => {
-      const beside = others.flatMap((other) => other.usage).filter(({ resource }) => resource === own.resource);
+      const beside = others
+        .flatMap((other) => other.usage)
+        .filter(({ resource }) => resource === own.resource);
       return { ...own, beside, isProminent: [own, ...beside].some(({ isProminent }) => isProminent) };
     });
     const timelinesBeside = others.map(({ timelines }) => timelines);

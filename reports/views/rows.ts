@@ -20,7 +20,10 @@ export function buildSummaryViews(scene: ChartScene): readonly ChartView[] {
     buildNodesView(scene),
     ...buildUsageViews(scene, true),
     buildTrafficView(scene),
-    ...buildDepthViews({ ...scene, depth: scene.depth.filter(({ queue }) => queue === scene.backlog?.queue) }),
+    ...buildDepthViews({
+      ...scene,
+      depth: scene.depth.filter(({ queue }) => queue === scene.backlog?.queue),
+    }),
     ...buildMessageViews(scene),
     buildStallsView(scene),
   ].filter((view) => view !== null);

@@ -42,7 +42,8 @@ const QUIET_SHARE_MIN = 0.5;
 export function frameEventfulPart(data: ChartData): ChartScene {
   const whole = frameWholeRun(data);
   const { sharedEndUs } = data;
-  if (sharedEndUs !== undefined) return sharedEndUs === whole.endUs ? whole : buildScene(data, 0, sharedEndUs);
+  if (sharedEndUs !== undefined)
+    return sharedEndUs === whole.endUs ? whole : buildScene(data, 0, sharedEndUs);
   if (data.usage.some(({ isProminent }) => isProminent)) return whole;
   const { settleFromUs, drainFromUs, faults, stalls, nodeLanes, timelines } = data;
   const edges = [...faults, ...stalls, ...nodeLanes.flatMap(({ spans }) => spans)]

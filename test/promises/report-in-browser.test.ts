@@ -349,7 +349,11 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
   });
 
   test.each([1440, 390])('no table is clipped at a width of %i pixels', async (width) => {
-    const pages = [await renderHtmlReport(makeAdvisedRun()), await drawn('long'), await drawn('usual', 'static')];
+    const pages = [
+      await renderHtmlReport(makeAdvisedRun()),
+      await drawn('long'),
+      await drawn('usual', 'static'),
+    ];
     for (const html of pages) {
       const { page } = await opener!.open(html, { width });
       for (const tab of TABS) {
@@ -366,7 +370,9 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
       expect.arrayContaining(['Why', 'Do this', 'Remains']),
     );
     const [written, fixed] = await page.locator('.charted-run .stack').all();
-    expect((await page.locator('table:visible').boundingBox())!.y).toBeLessThan((await written!.boundingBox())!.y);
+    expect((await page.locator('table:visible').boundingBox())!.y).toBeLessThan(
+      (await written!.boundingBox())!.y,
+    );
     expect(await barriers(page)).toEqual([]);
     await fixed!.press('+');
     const ticks = await written!.locator('.row-faults .role-axis-label text').allTextContents();

@@ -32,7 +32,11 @@ function buildWidestTable(...names: readonly string[]): AnswerTable {
 }
 
 /** `events` replaces the size of the run. */
-export function makeAdvisedRun({ text = TRANSIENT, set = ['queues.orders.durable=true'], events = 0 } = {}): ScenarioRun {
+export function makeAdvisedRun({
+  text = TRANSIENT,
+  set = ['queues.orders.durable=true'],
+  events = 0,
+} = {}): ScenarioRun {
   const scenario = loadText('advised.yaml', text)[0]!;
   const run = simulate(scenario, { seed: 7, forReport: true });
   const advice: Advice = {
@@ -47,5 +51,9 @@ export function makeAdvisedRun({ text = TRANSIENT, set = ['queues.orders.durable
     remains: ['A lost disk still loses messages.'],
   };
   const result = { ...run.result, answer: { ...run.result.answer, do_this: advice } };
-  return offerFixedRun(scenario, { ...run, result, events, report: (command) => ({ ...run.report!(command), result }) }, simulate);
+  return offerFixedRun(
+    scenario,
+    { ...run, result, events, report: (command) => ({ ...run.report!(command), result }) },
+    simulate,
+  );
 }

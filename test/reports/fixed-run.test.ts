@@ -3,8 +3,10 @@ import { expect, test } from 'vitest';
 import { renderHtmlReport } from '../../sim/core/engine/html-report.ts';
 import { makeAdvisedRun, TRANSIENT } from './advised-run.ts';
 
-const render = (...given: Parameters<typeof makeAdvisedRun>) => renderHtmlReport(makeAdvisedRun(...given), '', 'static');
-const readNumbers = (page: string, pattern: RegExp) => [...page.matchAll(pattern)].map(([, text]) => Number(text));
+const render = (...given: Parameters<typeof makeAdvisedRun>) =>
+  renderHtmlReport(makeAdvisedRun(...given), '', 'static');
+const readNumbers = (page: string, pattern: RegExp) =>
+  [...page.matchAll(pattern)].map(([, text]) => Number(text));
 const LOST = /<dt>Lost<\/dt>\s*<dd class="value">(\d+)/g;
 const AXIS_END = /class="stack summary when-desktop"[^>]*data-to="(\d+)"/g;
 
@@ -32,8 +34,12 @@ workloads:
   - { name: shop, publish: { routing_key: orders, rate: 5/s, stop: 60s, confirms: true } }
   - { name: worker, consume: { queue: orders, prefetch: 1, processing_time: 1s } }
 `;
-  const [, ...runs] = (await render({ text, set: ['workloads.worker.count=6'] })).split('class="charted-run"');
-  const [written, fixed] = runs.map((part) => readNumbers(part, /Messages in orders over time, up to (\d+)/g)[0]);
+  const [, ...runs] = (await render({ text, set: ['workloads.worker.count=6'] })).split(
+    'class="charted-run"',
+  );
+  const [written, fixed] = runs.map(
+    (part) => readNumbers(part, /Messages in orders over time, up to (\d+)/g)[0],
+  );
   expect(written).toBeGreaterThan(200);
   expect(fixed).toBeLessThan(10);
 });

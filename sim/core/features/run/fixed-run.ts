@@ -11,7 +11,11 @@ import { UNSET } from '../../scenario/settings/setting.ts';
 const EVENTS_MAX = 2_000_000;
 
 /** Adds `reportFixed` to a run that has a report and a tested change. Nothing runs until that is called. */
-export function offerFixedRun(scenario: Scenario, run: ScenarioRun, simulate: (scenario: Scenario, options: SeededRunOptions) => ScenarioRun): ScenarioRun {
+export function offerFixedRun(
+  scenario: Scenario,
+  run: ScenarioRun,
+  simulate: (scenario: Scenario, options: SeededRunOptions) => ScenarioRun,
+): ScenarioRun {
   const { seed, answer, fast_forward: fastForward } = run.result;
   const { set = [] } = answer.do_this ?? {};
   if (run.report === null || set.length === 0) return run;

@@ -175,7 +175,9 @@ function runPage(
     const { renderReport } = await import('../../../../reports/write-report.ts');
     const onProgress = trackProgress('Writing the report', scenario, run.result.seed);
     onProgress(0);
-    return interruptibly(() => renderReport(run.report!(command, onProgress), form, run.reportFixed?.(onProgress)));
+    return interruptibly(() =>
+      renderReport(run.report!(command, onProgress), form, run.reportFixed?.(onProgress)),
+    );
   }, options);
 }
 
