@@ -152,7 +152,7 @@ time{font-variant-numeric:tabular-nums;color:var(--muted);white-space:nowrap}
 .expectations .failed td{background:var(--unsureGround)}
 tr.failed td:first-child{color:var(--unsure);font-weight:650}
 #cluster .scroll+.scroll{margin-top:1rem}
-#cluster table,.events{width:100%}.events td code{white-space:nowrap}#commands h3{margin:.82rem .9rem .2rem}
+#cluster table,.events{width:100%}:where(.events,.steps,.found) td{overflow-wrap:anywhere}:where(.events,.steps) td:where(:not(.n,:empty)){min-width:8em}#commands h3{margin:.82rem .9rem .2rem}
 .state:not(.state-running){font-weight:650;color:var(--page);background:var(--fault);border-radius:4px;padding:0 .4em}
 .pair{margin-right:.8em;overflow-wrap:anywhere}
 .pair i{color:var(--muted);font-style:normal}
@@ -229,7 +229,7 @@ label{font-size:.86rem}
 .sequence .around{stroke:var(--fault);stroke-dasharray:5 4}.sequence .around-label{text-anchor:start;fill:var(--fault);font-style:italic}
 .sequence .when,.sequence .wait{text-anchor:end;fill:var(--muted);font-variant-numeric:tabular-nums}.sequence .wait{font-size:10px}
 .controls>*{min-width:0;max-width:100%}
-.steps{width:100%}.steps td:last-child code,.fate-box a code{white-space:nowrap}.around-row td{color:var(--muted)}
+.steps{width:100%}.fate-box a code{white-space:nowrap}.around-row td{color:var(--muted)}
 tr.disputed td{background:var(--unsureGround)}tr.now td{background:var(--unsureGround)}
 button,input,select{max-width:100%;font:inherit;font-size:.86rem;color:var(--ink);background:var(--surface);border:1px solid var(--muted);border-radius:4px;padding:.2rem .6rem}
 button{cursor:pointer}button:hover{background:var(--sunken)}button:disabled,button[aria-disabled=true]{color:var(--muted);border-color:var(--hairline);background:none;cursor:default}
@@ -269,7 +269,7 @@ main,footer{padding:0 14px}
 .row-queues .lane-heading{max-width:calc(100vw - 50px);direction:rtl}
 .events,.events tbody,.steps,.steps tbody{display:block}.events thead,.steps thead{display:none}
 .events tbody tr,.steps tbody tr{display:flex;flex-wrap:wrap;gap:0 .7rem;padding:.3rem 0;border-bottom:1px solid var(--hairline)}
-.events td,.steps td{border:0;padding:0;overflow-wrap:anywhere;min-width:0;max-width:100%}.events td a{display:inline-block;min-height:24px}.events td code,.steps td:last-child code{white-space:normal}.events td:empty,.steps td:empty{display:none}
+.events td,.steps td{border:0;padding:0;overflow-wrap:anywhere;min-width:0;max-width:100%}.events td a{display:inline-block;min-height:24px}.events td:empty,.steps td:empty{display:none}
 .compact :is(th,td){font-size:12px;padding-right:6px;white-space:normal}
 :is(.events,.steps,#cluster) caption{display:block}.figures td,.expectations td{overflow-wrap:anywhere}
 #cluster table,#cluster tbody,#cluster td{display:block}#cluster thead{display:none}

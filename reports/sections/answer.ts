@@ -40,6 +40,7 @@ export const OVERVIEW_STYLE = `
 .halves>div{grid-area:auto;min-width:0}.halves>div:empty{display:none}.halves .say>.fields:first-child{margin-top:0}
 .halves .choices-tried{margin-top:4px}.halves .choices-tried tbody :is(th,td){padding-block:4px}
 .halves .to-copy{margin-bottom:10px}.halves .part{margin:0}.halves h2{font-size:1rem}.halves .replay-part{max-width:720px}
+@media (max-width:520px){.halves .chain{clear:left}}
 .fold .choices-tried{margin:0 0 10px;width:auto;min-width:min(100%,40rem)}
 `.replaceAll('\n', '');
 

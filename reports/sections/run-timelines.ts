@@ -1,5 +1,6 @@
 /** The timelines of a report's overview: the run as written, and below it the same seed with the advised change. */
 import type { FixedRunReport, RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
+import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
 import { describeVerdict } from '../../sim/core/document/answer.ts';
 import { shortenNames } from '../data/short-names.ts';
 import { renderKeyFigures } from '../page/key-metrics.ts';
@@ -25,6 +26,9 @@ export interface ChartedRun {
   readonly report: RunReport;
   readonly data: ChartData;
 }
+
+/** Lanes that fill less of the axis need an explanation, or they would look like nodes that vanished. */
+const FILLED_SHARE_MIN = 0.95;
 
 const OMISSIONS = {
   too_large:
@@ -54,12 +58,15 @@ export function renderRunTimelines(
   const titles = runs.length === 1 ? ['This run'] : ['As written', changed];
   return html`<div class="run-timelines">
     ${runs.map(({ report }, nth) => {
-      const { seed, answer } = report.result;
+      const { seed, answer, duration } = report.result;
+      const about = nth === 0 ? `seed ${seed}` : 'the same seed';
+      const endsEarly = report.endUs < aligned[nth]!.sharedEndUs! * FILLED_SHARE_MIN;
       return html`<div class="charted-run">
         <div class="run-head">
           <div>
             <h2>
-              ${titles[nth]} <small>${nth === 0 ? `seed ${seed}` : 'the same seed, with the change'}</small>
+              ${titles[nth]}
+              <small>${about}${endsEarly && `; the run ends at ${formatMoment(duration)}`}</small>
             </h2>
             ${nth > 0 && html`<p>${renderInline(describeVerdict(answer).headline ?? '')}</p>`}
           </div>

@@ -119,7 +119,9 @@ describe('the command `matrix`', () => {
     expect(page).toMatch(/<h1>Use [^<]*60s\.<\/h1>/);
     expect(page).toContain('(19 lost)');
     expect(page).toContain('An expectation failed in 10 runs.');
-    const listed = [...page.matchAll(/<th scope="row"[^>]*>[^<]*, seed (\d+)/g)].map(([, seed]) => Number(seed));
+    const listed = [...page.matchAll(/<th scope="row"[^>]*>[^<]*, seed (\d+)/g)].map(([, seed]) =>
+      Number(seed),
+    );
     expect(listed).toEqual([19, 17, 15, 13, 11, 9, 7, 5, 3, 1]);
     expect(page).toContain(`watership run ${matrix} --seed 19 --set net_ticktime=8s`);
   });
