@@ -3,12 +3,7 @@ import { describeExpectations, describeFailure } from '../../sim/core/analysis/w
 import type { RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { sortNotes } from '../../sim/core/analysis/notes/note-texts.ts';
 import type { Advice } from '../../sim/core/analysis/result/answer.ts';
-import {
-  describeAdviceInWords,
-  describeLines,
-  describeTable,
-  splitCoverage,
-} from '../../sim/core/document/answer.ts';
+import { describeLines, describeTable } from '../../sim/core/document/answer.ts';
 import {
   type Blocks,
   command,
@@ -18,9 +13,13 @@ import {
   section,
   selectBlocks,
 } from '../../sim/core/document/blocks.ts';
-import { describeRemains, tabulateComparison } from '../../sim/core/document/comparison.ts';
 import { describeDiff } from '../../sim/core/document/diff.ts';
 import type { Block } from '../../sim/core/document/document.ts';
+import {
+  describeChange,
+  describeOtherLengths,
+  describeSecondChoice,
+} from '../../sim/core/document/first-screen.ts';
 import {
   citeNote,
   describeMigrations,
@@ -53,9 +52,7 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
   const render = (...blocks: readonly Blocks[]): Html =>
     renderHtml(flatten(blocks), { figures, level: 1, isNested: true });
   const outcome = selectBlocks(flatten(describeOutcome(report.result)), 'page');
-  const { advice } = splitCoverage(answer.do_this);
-  const comparison = tabulateComparison(answer);
-  const inWords = describeAdviceInWords(advice && comparison ? { ...advice, gain: '' } : advice);
+  const { do_this: advice } = answer;
   const headline = render(
     describeFailedExpectations(report),
     describeTypos(report),
@@ -63,7 +60,7 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
   );
   const reasons = render(
     outcome.filter((block) => !isHeadline(block)),
-    describeVariations(answer),
+    selectBlocks(flatten(describeOtherLengths(answer)), 'brief'),
   );
   const lines = render(
     section('What to change', describeLines(advice?.lines), advice && describeMigrations(advice)),
@@ -71,18 +68,18 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
   return html`<div class="opening say">${headline}</div>
     <div class="halves">
       <div class="say">${reasons}</div>
-      <div class="say">${render(inWords, comparison, describeRemains(advice))}</div>
+      <div class="say">${render(describeChange(answer))}</div>
     </div>
     ${render(figure('timelines'))}
     <div class="halves">
       <div class="replay-part">${render(section('Replay of the run as written', figure('replay')))}</div>
       <div>${lines}</div>
     </div>
-    ${renderHtml(flatten(figure('risk'), advice && describeChange(advice), describeRest(report, isScripted)), { figures })}`;
+    ${renderHtml(flatten(figure('risk'), advice && describeChangeInDetail(advice), describeRest(report, isScripted)), { figures })}`;
 }
 
 /** The evidence for the advice, and the means to apply it. */
-function describeChange(advice: Advice): Blocks {
+function describeChangeInDetail(advice: Advice): Blocks {
   const { steps, worse_in: worseIn, diff, set = [] } = advice;
   return [
     details(
@@ -97,6 +94,7 @@ function describeChange(advice: Advice): Blocks {
       { title: 'Apply the change', summary: diff ? 'as a diff, and as a command' : 'as a command' },
       diff && describeDiff(diff),
       set.length > 0 && command('Try it', advice.command),
+      describeSecondChoice(advice),
     ),
   ];
 }
@@ -110,6 +108,10 @@ function describeRest(report: RunReport, isScripted: boolean): Blocks {
   const counts = `${formatNumber(messages.published)} published, ${formatNumber(messages.delivered_unique)} delivered`;
   return flatten(
     describeQueueSection(result),
+    details(
+      { title: 'Other seeds and fault lengths', summary: 'how those runs ended' },
+      describeVariations(result.answer),
+    ),
     describeSidelights(result),
     details({ title: 'All metrics', summary: `${counts}, ${expected}` }, figure('metrics')),
     details(

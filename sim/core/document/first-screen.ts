@@ -110,18 +110,21 @@ export function describeChange(answer: ComparedAnswer, { followsTable = false } 
 export function describeChangeInFull(exact: Advice | null, shown = exact): Blocks {
   if (exact === null || shown === null) return null;
   const { steps, worse_in: worseIn } = shown;
-  const { second_choice: second } = exact;
-  const options = second?.set.map((change) => `--set ${quoteShellWord(change)}`).join(' ') ?? '';
   return [
     only(
       'full',
       steps !== undefined && steps.rows.length > 2 && group(describeTable(steps)),
       worseIn && group(describeTable(worseIn)),
       describeHowToApply(exact),
-      second && [field('Or', second.sentence), command('', options)],
+      describeSecondChoice(exact),
     ),
     only(BEYOND_BRIEF, describeMigrations(exact)),
   ];
+}
+
+export function describeSecondChoice({ second_choice: second }: Advice): Blocks {
+  const options = second?.set.map((change) => `--set ${quoteShellWord(change)}`).join(' ') ?? '';
+  return second && [field('Or', second.sentence), command('', options)];
 }
 
 /** The change as a diff and as a command. */

@@ -12,24 +12,11 @@ import {
 } from '../analysis/scorecard/scorecard-words.ts';
 import { describeAllRanges, describeWorstRange, listRiskRanges } from '../analysis/scorecard/risk-ranges.ts';
 import { capitalise, formatCounted, list, quote } from '../analysis/words/phrases.ts';
-import { describeAdvice, describeAnswer, describeLines, describeTable, splitCoverage } from './answer.ts';
-import {
-  BEYOND_BRIEF,
-  type Blocks,
-  command,
-  details,
-  field,
-  IN_FULL,
-  only,
-  paragraph,
-  TERMINAL,
-} from './blocks.ts';
-import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
+import { describeAnswer, describeLines, describeTable, splitCoverage } from './answer.ts';
+import { type Blocks, command, details, field, IN_FULL, only, paragraph } from './blocks.ts';
 import type { Inline } from './document.ts';
 import { chooseTone } from './tone.ts';
 
-/** Two lines of a terminal. */
-const COMMAND_CHARACTERS_MAX = 200;
 const WORST_COLUMNS_MAX = 2;
 
 /** What no search for a fix changes: the verdict, its caveats, and why. */
@@ -80,31 +67,6 @@ export function describeVariations(
     },
     ranges.length > 0 && only('full', field('Lengths', describeAllRanges(ranges))),
     isNews && only(IN_FULL, command('Worst', worst.command)),
-  ];
-}
-
-/**
- * The change in words, and in a terminal also as a diff and as a command. `shown` may have shortened node names. The
- * diff and the command need the real ones, from `exact`.
- */
-export function describeFix(exact: Advice | null, shown = exact): Blocks {
-  if (exact === null) return null;
-  const { set = [], diff, command: tryIt, lines } = exact;
-  // A diff has the scenario's syntax, which says nothing about a framework's.
-  const ofApplications = lines.filter(({ place, file }) => place === 'clients' && file !== undefined);
-  const ofCluster = diff === undefined ? lines.filter(({ place }) => place !== 'clients') : [];
-  const isLong = tryIt.length > COMMAND_CHARACTERS_MAX;
-  const pointer =
-    diff === undefined ? '--details prints the command.' : '--patch fix.diff writes this change.';
-  return [
-    describeAdvice(
-      splitCoverage(shown).advice,
-      only('brief', describeLines(ofApplications), describeLines(ofCluster, CHANGED_LINES_MAX)),
-      only(TERMINAL, diff && describeDiff(diff)),
-    ),
-    only(BEYOND_BRIEF, describeMigrations(exact)),
-    set.length > 0 && only(isLong ? 'full' : TERMINAL, command('Try it', tryIt)),
-    set.length > 0 && isLong && only('brief', field('Try it', pointer)),
   ];
 }
 
