@@ -11,8 +11,8 @@ const WRITTEN: readonly (keyof RunReport)[] = [
   'description',
 ];
 
-/** Keys inside of other fields that keep the full names, because people copy them into a command line. */
-const TO_COPY: readonly string[] = ['command', 'set'];
+/** Keys inside of other fields that keep the full names, because people copy them into a command or a file. */
+const TO_COPY: readonly string[] = ['command', 'set', 'diff'];
 
 export interface ShortNames {
   readonly report: RunReport;

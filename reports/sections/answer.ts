@@ -63,7 +63,7 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
     selectBlocks(flatten(describeOtherLengths(answer)), 'brief'),
   );
   const lines = render(
-    section('What to change', describeLines(advice?.lines), advice && describeMigrations(advice)),
+    section('Lines to copy', describeLines(advice?.lines), advice && describeMigrations(advice)),
   );
   return html`<div class="opening say">${headline}</div>
     <div class="halves">
