@@ -62,7 +62,10 @@ export async function renderReport(
   };
   return assemblePage(
     `${answer.label ?? answer.verdict}: ${scenario}, seed ${seed}, Watership`,
-    OVERVIEW_STYLE + RUN_TIMELINES_STYLE + (figures.risk === false ? '' : RISK_MAP_STYLE) + (figures.queues === false ? '' : buildQueueTableStyle()),
+    OVERVIEW_STYLE +
+      RUN_TIMELINES_STYLE +
+      (figures.risk === false ? '' : RISK_MAP_STYLE) +
+      (figures.queues === false ? '' : buildQueueTableStyle()),
     html`${renderPatternDefinitions()} ${renderReportBar(report, links, domain)}
       <main>
         <h1 class="in-short" data-views="${OTHER_VIEWS}">${renderInline(answer.what_happened)}</h1>

@@ -20,6 +20,7 @@ import {
   describeOtherLengths,
   describeSecondChoice,
 } from '../../sim/core/document/first-screen.ts';
+import { describeExposedQueues, describeQueuesAtRisk } from '../../sim/core/document/queue-risks.ts';
 import {
   citeNote,
   describeMigrations,
@@ -38,14 +39,14 @@ export const OVERVIEW_STYLE = `
 .halves{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));gap:0 48px;margin-bottom:16px}
 .halves>div{grid-area:auto;min-width:0}.halves>div:empty{display:none}.halves .say>.fields:first-child{margin-top:0}
 .halves .choices-tried{margin-top:4px}.halves .choices-tried tbody :is(th,td){padding-block:4px}
-.halves .to-copy{margin-bottom:10px}.halves .part{margin:0}.halves h2{font-size:1rem}.halves .replay-part{max-width:720px}
+.halves dd>p.prose{margin:0}.halves .to-copy{margin-bottom:10px}.halves .part{margin:0}.halves h2{font-size:1rem}.halves .replay-part{max-width:720px}
 @media (max-width:520px){.halves .chain{clear:left}}
 .fold .choices-tried{margin:0 0 10px;width:auto;min-width:min(100%,40rem)}
 `.replaceAll('\n', '');
 
 /**
  * The answer in the order of the terminal, then the timelines, then the rest. `figures` has `replay`, `timelines`,
- * `risk`, `metrics`, `cluster`, `commands` and `events`.
+ * `risk`, `queues`, `metrics`, `cluster`, `commands` and `events`.
  */
 export function renderOverview(report: RunReport, isScripted: boolean, figures: HtmlScope['figures']): Html {
   const { answer } = report.result;
@@ -61,6 +62,11 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
   const reasons = render(
     outcome.filter((block) => !isHeadline(block)),
     selectBlocks(flatten(describeOtherLengths(answer)), 'brief'),
+    selectBlocks(flatten(describeQueuesAtRisk(report.result)), 'brief'),
+  );
+  const change = render(
+    describeChange(answer),
+    selectBlocks(flatten(describeExposedQueues(report.result)), 'brief'),
   );
   const lines = render(
     section('Lines to copy', describeLines(advice?.lines), advice && describeMigrations(advice)),
@@ -68,7 +74,7 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
   return html`<div class="opening say">${headline}</div>
     <div class="halves">
       <div class="say">${reasons}</div>
-      <div class="say">${render(describeChange(answer))}</div>
+      <div class="say">${change}</div>
     </div>
     ${render(figure('timelines'))}
     <div class="halves">
