@@ -16,7 +16,7 @@ export const otherCommands: Readonly<Record<ToolName, readonly string[]>> = {
   rabbitmqctl: (
     'activate_free_disk_space_monitoring authenticate_user autocomplete await_startup ' +
     'clear_global_parameter clear_password ' +
-    'close_all_connections close_all_user_connections ' +
+    'close_all_user_connections ' +
     'close_connection deactivate_free_disk_space_monitoring decode disable_feature_flag ' +
     'encode environment eval eval_file exec export_definitions force_gc ' +
     'hash_password help hipe_compile list_channels list_ciphers list_connections ' +

@@ -109,6 +109,7 @@ function fakeNode(
     name,
     config: {},
     removeMirroring: unused,
+    closeConnections: unused,
     featureFlags: { list: unused, enable: unused },
     vmState: () => (state === 'down' ? 'down' : 'running'),
     isAppRunning: () => state === 'running',

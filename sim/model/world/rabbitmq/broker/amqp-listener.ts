@@ -36,9 +36,14 @@ export class AmqpListener implements ConnectionTracking {
   }
 
   closeConnections(explanation: string, because: number, of?: 'vhost' | 'user', name?: string): void {
-    const exit: ChannelExit = { type: 'channel_exit', error: { code: 320, text: explanation }, because };
     for (const connection of this.connections)
-      if (of === undefined || connection[of] === name) connection.deliver(exit);
+      if (of === undefined || connection[of] === name) forceClose(connection, explanation, because);
+  }
+
+  listClosers(vhost: string | null): ReturnType<ConnectionTracking['listClosers']> {
+    return [...this.connections]
+      .filter((connection) => connection.isAdmitted && (vhost === null || connection.vhost === vhost))
+      .map((connection) => (explanation, because) => forceClose(connection, explanation, because));
   }
 
   private accept(socket: BrokerSocket): void {
@@ -104,4 +109,9 @@ export class AmqpListener implements ConnectionTracking {
     for (const connection of this.connections) connection.abandon();
     for (const channel of this.lingering) if (channel.alive) channel.abandonMailbox();
   }
+}
+
+function forceClose(connection: Connection, explanation: string, because: number): void {
+  const exit: ChannelExit = { type: 'channel_exit', error: { code: 320, text: explanation }, because };
+  if (connection.alive) connection.deliver(exit);
 }

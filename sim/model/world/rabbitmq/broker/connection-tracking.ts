@@ -3,6 +3,8 @@
  * node knows its own connections and channels. For the total, a process asks every running node and waits for the
  * answers.
  */
+import { inTurn } from '../../../kernel/callbacks.ts';
+import type { TaskProcess } from '../../erlang/task-process.ts';
 import type { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { Vm } from '../../erlang/vm.ts';
 import { CONNECTION_COUNTER } from '../metadata/partitions/autoheal-actions.ts';
@@ -19,6 +21,8 @@ export interface ConnectionTracking {
    * time (BRK-56). `because` is the record of the step that causes this, or 0.
    */
   closeConnections(explanation: string, because: number, of?: 'vhost' | 'user', name?: string): void;
+  /** A function for each open connection to a virtual host, or to any, that closes it in the same way. */
+  listClosers(vhost: string | null): readonly ((explanation: string, because: number) => void)[];
 }
 
 /** The registered process that knows the connections of its node. */
@@ -58,4 +62,39 @@ export function closeConnections(
   const close = (vm: Vm): void =>
     findTracking(vm)?.closeConnections(explanation, vm.why.acts(process), of, name);
   process.callNodes(context.database.runningNodes(), close, done);
+}
+
+export interface ClosingRequest {
+  /** Null: the connections of this node to any virtual host. */
+  readonly vhost: string | null;
+  readonly limit: number;
+  readonly delayUs: number;
+  readonly explanation: string;
+}
+
+/** Lists the connections once and closes them one by one, so a client that reconnects meanwhile is spared. */
+export function closeListedConnections(
+  context: NodeContext,
+  process: TaskProcess,
+  { vhost, limit, delayUs, explanation }: ClosingRequest,
+  done: (count: number) => void,
+): void {
+  const nodes = vhost === null ? [context.node] : context.database.runningNodes();
+  const because = context.vm.why.acts(process);
+  const list = (vm: Vm) => findTracking(vm)?.listClosers(vhost) ?? [];
+  process.callNodes(nodes, list, (byNode) => {
+    const listed = nodes
+      .flatMap((node) => byNode.get(node)?.map((close) => ({ node, close })) ?? [])
+      .slice(0, limit);
+    inTurn(
+      listed,
+      ({ node, close }, next) =>
+        process.callNode(
+          node,
+          () => close(explanation, because),
+          () => process.sleep(delayUs, next),
+        ),
+      () => done(listed.length),
+    );
+  });
 }

@@ -2,6 +2,7 @@
  * The commands of operators to a node. A command line tool on the node's host reads and changes the node, its broker
  * and its metadata through this class.
  */
+import { closeListedConnections, type ClosingRequest } from '../broker/connection-tracking.ts';
 import { notePurgeRequest } from '../broker/removal-records.ts';
 import { isBeingDrained } from '../broker/maintenance.ts';
 import type { ProcessConfig } from '../broker/node-context.ts';
@@ -119,6 +120,11 @@ export class RabbitNodeCommands extends ApplicationCommands {
     const { application } = this.node;
     application?.resourceMonitors.setLimit(resource, limit, this.because);
     done(application === null ? { reason: 'nodedown' } : null);
+  }
+
+  /** The answer is the number of connections. */
+  closeConnections(request: ClosingRequest, done: Answered<number>): void {
+    this.ask(done, 0, (context, steps, answer) => closeListedConnections(context, steps, request, answer));
   }
 
   setPolicy(policy: PolicyRecord, done: Done): void {

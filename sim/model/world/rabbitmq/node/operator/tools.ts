@@ -3,6 +3,7 @@ import type { Version } from '../../../../catalog/versions/versions.ts';
 import { clusterCommands, khepriCommands, mnesiaCommands } from './cluster-commands.ts';
 import { defineClusterStatus } from './cluster-status.ts';
 import { indexByName, type ToolCommand } from './command.ts';
+import { closeAllConnections } from './connection-commands.ts';
 import {
   diagnosticsOf4,
   healthCheckWithoutEffect,
@@ -71,6 +72,7 @@ function defineCommonCommands(version: Version): readonly ToolCommand[] {
     ...userCommands,
     ...parameterCommands,
     ...featureFlagCommands,
+    closeAllConnections,
     defineStatusCommand(version),
     defineClusterStatus(version),
     listQueues(version),

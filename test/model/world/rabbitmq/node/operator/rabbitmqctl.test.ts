@@ -20,6 +20,7 @@ import { healthyMaintenance } from './healthy-maintenance.ts';
 class FakeNode implements NodeCommands {
   readonly config = {};
   readonly featureFlags = { list: () => [], enable: () => undefined };
+  readonly closeConnections = (): void => undefined;
   readonly removeMirroring = (): void => undefined;
   readonly name = 'rabbit1';
   readonly calls: unknown[][] = [];

@@ -1,0 +1,40 @@
+// Promise: `rabbitmqctl close_all_connections` closes the connections that the real command selects.
+import { expect, test } from 'vitest';
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import { loadText } from '../../sim/core/scenario/load.ts';
+
+function listLosses(words: string) {
+  const [scenario] = loadText(
+    'case.yaml',
+    `name: case
+nodes: [a, b]
+vhosts: [{ name: other }]
+queues: [{ name: jobs }, { name: mail, vhost: other }]
+workloads:
+  - { name: near, consume: { queue: jobs, via: a } }
+  - { name: far, consume: { queue: jobs, via: b } }
+  - { name: tenant, consume: { queue: mail, vhost: other, via: a } }
+chaos: [{ at: 2s, rabbitmqctl: close_all_connections ${words}, on: a }]
+settle: 15s`,
+  );
+  return simulate(scenario!).result.timeline.filter(({ event }) => event === 'connection_lost');
+}
+
+test.each([
+  ['upkeep', ['far', 'near']],
+  ['-p other upkeep', ['tenant']],
+  ['--limit 1 upkeep', [expect.stringMatching(/near|far/)]],
+  ['--global --limit 1 upkeep', ['near', 'tenant']],
+  ['--limit many upkeep', []],
+  ['--global', []],
+])('%s closes %j', (words, clients) => {
+  const losses = listLosses(words);
+  expect(losses.map(({ workload }) => String(workload)).toSorted()).toEqual(clients);
+  for (const loss of losses) expect(loss).toMatchObject({ code: 320, text: 'CONNECTION_FORCED - upkeep' });
+});
+
+test('a delay spreads the closures, and spares a client that has reconnected', () => {
+  const losses = listLosses('--per-connection-delay 3000 upkeep');
+  expect(losses).toHaveLength(2);
+  expect(losses[1]!.time - losses[0]!.time).toBeCloseTo(3, 1);
+});
