@@ -153,7 +153,7 @@ export function runResult(parts: ResultParts): RunResult {
       caveats: [
         ...describeUnsettled(parts.unsettled, parts.durationUs),
         ...listScenarioVersionCaveats(scenario, usedRules),
-        ...listKnownBugCaveats(scenario, observation),
+        ...listKnownBugCaveats(scenario, observation, parts.explainer?.history),
         ...listIgnoredSettingsCaveats(scenario),
         ...listFrameworkCaveats(scenario),
         ...(parts.explainer ? listUnmodelledDefaults(scenario, parts.explainer) : []),

@@ -6,6 +6,7 @@ import { borrowedParts, unrecorded } from '../../../model/catalog/versions/evide
 import { findPatchBugs, PATCH_BUGS } from '../../../model/catalog/versions/patches.ts';
 import { DEFAULT_VERSION, getVersion } from '../../../model/catalog/versions/versions.ts';
 import type { Observation } from '../../../model/world/records/observation.ts';
+import type { History } from '../history/history.ts';
 import { MODELLED_ON } from '../words/brief.ts';
 import { describeCrashingBugs, describeKnownBugs } from '../words/known-bugs.ts';
 import { list } from '../words/phrases.ts';
@@ -40,14 +41,11 @@ export function listAssumedCauseCaveats(
 
 /** Clients and steps declare queues too, so the types come from what the run left, and from the file. */
 export function listKnownBugCaveats(
-  {
-    statedRelease,
-    topology,
-    workloads,
-    chaos,
-  }: Pick<Scenario, 'statedRelease' | 'topology' | 'workloads' | 'chaos'>,
+  scenario: Pick<Scenario, 'statedRelease' | 'topology' | 'workloads' | 'chaos'>,
   { queues: observed }: Pick<Observation, 'queues'>,
+  history?: History,
 ): readonly string[] {
+  const { statedRelease, topology, workloads, chaos } = scenario;
   if (statedRelease === undefined) return [];
   const { queues, exchanges, parameters, policies, operatorPolicies = [], shovels = [] } = topology;
   const declared = workloads.flatMap((each) => ('declare' in each && each.declare) || []);
@@ -65,6 +63,7 @@ export function listKnownBugCaveats(
     ],
     hasExclusiveQueue: declared.some(({ exclusive }) => exclusive),
     hasDirectReply: workloads.some((each) => each.kind === 'rpc' && each.directReplyTo),
+    hasElection: !!history?.queues.all.some(({ type, promotions }) => type === 'quorum' && promotions[0]),
   };
   const hasCrash = chaos.some(({ action }) => action.verb === 'crash_queue');
   const simulated = findPatchBugs(statedRelease).map(({ rule }) => rule);

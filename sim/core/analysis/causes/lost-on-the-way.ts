@@ -295,10 +295,15 @@ export const onTheWay: LossCauseRows = [
   ...asUnroutable,
   {
     kind: 'channel_closed',
+    when: all(endedAs('publish_dropped'), cites('BRK-8'), missedTransientExchange),
+    hazard: 'HAZ-25',
+    text: describeClosedChannel,
+  },
+  {
+    kind: 'channel_closed',
     when: all(endedAs('publish_dropped'), cites('BRK-8', 'BRK-47')),
     hazard: 'HAZ-23',
-    text: ({ node, reply }) =>
-      `One publish made ${node} close the channel${reply && ` (${reply})`}, and all later publishes on it were dropped`,
+    text: describeClosedChannel,
   },
   {
     kind: 'uncommitted_transaction',
@@ -494,4 +499,13 @@ function whileNodeWasSilent({ decision, history }: LostCase): DecisionMoment {
 
 function heldUp({ queue, node }: CauseNames): string {
   return `${capitalise(queue)} held its publishers in flow control until the end of the run, so ${node} never read their last messages`;
+}
+
+function missedTransientExchange({ history, decision }: LostCase): boolean {
+  const loss = history.behind(decision!.because, 'exchange_lost');
+  return loss !== null && history.at(loss.because)?.kind === 'outage';
+}
+
+function describeClosedChannel({ node, reply }: CauseNames): string {
+  return `One publish made ${node} close the channel${reply && ` (${reply})`}, and all later publishes on it were dropped`;
 }

@@ -91,6 +91,7 @@ export const asUnroutable: LossCauseRows = [
     rule: citedOr('BRK-10'),
     text: ({ node, queue }) =>
       `${capitalise(queue)} went unused and expired, so ${node} dropped new messages as unroutable`,
+    restates: ({ queue }) => statements.expiry(queue),
   },
   {
     kind: 'stream_without_record',

@@ -1,6 +1,6 @@
 /** Turns the records behind an impact into the links of a chain. */
 import type { LocateSetting } from '../../scenario/queries/setting-places.ts';
-import { faultBegan, outageBegan } from '../../../model/world/records/cluster.ts';
+import { faultBegan, nodedown, outageBegan } from '../../../model/world/records/cluster.ts';
 import type { Chain, ChainLink } from '../result/chain.ts';
 import type { History } from '../history/history.ts';
 import type { LoggedRecord, SettingCitation } from '../history/record-log.ts';
@@ -103,15 +103,22 @@ function applyAct(draft: DraftLink, act: PartitionAct | undefined, { locate }: C
 }
 
 function sortByTime(drafts: readonly DraftLink[]): readonly DraftLink[] {
+  // A node may log the loss of a peer long after it noticed, which is the time that its link has.
+  const timesUs = new Map(drafts.map(({ record, timeUs }) => [record, timeUs]));
+  const dateUs = (cause: LoggedRecord): number =>
+    cause.type === nodedown ? (timesUs.get(cause) ?? cause.timeUs) : cause.timeUs;
   return drafts
-    .map((draft) => ({ ...draft, timeUs: chooseTimeUs(draft) }))
+    .map((draft) => ({ ...draft, timeUs: chooseTimeUs(draft, dateUs) }))
     .toSorted((a, b) => a.timeUs - b.timeUs);
 }
 
 /** No link comes before its cause. A series that began earlier is dated by its last record instead of its first. */
-function chooseTimeUs({ timeUs, record, causes }: DraftLink): number {
+function chooseTimeUs(
+  { timeUs, record, causes }: DraftLink,
+  dateUs: (cause: LoggedRecord) => number,
+): number {
   // A conclusion follows all of its causes. A record has its own time, and may gain further causes while it lasts.
-  const causeUs = Math.max(0, ...causes.slice(0, record?.type ? 1 : undefined).map((cause) => cause.timeUs));
+  const causeUs = Math.max(0, ...causes.slice(0, record?.type ? 1 : undefined).map(dateUs));
   if (causeUs <= timeUs) return timeUs;
   return Math.max(causeUs, record !== null && record.count > 1 ? record.untilUs : 0);
 }

@@ -6,6 +6,7 @@ import { isForwarder, isPublisher, isSubscriber } from '../../scenario/workload-
 import { handlerFailed } from '../../../model/world/records/applications.ts';
 import { alarmSet, faultBegan } from '../../../model/world/records/cluster.ts';
 import type { LinkSaturation } from '../../../model/world/records/link-saturation.ts';
+import { formatWatchdogLoss } from '../../../model/world/records/scripted-losses.ts';
 import type { CauseKind } from '../causes/cause-kind.ts';
 import { chooseVerb, formatSubject } from '../words/phrases.ts';
 import { listKeys } from './jobs.ts';
@@ -18,7 +19,7 @@ import { QueueObstacles } from '../obstacles/queue-obstacles.ts';
 import { explainSaturation } from '../obstacles/saturation.ts';
 import { type Explanation, listRecords } from '../reasons/explanation.ts';
 import type { ReasonText } from '../reasons/reason-texts.ts';
-import { listAncestors } from '../reasons/trace.ts';
+import { findRecords, listAncestors } from '../reasons/trace.ts';
 
 /** The kinds of impact in which a channel failed to find the leader of a quorum queue. */
 const WITHOUT_LEADER: ReadonlySet<string> = new Set(['no_leader_found', 'publish_dropped', 'nacked']);
@@ -48,6 +49,9 @@ const BURSTS: ReadonlySet<string> = new Set<CauseKind>([
   'consumer_taken_for_dead',
 ]);
 
+/** A stall that ends within this time of a reconnection was ended by it. */
+const RESUMING_US = 1_000_000;
+
 export class Conditions {
   constructor(
     private readonly history: History,
@@ -56,7 +60,7 @@ export class Conditions {
 
   list(
     ends: readonly Explanation[],
-    { queues, clients = [], isLasting }: ImpactPeriod,
+    { queues, clients = [], isLasting, untilUs }: ImpactPeriod,
   ): readonly Explanation[] {
     const known = listAncestors(ends.flatMap(listRecords));
     const hasAlarm = known.some(({ type }) => type === alarmSet);
@@ -67,6 +71,7 @@ export class Conditions {
       ...this.findLostQuorum(ends, queues, known),
       ...this.findEmptyMirror(ends[0]!, queues[0] ?? ''),
       ...(isLasting ? this.findEndlessWait(ends[0]!, clients) : []),
+      ...this.findStaleLeader(queues[0] ?? '', clients, known, untilUs),
       ...this.findSharedQueue(known),
       ...(hasAlarm ? this.findSharedConnection(clients) : []),
     ];
@@ -90,6 +95,73 @@ export class Conditions {
     if (unlimited.length === 0) return { ...end, sizedBy };
     const lack = `${formatSubject('consumer', unlimited)} ${chooseVerb(unlimited, 'has', 'have')} no prefetch limit`;
     return { ...end, sentence: `${end.sentence}. ${lack}` };
+  }
+
+  /** The watchdog that ended a stall, and so decided its length. */
+  findEscape(clients: readonly string[], fromUs: number, untilUs: number): readonly Explanation[] {
+    const { history } = this;
+    for (const workload of this.scenario.workloads) {
+      const { name } = workload;
+      if (!clients.includes(name) || !('watchdogUs' in workload) || workload.watchdogUs === undefined)
+        continue;
+      const client = history.client(name);
+      const last = client.connections.all.findLast((each) => each.fromUs <= untilUs);
+      const loss = client.troubles.all.findLast(
+        (each) => each.kind === 'disconnected' && each.fromUs < untilUs,
+      );
+      if (!last || loss?.text !== formatWatchdogLoss(workload.watchdogUs)) continue;
+      const wasKeptOut = last.fromUs - loss.lastUs > (workload.reconnectUs ?? 0) + RESUMING_US;
+      if (wasKeptOut || loss.lastUs < fromUs || untilUs - last.fromUs > RESUMING_US) continue;
+      return [
+        {
+          kind: 'watchdog',
+          role: 'condition',
+          timeUs: last.fromUs,
+          sentence: `Client "${name}" gave up waiting and reconnected to ${last.node}`,
+          actor: name,
+          rule: '',
+          record: null,
+          causes: findRecords(history, loss.because),
+          written: listKeys([name], ['watchdog']),
+        },
+      ];
+    }
+    return [];
+  }
+
+  /** Why a publisher gets no confirms from the majority either, although that has elected a leader. */
+  private findStaleLeader(
+    queue: string,
+    clients: readonly string[],
+    known: readonly LoggedRecord[],
+    untilUs: number,
+  ): readonly Explanation[] {
+    const { history, scenario } = this;
+    const promotion = history.queue(queue).promotions.findLast(({ timeUs }) => timeUs < untilUs);
+    const publishers = scenario.workloads.filter((each) => isPublisher(each) && clients.includes(each.name));
+    if (promotion === undefined) return [];
+    return scenario.nodes
+      .flatMap(({ name: node }) =>
+        history.waits
+          .listFor('node', node, promotion.former ?? '')
+          .filter((wait) => wait.fromUs < untilUs && wait.untilUs > promotion.timeUs)
+          .filter(({ record }) => listAncestors(record.causes).some((each) => known.includes(each)))
+          .filter(({ fromUs }) =>
+            publishers.some(({ name }) => history.serverOf(name, name, fromUs) === node),
+          )
+          .map(({ fromUs, on, record }): Explanation => ({
+            kind: 'stale_leader',
+            role: 'condition',
+            timeUs: fromUs,
+            sentence: `${node} confirmed nothing either: before RabbitMQ 3.12.5, a new channel first calls the recorded leader, which was still ${on}`,
+            actor: node,
+            rule: 'QQ-10',
+            record: null,
+            causes: record.causes,
+          })),
+      )
+      .toSorted((a, b) => a.timeUs - b.timeUs)
+      .slice(0, 1);
   }
 
   /** One missing confirm only stops a publisher that limits its unconfirmed messages and never gives up on them. */

@@ -19,7 +19,7 @@ import { Conditions } from './conditions.ts';
 import { DECIDED_BY_LEDGER, type JobLeads, JobTracer, listKeys } from './jobs.ts';
 import { type ImpactPeriod, PartitionTracer } from './partition-course.ts';
 import { type PerformedChaos, StepDescriber } from './steps.ts';
-import { type Explanation, getCauses } from '../reasons/explanation.ts';
+import { type Explanation, getCauses, listEntryRecords } from '../reasons/explanation.ts';
 import { findRecords, findStep, listAncestors } from '../reasons/trace.ts';
 import { SECOND_US } from '../../../model/time.ts';
 
@@ -86,8 +86,11 @@ export class Explainer {
     conditions: readonly FoundStall[] = [],
   ): Chain {
     if (reason === null) return this.buildFrom(this.jobs.findCompetingQueues(clients, from), queues);
-    const ends = [
-      this.linkToConsumers(reason, queues[0]),
+    const escape =
+      until === null ? [] : this.conditions.findEscape(clients, from * SECOND_US, until * SECOND_US);
+    const ends: readonly Explanation[] = [
+      { ...this.linkToConsumers(reason, queues[0]), ...(escape.length > 0 && { despite: 'net_ticktime' }) },
+      ...escape,
       ...(reason.further ?? []),
       ...conditions.flatMap((each) => (each.reason ? { ...each.reason, role: 'condition' as const } : [])),
     ];
@@ -117,6 +120,18 @@ export class Explainer {
     const written = DEPENDS_ON_NODE_OF_CLIENT.has(kind) && { written: listKeys(publishers, ['via']) };
     const end = { ...this.linkToConsumers(explanation, queues[0]), ...written };
     return this.buildFrom(this.conditions.addPrefetch(end, queues), queues);
+  }
+
+  /** The record of a message that was dropped unconfirmed does not say what had held up its confirm. */
+  explainUnconfirmed(end: Explanation, stall: Explanation, queues: readonly string[]): Chain {
+    const causes = [...getCauses(end), ...listEntryRecords(stall)];
+    return this.build(
+      [
+        { ...end, causes },
+        { ...stall, role: 'condition' },
+      ],
+      { queues, untilUs: end.timeUs },
+    );
   }
 
   /** The chain behind jobs that were not simply processed. `cause` is the ledger's for the same messages. */
@@ -192,6 +207,8 @@ export class Explainer {
     const causes = getCauses(end);
     if (AFTER_REJECTIONS.has(end.kind) && causes.length === 0)
       return { ...end, causes: backlogs.findRejections(queue) };
+    if (end.kind === 'expired_with_queue' && causes.length === 0)
+      return { ...end, causes: backlogs.findAbsence(queue, end.timeUs) };
     if (!AFTER_CHANNEL_LOSS.has(end.kind)) return end;
     return { ...end, causes: [...backlogs.findChannelError(queue, end), ...causes] };
   }

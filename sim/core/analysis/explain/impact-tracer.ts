@@ -94,6 +94,9 @@ function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
     return { cause, chain: explainer?.explainStall(publisherStall), messages };
   const chain = explainer?.explainJobs(group, leads, publisherStall ? undefined : cause);
   if (explainer === undefined || chain === undefined || isRooted(chain)) return { cause, chain, messages };
+  const holdUp = findConfirmStall(facts, group)?.reason;
+  if (holdUp && cause?.explanation)
+    return { cause, chain: explainer.explainUnconfirmed(cause.explanation, holdUp, cause.queues), messages };
   const behind = publisherStall ?? findOutage(facts, group);
   if (behind !== undefined) return { cause, chain: explainer.explainStall(behind), messages };
   // Jobs also wait while their consumers repeat earlier ones.
@@ -147,6 +150,17 @@ function findStuckHomes({ stalls, explainer }: TracingFacts, stall: FoundStall):
       hazard !== '' &&
       hazard !== stall.hazard &&
       nodes.some((node) => homes.includes(node)),
+  );
+}
+
+/** The stall during which the first of these unconfirmed messages was published. */
+function findConfirmStall({ stalls }: TracingFacts, group: JobGroup): FoundStall | undefined {
+  if (group.reason !== 'unconfirmed') return undefined;
+  return stalls.find(
+    ({ clients, from, until }) =>
+      clients.some((name) => group.publishers.includes(name)) &&
+      Math.floor(from) <= Math.ceil(group.from) &&
+      group.from <= (until ?? Infinity),
   );
 }
 

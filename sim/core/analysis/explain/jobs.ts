@@ -327,8 +327,41 @@ export class JobTracer {
     const record = this.findLargest([callTimedOut], matchWorkloads(callers));
     if (record === undefined) return null;
     const holdUp = this.findHoldUp(callers, '', 'reply', record.timeUs - 1, record.untilUs);
-    const causes = listEntryRecords(holdUp);
-    return { ...this.endWith(record)!, causes, written: listKeys(callers, ['timeout']) };
+    const end = {
+      ...this.endWith(record)!,
+      causes: listEntryRecords(holdUp),
+      written: listKeys(callers, ['timeout']),
+    };
+    return this.blameServers(callers, record.timeUs, holdUp !== null) ?? end;
+  }
+
+  /** Servers that are slower than the timeout fail whatever else happens. Overloaded ones count if nothing else does. */
+  private blameServers(callers: readonly string[], timeUs: number, wasHeldUp: boolean): Explanation | null {
+    const all = this.workloads.filter((each) => each.kind === 'rpc');
+    const clients = all.filter(({ name }) => callers.includes(name));
+    const servers = all
+      .filter(({ role, queue }) => role === 'server' && clients.some((each) => each.queue === queue))
+      .map(({ name, count, concurrency = 1, processingTime: time }) => ({
+        name,
+        shortestUs: time.kind === 'fixed' ? time.us : 0,
+        perSecond:
+          (count * (concurrency || Infinity) * SECOND_US) / (time.kind === 'fixed' ? time.us : time.medianUs),
+      }));
+    const timeoutUs = Math.max(...clients.map((each) => each.timeoutUs ?? Infinity));
+    const areSlow = servers.every(({ shortestUs }) => shortestUs >= timeoutUs);
+    const areOverloaded =
+      clients.reduce((sum, { count, ratePerSecond }) => sum + count * (ratePerSecond ?? 0), 0) >
+      servers.reduce((sum, { perSecond }) => sum + perSecond, 0);
+    if (servers.length === 0 || !(areSlow || (areOverloaded && !wasHeldUp))) return null;
+    const names = servers.map(({ name }) => name);
+    const lack = areSlow
+      ? 'took longer than the timeout for each call'
+      : 'could not keep up, so calls queued past their timeout';
+    const subject = { reason: 'timed_out', queue: names[0]!, from: timeUs / SECOND_US } as const;
+    return {
+      ...this.createOrigin(subject, `${formatSubject('RPC server', names)} ${lack}`, [], []),
+      written: [...listKeys(names, ['processing_time']), ...listKeys(callers, ['timeout'])],
+    };
   }
 
   /** The dead letters left their queue for one reason, and found no other queue for another. */

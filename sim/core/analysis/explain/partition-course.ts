@@ -102,7 +102,9 @@ export class PartitionTracer {
       known.some(({ number }) => history.at(number)?.kind === 'lost_peer');
     const findings = isDecided
       ? [...this.describeBridgedGap(silences, losses), ...this.describeEscalation(losses, untilUs)]
-      : this.describeUndetected(silences, known);
+      : this.describeUndetected(silences, known).filter(
+          ({ timeUs }) => timeUs <= untilUs || ends[0]?.despite !== 'net_ticktime',
+        );
     return { acts, findings };
   }
 

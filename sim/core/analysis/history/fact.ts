@@ -126,6 +126,7 @@ export interface OtherFact extends FactBase {
     | 'overruled'
     | 'link_end'
     | 'consumer_lost'
+    | 'exchange_lost'
     | 'wedged'
     | 'revived'
     | 'member_stopped'

@@ -183,6 +183,11 @@ export class History extends FactLog {
       this.journal.on<HeardRecord<'queue'>>(type, ({ number, queue }) =>
         this.records.addCause(number, this.queues.goneBy(queue)),
       );
+    this.journal.on(records.exchangeLost, ({ timeUs, exchange, queue, node, because }) => {
+      const cause =
+        because || Math.max(this.queues.lastGoneBy(queue), this.removals.findUnbinding(exchange, queue));
+      this.removals.noteLostExchange(exchange, this.add('exchange_lost', timeUs, node, cause).number);
+    });
     // A channel fails if it asks a former leader, even when the queue has a new one.
     const stopped = new Map<number, number>();
     this.journal.on(records.memberStopped, ({ number, queue }) => stopped.set(queue, number));

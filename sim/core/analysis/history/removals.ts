@@ -25,6 +25,10 @@ export class Removals {
     });
   }
 
+  noteLostExchange(exchange: number, record: number): void {
+    this.unbindingsOfExchanges.set(exchange, record);
+  }
+
   /** The reason for the latest request to purge or delete the queue; null if a workload made it. */
   findPurgeCause(queue: number): LoggedRecord | null {
     return this.purges.get(queue) ?? null;

@@ -7,7 +7,7 @@ import { collectDeclarations } from '../../scenario/declared.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import { createPolicyMatcher, matchesExchange } from '../../scenario/queries/policies-in-force.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
-import { describeRole } from '../../scenario/workload-roles.ts';
+import { describeRole, isSubscriber } from '../../scenario/workload-roles.ts';
 import { INBOUND_BODY_LIMITS } from '../../../model/catalog/versions/client-limits.ts';
 import { toPlainName } from '../../../model/world/records/resource-name.ts';
 import type { PerformedChaos } from '../explain/steps.ts';
@@ -24,6 +24,8 @@ const BLIND_SPOTS: ReadonlySet<string> = new Set([
   // Limits of the model.
   'exceeds_client_limit',
   'boots_as_with_few_queues',
+  'quorum_churn',
+  'stand_in',
   // Keys without effect.
   'setting_without_effect',
   'strategy_not_triggered',
@@ -88,6 +90,31 @@ export function noteUntriggeredStrategy(
   return isInForce && wasSilenced && history.peers.all.length === 0
     ? [{ kind: 'strategy_not_triggered', strategy, netTicktimeUs }]
     : [];
+}
+
+/** Fewer deletions are housekeeping. */
+const CHURN_QUEUES_MIN = 20;
+
+/** The model starts and ends a Raft cluster at almost no cost, however many there are. */
+export function noteQuorumChurn({ queues: { all } }: History): readonly Note[] {
+  const queues = all.reduce(
+    (sum, { type, deletions }) => sum + (type === 'quorum' ? deletions.length : 0),
+    0,
+  );
+  return queues < CHURN_QUEUES_MIN ? [] : [{ kind: 'quorum_churn', queues }];
+}
+
+/** Notes on the delay queues that the run used in place of something else. */
+export function noteStandIns({ workloads }: Scenario, { byQueue }: LedgerMetrics): readonly Note[] {
+  return workloads.filter(isSubscriber).flatMap((workload): readonly Note[] => {
+    const original = (workload.redelivery ?? workload.retry)?.standsInFor;
+    if (original === undefined) return [];
+    const sources = getWorkloadQueues(workload);
+    const queue = [...byQueue.keys()].find((name) =>
+      sources.some((source) => name.includes(`${source}.delay.`)),
+    );
+    return queue === undefined ? [] : [{ kind: 'stand_in', queue, original }];
+  });
 }
 
 /** Notes on consumers whose queues got messages that their library would refuse. The model delivers them. */

@@ -95,6 +95,10 @@ const sentences: NoteFormatters = {
     list(values.map(({ key, asked, holds }) => `${key} is ${holds}, not ${asked}`)),
   boots_as_with_few_queues: ({ nodes, queues }) =>
     `The simulated boot time of ${listFew(nodes, 'nodes')} assumes few queues. With ${formatNumber(queues)} queues, a real node takes longer; set timings.app_boot to match`,
+  quorum_churn: ({ queues }) =>
+    `Not simulated: the cost of creating and deleting ${formatNumber(queues)} quorum queues. They do not suit churn; use classic queues for short-lived ones`,
+  stand_in: ({ queue, original }) =>
+    `Queue "${queue}" stands in for ${original}, which is not modelled. Both keep a message on one node, but may fail differently`,
   serves_alone: ({ node, sinceUs }) =>
     `${node} is serving clients without a majority despite pause_minority. It started at ${formatMomentUs(sinceUs)} without its peers, and a node pauses only ` +
     'when it sees a peer go down. Restart it once it can reach the others',

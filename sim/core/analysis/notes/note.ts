@@ -283,6 +283,10 @@ interface FactsOfRun {
   moved_too_early: { line: number; clients: readonly string[]; queues: readonly string[] };
   /** Nodes booted with many queues in the time that a node with few queues takes. */
   boots_as_with_few_queues: { nodes: readonly string[]; queues: number };
+  /** Many quorum queues were deleted. */
+  quorum_churn: { queues: number };
+  /** Delay queues that the real application does not have. */
+  stand_in: { queue: string; original: string };
   /** A node serves without a majority, although the partition strategy should pause it. */
   serves_alone: { node: string; sinceUs: number };
 }

@@ -9,7 +9,13 @@ import { LONG_WAIT_US } from '../accounts/accounts.ts';
 import type { LedgerMetrics } from '../ledger/ledger.ts';
 import { countEnds, findWorstImpact, type WorstEnd } from '../result/outcome.ts';
 import type { PerformedChaos } from '../explain/steps.ts';
-import { noteExceededClientLimits, noteUnappliedPolicies, noteUntriggeredStrategy } from './blind-spots.ts';
+import {
+  noteExceededClientLimits,
+  noteQuorumChurn,
+  noteStandIns,
+  noteUnappliedPolicies,
+  noteUntriggeredStrategy,
+} from './blind-spots.ts';
 import { noteIdleFaults } from './idle-faults.ts';
 import type { NoteMoments } from './moments.ts';
 import { listClientNotes } from './of-clients.ts';
@@ -67,6 +73,8 @@ export function listRunNotes(
     ...noteAbsentConsumers(scenario, metrics, history),
     ...noteMovesTooEarly(metrics),
     ...noteSlowConsumers(scenario, metrics),
+    ...noteQuorumChurn(history),
+    ...noteStandIns(scenario, metrics),
     ...noteOverruledPolicies(scenario),
     ...late,
     ...noteUnenforcedTimeouts(scenario, ofFile, metrics, history),

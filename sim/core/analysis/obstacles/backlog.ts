@@ -5,7 +5,12 @@
 import type { Workload } from '../../scenario/model.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { handlerFailed } from '../../../model/world/records/applications.ts';
-import { channelClosed, requestRefused } from '../../../model/world/records/cluster.ts';
+import {
+  channelClosed,
+  queueDeleted,
+  replicaEnded,
+  requestRefused,
+} from '../../../model/world/records/cluster.ts';
 import * as messages from '../../../model/world/records/messages.ts';
 import { alarmCause, resourceExhausted } from '../../../model/world/records/resources.ts';
 import type { RecordType } from '../../../model/kernel/journal.ts';
@@ -28,6 +33,8 @@ const HELD_FOR_CONSUMERS: ReadonlySet<string> = new Set<Shortage['retained']>([
 ]);
 
 const DISCARDS: ReadonlySet<RecordType | null> = new Set([messages.copyEnded, messages.deadLetterKept]);
+
+const UNUSED: ReadonlySet<string> = new Set(['expired', 'auto_delete', 'exclusive_owner_down']);
 
 export class BacklogExplainer {
   private readonly extended = new Set<LoggedRecord>();
@@ -65,14 +72,35 @@ export class BacklogExplainer {
     return errors.slice(0, 1);
   }
 
+  /** Why a queue had no consumer. One that shuts down gracefully unsubscribes before its downtime begins. */
+  findAbsence(queue: string, timeUs: number): readonly LoggedRecord[] {
+    const consumers = this.listConsumers(queue, timeUs);
+    const moment = { fromUs: timeUs - 1, untilUs: timeUs };
+    const waits = consumers.flatMap((each) => listEntryRecords(this.obstacles.explainOwn(each, moment)));
+    if (waits.length > 0) return waits;
+    return consumers
+      .flatMap(getWorkloadClients)
+      .flatMap(({ name }) => this.history.waits.list('client', name))
+      .filter(({ kind, untilUs }) => kind === 'process_restart' && untilUs >= timeUs)
+      .flatMap(({ record }) => record.causes.filter((cause) => cause.timeUs <= timeUs));
+  }
+
   private findCauses(record: LoggedRecord): readonly LoggedRecord[] {
     const { type, timeUs, untilUs } = record;
-    const { queue = '', reason, retained = '' }: RecordTexts = this.history.records.read(record);
+    const {
+      queue = '',
+      reason,
+      retained = '',
+      why,
+      kind = '',
+    }: RecordTexts = this.history.records.read(record);
     const period = { fromUs: timeUs - 1, untilUs };
     if (type === alarmCause || type === resourceExhausted) {
       if (retained === 'mirror_sync') return this.findSynchronisation(queue, timeUs);
       return HELD_FOR_CONSUMERS.has(retained) ? this.findHoldUp(queue, period) : [];
     }
+    if (type === queueDeleted || type === replicaEnded)
+      return UNUSED.has(why ?? kind) ? this.findAbsence(queue, timeUs) : [];
     if (type === messages.rejectSent) return this.findLargest([handlerFailed], queue, untilUs);
     if (DISCARDS.has(type) && reason === 'rejected')
       return this.findLargest([messages.rejectSent], queue, untilUs);

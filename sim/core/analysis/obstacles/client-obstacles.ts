@@ -11,6 +11,8 @@ import { CLIENT_HOST_PREFIX } from '../reasons/record-clauses.ts';
 import { isRefusal } from '../reasons/wait-clauses.ts';
 import { type HeldPeriod, type WaitObstacle, findLongest } from './obstacle.ts';
 import { findStep } from '../reasons/trace.ts';
+import { SECOND_US } from '../../../model/time.ts';
+import { formatSeconds } from '../words/phrases.ts';
 import { listQueueClients } from './queue-clients.ts';
 
 interface ClientObstacle extends WaitObstacle {
@@ -87,7 +89,20 @@ export class ClientObstacles {
     if (ofPods !== null) return ofPods;
     const reason = explainRecord(history, record);
     const cluster = kind === 'server' ? this.findOnlyCluster(workload, wait) : undefined;
-    if (cluster === undefined) return reason;
+    if (cluster === undefined) {
+      const { asLink } = reason;
+      if (
+        kind !== 'server' ||
+        untilUs === Infinity ||
+        workload.reconnectUs === null ||
+        workload.via.length > 1 ||
+        !asLink
+      )
+        return reason;
+      // A step such as a rolling restart does not say how long each node was away.
+      const sentence = `${asLink.sentence}, for ${formatSeconds((untilUs - record.timeUs) / SECOND_US)}`;
+      return { ...reason, asLink: { ...asLink, sentence } };
+    }
     const limit = `. It knew no host outside cluster "${cluster}", which was down`;
     const asLink = reason.asLink && { ...reason.asLink, sentence: reason.asLink.sentence + limit };
     return { ...reason, sentence: reason.sentence + limit, ...(asLink && { asLink }) };

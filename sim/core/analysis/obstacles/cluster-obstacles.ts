@@ -50,7 +50,7 @@ export class ClusterObstacles {
       roles === null || leaders.includes(peer) || feeders.includes(peer);
     const losses = nodes
       .flatMap((node) => history.peers.between(node, period))
-      .filter(({ peer }) => hasRole(peer));
+      .filter(({ peer }) => hasRole(peer) && (period.wants !== 'reply' || this.wasInUse(peer)));
     const toObstacle = ({ node, wait }: (typeof waits)[number]): WaitObstacle => ({
       spans: [wait],
       explain: () => this.explainWait(node, wait, period),
@@ -94,6 +94,20 @@ export class ClusterObstacles {
           return { spans: [wait], explain: () => createReason(history, text, wait.record) };
         }),
     );
+  }
+
+  /** Once it is declared down, nobody misses a node that never had a replica or a client. */
+  private wasInUse(node: string): boolean {
+    const { history } = this;
+    const replicas = history.queues.all.flatMap(({ replicas: { leaders, mirrors } }) => [
+      ...leaders.all,
+      ...mirrors.all,
+    ]);
+    const wasClient = (name: string): boolean =>
+      history
+        .client(name)
+        .connections.all.some((each) => history.findServer(each.node, name, each.fromUs) === node);
+    return replicas.some((each) => each.node === node) || history.clients.connected().some(wasClient);
   }
 
   /** Nobody waits for a former leader once another node has taken its place. */

@@ -234,8 +234,20 @@ const RECORD_CLAUSES = new Map([
           actor: queue,
           text: `Queue "${queue}" was deleted${DELETIONS[why] ?? ''}`,
           identity: DELETIONS[why] === undefined ? statements.deletion(nameQueue(queue)) : why,
+          ...(why === 'expired' && { identity: statements.expiry(nameQueue(queue)) }),
+          ...(DELETIONS[why] !== undefined && { hazard: 'HAZ-24' }),
         },
   ),
+  row(cluster.exchangeLost, ({ exchange, node }, { cited }) => ({
+    actor: exchange,
+    ...(cited('durable') === undefined
+      ? { text: `Exchange "${exchange}" was deleted with its last binding` }
+      : {
+          text: `Exchange "${exchange}" is not durable, so ${node} started without it and its bindings`,
+          identity: node,
+          hazard: 'HAZ-25',
+        }),
+  })),
   row(cluster.syncStarted, ({ queue }) => ({
     actor: queue,
     text: `Queue "${queue}" blocks all operations while it synchronises its mirrors`,
@@ -301,9 +313,9 @@ const RECORD_CLAUSES = new Map([
     identity: poison,
     isOrigin: true,
   })),
-  row(applications.handlerBlocking, ({ client, durationUs }) => ({
+  row(applications.handlerBlocking, ({ client, durationUs }, { cited }) => ({
     actor: client,
-    text: `The handler of "${client}" kept its client from sending heartbeats during a task of ${formatSeconds(Number(durationUs) / 1_000_000)}`,
+    text: `The handler of "${client}" ${cited('processing_time') ? 'was busy with' : 'kept its client from sending heartbeats during'} a task of ${formatSeconds(Number(durationUs) / 1_000_000)}`,
     identity: formatSeconds(Number(durationUs) / 1_000_000),
     isOrigin: true,
   })),

@@ -11,6 +11,7 @@ export const statements = {
   noPromotion: (queue: string) => `no_promotion ${queue}`,
   deletion: (queue: string) => `deletion ${queue}`,
   deletionWithNode: (queue: string) => `deletion_with_node ${queue}`,
+  expiry: (queue: string) => `expiry ${queue}`,
   lengthLimit: (queue: string) => `length_limit ${queue}`,
   /** That this setting was at work. */
   setting: (key: string) => `setting ${key}`,

@@ -24,7 +24,7 @@ export function describeStrategyOutage(
   const isLate = aborted !== 0 && outage.number > aborted && outage.timeUs > timeUs;
   const text = isLate
     ? `Autoheal's winner, ${winner}, was still waiting for ${list(losers)} to stop, and restarted ${chooseVerb(losers, 'it', 'them')} after all`
-    : `Autoheal picked ${winner} as the winner and restarted ${list(losers)}`;
+    : `Autoheal kept ${winner}'s side and restarted ${list(losers)}`;
   return { text, identity: `autoheal ${winner} ${losers.join()} ${isLate}` };
 }
 

@@ -5,6 +5,7 @@ import {
   describeFixCondition,
   findFix,
   findKnownBugs,
+  findRelevantBugs,
   isPatchRelease,
   listUsedFeatures,
 } from '../../../model/catalog/versions/find-known-bugs.ts';
@@ -20,10 +21,7 @@ export function describeKnownBugs(
   simulated: readonly string[] = [],
 ): readonly string[] {
   if (!isPatchRelease(release)) return [];
-  const used = listUsedFeatures(use);
-  const bugs = findKnownBugs(release).likely.filter(
-    ({ features, rule = '' }) => features.every((each) => used.has(each)) && !simulated.includes(rule),
-  );
+  const bugs = findRelevantBugs(release, use).filter(({ rule = '' }) => !simulated.includes(rule));
   return describeBugs(release, bugs, 'in the features used here');
 }
 

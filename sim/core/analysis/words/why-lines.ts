@@ -25,6 +25,8 @@ const STALL_MIN_SECONDS = LONG_DELAY_US / 1_000_000;
 const NO_LINKS = 'No record shows the cause.';
 const BROKEN = 'No record links this to a fault.';
 
+const identifySetting = ({ path, key }: ChainSetting): string => path ?? key;
+
 /** The key links of a chain, or all of them. The settings of the links in between move to the next line. */
 export function listWhyLines(
   chain: Chain,
@@ -36,11 +38,9 @@ export function listWhyLines(
     .filter(({ key }) => key || whole)
     .filter((link, nth, shown) => !brief || !isImplied(link, nth, shown))
     .map((link) => {
-      const settings = (whole ? link.settings : listShownSettings(link, links)).filter((setting) => {
-        const isNew = !named.has(identifySetting(setting));
-        named.add(identifySetting(setting));
-        return isNew;
-      });
+      const settings = (whole ? link.settings : listShownSettings(link, links)).filter(
+        (setting) => !named.has(identifySetting(setting)) && named.add(identifySetting(setting)),
+      );
       const shown = whole ? settings : settings.slice(0, SETTINGS_MAX);
       return { moment: formatMoment(link.time), text: appendSettings(link.text, shown, brief) };
     });
@@ -107,11 +107,9 @@ export function listColumnLines(
 function isSameCause(a: ColumnCause | null, b: ColumnCause | null): boolean {
   if (a === null || b === null) return a === b;
   const listLines = ({ faults }: ColumnCause): string => faults.map(({ line }) => line).join();
-  return listLines(a) === listLines(b) && (a.text === b.text || (a.hazard !== '' && a.hazard === b.hazard));
-}
-
-function identifySetting({ path, key }: ChainSetting): string {
-  return path ?? key;
+  // A reconnect delay shares the hazard of the stall that it follows, but not its length.
+  const isAlike = a.hazard !== '' && a.hazard === b.hazard && ![a.kind, b.kind].includes('wait_reconnect');
+  return listLines(a) === listLines(b) && (a.text === b.text || isAlike);
 }
 
 /** The cause of one column on its own, for a reader who sees no "Why". */
@@ -137,7 +135,8 @@ function formatColumn({ column, count, cause }: ExplainedColumn): string {
   );
 }
 
-function appendSettings(sentence: string, settings: readonly ChainSetting[], brief = false): string {
+function appendSettings(text: string, settings: readonly ChainSetting[], brief = false): string {
+  const sentence = brief ? text.replaceAll(' of queue "', ' of "') : text;
   // The sentence names the node of a client without a `via`.
   const cited = settings.filter(({ key, file }) => key !== 'via' || file !== null);
   const texts = cited.map((setting) => formatSetting(setting, brief ? sentence : ''));
@@ -150,8 +149,7 @@ export function formatWhy(chain: Chain): string {
 }
 
 function describeBreak({ links, complete }: Chain): readonly string[] {
-  if (complete) return [];
-  return [links.length === 0 ? NO_LINKS : BROKEN];
+  return complete ? [] : [links.length === 0 ? NO_LINKS : BROKEN];
 }
 
 /** The written settings, or else the first default of a framework, which its users may not know. */
@@ -173,6 +171,6 @@ function formatSetting({ key, value, file, line }: ChainSetting, said: string): 
   const place = file === null ? [] : [`${file.split(/[/\\]/).at(-1)}:${line}`];
   // A number in the sentence may be another one.
   if (file !== null && /^[a-z]/i.test(value) && mentions(said, value)) return place[0]!;
-  const label = /^\d/.test(value) && said.endsWith(` ${key}.`) ? '' : `${key}: `;
-  return [label + (value || '""'), ...place].join(', ');
+  const isPlain = /^\d/.test(value) ? said.endsWith(` ${key}.`) : said !== '' && value.startsWith('pause_');
+  return [(isPlain ? '' : `${key}: `) + (value || '""'), ...place].join(', ');
 }

@@ -50,7 +50,7 @@ export const killHandler = defineVerb('kill_handler', {
   check,
   describe: ({ workloads }) => ({
     began: `kill a handler of ${joinWithCommas(workloads)}`,
-    past: `${nameClients(workloads)} lost a running handler`,
+    past: `${nameClients(workloads)} had a running handler killed`,
   }),
   begin({ workloads }, target) {
     for (const client of target.clients(workloads)) client.killHandler();

@@ -168,8 +168,8 @@ export const massTransit = defineFramework({
   planConsumer(values, { queue }) {
     const keepsFaults = !values.DiscardFaultedMessages && !values.RethrowFaultedMessages;
     const { SetQuorumQueue: replicas, UseMessageRetry: retry, UseDelayedRedelivery: delayed } = values;
-    // Delay queues stand in for the exchange of the delayed message plugin.
-    const redelivery = delayed && ({ ...delayed, mode: 'delay_queue' } as const);
+    const standsInFor = 'the delayed message plugin';
+    const redelivery = delayed && ({ ...delayed, mode: 'delay_queue', standsInFor } as const);
     const stopUs = Math.min(values.StopTimeout ?? Infinity, values.ConsumerStopTimeout ?? Infinity);
     return {
       declares: {

@@ -124,6 +124,8 @@ class SettingPlaces {
       }
       case 'queue':
         return this.listQueuePaths(subject, key);
+      case 'exchange':
+        return this.findRows('exchanges', subject).map((row) => [...row, key]);
       case 'node':
         return [
           [...(TOP_LEVEL.has(key) ? [] : ['config']), key],

@@ -1,9 +1,9 @@
 /** HAZ: the ways in which a message is lost, processed twice, out of order or late. */
 export const haz = `
 HAZ-1 loss: Confirmed but not routed
-  When: A publisher uses confirms without the mandatory flag, and no binding matches, the queue's only node is down, or a partition removed the queue
+  When: A publisher uses confirms without the mandatory flag, and no binding matches, the queue's only node is down, or the queue or its binding is gone
   What: The broker confirms the messages although no queue holds them
-  Prevented by: {binding}; {mandatory}, with returns treated as failures; {alternate_exchange}; {predeclared_queue}; {quorum_queue: a replicated queue}
+  Prevented by: {binding}; {lasting_queue}, bound to a durable exchange; {longer_expiry}; {mandatory}, with returns treated as failures; {alternate_exchange}; {predeclared_queue}; {quorum_queue: a replicated queue}
   Follows from: BRK-10 BRK-14 BRK-9
 HAZ-2 loss: A restart loses transient messages
   When: A transient message or queue is not mirrored, and the leader's node restarts, cleanly or not
@@ -121,9 +121,9 @@ HAZ-24 loss-by-design: A queue is deleted when its client disconnects
   Prevented by: {lasting_queue}; {longer_expiry}
   Follows from: BRK-16 BRK-17
 HAZ-25 loss-by-design: A transient queue is lost with its node
-  When: The node of a transient queue is declared down
-  What: The other nodes delete the queue, even if its node was only partitioned
-  Prevented by: {durable_queue}; {quorum_queue}
+  When: The node of a transient queue is declared down, or all nodes that know a transient exchange stop
+  What: The other nodes delete the queue, even if its node was only partitioned. A lost queue or exchange takes its bindings with it
+  Prevented by: {durable_queue} or exchange; {quorum_queue}
   Follows from: BRK-15
 HAZ-26 loss-by-design: TTLs and length limits drop messages
   When: A message expires or exceeds a length limit in a queue without a dead-letter exchange

@@ -52,6 +52,17 @@ export interface BrokerUse {
   readonly settings: readonly Readonly<Record<string, unknown>>[];
   readonly hasExclusiveQueue: boolean;
   readonly hasDirectReply: boolean;
+  /** In a run, a quorum queue had to elect a new leader. */
+  readonly hasElection?: boolean;
+}
+
+/** The likely bugs of a release in this setup. If one is about an election that took place, all such bugs come first. */
+export function findRelevantBugs(release: string, use: BrokerUse): readonly KnownBug[] {
+  const used = listUsedFeatures(use);
+  const { likely, later } = findKnownBugs(release);
+  const isMet = ({ inElection }: KnownBug): boolean => use.hasElection === true && inElection === true;
+  const met = likely.some(isMet) ? [...likely, ...later].filter(isMet) : [];
+  return [...new Set([...met, ...likely])].filter(({ features }) => features.every((each) => used.has(each)));
 }
 
 export function listUsedFeatures(use: BrokerUse): ReadonlySet<BugFeature> {

@@ -43,6 +43,8 @@ export interface KnownBug {
   readonly flag?: string;
   /** Present if it makes the process of a queue crash. */
   readonly crashesQueue?: true;
+  /** Present if it strikes when a quorum queue elects a leader. */
+  readonly inElection?: true;
 }
 
 function bug(
@@ -50,7 +52,7 @@ function bug(
   fixedIn: string,
   reference: string,
   symptom: string,
-  more: Pick<KnownBug, 'since' | 'rule' | 'flag' | 'crashesQueue'> = {},
+  more: Pick<KnownBug, 'since' | 'rule' | 'flag' | 'crashesQueue' | 'inElection'> = {},
 ): KnownBug {
   return { features: [features].flat(), fixedIn: fixedIn.split(' '), reference, symptom, ...more };
 }
@@ -175,7 +177,9 @@ const stalls = [
     '#9158',
     'messages can pile up upstream if both federated queues are quorum queues',
   ),
-  bug('quorum', '3.12.5', '#9241', 'a leader elected during a network failure can go unnoticed'),
+  bug('quorum', '3.12.5', '#9241', 'a leader elected during a network failure can go unnoticed', {
+    inElection: true,
+  }),
   bug(
     'shovel',
     '3.12.9',
@@ -211,7 +215,9 @@ const stalls = [
   bug('quorum', '4.0.3', '#12405', 'setting a delivery limit exposes a quorum queue to a crash', {
     crashesQueue: true,
   }),
-  bug('quorum', '4.0.4', '#12727', 'an election can stall on a candidate that is not running'),
+  bug('quorum', '4.0.4', '#12727', 'an election can stall on a candidate that is not running', {
+    inElection: true,
+  }),
   bug('quorum', '4.0.4', '#12635', 'catching up by snapshot can take a lagging member down'),
   bug('quorum', '4.0.6', '#13095', 'commands that a change of leader left unapplied can go unreported'),
   bug(['classic', 'priority'], '4.0.6', '#13088', 'declaring priorities exposes a classic queue to a crash', {

@@ -101,7 +101,7 @@ export interface ConnectionOptions {
 export type ClientConnection = Pick<
   AmqpConnection,
   'node' | 'isOpen' | 'bytesWaiting' | 'heldUpEnd' | 'send' | 'sendSmall' | 'close' | 'abort' | 'freeze'
->;
+> & { readonly heartbeatUs?: number };
 
 export function connect(
   context: ClientContext,
@@ -122,7 +122,8 @@ export class AmqpConnection implements TcpOwner {
   private timer: EventHandle = 0;
   private openedAtUs = 0;
   private wroteAtUs = 0;
-  private heartbeatUs = 0;
+  /** As negotiated; 0 if heartbeats are disabled. */
+  heartbeatUs = 0;
   /** Events that arrived while the client was frozen. Undefined while the client runs. */
   private inbox: (() => void)[] | undefined;
 

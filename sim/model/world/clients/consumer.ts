@@ -494,7 +494,11 @@ export class Consumer extends Subscriber implements HandlingContext {
 
   private blockHeartbeats(durationUs: number): void {
     const record = this.journal.record(handlerBlocking, { client: this.nameId, durationUs });
-    this.circumstances.blockingHandler = this.cite(record, { blocks_heartbeats: true });
+    const settings =
+      this.connection?.heartbeatUs === 0
+        ? { processing_time: { us: durationUs } }
+        : { blocks_heartbeats: true };
+    this.circumstances.blockingHandler = this.cite(record, settings);
     this.setBusy(true);
   }
 

@@ -138,7 +138,7 @@ export class Settler {
   }
 
   private settle(job: Job, { settle, reason, settings = {} }: JobEnding): void {
-    if (job.isAcked && reason === 'gave_up') return this.forget(job, 0, settings);
+    if (job.isAcked && reason === 'gave_up') return this.forget(job, job.failedRecord, settings);
     if (!this.canAnswer(job)) return;
     if (this.spec.ack === 'never') this.hold(job, { ack: 'never' });
     else if (settle === 'none') this.hold(job, settings);

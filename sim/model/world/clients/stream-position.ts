@@ -19,6 +19,7 @@ export class StreamPosition {
   private asked = '';
   private because = 0;
   private isKept = false;
+  private isAsking = false;
 
   constructor(
     private readonly journal: Journal,
@@ -31,11 +32,17 @@ export class StreamPosition {
   ask(given: FieldTable, isKept: boolean, because: RecordNumber): FieldTable {
     const table = isKept && this.next !== null ? { ...given, [ARGUMENT]: this.next } : given;
     this.asked = describeOffset(table[ARGUMENT]);
-    this.because = because;
+    // A subscription that the broker refused does not change why the consumer lost its place.
+    if (!this.isAsking || this.because === 0) this.because = because;
+    this.isAsking = true;
     this.isKept = isKept;
     if (this.next !== null && (isKept || this.asked === 'next'))
       this.journal.record(streamResumed, { workload: this.client, queue: this.queue, because });
     return table;
+  }
+
+  subscribed(): void {
+    this.isAsking = false;
   }
 
   /** Moves on by messages that fast-forward has computed. */

@@ -185,6 +185,8 @@ export interface RetryPolicy {
    * TTL. `countdown`: as a copy with a due time, which a consumer holds unacknowledged.
    */
   readonly mode: 'in_process' | 'delay_queue' | 'countdown';
+  /** What the real application uses instead of delay queues, if that is not modelled. */
+  readonly standsInFor?: string;
   /** An existing queue that decides the delay. Absent: the client declares one for each delay. */
   readonly queue?: string;
   /** True if attempts are read from the broker's `x-death` header. Absent: from a header of the application's own. */

@@ -151,6 +151,8 @@ export const queueDeleted = record(
 export const purgeRequested = record('purge_requested', 'queue node because');
 /** A node has removed bindings of an exchange. `queue` is their destination; empty if that is not a single queue. */
 export const bindingRemoved = record('binding_removed', 'exchange queue node because');
+/** An exchange is gone although nobody deleted it. `queue`: the one last bound to it, if it was auto-delete. */
+export const exchangeLost = record('exchange_lost', 'exchange queue node because');
 /** A queue keeps its single active consumer for `duration`, although it has lost the consumer's node (Q4-32). */
 export const consumerKept = record('consumer_kept', 'queue node duration because');
 /**

@@ -19,6 +19,7 @@ export type SubjectKind =
   | 'workload'
   | 'client'
   | 'queue'
+  | 'exchange'
   | 'node'
   | 'link'
   | 'proxy'
@@ -63,6 +64,7 @@ export type RecordedWaitKind =
   | 'blocked'
   | 'slow_link'
   | 'silence'
+  | 'registration'
   | 'restart'
   | 'no_restart';
 /** The subject waits. `on` is the node, queue or peer that it waits for, or empty. */

@@ -18,9 +18,7 @@ chaos: [{ at: 2s, partition: [[oak], [elm, ash]], for: 20s }]`;
 describe('split-brain', () => {
   test('is named when autoheal discards one of two leaders', () => {
     const { answer } = simulateResult(partitioned('autoheal', 'mirrored'));
-    expect(answer.why).toMatch(
-      /network partition.*kept leading: a split-brain\. Autoheal picked \w+ as the winner and restarted oak/,
-    );
+    expect(answer.why).toMatch(/network partition.*kept leading: a split-brain\. Autoheal .*restarted oak/);
   });
 
   test('is named while both leaders remain', () => {

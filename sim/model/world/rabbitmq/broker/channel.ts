@@ -44,6 +44,7 @@ import type { FromQueue, QueueClient } from './queue-type.ts';
 import { endTransaction, selectConfirms, selectTransactions } from './transaction.ts';
 import { DirectReplies } from './direct-reply.ts';
 import { isDenied } from './deprecated-features.ts';
+import { explainMissingExchange } from './removal-records.ts';
 import { requestRefused } from '../../records/cluster.ts';
 
 const { B4_8, BRK_36, BRK_37, BRK_74, BRK_79 } = rulesByName;
@@ -382,14 +383,14 @@ export class Channel extends ErlangProcess<ChannelMailbox> implements Operation 
     });
   }
 
-  private noteRefusal({ code, queue }: ChannelError): number {
+  private noteRefusal({ code, queue, exchange = '' }: ChannelError): number {
     const { simulation, why } = this.vm;
     const queueId = queue === undefined ? '' : this.context.queueId(queue);
     return simulation.journal.record(requestRefused, {
       node: this.node.nodeId,
       queue: queueId,
       code,
-      because: why.ended(this),
+      because: why.ended(this) || explainMissingExchange(this.context, exchange),
     });
   }
 

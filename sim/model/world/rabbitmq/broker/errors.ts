@@ -13,6 +13,8 @@ export interface ChannelError {
   readonly reason?: 'in_use' | 'not_empty';
   /** The queue that is missing or unavailable, for the journal. */
   readonly queue?: string;
+  /** Likewise, the exchange that is missing. */
+  readonly exchange?: string;
   /** The method that the client is told has failed. Absent: whatever the channel is handling. */
   readonly during?: string;
 }
@@ -58,7 +60,7 @@ export function queueNotFound(name: string): ChannelError {
 }
 
 export function exchangeNotFound(name: string): ChannelError {
-  return notFound(`no ${formatExchange(name)}`);
+  return { ...notFound(`no ${formatExchange(name)}`), exchange: name };
 }
 
 /** The error for a durable queue without a live record (BRK-14). */

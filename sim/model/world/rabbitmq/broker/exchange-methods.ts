@@ -91,7 +91,11 @@ export function declareExchange(operation: Operation, method: ExchangeDeclare): 
     const late = errors.metadataTimedOut(
       `failed to declare ${errors.formatExchange(name)} because the operation timed out`,
     );
-    run(operation, { locks: [`${rabbitExchange.name}/${name}`] }, declared, late, (transaction) => {
+    const created = (): void => {
+      context.missingTopology?.exchanges.set(name, { durable, autoDelete });
+      declared();
+    };
+    run(operation, { locks: [`${rabbitExchange.name}/${name}`] }, created, late, (transaction) => {
       const existing = transaction.read(rabbitExchange, name);
       if (existing !== undefined) return checkExchangeEquivalence(existing, method);
       writeExchange(transaction, record);
@@ -109,6 +113,8 @@ export function deleteExchange(operation: Operation, method: ExchangeDelete): vo
   } else {
     if (isInRing(operation, name)) operation.context.vm.markRule(B4_18);
     const deleted = (): void => {
+      const known = operation.context.missingTopology?.exchanges.get(name);
+      if (known !== undefined) known.goneBy = operation.context.vm.why.acts(operation.process);
       noteStaleBucket(operation, name);
       noteBindingRemoval(operation.context, operation.process, name, null);
       operation.finish({ type: 'exchange.delete-ok', channel });
@@ -156,6 +162,9 @@ export function changeBinding(operation: Operation, method: BindingMethod): void
   const done = (): void => {
     const source = database.read(rabbitExchange, binding.source);
     if (isNew && source !== undefined) missingTopology?.formerRoutes.addBinding(binding, source.type);
+    const known = missingTopology?.exchanges.get(binding.source);
+    if (known !== undefined && binding.destinationKind === 'queue')
+      known.lastBoundQueue = binding.destination;
     operation.finish({ type: `${method.type}-ok`, channel: operation.channel });
   };
   const late = errors.metadataTimedOut(`Could not ${isNew ? 'add' : 'remove'} binding due to timeout`);

@@ -5,7 +5,7 @@
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { BindingRecord } from './binding.ts';
-import type { ExchangeType } from './exchange.ts';
+import type { ExchangeRecord, ExchangeType } from './exchange.ts';
 import { FormerRoutes } from './former-routes.ts';
 
 export interface MissingBinding {
@@ -13,10 +13,17 @@ export interface MissingBinding {
   readonly exchangeType: ExchangeType;
 }
 
+interface RememberedExchange extends Pick<ExchangeRecord, 'durable' | 'autoDelete'> {
+  lastBoundQueue?: string;
+  /** The record of why it is gone, or 0 if a workload deleted it. Absent until it is missed. */
+  goneBy?: number;
+}
+
 export class MissingTopology {
   /** The record of the cause for each closed channel, by the channel's reply address. */
   readonly channelsGone = new Map<string, number>();
   readonly formerRoutes = new FormerRoutes();
+  readonly exchanges = new Map<string, RememberedExchange>();
   private readonly byExchange = new Map<string, MissingBinding[]>();
 
   missBinding(unmade: MissingBinding): void {

@@ -31,6 +31,7 @@ import {
   preconditionFailed,
   type ChannelError,
 } from './errors.ts';
+import { explainMissingExchange } from './removal-records.ts';
 import { hasSenderSelectedKeys, listHeaderKeys, omitKey } from './headers-match.ts';
 import type { Delivery } from './queue-type.ts';
 import type { Route } from './router.ts';
@@ -187,6 +188,7 @@ export class Publishing {
     const tooLarge = !missing && bodyBytes > node.maxMessageBytes;
     const decidedBy = tooLarge ? BRK_47 : BRK_8;
     vm.markRule(decidedBy);
+    if (missing) vm.why.noteEndUnlessKnown(this.channel, explainMissingExchange(node.context, exchange));
     if (missing) this.refuse(method, exchangeNotFound(exchange));
     else if (tooLarge) this.refuse(method, messageTooLarge(bodyBytes, node.maxMessageBytes), decidedBy);
     else this.refuse(method, accessRefused(`cannot publish to internal ${formatExchange(exchange)}`));

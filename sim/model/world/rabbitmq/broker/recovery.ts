@@ -3,6 +3,7 @@
  * earlier incarnation are removed. Exchanges and bindings that exist only on disc become live again. The durable queues
  * that live on this node are started from its disk.
  */
+import { noteLostExchanges } from './removal-records.ts';
 import type { ErlangProcess } from '../../erlang/erlang-process.ts';
 import { inTurn } from '../../../kernel/callbacks.ts';
 import { perform, wait, type Task } from '../../../kernel/task.ts';
@@ -87,6 +88,7 @@ function recoverExchanges(
   caller: ErlangProcess,
   done: (recovered: Set<string>) => void,
 ): void {
+  noteLostExchanges(context);
   context.database.transaction(
     caller,
     { locks: EXCHANGE_LOCKS },

@@ -1,7 +1,9 @@
-/** Records of who removes messages or bindings. The queue and the router, which act on it later, do not know. */
+/** Records of who removes messages, bindings or exchanges. Those who miss them later do not know. */
 import type { ErlangProcess } from '../../erlang/erlang-process.ts';
-import { bindingRemoved, purgeRequested } from '../../records/cluster.ts';
+import { bindingRemoved, exchangeLost, purgeRequested } from '../../records/cluster.ts';
+import { cite, type CitedSettings } from '../../records/reasons.ts';
 import { toDisplayName } from '../../records/resource-name.ts';
+import { rabbitExchange } from './exchange.ts';
 import type { NodeContext } from './node-context.ts';
 
 export function notePurgeRequest(context: NodeContext, caller: ErlangProcess, queue: string): void {
@@ -25,4 +27,33 @@ export function noteBindingRemoval(
     node: context.node,
     because: why.acts(caller),
   });
+}
+
+/** Called while a node boots. Transient exchanges only come back from a peer that kept running. */
+export function noteLostExchanges(context: NodeContext): void {
+  for (const [name, known] of context.missingTopology?.exchanges ?? [])
+    if (!known.durable && context.database.read(rabbitExchange, name) === undefined)
+      known.goneBy ??= recordExchangeLoss(context, name, { durable: false }, context.vm.why.now.outage);
+}
+
+/** The record of why a missing exchange is gone; 0 if it never existed. Auto-deletion is only recorded now. */
+export function explainMissingExchange(context: NodeContext, name: string): number {
+  const known = context.missingTopology?.exchanges.get(name);
+  if (known?.autoDelete === true && known.lastBoundQueue !== undefined)
+    known.goneBy ??= recordExchangeLoss(context, name, { auto_delete: true }, 0, known.lastBoundQueue);
+  return known?.goneBy ?? 0;
+}
+
+function recordExchangeLoss(
+  context: NodeContext,
+  name: string,
+  settings: CitedSettings,
+  because: number,
+  bound?: string,
+): number {
+  const { journal } = context.vm.simulation;
+  const exchange = toDisplayName(name);
+  const queue = bound === undefined ? '' : context.queueId(bound);
+  const lost = journal.record(exchangeLost, { exchange, queue, node: context.node, because });
+  return cite(journal, lost, 'exchange', exchange, settings);
 }

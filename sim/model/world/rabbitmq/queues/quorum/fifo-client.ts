@@ -11,6 +11,7 @@ import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
 import { IntMap } from '../../../../kernel/int-map.ts';
 import type { EventHandle } from '../../../../kernel/simulation.ts';
 import { leaderAskedOnce } from '../../../records/cluster.ts';
+import { Wait } from '../../../records/reasons.ts';
 import { publishDropped, publishHeldUp } from '../../../records/messages.ts';
 import { rulesByName, type Rule } from '../../../../catalog/rules/registry.ts';
 import { askLeader, processCommand, type LeaderCall } from '../../../raft/leader-calls.ts';
@@ -160,7 +161,15 @@ export class FifoClient {
       });
     if (!this.parts.asksLeadersVersion) return register();
     const isUp = (): boolean => true;
-    process.callNode(this.target, isUp, (answer) => (answer === true ? register() : this.registered(null)));
+    const { simulation, why, netKernel } = context.vm;
+    const silence = netKernel.isConnected(this.target) ? why.apart(this.target) : 0;
+    const wait = new Wait(simulation.journal, 'node', context.node);
+    if (silence !== 0) wait.begin('registration', silence, this.target);
+    process.callNode(this.target, isUp, (answer) => {
+      wait.end();
+      if (answer === true) register();
+      else this.registered(null);
+    });
   }
 
   private registered(status: 'go' | 'reject_publish' | null): void {
