@@ -2,6 +2,7 @@
 import type { RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { listColumnLines } from '../../sim/core/analysis/words/why-lines.ts';
 import { describeVerdict } from '../../sim/core/document/answer.ts';
+import { listRemains } from '../../sim/core/document/comparison.ts';
 import { shortenNames } from '../data/short-names.ts';
 import { describeSetup } from '../sections/bar.ts';
 import { listRunFigures } from '../sections/run-metrics.ts';
@@ -17,6 +18,7 @@ export function describePicture(report: RunReport, domain: string): RunPictureWo
   const { label, tone, text, headline = text } = describeVerdict(answer);
   const { chain, why, caveats, do_this: advice } = answer;
   const hasSteps = chain?.links.some(({ key }) => key) === true;
+  const remains = listRemains(advice).join(' ');
   return {
     label,
     tone,
@@ -27,7 +29,7 @@ export function describePicture(report: RunReport, domain: string): RunPictureWo
       ...listColumnLines(answer),
       ...caveats,
       advice?.sentence ? `Do this: ${advice.sentence}` : '',
-      advice?.remains?.length ? `Remains: ${advice.remains.join(' ')}` : '',
+      remains === '' ? '' : `Remains: ${remains}`,
     ].filter((remark) => remark !== ''),
     provenance: `Simulated with Watership ${report.version}: ${scenario}, ${describeSetup(report, domain)}`,
   };

@@ -3,7 +3,7 @@ import { describeExpectations, describeFailure } from '../../sim/core/analysis/w
 import type { RunReport } from '../../sim/core/analysis/report-data/format/run-report.ts';
 import { sortNotes } from '../../sim/core/analysis/notes/note-texts.ts';
 import type { Advice } from '../../sim/core/analysis/result/answer.ts';
-import { describeLines, describeTable } from '../../sim/core/document/answer.ts';
+import { describeLines } from '../../sim/core/document/answer.ts';
 import {
   type Blocks,
   command,
@@ -17,6 +17,7 @@ import { describeDiff } from '../../sim/core/document/diff.ts';
 import type { Block } from '../../sim/core/document/document.ts';
 import {
   describeChange,
+  describeEvidence,
   describeOtherLengths,
   describeSecondChoice,
 } from '../../sim/core/document/first-screen.ts';
@@ -86,16 +87,9 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
 
 /** The evidence for the advice, and the means to apply it. */
 function describeChangeInDetail(advice: Advice): Blocks {
-  const { steps, worse_in: worseIn, diff, set = [] } = advice;
+  const { diff, set = [] } = advice;
   return [
-    details(
-      { title: 'Steps of the change', summary: 'what each one gains' },
-      steps && steps.rows.length > 2 && describeTable(steps),
-    ),
-    details(
-      { title: 'Other failures', summary: 'in which the change does worse, or is not enough' },
-      worseIn && describeTable(worseIn),
-    ),
+    describeEvidence(advice),
     details(
       { title: 'Apply the change', summary: diff ? 'as a diff, and as a command' : 'as a command' },
       diff && describeDiff(diff),

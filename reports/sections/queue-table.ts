@@ -74,6 +74,7 @@ export function renderQueueTable(result: RunResult): Html | false {
   const hasStrayLoss = result.work.groups.some(
     (group) => group.queue === '' && classifyGroup(group, result.messages) === 'lost',
   );
+  const noLoss = hasStrayLoss ? 'no loss after routing' : 'no loss';
   const weighRun = (name: string) => [
     ...jobOutcomes.map((outcome) => outcomes.get(name)?.[outcome] ?? 0),
     Number(stalled.has(name)),
@@ -88,7 +89,7 @@ export function renderQueueTable(result: RunResult): Html | false {
       }),
       ...(stalled.has(name) ? ['stalled'] : []),
       ...(untested.has(name) ? ['untested'] : []),
-    ].join(', ') || (hasStrayLoss ? 'no loss after routing' : 'no loss');
+    ].join(', ') || (result.scorecard.isIncomplete ? 'inconclusive' : noLoss);
   const names = [...new Set([...before.keys(), ...Object.keys(result.queues), ...outcomes.keys()])]
     .map((name) => ({ name, weights: [...weighRun(name), weighRisks(before.get(name)?.risks)] }))
     .toSorted((a, b) => a.weights.reduce((order, weight, nth) => order || b.weights[nth]! - weight, 0))

@@ -132,7 +132,12 @@ function formatOtherFailures(table: AnswerTable): string {
     if (role === 'as_it_is') return [];
     const isWorse = table.rows[nth - 1]?.role === 'as_it_is';
     const read = ({ cells }: MeasureRow, row: number): number => cells[row]!.value ?? Infinity;
-    const risen = measures.find((each) => read(each, nth) > (isWorse ? read(each, nth - 1) : 0));
+    // An ending that replaces a worse one (`-`) has not risen.
+    const risen = measures.find((each) =>
+      isWorse
+        ? each.cells[nth - 1]!.text !== '-' && read(each, nth) > read(each, nth - 1)
+        : read(each, nth) > 0,
+    );
     const cells = risen?.cells.slice(isWorse ? nth - 1 : nth, nth + 1) ?? [];
     const figures = risen ? ` (${formatMeasure({ ...risen, cells })})` : '';
     return { isWorse, text: name.replace(/, (?:changed|fixed)$/, '') + figures };
@@ -141,7 +146,9 @@ function formatOtherFailures(table: AnswerTable): string {
     const texts = failures.flatMap((each) => (each.isWorse === isWorse ? each.text : []));
     return texts.length === 0 ? [] : `${isWorse ? 'does worse with' : 'is not enough for'} ${list(texts)}`;
   });
-  return `The change ${clauses.join(', and ')}.`;
+  // The title says if the figures count only some of the queues.
+  const [, scope] = /, on (.+)/.exec(table.title) ?? [];
+  return `${scope === undefined ? 'The' : `On ${scope}, the`} change ${clauses.join(', and ')}.`;
 }
 
 /** `messages lost 730 → 0`, `duplicates still 3`, `partitioned at the end in 3 → 1 of 9 runs`. */

@@ -16,6 +16,7 @@ import {
   BEYOND_BRIEF,
   type Blocks,
   command,
+  details,
   field,
   group,
   IN_FULL,
@@ -118,7 +119,22 @@ export function describeChangeInFull(exact: Advice | null, shown = exact): Block
       describeHowToApply(exact),
       describeSecondChoice(exact),
     ),
+    only('page', describeEvidence(shown)),
     only(BEYOND_BRIEF, describeMigrations(exact)),
+  ];
+}
+
+/** For pages: the tables behind the comparison, folded. */
+export function describeEvidence({ steps, worse_in: worseIn }: Advice): Blocks {
+  return [
+    details(
+      { title: 'Steps of the change', summary: 'what each one gains' },
+      steps && steps.rows.length > 2 && describeTable(steps),
+    ),
+    details(
+      { title: 'Other failures', summary: 'in which the change does worse, or is not enough' },
+      worseIn && describeTable(worseIn),
+    ),
   ];
 }
 

@@ -48,14 +48,20 @@ export function splitByObstacle({ queues, risks }: QueueSurvey): readonly QueueR
   });
 }
 
-/** Without `--details`, the last of `linesMax` lines counts the classes that have no room. */
+/** Without `--details`, the last of `linesMax` lines counts all the classes that have no room, and may wrap. */
 export function describeQueueClasses(label: string, all: readonly QueueClass[], linesMax = Infinity): Blocks {
   const classes = all.filter(({ queues }) => queues.length > 0);
   const lines = classes.map((each) => fitLine(`${capitalise(formatCount(each))}: `, each.queues.map(quote)));
   const brief =
     lines.length <= linesMax
       ? lines
-      : [...lines.slice(0, linesMax - 1), fitLine('Also: ', classes.slice(linesMax - 1).map(formatCount))];
+      : [
+          ...lines.slice(0, linesMax - 1),
+          `Also: ${classes
+            .slice(linesMax - 1)
+            .map(formatCount)
+            .join(', ')}`,
+        ];
   const full = classes.map(
     (each) => `${capitalise(formatCount(each))}: ${each.queues.map(quote).join(', ')}`,
   );

@@ -1,6 +1,7 @@
 // `run` and `init` say which queues are at risk, and `run` also which of them the advice leaves exposed.
 import { expect, test } from 'vitest';
 import { importEstate } from '../../../bench/estate/definitions.ts';
+import { renderQueueTable } from '../../../reports/sections/queue-table.ts';
 import { run } from '../../../sim/app/api/index.ts';
 import type { QueueSurvey } from '../../../sim/core/analysis/result/queue-risks.ts';
 import { describeExposedQueues, describeQueueClasses } from '../../../sim/core/document/queue-risks.ts';
@@ -101,6 +102,21 @@ test('only --details has every class and every name', () => {
   expect(render(blocks).trim().split('\n')).toHaveLength(4);
   expect(render(blocks).match(/1,200/g)).toHaveLength(6);
   expect(render(blocks, true).match(/"queue-1199"/g)).toHaveLength(6);
+});
+
+test('no class is cut off, however long the labels are', () => {
+  const classes = ['a', 'b', 'c', 'd', 'e'].map((letter) => ({ label: letter.repeat(40), queues: ['q'] }));
+  expect(render(describeQueueClasses('Exposed', classes, 3)).match(/\(1\)/g)).toHaveLength(5);
+});
+
+test('the page clears no queue of a run that hit a limit', () => {
+  const scenario = load(SCENARIO);
+  const { result } = addQueueRisks(simulate(scenario), scenario, surveyScenario);
+  const clears = (isIncomplete: boolean) => {
+    const table = renderQueueTable({ ...result, scorecard: { ...result.scorecard, isIncomplete } });
+    return table && table.text.includes('no loss');
+  };
+  expect([clears(false), clears(true)]).toEqual([true, false]);
 });
 
 test('init names the queues at risk', async () => {

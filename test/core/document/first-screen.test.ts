@@ -1,11 +1,14 @@
 // The default answer is short, but hides nothing that the advice leaves broken or makes worse.
 import { describe, expect, test } from 'vitest';
 import { measureScreen } from '../../../bench/textbook/screen.ts';
+import { renderHtml } from '../../../reports/page/render-html.ts';
 import type { Advice, Answer } from '../../../sim/core/analysis/result/answer.ts';
 import { createAnswer } from '../../../sim/core/analysis/result/create-answer.ts';
 import type { Scorecard } from '../../../sim/core/analysis/result/measured-run.ts';
 import { buildScorecardTable } from '../../../sim/core/analysis/scorecard/scorecard-table.ts';
 import { describeTable } from '../../../sim/core/document/answer.ts';
+import { flatten } from '../../../sim/core/document/blocks.ts';
+import { describeChangeInFull } from '../../../sim/core/document/first-screen.ts';
 import { renderMarkdown } from '../../../sim/core/document/render-markdown.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
 import { simulate } from '../../../sim/core/engine/simulate.ts';
@@ -66,7 +69,7 @@ function createRun(fields: Partial<Answer> = {}) {
     in_short: '120 of 1,000 confirmed messages were lost.',
     why: 'Autoheal restarted mq1.',
     caveats: ['The rate is a guess.'],
-    effects: [],
+    effects: [{ kind: 'confirmed_lost', level: 'gone', sentence: '120 messages were lost.' }],
     variations: vary(before),
     do_this: advice,
     ...fields,
@@ -102,10 +105,10 @@ test('an answer with a fix', () => {
 
 test('an answer without advice has its seed, and one command for a worse run', () => {
   const variations = vary(createRuns(wait(9), { stuck: 5 }, { lost: 2 }));
-  const headline = { verdict: 'Stalled', in_short: 'Clients waited 9 s.' };
+  const headline = { verdict: 'Stalled', effects: [], in_short: 'Clients waited 9 s.' };
   expect(`\n${show({ ...headline, variations, do_this: null })}`).toMatchInlineSnapshot(`
     "
-    STALLED Clients waited 9 s.
+    STALLED Clients waited 9 s; with other timings, 1 of 3 runs lost messages.
     Caveat  The rate is a guess.
     Why     Autoheal restarted mq1.
     Worse   A partition of 80 s, seed 3: 2 messages lost.
@@ -149,6 +152,31 @@ test.each([
   expect(text).toMatch(row);
   expect(text).toContain('60 to 80 s, on 9 of 120 queues');
   expect(size).toMatchObject({ wraps: false, overflows: false });
+});
+
+test('another failure is named with the measure that got worse, and with the queues that it counts', () => {
+  const worseIn = compare(
+    createRuns({ ends: ['queue_down', 'partitioned'] }),
+    createRuns({ ends: ['partitioned'], unconfirmed: 77 }),
+  );
+  const text = show({
+    do_this: { ...advice, worse_in: { ...worseIn, title: 'Others, on 9 of 120 queues' } },
+  });
+  expect(text.replaceAll(/\s+/g, ' ')).toMatch(/9 of 120 queues.*unconfirmed 0 → 77/);
+});
+
+test('lines to copy keep the full names of nodes', () => {
+  const text = 'addresses=a.example.com,b.example.com';
+  const run = createRun({
+    do_this: { ...advice, lines: [{ place: 'clients', file: 'app.properties', text }] },
+  });
+  const node = idle.result.nodes['mq']!;
+  const result = { ...run.result, nodes: { 'a.example.com': node, 'b.example.com': node } };
+  expect(measureScreen({ ...run, result }).text).toContain(text);
+});
+
+test('the page of a matrix keeps the table of other failures', () => {
+  expect(renderHtml(flatten(describeChangeInFull(advice))).text).toContain('a freeze, changed');
 });
 
 test('the measurement notices a row that does not fit', () => {

@@ -1,11 +1,8 @@
 /** The run with the advised change and the same seed, which a report draws below the run as written. */
-import { parse } from 'yaml';
 import type { ScenarioRun, SeededRunOptions } from '../../experiments/engine-types.ts';
 import { tryIfValid } from '../../fixes/change.ts';
-import { reread } from '../../fixes/reread.ts';
-import type { FieldValue, Scenario } from '../../scenario/model.ts';
-import { parseOverride } from '../../scenario/settings/overrides.ts';
-import { UNSET } from '../../scenario/settings/setting.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { applyAdvice } from './apply-advice.ts';
 
 /** Repeating a larger run would delay the report by more than a few seconds. */
 const EVENTS_MAX = 2_000_000;
@@ -23,9 +20,6 @@ export function offerFixedRun(
     ...run,
     reportFixed: (onProgress) => {
       if (run.events > EVENTS_MAX) return 'too_large';
-      const changes = set
-        .map(parseOverride)
-        .map(([path, text]) => ({ path, value: text === UNSET ? UNSET : (parse(text) as FieldValue) }));
       const options = {
         seed,
         forReport: true,
@@ -35,7 +29,7 @@ export function offerFixedRun(
         ...(onProgress && { onProgress }),
       };
       // The search may have tested the change on a few representative queues only.
-      return tryIfValid(() => simulate(reread(scenario, changes), options).report!('')) ?? 'invalid';
+      return tryIfValid(() => simulate(applyAdvice(scenario, set), options).report!('')) ?? 'invalid';
     },
   };
 }

@@ -2,12 +2,8 @@
 import { countOutcomesByQueue } from '../../analysis/result/job-outcomes.ts';
 import type { QueueRisks } from '../../analysis/result/queue-risks.ts';
 import type { QueueSurveyor, ScenarioRun } from '../../experiments/engine-types.ts';
-import type { Change } from '../../fixes/change.ts';
-import { reread } from '../../fixes/reread.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { parseOverride } from '../../scenario/settings/overrides.ts';
-import { UNSET } from '../../scenario/settings/setting.ts';
-import { toData, readDocument } from '../../scenario/text/document.ts';
+import { applyAdvice } from './apply-advice.ts';
 
 export function addQueueRisks(run: ScenarioRun, scenario: Scenario, survey: QueueSurveyor): ScenarioRun {
   const { answer, by_queue: byQueue } = run.result;
@@ -16,7 +12,7 @@ export function addQueueRisks(run: ScenarioRun, scenario: Scenario, survey: Queu
   const affected = countOutcomesByQueue(run.result);
   const risks: QueueRisks = {
     as_written: written,
-    ...(set.length > 0 && { with_advice: survey(reread(scenario, set.map(parseChange))) }),
+    ...(set.length > 0 && { with_advice: survey(applyAdvice(scenario, set)) }),
     untested: written.queues
       .map(({ name }) => name)
       .filter((name) => !affected.has(name) && (byQueue[name]?.['published'] ?? 0) === 0),
@@ -24,10 +20,4 @@ export function addQueueRisks(run: ScenarioRun, scenario: Scenario, survey: Queu
   const result = { ...run.result, queue_risks: risks };
   const { report } = run;
   return { ...run, result, report: report && ((...given) => ({ ...report(...given), result })) };
-}
-
-/** Unlike an override, a change also reaches into the value of a matrix axis. */
-function parseChange(argument: string): Change {
-  const [path, text] = parseOverride(argument);
-  return { path, value: text === UNSET ? UNSET : toData(readDocument('--set', text)) };
 }
