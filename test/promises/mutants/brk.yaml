@@ -319,7 +319,7 @@
 - rule: BRK-47
   breaks: 'counts connections of one node only against a limit'
   file: sim/model/world/rabbitmq/broker/connection-tracking.ts
-  original: 'process.callNodes(context.database.runningNodes(), count'
+  original: 'process.callNodes(nodes, count'
   replacement: 'process.callNodes([context.node], count'
   noticed_by: { file: test/promises/language-vhosts.test.ts, test: 'are counted over all nodes' }
 

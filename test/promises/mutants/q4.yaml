@@ -17,7 +17,7 @@
 - rule: Q4-16
   breaks: 'tells nobody of a node that is back'
   file: sim/model/world/rabbitmq/queues/quorum/deadlines.ts
-  original: 'if (!isSilent) for (const pid of suspected) context.effects.notifyLeaderChange(pid);'
+  original: 'if (!isSilent) for (const pid of prompted) context.effects.notifyLeaderChange(pid);'
   replacement: ''
   noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed.test.ts, test: 'a consumer on a lost node keeps its messages for a minute' }
 
@@ -129,8 +129,8 @@
 - rule: Q4-8
   breaks: 'goes on watching a leader that it had lost for a moment'
   file: sim/model/world/raft/followed-leader.ts
-  original: '(former !== leader || unwatched !== undefined)'
-  replacement: 'former !== leader'
+  original: 'if (former !== null) detector'
+  replacement: 'if (former !== null && former !== leader) detector'
   noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.test.ts, test: 'after a reset of its connections' }
 
 - rule: Q4-13

@@ -124,7 +124,7 @@
 - rule: QQ-13
   breaks: 'takes a publish behind a gap for stored'
   file: sim/model/world/rabbitmq/queues/quorum/fifo-client.ts
-  original: "if (pending.confirmNumber > 0 || pending.command.kind === 'enqueue') continue;"
+  original: 'if (pending.confirmNumber > 0 || !this.port.context.config.forgetsSkippedPublishes) continue;'
   replacement: ''
   noticed_by: { file: test/model/world/rabbitmq/queues/quorum/channels.test.ts, test: 'fewer than 32 lost messages are not sent again' }
 
