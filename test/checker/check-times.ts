@@ -60,7 +60,7 @@ function checkTime(
   const { text, value, rounding, before, after } = quantity;
   if (before.endsWith('lasted ') && sentence.masked.startsWith('the alarm'))
     return checkAlarm(quantity, sentence, recording);
-  if (before.endsWith('out of service for '))
+  if (/out of service for (?:up to )?$/.test(before))
     return checkLength(quantity, sentence, 'blackout', listBlackouts(recording));
   if (before.endsWith('messages waited up to '))
     return checkLength(quantity, sentence, 'age', ages(recording));

@@ -88,24 +88,24 @@ export class ClientObstacles {
     const ofPods = hasPods && untilUs >= period.untilUs ? findPodCause(history, period.untilUs) : null;
     if (ofPods !== null) return ofPods;
     const reason = explainRecord(history, record);
-    const cluster = kind === 'server' ? this.findOnlyCluster(workload, wait) : undefined;
-    if (cluster === undefined) {
-      const { asLink } = reason;
-      if (
-        kind !== 'server' ||
-        untilUs === Infinity ||
-        workload.reconnectUs === null ||
-        workload.via.length > 1 ||
-        !asLink
-      )
-        return reason;
-      // A step such as a rolling restart does not say how long each node was away.
-      const sentence = `${asLink.sentence}, for ${formatSeconds((untilUs - record.timeUs) / SECOND_US)}`;
-      return { ...reason, asLink: { ...asLink, sentence } };
-    }
+    if (kind !== 'server') return reason;
+    const cluster = this.findOnlyCluster(workload, wait);
+    if (cluster === undefined) return this.addLength(reason, workload, wait);
     const limit = `. It knew no host outside cluster "${cluster}", which was down`;
     const asLink = reason.asLink && { ...reason.asLink, sentence: reason.asLink.sentence + limit };
     return { ...reason, sentence: reason.sentence + limit, ...(asLink && { asLink }) };
+  }
+
+  /** A step such as a rolling restart does not say how long a client's only node was away. */
+  private addLength(reason: Reason, workload: Workload, { record, untilUs }: RecordedWait): Reason {
+    const { asLink } = reason;
+    if (!asLink || untilUs === Infinity || workload.reconnectUs === null || workload.via.length > 1)
+      return reason;
+    // A wait also ends when its client is stopped, and a length would then suggest a recovery.
+    const { connections } = this.history.client(workload.name);
+    if (!connections.all.some(({ fromUs }) => fromUs > record.timeUs)) return reason;
+    const sentence = `${asLink.sentence}, for ${formatSeconds((untilUs - record.timeUs) / SECOND_US)}`;
+    return { ...reason, asLink: { ...asLink, sentence } };
   }
 
   /** The cluster that has all of a client's several hosts, if it was down while another cluster ran. */

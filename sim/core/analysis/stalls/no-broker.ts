@@ -36,14 +36,17 @@ function describeLockOut(own: StallDraft, drafts: readonly StallDraft[], facts: 
 /** Applies if no node ran for most of the stall. */
 function describeBlackout(own: StallDraft, { scenario, reasons, endUs }: StallFacts): Restatement {
   const { fromUs, clients = [], waited_until_stop: waited } = own;
-  const stall = { fromUs, untilUs: own.untilUs ?? (waited ? fromUs + waited * SECOND_US : endUs) };
+  // The broker is back, so the length of its outage would hide that these clients never recover.
+  if ((own.untilUs ?? waited) === undefined) return undefined;
+  const stall = { fromUs, untilUs: own.untilUs ?? fromUs + waited! * SECOND_US };
   const nodes = scenario.nodes.map(({ name }) => reasons.history.node(name));
-  const blackout = nodes
-    .reduce<readonly Span[]>(
-      (spans, node) => spans.flatMap((span) => node.absences().flatMap((each) => intersect(span, each))),
-      [{ fromUs: 0, untilUs: endUs }],
-    )
-    .find((span) => intersect(span, stall).some((both) => measureS(both) >= measureS(stall) * ALIKE_SHARE));
+  const blackouts = nodes.reduce<readonly Span[]>(
+    (spans, node) => spans.flatMap((span) => node.absences().flatMap((each) => intersect(span, each))),
+    [{ fromUs: 0, untilUs: endUs }],
+  );
+  const blackout = blackouts.find((span) =>
+    intersect(span, stall).some((both) => measureS(both) >= measureS(stall) * ALIKE_SHARE),
+  );
   if (blackout === undefined || nodes.length === 0) return undefined;
   const states = [...groupBy(nodes, (node) => node.at((blackout.fromUs + blackout.untilUs) / 2))].map(
     ([state, alike]) => {
@@ -51,7 +54,9 @@ function describeBlackout(own: StallDraft, { scenario, reasons, endUs }: StallFa
       return `${listFew(names, 'nodes')} ${state}`;
     },
   );
-  const outage = `was out of service for ${formatSeconds(measureS(blackout))}`;
+  // The unsent messages are those of the whole run, which one of several outages does not explain.
+  const longest = formatSeconds(Math.max(...blackouts.map(measureS)));
+  const outage = `was ${blackouts.length > 1 ? 'repeatedly out of service for up to' : 'out of service for'} ${longest}`;
   const opening =
     nodes.length === 1 ? `The broker ${outage}.` : `The whole cluster ${outage} (${states.join(', ')}).`;
   const impact = own.unsent && `${formatSubject('publisher', clients)} could not send ${own.unsent}.`;

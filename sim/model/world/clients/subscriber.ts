@@ -260,9 +260,9 @@ export abstract class Subscriber extends Client {
   }
 
   private consumes(subscription: ChannelSubscription, { consumerTag }: BasicConsumeOk): void {
-    for (const position of this.positions.values()) position.subscribed();
     const { awaited, askedUs } = subscription;
     const queue = awaited?.type === 'basic.consume' ? this.findQueue(awaited.queue) : this.firstQueue;
+    this.positions.get(queue.id)?.subscribed();
     subscription.isCancelled = false;
     subscription.byTag.set(consumerTag, queue);
     this.started(queue);

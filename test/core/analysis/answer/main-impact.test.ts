@@ -72,6 +72,33 @@ test.each([
   expect(falsify(/service for \d+/, 'service for 9')).toEqual(isOut ? ['wrong duration: blackout'] : []);
 });
 
+test('an outage that ended does not hide a publisher that never recovers', () => {
+  const { answer, scorecard } = run(
+    SINGLE,
+    'confirms: true, reconnect: never',
+    '',
+    '{ at: 5.1s, kill: oak, for: 5m }',
+  );
+  expect(scorecard.outage.end).toBe('never');
+  expect(answer.label).toBe('Stalled');
+});
+
+test('the unsent messages of several outages are not put down to one', () => {
+  const kills = '{ at: 2.1s, kill: oak, for: 2s }, { at: 17.1s, kill: oak, for: 12s }';
+  const { headline, falsify } = run(SINGLE, 'confirms: true', '', kills);
+  expect(headline).toContain('repeatedly');
+  expect(falsify(/up to \d+/, 'up to 99')).toEqual(['wrong duration: blackout']);
+});
+
+test.each([
+  [', for: 15s', true],
+  ['', false],
+])('a failure to connect has a length only if it ended: kill%s', (length, hasEnded) => {
+  const { answer } = run(QUORUM, 'confirms: true, via: oak', BOTH, `{ at: 8.1s, kill: oak${length} }`);
+  expect(answer.why).toContain('could not connect');
+  expect(/address, for \d/.test(answer.why)).toBe(hasEnded);
+});
+
 test('a small loss does not hide many unsent messages', () => {
   const { answer, headline, scorecard } = run(SINGLE, '', '', '{ at: 5s, kill: oak, for: 25s }');
   expect(answer.label).toBe('Lost');
