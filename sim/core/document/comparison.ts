@@ -133,11 +133,13 @@ function formatOtherFailures(table: AnswerTable): string {
     const isWorse = table.rows[nth - 1]?.role === 'as_it_is';
     const read = ({ cells }: MeasureRow, row: number): number => cells[row]!.value ?? Infinity;
     // An ending that replaces a worse one (`-`) has not risen.
-    const risen = measures.find((each) =>
+    const rising = measures.filter((each) =>
       isWorse
         ? each.cells[nth - 1]!.text !== '-' && read(each, nth) > read(each, nth - 1)
         : read(each, nth) > 0,
     );
+    // Rounding can hide a rise.
+    const risen = rising.find((each) => !isWorse || each.cells[nth]!.text !== each.cells[nth - 1]!.text);
     const cells = risen?.cells.slice(isWorse ? nth - 1 : nth, nth + 1) ?? [];
     const figures = risen ? ` (${formatMeasure({ ...risen, cells })})` : '';
     return { isWorse, text: name.replace(/, (?:changed|fixed)$/, '') + figures };

@@ -165,6 +165,12 @@ test('another failure is named with the measure that got worse, and with the que
   expect(text.replaceAll(/\s+/g, ' ')).toMatch(/9 of 120 queues.*unconfirmed 0 → 77/);
 });
 
+test('a rise that rounding hides is not cited', () => {
+  const worseIn = compare(createRuns({ outage: 22.31 }), createRuns({ outage: 22.32, refused: 7 }));
+  const text = show({ do_this: { ...advice, worse_in: worseIn } });
+  expect(text.replaceAll(/\s+/g, ' ')).toMatch(/does worse.*refused 0 → 7/);
+});
+
 test('lines to copy keep the full names of nodes', () => {
   const text = 'addresses=a.example.com,b.example.com';
   const run = createRun({

@@ -398,7 +398,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-48',
     rule: 'MIR-21',
     text: ({ queue, node }) =>
-      `${capitalise(queue)} had no synchronised mirror, so none was promoted and ${node} nacked new messages`,
+      `${capitalise(queue)} had no synchronised mirror left when its last leader went down, so ${node} nacked new messages`,
     restates: ({ queue }) => statements.noPromotion(queue),
   },
   {
@@ -407,7 +407,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-48',
     rule: 'MIR-20',
     text: ({ queue, node }) =>
-      `${capitalise(queue)} had no synchronised mirror, so none was promoted and ${node} nacked new messages`,
+      `${capitalise(queue)} had no synchronised mirror left when its last leader went down, so ${node} nacked new messages`,
     restates: ({ queue }) => statements.noPromotion(queue),
   },
   {

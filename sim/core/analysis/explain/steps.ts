@@ -1,6 +1,7 @@
 /** Describes the steps of `chaos` that have happened, including those that a nemesis drew. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { formatTimes } from '../words/phrases.ts';
+import { SECOND_US } from '../../../model/time.ts';
+import { formatMoment, formatTimes } from '../words/phrases.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { computeDurationUs } from '../../scenario/chaos/endings.ts';
 import { describeStep } from '../../scenario/chaos/step-text.ts';
@@ -55,8 +56,12 @@ export class StepDescriber {
   describe(step: StepFact): { readonly text: string; readonly isRepair: boolean } {
     const found = this.find(step);
     if (found === null) return { text: `This step was taken: ${step.label}`, isRepair: false };
-    const times = this.countAlike(step);
-    const count = times < 2 ? '' : `, ${formatTimes(times)}`;
+    const alike = this.listAlike(step);
+    // A chain may lead to any of the repetitions.
+    const count =
+      alike.length < 2
+        ? ''
+        : `, ${formatTimes(alike.length)}, first at ${formatMoment(alike[0]!.timeUs / SECOND_US)}`;
     return { text: describeStep(found.action, found.forUs).past + count, isRepair: isRepair(found.action) };
   }
 
@@ -85,14 +90,14 @@ export class StepDescriber {
     });
   }
 
-  /** How often the scenario takes this very step, as for a flapping link. */
-  private countAlike(step: StepFact): number {
+  /** Each time that the scenario takes this very step, as for a flapping link. */
+  private listAlike(step: StepFact): readonly StepFact[] {
     const identify = (each: StepFact): string => `${each.label} ${this.find(each)?.forUs}`;
     this.alike ??= groupBy(
       this.history.steps.all.filter((each) => !each.isDrawn && !this.isWithoutEffect(each)),
       identify,
     );
-    return step.isDrawn ? 1 : (this.alike.get(identify(step))?.length ?? 1);
+    return step.isDrawn ? [step] : (this.alike.get(identify(step)) ?? [step]);
   }
 
   /** True for a step that would take nodes down, all of which were down in that way already. */

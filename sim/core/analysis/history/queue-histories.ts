@@ -3,7 +3,7 @@ import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../model/kernel/journal.ts';
 import { answeredStale, handlerFailed } from '../../../model/world/records/applications.ts';
 import * as records from '../../../model/world/records/cluster.ts';
-import { linkRunning } from '../../../model/world/records/links.ts';
+import { linkRouted, linkRunning } from '../../../model/world/records/links.ts';
 import type { QueueTypeName } from '../../../model/world/records/queue-types.ts';
 import { rules } from '../../../model/catalog/rules/registry.ts';
 import type { Fact, FactBase, FactLog, Leadership, DecisionMoment, QueueGone } from './fact.ts';
@@ -536,6 +536,7 @@ export class QueueHistories {
       if (history.runningOn.has(name)) history.abandonedOn.add(name);
       history.runningOn.add(name);
     });
+    journal.on(linkRouted, ({ queue, from }) => void getQueue(queue).linkSources.add(getQueue(from)));
     journal.on(linkRunning, ({ link, type, queue, ackMode, rule }) => {
       getQueue(queue).link = journal.text(link);
       getQueue(queue).linkType = journal.text(type);

@@ -106,6 +106,8 @@ export class QueueHistory {
   link: string | null = null;
   /** The kind of that link. */
   linkType = '';
+  /** The queues from which shovels and federation links have forwarded messages to this one. */
+  readonly linkSources = new Set<QueueHistory>();
   /** A shovel or federation link that consumes the queue without acknowledgements; null if there is none. */
   unacknowledgedLink: { readonly link: string; readonly rule: string } | null = null;
 

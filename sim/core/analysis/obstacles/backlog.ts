@@ -12,6 +12,7 @@ import {
   requestRefused,
 } from '../../../model/world/records/cluster.ts';
 import * as messages from '../../../model/world/records/messages.ts';
+import { waitBegan } from '../../../model/world/records/reasons.ts';
 import { alarmCause, resourceExhausted } from '../../../model/world/records/resources.ts';
 import type { RecordType } from '../../../model/kernel/journal.ts';
 import type { Shortage } from '../history/fact.ts';
@@ -104,8 +105,13 @@ export class BacklogExplainer {
     if (type === messages.rejectSent) return this.findLargest([handlerFailed], queue, untilUs);
     if (DISCARDS.has(type) && reason === 'rejected')
       return this.findLargest([messages.rejectSent], queue, untilUs);
-    if (DISCARDS.has(type) && reason === 'delivery_limit')
-      return this.findLargest([messages.rejectSent, messages.copyRequeued], queue, untilUs);
+    if (DISCARDS.has(type) && reason === 'delivery_limit') {
+      const returns = this.findLargest([messages.rejectSent, messages.copyRequeued], queue, untilUs);
+      // A message that is dropped on its first return was never requeued. How long its consumer stays away is moot.
+      return returns.length > 0
+        ? returns
+        : this.findAbsence(queue, timeUs).flatMap((each) => (each.type === waitBegan ? each.causes : [each]));
+    }
     if (DISCARDS.has(type) || type === messages.publishRefused)
       return reason === 'purged' ? [] : this.findHoldUp(queue, period);
     const full = type === messages.publishDropped ? record.settings[0]?.subject : undefined;
@@ -115,9 +121,29 @@ export class BacklogExplainer {
   private findHoldUp(queue: string, period: Span): readonly LoggedRecord[] {
     const workloads = this.listConsumers(queue, period.fromUs);
     if (workloads.length === 0 && this.history.queue(queue).link === null) return [];
-    return listEntryRecords(
+    const found = listEntryRecords(
       this.obstacles.explain({ ...period, workloads, queue, wants: 'relief', isLasting: false }),
     );
+    if (found.length > 0) return found;
+    const facts = [...this.findDeadLink(queue, period.fromUs), ...this.findBurst(queue, period.fromUs)];
+    return facts.flatMap(({ number }) => this.history.records.get(number) ?? []);
+  }
+
+  /** A link that dies with its node leaves no record, so the outage of the node stands for it. */
+  private findDeadLink(queue: string, timeUs: number): readonly { readonly number: number }[] {
+    const { history } = this;
+    const outages = history.links.placements
+      .filter(({ link }) => link === history.queue(queue).link)
+      .map(({ node }) => history.node(node).outages.at(timeUs));
+    return outages.every(({ length }) => length > 0) ? outages.flat() : [];
+  }
+
+  /** A link that is back forwards its backlog at once. That is taken to last no longer than its outage did. */
+  private findBurst(queue: string, timeUs: number): readonly { readonly number: number }[] {
+    return [...this.history.queue(queue).linkSources]
+      .flatMap(({ link }) => (link === null ? [] : this.history.links.listOutages(link)))
+      .filter(({ fromUs, untilUs }) => untilUs <= timeUs && timeUs - untilUs <= untilUs - fromUs)
+      .map(({ end }) => end);
   }
 
   private findSynchronisation(queue: string, timeUs: number): readonly LoggedRecord[] {

@@ -5,7 +5,7 @@ import type { ExplainedColumn } from '../result/column-cause.ts';
 import type { HeadlineKind } from '../result/headline-kind.ts';
 import type { ScorecardColumn } from '../result/scorecard-columns.ts';
 import { findExplainedEffect, findLargerEffect, type StatedEffect } from '../result/stated-effect.ts';
-import { splitFirstSentence, splitHeadline } from './headline.ts';
+import { splitHeadline } from './headline.ts';
 import { formatSeconds } from './phrases.ts';
 
 /** Any failover refuses or repeats a few messages. Up to this share and this number, they need no explanation. */
@@ -55,10 +55,6 @@ export function abridgeOtherEffects(answer: Answer): string {
   const { further } = splitHeadline(answer.in_short, answer);
   const stated = new Set([findExplainedEffect(answer), findLargerEffect(effects)]);
   const omitted = lesser.filter((each) => !stated.has(each) && isCovered(each, answer));
-  // How to heal a partition is advice.
-  const procedures = effects.flatMap(({ kind, sentence }) =>
-    kind === 'partitioned' ? splitFirstSentence(sentence).rest : [],
-  );
   const longest = Math.max(0, ...omitted.map(({ seconds = 0 }) => seconds));
   const known = [worst, ...stated].map((each) => (each && isWait(each) ? each.seconds! : 0));
   const isLonger = longest * ALIKE_SHARE > Math.max(...known);
@@ -68,8 +64,8 @@ export function abridgeOtherEffects(answer: Answer): string {
     isLonger && !isEndless ? `Clients waited up to ${formatSeconds(longest)}.` : '',
     ...ofService.filter((each) => isNews(each, answer)).map(({ sentence }) => sentence),
   ];
-  return [...omitted.map(({ sentence }) => sentence), ...procedures]
-    .reduce((text, sentence) => text.replace(sentence, ''), all.join(' '))
+  return omitted
+    .reduce((text, { sentence }) => text.replace(sentence, ''), all.join(' '))
     .replaceAll(/ +/g, ' ')
     .trim();
 }

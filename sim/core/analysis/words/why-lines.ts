@@ -42,9 +42,14 @@ export function listWhyLines(
         (setting) => !named.has(identifySetting(setting)) && named.add(identifySetting(setting)),
       );
       const shown = whole ? settings : settings.slice(0, SETTINGS_MAX);
-      return { moment: formatMoment(link.time), text: appendSettings(link.text, shown, brief) };
+      return { moment: formatMoment(link.time), text: appendSettings(omitOwnTime(link), shown, brief) };
     });
   return [...lines, ...describeBreak(chain).map((text) => ({ moment: '', text }))];
+}
+
+/** A repeated fault says when it first came, which is no news beside that very time. */
+function omitOwnTime({ text, time }: Pick<ChainLink, 'text' | 'time'>): string {
+  return text.replace(`, first at ${formatMoment(time)}.`, '.');
 }
 
 /** The settings that "Why" may show beside a key link. */
@@ -96,7 +101,7 @@ export function listColumnLines(
       known.length === 0 ? '' : `, after the ${known.length === 1 ? 'step' : 'steps'} at ${list(moments)}`;
     const faults = cause.faults.filter(({ line }) => !named.has(line));
     for (const { line } of faults) named.add(line);
-    const dated = faults.map(({ time, text }) => `${text.slice(0, -1)} (${formatMoment(time)}).`);
+    const dated = faults.map((each) => `${omitOwnTime(each).slice(0, -1)} (${formatMoment(each.time)}).`);
     const settings = cause.settings.filter((each) => !shown.has(identifySetting(each))).slice(0, 1);
     for (const each of settings) shown.add(identifySetting(each));
     return [`${label}${after}:`, ...dated, appendSettings(cause.text, settings, brief)].join(' ');

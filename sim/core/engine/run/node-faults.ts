@@ -54,7 +54,7 @@ export class NodeFaults implements TargetNode {
     const { vm } = this.rabbit;
     vm?.netKernel.disconnect(peer, 'connection_closed');
     // Shovels and federation links are connections, too.
-    vm?.machine.resetConnectionsTo(peer);
+    vm?.machine.resetConnectionsTo(peer, vm.simulation.because);
   }
 
   crashQueue(queue: string): void {

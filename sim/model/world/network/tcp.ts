@@ -64,8 +64,8 @@ export class NetworkHost {
   }
 
   /** A device on the way to this machine resets all connections to it. Both ends are notified. */
-  resetConnectionsTo(machine: string): void {
-    for (const end of [...this.ends]) if (end.peerHost.name === machine) end.resetOnTheWay();
+  resetConnectionsTo(machine: string, because: number): void {
+    for (const end of [...this.ends]) if (end.peerHost.name === machine) end.resetOnTheWay(because);
   }
 
   /** Cuts the power. Peers are not notified, and all state of the kernel is lost (NET-9). */
@@ -279,7 +279,9 @@ export class TcpEnd implements StreamEnd {
   }
 
   /** Ends the connection for both ends, because a device between them sent each of them a reset. */
-  resetOnTheWay(): void {
+  resetOnTheWay(because: number): void {
+    this.peer.closing.because ||= because;
+    this.closing.because ||= because;
     this.giveUp();
     this.peer.giveUp();
     this.peer.peerClosed('reset');

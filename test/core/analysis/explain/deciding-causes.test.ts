@@ -1,6 +1,7 @@
 // Promise: "Why" leads from the fault to the headline's figure, and a caveat names what the model leaves out.
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
+import { abridgeOtherEffects } from '../../../../sim/core/analysis/words/brief.ts';
 import { listColumnLines } from '../../../../sim/core/analysis/words/why-lines.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
@@ -174,4 +175,60 @@ workloads: [{ name: churn, declare: { vhost: tmp, rate: 10/s, stop: 3s } }]`);
       KNOWN_BUGS.filter(({ inElection, symptom }) => inElection && caveats.includes(symptom)),
     ).toHaveLength(count);
   });
+});
+
+describe('a drop at a limit leads back to its fault', () => {
+  test('a consumer that dies with a message on its only delivery', () => {
+    const result = run(`
+queues: [{ name: jobs, type: quorum, arguments: { x-delivery-limit: 0 } }]
+workloads:
+  - { name: web, publish: { routing_key: jobs, rate: 2/s, stop: 9s, confirms: true } }
+  - { name: worker, consume: { queue: jobs, processing_time: 600ms } }
+chaos: [{ at: 5s, kill_client: worker }]`);
+    expect(listFaultTimes(result)).toEqual([5]);
+    expect(listSettings(result)).toEqual(['x-delivery-limit']);
+  });
+
+  test.each([
+    ['dies with its node', 'x-message-ttl: 3000', '', 'kill: b, for: 8s'],
+    ['catches up', '', 'x-max-length: 4', 'reset: [a, b]'],
+  ])('a shovel that %s', (_, source, target, fault) => {
+    const text = `name: case
+rabbitmq: "3.13"
+nodes: { a: { cluster: east }, b: { cluster: west } }
+links: [{ between: [a, b], latency: 150ms }]
+queues:
+  - { name: out, cluster: east, arguments: { ${source} } }
+  - { name: jobs, cluster: west, arguments: { ${target} } }
+parameters:
+  - component: shovel
+    name: move
+    cluster: west
+    value: { src-uri: "amqp://a", src-queue: out, dest-uri: "amqp://", dest-queue: jobs, reconnect-delay: 4 }
+workloads:
+  - { name: web, publish: { routing_key: out, via: a, rate: 5/s, start: 5s, stop: 30s, confirms: true } }
+  - { name: worker, consume: { queue: jobs, via: b, prefetch: 1, processing_time: 100ms } }
+chaos: [{ at: 12s, ${fault} }]`;
+    const { result } = simulate(loadText('case.yaml', text)[0]!);
+    expect(listKinds(result).at(-1)).toBe('copy_ended');
+    expect(listFaultTimes(result)).toEqual([12]);
+  });
+});
+
+test('the default answer names the node to restart after a partition', () => {
+  const { answer } = run(`
+net_ticktime: 4s
+queues: [{ name: jobs, declare_on: a }]
+workloads: [{ name: web, publish: { routing_key: jobs, via: a, rate: 1/s, stop: 3s } }]
+chaos: [{ at: 5s, partition: [c], for: 20s }]`);
+  expect(abridgeOtherEffects(answer)).toContain('Restart c');
+});
+
+test('nacks for want of a mirror do not deny an earlier promotion', () => {
+  const { answer } = run(`
+queues: [{ name: jobs, declare_on: a }]
+policies: [{ name: ha, pattern: jobs, definition: { ha-mode: nodes, ha-params: [rabbit@a, rabbit@b] } }]
+workloads: [{ name: web, publish: { routing_key: jobs, via: c, rate: 2/s, stop: 30s, confirms: true } }]
+chaos: [{ at: 5s, rabbitmqctl: stop, on: a }, { at: 15s, rabbitmqctl: stop, on: b }]`);
+  expect(answer.columns!.find(({ column }) => column === 'refused')!.cause!.text).toContain('last leader');
 });
