@@ -125,7 +125,7 @@ const projects: readonly Project[] = [
       'test/core/adapters/broker/served-advice.test.ts',
       'test/tools/live/serve/{derived-scenario,virtual-time}.test.ts',
       'test/tools/review/upgrade/{mistakes,price,printed-commands,strategies}.test.ts',
-      'test/core/fixes/{advice,applications,large-runs,standard-setup}.test.ts',
+      'test/core/fixes/{advice,applications,large-runs,settling,standard-setup}.test.ts',
       'docs/examples/order-service.test.ts',
     ],
     globalSetup: [pageScripts],

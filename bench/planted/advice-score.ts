@@ -8,7 +8,7 @@ import { simulate } from '../../sim/core/engine/simulate.ts';
 import { type Change, tryIfValid } from '../../sim/core/fixes/change.ts';
 import { setKeys } from '../../sim/core/fixes/draft.ts';
 import { listHazards, listPreventions } from '../../sim/core/fixes/preventions.ts';
-import { isWorthSearching } from '../../sim/core/fixes/progress.ts';
+import { isWorthSearching } from '../../sim/core/fixes/needs-fix.ts';
 import { reread, toScenarioData } from '../../sim/core/fixes/reread.ts';
 import { listSettingChanges } from '../../sim/core/fixes/setting-edits.ts';
 import { type Data, readDocument, toData } from '../../sim/core/scenario/text/document.ts';

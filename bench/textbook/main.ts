@@ -1,7 +1,8 @@
 /**
  * `npm run bench -- textbook SEED COUNT [--from N]` draws textbook scenarios and judges each answer: its Why, its
  * claims (test/checker/) and whether a longer run changes it. It prints each flaw, and exits with 1 if there is any.
- * With `--advice`, it applies the advice instead, and measures the result. `--results FILE` then adds each score to
+ * With `--advice`, it applies the advice instead, measures the result, and repeats the runs behind each figure.
+ * `--settling` asks for advice again instead of repeating them. `--results FILE` then adds each score to
  * that file, skips the cases that it has, and sums up all of them.
  */
 import process, { argv, stdout } from 'node:process';
@@ -13,6 +14,8 @@ import { StoredScores } from '../stored-scores.ts';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
 import { drawTextbookCase } from './draw.ts';
 import { scoreTextbookAdvice, type TextbookAdviceScore } from './score-advice.ts';
+import { AdviceAsker, scoreSettling, type SettlingScore, addRealCommands } from './score-settling.ts';
+import { type MeasuredScreen, measureScreen } from './screen.ts';
 import { checkSurfaces } from './surfaces.ts';
 import { checkStability, checkWhy } from './score.ts';
 
@@ -22,6 +25,7 @@ const { values, positionals } = parseArgs({
   options: {
     from: { type: 'string', default: '0' },
     advice: { type: 'boolean', default: false },
+    settling: { type: 'boolean', default: false },
     results: { type: 'string' },
   },
 });
@@ -49,17 +53,37 @@ function judgeAnswers(): boolean {
 
 const HARMFUL_SHARE_MAX = 0.03;
 const CURED_SHARE_MIN = 0.9;
+const SETTLED_SHARE_MIN = 0.95;
+const SCREEN_LINES = 30;
+const SHORT_SHARE_MIN = 0.9;
+const ALIKE_SHARE_MIN = 0.9;
 
 function judgeAdvice(): boolean {
-  const stored = new StoredScores<TextbookAdviceScore & { readonly name: string }>(values.results);
+  const stored = new StoredScores<
+    TextbookAdviceScore &
+      Partial<SettlingScore> & {
+        readonly name: string;
+        readonly simulations: number;
+        readonly screen: MeasuredScreen;
+      }
+  >(values.results);
   for (let index = first; index < first + count; index += 1) {
     const textbook = drawTextbookCase(seed, index);
     if (stored.has(textbook.name)) continue;
-    const score = scoreTextbookAdvice(textbook);
+    const asker = new AdviceAsker();
+    const run = asker.ask(textbook.text);
+    const score = {
+      simulations: asker.simulations,
+      screen: measureScreen(addRealCommands(run)),
+      ...scoreTextbookAdvice(textbook, run.result.answer, values.advice),
+      ...(values.settling && scoreSettling(textbook.text, asker, run)),
+    };
     stored.add({ name: textbook.name, ...score });
     const marks = [
       ...score.wrong.map((problem) => `[wrong figure] ${problem}`),
       ...score.harmed.map((failure) => `[harmful] with ${failure}`),
+      ...(score.ofOtherSeeds ?? []).map((set) => `[other seed] ${set || 'no change'}`),
+      ...(score.further ?? []).map((advice) => `[further] ${advice}`),
       ...(score.isCured === null ? [] : [score.isCured ? '[cured]' : '[not cured]']),
     ];
     stdout.write(
@@ -78,10 +102,37 @@ function judgeAdvice(): boolean {
     countWith(({ isCured }) => isCured !== null),
   ];
   stdout.write(
-    `${scores.length} answers, ${wrong} with a wrong figure; ${harmful} of ${advised} changes do harm that they do not show; ${cured} of ${curable} curable outcomes are cured\n`,
+    `${scores.length} answers, ${values.advice ? `${wrong} with a wrong figure` : 'figures not repeated'}; ${harmful} of ${advised} changes do harm that they do not show; ${cured} of ${curable} curable outcomes are cured\n`,
   );
-  return wrong === 0 && harmful <= HARMFUL_SHARE_MAX * advised && cured >= CURED_SHARE_MIN * curable;
+  const [settled, patched] = [
+    countWith(({ further }) => further?.length === 0),
+    countWith(({ further }) => Boolean(further)),
+  ];
+  const [alike, undone] = [
+    countWith(({ ofOtherSeeds = [] }) => ofOtherSeeds.length === 0),
+    countWith(({ isUndone = false }) => isUndone),
+  ];
+  const simulations = scores.reduce((sum, score) => sum + score.simulations, 0) / scores.length;
+  if (values.settling)
+    stdout.write(
+      `${settled} of ${patched} patched files get no further advice, ${undone} are undone; ${alike} answers have the same changes for three seeds; ${simulations.toFixed(1)} simulations per answer\n`,
+    );
+  const [short, wrapped] = [
+    countWith(({ screen }) => screen.lines <= SCREEN_LINES),
+    countWith(({ screen }) => screen.wraps),
+  ];
+  stdout.write(`${short} answers have at most ${SCREEN_LINES} lines, and ${wrapped} a wrapped table\n`);
+  const fits = wrapped === 0 && short >= SHORT_SHARE_MIN * scores.length;
+  const settles =
+    undone === 0 && settled >= SETTLED_SHARE_MIN * patched && alike >= ALIKE_SHARE_MIN * scores.length;
+  return (
+    fits &&
+    settles &&
+    wrong === 0 &&
+    harmful <= HARMFUL_SHARE_MAX * advised &&
+    cured >= CURED_SHARE_MIN * curable
+  );
 }
 
 prepareForManyRuns();
-if (!(values.advice ? judgeAdvice() : judgeAnswers())) process.exitCode = 1;
+if (!(values.advice || values.settling ? judgeAdvice() : judgeAnswers())) process.exitCode = 1;

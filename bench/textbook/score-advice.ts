@@ -2,8 +2,7 @@
  * Applies the advice for one textbook scenario and measures the result, on seeds and failures that its search lacked.
  */
 import { parse, stringify } from 'yaml';
-import { findFix } from '../../sim/app/api/find-fix.ts';
-import type { Advice } from '../../sim/core/analysis/result/answer.ts';
+import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
 import { isGrave, measureScorecard, type Scorecard } from '../../sim/core/analysis/scorecard/scorecard.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
@@ -38,16 +37,17 @@ const OTHER_FAILURES: Readonly<Record<string, readonly object[]>> = {
 
 const GRAVE_COLUMNS = ['lost', 'stuck', 'ends'] as const;
 
-export function scoreTextbookAdvice({ text }: TextbookCase): TextbookAdviceScore {
+export function scoreTextbookAdvice(
+  { text }: TextbookCase,
+  answer: Answer,
+  checksMetrics: boolean,
+): TextbookAdviceScore {
   const load = (overrides: readonly Override[], source = text) =>
     loadText('textbook.yaml', source, { overrides })[0]!;
   const measure = (overrides: readonly Override[], seed: number, source = text): Scorecard =>
     measureScorecard(simulate(load(overrides, source), { seed }).result);
   const scenario = load([]);
   const recording = new RunRecording(scenario, scenario.seed);
-  const { answer } = findFix(scenario, recording.run, {
-    command: ({ overrides }) => JSON.stringify(overrides),
-  }).result;
   const { set = [] } = answer.do_this ?? {};
   const fix = set.map(parseOverride);
 
@@ -76,14 +76,14 @@ export function scoreTextbookAdvice({ text }: TextbookCase): TextbookAdviceScore
     ['pause_minority', 'autoheal'].some((strategy) =>
       seeds.every((seed) => !isGrave(measure([], seed, adoptStandardSetup(text, strategy)))),
     );
-  const wrong = listWrongMetrics(answer, recording, load);
+  const wrong = checksMetrics ? listWrongMetrics(answer, recording, load) : [];
   return { set, wrong, harmed, isCured: isCurable ? !after.some(isGrave) : null };
 }
 
 /** The columns in which a row with the whole change is not zero. */
 function listShownColumns(advice: Advice | null): ReadonlySet<string> {
   const tables = [
-    [advice?.steps, 'advice'],
+    [advice?.comparison, 'advice'],
     [advice?.worse_in, 'other'],
   ] as const;
   return new Set(

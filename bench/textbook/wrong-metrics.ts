@@ -8,6 +8,7 @@ import {
 } from '../../sim/core/analysis/scorecard/scorecard.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { listOtherFailures, stageFailure } from '../../sim/core/fixes/other-failures.ts';
+import { CASE_SEED } from '../../sim/core/fixes/trials.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { type Override, parseOverride } from '../../sim/core/scenario/settings/overrides.ts';
 import { checkAnswer } from '../../test/checker/check.ts';
@@ -27,12 +28,12 @@ export function listWrongMetrics(
     measure(load([...set.map(parseOverride), ...(JSON.parse(command) as Override[])]), seed);
   const asWritten = new Map(variations.map((each) => [each, rerun([], each)]));
 
-  const rerunStep = ({ set, role }: AnswerRow): readonly Scorecard[] => {
+  const rerunStep = ({ set, role }: AnswerRow, seeds?: readonly number[]): readonly Scorecard[] => {
     // The last row has to be that of the change which the user gets.
     const own = role === 'advice' ? advice!.set! : set;
     if (variations.length === 0) return [measure(load(own.map(parseOverride)))];
     return variations
-      .filter(({ seed }) => advice!.seeds!.includes(seed))
+      .filter(({ seed }) => seeds?.includes(seed) ?? true)
       .map((each) => (own.length === 0 ? asWritten.get(each)! : rerun(own, each)));
   };
   const rerunOtherFailure = ({ name, role }: AnswerRow): readonly Scorecard[] => {
@@ -41,7 +42,7 @@ export function listWrongMetrics(
     const fixed = load(advice!.set!.map(parseOverride));
     return listOtherFailures(scenario, fixed, scenario.topology.queues[0]!.declareOn)
       .filter((failure) => name.startsWith(`${failure.name},`))
-      .map((failure) => measure(stageFailure(role === 'as_it_is' ? scenario : fixed, failure)!));
+      .map((failure) => measure(stageFailure(role === 'as_it_is' ? scenario : fixed, failure)!, CASE_SEED));
   };
   return [
     ...(recording.isIncomplete ? [] : checkAnswer(answer, recording)).map(
@@ -50,7 +51,10 @@ export function listWrongMetrics(
     ...variations
       .filter((each) => JSON.stringify(each.scorecard) !== JSON.stringify(asWritten.get(each)))
       .map(({ seed }) => `the variation with seed ${seed}`),
-    ...listWrongCells(advice?.steps, rerunStep),
+    ...listWrongCells(advice?.comparison, rerunStep),
+    ...(advice?.steps === advice?.comparison
+      ? []
+      : listWrongCells(advice?.steps, (row) => rerunStep(row, advice?.seeds))),
     ...listWrongCells(advice?.worse_in, rerunOtherFailure),
   ];
 }

@@ -21,8 +21,8 @@ import {
 const longRunMessages = 6_000;
 /** Number of simulated messages from which a run repays more inlining. */
 const manyMessages = 20_000;
-/** Number of queues and clients from which the heap would reach hundreds of megabytes. */
-const manyObjects = 1_000;
+/** Number of queues and clients from which the heap would reach hundreds of megabytes, in a search for fixes. */
+const manyObjects = 100;
 /** Age of the process at which its run counts as long. */
 const youngMs = 700;
 

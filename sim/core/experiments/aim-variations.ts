@@ -145,20 +145,25 @@ export function isDetectionUntried(scenario: Scenario): boolean {
   );
 }
 
-/** The run stops where its fault would end. */
-function buildPilot(long: Scenario, endUs: number): Scenario {
-  const workloads = long.workloads.map((workload) => {
+/** Enough traffic to show how the cluster reacts. */
+export function thinTraffic(scenario: Scenario): Scenario {
+  const workloads = scenario.workloads.map((workload) => {
     if (!isOriginator(workload) || (workload.ratePerSecond ?? 0) <= PILOT_RATE_PER_SECOND) return workload;
     const share = PILOT_RATE_PER_SECOND / workload.ratePerSecond!;
     const messages = workload.messages === null ? null : Math.ceil(workload.messages * share);
     return { ...workload, ratePerSecond: PILOT_RATE_PER_SECOND, messages };
   });
+  return { ...scenario, workloads, expect: null };
+}
+
+/** The run stops where its fault would end. */
+function buildPilot(long: Scenario, endUs: number): Scenario {
   const limits = {
     ...long.limits,
     events: Math.min(long.limits.events, PILOT_EVENTS_MAX),
     virtualTimeUs: Math.min(long.limits.virtualTimeUs, endUs),
   };
-  return { ...long, workloads, limits, expect: null };
+  return { ...thinTraffic(long), limits };
 }
 
 /** In an order in which a small budget still gets some of each kind. */

@@ -1,5 +1,5 @@
-/** Describes trials as the user has to repeat them: as rows of the table, remedies of causes, and a diff. */
-import type { Advice, Answer } from '../analysis/result/answer.ts';
+/** Turns the outcome of the search into the advice of an answer. */
+import { getVersion } from '../../model/catalog/versions/versions.ts';
 import {
   checkMetrics,
   formatCoverage,
@@ -7,388 +7,267 @@ import {
   NOT_TESTED,
   type TriedCheck,
 } from '../analysis/answer/coverage.ts';
-import { tabulateTried, type TriedChange } from '../analysis/answer/tried.ts';
-import { compareScorecards } from '../analysis/scorecard/compare-scorecards.ts';
-import { compareRunsByImpact, isSerious, seriousColumns } from '../analysis/scorecard/impact-order.ts';
-import {
-  buildScorecardTable,
-  mergeScorecards,
-  type ScorecardRow,
-} from '../analysis/scorecard/scorecard-table.ts';
-import { contrastScorecards, summariseScorecards } from '../analysis/scorecard/scorecard-words.ts';
-import { measureScorecard, type Scorecard } from '../analysis/scorecard/scorecard.ts';
-import type { CauseRemedies, Remedy, RunResult } from '../analysis/result/result.ts';
-import {
-  LONG_DELAY_US,
-  measureDamage,
-  measureLongestWait,
-  sortByDamage,
-} from '../analysis/result/ordering.ts';
-import { splitFirstSentence } from '../analysis/words/headline.ts';
-import { formatCounted, formatSeconds, list } from '../analysis/words/phrases.ts';
+import type { Advice } from '../analysis/result/answer.ts';
+import { measureDamage } from '../analysis/result/ordering.ts';
+import { isSerious } from '../analysis/scorecard/impact-order.ts';
+import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
+import { formatCounted } from '../analysis/words/phrases.ts';
+import type { Scenario } from '../scenario/model.ts';
+import { tabulateFix } from './advice-tables.ts';
+import { formatChanges } from './alternatives.ts';
 import { listCandidates } from './candidates.ts';
-import { type Change, formatChange, toRereadOptions } from './change.ts';
-import type { SteppedFix } from './choose-fix.ts';
-import { formatInstruction, formatName, groupAlike, isCorrection, listChanges, listLines } from './edit.ts';
-import { expandChanges, expandInstruction, expandLines, expandQueues } from './groups/representatives.ts';
-import { describeUnconvertible } from './to-quorum.ts';
+import { checkFix, type FixCheck, isMitigation } from './checks.ts';
+import { type Edits, formatInstruction, formatName, isCorrection, listChanges, listLines } from './edit.ts';
+import { expandInstruction, expandLines, expandQueues } from './groups/representatives.ts';
+import type { Judge } from './judge.ts';
 import { listMigrations } from './migrations.ts';
-import { listImpactsToRemedy } from './impacts-to-remedy.ts';
-import type { FixPartOrder, SafetyGate, Safety } from './safety-gate.ts';
+import { needsFix } from './needs-fix.ts';
 import { createPatch } from './patch.ts';
 import { findMainHazard } from './preventions.ts';
-import { GAIN_MIN, measureGain } from './progress.ts';
-import { findConfirmWait, type SampledRun } from './samples.ts';
-import type { CheckedFix } from './search.ts';
+import { describeRepair, findRemains, type Remains, type SecondChoice } from './remains.ts';
+import type { SafetyGate } from './safety-gate.ts';
+import type { FoundFix } from './search.ts';
 import { showPatch } from './show-patch.ts';
-import { formatProcedures, prefersProcedure, listRealised } from './standard-remedies.ts';
-import type { MeasuredStep } from './step-table.ts';
-import type { ScenarioRunner, Trial, Trials, TriedRun } from './trials.ts';
-import { isHalved } from './worthwhile.ts';
-
-const ALTERNATIVES_MAX = 3;
-const FAILURES_MAX = 5;
-/** A trial with more kinds of edits was a step of the search, and is no alternative. */
-const KINDS_MAX = 3;
-const CAUSES_MAX = 3;
-const REMEDIES_MAX = 2;
+import { formatProcedures, listRealised, prefersProcedure } from './standard-remedies.ts';
+import { describeUnconvertible } from './to-quorum.ts';
+import type { ScenarioRunner, Steps, Trial, TriedRun } from './trials.ts';
 
 const CUT_SHORT = 'Not every setting was tried.';
 const NOT_AUDITED = 'Not checked for new audit findings.';
 
-/** Only the recommended fix has the optional fields. */
-export interface AdvisedFix extends SteppedFix {
-  readonly order?: FixPartOrder;
-  readonly safety?: Safety;
-  readonly isMitigation?: boolean;
-}
-
-const ORDER_WORDS: Readonly<Record<FixPartOrder, string>> = {
-  any: '',
-  given: ', in this order',
-  together: ', all at once',
-};
-
 export class Advisor {
+  private readonly scenario: Scenario;
+  private readonly hazard: string;
+
   constructor(
-    private readonly trials: Trials,
+    private readonly judge: Judge,
     private readonly gate: SafetyGate,
+    private readonly found: FoundFix,
     private readonly run: TriedRun,
     private readonly runner: ScenarioRunner,
-  ) {}
-
-  /** The advised fix, its alternatives, and some of the changes that did not help. */
-  tabulateTrials(fixes: readonly AdvisedFix[]): Pick<Answer, 'table' | 'trials'> {
-    const failures = [
-      ...this.gate.refused.keys(),
-      ...this.listSimpleTrials().filter((trial) => !this.helps(trial) && !this.isRefused(trial)),
-    ].filter((trial) => trial.run !== fixes[0]?.trial.run);
-    const describe = (trial: Trial, role: TriedChange['role']): TriedChange => ({
-      name: formatName(trial.edits),
-      set: this.formatChanges(listChanges(trial.edits)).set,
-      role,
-      remark: this.gate.refused.get(trial) ?? '',
-      result: trial.run.result,
-    });
-    return tabulateTried(this.trials.baseline.run.result, [
-      ...this.listHelpful(fixes)
-        .slice(0, 1 + ALTERNATIVES_MAX)
-        .map(({ trial }, nth) => describe(trial, nth === 0 ? 'advice' : 'other')),
-      ...failures.slice(0, FAILURES_MAX).map((trial) => describe(trial, 'in_vain')),
-    ]);
+  ) {
+    this.scenario = judge.trials.scenario;
+    this.hazard = findMainHazard(this.scenario, run);
   }
 
-  /** The first of `fixes` in one sentence, with its figures and its diff. */
-  advise([best, next]: readonly AdvisedFix[], repair: Trial | null, steps: readonly MeasuredStep[]): Advice {
-    const { made, shortcut, scenario, baseline, isCutShort } = this.trials;
-    const { trial, safety, order = 'any', isMitigation = false } = best!;
+  /** The advice, with its trial if it is a change. Null if the run is green, and there is nothing to say. */
+  *advise(onlyPrevention = false): Steps<{ readonly advice: Advice; readonly trial: Trial | null } | null> {
+    const { judge, found } = this;
+    const isGreen = !needsFix(this.run.result);
+    const isSound = [...judge.variations.values()].every(
+      ({ trial }) => !isSerious(measureScorecard(trial.run.result)),
+    );
+    if (found.plan.length === 0 && isGreen && isSound) return null;
+    let edits = found.completer.complete(found.plan);
+    let remains = yield* findRemains(judge, found, edits, !onlyPrevention);
+    // Without a change of configuration, what an operator can do at once is the advice.
+    const makeshift =
+      edits.length === 0 && !isGreen && remains.secondChoice?.kind !== 'rebuild'
+        ? remains.secondChoice
+        : null;
+    if (
+      makeshift !== null &&
+      (makeshift.kind === 'repair' || (yield* this.gate.examine(makeshift.edits)).objection === null)
+    ) {
+      ({ edits } = makeshift);
+      remains = yield* findRemains(judge, { ...found, plan: [edits] }, edits, false);
+    }
+    const trial = edits.length === 0 ? null : yield* judge.trials.test(edits);
+    const { sentences, secondChoice: second } = remains;
+    const advice = {
+      ...(trial === null
+        ? yield* this.describeNoFix(remains)
+        : yield* this.describeFix(trial, !onlyPrevention && !isGreen, makeshift?.kind)),
+      tried: judge.trials.countTried(),
+      settled: found.isSettled,
+      remains: sentences,
+      ...(second && {
+        second_choice: { sentence: `${second.instruction}.`, set: this.formatSet(second.edits) },
+      }),
+    };
+    return { advice, trial };
+  }
+
+  private *describeFix(trial: Trial, mayRepair: boolean, makeshift?: SecondChoice['kind']): Steps<Advice> {
+    const { scenario, judge, hazard } = this;
+    const { plan, earlier, completer, isSettled } = this.found;
+    const { trials } = judge;
+    const { shortcut, baseline } = trials;
     const { edits } = trial;
-    const changes = listChanges(edits);
-    const { set, command } = this.formatChanges(changes);
-    const instruction = formatInstruction(edits) + ORDER_WORDS[order];
-    const isRepair = trial === repair;
-    const { representatives } = this.runner;
-    const expand = (names: readonly string[]) =>
-      representatives ? expandQueues(representatives, names) : names;
-    const migrations = expand(listMigrations(scenario, trial.fixed));
-    const patch = isRepair || representatives ? null : createPatch(scenario, set);
-    const preventions = isRepair ? [] : listRealised(this.trials, trial);
-    const isSound =
-      !isMitigation && (preventions.length > 0 || edits.some(isCorrection) || best!.steps !== undefined);
+    const isRepair = makeshift === 'repair';
+    const safety = isRepair ? null : yield* this.gate.examine(edits);
+    const checks = isRepair || this.runner.whole ? [] : yield* checkFix(trials, trial);
+    const between = earlier.filter((moves) => moves.length > 0 && moves.every((move) => plan.includes(move)));
+    const tables = yield* tabulateFix(judge, {
+      steps: [[], ...between.map((moves) => completer.complete(moves)), edits],
+      checks,
+      tradeOffs: safety?.tradeOffs ?? [],
+      formatSet: this.formatSet,
+    });
+    const isStandard = completer.threat !== 'any' && edits.some((edit) => completer.findPart(edit));
+    const mitigates =
+      makeshift === 'stopgap' || (!isStandard && isMitigation(baseline.run.result, trial, checks));
+    const preventions = isRepair ? [] : listRealised(trials, edits);
+    const isKnown = !mitigates && (isStandard || preventions.length > 0 || edits.some(isCorrection));
     // A change of the setup does not excuse the operator's mistake that the catalog names first.
-    const needsProcedure = prefersProcedure(scenario, this.findHazard());
-    const checks = this.listChecks(best!);
-    const drawbacks = [...new Set(edits.flatMap(({ drawback }) => drawback ?? []))];
-    const kind = isMitigation ? 'mitigation' : 'fix';
+    const needsProcedure = prefersProcedure(scenario, hazard);
+    // For a race, what remains says more.
+    const isUrgent = needsProcedure && this.found.races === null;
+    const tried = this.listChecks(trial, checks);
+    const change = describeChange(
+      scenario,
+      trials.apply(listChanges(edits))!,
+      edits,
+      this.runner,
+      !isRepair && !this.runner.whole,
+    );
+    const kind = mitigates ? 'mitigation' : 'fix';
     return {
-      sentence: `${set.length > changes.length ? expandInstruction(instruction) : instruction}.`,
-      ...this.tabulateSteps(best!, steps),
-      price: join(
-        drawbacks.length === 0 ? '' : `Trade-off: ${drawbacks.join('; ')}.`,
-        describeUnconvertible(trial.fixed, edits, expand),
-        isRepair && next ? `To prevent a recurrence: ${formatInstruction(next.trial.edits)}.` : '',
-        needsProcedure ? this.formatProcedures() : '',
-      ),
+      ...change,
+      ...tables,
+      price: join(change.price, isUrgent ? formatProcedures(scenario, hazard) : ''),
       coverage: join(
-        formatCoverage(checks),
+        formatCoverage(tried),
         formatSafety(safety?.checks ?? []),
         safety?.isAudited === false ? NOT_AUDITED : '',
-        isSound || needsProcedure ? '' : this.formatProcedures(),
-        !isRepair && repair ? `To end this outage: ${formatInstruction(repair.edits)}.` : '',
-        `${formatCounted(made.length, 'change was', 'changes were')} tested${shortcut === null ? '' : ` ${shortcut.words}`}.`,
-        isCutShort ? CUT_SHORT : '',
+        mayRepair && !isRepair ? yield* describeRepair(judge, this.found) : '',
+        isUrgent || (isKnown && !needsProcedure) ? '' : formatProcedures(scenario, hazard),
+        `${formatCounted(trials.countTried(), 'change was', 'changes were')} tested${shortcut === null ? '' : ` ${shortcut.words}`}.`,
+        isSettled ? '' : CUT_SHORT,
       ),
-      lines: representatives ? expandLines(representatives, changes, listLines(edits)) : listLines(edits),
-      command,
-      checks: checkMetrics(checks),
-      set,
+      checks: checkMetrics(tried),
       damage: { before: measureDamage(baseline.run.result), after: measureDamage(trial.run.result) },
-      tried: made.length,
       kind: isRepair ? 'repair' : kind,
       preventions,
       ...(safety && { safety: safety.checks }),
-      ...(migrations.length > 0 && { migrations }),
-      ...(patch !== null && { diff: showPatch(patch) }),
     };
   }
 
-  private tabulateSteps(
-    { safety, checks, trial: fix }: AdvisedFix,
-    measured: readonly MeasuredStep[],
-  ): Pick<Advice, 'steps' | 'worse_in' | 'gain'> {
-    const { shortcut, baseline } = this.trials;
-    const [before, after] = [measured[0]!.runs, measured.at(-1)!.runs];
-    const [ofBefore, ofAfter] = describeBeyondScorecard(baseline.run.result, fix.run.result);
-    const rows = measured.map(({ label, edits, runs }, nth): ScorecardRow => {
-      if (nth === 0) return { name: 'as written', role: 'as_it_is', runs, remark: ofBefore };
-      const remark = describeConfirmWaits(measured[nth - 1]!.runs, runs);
-      const row = { name: `+ ${label}`, runs, remark, set: this.formatChanges(listChanges(edits)).set };
-      return nth === measured.length - 1
-        ? { ...row, role: 'advice', remark: ofAfter || remark || explainEnding(runs) }
-        : row;
-    });
-    const table = buildScorecardTable(rows);
-    const title = shortcut === null ? table.title : `${table.title}, ${shortcut.words}`;
-    const tradeOffs = safety?.tradeOffs ?? [];
-    const uncovered = checks.flatMap(({ variation: { fault }, trial, holds }) => {
-      if (holds || trial === null) return [];
-      const run = measureScorecard(trial.run.result);
-      const isNews = isSerious(run) && before.some(isSerious) && !after.some(isSerious);
-      return isNews ? { fault, run } : [];
-    });
-    const others = [
-      ...tradeOffs.flatMap(({ failure, ...runs }): ScorecardRow[] => [
-        { name: `${failure}, as written`, role: 'as_it_is', runs: [runs.before] },
-        { name: `${failure}, changed`, runs: [runs.after] },
-      ]),
-      ...uncovered.map(({ fault, run }) => ({ name: `${fault}, changed`, runs: [run] })),
-    ];
-    return {
-      gain: join(
-        `${title}: ${contrastScorecards(before, after)}${ofBefore === '' ? '' : `; ${ofBefore} → ${ofAfter}`}.`,
-        ...tradeOffs.map(
-          (each) => `With ${each.failure}: ${contrastScorecards([each.before], [each.after])}.`,
-        ),
-      ),
-      steps: { ...table, title },
-      ...(others.length > 0 && { worse_in: buildScorecardTable(others, 'Other failures') }),
-    };
-  }
-
-  /** `runs` has the scorecards of all variations. */
-  adviseNoChange(runs: readonly Scorecard[]): Advice {
-    const steps = buildScorecardTable([{ name: 'as written', role: 'as_it_is', runs }]);
-    const awaited = this.trials.scenario.nodes.length > 1 ? 'the failover' : 'the node to return';
-    return {
-      ...this.adviseWithoutFix(`No change is needed: clients only wait for ${awaited}.`, ''),
-      gain: `${steps.title}: ${summariseScorecards(runs)}.`,
-      steps,
-      kind: 'no_change',
-    };
-  }
-
-  /** For a run that no tested change helps. A note of the run knows its case better than the catalog does. */
-  admitFailure(): Advice {
-    const { made, isCutShort, scenario } = this.trials;
-    const { do_this: ofNote } = this.run.result.answer;
-    const [refusal] = this.gate.refused;
-    const changes = formatCounted(made.length, 'tested change');
-    const outcomes = ['No change could be tested.', 'The only tested change did not help.'];
-    const unhelpful = made.some((trial) => this.helps(trial))
-      ? `None of ${changes} removes the cause.`
-      : (outcomes[made.length] ?? `None of ${changes} helped.`);
-    const outcome = refusal === undefined ? unhelpful : `None of ${changes} is a safe fix.`;
-    const cutShort = isCutShort ? CUT_SHORT : '';
-    if (ofNote !== null)
-      return {
-        ...ofNote,
-        price: NOT_TESTED,
-        coverage: join(outcome, cutShort),
+  private *describeNoFix(remains: Remains): Steps<Advice> {
+    const { scenario, judge, run } = this;
+    const {
+      isSettled,
+      refused: [refusal],
+    } = this.found;
+    const blank = { gain: '', price: '', lines: [], command: '', checks: [] };
+    const approval =
+      isSettled && refusal === undefined && judge.trials.apply([]) !== null
+        ? yield* this.approve(remains)
+        : null;
+    if (approval !== null) {
+      const tables = yield* tabulateFix(judge, {
+        steps: [[]],
         checks: [],
-        tried: made.length,
-      };
-    const reasons = join(
-      cutShort,
-      refusal === undefined ? '' : `One that helps (${formatName(refusal[0].edits)}) ${refusal[1]}.`,
-    );
-    const untried = isCutShort && made.length === 0 ? listCandidates(scenario, this.run).preventions : [];
-    const procedures = formatProcedures(scenario, this.findHazard(), untried);
-    return procedures === ''
-      ? this.adviseWithoutFix(outcome, reasons)
-      : this.adviseWithoutFix(procedures, join(outcome, reasons));
-  }
-
-  knowsProcedure(): boolean {
-    return this.formatProcedures() !== '';
-  }
-
-  private adviseWithoutFix(sentence: string, coverage: string): Advice {
-    const tried = this.trials.made.length;
-    return { sentence, gain: '', price: '', coverage, lines: [], command: '', checks: [], tried };
-  }
-
-  private findHazard(): string {
-    return findMainHazard(this.trials.scenario, this.run);
-  }
-
-  private formatProcedures(): string {
-    return formatProcedures(this.trials.scenario, this.findHazard());
-  }
-
-  listByCause(fixes: readonly CheckedFix[]): readonly CauseRemedies[] {
-    const { run, trials } = this;
-    const helpful = this.listHelpful(fixes);
-    return listImpactsToRemedy(run, trials.scenario)
-      .slice(0, CAUSES_MAX)
-      .map((impact) => {
-        const removes = ({ trial }: CheckedFix): boolean =>
-          !listImpactsToRemedy(trial.run, trial.scenario).some(
-            ({ kind, hazard, drop, messages }) =>
-              kind === impact.kind &&
-              hazard === impact.hazard &&
-              drop === impact.drop &&
-              2 * messages >= impact.messages,
-          );
-        const remedies = helpful.filter(removes).slice(0, REMEDIES_MAX);
-        const place = run.causes.findIndex((cause) => cause === impact.cause);
-        return {
-          cause: impact.cause?.sentence ?? impact.sentence,
-          place: place === -1 ? null : place,
-          hazard: impact.hazard,
-          tried: trials.made.length,
-          remedies: remedies.map((fix) => this.describeRemedy(fix)),
-          advice: remedies.length > 0 ? '' : formatProcedures(trials.scenario, impact.hazard),
-        };
+        tradeOffs: [],
+        formatSet: this.formatSet,
       });
-  }
-
-  private helps(trial: Trial): boolean {
-    return measureGain(this.trials.baseline, trial) >= GAIN_MIN;
-  }
-
-  /** True for a refused fix, and for the trials that contain it. */
-  private isRefused({ edits }: Trial): boolean {
-    const changes = new Set(listChanges(edits).map(formatChange));
-    return [...this.gate.refused.keys()].some((refused) =>
-      listChanges(refused.edits).every((change) => changes.has(formatChange(change))),
-    );
-  }
-
-  private listSimpleTrials(): readonly Trial[] {
-    return this.trials.made.filter(({ edits }) => groupAlike(edits).length <= KINDS_MAX);
-  }
-
-  /** Without the trials that merely add to an earlier row, or vary its values. */
-  private listHelpful(fixes: readonly AdvisedFix[]): readonly AdvisedFix[] {
-    // Without a fix that passed the gate, an unchecked trial would become the advice.
-    if (fixes.length === 0) return [];
-    const unchecked = this.listSimpleTrials()
-      .filter((trial) => this.helps(trial) && !this.isRefused(trial))
-      .toSorted((a, b) => sortByDamage(a.damage, b.damage) || a.edits.length - b.edits.length)
-      .map((trial) => ({ trial, checks: [] }));
-    const rows: AdvisedFix[] = [];
-    for (const fix of [...fixes, ...unchecked]) {
-      const targets = new Set(fix.trial.edits.map(({ target }) => target));
-      if (!rows.some(({ trial }) => trial.edits.every(({ target }) => targets.has(target)))) rows.push(fix);
+      return { ...blank, coverage: '', ...approval, ...tables };
     }
-    return rows;
+    const count = judge.trials.countTried();
+    const changes = formatCounted(count, 'tested change');
+    const unhelpful = remains.secondChoice
+      ? 'No tested setting helped.'
+      : (['No change could be tested.', 'The only tested change did not help.'][count] ??
+        `None of ${changes} helped.`);
+    const outcome = refusal === undefined ? unhelpful : `None of ${changes} is a safe fix.`;
+    const reasons = join(
+      isSettled ? '' : CUT_SHORT,
+      refusal === undefined ? '' : `One that helps (${formatName(refusal.edits)}) ${refusal.objection}.`,
+    );
+    // A note of the run knows its case better than the catalog does.
+    const { do_this: ofNote } = run.result.answer;
+    if (ofNote !== null)
+      return { ...ofNote, price: NOT_TESTED, coverage: join(outcome, reasons), checks: [] };
+    const untried = !isSettled && count === 0 ? listCandidates(scenario, run).preventions : [];
+    const procedures = formatProcedures(scenario, this.hazard, untried);
+    return { ...blank, sentence: procedures || outcome, coverage: join(procedures && outcome, reasons) };
   }
 
-  private listChecks({ trial, checks }: CheckedFix): readonly TriedCheck[] {
-    const describeRun = (varied: Trial | null, more: readonly Change[]) => ({
-      ...this.formatChanges([...listChanges(trial.edits), ...trial.variation, ...more]),
-      result: varied?.run.result ?? null,
-    });
-    return [
-      { kind: 'same_fault', fault: 'the same fault', holds: true, ...describeRun(trial, []) },
-      ...checks.map(({ variation: { kind, fault, changes }, trial: varied, holds }) => ({
+  /** For a setup that gets every message through; otherwise null. */
+  private *approve({ secondChoice }: Remains): Steps<Pick<Advice, 'sentence' | 'kind'> | null> {
+    const { scenario, judge, run } = this;
+    const runs = yield* judge.rank([], judge.variations.keys());
+    const cards = runs.map(({ trial }) => measureScorecard(trial.run.result));
+    const fails = runs.some(
+      ({ penalty: { failed, down, split, shortages } }) => failed + down + split + shortages > 0,
+    );
+    if (fails || run.result.answer.do_this !== null || cards.some(({ outage }) => outage.end === 'never'))
+      return null;
+    const kind = 'no_change';
+    if (
+      run.result.work.groups.some(({ poison, state }) => poison && state === 'parked') &&
+      runs[0]!.points < 1
+    )
+      return { kind, sentence: 'No change is needed: only poison messages were set aside.' };
+    if (this.found.completer.threat === 'any') return null;
+    const { length } = scenario.nodes;
+    if (secondChoice === null && run.result.failures.length === 0 && !cards.some(isSerious))
+      return {
         kind,
-        fault,
-        holds,
-        ...describeRun(varied, changes),
-      })),
-    ];
+        sentence: `No change is needed: clients only wait for ${length > 1 ? 'the failover' : 'the node to return'}${cards.some(({ duplicates }) => duplicates > 0) ? '. Consumers have to tolerate duplicates' : ''}.`,
+      };
+    const { onChain, written } = listCandidates(scenario, run);
+    const [unusual] = [...onChain, ...written].flat().filter(({ entersRange }) => entersRange);
+    if (unusual !== undefined)
+      return {
+        sentence: `No tested setting improves on this setup, but its ${unusual.key} is outside the recommended range (${unusual.label} is inside).`,
+      };
+    const limits = `RabbitMQ ${getVersion(scenario.rabbitmq).name} allows on ${formatCounted(length, 'node')}`;
+    return { sentence: `Keep these settings: against this fault, they are as good as ${limits}.` };
   }
 
-  private describeRemedy({ trial: { edits, run } }: CheckedFix): Remedy {
-    const { messages, availability, worst_clients } = run.result;
-    return {
-      change: formatName(edits),
-      ...this.formatChanges(listChanges(edits)),
-      answer: summariseScorecards([measureScorecard(run.result)]),
-      messages,
-      availability,
-      worst_clients,
-    };
+  private listChecks(fix: Trial, checks: readonly FixCheck[]): readonly TriedCheck[] {
+    const own = {
+      variation: { kind: 'same_fault', fault: 'the same fault', changes: [] },
+      trial: fix,
+      holds: true,
+    } as const;
+    return [own, ...checks].map(({ variation: { kind, fault, changes }, trial, holds }) => ({
+      kind,
+      fault,
+      holds,
+      ...formatChanges(this.scenario, this.runner, fix.edits, [...fix.variation, ...changes]),
+      result: trial?.run.result ?? null,
+    }));
   }
 
-  private formatChanges(tested: readonly Change[]): Pick<Remedy, 'set' | 'command'> {
-    const { representatives, command } = this.runner;
-    const changes = representatives === undefined ? tested : expandChanges(representatives, tested);
-    return {
-      set: changes.map(formatChange),
-      command: command(toRereadOptions(this.trials.scenario, changes)),
-    };
-  }
+  private readonly formatSet = (edits: Edits): readonly string[] =>
+    formatChanges(this.scenario, this.runner, edits).set;
 }
 
-/** What a change can be about that has no column: memory, disk space and latency. Empty if it is about none of them. */
-function describeBeyondScorecard(before: RunResult, after: RunResult): readonly [string, string] {
-  const describeNodes = ({ resources = {} }: RunResult): string => {
-    const nodes = Object.values(resources);
-    const count = (read: (node: (typeof nodes)[number]) => number, noun: string): string => {
-      const sum = nodes.reduce((total, node) => total + read(node), 0);
-      return sum === 0 ? '' : formatCounted(sum, noun);
-    };
-    return list([
-      count((node) => node.oom_kills, 'OOM kill'),
-      count((node) => Number(node.disk_full === 'reached'), 'full disk'),
-      count((node) => node.alarm_count, 'alarm'),
-    ]);
+/** The edits in words, as overrides, as lines for the real world and as a diff. */
+export function describeChange(
+  scenario: Scenario,
+  fixed: Scenario,
+  edits: Edits,
+  runner: ScenarioRunner,
+  isPatchable: boolean,
+): Pick<Advice, 'sentence' | 'price' | 'lines' | 'command' | 'set' | 'migrations' | 'diff'> {
+  const { representatives } = runner;
+  const changes = listChanges(edits);
+  const { set, command } = formatChanges(scenario, runner, edits);
+  const expand = (names: readonly string[]) =>
+    representatives ? expandQueues(representatives, names) : names;
+  const migrations = expand(listMigrations(scenario, fixed));
+  const patch = isPatchable && !representatives ? createPatch(scenario, set) : null;
+  const drawbacks = [...new Set(edits.flatMap(({ drawback }) => drawback ?? []))];
+  // One sentence for operators, and one for developers.
+  const instruction = [false, true]
+    .map((isOfClients) => edits.filter(({ target }) => target.startsWith('workloads.') === isOfClients))
+    .flatMap((own) => (own.length === 0 ? [] : formatInstruction(own)))
+    .join('. ');
+  return {
+    sentence: `${set.length > changes.length ? expandInstruction(instruction) : instruction}.`,
+    price: join(
+      drawbacks.length === 0 ? '' : `Trade-off: ${drawbacks.join('; ')}.`,
+      describeUnconvertible(fixed, edits, expand),
+    ),
+    lines: representatives ? expandLines(representatives, changes, listLines(edits)) : listLines(edits),
+    command,
+    set,
+    ...(migrations.length > 0 && { migrations }),
+    ...(patch !== null && { diff: showPatch(patch) }),
   };
-  if (describeNodes(before) !== describeNodes(after))
-    return [describeNodes(before) || 'no alarm', describeNodes(after) || 'no alarm'];
-  const [from = 0, to = 0] = [before, after].map(({ availability, work }) =>
-    Math.max(availability.end_to_end_latency_max ?? 0, work.time_to_drain),
-  );
-  const isAboutLatency = from > 2 * to && from > 2 * measureLongestWait(before) + LONG_DELAY_US / 1_000_000;
-  return isAboutLatency ? [`latency ${formatSeconds(from)}`, `latency ${formatSeconds(to)}`] : ['', ''];
-}
-
-/** For a step whose main gain is hidden behind the longer wait of a consumer; otherwise empty. */
-function describeConfirmWaits(before: readonly SampledRun[], after: readonly SampledRun[]): string {
-  const [from, to] = [findConfirmWait(before), findConfirmWait(after)];
-  const { better } = compareScorecards([mergeScorecards(before)], [mergeScorecards(after)]);
-  return isHalved(from, to) &&
-    !better.some((column) => column === 'outage' || seriousColumns.includes(column))
-    ? `wait for a confirm: ${formatSeconds(from)} → ${formatSeconds(to)}`
-    : '';
-}
-
-/** What the advice does not cure needs its cause, since "Why" is about the run as written. */
-function explainEnding(runs: readonly SampledRun[]): string {
-  const [worst] = runs.filter(({ ends }) => ends.length > 0).toSorted((a, b) => compareRunsByImpact(b, a));
-  return splitFirstSentence(worst?.endCause ?? '').first;
 }
 
 function join(...sentences: readonly string[]): string {

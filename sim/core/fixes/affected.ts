@@ -1,13 +1,17 @@
 /** Which parts of a scenario had a share in the damage of a run. This only orders the search; it excludes nothing. */
 import { listImpacts } from '../analysis/impacts/impacts.ts';
+import { isUnfinished } from '../analysis/result/ordering.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import { compilePattern } from '../../model/world/rabbitmq/broker/amqp/pattern.ts';
 import type { Scenario, Workload } from '../scenario/model.ts';
 import type { SettingContext } from '../scenario/settings/setting.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../scenario/workload-clients.ts';
+import { groupBy } from '../../model/kernel/get-or-insert.ts';
+import { findPolicy } from '../scenario/queries/queue-policy.ts';
+import { listNamedQueues, type NamedQueue } from './declarations.ts';
 import type { TriedRun } from './trials.ts';
 
-/** The names of the affected queues and of their workloads, policies, exchanges, links and proxies. */
+/** The names of the affected queues, of those like them, and of their workloads, policies, exchanges, links and proxies. */
 export function findAffected(scenario: Scenario, run: TriedRun): ReadonlySet<string> {
   const { workloads, topology, proxies, nodes } = scenario;
   const impacts = listImpacts(run, scenario).filter(({ kind }) => kind !== 'waited');
@@ -24,7 +28,7 @@ export function findAffected(scenario: Scenario, run: TriedRun): ReadonlySet<str
   );
   const all = [...new Set([...topology.queues.map(({ name }) => name), ...[...used.values()].flat()])];
   const own = [...all.filter((name) => named.has(name)), ...suffering.flatMap((each) => used.get(each)!)];
-  const queues = new Set(own.length === 0 ? all : own);
+  const queues = new Set(own.length === 0 ? all : [...own, ...listLikeQueues(scenario, new Set(own))]);
   const governs = (pattern: string): boolean => {
     const compiled = compilePattern(pattern);
     return [...queues].some((name) => compiled.matches(name));
@@ -46,6 +50,30 @@ export function findAffected(scenario: Scenario, run: TriedRun): ReadonlySet<str
   ]);
 }
 
+/** Queues that differ only in their names, nodes and rates are one class, and a change covers all of them. */
+export function listQueueClasses(scenario: Scenario): readonly (readonly NamedQueue[])[] {
+  const consumed = new Set(scenario.workloads.flatMap(getWorkloadQueues));
+  const classes = groupBy(listNamedQueues(scenario), (queue) =>
+    JSON.stringify([
+      queue.cluster,
+      'durable' in queue && queue.durable,
+      'autoDelete' in queue && queue.autoDelete,
+      Object.entries(queue.arguments)
+        .map(([key, value]) => JSON.stringify([key, key.startsWith('x-dead-letter') || value]))
+        .toSorted(),
+      findPolicy(scenario, queue)?.definition,
+      consumed.has(queue.name),
+    ]),
+  );
+  return [...classes.values()];
+}
+
+function listLikeQueues(scenario: Scenario, names: ReadonlySet<string>): readonly string[] {
+  return listQueueClasses(scenario)
+    .map((queues) => queues.map(({ name }) => name))
+    .flatMap((members) => (members.some((name) => names.has(name)) ? members : []));
+}
+
 /** The queues that a workload reads, or to which it may publish. */
 function listUsedQueues({ topology }: Scenario, workload: Workload): readonly string[] {
   const target = 'publish' in workload ? workload.publish : workload;
@@ -54,6 +82,12 @@ function listUsedQueues({ topology }: Scenario, workload: Workload): readonly st
   const byKey = bound.filter(({ routingKey }) => target.routingKeys.includes(routingKey));
   const reached = (byKey.length > 0 ? byKey : bound).map(({ destination }) => destination);
   return [...getWorkloadQueues(workload), ...(target.exchange === '' ? target.routingKeys : reached)];
+}
+
+/** The queues whose messages are lost, dropped or stuck. */
+export function listFailingQueues({ work }: RunResult): readonly string[] {
+  const failed = work.groups.filter((group) => group.state === 'gone' || isUnfinished(group));
+  return [...new Set(failed.flatMap(({ queue }) => queue || []))];
 }
 
 /** The paths of the settings on the causal chain, the nearest to the impact first. */

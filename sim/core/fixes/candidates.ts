@@ -4,14 +4,14 @@ import type { Scenario } from '../scenario/model.ts';
 import { findAffected, listChainPaths, listShortages } from './affected.ts';
 import type { Edit, Edits } from './edit.ts';
 import { realisePreventions } from './preventions.ts';
-import { type Ingredients, listRecipes } from './recipes.ts';
+import { listRecipes } from './recipes.ts';
 import { listEdits } from './setting-edits.ts';
-import { listSites, type SettingSite } from './sites.ts';
+import { classifySite, listSites, type SettingSite } from './sites.ts';
 import type { Trial, TriedRun } from './trials.ts';
 
-/** Each candidate is one trial. It makes the same edit wherever that applies; shrinking drops what is not needed. */
+/** Each candidate is one trial. It makes the same edit wherever that applies. */
 export interface Candidates {
-  /** The catalog's preventions of the hazards of the run, corrections first. */
+  /** The catalog's preventions of the hazards of the run. */
   readonly preventions: readonly Edits[];
   readonly onChain: readonly Edits[];
   /** The other settings that the scenario sets. */
@@ -34,14 +34,20 @@ interface RankedEdit {
 function sortOffers(scenario: Scenario, run: TriedRun) {
   const affected = findAffected(scenario, run);
   const chain = listChainPaths(run.result);
-  const findLink = (site: SettingSite): number => findOnChain(chain, site);
+  const sites = listSites(scenario, listShortages(run.result));
+  // A chain cites one queue or client, which stands for the affected ones with the same value.
+  const cited = new Map(
+    sites.filter((site) => findOnChain(chain, site) >= 0).map((site) => [classifySite(site), site]),
+  );
+  const findLink = (site: SettingSite): number =>
+    findOnChain(chain, (affected.has(site.entryName) && cited.get(classifySite(site))) || site);
   const onChain: RankedEdit[] = [];
   const written: RankedEdit[] = [];
   const writtenElsewhere: RankedEdit[] = [];
   const absent: RankedEdit[] = [];
   const longShots: RankedEdit[] = [];
   const elsewhere: RankedEdit[] = [];
-  for (const site of listSites(scenario, listShortages(run.result))) {
+  for (const site of sites) {
     const own = listEdits(site);
     const offer = (edits: Edits, suspicion?: Edit['suspicion']): readonly RankedEdit[] =>
       edits.map((edit, rank) => ({ edit: { ...edit, suspicion }, site, rank }));
@@ -64,10 +70,6 @@ function sortOffers(scenario: Scenario, run: TriedRun) {
   return { ingredients, findLink, onChain, written, writtenElsewhere, absent, longShots, elsewhere };
 }
 
-export function listIngredients(scenario: Scenario, run: TriedRun): Ingredients {
-  return sortOffers(scenario, run).ingredients;
-}
-
 export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
   const offers = sortOffers(scenario, run);
   const { ingredients, findLink, onChain, written, writtenElsewhere, absent, longShots, elsewhere } = offers;
@@ -87,9 +89,9 @@ export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
 
 /** The edits of the cheap settings that apply, or are on the causal chain, only since the changes of `after`. */
 export function listSequels(before: Trial, after: Trial): readonly Edits[] {
-  const known = new Set(listSites(before.fixed, []).map(({ path }) => path));
+  const known = new Set(listSites(before.scenario, []).map(({ path }) => path));
   const [oldChain, newChain] = [listChainPaths(before.run.result), listChainPaths(after.run.result)];
-  const sites = listSites(after.fixed, [])
+  const sites = listSites(after.scenario, [])
     .filter(
       ({ path, setting }) => setting.cost !== 'high' && !after.edits.some(({ target }) => target === path),
     )
@@ -103,7 +105,7 @@ export function listSequels(before: Trial, after: Trial): readonly Edits[] {
 }
 
 /** The edits of the cheap settings in the same map as an edit of a fix, the mildest value of each first. */
-export function listNeighbours({ fixed, edits }: Trial): Edits {
+export function listNeighbours(fixed: Scenario, edits: Edits): Edits {
   const parents = edits.map(({ target, key }) => target.slice(0, target.length - key.length));
   return listSites(fixed, [])
     .filter(

@@ -1,6 +1,6 @@
 /** The unit of the search: one thing that a person changes. A fix is a list of edits. */
 import type { AdviceLine } from '../analysis/result/answer.ts';
-import { capitalise, quoteFew } from '../analysis/words/phrases.ts';
+import { capitalise, list, quoteFew } from '../analysis/words/phrases.ts';
 import type { PreventionKind } from '../../model/catalog/rules/preventions.ts';
 import { groupBy } from '../../model/kernel/get-or-insert.ts';
 import type { Setting } from '../scenario/settings/setting.ts';
@@ -38,6 +38,8 @@ export interface Edit {
   readonly direction?: 'higher' | 'lower' | undefined;
   /** True if the present value is outside the recommended range, and the new one is inside. */
   readonly entersRange?: boolean;
+  /** True if the present value is inside a recommended range, and so is no mistake. */
+  readonly isSound?: boolean;
   /** The prevention of the catalog that the edit realises, for a hazard of the run. */
   readonly prevention?: PreventionKind | undefined;
   /** Smaller steps in the same direction, the smallest first. */
@@ -76,7 +78,7 @@ export function isCorrection(edit: Edit): boolean {
   const { suspicion, prevention, direction, cost, entersRange = false } = edit;
   const isChoice = direction === undefined && cost !== 'high';
   const isSuspect = suspicion === 'chain' || prevention !== undefined || entersRange || isChoice;
-  return isWritten(edit) && isSuspect;
+  return isWritten(edit) && isSuspect && edit.isSound !== true;
 }
 
 /** Two changes of one path replace each other. Entries that are added to a list do not. */
@@ -97,7 +99,7 @@ export function mergeEdits(...lists: readonly Edits[]): Edits {
 }
 
 /** The same change for several entries. */
-export function groupAlike(edits: Edits): readonly Edits[] {
+function groupAlike(edits: Edits): readonly Edits[] {
   return [...groupBy(edits, ({ instruction }) => instruction).values()];
 }
 
@@ -117,26 +119,29 @@ export function formatName(edits: Edits): string {
 }
 
 export function formatInstruction(edits: Edits): string {
-  const clauses: string[] = [];
-  let lastOpening = '';
-  for (const group of groupAlike(edits)) {
+  const all = groupAlike(edits).map((group) => {
     const { instruction } = group[0]!;
     const each =
       new Set(group.map(({ entryName }) => entryName)).size > 1 && instruction.startsWith('make {name} a ');
-    const clause = instruction.replace('{name}', () => (each ? 'each of ' : '') + nameEntries(group));
     const opening = instruction.startsWith('let {name} ') ? `let ${nameEntries(group)} ` : '';
-    // Two things that one client should do share their clause.
-    const isShared = opening !== '' && opening === lastOpening;
-    clauses.push(isShared ? `${clauses.pop()} and ${clause.slice(opening.length)}` : clause);
-    lastOpening = isShared ? '' : opening;
-  }
+    const clause = instruction.replace('{name}', () => (each ? 'each of ' : '') + nameEntries(group));
+    return { opening, rest: clause.slice(opening.length) };
+  });
+  // The things that one client should do share their clause.
+  const clauses = [...groupBy(all, (each) => each.opening || each).values()].map(
+    (own) => own[0]!.opening + list(own.map(({ rest }) => rest)),
+  );
   const last = clauses.pop() ?? '';
   return capitalise(clauses.length === 0 ? last : `${clauses.join(', ')}, and ${last}`);
 }
 
 function nameEntries(edits: Edits): string {
-  const isClient = edits[0]!.target.startsWith('workloads.');
-  return quoteFew([...new Set(edits.map(({ entryName }) => entryName))], isClient ? 'clients' : 'entries');
+  const [key] = edits[0]!.target.split('.');
+  const noun = key === 'queues' || key === 'policies' ? key : 'entries';
+  return quoteFew(
+    [...new Set(edits.map(({ entryName }) => entryName))],
+    key === 'workloads' ? 'clients' : noun,
+  );
 }
 
 export function listLines(edits: Edits): readonly AdviceLine[] {

@@ -1,9 +1,9 @@
 /** Tests a fix that a feature already knows, with the trials of the search. */
-import { compareDamage } from '../analysis/result/ordering.ts';
 import { loadText } from '../scenario/load.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { type Change, toOverrides } from './change.ts';
 import { createEdit } from './edit.ts';
+import { measureGain, measurePenalty } from './penalty.ts';
 import { type TriedRun, Trials } from './trials.ts';
 
 interface FixOutcome {
@@ -23,9 +23,14 @@ export async function testGivenFix(
   const trials = new Trials(scenario, run, (reading) =>
     loadText(file, text, { overrides: toOverrides(reading), allowUnmodelled }),
   );
-  const steps = trials.test([createEdit({ label: 'the given fix', instruction: '', changes })], 'check');
+  const steps = trials.test([createEdit({ label: 'the given fix', instruction: '', changes })]);
   let step = steps.next();
   while (step.done !== true) step = steps.next(await simulate(step.value));
   const trial = step.value;
-  return trial && { run: trial.run, isWorse: compareDamage(trial.damage, trials.baseline.damage) > 0 };
+  if (trial === null || trial.run === run) return null;
+  const gain = measureGain(
+    measurePenalty(run.result, run.result),
+    measurePenalty(trial.run.result, run.result),
+  );
+  return { run: trial.run, isWorse: gain < 0 };
 }

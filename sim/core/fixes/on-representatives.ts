@@ -1,19 +1,38 @@
-/** Tests fixes for a large run on one queue of each kind, where the whole cluster would allow only a trial or two. */
-import type { Advice, Answer } from '../analysis/result/answer.ts';
+/** Searches for the fix of a large run on one queue of each class, and confirms it once on the whole scenario. */
+import { checkMetrics } from '../analysis/answer/coverage.ts';
+import { listImpacts } from '../analysis/impacts/impacts.ts';
+import type { Advice, AnswerTable } from '../analysis/result/answer.ts';
+import { measureDamage } from '../analysis/result/ordering.ts';
 import type { CauseRemedies } from '../analysis/result/result.ts';
+import { formatCounted } from '../analysis/words/phrases.ts';
 import type { Scenario } from '../scenario/model.ts';
-import { groupQueues } from './groups/groups.ts';
-import { describeGrouping } from './groups/representatives.ts';
-import { tryIfValid, type RereadOptions } from './change.ts';
-import { type FixSearchOptions, searchRemedies, type Sought } from './remedies.ts';
-import { createPatch } from './patch.ts';
-import { showPatch } from './show-patch.ts';
-import type { ScenarioRunner, TriedRun } from './trials.ts';
+import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
+import { listShortages } from './affected.ts';
+import { isAboutFailover } from './standard-setup.ts';
+import { tabulateFix } from './advice-tables.ts';
+import { describeChange } from './advisor.ts';
+import { tryIfValid } from './change.ts';
+import { listNamedQueues } from './declarations.ts';
+import { type Edits, listChanges } from './edit.ts';
+import { createExtender } from './groups/extend-edits.ts';
+import { keepOneOfEachClass } from './groups/groups.ts';
+import { Judge } from './judge.ts';
+import { failsWorse, measureGain, measurePenalty } from './penalty.ts';
+import { describeRest } from './remains.ts';
+import { type FixSearchOptions, performSteps, searchRemedies, type Sought } from './remedies.ts';
+import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials.ts';
 
 /** Up to this number of events, the budget allows enough trials of the whole scenario. */
-const LARGE_EVENTS = 500_000;
+const LARGE_EVENTS = 250_000;
+const SEARCH = {
+  /** One aimed length, another seed and a longer fault. */
+  variations: 3,
+  /** Enough to show what a failover does. */
+  ratePerSecond: 0.5,
+  effort: 0.5,
+};
 
-/** Returns null if the run is small, cannot be grouped, or has an impact that its representatives do not show. */
+/** Returns null if the run is small, or if its representatives do not show its impact or its cure. */
 export function* searchOnRepresentatives(
   scenario: Scenario,
   run: TriedRun,
@@ -21,44 +40,110 @@ export function* searchOnRepresentatives(
   options: FixSearchOptions,
 ): Generator<void, Sought | null> {
   const { answer, headline, verdict } = run.result;
+  const ofWhole = createRunner(scenario);
   if (run.events <= LARGE_EVENTS || headline.gravity === 'good' || verdict === 'unknown') return null;
-  const groups = groupQueues(scenario);
-  if (groups === null) return null;
-  const { representatives } = groups;
-  const runner = createRunner(groups.scenario);
-  const small = tryIfValid(() => runner.run(groups.scenario));
+  if (ofWhole.representatives !== undefined || Object.keys(scenario.matrix).length > 0) return null;
+  const damaged = listImpacts(run, scenario).flatMap(({ kind, queues }) => (kind === 'waited' ? [] : queues));
+  const { dropped, parked } = measureScorecard(run.result);
+  const needsLoad = !isAboutFailover(scenario) || dropped + parked + listShortages(run.result).length > 0;
+  const reduced = keepOneOfEachClass(scenario, new Set(damaged), needsLoad ? Infinity : SEARCH.ratePerSecond);
+  const small = reduced && tryIfValid(() => ofWhole.run(reduced));
   yield;
-  if (small?.result.headline.kind !== headline.kind || small.result.answer.hazard !== answer.hazard)
+  if (reduced === null || small === null || small.result.headline.gravity === 'good') return null;
+  const [shown, real] = [measurePenalty(small.result, small.result), measurePenalty(run.result, run.result)];
+  if (
+    failsWorse(shown, real) ||
+    (['failed', 'shortages'] as const).some((key) => shown[key] === 0 && real[key] > 0)
+  )
     return null;
-  const command = ({ overrides, matrix }: RereadOptions): string =>
-    runner.command({ overrides: [...(scenario.source.overrides ?? []), ...overrides], matrix });
-  const forWhole = ({ do_this: advice, table, trials }: Answer): Answer => ({
-    ...answer,
-    table,
-    ...(trials && { trials }),
-    do_this:
-      advice === null || table === null
-        ? (answer.do_this ?? advice)
-        : {
-            ...addDiff(scenario, advice),
-            coverage: `${advice.coverage ?? ''} ${describeGrouping(representatives)}`.trim(),
-          },
+  const extend = createExtender({ scenario: reduced, run: small }, { scenario, run });
+  const variationsMax = Math.min(SEARCH.variations, options.variationsMax ?? Infinity);
+  const runner = { ...createRunner(reduced), whole: { scenario, extend } };
+  const sought = yield* searchRemedies(reduced, small, runner, {
+    ...options,
+    variationsMax,
+    effort: SEARCH.effort * (options.effort ?? 1),
   });
-  const sought = yield* searchRemedies(
-    groups.scenario,
-    small,
-    { ...runner, command, representatives },
-    // No command would repeat a variation of the smaller cluster.
-    { ...options, variationsMax: 0 },
+  const { do_this: found, table, trials: tried } = sought.answer;
+  if (found === null || (sought.edits === undefined && real.down + real.expectations > shown.down))
+    return null;
+  const scope = `${listNamedQueues(reduced).length} of ${formatCounted(listNamedQueues(scenario).length, 'queue')}`;
+  const label = (each: AnswerTable): AnswerTable => ({ ...each, title: `${each.title}, on ${scope}` });
+  const { seeds: _, steps, comparison, worse_in: worse, remains = [], ...rest } = found;
+  const labelled: Advice = {
+    ...rest,
+    ...(steps && comparison && { steps: label(steps), comparison: label(comparison) }),
+    ...(worse && { worse_in: label(worse) }),
+    gain: found.gain && `On ${scope}: ${found.gain}`,
+    remains: remains.map((sentence, nth) => (nth === 0 ? `On ${scope}: ${sentence}` : sentence)),
+    coverage:
+      `The search ran on ${scope}, one of each class${needsLoad ? '' : ', with light traffic'}. ${found.coverage ?? ''}`.trim(),
+  };
+  // However large the scenario, it gets this one run.
+  const trials = new Trials(scenario, run, ofWhole.read, null, Infinity);
+  const advice = sought.edits
+    ? yield* performSteps(confirm(trials, extend(sought.edits), labelled, ofWhole), trials, {
+        ...ofWhole,
+        onRunsLeft: () => ofWhole.onRunsLeft?.(0),
+      })
+    : labelled;
+  return (
+    advice && {
+      answer: {
+        ...answer,
+        table: table && label(table),
+        ...(tried && { trials: label(tried) }),
+        do_this: advice,
+      },
+      remedies: sought.remedies
+        .flatMap((each) => attachToWholeRun(each, small, run))
+        .map((each) => ({
+          ...each,
+          remedies: each.remedies.map((own) => ({ ...own, answer: `${own.answer}, on ${scope}` })),
+        })),
+    }
   );
-  const remedies = sought.remedies.flatMap((each) => attachToWholeRun(each, small, run));
-  return { answer: forWhole(sought.answer), remedies };
 }
 
-function addDiff(scenario: Scenario, advice: Advice): Advice {
-  const patch =
-    advice.set === undefined || advice.kind === 'repair' ? null : createPatch(scenario, advice.set);
-  return patch === null ? advice : { ...advice, diff: showPatch(patch) };
+/** The advice with the figures of the whole scenario; null if it is not valid there, or makes the run worse. */
+function* confirm(
+  trials: Trials,
+  edits: Edits,
+  advice: Advice,
+  runner: ScenarioRunner,
+): Steps<Advice | null> {
+  const judge = new Judge(trials);
+  const [before, after] = [yield* judge.measure([], trials.own), yield* judge.measure(edits, trials.own)];
+  if (after === null || failsWorse(before!.penalty, after.penalty)) return null;
+  // How the cluster ends is a race, which one run cannot judge.
+  if (measureGain({ ...before!.penalty, split: 0 }, { ...after.penalty, split: 0 }) < 0) return null;
+  const { result } = after.trial.run;
+  const change = describeChange(
+    trials.scenario,
+    trials.apply(listChanges(edits))!,
+    edits,
+    runner,
+    advice.kind !== 'repair',
+  );
+  const { set = [], command } = change;
+  const { comparison, gain } = yield* tabulateFix(judge, {
+    steps: [[], edits],
+    checks: [],
+    tradeOffs: [],
+    formatSet: () => set,
+  });
+  const { failed, down, split } = after.penalty;
+  return {
+    ...advice,
+    ...change,
+    comparison: comparison!,
+    gain: `${gain} ${advice.gain}`,
+    remains: [...(failed + down + split > 0 ? [describeRest([after])] : []), ...advice.remains!],
+    checks: checkMetrics([
+      { kind: 'same_fault', fault: 'the same fault', holds: true, set, command, result },
+    ]),
+    damage: { before: measureDamage(trials.baseline.run.result), after: measureDamage(result) },
+  };
 }
 
 /** Attaches remedies to the matching cause of the whole run. Empty if it has none. */

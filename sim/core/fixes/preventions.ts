@@ -8,9 +8,9 @@ import {
 import { findVersionHazard, hazards, listValidVersions } from '../../model/catalog/rules/registry.ts';
 import { getVersion } from '../../model/catalog/versions/versions.ts';
 import type { Scenario } from '../scenario/model.ts';
-import { type Edit, type Edits, isWritten } from './edit.ts';
+import type { Edit, Edits } from './edit.ts';
 import { listImpactsToRemedy } from './impacts-to-remedy.ts';
-import { addFailover, applyRecipe, FAILOVER_KEYS, type Ingredients } from './recipes.ts';
+import { applyRecipe, type Ingredients } from './recipes.ts';
 import type { TriedRun } from './trials.ts';
 
 /** Lesser hazards get their turn in a later step, if the fix of the worst ones leaves them. */
@@ -31,8 +31,8 @@ export function findMainHazard(scenario: Scenario, run: TriedRun): string {
 }
 
 /** The preventions of a hazard in the scenario's version, with those of the hazards that results cite by its id. */
-export function listPreventions({ rabbitmq }: Scenario, id: string): readonly Prevention[] {
-  const version = getVersion(rabbitmq).name;
+export function listPreventions(scenario: Scenario, id: string): readonly Prevention[] {
+  const version = getVersion(scenario.rabbitmq).name;
   const variants = hazards.filter(
     (each) => each.toldAs === id && (listValidVersions(each)?.includes(version) ?? true),
   );
@@ -41,7 +41,10 @@ export function listPreventions({ rabbitmq }: Scenario, id: string): readonly Pr
   const further = variants
     .flatMap(({ ways }) => ways)
     .filter(({ kind }) => kind !== null && !own.some((each) => each.kind === kind));
-  return [...own, ...further].filter(({ kind }) => kind !== 'none');
+  return [...own, ...further].filter(({ kind }) => {
+    const tunes = kind && preventions[kind].tunes;
+    return kind !== 'none' && (!tunes || scenario[tunes].length > 0);
+  });
 }
 
 export function canSimulate({ kind }: Prevention): boolean {
@@ -59,12 +62,11 @@ export function realisePreventions(ingredients: Ingredients, offers: readonly Ed
     edit!.cost !== 'high' || ofHeadline.includes(edit!.prevention!);
   return [...new Set([...ofHeadline, ...ofOthers.flat()])]
     .flatMap((kind) => realise(kind, ingredients, offers))
-    .filter(isInProportion)
-    .toSorted((a, b) => Number(isWritten(b[0]!)) - Number(isWritten(a[0]!)));
+    .filter(isInProportion);
 }
 
 function realise(kind: PreventionKind, ingredients: Ingredients, offers: readonly Edits[]): readonly Edits[] {
-  const { settings = {}, recipes = [], needsFailover = false, isWhole = false } = preventions[kind];
+  const { settings = {}, recipes = [], isWhole = false } = preventions[kind];
   const bySetting = Object.entries(settings).map(([name, wanted]) =>
     offers.filter(([edit]) => realises(edit!, name, wanted)),
   );
@@ -72,16 +74,8 @@ function realise(kind: PreventionKind, ingredients: Ingredients, offers: readonl
   const ofSettings = isWhole
     ? own.map((edits) => [...edits, ...others.flatMap(([first]) => first!)])
     : bySetting.flat();
-  const completed = needsFailover
-    ? ofSettings.flatMap((edits) => addFailover(ingredients, edits))
-    : ofSettings;
   const ofRecipes = recipes.flatMap((name) => applyRecipe(name, ingredients));
-  // The client failover that a recipe brings along is no part of the prevention, and shrinking may drop it.
-  const mark = (edit: Edit, [first]: Edits): Edit =>
-    FAILOVER_KEYS.includes(edit.key) && !FAILOVER_KEYS.includes(first!.key)
-      ? edit
-      : { ...edit, prevention: kind };
-  return [...completed, ...ofRecipes].map((edits) => edits.map((edit) => mark(edit, edits)));
+  return [...ofSettings, ...ofRecipes].map((edits) => edits.map((edit) => ({ ...edit, prevention: kind })));
 }
 
 function realises(

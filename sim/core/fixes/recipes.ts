@@ -13,7 +13,7 @@ import { declaresLastingQueue, isSubscriber } from '../scenario/workload-roles.t
 import { toResourceName } from '../../model/world/records/resource-name.ts';
 import { listShortages } from './affected.ts';
 import type { Change } from './change.ts';
-import { createEdit, type Edit, type Edits, joinEffects, mergeEdits } from './edit.ts';
+import { createEdit, type Edit, type Edits } from './edit.ts';
 import { findPolicy } from '../scenario/queries/queue-policy.ts';
 import { changeExchangePolicy, changePolicy, type EditChange, locate } from './policies.ts';
 import { changeArguments, listNamedQueues, type NamedQueue } from './declarations.ts';
@@ -49,9 +49,7 @@ const LAST_RESORTS: ReadonlySet<RecipeName> = new Set([
 
 /** For the search without a known prevention. */
 export function listRecipes(ingredients: Ingredients): Record<'likely' | 'lastResorts', readonly Edits[]> {
-  // Another version may happen to recover a little sooner, which is no reason to upgrade.
-  const isOnlyWait = ingredients.run.result.headline.kind === 'long_wait';
-  const names = (Object.keys(RECIPES) as RecipeName[]).filter((name) => name !== 'upgrade' || !isOnlyWait);
+  const names = Object.keys(RECIPES) as RecipeName[];
   const applyAll = (isLastResort: boolean): readonly Edits[] =>
     names
       .filter((name) => LAST_RESORTS.has(name) === isLastResort)
@@ -61,13 +59,6 @@ export function listRecipes(ingredients: Ingredients): Record<'likely' | 'lastRe
 
 function pick({ edits }: Ingredients, ...keys: readonly string[]): Edits {
   return edits.filter(({ key }) => keys.includes(key));
-}
-
-/** The edits with which clients survive the loss of a node. */
-export const FAILOVER_KEYS = ['via', 'republish_unconfirmed'];
-
-export function addFailover(ingredients: Ingredients, edits: Edits): readonly Edits[] {
-  return edits.length === 0 ? [] : [mergeEdits(edits, pick(ingredients, ...FAILOVER_KEYS))];
 }
 
 export function pickQuorum(ingredients: Ingredients): Edits {
@@ -96,49 +87,24 @@ function deriveEdit({ rabbitmq }: Scenario, edit: Parameters<typeof createEdit>[
   return createEdit({ ...edit, lines: [...(edit.lines ?? []), ...buildAdviceLines(changes, rabbitmq)] });
 }
 
-const failOver: FixRecipe = (ingredients) => [pick(ingredients, ...FAILOVER_KEYS)];
+const failOver: FixRecipe = (ingredients) => [pick(ingredients, 'via')];
 
 const replicate: FixRecipe = (ingredients) =>
-  ingredients.scenario.nodes.length >= MAJORITY_NODES
-    ? addFailover(ingredients, pickQuorum(ingredients))
-    : addNodes(ingredients);
+  ingredients.scenario.nodes.length > 1 ? [pickQuorum(ingredients)] : addNodes(ingredients);
 
-const pauseMinority: FixRecipe = (ingredients) => {
-  const { scenario } = ingredients;
-  const pause = (scenario.partitionHandling.kind === 'pause_minority' ? [] : listSites(scenario, []))
-    .filter(({ path }) => path === 'cluster_partition_handling')
-    .map((site): Edit => {
-      const suspicion = ingredients.edits.find(({ target }) => target === site.path)?.suspicion;
-      return { ...createSettingEdit(site, 'pause_minority'), suspicion };
-    });
-  const third = pause.length === 0 ? null : growCluster(scenario);
-  if (third === null) return addFailover(ingredients, pause);
-  return [
-    [
-      combine(third, pause, 'with pause_minority and client failover'),
-      ...pick(ingredients, 'republish_unconfirmed'),
-    ],
-  ];
-};
+export const STRATEGY_KEY = 'cluster_partition_handling';
 
-/** One edit, so that no part is advised without the other. More nodes remove the drawbacks of `parts`. */
-function combine(nodes: Edit, parts: Edits, words: string): Edit {
-  return {
-    ...nodes,
-    target: parts[0]!.target,
-    suspicion: parts[0]!.suspicion,
-    label: `${nodes.label}, ${parts[0]!.label}`,
-    instruction: `${nodes.instruction} ${words}`,
-    ...joinEffects([nodes, ...parts]),
-  };
+/** Empty if the scenario has this strategy, or cannot have any. */
+export function switchStrategy(scenario: Scenario, strategy: string): Edits {
+  return (scenario.partitionHandling.kind === strategy ? [] : listSites(scenario, []))
+    .filter(({ path }) => path === STRATEGY_KEY)
+    .map((site) => createSettingEdit(site, strategy));
 }
 
 /** A zone that is partitioned closes no connection, so clients have to notice the silence themselves. */
 const spreadZones: FixRecipe = (ingredients) => {
   const zones = pick(ingredients, 'machines');
-  return zones.length === 0
-    ? []
-    : addFailover(ingredients, [...zones, ...pick(ingredients, 'heartbeat', 'watchdog')]);
+  return zones.length === 0 ? [] : [[...zones, ...pick(ingredients, 'heartbeat', 'watchdog')]];
 };
 
 /** A full queue nacks new messages instead of dropping old ones, and publishers try again. */
@@ -202,14 +168,41 @@ const parkFailures: FixRecipe = (ingredients) => {
   return rejecting.length === 0 ? alone : [[...rejecting, ...queues], ...alone];
 };
 
+const AT_LEAST_ONCE = { 'x-dead-letter-strategy': 'at-least-once', 'x-overflow': 'reject-publish' };
+
+/** For the queues whose messages expire into others. With a length limit, `reject-publish` would be a change itself. */
+export function secureDelayQueues(ingredients: Ingredients): Edits {
+  const { scenario } = ingredients;
+  return listQueues(ingredients).flatMap((queue) => {
+    const definition = findPolicy(scenario, queue)?.definition ?? {};
+    const has = (key: string): boolean => `x-${key}` in queue.arguments || key in definition;
+    const isOpen =
+      !['dead-letter-strategy', 'max-length', 'max-length-bytes'].some(has) &&
+      !mustStayClassic(scenario, queue);
+    const changes =
+      isOpen && has('message-ttl') && has('dead-letter-exchange')
+        ? changeArguments(scenario, queue, AT_LEAST_ONCE)
+        : [];
+    const label = 'at-least-once dead-lettering';
+    return changes.slice(0, 1).map(({ path: target }) =>
+      deriveEdit(scenario, {
+        target,
+        label,
+        instruction: `give {name} ${label}`,
+        entryName: queue.name,
+        changes,
+      }),
+    );
+  });
+}
+
 /** Only a quorum queue keeps a dead letter until its target has confirmed it. */
 const deadLetterAtLeastOnce: FixRecipe = (ingredients) => {
   const { scenario } = ingredients;
-  const strategy = { 'x-dead-letter-strategy': 'at-least-once', 'x-overflow': 'reject-publish' };
   const edits = pickQuorum(ingredients).flatMap((toQuorum): Edits => {
     const queue = listQueues(ingredients).find(({ name }) => name === toQuorum.entryName);
     if (queue === undefined || !hasDeadLetterExchange(scenario, queue)) return [];
-    const changes = changeArguments(scenario, queue, strategy);
+    const changes = changeArguments(scenario, queue, AT_LEAST_ONCE);
     return [
       {
         ...toQuorum,
@@ -457,28 +450,19 @@ const mirror: FixRecipe = (ingredients) => {
         drawback: 'later versions of RabbitMQ have no mirrored queues',
       }),
     );
-  return addFailover(ingredients, edits);
+  return [edits];
 };
 
-const addNodes: FixRecipe = (ingredients) => {
-  const cluster = growCluster(ingredients.scenario);
-  if (cluster === null) return [];
-  const quorumQueues = pickQuorum(ingredients);
-  const edit =
-    quorumQueues.length === 0
-      ? { ...cluster, instruction: `${cluster.instruction} that clients fail over between` }
-      : combine(cluster, quorumQueues, 'with quorum queues and client failover');
-  return [[edit, ...pick(ingredients, 'republish_unconfirmed')]];
-};
+const addNodes: FixRecipe = ({ scenario }) => [[growCluster(scenario) ?? []].flat()];
 
 /**
  * Three nodes instead of one or two, or one more than an even number. They find each other by peer discovery, even with
  * an empty disk.
  */
-export function growCluster(scenario: Scenario): Edit | null {
+export function growCluster(scenario: Scenario, least = MAJORITY_NODES): Edit | null {
   const { nodes, statefulSet, workloads, chaos } = scenario;
   const isOneCluster = nodes.every(({ clustered, cluster }) => clustered && cluster === nodes[0]!.cluster);
-  const size = Math.max(MAJORITY_NODES, nodes.length + 1 - (nodes.length % 2));
+  const size = Math.max(least, nodes.length + 1 - (nodes.length % 2));
   if (nodes.length === size || !isOneCluster || statefulSet !== undefined) return null;
   // More nodes would keep the cluster up, and hide that its upgrade fails.
   if (rehearsesUpgrade(scenario)) return null;
@@ -505,8 +489,12 @@ export function growCluster(scenario: Scenario): Edit | null {
     return { path: `chaos.${index}.partition`, value };
   });
   return deriveEdit(scenario, {
+    target: 'nodes',
     label: size === MAJORITY_NODES ? 'three nodes' : `${size} nodes`,
-    instruction: size === MAJORITY_NODES ? 'run three nodes' : `run ${size} nodes in three failure domains`,
+    instruction:
+      size === MAJORITY_NODES
+        ? 'run three nodes that clients fail over between'
+        : `run ${size} nodes in three failure domains`,
     changes: [
       { path: 'nodes', value: names },
       ...(nodes[0]!.config.discovery === undefined ? [] : discovery),
@@ -552,7 +540,7 @@ const RECIPES: Readonly<Record<RecipeName, FixRecipe>> = {
   quorum_queue: replicate,
   failover: failOver,
   zones: spreadZones,
-  pause_minority: pauseMinority,
+  pause_minority: ({ scenario }) => [switchStrategy(scenario, 'pause_minority')],
   back_pressure: pushBack,
   dead_letter_queue: parkFailures,
   delivery_limit: limitDeliveries,

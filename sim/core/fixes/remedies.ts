@@ -1,41 +1,31 @@
 /** The search for the fixes of one run, and its outcome as a part of the result. */
 import type { Advice, Answer } from '../analysis/result/answer.ts';
-import { isSerious } from '../analysis/scorecard/impact-order.ts';
 import { buildRangesField } from '../analysis/scorecard/risk-ranges.ts';
+import { isSerious } from '../analysis/scorecard/impact-order.ts';
+import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
 import type { CauseRemedies } from '../analysis/result/result.ts';
-import { compareDamage, sortByDamage } from '../analysis/result/ordering.ts';
-import type { Scenario } from '../scenario/model.ts';
-import { Advisor, type AdvisedFix } from './advisor.ts';
-import { listCandidates } from './candidates.ts';
-import { tryIfValid } from './change.ts';
-import { createEdit, type Edit, type Edits, formatInstruction, isCorrection, listLines } from './edit.ts';
-import { chooseFailoverFix, speedUpConsumers, type SteppedFix, toSteps } from './choose-fix.ts';
-import { isBlindTuning, isMitigation, isPlainFailover } from './mitigations.ts';
-import { SafetyGate } from './safety-gate.ts';
 import type { FindingLister } from '../experiments/engine-types.ts';
-import {
-  GAIN_MIN,
-  hasMoreToTry,
-  isWorthSearching,
-  measureGain,
-  NEARLY_ALL,
-  needsFix,
-  repeatsAgainstExpectation,
-} from './progress.ts';
-import { listRepairs } from './repairs.ts';
-import { JUDGED_MAX, Samples } from './samples.ts';
-import { type CheckedFix, type RankingOptions, searchFixes } from './search.ts';
-import { isAboutFailover } from './standard-setup.ts';
-import { arrangeSteps, measureSteps } from './step-table.ts';
+import type { Scenario } from '../scenario/model.ts';
+import { Advisor } from './advisor.ts';
+import { Alternatives } from './alternatives.ts';
+import { listCandidates } from './candidates.ts';
+import { toRereadOptions, tryIfValid } from './change.ts';
+import { createEdit, type Edit, type Edits, formatInstruction, listLines } from './edit.ts';
+import { Judge } from './judge.ts';
+import { hasMoreToTry, isWorthSearching } from './needs-fix.ts';
+import { SafetyGate } from './safety-gate.ts';
+import { searchFix } from './search.ts';
 import { findShortcut } from './shortcut.ts';
-import { type ScenarioRunner, type Steps, type Trial, Trials, type TriedRun } from './trials.ts';
+import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials.ts';
 
-/** The two fields that replace those of the run's result, and so reach the terminal and the report. */
+/** `answer` and `remedies` replace those of the run's result, and so reach the terminal and the report. */
 export interface Sought {
   /** The answer, now with `do_this` and the table of trials. */
   readonly answer: Answer;
   /** The remedies of each of the worst causes, for `--details` and the charts of a report. */
   readonly remedies: readonly CauseRemedies[];
+  /** Those of the advice, if it is a change. */
+  readonly edits?: Edits | undefined;
 }
 
 /** A search that pauses after each run, so that the caller can do other work. */
@@ -59,13 +49,6 @@ export interface FixSearchOptions {
 
 const NOT_NEEDED = 'No fix is needed, because every message was processed.';
 
-/** Advice on a run that is only slow is a bonus, and has to be worth reading. */
-const SLOW_RUN_GAIN_MIN = 0.5;
-const REPAIR_GAIN_MIN = 0.5;
-
-/** About what the standard setup and the table take, in runs for each variation. */
-const RUNS_PER_VARIATION = 8;
-
 export function* searchRemedies(
   scenario: Scenario,
   run: TriedRun,
@@ -76,15 +59,19 @@ export function* searchRemedies(
   if (result.verdict === 'unknown') return { remedies: [], answer: result.answer };
   const shortcut = yield* findShortcut(scenario, run, runner);
   const trials = new Trials(scenario, run, runner.read, shortcut, options.effort);
-  const samples = new Samples(trials, hasMoreToTry(scenario, run) ? options.variationsMax : 0);
-  const steps = advise(trials, samples, run, runner, options);
-  let sampleRunsLeft = RUNS_PER_VARIATION * (1 + Math.min(JUDGED_MAX, samples.variationsMax));
+  return yield* performSteps(advise(trials, run, runner, options), trials, runner);
+}
+
+/** Makes the runs that the steps ask for, and pauses after each. */
+export function* performSteps<Result>(
+  steps: Steps<Result>,
+  trials: Trials,
+  runner: ScenarioRunner,
+): Generator<void, Result> {
   let step = steps.next();
   while (step.done !== true) {
     const { value: changed } = step;
-    sampleRunsLeft = Math.max(0, sampleRunsLeft - 1);
-    const phases = isWorthSearching(run) ? (['search', 'shrink', 'check'] as const) : [];
-    runner.onRunsLeft?.(phases.reduce((sum, phase) => sum + trials.countRunsLeft(phase), sampleRunsLeft));
+    runner.onRunsLeft?.(trials.countRunsLeft());
     step = steps.next(tryIfValid(() => runner.run(changed, changed.seed)));
     yield;
   }
@@ -93,124 +80,45 @@ export function* searchRemedies(
 
 function* advise(
   trials: Trials,
-  samples: Samples,
   run: TriedRun,
   runner: ScenarioRunner,
   options: FixSearchOptions,
 ): Steps<Sought> {
-  const gate = new SafetyGate(trials, options.listFindings);
-  const advisor = new Advisor(trials, gate, run, runner);
-  const variations = yield* samples.runAsWritten(runner.command);
-  const runs = variations.map(({ scorecard }) => scorecard);
+  const { scenario } = trials;
+  const judge = new Judge(trials);
+  if (hasMoreToTry(scenario, run)) yield* judge.prepare(options.variationsMax);
+  const variations = [...judge.variations].map(([{ changes }, { variation, trial }]) => ({
+    configuration: '',
+    seed: variation.seed,
+    fault: variation.fault,
+    faultSeconds: variation.faultSeconds,
+    isResized: changes.length > 0,
+    scorecard: measureScorecard(trial.run.result),
+    command: runner.command(toRereadOptions(scenario, changes), variation.seed),
+  }));
   const answer =
     variations.length > 1
       ? { ...run.result.answer, variations, ...buildRangesField(variations) }
       : run.result.answer;
-  const leaveAlone = (): Sought => ({
-    remedies: advisor.listByCause([]).map((cause) => ({ ...cause, advice: NOT_NEEDED })),
-    answer,
-  });
-  if (!isWorthSearching(run) && !runs.some(isSerious)) return leaveAlone();
-  const isGreen = !needsFix(run.result);
-  const isFailover = yield* isPlainFailover(trials, runs);
-  const ofFault = yield* findFixes(trials, samples, gate, options, isFailover);
-  // A backlog takes no advice from a fault that needs none, or that only leaves duplicates to the consumer.
-  const from = ofFault[0]?.trial ?? trials.baseline;
-  const isFaultSettled =
-    !runs.some(isSerious) && from.edits.every(({ prevention }) => prevention === 'idempotent_consumer');
-  const faster = trials.ignoresBacklog && isFaultSettled ? yield* speedUpConsumers(trials, gate, from) : null;
-  const found = faster === null ? ofFault : [yield* finish(trials, gate, faster)];
-  // A known remedy that cannot be simulated is better advice than a number that happens to suit this run.
-  const isLucky = found[0]?.isMitigation === true && isBlindTuning(found[0].trial);
-  const fixes = isLucky && advisor.knowsProcedure() ? [] : found;
-  if (isGreen && fixes.length === 0) return leaveAlone();
-  const repair = options.onlyPrevention === true || isGreen || isFailover ? null : yield* findRepair(trials);
-  const ranked = repair === null ? fixes : insertRepair(trials.baseline, fixes, repair);
-  const [best] = ranked;
-  const remedies = advisor.listByCause(ranked);
-  if (best === undefined) {
-    const advice = isFailover
-      ? { ...advisor.adviseNoChange(runs), seeds: variations.map(({ seed }) => seed) }
-      : advisor.admitFailure();
-    return { remedies, answer: { ...answer, ...advisor.tabulateTrials([]), do_this: advice } };
-  }
-  const steps = yield* arrangeSteps(samples, best.steps ?? toSteps(best.trial.edits));
-  const { measured, seeds } = yield* measureSteps(samples, steps);
-  const advice = { ...advisor.advise(ranked, repair, measured), seeds };
-  return { remedies, answer: { ...answer, ...advisor.tabulateTrials(ranked), do_this: advice } };
-}
-
-/** The best first. */
-function* findFixes(
-  trials: Trials,
-  samples: Samples,
-  gate: SafetyGate,
-  { proposed = [] }: FixSearchOptions,
-  isFailover: boolean,
-): Steps<readonly AdvisedFix[]> {
-  const { baseline } = trials;
-  const options: RankingOptions = {
-    proposed: proposed.map((fix): Edits => [createEdit({ ...fix, suspicion: 'chain' })]),
-    onlySuspects: isFailover,
-    gainMin: !needsFix(baseline.run.result) && !repeatsAgainstExpectation(baseline) ? SLOW_RUN_GAIN_MIN : 0,
-    accepts: ({ key }) =>
-      // A strategy needs the other parts of the standard setup. More consumers would only be done before the fault.
-      key === 'cluster_partition_handling'
-        ? !isAboutFailover(trials.scenario)
-        : !trials.ignoresBacklog || !['count', 'concurrency'].includes(key),
-  };
-  const ofFailover = yield* chooseFailoverFix(trials, samples, gate, options);
-  if (ofFailover !== null) return [yield* finish(trials, gate, ofFailover)];
-  if (!isWorthSearching(baseline.run)) return [];
-  const [best, ...others] = yield* searchFixes(trials, gate, options);
-  // A short wait is no reason to tune a sound setup.
-  const isWanted = ({ trial }: CheckedFix): boolean =>
-    !isFailover ||
-    trial.edits.some(
-      (edit) => isCorrection(edit) || edit.prevention !== undefined || edit.suspicion === 'default',
+  const isWanted =
+    variations.some(({ scorecard }) => isSerious(scorecard)) ||
+    [...judge.variations].some(
+      ([{ changes }, { trial }]) => changes.length === 0 && isWorthSearching(trial.run),
     );
-  if (best === undefined || !isWanted(best)) return [];
-  const [before = [], after = []] = yield* samples.measureAll([[], best.trial.edits]);
-  const isLuck = after.some(isSerious) && samples.weigh(before, after) < 0;
-  // Beside a plain failover, a duplicate or two are no reason for new code.
-  const isTrifle =
-    isFailover && samples.weigh(before, after) <= 0 && best.trial.edits.every(({ key }) => key === 'dedupe');
-  return isLuck || isTrifle ? [] : [yield* finish(trials, gate, best), ...others];
-}
-
-function* finish(trials: Trials, gate: SafetyGate, fix: SteppedFix): Steps<AdvisedFix> {
-  const safety = yield* gate.examine(fix.trial);
-  // A step towards the standard setup is no makeshift, and its parts are in order.
-  if (fix.steps !== undefined) return { ...fix, safety };
-  const { edits, order } = yield* gate.orderParts(fix.trial);
+  const gate = new SafetyGate(trials, options.listFindings);
+  const proposed = options.proposed?.map((fix) => [createEdit({ ...fix, suspicion: 'chain' })]);
+  const found = isWanted ? yield* searchFix(judge, gate, proposed) : null;
+  const advised =
+    found && (yield* new Advisor(judge, gate, found, run, runner).advise(options.onlyPrevention));
+  const alternatives = new Alternatives(trials, runner, advised?.trial ?? null, found?.refused ?? []);
+  const remedies = alternatives.listByCause(run);
+  if (advised === null)
+    return { remedies: remedies.map((cause) => ({ ...cause, advice: NOT_NEEDED })), answer };
   return {
-    ...fix,
-    trial: { ...fix.trial, edits },
-    order,
-    safety,
-    isMitigation: isMitigation(trials.baseline, fix),
+    remedies,
+    answer: { ...answer, ...alternatives.tabulate(), do_this: advised.advice },
+    edits: advised.trial?.edits,
   };
-}
-
-function* findRepair(trials: Trials): Steps<Trial | null> {
-  const { baseline, scenario } = trials;
-  const repairs: Trial[] = [];
-  for (const edit of listRepairs(scenario, baseline.run.result)) {
-    const trial = yield* trials.test([edit], 'shrink');
-    if (trial !== null && isRepaired(baseline, trial)) repairs.push(trial);
-  }
-  return repairs.toSorted((a, b) => sortByDamage(a.damage, b.damage))[0] ?? null;
-}
-
-/** An operator's step ends this outage, but prevents no other. It is the advice only if no fix comes close. */
-function insertRepair(baseline: Trial, fixes: readonly AdvisedFix[], repair: Trial): readonly AdvisedFix[] {
-  const [best] = fixes;
-  const isBetter =
-    best === undefined ||
-    (measureGain(baseline, best.trial) < NEARLY_ALL &&
-      best.trial.damage.gone >= repair.damage.gone &&
-      measureGain(best.trial, repair) >= REPAIR_GAIN_MIN);
-  return fixes.toSpliced(isBetter ? 0 : fixes.length, 0, { trial: repair, checks: [] });
 }
 
 /** For a run that cannot be repeated: the first change on its causal chain, or else the first prevention. */
@@ -228,11 +136,4 @@ export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | nul
     command: '',
     checks: [],
   };
-}
-
-/** A repair may come too late to save any job, and still end an outage. */
-function isRepaired(before: Trial, after: Trial): boolean {
-  const endsOutage =
-    after.damage.unfinished < before.damage.unfinished && compareDamage(after.damage, before.damage) < 0;
-  return endsOutage || measureGain(before, after) >= GAIN_MIN;
 }

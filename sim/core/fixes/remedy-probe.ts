@@ -5,7 +5,7 @@ import type { Answer } from '../analysis/result/answer.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { formatReplayCommand } from '../engine/replay.ts';
 import type { Representatives } from './groups/representatives.ts';
-import { needsFix } from './progress.ts';
+import { needsFix } from './needs-fix.ts';
 import type { FixSearchOptions } from './remedies.ts';
 import { addRemediesInSteps } from './with-remedies.ts';
 

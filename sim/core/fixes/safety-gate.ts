@@ -1,28 +1,22 @@
-/**
- * The gate for every change of settings that the search recommends. A change that cures one failure must not make the
- * cluster less safe in others, and neither must its first parts alone.
- */
+/** A change that cures one failure must not make the cluster less safe in others. */
 import type { AdviceSafetyCheck } from '../analysis/result/answer.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import { formatCounted, list } from '../analysis/words/phrases.ts';
-import { compareDamage } from '../analysis/result/ordering.ts';
-import { findDecisiveColumn } from '../analysis/scorecard/impact-order.ts';
-import { measureScorecard, type Scorecard, type ScorecardColumn } from '../analysis/scorecard/scorecard.ts';
+import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
+import { measureScorecard, type Scorecard } from '../analysis/scorecard/scorecard.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { isOriginator, isPublisher } from '../scenario/workload-roles.ts';
 import type { ObservedQueue } from '../../model/world/records/observation.ts';
 import { findAffected } from './affected.ts';
+import { describeUnconvertible } from './to-quorum.ts';
 import { tryIfValid } from './change.ts';
-import { type Edits, groupAlike, listChanges } from './edit.ts';
+import { type Edits, listChanges, mergeEdits } from './edit.ts';
 import { listOtherFailures, type OtherFailure, stageFailure } from './other-failures.ts';
 import { findPolicy } from '../scenario/queries/queue-policy.ts';
 import { listClassicKeys } from './policies.ts';
-import type { Steps, Trial, Trials, TriedRun } from './trials.ts';
-import { listGains } from './worthwhile.ts';
+import { CASE_SEED, type Steps, type TrialCase, type Trials, type TriedRun } from './trials.ts';
+import { failsWorse, measureGain, measurePenalty } from './penalty.ts';
 import type { FindingLister } from '../experiments/engine-types.ts';
-
-/** `given`: some part makes the run worse if it comes earlier. `together`: one does in any order. */
-export type FixPartOrder = 'any' | 'given' | 'together';
 
 export interface TradeOff {
   readonly failure: string;
@@ -46,13 +40,11 @@ export interface Safety {
 const SAFE_REPLICAS = 3;
 /** Runs that differ only in timing differ by about this share of their losses. */
 const NOISE = 0.1;
-const OUTAGE_NOISE_S = 30;
-const GRAVE: ReadonlySet<ScorecardColumn> = new Set(['lost', 'stuck', 'ends']);
+/** With so little traffic, fewer points say nothing. */
+const TRADE_OFF_POINTS = 3;
 
 export class SafetyGate {
-  /** The fixes that were refused, and why. */
-  readonly refused = new Map<Trial, string>();
-  private readonly verdicts = new Map<TriedRun, Safety>();
+  private readonly cases = new Map<string, TrialCase>();
   private ownFindings: ReadonlyMap<string, string> | undefined;
 
   constructor(
@@ -60,40 +52,38 @@ export class SafetyGate {
     private readonly listFindings?: FindingLister,
   ) {}
 
-  *examine(fix: Trial): Steps<Safety> {
-    const known = this.verdicts.get(fix.run);
-    if (known !== undefined) return known;
-    const findings = this.listNewFindings(fix.fixed);
+  /** The edits have to be valid. */
+  *examine(edits: Edits): Steps<Safety> {
+    const fixed = this.trials.apply(listChanges(edits))!;
+    const findings = this.listNewFindings(fixed);
     const ofAudit = findings?.[0] === undefined ? null : `brings a critical audit finding (${findings[0]})`;
-    const ofFiles = findDeactivatedPolicy(this.trials.scenario, fix) ?? ofAudit;
-    const verdict = ofFiles === null ? yield* this.runOtherFailures(fix) : { objection: ofFiles, checks: [] };
-    const safety = { ...verdict, isAudited: findings !== null };
-    this.verdicts.set(fix.run, safety);
-    if (safety.objection !== null) this.refused.set(fix, safety.objection);
-    return safety;
+    const objection = findDeactivatedPolicy(this.trials.scenario, fixed, edits) ?? ofAudit;
+    const verdict =
+      objection === null ? yield* this.runOtherFailures(fixed, edits) : { objection, checks: [] };
+    return { ...verdict, isAudited: findings !== null };
   }
 
-  /** The same fix, with its parts in an order in which none of the first ones makes the run worse, if there is one. */
-  *orderParts(fix: Trial): Steps<{ readonly edits: Edits; readonly order: FixPartOrder }> {
-    const { trials } = this;
-    const left = [...groupAlike(fix.edits)];
-    let edits: Edits = [];
-    let order: FixPartOrder = 'any';
-    while (left.length > 1) {
-      let next = 0;
-      for (; next < left.length; next += 1) {
-        const trial = yield* trials.test([...edits, ...left[next]!], 'check');
-        if (trial === null || !isWorse(trials.baseline, trial)) break;
-        order = 'given';
-      }
-      if (next === left.length) return { edits: fix.edits, order: 'together' };
-      edits = [...edits, ...left.splice(next, 1).flat()];
+  /** The fewest of these settings with which a fix brings no new finding, as `Parallel` pods need a preStop hook. */
+  clearFindings(edits: Edits, neighbours: Edits): Edits {
+    const count = (added: Edits): number => {
+      const completed = this.trials.apply(listChanges([...edits, ...added]));
+      return (completed && this.listNewFindings(completed))?.length ?? Infinity;
+    };
+    if (count([]) === 0) return [];
+    const single = neighbours.find((edit) => count([edit]) === 0);
+    if (single !== undefined) return [single];
+    let added: Edits = [];
+    for (const edit of neighbours.filter((each) => !neighbours.some(({ milder }) => milder?.includes(each))))
+      if (count(mergeEdits(added, [edit])) <= count(added)) added = mergeEdits(added, [edit]);
+    for (const edit of added) {
+      const fewer: Edits = added.filter((each) => each !== edit);
+      if (count(fewer) === 0) added = fewer;
     }
-    return { edits: [...edits, ...left.flat()], order };
+    return count(added) === 0 ? added : [];
   }
 
   /** Null if the caller has no rules, or if they cannot read the scenario again, as when an imported file is gone. */
-  listNewFindings(fixed: Scenario): readonly string[] | null {
+  private listNewFindings(fixed: Scenario): readonly string[] | null {
     const { listFindings } = this;
     if (listFindings === undefined) return null;
     return tryIfValid(() => {
@@ -102,42 +92,58 @@ export class SafetyGate {
     });
   }
 
-  private *runOtherFailures({ fixed }: Trial): Steps<Omit<Safety, 'isAudited'>> {
+  private *runOtherFailures(fixed: Scenario, edits: Edits): Steps<Omit<Safety, 'isAudited'>> {
     const { trials } = this;
     const { scenario, baseline } = trials;
     const checks: AdviceSafetyCheck[] = [];
     const tradeOffs: TradeOff[] = [];
+    let loss: Pick<Safety, 'objection' | 'losingRun'> | undefined;
     for (const failure of listOtherFailures(scenario, fixed, chooseNode(scenario, baseline.run))) {
-      const before = yield* this.run(scenario, failure);
-      const after = before && (yield* this.run(fixed, failure));
+      const before = yield* this.run([], failure);
+      const after = before && (yield* this.run(edits, failure));
       const lost = after && { before: countLost(before.result), after: countLost(after.result) };
       checks.push({ kind: failure.kind, failure: failure.name, lost });
       if (before === null || after === null) continue;
-      if (losesMore(scenario, before.result, after.result)) {
+      const isLossier = losesMore(scenario, before.result, after.result);
+      if (isLossier) {
         const more = formatCounted(lost!.after - lost!.before, 'more message');
-        return { objection: `lost ${more} in a test with ${failure.name}`, losingRun: after, checks };
+        loss ??= { objection: `lost ${more} in a test with ${failure.name}`, losingRun: after };
       }
       const [own, changed] = [measureScorecard(before.result), measureScorecard(after.result)];
+      const [from, to] = [
+        measurePenalty(before.result, before.result),
+        measurePenalty(after.result, before.result),
+      ];
       // Without confirms, a publisher does not notice that its messages wait.
       const comparable =
-        countConfirming(fixed) > countConfirming(scenario) ? { ...changed, outage: own.outage } : changed;
-      if (isWorseForReal(own, comparable, before.result.work.total))
+        countConfirming(fixed) > countConfirming(scenario) ? { ...to, outage: from.outage } : to;
+      const endsWorse = changed.ends.length > 0 && own.ends.length === 0;
+      if (isLossier || endsWorse || failsWorse(from, to) || measureGain(comparable, from) > TRADE_OFF_POINTS)
         tradeOffs.push({ failure: failure.name, before: own, after: changed });
       const thinned =
         failure.kind === 'rolling_restart' ? findThinnedQueue(before.result, after.result) : null;
-      if (thinned !== null) return { objection: `leaves "${thinned}" with fewer replicas`, checks };
+      if (thinned !== null) return { objection: `leaves "${thinned}" with fewer replicas`, ...loss, checks };
     }
-    return { objection: null, checks, tradeOffs };
+    // A few queues that cannot be replicated must not keep all others from it. Their loss is stated as a trade-off.
+    const sum = (side: 'before' | 'after'): number =>
+      checks.reduce((total, { lost }) => total + (lost?.[side] ?? 0), 0);
+    const isOutweighed =
+      describeUnconvertible(fixed, edits, (names) => names) !== '' && sum('after') < sum('before');
+    return { objection: null, ...(!isOutweighed && loss), checks, tradeOffs };
   }
 
-  private *run(scenario: Scenario, failure: OtherFailure): Steps<TriedRun | null> {
-    const staged = stageFailure(scenario, failure);
-    return staged && (yield* this.trials.run(staged, 'safety'));
+  private *run(edits: Edits, failure: OtherFailure): Steps<TriedRun | null> {
+    const each = getOrInsert(this.cases, `${failure.name} ${failure.overS}`, () => ({
+      seed: CASE_SEED,
+      changes: [],
+      stage: (scenario: Scenario) => stageFailure(scenario, failure),
+    }));
+    return (yield* this.trials.test(edits, each))?.run ?? null;
   }
 }
 
 /** The node of the first affected queue, where a failure hurts most. */
-function chooseNode(scenario: Scenario, run: TriedRun): string {
+export function chooseNode(scenario: Scenario, run: TriedRun): string {
   const affected = findAffected(scenario, run);
   return (
     scenario.topology.queues.find(({ name }) => affected.has(name))?.declareOn ?? scenario.nodes[0]!.name
@@ -158,30 +164,20 @@ function countLost({ work }: RunResult): number {
 
 /**
  * True if `after` loses more messages, and also a larger share of those that the cluster accepted: a fix that lets more
- * messages in exposes more, but makes none less safe. Each publisher may have one more message in flight.
+ * messages in exposes more, but makes none less safe. Each publisher may have one more message in flight. A message
+ * that was acknowledged before its work had merely left the broker sooner.
  */
 function losesMore({ workloads }: Scenario, before: RunResult, after: RunResult): boolean {
   const inFlight = workloads.filter(isOriginator).reduce((sum, { count }) => sum + count, 0);
   const computeShare = (result: RunResult): number =>
     countLost(result) / (result.work.total - result.work.refused);
   return (
-    countLost(after) > countLost(before) + inFlight &&
+    countLost(after) >
+      countLost(before) +
+        inFlight +
+        Math.max(0, before.work.acknowledged_early - after.work.acknowledged_early) &&
     computeShare(after) > (1 + NOISE) * computeShare(before)
   );
-}
-
-/** Duplicates instead of a loss are no news, and with so little traffic a few seconds say nothing. */
-function isWorseForReal(own: Scorecard, changed: Scorecard, messages: number): boolean {
-  const worse = listGains(changed, own, messages);
-  if (worse.some((column) => GRAVE.has(column))) return true;
-  const decisive = findDecisiveColumn({ better: listGains(own, changed, messages), worse });
-  if (decisive === null || decisive.isBetter) return false;
-  const { seconds, end } = changed.outage;
-  return decisive.column !== 'outage' || end === 'never' || seconds > own.outage.seconds + OUTAGE_NOISE_S;
-}
-
-function isWorse(before: Trial, after: Trial): boolean {
-  return compareDamage(after.damage, before.damage) > 0;
 }
 
 function findThinnedQueue(before: RunResult, after: RunResult): string | null {
@@ -195,7 +191,7 @@ function findThinnedQueue(before: RunResult, after: RunResult): string | null {
 }
 
 /** A queue has one policy, and ignores a policy with a key that its type lacks. Either can switch off other keys. */
-function findDeactivatedPolicy(original: Scenario, { fixed, edits }: Trial): string | null {
+function findDeactivatedPolicy(original: Scenario, fixed: Scenario, edits: Edits): string | null {
   const changed = listChanges(edits).map(({ path }) => path);
   for (const [index, queue] of original.topology.queues.entries()) {
     const policy = findPolicy(original, queue);

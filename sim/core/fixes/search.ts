@@ -1,331 +1,406 @@
-/** Searches for the smallest change that removes the damage of a run, and that holds when circumstances differ. */
-import { compareDamage, computeRecoveredShare } from '../analysis/result/ordering.ts';
-import type { Damage } from '../analysis/result/damage.ts';
+/**
+ * The one loop: add the plainest move that is worth its price and safe, drop what it has made needless, and stop when
+ * no move is left. Moves follow from the setup as it then is, so the last pass is the user's next search.
+ */
+import type { Threat } from '../../model/catalog/rules/companions.ts';
+import { groupBy } from '../../model/kernel/get-or-insert.ts';
+import { measureDamage } from '../analysis/result/ordering.ts';
+import { getVerb } from '../scenario/chaos/verbs.ts';
+import { chooseMetadataStore } from '../scenario/predictions/metadata-store.ts';
 import { listCandidates, listNeighbours } from './candidates.ts';
-import { type Edits, groupAlike, listChanges, mergeEdits } from './edit.ts';
-import { grow, type GrowthOptions, isHardware } from './grow.ts';
+import { formatChange } from './change.ts';
+import { Completer, type Plan } from './complete.ts';
+import { createEdit, type Edits, isCorrection, listChanges, mergeEdits } from './edit.ts';
+import type { Judge, JudgedRun } from './judge.ts';
+import { isQuickFailover, Moves, PRICES, type Tier, TIERS } from './moves.ts';
+import { failsWorse, isBehind, measureGain } from './penalty.ts';
+import { STRATEGY_KEY, switchStrategy } from './recipes.ts';
 import type { SafetyGate } from './safety-gate.ts';
-import {
-  countFailed,
-  countUnsent,
-  GAIN_MIN,
-  isNearlyEqual,
-  isSlow,
-  measureGain,
-  needsFix,
-} from './progress.ts';
-import { addSafeguards } from './safeguards.ts';
-import { dropEntries, dropKinds, soften } from './shrink.ts';
-import type { Steps, Trial, Trials } from './trials.ts';
-import { listVariations, type Variation } from './variations.ts';
+import { shrinkPlan } from './shrink.ts';
+import { isAboutFailover, listMissingParts } from './standard-setup.ts';
+import { chooseStrategy, listRaces, type Races } from './strategy.ts';
+import { failsOnlyUnconvertible } from './to-quorum.ts';
+import type { Steps, Trial, TrialCase } from './trials.ts';
 
-export interface FixCheck {
-  readonly variation: Variation;
-  /** Null if the variation was beyond the budget, or is no valid scenario. */
-  readonly trial: Trial | null;
-  readonly holds: boolean;
+export interface RefusedFix {
+  readonly edits: Edits;
+  readonly objection: string;
 }
 
-export interface CheckedFix {
-  readonly trial: Trial;
-  readonly checks: readonly FixCheck[];
+export interface FoundFix {
+  /** Empty if nothing is worth changing. */
+  readonly plan: Plan;
+  /** The plans on the way to it. */
+  readonly earlier: readonly Plan[];
+  /** False if the budget ran out. */
+  readonly isSettled: boolean;
+  readonly refused: readonly RefusedFix[];
+  readonly completer: Completer;
+  /** Null unless the fault needs a partition handling strategy. */
+  readonly races: Races | null;
 }
 
-const RIVALS_MAX = 3;
-const REFUSALS_MAX = 3;
-const REINFORCEMENTS_MAX = 2;
-/** The share of its gain that a fix must keep in a variation. */
-const KEPT_GAIN_MIN = 0.75;
+/** Of the offers that gain this share of the best one's points, the plainest is taken. */
+const NEARLY_ALL = 0.9;
+/** The most companions that are tried for an offer which fails by itself. */
+const SEQUELS_MAX = 3;
+/** A budget of fewer runs is unlikely to cover every offer. */
+const RUNS_MIN = 120;
 
-export interface RankingOptions extends GrowthOptions {
-  /** A change with a smaller gain would not be shown, so it is neither shrunk nor checked. */
-  readonly gainMin?: number;
-}
-
-/** Returns the fixes that passed the gate and were checked, the best first. Empty if nothing helps. */
-export function* searchFixes(
-  trials: Trials,
-  gate: SafetyGate,
-  options: RankingOptions,
-): Steps<readonly CheckedFix[]> {
-  const [best, ...others] = yield* rankFixes(trials, gate, options);
-  return best === undefined ? [] : [yield* check(trials, best.trial, 'all'), ...others];
-}
-
-function* rankFixes(trials: Trials, gate: SafetyGate, options: RankingOptions): Steps<readonly CheckedFix[]> {
-  const first = yield* findSafeForms(trials, gate, options);
-  const [smallest, ...larger] = first;
-  if (smallest === undefined) return [];
-  const checked = [yield* check(trials, smallest)];
-  const isSettled = (): boolean =>
-    listFailed(checked[0]!).length === 0 || trials.countRunsLeft('check') === 0;
-  function* challenge(rival: Trial | null | undefined): Steps<void> {
-    if (!rival || isSettled() || !isNearlyEqual(trials.baseline, rival, smallest!)) return;
-    if ([repeatsMostJobs, addsHardware].some((isCostly) => isCostly(rival) && !isCostly(smallest!))) return;
-    if (!(yield* improvesAny(trials, rival, listFailed(checked[0]!)))) return;
-    const fix = yield* check(trials, rival);
-    if (isSturdier(fix, checked[0]!) && (yield* gate.examine(rival)).objection === null) checked.unshift(fix);
+export function* searchFix(judge: Judge, gate: SafetyGate, proposed: Plan = []): Steps<FoundFix> {
+  const { trials } = judge;
+  const { scenario, baseline } = trials;
+  const parts = listMissingParts(scenario, baseline.run);
+  const threat = findThreat(judge);
+  const races =
+    threat === 'partition' && chooseMetadataStore(scenario) === 'mnesia' ? listRaces(trials) : null;
+  const createCompleter = (edits: Edits) =>
+    new Completer(trials, { ...parts, partition_strategy: edits }, threat);
+  if (races !== null) {
+    const any = createEdit({ target: STRATEGY_KEY, label: '', instruction: '', changes: [] });
+    const needed = createCompleter([any])
+      .complete([[any]])
+      .filter(({ target }) => target !== STRATEGY_KEY);
+    const asWritten = [...judge.variations.values()].filter(
+      ({ variation }) => variation.changes.length === 0,
+    );
+    judge.bestStrategy = yield* chooseStrategy(trials, races, needed, asWritten.some(losesNode));
   }
-  // Enough hardware outlasts any variation, so a bolder size would only hide that the cause remains.
-  if (!addsHardware(smallest)) for (const form of larger) yield* challenge(form);
-  // A fix that only outlasts this one failure, or that helps by luck of timing, should give way to another.
-  if (isSettled() || listFailed(checked[0]!).every(({ variation }) => variation.kind === 'other_node'))
-    return checked;
-  // No rival is likely to help publishers that merely cannot send for as long as a fault lasts.
-  const savesJobs = listFailed(checked[0]!).every(({ trial }) => countFailed(trial!) === 0);
-  if (savesJobs && countFailed(trials.baseline) > 0 && !addsHardware(smallest)) return checked;
-  // If the fix only contains the damage, so would its rivals, and they are no better unless it loses jobs again.
-  const losesJobs = listFailed(checked[0]!).some(({ trial }) => trial!.damage.gone > 0);
-  if (!losesJobs && measureGain(trials.baseline, smallest) <= GAIN_MIN) return checked;
-  for (const form of yield* findForms(trials, options, listFirstTargets(first.at(-1)!)))
-    yield* challenge(form);
-  const rivals = trials.made.filter(
-    (trial) =>
-      isNearlyEqual(trials.baseline, trial, smallest) &&
-      !trial.edits.some(({ target }) => target === smallest.edits[0]!.target),
+  const completer = createCompleter(
+    judge.bestStrategy === null ? [] : switchStrategy(scenario, judge.bestStrategy),
   );
-  for (const rival of rivals.slice(0, RIVALS_MAX))
-    if (!isSettled() && (yield* improvesAny(trials, rival, listFailed(checked[0]!))))
-      yield* challenge(yield* dropKinds(trials, rival));
-  return checked;
+  const moves = new Moves(completer, baseline, proposed);
+  return { ...(yield* new FixSearch(judge, gate, completer, moves).settle()), completer, races };
 }
 
-/** What the main edit of a fix changes. Another value of the same setting would have the same flaw. */
-export function listFirstTargets({ edits }: Trial): ReadonlySet<string> {
-  return new Set(groupAlike(edits)[0]!.map(({ target }) => target));
+function findThreat({ trials: { scenario }, variations }: Judge): Threat {
+  if (!isAboutFailover(scenario)) return 'any';
+  const separates = scenario.chaos.some(
+    ({ action }) => getVerb(action).silencesNodes || action.verb === 'reset',
+  );
+  return separates && [...variations.values()].some(losesNode) ? 'partition' : 'node_failure';
 }
 
-/** The forms of the first fix that passes the gate. Only the first of them has been examined. */
-function* findSafeForms(trials: Trials, gate: SafetyGate, options: RankingOptions): Steps<readonly Trial[]> {
-  const excluded = new Set<string>();
-  for (let refusals = 0; refusals < REFUSALS_MAX; refusals += 1) {
-    const forms = yield* findForms(trials, options, excluded);
-    const [smallest] = forms;
-    if (smallest === undefined || (yield* gate.examine(smallest)).objection === null) return forms;
-    const completed = yield* meetObjection(trials, gate, smallest);
-    if (completed !== null) return [completed];
-    for (const { target } of yield* findUnsafePart(trials, gate, smallest)) excluded.add(target);
+function losesNode({ trial }: { readonly trial: Trial }): boolean {
+  return trial.run.result.timeline.some(({ event }) => event === 'nodedown');
+}
+
+interface ScreenedOffer {
+  readonly offer: Plan;
+  readonly gain: number;
+  /** True if timeouts have done all that they can. */
+  readonly isQuick?: boolean;
+}
+
+class FixSearch {
+  private readonly refused: RefusedFix[] = [];
+  private isCutShort = false;
+  /** Most advice is safe, so single steps only meet the gate once a whole plan has failed there. */
+  private isCareful = false;
+  private readonly isTight: boolean;
+  /** The setups that were adopted or refused. None is taken up again, so the loop ends. */
+  private readonly visited = new Set<string>();
+  /** Guesses that changed nothing. They are only tried again if other messages fail. */
+  private readonly idle = new Set<string>();
+
+  constructor(
+    private readonly judge: Judge,
+    private readonly gate: SafetyGate,
+    private readonly completer: Completer,
+    private readonly moves: Moves,
+  ) {
+    this.isTight = judge.trials.countRunsLeft() < RUNS_MIN;
   }
-  return [];
-}
 
-/**
- * A fix may expose a hazard that was there before: clients that fail over can reach a node without their queue.
- * The fix is then completed by a prevention of that hazard, or replaced by it.
- */
-function* meetObjection(trials: Trials, gate: SafetyGate, fix: Trial): Steps<Trial | null> {
-  const { losingRun } = yield* gate.examine(fix);
-  if (losingRun === undefined)
-    return (yield* findFullPrevention(trials, gate, fix)) ?? (yield* clearFindings(trials, gate, fix));
-  const isNew = (edits: Edits): boolean => !fix.edits.some(({ target }) => target === edits[0]!.target);
-  const isAsGood = (trial: Trial | null): trial is Trial =>
-    trial !== null && isNearlyEqual(trials.baseline, trial, fix);
-  const additions = listCandidates(fix.fixed, losingRun).preventions.filter(isNew);
-  for (const addition of additions.slice(0, REINFORCEMENTS_MAX)) {
-    const main = addition.filter(({ prevention }) => prevention !== undefined);
-    for (const edits of [main, mergeEdits(main, fix.edits)]) {
-      const trial = yield* trials.test(edits, 'shrink');
-      if (isAsGood(trial) && (yield* gate.examine(trial)).objection === null) return trial;
+  *settle(): Steps<Omit<FoundFix, 'completer' | 'races'>> {
+    const plans: Plan[] = [[]];
+    for (;;) {
+      const plan = plans.at(-1)!;
+      const next = yield* this.improve(plan);
+      if (next !== null) plans.push(next);
+      else if (!(yield* this.isSafe(plan))) {
+        while (!(yield* this.isSafe(plans.at(-1)!))) plans.pop();
+        this.isCareful = true;
+        this.visited.clear();
+      } else if (this.isCutShort || !(yield* this.judge.widen(this.completer.complete(plan))))
+        return {
+          plan,
+          earlier: plans.slice(0, -1),
+          isSettled: !this.isCutShort && !this.judge.trials.hasSkippedRuns,
+          refused: this.refused,
+        };
     }
   }
-  return null;
-}
 
-/** A setting may be unsafe by itself but safe within a prevention, as a quorum queue is with a third node. */
-function* findFullPrevention(trials: Trials, gate: SafetyGate, fix: Trial): Steps<Trial | null> {
-  const targets = listFirstTargets(fix);
-  const fuller = trials.made.filter(
-    (trial) =>
-      trial.edits.some(({ target, prevention }) => prevention !== undefined && targets.has(target)) &&
-      countFailed(trial) <= countFailed(fix) &&
-      measureGain(trials.baseline, trial) >= GAIN_MIN,
-  );
-  for (const trial of fuller.slice(0, RIVALS_MAX))
-    if ((yield* gate.examine(trial)).objection === null) return trial;
-  return null;
-}
+  private *isSafe(plan: Plan): Steps<boolean> {
+    const edits = this.completer.complete(plan);
+    const objection = plan.length === 0 ? null : (yield* this.gate.examine(edits)).objection;
+    if (objection !== null) this.refused.push({ edits, objection });
+    return objection === null;
+  }
 
-/**
- * A setting may need others beside it, as `Parallel` pods need time for their preStop hook. Null if the fix brings no
- * new finding of `audit`, or if no such settings make it safe.
- */
-export function* clearFindings(trials: Trials, gate: SafetyGate, fix: Trial): Steps<Trial | null> {
-  if ((gate.listNewFindings(fix.fixed) ?? []).length === 0) return null;
-  const countFindings = (added: Edits): number => {
-    const completed = trials.apply(listChanges([...fix.edits, ...added]));
-    return (completed && gate.listNewFindings(completed))?.length ?? Infinity;
-  };
-  const neighbours = listNeighbours(fix);
-  function* listCompletions(): Generator<Edits> {
-    for (const neighbour of neighbours) yield [neighbour];
-    // If no single one will do: all that bring no finding of their own, and then only those that are needed.
-    let added: Edits = [];
-    for (const edit of neighbours.filter((each) => !neighbours.some(({ milder }) => milder?.includes(each))))
-      if (countFindings(mergeEdits(added, [edit])) <= countFindings(added)) added = mergeEdits(added, [edit]);
-    for (const edit of added) {
-      const fewer: Edits = added.filter((each) => each !== edit);
-      if (countFindings(fewer) === 0) added = fewer;
+  /** Null if no move is worth making. */
+  private *improve(plan: Plan): Steps<Plan | null> {
+    const runs = yield* this.judge.rank(this.completer.complete(plan));
+    for (const tier of TIERS)
+      for (const [run, offers] of this.listOffers(tier, runs)) {
+        const next = yield* this.choose(plan, offers, run);
+        if (next !== null) return next;
+      }
+    return null;
+  }
+
+  /** Screens the offers on one run, and adopts the plainest of the best. A cure without a catch ends the screening. */
+  private *choose(plan: Plan, offers: readonly Plan[], run: JudgedRun): Steps<Plan | null> {
+    const { trials } = this.judge;
+    const screened: ScreenedOffer[] = [];
+    const mayCombine = run.penalty.failed > 0 || run.each === trials.own;
+    for (const offer of mayCombine ? this.addCombinations(offers, screened) : offers) {
+      if (this.getPrice(plan, offer) > run.points) continue;
+      this.isCutShort ||= trials.isExhausted;
+      if (this.isCutShort) break;
+      const result = yield* this.screen(plan, offer, run);
+      screened.push(result);
+      const isPlain = !offer.flat().some(({ drawback, addsRoom }) => drawback ?? addsRoom);
+      const next =
+        isPlain && (result.isQuick || result.gain >= NEARLY_ALL * run.points)
+          ? yield* this.adoptBest(plan, screened, run)
+          : null;
+      if (next !== null) return next;
     }
-    yield added;
+    return yield* this.adoptBest(plan, screened, run);
   }
-  for (const added of listCompletions()) {
-    const trial = countFindings(added) === 0 ? yield* trials.test([...fix.edits, ...added], 'shrink') : null;
-    if (trial === null || !isNearlyEqual(trials.baseline, trial, fix)) continue;
-    if ((yield* gate.examine(trial)).objection === null) return trial;
-  }
-  return null;
-}
 
-/** The last part without which the fix passes the gate, or else the first part. */
-function* findUnsafePart(trials: Trials, gate: SafetyGate, { edits }: Trial): Steps<Edits> {
-  const [first, ...others] = groupAlike(edits);
-  for (const part of others.toReversed()) {
-    const without = yield* trials.test(
-      edits.filter((edit) => !part.includes(edit)),
-      'shrink',
+  private *adoptBest(plan: Plan, screened: readonly ScreenedOffer[], run: JudgedRun): Steps<Plan | null> {
+    const countProfit = ({ offer, gain }: ScreenedOffer): number => gain - this.getPrice(plan, offer);
+    for (let left = screened.filter((each) => countProfit(each) >= 0); left.length > 0;) {
+      const most = Math.max(...left.map(countProfit));
+      const best = left.find(
+        (each) => countProfit(each) >= (each.offer[0]![0]!.entersRange ? 1 / 2 : NEARLY_ALL) * most,
+      )!;
+      const next = yield* this.adopt(plan, best.offer, run);
+      if (next !== null) return next;
+      left = left.filter((each) => each !== best);
+    }
+    return null;
+  }
+
+  /** An offer is screened on one run: the worst, or else the user's own. The recommended setup gets more chances. */
+  private *listOffers(tier: Tier, runs: readonly JudgedRun[]): Generator<[JudgedRun, readonly Plan[]]> {
+    const { moves, judge } = this;
+    const own = runs.find(({ each }) => each === judge.trials.own)!;
+    const others = runs.filter((run) => run !== own);
+    if (tier === 'deduplication') {
+      const [most] = runs.toSorted((a, b) => b.penalty.duplicates - a.penalty.duplicates);
+      return yield [most!, moves.list(tier, most!)];
+    }
+    // Where runs are few, they go to the recommended setup first, and then only to messages that can still be saved.
+    if (this.isTight && this.completer.threat !== 'any') {
+      const { edits, scenario, run } = own.trial;
+      if (tier === 'suspects') yield [own, moves.listStandard(own)];
+      if (edits.length > 0 && (own.penalty.failed === 0 || failsOnlyUnconvertible(scenario, run.result)))
+        return;
+    }
+    const [worst] = others;
+    // A run that fails in the same way is a cheaper test, and gives the alternatives that the answer shows.
+    const isTypical =
+      worst === undefined ||
+      isBehind(own.penalty) ||
+      (own.penalty.failed > 0 && !failsWorse(own.penalty, worst.penalty));
+    if (isTypical || tier !== 'suspects') yield [own, moves.list(tier, own)];
+    if (worst === undefined || tier !== 'suspects') return;
+    yield [worst, moves.list(tier, worst)];
+    for (const run of others.filter(({ each }, nth) => nth === 1 || each === judge.longest))
+      yield [run, moves.listStandard(run)];
+    if (!isTypical) yield [own, moves.list(tier, own)];
+  }
+
+  /** Two mistakes can each cause the same damage, so that neither correction gains anything alone. */
+  private *addCombinations(offers: readonly Plan[], screened: readonly ScreenedOffer[]): Generator<Plan> {
+    yield* offers;
+    const cheap = screened
+      .toSorted((a, b) => b.gain - a.gain)
+      .filter(({ offer, gain }) => gain > -Infinity && offer.length === 1 && offer[0]![0]!.cost !== 'high');
+    const corrections = cheap.filter(({ offer }) => isCorrection(offer[0]![0]!));
+    for (const some of [corrections, cheap.filter(({ gain }) => gain >= 0)]) {
+      const together = some.reduce<Plan>((plan, { offer: [move] }) => {
+        const isNew = mergeEdits(...plan, move!).length === plan.flat().length + move!.length;
+        return isNew ? [...plan, move!] : plan;
+      }, []);
+      if (together.length > 1) yield together;
+    }
+  }
+
+  private getPrice(plan: Plan, offer: Plan): number {
+    return Math.max(...offer.map((move) => this.moves.getPrice(move, plan.length === 0)));
+  }
+
+  private *screen(plan: Plan, offer: Plan, run: JudgedRun): Steps<ScreenedOffer> {
+    const { judge, completer, moves } = this;
+    const key = `${run.penalty.failed} ${identify(offer.flat())}`;
+    if (this.idle.has(key)) return { offer, gain: 0 };
+    const after = yield* judge.measure(completer.complete([...plan, ...offer]), run.each);
+    if (after === null || growsUnreadBacklog(offer, run, after)) return { offer, gain: -Infinity };
+    const isQuick =
+      moves.classify(offer.at(-1)!) === 'timeout' && isQuickFailover(after.penalty) && !isBehind(run.penalty);
+    let best: ScreenedOffer = { offer, gain: measureGain(run.penalty, after.penalty), isQuick };
+    for (const sequel of this.isTight && best.gain > 0
+      ? []
+      : moves.listSequels(offer, run, after).slice(0, SEQUELS_MAX)) {
+      if (best.gain >= NEARLY_ALL * run.points) break;
+      const gain = yield* judge.compare(
+        run.trial.edits,
+        completer.complete([...plan, ...offer, sequel]),
+        run.each,
+      );
+      if (gain !== null && gain > best.gain + PRICES.correction) best = { offer: [...offer, sequel], gain };
+    }
+    if (best.gain === 0 && moves.isSpeculative(offer[0]!)) this.idle.add(key);
+    return best;
+  }
+
+  /** The plan with the needed moves of the offer; null if they are not worth their price in all cases, or unsafe. */
+  private *adopt(plan: Plan, offer: Plan, { each }: JudgedRun): Steps<Plan | null> {
+    const { judge, completer } = this;
+    const hasMagnitudes = offer.some(([edit]) => (edit!.milder ?? []).length > 0);
+    const grown = yield* this.shrink(
+      [...plan, ...offer],
+      offer,
+      hasMagnitudes ? [each, judge.longest] : [each],
     );
-    if (without !== null && (yield* gate.examine(without)).objection === null) return part;
+    let added: Plan = grown.slice(plan.length);
+    if (added.length === 0) return null;
+    if (!(yield* this.isWorthwhile(plan, added))) {
+      const setback = this.moves.isSpeculative(added[0]!) ? null : yield* this.findSetback(plan, grown);
+      added = setback === null ? [] : (yield* this.screen(plan, added, setback)).offer;
+      if (added.length === 0 || !(yield* this.isWorthwhile(plan, added))) return null;
+    }
+    const cases = (yield* judge.rank([])).map((run) => run.each);
+    // A value outside its range stays corrected, and tuning replaces no known remedy.
+    const isTuning = added.every(
+      (move) => this.moves.isSpeculative(move) && (move[0]!.direction ?? move[0]!.addsRoom),
+    );
+    const doubtful = plan.filter(
+      (move) => !move[0]!.entersRange && (!isTuning || this.moves.isSpeculative(move)),
+    );
+    const next = yield* this.shrink([...plan, ...added], doubtful, cases);
+    const key = identify(completer.complete(next));
+    if (this.visited.has(key)) return null;
+    this.visited.add(key);
+    return yield* this.makeSafe(next, plan);
   }
-  return first!;
-}
 
-/** A fix in its smallest form, and then with bolder values and in more entries. */
-function* findForms(
-  trials: Trials,
-  options: RankingOptions,
-  excluded: ReadonlySet<string>,
-): Steps<readonly Trial[]> {
-  const grown = yield* grow(trials, options, excluded);
-  if (grown === null || measureGain(trials.baseline, grown) < (options.gainMin ?? 0)) return [];
-  const general = yield* dropKinds(trials, grown);
-  const small = yield* dropEntries(trials, general);
-  const forms: Trial[] = [];
-  for (const form of new Set([yield* soften(trials, small), small, general]))
-    forms.push(yield* addSafeguards(trials, form));
-  return forms;
-}
-
-/** Holding in one more variation is not worth that price. */
-function repeatsMostJobs({ damage }: Trial): boolean {
-  return 2 * damage.repeated > damage.jobs;
-}
-
-function addsHardware({ edits }: Trial): boolean {
-  return edits.some(isHardware);
-}
-
-function listFailed({ checks }: CheckedFix): readonly FixCheck[] {
-  return checks.filter(({ trial, holds }) => trial !== null && !holds);
-}
-
-/** Merely outlasting this one fault is the worst flaw of a fix. */
-function isSturdier(fix: CheckedFix, other: CheckedFix): boolean {
-  const [isOutlasted, isOtherOutlasted] = [fix, other].map((each) => listFailed(each).some(isLongerFault));
-  if (isOutlasted !== isOtherOutlasted) return !isOutlasted;
-  if (isOutlasted)
-    return isMilder(listFailed(fix).find(isLongerFault)!, listFailed(other).find(isLongerFault)!);
-  return countHeld(fix, other) > countHeld(other, fix);
-}
-
-/** For two checks that fail: true if the first loses no job, and the second does or has twice its damage. */
-function isMilder(one: FixCheck, other: FixCheck): boolean {
-  const { damage } = one.trial!;
-  const { damage: otherDamage } = other.trial!;
-  return damage.gone === 0 && (otherDamage.gone > 0 || computeRecoveredShare(otherDamage, damage) >= 0.5);
-}
-
-function isLongerFault({ variation }: FixCheck): boolean {
-  return variation.kind === 'longer_fault';
-}
-
-/** Counts only variations that ran for both fixes: one that was beyond the budget is no evidence either way. */
-function countHeld({ checks }: CheckedFix, other: CheckedFix): number {
-  const isSkippedByOther = ({ kind }: Variation): boolean =>
-    !other.checks.some(({ variation, trial }) => variation.kind === kind && trial !== null);
-  return checks.filter(({ variation, holds }) => holds && !isSkippedByOther(variation)).length;
-}
-
-/** True if the fix holds where another one failed, or fails more mildly with a longer fault. */
-function* improvesAny(trials: Trials, fix: Trial, failed: readonly FixCheck[]): Steps<boolean> {
-  for (const variation of listOwnVariations(trials, fix)) {
-    const other = failed.find((each) => each.variation.kind === variation.kind);
-    if (other === undefined) continue;
-    const own = yield* checkOnce(trials, fix, variation);
-    if (own.holds || (own.trial !== null && isLongerFault(own) && isMilder(own, other))) return true;
+  /** The run of `plan` in a case where `grown` has exposed another hazard. */
+  private *findSetback(plan: Plan, grown: Plan): Steps<JudgedRun | null> {
+    const { judge, completer } = this;
+    for (const run of yield* judge.rank(completer.complete(plan))) {
+      const after = yield* judge.measure(completer.complete(grown), run.each);
+      if (after !== null && failsWorse(run.penalty, after.penalty)) return run;
+    }
+    return null;
   }
-  return false;
-}
 
-function listOwnVariations({ baseline }: Trials, { scenario }: Trial): readonly Variation[] {
-  const { result, causes } = baseline.run;
-  const onChain = result.answer.chain?.links.findLast(({ fault }) => fault)?.fault;
-  return listVariations(scenario, (onChain ?? causes[0]?.fault ?? result.standstills[0]?.fault)?.line);
-}
-
-/** True if the damage comes back with a longer fault. */
-export function* outlastsOnly(trials: Trials, fix: Trial): Steps<boolean> {
-  for (const variation of listOwnVariations(trials, fix).filter(({ kind }) => kind === 'longer_fault')) {
-    const { trial, holds } = yield* checkOnce(trials, fix, variation);
-    if (trial !== null && !holds) return true;
+  /** Moves have to pay their price on average, or twice that in the worst case. */
+  private *isWorthwhile(plan: Plan, added: Plan): Steps<boolean> {
+    const { judge, completer, moves } = this;
+    const runs = yield* judge.rank(completer.complete(plan));
+    const edits = completer.complete([...plan, ...added]);
+    const price = this.getPrice(plan, added);
+    const isSpeculative = added.every((move) => moves.isSpeculative(move));
+    // A case that has not been run yet may gain all its points.
+    const gains = new Map(runs.map(({ each, points }) => [each, points]));
+    const pays = (): boolean => {
+      const mean = computeMeanGain(gains);
+      const worst = Math.max(...runs.map(({ each, points }) => points - (gains.get(each) ?? 0)));
+      return mean >= price || (!isSpeculative && mean > 0 && runs[0]!.points - worst >= 2 * price);
+    };
+    for (const { each, penalty } of runs) {
+      if (!pays()) return false;
+      const after = yield* judge.measure(edits, each);
+      if (each === judge.trials.own && (after === null || failsWorse(penalty, after.penalty))) return false;
+      if (after === null) gains.delete(each);
+      else gains.set(each, measureGain(penalty, after.penalty));
+    }
+    // Any change reshuffles the timing, so a gain in a single case of many is luck, unless there is a reason for it.
+    if (gains.size > 2 && isSpeculative) gains.delete([...gains].toSorted((a, b) => b[1] - a[1])[0]![0]);
+    return pays();
   }
-  return false;
-}
 
-/** A fix that fails with a longer fault is likely to be replaced, so its other variations can wait. */
-export function* check(
-  trials: Trials,
-  fix: Trial,
-  extent: 'all' | 'until_outlasted' = 'until_outlasted',
-): Steps<CheckedFix> {
-  const checks: FixCheck[] = [];
-  for (const variation of listOwnVariations(trials, fix)) {
-    const isOutlasted = listFailed({ trial: fix, checks }).some(isLongerFault);
-    if (extent === 'until_outlasted' && isOutlasted && variation.kind !== 'longer_fault') break;
-    checks.push(yield* checkOnce(trials, fix, variation));
+  /** A move stays as soon as some cases have paid twice its price. */
+  private *shrink(plan: Plan, doubtful: Plan, cases: readonly TrialCase[]): Steps<Plan> {
+    const { judge, completer, moves } = this;
+    const whole = completer.complete(plan);
+    return yield* shrinkPlan(judge.trials.scenario, plan, doubtful, function* (smaller, move, isDropped) {
+      const edits = completer.complete(smaller);
+      // A bolder value costs no more than a milder one.
+      const price = isDropped ? moves.getPrice(move, false) : PRICES.correction;
+      let lost = 0;
+      for (const each of cases) {
+        if ((yield* judge.measure(whole, each)) === null) continue;
+        lost += (yield* judge.compare(edits, whole, each)) ?? Infinity;
+        if (lost >= Math.min(2, cases.length) * price) return false;
+      }
+      return true;
+    });
   }
-  return { trial: fix, checks };
+
+  /** An objection adds its prevention to the last move. Null if none meets it. */
+  private *makeSafe(plan: Plan, before: Plan): Steps<Plan | null> {
+    const { judge, gate, completer, moves } = this;
+    if (!this.isCareful) return plan;
+    const edits = completer.complete(plan);
+    const { objection, losingRun } = yield* gate.examine(edits);
+    if (objection === null) return plan;
+    const fixed = judge.trials.apply(listChanges(edits))!;
+    const additions = losingRun
+      ? listCandidates(fixed, losingRun).preventions
+      : [gate.clearFindings(edits, listNeighbours(fixed, edits))];
+    const open = [...additions, completer.parts.quorum_queues]
+      .map((move) => moves.listOpen(move, edits))
+      .filter((move) => move.length > 0 && moves.classify(move) !== 'lastResort');
+    for (const addition of open.slice(0, SEQUELS_MAX)) {
+      const last = [...plan.at(-1)!, ...addition];
+      const completed = [...plan.slice(0, -1), last];
+      if (
+        !(yield* this.isWorthwhile(
+          before,
+          completed.filter((move) => !before.includes(move)),
+        ))
+      )
+        continue;
+      if (
+        (yield* judge.trials.test(completer.complete(completed))) !== null &&
+        (yield* this.isSafe(completed))
+      )
+        return completed;
+    }
+    this.refused.push({ edits, objection });
+    return null;
+  }
 }
 
-function* checkOnce(trials: Trials, fix: Trial, variation: Variation): Steps<FixCheck> {
-  const growth = 1 + variation.addedUs / 1_000_000 / Math.max(1, fix.run.result.duration);
-  const trial = yield* trials.vary(fix, variation.changes, growth);
-  return { variation, trial, holds: trial !== null && isHolding(trials.baseline, fix, trial, variation) };
-}
-
-/** What the fix could not prevent may grow with the variation. What it did prevent must not come back. */
-function isHolding(
-  baseline: Trial,
-  fix: Trial,
-  varied: Trial,
-  { kind, factor, addedUs }: Variation,
-): boolean {
-  const { run } = varied;
-  // Longer traffic can run into a fault that came after it. What cannot be sent then is no return of the old damage.
-  const meetsFault = kind === 'longer_run' && countUnsent(baseline) === 0 && countFailed(baseline) > 0;
-  const damage = {
-    ...varied.damage,
-    unprocessed: varied.damage.unprocessed - (meetsFault ? countUnsent(varied) : 0),
+/** No amount of room holds a backlog that nobody reads. */
+function growsUnreadBacklog(offer: Plan, before: JudgedRun, after: JudgedRun): boolean {
+  const countUnread = ({ trial }: JudgedRun): number => {
+    const { unconsumed, unattended = 0 } = measureDamage(trial.run.result);
+    return unconsumed + unattended;
   };
-  const range = (own: Damage): Damage => ({
-    ...damage,
-    gone: Math.ceil(own.gone * factor),
-    unfinished: Math.ceil(own.unfinished * factor),
-    unprocessed: Math.ceil(own.unprocessed * factor),
-    // A delay counts twice: as the wait of a client, and as the latency of a job.
-    delayUs: own.delayUs + (kind === 'longer_fault' ? 2 * addedUs : 0),
-    isDelayCutShort: own.isDelayCutShort,
-    repeated: Math.ceil(own.repeated * factor),
-  });
-  const expected = range(fix.damage);
-  const broken = range(baseline.damage);
-  // A fix for duplicates does not answer for the waits that another fault brings.
-  if (baseline.run.result.headline.kind === 'duplicated')
-    return (
-      damage.gone <= expected.gone &&
-      damage.repeated - expected.repeated <= (1 - KEPT_GAIN_MIN) * baseline.damage.repeated
-    );
-  const isGreen = !needsFix(run.result) && (needsFix(baseline.run.result) || !isSlow(run.result));
-  if (isGreen || compareDamage(damage, expected) <= 0) return true;
-  const isBack = (['gone', 'unfinished'] as const).some((key) => damage[key] > 0 && expected[key] === 0);
-  return !isBack && computeRecoveredShare(broken, damage, expected) >= KEPT_GAIN_MIN;
+  const addsRoom = offer
+    .flat()
+    .some((edit) => edit.addsRoom && (edit.cost === 'high' || before.penalty.shortages === 0));
+  return addsRoom && before.penalty.gone === 0 && countUnread(after) > countUnread(before);
+}
+
+function identify(edits: Edits): string {
+  return listChanges(edits).map(formatChange).toSorted().join('\n');
+}
+
+/** The seeds of the fault as written count as one length, so that neither a seed nor that length decides alone. */
+function computeMeanGain(gains: ReadonlyMap<TrialCase, number>): number {
+  const lengths = groupBy(gains, ([each]) => each.changes.length > 0 && each);
+  return computeMean([...lengths.values()].map((own) => computeMean(own.map(([, gain]) => gain))));
+}
+
+function computeMean(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
 }

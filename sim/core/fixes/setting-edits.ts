@@ -14,7 +14,12 @@ import { listSites, type SettingSite } from './sites.ts';
 import { completeConversion, isTypeWithheld } from './to-quorum.ts';
 
 /** The boldest step is tried first, because it shows whether the setting matters at all. */
-const STEPS_UP = { usual: [10, 100], costly: [2, 4, 10] } as const;
+const STEPS_UP = {
+  usual: [10, 100],
+  sound: [2, 10, 100],
+  costly: [2, 4, 10],
+  instances: [2, 3, 4, 5, 7, 10],
+} as const;
 const STEP_DOWN = 10;
 /** By the sign of a change. */
 const DIRECTIONS: Readonly<Record<number, Edit['direction']>> = { 1: 'higher', [-1]: 'lower' };
@@ -33,8 +38,11 @@ export function listEdits(site: SettingSite): SiteEdits {
   const present = isWritten ? context.value : defaultValue;
   const declared = typeof setting.values === 'function' ? setting.values(context) : setting.values;
   const direction = setting.scale ?? (declared === undefined && isWritten ? 'both' : undefined);
+  const entersRange = present !== undefined && clamp(present, setting) !== present;
+  const isSound = setting.recommended !== undefined && !entersRange;
+  const [ofCostly, ofCheap] = [present === 1 ? 'instances' : 'costly', isSound ? 'sound' : 'usual'] as const;
   const steps =
-    direction === 'up' || direction === 'both' ? STEPS_UP[setting.cost === 'high' ? 'costly' : 'usual'] : [];
+    direction === 'up' || direction === 'both' ? STEPS_UP[setting.cost === 'high' ? ofCostly : ofCheap] : [];
   // Zero has no magnitude, so its steps begin at one.
   const from = present === 0 && isWritten && setting.cost !== 'high' ? 1 / STEP_DOWN : present;
   const scaleWithinRange = (value: Data | undefined, factor: number): readonly Data[] =>
@@ -47,13 +55,13 @@ export function listEdits(site: SettingSite): SiteEdits {
     ...(isWritten && typeValues.length === 0 ? [defaultValue ?? UNSET] : []),
   ];
   const removesLimit = isWritten && setting.addsRoom === true && values.includes(UNSET);
-  const entersRange = present !== undefined && clamp(present, setting) !== present;
   const createStep = (value: Data): Edit => {
     const change = measure(value === UNSET ? defaultValue : value) - measure(present);
     const edit: Edit = {
       ...createSettingEdit(site, value),
       direction: DIRECTIONS[Math.sign(change)],
       entersRange,
+      isSound,
     };
     if (!(change > 0) || setting.drawbackIfRaised === undefined) return edit;
     // Even a sound timeout only keeps a silent node unnoticed for longer.

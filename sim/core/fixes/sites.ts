@@ -55,6 +55,11 @@ export function listSites(
   );
 }
 
+/** Equal for the sites of one setting in different entries, if they have the same value. */
+export function classifySite({ numberedPath, context }: SettingSite): string {
+  return JSON.stringify([numberedPath.replace(/\.\d+/, ''), context.value]);
+}
+
 /** The scenario as one file would have it. */
 export function toWrittenForm(scenario: Scenario): DataMap {
   return getOrInsert(writtenForms, scenario, () =>

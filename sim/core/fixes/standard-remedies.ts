@@ -7,13 +7,13 @@ import type { Scenario } from '../scenario/model.ts';
 import { listCandidates } from './candidates.ts';
 import type { Edit, Edits } from './edit.ts';
 import { canSimulate, listPreventions } from './preventions.ts';
-import type { Trial, Trials } from './trials.ts';
+import type { Trials } from './trials.ts';
 
 /** More would bury the answer. `watership explain` lists them all. */
 const SHOWN_MAX = 2;
 
-/** The preventions that a fix realises. It may have come by one as a safeguard, or by the search over settings. */
-export function listRealised({ scenario, baseline }: Trials, { edits }: Trial): readonly PreventionKind[] {
+/** The preventions that a fix realises. It may have come by one as a companion, or by the search over settings. */
+export function listRealised({ scenario, baseline }: Trials, edits: Edits): readonly PreventionKind[] {
   const isPart = (offered: Edit): boolean =>
     edits.some(
       ({ target, direction = offered.direction }) =>

@@ -1,67 +1,20 @@
 /** The setup that RabbitMQ engineers work towards, as the parts that a scenario lacks. */
+import type { SetupPart } from '../../model/catalog/rules/companions.ts';
 import { listFaults, measureFault, shutsDown } from '../experiments/fault-lengths.ts';
 import type { ChaosAction } from '../scenario/chaos/actions.ts';
 import { getVerb } from '../scenario/chaos/verbs.ts';
-import { chooseMetadataStore } from '../scenario/predictions/metadata-store.ts';
+import { listClusters } from '../scenario/clusters.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { formatTime } from '../scenario/units.ts';
-import { isPublisher } from '../scenario/workload-roles.ts';
-import { createEdit, type Edit, type Edits, formatLabel, isWritten, listChanges } from './edit.ts';
-import { isMirroringKey } from './policies.ts';
-import { growCluster, type Ingredients, pickQuorum } from './recipes.ts';
-import { createSettingEdit } from './setting-edits.ts';
-import { listSites } from './sites.ts';
+import { findAffected } from './affected.ts';
+import { createEdit, type Edit, type Edits, joinEffects } from './edit.ts';
+import { growCluster, pickQuorum, secureDelayQueues } from './recipes.ts';
+import { createSettingEdit, listEdits } from './setting-edits.ts';
+import { listSites, type SettingSite } from './sites.ts';
+import type { TriedRun } from './trials.ts';
 
-type PartName =
-  | 'republish'
-  | 'manual_ack'
-  | 'offset'
-  | 'prefetch'
-  | 'addresses'
-  | 'nodes'
-  | 'quorum'
-  | 'heartbeat'
-  | 'publisher_watchdog'
-  | 'consumer_watchdog'
-  | 'strategy';
-
-export interface SetupPart {
-  readonly name: PartName;
-  /** The name of its row in the table. */
-  readonly label: string;
-  readonly edits: Edits;
-  /** It is only safe together with these, whether or not a run shows it. */
-  readonly needs: readonly PartName[];
-}
-
-/** The parts of a setup in the order in which to adopt them. */
-export type StandardSetup = readonly SetupPart[];
-
-export const TIMEOUTS: readonly PartName[] = ['consumer_watchdog', 'publisher_watchdog', 'heartbeat'];
-
-/** Where either of two parts would do, the earlier one goes: it costs more, or is less usual. */
-export const DISPENSABLE_FIRST: readonly PartName[] = [
-  ...TIMEOUTS,
-  'strategy',
-  'quorum',
-  'nodes',
-  'prefetch',
-  'offset',
-  'manual_ack',
-  'addresses',
-  'republish',
-];
-
-/** Keys whose change needs other parts, so that only the standard setup may advise it. */
-export const STRUCTURAL_KEYS = [
-  'cluster_partition_handling',
-  'confirms',
-  'republish_unconfirmed',
-  'via',
-  'watchdog',
-];
-
-const QUORUM = 'quorum queue';
+/** Empty for a part that the scenario has, or cannot have. */
+export type MissingParts = Readonly<Record<SetupPart, Edits>>;
 
 const NODE_FAULTS: ReadonlySet<ChaosAction['verb']> = new Set([
   'kill',
@@ -86,129 +39,72 @@ function stopsNode(action: ChaosAction): action is ChaosAction<'rabbitmqctl'> {
   return action.verb === 'rabbitmqctl' && (action.words[0] === 'stop_app' || shutsDown(action));
 }
 
-/** One setup for each strategy that may suit the cluster, the usual one first. */
-export function listStandardSetups(ingredients: Ingredients): readonly StandardSetup[] {
-  const { scenario, edits } = ingredients;
+/** The next failure may hit any node of a cluster, so the parts cover all its queues and clients. */
+export function listMissingParts(scenario: Scenario, run: TriedRun): MissingParts {
+  const affected = findAffected(scenario, run);
+  const coversAll = isAboutFailover(scenario) && listClusters(scenario.nodes).length === 1;
+  const sites = listSites(scenario, []).filter(
+    ({ entryName }) => coversAll || entryName === '' || affected.has(entryName),
+  );
+  const edits = sites.flatMap((site) =>
+    listEdits(site)
+      .edits.slice(0, 1)
+      .map((edit): Edit => ({
+        ...edit,
+        suspicion: site.context.value === undefined ? undefined : 'written',
+      })),
+  );
   const pick = (...keys: readonly string[]): Edits =>
     edits.filter(({ key, standsFor = [key] }) => standsFor.some((each) => keys.includes(each)));
-  // A timeout that is short already, or a prefetch that is bounded, stays as it is.
+  // A timeout that is short already stays as it is. Republishing brings the confirms that it needs.
   const tighten = (key: string): Edits =>
-    pick(key).filter(
-      ({ target, suspicion, direction, entersRange }) =>
-        target.startsWith('workloads.') &&
-        (suspicion === undefined || suspicion === 'default' || direction === 'lower' || entersRange),
-    );
-  // Republishing has turned on the confirms that they need.
-  const watchdogs = tighten('watchdog').map((edit) => ({
-    ...edit,
-    instruction: edit.instruction.split(' (with ')[0]!,
-  }));
+    pick(key)
+      .filter(({ target }) => target.startsWith('workloads.'))
+      .filter(({ suspicion, direction, entersRange }) => !suspicion || entersRange || direction === 'lower')
+      .map((edit) => ({ ...edit, instruction: edit.instruction.split(' (with ')[0]! }));
   const isOfPublisher = ({ target }: Edit): boolean => target.endsWith('.publish.watchdog');
-  const nodes = addOddNode(ingredients);
-  const hasMajority = scenario.nodes.length > 2 || nodes.length > 0;
-  const quorum = hasMajority ? pickQuorum(ingredients).map((edit) => ({ ...edit, drawback: undefined })) : [];
-  const addresses = createPart('addresses', 'every address', pick('via', 'servers'), 'republish');
-  const common: StandardSetup = [
-    createPart('republish', 'republishing', pick('republish_unconfirmed')),
-    createPart(
-      'manual_ack',
-      'manual acks',
-      pick('ack').filter((edit) => isWritten(edit) || edit.standsFor !== undefined),
-    ),
-    createPart('offset', 'stored offset', pick('track_offset')),
-    createPart(
-      'prefetch',
-      'bounded prefetch',
-      tighten('prefetch').filter((edit) => !isWritten(edit) || edit.entersRange),
-    ),
-    // A third node is of no use to a queue without replicas. It brings a longer list of addresses, which comes last.
-    ...(scenario.nodes.length < 3 && nodes.length > 0
-      ? [
-          addresses,
-          createPart(
-            'nodes',
-            formatLabel(nodes) + (quorum.length > 0 ? `, ${QUORUM}` : ''),
-            [...nodes, ...quorum],
-            'republish',
-          ),
-        ]
-      : [
-          createPart('quorum', QUORUM, quorum, ...listNeedsOfQuorum(scenario)),
-          addresses,
-          createPart('nodes', formatLabel(nodes), nodes, 'republish'),
-        ]),
-  ];
-  const timeouts: StandardSetup = [
-    createPart('heartbeat', 'shorter heartbeat', tighten('heartbeat')),
-    createPart('publisher_watchdog', 'publisher timeout', watchdogs.filter(isOfPublisher), 'republish'),
-    createPart(
-      'consumer_watchdog',
-      'consumer timeout',
-      watchdogs.filter((edit) => !isOfPublisher(edit)),
-    ),
-  ];
-  // A paused node takes its clients and its only replicas with it. Autoheal restarts one side, which
-  // drops its connections and discards what only its mirrors had.
-  const hasMirrors = scenario.topology.policies.some(({ definition }) => 'ha-mode' in definition);
-  const strategies = [
-    ...(hasMajority
-      ? [
-          switchStrategy(scenario, 'pause_minority', [
-            'republish',
-            // New nodes come with every address.
-            nodes.length > 0 ? 'nodes' : 'addresses',
-            ...(hasMirrors ? [] : ['quorum' as const]),
-          ]),
-        ]
-      : []),
-    switchStrategy(scenario, 'autoheal', hasMirrors ? ['republish', 'nodes', 'quorum'] : ['republish']),
-  ];
-  const hasStrategy = chooseMetadataStore(scenario) === 'mnesia';
-  // Clients are made ready for a strategy before it is switched on.
-  return (hasStrategy ? strategies.map((part) => [part]) : [[]]).map((strategy) =>
-    [...common, ...timeouts, ...strategy].filter((part) => part.edits.length > 0),
-  );
-}
-
-/** A quorum queue has no mirrors to tune. */
-export function isVoidedBy(edits: Edits, { key }: Edit): boolean {
-  return isMirroringKey(key) && listChanges(edits).some(({ value }) => value === 'quorum');
-}
-
-function createPart(name: PartName, label: string, edits: Edits, ...needs: readonly PartName[]): SetupPart {
-  return { name, label, edits, needs };
-}
-
-function switchStrategy(scenario: Scenario, strategy: string, needs: readonly PartName[]): SetupPart {
-  // Whoever lists the nodes to stay with has chosen which side pauses, unless quorum queues cannot work with that.
-  const { kind } = scenario.partitionHandling;
-  const isKept = kind === strategy || (kind === 'pause_if_all_down' && !mayPauseMajority(scenario));
-  const edits = (isKept ? [] : listSites(scenario, []))
-    .filter(({ path }) => path === 'cluster_partition_handling')
-    .map((site) => createSettingEdit(site, strategy));
-  return createPart('strategy', strategy, edits, ...needs);
-}
-
-/** Replicas protect no message that is published without confirms, or acknowledged before it is processed. */
-function listNeedsOfQuorum(scenario: Scenario): readonly PartName[] {
-  const lacksConfirms = scenario.workloads.some((each) => isPublisher(each) && !each.confirms);
-  return [
-    'manual_ack',
-    ...(lacksConfirms ? ['republish' as const] : []),
-    ...(mayPauseMajority(scenario) ? ['strategy' as const] : []),
-  ];
-}
-
-/** A quorum queue has no leader while only a minority runs. */
-function mayPauseMajority({ partitionHandling: handling, nodes }: Scenario): boolean {
-  return handling.kind === 'pause_if_all_down' && 2 * handling.nodes.length < nodes.length;
-}
-
-function addOddNode({ scenario, edits }: Ingredients): Edits {
   const { length } = scenario.nodes;
-  if (length > 2 && length % 2 === 1) return [];
-  const pods = edits.filter(({ target }) => target === 'nodes.replicas');
-  return scenario.statefulSet === undefined ? [growCluster(scenario) ?? []].flat() : pods;
+  const pods = edits.filter(({ target }) => target === 'nodes.replicas' && (length < 3 || length % 2 === 0));
+  const nodes = [growCluster(scenario) ?? pods].flat();
+  const hasMajority = length > 2 || nodes.length > 0;
+  // A client that knows most nodes always knows one of the majority.
+  const connected = new Set(
+    scenario.workloads.flatMap(({ name, via }) => (2 * via.length > length ? name : [])),
+  );
+  return {
+    republishing: pick('republish_unconfirmed'),
+    manual_acks: pick('ack').filter(({ suspicion, standsFor }) => (suspicion ?? standsFor) !== undefined),
+    stored_offset: pick('track_offset'),
+    consumer_prefetch: pick('global_prefetch').map((edit) => keepPrefetch(edit, sites)),
+    quorum_queues: hasMajority ? pickQuorum({ scenario, run, affected, edits }) : [],
+    safe_dead_lettering: hasMajority
+      ? secureDelayQueues({
+          scenario,
+          run,
+          affected: new Set(sites.map(({ entryName }) => entryName)),
+          edits,
+        })
+      : [],
+    every_address: pick('via', 'servers').filter(({ entryName }) => !connected.has(entryName)),
+    odd_nodes: nodes,
+    heartbeat: tighten('heartbeat'),
+    publisher_timeout: tighten('watchdog').filter(isOfPublisher),
+    consumer_timeout: tighten('watchdog').filter((edit) => !isOfPublisher(edit)),
+    // Runs choose it.
+    partition_strategy: [],
+  };
+}
+
+/** Removing a global prefetch must not leave the consumer without any limit. */
+function keepPrefetch(removal: Edit, sites: readonly SettingSite[]): Edit {
+  const site = sites.find(({ path }) => path === removal.target.replace(/global_prefetch$/, 'prefetch'));
+  if (site === undefined || site.context.value !== undefined) return removal;
+  return {
+    ...removal,
+    ...joinEffects([removal, createSettingEdit(site, site.context.siblings['global_prefetch'] ?? 1)]),
+    label: 'a prefetch per consumer',
+    instruction: 'give {name} a prefetch per consumer instead of a global one',
+  };
 }
 
 /** For an operator's steps that stop a majority at once: the same work on one node at a time. */
@@ -234,6 +130,7 @@ export function staggerMaintenance(scenario: Scenario): Edit | null {
     downtime: formatTime(Math.max(...stops.map(({ lastsUs }) => lastsUs))),
   };
   return createEdit({
+    suspicion: 'chain',
     label: 'one node at a time',
     instruction: 'stop one node at a time, waiting until each has rejoined',
     changes: [{ path: 'chaos', value: [step] }],

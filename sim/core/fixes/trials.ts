@@ -1,18 +1,14 @@
 /**
- * The runs of a search for fixes. A trial repeats the run with some edits and, unless it is a sample, the same seed.
- * Effort is counted in events of the engine, never in time, so every machine makes the same trials.
+ * The runs of a search for fixes, with its one cache and its one budget. Effort is counted in events of the engine,
+ * never in time, so every machine makes the same trials.
  */
 import { missesFault } from '../analysis/result/skipped-steps.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import type { DescribedCause } from '../analysis/explain/cause-list.ts';
-import type { Damage } from '../analysis/result/damage.ts';
-import { isBacklog } from '../analysis/result/stated-effect.ts';
-import { LONG_DELAY_US, measureDamage, measureLongestWait } from '../analysis/result/ordering.ts';
-import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
 import { hashText } from '../../model/kernel/digest.ts';
+import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { countPlannedMessages } from '../scenario/queries/planned-size.ts';
-import { listShortages } from './affected.ts';
 import { type Change, formatChange, tryIfValid, type RereadOptions, toRereadOptions } from './change.ts';
 import { type Edits, listChanges } from './edit.ts';
 import type { Representatives } from './groups/representatives.ts';
@@ -37,6 +33,8 @@ export interface ScenarioRunner {
   readonly onRunsLeft?: ((runs: number) => void) | undefined;
   /** Set if the scenario is a reduced one. Advice then has to cover the queues and clients that were left out. */
   readonly representatives?: Representatives | undefined;
+  /** Set if the scenario has one queue of each class of this one. `extend` makes edits for all of its queues. */
+  readonly whole?: { readonly scenario: Scenario; readonly extend: (edits: Edits) => Edits };
 }
 
 /**
@@ -44,18 +42,22 @@ export interface ScenarioRunner {
  */
 export type Steps<Result> = Generator<Scenario, Result, TriedRun | null>;
 
+/** The circumstances in which a setup is run. */
+export interface TrialCase {
+  readonly seed: number;
+  /** They vary the fault, and follow those of the edits. */
+  readonly changes: readonly Change[];
+  /** Replaces the traffic with lighter traffic, and perhaps the fault with another. Null if that is not possible. */
+  readonly stage?: (scenario: Scenario) => Scenario | null;
+}
+
 export interface Trial {
   readonly edits: Edits;
-  /** The whole scenario with the edits. */
-  readonly fixed: Scenario;
-  /** The changes that shorten a long run or vary the fault. They follow those of the edits. */
+  /** The changes that shorten a long run or vary the fault. */
   readonly variation: readonly Change[];
   /** The scenario as it was run. */
   readonly scenario: Scenario;
   readonly run: TriedRun;
-  readonly damage: Damage;
-  /** True if the run fails an expectation that the run without edits fails, too. */
-  readonly failsExpectation: boolean;
 }
 
 /** A cheaper form of a long run with the same impact, which trials repeat instead. */
@@ -67,49 +69,38 @@ export interface Shortcut {
   readonly words: string;
 }
 
-/** Each phase has a budget of its own, so that a long search leaves no fix bloated or unchecked. */
-export type SearchPhase = 'search' | 'shrink' | 'check' | 'safety' | 'sample';
-
-/** The events of each phase for a small run. A large run gets up to `LARGE_FACTOR` times as many, and never more. */
-const EVENTS: Readonly<Record<SearchPhase, number>> = {
-  search: 3_000_000,
-  shrink: 1_000_000,
-  check: 2_000_000,
-  safety: 1_600_000,
-  sample: 14_000_000,
+/** In events. */
+const BUDGET = {
+  total: 18_000_000,
+  /** No new change is tried with this share, which is left for checking the advice. */
+  reserveShare: 0.4,
+  /** However small the effort, one fix can meet the light runs of the gate. */
+  overdraft: 600_000,
+  /** What reading a scenario, forming its cluster and analysing its run cost. */
+  perRun: 30_000,
+  perCharacter: 0.5,
+  /** A cluster that works has more to do than one that is down, and a quorum queue more than a classic queue. */
+  growthMax: 8,
+  /** A run whose publishers stall at once says little about the size of one in which they do not. */
+  perMessageMax: 150,
 };
-const LARGE_FACTOR = 2;
-/** However small the effort, one fix can pass the gate. */
-const SAFETY_EVENTS_MIN = 400_000;
-const LARGE_RUN_EVENTS = 250_000;
-/** What reading a scenario, forming its cluster and analysing its run cost, in events. */
-const OVERHEAD_EVENTS = 30_000;
-const OVERHEAD_CHARACTERS_PER_EVENT = 2;
-/** A cluster that works has more to do than one that is down, and a quorum queue more than a classic queue. */
-const GROWTH_MAX = 8;
-/** A run whose publishers stall at once says little about the size of one in which they do not. */
-const EVENTS_PER_MESSAGE_MAX = 150;
-const SAMPLE_ROOM_EVENTS = 1_500_000;
 
-/** The effort of a search for a variation, or for what the standard setup leaves. */
-export const SIDE_EFFORT = 0.5;
+/** The seeds of all cases but the user's own follow from this one, so that the advice does not depend on `--seed`. */
+export const CASE_SEED = 1;
 
 export class Trials {
-  /** The run without edits: the whole run, or its shortcut. */
+  /** The fault as written, with the user's seed. */
+  readonly own: TrialCase;
+  /** Its run without edits: the whole run, or its shortcut. */
   readonly baseline: Trial;
-  /** The trials of the original fault, in order. */
-  readonly made: Trial[] = [];
-  /** True once the budget has stopped the search before its candidates were used up. */
-  isCutShort = false;
-  readonly seed: number;
-  /** True if consumers are behind by their own pace, while something else is wrong. Latency is then no damage. */
-  readonly ignoresBacklog: boolean;
+  /** True once a run was beyond the budget. */
+  hasSkippedRuns = false;
+  private readonly scenarios = new Map<string, Scenario | null>();
+  private readonly trials = new Map<TrialCase, Map<string, Trial | null>>();
   private readonly runs = new Map<string, TriedRun | null>();
-  private readonly eventsLeft: Record<SearchPhase, number>;
+  private readonly budget: number;
   private readonly overhead: number;
-  private readonly ownFingerprint: string;
-  /** Changes are often validated right before their trial. */
-  private lastRead: { readonly key: string; readonly scenario: Scenario | null } | undefined;
+  private spent = 0;
 
   /** `effort` is the share of the usual budget. */
   constructor(
@@ -118,158 +109,98 @@ export class Trials {
     private readonly read: ScenarioRunner['read'],
     readonly shortcut: Shortcut | null = null,
     effort = 1,
-    mindsBacklog = false,
   ) {
-    const own = shortcut?.run ?? run;
-    this.seed = own.result.seed;
-    this.ignoresBacklog = !mindsBacklog && hasBacklogBesideImpact(own.result);
-    const damage = this.measure(own.result);
-    const failsExpectation = own.result.failures.length > 0;
+    const { seed } = run.result;
+    const variation = shortcut?.changesFor(scenario) ?? [];
+    this.own = { seed, changes: [] };
     this.baseline = {
       edits: [],
-      fixed: scenario,
-      variation: [],
-      scenario,
-      run: own,
-      damage,
-      failsExpectation,
+      variation,
+      scenario: this.apply(variation) ?? scenario,
+      run: shortcut?.run ?? run,
     };
+    this.trials.set(this.own, new Map([['', this.baseline]]));
+    this.runs.set(fingerprint({ ...this.baseline.scenario, seed }), this.baseline.run);
     const { text, files = {} } = scenario.source;
     const characters = Object.values(files).reduce((sum, each) => sum + each.length, text.length);
-    this.overhead = OVERHEAD_EVENTS + characters / OVERHEAD_CHARACTERS_PER_EVENT;
-    const factor = effort * Math.min(LARGE_FACTOR, Math.max(1, own.events / LARGE_RUN_EVENTS));
-    this.eventsLeft = {
-      search: EVENTS.search * factor,
-      shrink: EVENTS.shrink * factor,
-      check: EVENTS.check * factor,
-      safety: Math.max(EVENTS.safety * factor, SAFETY_EVENTS_MIN),
-      // A run that is too large for one trial is too large for a table.
-      sample: own.events > EVENTS.search * factor ? 0 : EVENTS.sample,
-    };
-    this.ownFingerprint = fingerprint(this.apply([]) ?? scenario);
+    this.overhead = BUDGET.perRun + BUDGET.perCharacter * characters;
+    this.budget = effort * BUDGET.total;
   }
 
-  /** A search of its own for another run, such as one with a fix that leaves something. */
-  continueFrom(
-    { fixed, run }: Pick<Trial, 'fixed' | 'run'>,
-    effort: number,
-    { mindsBacklog = false } = {},
-  ): Trials {
-    return new Trials(fixed, run, this.read, null, effort, mindsBacklog);
+  /** About how many runs this share of the remaining budget allows. */
+  countRunsLeft(share = 1): number {
+    const cost = this.baseline.run.events + this.overhead;
+    return Math.max(0, Math.floor((share * (this.budget - this.spent)) / cost));
   }
 
-  private measure(result: RunResult): Damage {
-    const damage = measureDamage(result);
-    const { outage, ends } = measureScorecard(result);
-    return {
-      ...damage,
-      ...(this.ignoresBacklog && { delayUs: measureLongestWait(result) * 2_000_000 }),
-      // A client that has gone for good waits for nothing, unless it still has messages.
-      isDelayCutShort:
-        damage.isDelayCutShort &&
-        (outage.end !== 'recovered' ||
-          ends.length > 0 ||
-          result.work.waiting + result.messages.held_back > 0),
-    };
+  /** True if only the reserve is left. */
+  get isExhausted(): boolean {
+    return this.spent > (1 - BUDGET.reserveShare) * this.budget || this.countRunsLeft() < 2;
   }
 
-  /** About how many runs the budget of a phase still allows. */
-  countRunsLeft(phase: SearchPhase): number {
-    // The runs of the gate have light traffic of their own.
-    const events = phase === 'safety' ? 0 : this.baseline.run.events;
-    return Math.max(0, Math.floor(this.eventsLeft[phase] / (events + this.overhead)));
+  /** The changes that were tried in a case, in order. */
+  listMade(each: TrialCase): readonly Trial[] {
+    const all = [...(this.trials.get(each)?.values() ?? [])].filter((trial) => trial !== null);
+    return [...new Map(all.map((trial) => [trial.run, trial])).values()].slice(1);
+  }
+
+  /** The number of different changes that were tried in any case. */
+  countTried(): number {
+    const made = [...this.trials.keys()].flatMap((each) => (each.stage ? [] : this.listMade(each)));
+    return new Set(made.map(({ edits }) => identify(listChanges(edits)))).size;
   }
 
   /** The scenario with these changes; null if it is not valid. */
   apply(changes: readonly Change[]): Scenario | null {
-    const key = changes.map(formatChange).join('\n');
-    if (this.lastRead?.key !== key) {
+    return getOrInsert(this.scenarios, identify(changes), () => {
       const [scenario = null, ...others] =
         tryIfValid(() => this.read(toRereadOptions(this.scenario, changes))) ?? [];
-      this.lastRead = { key, scenario: others.length > 0 ? null : scenario };
-    }
-    return this.lastRead.scenario;
+      return others.length > 0 ? null : scenario;
+    });
   }
 
-  /** Null if the edits are not valid, change nothing, or are beyond the budget. Equal scenarios are run once. */
-  *test(edits: Edits, phase: SearchPhase): Steps<Trial | null> {
+  /** Null if the edits do not fit the case, or if the run is beyond the budget or does not end. */
+  *test(edits: Edits, each = this.own): Steps<Trial | null> {
     const changes = listChanges(edits);
-    const fixed = this.apply(changes);
-    if (fixed === null || fingerprint(fixed) === this.ownFingerprint) return null;
-    const variation = this.shortcut?.changesFor(fixed) ?? [];
-    const known = this.runs.size;
-    const trial = yield* this.runTrial({ edits, fixed, variation }, phase);
-    if (trial !== null && this.runs.size > known && phase !== 'check') this.made.push(trial);
-    return trial;
+    const known = getOrInsert(this.trials, each, () => new Map<string, Trial | null>());
+    const key = identify(changes);
+    if (known.has(key)) return known.get(key)!;
+    // Steps that were moved or added would not fit a fault of another length.
+    const movesSteps = changes.some(({ path }) => /^chaos(?:$|\.\+|\.\d+\.for$)/.test(path));
+    if (movesSteps && each.changes.length > 0) return null;
+    const fixed = this.shortcut && !each.stage ? this.apply(changes) : null;
+    const variation = [...(fixed === null ? [] : this.shortcut!.changesFor(fixed)), ...each.changes];
+    const varied = this.apply([...changes, ...variation]);
+    const scenario = varied && each.stage ? each.stage(varied) : varied;
+    const isAffordable = each.stage ? this.spent < this.budget + BUDGET.overdraft : this.countRunsLeft() > 0;
+    this.hasSkippedRuns ||= !isAffordable;
+    const run = scenario && isAffordable ? yield* this.run({ ...scenario, seed: each.seed }) : null;
+    const isDecided =
+      run && run.result.verdict !== 'unknown' && !missesFault(run.result, this.baseline.run.result);
+    known.set(key, isDecided ? { edits, variation, scenario: scenario!, run } : null);
+    return known.get(key)!;
   }
 
-  /** Repeats a trial under other circumstances, which make it about `growth` times as long. */
-  *vary(trial: Trial, changes: readonly Change[], growth: number): Steps<Trial | null> {
-    const variation = [...trial.variation, ...changes];
-    return yield* this.runTrial({ ...trial, variation }, 'check', trial.run.events * growth);
-  }
-
-  private *runTrial(
-    plan: Pick<Trial, 'edits' | 'fixed' | 'variation'>,
-    phase: SearchPhase,
-    expectedEvents = 0,
-  ): Steps<Trial | null> {
-    const { edits, fixed, variation } = plan;
-    const scenario = variation.length === 0 ? fixed : this.apply([...listChanges(edits), ...variation]);
-    const run = scenario && (yield* this.run(scenario, phase, expectedEvents));
-    if (scenario === null || run === null) return null;
-    const failsExpectation = run.result.failures.some(({ expected }) =>
-      this.baseline.run.result.failures.some((own) => own.expected === expected),
-    );
-    return { edits, fixed, variation, scenario, run, damage: this.measure(run.result), failsExpectation };
-  }
-
-  /** Null if the run is beyond the budget of its phase, or cannot be made. Equal scenarios are run once. */
-  *run(scenario: Scenario, phase: SearchPhase, expectedEvents = 0, seed = this.seed): Steps<TriedRun | null> {
-    const key = fingerprint({ ...scenario, seed });
+  /** Equal scenarios are run once. */
+  *run(scenario: Scenario): Steps<TriedRun | null> {
+    const key = fingerprint(scenario);
     if (!this.runs.has(key)) {
-      if (this.countRunsLeft(phase) === 0 || expectedEvents > this.eventsLeft[phase]) {
-        this.isCutShort ||= phase === 'search';
-        return null;
-      }
       // An edit can start an endless loop of redeliveries, which must not use up the budget.
-      const usual = this.baseline.run.events;
-      const unstalled =
-        phase === 'sample' ? Infinity : EVENTS_PER_MESSAGE_MAX * countPlannedMessages(scenario);
-      const room = Math.min(
-        Math.max(GROWTH_MAX * (usual + this.overhead), Math.min(unstalled, SAMPLE_ROOM_EVENTS)),
-        Math.max(this.eventsLeft[phase], 2 * usual),
+      const room = Math.max(
+        BUDGET.growthMax * (this.baseline.run.events + this.overhead),
+        BUDGET.perMessageMax * countPlannedMessages(scenario),
       );
-      const events = Math.min(
-        scenario.limits.events,
-        Math.ceil(phase === 'check' || phase === 'safety' ? this.eventsLeft[phase] : room),
-      );
-      const run = yield { ...scenario, seed, limits: { ...scenario.limits, events } };
-      this.eventsLeft[phase] -= (run?.events ?? 0) + this.overhead;
-      const isDecided =
-        run !== null &&
-        run.result.verdict !== 'unknown' &&
-        !missesFault(run.result, this.baseline.run.result);
-      this.runs.set(key, isDecided ? { result: run.result, causes: run.causes, events: run.events } : null);
+      const events = Math.ceil(Math.min(scenario.limits.events, room, this.budget / 2));
+      const run = yield { ...scenario, limits: { ...scenario.limits, events } };
+      this.spent += (run?.events ?? 0) + this.overhead;
+      this.runs.set(key, run && { result: run.result, causes: run.causes, events: run.events });
     }
-    return this.runs.get(key) ?? null;
+    return this.runs.get(key)!;
   }
 }
 
-/** Messages that are late by much more than any client waited have queued behind a consumer that kept working. */
-function hasBacklogBesideImpact(result: RunResult): boolean {
-  const waitUs = measureLongestWait(result) * 1_000_000;
-  const isBehind = measureDamage(result).delayUs - waitUs > 2 * waitUs + LONG_DELAY_US;
-  const { effects = [] } = result.answer;
-  // Late confirms point to a link or a disk instead.
-  const areConfirmsQuick = (result.availability.confirm_latency_p50 ?? 0) < 1;
-  return (
-    isBehind &&
-    areConfirmsQuick &&
-    // A backlog that uses up memory or disk space is a cause.
-    listShortages(result).length === 0 &&
-    effects.some((effect) => effect.level !== 'contained' && !isBacklog(effect))
-  );
+function identify(changes: readonly Change[]): string {
+  return changes.map(formatChange).join('\n');
 }
 
 /** Equal for scenarios that differ only in how they are written, such as a default that is spelt out. */

@@ -68,7 +68,7 @@ describe('a scenario with a killed leader', () => {
 describe('a scenario in which autoheal drops confirmed messages', () => {
   test('confirmed messages that autoheal drops fail the expectation, and the report shows their steps', async () => {
     const report = inFolder('healed.html');
-    const { code, out } = await run([healed, '--report', report]);
+    const { code, out } = await run([healed, '--report', report, '--details']);
     expect(code).toBe(1);
     const lost = /(?<!un)confirmed_lost +(\d+)/.exec(out)?.[1];
     expect(Number(lost)).toBeGreaterThan(0);

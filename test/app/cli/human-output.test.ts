@@ -42,7 +42,7 @@ describe('the output for a single run', () => {
     expect(out.replaceAll(quiet, 'quiet.yaml')).toMatchInlineSnapshot(`
       "DUPLICATES  2 of 9 messages were processed more than once by a consumer; this
               run lost no message.
-      Do this None of 4 tested changes helped.
+      Do this None of 3 tested changes helped.
       Rerun   npx watership run quiet.yaml --seed 1
       More    --report FILE, or --details
       "

@@ -274,7 +274,7 @@ test('a handler that blocks heartbeats is moved, rather than outlasted by a long
 });
 
 test('a consumer that acknowledges early is not held against the fix that lets it finish its backlog', () => {
-  expect(findAdvice(longTasks('celery', 40, 6)).set).toEqual(['config.consumer_timeout=18000000']);
+  expect(findAdvice(longTasks('celery', 40, 6)).set).toEqual(['config.consumer_timeout=3600000']);
 });
 
 test('the fix of an OOM kill also brings the watermark below the container limit', () => {
@@ -304,14 +304,14 @@ chaos: [{ at: 5s, rolling_restart: [n1], downtime: 25s }]
   ]);
 });
 
-test('a publisher that would sit out a longer outage also gets a shorter heartbeat timeout', () => {
+test('a publisher that would sit out a longer outage also gets a timeout', () => {
   const { set, checks } = findAdvice(`rabbitmq: "4.3"
 nodes: [n1, n2]
 queues: [{ name: q, declare_on: n2 }]
 workloads: [{ name: desk, publish: { routing_key: q, via: n1, rate: 2/s, body: 50kB, stop: 20s, confirms: true } }]
 chaos: [{ at: 15s, power_off: n1 }, { at: 30s, start: n1 }]
 `);
-  expect(set?.join()).toMatch(/republish_unconfirmed.*via.*heartbeat/);
+  expect(set?.join()).toMatch(/republish_unconfirmed.*via.*watchdog/);
   expect(checks).toContainEqual(expect.objectContaining({ kind: 'longer_fault', confirmed_lost: 0 }));
 });
 
@@ -372,7 +372,7 @@ test('the known remedy of a hazard comes before a guessed number that suits the 
 });
 
 test('a stall on a link that the workload saturates is no harmless failover', () => {
-  const { set } = findAdvice(`rabbitmq: "4.2"
+  const { do_this: advice, table } = simulateAnswer(`rabbitmq: "4.2"
 nodes: [n1, n2, n3]
 links: [{ between: [n1, n3], bandwidth: 64kbit }]
 queues: [{ name: q, type: quorum, declare_on: n1 }]
@@ -381,7 +381,9 @@ workloads:
   - { name: depot, consume: { queue: q, via: n2, prefetch: 10 } }
 chaos: [{ at: 10s, cut_one_way: [n1, n3], for: 10s }]
 `);
-  expect(set).toEqual([expect.stringMatching(/^links\.0\.bandwidth=/)]);
+  expect(advice!.damage!.after.delayUs).toBeLessThan(advice!.damage!.before.delayUs / 2);
+  const helpful = table!.rows.flatMap(({ role, set }) => (role === 'in_vain' ? [] : set));
+  expect(helpful).toContainEqual(expect.stringMatching(/^links\.0\.bandwidth=/));
 });
 
 const threeNodes = (settings: string, chaos: string, queue = ''): string => `rabbitmq: "3.13"

@@ -31,13 +31,7 @@ export function finish<Result>(steps: Steps<Result>): Result {
   return step.value;
 }
 
-function tryChanges(...changes: readonly Change[]) {
-  const edits = changes.map((change) =>
-    createEdit({ label: change.path, instruction: change.path, changes: [change] }),
-  );
-  return finish(trials.test(edits, 'search'))!;
-}
-
 export function findObjection(changes: readonly Change[], listFindings?: FindingLister): string | null {
-  return finish(new SafetyGate(trials, listFindings).examine(tryChanges(...changes))).objection;
+  const edits = [createEdit({ label: '', instruction: '', changes })];
+  return finish(new SafetyGate(trials, listFindings).examine(edits)).objection;
 }

@@ -51,7 +51,7 @@ test('a run that is larger than the budget gets no trial, but the standard remed
 });
 
 test('a search ends when its budget is used up', () => {
-  const { trials } = searched(restart('stop: 70s'), { events: 900_000, trialEvents: 9_000_000 });
-  // One run for each of four phases, and two for the variations.
+  const { trials, advice } = searched(restart('stop: 70s'), { events: 900_000, trialEvents: 9_000_000 });
   expect(trials.length).toBeLessThanOrEqual(6);
+  expect(advice?.settled).toBe(false);
 });

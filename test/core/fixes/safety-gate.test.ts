@@ -7,7 +7,7 @@ import { SafetyGate } from '../../../sim/core/fixes/safety-gate.ts';
 import { findPolicy } from '../../../sim/core/scenario/queries/queue-policy.ts';
 import { Trials } from '../../../sim/core/fixes/trials.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
-import { text, scenario, finish, findObjection } from './gate-trials.ts';
+import { text, finish, findObjection } from './gate-trials.ts';
 
 const inPolicy = (key: string, value: string | number): Change => ({
   path: `policies.ha.definition.${key}`,
@@ -42,27 +42,10 @@ test('a lower net_ticktime is refused if it turns a short partition into a loss'
     loadText('s.yaml', patient, { overrides }),
   );
   const changes = [{ path: 'net_ticktime', value: '5s' }];
-  const fix = finish(ownTrials.test([createEdit({ label: '', instruction: '', changes })], 'search'))!;
+  const fix = [createEdit({ label: '', instruction: '', changes })];
   expect(finish(new SafetyGate(ownTrials).examine(fix)).objection).toMatch(
     /^lost \d+ more messages .* partition/,
   );
-});
-
-test('a part that would make the run worse by itself comes after the part that it needs', () => {
-  const late = { path: 'workloads.depot.consume.start', value: '6s' };
-  const early = new Trials(scenario!, simulate(scenario!), ({ overrides }) =>
-    loadText('s.yaml', text, { overrides }),
-  );
-  const edits = [
-    createEdit({ label: 'limit', instruction: 'limit', changes: [late, inPolicy('message-ttl', 100)] }),
-    createEdit({
-      label: 'room',
-      instruction: 'room',
-      changes: [{ path: 'queues.q.arguments.x-expires', value: 900_000 }],
-    }),
-  ];
-  const ordered = finish(new SafetyGate(early).orderParts(finish(early.test(edits, 'search'))!));
-  expect([ordered.edits.map(({ label }) => label), ordered.order]).toEqual([['room', 'limit'], 'given']);
 });
 
 test('a policy for another type of queue does not govern a classic queue', () => {

@@ -85,10 +85,8 @@ chaos: [{ at: 12s, kill: n1 }]
 `);
   expect(answer.effects?.map(({ kind }) => kind)).toEqual(['duplicated', 'long_wait']);
   expect(describeVerdict(answer).text).toMatch(/^[^.]*; this run lost no message\.$/);
-  expect(answer.do_this?.set).toEqual([
-    'workloads.depot.consume.prefetch=10',
-    'workloads.depot.consume.dedupe=true',
-  ]);
+  expect(answer.do_this?.damage?.after.repeated).toBe(0);
+  expect(answer.do_this?.set?.join()).not.toMatch(/count|concurrency/);
 });
 
 test("the time between a publisher's own messages is no outage, but a missed turn is", () => {
@@ -153,11 +151,15 @@ chaos: [{ at: 30s, partition: [n1], for: 2m }]
 `).do_this!;
   expect(set.join()).toMatch(/type=quorum.*via=/);
   expect(set.join()).not.toContain('net_ticktime');
-  expect(steps!.rows.find(({ name }) => name === '+ quorum queue')?.remark).toMatch(/^wait for a confirm: /);
+  expect(steps!.rows[1]!.set).toContain('queues.q.type=quorum');
 });
 
 test('two nodes get a third, although a partition that ends as it is detected can then remain', () => {
-  const { set, steps } = advise(`name: pair
+  const {
+    set,
+    comparison,
+    second_choice: second,
+  } = advise(`name: pair
 rabbitmq: "4.0"
 seed: 61
 nodes: [n1, n2]
@@ -171,11 +173,11 @@ chaos: [{ at: 20s, partition: [n1], for: 45s }]
 `).do_this!;
   expect(set).toContain('nodes=[n1, n2, n3]');
   expect(set!.join()).not.toContain('autoheal');
-  expect(steps!.rows.map(({ cells }) => cells.at(-1)!.text)).toEqual([
+  expect(comparison!.rows.map(({ cells }) => cells.at(-1)!.text)).toEqual([
     'healthy',
     expect.stringMatching(/^partitioned in/),
   ]);
-  expect(steps!.rows.at(-1)!.remark).toMatch(/^The nodes reconnected before pause_minority/);
+  expect(second?.set).toContain('rabbitmq="4.2"');
 });
 
 test('a queue that becomes a quorum queue gets no advice on its mirrors', () => {
@@ -192,7 +194,7 @@ test('a frozen node that leaves a partition is told not to be suspended', () => 
     `cluster_partition_handling: pause_minority\n${MIRRORED}`,
     '{ at: 5s, freeze: n1, for: 15s }',
   );
-  expect(advise(text).do_this?.price).toContain("never suspending a node's VM");
+  expect(advise(text).do_this?.coverage).toContain("never suspending a node's VM");
 });
 
 test('a step that gains nothing in the table is left out', () => {
@@ -212,7 +214,7 @@ settle: 5s
 });
 
 test('a publisher whose confirms never come gets a confirm timeout, and its cluster a strategy', () => {
-  const { set = [], sentence } = advise(`name: glitch
+  const { set = [] } = advise(`name: glitch
 nodes: [n1, n2, n3]
 links: [{ between: all, latency: 20ms }]
 ${QUORUM}
@@ -222,7 +224,7 @@ workloads:
 chaos: [{ at: 2010ms, reset: [n1, n3] }]
 settle: 1s
 `).do_this!;
-  expect(sentence).toMatch(/^Let "desk" wait 10 s for a confirm and republish unconfirmed messages, /);
+  expect(set.join()).toMatch(/republish_unconfirmed=true.*confirm_timeout=10s/);
   expect(set.join()).toContain('cluster_partition_handling');
   expect(set.join()).not.toContain('max_in_flight');
 });
@@ -244,7 +246,7 @@ test('a quorum queue never comes with a strategy that pauses its majority', () =
   expect(advise(text).do_this!.set!.join()).toMatch(/type=quorum.*cluster_partition_handling=/);
 });
 
-test('a loss that a correction leaves in one run is cured, although the consumer is slow', () => {
+test('a loss that persistent messages would leave in one run is cured, although the consumer is slow', () => {
   const { steps } = advise(`name: transient
 rabbitmq: "3.10"
 nodes: [n1, n2, n3]
@@ -256,8 +258,7 @@ workloads:
 chaos: [{ at: 20s, kill: [n2, n3], for: 10s }]
 `).do_this!;
   expect(steps!.columns[0]).toBe('lost');
-  const [, corrected] = steps!.rows;
-  expect([corrected!.name, corrected!.cells[0]!.value! > 0]).toEqual(['+ persistent: true', true]);
+  expect(steps!.rows[0]!.cells[0]!.value).toBeGreaterThan(0);
   expect(steps!.rows.at(-1)!.cells[0]!.value).toBe(0);
 });
 

@@ -1,14 +1,14 @@
 # Mutants of the search for fixes, which has no rule of RabbitMQ's; bench/mutant-table.ts says what the fields mean.
 
 - breaks: 'recommends what does not help'
-  file: sim/core/fixes/progress.ts
-  original: 'if (order >= 0) return 0;'
-  replacement: 'if (order >= 0) return 1;'
+  file: sim/core/fixes/penalty.ts
+  original: '> 0 ? gain : 0;'
+  replacement: '> 0 ? gain : 5;'
   noticed_by: { file: test/core/fixes/advice.test.ts, test: 'an outage that no setting shortens gets the standard remedy' }
 
 - breaks: 'tries changes for as long as there are any'
   file: sim/core/fixes/trials.ts
-  original: 'this.eventsLeft[phase] -= (run?.events ?? 0) + this.overhead;'
+  original: 'this.spent += (run?.events ?? 0) + this.overhead;'
   replacement: ''
   noticed_by: { file: test/core/fixes/large-runs.test.ts, test: 'a search ends when its budget is used up' }
 
@@ -20,6 +20,6 @@
 
 - breaks: 'advises a larger step than needed'
   file: sim/core/fixes/shrink.ts
-  original: 'mildest = trial;'
-  replacement: ''
+  original: '[[], ...listMilderForms(scenario, move)]'
+  replacement: '[[]]'
   noticed_by: { file: test/core/fixes/advice.test.ts, test: 'a short TTL is raised by the smallest step' }

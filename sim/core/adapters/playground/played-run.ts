@@ -115,7 +115,11 @@ export class PlayedRun {
     return () => {
       const step = search.next();
       if (step.done !== true) return null;
-      return drawReasons({ ...report, result: { ...report.result, ...step.value } }, isChanged(experiment));
+      const { answer, remedies } = step.value;
+      return drawReasons(
+        { ...report, result: { ...report.result, answer, remedies } },
+        isChanged(experiment),
+      );
     };
   }
 }

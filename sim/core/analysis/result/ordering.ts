@@ -1,4 +1,4 @@
-/** The one ordering of runs, by the work that got done. Headlines, fixes and every comparison of runs use it. */
+/** The ordering of runs by the work that got done, for headlines and for the `damage` that results state. */
 import type { RunResult, Stall, StallKind } from './result.ts';
 import type { JobGroup } from './work.ts';
 import { type Damage, type DamageLevel, damageLevels } from './damage.ts';
@@ -178,7 +178,7 @@ export function countEvaded(a: Damage, b: Damage): number {
  * True if `after` keeps every confirmed message and `before` does not, which outweighs all lesser damage. Turning off
  * confirms does not count, because the same messages are then gone without having been confirmed.
  */
-export function endsConfirmedLoss(before: Damage, after: Damage): boolean {
+function endsConfirmedLoss(before: Damage, after: Damage): boolean {
   const { confirmedLost: lost = 0 } = before;
   const keepsAll = !after.isIncomplete && (after.confirmedLost ?? 0) === 0;
   return lost > 0 && keepsAll && after.gone + countEvaded(after, before) < before.gone;

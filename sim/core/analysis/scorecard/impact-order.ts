@@ -25,10 +25,6 @@ export function isSerious(run: Scorecard): boolean {
   return isGrave(run) || run.dropped + run.unconfirmed > 0;
 }
 
-export function losesOrStrands({ lost, stuck }: Scorecard): boolean {
-  return lost + stuck > 0;
-}
-
 function measureImpact(run: Scorecard, column: ScorecardColumn): number {
   if (column === 'outage') return run.outage.end === 'never' ? Number.MAX_SAFE_INTEGER : run.outage.seconds;
   if (column !== 'ends') return run[column];

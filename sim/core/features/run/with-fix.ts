@@ -4,7 +4,7 @@ import { ENGINE } from '../../experiments/engine-key.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
 import type { Session } from '../../experiments/runner.ts';
-import { hasMoreToTry } from '../../fixes/progress.ts';
+import { hasMoreToTry } from '../../fixes/needs-fix.ts';
 import { computePlannedEndUs } from '../../scenario/queries/planned-size.ts';
 
 /** Returns the run with its remedies, and with the best one as the advice of its answer. `effort` scales the budget. */

@@ -221,7 +221,7 @@ function isSharedDeadLetterQueue(queue: QueuePart): boolean {
 }
 
 /** The settings of a client without the fields that `uses` and the traits of queues stand for. */
-function omitNames(spec: Workload): unknown {
+export function omitNames(spec: Workload): object {
   const unrouted = { exchange: undefined, routingKeys: undefined };
   return {
     ...spec,

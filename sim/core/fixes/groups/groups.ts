@@ -6,14 +6,17 @@ import { loadText } from '../../scenario/load.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import {
   DEFAULT_VHOST,
+  formatDisplayName,
   toPlainName,
   toResourceName,
   getVhost,
 } from '../../../model/world/records/resource-name.ts';
-import { type Draft, isMap, readRows, formatDraft, setKeys } from '../draft.ts';
+import { changeClients, type Draft, isMap, readRows, formatDraft, setKeys } from '../draft.ts';
 import { tryIfValid } from '../change.ts';
 import { toScenarioData } from '../reread.ts';
-import { type QueueFlow, findFlows } from './flows.ts';
+import { type FlowClient, type QueueFlow, findFlows, omitNames } from './flows.ts';
+import { listQueueClasses } from '../affected.ts';
+import { isOriginator } from '../../scenario/workload-roles.ts';
 import { findObstacle } from './obstacles.ts';
 import type { Representatives } from './representatives.ts';
 
@@ -53,16 +56,73 @@ export function groupQueues(
     onObstacle?.(obstacle ?? 'the expectations of the scenario are about all of them');
     return null;
   }
+  const reduced = loadReduced(scenario, draft, flows, kept);
+  return (
+    reduced && {
+      scenario: reduced,
+      representatives: { queueCount, testedCount, ...chooseStandIns(kinds, kept) },
+    }
+  );
+}
+
+/**
+ * The scenario with a flow for each class of queues and of clients, if possible one with a `damaged` queue. It ignores
+ * placement and load, so what it shows has to be confirmed on the whole scenario. Null if it is not much smaller.
+ */
+export function keepOneOfEachClass(
+  scenario: Scenario,
+  damaged: ReadonlySet<string>,
+  ratePerSecondMax: number,
+): Scenario | null {
+  const flows = findFlows(scenario);
+  const classes = new Map(
+    listQueueClasses(scenario).flatMap((queues, nth) =>
+      queues.map(({ vhost, name }) => [toResourceName(vhost, name), nth] as const),
+    ),
+  );
+  const describe = ({ workload }: FlowClient): string =>
+    JSON.stringify({
+      ...omitNames(workload),
+      via: workload.via.length,
+      vhost: '',
+      user: '',
+      ratePerSecond: 0,
+    });
+  const countDamaged = ({ queues }: QueueFlow): number =>
+    queues.filter((queue) => damaged.has(formatDisplayName(getVhost(queue), toPlainName(queue)))).length;
+  const seen = new Set<unknown>();
+  const chosen = flows
+    .toSorted((a, b) => countDamaged(b) - countDamaged(a))
+    .filter(({ queues, clients, signature }) => {
+      const { size } = seen;
+      for (const trait of [...queues.map((queue) => classes.get(queue)), ...clients.map(describe)])
+        seen.add(trait);
+      return seen.size > size || signature === null;
+    });
+  const kept = includeEarlierClients(new Set(chosen), flows);
+  const [tested, all] = [[...kept], flows].map((some) => some.flatMap(({ queues }) => queues).length);
+  if (tested! > all! * KEPT_SHARE_MAX) return null;
+  const draft = changeClients(toScenarioData(scenario), (settings, _, nth) => {
+    const workload = scenario.workloads[nth]!;
+    const isFast =
+      isOriginator(workload) &&
+      workload.messages === null &&
+      (workload.ratePerSecond ?? 0) > ratePerSecondMax;
+    return isFast ? { ...settings, rate: `${ratePerSecondMax}/s` } : settings;
+  });
+  return loadReduced(scenario, draft, flows, kept);
+}
+
+function loadReduced(
+  scenario: Scenario,
+  draft: Draft,
+  flows: readonly QueueFlow[],
+  kept: ReadonlySet<QueueFlow>,
+): Scenario | null {
   const { file, allowUnmodelled = false } = scenario.source;
   const text = formatDraft(reduceDraft(draft, flows, kept));
-  const reduced = tryIfValid(
-    () => loadText(file, text, { allowUnmodelled, handlers: listHandlerModules(scenario) })[0]!,
-  );
-  if (reduced === null) return null;
-  return {
-    scenario: { ...reduced, seed: scenario.seed },
-    representatives: { queueCount, testedCount, ...chooseStandIns(kinds, kept) },
-  };
+  const options = { allowUnmodelled, handlers: listHandlerModules(scenario) };
+  return tryIfValid(() => ({ ...loadText(file, text, options)[0]!, seed: scenario.seed }));
 }
 
 /** A numbered workload can only lose its last clients, and keeps two so that their names stay the same. */

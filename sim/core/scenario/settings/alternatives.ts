@@ -1,4 +1,5 @@
 /** Alternatives of schema keys that depend on the rest of the scenario. */
+import { TopicTrie } from '../../../model/world/rabbitmq/broker/topic-trie.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { type Data, toList, toMap } from '../text/document.ts';
 import { compilePattern } from '../../../model/world/rabbitmq/broker/amqp/pattern.ts';
@@ -38,11 +39,19 @@ export function listUnboundKeys({ scenario, siblings }: SettingContext): readonl
 function findUnboundKeys(scenario: SettingContext['scenario'], exchange: unknown): readonly Data[] {
   const bindings = scenario.topology.bindings.filter(({ source }) => source === exchange);
   const bound = new Set(bindings.map(({ routingKey }) => routingKey));
+  const patterns = new TopicTrie<string>();
+  if (
+    exchange === 'amq.topic' ||
+    scenario.topology.exchanges.some(({ name, type }) => name === exchange && type === 'topic')
+  )
+    for (const key of bound) patterns.add(key, key);
   const published = scenario.workloads.flatMap((workload) => {
     const target = 'publish' in workload ? workload.publish : workload;
     return 'routingKeys' in target && target.exchange === exchange ? target.routingKeys : [];
   });
-  return [...new Set(published)].filter((key) => !bound.has(key)).slice(0, UNBOUND_KEYS_MAX);
+  return [...new Set(published)]
+    .filter((key) => !bound.has(key) && patterns.match(key).length === 0)
+    .slice(0, UNBOUND_KEYS_MAX);
 }
 
 /** The pattern for all queues, if the policy's own matches nothing. */

@@ -80,6 +80,7 @@ export const confSettings: SettingsByKey = {
     default: 1_800_000,
     // The consumers guide advises against less than five minutes.
     recommended: { min: 300_000 },
+    advice: 'set {key} of {name} to {value} ms',
     values: (context) => [UNSET, ...(lacksDisk(context) ? [300_000] : [])],
   },
   consumer_disconnected_timeout: tuned,

@@ -33,8 +33,8 @@ export interface NamedPrevention {
   /** By the end of their paths. `max-length` also stands for the argument `x-max-length`. */
   readonly settings?: Readonly<Record<string, WantedValue>>;
   readonly recipes?: readonly RecipeName[];
-  /** True if the settings make clients lose their connections sooner, which only helps those that fail over. */
-  readonly needsFailover?: true;
+  /** A component that the scenario must have for this to be advice. */
+  readonly tunes?: 'proxies';
   /** True if the settings are no alternatives, but only work together. */
   readonly isWhole?: true;
 }
@@ -124,7 +124,6 @@ const namedPreventions = {
   lower_net_ticktime: {
     text: 'a lower `net_ticktime`',
     settings: { net_ticktime: 'lower' },
-    needsFailover: true,
   },
   default_net_ticktime: {
     text: 'a `net_ticktime` that outlasts short stalls, such as the default',
@@ -159,7 +158,6 @@ const namedPreventions = {
   connect_anew: {
     text: 'clients that reconnect after a period of inactivity',
     settings: { watchdog: 'any' },
-    needsFailover: true,
   },
   idempotent_consumer: { text: 'an idempotent consumer', settings: { dedupe: 'any' } },
   track_offset: {
@@ -169,7 +167,6 @@ const namedPreventions = {
   shorter_heartbeat: {
     text: 'a shorter heartbeat timeout',
     settings: { heartbeat: 'lower' },
-    needsFailover: true,
   },
   steady_heartbeats: {
     text: 'handlers that do not block heartbeats',
@@ -226,6 +223,7 @@ const namedPreventions = {
     text: '`terminationGracePeriodSeconds: 600` or more',
     settings: { terminationGracePeriodSeconds: 'higher' },
   },
+  deeper_health_checks: { text: 'deeper health checks', tunes: 'proxies' },
   // A procedure, which has a name because its advice gets the upgrade path.
   feature_flags: { text: '`rabbitmqctl enable_feature_flag all` before the upgrade' },
 } as const satisfies Record<string, NamedPrevention>;

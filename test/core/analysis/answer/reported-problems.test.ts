@@ -12,6 +12,7 @@ interface DescribedRun {
   readonly findFix: () => string;
   /** Searches for the fix. Returns the damage that it leaves. */
   readonly findDamageLeft: () => unknown;
+  readonly findSecondChoice: () => readonly string[] | undefined;
   readonly notes: readonly string[];
 }
 
@@ -29,6 +30,7 @@ function describedRun(text: string): DescribedRun {
       return set?.join(' ') ?? `${sentence} ${coverage}`;
     },
     findDamageLeft: () => withRemedies(scenario!, run).result.answer.do_this!.damage?.after,
+    findSecondChoice: () => withRemedies(scenario!, run).result.answer.do_this!.second_choice?.set,
     notes: result.notes.map(({ sentence }) => sentence),
   };
 }
@@ -216,7 +218,7 @@ chaos: [{ at: 10s, power_off: rabbit1 }]\n`);
   expect(causes[0]).toMatch(
     /^rabbit1 lost power\. Client "api" got no response from rabbit1, and .* heartbeats are disabled/,
   );
-  expect(findFix()).toMatch(/^workloads.api.publish.heartbeat=/);
+  expect(findFix()).toMatch(/workloads.api.publish.heartbeat=/);
 });
 
 test('dead letters that cycle between queues wait for ever, which counts as impact', () => {
@@ -286,7 +288,7 @@ workloads:
   - { name: transformer, count: 2, consume: { queue: files, prefetch: 1, processing_time: 40m, declare: { auto_delete: true } } }
 settle: 3h\n`);
   expect(kind).toBe('confirmed_lost');
-  expect(findFix()).toMatch(/^config.consumer_timeout=\d{8,}$/);
+  expect(findFix()).toBe('config.consumer_timeout=3600000');
 });
 
 test('messages that wait for a stream without a majority are not reported as a lost connection', () => {
@@ -334,7 +336,7 @@ workloads:
 });
 
 test('a quorum queue that was declared before the other nodes joined gets the advice to start its only member', () => {
-  const { kind, findFix, notes } = describedRun(`rabbitmq: "3.13"
+  const { kind, findSecondChoice, notes } = describedRun(`rabbitmq: "3.13"
 nodes: { rabbit1: {}, rabbit2: { clustered: false } }
 workloads:
   - { name: app, publish: { routing_key: jobs, via: [rabbit1, rabbit2], rate: 5/s, start: 5s, stop: 60s, confirms: true } }
@@ -345,7 +347,7 @@ chaos:
   - { at: 16s, rabbitmqctl: start_app, on: rabbit2 }
   - { at: 30s, kill: rabbit1 }\n`);
   expect(kind).toBe('queue_down');
-  expect(findFix()).toMatch(/^chaos.*start: \[rabbit1\]/);
+  expect(findSecondChoice()?.join()).toMatch(/chaos.*start: \[rabbit1\]/);
   expect(notes[0]).toContain('0 of 1 replica online');
 });
 
@@ -375,7 +377,7 @@ workloads:
   expect(kind).toBe('refused');
   expect(settings).toContain('queues.audit.arguments.x-max-length');
   // Nobody reads the queue, so a higher limit would only park more messages.
-  expect(findFix()).toMatch(/^None of \d+ tested changes helped/);
+  expect(findFix()).toBe('workloads.biller.consume.dedupe=true');
 });
 
 const retries = (failing: string): string => `rabbitmq: "4.2"

@@ -191,10 +191,10 @@ test('a fix that was tested on representatives prevents the loss in the whole ru
       more: 'chaos: [{ at: 5s, kill: rabbit1 }, { at: 9s, start: rabbit1 }]',
     }),
   );
-  const sizes = new Set<number>();
+  const sizes: number[] = [];
   const createRunner = ({ source: { file, text } }: Scenario): ScenarioRunner => ({
     read: (reading) => loadText(file, text, { overrides: toOverrides(reading) }),
-    run: (changed) => (sizes.add(changed.workloads.length), simulate(changed)),
+    run: (changed) => (sizes.push(changed.workloads.length), simulate(changed)),
     command: () => '',
   });
   const run = { ...simulate(whole), events: 1_000_000 };
@@ -202,9 +202,9 @@ test('a fix that was tested on representatives prevents the loss in the whole ru
   let step = search.next();
   while (step.done !== true) step = search.next();
   const { do_this: advice, what_happened: whatHappened } = step.value!.answer;
-  expect([...sizes]).toEqual([2]);
+  expect(sizes.filter((size) => size !== 2)).toEqual([whole.workloads.length]);
   expect(whatHappened).toBe(run.result.answer.what_happened);
-  expect(advice?.coverage).toContain('1 of the 18 queues');
+  expect(advice?.steps?.title).toContain('1 of 18 queues');
   const overrides = advice!.checks![0]!.set.map(
     (set) => [set.split('=')[0]!, set.slice(set.indexOf('=') + 1)] as const,
   );

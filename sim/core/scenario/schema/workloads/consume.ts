@@ -214,6 +214,7 @@ export const consumer = {
       scale: 'up',
       applies: isLeftToCode,
       advice: 'let {name} reconnect after {value} without a delivery',
+      label: { '*': 'consumer watchdog' },
     },
   ),
 };

@@ -118,6 +118,7 @@ export const publish = z.strictObject({
       needs: { confirms: true },
       applies: isLeftToCode,
       advice: 'let {name} republish unconfirmed messages',
+      label: { '*': 'republishing' },
     },
   ),
   max_in_flight: setting(
@@ -144,6 +145,7 @@ export const publish = z.strictObject({
       needs: { confirms: true },
       applies: isLeftToCode,
       advice: 'let {name} reconnect after {value} without a confirm',
+      label: { '*': 'publisher watchdog' },
     },
   ),
   trace: fact(flag(false, 'starts a new trace in the headers of each message, as Spring Cloud Sleuth does')),

@@ -16,7 +16,7 @@ import { DraftRow } from './row.ts';
 
 /** Messages per second: of all publishers together, and at most of one publisher. */
 const rateOfAll = 200;
-const rateOfOneMax = 20;
+const rateOfOneMax = 2;
 const nameCharacters = 240;
 
 export interface GeneratedTraffic {

@@ -74,8 +74,8 @@ test('a queue without messages is named once', () => {
 });
 
 test.each([
-  ['a delay queue', [queue('retry', into('jobs', 10_000)), queue('jobs')], 200],
-  ['a delay of a day', [queue('retry', into('jobs', 86_400_000)), queue('jobs')], 380],
+  ['a delay queue', [queue('retry', into('jobs', 10_000)), queue('jobs')], 20],
+  ['a delay of a day', [queue('retry', into('jobs', 86_400_000)), queue('jobs')], 37],
   ['a dead-letter queue', [queue('kept'), queue('jobs', into('kept'))], 10],
 ])('%s passes without a fault, and loses what it holds with its disk', (_, queues, held) => {
   const { text } = importQueues(queues);
@@ -83,7 +83,7 @@ test.each([
     simulate(loadText('own.yaml', text.replaceAll('120s', '25s'), { overrides: [['chaos', chaos]] })[0]!)
       .result;
   expect(run('[]').verdict).toBe('passed');
-  expect(run('[{ at: 20s, wipe_disk: a }]').answer.lost).toBeCloseTo(held, -1);
+  expect(run('[{ at: 20s, wipe_disk: a }]').answer.lost).toBe(held);
 });
 
 test('the first scenario runs until the cluster is quiet', () => {

@@ -1,0 +1,124 @@
+/** The changes that were tried with the user's own run, as rows of a table and as remedies of its causes. */
+import { tabulateTried, type TriedChange } from '../analysis/answer/tried.ts';
+import type { Answer } from '../analysis/result/answer.ts';
+import type { CauseRemedies, Remedy } from '../analysis/result/result.ts';
+import { summariseScorecards } from '../analysis/scorecard/scorecard-words.ts';
+import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
+import type { Scenario } from '../scenario/model.ts';
+import { type Change, formatChange, toRereadOptions } from './change.ts';
+import { type Edits, formatName, listChanges } from './edit.ts';
+import { expandChanges } from './groups/representatives.ts';
+import { listImpactsToRemedy } from './impacts-to-remedy.ts';
+import { measureGain, measurePenalty, sumPoints } from './penalty.ts';
+import type { RefusedFix } from './search.ts';
+import { formatProcedures } from './standard-remedies.ts';
+import type { ScenarioRunner, Trial, Trials, TriedRun } from './trials.ts';
+
+const SHOWN = { helpful: 4, useless: 5, causes: 3, remedies: 2, helpfulShare: 0.2 };
+
+/** Changes as the user has to repeat them. */
+export function formatChanges(
+  scenario: Scenario,
+  { representatives, whole, command }: ScenarioRunner,
+  edits: Edits,
+  variation: readonly Change[] = [],
+): Pick<Remedy, 'set' | 'command'> {
+  const tested = [...listChanges(whole?.extend(edits) ?? edits), ...variation];
+  const changes = representatives === undefined ? tested : expandChanges(representatives, tested);
+  return {
+    set: changes.map(formatChange),
+    command: command(toRereadOptions(whole?.scenario ?? scenario, changes)),
+  };
+}
+
+export class Alternatives {
+  /** The advised change first. Without the trials that merely add to an earlier row, or vary its values. */
+  private readonly helpful: Trial[] = [];
+  private readonly useless: readonly Trial[];
+
+  constructor(
+    private readonly trials: Trials,
+    private readonly runner: ScenarioRunner,
+    advised: Trial | null,
+    private readonly refused: readonly RefusedFix[],
+  ) {
+    const { baseline } = trials;
+    const measure = ({ run }: Trial) => measurePenalty(run.result, baseline.run.result);
+    const helps = (trial: Trial): boolean =>
+      measureGain(measure(baseline), measure(trial)) > SHOWN.helpfulShare * sumPoints(measure(baseline)) &&
+      this.findObjection(trial) === '';
+    const isNew = ({ edits }: Trial): boolean => {
+      const targets = new Set(edits.map(({ target }) => target));
+      return !this.helpful.some((row) => row.edits.every(({ target }) => targets.has(target)));
+    };
+    const made = trials.listMade(trials.own).toSorted((a, b) => a.edits.length - b.edits.length);
+    // Without a fix that passed the gate, an unchecked trial would become the advice.
+    for (const trial of advised === null ? [] : [advised, ...made.filter(helps)])
+      if (isNew(trial)) this.helpful.push(trial);
+    this.useless = made
+      .filter((trial) => !helps(trial) && isNew(trial))
+      .toSorted((a, b) => Number(!this.findObjection(a)) - Number(!this.findObjection(b)));
+  }
+
+  tabulate(): Pick<Answer, 'table' | 'trials'> {
+    const describe = (trial: Trial, role: TriedChange['role']): TriedChange => ({
+      name: formatName(trial.edits),
+      set: this.describeRemedy(trial).set,
+      role,
+      remark: role === 'in_vain' ? this.findObjection(trial) : '',
+      result: trial.run.result,
+    });
+    return tabulateTried(this.trials.baseline.run.result, [
+      ...this.helpful
+        .slice(0, SHOWN.helpful)
+        .map((trial, nth) => describe(trial, nth === 0 ? 'advice' : 'other')),
+      ...this.useless.slice(0, SHOWN.useless).map((trial) => describe(trial, 'in_vain')),
+    ]);
+  }
+
+  listByCause(run: TriedRun): readonly CauseRemedies[] {
+    const { scenario } = this.trials;
+    return listImpactsToRemedy(run, scenario)
+      .slice(0, SHOWN.causes)
+      .map((impact) => {
+        const removes = (trial: Trial): boolean =>
+          !listImpactsToRemedy(trial.run, trial.scenario).some(
+            ({ kind, hazard, drop, messages }) =>
+              kind === impact.kind &&
+              hazard === impact.hazard &&
+              drop === impact.drop &&
+              2 * messages >= impact.messages,
+          );
+        const remedies = this.helpful.filter(removes).slice(0, SHOWN.remedies);
+        const place = run.causes.findIndex((cause) => cause === impact.cause);
+        return {
+          cause: impact.cause?.sentence ?? impact.sentence,
+          place: place === -1 ? null : place,
+          hazard: impact.hazard,
+          tried: this.trials.countTried(),
+          remedies: remedies.map((trial) => this.describeRemedy(trial)),
+          advice: remedies.length > 0 ? '' : formatProcedures(scenario, impact.hazard),
+        };
+      });
+  }
+
+  /** Empty unless the trial contains a refused fix. */
+  private findObjection({ edits }: Trial): string {
+    const changes = new Set(listChanges(edits).map(formatChange));
+    const isPart = (refusal: RefusedFix): boolean =>
+      listChanges(refusal.edits).every((change) => changes.has(formatChange(change)));
+    return this.refused.find(isPart)?.objection ?? '';
+  }
+
+  private describeRemedy({ edits, run: { result } }: Trial): Remedy {
+    const { messages, availability, worst_clients } = result;
+    return {
+      change: formatName(edits),
+      ...formatChanges(this.trials.scenario, this.runner, edits),
+      answer: summariseScorecards([measureScorecard(result)]),
+      messages,
+      availability,
+      worst_clients,
+    };
+  }
+}

@@ -1,0 +1,129 @@
+/** Judges a setup, not a run: on the user's own run, and on other seeds and lengths of its fault. */
+import { aimVariations, RUN_BUDGET } from '../experiments/aim-variations.ts';
+import { describeOwnRun, type FaultVariation } from '../experiments/fault-lengths.ts';
+import type { Edits } from './edit.ts';
+import { isWorthSearching } from './needs-fix.ts';
+import { measureGain, measurePenalty, type Penalty, sumPoints } from './penalty.ts';
+import { CASE_SEED, type Steps, type Trial, type TrialCase, type Trials } from './trials.ts';
+import { listVariations } from './variations.ts';
+
+const CASES = {
+  variationsMax: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,
+  /** What one run of every variation may take. */
+  budgetShare: 0.15,
+  /** Every change is judged on this share of them. Others join if they show something worse. */
+  judgedShare: 1 / 3,
+  judgedMin: 3,
+};
+
+export interface JudgedRun {
+  readonly each: TrialCase;
+  readonly trial: Trial;
+  readonly penalty: Penalty;
+  readonly points: number;
+}
+
+export class Judge {
+  /** The runs as written, the user's own first. */
+  readonly variations = new Map<TrialCase, { readonly variation: FaultVariation; readonly trial: Trial }>();
+  /** What changes are judged on. */
+  readonly cases: TrialCase[];
+  /** The case with the longest fault, or else the longest traffic. */
+  longest: TrialCase;
+  /**
+   * The best partition handling strategy, if the fault needs one. A partition that it leaves is a lost race, which any
+   * change reshuffles and no setting ends.
+   */
+  bestStrategy: string | null = null;
+
+  constructor(readonly trials: Trials) {
+    const { own, scenario, baseline } = trials;
+    this.variations.set(own, { variation: describeOwnRun(scenario, own.seed), trial: baseline });
+    this.cases = [own];
+    this.longest = own;
+  }
+
+  /** Runs the variations as written, and chooses the cases. */
+  *prepare(most = Infinity): Steps<void> {
+    const { trials, cases } = this;
+    const { own, baseline, shortcut } = trials;
+    const affordable = shortcut === null ? trials.countRunsLeft(CASES.budgetShare) : 0;
+    const aimed = yield* this.aim(Math.min(most, affordable, CASES.variationsMax));
+    let longestS = describeOwnRun(trials.scenario).faultSeconds ?? 0;
+    for (const [nth, variation] of aimed.entries()) {
+      const trial = yield* trials.test([], variation);
+      if (trial === null) continue;
+      if (trial.run !== baseline.run) this.variations.set(variation, { variation, trial });
+      if (nth >= Math.max(CASES.judgedMin, CASES.judgedShare * aimed.length)) continue;
+      // Beside other lengths, one more seed of the fault as written is enough.
+      if (variation.changes.length === 0 && this.longest !== own) continue;
+      cases.push(variation);
+      if ((variation.faultSeconds ?? 0) > longestS)
+        [this.longest, longestS] = [variation, variation.faultSeconds!];
+    }
+    yield* this.widen([]);
+    if (this.longest !== own || affordable < CASES.judgedMin || !isWorthSearching(baseline.run)) return;
+    // Otherwise a limit that only just outlasts this run would pass for a fix.
+    const longer = listVariations(baseline.scenario, undefined).find(({ factor }) => factor > 1);
+    const each = longer && { seed: own.seed, changes: longer.changes };
+    if (each === undefined || (yield* trials.test([], each)) === null) return;
+    this.longest = each;
+    // More traffic is another workload, so it only decides how far a limit is raised.
+    if (longer?.kind === 'longer_fault') cases.push(each);
+  }
+
+  private *aim(count: number): Steps<readonly FaultVariation[]> {
+    const { trials } = this;
+    if (count === 0) return [];
+    const aimed = Math.ceil((RUN_BUDGET.aimed * count) / CASES.variationsMax);
+    const rounds = aimVariations(trials.scenario, CASE_SEED, { ...RUN_BUDGET, aimed }, (changes) =>
+      trials.apply(changes),
+    );
+    for (;;) {
+      const { done, value } = rounds.next();
+      if (done === true) return value.slice(0, count);
+      for (const [nth, pilot] of value.scenarios.entries()) value.onRun(nth, yield* trials.run(pilot));
+    }
+  }
+
+  /** Runs every variation, and adds the worst one with a kind of failure that the cases lack. False without any. */
+  *widen(edits: Edits): Steps<boolean> {
+    const known = yield* this.rank(edits, this.cases.slice(1));
+    const others = [...this.variations.keys()].filter((each) => !this.cases.includes(each));
+    const news = (yield* this.rank(edits, others)).find(({ penalty }) =>
+      (['lost', 'gone', 'stuck', 'failed', 'down', 'split'] as const).some(
+        (key) => penalty[key] > 0 && known.every((run) => run.penalty[key] === 0),
+      ),
+    );
+    if (news !== undefined) this.cases.push(news.each);
+    return news !== undefined;
+  }
+
+  *measure(edits: Edits, each: TrialCase): Steps<JudgedRun | null> {
+    const asWritten = yield* this.trials.test([], each);
+    const trial = asWritten && (yield* this.trials.test(edits, each));
+    if (trial === null) return null;
+    const measured = measurePenalty(trial.run.result, asWritten!.run.result);
+    const penalty = {
+      ...measured,
+      ...(trial.scenario.partitionHandling.kind === this.bestStrategy && { split: 0 }),
+      // Expectations are written for the fault as it is.
+      ...(this.trials.baseline.run.result.failures.length === 0 && { expectations: 0 }),
+    };
+    return { each, trial, penalty, points: sumPoints(penalty) };
+  }
+
+  /** The runs that could be made, the worst first. */
+  *rank(edits: Edits, cases: Iterable<TrialCase> = this.cases): Steps<readonly JudgedRun[]> {
+    const runs: (JudgedRun | null)[] = [];
+    for (const each of cases) runs.push(yield* this.measure(edits, each));
+    return runs.filter((run) => run !== null).toSorted((a, b) => b.points - a.points);
+  }
+
+  /** The points that `to` saves in one case; null if either run could not be made. */
+  *compare(from: Edits, to: Edits, each: TrialCase): Steps<number | null> {
+    const before = yield* this.measure(from, each);
+    const after = before && (yield* this.measure(to, each));
+    return after && measureGain(before.penalty, after.penalty);
+  }
+}

@@ -1,0 +1,27 @@
+/** Which runs are a reason to search for a fix. */
+import { ALARM_LABEL } from '../analysis/answer/shortages.ts';
+import { LONG_DELAY_US, measureDamage } from '../analysis/result/ordering.ts';
+import type { RunResult } from '../analysis/result/result.ts';
+import { listFaults } from '../experiments/fault-lengths.ts';
+import type { Scenario } from '../scenario/model.ts';
+import type { TriedRun } from './trials.ts';
+
+/** Advice on a green run is a bonus, which must not multiply the time of a large one. */
+const SLOW_RUN_EVENTS_MAX = 100_000;
+
+export function needsFix({ headline, answer }: RunResult): boolean {
+  return headline.gravity !== 'good' || answer.label === ALARM_LABEL;
+}
+
+/** False if a limit ended the run, or if its headline is green, no job waited long and no duplicate was forbidden. */
+export function isWorthSearching({ result, events }: TriedRun): boolean {
+  if (result.verdict === 'unknown') return false;
+  const hasForbiddenRepeats = result.failures.length > 0 && result.work.processed_repeatedly > 0;
+  const isSlow = measureDamage(result).delayUs >= 2 * LONG_DELAY_US;
+  return needsFix(result) || hasForbiddenRepeats || (isSlow && events <= SLOW_RUN_EVENTS_MAX);
+}
+
+/** True if other runs will follow this one: variations of its fault, or trials of fixes. */
+export function hasMoreToTry(scenario: Scenario, run: TriedRun): boolean {
+  return isWorthSearching(run) || (run.result.verdict !== 'unknown' && listFaults(scenario).length > 0);
+}

@@ -1,0 +1,249 @@
+/** What the advised setup still suffers from, and the second choice that would end it. */
+import { formatColumn, describeFaultLengths, summariseWorst } from '../analysis/scorecard/scorecard-words.ts';
+import { mergeScorecards } from '../analysis/scorecard/scorecard-table.ts';
+import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
+import {
+  capitalise,
+  formatCounted,
+  formatSeconds,
+  formatShortList,
+  list,
+  quote,
+} from '../analysis/words/phrases.ts';
+import { thinTraffic } from '../experiments/aim-variations.ts';
+import { chooseMetadataStore } from '../scenario/predictions/metadata-store.ts';
+import type { Scenario } from '../scenario/model.ts';
+import { listCandidates } from './candidates.ts';
+import { changeArguments, listNamedQueues } from './declarations.ts';
+import { type Edits, formatInstruction, listChanges, mergeEdits } from './edit.ts';
+import type { Judge, JudgedRun } from './judge.ts';
+import { measureGain } from './penalty.ts';
+import { growCluster } from './recipes.ts';
+import { listRepairs } from './repairs.ts';
+import type { FoundFix } from './search.ts';
+import { listLostRaces } from './strategy.ts';
+import { failsOnlyUnconvertible } from './to-quorum.ts';
+import { listFailingQueues } from './affected.ts';
+import type { Steps, TrialCase } from './trials.ts';
+import { listUpgrades } from './upgrade-edits.ts';
+
+export interface SecondChoice {
+  /** With those of the advice. */
+  readonly edits: Edits;
+  readonly instruction: string;
+  /** A repair ends this outage but prevents no other, and a stopgap only outlasts this fault. */
+  readonly kind: 'repair' | 'stopgap' | 'rebuild';
+}
+
+export interface Remains {
+  readonly sentences: readonly string[];
+  readonly secondChoice: SecondChoice | null;
+}
+
+/** A shorter outage is a quick failover, which the table shows. */
+const LONG_OUTAGE_S = 20;
+/** Any reconnect refuses a few messages. */
+const UNSENT_SHARE = 0.1;
+
+export function* findRemains(
+  judge: Judge,
+  found: FoundFix,
+  edits: Edits,
+  mayRepair: boolean,
+): Steps<Remains> {
+  const runs = yield* judge.rank(edits, judge.variations.keys());
+  const ofRaces = yield* describeRaces(judge, found, edits, runs);
+  const rest = describeRest(runs);
+  const own = runs.find(({ each }) => each === judge.trials.own)!;
+  // Another version may happen to fail over sooner, or to miss a rare race. Neither is a reason to upgrade.
+  const mayUpgrade =
+    2 * runs.filter(({ penalty }) => penalty.failed + penalty.down + penalty.split > 0).length >= runs.length;
+  const isCurable =
+    rest !== '' && !(edits.length > 0 && failsOnlyUnconvertible(own.trial.scenario, own.trial.run.result));
+  const cure = isCurable
+    ? yield* findCure(judge, found, own, { mayRepair, mayGrow: true, mayUpgrade })
+    : null;
+  const stopgap = yield* findStopgap(judge, own);
+  const untested = judge.variations.size - runs.length;
+  return {
+    sentences: [
+      // Otherwise it would repeat the headline.
+      edits.length > 0 || runs.length > 1 ? rest : '',
+      cure?.sentence ?? '',
+      ...ofRaces.sentences,
+      stopgap === null ? '' : `To sit out a fault of this length, ${toClause(stopgap.instruction)}.`,
+      untested === 0 ? '' : `${formatCounted(untested, 'variation')} could not be run with this change.`,
+      found.isSettled ? '' : 'The search ran out of its budget, so further changes may help.',
+    ].filter((sentence) => sentence !== ''),
+    secondChoice: stopgap ?? cure ?? ofRaces.secondChoice,
+  };
+}
+
+/** The worst that is left beside lost races; empty if that is a quick failover. */
+export function describeRest(runs: readonly JudgedRun[]): string {
+  const merge = (some: readonly JudgedRun[]) =>
+    mergeScorecards(some.map(({ trial }) => measureScorecard(trial.run.result)));
+  const count = ({ length }: readonly JudgedRun[]): string =>
+    runs.length > 1 ? ` (${length} of ${runs.length} runs)` : '';
+  const failing = runs.filter(({ penalty }) => penalty.failed > 0);
+  if (failing.length > 0) {
+    const worst = merge(failing);
+    const columns = (['lost', 'dropped', 'stuck', 'unconfirmed', 'parked'] as const).filter(
+      (key) => worst[key] > 0,
+    );
+    const { result } = failing[0]!.trial.run;
+    const queues = Object.keys(result.queues).length > 1 ? listFailingQueues(result) : [];
+    const place = queues.length === 0 ? '' : `, in ${formatShortList(queues.map(quote), 2)}`;
+    return `Not every message gets through: up to ${list((columns.length > 0 ? columns : ['refused' as const]).map((key) => formatColumn([worst], key)))}${place}${count(failing)}.`;
+  }
+  const broken = runs.filter(({ penalty }) => penalty.down + penalty.split > 0);
+  if (broken.length > 0)
+    return `The cluster does not recover by itself: ${merge(broken).ends[0]!.replace('_', ' ')}${count(broken)}.`;
+  const { outage, refused } = merge(runs);
+  if (outage.end !== 'never' && outage.seconds < LONG_OUTAGE_S) return '';
+  const wait = outage.end === 'never' ? 'indefinitely' : `up to ${formatSeconds(outage.seconds)}`;
+  const unsent = `, and publishers need an outbox for up to ${formatCounted(refused, 'refused message')}`;
+  return `Clients wait ${wait}${refused > UNSENT_SHARE * runs[0]!.trial.run.result.work.total ? unsent : ''}.`;
+}
+
+function* describeRaces(
+  judge: Judge,
+  { races }: FoundFix,
+  edits: Edits,
+  runs: readonly JudgedRun[],
+): Steps<Remains> {
+  const { trials, variations } = judge;
+  const fixed = trials.apply(listChanges(edits));
+  const none = { sentences: [], secondChoice: null };
+  if (races === null || fixed?.partitionHandling.kind !== judge.bestStrategy) return none;
+  const serving = runs.filter(({ penalty }) => penalty.down === 0).map(({ each }) => each);
+  let lost: readonly TrialCase[] = yield* listLostRaces(trials, edits, serving);
+  const { fault } = variations.get(trials.own)!.variation;
+  const lengths = lost.flatMap((each) => variations.get(each)!.variation.faultSeconds ?? []);
+  let subject = lengths.length === 0 ? 'this fault' : describeFaultLengths(fault, lengths);
+  let evidence = `${lost.length} of ${formatCounted(runs.length, 'run')}`;
+  // The variations were aimed at the setup as written, and can miss the races of this one.
+  for (const cases of [races.reacting, races.long, races.other, races.written]) {
+    if (lost.length > 0 || cases.length === 0) continue;
+    lost = yield* listLostRaces(trials, edits, cases);
+    [subject, evidence] = [
+      cases[0]!.fault,
+      `${lost.length} of ${formatCounted(cases.length, 'further run')}`,
+    ];
+  }
+  if (lost.length === 0) return none;
+  const endings = new Set<string | undefined>();
+  for (const each of lost)
+    endings.add(measureScorecard((yield* trials.test(edits, each))!.run.result).ends[0]);
+  const state = endings.has('partitioned') ? 'the cluster split' : 'part of the cluster down';
+  const sentence = `${capitalise(subject)} can leave ${state} until a restart (${evidence}).`;
+  const upgrade = listUpgrades(fixed).find((edit) => {
+    const upgraded = trials.apply(listChanges([...edits, edit]));
+    return upgraded !== null && chooseMetadataStore(upgraded) === 'khepri';
+  });
+  // Khepri has no partitioned state to be left in, so a few light runs confirm it.
+  for (const each of lost.slice(0, 2)) {
+    const trial = upgrade && (yield* trials.test([...edits, upgrade], { stage: thinTraffic, ...each }));
+    if (!trial || measureScorecard(trial.run.result).ends.length > 0)
+      return { ...none, sentences: [sentence] };
+  }
+  return {
+    sentences: [sentence, `Upgrading to ${upgrade!.label} (Khepri) ends that.`],
+    secondChoice: {
+      kind: 'rebuild',
+      edits: [...edits, upgrade!],
+      instruction: formatInstruction([upgrade!]),
+    },
+  };
+}
+
+/** What ends the outage of the run as written, as a sentence; empty if no step of an operator does. */
+export function* describeRepair(judge: Judge, found: FoundFix): Steps<string> {
+  const own = yield* judge.measure([], judge.trials.own);
+  const repair = yield* findCure(judge, { ...found, plan: [] }, own!, { mayRepair: true });
+  return repair === null ? '' : `To end this outage: ${repair.instruction}.`;
+}
+
+/** The first choice beyond configuration that halves what is left of a run. */
+function* findCure(
+  judge: Judge,
+  { plan, completer }: FoundFix,
+  { each, trial, penalty, points }: JudgedRun,
+  {
+    mayRepair,
+    mayGrow,
+    mayUpgrade,
+  }: Readonly<Partial<Record<'mayRepair' | 'mayGrow' | 'mayUpgrade', boolean>>>,
+): Steps<(SecondChoice & { readonly sentence: string }) | null> {
+  const fixed = judge.trials.apply(listChanges(trial.edits));
+  if (fixed === null || judge.trials.countRunsLeft() < 2) return null;
+  const offers = {
+    repair: mayRepair ? listRepairs(fixed, trial.run.result).map((edit) => [edit]) : [],
+    // More nodes do not help against a partition: one side still has no majority.
+    rebuild: [
+      mayGrow && completer.threat === 'node_failure' ? addNodes(fixed) : [],
+      mayUpgrade && completer.threat !== 'any' ? listUpgrades(fixed).slice(-1) : [],
+    ],
+  };
+  const taken = new Set(trial.edits.map(({ target }) => target));
+  for (const kind of ['repair', 'rebuild'] as const)
+    for (const move of offers[kind].filter(({ length }) => length > 0)) {
+      const edits = completer.complete([...plan, move]);
+      const after = yield* judge.measure(edits, each);
+      if (after === null) continue;
+      const gain = measureGain(penalty, after.penalty);
+      // A repair may come too late to save any message, and still end an outage.
+      const recovers = gain > 0 && after.penalty.down + after.penalty.split < penalty.down + penalty.split;
+      if (2 * gain <= points && !recovers) continue;
+      const instruction = formatInstruction(
+        mergeEdits(
+          move,
+          edits.filter(({ target }) => !taken.has(target)),
+        ),
+      );
+      const outcome = summariseWorst(measureScorecard(after.trial.run.result), 2) || 'no impact';
+      const clause = toClause(instruction);
+      return {
+        kind,
+        edits,
+        instruction,
+        sentence: `${kind === 'repair' ? 'To recover' : 'Beyond that'}, ${clause} (in one run: ${outcome}).`,
+      };
+    }
+  return null;
+}
+
+/** A longer timeout under which the user's fault passes unnoticed, if that saves its messages. */
+function* findStopgap(judge: Judge, { trial, penalty, each }: JudgedRun): Steps<SecondChoice | null> {
+  if (penalty.failed === 0) return null;
+  const { onChain, written } = listCandidates(trial.scenario, trial.run);
+  for (const move of [...onChain, ...written].filter(([edit]) => edit!.isStopgap)) {
+    const edits = [...trial.edits, ...move];
+    const after = yield* judge.measure(edits, each);
+    if (after?.penalty.failed === 0 && measureScorecard(after.trial.run.result).ends.length === 0)
+      return { kind: 'stopgap', edits, instruction: formatInstruction(move) };
+  }
+  return null;
+}
+
+function toClause(instruction: string): string {
+  return instruction[0]!.toLowerCase() + instruction.slice(1);
+}
+
+/** Two more nodes, and as many replicas. */
+function addNodes(scenario: Scenario): Edits {
+  const size = scenario.nodes.length + 2;
+  const nodes = size === 3 || size === 5 ? growCluster(scenario, size) : null;
+  if (nodes === null || size === 3) return nodes === null ? [] : [nodes];
+  const replicas = listNamedQueues(scenario)
+    .filter((queue) => queue.arguments['x-queue-type'] === 'quorum')
+    .flatMap((queue) => changeArguments(scenario, queue, { 'x-quorum-initial-group-size': size }));
+  return [
+    {
+      ...nodes,
+      target: nodes.label,
+      instruction: 'run five nodes with five replicas',
+      changes: [...nodes.changes, ...replicas],
+    },
+  ];
+}
