@@ -12,6 +12,7 @@ import { measureDamage } from '../analysis/result/ordering.ts';
 import { isSerious } from '../analysis/scorecard/impact-order.ts';
 import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
 import { formatCounted } from '../analysis/words/phrases.ts';
+import { getVerb } from '../scenario/chaos/verbs.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { tabulateFix } from './advice-tables.ts';
 import { formatChanges } from './alternatives.ts';
@@ -24,7 +25,14 @@ import { listMigrations } from './migrations.ts';
 import { needsFix } from './needs-fix.ts';
 import { createPatch } from './patch.ts';
 import { findMainHazard } from './preventions.ts';
-import { describeRepair, findRemains, type Remains, type SecondChoice } from './remains.ts';
+import {
+  describeLongerWait,
+  LONG_OUTAGE_S,
+  describeRepair,
+  findRemains,
+  type Remains,
+  type SecondChoice,
+} from './remains.ts';
 import type { SafetyGate } from './safety-gate.ts';
 import type { FoundFix } from './search.ts';
 import { showPatch } from './show-patch.ts';
@@ -74,13 +82,15 @@ export class Advisor {
     }
     const trial = edits.length === 0 ? null : yield* judge.trials.test(edits);
     const { sentences, secondChoice: second } = remains;
-    const advice = {
-      ...(trial === null
+    const described =
+      trial === null
         ? yield* this.describeNoFix(remains)
-        : yield* this.describeFix(trial, !onlyPrevention && !isGreen, makeshift?.kind)),
+        : yield* this.describeFix(trial, !onlyPrevention && !isGreen, makeshift?.kind);
+    const advice = {
+      ...described,
       tried: judge.trials.countTried(),
       settled: found.isSettled,
-      remains: sentences,
+      remains: [...sentences, ...(described.remains ?? [])],
       ...(second && {
         second_choice: { sentence: `${second.instruction}.`, set: this.formatSet(second.edits) },
       }),
@@ -125,6 +135,7 @@ export class Advisor {
     return {
       ...change,
       ...tables,
+      remains: describeLongerWait(checks, yield* judge.rank(edits, judge.variations.keys())),
       price: join(change.price, isUrgent ? formatProcedures(scenario, hazard) : ''),
       coverage: join(
         formatCoverage(tried),
@@ -201,6 +212,15 @@ export class Advisor {
       return { kind, sentence: 'No change is needed: only poison messages were set aside.' };
     if (this.found.completer.threat === 'any') return null;
     const { length } = scenario.nodes;
+    // A failover takes no longer than it takes to detect the fault.
+    const isSilent = scenario.chaos.some(
+      ({ action }) => getVerb(action).silencesNodes || action.verb === 'power_off',
+    );
+    const failoverS = LONG_OUTAGE_S / 2 + (isSilent ? (1.5 * scenario.netTicktimeUs) / 1_000_000 : 0);
+    if (secondChoice === null && cards.some(({ outage }) => outage.seconds > failoverS))
+      return {
+        sentence: formatProcedures(scenario, this.hazard) || 'No tested setting shortens this outage.',
+      };
     if (secondChoice === null && run.result.failures.length === 0 && !cards.some(isSerious))
       return {
         kind,
@@ -210,7 +230,7 @@ export class Advisor {
     const [unusual] = [...onChain, ...written].flat().filter(({ entersRange }) => entersRange);
     if (unusual !== undefined)
       return {
-        sentence: `No tested setting improves on this setup, but its ${unusual.key} is outside the recommended range (${unusual.label} is inside).`,
+        sentence: `No tested setting removes the cause, but ${unusual.key} is outside its recommended range.`,
       };
     const limits = `RabbitMQ ${getVersion(scenario.rabbitmq).name} allows on ${formatCounted(length, 'node')}`;
     return { sentence: `Keep these settings: against this fault, they are as good as ${limits}.` };

@@ -40,6 +40,8 @@ export interface Edit {
   readonly entersRange?: boolean;
   /** True if the present value is inside a recommended range, and so is no mistake. */
   readonly isSound?: boolean;
+  /** True if the present value is the one that the search would advise first. */
+  readonly isAdvised?: boolean;
   /** The prevention of the catalog that the edit realises, for a hazard of the run. */
   readonly prevention?: PreventionKind | undefined;
   /** Smaller steps in the same direction, the smallest first. */
@@ -121,27 +123,39 @@ export function formatName(edits: Edits): string {
 export function formatInstruction(edits: Edits): string {
   const all = groupAlike(edits).map((group) => {
     const { instruction } = group[0]!;
-    const each =
-      new Set(group.map(({ entryName }) => entryName)).size > 1 && instruction.startsWith('make {name} a ');
+    const each = listEntryNames(group).length > 1 && instruction.startsWith('make {name} a ');
     const opening = instruction.startsWith('let {name} ') ? `let ${nameEntries(group)} ` : '';
     const clause = instruction.replace('{name}', () => (each ? 'each of ' : '') + nameEntries(group));
-    return { opening, rest: clause.slice(opening.length) };
+    return { opening, names: listEntryNames(group).join(), rest: clause.slice(opening.length) };
   });
   // The things that one client should do share their clause.
-  const clauses = [...groupBy(all, (each) => each.opening || each).values()].map(
+  const clauses = [...groupBy(all, (each) => (each.opening === '' ? each : each.names)).values()].map(
     (own) => own[0]!.opening + list(own.map(({ rest }) => rest)),
   );
   const last = clauses.pop() ?? '';
   return capitalise(clauses.length === 0 ? last : `${clauses.join(', ')}, and ${last}`);
 }
 
+const NOUNS: readonly (readonly [target: RegExp, noun: string])[] = [
+  [/^workloads\..*\.publish\./, 'publishers'],
+  [/^workloads\..*\.consume\./, 'consumers'],
+  [/^workloads\./, 'clients'],
+  [/^queues\./, 'queues'],
+  [/^policies\./, 'policies'],
+];
+/** Longer lists of names are left to the diff. */
+const NAMES_CHARACTERS_MAX = 60;
+
+function listEntryNames(edits: Edits): readonly string[] {
+  return [...new Set(edits.map(({ entryName }) => entryName))];
+}
+
 function nameEntries(edits: Edits): string {
-  const [key] = edits[0]!.target.split('.');
-  const noun = key === 'queues' || key === 'policies' ? key : 'entries';
-  return quoteFew(
-    [...new Set(edits.map(({ entryName }) => entryName))],
-    key === 'workloads' ? 'clients' : noun,
-  );
+  const [, noun = 'entries'] =
+    NOUNS.find(([pattern]) => edits.every(({ target }) => pattern.test(target))) ?? [];
+  const names = listEntryNames(edits);
+  const quoted = quoteFew(names, noun);
+  return names.length > 1 && quoted.length > NAMES_CHARACTERS_MAX ? `${names.length} ${noun}` : quoted;
 }
 
 export function listLines(edits: Edits): readonly AdviceLine[] {

@@ -73,6 +73,12 @@ export class Moves {
     return suspicion === undefined || edit!.key === 'count' ? 'guess' : 'tuning';
   }
 
+  /** True for a value outside its range, or a limit that "Why" blames. Other changes would only hide it. */
+  isMistake(move: Edits): boolean {
+    const { entersRange = false, suspicion, addsRoom = false } = move[0]!;
+    return entersRange || (addsRoom && suspicion === 'chain' && this.classify(move) === 'correction');
+  }
+
   /** True unless the catalog or a mistake of the scenario speaks for the move. */
   isSpeculative(move: Edits): boolean {
     return ['tuning', 'guess', 'hardware', 'lastResort'].includes(this.classify(move));
@@ -117,7 +123,8 @@ export class Moves {
     const staggered = trial.variation.length === 0 ? staggerMaintenance(scenario) : null;
     const suspects = [...(staggered ? [[staggered]] : []), ...preventions, ...onChain, ...written];
     const hasFault = run.result.answer.chain?.links.some(({ fault }) => fault !== undefined) === true;
-    const mayBeTuning = isBehind(penalty) || penalty.duplicates > 1;
+    const mayBeTuning =
+      isBehind(penalty) || (penalty.duplicates > 1 && this.completer.threat !== 'partition');
     const isInnocent = ({ isSound, suspicion, prevention }: Edit): boolean =>
       isSound === true && suspicion === 'written' && prevention === undefined && !mayBeTuning;
     const findTier = (move: Edits, usual: Tier): Tier | null => {
@@ -209,8 +216,10 @@ export class Moves {
     // Races choose the strategy, and outlasting the fault is at best a second choice.
     const isAllowed = (edit: Edit): boolean =>
       edit.key === STRATEGY_KEY ? isFree || parts.partition_strategy.includes(edit) : !edit.isStopgap;
+    const undoesTimeout = ({ key, isAdvised }: Edit): boolean =>
+      threat !== 'any' && isAdvised === true && ['watchdog', 'heartbeat', 'confirm_timeout'].includes(key);
     return move
-      .filter(isAllowed)
+      .filter((edit) => isAllowed(edit) && !undoesTimeout(edit))
       .filter(
         (edit) =>
           !earlier.has(edit.target) ||

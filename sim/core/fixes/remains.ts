@@ -14,6 +14,7 @@ import { thinTraffic } from '../experiments/aim-variations.ts';
 import { chooseMetadataStore } from '../scenario/predictions/metadata-store.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { listCandidates } from './candidates.ts';
+import type { FixCheck } from './checks.ts';
 import { changeArguments, listNamedQueues } from './declarations.ts';
 import { type Edits, formatInstruction, listChanges, mergeEdits } from './edit.ts';
 import type { Judge, JudgedRun } from './judge.ts';
@@ -24,7 +25,7 @@ import type { FoundFix } from './search.ts';
 import { listLostRaces } from './strategy.ts';
 import { failsOnlyUnconvertible } from './to-quorum.ts';
 import { listFailingQueues } from './affected.ts';
-import type { Steps, TrialCase } from './trials.ts';
+import type { Steps, Trial, TrialCase } from './trials.ts';
 import { listUpgrades } from './upgrade-edits.ts';
 
 export interface SecondChoice {
@@ -41,7 +42,7 @@ export interface Remains {
 }
 
 /** A shorter outage is a quick failover, which the table shows. */
-const LONG_OUTAGE_S = 20;
+export const LONG_OUTAGE_S = 20;
 /** Any reconnect refuses a few messages. */
 const UNSENT_SHARE = 0.1;
 
@@ -63,7 +64,9 @@ export function* findRemains(
   const cure = isCurable
     ? yield* findCure(judge, found, own, { mayRepair, mayGrow: true, mayUpgrade })
     : null;
-  const stopgap = yield* findStopgap(judge, own);
+  const isSplit = ({ trial }: JudgedRun): boolean => measureScorecard(trial.run.result).ends.length > 0;
+  const victim = own.penalty.failed > 0 || isSplit(own) ? own : runs.find(isSplit);
+  const stopgap = victim === undefined ? null : yield* findStopgap(judge, victim);
   const untested = judge.variations.size - runs.length;
   return {
     sentences: [
@@ -71,11 +74,11 @@ export function* findRemains(
       edits.length > 0 || runs.length > 1 ? rest : '',
       cure?.sentence ?? '',
       ...ofRaces.sentences,
-      stopgap === null ? '' : `To sit out a fault of this length, ${toClause(stopgap.instruction)}.`,
+      stopgap === null ? '' : `To sit out such short faults, ${toClause(stopgap.instruction)}.`,
       untested === 0 ? '' : `${formatCounted(untested, 'variation')} could not be run with this change.`,
       found.isSettled ? '' : 'The search ran out of its budget, so further changes may help.',
     ].filter((sentence) => sentence !== ''),
-    secondChoice: stopgap ?? cure ?? ofRaces.secondChoice,
+    secondChoice: (own.penalty.failed > 0 ? stopgap : null) ?? cure ?? ofRaces.secondChoice,
   };
 }
 
@@ -131,18 +134,22 @@ function* describeRaces(
       `${lost.length} of ${formatCounted(cases.length, 'further run')}`,
     ];
   }
-  if (lost.length === 0) return none;
+  if (lost.length === 0 && edits.length === 0) return none;
   const endings = new Set<string | undefined>();
   for (const each of lost)
     endings.add(measureScorecard((yield* trials.test(edits, each))!.run.result).ends[0]);
   const state = endings.has('partitioned') ? 'the cluster split' : 'part of the cluster down';
-  const sentence = `${capitalise(subject)} can leave ${state} until a restart (${evidence}).`;
+  // Real clusters lose such races too, and a few runs can miss them.
+  const sentence =
+    lost.length === 0
+      ? 'No run left the cluster split, but a fault that ends as it is detected can.'
+      : `${capitalise(subject)} can leave ${state} until a restart (${evidence}).`;
   const upgrade = listUpgrades(fixed).find((edit) => {
     const upgraded = trials.apply(listChanges([...edits, edit]));
     return upgraded !== null && chooseMetadataStore(upgraded) === 'khepri';
   });
   // Khepri has no partitioned state to be left in, so a few light runs confirm it.
-  for (const each of lost.slice(0, 2)) {
+  for (const each of lost.length === 0 ? [trials.own] : lost.slice(0, 2)) {
     const trial = upgrade && (yield* trials.test([...edits, upgrade], { stage: thinTraffic, ...each }));
     if (!trial || measureScorecard(trial.run.result).ends.length > 0)
       return { ...none, sentences: [sentence] };
@@ -155,6 +162,23 @@ function* describeRaces(
       instruction: formatInstruction([upgrade!]),
     },
   };
+}
+
+/** The check with the longest outage, if no variation comes close to it. Graver results have rows of their own. */
+export function describeLongerWait(
+  checks: readonly FixCheck[],
+  runs: readonly JudgedRun[],
+): readonly string[] {
+  const measure = ({ run }: Trial): number => measureScorecard(run.result).outage.seconds;
+  const knownS = Math.max(...runs.map(({ trial }) => measure(trial)));
+  return checks
+    .flatMap(({ variation, trial }) =>
+      trial === null ? [] : { fault: variation.fault, seconds: measure(trial) },
+    )
+    .filter(({ seconds }) => seconds >= Math.max(LONG_OUTAGE_S, 1.5 * knownS))
+    .toSorted((a, b) => b.seconds - a.seconds)
+    .slice(0, 1)
+    .map(({ fault, seconds }) => `With ${fault}, clients wait ${formatSeconds(seconds)}.`);
 }
 
 /** What ends the outage of the run as written, as a sentence; empty if no step of an operator does. */
@@ -213,11 +237,12 @@ function* findCure(
   return null;
 }
 
-/** A longer timeout under which the user's fault passes unnoticed, if that saves its messages. */
+/** A longer timeout under which the fault of this run passes unnoticed. A sound one is only raised to save messages. */
 function* findStopgap(judge: Judge, { trial, penalty, each }: JudgedRun): Steps<SecondChoice | null> {
-  if (penalty.failed === 0) return null;
   const { onChain, written } = listCandidates(trial.scenario, trial.run);
-  for (const move of [...onChain, ...written].filter(([edit]) => edit!.isStopgap)) {
+  for (const move of [...onChain, ...written].filter(
+    ([edit]) => edit!.isStopgap && (edit!.entersRange || penalty.failed > 0),
+  )) {
     const edits = [...trial.edits, ...move];
     const after = yield* judge.measure(edits, each);
     if (after?.penalty.failed === 0 && measureScorecard(after.trial.run.result).ends.length === 0)

@@ -176,7 +176,7 @@ class FixSearch {
     for (let left = screened.filter((each) => countProfit(each) >= 0); left.length > 0;) {
       const most = Math.max(...left.map(countProfit));
       const best = left.find(
-        (each) => countProfit(each) >= (each.offer[0]![0]!.entersRange ? 1 / 2 : NEARLY_ALL) * most,
+        (each) => countProfit(each) >= (this.moves.isMistake(each.offer[0]!) ? 1 / 2 : NEARLY_ALL) * most,
       )!;
       const next = yield* this.adopt(plan, best.offer, run);
       if (next !== null) return next;
@@ -273,15 +273,22 @@ class FixSearch {
     if (!(yield* this.isWorthwhile(plan, added))) {
       const setback = this.moves.isSpeculative(added[0]!) ? null : yield* this.findSetback(plan, grown);
       added = setback === null ? [] : (yield* this.screen(plan, added, setback)).offer;
-      if (added.length === 0 || !(yield* this.isWorthwhile(plan, added))) return null;
+      if (added.length === 0) return null;
+      if (!(yield* this.isWorthwhile(plan, added))) {
+        this.refused.push({
+          edits: completer.complete(grown),
+          objection: 'makes more messages fail in a variation',
+        });
+        return null;
+      }
     }
     const cases = (yield* judge.rank([])).map((run) => run.each);
-    // A value outside its range stays corrected, and tuning replaces no known remedy.
+    // A mistake stays corrected, and tuning replaces no known remedy.
     const isTuning = added.every(
       (move) => this.moves.isSpeculative(move) && (move[0]!.direction ?? move[0]!.addsRoom),
     );
     const doubtful = plan.filter(
-      (move) => !move[0]!.entersRange && (!isTuning || this.moves.isSpeculative(move)),
+      (move) => !this.moves.isMistake(move) && (!isTuning || this.moves.isSpeculative(move)),
     );
     const next = yield* this.shrink([...plan, ...added], doubtful, cases);
     const key = identify(completer.complete(next));

@@ -62,6 +62,7 @@ export function listEdits(site: SettingSite): SiteEdits {
       direction: DIRECTIONS[Math.sign(change)],
       entersRange,
       isSound,
+      isAdvised: isWritten && present === declared?.[0],
     };
     if (!(change > 0) || setting.drawbackIfRaised === undefined) return edit;
     // Even a sound timeout only keeps a silent node unnoticed for longer.
