@@ -98,7 +98,7 @@ export function describeChange(answer: ComparedAnswer, { followsTable = false } 
     only(
       'brief',
       followsTable
-        ? field('', formatComparison(answer))
+        ? field('', formatComparison(answer).replace(/^Worst of \d+/, '$& further'))
         : group(field('', '', tabulateComparison(answer, MEASURES_MAX))),
     ),
     only('full', group(field('', '', table))),

@@ -102,7 +102,11 @@ export function mergeEdits(...lists: readonly Edits[]): Edits {
 
 /** The same change for several entries. */
 function groupAlike(edits: Edits): readonly Edits[] {
-  return [...groupBy(edits, ({ instruction }) => instruction).values()];
+  // Only some of the entries may lack what the change needs, and the instruction that mentions it suits all.
+  const groups = groupBy(edits, ({ instruction }) => instruction.replace(/ \(with \w+: true\)$/, ''));
+  return [...groups.values()].map((group) =>
+    group.toSorted((a, b) => b.instruction.length - a.instruction.length),
+  );
 }
 
 export function formatLabel(edits: Edits): string {

@@ -71,7 +71,9 @@ export function* findRemains(
   return {
     sentences: [
       // Otherwise it would repeat the headline.
-      edits.length > 0 || runs.length > 1 ? rest : '',
+      edits.length > 0 || (runs.length > 1 && own.penalty.failed + own.penalty.down + own.penalty.split === 0)
+        ? rest
+        : '',
       cure?.sentence ?? '',
       ...ofRaces.sentences,
       stopgap === null ? '' : `To sit out such short faults, ${toClause(stopgap.instruction)}.`,
@@ -129,10 +131,7 @@ function* describeRaces(
   for (const cases of [races.reacting, races.long, races.other, races.written]) {
     if (lost.length > 0 || cases.length === 0) continue;
     lost = yield* listLostRaces(trials, edits, cases);
-    [subject, evidence] = [
-      cases[0]!.fault,
-      `${lost.length} of ${formatCounted(cases.length, 'further run')}`,
-    ];
+    [subject, evidence] = [cases[0]!.fault, `seen in ${formatCounted(lost.length, 'further run')}`];
   }
   if (lost.length === 0 && edits.length === 0) return none;
   const endings = new Set<string | undefined>();
@@ -172,6 +171,7 @@ export function describeLongerWait(
   const measure = ({ run }: Trial): number => measureScorecard(run.result).outage.seconds;
   const knownS = Math.max(...runs.map(({ trial }) => measure(trial)));
   return checks
+    .filter(({ variation }) => variation.kind !== 'longer_fault' || knownS < LONG_OUTAGE_S)
     .flatMap(({ variation, trial }) =>
       trial === null ? [] : { fault: variation.fault, seconds: measure(trial) },
     )
