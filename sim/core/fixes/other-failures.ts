@@ -64,10 +64,10 @@ export function listOtherFailures(
     cutOff('a partition', noticedS + RESTART_S),
     ...(isDetectedSooner ? [cutOff('a short partition', unnoticedS)] : []),
   ];
-  const freeze = (name: string, lastsS: number): OtherFailure => ({
+  const freeze = (name: string, lastsS: number, frozen = node): OtherFailure => ({
     ...cutOff(name, lastsS),
     kind: 'freeze',
-    listSteps: () => [{ at: `${BEGIN_S}s`, freeze: node, for: `${lastsS}s` }],
+    listSteps: () => [{ at: `${BEGIN_S}s`, freeze: frozen, for: `${lastsS}s` }],
   });
   const freezes = [
     freeze('a short freeze', Math.max(1, unnoticedS)),
@@ -96,6 +96,10 @@ export function listOtherFailures(
       overS: allBackS,
     },
     ...(peers.length > 0 ? freezes : []),
+    // How a freeze ends is a race, so a cluster that handles it differently meets several.
+    ...(changesStrategy || fixed.nodes.length > original.nodes.length ? peers.slice(0, 2) : []).map((peer) =>
+      freeze(`a long freeze of ${peer}`, noticedS + RESTART_S, peer),
+    ),
     ...(peers.length > 1 && changesStrategy ? [partial] : []),
   ];
 }

@@ -141,7 +141,7 @@ function* describeRaces(
   // Real clusters lose such races too, and a few runs can miss them.
   const sentence =
     lost.length === 0
-      ? 'No run left the cluster split, but a fault that ends as it is detected can.'
+      ? 'No variation left the cluster split, but a freeze or an ill-timed partition can.'
       : `${capitalise(subject)} can leave ${state} until a restart (${evidence}).`;
   const upgrade = listUpgrades(fixed).find((edit) => {
     const upgraded = trials.apply(listChanges([...edits, edit]));

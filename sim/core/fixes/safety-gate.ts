@@ -97,8 +97,10 @@ export class SafetyGate {
     const { scenario, baseline } = trials;
     const checks: AdviceSafetyCheck[] = [];
     const tradeOffs: TradeOff[] = [];
+    let endsWorseInFreeze = false;
     let loss: Pick<Safety, 'objection' | 'losingRun'> | undefined;
     for (const failure of listOtherFailures(scenario, fixed, chooseNode(scenario, baseline.run))) {
+      if (failure.kind === 'freeze' && endsWorseInFreeze) continue;
       const before = yield* this.run([], failure);
       const after = before && (yield* this.run(edits, failure));
       const lost = after && { before: countLost(before.result), after: countLost(after.result) };
@@ -118,6 +120,7 @@ export class SafetyGate {
       const comparable =
         countConfirming(fixed) > countConfirming(scenario) ? { ...to, outage: from.outage } : to;
       const endsWorse = changed.ends.length > 0 && own.ends.length === 0;
+      endsWorseInFreeze ||= endsWorse && failure.name.startsWith('a long freeze');
       if (isLossier || endsWorse || failsWorse(from, to) || measureGain(comparable, from) > TRADE_OFF_POINTS)
         tradeOffs.push({ failure: failure.name, before: own, after: changed });
       const thinned =
