@@ -102,7 +102,8 @@ function describeBeyondScorecard(before: RunResult, after: RunResult): readonly 
   const [from = 0, to = 0] = [before, after].map(({ availability, work }) =>
     Math.max(availability.end_to_end_latency_max ?? 0, work.time_to_drain),
   );
-  const isAboutLatency = from > 2 * to && from > 2 * measureLongestWait(before) + LONG_DELAY_US / 1_000_000;
+  const isAboutLatency =
+    from > 1.5 * to && from > 2 * measureScorecard(before).outage.seconds + LONG_DELAY_US / 1_000_000;
   if (isAboutLatency) return [`latency ${formatSeconds(from)}`, `latency ${formatSeconds(to)}`];
   // A consumer's longer wait can hide what publishers gain.
   const [was, is] = [measureConfirmWait(before), measureConfirmWait(after)];

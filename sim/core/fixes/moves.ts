@@ -91,6 +91,8 @@ export class Moves {
   getPrice(move: Edits, isAlone: boolean): number {
     // Giving up what the scenario asks for, such as ordered processing, takes a gain that nothing else brings.
     if (move.some(({ drawback, changes }) => drawback && changes[0]?.value === UNSET)) return PRICES.guess;
+    // Without a failover, runs have little noise, so a smaller gain is real.
+    if (this.completer.threat === 'any' && this.classify(move) === 'tuning') return PRICES.tuning / 2;
     return PRICES[this.classify(move)] / (isAlone || this.isSpeculative(move) ? 1 : 3);
   }
 

@@ -55,7 +55,12 @@ const SCALE = {
 export function measurePenalty(result: RunResult, asWritten: RunResult): Penalty {
   const [own, reference] = [measureAmounts(result, asWritten), measureAmounts(asWritten, asWritten)];
   const [damage, before] = [measureDamage(result), measureDamage(asWritten)];
-  const evaded = countEvaded(damage, before);
+  // A cluster that recovers ends the run sooner, and with it every publisher without a `stop`.
+  const endsSooner = result.duration < asWritten.duration;
+  const evaded = countEvaded(
+    endsSooner ? { ...damage, jobs: Math.max(damage.jobs, before.jobs) } : damage,
+    before,
+  );
   // In a short run, each message counts for more.
   const magnifier = Math.max(1, SCALE.messages / (before.jobs || 1));
   // Without a fault, even one duplicate is a mistake.

@@ -171,7 +171,7 @@ export function describeLongerWait(
   const measure = ({ run }: Trial): number => measureScorecard(run.result).outage.seconds;
   const knownS = Math.max(...runs.map(({ trial }) => measure(trial)));
   return checks
-    .filter(({ variation }) => variation.kind !== 'longer_fault' || knownS < LONG_OUTAGE_S)
+    .filter(({ variation }) => variation.factor === 1 || knownS < LONG_OUTAGE_S)
     .flatMap(({ variation, trial }) =>
       trial === null ? [] : { fault: variation.fault, seconds: measure(trial) },
     )

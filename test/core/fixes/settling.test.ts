@@ -91,3 +91,12 @@ test.each([
     0,
   );
 });
+
+test('a run that recovers sooner is not charged for the messages of the time that it saves', () => {
+  const [before, after] = [`${CLASSIC}\nsettle: 2m`, `${QUORUM}\nsettle: 20s`].map(
+    (setup) =>
+      simulate(parse(`name: open\n${cluster(setup, 'kill: n1').replace('stop: 100s, ', '')}`)[0]!).result,
+  );
+  expect(after!.work.total).toBeLessThan(before!.work.total / 2);
+  expect(measurePenalty(after!, before!).outage).toBeLessThan(1);
+});
