@@ -2,9 +2,9 @@
  * Replaces the repeated words of an ASCII text by codes of one or two bytes. gzip only finds repetitions within 32 KB,
  * so this step makes a packed program 8% smaller. The bytes are the words, one to a line, an empty line, and the text.
  */
-/** The most frequent tokens of minified code count as words, too. */
+/** The most frequent tokens of minified code and of English count as words, too. */
 const WORD =
-  /this\.|\)?=>|[=!]==|\$\{|&&|\|\||\?\?|\.\.\.|\.length|\[0\]|if\(|(?:function|return|let|new| of) |[A-Z][a-z]{2,}|[a-z]{3,}/g;
+  /\.(?:map|filter|flatMap|some|push|get|includes)\(| (?:the|a|is|and|to|in|that) |this\.|\)?=>|[=!]==|\$\{|&&|\|\||\?\?|\.\.\.|\.length|\[0\]|if\(|(?:function|return|let|new| of) |[A-Z][a-z]{2,}|[a-z]{3,}/g;
 const USES_MIN = 3;
 /** Codes use the 128 bytes above ASCII. The first 108 are whole codes; the others are followed by a second byte. */
 const BASE = 128;

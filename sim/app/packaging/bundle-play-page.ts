@@ -40,7 +40,7 @@ export async function bundlePlayPage(): Promise<readonly string[]> {
   mkdirSync(folder, { recursive: true });
   const program = escapeNonAscii(bundle.code);
   // Zopfli's gzip is 5% smaller than zlib's best. Further iterations would slow every build.
-  const packed = await gzipAsync(encodeWords(program), { numiterations: 1 });
+  const packed = await gzipAsync(encodeWords(program), { numiterations: 2 });
   writeFileSync(join(folder, 'play-page.txt'), toBase91(packed));
   writeFileSync(join(folder, 'play-page.sha256'), createHash('sha256').update(program).digest('base64'));
   // Rolldown marks the modules that it generates with a null byte.
