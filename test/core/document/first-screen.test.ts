@@ -166,7 +166,10 @@ test('another failure is named with the measure that got worse, and with the que
 });
 
 test('a rise that rounding hides is not cited', () => {
-  const worseIn = compare(createRuns({ outage: 22.31 }), createRuns({ outage: 22.32, refused: 7 }));
+  const worseIn = compare(
+    createRuns({ outage: { seconds: 22.31, end: 'recovered' } }),
+    createRuns({ outage: { seconds: 22.32, end: 'recovered' }, refused: 7 }),
+  );
   const text = show({ do_this: { ...advice, worse_in: worseIn } });
   expect(text.replaceAll(/\s+/g, ' ')).toMatch(/does worse.*refused 0 → 7/);
 });
