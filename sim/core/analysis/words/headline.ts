@@ -6,7 +6,7 @@ import { joinClauses } from './phrases.ts';
 /** A full stop within a quoted name ends nothing. */
 const FIRST_SENTENCE = /^(?:"[^"]*"|[^"])*?\.(?= |$)/;
 
-export function splitFirstSentence(text: string): { readonly first: string; readonly rest: string } {
+function splitFirstSentence(text: string): { readonly first: string; readonly rest: string } {
   const first = FIRST_SENTENCE.exec(text)?.[0] ?? text;
   return { first, rest: text.slice(first.length).trim() };
 }
