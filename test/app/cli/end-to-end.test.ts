@@ -73,7 +73,7 @@ describe('a scenario in which autoheal drops confirmed messages', () => {
     const lost = /(?<!un)confirmed_lost +(\d+)/.exec(out)?.[1];
     expect(Number(lost)).toBeGreaterThan(0);
     expect(out).toContain(`FAILED  ${healed}:17  expected confirmed_lost = 0, observed ${lost}`);
-    expect(out).toMatch(/as\s+the\s+winner\s+and\s+restarted\s+rabbit1/);
+    expect(out).toMatch(/Autoheal\s+kept\s+\S+\s+side\s+and\s+restarted\s+rabbit1/);
     const html = readFileSync(report, 'utf8');
     expect(html).toContain('autoheal-drops');
     expect(html).toContain('publishes it to rabbit1');

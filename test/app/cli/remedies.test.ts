@@ -45,8 +45,8 @@ describe('when remedies are tried', () => {
   test('`run` tries a remedy after a loss, and prints it under the cause', async () => {
     const { runner, runs } = losing();
     const { out } = await perform(['run', file, '--details'], { runner });
-    // The run and its trial, and then both against each of six other failures.
-    expect(runs).toEqual(Array.from({ length: 7 }, () => ['autoheal', 'pause_minority']).flat());
+    // The run and its trial, and then both against each of eight other failures.
+    expect(runs).toEqual(Array.from({ length: 9 }, () => ['autoheal', 'pause_minority']).flat());
     expect(out).toMatch(/^Do this Switch to pause_minority\.\n\n.*\n.* lost +10 +0$/m);
     expect(out).toMatch(
       /^Change +- cluster_partition_handling: autoheal\n +\+ cluster_partition_handling: pause_minority\nTry it {2}npx /m,
@@ -89,7 +89,7 @@ describe('when remedies are tried', () => {
   test.each(['run', 'seeds'])('`%s` tries a remedy in the worst of several runs', async (command) => {
     const { runner, runs } = losing();
     const { out } = await perform([command, file, '--seeds', '2'], { runner });
-    expect(runs.filter((kind) => kind === 'pause_minority')).toHaveLength(7);
+    expect(runs.filter((kind) => kind === 'pause_minority')).toHaveLength(9);
     expect(out).toMatch(/^Worst +npx watership run .* --seed 1$.*^Do this Switch to pause_minority\.$/ms);
   });
 
