@@ -71,7 +71,7 @@ describe('the export of a real cluster', () => {
     expect(made).toMatchObject({ code: 0, out: '' });
     expect(made.err).toContain('not modelled');
     expect(await perform(['check', out])).toMatchObject({ code: 0, err: '' });
-    const ran = await perform(['run', out, '--no-remedies']);
+    const ran = await perform(['run', out, '--no-remedies', '--details']);
     expect([0, 1]).toContain(ran.code);
     expect(ran.out).toContain('published');
   });
