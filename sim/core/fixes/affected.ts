@@ -11,7 +11,7 @@ import { findPolicy } from '../scenario/queries/queue-policy.ts';
 import { listNamedQueues, type NamedQueue } from './declarations.ts';
 import type { TriedRun } from './trials.ts';
 
-/** The names of the affected queues, of those like them, and of their workloads, policies, exchanges, links and proxies. */
+/** The names of the affected and like queues, and of their workloads, policies, exchanges, links and proxies. */
 export function findAffected(scenario: Scenario, run: TriedRun): ReadonlySet<string> {
   const { workloads, topology, proxies, nodes } = scenario;
   const impacts = listImpacts(run, scenario).filter(({ kind }) => kind !== 'waited');

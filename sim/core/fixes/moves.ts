@@ -85,7 +85,7 @@ export class Moves {
   }
 
   /**
-   * Beside other changes, a known remedy costs a third. What the advice leaves out is then far from worth a change of its
+   * Beside other changes, a known remedy costs a third. What is left out is then far from worth a change of its
    * own, also with other seeds.
    */
   getPrice(move: Edits, isAlone: boolean): number {

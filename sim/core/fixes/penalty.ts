@@ -51,7 +51,7 @@ const SCALE = {
   noise: 0.2,
 };
 
-/** `asWritten` is the same case without any change. What the run gains by doing less work than that is charged to it. */
+/** `asWritten` is the same case without any change. A run gains nothing by doing less work than that. */
 export function measurePenalty(result: RunResult, asWritten: RunResult): Penalty {
   const [own, reference] = [measureAmounts(result, asWritten), measureAmounts(asWritten, asWritten)];
   const [damage, before] = [measureDamage(result), measureDamage(asWritten)];
@@ -136,7 +136,7 @@ function measureAmounts(result: RunResult, asWritten: RunResult) {
     endless: Number(outage.end === 'never'),
     // Without confirms, a publisher waits as long, but does not notice.
     confirmWait: asWritten.worst_clients.without_confirm ? measureConfirmWait(result) : 0,
-    // A message that a change saves has waited out the outage, which is no new harm.
+    // A message that a change saves has waited out the outage, which does not count against the change.
     latency: Math.max(outageS, availability.end_to_end_latency_max ?? 0, work.time_to_drain, ...ages),
     duplicates,
   };

@@ -335,7 +335,7 @@ export class JobTracer {
     return this.blameServers(callers, record.timeUs, holdUp !== null) ?? end;
   }
 
-  /** Servers that are slower than the timeout fail whatever else happens. Overloaded ones count if nothing else does. */
+  /** Servers that are slower than the timeout always fail. Overloaded ones count if nothing else does. */
   private blameServers(callers: readonly string[], timeUs: number, wasHeldUp: boolean): Explanation | null {
     const all = this.workloads.filter((each) => each.kind === 'rpc');
     const clients = all.filter(({ name }) => callers.includes(name));

@@ -56,7 +56,7 @@ export interface BrokerUse {
   readonly hasElection?: boolean;
 }
 
-/** The likely bugs of a release in this setup. If one is about an election that took place, all such bugs come first. */
+/** The likely bugs of a release in this setup. If one is about an election that took place, those come first. */
 export function findRelevantBugs(release: string, use: BrokerUse): readonly KnownBug[] {
   const used = listUsedFeatures(use);
   const { likely, later } = findKnownBugs(release);
