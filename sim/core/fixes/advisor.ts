@@ -12,6 +12,7 @@ import { measureDamage } from '../analysis/result/ordering.ts';
 import { isSerious } from '../analysis/scorecard/impact-order.ts';
 import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
 import { formatCounted } from '../analysis/words/phrases.ts';
+import { chooseMetadataStore } from '../scenario/predictions/metadata-store.ts';
 import { getVerb } from '../scenario/chaos/verbs.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { tabulateFix } from './advice-tables.ts';
@@ -232,7 +233,10 @@ export class Advisor {
       return {
         sentence: `No tested setting removes the cause, but ${unusual.key} is outside its recommended range.`,
       };
-    const limits = `RabbitMQ ${getVersion(scenario.rabbitmq).name} allows on ${formatCounted(length, 'node')}`;
+    const { name, mirrorsQueues } = getVersion(scenario.rabbitmq);
+    // From 4.0 on, a cluster can also have the other metadata store.
+    const store = !mirrorsQueues && chooseMetadataStore(scenario) === 'mnesia' ? ' with Mnesia' : '';
+    const limits = `RabbitMQ ${name}${store} allows on ${formatCounted(length, 'node')}`;
     return { sentence: `Keep these settings: against this fault, they are as good as ${limits}.` };
   }
 

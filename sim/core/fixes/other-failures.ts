@@ -113,15 +113,19 @@ export function stageFailure(scenario: Scenario, failure: OtherFailure): Scenari
       queues: readRows(written, 'queues').map(limitBacklog),
       chaos: failure.listSteps(scenario),
       settle: undefined,
-      expect: undefined,
-      matrix: undefined,
       limits: undefined,
       fast_forward: undefined,
     },
   );
+  return loadDraft(scenario, draft);
+}
+
+/** Reads a changed copy of a scenario as a single run without expectations. Null if it is not valid. */
+export function loadDraft(scenario: Scenario, draft: Draft): Scenario | null {
+  const text = JSON.stringify(setKeys(draft, { expect: undefined, matrix: undefined }));
   const { file, allowUnmodelled = false } = scenario.source;
   const options = { allowUnmodelled, readDefinitions: createCopyReader(scenario) };
-  return tryIfValid(() => loadScenarios(file, JSON.stringify(draft), options)[0]!);
+  return tryIfValid(() => loadScenarios(file, text, options)[0]!);
 }
 
 function scheduleClient({ workloads }: Scenario, nth: number, settings: Draft, failure: OtherFailure): Draft {

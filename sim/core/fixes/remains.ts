@@ -128,7 +128,7 @@ function* describeRaces(
   let subject = lengths.length === 0 ? 'this fault' : describeFaultLengths(fault, lengths);
   let evidence = `${lost.length} of ${formatCounted(runs.length, 'run')}`;
   // The variations were aimed at the setup as written, and can miss the races of this one.
-  for (const cases of [races.reacting, races.long, races.other, races.written]) {
+  for (const cases of [races.reacting, races.long, races.frozen, races.isolated, races.written]) {
     if (lost.length > 0 || cases.length === 0) continue;
     lost = yield* listLostRaces(trials, edits, cases);
     [subject, evidence] = [cases[0]!.fault, `seen in ${formatCounted(lost.length, 'further run')}`];

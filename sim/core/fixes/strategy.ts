@@ -1,37 +1,52 @@
 /**
  * Chooses the partition handling strategy. With quorum queues, neither loses messages, and each can lose a race and
- * leave the cluster split. So both meet the same partitions and freezes, with light traffic and fixed seeds.
+ * leave the cluster split. So both meet the same partitions and freezes, with little or no traffic and fixed seeds.
  */
 import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
 import { thinTraffic } from '../experiments/aim-variations.ts';
 import { findMainFault, resizeFault } from '../experiments/fault-lengths.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { findPolicy } from '../scenario/queries/queue-policy.ts';
+import { formatTime } from '../scenario/units.ts';
 import { listNamedQueues } from './declarations.ts';
+import { type Draft, setKeys } from './draft.ts';
 import { type Edits, listChanges } from './edit.ts';
-import { listOtherFailures, stageFailure } from './other-failures.ts';
+import { loadDraft } from './other-failures.ts';
 import { switchStrategy } from './recipes.ts';
-import { chooseNode } from './safety-gate.ts';
+import { toWrittenForm } from './sites.ts';
 import { CASE_SEED, type Steps, type TrialCase, type Trials } from './trials.ts';
 
+type RaceLength = readonly [ticktimes: number, plusSeconds: number];
+
 const RACES = {
-  asWritten: 6,
-  /** Nodes detect a silent peer within this share of net_ticktime. */
-  detectionShare: 1.25,
-  /** Lengths in seconds beyond that: while nodes react, and when all have. */
-  reactingS: [-2, 0, 8],
-  longS: [40, 50, 60],
-};
+  /** So many runs nearly always show a race that is lost one time in four. */
+  asWritten: 12,
+  /** Nodes detect a silent peer within 1.25 times net_ticktime, and then take some seconds to react. */
+  reacting: [
+    [1, 2],
+    [1.125, 2],
+    [1.25, 0],
+    [1.25, 8],
+  ],
+  long: [40, 50, 60, 70, 80].map((seconds): RaceLength => [1.25, seconds]),
+  /** The first node by name coordinates autoheal, which fails most often if that node was the isolated one. */
+  isolated: 3,
+} as const;
 
 export interface RaceCase extends TrialCase {
   /** A noun phrase. */
   readonly fault: string;
 }
 
-/** `other` is a freeze for a partition, and the reverse. Only `written` depends on the length of the user's fault. */
-export type Races = Readonly<Record<'written' | 'reacting' | 'long' | 'other', readonly RaceCase[]>>;
+/**
+ * `frozen` and `isolated` hit the first node, whichever node the user's fault hits. Only `written` depends on the
+ * clients and on the length of that fault, so the others end exactly alike before and after a patch.
+ */
+export type Races = Readonly<
+  Record<'written' | 'reacting' | 'long' | 'frozen' | 'isolated', readonly RaceCase[]>
+>;
 
-export function listRaces({ scenario, baseline }: Trials): Races {
+export function listRaces({ scenario }: Trials): Races {
   const main = findMainFault(scenario);
   const noun = main?.noun === 'freeze' ? 'freeze' : 'partition';
   let seed = CASE_SEED;
@@ -39,23 +54,39 @@ export function listRaces({ scenario, baseline }: Trials): Races {
     fault,
     changes,
     seed: seed++,
-    stage: thinTraffic,
+    stage: (fixed) => dropClients(fixed) ?? thinTraffic(fixed),
   });
-  const resize = (fault: string, lengthsS: readonly number[]): readonly RaceCase[] =>
-    lengthsS.flatMap((lengthS) => {
-      const us = Math.round(RACES.detectionShare * scenario.netTicktimeUs) + lengthS * 1_000_000;
-      const resized = main?.isSilent === true && us > 0 ? resizeFault(scenario, main, us) : null;
+  const toUs = ([ticktimes, plusSeconds]: RaceLength): number =>
+    Math.round(ticktimes * scenario.netTicktimeUs) + plusSeconds * 1_000_000;
+  const resize = (fault: string, lengths: readonly RaceLength[]): readonly RaceCase[] =>
+    lengths.flatMap((length) => {
+      const us = toUs(length);
+      if (main?.isSilent !== true) return [];
+      const resized = us === main.lastsUs ? { changes: [] } : resizeFault(scenario, main, us);
       return resized === null ? [] : create(fault, resized.changes);
     });
-  const other = listOtherFailures(scenario, scenario, chooseNode(scenario, baseline.run)).findLast(
-    ({ kind }) => kind === (noun === 'freeze' ? 'partition' : 'freeze'),
-  );
-  return {
-    other: other ? [{ ...create(other.name), stage: (fixed) => stageFailure(fixed, other) }] : [],
-    reacting: resize(`a ${noun} that ends as it is detected`, RACES.reactingS),
-    long: resize(`a long ${noun}`, RACES.longS),
-    written: Array.from({ length: RACES.asWritten }, () => create(`this ${noun}`)),
+  const [first] = scenario.nodes.map(({ name }) => name).toSorted();
+  const replace = (fault: string, step: Draft, length: RaceLength): RaceCase => {
+    const chaos = [{ at: '5s', ...step, for: formatTime(toUs(length)) }];
+    return { ...create(fault), stage: (fixed) => dropClients(fixed, { chaos, settle: undefined }) };
   };
+  return {
+    frozen: [replace('a long freeze', { freeze: first! }, RACES.long[0]!)],
+    isolated: RACES.long
+      .slice(0, RACES.isolated)
+      .map((length) => replace(`a long partition of ${first}`, { partition: [first!] }, length)),
+    reacting: resize(`a ${noun} that ends as it is detected`, RACES.reacting),
+    long: resize(`a long ${noun}`, RACES.long),
+    written: Array.from({ length: RACES.asWritten }, () => ({
+      ...create(`this ${noun}`),
+      stage: thinTraffic,
+    })),
+  };
+}
+
+/** Null if a step needs a client. */
+function dropClients(scenario: Scenario, keys: Draft = {}): Scenario | null {
+  return loadDraft(scenario, setKeys(toWrittenForm(scenario), { ...keys, workloads: undefined }));
 }
 
 /** The cases in which the cluster does not recover. */
@@ -102,17 +133,24 @@ export function* chooseStrategy(
     const lost = yield* count(than, cases);
     return lost > 0 && (yield* count(one, cases)) < lost;
   }
-  const anyLength = [...races.long, ...races.reacting, ...races.other];
+  const lasting = [...races.long, ...races.isolated];
+  const anyLength = [...lasting, ...races.reacting, ...races.frozen];
   function* outclasses(one: string, other: string): Steps<boolean> {
     if (isFreeze && one === 'autoheal') return yield* isBetter(one, other, anyLength);
-    for (const each of races.long) if (!(yield* isBetter(one, other, [each]))) return false;
-    return races.long.length > 0 && 2 * (yield* count(one, anyLength)) < (yield* count(other, anyLength));
+    return (
+      (yield* isBetter(one, other, lasting)) &&
+      2 * (yield* count(one, anyLength)) < (yield* count(other, anyLength))
+    );
   }
-  if ((yield* outclasses(rival, present)) && !trials.hasSkippedRuns) return rival;
-  // A setup that lacks nothing else keeps its strategy in a close contest, so that no advice undoes an earlier one.
-  if (needed.length === 0 && handling.kind === present) return present;
   // A fault that is too short to be noticed says nothing about either.
   const written = isNoticed ? races.written : [];
+  const isChosen = handling.kind === present;
+  if (yield* outclasses(rival, present)) {
+    const suitsThisFault = isChosen && (yield* isBetter(present, rival, written));
+    return suitsThisFault || trials.hasSkippedRuns ? present : rival;
+  }
+  // A setup that lacks nothing else keeps its strategy in a close contest, so that no advice undoes an earlier one.
+  if (needed.length === 0 && isChosen) return present;
   const wins =
     (yield* isBetter(rival, present, isNoticed ? written : races.long)) &&
     (yield* isBetter(rival, present, [...written, ...anyLength])) &&
