@@ -71,3 +71,9 @@ expect:
       workloads: { window-left: { confirmed_lost: 0 } }
     - messages: { drained: 580 }
       workloads: { window-left: { confirmed_lost: 50 } }
+    # rabbit2 pauses so late that "apart-right" gets its confirms too.
+    - messages: { drained: 530 }
+      workloads: { window-right: { confirmed_lost: 50 }, apart-right: { confirmed_lost: 100 } }
+    # rabbit2 resumes first. Until rabbit1 brings the queue back, it confirms and drops messages as unroutable (BRK-10).
+    - messages: { drained: 490 }
+      workloads: { apart-right: { confirmed_lost: 100 }, waiting-right: { confirmed_lost: 40 } }

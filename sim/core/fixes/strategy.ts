@@ -85,7 +85,7 @@ export function listRaces({ scenario }: Trials): Races {
 }
 
 /** Null if a step needs a client. */
-function dropClients(scenario: Scenario, keys: Draft = {}): Scenario | null {
+function dropClients(scenario: Scenario, keys: Partial<Draft> = {}): Scenario | null {
   return loadDraft(scenario, setKeys(toWrittenForm(scenario), { ...keys, workloads: undefined }));
 }
 
