@@ -76,7 +76,7 @@ export function* findRemains(
         : '',
       cure?.sentence ?? '',
       ...ofRaces.sentences,
-      stopgap === null ? '' : `To sit out such short faults, ${toClause(stopgap.instruction)}.`,
+      stopgap === null ? '' : `To tolerate such short faults, ${toClause(stopgap.instruction)}.`,
       untested === 0 ? '' : `${formatCounted(untested, 'variation')} could not be run with this change.`,
       found.isSettled ? '' : 'The search ran out of its budget, so further changes may help.',
     ].filter((sentence) => sentence !== ''),

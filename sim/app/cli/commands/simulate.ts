@@ -32,7 +32,7 @@ const runOptions = {
     "Replace the scenario's steps with those of a runbook: a shell script or a Markdown page with kubectl commands",
   ),
   'fast-forward': flag('Compute steady traffic in bulk, and simulate single messages only around faults'),
-  'no-remedies': flag('Do not search for a fix'),
+  'no-remedies': flag('Skip the search for a fix, and the variations'),
   patch: text('Write the fix to this file as a patch of the scenario, for git apply'),
   json: flag('Print only JSON, one line per run'),
   answer,

@@ -88,7 +88,7 @@ export function describeWorstRange(tried: readonly MappedRun[]): string | null {
   const worst =
     ranges.find(({ outcome }) => outcome === 'lost') ?? ranges.find(({ outcome }) => outcome === 'at_risk');
   if (worst === undefined) return null;
-  const caution = worst.affectedRuns < tried.length ? ' (aimed, not a probability)' : '';
+  const caution = worst.affectedRuns < tried.length ? ' (targeted runs, not a probability)' : '';
   const window = `${worst.fault}s of ${describeRange(worst)}${caution}`;
   const others = tried.filter((run) => !isWithin(run, worst));
   if (others.length === 0) return window;

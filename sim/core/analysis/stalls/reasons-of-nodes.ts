@@ -19,6 +19,9 @@ import { LONG_WAIT_US } from '../accounts/accounts.ts';
 /** Outages of nodes that should serve. */
 const UNWANTED_OUTAGES = ['boot_failed', 'paused', 'autoheal'];
 
+/** The rounds of one recovery follow each other within seconds, and those of a loop after a minute (PAR-23). */
+const LOOP_GAP_MIN_US = 45_000_000;
+
 export class ReasonsOfNodes {
   constructor(
     private readonly history: History,
@@ -261,8 +264,11 @@ export class ReasonsOfNodes {
       first?.timeUs ?? 0,
       this.history.records.get(first?.aborted ?? 0)?.timeUs ?? 0,
     );
+    // Autoheal can also ignore the report, so only restarts that did recur are a loop.
+    const restarts = rounds.filter((round) => round.timeUs > partition.timeUs && peers.some((peer) => round.losers.includes(peer)));
+    const isLoop = restarts.length > 1 && restarts.at(-1)!.timeUs - restarts.at(-2)!.timeUs >= LOOP_GAP_MIN_US;
     return {
-      sentence: texts.restartedForEver(node, peers),
+      sentence: (isLoop ? texts.restartedForEver : texts.stillListed)(node, peers),
       reason: createReason(this.history, reasonTexts.healsForEver(node), { ...partition, timeUs }, [
         first?.aborted ?? 0,
       ]),

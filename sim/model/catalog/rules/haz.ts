@@ -387,7 +387,7 @@ HAZ-77 stall: A publisher is stuck on the old leader
   Follows from: QQ-30 QQ-14
 HAZ-78 stall: Autoheal restarts a node repeatedly
   When: After a partition, the links are restored one at a time, so autoheal first restarts a node on the larger side and then the isolated node
-  What: Autoheal restarts the isolated node again a minute later, and often every minute after that, dropping its client connections each time
+  What: Autoheal restarts the isolated node again a minute later, and often every minute after that, dropping its client connections each time. From 3.11.23 and 3.12.5 on, the restarts usually stop, but a node keeps reporting the partition
   Prevented by: {pause_minority}; restarting the node that still reports a partition, which ends the loop
   Follows from: PAR-2 PAR-16 PAR-23
 HAZ-79 stall: An unavailable error queue stops the consumer
