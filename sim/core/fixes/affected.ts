@@ -106,3 +106,24 @@ export function listShortages({ resources = {} }: RunResult): SettingContext['sh
   ]);
   return [...new Set(shortages)];
 }
+
+/** The node of the first affected queue, where a failure hurts most. */
+export function chooseNode(scenario: Scenario, run: TriedRun): string {
+  const affected = findAffected(scenario, run);
+  return (
+    scenario.topology.queues.find(({ name }) => affected.has(name))?.declareOn ?? scenario.nodes[0]!.name
+  );
+}
+
+/** The nodes that count towards that node's majority. Where a cluster only forms during the run, all do. */
+export function listAffectedCluster(scenario: Scenario, run: TriedRun): readonly string[] {
+  const { nodes } = scenario;
+  const chosen = chooseNode(scenario, run);
+  const { cluster } = nodes.find(({ name }) => name === chosen) ?? nodes[0]!;
+  const named = nodes.filter((node) => node.cluster === cluster);
+  const formed = named.filter(({ clustered }) => clustered);
+  const mayGrow = scenario.chaos.some(
+    ({ action }) => action.verb === 'rabbitmqctl' && action.words[0] === 'join_cluster',
+  );
+  return (formed.length > 1 && !mayGrow ? formed : named).map(({ name }) => name);
+}

@@ -26,6 +26,8 @@ export interface JudgedRun {
 export class Judge {
   /** The runs as written, the user's own first. */
   readonly variations = new Map<TrialCase, { readonly variation: FaultVariation; readonly trial: Trial }>();
+  /** The number of further variations whose runs did not end, or missed their fault. */
+  undecided = 0;
   /** What changes are judged on. */
   readonly cases: TrialCase[];
   /** The case with the longest fault, or else the longest traffic. */
@@ -52,7 +54,10 @@ export class Judge {
     let longestS = describeOwnRun(trials.scenario).faultSeconds ?? 0;
     for (const [nth, variation] of aimed.entries()) {
       const trial = yield* trials.test([], variation);
-      if (trial === null) continue;
+      if (trial === null) {
+        this.undecided += 1;
+        continue;
+      }
       if (trial.run !== baseline.run) this.variations.set(variation, { variation, trial });
       if (nth >= Math.max(CASES.judgedMin, CASES.judgedShare * aimed.length)) continue;
       // Beside other lengths, one more seed of the fault as written is enough.

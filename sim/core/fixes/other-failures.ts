@@ -151,5 +151,6 @@ function scheduleClient({ workloads }: Scenario, nth: number, settings: Draft, f
 
 function limitBacklog(row: Data): Data {
   const queue = toMap(row);
-  return queue['backlog'] === undefined ? row : { ...queue, backlog: BACKLOG_MAX };
+  if (queue['backlog'] === undefined) return row;
+  return { ...queue, backlog: setKeys(toMap(queue['backlog']), { messages: BACKLOG_MAX, body: undefined }) };
 }

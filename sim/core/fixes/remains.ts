@@ -10,7 +10,6 @@ import {
   list,
   quote,
 } from '../analysis/words/phrases.ts';
-import { thinTraffic } from '../experiments/aim-variations.ts';
 import { chooseMetadataStore } from '../scenario/predictions/metadata-store.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { listCandidates } from './candidates.ts';
@@ -22,7 +21,7 @@ import { measureGain } from './penalty.ts';
 import { growCluster } from './recipes.ts';
 import { listRepairs } from './repairs.ts';
 import type { FoundFix } from './search.ts';
-import { listLostRaces } from './strategy.ts';
+import { endsBadly, listLostRaces, openEnd, type RaceCase, stageRace } from './strategy.ts';
 import { failsOnlyUnconvertible } from './to-quorum.ts';
 import { listFailingQueues } from './affected.ts';
 import type { Steps, Trial, TrialCase } from './trials.ts';
@@ -53,7 +52,8 @@ export function* findRemains(
   mayRepair: boolean,
 ): Steps<Remains> {
   const runs = yield* judge.rank(edits, judge.variations.keys());
-  const ofRaces = yield* describeRaces(judge, found, edits, runs);
+  const cutOff = found.races === null ? [] : yield* listCutOff(judge, runs);
+  const ofRaces = yield* describeRaces(judge, found, edits, runs, cutOff);
   const rest = describeRest(runs);
   const own = runs.find(({ each }) => each === judge.trials.own)!;
   // Another version may happen to fail over sooner, or to miss a rare race. Neither is a reason to upgrade.
@@ -64,24 +64,38 @@ export function* findRemains(
   const cure = isCurable
     ? yield* findCure(judge, found, own, { mayRepair, mayGrow: true, mayUpgrade })
     : null;
-  const isSplit = ({ trial }: JudgedRun): boolean => measureScorecard(trial.run.result).ends.length > 0;
+  const isSplit = ({ trial }: JudgedRun): boolean => endsBadly(trial);
   const victim = own.penalty.failed > 0 || isSplit(own) ? own : runs.find(isSplit);
   const stopgap = victim === undefined ? null : yield* findStopgap(judge, victim);
-  const untested = judge.variations.size - runs.length;
+  const untested = judge.variations.size + judge.undecided - runs.length;
   return {
     sentences: [
       // Otherwise it would repeat the headline.
       edits.length > 0 || (runs.length > 1 && own.penalty.failed + own.penalty.down + own.penalty.split === 0)
         ? rest
         : '',
+      cutOff.length === 0
+        ? ''
+        : `In ${formatCounted(cutOff.length, 'run')}, the cluster only recovers after the end that "settle" sets.`,
       cure?.sentence ?? '',
       ...ofRaces.sentences,
       stopgap === null ? '' : `To tolerate such short faults, ${toClause(stopgap.instruction)}.`,
-      untested === 0 ? '' : `${formatCounted(untested, 'variation')} could not be run with this change.`,
+      untested === 0 ? '' : `${formatCounted(untested, 'variation')} could not be run to the end.`,
       found.isSettled ? '' : 'The search ran out of its budget, so further changes may help.',
     ].filter((sentence) => sentence !== ''),
     secondChoice: (own.penalty.failed > 0 ? stopgap : null) ?? cure ?? ofRaces.secondChoice,
   };
+}
+
+/** The runs that only end badly because the scenario ends them early. */
+function* listCutOff({ trials }: Judge, runs: readonly JudgedRun[]): Steps<readonly JudgedRun[]> {
+  const cutOff: JudgedRun[] = [];
+  for (const run of runs.filter(({ trial }) => endsBadly(trial))) {
+    if (trials.shortcut !== null || trials.isExhausted) break;
+    const longer = yield* trials.test(run.trial.edits, { ...run.each, stage: openEnd });
+    if (longer !== null && !endsBadly(longer)) cutOff.push(run);
+  }
+  return cutOff;
 }
 
 /** The worst that is left beside lost races; empty if that is a quick failover. */
@@ -116,22 +130,28 @@ function* describeRaces(
   { races }: FoundFix,
   edits: Edits,
   runs: readonly JudgedRun[],
+  cutOff: readonly JudgedRun[],
 ): Steps<Remains> {
   const { trials, variations } = judge;
   const fixed = trials.apply(listChanges(edits));
   const none = { sentences: [], secondChoice: null };
   if (races === null || fixed?.partitionHandling.kind !== judge.bestStrategy) return none;
-  const serving = runs.filter(({ penalty }) => penalty.down === 0).map(({ each }) => each);
+  const serving = runs
+    .filter((run) => run.penalty.down === 0 && !cutOff.includes(run))
+    .map(({ each }) => each);
   let lost: readonly TrialCase[] = yield* listLostRaces(trials, edits, serving);
   const { fault } = variations.get(trials.own)!.variation;
   const lengths = lost.flatMap((each) => variations.get(each)!.variation.faultSeconds ?? []);
   let subject = lengths.length === 0 ? 'this fault' : describeFaultLengths(fault, lengths);
   let evidence = `${lost.length} of ${formatCounted(runs.length, 'run')}`;
   // The variations were aimed at the setup as written, and can miss the races of this one.
-  for (const cases of [races.reacting, races.long, races.frozen, races.isolated, races.written]) {
+  for (const cases of [addClients(races.reacting), addClients(races.long), races.frozen, races.isolated, races.written]) {
     if (lost.length > 0 || cases.length === 0) continue;
     lost = yield* listLostRaces(trials, edits, cases);
-    [subject, evidence] = [cases[0]!.fault, `seen in ${formatCounted(lost.length, 'further run')}`];
+    [subject, evidence] = [
+      cases[0]!.fault,
+      `${lost.length} of ${formatCounted(cases.length, 'further run')}`,
+    ];
   }
   if (lost.length === 0 && edits.length === 0) return none;
   const endings = new Set<string | undefined>();
@@ -149,9 +169,13 @@ function* describeRaces(
   });
   // Khepri has no partitioned state to be left in, so a few light runs confirm it.
   for (const each of lost.length === 0 ? [trials.own] : lost.slice(0, 2)) {
-    const trial = upgrade && (yield* trials.test([...edits, upgrade], { stage: thinTraffic, ...each }));
-    if (!trial || measureScorecard(trial.run.result).ends.length > 0)
-      return { ...none, sentences: [sentence] };
+    const trial =
+      upgrade &&
+      (yield* trials.test([...edits, upgrade], {
+        stage: stageRace,
+        ...each,
+      }));
+    if (!trial || endsBadly(trial)) return { ...none, sentences: [sentence] };
   }
   return {
     sentences: [sentence, `Upgrading to ${upgrade!.label} (Khepri) ends that.`],
@@ -161,6 +185,11 @@ function* describeRaces(
       instruction: formatInstruction([upgrade!]),
     },
   };
+}
+
+/** Clients decide which side autoheal keeps, so a statement about the user's own fault needs them. */
+function addClients(cases: readonly RaceCase[]): readonly RaceCase[] {
+ return cases.map((each) => ({ ...each, stage: stageRace }));
 }
 
 /** The check with the longest outage, if no variation comes close to it. Graver results have rows of their own. */
@@ -245,7 +274,7 @@ function* findStopgap(judge: Judge, { trial, penalty, each }: JudgedRun): Steps<
   )) {
     const edits = [...trial.edits, ...move];
     const after = yield* judge.measure(edits, each);
-    if (after?.penalty.failed === 0 && measureScorecard(after.trial.run.result).ends.length === 0)
+    if (after?.penalty.failed === 0 && !endsBadly(after.trial))
       return { kind: 'stopgap', edits, instruction: formatInstruction(move) };
   }
   return null;

@@ -7,7 +7,7 @@ import { measureScorecard, type Scorecard } from '../analysis/scorecard/scorecar
 import type { Scenario } from '../scenario/model.ts';
 import { isOriginator, isPublisher } from '../scenario/workload-roles.ts';
 import type { ObservedQueue } from '../../model/world/records/observation.ts';
-import { findAffected } from './affected.ts';
+import { chooseNode } from './affected.ts';
 import { describeUnconvertible } from './to-quorum.ts';
 import { tryIfValid } from './change.ts';
 import { type Edits, listChanges, mergeEdits } from './edit.ts';
@@ -143,14 +143,6 @@ export class SafetyGate {
     }));
     return (yield* this.trials.test(edits, each))?.run ?? null;
   }
-}
-
-/** The node of the first affected queue, where a failure hurts most. */
-export function chooseNode(scenario: Scenario, run: TriedRun): string {
-  const affected = findAffected(scenario, run);
-  return (
-    scenario.topology.queues.find(({ name }) => affected.has(name))?.declareOn ?? scenario.nodes[0]!.name
-  );
 }
 
 function countConfirming({ workloads }: Scenario): number {

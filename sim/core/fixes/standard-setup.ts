@@ -6,7 +6,7 @@ import { getVerb } from '../scenario/chaos/verbs.ts';
 import { listClusters } from '../scenario/clusters.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { formatTime } from '../scenario/units.ts';
-import { findAffected } from './affected.ts';
+import { findAffected, listAffectedCluster } from './affected.ts';
 import { createEdit, type Edit, type Edits, joinEffects } from './edit.ts';
 import { growCluster, pickQuorum, secureDelayQueues } from './recipes.ts';
 import { createSettingEdit, listEdits } from './setting-edits.ts';
@@ -63,7 +63,7 @@ export function listMissingParts(scenario: Scenario, run: TriedRun): MissingPart
       .filter(({ suspicion, direction, entersRange }) => !suspicion || entersRange || direction === 'lower')
       .map((edit) => ({ ...edit, instruction: edit.instruction.split(' (with ')[0]! }));
   const isOfPublisher = ({ target }: Edit): boolean => target.endsWith('.publish.watchdog');
-  const { length } = scenario.nodes;
+  const { length } = listAffectedCluster(scenario, run);
   const pods = edits.filter(({ target }) => target === 'nodes.replicas' && (length < 3 || length % 2 === 0));
   const nodes = [growCluster(scenario) ?? pods].flat();
   const hasMajority = length > 2 || nodes.length > 0;

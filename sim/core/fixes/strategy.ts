@@ -8,13 +8,14 @@ import { findMainFault, resizeFault } from '../experiments/fault-lengths.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { findPolicy } from '../scenario/queries/queue-policy.ts';
 import { formatTime } from '../scenario/units.ts';
+import { listAffectedCluster } from './affected.ts';
 import { listNamedQueues } from './declarations.ts';
 import { type Draft, setKeys } from './draft.ts';
 import { type Edits, listChanges } from './edit.ts';
 import { loadDraft } from './other-failures.ts';
 import { switchStrategy } from './recipes.ts';
 import { toWrittenForm } from './sites.ts';
-import { CASE_SEED, type Steps, type TrialCase, type Trials } from './trials.ts';
+import { CASE_SEED, type Steps, type Trial, type TrialCase, type Trials } from './trials.ts';
 
 type RaceLength = readonly [ticktimes: number, plusSeconds: number];
 
@@ -33,6 +34,8 @@ const RACES = {
   isolated: 3,
 } as const;
 
+const OPEN_END = { settle: undefined, limits: undefined };
+
 export interface RaceCase extends TrialCase {
   /** A noun phrase. */
   readonly fault: string;
@@ -46,7 +49,7 @@ export type Races = Readonly<
   Record<'written' | 'reacting' | 'long' | 'frozen' | 'isolated', readonly RaceCase[]>
 >;
 
-export function listRaces({ scenario }: Trials): Races {
+export function listRaces({ scenario, baseline }: Trials): Races {
   const main = findMainFault(scenario);
   const noun = main?.noun === 'freeze' ? 'freeze' : 'partition';
   let seed = CASE_SEED;
@@ -54,7 +57,7 @@ export function listRaces({ scenario }: Trials): Races {
     fault,
     changes,
     seed: seed++,
-    stage: (fixed) => dropClients(fixed) ?? thinTraffic(fixed),
+    stage: (fixed) => dropClients(fixed) ?? stageRace(fixed),
   });
   const toUs = ([ticktimes, plusSeconds]: RaceLength): number =>
     Math.round(ticktimes * scenario.netTicktimeUs) + plusSeconds * 1_000_000;
@@ -65,10 +68,10 @@ export function listRaces({ scenario }: Trials): Races {
       const resized = us === main.lastsUs ? { changes: [] } : resizeFault(scenario, main, us);
       return resized === null ? [] : create(fault, resized.changes);
     });
-  const [first] = scenario.nodes.map(({ name }) => name).toSorted();
+  const [first] = listAffectedCluster(scenario, baseline.run).toSorted();
   const replace = (fault: string, step: Draft, length: RaceLength): RaceCase => {
     const chaos = [{ at: '5s', ...step, for: formatTime(toUs(length)) }];
-    return { ...create(fault), stage: (fixed) => dropClients(fixed, { chaos, settle: undefined }) };
+    return { ...create(fault), stage: (fixed) => dropClients(fixed, { chaos }) };
   };
   return {
     frozen: [replace('a long freeze', { freeze: first! }, RACES.long[0]!)],
@@ -79,14 +82,32 @@ export function listRaces({ scenario }: Trials): Races {
     long: resize(`a long ${noun}`, RACES.long),
     written: Array.from({ length: RACES.asWritten }, () => ({
       ...create(`this ${noun}`),
-      stage: thinTraffic,
+      stage: stageRace,
     })),
   };
 }
 
+/** The run goes on until the cluster is quiet, so that a slow recovery does not pass for none. */
+export function openEnd(scenario: Scenario): Scenario {
+  const written = toWrittenForm(scenario);
+  const isCutOff = Object.keys(OPEN_END).some((key) => key in written);
+  return (isCutOff ? loadDraft(scenario, setKeys(written, OPEN_END)) : null) ?? scenario;
+}
+
+export function stageRace(scenario: Scenario): Scenario {
+ return thinTraffic(openEnd(scenario));
+}
+
 /** Null if a step needs a client. */
-function dropClients(scenario: Scenario, keys: Partial<Draft> = {}): Scenario | null {
-  return loadDraft(scenario, setKeys(toWrittenForm(scenario), { ...keys, workloads: undefined }));
+function dropClients(scenario: Scenario, keys: Draft = {}): Scenario | null {
+  return loadDraft(
+    scenario,
+    setKeys(toWrittenForm(scenario), { ...keys, ...OPEN_END, workloads: undefined }),
+  );
+}
+
+export function endsBadly({ run }: Trial): boolean {
+  return measureScorecard(run.result).ends.length > 0;
 }
 
 /** The cases in which the cluster does not recover. */
@@ -98,7 +119,7 @@ export function* listLostRaces<Case extends TrialCase>(
   const lost: Case[] = [];
   for (const each of cases) {
     const trial = yield* trials.test(edits, each);
-    if (trial !== null && measureScorecard(trial.run.result).ends.length > 0) lost.push(each);
+    if (trial !== null && endsBadly(trial)) lost.push(each);
   }
   return lost;
 }
@@ -113,10 +134,13 @@ export function* chooseStrategy(
   const { scenario } = trials;
   const { partitionHandling: handling } = scenario;
   const ready = trials.apply(listChanges(needed)) ?? scenario;
-  // Whoever lists the nodes to stay with has chosen which side pauses, unless that could be a majority.
-  if (handling.kind === 'pause_if_all_down' && 2 * handling.nodes.length >= ready.nodes.length)
-    return handling.kind;
-  if (ready.nodes.length < 3) return 'autoheal';
+  const { length: size } = listAffectedCluster(ready, trials.baseline.run);
+  // Whoever lists the nodes to stay with has chosen which side pauses, unless that could be a majority, or none does.
+  if (handling.kind === 'pause_if_all_down' && 2 * handling.nodes.length >= size) {
+    const lost = yield* listLostRaces(trials, needed, races.long);
+    if (lost.length === 0 || lost.length < races.long.length) return handling.kind;
+  }
+  if (size < 3) return 'autoheal';
   // Autoheal discards what only one side's mirrors had.
   if (hasMirrors(ready)) return 'pause_minority';
   // A frozen node never sees itself in a minority, so pause_minority has no answer to a freeze.
@@ -126,8 +150,15 @@ export function* chooseStrategy(
       ? ['autoheal', 'pause_minority']
       : ['pause_minority', 'autoheal'];
   if (trials.isExhausted) return present;
+  // A run that cannot be made, or does not end, must not speak for its strategy.
   function* count(strategy: string, cases: readonly RaceCase[]): Steps<number> {
-    return (yield* listLostRaces(trials, [...needed, ...switchStrategy(scenario, strategy)], cases)).length;
+    const edits = [...needed, ...switchStrategy(scenario, strategy)];
+    let lost = 0;
+    for (const each of cases) {
+      const trial = yield* trials.test(edits, each);
+      if (trial === null || endsBadly(trial)) lost += 1;
+    }
+    return lost;
   }
   function* isBetter(one: string, than: string, cases: readonly RaceCase[]): Steps<boolean> {
     const lost = yield* count(than, cases);

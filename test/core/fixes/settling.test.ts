@@ -100,3 +100,32 @@ test('a run that recovers sooner is not charged for the messages of the time tha
   expect(after!.work.total).toBeLessThan(before!.work.total / 2);
   expect(measurePenalty(after!, before!).outage).toBeLessThan(1);
 });
+
+test('autoheal gives way where it leaves long partitions unhealed, and the patch keeps the new strategy', () => {
+  const text = cluster(
+    `${CLASSIC}\ncluster_partition_handling: autoheal\nnet_ticktime: 20s`,
+    'partition: [n1], for: 90s',
+  );
+  const asker = new AdviceAsker();
+  const first = asker.ask(`name: settling\n${text}`);
+  expect(first.result.answer.do_this!.set).toContain('cluster_partition_handling=pause_minority');
+  expect(scoreSettling(`name: settling\n${text}`, asker, first).isUndone).toBe(false);
+});
+
+test('a node outside the cluster does not make a majority', () => {
+  const { set } = advise(`nodes: { n1: {}, n2: {}, spare: { clustered: false } }
+net_ticktime: 5s
+${CLASSIC}
+workloads:
+  - { name: desk, publish: { routing_key: q, via: [n1, n2], rate: 1/s, stop: 30s, confirms: true } }
+  - { name: depot, consume: { queue: q, via: [n1, n2] } }
+chaos: [{ at: 5s, partition: [n1], for: 20s }]`);
+  expect(set).toContain('cluster_partition_handling=autoheal');
+});
+
+test('a recovery that settle cuts off is not said to need a restart', () => {
+  const setup = `${QUORUM}\ncluster_partition_handling: autoheal\nsettle: 1s`;
+  const remains = advise(cluster(setup, 'freeze: n1, for: 90s')).remains!.join(' ');
+  expect(remains).toContain('"settle"');
+  expect(remains).not.toMatch(/Freezes of .* until a restart/);
+});

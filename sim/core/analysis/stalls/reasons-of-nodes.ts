@@ -265,8 +265,11 @@ export class ReasonsOfNodes {
       this.history.records.get(first?.aborted ?? 0)?.timeUs ?? 0,
     );
     // Autoheal can also ignore the report, so only restarts that did recur are a loop.
-    const restarts = rounds.filter((round) => round.timeUs > partition.timeUs && peers.some((peer) => round.losers.includes(peer)));
-    const isLoop = restarts.length > 1 && restarts.at(-1)!.timeUs - restarts.at(-2)!.timeUs >= LOOP_GAP_MIN_US;
+    const restarts = rounds.filter(
+      (round) => round.timeUs > partition.timeUs && peers.some((peer) => round.losers.includes(peer)),
+    );
+    const isLoop =
+      restarts.length > 1 && restarts.at(-1)!.timeUs - restarts.at(-2)!.timeUs >= LOOP_GAP_MIN_US;
     return {
       sentence: (isLoop ? texts.restartedForEver : texts.stillListed)(node, peers),
       reason: createReason(this.history, reasonTexts.healsForEver(node), { ...partition, timeUs }, [
