@@ -145,7 +145,13 @@ function* describeRaces(
   let subject = lengths.length === 0 ? 'this fault' : describeFaultLengths(fault, lengths);
   let evidence = `${lost.length} of ${formatCounted(runs.length, 'run')}`;
   // The variations were aimed at the setup as written, and can miss the races of this one.
-  for (const cases of [addClients(races.reacting), addClients(races.long), races.frozen, races.isolated, races.written]) {
+  for (const cases of [
+    addClients(races.reacting),
+    addClients(races.long),
+    races.frozen,
+    races.isolated,
+    races.written,
+  ]) {
     if (lost.length > 0 || cases.length === 0) continue;
     lost = yield* listLostRaces(trials, edits, cases);
     [subject, evidence] = [
@@ -189,7 +195,7 @@ function* describeRaces(
 
 /** Clients decide which side autoheal keeps, so a statement about the user's own fault needs them. */
 function addClients(cases: readonly RaceCase[]): readonly RaceCase[] {
- return cases.map((each) => ({ ...each, stage: stageRace }));
+  return cases.map((each) => ({ ...each, stage: stageRace }));
 }
 
 /** The check with the longest outage, if no variation comes close to it. Graver results have rows of their own. */

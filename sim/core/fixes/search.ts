@@ -116,7 +116,7 @@ class FixSearch {
     const plans: Plan[] = [[]];
     for (;;) {
       const plan = plans.at(-1)!;
-      const next = yield* this.improve(plan);
+      const next = (yield* this.improve(plan)) ?? (yield* this.retract(plan));
       if (next !== null) plans.push(next);
       else if (!(yield* this.isSafe(plan))) {
         while (!(yield* this.isSafe(plans.at(-1)!))) plans.pop();
@@ -148,6 +148,22 @@ class FixSearch {
         if (next !== null) return next;
       }
     return null;
+  }
+
+  /** A case that joined later can show that a move does more damage than good. Null if every move stays. */
+  private *retract(plan: Plan): Steps<Plan | null> {
+    const setback = yield* this.findSetback([], plan);
+    if (setback === null) return null;
+    const cases = [...new Set([setback.each, ...this.judge.cases])];
+    const shrink = (moves: Plan) =>
+      this.shrink(
+        moves,
+        moves.filter((move) => !this.moves.isMistake(move)),
+        cases,
+      );
+    const smaller = yield* shrink(plan);
+    // Other moves may only have made up for the one that went.
+    return smaller.length < plan.length ? yield* shrink(smaller) : null;
   }
 
   /** Screens the offers on one run, and adopts the plainest of the best. A cure without a catch ends the screening. */

@@ -95,7 +95,7 @@ export function openEnd(scenario: Scenario): Scenario {
 }
 
 export function stageRace(scenario: Scenario): Scenario {
- return thinTraffic(openEnd(scenario));
+  return thinTraffic(openEnd(scenario));
 }
 
 /** Null if a step needs a client. */

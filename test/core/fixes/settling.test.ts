@@ -1,5 +1,6 @@
 // Advice is finished after one patch, does not depend on the seed, and treats like queues alike.
 import { expect, test } from 'vitest';
+import { drawTextbookCase } from '../../../bench/textbook/draw.ts';
 import { AdviceAsker, scoreSettling } from '../../../bench/textbook/score-settling.ts';
 import { parse, simulate } from '../../../sim/app/api/index.ts';
 import { measureGain, measurePenalty } from '../../../sim/core/fixes/penalty.ts';
@@ -128,4 +129,9 @@ test('a recovery that settle cuts off is not said to need a restart', () => {
   const remains = advise(cluster(setup, 'freeze: n1, for: 90s')).remains!.join(' ');
   expect(remains).toContain('"settle"');
   expect(remains).not.toMatch(/Freezes of .* until a restart/);
+});
+
+test('a change is withdrawn if a later variation shows that it loses messages', () => {
+  // After its first patch, a confirm timeout shortens the outage, but keeps the publisher from reconnecting.
+  expect(scoreSettling(drawTextbookCase(95_961, 86).text).further).toEqual([]);
 });
