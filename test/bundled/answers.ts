@@ -7,7 +7,8 @@ import { type BundledFile, bundledPaths, isIncident } from './bundled-file.ts';
 
 const paths = bundledPaths.filter((path) => !isIncident(path));
 const blamePaths = share(paths, 10);
-const advicePaths = share(paths, 50);
+/** A trial of the first comes close to the search's limit of events. */
+const advicePaths = ['scenarios/broker/poison-message.yaml', ...share(paths, 50)];
 
 export function testBlame(file: BundledFile): void {
   if (!blamePaths.includes(file.path)) return;

@@ -41,6 +41,7 @@ export const spansOf = perRecording((recording): readonly UncertainSpan[] => [
   ...consumerSpans(recording),
   ...linkSpans(recording),
   ...requestSpans(recording),
+  ...listRefusedSubscriptions(recording),
   ...pairedSpans(
     recording,
     'blocked',
@@ -344,6 +345,26 @@ function requestSpans(recording: RunRecording): readonly UncertainSpan[] {
     }));
   });
   return [...answered, ...gaps];
+}
+
+/** A consumer whose attempts to subscribe again are refused waits, even if its queue has no messages. */
+function listRefusedSubscriptions(recording: RunRecording): readonly UncertainSpan[] {
+  const refusals = recording.events('channel_closed');
+  return pairedSpans(
+    recording,
+    'request',
+    'workload',
+    ['connection_lost', 'channel_closed'],
+    ['consumer_started'],
+  )
+    .filter(
+      ({ names: [client], from, until }) =>
+        recording.clients.get(client!)?.kind === 'consume' &&
+        refusals.some(
+          ({ fields, timeUs }) => fields['workload'] === client && timeUs > from.max && timeUs < until.min,
+        ),
+    )
+    .map((span) => ({ ...span, certainUs: 0 }));
 }
 
 /** Periods from a record of one kind to the next record of another kind about the same client, node or queue. */

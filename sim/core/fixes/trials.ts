@@ -5,6 +5,7 @@
 import { missesFault } from '../analysis/result/skipped-steps.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import type { DescribedCause } from '../analysis/explain/cause-list.ts';
+import { LIMIT_SHARE } from '../engine/run/experiment.ts';
 import { hashText } from '../../model/kernel/digest.ts';
 import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../scenario/model.ts';
@@ -98,6 +99,8 @@ export class Trials {
   private readonly scenarios = new Map<string, Scenario | null>();
   private readonly trials = new Map<TrialCase, Map<string, Trial | null>>();
   private readonly runs = new Map<string, TriedRun | null>();
+  /** The runs that stopped waiting for quiet because the search's own limit was near. */
+  private readonly hurried = new Set<TriedRun | null>();
   private readonly budget: number;
   private readonly overhead: number;
   private spent = 0;
@@ -174,26 +177,35 @@ export class Trials {
     const scenario = varied && each.stage ? each.stage(varied) : varied;
     const isAffordable = each.stage ? this.spent < this.budget + BUDGET.overdraft : this.countRunsLeft() > 0;
     this.hasSkippedRuns ||= !isAffordable;
-    const run = scenario && isAffordable ? yield* this.run({ ...scenario, seed: each.seed }) : null;
+    const ofOwn = each.stage ? undefined : this.trials.get(this.own)!.get(key)?.run;
+    const run = scenario && isAffordable ? yield* this.run({ ...scenario, seed: each.seed }, ofOwn) : null;
     const isDecided =
       run && run.result.verdict !== 'unknown' && !missesFault(run.result, this.baseline.run.result);
-    known.set(key, isDecided ? { edits, variation, scenario: scenario!, run } : null);
+    // Users repeat a trial without the search's limit, and have to get the same figures.
+    const isRepeatable = each.stage !== undefined || !this.hurried.has(run);
+    known.set(key, isDecided && isRepeatable ? { edits, variation, scenario: scenario!, run } : null);
     return known.get(key)!;
   }
 
-  /** Equal scenarios are run once. */
-  *run(scenario: Scenario): Steps<TriedRun | null> {
+  /** Equal scenarios are run once. `similar` is a run of the same setup, which says how large this one may get. */
+  *run(scenario: Scenario, similar = this.baseline.run): Steps<TriedRun | null> {
     const key = fingerprint(scenario);
     if (!this.runs.has(key)) {
       // An edit can start an endless loop of redeliveries, which must not use up the budget.
       const room = Math.max(
-        BUDGET.growthMax * (this.baseline.run.events + this.overhead),
+        BUDGET.growthMax * (Math.max(similar.events, this.baseline.run.events) + this.overhead),
         BUDGET.perMessageMax * countPlannedMessages(scenario),
       );
       const events = Math.ceil(Math.min(scenario.limits.events, room, this.budget / 2));
       const run = yield { ...scenario, limits: { ...scenario.limits, events } };
       this.spent += (run?.events ?? 0) + this.overhead;
       this.runs.set(key, run && { result: run.result, causes: run.causes, events: run.events });
+      if (
+        run?.result.unsettled?.ended_by === 'cap' &&
+        events < scenario.limits.events &&
+        run.events >= LIMIT_SHARE * events
+      )
+        this.hurried.add(this.runs.get(key)!);
     }
     return this.runs.get(key)!;
   }

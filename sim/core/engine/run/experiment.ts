@@ -45,7 +45,7 @@ import type { CreateCluster, World } from './world.ts';
 /** Time within which the cluster must form before the scenario begins. */
 const FORMING_LIMIT_US = 600_000_000;
 /** The share of each limit after which a run no longer waits for quiet. */
-const LIMIT_SHARE = 0.75;
+export const LIMIT_SHARE = 0.75;
 /** Number of events between two checks of the limits and of Ctrl-C. An event of a large cluster can take 20 µs. */
 const SLICE_EVENTS = 20_000;
 
