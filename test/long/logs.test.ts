@@ -25,7 +25,12 @@ const ambiguous: Readonly<Record<string, string>> = {
 
 const clear = files.filter((file) => !(path.basename(file, '.yaml') in ambiguous));
 
-test.each(share(clear, 8))('the faults of %s are found in the logs of its nodes', (file) => {
-  const [scenario] = load(path.join(folder, file));
-  expect(readBack(scenario!)).toMatchObject({ missed: [], invented: [] });
-});
+const CRASH_LOOP = path.join('hazards', 'HAZ-83-restart-needs-twice-the-wal.yaml');
+
+test.each([...new Set([CRASH_LOOP, ...share(clear, 8)])])(
+  'the faults of %s are found in the logs of its nodes',
+  (file) => {
+    const [scenario] = load(path.join(folder, file));
+    expect(readBack(scenario!)).toMatchObject({ missed: [], invented: [] });
+  },
+);

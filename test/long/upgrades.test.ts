@@ -17,6 +17,9 @@ config:
   amqp1_0.default_user: guest
 `;
 
+/** A consumer that resubscribes at `next` skips what was published meanwhile, however the cluster is upgraded. */
+const setups = { ...kinds, stream: kinds.stream.replace('prefetch: 10', 'prefetch: 10, track_offset: true') };
+
 const versions = ['3.10', '3.11', '3.12', '3.13', '4.0', '4.1', '4.2', '4.3'].filter((name) =>
   knownVersions.includes(name),
 );
@@ -28,16 +31,14 @@ describe.each(share(steps, 6))('an upgrade from %s to %s', (from, to) => {
   test.each(names.filter((kind) => kind !== 'mirrored' || isOld))(
     'the recommended upgrade works for %s queues',
     (kind) => {
-      const { trial } = upgraded(kinds[kind] + (isOld ? settings : ''), from, to);
+      const { trial } = upgraded(setups[kind] + (isOld ? settings : ''), from, to);
       expect(trial).toMatchObject({ works: true, refused: {} });
     },
   );
   test.each(['new nodes in, old ones out', 'a second cluster with shovels'])(
     'the recommended upgrade works without loss for a stream, with %s',
     (name) => {
-      // A consumer that resubscribes at `next` skips what was published meanwhile, however the cluster is upgraded.
-      const resuming = kinds.stream.replace('prefetch: 10', 'prefetch: 10, track_offset: true');
-      const { trials } = upgraded(resuming, from, to, name);
+      const { trials } = upgraded(setups.stream, from, to, name);
       expect(trials[0]).toMatchObject({ name, works: true, lost: 0 });
     },
   );

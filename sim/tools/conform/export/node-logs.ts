@@ -228,8 +228,8 @@ export class NodeLogs {
   private outageBegan(node: string, outage: OutageKind): void {
     const state = this.nodes.get(node);
     if (state === undefined || outage === 'frozen') return;
-    // A start that ends early has written its first lines.
-    if (state.start !== null && this.nowUs >= state.start.atUs + firstLineUs) this.writeStart(node, state);
+    // A start that ends early has written its first lines, or a crash loop would not show.
+    this.writeStart(node, state);
     if (outage === 'stopped' || outage === 'app_stopped') this.askedToStop(node);
     state.outage = outage;
   }

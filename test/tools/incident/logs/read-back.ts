@@ -183,7 +183,11 @@ class Truth {
       if (frozen !== undefined) return [{ what: `freeze ${frozen}`, atS }];
       return /^(?:kill|power|stop|frozen|freeze)/.test(what) ? [] : [{ what: `? ${what}`, atS }];
     });
-    return [...this.found, ...ofLinks].toSorted((a, b) => a.atS - b.atS);
+    // Without a peer, only the next start shows that a node has died.
+    const isUnseen = this.nodes === 1 && this.found.at(-1)?.what.startsWith('kill ') === true;
+    return [...(isUnseen ? this.found.slice(0, -1) : this.found), ...ofLinks].toSorted(
+      (a, b) => a.atS - b.atS,
+    );
   }
 }
 
