@@ -17,6 +17,7 @@ import { getVerb } from '../scenario/chaos/verbs.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { tabulateFix } from './advice-tables.ts';
 import { formatChanges } from './alternatives.ts';
+import { listAffectedCluster } from './affected.ts';
 import { listCandidates } from './candidates.ts';
 import { checkFix, type FixCheck, isMitigation } from './checks.ts';
 import { type Edits, formatInstruction, formatName, isCorrection, listChanges, listLines } from './edit.ts';
@@ -108,7 +109,12 @@ export class Advisor {
     const isRepair = makeshift === 'repair';
     const safety = isRepair ? null : yield* this.gate.examine(edits);
     const checks = isRepair || this.runner.whole ? [] : yield* checkFix(trials, trial);
-    const between = earlier.filter((moves) => moves.length > 0 && moves.every((move) => plan.includes(move)));
+    const between = earlier
+      .filter((moves) => moves.length > 0 && moves.every((move) => plan.includes(move)))
+      // A withdrawn move leads back to an earlier plan.
+      .filter(({ length }, nth, all) =>
+        [...all.slice(nth + 1), plan].every((later) => length < later.length),
+      );
     const tables = yield* tabulateFix(judge, {
       steps: [[], ...between.map((moves) => completer.complete(moves)), edits],
       checks,
@@ -212,7 +218,7 @@ export class Advisor {
     )
       return { kind, sentence: 'No change is needed: only poison messages were set aside.' };
     if (this.found.completer.threat === 'any') return null;
-    const { length } = scenario.nodes;
+    const { length } = listAffectedCluster(scenario, run);
     // A failover takes no longer than it takes to detect the fault.
     const isSilent = scenario.chaos.some(
       ({ action }) => getVerb(action).silencesNodes || action.verb === 'power_off',

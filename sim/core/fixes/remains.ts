@@ -24,7 +24,7 @@ import type { FoundFix } from './search.ts';
 import { endsBadly, listLostRaces, openEnd, type RaceCase, stageRace } from './strategy.ts';
 import { failsOnlyUnconvertible } from './to-quorum.ts';
 import { listFailingQueues } from './affected.ts';
-import type { Steps, Trial, TrialCase } from './trials.ts';
+import type { Steps, Trial, TrialCase, Trials } from './trials.ts';
 import { listUpgrades } from './upgrade-edits.ts';
 
 export interface SecondChoice {
@@ -54,7 +54,7 @@ export function* findRemains(
   const runs = yield* judge.rank(edits, judge.variations.keys());
   const cutOff = found.races === null ? [] : yield* listCutOff(judge, runs);
   const ofRaces = yield* describeRaces(judge, found, edits, runs, cutOff);
-  const rest = describeRest(runs);
+  const rest = describeRest(runs, cutOff);
   const own = runs.find(({ each }) => each === judge.trials.own)!;
   // Another version may happen to fail over sooner, or to miss a rare race. Neither is a reason to upgrade.
   const mayUpgrade =
@@ -64,7 +64,7 @@ export function* findRemains(
   const cure = isCurable
     ? yield* findCure(judge, found, own, { mayRepair, mayGrow: true, mayUpgrade })
     : null;
-  const isSplit = ({ trial }: JudgedRun): boolean => endsBadly(trial);
+  const isSplit = (run: JudgedRun): boolean => endsBadly(run.trial) && !cutOff.includes(run);
   const victim = own.penalty.failed > 0 || isSplit(own) ? own : runs.find(isSplit);
   const stopgap = victim === undefined ? null : yield* findStopgap(judge, victim);
   const untested = judge.variations.size + judge.undecided - runs.length;
@@ -76,7 +76,7 @@ export function* findRemains(
         : '',
       cutOff.length === 0
         ? ''
-        : `In ${formatCounted(cutOff.length, 'run')}, the cluster only recovers after the end that "settle" sets.`,
+        : `In ${formatCounted(cutOff.length, 'run')}, the cluster would have recovered, but "${judge.trials.scenario.settlesUntilQuiet ? 'limits' : 'settle'}" ended the run first.`,
       cure?.sentence ?? '',
       ...ofRaces.sentences,
       stopgap === null ? '' : `To tolerate such short faults, ${toClause(stopgap.instruction)}.`,
@@ -99,7 +99,7 @@ function* listCutOff({ trials }: Judge, runs: readonly JudgedRun[]): Steps<reado
 }
 
 /** The worst that is left beside lost races; empty if that is a quick failover. */
-export function describeRest(runs: readonly JudgedRun[]): string {
+export function describeRest(runs: readonly JudgedRun[], cutOff: readonly JudgedRun[] = []): string {
   const merge = (some: readonly JudgedRun[]) =>
     mergeScorecards(some.map(({ trial }) => measureScorecard(trial.run.result)));
   const count = ({ length }: readonly JudgedRun[]): string =>
@@ -115,7 +115,7 @@ export function describeRest(runs: readonly JudgedRun[]): string {
     const place = queues.length === 0 ? '' : `, in ${formatShortList(queues.map(quote), 2)}`;
     return `Not every message gets through: up to ${list((columns.length > 0 ? columns : ['refused' as const]).map((key) => formatColumn([worst], key)))}${place}${count(failing)}.`;
   }
-  const broken = runs.filter(({ penalty }) => penalty.down + penalty.split > 0);
+  const broken = runs.filter((run) => run.penalty.down + run.penalty.split > 0 && !cutOff.includes(run));
   if (broken.length > 0)
     return `The cluster does not recover by itself: ${merge(broken).ends[0]!.replace('_', ' ')}${count(broken)}.`;
   const { outage, refused } = merge(runs);
@@ -154,10 +154,8 @@ function* describeRaces(
   ]) {
     if (lost.length > 0 || cases.length === 0) continue;
     lost = yield* listLostRaces(trials, edits, cases);
-    [subject, evidence] = [
-      cases[0]!.fault,
-      `${lost.length} of ${formatCounted(cases.length, 'further run')}`,
-    ];
+    const made = yield* countMade(trials, edits, cases);
+    [subject, evidence] = [cases[0]!.fault, `${lost.length} of ${formatCounted(made, 'further run')}`];
   }
   if (lost.length === 0 && edits.length === 0) return none;
   const endings = new Set<string | undefined>();
@@ -191,6 +189,12 @@ function* describeRaces(
       instruction: formatInstruction([upgrade!]),
     },
   };
+}
+
+function* countMade(trials: Trials, edits: Edits, cases: readonly TrialCase[]): Steps<number> {
+  let made = 0;
+  for (const each of cases) if ((yield* trials.test(edits, each)) !== null) made += 1;
+  return made;
 }
 
 /** Clients decide which side autoheal keeps, so a statement about the user's own fault needs them. */

@@ -162,8 +162,10 @@ class FixSearch {
         cases,
       );
     const smaller = yield* shrink(plan);
+    if (smaller.length === plan.length) return null;
     // Other moves may only have made up for the one that went.
-    return smaller.length < plan.length ? yield* shrink(smaller) : null;
+    const smallest = yield* shrink(smaller);
+    return this.isCareful && !(yield* this.isSafe(smallest)) ? null : smallest;
   }
 
   /** Screens the offers on one run, and adopts the plainest of the best. A cure without a catch ends the screening. */
