@@ -231,7 +231,7 @@ export class Advisor {
     if (secondChoice === null && run.result.failures.length === 0 && !cards.some(isSerious))
       return {
         kind,
-        sentence: `No change is needed: clients only wait for ${length > 1 ? 'the failover' : 'the node to return'}${cards.some(({ duplicates }) => duplicates > 0) ? '. Consumers have to tolerate duplicates' : ''}.`,
+        sentence: `No change is needed for this fault: clients only wait for ${length > 1 ? 'the failover' : 'the node to return'}${cards.some(({ duplicates }) => duplicates > 0) ? '. Consumers have to tolerate duplicates' : ''}.`,
       };
     const { onChain, written } = listCandidates(scenario, run);
     const [unusual] = [...onChain, ...written].flat().filter(({ entersRange }) => entersRange);

@@ -10,12 +10,18 @@ const RESTATING_NOTES: ReadonlySet<string> = new Set([
   'calls_time_out',
 ]);
 
+/** Notes that predict from the file that a setting will strike. Something else can strike first. */
+const PREDICTED_SETTINGS: Readonly<Record<string, string>> = { work_exceeds_timeout: 'consumer_timeout' };
+
 /** Ends a chain with the note that explains the run. Without a fault, the note stands for the last link. */
 export function appendNote(chain: Chain, { kind, sentence }: NoteSummary): Chain {
   const { links } = chain;
   const hasFault = links.some(({ fault }) => fault !== undefined);
   const isRecorded = chain.complete && links.some(({ kind }) => !kind.startsWith('found_'));
   if ((hasFault || isRecorded) && RESTATING_NOTES.has(kind)) return chain;
+  const predicted = PREDICTED_SETTINGS[kind];
+  const cited = links.flatMap(({ settings }) => settings.map(({ key }) => key));
+  if (predicted !== undefined && isRecorded && !cited.includes(predicted)) return chain;
   const last = findImpactLink(links);
   const isTraced = last?.kind === 'copy_ended' && last.because.length > 0;
   if (isTraced) return chain;

@@ -228,7 +228,7 @@ const reasons = {
     cited(
       wasFrozen ? 'HAZ-64' : 'HAZ-61',
       'PAR-4',
-      `The nodes reconnected before ${strategy} could pause a side, so they kept running with separate state`,
+      `The nodes reconnected before ${strategy} reacted to the split, so they kept running with separate state`,
     ),
   foundedCluster: (node: string) =>
     cited(

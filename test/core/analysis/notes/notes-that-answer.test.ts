@@ -357,3 +357,19 @@ settle: 40s
 `);
   expect(notes.map(({ kind }) => kind)).not.toContain('waits_for_slow_work');
 });
+
+test.each([true, false])(
+  'a long task blames the consumer timeout unless heartbeats strike first: %s',
+  (blocks) => {
+    const { answer } = simulateResult(`nodes: [rabbit1]
+queues: [{ name: renders, backlog: 1 }]
+workloads:
+  - { name: studio, count: 3, consume: { queue: renders, prefetch: 1, processing_time: 45m, blocks_heartbeats: ${blocks} } }
+settle: 3h
+`);
+    expect([/consumer.timeout/.test(answer.why), /missed heartbeats/.test(answer.why)]).toEqual([
+      !blocks,
+      blocks,
+    ]);
+  },
+);
