@@ -19,7 +19,7 @@ export class HeartbeatMonitor {
   /** Calls `expired` once when the peer has been silent for too long. With an interval of 0 it is never called. */
   constructor(
     private readonly vm: Vm,
-    private readonly end: TcpEnd,
+    private readonly end: Pick<TcpEnd, 'lastHeardUs'>,
     private readonly intervalUs: number,
     private readonly expired: () => void,
   ) {

@@ -179,7 +179,7 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
 
   /** Closes the connection when two checks, `intervalUs` apart, have found nothing new from the client. */
   watchClient(intervalUs: number, rule: Rule, settings: CitedSettings): void {
-    this.heartbeat = new HeartbeatMonitor(this.vm, this.clientSocket, intervalUs, () =>
+    this.heartbeat = new HeartbeatMonitor(this.vm, this, intervalUs, () =>
       this.whenIdle(() => {
         const { why, simulation } = this.vm;
         const fields = { node: this.node.nodeId, rule, because: why.silent(this) };
@@ -189,6 +189,11 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
         this.stop(cite(simulation.journal, givenUp, 'host', this.clientHost, settings));
       }),
     );
+  }
+
+  /** When the client last sent anything. This counts heartbeats that the network only implies. */
+  lastHeardUs(): number {
+    return this.clientSocket.lastHeardUs();
   }
 
   /** Tells the client that it was silent for too long. */

@@ -55,6 +55,7 @@ export class MqttConnection extends NativeConnection<
   private readonly deliveries = new MqttDeliveries(this);
   private readonly metadataWait: Wait = this.createWait();
   private owesWill = false;
+  private lastPacketUs = 0;
 
   protected readonly queueEvents: QueueEvents = {
     nextDeliveryTag: 0,
@@ -272,6 +273,16 @@ export class MqttConnection extends NativeConnection<
   }
 
   protected announceClose(): void {}
+
+  override read(payload: object): void {
+    this.lastPacketUs = this.vm.simulation.nowUs;
+    super.read(payload);
+  }
+
+  /** An idle client sends nothing but PINGREQ, so its silence begins up to a keep-alive before a fault. */
+  override lastHeardUs(): number {
+    return this.lastPacketUs;
+  }
 
   protected override announceTimeout(): void {
     this.sendDisconnect('keep_alive_timeout');
