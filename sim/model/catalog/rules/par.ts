@@ -58,7 +58,7 @@ PAR-19 The autoheal leader first queries every member
   The autoheal leader asks every member which nodes it can see, and refuses to proceed if any member does not respond or is disconnected from another. It uses the replies to work out the partitions.
   rabbit_autoheal:check_other_nodes/1, rabbit_autoheal:all_partitions/2
 PAR-20 Which side wins an autoheal
-  The side with the most client connections wins. Ties go to the side with more nodes, and then to the greater node list in Erlang term order. The first node of the winning side coordinates the recovery, and all other sides restart.
+  The side with the most AMQP connections wins. MQTT and STOMP connections do not count, and those of AMQP 1.0 only count from 4.0 on. Ties go to the side with more nodes, and then to the greater node list in Erlang term order. The first node of the winning side coordinates the recovery, and all other sides restart.
   rabbit_autoheal:make_decision/1, rabbit_autoheal:partition_value/1
 PAR-21 Autoheal counts connections, not messages
   A smaller side that the clients have moved to wins over a larger one, regardless of how many messages each holds.

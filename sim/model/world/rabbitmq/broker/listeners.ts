@@ -105,7 +105,7 @@ export class NodeListeners implements ConnectionTracking {
     done();
   }
 
-  /** The number of connections that have finished the handshake. Autoheal compares this number first (PAR-20). */
+  /** The number that autoheal compares first (PAR-20). */
   countConnections(): number {
     return [...this.connections].filter(({ isRegistered }) => isRegistered).length;
   }

@@ -33,7 +33,7 @@ export interface Protocol {
 export interface ProtocolConnection extends Pick<ErlangProcess, 'alive' | 'shutdown'> {
   readonly vhost: string;
   readonly user: string | undefined;
-  /** The client has finished its handshake. Autoheal counts these connections (PAR-20). */
+  /** The broker itself serves this AMQP client, whose handshake is over. Autoheal counts only these (PAR-20). */
   readonly isRegistered: boolean;
   /** The client has been admitted to its virtual host. From then on the connection counts for limits. */
   readonly isAdmitted: boolean;

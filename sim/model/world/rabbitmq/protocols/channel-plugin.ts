@@ -41,6 +41,10 @@ export abstract class ChannelPlugin<Received extends Packet, Sent extends Packet
   /** Translates a method of the connection or its channel for the client. */
   protected abstract translate(method: ChannelMethodFromServer | ConnectionMethodFromServer): void;
 
+  override get isRegistered(): boolean {
+    return false;
+  }
+
   override read(payload: object): void {
     if (this.alive) this.handleFrame(payload as Received);
   }

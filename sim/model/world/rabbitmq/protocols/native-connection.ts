@@ -57,6 +57,7 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
   vhost = DEFAULT_VHOST;
   user: string | undefined;
   isAdmitted = false;
+  abstract readonly isRegistered: boolean;
   readonly channelCount = 0;
   /** The permissions of the client's user, also for routing keys of topic exchanges. Null: everything is allowed. */
   access: Access | null = null;
@@ -92,10 +93,6 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
   protected abstract mustThrottle(): boolean;
   /** Tells the client that an operator, or the node's shutdown, closes its connection. */
   protected abstract announceClose(explanation: string): void;
-
-  get isRegistered(): boolean {
-    return this.isAdmitted;
-  }
 
   override get clientSocket(): TcpEnd {
     return this.socket.end;

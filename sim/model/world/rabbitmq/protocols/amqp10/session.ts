@@ -90,6 +90,10 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
     this.write({ type: 'OPEN' });
   }
 
+  get isRegistered(): boolean {
+    return this.isAdmitted;
+  }
+
   private *attach(asked: Amqp10Attach): Task {
     invariant(this.incoming === null && this.outgoing === null, 'a client has one link at a time');
     this.vm.markRule(A1_1);

@@ -54,6 +54,7 @@ export class MqttConnection extends NativeConnection<
   private publishes: MqttPublishes | undefined;
   private readonly deliveries = new MqttDeliveries(this);
   private readonly metadataWait: Wait = this.createWait();
+  readonly isRegistered = false;
   private owesWill = false;
   private lastPacketUs = 0;
 
