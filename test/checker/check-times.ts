@@ -16,7 +16,7 @@ const KEYWORDS: readonly (readonly [RegExp, ...TimeKind[]])[] = [
   [/\blate\b|stayed|end-to-end latency/, 'age'],
   [/latency/, 'age', 'setting'],
   [/\bled\b|leader|took over|failed over|^ later/, 'failover', 'outage', 'fault'],
-  [/confirm/, 'confirm'],
+  [/confirm|puback|receipt|had messages re(?:fus|ject)ed/, 'confirm'],
   [/(?:stalled |^)publishers? (?:§.|[& ])+(?:for (?:up to )?)?$/, 'confirm', 'publish', 'blocked'],
   [/(?:stalled |^)consumers? (?:§.|[& ])+(?:for (?:up to )?)?$/, 'delivery'],
   [/blocked|read no message/, 'blocked', 'confirm', 'publish'],

@@ -83,11 +83,8 @@ export function wasInFlightAtEnd(message: TrackedMessage, { endUs }: RunRecordin
 }
 
 /** The fate of a copy that some replica still has. A replica that the leader does not follow is of no use. */
-export function fateOfHeld(
-  { queue, holders }: TrackedCopy,
-  recording: RunRecording,
-  wasDeleted: boolean,
-): CheckedCopyFate {
+export function fateOfHeld(copy: TrackedCopy, recording: RunRecording, wasDeleted: boolean): CheckedCopyFate {
+  const { queue, holders } = copy;
   const { queues, views } = recording.run.result;
   const state = queues[queue];
   if (state === undefined) return wasDeleted ? 'gone' : 'unreachable';
@@ -101,13 +98,28 @@ export function fateOfHeld(
   if (leaders.length === 0)
     return state.state === 'syncing' && !recording.scenario.drain ? 'waiting' : 'unreachable';
   const isEmpty = others.length === 0 && measureDepth(state) === 0;
-  return !isEmpty && holders.some((node) => leaders.includes(node)) ? 'waiting' : 'gone';
+  const isLed = (node: string): boolean => leaders.includes(node) && !wasSuperseded(copy, node, recording);
+  return !isEmpty && holders.some(isLed) ? 'waiting' : 'gone';
+}
+
+/** A node can promote an empty mirror beside its former leader, whose process keeps messages that no client finds. */
+function wasSuperseded({ queue, storedUs }: TrackedCopy, node: string, recording: RunRecording): boolean {
+  const promotion = recording
+    .events('queue_promoted')
+    .findLast(({ fields }) => fields['queue'] === queue && fields['node'] === node);
+  return (
+    promotion?.fields['messages'] === 0 &&
+    promotion.timeUs > storedUs! &&
+    recording.run.result.queues[queue]?.type === 'classic'
+  );
 }
 
 /** A node that was removed from the cluster may still report itself as a member, which the leader does not believe. */
 function omitForgotten(queue: QueueAtEnd, recording: RunRecording): QueueAtEnd {
   const known = queue.type === 'classic' ? undefined : recording.run.result.members[queue.leader ?? ''];
   if (queue.type === 'classic' || known === undefined || isServing(queue)) return queue;
+  // A leader that served would have given its messages to the final drain.
+  if (recording.scenario.drain && queue.messages_ready > 0) return queue;
   return { ...queue, members: queue.members.filter((node) => known.includes(node)) };
 }
 

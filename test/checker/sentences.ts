@@ -62,7 +62,10 @@ export const namesOf = perRecording((recording): KnownNames => {
     ...clients,
     ...others.map(({ name }) => name),
     ...recording.events('dead_letter_unrouted').map(({ fields }) => String(fields['key'])),
-    ...scenario.workloads.flatMap((each) => (each.kind === 'publish' ? each.exchange : [])),
+    // The routing key of a topic is not written anywhere.
+    ...scenario.workloads.flatMap((each) =>
+      each.kind === 'publish' ? [each.exchange, ...each.routingKeys] : [],
+    ),
     ...recording.messages.map(({ client }) => client),
     ...field('link', 'machine', 'exchange', 'workload'),
   ];
