@@ -81,8 +81,8 @@ function describeAssumedRecovery(
         ? `With ${framework.title}, a real one can stay detached if it reconnects while its queue is down`
         : undefined;
     }
-    const isLeftToLibrary = explainer.isWritten(name, 'client') && !explainer.isWritten(name, 'reconnect');
-    return needsRecoveryCode(consumer) && isLeftToLibrary && retries.length > 0
+    if (!needsRecoveryCode(consumer) || retries.length === 0) return undefined;
+    return explainer.isWritten(name, 'client') && !explainer.isWritten(name, 'reconnect')
       ? `That takes your own code, because the ${library ?? 'amqplib'} client does not recover by itself`
       : undefined;
   };

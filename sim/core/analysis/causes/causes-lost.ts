@@ -326,10 +326,12 @@ function findSuccessor(known: KnownCase, replica: ReplicaEnded | null): Leadersh
   if (replica === null || queue === null) return null;
   const erasure = history.behind(decision.because, 'content_erased');
   if (erasure === null) {
-    // A replica that a policy or an operator drops ends before its successor is promoted. A replica that ends in
-    // another way has an earlier successor only in a split.
+    // A replica that is dropped, or a mirror whose crash leaves an outdated one, ends before its successor is promoted.
+    // A replica that ends in another way has an earlier successor only in a split.
     const next = queue.promotions.find(({ after }) => after === replica.leadership);
-    return next !== undefined && (decision.why === 'dropped' || next.number < replica.number) ? next : null;
+    if (next === undefined) return null;
+    const madeWay = decision.why === 'dropped' || next.crashedMirror === replica.node;
+    return madeWay || next.number < replica.number ? next : null;
   }
   const followed = new Set([...history.lineage(replica.leadership)].map(({ number }) => number));
   let first: Leadership | null = null;

@@ -98,7 +98,9 @@ function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
   const cause = publisherStall
     ? describeReason(publisherStall)
     : (part.cause ?? findHoldingCause(facts, group));
-  const messages = part.cause === undefined ? leads.episode?.messages : part.messages;
+  // Messages that wait or are refused for different reasons can still share a cause, but parked ones cannot.
+  const isCounted = part.cause !== undefined || (group.state === 'parked' && part.messages > 0);
+  const messages = isCounted ? part.messages : leads.episode?.messages;
   if (publisherStall?.kind === 'not_published' && group.reason === 'unsent')
     return { cause, chain: explainer?.explainStall(publisherStall), messages };
   const chain = explainer?.explainJobs(group, leads, publisherStall ? undefined : cause);

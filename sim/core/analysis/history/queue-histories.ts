@@ -240,13 +240,16 @@ export class QueueHistories {
     journal.on(records.queueRecovered, ({ timeUs, queue, node, ended, forced }) => {
       const end = this.log.at(ended);
       const after = end?.kind === 'replica_ended' ? end.leadership : 0;
-      const crashedMirror = this.get(text(queue)).crashedMirrors.has(text(node)) ? text(node) : '';
+      const history = this.get(text(queue));
+      const crashedMirror = history.crashedMirrors.has(text(node)) ? text(node) : '';
+      // A mirror can crash over a separation of two other nodes. It only restarts as the leader because none is left.
+      const because = ended || (crashedMirror === '' ? 0 : (history.gone?.number ?? 0));
       this.lead(queue, {
         how: 'recovered',
         after,
         forced,
         crashedMirror,
-        ...this.log.named(timeUs, ended, node),
+        ...this.log.named(timeUs, because, node),
       });
     });
     journal.on(records.leaderLost, ({ timeUs, node, leadership, promote, emptied, because }) => {

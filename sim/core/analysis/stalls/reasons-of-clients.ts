@@ -61,6 +61,8 @@ export class ReasonsOfClients {
   explainLostSight(name: string, nodes: readonly string[], running: Observation['running']): Reason {
     const { leader, lastGone } = this.history.queue(name);
     const home = leader ?? name;
+    // If the queue's own node takes it for down, the other nodes are the ones that are wrong.
+    if (nodes.includes(home)) return this.explainQueue(name);
     const isApart = nodes.every((node) => running[node]?.includes(home) === false);
     const [node = ''] = nodes;
     const outage = this.history.node(node).outages.all.findLast(({ untilUs }) => untilUs !== Infinity);
