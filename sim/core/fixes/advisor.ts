@@ -18,7 +18,15 @@ import { listAffectedCluster } from './affected.ts';
 import { listAssumedLines } from './assumed-settings.ts';
 import { checkFix, type FixCheck, isMitigation, sparesLeak } from './checks.ts';
 import { describeChoices } from './choices.ts';
-import { type Edits, formatInstruction, formatName, isCorrection, listChanges, listLines } from './edit.ts';
+import {
+  type Edits,
+  formatInstruction,
+  formatName,
+  isCorrection,
+  isOfClients,
+  listChanges,
+  listLines,
+} from './edit.ts';
 import { expandInstruction, expandLines, expandQueues } from './groups/representatives.ts';
 import type { Judge, JudgedRun } from './judge.ts';
 import { listMigrations } from './migrations.ts';
@@ -310,7 +318,7 @@ export function describeChange(
   const drawbacks = [...new Set(edits.flatMap(({ drawback }) => drawback ?? []))];
   // One sentence for operators, and one for developers.
   const instruction = [false, true]
-    .map((isOfClients) => edits.filter(({ target }) => target.startsWith('workloads.') === isOfClients))
+    .map((isForDevelopers) => edits.filter((edit) => isOfClients(edit) === isForDevelopers))
     .flatMap((own) => (own.length === 0 ? [] : formatInstruction(own)))
     .join('. ');
   return {

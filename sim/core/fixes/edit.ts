@@ -180,3 +180,12 @@ export function listLines(edits: Edits): readonly AdviceLine[] {
   ];
   return [...new Map(lines.map((line) => [`${line.place} ${line.text}`, line])).values()];
 }
+
+/** Equal for the same changes in any order. */
+export function identifyEdits(edits: Edits): string {
+  return listChanges(edits).map(formatChange).toSorted().join('\n');
+}
+
+export function isOfClients({ target }: Edit): boolean {
+  return target.startsWith('workloads.');
+}

@@ -38,24 +38,29 @@ export interface RaceCase extends TrialCase {
 /**
  * `long` depends neither on the clients nor on the written length, so it ends exactly alike before and after a patch.
  */
-export type Races = Readonly<Record<'written' | 'reacting' | 'long', readonly RaceCase[]>>;
+export interface Races extends Readonly<Record<'written' | 'reacting' | 'long', readonly RaceCase[]>> {
+  /** True if the fault as written is no longer than those of `reacting`. */
+  readonly endsInReaction: boolean;
+}
 
 export function listRaces({ scenario }: Trials): Races {
   const main = findMainFault(scenario);
   const noun = main?.row.action.verb === 'freeze' ? 'freeze' : 'partition';
+  const toUs = ([ticktimes, plusSeconds]: RaceLength): number =>
+    Math.round(ticktimes * scenario.netTicktimeUs) + plusSeconds * SECOND_US;
   let seed = CASE_SEED;
   const resize = (
     fault: string,
     lengths: readonly RaceLength[],
     stage: typeof stageRace,
   ): readonly RaceCase[] =>
-    lengths.flatMap(([ticktimes, plusSeconds]) => {
-      const us = Math.round(ticktimes * scenario.netTicktimeUs) + plusSeconds * SECOND_US;
+    lengths.map(toUs).flatMap((us) => {
       if (main?.isSilent !== true) return [];
       const resized = us === main.lastsUs ? { changes: [] } : resizeFault(scenario, main, us);
       return resized === null ? [] : { fault, changes: resized.changes, seed: seed++, stage };
     });
   return {
+    endsInReaction: main !== null && main.lastsUs <= toUs(RACES.reacting.at(-1)!),
     reacting: resize(`a ${noun} that ends as it is detected`, RACES.reacting, stageRace),
     long: resize(`a long ${noun}`, RACES.long, dropClients),
     written: Array.from({ length: RACES.asWritten }, () => ({

@@ -15,7 +15,14 @@ import type { Scenario } from '../scenario/model.ts';
 import { listCandidates } from './candidates.ts';
 import type { FixCheck } from './checks.ts';
 import { changeArguments, listNamedQueues } from './declarations.ts';
-import { type Edits, formatInstruction, listChanges, mergeEdits } from './edit.ts';
+import {
+  type Edits,
+  formatInstruction,
+  identifyEdits,
+  isOfClients,
+  listChanges,
+  mergeEdits,
+} from './edit.ts';
 import type { Judge, JudgedRun } from './judge.ts';
 import { measureGain } from './penalty.ts';
 import { growCluster } from './recipes.ts';
@@ -138,7 +145,7 @@ export function describeRest(runs: readonly JudgedRun[], cutOff: readonly Judged
 
 function* describeRaces(
   judge: Judge,
-  { races }: FoundFix,
+  { races, raced }: FoundFix,
   edits: Edits,
   runs: readonly JudgedRun[],
   cutOff: readonly JudgedRun[],
@@ -154,10 +161,13 @@ function* describeRaces(
   let lost: readonly Trial[] = splitting.map(({ trial }) => trial);
   let subject = lengths.length === 0 ? 'this fault' : describeFaultLengths(fault, lengths);
   let evidence = `${lost.length} of ${formatCounted(runs.length, 'run')}`;
+  // The nodes decide a race, so runs that only differ in their clients are not made again.
+  const identifyCluster = (some: Edits): string => identifyEdits(some.filter((edit) => !isOfClients(edit)));
+  const isSameCluster = identifyCluster(edits) === identifyCluster(raced);
   // The variations were aimed at the setup as written, and can miss the races of this one.
   for (const cases of [races.written, races.reacting]) {
     if (lost.length > 0 || cases.length === 0) continue;
-    const made = yield* runRaces(trials, edits, cases);
+    const made = yield* runRaces(trials, isSameCluster ? raced : edits, cases);
     lost = made.filter(endsBadly);
     [subject, evidence] = [
       cases[0]!.fault,

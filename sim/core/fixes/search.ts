@@ -9,9 +9,16 @@ import { groupBy } from '../../model/kernel/get-or-insert.ts';
 import { getVerb } from '../scenario/chaos/verbs.ts';
 import { chooseMetadataStore } from '../scenario/predictions/metadata-store.ts';
 import { listCandidates, listNeighbours } from './candidates.ts';
-import { formatChange } from './change.ts';
 import { Completer, type Plan } from './complete.ts';
-import { createEdit, type Edits, findIntent, isCorrection, listChanges, mergeEdits } from './edit.ts';
+import {
+  createEdit,
+  type Edits,
+  findIntent,
+  identifyEdits,
+  isCorrection,
+  listChanges,
+  mergeEdits,
+} from './edit.ts';
 import type { Judge, JudgedRun } from './judge.ts';
 import { isQuickFailover, Moves, PRICES, type Tier, TIERS } from './moves.ts';
 import { countJobs, destroysMore, failsWorse, isBehind, measureGain, measureSaving } from './penalty.ts';
@@ -44,6 +51,8 @@ export interface FoundFix {
   readonly completer: Completer;
   /** Null unless the fault needs a partition handling strategy. */
   readonly races: Races | null;
+  /** The changes with which the best strategy met the races. */
+  readonly raced: Edits;
 }
 
 /** Of the offers that gain this share of the best one's points, the plainest is taken. */
@@ -62,9 +71,10 @@ export function* searchFix(judge: Judge, gate: SafetyGate, proposed: Plan = []):
     threat === 'partition' && chooseMetadataStore(scenario) === 'mnesia' ? listRaces(trials) : null;
   const createCompleter = (edits: Edits) =>
     new Completer(trials, { ...parts, partition_strategy: edits }, threat);
+  let needed: Edits = [];
   if (races !== null) {
     const any = createEdit({ target: STRATEGY_KEY, label: '', instruction: '', changes: [] });
-    const needed = createCompleter([any])
+    needed = createCompleter([any])
       .complete([[any]])
       .filter(({ target }) => target !== STRATEGY_KEY);
     const asWritten = [...judge.variations.values()].filter(
@@ -72,11 +82,11 @@ export function* searchFix(judge: Judge, gate: SafetyGate, proposed: Plan = []):
     );
     judge.bestStrategy = yield* chooseStrategy(trials, races, needed, asWritten.some(losesNode));
   }
-  const completer = createCompleter(
-    judge.bestStrategy === null ? [] : switchStrategy(scenario, judge.bestStrategy),
-  );
+  const strategy = judge.bestStrategy === null ? [] : switchStrategy(scenario, judge.bestStrategy);
+  const completer = createCompleter(strategy);
   const moves = new Moves(completer, baseline, proposed);
-  return { ...(yield* new FixSearch(judge, gate, completer, moves).settle()), completer, races };
+  const settled = yield* new FixSearch(judge, gate, completer, moves).settle();
+  return { ...settled, completer, races, raced: [...needed, ...strategy] };
 }
 
 function findThreat({ trials: { scenario }, variations }: Judge): Threat {
@@ -117,7 +127,7 @@ class FixSearch {
     this.isTight = judge.trials.countRunsLeft() < RUNS_MIN;
   }
 
-  *settle(): Steps<Omit<FoundFix, 'completer' | 'races'>> {
+  *settle(): Steps<Omit<FoundFix, 'completer' | 'races' | 'raced'>> {
     const plans: Plan[] = [[]];
     for (;;) {
       const plan = plans.at(-1)!;
@@ -342,7 +352,7 @@ class FixSearch {
       (move) => !this.moves.isMistake(move) && (!isTuning || this.moves.isSpeculative(move)),
     );
     const next = yield* this.shrink([...plan, ...added], doubtful, cases);
-    const key = identify(completer.complete(next));
+    const key = identifyEdits(completer.complete(next));
     if (this.visited.has(key)) return null;
     this.visited.add(key);
     return yield* this.makeSafe(next, plan);
@@ -491,10 +501,6 @@ function growsUnreadBacklog(offer: Plan, before: JudgedRun, after: JudgedRun): b
       purpose === 'room' ? cost === 'high' : purpose === 'limit' && before.penalty.shortages === 0,
     );
   return holdsMore && before.penalty.gone === 0 && countUnread(after) > countUnread(before);
-}
-
-function identify(edits: Edits): string {
-  return listChanges(edits).map(formatChange).toSorted().join('\n');
 }
 
 /** The seeds of the fault as written count as one length, so that neither a seed nor that length decides alone. */

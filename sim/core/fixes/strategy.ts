@@ -43,7 +43,8 @@ export function* chooseStrategy(
   }
   // A fault that is too short to be noticed says nothing about either. Autoheal can also fail to complete at any
   // length.
-  const written = isNoticed ? races.written : [];
+  // Near the detection, a second more or less decides the race, so the written length stands for its neighbours too.
+  const written = isNoticed ? [...races.written, ...(races.endsInReaction ? races.reacting : [])] : [];
   const suspect = [...written, ...(first === 'autoheal' || !isNoticed ? races.long : [])];
   if ((yield* countLost(first, suspect)) === 0) return first;
   const inWritten = (yield* countLost(first, written)) - (yield* countLost(rival, written));

@@ -180,6 +180,12 @@ chaos: [{ at: 20s, partition: [n1], for: 45s }]
   expect(second?.set).toContain('rabbitmq="4.2"');
 });
 
+test('a cut that ends while the nodes react is also judged by the lengths beside it', () => {
+  const flapping = '{ at: 5s, cut: [n1, n3], for: 8s, every: 13s, repeat: 3 }';
+  const text = cluster(QUORUM, flapping).replace('net_ticktime: 8s', 'net_ticktime: 5s');
+  expect(advise(text).do_this!.set).toContain('cluster_partition_handling=autoheal');
+});
+
 test('a queue that becomes a quorum queue gets no advice on its mirrors', () => {
   const flapping = '{ at: 5s, partition: [n1], for: 7s, every: 12s, repeat: 3 }';
   const { set = [] } = advise(
