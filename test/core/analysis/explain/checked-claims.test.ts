@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { measureLongestWait } from '../../../../sim/core/analysis/result/ordering.ts';
 import { classifyHeadline } from '../../../../sim/core/analysis/words/outcome-words.ts';
-import { loadText } from '../../../../sim/core/scenario/load.ts';
+import { loadFile, loadText } from '../../../../sim/core/scenario/load.ts';
 import { checkBlame } from '../../../checker/check-blame.ts';
 import { RunRecording } from '../../../checker/recording.ts';
 import { simulateResult } from '../../../promises/one-run.ts';
@@ -184,4 +184,24 @@ test('runs whose unconfirmed messages were nacked or blocked are not said to hav
   const headline = { kind: 'unconfirmed_lost', gravity: 'unsure', sentence: '' } as const;
   expect(classifyHeadline({ ...headline, level: 'unprocessed' })).toBe('refused');
   expect(classifyHeadline({ ...headline, level: 'gone' })).toBe('unconfirmed_lost');
+});
+
+test('a mirror that crashes over the separation of two other nodes is traced to that fault', () => {
+  const file = 'scenarios/hazards/HAZ-88-dropped-mirror-is-promoted.yaml';
+  const { chain, why } = new RunRecording(loadFile(file)[0]!, 15).run.result.answer;
+  expect(why).toContain('restarted as an empty leader');
+  expect(chain).toMatchObject({ complete: true });
+  expect(chain!.links[0]!.fault?.time).toBe(4);
+});
+
+test('messages that are parked for two reasons are not all blamed on one', () => {
+  const { columns } = new RunRecording(loadFile('scenarios/broker/dead-letter-reasons.yaml')[0]!).run.result
+    .answer;
+  expect(columns).toContainEqual(
+    expect.objectContaining({
+      column: 'parked',
+      count: 60,
+      cause: expect.objectContaining({ messages: 50 }),
+    }),
+  );
 });
