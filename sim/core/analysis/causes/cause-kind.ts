@@ -40,6 +40,7 @@ export const CAUSE_IDENTITIES = {
   quicker_consumer: ['queue'],
   earlier_channel: ['queue'],
   // causes-repeated.ts
+  former_queue_replayed: ['queue'],
   dead_letter_sent_again: ['queue', 'source'],
   refused_by_another_queue: ['queue'],
   acked_too_late: ['other', 'queue'],

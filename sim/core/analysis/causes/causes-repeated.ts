@@ -314,6 +314,15 @@ const ofQuorum: DuplicateCauses = [
   },
   ...refusedElsewhere,
   ...publishedAgain,
+  {
+    kind: 'former_queue_replayed',
+    when: ({ queue }) => queue.formerBackUs !== null,
+    at: ({ queue }) => ({ timeUs: queue.formerBackUs!, because: queue.deletions.at(-1)?.number ?? 0 }),
+    hazard: 'HAZ4-Q-1',
+    rule: 'Q4-40',
+    text: ({ queue }) =>
+      `${capitalise(queue)} was declared anew, but a member of the former queue replayed its log into it, including messages that had been consumed`,
+  },
 ];
 
 const findRenumbering = (message: RepeatedCase): DecisionMoment | undefined =>

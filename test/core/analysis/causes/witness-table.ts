@@ -133,6 +133,7 @@ export const WITNESSES: Readonly<Record<Exclude<CauseKind, (typeof UNWITNESSED)[
   over_limit: 'scenarios/hazards/HAZ4-Q-03-most-urgent-goes-first.yaml#1',
   forced_to_one_member: 'scenarios/hazards/HAZ4-Q-09-forced-down-to-one-member.yaml',
   former_queue_back: 'scenarios/hazards/HAZ4-Q-01-deleted-queue-comes-back.yaml',
+  former_queue_replayed: 'test/core/analysis/causes/witnesses/former-queue-replayed.yaml',
   member_astray: 'scenarios/hazards/HAZ-75-former-leader-holds-another-queue.yaml',
   sent_to_old_leader: 'scenarios/partitions/should-i-migrate.yaml#1',
   deleted_while_published: 'test/checker/hard-cases/unroutable-while-being-deleted.yaml',
