@@ -10,11 +10,13 @@ const EXACT_BELOW = 2 * SUB_BUCKETS;
 /** Number of doublings above `EXACT_BELOW`. The largest value is more than a hundred days in microseconds. */
 const DOUBLINGS = 36;
 const BUCKETS = EXACT_BELOW + DOUBLINGS * SUB_BUCKETS;
-/** Buckets are added when a value needs them, because a run can have thousands of histograms. */
+/** A histogram only has the doublings between its extremes, because a run can have tens of thousands of them. */
 const NO_BUCKETS = new Float64Array(0);
 
 export class LatencyHistogram {
   private counts = NO_BUCKETS;
+  /** The bucket of `counts[0]`. */
+  private first = 0;
   private total = 0;
   private largestUs = 0;
 
@@ -28,17 +30,18 @@ export class LatencyHistogram {
 
   add(us: number, count = 1): void {
     const bucket = toBucket(us);
-    if (bucket >= this.counts.length) this.grow(bucket + 1);
-    this.counts[bucket]! += count;
+    this.cover(bucket, bucket + 1);
+    this.counts[bucket - this.first]! += count;
     this.total += count;
     this.largestUs = Math.max(this.largestUs, us);
   }
 
   /** Adds the durations of another histogram. */
   include(other: LatencyHistogram): void {
-    if (other.counts.length > this.counts.length) this.grow(other.counts.length);
-    other.counts.forEach((count, bucket) => {
-      this.counts[bucket]! += count;
+    if (other.total === 0) return;
+    this.cover(other.first, other.first + other.counts.length);
+    other.counts.forEach((count, index) => {
+      this.counts[other.first + index - this.first]! += count;
     });
     this.total += other.total;
     this.largestUs = Math.max(this.largestUs, other.largestUs);
@@ -47,8 +50,8 @@ export class LatencyHistogram {
   /** The number of durations longer than `us`, as exact as the buckets are. */
   countAbove(us: number): number {
     let count = 0;
-    for (let bucket = toBucket(us) + 1; bucket < this.counts.length; bucket += 1)
-      count += this.counts[bucket]!;
+    for (let index = Math.max(0, toBucket(us) + 1 - this.first); index < this.counts.length; index += 1)
+      count += this.counts[index]!;
     return count;
   }
 
@@ -57,9 +60,9 @@ export class LatencyHistogram {
     if (this.total === 0) return null;
     const rank = Math.max(1, Math.ceil(share * this.total));
     let seen = 0;
-    for (let bucket = 0; bucket < this.counts.length; bucket += 1) {
-      seen += this.counts[bucket]!;
-      if (seen >= rank) return Math.min(findBucketMiddle(bucket), this.largestUs);
+    for (let index = 0; index < this.counts.length; index += 1) {
+      seen += this.counts[index]!;
+      if (seen >= rank) return Math.min(findBucketMiddle(this.first + index), this.largestUs);
     }
     return this.largestUs;
   }
@@ -71,12 +74,15 @@ export class LatencyHistogram {
     this.largestUs = 0;
   }
 
-  private grow(least: number): void {
-    let size = EXACT_BELOW;
-    while (size < least) size *= 2;
-    const counts = new Float64Array(Math.min(BUCKETS, size));
-    counts.set(this.counts);
-    this.counts = counts;
+  /** Makes room for the buckets from `from` up to, but not including, `until`. */
+  private cover(from: number, until: number): void {
+    const { counts, first } = this;
+    if (from >= first && until <= first + counts.length) return;
+    const isEmpty = counts.length === 0;
+    this.first = Math.min(from - (from % SUB_BUCKETS), isEmpty ? Infinity : first);
+    const end = Math.max(Math.ceil(until / SUB_BUCKETS) * SUB_BUCKETS, first + counts.length);
+    this.counts = new Float64Array(end - this.first);
+    if (!isEmpty) this.counts.set(counts, first - this.first);
   }
 }
 
