@@ -161,13 +161,13 @@ function* describeRaces(
   let lost: readonly Trial[] = splitting.map(({ trial }) => trial);
   let subject = lengths.length === 0 ? 'this fault' : describeFaultLengths(fault, lengths);
   let evidence = `${lost.length} of ${formatCounted(runs.length, 'run')}`;
-  // The nodes decide a race, so runs that only differ in their clients are not made again.
+  // Runs that only differ in their clients are not made again, except under autoheal, which counts connections.
   const identifyCluster = (some: Edits): string => identifyEdits(some.filter((edit) => !isOfClients(edit)));
-  const isSameCluster = identifyCluster(edits) === identifyCluster(raced);
+  const isSameRace = judge.bestStrategy !== 'autoheal' && identifyCluster(edits) === identifyCluster(raced);
   // The variations were aimed at the setup as written, and can miss the races of this one.
   for (const cases of [races.written, races.reacting]) {
     if (lost.length > 0 || cases.length === 0) continue;
-    const made = yield* runRaces(trials, isSameCluster ? raced : edits, cases);
+    const made = yield* runRaces(trials, isSameRace ? raced : edits, cases);
     lost = made.filter(endsBadly);
     [subject, evidence] = [
       cases[0]!.fault,
