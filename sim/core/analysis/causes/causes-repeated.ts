@@ -316,7 +316,7 @@ const ofQuorum: DuplicateCauses = [
   ...publishedAgain,
   {
     kind: 'former_queue_replayed',
-    when: ({ queue }) => queue.formerBackUs !== null,
+    when: (message) => dateRedelivery(message).timeUs >= (message.queue.formerBackUs ?? Infinity),
     at: ({ queue }) => ({ timeUs: queue.formerBackUs!, because: queue.deletions.at(-1)?.number ?? 0 }),
     hazard: 'HAZ4-Q-1',
     rule: 'Q4-40',
