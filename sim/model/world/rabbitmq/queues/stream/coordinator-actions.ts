@@ -93,10 +93,12 @@ export class CoordinatorActions {
           if (typeof outcome === 'string' || !this.context.config.awaitsReplicaStart) started(outcome);
           else this.awaitReplica(outcome, started);
         });
-      case 'stop':
+      case 'stop': {
+        const variesWriter = this.context.config.movesStreamWriters;
         return ask({ type: 'stop_member', stream: id, queue, epoch, because }, ({ tail }) =>
-          this.tell({ kind: 'member_stopped', tail, ...of }),
+          this.tell({ kind: 'member_stopped', tail, variesWriter, ...of }),
         );
+      }
       case 'delete': {
         const deleted = (): void => this.tell({ kind: 'member_deleted', ...of });
         // On a node that has left the cluster there is nothing to delete.

@@ -80,12 +80,7 @@ export class CoordinatorMachine extends StateMachine {
   }
 
   private applyCommand(command: LogCommand, entry: LogEntry): unknown {
-    const moment: CoordinatorMoment = {
-      vm: this.member.vm,
-      timeUs: entry.timeUs,
-      index: entry.index,
-      variesWriter: this.context.config.movesStreamWriters,
-    };
+    const moment: CoordinatorMoment = { vm: this.member.vm, timeUs: entry.timeUs, index: entry.index };
     switch (command.kind) {
       case 'down':
         this.down(command as DownCommand, moment);

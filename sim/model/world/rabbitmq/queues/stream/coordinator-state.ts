@@ -110,7 +110,15 @@ export type StreamCommand = LogCommand & { readonly stream: string } & (
     | { readonly kind: 'add_replica' | 'delete_replica'; readonly node: string }
     | { readonly kind: 'update_config'; readonly retention: StreamRetention }
     | ({ readonly kind: 'member_started'; readonly pid: LogMemberPid } & ActionOf)
-    | ({ readonly kind: 'member_stopped'; readonly tail: Tail } & ActionOf)
+    | ({
+        readonly kind: 'member_stopped';
+        readonly tail: Tail;
+        /**
+         * False: of several equally long logs, the same one always wins an election (S4-30). The leader's release
+         * decides this (`machine_version`), so that a member of any release elects the same writer from this entry.
+         */
+        readonly variesWriter: boolean;
+      } & ActionOf)
     | ({ readonly kind: 'member_deleted' | 'retention_updated' } & ActionOf)
     | ({ readonly kind: 'action_failed'; readonly action: ActionName } & ActionOf)
     | { readonly kind: 'record_written'; readonly epoch: number }

@@ -23,8 +23,6 @@ export interface CoordinatorMoment {
   readonly vm: Vm;
   readonly timeUs: number;
   readonly index: number;
-  /** False: of several equally long logs, the same one always wins an election (S4-30). */
-  readonly variesWriter: boolean;
 }
 
 type Of<Kind extends StreamCommand['kind']> = Extract<StreamCommand, { readonly kind: Kind }>;
@@ -160,7 +158,7 @@ function handleStarted(
 function handleStopped(
   moment: CoordinatorMoment,
   stream: StreamRecord,
-  { node, epoch, index, tail }: Of<'member_stopped'>,
+  { node, epoch, index, tail, variesWriter }: Of<'member_stopped'>,
 ): StreamRecord {
   const member = stream.members.get(node);
   const isExpected =
@@ -177,7 +175,8 @@ function handleStopped(
   // A member that stopped in an earlier epoch is asked again.
   const then = epoch === stream.epoch ? target : member.target;
   const state = { kind: 'stopped' as const, epoch, tail };
-  return elect(moment, setMember(stream, node, { ...member, state, current: null, target: then }));
+  const stopped = setMember(stream, node, { ...member, state, current: null, target: then });
+  return elect(moment, stopped, variesWriter);
 }
 
 /** True if a member writes in the present epoch, or is about to. */
@@ -219,13 +218,13 @@ export function handleMemberDown(stream: StreamRecord, { pid, reason }: DownComm
  * becomes the writer. Among equal logs the preferred member wins; without one, the time and the log index decide
  * (S4-5).
  */
-export function elect(moment: CoordinatorMoment, stream: StreamRecord): StreamRecord {
+export function elect(moment: CoordinatorMoment, stream: StreamRecord, variesWriter: boolean): StreamRecord {
   const { epoch, nodes, members } = stream;
   const isStopped = ({ state }: MemberRecord): boolean => state.kind === 'stopped' && state.epoch === epoch;
   const candidates = [...members].filter(([, member]) => isStopped(member) && member.target === 'running');
   if (!isMajority(nodes.length, candidates.length)) return stream;
   moment.vm.markRule(S4_5);
-  const winner = chooseWriter(moment, candidates);
+  const winner = chooseWriter(moment, candidates, variesWriter);
   const next = epoch + 1;
   return {
     ...stream,
@@ -242,8 +241,9 @@ export function elect(moment: CoordinatorMoment, stream: StreamRecord): StreamRe
 }
 
 function chooseWriter(
-  { vm, timeUs, index, variesWriter }: CoordinatorMoment,
+  { vm, timeUs, index }: CoordinatorMoment,
   candidates: readonly (readonly [string, MemberRecord])[],
+  variesWriter: boolean,
 ): string {
   const tails = candidates.map(([, member]) => getTail(member));
   const furthest = tails.reduce((best, tail) => (goesFurther(tail, best) ? tail : best));

@@ -82,6 +82,19 @@ test.each([
   expect(new Set(chosen)).toEqual(new Set(writers));
 });
 
+test('an upgraded node replays old elections with the same writers (S4-30)', () => {
+  const chaos = [
+    { at: '2s', 'rabbitmq-streams': 'delete_replica events rabbit@rabbit2' },
+    { at: '5s', upgrade: 'rabbit3', to: '3.12' },
+    { at: '20s', 'rabbitmq-streams': 'stream_status events', on: 'rabbit3' },
+  ];
+  const writers = [1, 2, 3, 4, 5, 6].map((seed) => {
+    const { output } = listEvents(run('3.11', chaos, { seed }), 'operator').at(-1)!;
+    return /writer\W+rabbit@(\w+)/.exec(String(output))?.[1];
+  });
+  expect(new Set(writers)).toEqual(new Set(['rabbit1']));
+});
+
 test.each([
   { rabbitmq: '3.13', cancelled: [] },
   { rabbitmq: '4.0', cancelled: ['on-rabbit2', 'on-rabbit3'] },

@@ -52,12 +52,7 @@ describe('the next writer (S4-5)', () => {
     target: 'running',
     retention: everything,
   });
-  const moment: CoordinatorMoment = {
-    vm: { markRule: () => {} } as never,
-    timeUs: 0,
-    index: 0,
-    variesWriter: true,
-  };
+  const moment: CoordinatorMoment = { vm: { markRule: () => {} } as never, timeUs: 0, index: 0 };
 
   function writer(...members: (readonly [string, MemberRecord])[]): string | undefined {
     const stream: StreamRecord = {
@@ -72,7 +67,7 @@ describe('the next writer (S4-5)', () => {
       isDeleted: false,
       retention: everything,
     };
-    return [...elect(moment, stream).members].find(([, { isWriter }]) => isWriter)?.[0];
+    return [...elect(moment, stream, true).members].find(([, { isWriter }]) => isWriter)?.[0];
   }
 
   test('the member with the latest epoch and the longest log becomes the next writer', () => {
