@@ -99,6 +99,26 @@ const QUICK_ENGINES = `(() => {
   };
 })()`;
 
+/** Chooses seed 9 while seed 7 runs. Returns the values that the seed field has until the runs end. */
+const CHOOSE_TWO_SEEDS = `new Promise((resolve) => {
+  const lab = document.querySelector('.lab');
+  const seed = document.querySelector('input[type=number]');
+  const values = new Set();
+  let hasRun = false;
+  new MutationObserver((_, observer) => {
+    values.add(seed.value);
+    if (lab.classList.contains('running')) hasRun = true;
+    else if (hasRun) {
+      observer.disconnect();
+      resolve([...values]);
+    }
+  }).observe(lab, { attributes: true, childList: true, subtree: true });
+  for (const value of [7, 9]) {
+    seed.value = value;
+    seed.dispatchEvent(new Event('change'));
+  }
+})`;
+
 /** Chooses one seed after the other, beginning with `first`. Waits for the drawn outcome after each choice. */
 const CHANGE_OFTEN = `async (first, times) => {
   const charts = document.getElementById('timeline');
@@ -489,6 +509,10 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
     await expect.poll(sentence, PATIENT).not.toBe(before);
     expect(await seed().inputValue()).toBe('7');
     await seed().press('Enter');
+  });
+
+  test('the outcome of an earlier seed does not overwrite a seed that was chosen since', async () => {
+    expect(await page.evaluate(CHOOSE_TWO_SEEDS)).toEqual(['9']);
   });
 
   test('Undo takes back changes of the text, the seed and the scenario, and scenarios can be searched', async () => {

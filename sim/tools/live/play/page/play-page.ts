@@ -445,7 +445,9 @@ class PlayPage {
     this.shown = shown;
     const { ran } = shown;
     const { parts } = this;
-    if (!this.isTypingSeed) parts.seed.valueAsNumber = ran.seed;
+    // The outcome of an earlier seed may arrive after the reader has chosen another one.
+    const isChosenSeed = shown.experiment.seed === this.editor.experiment.seed;
+    if (isChosenSeed && !this.isTypingSeed) parts.seed.valueAsNumber = ran.seed;
     if (!parts.wrong.hidden) this.showProblems();
     putMarkup(parts.now, ran.headline);
     putMarkup(parts.why, ran.reasons);
