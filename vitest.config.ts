@@ -135,6 +135,12 @@ const projects: readonly Project[] = [
     globalSetup: [pageScripts],
     ...sharedWorkers,
   },
+  {
+    name: 'long:documentation',
+    include: ['test/long/documentation-*.test.ts'],
+    globalSetup: [build],
+    ...sharedWorkers,
+  },
   { name: 'long:program', include: ['test/long/**/*.test.ts'], globalSetup: [build] },
   // `vi.mock` would replace a module for the other files of a shared worker, too.
   { name: 'short:isolated', include: ['test/promises/next-version.test.ts'] },

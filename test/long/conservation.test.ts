@@ -19,8 +19,9 @@ import {
 import { randomScenario43 } from '../promises/random-scenario-4.3.ts';
 import { randomScenario, type RandomScenario } from '../promises/random-scenario.ts';
 import { randomSurroundings } from '../promises/random-surroundings.ts';
+import { isWhole } from './share.ts';
 
-const numRuns = Number(process.env['WATERSHIP_RUNS'] ?? 30);
+const numRuns = Number(process.env['WATERSHIP_RUNS'] ?? (isWhole ? 30 : 12));
 const seed = Number(process.env['WATERSHIP_SEED'] ?? 1);
 
 /**

@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { fileWith, perform } from '../app/cli/captured.ts';
+import { isWhole } from '../long/share.ts';
 
 const root = path.resolve(import.meta.dirname, '../../scenarios');
 
@@ -108,7 +109,7 @@ function replaced(
   return text.slice(0, old.index) + others[pick % others.length]! + text.slice(old.index + old[0].length);
 }
 
-const numRuns = Number(process.env['WATERSHIP_RUNS'] ?? 500);
+const numRuns = Number(process.env['WATERSHIP_RUNS'] ?? (isWhole ? 500 : 250));
 const seed = Number(process.env['WATERSHIP_SEED'] ?? 11);
 
 const mutatedFile = fc
