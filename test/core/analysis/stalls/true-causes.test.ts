@@ -161,3 +161,21 @@ test('a single node that lost its disk gets the advice to have more nodes', () =
   const { result } = withRemedies(scenario!, simulate(scenario!));
   expect(result.answer.do_this?.set).toContain('nodes=[rabbit1, rabbit2, rabbit3]');
 });
+
+test("a mirrored queue that is down on its leader's own node is not blamed on lost contact", () => {
+  const { standstills } = simulateResult(`rabbitmq: "3.13"
+nodes: [rabbit1, rabbit2, rabbit3, rabbit4, rabbit5]
+links: [{ bandwidth: 20Mbit }]
+policies:
+  - name: mirrors
+    pattern: "^ha[.]"
+    definition: { ha-mode: all, ha-sync-mode: automatic, ha-promote-on-shutdown: always, ha-promote-on-failure: when-synced }
+queues: [{ name: ha.a, durable: false, declare_on: rabbit5 }]
+workloads: [{ name: house-1, consume: { protocol: amqp10, via: rabbit4, address: /amq/queue/ha.a } }]
+seed: 4
+chaos: [{ at: 10.35s, reset: [rabbit1, rabbit2] }]
+`);
+  const rules = standstills.map(({ rule }) => rule);
+  expect(rules).toContain('MIR-20');
+  expect(rules).not.toContain('BRK-14');
+});
