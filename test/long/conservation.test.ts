@@ -21,7 +21,9 @@ import { randomScenario, type RandomScenario } from '../promises/random-scenario
 import { randomSurroundings } from '../promises/random-surroundings.ts';
 import { isWhole } from './share.ts';
 
-const numRuns = Number(process.env['WATERSHIP_RUNS'] ?? (isWhole ? 30 : 12));
+const RUNS = 30;
+/** Some experiments with proxies and services take a minute. */
+const SURROUNDINGS_RUNS = isWhole ? RUNS : 12;
 const seed = Number(process.env['WATERSHIP_SEED'] ?? 1);
 
 /**
@@ -32,6 +34,7 @@ function findLeastImpact(
   experiments: fc.Arbitrary<RandomScenario>,
   promises: readonly ((result: RunResult) => void)[],
   impacts: (result: RunResult) => readonly number[],
+  runs = RUNS,
 ): number {
   const seen: number[] = [];
   fc.assert(
@@ -47,7 +50,7 @@ function findLeastImpact(
         throw replayable(scenario, error);
       }
     }),
-    { numRuns, seed },
+    { numRuns: Number(process.env['WATERSHIP_RUNS'] ?? runs), seed },
   );
   return Math.min(...seen);
 }
@@ -71,11 +74,12 @@ test.each([
 );
 
 test('random experiments with proxies, services and calls account for every message and call, and explain every loss', () => {
-  const impact = findLeastImpact(randomSurroundings, [expectCauses, expectSums, expectCalls], (result) => [
+  const impacts = (result: RunResult): readonly number[] => [
     ...affected(result),
     Object.values(result.by_workload).reduce((sum, { calls_timed_out: late = 0 }) => sum + late, 0),
-  ]);
-  expect(impact).toBeGreaterThan(0);
+  ];
+  const promises = [expectCauses, expectSums, expectCalls];
+  expect(findLeastImpact(randomSurroundings, promises, impacts, SURROUNDINGS_RUNS)).toBeGreaterThan(0);
 });
 
 interface Queue {

@@ -163,7 +163,7 @@ test('a single node that lost its disk gets the advice to have more nodes', () =
 });
 
 test("a mirrored queue that is down on its leader's own node is not blamed on lost contact", () => {
-  const { standstills } = simulateResult(`rabbitmq: "3.13"
+  const { standstills: stalls } = simulateResult(`rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3, rabbit4, rabbit5]
 links: [{ bandwidth: 20Mbit }]
 policies:
@@ -175,7 +175,7 @@ workloads: [{ name: house-1, consume: { protocol: amqp10, via: rabbit4, address:
 seed: 4
 chaos: [{ at: 10.35s, reset: [rabbit1, rabbit2] }]
 `);
-  const rules = standstills.map(({ rule }) => rule);
+  const rules = stalls.map(({ rule }) => rule);
   expect(rules).toContain('MIR-20');
   expect(rules).not.toContain('BRK-14');
 });
