@@ -22,7 +22,7 @@ import { randomSurroundings } from '../promises/random-surroundings.ts';
 import { isWhole } from './share.ts';
 
 const RUNS = 30;
-/** Some experiments with proxies and services take a minute. */
+/** Experiments with proxies and services take longest. */
 const SURROUNDINGS_RUNS = isWhole ? RUNS : 12;
 const seed = Number(process.env['WATERSHIP_SEED'] ?? 1);
 
