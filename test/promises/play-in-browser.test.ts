@@ -119,6 +119,15 @@ const CHOOSE_TWO_SEEDS = `new Promise((resolve) => {
   }
 })`;
 
+/** Clicks a button and selects the seed field before any outcome can arrive. Returns the field's value at that time. */
+const CLICK_AND_SELECT_SEED = `(name) => {
+  [...document.querySelectorAll('button')].find((each) => each.textContent.trim() === name).click();
+  const seed = document.querySelector('input[type=number]');
+  seed.focus();
+  seed.select();
+  return seed.value;
+}`;
+
 /** Chooses one seed after the other, beginning with `first`. Waits for the drawn outcome after each choice. */
 const CHANGE_OFTEN = `async (first, times) => {
   const charts = document.getElementById('timeline');
@@ -201,9 +210,12 @@ const RELEASED =
 describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => {
   let page: Page;
   let complaints: readonly string[] = [];
+  let firstOutcome: string;
 
   beforeAll(async () => {
     ({ page, complaints } = await opener!.open(renderPage(SMALL)));
+    await page.locator('.next').waitFor({ state: 'attached' });
+    firstOutcome = await readOutcome();
   });
 
   beforeEach(async () => {
@@ -211,9 +223,9 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
     await page.locator('.next').waitFor({ state: 'attached' });
     // The click is forced, because the button is off if nothing was changed.
     await button('Start over').click({ force: true });
-    await seed().fill('1');
-    await seed().press('Enter');
     await vi.waitUntil(async () => (await readEditorText(page)) === SMALL, PATIENT);
+    // On a slow machine the run begins only after a pause, so the previous test's outcome may still be shown.
+    await vi.waitUntil(async () => (await readOutcome()) === firstOutcome, PATIENT);
     await page.locator('.lab:not(.running) .hold').first().waitFor(PATIENT);
   });
 
@@ -222,6 +234,17 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
   const seed = () => page.getByRole('spinbutton', { name: 'Seed' });
   const steps = () => page.locator('.cm-line', { hasText: ' at: ' });
   const sentence = async () => plain(await page.locator('.now .sentence').innerText());
+
+  async function readOutcome(): Promise<string> {
+    const command = await page.locator('.share code').textContent();
+    return [await seed().inputValue(), await sentence(), command].join('\n');
+  }
+
+  async function chooseSeed(chosen: number): Promise<void> {
+    await seed().fill(String(chosen));
+    await seed().press('Enter');
+    expect(await seed().inputValue()).toBe(String(chosen));
+  }
 
   test('the played page has the same results as the command line, for bundled scenarios with different seeds', async () => {
     const asked = experiments();
@@ -457,25 +480,6 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
       .toBe('npx watership run very-small.yaml --seed 1');
   });
 
-  test('Undo ends a long run that is no longer needed', async () => {
-    await page.locator('.cm-line', { hasText: 'name: shop' }).click();
-    await page.keyboard.press('Home');
-    await page.keyboard.press('Shift+End');
-    // This workload publishes messages for half a day.
-    await page.keyboard.insertText(
-      '- { name: shop, publish: { routing_key: orders, via: rabbit2, rate: 900/s, stop: 12h } }',
-    );
-    const was = page.locator('.was');
-    await expect.poll(async () => was.innerText(), PATIENT).toMatch(/^Running: \d+ s simulated/);
-    await page.keyboard.press('Control+z');
-    // Without the end of that run, this would take many minutes.
-    await page.locator('.lab:not(.running)').waitFor(PATIENT);
-    expect(await page.locator('.now .severity').textContent()).toContain('Lost');
-    // The new engine has not seen the earlier run. It still compares with it.
-    await expect.poll(async () => was.innerText(), PATIENT).toMatch(/^Before: .*now: /);
-    expect(await page.locator('.row-before').count()).toBe(1);
-  });
-
   test('an error is shown at its line, beside the last valid experiment in grey', async () => {
     const first = page.locator('.cm-line').first();
     await first.click();
@@ -515,10 +519,31 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
     expect(await page.evaluate(CHOOSE_TWO_SEEDS)).toEqual(['9']);
   });
 
+  test('the seed field shows a seed that Undo restores before its outcome arrives', async () => {
+    await chooseSeed(7);
+    await chooseSeed(9);
+    expect(await page.evaluate(`(${CLICK_AND_SELECT_SEED})('Undo')`)).toBe('7');
+  });
+
+  test("a typed digit replaces the selected seed, even if the scenario's own seed has arrived since", async () => {
+    await chooseSeed(9);
+    const meanwhile = await page.evaluate(`(${CLICK_AND_SELECT_SEED})('Start over')`);
+    await expect.poll(async () => seed().inputValue(), PATIENT).toBe('1');
+    await page.keyboard.type('3');
+    expect(await seed().inputValue()).toBe('3');
+    expect(meanwhile).toBe('');
+  });
+
+  test('the seed field goes back to the seed of the run after an input that is no seed', async () => {
+    await chooseSeed(7);
+    await seed().fill('1.5');
+    await seed().press('Enter');
+    expect(await seed().inputValue()).toBe('7');
+  });
+
   test('Undo takes back changes of the text, the seed and the scenario, and scenarios can be searched', async () => {
     const undo = button('Undo');
-    await seed().fill('7');
-    await seed().press('Enter');
+    await chooseSeed(7);
     await button('Scenario: small. Choose another').click();
     const search = page.getByRole('searchbox', { name: 'Search scenarios' });
     await search.fill('a second');
@@ -635,6 +660,28 @@ chaos:
     expect(lostWhenEndedAt(harmless!)).toBe(0);
     expect(lostWhenEndedAt(tooLate!)).toBeGreaterThan(0);
     await page.locator('.too-late').waitFor(PATIENT);
+    await page.context().close();
+  });
+
+  test('Undo ends a long run that is no longer needed', async () => {
+    // On a page that was changed before, the run to compare with depends on the pauses between those changes.
+    const { page } = await opener!.open(renderPage(SMALL));
+    await page.locator('.cm-line', { hasText: 'name: shop' }).click();
+    await page.keyboard.press('Home');
+    await page.keyboard.press('Shift+End');
+    // This workload publishes messages for half a day.
+    await page.keyboard.insertText(
+      '- { name: shop, publish: { routing_key: orders, via: rabbit2, rate: 900/s, stop: 12h } }',
+    );
+    const was = page.locator('.was');
+    await expect.poll(async () => was.innerText(), PATIENT).toMatch(/^Running: \d+ s simulated/);
+    await page.keyboard.press('Control+z');
+    // Without the end of that run, this would take many minutes.
+    await page.locator('.lab:not(.running)').waitFor(PATIENT);
+    expect(await page.locator('.now .severity').textContent()).toContain('Lost');
+    // The new engine has not seen the earlier run. It still compares with it.
+    await expect.poll(async () => was.innerText(), PATIENT).toMatch(/^Before: .*now: /);
+    expect(await page.locator('.row-before').count()).toBe(1);
     await page.context().close();
   });
 

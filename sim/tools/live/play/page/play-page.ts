@@ -33,6 +33,7 @@ import { createParts } from './parts.ts';
 import { type Choosable, ScenarioPicker } from './scenario-picker.ts';
 import { PlayedPicture } from './picture.ts';
 import { showRemedies } from './remedies.ts';
+import { SeedField } from './seed-field.ts';
 import { formatCommand, decodeExperiment, chooseFileName, encodeFragment } from './sharing.ts';
 import { describeCells, extractFirstSentence, stripHazardId } from '../text/descriptions.ts';
 import { STYLE } from './style.ts';
@@ -83,6 +84,7 @@ class PlayPage {
       zoomed: () => void this.toAddress(this.editor.experiment),
     },
   );
+  private readonly seedField = new SeedField(this.parts.seed, (seed) => this.setSeed(seed));
   private readonly controls: SettingsPanel;
   private readonly picker: ScenarioPicker;
   private readonly background: BackgroundRuns;
@@ -104,8 +106,6 @@ class PlayPage {
   /** Aborted by the next change of the experiment. Work for the present experiment then ends. */
   private untilChange = new AbortController();
   private wasChanged = false;
-  /** True while the seed field has input that is not committed yet, which a late outcome must not overwrite. */
-  private isTypingSeed = false;
   private changedMs = Number.NEGATIVE_INFINITY;
   private quiet = 0;
   /** The experiment of the address to which Back or Forward has led, until it is shown. */
@@ -137,6 +137,7 @@ class PlayPage {
       this.editor.setExperiment(this.remembered({ ...chosen, seed: null })),
     );
     this.picker.name(experiment.file);
+    this.seedField.follow(experiment);
     this.charts.restoreZoom(location.hash.slice(1));
     this.listen();
   }
@@ -188,13 +189,10 @@ class PlayPage {
   }
 
   private listen(): void {
-    const { undo, redo, restart, seed, cell, save, link, why } = this.parts;
+    const { undo, redo, restart, cell, save, link, why } = this.parts;
     undo.addEventListener('click', () => this.editor.undo());
     redo.addEventListener('click', () => this.editor.redo());
     restart.addEventListener('click', () => this.editor.setExperiment(this.beginning));
-    for (const type of ['input', 'change', 'blur'])
-      seed.addEventListener(type, () => (this.isTypingSeed = type === 'input'));
-    seed.addEventListener('change', () => this.setSeed(seed.valueAsNumber));
     cell.addEventListener('change', () => {
       this.editor.setExperiment({
         ...this.editor.experiment,
@@ -250,7 +248,7 @@ class PlayPage {
   }
 
   private setSeed(seed: number): void {
-    if (Number.isSafeInteger(seed)) this.editor.setExperiment({ ...this.editor.experiment, seed });
+    this.editor.setExperiment({ ...this.editor.experiment, seed });
   }
 
   /** Adds a fault at the moment that is chosen on the axis. The moment stays chosen for the next fault. */
@@ -272,6 +270,7 @@ class PlayPage {
       this.before = null;
     }
     this.picker.name(experiment.file);
+    this.seedField.follow(experiment);
     const now = performance.now();
     if (now - this.changedMs > REST_MS && this.shown !== null) this.before = this.shown;
     this.changedMs = now;
@@ -445,9 +444,7 @@ class PlayPage {
     this.shown = shown;
     const { ran } = shown;
     const { parts } = this;
-    // The outcome of an earlier seed may arrive after the reader has chosen another one.
-    const isChosenSeed = shown.experiment.seed === this.editor.experiment.seed;
-    if (isChosenSeed && !this.isTypingSeed) parts.seed.valueAsNumber = ran.seed;
+    this.seedField.showRun(shown.experiment, ran.seed);
     if (!parts.wrong.hidden) this.showProblems();
     putMarkup(parts.now, ran.headline);
     putMarkup(parts.why, ran.reasons);
