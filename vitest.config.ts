@@ -4,7 +4,7 @@
 import path from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 
-type Project = NonNullable<TestProjectInlineConfiguration['test']> & { readonly include: string[] };
+type Project = NonNullable<TestProjectInlineConfiguration['test']>;
 
 const common = {
   // The examples import the package by its name, as they would elsewhere; here that is these sources.
@@ -28,7 +28,7 @@ const common = {
 
 const rootPattern = import.meta.dirname.replaceAll('\\', '/').replaceAll(/[^\w/]/g, '\\$&');
 const pageScripts = 'test/page-script.ts';
-const build = 'test/long/build.ts';
+const build = 'test/build.ts';
 
 /**
  * A worker keeps the loaded and optimised engine for all its files, because a new one needs 10 s to reach full speed.
@@ -45,111 +45,41 @@ const sharedWorkers = {
 const afterSimulations = { sequence: { groupOrder: 1 } };
 const last = { sequence: { groupOrder: 2 } };
 
-/** A file belongs to the first project that includes it. */
-const projects: readonly Project[] = [
-  // The tests of these two projects keep up with the clocks of real clients and brokers, and mostly wait.
-  {
-    name: 'real-time:program',
-    ...last,
-    include: ['test/long/{real*,differential*,frameworks,drill-*,client-examples,go-clients}.test.ts'],
-    globalSetup: [build],
-    // The examples of clients wait longest, so all of them run at once.
-    maxConcurrency: 12,
-  },
-  {
-    name: 'real-time:sources',
-    ...last,
-    include: [
-      'test/app/cli/tools/drill.test.ts',
-      'test/tools/conform/clients.test.ts',
-      'test/tools/live/drill/{drill,mqtt}.test.ts',
-      'test/tools/live/serve/{control,features,rehearse}.test.ts',
-      'test/tools/live/serve/mqtt/{clients,packets}.test.ts',
-    ],
-    globalSetup: [pageScripts],
-    ...sharedWorkers,
-  },
-  {
-    name: 'long:browser',
-    ...afterSimulations,
-    include: ['test/**/*-in-browser.test.ts', 'test/promises/{accessible-pages,report-sizes}.test.ts'],
-    globalSetup: [pageScripts],
-    ...sharedWorkers,
-  },
-  {
-    name: 'long:fuzz',
-    include: [
-      'test/long/{conservation,history}.test.ts',
-      'test/promises/mutated-files.test.ts',
-      'test/app/cli/tools/{export-cluster,export-jepsen,init}.test.ts',
-      'test/app/cli/read-words.test.ts',
-      'test/core/experiments/pool.test.ts',
-      'test/tools/live/serve/mqtt/fuzz.test.ts',
-      'test/tools/review/audit/invariants.test.ts',
-    ],
-    globalSetup: [pageScripts],
-    ...sharedWorkers,
-  },
-  {
-    name: 'long:scenarios',
-    include: [
-      'test/bundled/*.test.ts',
-      'test/long/{causes,conformance,logs,races,real-libraries}.test.ts',
-      'test/app/cli/tools/{export,export-trace,export-vega-lite,init-publishes}.test.ts',
-      'test/app/cli/gallery.test.ts',
-      'test/core/analysis/causes/witnesses.test.ts',
-      'test/tools/incident/diagnoses/catalog.test.ts',
-      'test/tools/review/readers/project/deployments.test.ts',
-      'test/promises/differential/corpus.test.ts',
-      'test/core/scenario/frameworks/recorded.test.ts',
-      'test/tools/incident/logs/read-back.test.ts',
-      'test/promises/real-resources.test.ts',
-      'test/tools/review/rules/pods/reports.test.ts',
-    ],
-    globalSetup: [pageScripts],
-    ...sharedWorkers,
-  },
-  {
-    // Searches for fixes and failures, and other tests that simulate for many seconds.
-    name: 'long:searches',
-    include: [
-      'test/long/{dangerous-lengths,planted,remedies,upgrades}.test.ts',
-      'test/core/analysis/answer/{reported-problems,shortages}.test.ts',
-      'test/core/analysis/stalls/after-a-partition.test.ts',
-      'test/app/api/features.test.ts',
-      'test/checker/{check,hard-cases}.test.ts',
-      'test/app/cli/tools/{alerts*,incident,incident-explanations,play,upgrade}.test.ts',
-      'test/app/cli/{compare,find}.test.ts',
-      'test/app/cli/testing/{flows,reporters,shards,survives,workers}.test.ts',
-      'test/core/engine/fast-forward.test.ts',
-      'test/tools/review/alerts/{many,real}-alerts.test.ts',
-      'test/tools/review/audit/{checks,examine,planted-mistakes}.test.ts',
-      'test/tools/review/capacity/{capacity,merged-queues}.test.ts',
-      'test/core/features/find/{after-restarts,broken,cluster-remedies,groups,search}.test.ts',
-      'test/core/adapters/broker/served-advice.test.ts',
-      'test/tools/live/serve/{derived-scenario,virtual-time}.test.ts',
-      'test/tools/review/upgrade/{mistakes,price,printed-commands,strategies}.test.ts',
-      'test/core/fixes/{advice,applications,large-runs,settling,standard-setup}.test.ts',
-      'docs/examples/order-service.test.ts',
-    ],
-    globalSetup: [pageScripts],
-    ...sharedWorkers,
-  },
-  {
-    name: 'long:documentation',
-    include: ['test/long/documentation-*.test.ts'],
-    globalSetup: [build],
-    ...sharedWorkers,
-  },
-  { name: 'long:program', include: ['test/long/**/*.test.ts'], globalSetup: [build] },
+const fromSources = { globalSetup: [pageScripts], ...sharedWorkers };
+const fromBuild = { globalSetup: [build] };
+
+/** The project of each suffix: `NAME.search.test.ts` and `NAME.search.push.test.ts` belong to `long:searches`. */
+const projectsBySuffix: Readonly<Record<string, Project>> = {
   // `vi.mock` would replace a module for the other files of a shared worker, too.
-  { name: 'short:isolated', include: ['test/promises/next-version.test.ts'] },
+  isolated: { name: 'short:isolated' },
+  scenarios: { name: 'long:scenarios', ...fromSources },
+  recorded: { name: 'long:recordings', ...fromSources },
+  search: { name: 'long:searches', ...fromSources },
+  fuzz: { name: 'long:fuzz', ...fromSources },
+  browser: { name: 'long:browser', ...fromSources, ...afterSimulations },
+  manual: { name: 'long:documentation', ...fromBuild, ...sharedWorkers },
+  program: { name: 'long:program', ...fromBuild },
+  // The tests of these two projects keep up with the clocks of real clients and brokers, and mostly wait.
+  clients: { name: 'real-time:sources', ...fromSources, ...last },
+  // The examples of clients wait longest, so all of them run at once.
+  real: { name: 'real-time:program', ...fromBuild, ...last, maxConcurrency: 12 },
+};
+
+const listPatterns = (suffix: string): string[] => [`test/**/*.${suffix}{,.push}.test.ts`];
+
+const projects: readonly Project[] = [
   {
     name: 'short',
-    include: ['test/**/*.test.ts', 'docs/examples/**/*.test.ts'],
-    globalSetup: [pageScripts],
-    ...sharedWorkers,
+    ...fromSources,
+    include: ['test/**/*.test.ts'],
+    exclude: ['**/node_modules/**', ...Object.keys(projectsBySuffix).flatMap(listPatterns)],
   },
+  // Readers copy the manual's example tests, so their names have no suffix.
+  { name: 'short:examples', ...fromSources, include: ['docs/examples/**/*.test.ts'] },
+  ...Object.entries(projectsBySuffix).map(([suffix, project]) => ({
+    ...project,
+    include: listPatterns(suffix),
+  })),
 ];
 
 export default defineConfig({
@@ -160,12 +90,6 @@ export default defineConfig({
     maxWorkers: 2,
     globalSetup: ['test/temporary-folder.ts'],
     // With `extends`, projects would repeat the global setup and ignore `--maxWorkers`.
-    projects: projects.map((project, index) => ({
-      test: {
-        ...common,
-        ...project,
-        exclude: ['**/node_modules/**', ...projects.slice(0, index).flatMap(({ include }) => include)],
-      },
-    })),
+    projects: projects.map((project) => ({ test: { ...common, ...project } })),
   },
 });

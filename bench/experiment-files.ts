@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 
 /** The folder of the suite, relative to the top of the repository, where npm runs every command. */
-export const suiteFolder = 'test/promises/conformance';
+export const suiteFolder = 'test/recordings/conformance';
 
 /** The folders of experiments and the files of notes, one pair for each version. */
 export const FOLDERS = ['', '-3.13', '-4.0', '-4.2', '-4.3', '-upgrades'].map((version) => ({

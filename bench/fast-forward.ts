@@ -15,7 +15,7 @@ import { loadText } from '../sim/core/scenario/load.ts';
 import type { Scenario } from '../sim/core/scenario/model.ts';
 import { ScenarioError } from '../sim/core/scenario/problem.ts';
 import { deviations, stretched } from '../test/core/engine/against-exact.ts';
-import { randomExperiment } from '../test/promises/random-experiment.ts';
+import { randomExperiment } from '../test/random/random-experiment.ts';
 
 const RANGE_US = 300_000_000;
 const SEEDS_MAX = 5;

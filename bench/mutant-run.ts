@@ -1,6 +1,6 @@
 /**
  * Runs tests of the project against a mutated engine. Vitest puts the mutant's line in when it loads the file
- * (test/promises/mutants/vitest.config.ts). Nothing on the disk changes, so mutants can run side by side.
+ * (test/mutants/vitest.config.ts). Nothing on the disk changes, so mutants can run side by side.
  */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -14,9 +14,9 @@ const patienceMs = 240_000;
 
 /** Tests that are left out when all tests run: mutants cannot make them fail, or they take too long. */
 const notAsked = [
-  'test/long/{memory,mutants,package,program,real,workflows}.test.ts',
-  'test/promises/report-in-browser.test.ts',
-  'test/promises/architecture.test.ts',
+  'test/**/*.{program,real}{,.push}.test.ts',
+  'test/reports/report.browser.test.ts',
+  'test/repository/lint-rules.test.ts',
   'test/model/catalog/rules/**',
   'test/app/cli/**',
 ];
@@ -57,7 +57,7 @@ export async function runTests(mutant: Mutant | null, { files, names }: Selectio
   const command = [
     'node_modules/vitest/vitest.mjs',
     'run',
-    '--config=test/promises/mutants/vitest.config.ts',
+    '--config=test/mutants/vitest.config.ts',
     '--reporter=json',
     `--outputFile=${report}`,
     ...(mutant === null ? [] : ['--bail=1']),

@@ -7,7 +7,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { idPattern } from '../sim/model/catalog/rules/registry.ts';
 
-const mutantFolder = 'test/promises/mutants';
+const mutantFolder = 'test/mutants';
 
 const mutant = z.strictObject({
   /** The rule that the mutant breaks. Absent if RabbitMQ has no such rule, as for remedies. */

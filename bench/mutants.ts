@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- mutants [--jobs N --named PART...]` checks that the tests notice broken rules. It breaks one rule
- * at a time, as the tables in test/promises/mutants say, and runs the named test, which has to fail. Before that, all
+ * at a time, as the tables in test/mutants say, and runs the named test, which has to fail. Before that, all
  * named tests run against the unchanged engine, where they have to pass. If the named test does not fail, or no test is
  * named, all tests run, except with `--named`. PARTs choose mutants by a part of their name.
  *

@@ -3,8 +3,8 @@
  * they ended.
  */
 import fc from 'fast-check';
-import { randomExperiment } from '../test/promises/random-experiment.ts';
-import type { RandomScenario } from '../test/promises/random-scenario.ts';
+import { randomExperiment } from '../test/random/random-experiment.ts';
+import type { RandomScenario } from '../test/random/random-scenario.ts';
 
 /** The number of experiments in a chunk. An unfinished chunk is lost when the command is stopped. */
 export const CHUNK = 100;

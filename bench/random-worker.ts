@@ -13,8 +13,8 @@ import type { Scenario } from '../sim/core/scenario/model.ts';
 import { ScenarioError } from '../sim/core/scenario/problem.ts';
 import { checkRun, type Depth } from '../test/checker/check.ts';
 import { RunRecording } from '../test/checker/recording.ts';
-import { randomProtocolExperiment } from '../test/promises/random-protocols.ts';
-import type { RandomScenario } from '../test/promises/random-scenario.ts';
+import { randomProtocolExperiment } from '../test/random/random-protocols.ts';
+import type { RandomScenario } from '../test/random/random-scenario.ts';
 import { CHUNK, THOROUGH_EVERY, drawChunk, type BrokenLine, type Line } from './random-chunk.ts';
 import { shrinkData } from './shrink-data.ts';
 

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- random [--runs N] [--seed N] [--processes N] [--keep FOLDER] [--quick]` runs N random experiments
- * (test/promises/random-experiment.ts), as many at a time as there are processors. It counts the experiments that
+ * (test/random/random-experiment.ts), as many at a time as there are processors. It counts the experiments that
  * break: by an internal error, by a message whose fate has no cause, by a run that does not end, or by an answer that
  * the checker refutes (test/checker/).
  *
@@ -19,7 +19,7 @@ import process, { argv, execPath, stdout } from 'node:process';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { stringify } from 'yaml';
-import { randomProtocolExperiment } from '../test/promises/random-protocols.ts';
+import { randomProtocolExperiment } from '../test/random/random-protocols.ts';
 import { CHUNK, drawChunk, type BrokenLine, type Line } from './random-chunk.ts';
 
 /**

@@ -4,7 +4,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { type Program, type ProgramTrace, serialize } from './program.ts';
 
-const CORPUS_FILE = 'test/promises/differential/corpus.jsonl';
+const CORPUS_FILE = 'test/recordings/differential/corpus.jsonl';
 
 export interface CorpusEntry {
   /** Starts with the ID of the rule that the program shows. */

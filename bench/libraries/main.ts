@@ -4,7 +4,7 @@
  * of library and fault disagrees.
  *
  * `--record` first runs the faults on a real cluster, which takes about 20 min, and replaces their recordings in
- * `test/promises/libraries/`. It needs what `watership conform` needs with RabbitMQ 4.2, and Debian's packages
+ * `test/recordings/libraries/`. It needs what `watership conform` needs with RabbitMQ 4.2, and Debian's packages
  * `default-jdk-headless`, `librabbitmq-client-java`, `python3-pika`, `ruby-bunny`, `golang-go` and
  * `golang-github-rabbitmq-amqp091-go-dev`. Exits with 2 for invalid arguments or a missing broker.
  */

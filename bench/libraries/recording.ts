@@ -4,7 +4,7 @@ import path from 'node:path';
 import * as z from 'zod';
 import { LIBRARY_NAMES } from './faults.ts';
 
-const STORED_RECORDINGS = 'test/promises/libraries';
+const STORED_RECORDINGS = 'test/recordings/libraries';
 
 /** Seconds from the start of the scenario, what happened, and the node of a new connection. */
 const eventShape = z.tuple([z.number(), z.enum(['connected', 'interrupted', 'delivery'])], z.string());

@@ -1,6 +1,6 @@
 /**
  * A folder of races. `NAME.yaml` is a scenario, and `NAME.runs.jsonl` has one line for each of its real runs. The
- * folders in `test/promises/races/` have the same form, with fewer timelines. Runs from another recorder can be in
+ * folders in `test/recordings/races/` have the same form, with fewer timelines. Runs from another recorder can be in
  * `figures.json`, which has a list of their metrics under each NAME.
  */
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -14,7 +14,7 @@ import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
 import { type ImportedRun, readImportedRuns } from './imported.ts';
 
 /** Relative to the top of the repository, where npm runs every command. */
-export const STORED_RACES = 'test/promises/races';
+export const STORED_RACES = 'test/recordings/races';
 
 const runShape = z.strictObject({
   outcome: z.enum(CLUSTER_OUTCOMES),

@@ -2,7 +2,7 @@
 // share of the files.
 import { expect, test } from 'vitest';
 import { checkRun, type Depth } from '../checker/check.ts';
-import { share } from '../long/share.ts';
+import { share } from '../share.ts';
 import { type BundledFile, bundledPaths, isIncident } from './bundled-file.ts';
 
 const paths = bundledPaths.filter((path) => !isIncident(path));

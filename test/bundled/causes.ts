@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import type { CauseSummary } from '../../sim/core/analysis/result/result.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { share } from '../long/share.ts';
+import { share } from '../share.ts';
 import { type BundledFile, bundledPaths, isIncident } from './bundled-file.ts';
 import { putOff, addDecoys, replaceSteps } from './decoys.ts';
 

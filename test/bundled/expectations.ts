@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { claimsNotHeld } from '../model/catalog/rules/claims.ts';
 import { checkRun } from '../checker/check.ts';
-import { expectCauses, expectSums } from '../promises/accounting.ts';
-import { expectPlainAnswer } from '../promises/plain-answer.ts';
+import { expectCauses, expectSums } from '../random/accounting.ts';
+import { expectPlainAnswer } from '../core/analysis/answer/plain-answer.ts';
 import type { BundledFile } from './bundled-file.ts';
 import { expectFixRanksHigher } from './hazard-ranking.ts';
 

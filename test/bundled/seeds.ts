@@ -5,7 +5,7 @@ import { judgeSeeds } from '../../sim/core/analysis/expectations/judge-seeds.ts'
 import { listHazardScenarioPaths, isAboutHazard } from '../../sim/core/features/gallery/hazard-demos.ts';
 import { runHazardDemo } from '../../sim/core/features/gallery/run-hazard-demo.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { isWhole, share } from '../long/share.ts';
+import { isWhole, share } from '../share.ts';
 import { type BundledFile, bundledPaths, isIncident } from './bundled-file.ts';
 
 const SEEDS_MIN = isWhole ? 5 : 3;

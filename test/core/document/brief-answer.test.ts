@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { describeOutcome } from '../../../sim/core/document/run-answer.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
-import { simulateResult } from '../../promises/one-run.ts';
+import { simulateResult } from '../../language/one-run.ts';
 
 function print(
   queue: string,

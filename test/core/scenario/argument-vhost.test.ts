@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { complaintsAbout } from '../../promises/one-run.ts';
+import { complaintsAbout } from '../../language/one-run.ts';
 
 test("the error for an invalid argument names the queue's own vhost", () => {
   const complaints = complaintsAbout(`nodes: [a]

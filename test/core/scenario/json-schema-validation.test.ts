@@ -86,7 +86,7 @@ test('the schema accepts every bundled scenario', () => {
     .filter((file) => file.endsWith('.yaml'))
     .map((file) => path.join('scenarios', file));
   expect(files.length).toBeGreaterThan(300);
-  const rejected = [...files, 'test/promises/whole-language.yaml'].flatMap((file) =>
+  const rejected = [...files, 'test/random/whole-language.yaml'].flatMap((file) =>
     validate(parse(readFileSync(path.join(root, file), 'utf8')))
       ? []
       : [{ file, error: validate.errors![0] }],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
 import { collectEvidence } from '../../../sim/tools/conform/conformance/evidence.ts';
 import { describeExperiment } from '../../../sim/tools/conform/document.ts';
-import { simulateResult } from '../../promises/one-run.ts';
+import { simulateResult } from '../../language/one-run.ts';
 
 test('a working quorum queue is shown with its leader, and a classic queue without its node as down', () => {
   const evidence = collectEvidence(

@@ -10,7 +10,7 @@ import type { ConformanceRecording } from '../../../sim/tools/conform/conformanc
 import { describeExperiment } from '../../../sim/tools/conform/document.ts';
 import { readView } from '../../../sim/tools/conform/end-state.ts';
 import { classifyRealRun } from '../../../sim/tools/conform/recording.ts';
-import { simulateResult } from '../../promises/one-run.ts';
+import { simulateResult } from '../../language/one-run.ts';
 
 describe('the outcome of a run', () => {
   const node = 'node\trunning\trabbit@a\t\n';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Answer } from '../../../../sim/core/analysis/result/answer.ts';
 import { loadFile } from '../../../../sim/core/scenario/load.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 function simulateAnswer(file: string, cell = 0): Answer {
   const scenario = loadFile(`scenarios/${file}.yaml`)[cell]!;

@@ -1,6 +1,6 @@
 // The headline is the worst thing that happened, and "Why" names the root cause of that effect.
 import { describe, expect, test } from 'vitest';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 const cluster = (version: string): string => `rabbitmq: "${version}"\nnodes: [oak, elm, ash]\n`;
 

@@ -7,7 +7,7 @@ import { explainDeliveryCounts } from '../../../../sim/core/analysis/words/deliv
 import { tallyResult } from '../../../../sim/core/analysis/released/tally.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../sim/core/inputs/load.ts';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 const MIRRORED = `rabbitmq: "3.13"
 nodes: [oak, elm, ash]

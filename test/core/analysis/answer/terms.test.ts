@@ -1,6 +1,6 @@
 // Answers use RabbitMQ's terms only where they are true, and labels never change the released verdicts.
 import { describe, expect, test } from 'vitest';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 function partitioned(strategy: string, queue: string): string {
   return `rabbitmq: "3.13"

@@ -1,6 +1,6 @@
 // An answer says when its version of RabbitMQ was assumed, or modelled after another one.
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 const KILL = 'chaos: [{ at: 1s, kill: a }, { at: 2s, start: a }]';
 const resultWith = (lines: string, type = 'quorum', nodes = '[a, b, c]') =>

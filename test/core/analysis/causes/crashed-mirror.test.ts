@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 test('a mirror that crashes before an outdated one is promoted explains the loss (HAZ-88)', () => {
   const { causes } = simulateResult(`rabbitmq: "3.13"

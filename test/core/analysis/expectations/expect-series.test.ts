@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkSeries } from '../../../../sim/core/analysis/expectations/expect-series.ts';
 import { parse } from '../../../../sim/app/api/index.ts';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 /** The consumer is killed at 5 s and at 15 s, each time with 3 unacknowledged messages. */
 const crashLoop = (rows: string): string => `rabbitmq: "4.2"

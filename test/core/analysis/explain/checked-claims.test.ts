@@ -5,7 +5,7 @@ import { classifyHeadline } from '../../../../sim/core/analysis/words/outcome-wo
 import { loadFile, loadText } from '../../../../sim/core/scenario/load.ts';
 import { checkBlame } from '../../../checker/check-blame.ts';
 import { RunRecording } from '../../../checker/recording.ts';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 const unreachableNode = (step: string): string => `
 rabbitmq: "3.13"

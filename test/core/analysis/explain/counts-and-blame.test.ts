@@ -1,6 +1,6 @@
 // Wrong counts, times and blame that the answer checker found in random experiments.
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 test('a message that two queues duplicate counts as one message', () => {
   const { messages, outcome } = simulateResult(`

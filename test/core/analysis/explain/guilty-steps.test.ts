@@ -1,6 +1,6 @@
 /** Promise: impact names the step that did it, also if another step happens at the same time or shortly before. */
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 const FIRST_STEP_LINE = 11;
 

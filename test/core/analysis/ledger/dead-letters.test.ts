@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { Ledger } from '../../../../sim/core/analysis/ledger/ledger.ts';
 import * as cluster from '../../../../sim/model/world/records/cluster.ts';
 import * as messages from '../../../../sim/model/world/records/messages.ts';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 import { consumer, publisher, Script } from '../script.ts';
 
 const workloads = [publisher('shop'), consumer('warehouse')];

@@ -1,7 +1,7 @@
 // Times from the publish of a message to the end of its processing, for the run, queues and clients.
 import { describe, expect, test } from 'vitest';
 import { SendTimes } from '../../../../sim/core/analysis/accounts/send-times.ts';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 describe('end-to-end latency', () => {
   test('the latency of messages includes their wait for a late consumer', () => {

@@ -1,6 +1,6 @@
 // Promise: the ledger follows copies in clusters of up to 24 nodes, also where only one of the last nodes has them.
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 const names = Array.from({ length: 20 }, (_, index) => `n${index + 1}`);
 const others = names.slice(0, -1).join(', ');

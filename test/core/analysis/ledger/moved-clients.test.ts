@@ -1,6 +1,6 @@
 // Clients that move to another cluster: what stays behind, what is duplicated, and what the answer says.
 import { describe, expect, test } from 'vitest';
-import { complaintsAbout, simulateResult } from '../../../promises/one-run.ts';
+import { complaintsAbout, simulateResult } from '../../../language/one-run.ts';
 
 const clusters = `nodes: { blue1: { cluster: blue }, green1: { cluster: green }, green2: { cluster: green } }
 proxies: [{ name: lb, servers: [green1, green2] }]

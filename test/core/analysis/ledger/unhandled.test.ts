@@ -1,7 +1,7 @@
 // Promise: a message counts as arrived only if somebody handled it. Consumers that give messages back, die or stop have
 // not handled what they still had.
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 const shop = '{ name: shop, publish: { routing_key: jobs, messages: 100, start: 1s, confirms: true } }';
 

@@ -1,6 +1,6 @@
 // Messages that no queue was meant to take are distinguished from lost ones.
 import { describe, expect, test } from 'vitest';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 const events = `nodes: [rabbit1]
 exchanges: [{ name: celeryev, type: topic }]

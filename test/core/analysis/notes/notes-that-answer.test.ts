@@ -1,7 +1,7 @@
 // Runs with a result that surprises users of RabbitMQ. A note gives the reason. Most cases were reported by users.
 import { expect, test } from 'vitest';
 import type { NoteSummary } from '../../../../sim/core/analysis/result/result.ts';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 const cases: readonly (readonly [what: string, kind: string, sentence: RegExp, scenario: string])[] = [
   [

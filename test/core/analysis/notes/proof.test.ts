@@ -1,6 +1,6 @@
 // Gaps of a run's proof that other parts of the scenario could hide.
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 test('a fault before the traffic is idle, although another one makes clients wait', () => {
   const { proof, scorecard } = simulateResult(`rabbitmq: "3.13"

@@ -1,7 +1,7 @@
 // An outage is ongoing only if something still holds its clients up when the run ends.
 import { expect, test } from 'vitest';
 import { formatOutage, measureKeyMetrics } from '../../../../sim/core/analysis/words/key-metrics.ts';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 const FULL = 'arguments: { x-max-length: 10, x-overflow: reject-publish }';
 

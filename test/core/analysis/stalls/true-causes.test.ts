@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
 import { parse, simulate, withRemedies } from '../../../../sim/app/api/index.ts';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 interface Case {
   readonly version: string;

@@ -7,7 +7,7 @@ import { names, type BrokerVersion } from '../../../../sim/model/catalog/version
 import { findPatchBehaviours } from '../../../../sim/model/catalog/versions/patches.ts';
 import { getVersion } from '../../../../sim/model/catalog/versions/versions.ts';
 import { hashText } from '../../../../sim/model/kernel/digest.ts';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 /** From `rabbitmq-components.mk` of each release that was read. */
 const RA: Readonly<Record<BrokerVersion, string>> = {

@@ -1,6 +1,6 @@
 /** Pods under Kubernetes, from scenarios as people write them. */
 import { describe, expect, test } from 'vitest';
-import { complaintsAbout, simulateResult, runText } from '../../../promises/one-run.ts';
+import { complaintsAbout, simulateResult, runText } from '../../../language/one-run.ts';
 
 const load = `queues: [{ name: orders, arguments: { x-queue-type: quorum } }]
 workloads: [{ name: shop, publish: { routing_key: orders, rate: 1/s, confirms: true } }]

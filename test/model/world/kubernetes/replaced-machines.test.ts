@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 test('KB-30: machines return even if the step ends while they are still shutting down', () => {
   const { nodes } = simulateResult(`rabbitmq: "3.13"

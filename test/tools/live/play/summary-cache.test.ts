@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { summariseResult } from '../../../../sim/core/adapters/playground/summary.ts';
 import type { EngineRequest } from '../../../../sim/tools/live/play/engine/engine.ts';
 import { SUMMARIES_MAX, SummaryCache } from '../../../../sim/tools/live/play/page/summary-cache.ts';
-import { simulateResult } from '../../../promises/one-run.ts';
+import { simulateResult } from '../../../language/one-run.ts';
 
 function question(seed: number): EngineRequest {
   return { ask: 'summary', experiment: { file: 'a.yaml', text: 'name: a', seed }, changes: [] };

@@ -4,7 +4,7 @@ import type { BrokerVersion } from '../names.ts';
 type Basis =
   /** The tag of RabbitMQ, or of the Ra that it ships, at which the row's `source` was read or found absent. */
   | { readonly tag: string }
-  /** The name of a program in `test/promises/differential/corpus.jsonl` that ran on a real broker of this series. */
+  /** The name of a program in `test/recordings/differential/corpus.jsonl` that ran on a real broker of this series. */
   | { readonly recording: string }
   | { readonly assumedFrom: BrokerVersion };
 

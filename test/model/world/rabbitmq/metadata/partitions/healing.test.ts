@@ -1,6 +1,6 @@
 // Autoheal from the repair of the network to a single cluster, with its waits and its aborts.
 import { describe, expect, test } from 'vitest';
-import { selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 import { DETECTED_S, TestCluster } from './world.ts';
 
 const AUTOHEAL = { kind: 'autoheal' } as const;

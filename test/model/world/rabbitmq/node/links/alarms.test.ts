@@ -1,6 +1,6 @@
 // Promise: an alarm stops links as in the real version, also links that connect within their node (BRK-60).
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../../../promises/one-run.ts';
+import { simulateResult } from '../../../../../language/one-run.ts';
 
 /** The number of messages that a shovel has moved from one queue of a node to another while the disk was full. */
 function movedInAlarm(version: string, uri: string): number {

@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { rabbitRoute } from '../../../../../../sim/model/world/rabbitmq/broker/binding.ts';
 import { TableStore } from '../../../../../../sim/model/world/rabbitmq/metadata/table-store.ts';
-import { complaintsAbout, selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { complaintsAbout, selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 const nodes = 'nodes: { east1: { cluster: east }, west1: { cluster: west } }\n';
 const topology = `exchanges: [{ name: orders, type: topic, cluster: [east, west] }]

@@ -1,6 +1,6 @@
 // Shovels (BRK-53) between two clusters. Each promise is tested in a whole run.
 import { describe, expect, test } from 'vitest';
-import { complaintsAbout, selectEvents, simulateResult, listTimes } from '../../../../../promises/one-run.ts';
+import { complaintsAbout, selectEvents, simulateResult, listTimes } from '../../../../../language/one-run.ts';
 
 const nodes = 'nodes: { east1: { cluster: east }, west1: { cluster: west } }\n';
 const queues = 'queues: [{ name: orders, cluster: [east, west] }]\n';

@@ -1,7 +1,7 @@
 // Promise: versions 4.0 and 4.1 handle partitions like 3.10 and have the classic queues of 4.3.
 import { describe, expect, test } from 'vitest';
 import { explain } from '../../../../../core/features/explain/explained.ts';
-import { selectEvents, simulateResult, listTimes } from '../../../../../promises/one-run.ts';
+import { selectEvents, simulateResult, listTimes } from '../../../../../language/one-run.ts';
 
 const head = (version: string): string =>
   `rabbitmq: "${version}"\nnodes: [rabbit1, rabbit2, rabbit3]\nnet_ticktime: 5s\n`;

@@ -1,6 +1,6 @@
 // Promise: clients of 4.3 get the same answers that a real node of 4.3.6 gave to amqplib.
 import { expect, test } from 'vitest';
-import { selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 /** The answers to these methods, which are sent one second apart. `more` is the rest of the scenario. */
 function answersTo(methods: readonly string[], more = '', where = ''): readonly unknown[] {

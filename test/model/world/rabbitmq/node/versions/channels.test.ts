@@ -1,7 +1,7 @@
 // Promise: connections and channels of 4.3 differ from those of 3.10, and clients see the same differences as on a
 // real node.
 import { describe, expect, test } from 'vitest';
-import { complaintsAbout, selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { complaintsAbout, selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 import { joinAlternatives, listVersionsWith } from '../../../../../../sim/model/catalog/versions/versions.ts';
 
 const base = 'rabbitmq: "4.3"\nnodes: [rabbit1, rabbit2]\n';

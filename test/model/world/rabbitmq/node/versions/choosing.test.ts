@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { collectWarnings } from '../../../../../../sim/core/analysis/notes/of-file.ts';
 import { loadText } from '../../../../../../sim/core/scenario/load.ts';
 import { getVersion } from '../../../../../../sim/model/catalog/versions/versions.ts';
-import { simulateResult } from '../../../../../promises/one-run.ts';
+import { simulateResult } from '../../../../../language/one-run.ts';
 
 const base = 'name: test\nnodes: [rabbit1, rabbit2]\n';
 

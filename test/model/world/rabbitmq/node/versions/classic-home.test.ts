@@ -1,7 +1,7 @@
 // Promise: while the home node of a classic queue of 4.3 is down, each client gets the same answers as from a real
 // broker, at the same times.
 import { describe, expect, test } from 'vitest';
-import { selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 const cluster = `rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2]

@@ -1,7 +1,7 @@
 // Promise: when a node of 4.3 ends, its classic queues keep the messages that they had written. After a power loss
 // they keep the messages that had reached the disk.
 import { describe, expect, test } from 'vitest';
-import { selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 interface Case {
   readonly confirms: boolean;

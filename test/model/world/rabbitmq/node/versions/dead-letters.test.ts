@@ -1,6 +1,6 @@
 // Promise: retries through waiting queues end as in the real version: they go on, or are dropped as a cycle.
 import { describe, expect, test } from 'vitest';
-import { simulateResult } from '../../../../../promises/one-run.ts';
+import { simulateResult } from '../../../../../language/one-run.ts';
 
 const waiting = (name: string, next: string): string =>
   `  - { name: ${name}, arguments: { x-message-ttl: 100, x-dead-letter-exchange: "", x-dead-letter-routing-key: ${next} } }\n`;

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { loadText } from '../../../../../../sim/core/scenario/load.ts';
 import type { Override } from '../../../../../../sim/core/scenario/settings/overrides.ts';
-import { complaintsAbout, selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { complaintsAbout, selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 const typesIn = (text: string, ...overrides: Override[]): readonly unknown[] =>
   loadText('types.yaml', `name: types\nnodes: [rabbit1]\n${text}`, { overrides }).map(

@@ -1,7 +1,7 @@
 // Promise: 4.3 refuses some old features and reads others differently, with the same effects on clients and operators
 // as a real node. The setting that permits a feature brings it back.
 import { describe, expect, test } from 'vitest';
-import { complaintsAbout, selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { complaintsAbout, selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 const base = 'rabbitmq: "4.3"\nnodes: [rabbit1]\n';
 const permit = (feature: string): string => `config: { deprecated_features.permit.${feature}: true }\n`;

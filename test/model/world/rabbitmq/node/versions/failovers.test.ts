@@ -1,7 +1,7 @@
 // Clients beside a silent node, and on its return, in each release. "Real" figures were recorded on real clusters.
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../../../../../sim/core/analysis/result/result.ts';
-import { simulateResult } from '../../../../../promises/one-run.ts';
+import { simulateResult } from '../../../../../language/one-run.ts';
 
 const QUORUM = 'queues: [{ name: jobs, declare_on: a, type: quorum }]';
 const CLASSIC = 'queues: [{ name: jobs, declare_on: a }]';

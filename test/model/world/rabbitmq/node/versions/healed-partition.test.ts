@@ -1,6 +1,6 @@
 // What a healed partition leaves behind in versions that still have Mnesia. All were observed on a real 4.1.3 cluster.
 import { expect, test } from 'vitest';
-import { selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 const runOn = (version: string) =>
   simulateResult(`rabbitmq: "${version}"

@@ -8,7 +8,7 @@ import { simulate } from '../../../../../../sim/core/engine/simulate.ts';
 import { listIncludedFiles } from '../../../../../../sim/core/scenario/files/included-files.ts';
 import { loadFile } from '../../../../../../sim/core/scenario/load.ts';
 import { ScenarioError } from '../../../../../../sim/core/scenario/problem.ts';
-import { selectEvents } from '../../../../../promises/one-run.ts';
+import { selectEvents } from '../../../../../language/one-run.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'watership-imports-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

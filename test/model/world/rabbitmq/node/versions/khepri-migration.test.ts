@@ -1,7 +1,7 @@
 // Promise: `enable_feature_flag khepri_db` moves a running cluster from Mnesia to Khepri. Clients notice little, and
 // from then on the cluster behaves as one that began with Khepri.
 import { describe, expect, test } from 'vitest';
-import { simulateResult } from '../../../../../promises/one-run.ts';
+import { simulateResult } from '../../../../../language/one-run.ts';
 
 const cluster = `rabbitmq: "4.2"
 metadata_store: mnesia

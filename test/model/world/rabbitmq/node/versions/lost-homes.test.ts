@@ -2,7 +2,7 @@
 // moment. The ledger names that step as the cause.
 import { describe, expect, test } from 'vitest';
 import { findVersionHazard, hazards } from '../../../../../../sim/model/catalog/rules/registry.ts';
-import { simulateResult } from '../../../../../promises/one-run.ts';
+import { simulateResult } from '../../../../../language/one-run.ts';
 
 const three = 'rabbitmq: "4.3"\nnodes: [rabbit1, rabbit2, rabbit3]\n';
 const queue = 'queues: [{ name: q, declare_on: rabbit1 }]\n';

@@ -1,6 +1,6 @@
 // Changes of the metadata need a majority in 4.3 (K). Whole runs show the effects on clients and operators.
 import { describe, expect, test } from 'vitest';
-import { complaintsAbout, selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { complaintsAbout, selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 const three = 'rabbitmq: "4.3"\nnodes: [rabbit1, rabbit2, rabbit3]\ndrain: false\n';
 

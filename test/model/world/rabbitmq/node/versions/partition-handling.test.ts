@@ -1,6 +1,6 @@
 // Promise: partition handling follows the version, and the seed decides the races that RabbitMQ leaves open.
 import { expect, test } from 'vitest';
-import { selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 interface Case {
   readonly version: string;

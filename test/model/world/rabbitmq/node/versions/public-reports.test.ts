@@ -1,7 +1,7 @@
 // Promise: problems that users reported of RabbitMQ 4.x also happen here, for the reason that was found, and only in
 // the affected versions.
 import { describe, expect, test } from 'vitest';
-import { selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 describe('pull request 14589: a quorum queue’s client never sends again what a cut took', () => {
   // The link works again when the loss is noticed, and the leader stays the same.

@@ -1,6 +1,6 @@
 // Clients that declare queues which already exist: relaxed checks, and services that declare their target.
 import { describe, expect, test } from 'vitest';
-import { complaintsAbout, selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { complaintsAbout, selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 const KEY = 'quorum_queue.property_equivalence.relaxed_checks_on_redeclaration';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../../../promises/one-run.ts';
+import { simulateResult } from '../../../../../language/one-run.ts';
 
 test.each([
   ['4.2', 0],

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import type { RunResult } from '../../../../../../sim/core/analysis/result/result.ts';
-import { simulateResult } from '../../../../../promises/one-run.ts';
+import { simulateResult } from '../../../../../language/one-run.ts';
 
 const run = (rabbitmq: string, chaos: readonly object[], more: object = {}): RunResult =>
   simulateResult(

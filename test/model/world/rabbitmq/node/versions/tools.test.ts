@@ -2,7 +2,7 @@
 // of 4.3.6.
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../../../../../sim/core/analysis/result/result.ts';
-import { selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 const cluster = `nodes: [rabbit1, rabbit2, rabbit3]
 queues: [{ name: q }, { name: qq, arguments: { x-queue-type: quorum } }]

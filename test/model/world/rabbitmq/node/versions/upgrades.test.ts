@@ -1,7 +1,7 @@
 // Promise: nodes of several versions can form a cluster. `upgrade` and `start` change a node's version on its disk. A
 // node is refused for the same reasons as a real node.
 import { describe, expect, test } from 'vitest';
-import { complaintsAbout, selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { complaintsAbout, selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 const three = 'rabbitmq: "3.13"\nnodes: [rabbit1, rabbit2, rabbit3]\n';
 const mirrored = `${three}queues: [{ name: q, declare_on: rabbit2 }]

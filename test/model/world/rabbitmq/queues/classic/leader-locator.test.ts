@@ -1,6 +1,6 @@
 // Promise: the leaders of new classic queues begin where the version's locator puts them (MIR-7).
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../../../promises/one-run.ts';
+import { simulateResult } from '../../../../../language/one-run.ts';
 
 /** The nodes that lead three queues. All queues were declared on the first of three nodes. */
 function leaders(version: string, more: string, argument = ''): readonly (string | null | undefined)[] {

@@ -1,7 +1,7 @@
 // Promise: a publisher that was cut off together with the leader of a quorum queue gets its confirms as on real
 // clusters.
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../../../promises/one-run.ts';
+import { simulateResult } from '../../../../../language/one-run.ts';
 
 const cutOff = (version: string, seconds: number, publish = ''): string => `rabbitmq: "${version}"
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -1,7 +1,7 @@
 // Promise: a client that asks for the length of a quorum queue gets an answer at once. While the leader is silent,
 // the answer is 0.
 import { expect, test } from 'vitest';
-import { selectEvents, simulateResult } from '../../../../../promises/one-run.ts';
+import { selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
 test('QQ-28: a passive declaration reports an empty queue while the leader is frozen', () => {
   const ask = 'amqp: { queue.declare: { queue: q, passive: true } }, via: rabbit2';

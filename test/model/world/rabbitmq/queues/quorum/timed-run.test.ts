@@ -1,7 +1,7 @@
 // Quorum queues of 4.3 in a cluster. The tests show what clients notice of a new leader, of a lost consumer, and of a
 // message that always fails.
 import { expect, test } from 'vitest';
-import { simulateResult } from '../../../../../promises/one-run.ts';
+import { simulateResult } from '../../../../../language/one-run.ts';
 import { consumer, elections, publisher, run, type QuorumExperiment } from './run.ts';
 
 const on43 = (experiment: QuorumExperiment) => run({ rabbitmq: '4.3', ...experiment });

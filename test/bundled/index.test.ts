@@ -1,0 +1,37 @@
+// Promise: the bundled scenarios are complete, and easy to find. The tests in test/bundled run them.
+import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
+import { expect, test } from 'vitest';
+import { hazards } from '../../sim/model/catalog/rules/registry.ts';
+import { notShown } from '../../sim/model/catalog/rules/rule-status.ts';
+import { readHazardDemoFiles } from '../../sim/core/features/gallery/hazard-demos.ts';
+import { bundledPaths } from './bundled-file.ts';
+import { SHARDS } from './shards.ts';
+
+const demos = readHazardDemoFiles();
+
+test('each chapter has scenarios', () => {
+  const chapters = new Set(bundledPaths.map((file) => file.split('/')[1]));
+  expect([...chapters]).toEqual(
+    expect.arrayContaining(['broker', 'failover', 'hazards', 'partitions', 'seeds', 'tour']),
+  );
+});
+
+test('no two scenarios have the same name', () => {
+  const names = bundledPaths.map((file) => basename(file));
+  expect(names).toHaveLength(new Set(names).size);
+});
+
+test('every hazard has a scenario that shows it', () => {
+  const shown = new Set(demos.map(({ hazard }) => hazard));
+  expect(hazards.filter(({ id }) => !shown.has(id) && !notShown.has(id)).map(({ id }) => id)).toEqual([]);
+});
+
+test('the scenario of a hazard has the number of the hazard in its file name', () => {
+  for (const { file, hazard } of demos)
+    expect(basename(file)).toMatch(new RegExp(`^${hazard.replace(/-(\d)$/, '-0$1')}-[a-z0-9-]+\\.yaml$`));
+});
+
+test('every shard of the scenarios has a test file', () => {
+  expect(SHARDS.filter(({ name }) => !existsSync(`test/bundled/${name}.scenarios.test.ts`))).toEqual([]);
+});

@@ -1,0 +1,127 @@
+// Each hazard that a setting prevents gets a tested fix or choice, which loses no job and ranks above no change.
+import { expect, test } from 'vitest';
+import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import { applyAdvice } from '../../../sim/core/features/run/apply-advice.ts';
+import { measureDamage } from '../../../sim/core/analysis/result/ordering.ts';
+import { compareDamage } from '../../../bench/planted/damage-order.ts';
+import { parse, simulate, withRemedies } from '../../../sim/app/api/index.ts';
+import { readHazardDemoFiles } from '../../../sim/core/features/gallery/hazard-demos.ts';
+import { getOrInsert } from '../../../sim/model/kernel/get-or-insert.ts';
+import type { Scenario } from '../../../sim/core/scenario/model.ts';
+
+/** For each hazard, a setting that the advice or one of its alternatives has to change. */
+const preventable: Readonly<Record<string, string>> = {
+  'HAZ-1': 'routing_key=orders.new',
+  'HAZ-2': 'persistent=true',
+  'HAZ-3': 'ha-sync-mode=automatic',
+  'HAZ-4': 'ha-sync-mode=automatic',
+  'HAZ-5': 'ha-sync-mode=automatic',
+  'HAZ-6': 'ha-promote-on-failure=when-synced',
+  'HAZ-7': 'nodes=[rabbit1, rabbit2, rabbit3]',
+  'HAZ-8': 'cluster_partition_handling=pause_minority',
+  'HAZ-9': 'cluster_partition_handling=pause_minority',
+  'HAZ-11': 'mandatory=true',
+  'HAZ-13': 'persistent=true',
+  'HAZ-14': 'republish_unconfirmed=true',
+  'HAZ-15': 'ha-params=[rabbit1, rabbit2, rabbit3]',
+  'HAZ-16': 'type=quorum',
+  // A second mirror on these two nodes is refused, because it would bring the risk of a split-brain.
+  'HAZ-17': 'type=quorum',
+  'HAZ-18': 'type=quorum',
+  'HAZ-19': 'ha-sync-mode=automatic',
+  'HAZ-20': 'ack=manual',
+  'HAZ-21': 'confirms=true',
+  'HAZ-22': 'confirms=true',
+  'HAZ-24': 'auto_delete=false',
+  'HAZ-25': 'durable=true',
+  'HAZ-26': 'overflow=reject-publish',
+  'HAZ-27': 'dead-letter-exchange=last-resort',
+  'HAZ-28': 'retry=',
+  'HAZ-39': 'dedupe=true',
+  'HAZ-48': 'ha-sync-mode=automatic',
+  'HAZ-50': 'confirm_timeout=10s',
+  'HAZ-65': 'type=quorum',
+  'HAZ-66': 'confirms=true',
+  'HAZ-67': 'ack-mode=on-confirm',
+  'HAZ-68': 'dead-letter-exchange=',
+  'HAZ4-1': 'x-queue-type=quorum',
+  'HAZ4-4': 'mandatory=true',
+  'HAZ4-Q-2': 'retry=',
+  'HAZ4-Q-3': 'overflow=reject-publish',
+  'HAZ4-Q-9': 'x-quorum-initial-group-size=5',
+  'HAZ4-Q-21': 'prefetch=10',
+  'HAZ4-Q-22': 'confirm_timeout=',
+  'HAZ4-Q-23': 'requeue=false',
+  'HAZ4-Q-40': 'reconnect=1s',
+  'HAZ4-Q-53': 'x-initial-cluster-size=3',
+  'HAZ4-Q-54': 'resubscribe=true',
+  'HAZ4-Q-55': 'x-initial-cluster-size=3',
+};
+
+const notBySetting = ['HAZ-29', 'HAZ4-12', 'HAZ4-Q-56'];
+
+const results = new Map<string, RunResult>();
+const demos = readHazardDemoFiles([...Object.keys(preventable), ...notBySetting]);
+
+function advise(scenario: Scenario): RunResult {
+  return withRemedies(scenario, simulate(scenario)).result;
+}
+
+function findDemo(hazard: string): Scenario {
+  return demos.find((each) => each.hazard === hazard)!.cells.find((cell) => cell.expect.hazard.here)!;
+}
+
+function adviseOnHazard(hazard: string): RunResult {
+  return getOrInsert(results, hazard, () => advise(findDemo(hazard)));
+}
+
+function listHelpfulChanges({ answer }: RunResult): string {
+  const rows = answer.table!.rows.filter(({ role }) => role === 'advice' || role === 'other');
+  return rows.flatMap(({ set }) => set).join(' ');
+}
+
+test.each(Object.entries(preventable))('%s is fixed, and %s helps', (hazard, change) => {
+  const result = adviseOnHazard(hazard);
+  const { damage, choice } = result.answer.do_this!;
+  // A value of intent is no part of the fix, so the run with it is made here.
+  const chosen = choice && measureDamage(simulate(applyAdvice(findDemo(hazard), choice.set)).result);
+  const [before, after] = [measureDamage(result), chosen ?? damage!.after];
+  expect(listHelpfulChanges(result)).toContain(change);
+  expect(after.gone).toBe(0);
+  expect(compareDamage(after, before)).toBeLessThan(0);
+});
+
+test.each(['HAZ-15', 'HAZ4-Q-55'])('%s gets no net_ticktime that only outlasts its partition', (hazard) => {
+  expect(adviseOnHazard(hazard).answer.do_this!.set!.join()).not.toContain('net_ticktime');
+});
+
+test.each(notBySetting)('%s has no remedy, and gets advice instead', (hazard) => {
+  const own = adviseOnHazard(hazard).remedies?.find((each) => each.hazard === hazard);
+  expect(own?.remedies).toEqual([]);
+  expect(own?.advice).toMatch(/^Known to help, but not tested/);
+});
+
+test('a cluster of 4.1, which has no mirrors, gets a quorum queue', () => {
+  const [scenario] = parse(`name: unmirrored
+rabbitmq: "4.1"
+nodes: [rabbit1, rabbit2, rabbit3]
+queues: [{ name: orders, declare_on: rabbit1 }]
+workloads: [{ name: shop, publish: { routing_key: orders, via: rabbit2, rate: 5/s, stop: 5s, confirms: true } }]
+chaos: [{ at: 2s, kill: rabbit1 }]
+`);
+  const result = advise(scenario!);
+  expect(listHelpfulChanges(result)).toContain('type=quorum');
+  expect(JSON.stringify([result.answer.table, result.remedies])).not.toContain('ha-mode');
+});
+
+test('a single node is never advised to mirror', () => {
+  const [scenario] = parse(`name: alone
+nodes: [n1]
+queues: [{ name: q }]
+workloads: [{ name: desk, publish: { routing_key: q, rate: 2/s, stop: 9s, confirms: true } }]
+chaos: [{ at: 4s, wipe_disk: n1 }, { at: 6s, start: n1 }]
+`);
+  const { answer, remedies } = advise(scenario!);
+  expect(answer.do_this).not.toBeNull();
+  expect(JSON.stringify([answer.do_this, answer.table, remedies])).not.toMatch(/mirror|ha-mode/i);
+});

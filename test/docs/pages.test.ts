@@ -1,0 +1,139 @@
+// The documentation is correct for this checkout: the files that it names exist, its scenarios run, and
+// its links work. The `.manual` tests beside this file run its examples.
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { CODE_BLOCK, CONTENTS_PAGE, manualPages, mapLinks, pages, sections } from '../../bench/docs/pages.ts';
+import { loadFile, loadText } from '../../sim/core/scenario/load.ts';
+import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { listAllKeys } from '../../sim/core/scenario/checks/schema-keys.ts';
+import { scenario } from '../../sim/core/scenario/schema/scenario.ts';
+import { fillTables } from '../../sim/core/scenario/generators/reference.ts';
+import { perform } from '../app/cli/captured.ts';
+
+const root = path.resolve(import.meta.dirname, '../..');
+const readme = readFileSync(path.join(root, 'README.md'), 'utf8');
+const tour = readFileSync(path.join(root, 'docs/internals/life-of-a-message.md'), 'utf8');
+
+describe('the life of a message', () => {
+  test('docs/internals/life-of-a-message.md leads from the publisher to the report', () => {
+    const files = [...tour.matchAll(/`((?:sim|reports|test)\/[\w./-]+\.ts)`/g)].map(([, file]) => file);
+    expect(files[0]).toBe('sim/model/world/clients/publisher.ts');
+    expect(files).toEqual(
+      expect.arrayContaining(['sim/model/world/raft/leading.ts', 'sim/core/document/answer.ts']),
+    );
+  });
+});
+
+test('the scenario in README.md is the tour', () => {
+  const [, text = ''] = /```yaml\n([\s\S]*?)```/.exec(readme) ?? [];
+  const selectSetup = ({ nodes, topology, workloads, chaos, partitionHandling }: Scenario): string =>
+    JSON.stringify({ nodes, topology, workloads, chaos, partitionHandling }, (key, value: unknown) =>
+      key === 'line' ? undefined : value,
+    );
+  const [bundled] = loadFile(path.join(root, 'scenarios/tour/tour.yaml'));
+  expect(loadText('partition.yaml', text).map(selectSetup)).toEqual([selectSetup(bundled!)]);
+});
+
+/** The anchors that GitHub gives to the headings of a page. */
+function listAnchors(page: string): readonly string[] {
+  const prose = readFileSync(page, 'utf8').replaceAll(CODE_BLOCK, '');
+  return [...prose.matchAll(/^#+ (.*)$/gm)].map(
+    ([, heading = '']) =>
+      `#${heading
+        .toLowerCase()
+        .replaceAll(/[^\w -]/g, '')
+        .replaceAll(' ', '-')}`,
+  );
+}
+
+test.each(pages)('the links of %s lead to existing files and headings', (page) => {
+  const broken: string[] = [];
+  mapLinks(page, readFileSync(page, 'utf8'), (file, hash) => {
+    if (!existsSync(file) || (hash !== '' && !listAnchors(file).includes(hash))) broken.push(file + hash);
+    return file;
+  });
+  expect(broken).toEqual([]);
+});
+
+test('every page and anchor of the last release still exists', () => {
+  const released = readFileSync(path.join(import.meta.dirname, 'released-links.txt'), 'utf8');
+  const broken = released
+    .trim()
+    .split('\n')
+    .flatMap((line) => {
+      const [page = '', ...anchors] = line.split(' ');
+      if (!existsSync(page)) return page;
+      const [text, headings] = [readFileSync(page, 'utf8'), listAnchors(page)];
+      return anchors
+        .filter((anchor) => !headings.includes(`#${anchor}`) && !text.includes(`<a id="${anchor}">`))
+        .map((anchor) => `${page}#${anchor}`);
+    });
+  expect(broken).toEqual([]);
+});
+
+test.each(pages)('the source files that %s names exist', (page) => {
+  const named = readFileSync(page, 'utf8').matchAll(/`((?:sim|reports|test|bench)\/[a-z][a-z\d./-]*)`/g);
+  const files = [...named].map(([, file = '']) => file).filter((file) => !file.startsWith('reports/out/'));
+  expect(files.filter((file) => !existsSync(file))).toEqual([]);
+});
+
+test('the contents list every page of the manual, and README.md links to each section', () => {
+  const listed = sections().flatMap(({ entries }) => entries.map(({ page }) => page));
+  // This page only keeps released links working.
+  const current = manualPages.filter((page) => page !== 'docs/reference/jobs.md');
+  expect(listed).toEqual(expect.arrayContaining(current));
+  for (const anchor of listAnchors(CONTENTS_PAGE).slice(1))
+    expect(readme).toContain(`(${CONTENTS_PAGE}${anchor})`);
+});
+
+test('docs/reference/library.md has all exports of the library, and imports only existing ones', async () => {
+  const page = readFileSync(path.join(root, 'docs/reference/library.md'), 'utf8');
+  const library = await import(path.join(root, 'sim/app/api/index.ts'));
+  for (const name of Object.keys(library as object)) expect(page).toContain(`\`${name}`);
+  for (const [, name = ''] of page.matchAll(/import \{ ([^}]+) \} from 'watership'/g))
+    expect(Object.keys(library as object)).toEqual(expect.arrayContaining(name.split(', ')));
+});
+
+test('docs/reference/scenario.md has the current tables and every key of the scenario language', () => {
+  const page = readFileSync(path.join(root, 'docs/reference/scenario.md'), 'utf8');
+  expect(page).toBe(fillTables(page));
+  expect(page).not.toMatch(/^\| `.*\| \|$/m);
+  const words = new Set(page.match(/[\w-]+(?:\.[\w-]+)*/g)?.flatMap((word) => [word, ...word.split('.')]));
+  expect(listAllKeys(scenario).filter(({ key }) => !words.has(key))).toEqual([]);
+});
+
+test('docs/guides/compare-configurations.md only uses existing options', async () => {
+  const page = readFileSync(path.join(root, 'docs/guides/compare-configurations.md'), 'utf8');
+  const commands = [...page.matchAll(/npx watership (\w+) [^\n]*/g)];
+  expect(commands.length).toBeGreaterThan(4);
+  for (const [line, command = ''] of commands) {
+    const { out, code } = await perform([command, '--help']);
+    expect(code).toBe(0);
+    for (const [option] of line.matchAll(/ --[\w-]+/g)) expect(out).toContain(`${option} `);
+  }
+});
+
+test('docs/reference/command-line.md has all commands, and all options of run', async () => {
+  const page = readFileSync(path.join(root, 'docs/reference/command-line.md'), 'utf8');
+  const documented = [...page.matchAll(/^\| `([\w-]+)[^|]*\|/gm)].map(([, name]) => name);
+  const help = (await perform(['--help', '--all'])).out;
+  const commands = [...help.matchAll(/^ {2}(\w+) {2}/gm)].map(([, name]) => name);
+  expect(commands.length).toBeGreaterThan(10);
+  expect(documented).toEqual(expect.arrayContaining(commands));
+  const run = (await perform(['run', '--help'])).out;
+  const options = [...run.matchAll(/^ +(?:-\w, )?(--[\w-]+)/gm)].map(([, option = '']) => option);
+  expect(options).toContain('--seeds');
+  const common = new Set(['--help', '--version', '--debug']);
+  expect(options.filter((option) => !common.has(option) && !page.includes(`\`${option}`))).toEqual([]);
+});
+
+test('the README of each part names all its modules', async () => {
+  const { MODULES } = (await import(path.join(root, '.oxlint/layers.js'))) as { MODULES: readonly string[] };
+  for (const module of MODULES) {
+    const [part, ...folders] = (module === 'reports' ? 'core/reports' : module).split('/');
+    expect(readFileSync(path.join(root, `sim/${part}/README.md`), 'utf8')).toContain(
+      `\`${folders.join('/')}\``,
+    );
+  }
+});

@@ -1,0 +1,26 @@
+// Whatever the documentation quotes from the program is current. `npm run docs:update` regenerates it.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { REPLAY_IMAGE, replaySvg } from '../../bench/docs/replay.ts';
+import { walkthroughs, Workspace } from '../../bench/docs/transcripts.ts';
+import { inFolder } from '../app/cli/captured.ts';
+import { program } from '../build.ts';
+import { spawnSync } from '../processes.ts';
+
+const canRunAlerts = process.env['CI'] !== undefined || spawnSync('promtool', ['--version']).status === 0;
+
+const read = (file: string): string => readFileSync(file, 'utf8');
+
+test.for(walkthroughs().map((pages, index) => ({ pages, index, first: pages[0] })))(
+  'the output quoted in $first is current (npm run docs:update)',
+  async ({ pages, index }, { skip }) => {
+    const needsPromtool = pages.some((page) => read(page).includes('$ npx watership alerts'));
+    skip(needsPromtool && !canRunAlerts, 'promtool is not installed');
+    const workspace = new Workspace(inFolder(`walkthrough-${index}`), program, true);
+    for (const page of pages) expect(read(page)).toBe(await workspace.follow(page));
+  },
+);
+
+test('the animated replay is current (npm run docs:update)', () => {
+  expect(read(REPLAY_IMAGE) === replaySvg()).toBe(true);
+});

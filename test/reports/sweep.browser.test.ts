@@ -1,0 +1,125 @@
+/**
+ * Promise: the page of a sweep opens from disk, offline and without a script. It is readable in both colour schemes
+ * and on a phone. Names are never read as markup.
+ */
+import type { Page } from 'playwright-core';
+import { afterAll, describe, expect, test } from 'vitest';
+import { runScenarios } from '../../sim/core/features/run/run.ts';
+import { fileWith } from '../app/cli/captured.ts';
+import { barriers } from './accessible.ts';
+import { renderSweep } from './pages.ts';
+import { NO_CHROMIUM, launchChromium } from '../chromium.ts';
+import { CLIPPED_TABLES } from './laid-out.ts';
+import { Opener } from './opened.ts';
+import { keepsStill } from './still-page.ts';
+import { sampleSweep } from './sweep-sample.ts';
+
+const browser = await launchChromium();
+const opener = browser && new Opener(browser);
+
+afterAll(async () => opener?.close());
+
+const STRATEGIES = `name: strategies
+rabbitmq: "3.13"
+nodes: [a, b, c]
+net_ticktime: 4s
+queues: [{ name: q, declare_on: a }]
+policies: [{ name: ha, pattern: q, definition: { ha-mode: all } }]
+workloads:
+  - { name: shop, publish: { routing_key: q, via: a, rate: 2/s, stop: 20s, confirms: true } }
+  - { name: worker, consume: { queue: q, via: b } }
+chaos: [{ at: 3s, partition: [a], for: 12s }]
+matrix: { cluster_partition_handling: [ignore, autoheal] }
+`;
+
+const draw = (text = ''): string | Promise<string> => renderSweep(sampleSweep(text));
+
+async function openCharts(): Promise<Page> {
+  const { page } = await opener!.open(await draw());
+  for (const id of ['outcomes', 'spreads']) await page.locator(`details:has(> #${id}) > summary`).click();
+  return page;
+}
+
+const skipped = browser === null ? ` (skipped: ${NO_CHROMIUM})` : '';
+
+describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, () => {
+  keepsStill(opener, draw);
+
+  test.each([1440, 768, 390])(
+    'the page of a sweep shows each chart and table in full, %i pixels wide',
+    async (width) => {
+      const page = await openCharts();
+      await page.setViewportSize({ width, height: 800 });
+      const charts = page.locator('.sweep-chart svg:visible');
+      // There is one more chart, which is folded.
+      expect(await charts.count()).toBe(5);
+      for (const chart of await charts.all()) {
+        const box = await chart.boundingBox();
+        expect(box!.x + box!.width).toBeLessThanOrEqual(width);
+      }
+      expect(await page.evaluate(CLIPPED_TABLES)).toEqual([]);
+    },
+  );
+
+  test('the page of a matrix gives the command of a point of its map, zooms its rows together, and opens a run', async () => {
+    const request = { files: [fileWith('strategies.yaml', STRATEGIES)], seeds: 1 };
+    const result = await runScenarios('run', request, { jobs: 1 }, { showsComparison: true });
+    expect(await result.report({ jobs: 1, form: 'static' })).not.toContain('<script');
+    const { page, complaints } = await opener!.open((await result.report({ jobs: 1 }))!);
+    expect(await barriers(page)).toEqual([]);
+    await page.locator('.risk-strip button').first().click();
+    expect(await page.locator('.risk-runs:popover-open').innerText()).toMatch(
+      /watership run .* --seed \d+ .*--set/,
+    );
+    await page.keyboard.press('Escape');
+    await page.locator('.configuration .stack').first().press('+');
+    const labels = page.locator('.shared-axis .role-axis-label text');
+    expect(await labels.first().textContent()).not.toBe('0:00');
+    for (const width of [390, 1440]) {
+      await page.setViewportSize({ width, height: 800 });
+      expect(await page.evaluate(CLIPPED_TABLES)).toEqual([]);
+    }
+    await page.locator('.open-run').last().click();
+    await page.locator('.choices [aria-pressed=true]', { hasText: 'autoheal' }).waitFor();
+    expect(complaints).toEqual([]);
+    await page.context().close();
+  });
+
+  test('the page of many seeds clips no table', async () => {
+    const file = fileWith('seeds.yaml', STRATEGIES.replace(/^matrix.*/m, ''));
+    const result = await runScenarios('seeds', { files: [file], seeds: 2, remedies: false }, { jobs: 1 });
+    const { page } = await opener!.open((await result.report({ jobs: 1, form: 'static' }))!);
+    for (const width of [390, 1440]) {
+      await page.setViewportSize({ width, height: 800 });
+      expect(await page.evaluate(CLIPPED_TABLES)).toEqual([]);
+    }
+    await page.context().close();
+  });
+
+  test('the data behind a chart of a sweep can be opened with the keyboard', async () => {
+    const page = await openCharts();
+    const data = page.locator('.sweep-chart').first().locator('details');
+    expect(await data.locator('table').isVisible()).toBe(false);
+    await data.locator('summary').focus();
+    await page.keyboard.press('Enter');
+    expect(await data.locator('table').isVisible()).toBe(true);
+    expect(await data.locator('tbody tr').count()).toBe(4);
+  });
+
+  test('each configuration of a sweep has its name at the height of its row', async () => {
+    const page = await openCharts();
+    const map = page.locator('.sweep-chart').first();
+    const names = await map.locator('.lane:not(.lane-heading)').all();
+    const fields = await map
+      .locator('svg text')
+      .filter({ hasText: /^[038] of 8$/ })
+      .all();
+    expect(names).toHaveLength(4);
+    const middle = async (nth: number, of: typeof names): Promise<number> => {
+      const box = await of[nth]!.boundingBox();
+      return box!.y + box!.height / 2;
+    };
+    for (const [nth] of names.entries())
+      expect(Math.abs((await middle(nth, names)) - (await middle(nth * 2, fields)))).toBeLessThan(6);
+  });
+});
