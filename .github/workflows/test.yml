@@ -1,4 +1,4 @@
-# The quick checks. `.ci/run` adds the long tests, which need browsers and real brokers.
+# The pipeline of every push.
 name: Tests
 on: [push, pull_request]
 permissions:
@@ -9,15 +9,13 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 30
+    container:
+      # The pipeline installs Debian's packages.
+      image: node:20-bookworm
+      options: --init
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 24
-          cache: npm
-      - run: npm ci
-      - run: npm run lint
-      - run: npm run typecheck
-      # With CI set, the tests that need a real broker fail instead of being skipped.
-      - run: env -u CI npm test
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/run

@@ -214,7 +214,7 @@ describe('commands in the documentation', () => {
       // A snapshot stands in for the running cluster, so that no host is contacted.
       .replaceAll(/ --user \S+| --save-snapshot \S+/g, '')
       .replaceAll(/(?<=watership \w+ )https?:\S+/g, 'prod-snapshot')
-      // documentation-output.test.ts runs examples with their search for a fix.
+      // quoted-output.manual.test.ts runs examples with their search for a fix.
       .replaceAll(/watership run (?!.*--(?:matrix|sweep|patch|no-remedies))/g, 'watership run --no-remedies ')
       .replaceAll('watership audit', 'watership audit --budget 2')
       .replaceAll('watership find', 'watership find --budget 3')

@@ -49,18 +49,21 @@ describe('npm run bench', () => {
   });
 });
 
-test('GitHub runs lint, types and the short tests on each push', () => {
-  const { on, jobs } = parse(read('.github/workflows/test.yml')) as {
-    on: string[];
+test.each([
+  ['test.yml', 'push', '.ci/run'],
+  ['all-tests.yml', 'schedule', '.ci/run --all'],
+])('the workflow %s starts on %s, and runs %s', (file, event, command) => {
+  const { on, jobs } = parse(read(`.github/workflows/${file}`)) as {
+    on: object;
     jobs: { test: { steps: { run?: string }[] } };
   };
-  expect(on).toContain('push');
-  expect(jobs.test.steps.flatMap(({ run }) => run ?? [])).toEqual([
-    'npm ci',
-    'npm run lint',
-    'npm run typecheck',
-    'env -u CI npm test',
-  ]);
+  expect(Array.isArray(on) ? on : Object.keys(on)).toContain(event);
+  expect(jobs.test.steps.at(-1)?.run).toBe(command);
+});
+
+test('.ci/run refuses an unknown option', () => {
+  const { status, stderr } = spawnSync('bash', ['.ci/run', '--al'], { encoding: 'utf8' });
+  expect({ status, stderr }).toEqual({ status: 2, stderr: 'Usage: .ci/run [--all]\n' });
 });
 
 test('the generated files that .gitattributes names exist', () => {
