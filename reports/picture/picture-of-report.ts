@@ -11,6 +11,7 @@ import { buildChartData } from '../views/chart-data.ts';
 import { frameEventfulPart } from '../views/scene.ts';
 import { inlineColours } from './colours.ts';
 import { drawRunPicture, type RunPictureWords } from './run-picture.ts';
+import { listAssumedLines } from '../../sim/core/analysis/words/assumed.ts';
 
 /** `domain` is the part that was removed from the names of nodes. */
 export function describePicture(report: RunReport, domain: string): RunPictureWords {
@@ -25,6 +26,7 @@ export function describePicture(report: RunReport, domain: string): RunPictureWo
     headline,
     figures: listRunFigures(report),
     remarks: [
+      ...listAssumedLines(answer),
       hasSteps ? '' : why,
       ...listColumnLines(answer),
       ...caveats,

@@ -25,6 +25,7 @@ import { type Html, html } from '../page/markup.ts';
 import { renderHtml, renderInline } from '../page/render-html.ts';
 import { describeFailedExpectations, describeTypos } from './answer.ts';
 import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
+import { describeAssumed } from '../../sim/core/document/assumed.ts';
 
 export interface PlayedAnswer {
   readonly report: RunReport;
@@ -46,7 +47,7 @@ export function renderPlayedReasons({ report, isChanged, isTried }: PlayedAnswer
   const { advice } = splitCoverage(answer.do_this);
   const render = (...blocks: readonly Blocks[]): Html => renderHtml(flatten(blocks), { triesChanges: true });
   return html`<div class="say">
-      ${render(paragraph(describeVerdict(answer).further ?? ''), describeTypos(report), answer.caveats.map(caveat), describeWhy(answer, rabbitmq), !isTried && describeAdvice(advice))}
+      ${render(paragraph(describeVerdict(answer).further ?? ''), describeAssumed(answer), describeTypos(report), answer.caveats.map(caveat), describeWhy(answer, rabbitmq), !isTried && describeAdvice(advice))}
       ${isTried && html`<div data-tried>${render(describeVariations(answer), describeAdvice(advice))}</div>`}
     </div>
     <div class="also">

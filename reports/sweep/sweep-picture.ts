@@ -25,6 +25,7 @@ import {
   type SheetPart,
   stackParts,
 } from '../picture/sheet.ts';
+import { listAssumedLines } from '../../sim/core/analysis/words/assumed.ts';
 
 const PANEL_PX = 190;
 /** More rows would make the type too small to read. */
@@ -61,7 +62,7 @@ export function drawSweepPicture(report: SweepReport, all: DrawnExamples): strin
       );
       return { svg: place(2, 6, panel.svg) + place(PANEL_PX, 2, lanes.svg) + frame, heightPx };
     });
-    const caveats = answer.caveats
+    const caveats = [...listAssumedLines(answer), ...answer.caveats]
       .slice(0, 2)
       .map((caveat) => drawLines(wrapLines(caveat, countCharacters(widthPx, 14), 2), 14));
     return [

@@ -11,6 +11,7 @@ import { type Blocks, caveat, column, details, field, group, IN_FULL, only, TERM
 import { describeRemains } from './comparison.ts';
 import type { Block, ChangesBlock, FieldBlock, TableBlock, Tone, VerdictBlock } from './document.ts';
 import { addRunUnit, describeCell, listMeasureRows, tabulateMeasures } from './measures.ts';
+import { describeAssumed } from './assumed.ts';
 
 export interface AnswerBlockOptions {
   /** By default it follows from the lost and duplicated messages, and from the rating. */
@@ -23,6 +24,7 @@ export interface AnswerBlockOptions {
 export function describeAnswer(answer: Answer, options: AnswerBlockOptions = {}): Blocks {
   return [
     describeVerdict(answer, options.tone),
+    describeAssumed(answer),
     describeOtherEffects(answer),
     answer.caveats.map(caveat),
     describeLimits(answer),

@@ -12,6 +12,7 @@ export type Draft = { readonly [key: string]: Data };
 const order = [
   'name',
   'description',
+  'assumed',
   'seeds',
   'nodes',
   'net_ticktime',

@@ -64,3 +64,4 @@ export { type QueueRisk, type QueueSurvey, SURVEYED_QUEUES_MIN } from '../analys
 // The rules and hazards that they cite
 export { type CitedHazard, type HazardId, isHazardId } from '../../model/catalog/rules/hazard-id.ts';
 export { idPattern } from '../../model/catalog/rules/registry.ts';
+export { collectAssumed } from '../analysis/words/assumed.ts';

@@ -41,6 +41,8 @@ export interface ScenarioSource {
 export interface Scenario {
   readonly name: string;
   readonly description: string;
+  /** What the scenario guesses; absent if nothing. It does not affect the run. */
+  readonly assumed?: readonly string[];
   readonly source: ScenarioSource;
   /** Minor version that the file names; `versions/versions.ts` says what is simulated. Absent means 3.10. */
   readonly rabbitmq?: string;

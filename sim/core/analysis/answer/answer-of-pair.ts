@@ -20,6 +20,7 @@ import { buildScorecardTable, type ScorecardRow } from '../scorecard/scorecard-t
 import { createPairTable } from './sweep-table.ts';
 import { tallyResult } from '../released/tally.ts';
 import { compareTallies } from '../released/tally-tables.ts';
+import { collectAssumed } from '../words/assumed.ts';
 
 /** The liabilities of each side. Saved results do not show theirs. */
 export interface PairLiabilities {
@@ -59,6 +60,7 @@ export function buildPairAnswer(
     what_happened: outcomes,
     in_short: outcomes,
     table: isSame ? null : createTable(a, b),
+    ...collectAssumed([a.answer, b.answer]),
     caveats: listCaveats(a, b),
   });
   if (isSame || !hasWork(a) || !hasWork(b)) return answer;

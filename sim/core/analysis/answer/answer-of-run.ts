@@ -20,12 +20,14 @@ import { describeNotCovered, describeSurvived } from './survival.ts';
 import { appendNote } from './append-note.ts';
 import { listAssumedCauseCaveats } from './version-caveats.ts';
 import { type IdleClusterFacts, describeClusterEvents } from './without-traffic.ts';
+import { collectAssumed } from '../words/assumed.ts';
 
 export interface AnswerFacts extends SummaryFacts, IdleClusterFacts, TracingFacts {
   readonly checked?: readonly CheckedExpectation[];
   readonly hasClients: boolean;
   readonly rabbitmq?: string | undefined;
   readonly notes: readonly NoteSummary[];
+  readonly assumed?: Answer['assumed'];
   readonly caveats?: Answer['caveats'];
   readonly ofShortages?: ShortageFacts | undefined;
 }
@@ -71,6 +73,7 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
       reason === undefined ? '' : NOT_TESTED,
     ),
     table: null,
+    ...collectAssumed([facts]),
     caveats: [
       ...describeBlindSpots(facts.notes.filter((each) => each !== reason && !isInChain(each, chain))),
       ...listAssumedCauseCaveats(

@@ -58,7 +58,7 @@ import { findPublisherWords, type WordedResult } from '../words/vocabulary.ts';
 export interface ResultParts {
   readonly scenario: Pick<
     Scenario,
-    'name' | 'matrix' | 'expect' | 'workloads' | 'topology' | 'statedRelease' | 'pluginParts'
+    'name' | 'matrix' | 'expect' | 'workloads' | 'topology' | 'statedRelease' | 'assumed' | 'pluginParts'
   > &
     VersionFacts;
   readonly seed: number;
@@ -155,6 +155,7 @@ export function buildRunResult(parts: ResultParts): {
             }),
           })
         : [],
+      assumed: scenario.assumed,
       chaos: scenario.chaos,
       rabbitmq: scenario.rabbitmq,
       hasClients: metrics.byWorkload.size > 0,

@@ -58,6 +58,8 @@ export interface Answer {
   readonly risk_ranges?: readonly RiskRange[];
   /** Other effects, the worst first, in a sentence each. */
   readonly smaller_harms: readonly string[];
+  /** The entries under `assumed` in the scenarios behind the verdict. Absent if there are none. */
+  readonly assumed?: readonly string[];
   /** What was guessed or not checked, in a sentence each. Every format shows these with the answer. */
   readonly caveats: readonly string[];
   /** What a clean result does not prove. Absent from other answers. */

@@ -11,6 +11,7 @@ import { listLiabilities } from '../../scenario/queries/liabilities.ts';
 import type { ComparedPair } from './compare-pair.ts';
 import type { Comparison } from './differences.ts';
 import type { ComparedRun, RunPair } from './sides.ts';
+import { collectAssumed } from '../../analysis/words/assumed.ts';
 
 export interface SeedsVerdict {
   readonly answer: Answer;
@@ -42,7 +43,10 @@ export function judgeSeeds(pair: RunPair, compared: readonly ComparedPair[]): Se
   const outcomes = new Map<HeadlineKind, number>();
   for (const { kind } of compared.flatMap(({ runs }) => [runs!.a, runs!.b]))
     outcomes.set(kind, (outcomes.get(kind) ?? 0) + 1);
-  const answer = buildSweepAnswer({ cells, recommendations, outcomes, worst: null });
+  const answer = {
+    ...buildSweepAnswer({ cells, recommendations, outcomes, worst: null }),
+    ...collectAssumed(comparisons.map((each) => each.answer)),
+  };
   const better = answer.do_this === null ? null : recommendations[0]!.cell;
   if (comparisons.every(({ same }) => same)) {
     const sentence = `The runs are identical for all ${formatCounted(comparisons.length, 'seed')}.`;

@@ -28,6 +28,7 @@ import { Stage } from './stage.ts';
 import { listGaps } from './wording.ts';
 import { listSearchFindings } from './findings.ts';
 import { createSkippedFinding, type Finding } from '../../analysis/result/finding.ts';
+import { collectAssumed } from '../../analysis/words/assumed.ts';
 
 /** The work on the findings gets this share of a time budget, but rarely needs more than three minutes. */
 const FOLLOW_UP_SHARE = 0.6;
@@ -177,7 +178,11 @@ async function* searchAndAdvise(
   const gaps = listGaps(found.covered, brokenRuns.length);
   const ofSearch = buildSearchAnswer(found, advice, commandWithBest ?? '', gaps);
   const ofGroups = groups === null ? [] : [describeGrouping(groups.representatives)];
-  const answer = { ...ofSearch, caveats: [...ofGroups, ...plan.caveats, ...ofSearch.caveats] };
+  const answer = {
+    ...ofSearch,
+    ...collectAssumed([plan.scenario]),
+    caveats: [...ofGroups, ...plan.caveats, ...ofSearch.caveats],
+  };
   const complete = gaps.length === 0;
   return {
     answer,

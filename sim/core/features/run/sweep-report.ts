@@ -28,6 +28,7 @@ import { tryIfValid } from '../../fixes/change.ts';
 import { listSites } from '../../fixes/sites.ts';
 import { setNames, listValues } from './set-names.ts';
 import type { KeptRun, WorstRuns } from './worst-runs.ts';
+import { collectAssumed } from '../../analysis/words/assumed.ts';
 
 /** Most seeds in a chart. More points would be indistinguishable. */
 const pointsMax = 2_000;
@@ -83,7 +84,11 @@ function answerSweep(
     .toSorted((a, b) => compareRuns(a.worstRun!, b.worstRun!));
   const answer = buildSweepAnswer({ cells, recommendations, outcomes, worst: set?.worstAnswer ?? null });
   const ofRuns = listRunCaveats(cells);
-  return { ...answer, caveats: [...new Set([...answer.caveats, ...listExtraFailures(sets), ...ofRuns])] };
+  return {
+    ...answer,
+    ...collectAssumed(sets.map(({ plan }) => plan.scenario)),
+    caveats: [...new Set([...answer.caveats, ...listExtraFailures(sets), ...ofRuns])],
+  };
 }
 
 /** The caveats of each worst run. One that not all configurations have names its own. */

@@ -61,6 +61,7 @@ import {
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { measureLatencies, reportCoverage, reportSurvival } from './survival-report.ts';
 import { summariseRun, toHeadline, toReportedAnswer } from './run-summary.ts';
+import { collectAssumed } from '../../analysis/words/assumed.ts';
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
 
@@ -196,6 +197,7 @@ export class CaseTally {
       ...this.skipped(),
       status: this.worst,
       fingerprint: computeFingerprint(this.planned.plan.scenario, readPackageVersion()),
+      ...collectAssumed([this.planned.plan.scenario]),
       runs: this.runs,
       ...(this.variedRuns.length > 0 && { varied_runs: this.variedRuns }),
       ...(this.flows && { flows: this.flows }),

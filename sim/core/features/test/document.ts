@@ -39,6 +39,7 @@ import {
   statuses,
   sumReport,
 } from './wording.ts';
+import { describeAssumed } from '../../document/assumed.ts';
 
 /** The rest are only counted. */
 const FINDINGS_MAX = 12;
@@ -74,6 +75,7 @@ function describeUnchecked(file: string, report: CaseReport): Blocks {
   return section(
     { title: [tint('unsure', ' UNCHECKED '), ` ${nameCase(file, report)}${which}`] },
     { kind: 'verdict', label, text, tone: rating },
+    describeAssumed(report),
   );
 }
 
@@ -104,7 +106,7 @@ export function describeTestRun(report: TestReport, durations: Durations, bugNot
         .filter((own) => own.findings.length > 0 || !isGood(own))
         .map((own) => describeFailure(each.file, own, bugNotice)),
     ]),
-    describePassedGrids(report),
+    describePasses(report),
     listCaseNotes(report).map(({ names, note }) => describeNote(names, note)),
     notes.map((note) => describeNote(note)),
     describeSums(report, durations),
@@ -114,15 +116,18 @@ export function describeTestRun(report: TestReport, durations: Durations, bugNot
 /** In a large suite, the grids that passed would bury the rest. */
 const PASSED_GRIDS_MAX = 3;
 
-function describePassedGrids({ files }: TestReport): Blocks {
-  const grids = files.flatMap(({ file, cases }) =>
-    cases
-      .filter((own) => own.survival !== undefined && isGood(own))
-      .map((own) =>
-        section({ title: [tint('good', ' SURVIVES '), ` ${nameCase(file, own)}`] }, describeSurvival(own)),
-      ),
-  );
-  return grids.length <= PASSED_GRIDS_MAX ? grids : only('full', grids);
+/** A pass that rests on guesses is always shown. */
+function describePasses({ files }: TestReport): Blocks {
+  const passes = files.flatMap(({ file, cases }) => cases.filter(isGood).map((own) => ({ file, own })));
+  const hasRoom = passes.filter(({ own }) => own.survival !== undefined).length <= PASSED_GRIDS_MAX;
+  const abridge = (blocks: Blocks): Blocks => (hasRoom ? blocks : only('full', blocks));
+  return passes.map(({ file, own }) => {
+    const hasGrid = own.survival !== undefined;
+    const title = [tint('good', hasGrid ? ' SURVIVES ' : ' PASSED '), ` ${nameCase(file, own)}`];
+    if (own.assumed === undefined || isUnchecked(own))
+      return hasGrid && abridge(section({ title }, describeSurvival(own)));
+    return section({ title }, describeAssumed(own), abridge(describeSurvival(own)));
+  });
 }
 
 /** A note that more cases share is shown once. */
@@ -155,6 +160,7 @@ function describeFailure(file: string, report: CaseReport, bugNotice: string): B
   const label = tint(chooseCaseTone(report), ` ${nameFailure(report).toUpperCase()} `);
   return section(
     { title: [label, ` ${nameCase(file, report)}`] },
+    describeAssumed(report),
     summary && describeRunSummary(summary),
     group(describeSurvival(report)),
     { kind: 'problems', problems },

@@ -33,6 +33,7 @@ const ROW_KINDS: Readonly<Record<string, RenamableKind>> = {
 const IGNORED: ReadonlySet<string> = new Set<keyof Scenario>([
   'name',
   'description',
+  'assumed',
   'source',
   'seed',
   'seeds',

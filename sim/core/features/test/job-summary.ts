@@ -34,6 +34,7 @@ import {
   statuses,
   sumReport,
 } from './wording.ts';
+import { listAssumedLines } from '../../analysis/words/assumed.ts';
 
 /** GitHub accepts 1 MiB for each step, and escaping can make a text five times as long. */
 const TABLE_CHARACTERS_MAX = 150_000;
@@ -93,7 +94,12 @@ function listRows(file: string, report: CaseReport, details: boolean): readonly 
   const { status, notes } = report;
   const findings = listShownFindings(report, details);
   const title = formatCaseTitle(report);
-  const remarks = notes.map((note) => [`${file}:1`, title, 'ℹ️ note', note]);
+  const remarks = [...listAssumedLines(report), ...notes].map((note) => [
+    `${file}:1`,
+    title,
+    'ℹ️ note',
+    note,
+  ]);
   if (isUnchecked(report)) {
     const { headline } = report;
     const text = headline ? `${headline.label}: ${headline.in_short}` : formatCaseRemark(report);

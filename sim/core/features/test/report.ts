@@ -179,6 +179,8 @@ const caseReport = z.strictObject({
   /** Every metric of every seed that moved; null without a baseline. */
   moved: z.array(moved).nullable(),
   notes: z.array(z.string()),
+  /** What the scenario guesses. Absent if nothing. */
+  assumed: z.array(z.string()).optional(),
   /** Summary of the first seed that did not pass; null if all passed. */
   story: runSummary.nullable(),
   /** For a strict check: the `expect` line with which all runs of the file would pass. Absent if there is none. */

@@ -44,6 +44,8 @@ import {
   statuses,
   sumReport,
 } from './wording.ts';
+import { describeAssumed } from '../../document/assumed.ts';
+import { collectAssumed } from '../../analysis/words/assumed.ts';
 
 export interface SuiteCase {
   readonly file: string;
@@ -66,7 +68,7 @@ export function describeSuite(suite: TestReport, cases: readonly SuiteCase[]): D
     title: 'watership test',
     subtitle: `simulated: ${formatCounted(cases.length, 'scenario')}, ${formatCounted(runs.total, 'run')}${shard}`,
     blocks: flatten(
-      firstScreen(describeOutcome(suite)),
+      firstScreen(describeOutcome(suite), describeAssumed(collectAssumed(cases.map(({ report }) => report)))),
       section({ id: 'scenarios' }, tabulateCases(entries)),
       suite.files.filter(isInvalid).map(describeInvalidFile),
       entries.filter(({ report }) => !isGood(report)).map(describeFailure),
@@ -254,6 +256,7 @@ function describeRuns({ report, rerun, page }: SuiteEntry): Blocks {
   ];
   return [
     describeSurvival(report),
+    describeAssumed(report),
     report.notes.map((note) => field('Note', note)),
     page !== null && figure(`run ${page}`),
     rerun !== '' && command('Rerun', page === null ? `${rerun} --report run.html` : rerun),

@@ -16,6 +16,7 @@ import {
 } from '../run/index.ts';
 import { describeGrid } from '../survival/index.ts';
 import type { VerifiedSet } from './verify-runs.ts';
+import { listAssumedLines } from '../../analysis/words/assumed.ts';
 
 const LINES_MAX = 12;
 
@@ -68,9 +69,12 @@ export function listWarnings(sets: readonly VerifiedSet[]): readonly string[] {
       set.unguardedLoss ?? [],
       (set.status === 'passed' && set.overlooked.describe()) || [],
     ].flat();
-    return [overlooked.join(' ') || null, unsimulated, ...(set.seeds.survival?.caveats ?? [])].flatMap(
-      (text) => (text === null ? [] : `${nameSet(set)}: ${text}`),
-    );
+    return [
+      ...listAssumedLines(set.subject.scenario),
+      overlooked.join(' ') || null,
+      unsimulated,
+      ...(set.seeds.survival?.caveats ?? []),
+    ].flatMap((text) => (text === null ? [] : `${nameSet(set)}: ${text}`));
   });
   return [...new Set(warnings)];
 }

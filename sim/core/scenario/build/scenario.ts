@@ -28,6 +28,7 @@ import { isPatchRelease } from '../../../model/catalog/versions/find-known-bugs.
 import { findPatchBugs } from '../../../model/catalog/versions/patches.ts';
 import { DEFAULT_VERSION } from '../../../model/catalog/versions/versions.ts';
 import { parseHaproxyTimeUs } from '../schema/proxies.ts';
+import { buildAssumed } from './assumed.ts';
 
 const usualSettleUs = 20_000_000;
 /** Kubernetes gives up on a worker node after 6 min, and a boot that waits for peers times out after 5 min. */
@@ -75,6 +76,7 @@ export function buildScenario(
   return {
     name,
     description: description ?? '',
+    ...buildAssumed(written, source.text),
     source,
     ...(rabbitmq !== undefined && rabbitmq !== DEFAULT_VERSION && { rabbitmq }),
     ...(rabbitmq === undefined && { isVersionAssumed: true as const }),

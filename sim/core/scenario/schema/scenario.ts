@@ -21,6 +21,14 @@ export const scenario = z.strictObject({
       .meta({ title: 'text' })
       .describe('what the scenario is about, in a sentence or two'),
   ),
+  assumed: fact(
+    z
+      .array(z.string().min(1).meta({ title: 'text' }))
+      .optional()
+      .describe(
+        'what the scenario guesses about your system, in a few words each. Every verdict repeats the list, which does not affect the run',
+      ),
+  ),
   rabbitmq: fact(
     rabbitmqVersion.optional().meta({
       description: `the RabbitMQ version: ${joinAlternatives(versions.map(({ name }) => name))}. A patch release runs as its series, plus its known bugs, and 3.8 and 3.9 run as 3.10`,

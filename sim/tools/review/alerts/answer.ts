@@ -1,5 +1,12 @@
 /** The answer of `watership alerts`: undetected failures, ineffective alerts, and rules to add. */
-import type { Advice, AdviceLine, Answer, AnswerRow, AnswerTable } from '../../../core/public/results.ts';
+import {
+  type Advice,
+  type AdviceLine,
+  type Answer,
+  type AnswerRow,
+  type AnswerTable,
+  collectAssumed,
+} from '../../../core/public/results.ts';
 import {
   formatCounted,
   formatMoment,
@@ -106,6 +113,7 @@ export function buildAlertsAnswer(
   return {
     answer: {
       ...head,
+      ...collectAssumed(tried.incidents.map(({ result }) => result.answer)),
       lost: 0,
       twice: 0,
       hazard: '',

@@ -1,5 +1,5 @@
 /** The answer of `watership capacity`. */
-import { type Advice, type Answer, createAnswer } from '../../../core/public/results.ts';
+import { type Advice, type Answer, createAnswer, collectAssumed } from '../../../core/public/results.ts';
 import {
   capitalise,
   chooseVerb,
@@ -100,6 +100,7 @@ export function buildAnswer(assessment: Assessment): CapacityAnswer {
       advisePrefetchLimit(assessment, outage),
     table: buildTable(outage),
     smaller_harms: [...also, needs, ...drain].filter((each) => each !== ''),
+    ...collectAssumed([setup.scenario]),
     caveats: listCaveats(assessment),
   });
   const next =
@@ -152,6 +153,7 @@ function buildNoAnswer(assessment: Assessment): CapacityAnswer {
     in_short: sentence,
     why,
     do_this: createPlainAdvice(advice),
+    ...collectAssumed([setup.scenario]),
     caveats: listCaveats(assessment),
   });
   return { answer, verdict, also: [], needs: '', drain: [], next: '' };

@@ -8,7 +8,7 @@ import {
 import { loadText } from '../../../core/public/files.ts';
 import { answerWithRemedies } from '../../../core/public/fixes.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
-import type { Advice, Answer, Finding } from '../../../core/public/results.ts';
+import { type Advice, type Answer, type Finding, collectAssumed } from '../../../core/public/results.ts';
 import { requireAmqp091, type Scenario } from '../../../core/public/scenario.ts';
 import {
   DEFAULT_VERSION,
@@ -72,10 +72,11 @@ function* rehearseUpgrade(request: UpgradeRequest, cluster: ModelledCluster): Ro
     rehearsalProbe,
     strategies.map((strategy) => ({ scenario: plan.baseline, input: strategy })),
   );
-  const found = buildAnswer(plan, trials, {
+  const judged = buildAnswer(plan, trials, {
     gaps: findInputGaps(cluster, plan, request),
     fix: yield* searchFix(chooseRecommended(trials)),
   });
+  const found = { ...judged, answer: { ...judged.answer, ...collectAssumed([cluster.model.load()]) } };
   const data = buildData(found);
   return { answer: found.answer, passed: isSafe(found), data, findings: data.findings, internal: found };
 }

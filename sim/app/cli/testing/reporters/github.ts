@@ -13,6 +13,7 @@ import {
 import type { CaseReport, FileReport } from '../../../../core/features/test/report.ts';
 import type { MakeReporter, ReporterContext } from '../reporter.ts';
 import path from 'node:path';
+import { listAssumedLines } from '../../../../core/analysis/words/assumed.ts';
 
 export const makeGithub: MakeReporter = (context) => {
   const annotations = new Annotations(context.write);
@@ -68,7 +69,7 @@ function annotateCase(
     ].join('\n');
     annotations.add('error', { file, line, column, title, message });
   }
-  for (const note of report.notes)
+  for (const note of [...listAssumedLines(report), ...report.notes])
     annotations.add('notice', { ...nowhere, file, title, message: toPrintable(note) });
 }
 

@@ -11,6 +11,7 @@ import {
   formatExplanationLines,
 } from '../../../../core/features/test/wording.ts';
 import type { MakeReporter } from '../reporter.ts';
+import { listAssumedLines } from '../../../../core/analysis/words/assumed.ts';
 
 export const makeJunit: MakeReporter = ({ write, details }) => ({
   ended: ({ files, notes }, durations) =>
@@ -61,6 +62,7 @@ function toJunitCase(file: string, report: CaseReport, durations: Durations): Ju
     seconds: ms === null ? undefined : ms / 1_000,
     problem: toJunitProblem(file, report),
     output: [
+      ...listAssumedLines(report),
       ...(loss === '' ? [] : [loss]),
       ...report.notes.map((note) => `note: ${note}`),
       ...[...replays].map((replay) => `Rerun: ${replay}`),

@@ -11,6 +11,7 @@ import {
 } from '../../../../core/features/test/wording.ts';
 import type { CaseReport, FileReport, TestReport } from '../../../../core/features/test/report.ts';
 import type { MakeReporter } from '../reporter.ts';
+import { listAssumedLines } from '../../../../core/analysis/words/assumed.ts';
 
 export const makeTap: MakeReporter = ({ write, details }) => ({
   ended: (report) =>
@@ -42,7 +43,7 @@ function formatInvalidFilePoint({ file, problems }: FileReport, nth: number): st
 function formatCasePoint(file: string, report: CaseReport, nth: number): string {
   const { status, findings, notes, story: summary } = report;
   const name = escapeDescription(`${file} > ${formatCaseTitle(report)}`);
-  const comments = [describeLosses(report), ...notes]
+  const comments = [...listAssumedLines(report), describeLosses(report), ...notes]
     .filter((note) => note !== '')
     .map((note) => `# ${toPrintable(note)}`);
   if (status === 'skipped') return `ok ${nth} - ${name} # SKIP after --bail`;

@@ -4,6 +4,7 @@ import { formatCell } from '../../../experiments/plan.ts';
 import { describeGrid } from '../../survival/index.ts';
 import type { SeedSet } from '../seed-set.ts';
 import { announceFailure, FAILURES_MAX } from './failures.ts';
+import { describeAssumed } from '../../../document/assumed.ts';
 
 const LABELS = {
   passed: tint('good', ' SURVIVES '),
@@ -19,6 +20,7 @@ export function describeSurvival(set: SeedSet, rerun: (seed: number, fault: stri
   const run = failures.find((each) => each.run !== null)?.run;
   return section(
     { title: [LABELS[survival.verdict], ` ${plan.file} ${formatCell(plan.scenario.matrix)}`.trimEnd()] },
+    describeAssumed(plan.scenario),
     describeGrid(survival.cells.map(({ outcome }) => outcome)),
     keepFirst(
       failures.map((each) => announceFailure(each, plan.file)),

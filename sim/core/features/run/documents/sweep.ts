@@ -62,6 +62,7 @@ import {
   describeMeans,
   describeWorstRuns,
 } from './sweep-tables.ts';
+import { describeAssumed } from '../../../document/assumed.ts';
 
 const FAILURES_MAX = 6;
 const EXPECTED_CHARACTERS_MAX = 160;
@@ -129,6 +130,7 @@ function describeComparison(sweep: SweepReport): Blocks {
   const others = answer.smaller_harms.map((effect) => field('Also', effect));
   return [
     describeVerdict(answer),
+    describeAssumed(answer),
     only('page', taken !== null && field('Benefit', advice!.gain)),
     others,
     answer.caveats.map(caveat),
