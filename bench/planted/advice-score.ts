@@ -7,7 +7,6 @@ import { findFix } from '../../sim/app/api/find-fix.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { type Change, tryIfValid } from '../../sim/core/fixes/change.ts';
 import { setKeys } from '../../sim/core/fixes/draft.ts';
-import { listHazards, listPreventions } from '../../sim/core/fixes/preventions.ts';
 import { isWorthSearching } from '../../sim/core/fixes/needs-fix.ts';
 import { reread, toScenarioData } from '../../sim/core/fixes/reread.ts';
 import { listSettingChanges } from '../../sim/core/fixes/setting-edits.ts';
@@ -44,10 +43,7 @@ export function scoreAdvice(scenario: Scenario, dice: SetupDice): AdviceScore {
   const fixed = set.length === 0 ? null : reread(scenario, set.map(parseChange));
   const seed = scenario.seed + dice.between(1, 1_000_000);
   const isRepair = advice?.kind === 'repair';
-  const named = listHazards(scenario, run).flatMap((id) => listPreventions(scenario, id));
-  const isNamed = named.some(({ text }) =>
-    `${advice?.sentence} ${advice?.price}`.includes(`tested: ${text}`),
-  );
+  const isNamed = `${advice?.sentence} ${advice?.price}`.includes('(not tested)');
   const untested = isNamed ? 'named' : 'none';
   const prevention = (advice?.preventions ?? []).length > 0 ? 'tested' : untested;
   return {

@@ -10,7 +10,7 @@ export function formatAnswer(
   return [
     `${label}: ${happened}`,
     ...(why === '' ? [] : [`Why: ${why}`]),
-    ...(advised === '' ? [] : [`Do this: ${advised}`]),
+    ...(advice?.sentence ? [`Do this: ${advised}`] : []),
     ...(advice?.lines ?? []).map(({ place, file = place, text }) => `  ${file}: ${text}`),
     ...(advice?.remains ?? []).map((sentence) => `Remains: ${sentence}`),
     `Simulated by Watership. Rerun: ${command}`,

@@ -16,6 +16,7 @@ import { tabulateFix } from './advice-tables.ts';
 import { formatChanges } from './alternatives.ts';
 import { listAffectedCluster } from './affected.ts';
 import { listAssumedLines } from './assumed-settings.ts';
+import { hasLeak, listOutcomes } from './causes.ts';
 import { checkFix, type FixCheck, isMitigation, sparesLeak } from './checks.ts';
 import { describeChoices } from './choices.ts';
 import {
@@ -32,7 +33,6 @@ import type { Judge, JudgedRun } from './judge.ts';
 import { listMigrations } from './migrations.ts';
 import { needsFix } from './needs-fix.ts';
 import { createPatch } from './patch.ts';
-import { findMainHazard } from './preventions.ts';
 import {
   describeLongerWait,
   LONG_OUTAGE_S,
@@ -45,17 +45,11 @@ import {
 import type { SafetyGate } from './safety-gate.ts';
 import type { FoundFix } from './search.ts';
 import { showPatch } from './show-patch.ts';
-import {
-  formatUntested,
-  listCodeChanges,
-  listProcedures,
-  listRealised,
-  prefersProcedure,
-} from './standard-remedies.ts';
+import { listRealised } from './standard-remedies.ts';
 import { describeUnconvertible } from './to-quorum.ts';
 import type { ScenarioRunner, Steps, Trial, TriedRun } from './trials.ts';
+import { describeInstruction, findExplainedHazard, prefersProcedure } from './untested-advice.ts';
 
-const NO_ADVICE = 'Watership has no change to recommend for this cause.';
 const NOT_AUDITED = 'Not checked for new audit findings.';
 
 interface Advised {
@@ -78,7 +72,7 @@ export class Advisor {
     private readonly runner: ScenarioRunner,
   ) {
     this.scenario = judge.trials.scenario;
-    this.hazard = findMainHazard(this.scenario, run);
+    this.hazard = findExplainedHazard(run);
   }
 
   /** Null if the run is green, and there is nothing to say. */
@@ -165,10 +159,7 @@ export class Advisor {
       formatSet: this.formatSet,
     });
     const leaks = !isRepair && sparesLeak(baseline.run.result, edits);
-    const procedures = formatUntested([
-      ...(leaks ? listCodeChanges(baseline.run) : []),
-      ...listProcedures(scenario, hazard),
-    ]);
+    const procedures = describeInstruction(scenario, this.run);
     const mitigates =
       makeshift === 'stopgap' || leaks || (!isStandard && isMitigation(baseline.run.result, trial, checks));
     const preventions = isRepair ? [] : listRealised(trials, edits);
@@ -234,13 +225,13 @@ export class Advisor {
     const { do_this: ofNote } = run.result.answer;
     if (ofNote !== null)
       return { ...ofNote, price: NOT_TESTED, coverage: join(coverage, untested), checks: [] };
-    const codeChanges = listCodeChanges(run);
-    const procedures = formatUntested([...listProcedures(scenario, this.hazard), ...codeChanges]);
+    const procedures = describeInstruction(scenario, run);
     const mayBeSound = untested === '' && refusal === undefined && judge.trials.apply([]) !== null;
     const runs = mayBeSound ? yield* judge.rank([], judge.variations.keys()) : [];
-    const sentence = join(untested, procedures) || NO_ADVICE;
+    const sentence = join(untested, procedures);
     if (!mayBeSound || !runs.every(getsEverythingThrough)) return { ...blank, sentence, coverage };
-    const approval = remains.secondChoice === null && codeChanges.length === 0 ? this.approve(runs) : '';
+    const needsCodeChange = hasLeak(run.result) || listOutcomes(run.result).includes('unsent');
+    const approval = remains.secondChoice === null && !needsCodeChange ? this.approve(runs) : '';
     if (approval === '' && this.found.completer.threat === 'any') return { ...blank, sentence, coverage };
     const tables = yield* tabulateFix(judge, {
       steps: [[]],

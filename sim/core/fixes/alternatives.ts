@@ -11,7 +11,7 @@ import { expandChanges } from './groups/representatives.ts';
 import { listCausesToRemedy } from './causes-to-remedy.ts';
 import { measureGain, measurePenalty, sumPoints } from './penalty.ts';
 import type { RefusedFix } from './search.ts';
-import { formatUntested, listProcedures } from './standard-remedies.ts';
+import { describeInstruction, findExplainedHazard } from './untested-advice.ts';
 import type { ScenarioRunner, Trial, Trials, TriedRun } from './trials.ts';
 
 const SHOWN = { helpful: 4, useless: 5, causes: 3, remedies: 2, helpfulShare: 0.2 };
@@ -95,7 +95,10 @@ export class Alternatives {
           hazard,
           tried: this.trials.countTried(),
           remedies: remedies.map((trial) => this.describeRemedy(trial)),
-          advice: remedies.length > 0 ? '' : formatUntested(listProcedures(scenario, hazard)),
+          advice:
+            remedies.length === 0 && hazard === findExplainedHazard(run)
+              ? describeInstruction(scenario, run)
+              : '',
         };
       });
   }

@@ -27,13 +27,6 @@ export function listHazards(scenario: Scenario, run: TriedRun): readonly string[
   return [...new Set(cited)].filter((id) => listPreventions(scenario, id).length > 0).slice(0, HAZARDS_MAX);
 }
 
-/** The hazard whose remedies the advice names; empty if there is none. Those of duplicates do not answer a stall. */
-export function findMainHazard(scenario: Scenario, run: TriedRun): string {
-  const isBeside = (id: string): boolean =>
-    id !== run.result.answer.hazard && hazards.find((each) => each.id === id)?.kind === 'duplicate';
-  return listHazards(scenario, run).find((id) => !isBeside(id)) ?? '';
-}
-
 /** The preventions of a hazard in the scenario's version, with those of the hazards that results cite by its id. */
 export function listPreventions(scenario: Scenario, id: string): readonly Prevention[] {
   const version = getVersion(scenario.rabbitmq).name;
@@ -45,21 +38,14 @@ export function listPreventions(scenario: Scenario, id: string): readonly Preven
   const further = variants
     .flatMap(({ ways }) => ways)
     .filter(({ kind }) => kind !== null && !own.some((each) => each.kind === kind));
-  return [...own, ...further].filter(({ kind }) => {
-    const tunes = kind && preventions[kind].tunes;
-    return kind !== 'none' && (!tunes || scenario[tunes].length > 0);
-  });
+  return [...own, ...further].filter(({ kind }) => kind !== 'none');
 }
 
 /** The preventions of the causes that belong to no hazard. */
-export function listLinkPreventions({ result }: TriedRun): readonly PreventionKind[] {
+function listLinkPreventions({ result }: TriedRun): readonly PreventionKind[] {
   const ofLinks = listLinkKinds(result).flatMap((kind) => linkPreventions[kind] ?? []);
   const ofMessages = listOutcomes(result).flatMap((outcome) => outcomePreventions[outcome] ?? []);
   return [...new Set([...ofLinks, ...ofMessages])];
-}
-
-export function canSimulate({ kind }: Prevention): boolean {
-  return kind !== null && (preventions[kind].settings ?? preventions[kind].recipes) !== undefined;
 }
 
 /** `offers` are the candidates of the single settings that concern the affected queues and clients. */

@@ -28,7 +28,6 @@ describe('the output for a single run', () => {
     expect(out.replaceAll(quiet, 'quiet.yaml')).toMatchInlineSnapshot(`
       "FAILED  quiet.yaml:2  expected confirmed_lost = 0, observed 6
       LOST    6 of 906 confirmed messages were lost.
-      Do this Watership has no change to recommend for this cause.
       Rerun   npx watership run quiet.yaml --seed 6
       More    --report FILE, or --details
       "
@@ -42,7 +41,6 @@ describe('the output for a single run', () => {
     expect(out.replaceAll(quiet, 'quiet.yaml')).toMatchInlineSnapshot(`
       "DUPLICATES  2 of 9 messages were processed more than once by a consumer; this
               run lost no message.
-      Do this Watership has no change to recommend for this cause.
       Rerun   npx watership run quiet.yaml --seed 1
       More    --report FILE, or --details
       "
@@ -261,8 +259,6 @@ describe('--answer', () => {
       **Failed:** expected confirmed_lost = 0, observed 1
 
       **Lost:** 1 of 901 confirmed messages was lost.
-
-      **Do this:** Watership has no change to recommend for this cause.
 
       <details><summary>Rerun</summary>
 

@@ -232,7 +232,7 @@ workloads:
   expect(choice?.set).toEqual(['nodes.core.config.max_message_size=!unset']);
 });
 
-test('an outage that no setting shortens gets the standard remedy, marked as not tested', () => {
+test('an outage that no setting shortens gets no stock advice', () => {
   const { sentence, tried, set } = findAdvice(`rabbitmq: "4.3"
 nodes: [n1]
 queues: [{ name: q }]
@@ -241,7 +241,7 @@ chaos: [{ at: 5s, fill_disk: n1, for: 50s }]
 `);
   expect(set).toBeUndefined();
   expect(tried).toBe(0);
-  expect(sentence).toMatch(/^Known to help, but not tested: enough memory and disk/);
+  expect(sentence).toBe('');
 });
 
 test('a quorum queue is tested as a fix in a matrix cell that sets the queue type', () => {

@@ -56,7 +56,7 @@ chaos: [{ at: 10500ms, kill_client: reader }]
   const { out } = await perform(['run', file, '--json']);
   const { do_this: advice, table } = (JSON.parse(out) as { answer: Answer }).answer;
   expect(JSON.stringify([advice!.set, table])).not.toMatch(/prefetch|concurrency|count/);
-  expect(advice!.sentence).toMatch(/not tested: a handler that acknowledges or rejects every delivery/);
+  expect(advice!.sentence).toMatch(/acknowledge or reject every delivery.*\(not tested\)/);
 });
 
 test('a cluster that is down at the end is started before it is redesigned', () => {

@@ -98,7 +98,7 @@ test.each(['HAZ-15', 'HAZ4-Q-55'])('%s gets no net_ticktime that only outlasts i
 test.each(notBySetting)('%s has no remedy, and gets advice instead', (hazard) => {
   const own = adviseOnHazard(hazard).remedies?.find((each) => each.hazard === hazard);
   expect(own?.remedies).toEqual([]);
-  expect(own?.advice).toMatch(/^Known to help, but not tested/);
+  expect(own?.advice).toMatch(/\(not tested\)\.$/);
 });
 
 test('a cluster of 4.1, which has no mirrors, gets a quorum queue', () => {

@@ -35,7 +35,7 @@ export function buildSearchAnswer(
     why: impact.plainSentence ?? impact.sentence,
     hazard: impact.hazard,
     rule: '',
-    do_this: ofWorst === null ? buildAdvice(found, command) : addOtherRemedies(ofWorst, found),
+    do_this: ofWorst?.sentence ? addOtherRemedies(ofWorst, found) : buildAdvice(found, command),
     table: others.length === 0 ? null : buildTable(found),
     caveats: [
       ...(gaps.length === 0 ? [] : ['The search is incomplete, so there may be more weaknesses.']),

@@ -15,7 +15,7 @@ function findSign({ cells }: MeasureRow): number {
 
 /** The change, with its figures in the `failed` columns and in those that it makes worse, and what remains. */
 export function formatAdvice(advice: Advice | null, failed: readonly ScorecardColumn[]): string {
-  if (advice === null) return '';
+  if (advice === null || advice.sentence === '') return '';
   const { sentence, gain, price, coverage = '', tried, kind } = advice;
   const join = (...texts: readonly string[]): string => texts.filter((text) => text !== '').join(' ');
   const table = findComparison(advice);

@@ -293,7 +293,7 @@ HAZ-58 stall: Leaders and clients stay on the surviving nodes
 HAZ-59 stall: The load balancer trusts an open port
   When: A load balancer uses TCP health checks, and a partition leaves all ports open
   What: The load balancer keeps sending clients to the minority
-  Prevented by: {pause_minority}, which closes the listeners; {lower_net_ticktime}; {connect_anew}; {deeper_health_checks}
+  Prevented by: {pause_minority}, which closes the listeners; {lower_net_ticktime}; {connect_anew}; deeper health checks
   Follows from: CLI-16
 HAZ-60 stall: Autoheal never completes
   When: With "autoheal", a member is missing, only some links are restored, or autoheal was aborted

@@ -190,5 +190,5 @@ HAZ-64
 HAZ-73
   When: After a node was partitioned from several others, the links are restored one at a time. Its application is then restarted
 HAZ-59
-  Prevented by: {connect_anew}; {deeper_health_checks}, such as one that declares a queue
+  Prevented by: {connect_anew}; deeper health checks, such as one that declares a queue
 `;

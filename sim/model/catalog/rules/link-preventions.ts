@@ -14,7 +14,6 @@ export const linkPreventions: Readonly<Record<string, readonly PreventionKind[]>
   found_hook_awaits_others: ['more_replicas'],
   found_no_majority_at_end: ['names_for_all_pods', 'parallel_pods'],
   note_slow_consumers: ['keep_up'],
-  wait_prefetch: ['settle_every_delivery'],
 };
 
 /**

@@ -107,7 +107,7 @@ U-HAZ-12 loss: A quorum queue is redeclared while a node is being upgraded
 U-HAZ-13 stall: A required feature flag is not enabled
   When: A feature flag of the old version was never enabled, and a node is started on the next version
   What: The node fails to boot
-  Prevented by: {feature_flags}
+  Prevented by: "rabbitmqctl enable_feature_flag all" before the upgrade
   Follows from: U-2
 U-HAZ-14 stall: Erlang 26 is installed together with RabbitMQ 3.12
   When: An upgrade from 3.11.16 or earlier to 3.12 also moves from Erlang 25 to 26

@@ -108,7 +108,8 @@ function buildData(found: UpgradeAnswer) {
 function* searchFix(trial: Rehearsal | null): Rounds<Advice | null, unknown> {
   if (trial === null || trial.works) return null;
   const scenario = loadText('upgrade.yaml', trial.scenario, { allowUnmodelled: true })[0]!;
-  return (yield* answerWithRemedies(scenario, { seed: scenario.seed })).do_this;
+  const { do_this: advice } = yield* answerWithRemedies(scenario, { seed: scenario.seed });
+  return advice?.sentence ? advice : null;
 }
 
 /** Files that enable Khepri but name no version are about a series that has it. */

@@ -54,7 +54,6 @@ describe('the reporter default', () => {
 
        FAILED  flaky.yaml [net_ticktime=8s]
       LOST    2 of 100 confirmed messages were lost.
-      Do this Watership has no change to recommend for this cause.
       flaky.yaml:4:15: published = 0, observed a<b>&"c' ]]>%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, -->\\ud800\\ (2 of 4 seeds, first in seed 2)
       4 |   messages: { published: 0, confirmed_lost: 0 }
         |               ^
@@ -65,7 +64,6 @@ describe('the reporter default', () => {
 
        FAILED  flaky.yaml [net_ticktime=12s]
       LOST    2 of 100 confirmed messages were lost.
-      Do this Watership has no change to recommend for this cause.
       flaky.yaml:4:15: published = 0, observed a<b>&"c' ]]>%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, -->\\ud800\\ (2 of 4 seeds, first in seed 2)
       4 |   messages: { published: 0, confirmed_lost: 0 }
         |               ^
@@ -152,7 +150,6 @@ describe('the reporter junit', () => {
       <testsuite name="bad.yaml" tests="1" failures="1" errors="0" skipped="0" time="0.000">
       <testcase name="fails a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\" classname="bad" time="0.000">
       <failure message="Lost: 1 of 100 confirmed messages was lost. published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (and 1 more)" type="expectation">Lost: 1 of 100 confirmed messages was lost.
-      Do this: Watership has no change to recommend for this cause.
       bad.yaml:4:15: published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\
       bad.yaml:4:29: confirmed_lost = 0, observed 1</failure>
       <system-out>lost confirmed messages
@@ -162,7 +159,6 @@ describe('the reporter junit', () => {
       <testsuite name="flaky.yaml" tests="2" failures="2" errors="0" skipped="0" time="0.000">
       <testcase name="flaky [net_ticktime=8s]" classname="flaky" time="0.000">
       <failure message="Lost: 2 of 100 confirmed messages were lost. published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2) (and 1 more)" type="expectation">Lost: 2 of 100 confirmed messages were lost.
-      Do this: Watership has no change to recommend for this cause.
       flaky.yaml:4:15: published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2)
       flaky.yaml:4:29: confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)</failure>
       <system-out>2 of 4 seeds lost confirmed messages
@@ -170,7 +166,6 @@ describe('the reporter junit', () => {
       </testcase>
       <testcase name="flaky [net_ticktime=12s]" classname="flaky" time="0.000">
       <failure message="Lost: 2 of 100 confirmed messages were lost. published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2) (and 1 more)" type="expectation">Lost: 2 of 100 confirmed messages were lost.
-      Do this: Watership has no change to recommend for this cause.
       flaky.yaml:4:15: published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2)
       flaky.yaml:4:29: confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)</failure>
       <system-out>2 of 4 seeds lost confirmed messages
@@ -328,8 +323,6 @@ describe('the reporter github', () => {
 
       **Lost:** 1 of 100 confirmed messages was lost.
 
-      **Do this:** Watership has no change to recommend for this cause.
-
       \`\`\`mermaid
       flowchart TD
         s1["0:10.000: kill rabbit1"]
@@ -349,8 +342,6 @@ describe('the reporter github', () => {
 
       **Lost:** 2 of 100 confirmed messages were lost.
 
-      **Do this:** Watership has no change to recommend for this cause.
-
       \`\`\`mermaid
       flowchart TD
         s1["0:10.000: kill rabbit1"]
@@ -369,8 +360,6 @@ describe('the reporter github', () => {
       ### flaky &#91;net_ticktime=12s&#93;, seed 2
 
       **Lost:** 2 of 100 confirmed messages were lost.
-
-      **Do this:** Watership has no change to recommend for this cause.
 
       \`\`\`mermaid
       flowchart TD

@@ -255,7 +255,7 @@ nodes: [rabbit1]
 chaos: [{ at: 5s, upgrade: rabbit1, to: "4.0" }]\n`);
   expect(kind).toBe('cluster_down');
   expect(findFix()).toContain(
-    'upgrading through 3.11, 3.12 and 3.13, each time with `rabbitmqctl enable_feature_flag all`',
+    '`rabbitmqctl enable_feature_flag all` before each upgrade, going through 3.11, 3.12 and 3.13',
   );
 });
 

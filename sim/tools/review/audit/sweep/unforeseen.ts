@@ -102,7 +102,7 @@ function* investigate(audit: ClusterAudit, found: Unforeseen, allowance: Allowan
     const answer = yield* answerWithRemedies(scenario, { seed: scenario.seed, onlyPrevention: true });
     allowance.runs += answer.table?.rows.length ?? 1;
     const advice =
-      answer.do_this !== null && isAboutUser(answer.do_this.sentence, cut) ? answer.do_this : null;
+      answer.do_this?.sentence && isAboutUser(answer.do_this.sentence, cut) ? answer.do_this : null;
     const fixed = advice && applyAdvice(scenario, advice);
     const withFix = fixed && (yield* measured(fixed));
     const helps = withFix !== null && isFixed(cost, withFix);

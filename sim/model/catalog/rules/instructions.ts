@@ -1,0 +1,135 @@
+/**
+ * What a person can do about a cause if no setting expresses it, and no run can therefore test it. An answer gives at
+ * most one of these. A prevention that has neither a name in `preventions.ts` nor an entry here is background, which
+ * only `explain` and the gallery show.
+ */
+import type { HazardId } from './hazard-id.ts';
+
+/**
+ * When an instruction applies to a run that has its cause. `unresolved`: the impact lasts to the end of the run.
+ * `link`: "Why" has a link of this kind. `after`: a step of "Why" has one of these verbs or commands.
+ */
+export type InstructionCondition =
+  | 'always'
+  | 'unresolved'
+  | { readonly link: string }
+  | { readonly after: readonly string[] };
+
+interface CatalogInstruction {
+  readonly when: InstructionCondition;
+  /** One imperative sentence, without its full stop. */
+  readonly text: string;
+}
+
+/** The first instruction that applies is given. */
+type CatalogInstructions = readonly CatalogInstruction[];
+
+const provided = (when: InstructionCondition, text: string): CatalogInstructions => [{ when, text }];
+const always = (text: string): CatalogInstructions => provided('always', text);
+const unresolved = (text: string): CatalogInstructions => provided('unresolved', text);
+const after = (steps: readonly string[], text: string): CatalogInstructions =>
+  provided({ after: steps }, text);
+
+const rejoinBlank = unresolved(
+  'Move the data directory of the node that cannot boot aside, and join it to the cluster as a new node',
+);
+const removeMirroring = always(
+  'Run `rabbitmqctl remove_classic_queue_mirroring_from_policies` before you upgrade the first node',
+);
+const rollForward = unresolved('Start the downgraded nodes on the newer version again');
+
+/** By the kind of the link, for causes that belong to no hazard. */
+export const linkInstructions: Readonly<Record<string, CatalogInstructions>> = {
+  wait_prefetch: always(
+    'Make the handler acknowledge or reject every delivery, including those that it skips or fails',
+  ),
+};
+
+export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstructions>>> = {
+  'HAZ-7': always(
+    'If the node of the leader is lost for good, run `rabbitmqctl forget_cluster_node --offline` for it before you start another node',
+  ),
+  'HAZ-9': after(
+    ['stop', 'stop_app', 'restart', 'rolling_restart'],
+    'Drain the queues on a side of the partition before you restart it',
+  ),
+  'HAZ-11': always('Make clients redeclare their queues and bindings after every reconnect'),
+  'HAZ-16': always('Start the node that stopped last, instead of forcing another one to boot'),
+  'HAZ-17': after(
+    ['reset', 'force_reset', 'join_cluster'],
+    'Drain the queues of a node before you reset it or join it to a cluster',
+  ),
+  'HAZ-18': after(
+    ['forget_cluster_node'],
+    'Drain the unreplicated queues of a node before you remove it from the cluster',
+  ),
+  'HAZ-29': always('Stop the publishers and drain the queue before you delete or purge it'),
+  'HAZ-51': always('Let consumers shorten the queue before a mirror synchronises'),
+  'HAZ-54': always(
+    'After a full shutdown, start all nodes together, or begin with the one that stopped last',
+  ),
+  'HAZ-55': provided({ link: 'found_shared_connection' }, 'Publish and consume on separate connections'),
+  'HAZ-71': always('Use a new queue name for each connection, such as one that the broker generates'),
+  'HAZ-73': unresolved('Restart the whole node that hangs, not only its RabbitMQ application'),
+  'HAZ-75': always('Restart the former leader after such a partition, before it can lead again'),
+  'HAZ-76': rejoinBlank,
+  'HAZ-78': unresolved('Restart the node that still reports a partition'),
+  'HAZ-79': always('Make the service declare its target queue once at startup, on a separate channel'),
+
+  'HAZ4-3': always('Declare and publish on the same connection'),
+  'HAZ4-11': unresolved('Once a majority of the nodes is connected, delete the queue and declare it again'),
+  'HAZ4-12': always('Do not delete a queue because it answers with 404 or times out: wait for its node'),
+  'HAZ4-15': always(
+    'After `force_standalone_khepri_boot`, start the former peers only with empty data directories',
+  ),
+  'HAZ4-20': always(
+    'Remove the policies and queues that this version refuses from the definitions, and import them again',
+  ),
+  'HAZ4-23': rejoinBlank,
+  'HAZ4-24': unresolved(
+    'Drain the node that runs alone, and add it to the cluster with `rabbitmqctl join_cluster`, which resets it',
+  ),
+  'HAZ4-27': always('Unbind an exchange from the consistent-hash exchange before you delete it'),
+
+  'HAZ4-Q-1': always('Give the new queue a different name from the deleted one'),
+  'HAZ4-Q-9': always(
+    'Force the queue onto the member with the highest index in `rabbitmq-queues quorum_status`',
+  ),
+  'HAZ4-Q-10': always('Make callers repeat a request after a timeout, and make the server idempotent'),
+  'HAZ4-Q-40': unresolved(
+    'Once all nodes are back, move the leader of the queue to another node and restart its consumers',
+  ),
+  'HAZ4-Q-53': always(
+    'Bring a majority of the replicas back before you restart a stream or remove a replica',
+  ),
+  'HAZ4-Q-54': unresolved('Restart the consumers that have timed out'),
+  'HAZ4-Q-55': always(
+    'Do not restart a stream while `rabbitmq-streams stream_status` lists a deleted replica',
+  ),
+  'HAZ4-Q-56': always('Give all consumers of the queue the same priority'),
+  'HAZ4-Q-57': always('Publish to each stream on a channel of its own'),
+
+  'U-HAZ-1': always(
+    'Enable the feature flags only when every member of each quorum queue has run the new version for 30 s',
+  ),
+  'U-HAZ-13': always(
+    'Start the old version again, and run `rabbitmqctl enable_feature_flag all` before each upgrade{path}',
+  ),
+  'U-HAZ-15': removeMirroring,
+  'U-HAZ-20': always('Move to a new cluster with a blue-green migration instead of upgrading this one'),
+  'U-HAZ-23': unresolved('Upgrade the last node too'),
+  'U-HAZ-32': always('Upgrade every node to 4.2 and enable its feature flags before you start one as 4.3'),
+  'U-HAZ-34': rollForward,
+  'U-HAZ-35': unresolved('Start the node that cannot boot on the version that its peers run'),
+  'U-HAZ-37': always('Start a killed node on its old version and stop it gracefully before you upgrade it'),
+  'U-HAZ-38': removeMirroring,
+  'U-HAZ-39': rollForward,
+
+  'KB-HAZ-7': unresolved('Add or uncordon a worker node on which the pending pod can run'),
+  'KB-HAZ-8': always(
+    'Evict or delete a pod only while `rabbitmq-queues check_if_node_is_quorum_critical` passes on it',
+  ),
+  'KB-HAZ-9': unresolved(
+    'Once you know that the worker node is off, give it the `node.kubernetes.io/out-of-service` taint',
+  ),
+};
