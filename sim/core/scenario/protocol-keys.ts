@@ -15,7 +15,7 @@ function split(keys: string): readonly string[] {
 
 /** Keys about the application, which mean the same in every protocol. */
 const COMMON = split('protocol via start stop reconnect supervisor vhost user watchdog');
-const PUBLISHER = [...COMMON, ...split('rate messages body max_in_flight')];
+const PUBLISHER = [...COMMON, ...split('rate messages body max_in_flight buffer')];
 const CONSUMER = [...COMMON, ...split('processing_time concurrency dedupe')];
 
 const MQTT_CLIENT = split(

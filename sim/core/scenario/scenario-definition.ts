@@ -591,6 +591,8 @@ interface DefinedWorkloadsPublish {
   readonly confirm_timeout?: 'never' | string;
   /** whether the client republishes unconfirmed messages, which includes those that the broker nacks (default: false) */
   readonly republish_unconfirmed?: boolean;
+  /** keeps the messages that the client cannot send yet: at most this many in memory, or all in a durable `outbox`, which also republishes each message until it is confirmed */
+  readonly buffer?: number | string | 'outbox';
   /** the maximum number of outstanding confirms; unlimited by default */
   readonly max_in_flight?: number | string;
   /** publishes in transactions of this many messages; `{ messages: 10, rollback: 5% }` rolls some of them back */

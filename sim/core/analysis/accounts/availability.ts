@@ -452,9 +452,13 @@ function wantsConfirms(workload: Workload): boolean {
   return isPublisher(workload) && workload.confirms;
 }
 
-/** An MQTT library stores what it cannot send. With QoS 0, only its late publishes show that it was offline. */
+/** Without confirms, only its late publishes show that a publisher with a buffer was offline. */
 export function storesUnsent(workload: Workload): boolean {
-  return workload.kind === 'publish' && !workload.confirms && isMqtt(workload.protocol?.name);
+  return (
+    workload.kind === 'publish' &&
+    !workload.confirms &&
+    (workload.buffer !== undefined || isMqtt(workload.protocol?.name))
+  );
 }
 
 /** The planned time from one publish to the next; 0 if the workload has no rate. */

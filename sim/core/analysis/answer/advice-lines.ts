@@ -15,6 +15,10 @@ import { formatFlowValue } from '../../scenario/text/flow-text.ts';
 const ofClients: Readonly<Record<string, (value: string) => string>> = {
   via: () => 'list every node as a connection endpoint',
   republish_unconfirmed: () => 'republish unconfirmed messages',
+  buffer: (size) =>
+    size === 'outbox'
+      ? 'keep each message in an outbox until it is confirmed'
+      : `buffer up to ${size} messages`,
   confirms: () => 'use publisher confirms',
   confirm_timeout: (time) => `time out confirms after ${toSeconds(time)} s`,
   persistent: () => 'publish persistent messages',

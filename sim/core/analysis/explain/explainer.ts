@@ -1,4 +1,5 @@
 /** Explains the impacts of a finished run, each with its causal chain. */
+import { findBufferDrop } from './buffers.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { createSettingLocator } from '../../scenario/queries/setting-places.ts';
 import { faultBegan } from '../../../model/world/records/cluster.ts';
@@ -157,6 +158,18 @@ export class Explainer {
       return null;
     const own = this.jobs.findUnsent(group, leads);
     return own?.kind === 'wait_server' || own?.kind === 'wait_reconnect' ? own : null;
+  }
+
+  /** Null unless the jobs were never sent because a publisher's buffer dropped them. */
+  explainBufferDrop(group: JobGroup, leads: JobLeads): { chain: Chain; messages: number } | null {
+    if (group.reason !== 'unsent') return null;
+    const drop = findBufferDrop(this.history, group, () => this.jobs.findUnsent(group, leads));
+    return (
+      drop && {
+        chain: this.build([drop.end], { queues: [group.queue], untilUs: drop.end.timeUs }),
+        messages: drop.messages,
+      }
+    );
   }
 
   findLeads(group: JobGroup, sources: JobSources | undefined): JobLeads {

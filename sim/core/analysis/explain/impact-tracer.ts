@@ -86,6 +86,8 @@ function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
     targets: group.publishers.flatMap((name) => facts.queuesByPublisher?.get(name) ?? []),
   };
   const publisherStall = findPublisherStall(facts, group, leads);
+  const dropped = explainer?.explainBufferDrop(group, leads);
+  if (dropped) return { cause: publisherStall && describeReason(publisherStall), ...dropped };
   const offline = publisherStall && explainer?.findOfflineReason(group, leads, publisherStall);
   if (publisherStall && offline) {
     const stall = { ...publisherStall, reason: offline };

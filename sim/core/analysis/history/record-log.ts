@@ -82,6 +82,7 @@ const SERIES_TYPES: readonly RecordType[] = [
   ...declared.filter((type) => isAboutMessage(type) && hasCause(type)),
   applications.callTimedOut,
   cluster.deadLetterCycle,
+  messages.bufferDropped,
   messages.copyEnded,
   messages.copyRequeued,
   messages.deadLetterKept,

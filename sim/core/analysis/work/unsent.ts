@@ -34,10 +34,11 @@ export class Unsent {
   ) {
     journal.on(publishSkipped, ({ timeUs, workload: client, durationUs }) => {
       const { name, lastPublishUs } = accounts.workload(client);
+      const { spec } = roles.get(client);
+      const hasBuffer = spec?.kind === 'publish' && spec.buffer !== undefined;
       // The turn at the start is never owed, even if a frozen client takes it late.
-      const isConnecting =
-        !this.whileConnecting.has(name) || timeUs < (roles.get(client).spec?.startUs ?? 0) + CONNECTING_US;
-      if (lastPublishUs === -1 && isConnecting) {
+      const isConnecting = !this.whileConnecting.has(name) || timeUs < (spec?.startUs ?? 0) + CONNECTING_US;
+      if (lastPublishUs === -1 && isConnecting && !hasBuffer) {
         this.whileConnecting.set(name, (this.whileConnecting.get(name) ?? 0) + 1);
         return;
       }

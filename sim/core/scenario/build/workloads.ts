@@ -366,7 +366,7 @@ function buildRpc(place: WorkloadPlace, given: NonNullable<WrittenWorkload['rpc'
 
 function publish(place: WorkloadPlace, given: WrittenPublisher): Extract<Workload, { kind: 'publish' }> {
   const { at, identity } = place;
-  const { headers, transaction, watchdog } = given;
+  const { headers, transaction, watchdog, buffer } = given;
   checkSettings(at, given);
   const configured = configureFramework(given);
   const parts: PublisherParts =
@@ -391,6 +391,13 @@ function publish(place: WorkloadPlace, given: WrittenPublisher): Extract<Workloa
   };
   for (const [key, isGiven] of Object.entries(ofConfirms))
     if (isGiven && !confirms) at.in(key).key.problem('this requires confirms: true');
+  if (buffer === 'outbox' && !confirms && transaction === undefined)
+    at.in('buffer').problem('an outbox requires confirms: true');
+  if (typeof buffer === 'number' && given.rate === undefined)
+    at.in('buffer').problem(
+      'a buffer in memory requires rate',
+      'without it, messages wait until they can be sent',
+    );
   const queueDeclaration = buildTargetDeclaration(at, given);
   return {
     kind: 'publish',
@@ -408,13 +415,15 @@ function publish(place: WorkloadPlace, given: WrittenPublisher): Extract<Workloa
     expirationUs: given.expiration ?? null,
     priorities: given.priority,
     confirmTimeoutUs: given.confirm_timeout ?? ofConfirming.confirmTimeoutUs ?? null,
-    republishUnconfirmed: given.republish_unconfirmed ?? ofConfirming.republishUnconfirmed ?? false,
+    republishUnconfirmed:
+      buffer === 'outbox' || (given.republish_unconfirmed ?? ofConfirming.republishUnconfirmed ?? false),
     maxInFlight: given.max_in_flight ?? ofConfirming.maxInFlight ?? null,
     ...(watchdog !== undefined && { watchdogUs: watchdog }),
     ...(given.trace && { trace: true as const }),
     ...(transaction !== undefined && { transaction }),
     ...(queueDeclaration && { queueDeclaration }),
     ...(topology && { topology }),
+    ...(buffer !== undefined && { buffer }),
     ...(parts.buffersWhileDisconnected && { buffersWhileDisconnected: true }),
     ...(parts.sendRetry && { sendRetry: parts.sendRetry }),
     ...planCountdown(given, parts, exchange, topology),

@@ -60,6 +60,7 @@ export function checkQueueName(
 export function refuseWithout(at: Checker, given: WrittenPublisher, setting: string): void {
   for (const key of ['watchdog', 'max_in_flight', 'republish_unconfirmed', 'confirm_timeout'] as const)
     if (given[key]) at.in(key).key.problem(`this requires ${setting}`);
+  if (given.buffer === 'outbox') at.in('buffer').problem(`an outbox requires ${setting}`);
 }
 
 /** True if the consumer rejects some of its messages. */

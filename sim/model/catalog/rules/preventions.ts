@@ -198,7 +198,8 @@ const namedPreventions = {
     settings: { confirm_timeout: 'higher' },
   },
   keep_unsent: {
-    text: 'a publisher that keeps the messages that it cannot send, and sends them once it has reconnected',
+    text: 'a publisher that keeps each message in an outbox until it is confirmed',
+    settings: { buffer: 'any' },
   },
   failover: { text: 'clients that switch to another node', recipes: ['failover'] },
   manual_acks: { text: 'manual acknowledgements', settings: { ack: 'any' } },

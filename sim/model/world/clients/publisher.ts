@@ -6,6 +6,8 @@
  * The reliable publisher (CLI-19) keeps unconfirmed messages and publishes them again with the same id. After the loss
  * of a channel this happens at once on the new channel. Messages that the broker has refused wait for `reconnect`, so
  * that a broker that refuses everything is not flooded.
+ *
+ * With a buffer (CLI-28), turns wait as well. The unsent messages in the buffer are the turns that the publisher owes.
  */
 import { BasicPublish, type BasicNack } from '../rabbitmq/broker/amqp/message-methods.ts';
 import { BasicMessage, type BasicProperties } from '../rabbitmq/broker/amqp/basic-message.ts';
@@ -30,7 +32,7 @@ const BURST_INTERVAL_US = 1_000;
 /** The application stops writing while its socket holds more bytes than this. */
 export const SOCKET_BUFFER_BYTES = 131_072;
 
-const { CLI_12, CLI_19 } = rulesByName;
+const { CLI_12, CLI_19, CLI_28 } = rulesByName;
 
 /**
  * The pause after a refusal if the publisher never reconnects and therefore has no `reconnect` time. Without a pause,
@@ -41,6 +43,8 @@ const REFUSED_PAUSE_US = 1_000_000;
 export class Publisher extends Client {
   readonly turns: Turns;
   private readonly reliable: boolean;
+  /** True if the application or its library keeps the messages that it cannot send yet. */
+  private readonly hasBuffer: boolean;
   private readonly properties: (BasicProperties | undefined)[] = [];
   private readonly propertiesPeriod: number;
   /** The sequence number of the latest message. */
@@ -48,6 +52,8 @@ export class Publisher extends Client {
   /** True while fast-forward suspends a blocked publisher. */
   isParked = false;
   private stopped = false;
+  /** The unsent messages that the outbox held when the process last ended. */
+  private turnsInOutbox = 0;
   /** True when the channel is ready: confirm mode or transactions are switched on if the application uses them. */
   private begun = false;
   /** The largest number of unconfirmed publishes at present. Null: no limit. */
@@ -60,6 +66,8 @@ export class Publisher extends Client {
   protected unanswered: number[] = [];
   /** Sequence numbers that the broker has refused since the last retry. */
   private refused: number[] = [];
+  /** The refused messages that wait for their retry. Replaced when they are lost with the process. */
+  private retrying = { messages: 0 };
   /** The broker's latest `basic.nack`. */
   private nack: Pick<BasicNack, 'because'> = { because: 0 };
   /** The number of publishes of each message that was published more than once. */
@@ -77,19 +85,24 @@ export class Publisher extends Client {
   ) {
     super(context, options);
     this.reliable = spec.republishUnconfirmed;
+    this.hasBuffer =
+      spec.ratePerSecond !== null && (spec.buffer !== undefined || spec.buffersWhileDisconnected === true);
     this.inFlightLimit = spec.maxInFlight;
     this.propertiesPeriod = Math.max(1, spec.headers.length) * Math.max(1, spec.priorities.length);
     this.isLazy =
-      this.library.publishersConnectLazily && spec.messages === null && spec.ratePerSecond !== null;
+      this.library.publishersConnectLazily &&
+      spec.buffer === undefined &&
+      spec.messages === null &&
+      spec.ratePerSecond !== null;
     this.turns = new Turns(this.simulation, options.startUs, spec, () => {
       if (!this.isFrozen) this.pump();
     });
   }
 
   override get messagesHeld(): number {
-    return this.isLive
-      ? this.turns.owed + this.window.size + this.unanswered.length + this.uncommitted.length
-      : 0;
+    if (!this.isLive) return 0;
+    const refused = this.spec.buffer === undefined ? 0 : this.retrying.messages;
+    return this.turns.owed + this.window.size + this.unanswered.length + this.uncommitted.length + refused;
   }
 
   protected override thawed(): void {
@@ -121,10 +134,17 @@ export class Publisher extends Client {
     this.turns.hold();
   }
 
-  /** Drops the turns that were due while the publisher was parked, unless it must send a fixed number of messages. */
+  /**
+   * Drops the turns that were due while the publisher was parked, unless it must send a fixed number of messages or
+   * has its own buffer. Returns the number of turns that an exact run would not have dropped.
+   */
   skipParkedTurns(): number {
-    const { messages, ratePerSecond } = this.spec;
-    return messages === null && ratePerSecond !== null && !this.stopped ? this.turns.pass() : 0;
+    const { messages, ratePerSecond, buffer } = this.spec;
+    if (ratePerSecond === null || this.stopped) return 0;
+    if (buffer === undefined) return messages === null ? this.turns.pass() : 0;
+    this.turns.owed += this.turns.pass();
+    this.dropOverflow();
+    return 0;
   }
 
   unpark(): void {
@@ -149,14 +169,42 @@ export class Publisher extends Client {
     );
   }
 
+  // --- the buffer --------------------------------------------------------------------------------------------
+
+  /** A full buffer takes no new message. Those that are kept for republishing take room too. */
+  private dropOverflow(): void {
+    const { buffer } = this.spec;
+    if (typeof buffer !== 'number') return;
+    const kept = this.resendsAfterReconnect
+      ? this.window.size + this.unanswered.length + this.retrying.messages
+      : 0;
+    this.dropNewest(this.turns.owed - Math.max(0, buffer - kept), 'overflow', 0);
+  }
+
+  /** Drops the latest unsent messages from the buffer. */
+  protected dropNewest(messages: number, reason: records.BufferDropReason, because: number): void {
+    if (messages <= 0) return;
+    const { journal, turns, workloadId: workload } = this;
+    this.markRule(CLI_28);
+    journal.record(records.bufferDropped, { workload, reason, messages, because });
+    this.skipOwed(turns.owed - messages);
+  }
+
+  /** A fixed number of messages waits at its source, outside the process, unless a buffer in memory takes it. */
+  private get waitsAtSource(): boolean {
+    return this.spec.messages !== null && typeof this.spec.buffer !== 'number';
+  }
+
   // --- turns -------------------------------------------------------------------------------------------------
 
   /** Takes the turns that are due, as far as the channel, the limits and the socket allow. */
   protected pump(): void {
+    // A process that is down produces no messages.
+    if (this.isDown && !this.waitsAtSource) return this.skipOwed(this.turnsInOutbox);
+    this.dropOverflow();
     if (!this.hasChannel) {
-      if (this.isLazy && !this.isDown) this.connectForTurn();
-      else if (this.spec.messages === null && (this.isDown || this.spec.buffersWhileDisconnected !== true))
-        this.skipOwed();
+      if (this.isLazy) this.connectForTurn();
+      else if (!this.waitsAtSource && !this.hasBuffer) this.skipOwed();
       return;
     }
     const { inFlightLimit } = this;
@@ -207,8 +255,12 @@ export class Publisher extends Client {
       this.sendRetryEvent = this.after(Math.min(intervalUs, findLeftUs()), () => this.pump());
   }
 
-  private skipOwed(): void {
+  /** Skips the owed turns, except for the `kept` oldest ones. */
+  private skipOwed(kept = 0): void {
+    if (this.turns.owed <= kept) return;
+    this.turns.owed -= kept;
     while (this.turns.owed > 0) this.skipTurn();
+    this.turns.owed = kept;
   }
 
   private skipTurn(): void {
@@ -224,23 +276,25 @@ export class Publisher extends Client {
   }
 
   /**
-   * Stops publishing and keeps the connection, so that late confirms still count. A script that sends one burst and
-   * waits for no answer closes its connection.
+   * Stops publishing and keeps the connection, so that late confirms still count and the buffer drains. A script that
+   * sends one burst and waits for no answer closes its connection.
    */
   protected override stop(): void {
     const { confirms, transaction, ratePerSecond } = this.spec;
     if (!confirms && transaction === undefined && ratePerSecond === null) this.close();
-    else this.stopPublishing();
+    else this.stopPublishing(this.hasBuffer);
   }
 
-  private stopPublishing(): void {
+  private stopPublishing(keepsUnsent: boolean): void {
+    if (this.isParked && this.spec.buffer !== undefined) this.skipParkedTurns();
     this.stopped = true;
-    this.turns.end();
+    if (keepsUnsent) this.turns.stop();
+    else this.turns.end();
     if (this.hasChannel) this.endTransactionIfDue();
   }
 
   override close(): void {
-    this.stopPublishing();
+    this.stopPublishing(false);
     super.close();
   }
 
@@ -289,7 +343,10 @@ export class Publisher extends Client {
       message: { publisher: this.nameId, sequence },
       because,
     });
-    this.citeOnce(repeated, { republish_unconfirmed: true });
+    this.citeOnce(
+      repeated,
+      this.spec.buffer === 'outbox' ? { buffer: 'outbox' } : { republish_unconfirmed: true },
+    );
     this.publish(sequence, attempt);
   }
 
@@ -329,9 +386,9 @@ export class Publisher extends Client {
    * of the transactions. The application publishes nothing more until the broker has answered.
    */
   private endTransactionIfDue(): void {
-    const { transaction, messages } = this.spec;
+    const { transaction } = this.spec;
     if (transaction === undefined || this.ending !== null || this.uncommitted.length === 0) return;
-    const isLast = this.stopped || (this.sequence === messages && this.unanswered.length === 0);
+    const isLast = !this.turns.areUnderWay && (this.stopped || this.unanswered.length === 0);
     if (this.uncommitted.length < transaction.messages && !isLast) return;
     const { rollback } = transaction;
     const draws = this.simulation.random.stream(`client/${this.name}/rollback`);
@@ -424,7 +481,11 @@ export class Publisher extends Client {
     const again = this.refused;
     const { because } = this.nack;
     this.refused = [];
+    const { retrying } = this;
+    retrying.messages += again.length;
     this.after(this.options.reconnectUs ?? REFUSED_PAUSE_US, () => {
+      if (retrying !== this.retrying) return;
+      retrying.messages -= again.length;
       if (this.hasChannel) for (const sequence of again) this.publishAgain(sequence, because);
       else this.unanswered.push(...again);
     });
@@ -481,11 +542,21 @@ export class Publisher extends Client {
     this.timeoutEvent = 0;
     const open = [...this.window.close(), ...this.beginTransaction()];
     if (this.resendsAfterReconnect) this.unanswered = [...this.unanswered, ...open].toSorted((a, b) => a - b);
-    // The messages to publish again were in the memory of the process.
-    if (this.isDown) this.unanswered = [];
   }
 
-  protected override processEnded(): void {
-    if (this.isDown) this.unanswered = [];
+  /** Only an outbox outlives the process. Without `buffer` or a supervisor, a kill only breaks the connection. */
+  protected override processEnded(because: number): void {
+    const { buffer } = this.spec;
+    if (buffer === 'outbox') {
+      this.markRule(CLI_28);
+      this.turnsInOutbox = this.turns.owed;
+      return;
+    }
+    if (!this.isDown && buffer === undefined) return;
+    this.window.close();
+    this.beginTransaction();
+    this.unanswered = [];
+    this.retrying = { messages: 0 };
+    if (this.hasBuffer && !this.waitsAtSource) this.dropNewest(this.turns.owed, 'process_ended', because);
   }
 }

@@ -83,11 +83,18 @@ export class Turns {
     const about = Math.floor(((nowUs - this.startUs) * this.perSecond) / 1_000_000) - 1;
     this.past = Math.max(before, about);
     while (this.findDueUs(this.past) < nowUs) this.past += 1;
+    this.past = Math.min(this.past, this.count);
     return this.past - before;
   }
 
+  /** No more turns come, and those that are owed are given up. */
   end(): void {
     this.owed = 0;
+    this.stop();
+  }
+
+  /** No more turns come. */
+  stop(): void {
     this.count = this.past;
     this.hold();
   }

@@ -40,7 +40,9 @@ export interface PublishOptions {
   readonly queueDeclaration?: QueueDeclaration;
   /** What the publisher declares on each new channel. Absent: nothing. */
   readonly topology?: ClientTopology;
-  /** True if turns wait while there is no channel. Absent: they are skipped, unless `messages` is set. */
+  /** Where the application keeps its messages: so many in memory, or all in a durable outbox. Absent: nowhere. */
+  readonly buffer?: number | 'outbox';
+  /** True if the library has an unlimited buffer in memory. `buffer` takes its place. */
   readonly buffersWhileDisconnected?: true;
   /** How often and how long a publisher that connects on demand tries to send. Absent: once. Null: without limit. */
   readonly sendRetry?: { readonly intervalUs: number; readonly patienceUs: number | null };

@@ -22,6 +22,13 @@ export const publishSkipped = record(
   'workload duration',
   takes<{ workload: ClientName }>(),
 );
+export type BufferDropReason = 'overflow' | 'process_ended';
+/** Explains skipped turns: a publisher's buffer has dropped messages that were never sent (CLI-28). */
+export const bufferDropped = record(
+  'buffer_dropped',
+  'workload reason messages because',
+  takes<{ reason: BufferDropReason }>(),
+);
 export const confirmed = record('confirmed', 'workload message node');
 /** The broker has refused a publish. `because` is the record of the end of the replica that caused the refusal. */
 export const nacked = record('nacked', 'workload message node because');

@@ -119,9 +119,25 @@ export const publish = z.strictObject({
       ...IN_CLIENT_CODE,
       values: [true],
       needs: requireConfirms,
-      applies: isLeftToCode,
+      applies: (context) => isLeftToCode(context) && context.siblings['buffer'] !== 'outbox',
       advice: 'let {name} republish unconfirmed messages',
       label: { '*': 'republishing' },
+    },
+  ),
+  buffer: setting(
+    z
+      .union([count(1), z.literal('outbox')])
+      .optional()
+      .describe(
+        'keeps the messages that the client cannot send yet: at most this many in memory, or all in a durable `outbox`, which also republishes each message until it is confirmed',
+      ),
+    {
+      ...IN_CLIENT_CODE,
+      values: ['outbox'],
+      needs: requireConfirms,
+      applies: (context) => isLeftToCode({ ...context, key: 'republish_unconfirmed' }),
+      advice: { outbox: 'let {name} keep each message in an outbox until it is confirmed' },
+      label: { outbox: 'outbox' },
     },
   ),
   max_in_flight: setting(

@@ -41,18 +41,16 @@ export class MqttPublisher extends Publisher {
     return this.stuck.kind === null ? Math.max(0, super.messagesHeld - this.withheld) : 0;
   }
 
-  /** The application stops publishing, but the library still has what it was given. */
-  protected override stop(): void {
-    const { owed } = this.turns;
-    super.stop();
-    if (this.isLive && this.spec.ratePerSecond !== null) this.turns.owed = owed;
+  /** False if unsent messages wait in the application instead of the library. */
+  private get holdsTurns(): boolean {
+    return this.spec.ratePerSecond !== null && this.spec.buffer === undefined;
   }
 
   protected override resend(): void {
     if (!this.spec.confirms) return;
     const { name, cleanSession } = this.client.options;
     if (name === 'mqtt5' && !cleanSession && !this.client.isSessionPresent) this.discardUnanswered();
-    this.storedTurns = this.spec.ratePerSecond === null ? 0 : this.turns.owed;
+    this.storedTurns = this.holdsTurns ? this.turns.owed : 0;
     this.isResending = true;
     this.resendNext();
   }

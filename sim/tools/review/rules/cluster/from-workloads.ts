@@ -22,6 +22,7 @@ const RECOVERY_KEYS = [
   'watchdog',
   'confirm_timeout',
   'republish_unconfirmed',
+  'buffer',
   'resubscribe',
   'consumer_cancel_notify',
   'acks_on_new_channel',
