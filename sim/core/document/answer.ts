@@ -118,7 +118,8 @@ const ADVICE_LABELS: Partial<Record<NonNullable<Advice['kind']>, string>> = {
 
 export function describeAdviceInWords(advice: Advice | null, ...below: readonly Blocks[]): FieldBlock {
   const { sentence = '', gain = '', price = '', coverage = '' } = advice ?? {};
-  const rest = [gain, price, coverage].filter((text) => text !== '').join(' ');
+  // What a search has tried in vain is no advice.
+  const rest = [gain, price, sentence && coverage].filter((text) => text !== '').join(' ');
   const gap = sentence === '' || rest === '' ? '' : ' ';
   const label = (advice?.kind && ADVICE_LABELS[advice.kind]) ?? 'Do this';
   return field(label, [{ text: sentence, style: 'lead' }, gap + rest], below);

@@ -94,7 +94,7 @@ export interface ServiceEffect {
 
 /** One change to make, with its benefit, its cost and the runs that tested it. */
 export interface Advice {
-  /** The change to make: `Set pause_minority, and let clients fail over.` */
+  /** The change to make: `Set pause_minority, and let clients fail over.` Empty if a search found none. */
   readonly sentence: string;
   /**
    * The figures of `steps` and `worse_in` as text: `Worst of 12 runs: lost 1,214 → 0.` Empty if the change was not
