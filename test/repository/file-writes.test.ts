@@ -13,6 +13,7 @@ const exempt = [
   'sim/core/scenario/generators/write-schema.ts',
   'sim/app/packaging/',
   // These open files for reading only.
+  'sim/app/shared/existing-file.ts',
   'sim/core/scenario/files/named-file.ts',
   'sim/core/scenario/files/ordinary-file.ts',
   'sim/tools/review/readers/file-sample.ts',

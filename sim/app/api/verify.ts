@@ -1,7 +1,7 @@
 /** A regression check as one call, for any test runner. The matchers of `watership/vitest` are built on it. */
 import type { Answer } from '../../core/analysis/result/answer.ts';
 import type { Failure } from '../../core/analysis/result/result.ts';
-import { writeWhole } from '../shared/output-file.ts';
+import { checkResultFile, writeWhole } from '../shared/output-file.ts';
 import { renderTerminal } from '../../core/document/terminal/render-terminal.ts';
 import { renderHtmlReport } from '../../core/engine/html-report.ts';
 import { checkCount } from '../../core/experiments/check-count.ts';
@@ -83,6 +83,9 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
       options.survives,
     ),
   ).map((subject) => new VerifiedSet(subject, { seed, seeds }));
+  const files = sets.filter((each) => each.subject.pipe === '').map((each) => each.subject.file);
+  const inputs = report === null ? [] : listInputFiles([...new Set(files)], overrides);
+  checkResultFile(report, inputs);
   const running = chooseHost(jobs);
   await runFeature((session) => runSets(sets, session), { ...fixGate, ...running });
 
@@ -102,10 +105,8 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
       : null;
   const isOfAllSeeds = status === 'failed' && counts.failed === 0 && survival?.verdict !== 'failed';
   const rerun = `${subject.pipe}${set.rerun(first.seed, fault)}${isOfAllSeeds ? ` --seeds ${plan.seeds}` : ''}`;
-  if (run !== null && report !== null) {
-    const files = sets.filter((each) => each.subject.pipe === '').map((each) => each.subject.file);
-    writeWhole(report, await renderHtmlReport(run, rerun), listInputFiles([...new Set(files)], overrides));
-  }
+  if (run !== null && report !== null)
+    writeWhole(report, 'result', await renderHtmlReport(run, rerun), inputs);
   const { answer } = run?.result ?? first;
   return {
     passed: status === 'passed',

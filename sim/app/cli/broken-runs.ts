@@ -5,9 +5,8 @@ import { toPrintable } from '../../core/analysis/words/printable.ts';
 import { formatCommandLine } from '../../core/engine/replay.ts';
 import type { BrokenRun } from '../../core/experiments/runner.ts';
 import type { CommandContext } from './command.ts';
-import { isDisposable, appendChecksum } from './editable-file.ts';
 import { describeDefect } from '../shared/errors.ts';
-import { findUnusedName, writeWhole } from '../shared/output-file.ts';
+import { isDisposable, findUnusedName, writeWhole } from '../shared/output-file.ts';
 
 /** Counts the runs, and saves the scenario of the first one as `broken.yaml` in `folder`. */
 export function reportBrokenExperiments(
@@ -22,7 +21,7 @@ export function reportBrokenExperiments(
   // The user did not ask for this file, so it only replaces an unedited earlier one.
   const stem = path.join(folder, 'broken');
   const file = isDisposable(`${stem}.yaml`) ? `${stem}.yaml` : findUnusedName(stem, 'yaml');
-  writeWhole(file, appendChecksum(`# ${rerun(path.basename(file))}\n${first.text}`));
+  writeWhole(file, 'editable', `# ${rerun(path.basename(file))}\n${first.text}`);
   terminal.err(describeDefect(first.error, rerun(file), debug, terminal.paintErr));
   const missing = formatCounted(runs.length, `${noun} is`, `${noun}s are`);
   terminal.err(

@@ -88,7 +88,7 @@ export async function present(
   const { report, junit } = output;
   const page = report === null ? undefined : await (views.page?.() ?? drawPage(views));
   const save = (name: string, content: string, opened: OutputFile | null): void => {
-    if (opened === null) writeWhole(name, content, views.inputs);
+    if (opened === null) writeWhole(name, 'result', content, views.inputs);
     opened?.write(content);
     opened?.commit();
   };

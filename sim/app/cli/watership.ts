@@ -11,7 +11,7 @@ import type { Workers } from '../../core/experiments/worker.ts';
 import { commands } from './commands.ts';
 import type { Simulate } from '../../core/experiments/engine-types.ts';
 import { describeDefect, ExitCode, Interrupted, UsageError } from '../shared/errors.ts';
-import { OutputError } from '../shared/output-file.ts';
+import { OutputError, sendNoticesTo } from '../shared/output-file.ts';
 import { wantsColour, type Terminal } from './terminal.ts';
 
 /** Engine that runs scenarios: in this process and, if there are `workers`, in other processes. */
@@ -28,6 +28,7 @@ export async function watership(
 ): Promise<number> {
   let debug = terminal.environment.WATERSHIP_DEBUG === '1';
   trackFilesRead();
+  sendNoticesTo((text) => terminal.err(text));
   try {
     const parsed: CommandOrText = await parseArguments(args, commands, readPackageVersion());
     if (parsed.kind !== 'command') {

@@ -1,11 +1,13 @@
 /**
- * Every file that a command writes for the user goes through here. It appears whole or not at all, and never replaces
- * a file that the command reads. Its path comes from the command line, never from a scenario. `-`, `/dev/stdout` and
- * named pipes are written directly.
+ * Every file that a command writes for the user goes through here. It appears whole or not at all, and never costs the
+ * user a file: inputs are refused, and any other work of theirs is refused or backed up. Its path comes from the
+ * command line, never from a scenario. `-`, `/dev/stdout` and named pipes are written directly.
  */
 import {
   appendFileSync,
   closeSync,
+  constants,
+  copyFileSync,
   existsSync,
   fstatSync,
   lstatSync,
@@ -26,6 +28,9 @@ import process from 'node:process';
 import { listFilesRead } from '../../core/scenario/files/files-read.ts';
 import { deferSignals } from './defer-signals.ts';
 import { ExitCode } from './errors.ts';
+import { classifyFile, isPreservedIn } from './existing-file.ts';
+import { appendChecksum } from './checksum.ts';
+import { toPrintable } from '../../core/analysis/words/printable.ts';
 
 export class OutputError extends Error {
   constructor(message: string) {
@@ -44,6 +49,12 @@ const STDERR = 2;
 /** The files that this process is writing now. */
 const beingWritten = new Map<string, OutputSink>();
 let isStdoutFile = false;
+let printNotice = (text: string): void => void process.stderr.write(text);
+
+/** Sets where backups are announced. */
+export function sendNoticesTo(print: (text: string) => void): void {
+  printNotice = print;
+}
 
 /** True if a file of this command is written to stdout. Then texts for people go to stderr. */
 export function isStdoutTaken(): boolean {
@@ -59,9 +70,14 @@ interface OutputSink {
   discard(): void;
 }
 
+/**
+ * - `result`: a report, trace, patch or the like. It is refused in place of a scenario or a configuration file.
+ * - `editable`: a scenario or a configuration file, which users go on to edit.
+ * - `update`: the new version of a file that the command reads and validates, such as a baseline.
+ */
+type OutputKind = 'result' | 'editable' | 'update';
+
 interface OutputFileOptions {
-  /** The command reads this file only in order to update it, as `test --update` does with a baseline. */
-  readonly isUpdate?: boolean;
   /** Permissions; by default those of the file that is replaced. */
   readonly mode?: number;
 }
@@ -80,18 +96,22 @@ export class OutputFile {
    */
   constructor(
     wanted: string,
+    private readonly kind: OutputKind,
     inputs: readonly string[] = [],
-    private readonly options: OutputFileOptions = {},
+    options: OutputFileOptions = {},
   ) {
     this.path = wanted;
     const stream = findStream(wanted);
     this.isStream = stream !== null;
     this.name = stream === null ? resolveTarget(wanted) : `stream ${stream}`;
     this.refuseInputs(inputs);
+    if (kind === 'result') checkResultFile(wanted);
     if (beingWritten.has(this.name))
       throw new OutputError(`${wanted} would be written twice: give each output its own file`);
     this.target = attempt(wanted, () =>
-      stream === null ? new ReplacedFile(this.name, options.mode) : new Stream(stream),
+      stream === null
+        ? new ReplacedFile(this.name, options.mode, (successor) => this.keepOldContent(successor))
+        : new Stream(stream),
     );
     beingWritten.set(this.name, this.target);
   }
@@ -122,7 +142,15 @@ export class OutputFile {
 
   private refuseInputs(inputs: readonly string[]): void {
     if (!this.isStream)
-      refuseInput(this.path, this.options.isUpdate === true ? inputs : [...inputs, ...listFilesRead()]);
+      refuseInput(this.path, this.kind === 'update' ? inputs : [...inputs, ...listFilesRead()]);
+  }
+
+  /** Decided at the last moment, because the user may have saved the file during the run. */
+  private keepOldContent(successor: string): void {
+    const { name } = this;
+    if (this.kind === 'update' || classifyFile(name).isDisposable || isPreservedIn(name, successor)) return;
+    const notice = `${this.path} may contain your work: its previous content was saved as ${backUp(this.path)}`;
+    printNotice(`${toPrintable(notice)}\n`);
   }
 
   private letGo(): void {
@@ -133,6 +161,27 @@ export class OutputFile {
     const bytes = Buffer.from(this.buffer, 'utf8');
     this.buffer = '';
     attempt(this.path, () => this.target.write(bytes));
+  }
+}
+
+/** Refuses a result's file before the work, for a command that only opens it afterwards. Throws OutputError. */
+export function checkResultFile(file: string | null, inputs: readonly string[] = []): void {
+  if (file === null || findStream(file) !== null) return;
+  refuseInput(file, inputs);
+  const { kind } = attempt(file, () => classifyFile(file));
+  if (kind === 'scenario' || kind === 'configuration')
+    throw new OutputError(
+      `${file} is a ${kind} file and will not be overwritten: give the output its own file name`,
+    );
+}
+
+/** Returns the name of the backup. Earlier backups are never replaced. */
+function backUp(file: string): string {
+  for (let nth = 1; ; nth++) {
+    const name = nth === 1 ? `${file}.bak` : `${file}.${nth}.bak`;
+    const there = lstatSync(name, { throwIfNoEntry: false });
+    if (there === undefined) copyFileSync(file, name, constants.COPYFILE_EXCL);
+    if (there === undefined || (there.isFile() && isPreservedIn(file, name))) return name;
   }
 }
 
@@ -151,6 +200,7 @@ class ReplacedFile implements OutputSink {
   constructor(
     private readonly file: string,
     private readonly mode: number | undefined,
+    private readonly beforeReplacing: (successor: string) => void,
   ) {
     const { dir, base } = path.parse(file);
     this.temporary = path.join(dir, `.${base}.${process.pid}.part`);
@@ -189,6 +239,7 @@ class ReplacedFile implements OutputSink {
     } finally {
       closeSync(descriptor);
     }
+    this.beforeReplacing(this.temporary);
     renameSync(this.temporary, this.file);
   }
 
@@ -248,6 +299,7 @@ class Stream implements OutputSink {
 /** Opens a file, unless it is null. Throws OutputError. */
 export type OpenOutput = (
   file: string | null,
+  kind: OutputKind,
   inputs?: readonly string[],
   options?: OutputFileOptions,
 ) => OutputFile | null;
@@ -256,9 +308,9 @@ export type OpenOutput = (
 export async function guardOutputs<T>(work: (open: OpenOutput) => Promise<T>): Promise<T> {
   const opened: OutputFile[] = [];
   try {
-    return await work((file, inputs, options) => {
+    return await work((file, kind, inputs, options) => {
       if (file === null) return null;
-      const output = new OutputFile(file, inputs, options);
+      const output = new OutputFile(file, kind, inputs, options);
       opened.push(output);
       return output;
     });
@@ -267,16 +319,21 @@ export async function guardOutputs<T>(work: (open: OpenOutput) => Promise<T>): P
   }
 }
 
-/** Writes a whole file at once. Returns the path as written. Throws OutputError. */
-export function writeWhole(file: string, text: string, inputs: readonly string[] = []): string {
-  const output = new OutputFile(file, inputs);
+/** Writes a whole file at once. An editable one gets a checksum. Throws OutputError. */
+export function writeWhole(
+  file: string,
+  kind: OutputKind,
+  text: string,
+  inputs: readonly string[] = [],
+): OutputFile {
+  const output = new OutputFile(file, kind, inputs);
   try {
-    output.write(text);
+    output.write(kind === 'editable' ? appendChecksum(text) : text);
     output.commit();
   } finally {
     output.discard();
   }
-  return output.path;
+  return output;
 }
 
 /** A file that grows with each write and is useful even if the command is interrupted. Throws OutputError. */
@@ -302,8 +359,13 @@ export function findUnusedName(stem: string, extension: string): string {
   }
 }
 
+/** True if nothing is lost by replacing the file: it is missing, or as Watership wrote it and not being read. */
+export function isDisposable(file: string): boolean {
+  return attempt(file, () => classifyFile(file)).isDisposable && !isInput(file, listFilesRead());
+}
+
 /** True if `wanted` is one of `inputs`, under whatever name. */
-export function isInput(wanted: string, inputs: readonly string[] = listFilesRead()): boolean {
+function isInput(wanted: string, inputs: readonly string[]): boolean {
   const name = resolveRealPath(wanted);
   const identity = identifyFile(name);
   return inputs.some((input) =>

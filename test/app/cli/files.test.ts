@@ -80,7 +80,7 @@ describe('--trace', () => {
 });
 
 test('an OutputFile writes a text that is longer than its buffer completely', () => {
-  const file = new OutputFile(inFolder('long.txt'), []);
+  const file = new OutputFile(inFolder('long.txt'), 'result');
   const lines = Array.from({ length: 20_000 }, (_, nth) => `line ${nth} äöü\n`);
   for (const line of lines) file.write(line);
   file.commit();

@@ -6,6 +6,7 @@ import { readOrdinaryFile } from '../../../sim/core/scenario/files/ordinary-file
 import { trackFilesRead } from '../../../sim/core/scenario/files/files-read.ts';
 import { OutputFile, writeWhole } from '../../../sim/app/shared/output-file.ts';
 import { fileWith, inFolder, perform, scenarioText } from './captured.ts';
+import { diffLines, formatUnifiedDiff } from '../../../sim/core/fixes/diff.ts';
 
 const formatExport = (queue: string): string => JSON.stringify({ queues: [{ name: queue, durable: true }] });
 const definitions = fileWith('definitions.json', formatExport('orders'));
@@ -34,7 +35,7 @@ describe('inputs', () => {
   test('a file that is read after the output was opened is protected, too', () => {
     trackFilesRead();
     const file = fileWith('late.txt', 'mine');
-    const output = new OutputFile(file);
+    const output = new OutputFile(file, 'result');
     readOrdinaryFile(file, 100);
     expect(() => output.commit()).toThrow('will not be overwritten');
     output.discard();
@@ -43,7 +44,7 @@ describe('inputs', () => {
 });
 
 test('a partial output has no name, so no signal can leave it behind', () => {
-  const output = new OutputFile(inFolder('partial/large.txt'));
+  const output = new OutputFile(inFolder('partial/large.txt'), 'result');
   for (let part = 0; part < 3; part++) output.write('x'.repeat(100_000));
   expect(readdirSync(inFolder('partial'))).toEqual([]);
   output.commit();
@@ -53,7 +54,7 @@ test('a partial output has no name, so no signal can leave it behind', () => {
 test.skipIf(process.platform === 'win32')('a private file stays private when it is replaced', () => {
   const file = inFolder('private.txt');
   writeFileSync(file, 'old', { mode: 0o600 });
-  writeWhole(file, 'new');
+  writeWhole(file, 'result', 'new');
   expect(statSync(file).mode & 0o777).toBe(0o600);
 });
 
@@ -105,4 +106,42 @@ describe('init --out', () => {
     const file = inFolder('quoted/last night;x.yaml');
     expect((await init(file, 'orders')).err).toContain(`watership run '${file}'\n`);
   });
+});
+
+describe('a result', () => {
+  test('replaces an earlier patch', () => {
+    const file = fileWith('fix.patch', formatUnifiedDiff('shop.yaml', diffLines('a\n', 'b\n')));
+    writeWhole(file, 'result', 'new');
+    expect(existsSync(`${file}.bak`)).toBe(false);
+  });
+
+  test.each([
+    ['a scenario with a syntax error', 'name: shop\nnodes: [a\n'],
+    ['rabbitmq.conf', '# TLS\r\nlisteners.ssl.default = 5671\r\n'],
+    ['advanced.config', '% ours\n[\n {rabbit, []}\n].\n'],
+    ['definitions', formatExport('orders')],
+    ['a manifest', '---\napiVersion: v1\nkind: Service\n'],
+  ])('is refused in place of %s', (name, text) => {
+    expect(() => writeWhole(fileWith(name, text), 'result', 'new')).toThrow('will not be overwritten');
+  });
+
+  test.each([
+    ['a page', '<!doctype html>\n<html lang="en">\n<head><title>Notes on Watership</title>'],
+    ['the JUnit file of another tool', '<?xml version="1.0"?>\n<testsuites name="vitest">'],
+    ['a real log', '2026-03-01 10:00:00.123456+00:00 [info] <0.223.0> Starting RabbitMQ\n'],
+  ])('backs up %s', (name, text) => {
+    const file = writeWhole(fileWith(name, text), 'result', 'new').path;
+    expect([file, `${file}.bak`].map((each) => readFileSync(each, 'utf8'))).toEqual(['new', text]);
+  });
+});
+
+test('a second export backs up only the file that was edited', async () => {
+  const folder = inFolder('deploy');
+  const args = ['export', importing, '--format', 'conf', '--out', folder];
+  await perform(args);
+  const edited = path.join(folder, 'rabbitmq.conf');
+  writeFileSync(edited, 'listeners.ssl.default = 5671\n', { flag: 'a' });
+  await perform([...args, '--set', 'queues.orders.durable=false']);
+  expect(readdirSync(folder)).toEqual(['definitions.json', 'rabbitmq.conf', 'rabbitmq.conf.bak']);
+  expect(readFileSync(`${edited}.bak`, 'utf8')).toContain('5671');
 });

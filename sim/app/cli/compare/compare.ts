@@ -55,7 +55,11 @@ export async function compareCommand(
   });
   return guardOutputs(async (open) => {
     const overrides = [...readLoadOptions(options).overrides, ...request.setA, ...request.setB];
-    const page = open(output.report, output.report === null ? [] : listInputFiles([a, b], overrides));
+    const page = open(
+      output.report,
+      'result',
+      output.report === null ? [] : listInputFiles([a, b], overrides),
+    );
     const result = await callFeature(
       (run, clearProgress) => {
         const printPair = (comparison: Comparison): void => {

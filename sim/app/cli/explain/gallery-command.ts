@@ -24,7 +24,7 @@ export function runGalleryCommand(
   // The page has only one form, but `--report static=FILE` is accepted as for `run`.
   const output = { ...flags, report: parseReportOption(flags.report).report };
   return guardOutputs(async (open) => {
-    const page = open(output.report, listHazardScenarioPaths());
+    const page = open(output.report, 'result', listHazardScenarioPaths());
     const result = await callFeature((run) => gallery(request, run), output, context);
     const { passed, data, brokenRuns } = result;
     for (const { error, rerun } of brokenRuns)

@@ -11,7 +11,7 @@ import { callFeature } from '../call-feature.ts';
 import type { CommandContext, ParsedArguments } from '../command.ts';
 import { ExitCode, Interrupted, UsageError } from '../../shared/errors.ts';
 import { readTextOption } from '../options.ts';
-import { writeWhole } from '../../shared/output-file.ts';
+import { checkResultFile, writeWhole } from '../../shared/output-file.ts';
 import { type OutputOptions, readOutputOptions, present } from '../presenter.ts';
 import { printOut } from '../print-blocks.ts';
 import type { Terminal } from '../terminal.ts';
@@ -82,8 +82,10 @@ export async function mergeFind(given: ParsedArguments, context: CommandContext)
   return presentFindings(result, output, context.terminal);
 }
 
-function readOutput({ options }: ParsedArguments): FindOutput {
-  return { ...readOutputOptions(options), out: readTextOption(options, 'out') };
+function readOutput({ operands, options }: ParsedArguments): FindOutput {
+  const output = readOutputOptions(options);
+  checkResultFile(output.report, operands);
+  return { ...output, out: readTextOption(options, 'out') };
 }
 
 /** Reports broken experiments, and prints the findings so far if the user interrupts the search. */
@@ -117,7 +119,9 @@ async function presentFindings(
   const { name } = internal.plan;
   const { out, report } = output;
   const files = found.findings.map(({ file }) =>
-    file === null || out === null ? null : writeWhole(path.join(out, `${file.name}.yaml`), file.text, [name]),
+    file === null || out === null
+      ? null
+      : writeWhole(path.join(out, `${file.name}.yaml`), 'editable', file.text, [name]).path,
   );
   await present(
     {

@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { UsageError } from '../../shared/errors.ts';
 import { deferSignals } from '../../shared/defer-signals.ts';
 import { OutputError, type OutputFile } from '../../shared/output-file.ts';
+import { PNG_SIGNATURE } from '../../shared/result-signatures.ts';
 
 /** Browsers that can draw a PNG. Lighthouse and others read `CHROME_PATH`, too. */
 const BROWSERS: readonly string[] = [
@@ -44,8 +45,19 @@ export function checkPicture(file: string | null): string | null {
 /** Writes the picture into `output`, and commits it. Throws OutputError. */
 export async function writePicture(output: OutputFile, svg: string): Promise<void> {
   if (output.path.endsWith('.svg')) output.write(svg);
-  else output.writeBytes(await renderPng(svg));
+  else output.writeBytes(signPng(await renderPng(svg)));
   output.commit();
+}
+
+/** The length of a PNG file's signature and header chunk, which must come first. */
+const PNG_HEADER_BYTES = 33;
+
+/** Adds the chunk by which a later run recognises the picture: length, type and text, checksum. */
+function signPng(png: Uint8Array): Uint8Array {
+  const chunk = Buffer.from(`\0\0\0\0${PNG_SIGNATURE}\0\0\0\0`);
+  chunk.writeUInt32BE(PNG_SIGNATURE.length - 'tEXt'.length);
+  chunk.writeUInt32BE(process.getBuiltinModule('node:zlib').crc32(PNG_SIGNATURE), chunk.length - 4);
+  return Buffer.concat([png.subarray(0, PNG_HEADER_BYTES), chunk, png.subarray(PNG_HEADER_BYTES)]);
 }
 
 function findBrowser(): string | null {

@@ -50,7 +50,7 @@ export function runCommand(given: ParsedArguments, context: CommandContext): Pro
         if (plan.total === 0 || wanted.length === 0) return;
         // Opening the files now reports an unwritable path before the runs, not after them.
         const inputs = listInputFiles(request.files, request.set);
-        for (const name of wanted) files[name] = open(options[name], inputs);
+        for (const name of wanted) files[name] = open(options[name], 'result', inputs);
       },
       onSearchForFix: async (set, run, isFixKnown) => {
         await printer.listener.onSearchForFix?.(set, run, isFixKnown);
@@ -62,7 +62,7 @@ export function runCommand(given: ParsedArguments, context: CommandContext): Pro
         const { renderHtmlReport } = await import('../../../core/engine/html-report.ts');
         report.write(await renderHtmlReport(run, rerun(set, run.result.seed), options.reportForm));
         report.commit();
-        files.report = open(report.path);
+        files.report = open(report.path, 'result');
       },
       onInterrupted: (timeUs, { published, confirmed, delivered }) => {
         if (options.quiet) return;

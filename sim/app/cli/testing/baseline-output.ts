@@ -18,7 +18,7 @@ export function openBaseline(
 ): OpenBaseline | null {
   if (request === null) return null;
   const baseline = new Baseline(request, version);
-  const output = open(request.update ? request.file : null, inputs, { isUpdate: true });
+  const output = open(request.update ? request.file : null, 'update', inputs);
   return {
     judge: (...given) => baseline.judge(...given),
     close: (files, complete) => {

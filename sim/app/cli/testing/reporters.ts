@@ -103,7 +103,7 @@ export class Reporters {
     this.stdoutIsDocument = wanted.some(({ name, file }) => file === null && documents.has(name));
     this.showFixes = wanted.some(({ name }) => showsFixes(name, environment));
     for (const { name, file } of wanted) {
-      const output = open(file, inputs);
+      const output = open(file, 'result', inputs);
       // A pipe and the summary of a GitHub job take their text only once.
       if (output !== null && (output.isStream || name === 'github')) {
         this.all.push(this.createFileReporter({ output, name }));
@@ -143,7 +143,7 @@ export class Reporters {
   writeFilesEarly(report: TestReport, durations: Durations): void {
     for (const file of this.files) {
       this.writeFile(file, report, durations);
-      file.output = this.open(file.output.path)!;
+      file.output = this.open(file.output.path, 'result')!;
     }
   }
 

@@ -37,7 +37,7 @@ export async function testFiles(
   return guardOutputs(async (open) => {
     const reporters = new Reporters(request.reporters, open, allInputs, progress.terminal, request);
     const baseline = openBaseline(request.baseline, open, inputs, version);
-    const page = open(request.report, allInputs);
+    const page = open(request.report, 'result', allInputs);
     const remedies = request.remedies && (reporters.showFixes || page !== null);
     let verdicts: { readonly whole: TestReport; readonly durations: Durations } | undefined;
     const onVerdicts: TestOptions['onVerdicts'] = ({ files: reports, durations }, state) => {

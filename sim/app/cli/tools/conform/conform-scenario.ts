@@ -45,7 +45,7 @@ export async function conform(
   const alerts = rules === null ? null : await AlertsOfBoth.of(scenario, rules, context.terminal);
   const inputs = [...listInputFiles([file], load.overrides), ...(rules === null ? [] : [rules])];
   return guardOutputs(async (open) => {
-    const output = open(readTextOption(options, 'out'), inputs);
+    const output = open(readTextOption(options, 'out'), 'result', inputs);
     const recording = await record(
       scenario,
       { repeats, alerts, brokerFolder: readTextOption(options, 'broker') },

@@ -14,6 +14,7 @@ import { readSeed, readSetOptions, readTextOption } from '../../options.ts';
 import { type OutputFile, guardOutputs } from '../../../shared/output-file.ts';
 import { createHost } from '../../call-feature.ts';
 import { readScrapeOptions } from './scrape-options.ts';
+import { appendChecksum, CHECKSUM_HOLDER, formatSiblingChecksum } from '../../../shared/checksum.ts';
 
 export async function exportScenario(
   { operands: [file = ''], options }: ParsedArguments,
@@ -37,21 +38,40 @@ export async function exportScenario(
     throw new UsageError('--out is missing', 'the conf format has several files, so it needs a folder');
   return guardOutputs(async (openOutput) => {
     const outputs: OutputFile[] = [];
+    const configuration = new Map<OutputFile, string>();
     const open = ({ name, node }: ExportedFile) => {
       // On standard output, each log line is prefixed with its node.
       if (out === null) return (text: string) => terminal.out(node === null ? text : `${node}  | ${text}`);
       const output = openOutput(
         name === '' ? out : path.join(out, name),
+        format === 'conf' ? 'editable' : 'result',
         listInputFiles([file], request.set),
       )!;
       outputs.push(output);
+      if (format === 'conf') return (text: string) => void configuration.set(output, text);
       return (text: string) => output.write(text);
     };
     const { startMs } = await exportRun({ ...request, open }, { host: createHost(context) });
     if (startMs !== null) terminal.err(`The run starts at ${new Date(startMs).toISOString()}\n`);
-    // The files of a cluster are written all or none, as far as the disk allows.
-    for (const output of outputs) output.commit();
+    for (const [output, text] of configuration)
+      output.write(
+        holdsChecksums(output) ? appendChecksum(text + listChecksums(output, configuration)) : text,
+      );
+    // The files of a cluster are written all or none, as far as the disk allows. The old checksums are replaced last.
+    for (const output of outputs) if (!holdsChecksums(output)) output.commit();
+    for (const output of outputs.filter(holdsChecksums)) output.commit();
     for (const output of outputs) if (!output.isStream) terminal.err(`Wrote ${toPrintable(output.path)}\n`);
     return ExitCode.held;
   });
+}
+
+function holdsChecksums(output: OutputFile): boolean {
+  return path.basename(output.path) === CHECKSUM_HOLDER;
+}
+
+function listChecksums(holder: OutputFile, texts: ReadonlyMap<OutputFile, string>): string {
+  const lines = [...texts]
+    .filter(([output]) => output !== holder && path.dirname(output.path) === path.dirname(holder.path))
+    .map(([output, text]) => formatSiblingChecksum(path.basename(output.path), text));
+  return `\n${lines.join('')}`.trimEnd();
 }

@@ -6,22 +6,23 @@ import { SEEDS_MAX } from '../../../../tools/incident/request.ts';
 import { formatCommandLine } from '../../../../core/engine/replay.ts';
 import { callFeature } from '../../call-feature.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
-import { writeEditable } from '../../editable-file.ts';
 import { ExitCode, UsageError } from '../../../shared/errors.ts';
 import { readTextOption, readListOption, readWholeNumber } from '../../options.ts';
 import { readOutputOptions, present } from '../../presenter.ts';
 import { printOut } from '../../print-blocks.ts';
+import { checkResultFile, writeWhole } from '../../../shared/output-file.ts';
 
 export async function runIncidentCommand(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {
   const { operands, options } = given;
   const { terminal } = context;
   const output = readOutputOptions(options);
+  checkResultFile(output.report, operands);
   const named = readTextOption(options, 'out');
   const out = named === 'none' ? null : named;
   const readOption = (name: string): string | undefined => readTextOption(options, name) ?? undefined;
   let saved: string | null = null;
   const save = (scenario: string | null): void => {
-    if (out !== null && scenario !== null && scenario !== saved) writeEditable(out, scenario, terminal);
+    if (out !== null && scenario !== null && scenario !== saved) writeWhole(out, 'editable', scenario);
     saved = scenario;
   };
   const request: IncidentRequest = {

@@ -30,6 +30,7 @@ export async function runPlayCommand(
   const name = `${path.parse(file ?? TOUR).name}.play.html`;
   const output = new OutputFile(
     readTextOption(options, 'out') ?? name,
+    'result',
     file === null ? [] : listInputFiles([file], load.overrides),
   );
   const progress = new ProgressDisplay(terminal, false);

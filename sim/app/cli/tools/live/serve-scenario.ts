@@ -123,9 +123,9 @@ export async function serve(given: ParsedArguments, { terminal }: CommandContext
     throw new UsageError(`--answer needs a single run, but there are ${runs}`);
   return guardOutputs(async (open) => {
     const inputs = [...(file === null ? [] : listInputFiles([file], load.overrides)), ...program];
-    const report = open(request.report, request.replay === null ? inputs : [request.replay]);
+    const report = open(request.report, 'result', request.replay === null ? inputs : [request.replay]);
     // Only the user may read a recording, since it has data of applications.
-    const record = request.replay === null ? open(request.record, inputs, { mode: 0o600 }) : null;
+    const record = request.replay === null ? open(request.record, 'result', inputs, { mode: 0o600 }) : null;
     if (runs > 1) return await serveSets(sets, request, terminal);
     const served =
       request.replay === null

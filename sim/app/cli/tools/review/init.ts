@@ -5,12 +5,13 @@ import { printWarnings } from '../../../../core/scenario/problem.ts';
 import { toPrintable } from '../../../../core/analysis/words/printable.ts';
 import { readClusterFileOptions, hasSourceFlags, readSourceOperands } from './cluster-options.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
-import { appendChecksum, writeEditable } from '../../editable-file.ts';
 import { ExitCode } from '../../../shared/errors.ts';
 import { readTextOption } from '../../options.ts';
 import { wantsColour } from '../../terminal.ts';
 import { printCaveats, printErr } from '../../print-blocks.ts';
 import { init } from '../../../../tools/review/init/init.ts';
+import { writeWhole } from '../../../shared/output-file.ts';
+import { appendChecksum } from '../../../shared/checksum.ts';
 
 export async function runInitCommand(
   given: ParsedArguments,
@@ -26,7 +27,7 @@ export async function runInitCommand(
   printErr(terminal, describeQueueClasses('At risk', queueRisks));
   const out = readTextOption(options, 'out');
   if (out === null) terminal.out(appendChecksum(scenario));
-  else if (!writeEditable(out, scenario, terminal).isStream)
+  else if (!writeWhole(out, 'editable', scenario).isStream)
     terminal.err(toPrintable(`Wrote ${out}. To run it: watership run ${quoteShellWord(out)}`) + '\n');
   terminal.err(printWarnings(warnings, { colour: wantsColour(terminal.paintErr) }));
   for (const note of notes) terminal.err(`${toPrintable(note)}\n`);

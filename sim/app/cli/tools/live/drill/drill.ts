@@ -67,8 +67,8 @@ async function runDrill(given: ParsedArguments, { terminal, workers }: CommandCo
       ...command,
       ...request.messageFiles,
     ];
-    const page = open(output.report, inputs);
-    const junit = open(output.junit, inputs);
+    const page = open(output.report, 'result', inputs);
+    const junit = open(output.junit, 'result', inputs);
     const startMs = terminal.nowMs();
     const secondsSoFar = (): number => Math.round((terminal.nowMs() - startMs) / 1_000);
     const result = await drillWithProgress(

@@ -36,7 +36,7 @@ export async function runAlertsCommand(given: ParsedArguments, context: CommandC
   const inputs = [...request.rules, ...listInputFiles(request.scenarios, request.set)];
   const rerun = formatCommandLine(['alerts', ...given.operands, ...formatOptions(request)]);
   const { outcome, hasPromtool } = await guardOutputs(async (open) => {
-    const pageFile = open(output.report, inputs);
+    const pageFile = open(output.report, 'result', inputs);
     let kept: KeptTests | undefined;
     const keepTests = (rules: string, isEvaluated: boolean): KeptTests | null => {
       if (out !== null || !isEvaluated) kept = new KeptTests(out ?? FALLBACK_FOLDER, rules, open, inputs);

@@ -3,6 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { isGenerated, RULES_FILE } from '../../../../../tools/review/alerts/promtool-test.ts';
 import { attempt, type OpenOutput, OutputError, type OutputFile } from '../../../../shared/output-file.ts';
+import { appendChecksum } from '../../../../shared/checksum.ts';
 
 export class KeptTests {
   private readonly files = new Map<string, { readonly output: OutputFile; text: string }>();
@@ -26,13 +27,13 @@ export class KeptTests {
   }
 
   commit(): void {
-    for (const { output, text } of this.files.values()) output.write(text);
+    for (const { output, text } of this.files.values()) output.write(appendChecksum(text));
     for (const { output } of this.files.values()) output.commit();
   }
 
   private reserveFile(name: string): (text: string) => void {
     const file = path.join(this.folder, name);
-    const entry = { output: this.open(file, this.inputs)!, text: '' };
+    const entry = { output: this.open(file, 'editable', this.inputs)!, text: '' };
     if (attempt(file, () => isForeign(file)))
       throw new OutputError(
         `${file} was not written by watership alerts and will not be overwritten: choose a different folder with --out`,

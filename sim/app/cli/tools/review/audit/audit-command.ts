@@ -13,10 +13,9 @@ import { reportBrokenExperiments } from '../../../broken-runs.ts';
 import { callFeature, clearProgressOnOutput, createHost } from '../../../call-feature.ts';
 import { readSourceOptions } from '../cluster-options.ts';
 import type { CommandContext, ParsedArguments } from '../../../command.ts';
-import { writeEditable } from '../../../editable-file.ts';
 import { ExitCode, UsageError } from '../../../../shared/errors.ts';
 import { readBudget, readTextOption, readListOption } from '../../../options.ts';
-import { type OutputFile, guardOutputs } from '../../../../shared/output-file.ts';
+import { writeWhole, type OutputFile, guardOutputs } from '../../../../shared/output-file.ts';
 import { type OutputOptions, readOutputOptions, present } from '../../../presenter.ts';
 import { printOut } from '../../../print-blocks.ts';
 import type { Terminal } from '../../../terminal.ts';
@@ -45,14 +44,14 @@ export async function runAuditCommand(given: ParsedArguments, context: CommandCo
   const out = readTextOption(options, 'out');
   const updated = options.update === true ? readTextOption(options, 'baseline') : null;
   return guardOutputs(async (open) => {
-    const pageFile = open(output.report);
-    const junitFile = open(output.junit);
-    const sarifFile = open(readTextOption(options, 'sarif'));
-    const patchFile = open(readTextOption(options, 'patch'));
-    const baselineFile = open(updated, [], { isUpdate: true });
+    const pageFile = open(output.report, 'result');
+    const junitFile = open(output.junit, 'result');
+    const sarifFile = open(readTextOption(options, 'sarif'), 'result');
+    const patchFile = open(readTextOption(options, 'patch'), 'result');
+    const baselineFile = open(updated, 'update');
     const { data, baseline, patch, brokenRuns } = await auditWithProgress(request, output, context);
     reportBrokenExperiments(brokenRuns, out ?? '.', context);
-    const scenarioFiles = out === null ? new Map<number, string>() : writeScenarios(data, out, terminal);
+    const scenarioFiles = out === null ? new Map<number, string>() : writeScenarios(data, out);
     save(sarifFile, formatAuditSarif(data));
     await present(
       {
@@ -129,16 +128,12 @@ function auditWithProgress(
   );
 }
 
-function writeScenarios(
-  { findings }: AuditData,
-  folder: string,
-  terminal: Terminal,
-): ReadonlyMap<number, string> {
+function writeScenarios({ findings }: AuditData, folder: string): ReadonlyMap<number, string> {
   const files = new Map<number, string>();
   for (const [index, finding] of findings.entries()) {
     if (finding.proof === null) continue;
     const file = path.join(folder, chooseScenarioFileName(index + 1, finding));
-    files.set(index + 1, writeEditable(file, finding.proof.scenario, terminal).path);
+    files.set(index + 1, writeWhole(file, 'editable', finding.proof.scenario).path);
   }
   return files;
 }

@@ -11,6 +11,7 @@ import type { CommandContext, ParsedArguments } from '../../../command.ts';
 import { ExitCode } from '../../../../shared/errors.ts';
 import { readSetOptions, readTextOption, readListOption, readWholeNumber } from '../../../options.ts';
 import { readOutputOptions, present } from '../../../presenter.ts';
+import { checkResultFile } from '../../../../shared/output-file.ts';
 
 export async function runCapacityCommand(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {
   const { operands, options } = given;
@@ -30,6 +31,7 @@ export async function runCapacityCommand(given: ParsedArguments, context: Comman
     onNote: (note: string) => terminal.err(`${toPrintable(note)}\n`),
   };
   const output = readOutputOptions(options);
+  checkResultFile(output.report, operands);
   const { answer, passed, data, internal } = await callFeature(
     (run) => capacity(request, run),
     output,

@@ -9,7 +9,7 @@ import { readClusterSource } from '../cluster-options.ts';
 import type { CommandContext, ParsedArguments } from '../../../command.ts';
 import { ExitCode, UsageError } from '../../../../shared/errors.ts';
 import { readSetOptions, readTextOption, readListOption } from '../../../options.ts';
-import { writeWhole } from '../../../../shared/output-file.ts';
+import { checkResultFile, writeWhole } from '../../../../shared/output-file.ts';
 import { readOutputOptions, present } from '../../../presenter.ts';
 
 export async function runUpgradeCommand(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {
@@ -26,6 +26,7 @@ export async function runUpgradeCommand(given: ParsedArguments, context: Command
     onNote: (note: string) => terminal.err(`${toPrintable(note)}\n`),
   };
   const output = readOutputOptions(options);
+  checkResultFile(output.report, given.operands);
   const { answer, passed, data, internal } = await callFeature(
     (run) => upgrade(request, run),
     output,
@@ -34,7 +35,7 @@ export async function runUpgradeCommand(given: ParsedArguments, context: Command
   const out = readTextOption(options, 'out');
   if (out !== null)
     for (const { name, scenario } of data.rehearsals)
-      writeWhole(path.join(out, `${name.replaceAll(/[^\w.]+/g, '-')}.yaml`), scenario);
+      writeWhole(path.join(out, `${name.replaceAll(/[^\w.]+/g, '-')}.yaml`), 'editable', scenario);
   const rerun = formatCommandLine([
     'upgrade',
     ...listClusterWords(given),
