@@ -33,6 +33,7 @@ const chapterNames: Readonly<Record<Rule['chapter'], string>> = {
   B4: 'Channels in 4.3',
   U: 'Upgrades',
   V40: 'Queues in 4.0 and 4.1',
+  V44: 'Changes in 4.4',
   KB: 'Kubernetes',
   MEM: 'Memory',
   DSK: 'Disk',

@@ -31,6 +31,7 @@ const CHAPTERS: Readonly<Record<Rule['chapter'], string>> = {
   S4: 'Streams',
   B4: 'Channels in 4.3',
   V40: 'Queues in 4.0 and 4.1',
+  V44: 'Changes in 4.4',
   KB: 'Kubernetes',
   MEM: 'Memory',
   DSK: 'Disk',

@@ -1,4 +1,5 @@
 /** A later version of RabbitMQ as a fix. */
+import { ADVISED_SERIES } from '../../model/catalog/versions/releases.ts';
 import { findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
 import { getVersion, versions } from '../../model/catalog/versions/versions.ts';
 import { formatDisplayName } from '../../model/world/records/resource-name.ts';
@@ -17,7 +18,7 @@ export function rehearsesUpgrade({ chaos }: Scenario): boolean {
   return chaos.some(({ action }) => action.verb === 'upgrade');
 }
 
-/** The later series, the oldest first. Each comes with its path, and with the migration of mirrored queues. */
+/** The upgrade to the advised series, with its path and the migration of mirrored queues. Empty from that series on. */
 export function listUpgrades(scenario: Scenario): Edits {
   // A scenario that rehearses an upgrade starts from the version that the cluster has.
   if (rehearsesUpgrade(scenario)) return [];
@@ -27,6 +28,7 @@ export function listUpgrades(scenario: Scenario): Edits {
   const drawback = own.mirrorsQueues ? describeLostMirrors(scenario, migration) : undefined;
   return versions
     .slice(versions.findIndex(({ name }) => name === own.name) + 1)
+    .filter(({ name }) => name === ADVISED_SERIES)
     .map(({ name, mirrorsQueues }) => {
       const before = mirrorsQueues ? [] : migration;
       const effects = joinEffects(before);

@@ -17,7 +17,7 @@ export {
 } from '../../model/catalog/versions/versions.ts';
 
 // Any real release
-export { COMMUNITY_SUPPORT, describeRelease } from '../../model/catalog/versions/releases.ts';
+export { ADVISED_SERIES, describeRelease } from '../../model/catalog/versions/releases.ts';
 
 // Feature flags and metadata stores
 export {
@@ -37,3 +37,4 @@ export {
   type SettingChange,
 } from '../../model/catalog/versions/changes.ts';
 export { findNextSeries, findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
+export { listSeriesAssumptions } from '../scenario/queries/series.ts';

@@ -1,7 +1,10 @@
-/** The caveats about settings and plugins that `--allow-unmodelled` let through. */
+/** The caveats about settings, plugins and new features that a run went without. */
 import { findPlugin } from '../../../model/catalog/versions/plugins.ts';
+import { findNewFeature } from '../../../model/catalog/versions/new-features.ts';
+import { compareVersions } from '../../../model/catalog/versions/versions.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { listSeries } from '../../scenario/queries/series.ts';
 import { list, formatNumber, chooseVerb } from '../words/phrases.ts';
 
 const NAMED_MAX = 6;
@@ -13,6 +16,24 @@ export function listPluginCaveats({ pluginParts = [] }: Pick<Scenario, 'pluginPa
       ? `Not modelled: ${list(names)}, which had no effect on this run.`
       : `Not modelled: the plugin ${plugin.name} (${names.join(', ')}). In this run, ${plugin.lack}.`;
   });
+}
+
+export function listNewFeatureCaveats(
+  scenario: Pick<Scenario, 'rabbitmq' | 'nodes' | 'chaos' | 'workloads'>,
+): readonly string[] {
+  const used = scenario.workloads.flatMap((workload) => {
+    const headers =
+      workload.kind === 'publish' ? workload.headers.flatMap((table) => Object.keys(table)) : [];
+    return [
+      findNewFeature('protocol', workload.protocol?.name ?? ''),
+      ...headers.map((name) => findNewFeature('header', name)),
+    ];
+  });
+  const series = listSeries(scenario);
+  return [...new Set(used)]
+    .filter((feature) => feature !== undefined)
+    .filter(({ since }) => series.some((each) => compareVersions(each, since) >= 0))
+    .map(({ title, since, lack }) => `Not modelled: ${title} of RabbitMQ ${since}. In this run, ${lack}.`);
 }
 
 /** Names the settings, but never their values, which can be secrets. */

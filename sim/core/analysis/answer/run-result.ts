@@ -41,7 +41,7 @@ import { createHeadline } from './create-headline.ts';
 import { failsOnWaiting } from './failed-check.ts';
 import { measureLongestWait } from '../result/ordering.ts';
 import { listServiceEffects } from './service-effects.ts';
-import { listIgnoredSettingsCaveats, listPluginCaveats } from './ignored-settings.ts';
+import { listIgnoredSettingsCaveats, listNewFeatureCaveats, listPluginCaveats } from './ignored-settings.ts';
 import { listUnmodelledDefaults } from './unmodelled-defaults.ts';
 import { describeUnsettled } from './unsettled-caveat.ts';
 import { listResourceCaveats } from './resource-caveats.ts';
@@ -178,6 +178,7 @@ export function buildRunResult(parts: ResultParts): {
         ...listScenarioVersionCaveats(scenario, usedRules),
         ...listKnownBugCaveats(scenario, observation, parts.explainer?.history),
         ...listPluginCaveats(scenario),
+        ...listNewFeatureCaveats(scenario),
         ...listIgnoredSettingsCaveats(scenario),
         ...listFrameworkCaveats(scenario),
         ...(parts.explainer ? listUnmodelledDefaults(scenario, parts.explainer) : []),

@@ -4,6 +4,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import { getRule } from '../../../model/catalog/rules/registry.ts';
 import { findAssumedOrigin } from '../../../model/catalog/versions/behaviours.ts';
 import { borrowedParts, unrecorded } from '../../../model/catalog/versions/evidence.ts';
+import { INHERITED } from '../../../model/catalog/versions/names.ts';
 import { findPatchBugs, PATCH_BUGS } from '../../../model/catalog/versions/patches.ts';
 import { DEFAULT_VERSION, getVersion } from '../../../model/catalog/versions/versions.ts';
 import type { Observation } from '../../../model/world/records/observation.ts';
@@ -102,7 +103,8 @@ function listVersionCaveats(scenario: VersionFacts, rules: readonly string[]): r
     const { name } = getVersion(minor);
     if (minor !== undefined && minor !== name)
       return [`RabbitMQ ${minor} is not modelled, so it was simulated as ${name}.`];
-    if (!hasFault) return [];
+    // The inherited series is named among the scenario's assumptions.
+    if (!hasFault || name === INHERITED.series) return [];
     const borrowed = borrowedParts.filter(
       (part) =>
         part.isBorrowedBy[name] &&

@@ -186,6 +186,7 @@ function buildNodeSettings(parts: ClusterAssembly, spec: NodeSpec, version: Vers
     config: {
       ...spec.config,
       ...pickBehaviours(patched),
+      readNodeTags: (node) => scenario.nodes.find((each) => each.name === node)?.config.nodeTags,
       ...(placed.size > 0 && {
         startingMembers: (queue) => (formation.over ? undefined : placed.get(queue)),
       }),

@@ -31,7 +31,7 @@ export function describeReleaseBugs(release: string, showsAll: boolean): Blocks 
       ),
       !showsAll &&
         later.length > 0 &&
-        field('More', `--all adds ${later.length} that were fixed in later series, and may be present too`),
+        field('More', `--all adds ${later.length} from later series, which may be present too`),
     ),
   ];
 }

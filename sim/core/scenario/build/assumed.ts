@@ -1,12 +1,18 @@
 /** What a scenario guesses about the system that it describes. */
 import type { Scenario } from '../model.ts';
+import { listSeriesAssumptions } from '../queries/series.ts';
 import type { Written } from '../schema/scenario.ts';
 
 /** Up to release 2.1, `init` began with this comment and wrote no `assumed`. */
 const UNMARKED_HEADER = /^# Written by watership init\b/m;
 
-export function buildAssumed(written: Written, text: string): Pick<Scenario, 'assumed'> {
-  const assumed = written.assumed ?? (UNMARKED_HEADER.test(text) ? recogniseGuesses(written, text) : []);
+export function buildAssumed(
+  written: Written,
+  text: string,
+  series: readonly string[],
+): Pick<Scenario, 'assumed'> {
+  const guesses = written.assumed ?? (UNMARKED_HEADER.test(text) ? recogniseGuesses(written, text) : []);
+  const assumed = [...guesses, ...listSeriesAssumptions(series)];
   return assumed.length === 0 ? {} : { assumed };
 }
 

@@ -7,6 +7,7 @@ import {
   keysElsewhere,
   suggestOtherPlace,
   findUnmodelledKey,
+  isLaterKey,
   listUnmodelledKeys,
 } from '../settings/rabbitmq-conf.ts';
 import { formatValue } from '../values/values.ts';
@@ -23,6 +24,7 @@ import { describeAllowedValues } from '../settings/value-kind.ts';
 import type { Checker } from '../checks/checker.ts';
 import { readReconciliation } from './reconciliation-settings.ts';
 import { parseByteSize, parseInformationUnit } from './rabbitmq-sizes.ts';
+import { readPlacementSetting } from '../settings/placement-keys.ts';
 import { MQTT_KEYS } from '../settings/mqtt-keys.ts';
 
 type ConfigValue = string | number | boolean;
@@ -316,15 +318,19 @@ export function buildBrokerConfig(at: Checker, settings: ConfigValues, below: Br
     const later =
       readDiscovery(place, key, value, config) ??
       readQueueDefaults(place, key, value, config) ??
-      readReconciliation(key, value, config);
+      readReconciliation(key, value, config) ??
+      (version.placesMembersByTag ? readPlacementSetting(key, String(value), config) : null);
+    const unmodelled = later === null && !reader ? findUnmodelledKey(key) : undefined;
     if (later !== null) config = { ...config, ...later };
     else if (reader) {
       place.key.uses(`config ${key}`);
       config = { ...config, ...read(place, key, value, reader(value, config, version.limits.bareUnit)) };
     } else if (suggestOtherPlace(key) !== undefined)
       place.key.problem(`"${key}" does not belong under config`, suggestOtherPlace(key));
-    else if (findUnmodelledKey(key) !== undefined) {
-      const needed = describeAllowedValues(findUnmodelledKey(key)?.kind ?? '', String(value));
+    else if (unmodelled !== undefined && isLaterKey(unmodelled, version))
+      place.key.problem(`"${key}" requires RabbitMQ ${unmodelled.since} or later`);
+    else if (unmodelled !== undefined) {
+      const needed = describeAllowedValues(unmodelled.kind, String(value));
       if (needed === null) config = keepUnmodelled(place, key, value, config);
       else read(place, key, value, needed);
     } else if (advancedSettings.includes(key))

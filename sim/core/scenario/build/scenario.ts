@@ -28,6 +28,7 @@ import { isPatchRelease } from '../../../model/catalog/versions/find-known-bugs.
 import { findPatchBugs } from '../../../model/catalog/versions/patches.ts';
 import { DEFAULT_VERSION } from '../../../model/catalog/versions/versions.ts';
 import { parseHaproxyTimeUs } from '../schema/proxies.ts';
+import { listSeries } from '../queries/series.ts';
 import { buildAssumed } from './assumed.ts';
 
 const usualSettleUs = 20_000_000;
@@ -76,7 +77,7 @@ export function buildScenario(
   return {
     name,
     description: description ?? '',
-    ...buildAssumed(written, source.text),
+    ...buildAssumed(written, source.text, listSeries({ rabbitmq, nodes, chaos })),
     source,
     ...(rabbitmq !== undefined && rabbitmq !== DEFAULT_VERSION && { rabbitmq }),
     ...(rabbitmq === undefined && { isVersionAssumed: true as const }),

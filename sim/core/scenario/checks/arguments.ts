@@ -1,4 +1,6 @@
 /** Checks arguments and policies. RabbitMQ ignores unknown ones, but in a scenario they are misspelt. */
+import { PLACEMENT_TAG } from '../../../model/catalog/versions/defaults.ts';
+import { findNewFeature } from '../../../model/catalog/versions/new-features.ts';
 import { findPlugin } from '../../../model/catalog/versions/plugins.ts';
 import { FEDERATION_KEYS } from '../../../model/world/rabbitmq/node/links/upstream.ts';
 import { OPERATOR_LIMITS } from '../../../model/world/rabbitmq/broker/policies.ts';
@@ -81,6 +83,7 @@ const quorumKeys: readonly (readonly [string, ValueCheck])[] = [
   ['delayed-retry-type', word('all', 'failed', 'returned', 'disabled')],
   ['delayed-retry-min', whole(1)],
   ['delayed-retry-max', whole(1)],
+  [PLACEMENT_TAG.policyKey, text],
 ];
 
 /** Keys that need a version with `hasTimedQuorumQueues` (Q4-3, Q4-29, Q4-30). */
@@ -208,6 +211,8 @@ function checkValues(
   for (const [name, value] of Object.entries(table)) {
     if (keyOfTimedQueues.test(name)) at.in(name).needs(keepsTime);
     if (/^(?:x-)?consumer-timeout$/.test(name)) at.in(name).needs(mayTimeOut);
+    if (name === PLACEMENT_TAG.policyKey || (name === PLACEMENT_TAG.argument && !at.file.allowUnmodelled))
+      at.in(name).needs(({ placesMembersByTag }) => placesMembersByTag);
     isValid(at.in(name), value, checks.get(name) ?? (() => null));
   }
 }
@@ -294,7 +299,10 @@ function checkNames(
     key.uses(`${what} ${name}`);
     if (known.includes(name) || !(name.startsWith('x-') || findMisspelling(name, known) !== undefined))
       continue;
-    const hint = findPlugin(what, name) === undefined ? didYouMean(name, known) : undefined;
+    const hint =
+      (findPlugin(what, name) ?? findNewFeature(what, name)) === undefined
+        ? didYouMean(name, known)
+        : undefined;
     if (hint === undefined && !key.isImported) key.usesPlugin({ kind: what, name });
     else key.mistake(`unknown ${what} "${name.slice(0, 60)}"`, didYouMean(name, known));
   }
@@ -337,13 +345,14 @@ export function checkPolicyDefinition(at: Checker, definition: FieldTable): Fiel
 
 /** Checks the definition of an operator policy, which can only set limits of queues. */
 export function checkOperatorDefinition(at: Checker, definition: FieldTable): FieldTable {
-  const { operatorsMirrorQueues } = at.file.version;
+  const { operatorsMirrorQueues, placesMembersByTag } = at.file.version;
   const allowed = [
     ...OPERATOR_LIMITS,
     // Later versions have these, too.
     'overflow',
     'queue-version',
     ...(operatorsMirrorQueues ? ['ha-mode', 'ha-params', 'ha-sync-mode'] : []),
+    ...(placesMembersByTag ? [PLACEMENT_TAG.policyKey] : []),
   ];
   for (const key of Object.keys(definition))
     if (policyKeys.has(key) && !allowed.includes(key))

@@ -19,6 +19,7 @@ import {
   listVersionsWith,
   type Version,
 } from '../../../model/catalog/versions/versions.ts';
+import { findNewFeature } from '../../../model/catalog/versions/new-features.ts';
 import { findPlugin } from '../../../model/catalog/versions/plugins.ts';
 import type { PluginPart } from '../model-parts.ts';
 import type { StepImport } from '../step-import.ts';
@@ -199,7 +200,10 @@ export class Checker {
         ? `unknown ${kind} "${name.slice(0, 60)}"`
         : `the ${kind} "${name}" belongs to the plugin ${plugin.name}, which is not modelled`;
     const hint = 'pass --allow-unmodelled to run without it';
+    const feature = findNewFeature(kind, name);
     if (this.file.allowUnmodelled) this.file.pluginParts.push(part);
+    else if (feature !== undefined)
+      this.unmodelled(`the ${kind} "${name}" is new in RabbitMQ ${feature.since}, and is not modelled`, hint);
     else if (plugin === undefined) this.problem(message, `if a plugin defines it, ${hint}`);
     else this.unmodelled(message, hint);
   }

@@ -4,7 +4,8 @@ import { getVersion, type Version } from '../../../model/catalog/versions/versio
 import { permittableFeatures } from '../../../model/world/rabbitmq/broker/deprecated-features.ts';
 import { formatReconciliationLines } from '../build/reconciliation-settings.ts';
 import type { BrokerConfig, PartitionHandling, Scenario } from '../model.ts';
-import { findUnmodelledKey } from '../settings/rabbitmq-conf.ts';
+import { findUnmodelledKey, isLaterKey } from '../settings/rabbitmq-conf.ts';
+import { listPlacementSettings } from '../settings/placement-keys.ts';
 import { formatMqttLines } from '../settings/mqtt-keys.ts';
 
 /** The cluster that a real node is to be part of. */
@@ -78,6 +79,7 @@ function formatSettingLines(version: Version, config: BrokerConfig): readonly st
     }).flatMap(([key, value]) => (value === undefined ? [] : [`${key} = ${value}`])),
     ...formatVersionLines(version, config),
     ...formatMqttLines(config.mqtt),
+    ...listPlacementSettings(config).flatMap(([key, value]) => formatTextLine(key, value)),
     ...formatUnmodelledLines(version, config),
   ];
 }
@@ -148,7 +150,7 @@ function formatUnmodelledLines(
   return Object.entries(unmodelled).flatMap(([key, value]) => {
     const known = findUnmodelledKey(key);
     if (known === undefined) return [];
-    if (!(configKeys === 3 ? known.isIn3 : known.isIn4))
+    if (!(configKeys === 3 ? known.isIn3 : known.isIn4) || isLaterKey(known, { name }))
       return [`# ${key}: not supported by RabbitMQ ${name}`];
     if (known.needsDecimalPoint && Number.isFinite(Number(value)))
       return formatTextLine(key, formatDecimal(Number(value)));

@@ -1,4 +1,6 @@
 /** Keys of RabbitMQ's configuration files without a model. `build/config.ts` has the modelled keys. */
+import { announcedKeys } from '../../../model/catalog/versions/announced-keys.ts';
+import { compareVersions, type Version } from '../../../model/catalog/versions/versions.ts';
 import { lasting, newIn4, upTo3 } from './rabbitmq-keys.ts';
 import { hasFraction } from './value-kind.ts';
 
@@ -33,8 +35,15 @@ export interface UnmodelledKey {
   readonly needsDecimalPoint: boolean;
   /** True if RabbitMQ 3.10 knows the key. RabbitMQ does not start with an unknown key. */
   readonly isIn3: boolean;
-  /** True if RabbitMQ 4.3 knows the key. */
+  /** True if the latest 4.x knows the key. */
   readonly isIn4: boolean;
+  /** The first series with the key, where that is known. */
+  readonly since?: string;
+}
+
+/** True if the key is known to be newer than the version. */
+export function isLaterKey({ since }: UnmodelledKey, { name }: Pick<Version, 'name'>): boolean {
+  return since !== undefined && compareVersions(name, since) < 0;
 }
 
 const steps = /^\{(.*)\}$/;
@@ -50,7 +59,10 @@ function expandBraces(written: string): readonly string[] {
 }
 
 /** Reads a table in `rabbitmq-keys.ts`. Each line has keys, or begins with the kind of the keys from there on. */
-function parseKeys(table: string, isIn: Pick<UnmodelledKey, 'isIn3' | 'isIn4'>): readonly UnmodelledKey[] {
+function parseKeys(
+  table: string,
+  isIn: Pick<UnmodelledKey, 'isIn3' | 'isIn4' | 'since'>,
+): readonly UnmodelledKey[] {
   let kind = '';
   return table
     .trim()
@@ -82,6 +94,9 @@ function getKeyTable(): KeyTable {
     ...parseKeys(newIn4, { isIn3: false, isIn4: true }),
     ...parseKeys(lasting, { isIn3: true, isIn4: true }),
     ...parseKeys(upTo3, { isIn3: true, isIn4: false }),
+    ...Object.entries(announcedKeys).flatMap(([since, text]) =>
+      parseKeys(text, { isIn3: false, isIn4: true, since }),
+    ),
   ];
   table = {
     names: keys.map(({ name }) => name),

@@ -24,6 +24,7 @@ export type Chapter =
   | 'S4'
   | 'B4'
   | 'V40'
+  | 'V44'
   | 'U'
   | 'KB'
   | 'MEM'

@@ -43,6 +43,7 @@ import { streamsByRelease } from './streams-by-release.ts';
 import { findSimilar } from './suggestions.ts';
 import { hazardsOfUpgrades, u, uLater } from './u.ts';
 import { goneIn40, otherwiseIn40, v40, v40Later } from './v40.ts';
+import { v44 } from './v44.ts';
 
 export type { Hazard, Rule } from './chapters.ts';
 
@@ -78,6 +79,7 @@ const chapters = [
   clientRecovery,
   stomp,
   amqp10,
+  v44,
 ];
 
 /** Every rule, chapter by chapter; `rules[r.index] === r`. */

@@ -44,6 +44,17 @@ const changes = {
   oldAddressesAreRefused: '4.3',
   /** `basic.nack` does not count for the delivery limit, and a late consumer of a quorum queue is cancelled. */
   onlyFailuresCount: ({ hasTimedQuorumQueues }: Version) => hasTimedQuorumQueues,
+  /** A message that a shovel's destination refuses counts towards the delivery limit of its source. */
+  shovelRefusalsCount: (version: Version) => version.shovelsFailRefusedMessages,
+  /** OAuth 2 discovery refuses plain HTTP, and an issuer that differs from the configured one. */
+  oauthDiscoveryIsStrict: '4.4',
+  /** The URI of a link is refused if its `auth_mechanism` or `verify` is unknown. */
+  linkUrisAreStrict: '4.4',
+  /** The shared message store of classic queues writes files that earlier series cannot read. */
+  messageStoreIsNew: '4.4',
+  /** Messages that 3.13 or an older series stored lose some of their properties. */
+  oldMessagesLoseProperties: '4.4',
+  stompIsRewritten: '4.4',
 } as const;
 
 type VersionChangeName = keyof typeof changes;

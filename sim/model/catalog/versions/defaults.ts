@@ -11,6 +11,13 @@ export const QUORUM_SIZE = {
   usual: 3,
 } as const;
 
+/** The names under which a policy, a queue and `rabbitmq.conf` choose the node tag of zones, in order of precedence. */
+export const PLACEMENT_TAG = {
+  policyKey: 'member-placement-tag',
+  argument: 'x-member-placement-tag',
+  setting: 'quorum_queue.member_placement_tag',
+} as const;
+
 export type MasterLocator = 'client-local' | 'min-masters' | 'random';
 export type LeaderLocator = 'client-local' | 'balanced';
 
@@ -122,6 +129,10 @@ export interface BrokerDefaults {
   readonly permits?: Readonly<Partial<Record<DeprecatedFeature, boolean>>>;
   /** Absent: `QUORUM_SIZE.usual`. */
   readonly quorumClusterSize?: number;
+  /** `node_tags.*`. Absent: the node has none. */
+  readonly nodeTags?: Readonly<Record<string, string>>;
+  /** The node tag that names the zones over which quorum queues spread their members (V44-2). */
+  readonly memberPlacementTag?: string;
   /** The most queues, and the most exchanges, of the whole cluster. Absent: no limit. */
   readonly clusterQueueLimit?: number;
   readonly clusterExchangeLimit?: number;

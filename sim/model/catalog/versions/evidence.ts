@@ -33,6 +33,7 @@ export const borrowedParts: readonly BorrowedPart[] = [
       '4.1': true,
       '4.2': false,
       '4.3': false,
+      '4.4': true,
     },
     from: '4.3',
   },
@@ -49,6 +50,7 @@ export const borrowedParts: readonly BorrowedPart[] = [
       '4.1': false,
       '4.2': false,
       '4.3': false,
+      '4.4': true,
     },
     from: '4.3',
   },
@@ -65,15 +67,17 @@ export const borrowedParts: readonly BorrowedPart[] = [
       '4.1': true,
       '4.2': true,
       '4.3': false,
+      '4.4': true,
     },
     from: '4.3',
   },
 ];
 
 /**
- * Versions that were never compared with a real broker. Their differences were read in the sources; all else is that of
- * these neighbours.
+ * Versions that were never compared with a real broker. Apart from their known differences, they behave as these
+ * neighbours.
  */
 export const unrecorded: Readonly<Partial<Record<BrokerVersion, readonly BrokerVersion[]>>> = {
   '3.11': ['3.10', '3.13'],
+  '4.4': ['4.3'],
 };

@@ -57,6 +57,8 @@ const every: readonly FeatureFlag[] = [
       'track_qq_members_uids',
     { since: '4.3' },
   ),
+  // Read in the development branch before the release, which may have added others.
+  ...flags('rabbitmq_4.4.0', { since: '4.4' }),
 ];
 
 type NamedVersion = Pick<Version, 'name'>;

@@ -92,6 +92,9 @@ const losses = [
   ),
   bug('any', '4.2.7 4.3.1', '#16422', 'a slow or failing metadata store can make a live vhost look deleted'),
   bug('quorum', '4.3.3', 'rabbitmq/ra#637', 'an entry can count as committed before it is safely replicated'),
+  bug('shovel', '4.3.6', '#17209', 'a local shovel can move more messages than src-delete-after allows'),
+  bug('mqtt', '4.3.8 4.4.1', '#18185', 'the migration to Khepri loses retained messages'),
+  bug('mqtt', '4.3.8 4.4.1', '#18225', 'a will that is both delayed and retained never arrives'),
 ];
 
 const duplicates = [
@@ -110,6 +113,12 @@ const duplicates = [
     { flag: 'topic_binding_projection_v5' },
   ),
   bug('direct_reply', '4.3.5', '#17071', 'a reply with several routing keys can arrive more than once'),
+  bug(
+    ['shovel', 'amqp_1_0'],
+    '4.4.0',
+    '#17794',
+    'a shovel from an AMQP 1.0 source duplicates messages whose confirms arrive out of order',
+  ),
 ];
 
 const stalls = [
@@ -299,10 +308,36 @@ const stalls = [
     'a quorum queue that restarts from a checkpoint can run with incomplete state',
   ),
   bug('shovel', '4.3.5', '#17063', 'a static shovel stays down unless it has a declarations section'),
+  bug('classic', '4.3.6', '#17351', 'recovery can count too many references to stored messages'),
+  bug('quorum', '4.3.6', '#17310', 'membership reconciliation can add too many members'),
+  bug('stream_protocol', '4.3.6', '#17333', 'in a cluster of mixed versions, clients may not see every node'),
+  bug('stream', '4.4.0', '#16515', 'a stream can stay without a writer, or a replica may never reconnect'),
+  bug(
+    ['shovel', 'amqp_1_0'],
+    '4.4.0',
+    '#17794',
+    'a shovel stalls after an AMQP 1.0 destination has refused messages',
+  ),
+  bug('any', '4.3.8 4.4.1', '#17914', 'on Erlang 28, a node can hang while it imports definitions at boot'),
+  bug('any', '4.3.8 4.4.1', '#18114', 'Khepri can wait for its members for ever'),
+  bug(
+    'quorum',
+    '4.3.8 4.4.1',
+    '#18053',
+    'a new member can start with the wrong version of the state machine',
+  ),
+  bug('federation', '4.3.8 4.4.1', '#18112', 'links with ack-mode no-ack restart'),
+  bug(
+    'federation',
+    '4.3.8 4.4.1',
+    '#17858',
+    'editing an upstream set restarts the links of every virtual host',
+  ),
+  bug('mqtt', '4.4.1', '#18248', 'a resumed session cannot unsubscribe from some topic filters'),
 ];
 
 /** The worst first. */
 export const KNOWN_BUGS: readonly KnownBug[] = [...losses, ...duplicates, ...stalls];
 
 /** The oldest and the newest release whose notes were read. */
-export const NOTES_READ = { from: '3.10.0', to: '4.3.5' } as const;
+export const NOTES_READ = { from: '3.10.0', to: '4.4.1' } as const;

@@ -109,3 +109,12 @@ export const optionsOf43: QueueOptions = {
     consumerArguments: splitWords('x-priority x-consumer-timeout'),
   },
 };
+
+/** Read in the development branch, eight weeks before the release. */
+export const optionsOf44: QueueOptions = {
+  ...optionsOf43,
+  quorum: {
+    ...optionsOf43.quorum,
+    queueArguments: [...optionsOf43.quorum.queueArguments, 'x-member-placement-tag'],
+  },
+};

@@ -1,10 +1,11 @@
 /** What is known about a real release of RabbitMQ, whether or not the simulator has a model of it. */
+import { unrecorded } from './evidence.ts';
 import { hasClusterSizePage, refusesEmptiedMember } from './in-kubernetes.ts';
 import type { LimitReading } from './version.ts';
 import { compareVersions, versions } from './versions.ts';
 
 interface ReleaseFacts {
-  /** True if the series got no more open source releases when the dates of support were published. */
+  /** True if the series got no more open source releases when the dates of support were read. */
   readonly isOutOfSupport: boolean;
   /** The last day of its community support, past or announced; undefined if none is published. */
   readonly supportEnds: string | undefined;
@@ -28,21 +29,25 @@ interface ReleaseFacts {
 
 /**
  * The last days of community support, from RabbitMQ's website. Older series have no date there, and ended earlier. An
- * announced date can move, so only one before `publishedOn` counts as past. No result depends on today's date.
+ * announced date can move, so only one before `readOn` counts as past. No result depends on today's date.
  */
-export const COMMUNITY_SUPPORT = {
-  publishedOn: '2026-08-21',
-  readOn: '2026-12-29',
+const COMMUNITY_SUPPORT = {
+  readOn: '2026-12-31',
   ends: new Map([
     ['4.1', '2026-01-31'],
     ['4.2', '2026-07-31'],
-    ['4.3', '2026-11-30'],
+    ['4.3', '2027-01-31'],
+    ['4.4', '2027-07-31'],
   ]),
 } as const;
 
-const [FIRST_SUPPORTED] = [...COMMUNITY_SUPPORT.ends].find(
-  ([, day]) => day >= COMMUNITY_SUPPORT.publishedOn,
-)!;
+const [FIRST_SUPPORTED] = [...COMMUNITY_SUPPORT.ends].find(([, day]) => day >= COMMUNITY_SUPPORT.readOn)!;
+
+/** The series to which advice leads: the newest that has community support and was compared with real brokers. */
+export const ADVISED_SERIES = versions.findLast(
+  ({ name }) => compareVersions(name, FIRST_SUPPORTED) >= 0 && unrecorded[name] === undefined,
+)!.name;
+
 const FIRST_WITH_CONF_D = '3.9';
 
 const RETIRED_VARIABLES = [
@@ -63,7 +68,8 @@ const erlang: ReadonlyMap<string, string> = new Map([
   ['4.0', '26.2 or 27'],
   ['4.1', '26.2 or 27'],
   ['4.2', '27'],
-  ['4.3', '27'],
+  ['4.3', '27 (28 from 4.3.6, 29 from 4.3.7)'],
+  ['4.4', '27 to 29'],
 ]);
 
 /** Patches whose known faults spoil the next upgrade, by series: the first patch without these faults. */

@@ -12,7 +12,14 @@ import { footprints } from './footprint.ts';
 import { HASHED_IN_3, HASHED_IN_40, HASHED_IN_42, toHashedDefaults } from './hashed-defaults.ts';
 import { metricsOf } from './metrics-features.ts';
 import { names, type BrokerVersion } from './names.ts';
-import { optionsOf310, optionsOf312, optionsOf40, optionsOf42, optionsOf43 } from './queue-options.ts';
+import {
+  optionsOf310,
+  optionsOf312,
+  optionsOf40,
+  optionsOf42,
+  optionsOf43,
+  optionsOf44,
+} from './queue-options.ts';
 import type { Varying, Version } from './version.ts';
 
 interface VersionRow extends Omit<Version, 'name' | 'defaults' | 'onMnesia' | keyof Behaviours> {
@@ -133,6 +140,37 @@ const stillOnMnesia: VersionRow['onMnesia'] = {
   // Boot: 1.9 to 4.1 s to started, in 65 boots of upgrades. The distribution is up after 0.6 to 1.9 s.
   timings: { ...timingsOf40, vmBoot: milliseconds(2_120, 3_400), cli: timingsOf42.cli },
   distributionShare: 0.47,
+};
+
+const rowOf43: VersionRow = {
+  release: { rabbitmq: '4.3.6', erlang: '29.1.1' },
+  standsFor: [],
+  metadataStore: 'khepri',
+  configKeys: 4,
+  unknownKeys: [],
+  channelMaxKey: 'max_channels_per_connection',
+  rabbitmqadmin: 2,
+  limits: { bareUnit: 1_000, preferred: 'absolute' },
+  toolWords: 4,
+  answerTimeoutUs: 300_000_000,
+  defaults: {
+    queueOptions: optionsOf43,
+    deniedFeatures: [
+      'transient_nonexcl_queues',
+      'queue_master_locator',
+      'global_qos',
+      'classic_queue_mirroring',
+      'ram_node_type',
+    ],
+    membershipReconciliation,
+    discovery,
+  },
+  hashed: HASHED_IN_42,
+  metrics: metricsOf.of43,
+  footprint: footprints.of43,
+  timings: timingsOf43,
+  distributionShare: 0.71,
+  onMnesia: stillOnMnesia,
 };
 
 const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
@@ -279,35 +317,12 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
     onMnesia: stillOnMnesia,
     rules: ['Q4-3', 'Q4-19', 'Q4-20'],
   },
-  '4.3': {
-    release: { rabbitmq: '4.3.6', erlang: '29.1.1' },
-    standsFor: [],
-    metadataStore: 'khepri',
-    configKeys: 4,
-    unknownKeys: [],
-    channelMaxKey: 'max_channels_per_connection',
-    rabbitmqadmin: 2,
-    limits: { bareUnit: 1_000, preferred: 'absolute' },
-    toolWords: 4,
-    answerTimeoutUs: 300_000_000,
-    defaults: {
-      queueOptions: optionsOf43,
-      deniedFeatures: [
-        'transient_nonexcl_queues',
-        'queue_master_locator',
-        'global_qos',
-        'classic_queue_mirroring',
-        'ram_node_type',
-      ],
-      membershipReconciliation,
-      discovery,
-    },
-    hashed: HASHED_IN_42,
-    metrics: metricsOf.of43,
-    footprint: footprints.of43,
-    timings: timingsOf43,
-    distributionShare: 0.71,
-    onMnesia: stillOnMnesia,
+  '4.3': rowOf43,
+  '4.4': {
+    ...rowOf43,
+    release: { rabbitmq: '4.4.0', erlang: '29.1.2' },
+    defaults: { ...rowOf43.defaults, queueOptions: optionsOf44 },
+    footprint: { ...footprints.of43, isMeasured: false },
   },
 };
 

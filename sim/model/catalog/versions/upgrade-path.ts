@@ -2,6 +2,7 @@
  * The supported steps from one series of RabbitMQ to another, node by node. Inside a series any patch may be skipped.
  * Every other step needs a second cluster (U-1).
  */
+import { INHERITED } from './names.ts';
 import { getVersion } from './versions.ts';
 
 const nextSeries: ReadonlyMap<string, readonly string[]> = new Map([
@@ -13,7 +14,8 @@ const nextSeries: ReadonlyMap<string, readonly string[]> = new Map([
   ['3.13', ['4.2', '4.1', '4.0']],
   ['4.0', ['4.2', '4.1']],
   ['4.1', ['4.2']],
-  ['4.2', ['4.3']],
+  ['4.2', ['4.3', '4.4']],
+  ['4.3', ['4.4']],
 ]);
 
 /**
@@ -21,17 +23,18 @@ const nextSeries: ReadonlyMap<string, readonly string[]> = new Map([
  * rolling upgrade leads there.
  */
 export function findUpgradePath(from: string, to: string): readonly string[] | null {
-  const preventions: (readonly string[])[] = [[]];
-  for (const way of preventions) {
-    const last = way.at(-1) ?? from;
-    if (last === to) return way;
-    for (const next of nextSeries.get(last) ?? []) preventions.push([...way, next]);
+  const paths: (readonly string[])[] = [[]];
+  for (const path of paths) {
+    const last = path.at(-1) ?? from;
+    if (last === to) return path;
+    for (const next of nextSeries.get(last) ?? []) paths.push([...path, next]);
   }
   return null;
 }
 
-/** The usual next series for a cluster; undefined if there is none, or if the simulator has no other model for it. */
+/** The usual next series for a cluster; undefined if there is none, or if its model is that of another series. */
 export function findNextSeries(series: string): string | undefined {
   const [next] = nextSeries.get(series) ?? [];
-  return next !== undefined && getVersion(next) !== getVersion(series) ? next : undefined;
+  if (next === undefined || next === INHERITED.series) return undefined;
+  return getVersion(next) !== getVersion(series) ? next : undefined;
 }

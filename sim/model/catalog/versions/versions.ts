@@ -1,4 +1,5 @@
 /** Looks up versions by the text in a scenario or by a feature. */
+import { INHERITED } from './names.ts';
 import { PATCH_BUGS } from './patches.ts';
 import { table } from './table.ts';
 import type { BrokerDefaults } from './defaults.ts';
@@ -89,9 +90,10 @@ export function convertSettings<Settings extends Pick<BrokerDefaults, 'permits' 
   return { ...moved, deniedFeatures: [...denied, ...deniedByUser] };
 }
 
-/** The names of the versions with a feature, oldest first. */
+/** The names of the versions with a feature, oldest first. The inherited series counts only if no other has it. */
 export function listVersionsWith(has: (version: Version) => boolean): readonly BrokerVersion[] {
-  return versions.filter(has).map(({ name }) => name);
+  const found = versions.filter(has).map(({ name }) => name);
+  return found.length > 1 ? found.filter((name) => name !== INHERITED.series) : found;
 }
 
 /** Rules and chapters of rules that a feature brings. They replace older rules. */
@@ -158,6 +160,8 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ...['PAR-39', 'PAR-40', 'PAR-41'].map(
     (rule) => [rule, ({ metadataStore }: Version) => metadataStore === 'mnesia'] as const,
   ),
+  ['V44-1', (version) => version.shovelsFailRefusedMessages],
+  ['V44-2', (version) => version.placesMembersByTag],
   ['V40-5', ({ quorumMachine }) => quorumMachine >= 5],
 ];
 

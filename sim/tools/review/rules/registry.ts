@@ -80,10 +80,12 @@ import {
 } from './upgrade/nodes.ts';
 import { isBlocker, losesMirrors, type UpgradeObstacle, type UpgradeCheck } from './upgrade/obstacle.ts';
 import { collectObstacles, type FoundObstacle } from './upgrade/obstacles.ts';
-import { checkMirroringPolicies, checkOutdatedPolicyKeys, checkUnverifiedLinks } from './upgrade/policies.ts';
+import { checkMirroringPolicies, checkOutdatedPolicyKeys } from './upgrade/policies.ts';
+import { checkLinkOptions, checkShovelledQueues, checkUnverifiedLinks } from './upgrade/links.ts';
 import {
   checkDeliveryLimits,
   checkExchangeTypes,
+  checkStoredMessages,
   checkExclusiveNames,
   checkMirroredQueues,
   checkOldArguments,
@@ -102,6 +104,8 @@ import {
   checkOldSettings,
   checkPartitionStrategies,
   checkSmallFrames,
+  checkOauthDiscovery,
+  checkStompClients,
 } from './upgrade/settings.ts';
 
 type RegisteredCheck = (cluster: Cluster) => readonly (Risk | Unchecked)[];
@@ -217,6 +221,14 @@ const RULES: readonly ClusterRule[] = [
   },
   upgradeRule([], checkMetadataStore, checkFaultyPatch, checkOwnPlan),
   upgradeRule([], checkOutdatedPolicyKeys, checkUnverifiedLinks, checkExchangeTypes),
+  upgradeRule(
+    [],
+    checkLinkOptions,
+    checkShovelledQueues,
+    checkStoredMessages,
+    checkOauthDiscovery,
+    checkStompClients,
+  ),
   // A line that was read is an obstacle whatever else is set. Only a default needs all of the configuration.
   upgradeRule(
     [],

@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { readCorpus } from '../../../../bench/differential/corpus.ts';
 import { getRule } from '../../../../sim/model/catalog/rules/registry.ts';
 import { allRows } from '../../../../sim/model/catalog/versions/behaviours.ts';
-import { names, type BrokerVersion } from '../../../../sim/model/catalog/versions/names.ts';
+import { INHERITED, names, type BrokerVersion } from '../../../../sim/model/catalog/versions/names.ts';
 import { findPatchBehaviours } from '../../../../sim/model/catalog/versions/patches.ts';
 import { getVersion } from '../../../../sim/model/catalog/versions/versions.ts';
 import { hashText } from '../../../../sim/model/kernel/digest.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 
 /** From `rabbitmq-components.mk` of each release that was read. */
-const RA: Readonly<Record<BrokerVersion, string>> = {
+const RA: Readonly<Partial<Record<BrokerVersion, string>>> = {
   '3.10': '2.2.0',
   '3.11': '2.6.3',
   '3.12': '2.6.3',
@@ -36,6 +36,7 @@ test('each cell has evidence of its own series, or assumes the value of a series
         row.source === undefined ||
         !(basis.tag.startsWith(`v${series}.`) || basis.tag === `ra v${RA[series]}`)
       );
+    if ('document' in basis || 'inheritedFrom' in basis) return series !== INHERITED.series;
     const origin = row.in[basis.assumedFrom];
     return 'assumedFrom' in origin.basis || origin.value !== value;
   });

@@ -1,11 +1,14 @@
 /** The rows and cells of the table of behaviours. Each cell says what one release does, and how that is known. */
-import type { BrokerVersion } from '../names.ts';
+import { INHERITED, type BrokerVersion } from '../names.ts';
 
 type Basis =
   /** The tag of RabbitMQ, or of the Ra that it ships, at which the row's `source` was read or found absent. */
   | { readonly tag: string }
   /** The name of a program in `test/recordings/differential/corpus.jsonl` that ran on a real broker of this series. */
   | { readonly recording: string }
+  /** The place in the release notes or the manual from which the value was inferred. */
+  | { readonly document: string }
+  | { readonly inheritedFrom: BrokerVersion }
   | { readonly assumedFrom: BrokerVersion };
 
 interface CellExceptions<Value> {
@@ -32,8 +35,21 @@ export interface BehaviourRow<Value> {
   readonly in: Readonly<Record<BrokerVersion, BehaviourCell<Value>>>;
 }
 
-export function defineRow<Value = boolean>(row: BehaviourRow<NoInfer<Value>>): BehaviourRow<Value> {
-  return row;
+type InheritedSeries = typeof INHERITED.series;
+
+interface WrittenBehaviourRow<Value> extends Omit<BehaviourRow<Value>, 'in'> {
+  readonly in: Omit<BehaviourRow<Value>['in'], InheritedSeries> & Partial<BehaviourRow<Value>['in']>;
+}
+
+/** Without a cell of its own, the inherited series behaves as the last patch release of its predecessor. */
+export function defineRow<Value = boolean>(row: WrittenBehaviourRow<NoInfer<Value>>): BehaviourRow<Value> {
+  const origin = row.in[INHERITED.from];
+  const cell = row.in[INHERITED.series] ?? {
+    value: (origin.since ?? origin).value,
+    onMnesia: origin.onMnesia,
+    basis: { inheritedFrom: INHERITED.from },
+  };
+  return { ...row, in: { ...row.in, [INHERITED.series]: cell } };
 }
 
 type CreateCell<Evidence> = <Value>(
@@ -57,5 +73,11 @@ export const recorded: CreateCell<string> = (value, recording, exceptions) => ({
 export const assumed: CreateCell<BrokerVersion> = (value, assumedFrom, exceptions) => ({
   value,
   basis: { assumedFrom },
+  ...exceptions,
+});
+
+export const documented: CreateCell<string> = (value, document, exceptions) => ({
+  value,
+  basis: { document },
   ...exceptions,
 });

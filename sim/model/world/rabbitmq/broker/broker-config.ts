@@ -8,4 +8,6 @@ export interface BrokerConfig extends Omit<BrokerDefaults, 'unmodelled'> {
   readonly unmodelled: { readonly [key: string]: FieldValue };
   /** Not a setting: the members that the scenario gives a quorum queue, while the cluster is being set up. */
   readonly startingMembers?: (queue: string) => readonly string[] | undefined;
+  /** Not a setting: the tags of any member, which real nodes share through Khepri. */
+  readonly readNodeTags?: (node: string) => BrokerDefaults['nodeTags'];
 }

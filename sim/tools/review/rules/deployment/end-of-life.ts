@@ -1,6 +1,6 @@
 /** Releases that get no more public fixes, wherever the version is stated. */
 import type { FindingLocation } from '../../../../core/public/results.ts';
-import { COMMUNITY_SUPPORT, describeRelease, knownVersions } from '../../../../core/public/versions.ts';
+import { ADVISED_SERIES, describeRelease } from '../../../../core/public/versions.ts';
 import { parseVersion, formatVersion } from '../../readers/cluster/broker-version.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { findLiterals } from '../cluster/file-origins.ts';
@@ -20,9 +20,7 @@ function isOutOfSupport({ version }: Pick<StatedRelease, 'version'>): boolean {
 
 function describeEnd(version: number): string {
   const { supportEnds } = describeRelease(formatVersion(version));
-  return supportEnds === undefined
-    ? ''
-    : ` Its community support ended on ${supportEnds}, as published on ${COMMUNITY_SUPPORT.publishedOn}.`;
+  return supportEnds === undefined ? '' : ` Its community support ended on ${supportEnds}.`;
 }
 
 function listReleases({ runtime, deployment }: Cluster): readonly StatedRelease[] {
@@ -62,7 +60,7 @@ export const endOfLife: RuleCheck = (cluster) => {
     fix: {
       summary: isManaged
         ? 'Plan an upgrade to the newest series that Amazon MQ offers.'
-        : `Plan an upgrade to ${knownVersions.at(-1)}. "watership upgrade" lists the steps and obstacles.`,
+        : `Plan an upgrade to ${ADVISED_SERIES}. "watership upgrade" lists the steps and obstacles.`,
       lines: [],
     },
     trials: [],

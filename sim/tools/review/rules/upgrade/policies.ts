@@ -1,11 +1,10 @@
-/** Obstacles in policies, in policies of operators, and in parameters such as shovels. */
+/** Obstacles in policies and operator policies. */
 import { toMap } from '../../../../core/public/parsing.ts';
 import { formatDisplayName } from '../../../../core/public/rabbitmq.ts';
 import { brings } from '../../../../core/public/versions.ts';
 import { type UpgradeCheck, denies, endsMirroring, type HopObstacle, type CheckOutcome } from './obstacle.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type DefinitionEntry, setsKey } from '../cluster/definitions.ts';
-import { toText } from '../cluster/scenario-data.ts';
 
 export function describePolicy({
   name,
@@ -100,30 +99,4 @@ export const checkOutdatedPolicyKeys: UpgradeCheck = (hop, cluster) => {
         })
       : []),
   ];
-};
-
-/** Links to servers with TLS. Without a certificate authority, Erlang refuses the server's certificate. */
-export const checkUnverifiedLinks: UpgradeCheck = (hop, cluster) => {
-  if (!brings(hop, 'linksVerifyPeers')) return [];
-  return cluster.definitions.parameters.flatMap((row) => {
-    const key = Object.entries(toMap(row.fields['value'])).find(
-      ([name, value]) =>
-        /^(?:src-|dest-)?uri$/.test(name) &&
-        [value]
-          .flat()
-          .some((uri) => toText(uri).startsWith('amqps:') && !/[?&](?:verify|cacertfile)=/.test(toText(uri))),
-    )?.[0];
-    if (key === undefined) return [];
-    const kind = row.fields['component'] === 'shovel' ? 'shovel' : 'federation upstream';
-    return [
-      {
-        kind: 'unverified_link',
-        weight: 'refused',
-        place: row.locate('value', key),
-        subject: `${kind} "${formatDisplayName(row.vhost, row.name)}"`,
-        effect: "uses TLS without a CA certificate, so Erlang 26 rejects the server's certificate",
-        remedy: 'add cacertfile=/path/ca.pem to the URI',
-      },
-    ];
-  });
 };

@@ -374,3 +374,26 @@ export const checkExchangeTypes: UpgradeCheck = (hop, cluster) =>
         },
     ];
   });
+
+export const checkStoredMessages: UpgradeCheck = (hop, cluster) => {
+  const queues = listKnownQueues(cluster);
+  return [
+    ...groupQueueObstacles(brings(hop, 'messageStoreIsNew') ? queues.filter(isClassic) : [], {
+      kind: 'new_message_store',
+      weight: 'changes',
+      effect: `{stores|store} messages in a format that ${hop.from} cannot read, as soon as {its|their} node runs ${hop.to}`,
+      remedy: 'back up the data directory of each node before you upgrade it',
+    }),
+    // Only streams keep messages for long enough.
+    ...groupQueueObstacles(
+      brings(hop, 'oldMessagesLoseProperties') ? queues.filter(({ type }) => type === 'stream') : [],
+      {
+        kind: 'old_messages',
+        weight: 'changes',
+        effect:
+          'will deliver entries from 3.13 or older without their delivery mode, priority and expiration',
+        remedy: 'check that no consumer needs these properties of old entries',
+      },
+    ),
+  ];
+};

@@ -208,3 +208,35 @@ export const checkForeignPlugins: UpgradeCheck = ({ to, isFirst }, { definitions
           remedy: `install a compatible build for each release series, or disable it: rabbitmq-plugins disable ${plugin}`,
         })),
     );
+
+export const checkOauthDiscovery: UpgradeCheck = (hop, cluster) => {
+  if (!brings(hop, 'oauthDiscoveryIsStrict')) return [];
+  const verifies = (what: string): boolean =>
+    findSetting(cluster, `auth_oauth2.discovery.verify_${what}`) !== 'false';
+  if (!verifies('issuer') && !verifies('https_endpoints')) return [];
+  return cluster.definitions.settings
+    .filter(({ key }) => /^auth_oauth2\.(?:oauth_providers\.[^.]+\.)?issuer$/.test(key))
+    .map(({ key, place }) => ({
+      kind: 'oauth_discovery',
+      weight: 'changes',
+      place,
+      subject: key,
+      effect: `stops working on ${hop.to} if the provider announces plain HTTP endpoints or another issuer, as UAA does`,
+      remedy:
+        "check the provider's discovery document; auth_oauth2.discovery.verify_issuer and verify_https_endpoints turn the checks off",
+    }));
+};
+
+export const checkStompClients: UpgradeCheck = (hop, { definitions: { settings } }) => {
+  if (!brings(hop, 'stompIsRewritten')) return [];
+  return settings
+    .filter(({ key, value }) => key === 'enabled_plugins' && /\brabbitmq_(?:web_)?stomp\b/.test(value))
+    .map(({ place }) => ({
+      kind: 'rewritten_stomp',
+      weight: 'changes',
+      place,
+      subject: 'the STOMP plugin',
+      effect: `was rewritten for ${hop.to}, which is not modelled`,
+      remedy: `test your STOMP clients on a real ${hop.to} node, with a consumer timeout and a full queue`,
+    }));
+};

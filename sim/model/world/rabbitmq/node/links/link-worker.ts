@@ -392,14 +392,22 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
 
   /** Passes a confirm or refusal of the destination on to the source, for the same range of messages. */
   private settle(number: number, multiple: boolean, confirmed: boolean): void {
-    const settled = this.unconfirmed.settle(number, multiple);
-    if (settled === undefined) return;
-    const { tag, count } = settled;
-    const { source } = CHANNEL;
-    this.connections.source?.writeSmall(
-      confirmed ? new BasicAck(source, tag, multiple) : new BasicNack(source, tag, multiple, true),
-    );
-    this.settled(count);
+    const tags = this.unconfirmed.settle(number, multiple);
+    if (tags.length === 0) return;
+    if (confirmed) this.connections.source?.writeSmall(new BasicAck(CHANNEL.source, tags.at(-1)!, multiple));
+    else this.requeue(tags, multiple);
+    this.settled(tags.length);
+  }
+
+  /** Returns the messages that the destination has refused to the source. */
+  protected requeue(tags: readonly number[], multiple: boolean): void {
+    this.connections.source?.writeSmall(new BasicNack(CHANNEL.source, tags.at(-1)!, multiple, true));
+  }
+
+  /** Returns a message with `basic.reject`, which every release counts as a failed delivery. */
+  protected requeueAsFailed(deliveryTag: number): void {
+    const channel = CHANNEL.source;
+    this.connections.source?.writeSmall({ type: 'basic.reject', channel, deliveryTag, requeue: true });
   }
 
   // --- ends -------------------------------------------------------------------------------------------------
@@ -468,16 +476,15 @@ class UnconfirmedMessages {
     this.tags.set(this.published, deliveryTag);
   }
 
-  /** Removes one settled message, or with `multiple` all up to it. Returns the source's tag and their number. */
-  settle(number: number, multiple: boolean): { readonly tag: number; readonly count: number } | undefined {
-    const tag = this.tags.get(number);
-    if (tag === undefined) return undefined;
-    let count = 0;
+  /** Removes one settled message, or with `multiple` all up to it. Returns their tags at the source. */
+  settle(number: number, multiple: boolean): readonly number[] {
+    if (!this.tags.has(number)) return [];
+    const settled: number[] = [];
     for (const known of multiple ? this.tags.keys() : [number]) {
       if (known > number) break;
+      settled.push(this.tags.get(known)!);
       this.tags.delete(known);
-      count += 1;
     }
-    return { tag, count };
+    return settled;
   }
 }

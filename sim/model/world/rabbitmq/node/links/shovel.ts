@@ -15,7 +15,7 @@ import { LinkWorker } from './link-worker.ts';
 import type { ShovelDefinition } from './shovel-definition.ts';
 import { SECOND_US } from '../../../../time.ts';
 
-const { BRK_53 } = rulesByName;
+const { BRK_53, V44_1 } = rulesByName;
 
 /** Headers that record the route and the time of a shovelled message. The newest entry of the route comes first. */
 const ROUTING_HEADER = 'x-shovelled';
@@ -50,6 +50,13 @@ export class ShovelWorker extends LinkWorker {
 
   protected begin(): void {
     perform(this.setUp());
+  }
+
+  protected override requeue(tags: readonly number[], multiple: boolean): void {
+    const { config, vm } = this.home.context;
+    if (!config.shovelsFailRefusedMessages) return super.requeue(tags, multiple);
+    vm.markRule(V44_1);
+    for (const tag of tags) this.requeueAsFailed(tag);
   }
 
   private *setUp(): Task {

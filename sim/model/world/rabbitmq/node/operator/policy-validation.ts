@@ -45,6 +45,8 @@ const VALUES: Readonly<Record<string, readonly [what: string, takes: ValuePredic
   overflow: ['overflow value', allowOnly('drop-head', 'reject-publish', 'reject-publish-dlx')],
 };
 
+const PLACEMENT: typeof VALUES = { 'member-placement-tag': ['member-placement-tag value', isText] };
+
 const TIMEOUT: typeof VALUES = { 'consumer-timeout': ['consumer timeout', isWhole(0)] };
 
 /** Further settings if queues apply the consumer timeout themselves. There `delivery-limit` may be negative. */
@@ -97,15 +99,26 @@ export function validatePolicy(
   definition: FieldTable,
   operator: boolean,
   config: Partial<
-    Pick<ProcessConfig, 'deniedFeatures' | 'queuesTimeConsumers' | 'deniesMirroring' | 'hasConsumerTimeouts'>
+    Pick<
+      ProcessConfig,
+      | 'deniedFeatures'
+      | 'queuesTimeConsumers'
+      | 'deniesMirroring'
+      | 'hasConsumerTimeouts'
+      | 'placesMembersByTag'
+    >
   >,
 ): string | PatternError | null {
+  const placement = config.placesMembersByTag === true ? PLACEMENT : {};
   const values = {
+    ...placement,
     ...VALUES,
     ...(config.hasConsumerTimeouts === true && TIMEOUT),
     ...(config.queuesTimeConsumers === true && TIMED_VALUES),
   };
-  const known = operator ? OPERATOR_LIMITS : [...SETTINGS, ...Object.keys(values)];
+  const known = operator
+    ? [...OPERATOR_LIMITS, ...Object.keys(placement)]
+    : [...SETTINGS, ...Object.keys(values)];
   if (config.deniesMirroring === true && definition['ha-mode'] !== undefined) return MIRRORING_DENIED;
   const hasMirrors = !isDenied(config, 'classic_queue_mirroring');
   return (

@@ -29,7 +29,7 @@ import { RaftLog } from '../../../raft/raft-log.ts';
 import type { RaftCommand } from '../../../raft/raft-messages.ts';
 import type { RaftSafety } from '../../../raft/raft-safety.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
-import { isBalanced, findLeastLeading, placeMembers } from '../shared/placement.ts';
+import { isBalanced, findLeastLeading, findZones, placeMembers } from '../shared/placement.ts';
 import {
   createQueue,
   deleteRecords,
@@ -365,7 +365,9 @@ function placeQueue(context: NodeContext, record: QueueRecord): string[] {
   const listMemberNodes = ({ quorum }: QueueRecord): readonly string[] => quorum?.nodes ?? [];
   const getLeaderNode = ({ quorum, pid }: QueueRecord): string | undefined =>
     quorum && (pid?.node ?? quorum.nodes[0]);
-  return placeMembers(context, size, listMemberNodes, (members) =>
-    isBalanced(context, record) ? findLeastLeading(context, members.toSorted(), getLeaderNode) : context.node,
-  );
+  const chooseLeader = (members: readonly string[]): string =>
+    isBalanced(context, record) || !members.includes(context.node)
+      ? findLeastLeading(context, members.toSorted(), getLeaderNode)
+      : context.node;
+  return placeMembers(context, size, listMemberNodes, chooseLeader, findZones(context, record));
 }

@@ -1,26 +1,72 @@
 /**
  * Chooses nodes for the members of a new quorum queue or stream, by the members and leaders that nodes have already.
  */
+import { rulesByName } from '../../../../catalog/rules/registry.ts';
+import { PLACEMENT_TAG } from '../../../../catalog/versions/defaults.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 
-/** Up to `size` nodes, the leader's first. `listMembers` gives the nodes with a member of a queue of this type. */
+const { V44_2 } = rulesByName;
+
+type ZonesByNode = ReadonlyMap<string, string | undefined>;
+
+/**
+ * Up to `size` nodes, the leader's first. `listMembers` gives the nodes with a member of a queue of this type. With
+ * `zones`, the members are spread over them, and the declaring node may get none.
+ */
 export function placeMembers(
   context: NodeContext,
   size: number,
   listMembers: (record: QueueRecord) => readonly string[],
   chooseLeader: (members: readonly string[]) => string,
+  zones?: ZonesByNode,
 ): string[] {
   const { node, database } = context;
   const all = database.members();
-  const members = all.length <= size ? all : [node, ...sortByLoad(context, listMembers)].slice(0, size);
+  let members = all;
+  if (all.length > size) {
+    const byLoad = sortByLoad(context, listMembers);
+    const preferred = zones
+      ? alternateZones(byLoad, zones)
+      : [node, ...byLoad.filter((name) => name !== node)];
+    members = preferred.slice(0, size);
+  }
   const leader = chooseLeader(members);
   return [leader, ...members.filter((name) => name !== leader)];
 }
 
-/** The other nodes: running ones first, then those with the fewest members. */
+/** Takes the nodes in their order, but each from a zone with the fewest so far, while such a zone has one left. */
+function alternateZones(nodes: readonly string[], zones: ZonesByNode): string[] {
+  const taken = new Map([...zones.values()].map((zone) => [zone, 0]));
+  const left = new Set(nodes);
+  return nodes.map(() => {
+    const fewest = Math.min(...taken.values());
+    const candidates = [...left];
+    const next = candidates.find((name) => taken.get(zones.get(name)) === fewest) ?? candidates[0]!;
+    left.delete(next);
+    taken.set(zones.get(next), taken.get(zones.get(next))! + 1);
+    return next;
+  });
+}
+
+/** The zones over which a new quorum queue spreads (V44-2); undefined if it names no tag that a node has. */
+export function findZones(
+  { config, database, vm }: NodeContext,
+  record: QueueRecord,
+): ZonesByNode | undefined {
+  const tag =
+    record.policy?.definition[PLACEMENT_TAG.policyKey] ??
+    record.arguments[PLACEMENT_TAG.argument] ??
+    config.memberPlacementTag;
+  if (!config.placesMembersByTag || typeof tag !== 'string') return undefined;
+  vm.markRule(V44_2);
+  const zones = new Map(database.members().map((name) => [name, config.readNodeTags?.(name)?.[tag]]));
+  return [...zones.values()].some((zone) => zone !== undefined) ? zones : undefined;
+}
+
+/** All nodes: running ones first, then those with the fewest members. */
 function sortByLoad(
-  { node, database }: NodeContext,
+  { database }: NodeContext,
   listMembers: (record: QueueRecord) => readonly string[],
 ): string[] {
   const all = database.members();
@@ -29,10 +75,7 @@ function sortByLoad(
     all,
     [...database.entries(rabbitQueue)].flatMap(([, record]) => listMembers(record)),
   );
-  return all
-    .filter((name) => name !== node)
-    .toSorted()
-    .toSorted((a, b) => isRunning(b) - isRunning(a) || counts.get(a)! - counts.get(b)!);
+  return all.toSorted().toSorted((a, b) => isRunning(b) - isRunning(a) || counts.get(a)! - counts.get(b)!);
 }
 
 /** True if the leader begins on the node that leads the fewest queues, and not on the node that declares the queue. */
