@@ -16,7 +16,7 @@ const RISKS = {
   unconfirmed: { sign: '?', words: columnHeadings.unconfirmed },
   endless: { sign: '∞', words: 'outage to the end' },
   unknown: { sign: '…', words: 'hit a simulation limit' },
-  minor: { sign: '!', words: 'only unroutable, parked, refused or duplicates' },
+  minor: { sign: '!', words: 'only unroutable, parked, nacked, never sent or duplicates' },
   none: { sign: '✓', words: 'no message affected' },
 } as const;
 

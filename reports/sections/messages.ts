@@ -52,7 +52,7 @@ export function renderMessagesSection(report: RunReport, links: PageLinks): Html
     return html`<section id="messages" data-views="life">
       <h2>Affected messages</h2>
       <p>
-        ${report.result.work.groups.some((group) => rateGroup(group) !== 'none') ? 'Messages that were dropped, parked, refused or left waiting are not listed here. The table "Messages by consumer" counts them.' : 'No message was lost, dropped, parked, refused, duplicated or reordered.'}
+        ${report.result.work.groups.some((group) => rateGroup(group) !== 'none') ? 'Messages that were dropped, parked, never sent or left waiting are not listed here. The table "Messages by consumer" counts them.' : 'No message was lost, dropped, parked, refused, duplicated or reordered.'}
       </p>
     </section>`;
   }

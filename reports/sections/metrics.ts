@@ -172,7 +172,7 @@ function formatTile(
   }
   const skipped = messages.skipped_while_disconnected;
   if (metric === 'published' && skipped > messages.published * NOT_SENT_SHARE)
-    return { value, remark: `${formatNumber(skipped)} more could not be sent` };
+    return { value, remark: `${formatNumber(skipped)} more never sent` };
   return { value, remark: '' };
 }
 

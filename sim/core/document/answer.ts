@@ -1,4 +1,5 @@
 /** The blocks of an `Answer`, with which nearly every document begins. */
+import { nameTableColumns } from '../analysis/scorecard/scorecard-table.ts';
 import type { Advice, AdviceLine, Answer, AnswerTable } from '../analysis/result/answer.ts';
 import type { Chain } from '../analysis/result/chain.ts';
 import { formatCounted } from '../analysis/words/phrases.ts';
@@ -160,7 +161,8 @@ const ROLES = {
 
 /** All rows, with the changes that did not help at the end. */
 export function describeTable(table: AnswerTable): TableBlock {
-  const { title, columns } = table;
+  const { title } = table;
+  const columns = nameTableColumns(table);
   const rows = table.rows.toSorted((a, b) => Number(a.role === 'in_vain') - Number(b.role === 'in_vain'));
   const measures = listMeasureRows({ ...table, rows });
   const isScorecard = measures.length > 0;

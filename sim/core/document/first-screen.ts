@@ -60,7 +60,7 @@ function describeWorseKind([own, ...others]: readonly TriedVariation[], opening:
   const outcome =
     column === 'ends' || column === 'outage'
       ? formatColumn([scorecard], column)
-      : nameAmount(formatNumber(scorecard[column]), column);
+      : nameAmount(formatNumber(scorecard[column]), column, [scorecard]);
   const traffic =
     worst.hasMoreTraffic && column !== 'ends' && column !== 'outage'
       ? ', with traffic extended to match'

@@ -1,7 +1,7 @@
 /** Tables of scorecards with a row for each measure, which stay narrow however much goes wrong. */
 import type { AnswerCell, AnswerTable } from '../analysis/result/answer.ts';
 import { type ScorecardColumn, scorecardColumns } from '../analysis/result/scorecard-columns.ts';
-import { columnHeadings, endingNames } from '../analysis/scorecard/scorecard-table.ts';
+import { columnHeadings, endingNames, nameColumn } from '../analysis/scorecard/scorecard-table.ts';
 import { column, strong, tint } from './blocks.ts';
 import type { Inline, TableBlock } from './document.ts';
 
@@ -22,7 +22,8 @@ export function listMeasureRows({ columns, rows }: AnswerTable, runs?: string): 
     const cells = rows.map((row) => row.cells[nth]!);
     if (key === 'ends') return splitEndings(cells, runs);
     if (key === 'not_recovered') return { column: key, name: 'clients not recovered', cells };
-    if (key !== 'outage') return { column: key, name: key === 'duplicates' ? key : `messages ${key}`, cells };
+    if (key !== 'outage')
+      return { column: key, name: key === 'duplicates' ? key : `messages ${nameColumn(key, cells)}`, cells };
     const outages = cells.map((cell) => (cell.text === 'ongoing' ? { ...cell, text: 'never ends' } : cell));
     return { column: key, name: 'longest outage', cells: outages };
   });

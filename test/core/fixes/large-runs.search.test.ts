@@ -67,6 +67,6 @@ chaos: [{ at: 3s, kill: rabbit1 }, { at: 8s, start: rabbit1 }]
 `;
   const { trials, advice } = searched(text, { events: 300_000 });
   expect(trials.filter(({ workloads }) => workloads[0]!.count === 60)).toHaveLength(1);
-  expect(advice?.gain).toMatch(/^1 run: refused 60 → 0/);
+  expect(advice?.gain).toMatch(/^1 run: nacked 60 → 0/);
   expect(advice?.coverage).toMatch(/^The search ran on \d of 60 queues/);
 });

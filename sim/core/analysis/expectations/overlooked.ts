@@ -3,7 +3,7 @@ import type { Expectations } from '../../scenario/model.ts';
 import type { CheckedExpectation } from '../result/checked-expectation.ts';
 import type { ProofGap } from '../result/proof.ts';
 import type { RunResult } from '../result/result.ts';
-import { formatScorecardCell, hasImpact, mergeScorecards } from '../scorecard/scorecard-table.ts';
+import { formatScorecardCell, hasImpact, nameAmount, mergeScorecards } from '../scorecard/scorecard-table.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import { formatCounted, list } from '../words/phrases.ts';
 import { checkUnnamedColumns, listForbiddenGaps } from './strict.ts';
@@ -92,6 +92,6 @@ function describeImpact(worst: Scorecard, column: ScorecardColumn): string {
   const { text, value } = formatScorecardCell([worst], column);
   if (column === 'ends') return `the final state (${text})`;
   if (column === 'outage') return value === null ? 'an outage without end' : `an outage of ${text}`;
-  if (column === 'refused') return formatCounted(worst.refused, 'refused or unsent message');
+  if (column === 'refused') return nameAmount(text, column, [worst]);
   return formatCounted(worst[column], column === 'duplicates' ? 'duplicate' : `${column} message`);
 }

@@ -227,6 +227,8 @@ export interface AnswerRow {
 }
 
 export interface AnswerCell {
+  /** In the column `refused`: what became of the messages, such as `never sent`. */
+  readonly refusals?: readonly string[];
   /** The number behind the text; null if it is not known, or if a wait has no end. */
   readonly value: number | null;
   /** The value as people read it: `12 s`. */

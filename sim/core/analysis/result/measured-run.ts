@@ -21,6 +21,8 @@ export interface MessagesAtStake {
 }
 
 export interface Scorecard extends Readonly<Record<CountColumn, number>> {
+  /** What `refused` consists of, in words: `never sent`, `nacked`. Absent if it is 0, and in baselines. */
+  readonly refusals?: readonly string[];
   readonly outage: LongestOutage;
   /** The number of clients that have not recovered at the end. */
   readonly not_recovered: number;

@@ -12,7 +12,7 @@ import {
   scorecardColumns,
 } from './scorecard.ts';
 
-/** The heading of each column. They are also the words of sentences: `3 lost`. */
+/** The heading of each column in JSON. People read `nameColumn`. */
 export const columnHeadings: Readonly<Record<ScorecardColumn, string>> = {
   lost: 'lost',
   unconfirmed: 'unconfirmed',
@@ -27,12 +27,36 @@ export const columnHeadings: Readonly<Record<ScorecardColumn, string>> = {
   ends: 'ends',
 };
 
+/** Scorecards, or cells of their table. */
+type WithRefusals = readonly Pick<Scorecard, 'refusals'>[];
+
+function listRefusals(sources: WithRefusals): readonly string[] {
+  return [...new Set(sources.flatMap(({ refusals = [] }) => refusals))].toSorted();
+}
+
+/** A column in headings and sentences. `refused` is named after what it holds: `nacked or never sent`. */
+export function nameColumn(column: ScorecardColumn, sources: WithRefusals): string {
+  return (column === 'refused' && listRefusals(sources).join(' or ')) || columnHeadings[column];
+}
+
+/** The headings of a table for people. */
+export function nameTableColumns({ columns, rows }: AnswerTable): readonly string[] {
+  const cells = rows.flatMap((row) => row.cells);
+  return columns.map((heading) =>
+    heading === columnHeadings.refused ? nameColumn('refused', cells) : heading,
+  );
+}
+
 /** An amount with its unit: `3 messages lost`, `1 duplicate`, `2 clients not recovered`. */
-export function nameAmount(amount: string, column: Exclude<ScorecardColumn, 'ends'>): string {
+export function nameAmount(
+  amount: string,
+  column: Exclude<ScorecardColumn, 'ends'>,
+  runs: WithRefusals = [],
+): string {
   const plural = amount === '1' ? '' : 's';
   if (column === 'outage') return `outage ${amount}`;
   if (column === 'duplicates') return `${amount} duplicate${plural}`;
-  return `${amount} ${column === 'not_recovered' ? 'client' : 'message'}${plural} ${columnHeadings[column]}`;
+  return `${amount} ${column === 'not_recovered' ? 'client' : 'message'}${plural} ${nameColumn(column, runs)}`;
 }
 
 /** Worst first. */
@@ -52,6 +76,7 @@ export function mergeScorecards(runs: readonly Scorecard[]): Scorecard {
       CountColumn,
       number
     >),
+    ...((a.refusals ?? b.refusals) && { refusals: listRefusals([a, b]) }),
     outage: pickLongerOutage(a.outage, b.outage),
     not_recovered: Math.max(a.not_recovered, b.not_recovered),
     ends: badEndings.filter((ending) => a.ends.includes(ending) || b.ends.includes(ending)),
@@ -81,7 +106,8 @@ export function formatScorecardCell(runs: readonly Scorecard[], column: Scorecar
   }
   const value = worst[column];
   const text = `${worst.isIncomplete ? '≥ ' : ''}${formatNumber(value)}`;
-  return { value, text, mark: (value > 0 && MARKS[column]) || 'none' };
+  const refusals = column === 'refused' && worst.refusals;
+  return { value, text, mark: (value > 0 && MARKS[column]) || 'none', ...(refusals && { refusals }) };
 }
 
 /** A run counts under its worst ending, so that the numbers add up. */

@@ -3,11 +3,11 @@ import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { formatCounted, formatNumber, formatSeconds } from '../words/phrases.ts';
 import { compareRunsByImpact, impactOrder, seriousColumns } from './impact-order.ts';
 import {
-  columnHeadings,
   formatScorecardCell,
   hasImpact,
   listShownColumns,
   nameAmount,
+  nameColumn,
 } from './scorecard-table.ts';
 import {
   badEndings,
@@ -23,7 +23,7 @@ export function formatColumn(runs: readonly Scorecard[], column: ScorecardColumn
   const { text, value } = formatScorecardCell(runs, column);
   if (column === 'outage' && value === null) return 'an outage without end';
   if (column === 'duplicates' || column === 'not_recovered') return nameAmount(text, column);
-  const heading = columnHeadings[column];
+  const heading = nameColumn(column, runs);
   if (column === 'ends' && runs.length > 1 && value !== 0)
     return `${heading} ${text} of ${formatCounted(runs.length, 'run')}`;
   return column === 'outage' || column === 'ends' ? `${heading} ${text}` : `${text} ${heading}`;
@@ -46,7 +46,7 @@ export function contrastScorecards(
     .filter((column) => columns.length === 0 || columns.includes(column))
     .map((column) => {
       const [from, to] = [before, after].map((runs) => formatScorecardCell(runs, column).text);
-      return `${columnHeadings[column]} ${from === to ? `still ${to}` : `${from} → ${to}`}`;
+      return `${nameColumn(column, [...before, ...after])} ${from === to ? `still ${to}` : `${from} → ${to}`}`;
     })
     .join('; ');
 }

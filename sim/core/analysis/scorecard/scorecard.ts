@@ -1,5 +1,6 @@
 /** A run as one row of exact figures. Every table and comparison of runs uses these columns and their names. */
-import { classifyGroup, type JobOutcome } from '../result/job-outcomes.ts';
+import { findPublisherWords, nameOutcome, type WordedResult } from '../words/vocabulary.ts';
+import { classifyGroup, type JobOutcome, refusalOutcomes } from '../result/job-outcomes.ts';
 import type { BadEnding, Scorecard } from '../result/measured-run.ts';
 import type { RunResult, Stall, StallKind } from '../result/result.ts';
 import { type CountColumn, countColumns } from '../result/scorecard-columns.ts';
@@ -69,7 +70,7 @@ function findAbsentNodes({ nodes, members, running }: ClusterAtEnd): readonly st
 }
 
 export function measureScorecard(
-  result: MeasuredResult & ClusterAtEnd & Pick<RunResult, 'at_stake' | 'verdict' | 'clients'>,
+  result: MeasuredResult & WordedResult & ClusterAtEnd & Pick<RunResult, 'at_stake' | 'verdict' | 'clients'>,
 ): Scorecard {
   const { messages, outage } = measureKeyMetrics(result);
   const counts = Object.fromEntries(countColumns.map((column) => [column, 0])) as Record<CountColumn, number>;
@@ -82,8 +83,14 @@ export function measureScorecard(
   const isIncomplete = result.verdict === 'unknown';
   const absentNodes = ends.length > 0 || isIncomplete ? undefined : findAbsentNodes(result);
   const unrecovered = Object.values(result.clients ?? {}).filter((ending) => ending === 'not_recovered');
+  const refusals = refusalOutcomes
+    .filter((outcome) => getColumn(outcome) === 'refused' && (messages[outcome] ?? 0) > 0)
+    .map((outcome) =>
+      outcome === 'failed calls' ? 'failed' : nameOutcome(outcome, findPublisherWords(result)),
+    );
   return {
     ...counts,
+    ...(refusals.length > 0 && { refusals }),
     outage,
     not_recovered: unrecovered.length,
     ends,

@@ -150,7 +150,7 @@ function chooseVerdict(columns: BaselineComparison['columns']): BaselineComparis
   return worse.length === 0 ? 'better' : 'changed';
 }
 
-/** `212 messages refused (was 0)`, `outage 43 s in 2 of 5 seeds (was none)`. */
+/** `212 messages nacked (was 0)`, `outage 43 s in 2 of 5 seeds (was none)`. */
 function formatChange(
   column: ScorecardColumn,
   before: readonly Scorecard[],
@@ -166,7 +166,7 @@ function formatChange(
   };
   const [was, is] = [describe(before), describe(after)];
   if (column === 'ends') return `ends ${is.text} (was ${was.text})`;
-  const name = (amount: string): string => nameAmount(amount, column);
+  const name = (amount: string): string => nameAmount(amount, column, after);
   if (was.text + was.seeds !== is.text + is.seeds)
     return `${name(is.text)}${is.seeds} (was ${was.text}${was.seeds})`;
   // The worst seed is as it was, so the others made the difference.

@@ -1,6 +1,6 @@
 /** The page of a test run: every scenario with its seeds, failures first. */
 import {
-  columnHeadings,
+  nameColumn,
   formatScorecardCell,
   listShownColumns,
 } from '../../analysis/scorecard/scorecard-table.ts';
@@ -145,7 +145,10 @@ function tabulateCases(entries: readonly SuiteEntry[]): Blocks {
     columns: [
       column('prose', 'Scenario, worst of its runs'),
       column('text', 'runs'),
-      ...listHeadings(columns),
+      ...listHeadings(
+        entries.flatMap(({ report }) => listRuns(report)),
+        columns,
+      ),
     ],
     rows,
   };
@@ -168,8 +171,12 @@ function countVerdicts(report: CaseReport, runs: readonly SuiteRun[]): Inline {
   return `${formatNumber(passed)}${passed < runs.length ? ` of ${formatNumber(runs.length)}` : ''} passed`;
 }
 
-function listHeadings(columns: readonly ScorecardColumn[]): readonly TableColumn[] {
-  return columns.map((each) => column('number', columnHeadings[each]));
+function listHeadings(
+  runs: readonly SuiteRun[],
+  columns: readonly ScorecardColumn[],
+): readonly TableColumn[] {
+  const scorecards = runs.map(({ scorecard }) => scorecard);
+  return columns.map((each) => column('number', nameColumn(each, scorecards)));
 }
 
 function listCells(runs: readonly SuiteRun[], columns: readonly ScorecardColumn[]): readonly Inline[] {
@@ -251,7 +258,7 @@ function describeRuns({ report, rerun, page }: SuiteEntry): Blocks {
       cells: [run.name, ...listCells([run], columns)],
     }));
   const table: Blocks = [
-    { kind: 'table', columns: [column('prose', 'Run'), ...listHeadings(columns)], rows },
+    { kind: 'table', columns: [column('prose', 'Run'), ...listHeadings(all, columns)], rows },
     countRest(all.length - RUNS_MAX),
   ];
   return [
