@@ -37,4 +37,4 @@ export {
   type SettingChange,
 } from '../../model/catalog/versions/changes.ts';
 export { findNextSeries, findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
-export { listSeriesAssumptions } from '../scenario/queries/series.ts';
+export { listSeriesAssumptions } from '../scenario/series.ts';

@@ -4,7 +4,7 @@ import { findNewFeature } from '../../../model/catalog/versions/new-features.ts'
 import { compareVersions } from '../../../model/catalog/versions/versions.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { listSeries } from '../../scenario/queries/series.ts';
+import { listSeries } from '../../scenario/series.ts';
 import { list, formatNumber, chooseVerb } from '../words/phrases.ts';
 
 const NAMED_MAX = 6;

@@ -1,6 +1,6 @@
 /** What a scenario guesses about the system that it describes. */
 import type { Scenario } from '../model.ts';
-import { listSeriesAssumptions } from '../queries/series.ts';
+import { listSeriesAssumptions } from '../series.ts';
 import type { Written } from '../schema/scenario.ts';
 
 /** Up to release 2.1, `init` began with this comment and wrote no `assumed`. */

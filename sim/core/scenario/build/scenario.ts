@@ -28,7 +28,7 @@ import { isPatchRelease } from '../../../model/catalog/versions/find-known-bugs.
 import { findPatchBugs } from '../../../model/catalog/versions/patches.ts';
 import { DEFAULT_VERSION } from '../../../model/catalog/versions/versions.ts';
 import { parseHaproxyTimeUs } from '../schema/proxies.ts';
-import { listSeries } from '../queries/series.ts';
+import { listSeries } from '../series.ts';
 import { buildAssumed } from './assumed.ts';
 
 const usualSettleUs = 20_000_000;

@@ -54,7 +54,7 @@ queues: [{ name: jobs, type: quorum, declare_on: a3, arguments: { ${argument} } 
 ${rest}
 `).queues['jobs']!;
     const placed = members.split(' ');
-    expect(queue).toMatchObject({ leader: placed[0], members: placed.toSorted() });
+    expect(queue).toMatchObject({ leader: placed[0], members: placed });
   });
 });
 

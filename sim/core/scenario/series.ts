@@ -1,6 +1,6 @@
 /** The series of RabbitMQ that a scenario runs. */
-import { INHERITED } from '../../../model/catalog/versions/names.ts';
-import type { Scenario } from '../model.ts';
+import { INHERITED } from '../../model/catalog/versions/names.ts';
+import type { Scenario } from './model.ts';
 
 /** Every series that a node runs at some time. */
 export function listSeries({
