@@ -315,7 +315,9 @@ export class OpenRun {
       deliveryWaits: metrics.deliveryWaits,
       flows,
       ...(scenario.expect !== null &&
-        brokenOff === null && { coverage: measureCoverage(scenario, flows, metrics, notes, experiment) }),
+        brokenOff === null && {
+          coverage: measureCoverage(scenario, flows, metrics, notes, experiment, ledger.history),
+        }),
       events: experiment.events,
       story: lines,
       judgement,

@@ -12,6 +12,7 @@ import type {
   MessageMetric,
   MessageOutcome,
   ProofGapKind,
+  UnavoidableHazardName,
   TimelineEventName,
   WorkMetric,
 } from './results.ts';
@@ -41,6 +42,7 @@ export interface SurvivalExpectation {
   readonly line: number;
   /** What `under_faults` says about all added faults, and about each kind. */
   readonly limits: Readonly<Record<'all' | AddedFaultKind, ColumnLimits>>;
+  readonly accepted?: readonly UnavoidableHazardName[];
 }
 
 export type ColumnLimits = Pick<Expectations, 'scorecard' | 'openColumns'>;

@@ -161,6 +161,14 @@ export const addedFaultKinds = [
 ] as const;
 export type AddedFaultKind = (typeof addedFaultKinds)[number];
 
+/** The values of `accept`: what no setting of a cluster avoids. */
+export const unavoidableHazardNames = [
+  'mnesia_split_brain',
+  'stalled_quorum_consumer',
+  'too_few_nodes',
+] as const;
+export type UnavoidableHazardName = (typeof unavoidableHazardNames)[number];
+
 export const clusterEndings = [
   'healthy',
   'degraded',

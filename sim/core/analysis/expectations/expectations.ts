@@ -69,7 +69,9 @@ export function judge(expect: Expectations | null, evidence: RunEvidence): Judge
   const named = [...checkBlock(expect, evidence), ...checkFlows(expect, evidence)];
   const checked = prefixPaths(
     ['expect'],
-    expect.strictness ? applyStrictness(expect, named, evidence.scorecard, evidence.gaps ?? []) : named,
+    expect.strictness
+      ? applyStrictness(expect, named, excusePoison(expect, evidence), evidence.gaps ?? [])
+      : named,
   );
   const blocks = expect.anyOf.map((block) => checkBlock(block, evidence));
   const anyOf = blocks.map(allHold);
@@ -94,6 +96,12 @@ export function judge(expect: Expectations | null, evidence: RunEvidence): Judge
     hazard: hazard === null ? null : hazard.shown,
     ...(hazard !== null && hazard.harm.length > 0 && { hazardImpact: hazard.harm }),
   };
+}
+
+/** Under `survives`, a poison message belongs in its dead-letter queue. Only a written limit on `parked` counts it. */
+function excusePoison({ survival }: Expectations, { scorecard, work }: RunEvidence): Scorecard {
+  if (survival === undefined) return scorecard;
+  return { ...scorecard, parked: Math.min(scorecard.parked, work.parked_healthy) };
 }
 
 function judgeHazard(

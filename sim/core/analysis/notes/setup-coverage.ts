@@ -22,6 +22,8 @@ import type { LedgerMetrics } from '../ledger/ledger.ts';
 import type { CoverageGap, RunFlows, SetupCoverage } from '../result/flows.ts';
 import { toFlowId } from '../words/flow-names.ts';
 import { quote } from '../words/phrases.ts';
+import type { History } from '../history/history.ts';
+import { listFaultEffects } from './fault-effects.ts';
 import { listIdleSettings } from './idle-settings.ts';
 import { noteSentence } from './note-texts.ts';
 import type { Note } from './note.ts';
@@ -33,6 +35,7 @@ export function measureCoverage(
   { byQueue }: Pick<LedgerMetrics, 'byQueue'>,
   notes: readonly Note[],
   performed: PerformedChaos,
+  history: History,
 ): SetupCoverage {
   const graph = new BindingGraph(scenario);
   const messages = listPublishedMessages(scenario, flows);
@@ -74,6 +77,7 @@ export function measureCoverage(
     ...(hasBindingSteps(scenario) ? [] : listDeadEnds(graph, deadLetters)),
   ];
   return {
+    faultEffects: listFaultEffects(history, performed, flows),
     sparedNodes: listSparedNodes(scenario, performed),
     gaps: [...groupBy(gaps, ({ kind, subject }) => `${kind} ${subject}`).values()].map(([first]) => first!),
   };

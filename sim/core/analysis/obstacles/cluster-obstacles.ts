@@ -235,7 +235,7 @@ export class ClusterObstacles {
   }
 
   /** The periods in which a consumer's node followed one leader while another led as well. */
-  private listSplitBrains(period: HeldPeriod): readonly WaitObstacle[] {
+  listSplitBrains(period: HeldPeriod): readonly WaitObstacle[] {
     const { history } = this;
     const { type, replicas, promotions } = history.queue(period.queue);
     if (type !== 'classic' || (period.wants !== 'delivery' && period.wants !== 'relief')) return [];

@@ -66,7 +66,7 @@ export class Obstacles {
       candidates,
       period,
       leastUs,
-      chooseCover(lasting, period, leastUs)[0],
+      chooseCover(lasting, period, leastUs)[0] ?? this.findLastingSplit(period),
       certain,
     );
     if (main === undefined)
@@ -74,6 +74,13 @@ export class Obstacles {
     const reason = main.explain();
     const further = others.map((other) => other.explain()).filter(({ kind }) => kind !== 'apart');
     return { ...reason, further, queue: period.queue };
+  }
+
+  private findLastingSplit(period: HeldPeriod): WaitObstacle | undefined {
+    if (!period.isLasting) return undefined;
+    return this.cluster
+      .listSplitBrains(period)
+      .find(({ spans }) => spans.some((span) => isAtEnd(span, period)));
   }
 
   /** The reason that follows from the waits of this workload alone. */

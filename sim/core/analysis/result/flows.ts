@@ -1,4 +1,5 @@
 /** Who got what in a run, and what the run left untested in the setup. Types only. */
+import type { OutageKind } from '../../../model/world/records/cluster.ts';
 import type { CoverageGapKind } from '../../scenario/results.ts';
 
 /** The messages that are published to one exchange with one routing key. */
@@ -45,7 +46,19 @@ export interface CoverageGap {
   readonly sentence: string;
 }
 
+/** What a fault did to one node or workload. */
+export interface FaultEffect {
+  readonly subject: string;
+  readonly how: OutageKind | 'isolated' | 'crashed';
+  readonly fromUs: number;
+  /** Null if it lasts to the end of the run. */
+  readonly untilUs: number | null;
+  /** After a power failure: the consumed queues that were still unavailable when the node started again. */
+  readonly unavailableQueues?: readonly string[];
+}
+
 export interface SetupCoverage {
+  readonly faultEffects: readonly FaultEffect[];
   /** Empty, too, if the steps do not show which nodes they hit. */
   readonly sparedNodes: readonly string[];
   readonly gaps: readonly CoverageGap[];

@@ -14,3 +14,4 @@ export {
   restartInTurn,
 } from './faults.ts';
 export { computeSettledUs, Stage, type TimedFault } from './stage.ts';
+export { deletePodsInTurn, powerOffWorker, restartByRollout } from './pod-faults.ts';

@@ -14,17 +14,39 @@ function at(afterUs: number, row: FaultStep['row']): FaultStep {
   return { afterUs, row };
 }
 
+export function restartByRollout(statefulSet: string, lastsUs: number): Fault {
+  return planned(
+    ['all pods are restarted one after the other', 'the StatefulSet gets a rolling restart'],
+    20,
+    lastsUs,
+    [at(0, { kubectl: `rollout restart statefulset/${statefulSet}` })],
+  );
+}
+
+export function deletePodsInTurn(pods: readonly string[], apartUs: number): Fault {
+  const steps = pods.map((pod, nth) => at(nth * apartUs, { kubectl: `delete pod ${pod}` }));
+  const words = 'the pods are deleted in turn';
+  return planned([words, words], 20, pods.length * apartUs, steps);
+}
+
+export function powerOffWorker(machine: string, forUs: number): Fault {
+  return sudden(
+    appendDuration(
+      [`${machine} loses its power and is back after`, `worker node ${machine} loses power for`],
+      forUs,
+    ),
+    6,
+    forUs,
+    [at(0, { power_off: machine }), at(forUs, { start: machine })],
+  );
+}
+
 /** `pods` are the names of the pods at the start. */
 export function listPodFaults({ name, machines }: StatefulSet, pods: readonly string[]): readonly Fault[] {
   const all = machines.map((machine) => machine.name);
   const zones = [...new Set(machines.map(({ zone }) => zone))];
   return [
-    planned(
-      ['all pods are restarted one after the other', 'the StatefulSet gets a rolling restart'],
-      20,
-      300 * SECOND_US,
-      [at(0, { kubectl: `rollout restart statefulset/${name}` })],
-    ),
+    restartByRollout(name, 300 * SECOND_US),
     ...pods.map((pod) => ({
       ...planned([`${pod} is deleted`, `pod ${pod} is deleted`], 15, 60 * SECOND_US, [
         at(0, { kubectl: `delete pod ${pod}` }),
@@ -36,15 +58,7 @@ export function listPodFaults({ name, machines }: StatefulSet, pods: readonly st
         at(0, { kubectl: `drain ${machine}` }),
         at(REBOOT_US, { kubectl: `uncordon ${machine}` }),
       ]),
-      sudden(
-        appendDuration(
-          [`${machine} loses its power and is back after`, `worker node ${machine} loses power for`],
-          REBOOT_US,
-        ),
-        6,
-        REBOOT_US,
-        [at(0, { power_off: machine }), at(REBOOT_US, { start: machine })],
-      ),
+      powerOffWorker(machine, REBOOT_US),
       sudden(
         [`${machine} is replaced by a new machine`, `worker node ${machine} is replaced`],
         5,

@@ -182,5 +182,5 @@ const impactMetrics = [
 ] as const satisfies readonly MessageMetric[];
 
 export function listSurvivalFailures({ survival }: SeedSet): readonly Failure[] {
-  return (survival?.listFailures() ?? []).map(({ run: _run, ...failure }) => failure);
+  return (survival?.listFailures() ?? []).map(({ run: _run, sentence: _sentence, ...failure }) => failure);
 }

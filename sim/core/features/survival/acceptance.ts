@@ -1,5 +1,6 @@
 /** The `Accept` line of a file, with what `survives` and the flows add to it. */
 import {
+  chooseLimit,
   type ExpectChange,
   formatAcceptingLine,
   formatExpectEntry,
@@ -7,13 +8,14 @@ import {
 } from '../../analysis/expectations/accepting-line.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { mergeScorecards } from '../../analysis/scorecard/scorecard-table.ts';
-import type { Scorecard } from '../../analysis/scorecard/scorecard.ts';
-import { formatSeconds } from '../../analysis/words/phrases.ts';
+import { type Scorecard, scorecardColumns } from '../../analysis/scorecard/scorecard.ts';
+import { formatSeconds, list } from '../../analysis/words/phrases.ts';
 import type { FieldTable, Scenario } from '../../scenario/model.ts';
+import { addedFaultKinds } from '../../scenario/results.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { listForbiddenGaps, writeAllowances } from './coverage.ts';
 import { DECLARED_CONSUMERS_MAX, declareFlows } from './declare-flows.ts';
-import { type SurvivalCheck, writeFaultLimits } from './survival-check.ts';
+import type { SurvivalCheck } from './survival-check.ts';
 
 /** What the cases of one file have shown. One `expect` serves all cells of its matrix. */
 export interface FileEvidence {
@@ -37,10 +39,79 @@ export function formatAcceptance(
     ['receives_only', declared],
   ];
   return formatAcceptingLine(scenario, strictRuns, {
-    changes: limits === undefined ? [] : [['under_faults', limits]],
+    changes: [...writeHazardNames(scenario, checks), ...limits],
     allowances: writeAllowances(checks.flatMap(({ coverage }) => listForbiddenGaps(coverage))),
     flows: declared === null ? [] : ofFlows,
   });
+}
+
+function listFailures(checks: readonly SurvivalCheck[]) {
+  return checks
+    .flatMap(({ cells }) => cells)
+    .flatMap(({ added, failures }) => failures.map((failure) => ({ ...failure, added })));
+}
+
+function writeHazardNames({ expect }: Scenario, checks: readonly SurvivalCheck[]): readonly ExpectChange[] {
+  const names = listFailures(checks).flatMap(({ hazards }) => hazards);
+  return names.length === 0
+    ? []
+    : [['accept', [...new Set([...(expect?.survival?.accepted ?? []), ...names])]]];
+}
+
+/**
+ * The `under_faults` for the failures that no name accepts. Each kind of fault gets its own limits, so that the others
+ * stay strict. Null if no limit would do.
+ */
+function writeFaultLimits(checks: readonly SurvivalCheck[]): readonly ExpectChange[] | null {
+  const failures = listFailures(checks).filter(({ hazards }) => hazards.length === 0);
+  if (checks.some(({ cells }) => cells.length === 0) || failures.some(({ column }) => column === null))
+    return null;
+  const outcomes = checks.flatMap(({ cells }) => cells).map(({ outcome }) => outcome);
+  const written = toMap(checks[0]?.plan.scenario.expect!.strictness!.written['under_faults']);
+  const changes = addedFaultKinds.flatMap((kind) => {
+    const own = failures.filter(({ added }) => added.kind === kind);
+    if (own.length === 0) return [];
+    const scorecards = outcomes
+      .filter((each) => each.kind === kind)
+      .flatMap(({ scorecard }) => scorecard ?? []);
+    const limits = scorecardColumns
+      .filter((column) => own.some((each) => each.column === column))
+      .map((column) => [column, chooseLimit(column, scorecards)]);
+    const waitsForWorker = own.some(({ added, lacksFailover }) => added.pods && lacksFailover);
+    return [
+      [
+        kind,
+        { ...toMap(written[kind]), ...Object.fromEntries(limits), ...(waitsForWorker && { outage: 'any' }) },
+      ] as const,
+    ];
+  });
+  return changes.length === 0 ? [] : [['under_faults', { ...written, ...Object.fromEntries(changes) }]];
+}
+
+const ENDINGS: Readonly<Record<Scorecard['ends'][number], string>> = {
+  cluster_down: 'a cluster that stays down',
+  queue_down: 'a queue that stays down',
+  partitioned: 'a cluster that stays partitioned',
+  node_down: 'a node that stays down',
+};
+
+/** The grave damage that the limits of the line would allow, whatever its cause. Null if there is none. */
+export function warnOfAcceptance({ strictRuns, checks }: Omit<FileEvidence, 'flows'>): string | null {
+  const allowed = [
+    ...strictRuns.flatMap(({ failedColumns, scorecard }) =>
+      failedColumns.map((column) => ({ column, scorecard })),
+    ),
+    ...listFailures(checks).filter(({ hazards }) => hazards.length === 0),
+  ];
+  const damage = new Set([
+    ...(['lost', 'dropped', 'stuck'] as const)
+      .filter((grave) => allowed.some(({ column, scorecard }) => column === grave && scorecard[grave] > 0))
+      .map((column) => `${column} messages`),
+    ...allowed
+      .flatMap(({ column, scorecard }) => (column === 'ends' ? scorecard.ends.slice(0, 1) : []))
+      .map((ending) => ENDINGS[ending]),
+  ]);
+  return damage.size === 0 ? null : `With this line, the check passes despite ${list([...damage])}.`;
 }
 
 /** A matrix may vary the routes, so that no declaration would fit all of its cells. */

@@ -1,4 +1,7 @@
 /** The cells of the grid: the faults that `survives` adds, each with the node that it hits. */
+import { SECOND_US } from '../../../model/time.ts';
+import { placeFirstPods } from '../../../model/world/kubernetes/scheduler.ts';
+import { formatPodName, type StatefulSet } from '../../../model/world/kubernetes/stateful-set.ts';
 import { listClusters } from '../../scenario/clusters.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type AddedFaultKind, addedFaultKinds } from '../../scenario/results.ts';
@@ -6,13 +9,17 @@ import { isSubscriber } from '../../scenario/workload-roles.ts';
 import {
   computeDetectionUs,
   consumersCrash,
+  deletePodsInTurn,
   type Fault,
   freezeNode,
   isolateNode,
   killNode,
   powerOffNode,
+  powerOffWorker,
+  restartByRollout,
   restartInTurn,
 } from '../find/index.ts';
+import type { RequiredEffect } from './fault-proof.ts';
 import { listFinalNodes } from './setup-steps.ts';
 
 export interface GridPlace {
@@ -25,6 +32,9 @@ export interface AddedFault extends GridPlace {
   readonly fault: Fault;
   /** The nodes of the cluster that it hits. */
   readonly clusterSize: number;
+  readonly requiredEffects: readonly RequiredEffect[];
+  /** For the power failure of a worker node: the pods on it. */
+  readonly pods?: readonly string[];
 }
 
 /** The value of `run --fault`: `kill:mq1`, `rolling_restart`. */
@@ -40,23 +50,106 @@ export function listAddedFaults(scenario: Scenario): readonly AddedFault[] {
     return [members, ...running.flatMap(({ name, clustered }) => (clustered ? [] : [[name]]))];
   });
   const ofNodes = clusters.flatMap((members) =>
-    members.flatMap((node): readonly AddedFault[] => {
-      const place = { node, clusterSize: members.length };
-      const isolation = { ...place, kind: 'isolate', fault: isolateNode(node, members, forUs) } as const;
-      return [
-        { ...place, kind: 'kill', fault: killNode(node, forUs) },
-        { ...place, kind: 'power_off', fault: powerOffNode(node, forUs) },
-        { ...place, kind: 'freeze', fault: freezeNode(node, forUs) },
-        ...(members.length > 1 ? [isolation] : []),
-      ];
-    }),
+    members.flatMap((node) => listNodeFaults(node, members, forUs).map((each) => fitToPod(each, scenario))),
   );
   const whole = { node: null, clusterSize: Math.max(...clusters.map(({ length }) => length)) };
   const consumers = scenario.workloads.filter(isSubscriber);
-  const crash = { ...whole, kind: 'consumer_crash', fault: consumersCrash(consumers) } as const;
+  const crash: AddedFault = {
+    ...whole,
+    kind: 'consumer_crash',
+    fault: consumersCrash(consumers),
+    requiredEffects: [{ subjects: consumers.map(({ name }) => name), how: 'crashed', forUs: 0 }],
+  };
+  const restart: AddedFault = {
+    ...whole,
+    kind: 'rolling_restart',
+    fault: restartAll(clusters.flat(), scenario),
+    requiredEffects: clusters.flat().map((node) => ({ subjects: [node], how: 'stopped', forUs: 0 })),
+  };
   return [
     ...ofNodes.toSorted((a, b) => addedFaultKinds.indexOf(a.kind) - addedFaultKinds.indexOf(b.kind)),
-    { ...whole, kind: 'rolling_restart', fault: restartInTurn(clusters.flat()) },
+    restart,
     ...(consumers.length > 0 ? [crash] : []),
   ];
+}
+
+function listNodeFaults(node: string, members: readonly string[], forUs: number): readonly AddedFault[] {
+  const create = (kind: AddedFaultKind, how: RequiredEffect['how'], fault: Fault): AddedFault => ({
+    kind,
+    node,
+    clusterSize: members.length,
+    fault,
+    requiredEffects: [{ subjects: [node], how, forUs }],
+  });
+  return [
+    create('kill', 'killed', killNode(node, forUs)),
+    create('power_off', 'powered_off', powerOffNode(node, forUs)),
+    create('freeze', 'frozen', freezeNode(node, forUs)),
+    ...(members.length > 1 ? [create('isolate', 'isolated', isolateNode(node, members, forUs))] : []),
+  ];
+}
+
+function listPods(set: StatefulSet): readonly string[] {
+  return Array.from({ length: set.replicas }, (_, ordinal) => formatPodName(set, ordinal));
+}
+
+/** The kubelet restarts a container that dies or fails its liveness probe. Only a dead worker node keeps a pod away. */
+function fitToPod(added: AddedFault, { statefulSet: set }: Scenario): AddedFault {
+  const { kind, node, fault } = added;
+  if (set === undefined || !listPods(set).includes(node!)) return added;
+  const ofAnyLength = {
+    ...added,
+    requiredEffects: added.requiredEffects.map((each) => ({ ...each, forUs: 0 })),
+  };
+  if (kind === 'freeze' && set.template.livenessProbe !== null) return ofAnyLength;
+  if (kind === 'kill')
+    return {
+      ...ofAnyLength,
+      fault: { ...fault, words: `the container of ${node} is killed`, steps: fault.steps.slice(0, 1) },
+    };
+  if (kind !== 'power_off') return added;
+  const [pods, workers] = [listPods(set), placeFirstPods(set)];
+  const worker = workers[pods.indexOf(node!)]!;
+  return {
+    ...added,
+    fault: powerOffWorker(worker.name, fault.lastsUs),
+    pods: pods.filter((_, ordinal) => workers[ordinal] === worker),
+  };
+}
+
+/** Pods restart with their hooks and probes. The nodes of other clusters follow them. */
+function restartAll(nodes: readonly string[], { statefulSet: set }: Scenario): Fault {
+  if (set === undefined) return restartInTurn(nodes);
+  const pods = listPods(set);
+  const podUs = estimatePodRestartUs(set);
+  const rollout =
+    set.updateStrategy.type === 'OnDelete'
+      ? deletePodsInTurn(pods.toReversed(), podUs)
+      : restartByRollout(set.name, pods.length * podUs);
+  const others = nodes.filter((node) => !pods.includes(node));
+  if (others.length === 0) return rollout;
+  const { steps, lastsUs, words } = restartInTurn(others);
+  return {
+    ...rollout,
+    words: `${rollout.words}, and then ${words}`,
+    steps: [
+      ...rollout.steps,
+      ...steps.map(({ afterUs, row }) => ({ afterUs: rollout.lastsUs + afterUs, row })),
+    ],
+    lastsUs: rollout.lastsUs + lastsUs,
+  };
+}
+
+/** Enough for the usual hooks, a shutdown and a boot. */
+const POD_RESTART_SECONDS = 30;
+
+/** Traffic has to last until the last pod has restarted. */
+function estimatePodRestartUs({ template, minReadySeconds }: StatefulSet): number {
+  const probeSeconds = [template.startupProbe, template.readinessProbe]
+    .filter((probe) => probe !== null)
+    .reduce(
+      (sum, probe) => sum + probe.initialDelaySeconds + probe.periodSeconds * probe.successThreshold,
+      0,
+    );
+  return (POD_RESTART_SECONDS + template.initSeconds + probeSeconds + minReadySeconds) * SECOND_US;
 }

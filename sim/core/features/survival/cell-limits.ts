@@ -45,7 +45,7 @@ export function findCellLimit(scenario: Scenario, kind: AddedFaultKind, column: 
   const downtime = computeDetectionUs(scenario) / SECOND_US;
   const { limit } = written;
   const isSettled =
-    [limits.kill, limits.all].some(({ openColumns }) => openColumns?.includes(column)) ||
+    isOutageOpen(scenario, kind) ||
     limits.kill.scorecard?.some((each) => each.column === column) === true ||
     (limit !== null &&
       'bounds' in limit &&
@@ -56,6 +56,18 @@ export function findCellLimit(scenario: Scenario, kind: AddedFaultKind, column: 
     isInherited: false,
     demandsFailover: true,
   };
+}
+
+export function isOutageOpen({ expect }: Scenario, kind: AddedFaultKind): boolean {
+  const { limits } = expect!.survival!;
+  return [limits[kind], limits.all].some(({ openColumns }) => openColumns?.includes('outage'));
+}
+
+/** False for what every failover costs, and for what the file expects of its traffic without any added fault. */
+export function isDamage(scenario: Scenario, kind: AddedFaultKind, column: ScorecardColumn): boolean {
+  if (ONLY_SHOWN.includes(column)) return false;
+  const isRoutine = column !== 'stuck' && GROWS_WITH_TRAFFIC.includes(column);
+  return !(isRoutine && findWrittenLimit(scenario, kind, column).isInherited);
 }
 
 /** The most specific limit that the file has; 0 or `healthy` if it has none. */

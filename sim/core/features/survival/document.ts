@@ -2,8 +2,8 @@
 import { formatScorecardCell, hasImpact, mergeScorecards } from '../../analysis/scorecard/scorecard-table.ts';
 import { formatColumn } from '../../analysis/scorecard/scorecard-words.ts';
 import { impactOrder } from '../../analysis/scorecard/impact-order.ts';
-import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import { type Blocks, column, table, tint } from '../../document/blocks.ts';
+import type { Scorecard, ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
+import { type Blocks, column, paragraph, table, tint } from '../../document/blocks.ts';
 import type { Inline } from '../../document/document.ts';
 import { type AddedFaultKind, addedFaultKinds } from '../../scenario/results.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
@@ -41,7 +41,7 @@ export function describeGrid(cells: readonly CellOutcome[]): Blocks {
     });
     return [[addedFaultNames[kind], ...marks, ...worst]];
   });
-  return table(
+  const grid = table(
     [
       column('text', 'Fault'),
       ...nodes.map((node) => column('text', node ?? 'all')),
@@ -49,14 +49,36 @@ export function describeGrid(cells: readonly CellOutcome[]): Blocks {
     ],
     rows,
   );
+  return [grid, listLegend(cells).map((text) => paragraph([tint('muted', text)]))];
 }
 
-function markCell({ verdict, scorecard, failedColumns }: CellOutcome): Inline {
-  if (verdict === 'passed') return [tint('good', '✓')];
-  if (verdict === 'unknown') return [tint('unsure', '?')];
-  const [worst] = failedColumns.toSorted((a, b) => impactOrder.indexOf(a) - impactOrder.indexOf(b));
-  if (worst === undefined || scorecard === null) return [tint('bad', '✗')];
-  const text =
-    worst === 'ends' ? formatScorecardCell([scorecard], worst).text : formatColumn([scorecard], worst);
-  return [tint('bad', `✗ ${text}`)];
+function listLegend(cells: readonly CellOutcome[]): readonly string[] {
+  const reasons = cells
+    .filter(({ state }) => state === 'accepted')
+    .flatMap(({ acceptedHazards: names }): readonly string[] =>
+      names.length > 0 ? names : ['within the limits of "expect"'],
+    );
+  return [
+    reasons.length > 0 && `~ accepted: ${[...new Set(reasons)].join(', ')}`,
+    cells.some(showsShare) && '(n/m): failed with n of m seeds',
+  ].filter((text) => text !== false);
+}
+
+function showsShare({ state, seeds }: CellOutcome): boolean {
+  return state === 'failed' && seeds.tried > 1;
+}
+
+function markCell(cell: CellOutcome): Inline {
+  const { state, seeds, scorecard } = cell;
+  if (state === 'passed') return [tint('good', '✓')];
+  if (state === 'not_applied') return [tint('unsure', '? not applied')];
+  if (state === 'accepted') return [tint('unsure', appendWorst('~', scorecard, cell.acceptedColumns))];
+  const share = showsShare(cell) ? ` (${seeds.failed}/${seeds.tried})` : '';
+  return [tint('bad', appendWorst('✗', scorecard, cell.failedColumns) + share)];
+}
+
+function appendWorst(mark: string, scorecard: Scorecard | null, columns: readonly ScorecardColumn[]): string {
+  const worst = impactOrder.find((each) => columns.includes(each));
+  if (worst === undefined || scorecard === null) return mark;
+  return `${mark} ${worst === 'ends' ? formatScorecardCell([scorecard], worst).text : formatColumn([scorecard], worst)}`;
 }

@@ -1,75 +1,82 @@
 /** The runs of one added fault, over all seeds. */
-import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
-import type { ProofGap } from '../../analysis/result/proof.ts';
-import type { Failure, RunResult, Verdict } from '../../analysis/result/result.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
 import { mergeScorecards } from '../../analysis/scorecard/scorecard-table.ts';
 import type { Scorecard, ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import type { UnavoidableHazardName } from '../../scenario/results.ts';
 import type { AddedFault, GridPlace } from './added-faults.ts';
+import { type CellState, cellStates } from './cell-state.ts';
+import type { CellFailure, JudgedCellRun } from './judge-cell.ts';
 
 /** A cell as the grid shows it. */
 export interface CellOutcome extends GridPlace {
-  /** `unknown`: nothing failed, but a run hit a limit, proved nothing or could not be made. */
-  readonly verdict: Verdict;
+  /** The worst of all seeds. */
+  readonly state: CellState;
   /** The worst of all seeds; null if no run ended. `parked` leaves out poison messages and probes. */
   readonly scorecard: Scorecard | null;
   readonly failedColumns: readonly ScorecardColumn[];
-}
-
-export interface CellFailure extends Omit<Failure, 'line'> {
-  /** Null if the run hit a limit or proved nothing, or the fault did not happen. */
-  readonly column: ScorecardColumn | null;
-  readonly seed: number;
+  readonly acceptedColumns: readonly ScorecardColumn[];
+  readonly acceptedHazards: readonly UnavoidableHazardName[];
+  /** With the repeats of a failed cell. */
+  readonly seeds: { readonly failed: number; readonly tried: number };
 }
 
 export class GridCell {
-  readonly counts: Record<Verdict, number> = { passed: 0, failed: 0, unknown: 0 };
+  readonly counts: Record<CellState, number> = { failed: 0, not_applied: 0, accepted: 0, passed: 0 };
+  /** The states of the further seeds of a failed cell. They decide nothing. */
+  readonly repeats: CellState[] = [];
   /** The first failure of each expectation, in each seed that has one. */
   readonly failures: CellFailure[] = [];
   /** The longest wait of each workload for a confirm or a delivery, in seconds. */
   readonly waits = new Map<string, number>();
   /** The queues for which the broker nacked a message. */
   readonly nackingQueues = new Set<string>();
+  /** The worst of all seeds, without the messages that an accepted hazard strands in some of them. */
+  comparableScorecard: Scorecard | null = null;
   firstFailure: Pick<RunResult, 'seed' | 'trace_hash'> | null = null;
   private scorecard: Scorecard | null = null;
+  private readonly acceptedColumns = new Set<ScorecardColumn>();
+  private readonly acceptedHazards = new Set<UnavoidableHazardName>();
 
   constructor(
     readonly added: AddedFault,
     readonly scenario: Scenario,
-    private readonly parkedProbes: number,
   ) {}
 
   get outcome(): CellOutcome {
-    const { counts, scorecard, added } = this;
-    const withoutFailure = counts.unknown > 0 || scorecard === null ? 'unknown' : 'passed';
-    const verdict = counts.failed > 0 ? 'failed' : withoutFailure;
-    const failedColumns = [...new Set(this.failures.flatMap(({ column }) => column ?? []))];
-    return { kind: added.kind, node: added.node, verdict, scorecard, failedColumns };
+    const { counts, repeats, added } = this;
+    return {
+      kind: added.kind,
+      node: added.node,
+      state: cellStates.find((state) => counts[state] > 0) ?? 'not_applied',
+      scorecard: this.scorecard,
+      failedColumns: [...new Set(this.failures.flatMap(({ column }) => column ?? []))],
+      acceptedColumns: [...this.acceptedColumns],
+      acceptedHazards: [...this.acceptedHazards],
+      seeds: {
+        failed: counts.failed + repeats.filter((state) => state === 'failed').length,
+        tried:
+          counts.failed +
+          counts.accepted +
+          counts.passed +
+          repeats.filter((state) => state !== 'not_applied').length,
+      },
+    };
   }
 
-  /** Returns the failures of the run. With `gaps`, it cannot pass. */
-  add({ result, judgement }: ScenarioRun, gaps: readonly ProofGap[]): readonly CellFailure[] {
-    const { seed, work } = result;
-    const gap = result.verdict === 'passed' ? gaps[0] : undefined;
-    const verdict = gap === undefined ? result.verdict : 'unknown';
-    const scorecard = { ...result.scorecard, parked: Math.max(0, work.parked_healthy - this.parkedProbes) };
+  add(result: RunResult, { state, scorecard, failures, waived, acceptedColumns }: JudgedCellRun): void {
+    this.counts[state] += 1;
+    this.failures.push(...failures);
+    if (failures.length > 0) this.firstFailure ??= { seed: result.seed, trace_hash: result.trace_hash };
+    for (const column of acceptedColumns) this.acceptedColumns.add(column);
+    for (const name of waived.flatMap(({ hazards }) => hazards)) this.acceptedHazards.add(name);
+    const isWaived = (column: ScorecardColumn): boolean => waived.some((each) => each.column === column);
+    const comparable = isWaived('stuck') ? { ...scorecard, stuck: 0 } : scorecard;
     this.scorecard = mergeScorecards([this.scorecard ?? scorecard, scorecard]);
-    this.counts[verdict] += 1;
-    if (verdict !== 'passed') this.firstFailure ??= { seed, trace_hash: result.trace_hash };
-    this.addWaits(result);
+    this.comparableScorecard = mergeScorecards([this.comparableScorecard ?? comparable, comparable]);
+    if (!isWaived('not_recovered')) this.addWaits(result);
     for (const [queue, { nacked = 0 }] of Object.entries(result.by_queue))
       if (nacked > 0) this.nackingQueues.add(queue);
-    const failures: CellFailure[] = result.failures
-      .filter(({ limit }) => verdict !== 'unknown' || limit !== undefined)
-      .map((failure) => {
-        const check = judgement.checked.find(({ expected }) => expected === failure.expected);
-        return { ...failure, seed, ...this.explain(check, result, scorecard) };
-      });
-    if (gap !== undefined)
-      failures.push({ expected: 'traffic', observed: 'none', cause: gap.sentence, seed, column: null });
-    this.failures.push(...failures);
-    return failures;
   }
 
   private addWaits({ by_workload: byWorkload }: RunResult): void {
@@ -78,20 +85,5 @@ export class GridCell {
         byWorkload[name] ?? {};
       this.waits.set(name, Math.max(this.waits.get(name) ?? 0, confirm, delivery));
     }
-  }
-
-  private explain(
-    check: CheckedExpectation | undefined,
-    { answer, work }: RunResult,
-    { parked }: Scorecard,
-  ): Pick<CellFailure, 'column'> & Partial<CellFailure> {
-    if (check === undefined) return { column: null };
-    const column = check.column ?? 'parked';
-    const cause = answer.columns?.find((each) => each.column === column)?.cause?.text ?? check.cause;
-    const ofParked = check.column === undefined && {
-      expected: 'no more parked messages than the file allows',
-      observed: Math.min(parked, work.parked_healthy),
-    };
-    return { column, ...(cause !== undefined && { cause }), ...ofParked };
   }
 }

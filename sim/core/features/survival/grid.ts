@@ -35,13 +35,13 @@ export class SurvivalGrid {
   /** What the grid does not test. */
   readonly caveats: readonly string[];
   readonly probes: DeadLetterProbes;
+  readonly faultAtUs: number;
   private readonly stage: Stage;
   private readonly hangAtUs: number;
-  private readonly faultAtUs: number;
   private readonly writtenMessages: number;
 
   /** The scenario must expect `survives`. Throws ScenarioError, as `stageFault` does, if it cannot be changed so. */
-  constructor(private readonly scenario: Scenario) {
+  constructor(readonly scenario: Scenario) {
     const { scenario: whole, omittedLines } = removeFaults(scenario);
     const groups = groupQueues(whole);
     const setup = groups?.scenario ?? whole;

@@ -1,6 +1,8 @@
 /** What other features may import: the check of `survives`, and the coverage of any check. */
-export { formatAcceptance, suggestChecks } from './acceptance.ts';
+export { formatAcceptance, suggestChecks, warnOfAcceptance } from './acceptance.ts';
 export { formatFaultId, listAddedFaults } from './added-faults.ts';
+export { type CellState, cellStates, cellVerdicts, formatSurvived } from './cell-state.ts';
+export { rankFailure } from './failures.ts';
 export {
   assessCoverage,
   type CheckCoverage,
@@ -11,6 +13,6 @@ export {
 export { addedFaultNames, describeGrid } from './document.ts';
 export type { GridCell } from './grid-cell.ts';
 export { SurvivalGrid } from './grid.ts';
-export { runGrids } from './run-grids.ts';
+export { repeatFailedCells, runGrids } from './run-grids.ts';
 export { listSafeguards, type Safeguard, safeguardEffects } from './safeguards.ts';
 export { SurvivalCheck } from './survival-check.ts';

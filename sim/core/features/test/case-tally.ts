@@ -54,9 +54,12 @@ import {
   formatAcceptance,
   formatFaultId,
   type GridCell,
+  rankFailure,
+  repeatFailedCells,
   suggestChecks,
   SurvivalCheck,
   toSetupEvidence,
+  warnOfAcceptance,
 } from '../survival/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { measureLatencies, reportCoverage, reportSurvival } from './survival-report.ts';
@@ -162,7 +165,7 @@ export class CaseTally {
   add({ seed, varied, cell }: TestJob, outcome: JobEnd): void {
     this.added += 1;
     const where = cell === undefined ? (varied ?? seed) : { seed, fault: formatFaultId(cell.added) };
-    if (cell !== undefined && outcome.kind !== 'ended') cell.counts.unknown += 1;
+    if (cell !== undefined && outcome.kind !== 'ended') cell.counts.not_applied += 1;
     switch (outcome.kind) {
       case 'ended':
         this.elapsedMs += outcome.elapsedMs ?? 0;
@@ -216,16 +219,41 @@ export class CaseTally {
   }
 
   private judgeSurvival(check: SurvivalCheck): SurvivalReport {
-    for (const { run, ...failure } of check.listFailures()) {
-      const { expected, cause } = failure;
-      this.fail(failure, [], run, `${expected} ${cause}`);
+    const { shown } = check;
+    if (shown !== null && shown.rank < this.rankWrittenFailure()) {
+      this.failed = { run: shown.run, scenario: shown.cell.scenario };
+      // The notes of a cell are about steps and clients that the file does not have.
+      this.summary = { ...summariseRun(shown.run), remarks: [], fault: formatFaultId(shown.cell.added) };
+    }
+    for (const { run, sentence, ...failure } of check.listFailures(this.summary?.answer?.why)) {
+      const { line } = failure;
+      const column = this.getPlaces().findColumn(line, []);
+      if (sentence === undefined) this.fail(failure, [], run);
+      else this.find('expectation', { line, column, message: sentence.replace(/\.$/, '') }, run);
     }
     this.worsen(check.verdict);
-    if (check.shown !== null && this.summary === null) {
-      this.keepFirstFailure(check.shown.run, check.shown.cell.scenario);
-      // The notes of a cell are about steps and clients that the file does not have.
-      this.summary = { ...summariseRun(check.shown.run), remarks: [] };
-    }
+    return this.reportGrid(check);
+  }
+
+  /** On the scale of the cells. The simpler run wins a tie. */
+  private rankWrittenFailure(): number {
+    // A cell that proved nothing has no damage to explain.
+    if (this.failed === null) return rankFailure({ column: null, hazards: [] });
+    const columns = this.failed.run.judgement.checked.flatMap(({ held, column }) =>
+      held ? [] : (column ?? []),
+    );
+    return Math.min(...[null, ...columns].map((column) => rankFailure({ column, hazards: [] })));
+  }
+
+  /** Returns the report with the share of seeds in which each failed cell fails. */
+  *addRepeats(report: CaseReport): Rounds<CaseReport> {
+    const { survival } = this;
+    if (survival === null || report.survival === undefined) return report;
+    yield* repeatFailedCells([survival], (_, { seed, fault }, file) => this.replay(seed, file, fault));
+    return { ...report, survival: this.reportGrid(survival) };
+  }
+
+  private reportGrid(check: SurvivalCheck): SurvivalReport {
     return reportSurvival(check, this.latencies, (seed, fault) => this.replay(seed, undefined, fault));
   }
 
@@ -238,9 +266,15 @@ export class CaseTally {
   /** The line is in the summary too, where released reports have it. */
   addAcceptingLine({ accept: _earlier, ...report }: CaseReport): CaseReport {
     const accept = this.formatAcceptingLine();
-    const { accept: _inSummary, ...summary } = report.story ?? ({} as RunSummary);
+    const { accept: _inSummary, accept_warning: _warning, ...summary } = report.story ?? ({} as RunSummary);
     const line = accept === null ? {} : { accept };
-    return { ...report, story: report.story && { ...summary, ...line }, ...line };
+    const warning = accept === null ? null : warnOfAcceptance(this.ofFile);
+    const withLine = report.story && {
+      ...summary,
+      ...line,
+      ...(warning !== null && { accept_warning: warning }),
+    };
+    return { ...report, story: withLine, ...line };
   }
 
   /** Returns the answer for the summary with a remedy that `seek` has found; null if the case has no summary. */
@@ -388,7 +422,7 @@ export class CaseTally {
     ];
   }
 
-  private fail(failure: Failure, path: Path, run: FindingRun, key = failure.expected): void {
+  private fail(failure: Failure, path: Path, run: FindingRun): void {
     const { line, expected, observed, limit, cause } = failure;
     const saw = observed === null ? 'nothing' : String(observed);
     const message =
@@ -396,7 +430,7 @@ export class CaseTally {
         ? `${expected}, observed ${saw}${cause === undefined ? '' : `. ${cause.replace(/\.$/, '')}`}`
         : `expected that ${expected}, but the limit was ${saw}`;
     const column = this.getPlaces().findColumn(line, path);
-    this.find('expectation', { line, column, message }, run, key);
+    this.find('expectation', { line, column, message }, run, expected);
   }
 
   /** Adds a finding. `key` is the same in all seeds that show this finding, even if they observed different values. */

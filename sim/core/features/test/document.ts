@@ -153,13 +153,16 @@ function nameCase(file: string, report: CaseReport): string {
 function describeFailure(file: string, report: CaseReport, bugNotice: string): Blocks {
   const { findings, story: summary, status } = report;
   const own = findings.filter(({ kind }) => kind !== 'moved');
-  const problems = own.slice(0, FINDINGS_MAX).map((finding): Problem => {
+  const problems = own.slice(0, FINDINGS_MAX).map((finding, nth): Problem => {
     const message = toExcerpt(formatFinding(finding, report), 2 * SENTENCE_CHARACTERS_MAX);
-    return { ...finding, kind: 'invalid', file, message };
+    // The problems of a grid share one line, which is quoted below the last of them.
+    const isQuotedLater = report.survival !== undefined && own[nth + 1]?.line === finding.line;
+    return { ...finding, kind: 'invalid', file, message, ...(isQuotedLater && { excerpt: '' }) };
   });
   const label = tint(chooseCaseTone(report), ` ${nameFailure(report).toUpperCase()} `);
+  const cell = summary?.fault === undefined ? '' : `, worst with the fault ${summary.fault}`;
   return section(
-    { title: [label, ` ${nameCase(file, report)}`] },
+    { title: [label, ` ${nameCase(file, report)}${cell}`] },
     describeAssumed(report),
     summary && describeRunSummary(summary),
     group(describeSurvival(report)),
@@ -174,7 +177,7 @@ function describeFailure(file: string, report: CaseReport, bugNotice: string): B
 }
 
 export function describeAcceptance({ story: summary, accept = summary?.accept }: CaseReport): Blocks {
-  return accept !== undefined && command('Accept', accept);
+  return accept !== undefined && [command('Accept', accept), field('Warning', summary?.accept_warning ?? '')];
 }
 
 function listReplays(report: CaseReport): readonly string[] {
@@ -229,9 +232,12 @@ function stressFirstSentence(advice: string): Inline {
   return first === undefined ? advice : [strong(first), advice.slice(first.length)];
 }
 
-function nameFailure({ status, findings }: CaseReport): string {
+function nameFailure({ status, findings, runs, survival }: CaseReport): string {
   if (status === 'failed' && findings.every(({ kind }) => kind === 'moved')) return 'baseline';
-  if (status === 'unknown') return 'limit reached';
+  if (status === 'unknown')
+    return survival && runs.every(({ verdict }) => verdict === 'passed')
+      ? 'survival unknown'
+      : 'limit reached';
   return status === 'defect' ? 'internal error' : 'failed';
 }
 

@@ -159,6 +159,10 @@ const runSummary = z.strictObject({
   ),
   /** For a strict check: the `expect` line with which all runs of the file would pass. Absent if there is none. */
   accept: z.string().optional(),
+  /** The grave damage that this line would allow. Absent if there is none. */
+  accept_warning: z.string().optional(),
+  /** The fault of `survives` that the run had, as for `--fault`. Absent for the scenario as it is written. */
+  fault: z.string().optional(),
 });
 
 /** One scenario (a cell of a matrix is one) with all its seeds. */

@@ -28,6 +28,8 @@ export interface TestOptions {
   } | null;
   /** False skips the search for fixes. */
   readonly remedies?: boolean;
+  /** False skips the further seeds for the failed cells of `survives`. */
+  readonly repeats?: boolean;
   /**
    * Called once with the verdicts: before the search for fixes, which adds to the same reports, or when the tests are
    * cancelled. The cases that have not ended are then skipped.
@@ -66,6 +68,7 @@ async function* testRounds(
   const run = { files: tests.files, durations: tests.durations, brokenRuns: session.brokenRuns };
   try {
     yield* runCases(tests, options, session);
+    if (options.repeats !== false) yield* tests.repeatFailedCells();
   } catch (error) {
     if (session.signal.aborted) {
       tests.close();
@@ -171,6 +174,14 @@ class TestSession {
       const nth = file.cases.findIndex((report) => tally?.matchesCase(report) === true);
       const report = file.cases[nth];
       if (report?.accept !== undefined) file.cases[nth] = tally!.addAcceptingLine(report);
+    }
+  }
+
+  *repeatFailedCells(): Rounds<void> {
+    for (const { file, tally } of this.units) {
+      const nth = file.cases.findIndex((report) => tally?.matchesCase(report) === true);
+      const report = file.cases[nth];
+      if (report?.status === 'failed') file.cases[nth] = yield* tally!.addRepeats(report);
     }
   }
 

@@ -1,7 +1,8 @@
 /** What test reports and baselines store about a setup: who gets what, its coverage, and how it survives faults. */
 import * as z from 'zod';
 import { scorecardColumns } from '../../analysis/scorecard/scorecard.ts';
-import { addedFaultKinds, coverageGapKinds } from '../../scenario/results.ts';
+import { addedFaultKinds, coverageGapKinds, unavoidableHazardNames } from '../../scenario/results.ts';
+import { cellStates } from '../survival/index.ts';
 import { storedScorecard } from './stored-scorecard.ts';
 
 const names = z.array(z.string()).readonly();
@@ -71,7 +72,18 @@ export const storedSurvival = z.strictObject({
       /** Null for a fault of all nodes, or of the consumers. */
       node: z.string().nullable(),
       verdict: z.enum(['passed', 'failed', 'unknown']),
-      /** The number of seeds that passed. */
+      /** Tells accepted cells from those that passed. Absent in reports of earlier versions. */
+      state: z.enum(cellStates).optional(),
+      /** The damage that the file allows, and the names of `accept` that were needed. */
+      accepted: z
+        .strictObject({
+          columns: z.array(z.enum(scorecardColumns)).readonly(),
+          hazards: z.array(z.enum(unavoidableHazardNames)).readonly(),
+        })
+        .optional(),
+      /** Only for a cell that failed. It includes the repeats, which decide nothing. */
+      seeds: z.strictObject({ failed: z.int().min(1), tried: z.int().min(1) }).optional(),
+      /** The number of seeds that passed or were accepted. */
       passed: z.int().min(0),
       /** The worst of all seeds; absent if no run ended. */
       scorecard: storedScorecard.optional(),

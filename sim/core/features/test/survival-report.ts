@@ -8,6 +8,8 @@ import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts'
 import { isSubscriber } from '../../scenario/workload-roles.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import {
+  type CellState,
+  cellVerdicts,
   type CheckCoverage,
   describeGrid,
   formatFaultId,
@@ -23,14 +25,19 @@ export function reportSurvival(
   latencies: Readonly<Record<string, number>>,
   replay: (seed: number, fault: string) => string,
 ): SurvivalReport {
-  const scorecards = cells.flatMap(({ outcome }) => outcome.scorecard ?? []);
+  const scorecards = cells.flatMap(({ comparableScorecard }) => comparableScorecard ?? []);
   const { queues = [], risks = [] } = coverage?.survey ?? {};
   return {
     cells: cells.map(({ outcome, counts, firstFailure }) => ({
       fault: outcome.kind,
       node: outcome.node,
-      verdict: outcome.verdict,
-      passed: counts.passed,
+      verdict: cellVerdicts[outcome.state],
+      state: outcome.state,
+      passed: counts.passed + counts.accepted,
+      ...(counts.accepted > 0 && {
+        accepted: { columns: outcome.acceptedColumns, hazards: outcome.acceptedHazards },
+      }),
+      ...(outcome.state === 'failed' && { seeds: outcome.seeds }),
       ...(outcome.scorecard && { scorecard: storeScorecard(outcome.scorecard) }),
       failed_columns: outcome.failedColumns,
       ...(firstFailure && { first_failure: firstFailure }),
@@ -96,14 +103,21 @@ function findLongestWaits(cells: readonly GridCell[]): Record<string, number> {
   );
 }
 
+export function readCellState({ state, verdict }: SurvivalReport['cells'][number]): CellState {
+  return state ?? (verdict === 'unknown' ? 'not_applied' : verdict);
+}
+
 export function describeSurvival({ survival }: CaseReport): Blocks {
   return describeGrid(
-    (survival?.cells ?? []).map(({ fault, node, verdict, scorecard, failed_columns: failedColumns }) => ({
-      kind: fault,
-      node,
-      verdict,
-      scorecard: scorecard === undefined ? null : readScorecard({ scorecard }),
-      failedColumns,
+    (survival?.cells ?? []).map((cell) => ({
+      kind: cell.fault,
+      node: cell.node,
+      state: readCellState(cell),
+      scorecard: cell.scorecard === undefined ? null : readScorecard(cell),
+      failedColumns: cell.failed_columns,
+      acceptedColumns: cell.accepted?.columns ?? [],
+      acceptedHazards: cell.accepted?.hazards ?? [],
+      seeds: cell.seeds ?? { failed: 0, tried: 0 },
     })),
   );
 }

@@ -92,6 +92,8 @@ interface TestedCase {
           readonly fault: string;
           readonly node: string | null;
           readonly verdict: 'passed' | 'failed' | 'unknown';
+          /** An accepted cell has the verdict `passed`. */
+          readonly state?: 'passed' | 'accepted' | 'failed' | 'not_applied' | undefined;
           readonly failed_columns: readonly string[];
           readonly replay: string;
         }[];

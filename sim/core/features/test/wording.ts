@@ -6,6 +6,8 @@ import type { Rating, HeadlineKind, MessageMetrics } from '../../analysis/result
 import { formatCounted, formatSeconds } from '../../analysis/words/phrases.ts';
 import { toPrintable } from '../../analysis/words/printable.ts';
 import { formatCell } from '../../experiments/plan.ts';
+import { formatSurvived } from '../survival/index.ts';
+import { readCellState } from './survival-report.ts';
 import { describeVerdict } from './baseline-verdict.ts';
 import type {
   CaseReport,
@@ -72,6 +74,7 @@ export function formatExplanationLines(summary: RunSummary): readonly string[] {
     Why: why,
     'Do this': advice,
     Accept: summary.accept ?? '',
+    Warning: summary.accept_warning ?? '',
   }).filter(([, text]) => text !== '');
   return [...parts.map(([name, text]) => `${name}: ${text}`), ...listRemarks(summary)];
 }
@@ -168,16 +171,16 @@ function remarkOnSeeds(report: CaseReport): string {
   if (bad === 0 && failed > 0)
     return `passes as written, but ${failed} of ${formatCounted(varied.length, 'variation')} failed`;
   const cells = report.survival?.cells ?? [];
-  const survived = cells.filter(({ verdict }) => verdict === 'passed').length;
-  if (bad === 0 && survived < cells.length)
-    return `passes as written, but survives only ${survived} of ${formatCounted(cells.length, 'fault')}`;
+  const survived = formatSurvived(cells.map(readCellState));
+  if (cells.some(({ verdict }) => verdict !== 'passed') && (bad === 0 || seeds.count === 1))
+    return bad === 0 ? `passes as written, but ${survived}` : survived;
   const hasOwnFindings = report.findings.some(({ kind }) => kind !== 'moved');
   const ofBaseline = bad === 0 && !(hasOwnFindings && cells.length > 0) ? describeVerdict(report) : null;
   if (ofBaseline !== null) return BASELINE_REMARKS[ofBaseline.verdict];
   if (bad > 0) return seeds.count === 1 ? '' : `${bad} of ${seeds.count} seeds ${verb}`;
   const parts = seeds.count > 1 ? [`${seeds.count} seeds`] : [];
   if (varied.length > 0) parts.push(describeVariedRuns(varied));
-  if (cells.length > 0 && status === 'passed') parts.push(`survives ${formatCounted(cells.length, 'fault')}`);
+  if (cells.length > 0 && status === 'passed') parts.push(survived);
   if (isUnchecked(report)) parts.push('unchecked (no expectations)');
   else if (!expects) parts.push('no expectations');
   return parts.join(', ');

@@ -14,7 +14,7 @@ import {
   listRunFailures,
   listSurvivalFailures,
 } from '../run/index.ts';
-import { describeGrid } from '../survival/index.ts';
+import { describeGrid, formatSurvived } from '../survival/index.ts';
 import type { VerifiedSet } from './verify-runs.ts';
 import { listAssumedLines } from '../../analysis/words/assumed.ts';
 
@@ -83,7 +83,9 @@ function summarize(set: VerifiedSet): string {
   const { plan, counts } = set.seeds;
   const seeds = formatCounted(plan.seeds, 'seed');
   const name = nameSet(set);
-  if (set.status === 'passed') return `${name} held with ${seeds}.`;
+  const states = set.seeds.survival?.cells.map(({ outcome }) => outcome.state) ?? [];
+  if (set.status === 'passed')
+    return `${name} held with ${seeds}${states.includes('accepted') ? `, and ${formatSurvived(states)}` : ''}.`;
   if (set.status === 'incomplete') return `${name} could not be checked: ${set.obstacle}.`;
   if (counts.failed === 0 && set.seeds.survival?.verdict === 'failed')
     return `${name} passes as written, but fails "survives".`;

@@ -70,7 +70,7 @@ export class VerifiedSet {
   /** Why the runs prove nothing; null if they do. */
   get obstacle(): string | null {
     if (this.seeds.counts.unknown > 0) return 'a run hit a limit before it ended';
-    if (this.seeds.survival?.verdict === 'unknown') return 'not every fault of "survives" ran to its end';
+    if (this.seeds.survival?.verdict === 'unknown') return 'not every fault of "survives" could be applied';
     if (this.seeds.notJudged().length > 0) return 'an expectation across seeds needs more than one seed';
     return this.idleRuns > 0 ? 'the cluster accepted no message, so none could be lost' : null;
   }

@@ -15,11 +15,12 @@ import { buildColumns, listOpenColumns } from './expect-columns.ts';
 export const DEFAULT_EXCHANGE = 'amq.default';
 
 export function buildSurvival(at: Checker, written: WrittenExpect): Pick<Expectations, 'survival'> {
-  const { survives, under_faults: limits } = written;
+  const { survives, accept, under_faults: limits } = written;
   const place = at.in('under_faults');
   if (survives === undefined) {
-    if (limits !== undefined)
-      place.key.problem('under_faults has no effect without survives', 'add "survives: any_node"');
+    for (const key of ['under_faults', 'accept'] as const)
+      if (written[key] !== undefined)
+        at.in(key).key.problem(`${key} has no effect without survives`, 'add "survives: any_node"');
     return {};
   }
   const byKind = Object.fromEntries(
@@ -29,6 +30,7 @@ export function buildSurvival(at: Checker, written: WrittenExpect): Pick<Expecta
     survival: {
       line: Math.max(at.line, at.in('survives').line),
       limits: { all: buildLimits(place, limits), ...byKind },
+      ...(accept && { accepted: accept }),
     },
   };
 }

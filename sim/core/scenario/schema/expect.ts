@@ -17,6 +17,7 @@ import {
   proofGapKinds,
   queueStates,
   survivalScopes,
+  unavoidableHazardNames,
   workMetrics,
 } from '../results.ts';
 import { eventName, writtenEventFields } from '../values/events.ts';
@@ -283,6 +284,9 @@ export const expect = z.strictObject({
     .describe(
       'also runs the scenario with each node in turn killed, powered off, frozen and isolated, with a rolling restart, and with a crash of its consumers. Implies `strict`',
     ),
+  accept: oneOrMore(z.enum(unavoidableHazardNames))
+    .optional()
+    .describe('the hazards that RabbitMQ cannot avoid, and that may occur under the faults of `survives`'),
   under_faults: underFaults.optional().describe('the limits for the faults that `survives` adds'),
   receives: flows
     .optional()

@@ -1,6 +1,6 @@
 /** The scheduler: finds a worker node for each new pod. Volumes on a disc or in a zone bind their pod. */
 import { volumeAwaited } from '../records/pods.ts';
-import type { StatefulSet } from './stateful-set.ts';
+import type { StatefulSet, WorkerNode } from './stateful-set.ts';
 import type { Api } from './api.ts';
 import type { WorkerNodeObject, Pod } from './objects.ts';
 
@@ -79,22 +79,36 @@ export class PodScheduler {
   machineFor(pod: Pod, isFree = false): WorkerNodeObject | undefined {
     const { api, options } = this;
     const before = this.last.get(pod.name);
-    const podsOn = ({ name }: WorkerNodeObject): number =>
-      api.podList.filter((other) => other !== pod && other.machine === name).length;
-    const podsIn = (zone: string): number =>
-      api.podList.filter((other) => other !== pod && api.machines.get(other.machine ?? '')?.zone === zone)
-        .length;
+    const occupied = api.podList
+      .filter((other) => other !== pod)
+      .flatMap(({ machine }) => api.machines.get(machine ?? '') ?? []);
     const fits = (machine: WorkerNodeObject): boolean => {
       if (!machine.isReady || !machine.isSchedulable || machine.isOutOfService) return false;
-      if (options.podAntiAffinity === 'required' && podsOn(machine) > 0) return false;
+      if (options.podAntiAffinity === 'required' && occupied.includes(machine)) return false;
       if (isFree || before === undefined || options.volumes === 'emptyDir') return true;
       return options.volumes === 'local' ? machine.name === before.name : machine.zone === before.zone;
     };
-    const isBefore = ({ name }: WorkerNodeObject): number => Number(name === before?.name);
-    return [...api.machines.values()]
-      .filter(fits)
-      .toSorted(
-        (a, b) => podsOn(a) - podsOn(b) || podsIn(a.zone) - podsIn(b.zone) || isBefore(b) - isBefore(a),
-      )[0];
+    return chooseEmptiest([...api.machines.values()].filter(fits), occupied, before);
   }
+}
+
+/** `occupied` has the worker node of each pod. */
+function chooseEmptiest<Worker extends WorkerNode>(
+  candidates: readonly Worker[],
+  occupied: readonly WorkerNode[],
+  preferred?: WorkerNode,
+): Worker | undefined {
+  const podsOn = ({ name }: WorkerNode): number => occupied.filter((each) => each.name === name).length;
+  const podsIn = ({ zone }: WorkerNode): number => occupied.filter((each) => each.zone === zone).length;
+  const isPreferred = ({ name }: WorkerNode): number => Number(name === preferred?.name);
+  return candidates.toSorted(
+    (a, b) => podsOn(a) - podsOn(b) || podsIn(a) - podsIn(b) || isPreferred(b) - isPreferred(a),
+  )[0];
+}
+
+/** The worker node on which each pod starts, by ordinal. */
+export function placeFirstPods({ replicas, machines }: StatefulSet): readonly WorkerNode[] {
+  const occupied: WorkerNode[] = [];
+  while (occupied.length < replicas) occupied.push(chooseEmptiest(machines, occupied)!);
+  return occupied;
 }

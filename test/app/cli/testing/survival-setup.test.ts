@@ -76,7 +76,7 @@ test('a cell in which a consumer gets nothing is undecided', () => {
   const check = new SurvivalCheck({ file: 'setup.yaml', scenario, firstSeed: 1, seeds: 1 });
   const cell = check.cells.at(-1)!;
   check.add(cell, simulate(cell.scenario, { seed: 1 }));
-  expect(cell.counts).toEqual({ passed: 0, failed: 0, unknown: 1 });
+  expect(cell.counts).toEqual({ passed: 0, failed: 0, accepted: 0, not_applied: 1 });
 });
 
 describe('the gaps that only survives has', () => {

@@ -104,11 +104,11 @@ describe('the grid', () => {
     if (column === 'lost') expect(answer.chain!.links[0]!.fault).toBeDefined();
   });
 
-  test('a single node is told that RabbitMQ can do no better', async () => {
+  test('a single node is offered its hazard by name', async () => {
     const limited = '{ survives: any_node, under_faults: { outage: "< 10m" } }';
     const { findings, survival, accept } = await testOne(writeSingleNode('single.yaml', limited));
     expect(survival!.cells.filter(({ verdict }) => verdict !== 'passed')).toMatchObject([{ fault: 'kill' }]);
-    expect(findings[0]!.message).toContain('RabbitMQ can do no better with a single node');
+    expect(findings[0]!.message).toContain('known hazard: too_few_nodes');
     expect((await testOne(writeSingleNode('single.yaml', accept!.slice('expect: '.length)))).code).toBe(0);
   });
 });
@@ -146,7 +146,7 @@ describe('every way to run a check agrees', () => {
     const merged = await perform(['merge', part!]);
     const cut = (text: string): string => text.slice(text.indexOf(' FAILED '), text.indexOf(' Scenarios '));
     expect([merged.code, cut(merged.out)]).toEqual([1, cut(whole.out)]);
-    expect(readFileSync(junit!, 'utf8')).toMatch(/<failure .*unconfirmed = 0 when mq1/);
+    expect(readFileSync(junit!, 'utf8')).toMatch(/<failure .*unconfirmed when mq1/);
     expect(readFileSync(page!, 'utf8')).toContain('rolling restart');
   });
 });

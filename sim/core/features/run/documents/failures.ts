@@ -3,9 +3,18 @@ import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { NOT_JUDGED } from '../../../analysis/expectations/judge-seeds.ts';
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
 import { toExcerpt, toPrintable } from '../../../analysis/words/printable.ts';
-import { type Blocks, column, command, countRest, paragraph, table, tint } from '../../../document/blocks.ts';
+import {
+  type Blocks,
+  column,
+  command,
+  countRest,
+  field,
+  paragraph,
+  table,
+  tint,
+} from '../../../document/blocks.ts';
 import type { Block } from '../../../document/document.ts';
-import { formatAcceptance } from '../../survival/index.ts';
+import { formatAcceptance, warnOfAcceptance } from '../../survival/index.ts';
 import type { SeedSet } from '../seed-set.ts';
 
 export const FAILURES_MAX = 12;
@@ -44,7 +53,12 @@ export function describeAcceptingLines(sets: readonly SeedSet[]): Blocks {
     if (scenario.expect?.survival !== undefined && checks.length === 0) return null;
     const strictRuns = own.flatMap((set) => set.strictRuns);
     const line = formatAcceptance(scenario, { strictRuns, checks, flows: own[0]!.setup?.flows });
-    return line !== null && command('Accept', files.length === 1 ? line : `${line} # ${toPrintable(file)}`);
+    if (line === null) return null;
+    const warning = warnOfAcceptance({ strictRuns, checks });
+    return [
+      command('Accept', files.length === 1 ? line : `${line} # ${toPrintable(file)}`),
+      warning !== null && field('Warning', warning),
+    ];
   });
 }
 

@@ -1,0 +1,103 @@
+/** The problems of a check, the worst first, each as a failed expectation and as a sentence. */
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import type { CoverageGap } from '../../analysis/result/flows.ts';
+import type { Failure } from '../../analysis/result/result.ts';
+import { impactOrder } from '../../analysis/scorecard/impact-order.ts';
+import { formatScorecardCell, nameAmount } from '../../analysis/scorecard/scorecard-table.ts';
+import { capitalise, formatCounted, list } from '../../analysis/words/phrases.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { CoverageGapKind } from '../../scenario/results.ts';
+import { formatFaultId } from './added-faults.ts';
+import { findCellLimit } from './cell-limits.ts';
+import type { GridCell } from './grid-cell.ts';
+import type { CellFailure } from './judge-cell.ts';
+
+export interface SurvivalFailure extends Failure {
+  /** For people. Absent if a limit ended the run. */
+  readonly sentence?: string;
+  /** The run that shows it, for `run --fault`; null for a gap in the coverage. */
+  readonly run: { readonly fault: string; readonly seed: number } | null;
+}
+
+/** What a check with each gap lacks, and what it has instead: by default, the gap's subject. */
+const DEMANDS: Readonly<Record<CoverageGapKind, { expected: string; observed?: string }>> = {
+  idle_binding: { expected: 'messages for this binding', observed: 'none' },
+  ineffective_setting: { expected: 'an effect of this setting', observed: 'none' },
+  shared_queue: { expected: 'one workload on each queue', observed: 'several' },
+  risk: { expected: 'no known risk' },
+};
+
+/** Lower is more serious. What a user can fix comes before what RabbitMQ cannot avoid. */
+export function rankFailure({ column, hazards }: Pick<CellFailure, 'column' | 'hazards'>): number {
+  if (column === null) return 2 * impactOrder.length;
+  return impactOrder.indexOf(column) + (hazards.length > 0 ? impactOrder.length : 0);
+}
+
+export function listGapFailures(gaps: readonly CoverageGap[], line: number): readonly SurvivalFailure[] {
+  return [...groupBy(gaps, ({ sentence }) => sentence)].map(([sentence, [gap]]) => ({
+    line: gap!.line ?? line,
+    expected: `${DEMANDS[gap!.kind].expected} (survives)`,
+    observed: DEMANDS[gap!.kind].observed ?? gap!.subject,
+    cause: sentence,
+    sentence,
+    run: null,
+  }));
+}
+
+/** One for each column that failed, with the first cell that shows it. `told` is what the reader has been told. */
+export function listCellFailures(
+  scenario: Scenario,
+  cells: readonly GridCell[],
+  told: string,
+): readonly SurvivalFailure[] {
+  const all = cells
+    .flatMap((cell) => cell.failures.map((failure) => ({ added: cell.added, failure })))
+    .toSorted((a, b) => rankFailure(a.failure) - rankFailure(b.failure));
+  const groups = [
+    ...groupBy(all, ({ failure }) => JSON.stringify([failure.column, failure.hazards])).values(),
+  ];
+  return groups.map((alike, nth) => {
+    const { added, failure } = alike[0]!;
+    const { column, seed, expected, observed, limit, cause, hazards } = failure;
+    const others = new Set(alike.map((each) => each.added)).size - 1;
+    const remarks = [
+      ...(others === 0 ? [] : [`also with ${formatCounted(others, 'other fault')}`]),
+      ...(hazards.length === 0 ? [] : [`known hazard: ${list(hazards)}`]),
+    ];
+    const isNewCause =
+      cause !== undefined &&
+      !told.includes(cause) &&
+      groups.findIndex(([first]) => first!.failure.cause === cause) === nth;
+    const sentence = [
+      `${capitalise(describeDamage(failure))} when ${added.fault.words}`,
+      remarks.length === 0 ? '' : ` (${remarks.join('; ')})`,
+      isNewCause ? `. ${cause}` : '.',
+    ].join('');
+    const written = column === null ? null : findCellLimit(scenario, added.kind, column).limit;
+    return {
+      line: written?.line ?? scenario.expect!.survival!.line,
+      expected: `${expected} when ${added.fault.words}`,
+      observed,
+      ...(limit === undefined ? { sentence } : { limit }),
+      ...(cause !== undefined && { cause }),
+      run: { fault: formatFaultId(added), seed },
+    };
+  });
+}
+
+function describeDamage({
+  column,
+  scorecard,
+  lacksFailover,
+  expected,
+  observed,
+  cause,
+}: CellFailure): string {
+  if (column === null)
+    return cause === undefined ? `expected ${expected}, observed ${observed}` : 'nothing was proved';
+  const { text } = formatScorecardCell([scorecard], column);
+  if (column === 'ends') return `the final state is "${text}"`;
+  if (column !== 'outage') return nameAmount(text, column);
+  const wait = `clients wait ${scorecard.outage.end === 'never' ? 'for good' : text}`;
+  return lacksFailover === true ? `${wait} without a failover` : `${wait}, which breaks "${expected}",`;
+}

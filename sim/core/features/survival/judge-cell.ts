@@ -1,0 +1,163 @@
+/** Judges one run of an added fault. */
+import { SECOND_US } from '../../../model/time.ts';
+import type { FaultEffect } from '../../analysis/result/flows.ts';
+import type { ProofGap } from '../../analysis/result/proof.ts';
+import type { Failure } from '../../analysis/result/result.ts';
+import { impactOrder } from '../../analysis/scorecard/impact-order.ts';
+import { hasImpact } from '../../analysis/scorecard/scorecard-table.ts';
+import type { Scorecard, ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
+import { formatNounWithNames, formatSeconds, list } from '../../analysis/words/phrases.ts';
+import type { ScenarioRun } from '../../experiments/engine-types.ts';
+import type { UnavoidableHazardName } from '../../scenario/results.ts';
+import type { AddedFault } from './added-faults.ts';
+import { findCellLimit, isDamage, isOutageOpen } from './cell-limits.ts';
+import type { CellState } from './cell-state.ts';
+import { describeMissingEffect } from './fault-proof.ts';
+import type { SurvivalGrid } from './grid.ts';
+import { findColumnHazards } from './unavoidable-hazards.ts';
+
+interface CellProblem extends Omit<Failure, 'line'> {
+  /** Null if the run hit a limit or proved nothing, or the fault did not happen. */
+  readonly column: ScorecardColumn | null;
+  /** Clients waited until the node was back. */
+  readonly lacksFailover?: boolean;
+}
+
+export interface CellFailure extends CellProblem {
+  readonly seed: number;
+  readonly scorecard: Scorecard;
+  /** The names that would accept it; empty if the setup may be at fault. */
+  readonly hazards: readonly UnavoidableHazardName[];
+}
+
+export interface JudgedCellRun {
+  readonly state: CellState;
+  /** `parked` leaves out poison messages and probes. */
+  readonly scorecard: Scorecard;
+  readonly failures: readonly CellFailure[];
+  /** What would have failed without `accept`. */
+  readonly waived: readonly CellFailure[];
+  /** The damage that a name or a limit allows. */
+  readonly acceptedColumns: readonly ScorecardColumn[];
+}
+
+/** The smallest cluster that keeps a majority without one node. */
+const MAJORITY_NODES_MIN = 3;
+
+/** With `gaps`, the run cannot pass. */
+export function judgeCellRun(
+  grid: SurvivalGrid,
+  added: AddedFault,
+  run: ScenarioRun,
+  gaps: readonly ProofGap[],
+): JudgedCellRun {
+  const { scenario, probes, faultAtUs } = grid;
+  const { seed, work, verdict } = run.result;
+  const { accepted = [] } = scenario.expect!.survival!;
+  const scorecard = { ...run.result.scorecard, parked: Math.max(0, work.parked_healthy - probes.parked) };
+  const effects = (run.coverage?.faultEffects ?? []).filter(({ fromUs }) => fromUs >= faultAtUs);
+  const ofWorker = checkWorkerFailover(grid, added, scorecard, effects);
+  const toFailure = (problem: CellProblem): CellFailure => ({
+    ...problem,
+    seed,
+    scorecard,
+    hazards: findHazards(problem, added, run),
+  });
+  const broken = [
+    ...listBrokenLimits(grid, added, run, scorecard),
+    ...(isOutageOpen(scenario, added.kind) ? [] : ofWorker),
+  ].map(toFailure);
+  const waived = broken.filter(
+    ({ hazards }) => hazards.length > 0 && hazards.every((name) => accepted.includes(name)),
+  );
+  const failures = broken.filter((each) => !waived.includes(each));
+  const lacksFailover = ofWorker.length > 0 || (added.kind === 'kill' && outlastsFault(scorecard, added));
+  const acceptedColumns = impactOrder
+    .filter((column) => !failures.some((each) => each.column === column))
+    .filter((column) =>
+      column === 'outage'
+        ? lacksFailover
+        : hasImpact(scorecard, column) && isDamage(scenario, added.kind, column),
+    );
+  const judged = { scorecard, failures, waived, acceptedColumns };
+  if (verdict === 'unknown') return { ...judged, state: 'not_applied' };
+  if (failures.length > 0) return { ...judged, state: 'failed' };
+  const doubt = findDoubt(added, effects, gaps);
+  if (doubt !== null) return { ...judged, state: 'not_applied', failures: [toFailure(doubt)] };
+  return { ...judged, state: acceptedColumns.length + waived.length > 0 ? 'accepted' : 'passed' };
+}
+
+function findDoubt(
+  { requiredEffects }: AddedFault,
+  effects: readonly FaultEffect[],
+  [gap]: readonly ProofGap[],
+): CellProblem | null {
+  if (gap !== undefined) return { expected: 'traffic', observed: 'none', cause: gap.sentence, column: null };
+  const cause = describeMissingEffect(requiredEffects, effects);
+  return cause === null ? null : { expected: 'the stated fault', observed: 'none', cause, column: null };
+}
+
+function findHazards(
+  { column, lacksFailover }: CellProblem,
+  { clusterSize }: AddedFault,
+  run: ScenarioRun,
+): readonly UnavoidableHazardName[] {
+  const hasEnded = run.result.scorecard.outage.end !== 'never';
+  if (lacksFailover === true && hasEnded && clusterSize < MAJORITY_NODES_MIN) return ['too_few_nodes'];
+  return column === null ? [] : findColumnHazards(run, column);
+}
+
+function listBrokenLimits(
+  { scenario }: SurvivalGrid,
+  { kind }: AddedFault,
+  { result, judgement }: ScenarioRun,
+  { parked }: Scorecard,
+): readonly CellProblem[] {
+  return result.failures
+    .filter(({ limit }) => result.verdict !== 'unknown' || limit !== undefined)
+    .map((failure) => {
+      const check = judgement.checked.find(({ expected }) => expected === failure.expected);
+      if (check === undefined) return { ...failure, column: null };
+      const column = check.column ?? 'parked';
+      const cause = result.answer.columns?.find((each) => each.column === column)?.cause?.text ?? check.cause;
+      return {
+        ...failure,
+        column,
+        lacksFailover: findCellLimit(scenario, kind, column).demandsFailover === true,
+        ...(cause !== undefined && { cause }),
+        ...(column === 'parked' && {
+          expected: 'no more parked messages than the file allows',
+          observed: parked,
+        }),
+      };
+    });
+}
+
+function outlastsFault({ outage }: Scorecard, { fault }: AddedFault): boolean {
+  return outage.seconds * SECOND_US >= fault.lastsUs;
+}
+
+/**
+ * A client may need longer than the fault lasts to notice a silent worker node. So a long outage only counts if there
+ * was nothing to fail over to.
+ */
+function checkWorkerFailover(
+  { scenario }: SurvivalGrid,
+  added: AddedFault,
+  scorecard: Scorecard,
+  effects: readonly FaultEffect[],
+): readonly CellProblem[] {
+  const { pods } = added;
+  if (pods === undefined || !outlastsFault(scorecard, added)) return [];
+  const queues = [...new Set(effects.flatMap(({ unavailableQueues = [] }) => unavailableQueues))];
+  const clients = scenario.workloads
+    .filter(({ via }) => via.every(({ name }) => pods.includes(name)))
+    .map(({ name }) => name);
+  if (queues.length + clients.length === 0) return [];
+  const cause =
+    queues.length > 0
+      ? `Without ${list(pods)}, ${formatNounWithNames('queue', queues)} had no leader or no majority.`
+      : `Without ${list(pods)}, ${formatNounWithNames('client', clients)} had no address left.`;
+  const observed = `an outage of ${formatSeconds(scorecard.outage.seconds)}`;
+  return [{ expected: 'a failover', observed, cause, column: 'outage', lacksFailover: true }];
+}

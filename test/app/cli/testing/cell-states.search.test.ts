@@ -1,0 +1,138 @@
+// The states of cells: faults that really happen, also on Kubernetes, and damage that is accepted.
+import { describe, expect, test } from 'vitest';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { formatFaultId, SurvivalCheck } from '../../../../sim/core/features/survival/index.ts';
+import { loadFile } from '../../../../sim/core/scenario/load.ts';
+import { fileWith, perform } from '../captured.ts';
+import { testOne, writeShop } from './shop.ts';
+
+interface DepotSetup {
+  readonly cluster: string;
+  readonly via: string;
+  readonly type?: string;
+  readonly rate?: string;
+  readonly consumer?: string;
+  readonly expected?: string;
+}
+
+function writeDepot({
+  cluster,
+  via,
+  type = 'quorum',
+  rate = '1/s',
+  consumer = '',
+  expected = '',
+}: DepotSetup): string {
+  return fileWith(
+    'depot.yaml',
+    `name: depot
+${cluster}
+queues: [{ name: crates, type: ${type} }]
+workloads:
+  - { name: gate, publish: { routing_key: crates, via: ${via}, rate: ${rate}, stop: 9s, confirms: true, republish_unconfirmed: true } }
+  - { name: crane, consume: { queue: crates, via: ${via}, prefetch: 5, ${consumer} } }
+expect: { survives: any_node, ${expected} }
+`,
+  );
+}
+
+function runCell(setup: DepotSetup, fault: string, seeds = 1) {
+  const file = writeDepot(setup);
+  const check = new SurvivalCheck({ file, scenario: loadFile(file)[0]!, firstSeed: 1, seeds });
+  const cell = check.cells.find(({ added }) => formatFaultId(added) === fault)!;
+  for (let seed = 1; seed <= seeds; seed++) check.add(cell, simulate(cell.scenario, { seed }));
+  return { ...cell.outcome, caveats: check.caveats };
+}
+
+const onPods = (keys: string): DepotSetup => ({
+  cluster: `rabbitmq: "4.2"\nnodes: { kind: StatefulSet, name: mq, ${keys} }`,
+  via: 'mq',
+});
+const onMnesia = (strategy: string, more = ''): DepotSetup => ({
+  cluster: `rabbitmq: "3.13"\nnodes: [a, b, c]\ncluster_partition_handling: ${strategy}\n${more}`,
+  via: '[a, b, c]',
+});
+
+describe('on Kubernetes', () => {
+  test.each([
+    ['operator: "2.21", replicas: 3', 'power_off:mq-0', 'passed'],
+    ['operator: "2.21", replicas: 2', 'power_off:mq-1', 'failed'],
+    ['operator: "2.21", replicas: 1', 'power_off:mq-0', 'failed'],
+    ['operator: "2.21", replicas: 1', 'kill:mq-0', 'passed'],
+    ['operator: "2.21", machines: [east, west], podAntiAffinity: preferred', 'power_off:mq-2', 'failed'],
+    ['operator: "2.21", replicas: 2', 'rolling_restart', 'failed'],
+    ['chart: "16.0"', 'rolling_restart', 'passed'],
+    ['chart: "16.0", updateStrategy: { type: OnDelete }', 'rolling_restart', 'passed'],
+    ['chart: "16.0", updateStrategy: { rollingUpdate: { partition: 2 } }', 'rolling_restart', 'not_applied'],
+  ])('with %s, %s has %s', (keys, fault, state) => {
+    expect(runCell(onPods(keys), fault).state).toBe(state);
+  });
+
+  test('clients that bypass the Service cannot fail over, which too_few_nodes does not excuse', () => {
+    const expected = 'accept: too_few_nodes';
+    expect(runCell({ ...onPods('operator: "2.21"'), via: 'mq-1', expected }, 'power_off:mq-1').state).toBe(
+      'failed',
+    );
+    expect(runCell({ ...onPods('replicas: 1'), expected }, 'power_off:mq-0').state).toBe('accepted');
+  });
+});
+
+describe('the split-brain of Mnesia', () => {
+  const expected = 'accept: mnesia_split_brain';
+  const policy =
+    'policies: [{ name: ha, pattern: ., definition: { ha-mode: all, ha-sync-mode: automatic } }]';
+  const mirrored = { ...onMnesia('pause_minority', policy), type: 'classic', expected };
+
+  test.each(['1/s', '6/s'])('is accepted by name at %s, with the messages that it strands', (rate) => {
+    const { state, acceptedColumns } = runCell({ ...mirrored, rate }, 'freeze:a', 3);
+    expect([state, acceptedColumns]).toEqual(['accepted', expect.arrayContaining(['stuck', 'ends'])]);
+  });
+
+  test('covers neither a consumer that gives up, nor the strategy ignore', () => {
+    const consumer = 'heartbeat: 10s, reconnect: never';
+    expect(runCell({ ...mirrored, consumer }, 'freeze:a').failedColumns).toEqual(['stuck', 'not_recovered']);
+    expect(runCell({ ...onMnesia('ignore'), expected }, 'isolate:a').failedColumns).toEqual(['ends']);
+  });
+
+  test('is no pass under a limit either', () => {
+    const limited = { ...onMnesia('pause_minority'), expected: 'under_faults: { ends: partitioned }' };
+    expect(runCell(limited, 'freeze:a').state).toBe('accepted');
+    expect(runCell(limited, 'kill:a').state).toBe('passed');
+  });
+
+  test('makes a pass with one seed doubtful', () => {
+    expect(runCell(onMnesia('autoheal'), 'isolate:a').caveats).toEqual([
+      expect.stringContaining('proves little'),
+    ]);
+  });
+
+  test('shows its share of seeds, is offered by name, and is then counted apart', async () => {
+    const { accept, survival } = await testOne(writeDepot(onMnesia('pause_minority')));
+    expect(survival!.cells.find(({ fault }) => fault === 'freeze')).toMatchObject({
+      passed: 0,
+      seeds: { tried: 5 },
+    });
+    expect(accept).toContain('accept: [ mnesia_split_brain ], receives_only');
+    const { code, out } = await perform([
+      'test',
+      writeDepot({ ...onMnesia('pause_minority'), expected }),
+      '--jobs',
+      '1',
+    ]);
+    expect([code, out]).toEqual([
+      0,
+      expect.stringMatching(/survives \d+ faults, \d accepted.*~ partitioned/s),
+    ]);
+  });
+});
+
+test.each([
+  ['{ survives: any_node }', 'poison: 50%', 'passed'],
+  ['{ survives: any_node }', 'fail: 50%', 'failed'],
+  ['{ survives: any_node, parked: 0 }', 'poison: 50%', 'failed'],
+  ['{ strict: true }', 'poison: 50%', 'failed'],
+])('under %s, a written run that parks messages with %s has %s', (expected, failures, verdict) => {
+  const file = writeShop('parked.yaml', expected, ['dedupe: true', `${failures}, requeue: false`]);
+  const { result } = simulate(loadFile(file)[0]!, { seed: 1 });
+  expect([result.scorecard.parked > 0, result.verdict]).toEqual([true, verdict]);
+});
