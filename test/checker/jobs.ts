@@ -6,6 +6,7 @@ import { getOrInsert, groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import type { Workload } from '../../sim/core/scenario/model.ts';
 import type { JobState } from '../../sim/core/scenario/results.ts';
 import { getWorkloadQueues } from '../../sim/core/scenario/workload-clients.ts';
+import { DEAD_LETTER_PROBE } from '../../sim/core/scenario/workload-roles.ts';
 import { type Fate, fateOfHeld, fatesOf, streamsOf, wasInFlightAtEnd } from './fates.ts';
 import { type TrackedCopy, type TrackedMessage, perRecording, type RunRecording } from './recording.ts';
 
@@ -49,6 +50,7 @@ class JobReplay {
   /** By reader, stream and publisher. */
   private readonly positions = new Map<string, { readonly first: number; readonly lastProcessed: number }>();
   private readonly mostSubscribers = new Map<string, number>();
+  private workQueues: ReadonlySet<string> | undefined;
 
   constructor(private readonly recording: RunRecording) {
     const list = (type: string): readonly string[] =>
@@ -122,10 +124,31 @@ class JobReplay {
     ];
   }
 
-  private listDescendants(copy: TrackedCopy): readonly TrackedCopy[] {
+  private listDescendants(copy: TrackedCopy, isOwn = (_next: TrackedCopy) => true): readonly TrackedCopy[] {
     const all = new Set([copy]);
-    for (const each of all) for (const next of this.listNext(each)) all.add(next);
+    for (const each of all) for (const next of this.listNext(each).filter(isOwn)) all.add(next);
     return [...all];
+  }
+
+  /** True if a dead letter or a retry has reached consumers that get original messages, but none from its home. */
+  private servesOthers({ queue, isDeadLetter, message }: TrackedCopy, home: TrackedCopy): boolean {
+    if (!isDeadLetter && !this.carriers.has(message)) return false;
+    if (queue === home.queue || !this.consumed.has(queue) || !this.consumed.has(home.queue)) return false;
+    const { clients, messages, scenario } = this.recording;
+    const consumesBoth = (spec: Workload): boolean =>
+      [queue, home.queue].every((each) => listQueues(spec).some((name) => isNamed(each, name)));
+    const isAlternate = (entry: string): boolean =>
+      scenario.topology.bindings.some(
+        ({ source, destination }) =>
+          isNamed(entry, destination) && scenario.source.text.includes(`alternate-exchange: ${source}`),
+      );
+    this.workQueues ??= new Set(
+      messages
+        .filter((each) => !this.carriers.has(each) && !each.client.startsWith(DEAD_LETTER_PROBE))
+        .flatMap((each) => this.listRoots(each))
+        .flatMap((root) => (isAlternate(root.queue) ? [] : this.listDestinations(root.queue))),
+    );
+    return this.workQueues.has(queue) && ![...clients.values()].some(consumesBoth);
   }
 
   private traceRouted(message: TrackedMessage): readonly CheckedJob[] {
@@ -153,7 +176,11 @@ class JobReplay {
             !this.streams.has(copy.queue) &&
             this.listDescendants(copy).includes(home),
         );
-        for (const copy of [...this.listDescendants(home), ...upstream]) copies.add(copy);
+        for (const copy of [
+          ...this.listDescendants(home, (next) => !this.servesOthers(next, home)),
+          ...upstream,
+        ])
+          copies.add(copy);
       }
     }
     const all = [...homes.values()];
@@ -182,6 +209,10 @@ class JobReplay {
       .map(([, successes]) => successes)
       .toSorted((a, b) => b.length - a.length);
     const processors = [...atHome, ...elsewhere];
+    const strays = this.listDescendants(home).filter((copy) =>
+      all.every((job) => job.home.queue !== copy.queue && !job.copies.has(copy)),
+    );
+    if (processors.length === 1) processors.push(...strays.flatMap((copy) => this.replay(copy).successes));
     const copies = reached.filter((copy) => !isForeign(copy));
     const job = { message: home.message, min: 1, max: 1, processors };
     if (processors.length > 1) return { ...job, states: ['processed_repeatedly'] };
@@ -217,7 +248,11 @@ class JobReplay {
   }
 
   private mayExpireOnward({ queue }: TrackedCopy): boolean {
-    return this.routes.has(queue) || this.recording.scenario.source.text.includes('dead-letter-exchange');
+    return (
+      this.routes.has(queue) ||
+      /\.delay\.\d+/.test(queue) ||
+      this.recording.scenario.source.text.includes('dead-letter-exchange')
+    );
   }
 
   /** Where the copy is when the workloads end; empty if nobody has it. */
@@ -381,7 +416,14 @@ class JobReplay {
       known.includes('refused');
     // The last attempt shares the fate of that input.
     if (isRetried) known = [...known, 'waiting', 'gone'];
-    return { ...job, states: [...new Set(known)], min: isRetried ? 0 : job.min };
+    // Without confirms, a redelivery of the input can replace a lost output, too.
+    const isReplaceable =
+      spec?.kind === 'service' &&
+      known.includes('gone') &&
+      message.confirmedUs === null &&
+      message.copies.every(({ deliveries }) => deliveries.length === 0);
+    if (isReplaceable) known = [...known, 'waiting'];
+    return { ...job, states: [...new Set(known)], min: isRetried || isReplaceable ? 0 : job.min };
   }
 }
 

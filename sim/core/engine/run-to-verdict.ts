@@ -232,6 +232,7 @@ export class OpenRun {
       observation: atEnd,
       saturations: experiment.saturations,
       brokenOff: brokenOff !== null,
+      pendingWork: experiment.pendingWork,
     });
     yield;
     timeline.addMessages(metrics.groups);

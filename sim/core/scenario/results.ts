@@ -114,6 +114,7 @@ export const intendedLosses = [
   'purged',
   'parked',
   'unroutable',
+  'misrouted',
 ] as const;
 export type IntendedLoss = (typeof intendedLosses)[number];
 

@@ -2156,8 +2156,8 @@ export interface ScenarioDefinition {
   /** the faults and operator actions, and when they occur */
   readonly chaos?: ReadonlyArray<DefinedChaos>;
   /** by queue, the ways in which its messages may end unprocessed, such as `{ prices: expired }`; or `unroutable` for an exchange to which nobody has to listen. They count as `intended` */
-  readonly intended_loss?: { readonly [key: string]: 'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable' | ReadonlyArray<'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable'> };
-  /** how long the run continues after the last step and the last `stop` of a client. Without it, the run continues until the cluster and the clients are quiet: at least 20s and at most 15m. With pods it continues for 15m, because Kubernetes timeouts are long */
+  readonly intended_loss?: { readonly [key: string]: 'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable' | 'misrouted' | ReadonlyArray<'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable' | 'misrouted'> };
+  /** how long the run continues after the last step and the last `stop` of a client. Without it, the run continues until the cluster and the clients are quiet: at least 20s and at most 15m, or longer for retries with limited attempts. With pods it continues for 15m, because Kubernetes timeouts are long */
   readonly settle?: string;
   /** whether to drain the queues at the end, to find out which messages survived (default: true) */
   readonly drain?: boolean;

@@ -35,7 +35,9 @@ export function describeUnsettled(
     .slice(0, KINDS_MAX)
     .map(([kind, own]) => CLAUSES[kind](own.map(({ subject }) => subject)));
   const advice =
-    end.ended_by === 'settle' ? 'Remove "settle" to run until it is quiet' : 'Set "settle" to run longer';
+    end.ended_by === 'settle'
+      ? 'Increase "settle", or remove it to run until it is quiet'
+      : 'Set "settle" to run longer';
   return [
     `The run ended at ${formatMoment(durationUs / 1_000_000)}, when ${clauses.join(', and ')}. ${advice}.`,
   ];

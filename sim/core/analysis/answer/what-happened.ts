@@ -213,6 +213,7 @@ function chooseLabel(impact: FoundImpact): string {
   if (isBlocked(impact)) return 'Blocked';
   if (impact.stall?.withoutBroker) return 'Outage';
   if (isBacklog(impact)) return 'Backlog';
+  if (impact.groups?.every((group) => group.cut_off)) return 'Unfinished';
   if (impact.column === 'not_recovered' && impact.kind === 'long_wait') return 'Not recovered';
   if (impact.column === 'unroutable') return 'Unroutable';
   const { kind, level, groups: [group] = [] } = impact;

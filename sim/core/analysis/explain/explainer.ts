@@ -18,6 +18,7 @@ import type { BacklogExplainer } from '../obstacles/backlog.ts';
 import { buildChain, type ChainContext } from './build-chain.ts';
 import { Conditions } from './conditions.ts';
 import { DECIDED_BY_LEDGER, type JobLeads, JobTracer, listKeys } from './jobs.ts';
+import { explainLineageBreak } from './lineage-breaks.ts';
 import { type ImpactPeriod, PartitionTracer } from './partition-course.ts';
 import { type PerformedChaos, StepDescriber } from './steps.ts';
 import { type Explanation, getCauses, listEntryRecords, type Reason } from '../reasons/explanation.ts';
@@ -139,7 +140,10 @@ export class Explainer {
   explainJobs(group: JobGroup, leads: JobLeads, cause?: TracedCause): Chain {
     const isDecided =
       cause !== undefined && !UNDECIDED.has(cause.kind) && DECIDED_BY_LEDGER.has(group.reason);
-    const end = isDecided ? null : this.jobs.findEnd(group, leads);
+    const recorded = isDecided ? null : this.jobs.findEnd(group, leads);
+    const end = leads.lineageBreak
+      ? explainLineageBreak(group, leads.lineageBreak, recorded ?? cause?.explanation)
+      : recorded;
     if (end !== null)
       return this.build([end], {
         queues: [group.queue],
@@ -173,7 +177,11 @@ export class Explainer {
   }
 
   findLeads(group: JobGroup, sources: JobSources | undefined): JobLeads {
-    return { cause: sources?.cause, episode: this.jobs.findLargestEpisode(group, sources?.unsent ?? []) };
+    return {
+      cause: sources?.cause,
+      lineageBreak: sources?.lineageBreak,
+      episode: this.jobs.findLargestEpisode(group, sources?.unsent ?? []),
+    };
   }
 
   /** The chain behind a wait that is too short for a stall. `queue` is that of a publisher, and null for a consumer. */

@@ -14,6 +14,7 @@ import { computeTurnUs } from '../accounts/availability.ts';
 import type { Span } from '../history/spans.ts';
 import type { ClientOutage } from '../result/result.ts';
 import { findBinEndUs } from '../work/publish-clock.ts';
+import type { LineageBreak } from '../work/lineage.ts';
 import type { UnsentBatch } from '../work/unsent.ts';
 import type { History } from '../history/history.ts';
 import type { LoggedRecord, RecordTexts } from '../history/record-log.ts';
@@ -49,6 +50,7 @@ interface UnsentEpisode extends Span {
 export interface JobLeads {
   /** The record that the ends of most of them name. */
   readonly cause?: LoggedRecord | undefined;
+  readonly lineageBreak?: LineageBreak | undefined;
   readonly episode?: UnsentEpisode | undefined;
   /** The queues to which their publishers publish. */
   readonly targets?: readonly string[];
@@ -87,6 +89,8 @@ export class JobTracer {
         return this.endWith(
           this.findDeadLettering(queue) ?? this.findFailure(consumers, ['set_aside', 'republished']),
         );
+      case 'misrouted':
+        return this.endWith(this.findFailure(consumers, ['retried', 'set_aside']));
       case 'discarded':
         return (
           this.endWith(this.findHandling(consumers, 'dropped')) ??

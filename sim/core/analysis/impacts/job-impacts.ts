@@ -49,6 +49,8 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
     `${share} ${were} dead-lettered by ${queues} to no queue${before}.`,
   dead_letter_cycle: ({ share, were, queues, before }) =>
     `${share} ${were} dropped by ${queues} to break a dead-letter cycle${before}.`,
+  misrouted: ({ share, were, queues, consumers, them }) =>
+    `${share} ${were} misrouted from ${queues}, so ${consumers} never processed ${them}.`,
   expired: ({ share, queues, before }) => `${share} expired in ${queues}${before}.`,
   dropped_by_limit: ({ share, were, queues, before }) =>
     `${share} ${were} dropped by the length limit of ${queues}${before}.`,
@@ -60,8 +62,10 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
     `${share} ${were} acknowledged by ${consumers} without being processed.`,
   skipped: ({ share, were, consumers, queues }) => `${share} in ${queues} ${were} skipped by ${consumers}.`,
   unreachable: ({ share, are, queues }) => `${share} ${are} stranded in unavailable ${queues}.`,
-  circling: ({ share, are, queues, consumers }) =>
-    `${share} ${are} still being retried in ${queues}: every attempt by ${consumers} has failed.`,
+  circling: ({ share, are, queues, consumers, isCutOff }) =>
+    isCutOff
+      ? `The run ended before ${consumers} had finished retrying ${share} of ${queues}.`
+      : `${share} ${are} still being retried in ${queues}: every attempt by ${consumers} has failed.`,
   stalled: ({ share, are, queues, consumers, them }) =>
     `${share} ${are} stuck in ${queues}, waiting for ${consumers} to process ${them}.`,
   unattended: ({ share, are, queues, consumers }) =>
@@ -113,7 +117,7 @@ function describeEnding(groups: readonly JobGroup[], facts: JobFacts): ImpactDra
   const count = facts.countMessages(groups);
   const isOfConfirmed = (reason === 'lost' || reason === 'unreachable') && first.confirmed;
   const total = isOfConfirmed ? facts.messages.confirmed : countComparable(groups, facts);
-  const isOfPublishers = first.state === 'refused' && !CALL_REASONS.has(reason);
+  const isOfPublishers = reason === 'unroutable' || (first.state === 'refused' && !CALL_REASONS.has(reason));
   const of = isOfPublishers ? Math.max(count, countPlanned(listNames(groups, 'publishers'), facts)) : total;
   const level = reason === 'unsent' && count < total * MINOR_SHARE ? 'delayed' : rateGroup(first);
   const noun = CALL_REASONS.has(reason) ? 'call' : `${isOfConfirmed ? 'confirmed ' : ''}message`;
@@ -202,6 +206,7 @@ function createPhrases(
         ? ` before ${consumersText} processed ${them}`
         : '',
     them,
+    isCutOff: groups.every((group) => group.cut_off),
     words: findPublisherWords(facts, listNames(groups, 'publishers')),
   };
 }

@@ -10,6 +10,7 @@ import type { MessagesAtStake } from '../result/measured-run.ts';
 import { watchStakes } from './at-stake.ts';
 import type { Journal } from '../../../model/kernel/journal.ts';
 import { phase } from '../../../model/world/records/cluster.ts';
+import type { PendingWork } from '../../../model/world/records/pending-change.ts';
 import type { Observation } from '../../../model/world/records/observation.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { ApplicationMetric } from '../../scenario/results.ts';
@@ -133,6 +134,7 @@ export interface Closing {
   readonly saturations?: History['saturations'];
   /** A limit ended the run early. Messages that were under way then are neither lost nor stuck. */
   readonly brokenOff?: boolean;
+  readonly pendingWork?: PendingWork | undefined;
   /** The version of RabbitMQ whose rules the causes cite; the oldest one if absent. */
   readonly version?: BrokerVersion;
 }
@@ -227,7 +229,14 @@ export class Ledger {
   }
 
   /** Settles the accounts when the drain is over. Call once. Throws InvariantError if a sum does not match. */
-  close({ endUs, observation, saturations = [], brokenOff = false, version }: Closing): LedgerMetrics {
+  close({
+    endUs,
+    observation,
+    saturations = [],
+    brokenOff = false,
+    pendingWork,
+    version,
+  }: Closing): LedgerMetrics {
     this.history.saturations = saturations;
     if (!this.hasDrained) this.workloadsAreDone();
     const { accounts, history, consumers } = this;
@@ -243,7 +252,14 @@ export class Ledger {
     const series = this.series.close();
     const getQueueEnd = this.queueEnds(observation);
     const { lossClock } = fates;
-    const work = this.jobs.close({ endUs, brokenOff, stays: this.stays, getQueueEnd, lossClock });
+    const work = this.jobs.close({
+      endUs,
+      brokenOff,
+      stays: this.stays,
+      getQueueEnd,
+      lossClock,
+      pendingWork,
+    });
     accounts.pool.putAllAway();
     const tally = new CauseTally();
     tally.include(fates.groups);

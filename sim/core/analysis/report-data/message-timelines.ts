@@ -93,6 +93,7 @@ const REASONS: Partial<Record<JobReason, readonly [sentence: string, hazard?: st
   unroutable: ['The broker discarded messages that matched no binding', 'HAZ-1'],
   dead_letter_unroutable: ['Queue "{queue}" dead-lettered messages to no queue'],
   dead_letter_cycle: ['Queue "{queue}" dropped messages to break a dead-letter cycle'],
+  misrouted: ['Messages left "{queue}" for a queue that serves other consumers'],
   expired: ['Queue "{queue}" dropped messages that had expired', 'HAZ-26'],
   dropped_by_limit: ['Queue "{queue}" dropped messages to stay within its length limit', 'HAZ-26'],
   dropped_by_delivery_limit: [

@@ -45,6 +45,7 @@ export interface JobReasons {
   /**
    * `lost`: a failure destroyed it. `discarded`: a consumer acknowledged it without processing it. `skipped`: a stream
    * consumer continued after it. The dead-letter reasons: it found no queue, or would have closed a cycle.
+   * `misrouted`: it was dead-lettered or republished to a queue that serves other consumers.
    */
   readonly gone:
     | 'lost'
@@ -74,6 +75,8 @@ export interface JobGroup {
   readonly poison: boolean;
   /** Present if the messages were unroutable because their route had been taken away. */
   readonly had_route?: true;
+  /** Present if the jobs wait for a retry or a delay that a longer run would have finished. */
+  readonly cut_off?: true;
   /** The queue in which the jobs ended up; empty if they reached none. */
   readonly queue: string;
   /** The workloads that were meant to process the jobs; empty if there is none, or if the run does not show which. */

@@ -1,11 +1,30 @@
 /** Decides whether the jobs that wait at the end of a run would be processed if it went on. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import type { PendingWork } from '../../../model/world/records/pending-change.ts';
 import type { Workload } from '../../scenario/model.ts';
 import { computeLongestWorkUs } from '../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../accounts/accounts.ts';
 import type { Subscription } from './job-accounts.ts';
 import type { OpenGroup } from './job-tally.ts';
 import { SECOND_US } from '../../../model/time.ts';
+
+/** Finds the jobs that wait only for a retry or a delay, which more time would end. */
+export function judgeRetries(
+  groups: readonly OpenGroup[],
+  { retryingQueues, isMoving, hasEndlessTraffic }: PendingWork,
+  expiryRoutes: ReadonlyMap<string, ReadonlySet<string>>,
+): void {
+  /** True if earlier messages have shown how such retries end. */
+  const hasPrecedent = ({ queue, poison, consumers, subscription }: OpenGroup): boolean =>
+    poison
+      ? groups.some((each) => each.poison && each.state !== 'waiting' && each.consumers[0] === consumers[0])
+      : subscription !== null || [...expiryRoutes.values()].some((targets) => targets.has(queue));
+  for (const group of groups) {
+    const isRetrying = group.reason === 'circling' && retryingQueues.has(group.queue);
+    if (isRetrying && hasEndlessTraffic && hasPrecedent(group)) group.reason = 'draining';
+    else group.isCutOff = (isRetrying || group.reason === 'delayed') && (isMoving || hasEndlessTraffic);
+  }
+}
 
 /**
  * Corrects the reasons of waiting groups, now that the age of their messages is known. Returns the time that the
@@ -30,7 +49,7 @@ export function judgeBacklogs(
   for (const group of waiting) {
     const { reason, poison } = group;
     const mayBeLate = reason === 'no_reply' || reason === 'stalled' || (reason === 'circling' && !poison);
-    if (mayBeLate && isRecent(group, LONG_WAIT_US)) group.reason = 'draining';
+    if (mayBeLate && !group.isCutOff && isRecent(group, LONG_WAIT_US)) group.reason = 'draining';
   }
 
   // In a short run, even a backlog that has grown from the start is not old.

@@ -6,7 +6,7 @@ import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { Accounts, CopyAccount, PublisherAccount } from '../accounts/accounts.ts';
 import { type PagePool, StateTable } from '../accounts/state-table.ts';
 import type { LoggedRecord } from '../history/record-log.ts';
-import { OpenOutputs } from './open-outputs.ts';
+import { OpenOutputs, type ServiceInput } from './open-outputs.ts';
 import { findBinEndUs, PublishClock } from './publish-clock.ts';
 import type { JobReason, JobReasons } from '../result/work.ts';
 
@@ -160,7 +160,9 @@ export class JobAccounts {
   readonly expiryRoutes = new Map<string, Set<string>>();
   /** The workloads that have rejected, discarded or failed any message of a queue, by that reason and the queue. */
   private readonly actors = new Map<string, Set<string>>();
-  readonly openOutputs = new OpenOutputs();
+  /** The queues to which original messages were published, as opposed to copies for retries. */
+  readonly entryQueues = new Set<number>();
+  readonly openOutputs: OpenOutputs<JobBook>;
   private readonly byCopies = new Map<CopyAccount, CopyJobs>();
   private readonly byPublisher = new Map<PublisherAccount, PublisherJobs>();
   private readonly subscriptions = new Map<number, Subscription>();
@@ -171,7 +173,9 @@ export class JobAccounts {
   private readonly targetSets: (readonly CopyAccount[])[] = [[]];
   private readonly largerSets = new Map<CopyAccount, Map<number, number>>();
 
-  constructor(readonly accounts: Accounts) {}
+  constructor(readonly accounts: Accounts) {
+    this.openOutputs = new OpenOutputs(accounts.pool);
+  }
 
   get isAfterEnd(): boolean {
     return this.accounts.isAfterEnd;
@@ -228,6 +232,15 @@ export class JobAccounts {
     let jobs = this.byPublisher.get(publisher);
     if (jobs === undefined) this.byPublisher.set(publisher, (jobs = new PublisherJobs(this.accounts.pool)));
     return jobs;
+  }
+
+  /** The job that a delivery belongs to: a retry copy leads back to the message with which it began in that queue. */
+  findJob(delivery: ServiceInput): ServiceInput {
+    for (let job = delivery; ;) {
+      const copy = this.getPublisherJobs(job.copies.publisher).continuations.get(job.sequence);
+      if (copy === undefined || copy.followsSuccess || copy.source.queue !== job.copies.queue) return job;
+      job = { copies: copy.source, sequence: copy.cause.sequence };
+    }
   }
 
   getSubscription(queue: number): Subscription {

@@ -5,8 +5,7 @@
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { fail } from '../../../model/kernel/invariant.ts';
 import type { Journal } from '../../../model/kernel/journal.ts';
-import type { Scenario } from '../../scenario/model.ts';
-import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';
+import type { PendingWork } from '../../../model/world/records/pending-change.ts';
 import { jobStates, type WorkMetric, workMetrics } from '../../scenario/results.ts';
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
 import type { LossClock } from './loss-clock.ts';
@@ -15,11 +14,12 @@ import type { Accounts, PublisherAccount } from '../accounts/accounts.ts';
 import type { QueueEnd } from '../accounts/queue-end.ts';
 import type { Stays } from '../accounts/stays.ts';
 import type { SeriesPoint } from '../result/result.ts';
-import { judgeBacklogs } from './backlogs.ts';
+import { judgeBacklogs, judgeRetries } from './backlogs.ts';
 import { JobAccounts } from './job-accounts.ts';
 import type { JobSources } from './job-sources.ts';
 import { JobTally, type MessageClass, type OpenGroup } from './job-tally.ts';
 import { compareGroups, isUnfinished } from '../result/ordering.ts';
+import { QueuePurposes, type WorkScenario } from './queue-purposes.ts';
 import { Roles } from './roles.ts';
 import { settleJobs } from './settle-jobs.ts';
 import { Subscribers } from './subscribers.ts';
@@ -59,9 +59,8 @@ export interface WorkEnd {
   readonly stays: Stays;
   readonly getQueueEnd: (queue: string) => QueueEnd | null;
   readonly lossClock: LossClock;
+  readonly pendingWork: PendingWork | undefined;
 }
-
-type WorkScenario = Pick<Scenario, 'workloads'> & Partial<Scenario>;
 
 export class JobLedger {
   private readonly jobs: JobAccounts;
@@ -96,9 +95,10 @@ export class JobLedger {
   }
 
   /** Throws InvariantError if the states do not add up. */
-  close({ endUs, brokenOff, stays, getQueueEnd, lossClock }: WorkEnd): WorkMetrics {
+  close({ endUs, brokenOff, stays, getQueueEnd, lossClock, pendingWork }: WorkEnd): WorkMetrics {
     const { jobs, roles, history, scenario } = this;
-    const subscribers = new Subscribers(jobs, history, stays, roles, findDelayQueues(scenario));
+    const purposes = new QueuePurposes(scenario, pendingWork?.delayQueues);
+    const subscribers = new Subscribers(jobs, history, stays, roles, purposes);
     const tally = new JobTally(jobs, lossClock, (job) => isIntended(job, scenario));
     const unsent = this.unsent.list(scenario.workloads, endUs, history);
     const isBound = (exchange: string): boolean =>
@@ -125,6 +125,7 @@ export class JobLedger {
     );
 
     const open = [...tally.groups.values()].filter((group) => group.jobs > 0);
+    if (pendingWork !== undefined) judgeRetries(open, pendingWork, jobs.expiryRoutes);
     const drainUs = judgeBacklogs(open, scenario.workloads, endUs);
     const classes = [...tally.classes.values()].filter(({ messages }) => messages > 0);
     const shares = shareMessages(classes);
@@ -239,6 +240,7 @@ function closeGroup(
     messages,
     confirmed,
     poison,
+    ...(group.isCutOff && { cut_off: true as const }),
     ...(group.hadRoute && { had_route: true as const }),
     queue,
     consumers,
@@ -257,18 +259,4 @@ function isIntended({ state, reason, queue }: TracedJob, scenario: WorkScenario)
 
 export function intendsLoss({ intendedLoss = [] }: WorkScenario, name: string, ending: string): boolean {
   return intendedLoss.some(({ queue, endings }) => queue === name && endings.some((one) => one === ending));
-}
-
-/** Returns whether the scenario gives a queue both a TTL and a dead-letter exchange. */
-function findDelayQueues(scenario: WorkScenario): (queue: string) => boolean {
-  let settings: ScenarioQueueSettings | undefined;
-  const has = (queue: string, key: string): boolean =>
-    (settings ??= new ScenarioQueueSettings(scenario as Scenario)).of(queue, key).length > 0;
-  const hasExpiration = scenario.workloads.some(
-    (each) => 'expirationUs' in each && each.expirationUs !== null,
-  );
-  return (queue) =>
-    scenario.topology !== undefined &&
-    has(queue, 'dead-letter-exchange') &&
-    (hasExpiration || has(queue, 'message-ttl'));
 }

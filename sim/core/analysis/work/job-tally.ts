@@ -33,6 +33,8 @@ export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poiso
   /** The scenario says that this is how these jobs may end. */
   readonly isIntended: boolean;
   readonly hadRoute: boolean;
+  /** The run ended before the retries or the delay of these jobs did. */
+  isCutOff: boolean;
   jobs: number;
   first: string;
   fromUs: number;
@@ -186,6 +188,7 @@ export class JobTally {
       publishers: new Set(),
       isIntended: this.isIntended(job),
       hadRoute: job.hadRoute === true,
+      isCutOff: false,
       jobs: 0,
       first: '',
       fromUs: Infinity,

@@ -2,7 +2,7 @@
 import type { Journal } from '../../../model/kernel/journal.ts';
 import type { Workload } from '../../scenario/model.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
-import { describeRole, isSubscriber } from '../../scenario/workload-roles.ts';
+import { describeRole, isForwarder, isSubscriber } from '../../scenario/workload-roles.ts';
 
 export interface ClientRole {
   /** The name of the client's workload; the client's own name if it has none. */
@@ -20,6 +20,8 @@ export interface ClientRole {
   readonly awaitsConfirms: boolean;
   /** It requeues its input if the broker does not accept the output. */
   readonly retriesOutputs: boolean;
+  /** A service that publishes one output each time it processes an input, so that a later one replaces a lost one. */
+  readonly repeatsOutputs: boolean;
   /** All its messages are routed alike. */
   readonly hasOneRoute: boolean;
 }
@@ -58,6 +60,7 @@ export class Roles {
       sendsReplies: hasHandler && !isSubscriber(spec),
       awaitsConfirms,
       retriesOutputs: awaitsConfirms && hasHandler && !isAutoAck,
+      repeatsOutputs: isForwarder(spec) && spec.handlerModule === undefined,
       hasOneRoute:
         isCaller || (publishes?.routingKeys.length === 1 && !('headers' in spec && spec.headers.length > 1)),
     };
@@ -71,5 +74,6 @@ const UNKNOWN_ROLE = {
   sendsReplies: false,
   awaitsConfirms: false,
   retriesOutputs: false,
+  repeatsOutputs: false,
   hasOneRoute: false,
 } as const;

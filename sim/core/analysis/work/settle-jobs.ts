@@ -12,15 +12,10 @@ import { CopyFlag, IdFlag } from '../accounts/message-flags.ts';
 import { StateTable } from '../accounts/state-table.ts';
 import { CallFlag, type Continuation, type MessageKey } from './job-accounts.ts';
 import type { JobCounter, JobTally } from './job-tally.ts';
-import type { ServiceInput } from './open-outputs.ts';
+import { listRoots, type TraceContext } from './lineage.ts';
+import { hasArrived, type ServiceInput } from './open-outputs.ts';
 import type { ClientRole } from './roles.ts';
-import {
-  findHeldInput,
-  listRoots,
-  type TraceContext,
-  type TracedJob,
-  traceMessage,
-} from './trace-message.ts';
+import { type TracedJob, traceInput, traceMessage } from './trace-message.ts';
 import type { UnsentBatch } from './unsent.ts';
 import type { JobReasons } from '../result/work.ts';
 
@@ -246,8 +241,9 @@ class PublisherSettlement {
     );
     const isMissed = (copies: CopyAccount): boolean => {
       const { name } = copies.queue;
-      const { clients } = subscribers.get(name);
-      if (roots.includes(copies) || clients.every((client) => present.has(client))) return false;
+      if (roots.includes(copies)) return false;
+      const clients = subscribers.listDestinations(name).flatMap((each) => subscribers.get(each).clients);
+      if (clients.length > 0 && clients.every((client) => present.has(client))) return false;
       const queue = history.queue(name);
       const deletion = queue.findDeletion(publishedUs + ROUTING_US);
       return deletion === undefined
@@ -361,9 +357,7 @@ class PublisherSettlement {
     const isConfirmed = (id & IdFlag.confirmed) !== 0;
     const own = jobs
       .map((job) => this.addPublisherView(job, sequence, id))
-      .flatMap((job) =>
-        role.retriesOutputs && job.state === 'refused' ? this.followInput(job, sequence) : job,
-      );
+      .flatMap((job) => (this.isFailedOutput(job, sequence) ? this.followInput(job, sequence) : job));
     const end = this.findLastDecision(sequence);
     // A channel sends a message to a classic queue only once. If it never arrived, it vanished then, and not when its
     // publisher lost the connection.
@@ -374,17 +368,26 @@ class PublisherSettlement {
     return this.tally.createCounters(own, { publisher: role.workload, isConfirmed, decision });
   }
 
+  private isFailedOutput({ state, reason }: TracedJob, sequence: number): boolean {
+    const { publisher, role } = this;
+    if (role.retriesOutputs) return state === 'refused';
+    return role.repeatsOutputs && reason === 'lost' && !hasArrived({ publisher, sequence });
+  }
+
   /** A failed output of a service shares the fate of its input, unless a later attempt has replaced it. */
   private followInput(job: TracedJob, sequence: number): readonly TracedJob[] {
     const input = this.chains.lastAttempts.get(this.publisher)?.get(sequence);
     if (input === undefined) return [];
-    const held = findHeldInput(this.trace, input);
-    if (held !== null) {
-      const reason = held === 'queued' ? 'stalled' : held;
+    // A stream keeps its messages, whether or not the service will read them again.
+    if (input.copies.queue.isStream) return [job];
+    const fate = traceInput(this.trace, input);
+    if (fate === 'set_aside') return [job];
+    if (fate === 'queued' || fate === 'unreachable') {
+      const reason = fate === 'queued' ? 'stalled' : fate;
       return [{ ...job, state: 'waiting', reason, queue: input.copies.queue.name }];
     }
-    const isDeadLettered = this.context.jobs.listTargets(input.copies, input.sequence).length > 0;
-    return [isDeadLettered ? job : { ...job, state: 'gone', reason: 'lost' }];
+    const lineageBreak = { kind: 'deduplicated_without_output', service: this.role.workload } as const;
+    return [{ ...job, state: 'gone', reason: 'lost', ...(fate === 'deduplicated' && { lineageBreak }) }];
   }
 
   /** Closing the clients can overtake their last publishes, which is the end of the run and no failure. */

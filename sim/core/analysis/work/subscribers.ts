@@ -4,6 +4,7 @@ import type { History } from '../history/history.ts';
 import type { QueueAccount } from '../accounts/accounts.ts';
 import type { Stays } from '../accounts/stays.ts';
 import type { JobAccounts } from './job-accounts.ts';
+import type { QueuePurposes } from './queue-purposes.ts';
 import type { Roles } from './roles.ts';
 
 export interface JobSubscriber {
@@ -25,14 +26,14 @@ export class Subscribers {
   readonly hasIdleConsumer: boolean;
   private readonly known = new Map<string, JobSubscriber>();
   private readonly clients = new Map<string, readonly string[]>();
+  private readonly ownWork = new Map<string, boolean>();
 
-  /** `expiresOnward` says whether the scenario gives a queue a TTL and a dead-letter exchange. */
   constructor(
     private readonly jobs: JobAccounts,
     private readonly history: History,
     stays: Stays,
     private readonly roles: Roles,
-    private readonly expiresOnward: (queue: string) => boolean,
+    readonly purposes: QueuePurposes,
   ) {
     const { queues } = jobs.accounts;
     for (const queue of queues) this.clients.set(queue.name, this.listClients(queue, stays));
@@ -55,9 +56,29 @@ export class Subscribers {
         workloads: [...new Set(meant.map((client) => this.roles.find(client).workload))],
         isConsumed: clients.length > 0,
         hasLink: this.history.queue(queue).link !== null,
-        isDelay: clients.length === 0 && (this.jobs.expiryRoutes.has(queue) || this.expiresOnward(queue)),
+        isDelay:
+          clients.length === 0 && (this.jobs.expiryRoutes.has(queue) || this.purposes.expiresOnward(queue)),
       };
     });
+  }
+
+  /**
+   * True if the consumers of `queue` cannot stand in for those of `home`: they are other workloads, with work of their
+   * own. The consumers of a dead-letter queue have none.
+   */
+  isUnrelated(queue: string, home: string): boolean {
+    const [other, owing] = [this.get(queue), this.get(home)];
+    if (!other.isConsumed || !owing.isConsumed) return false;
+    if (other.workloads.some((name) => owing.workloads.includes(name))) return false;
+    return getOrInsert(this.ownWork, queue, () => this.hasOwnWork(queue));
+  }
+
+  private hasOwnWork(queue: string): boolean {
+    return [...this.jobs.entryQueues]
+      .map((id) => this.jobs.accounts.journal.text(id))
+      .some(
+        (entry) => this.listDestinations(entry).includes(queue) && !this.purposes.collectsUnroutable(entry),
+      );
   }
 
   /** The first consumed queues that messages have reached from this queue, which may be the queue itself. */

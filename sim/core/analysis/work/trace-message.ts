@@ -1,27 +1,21 @@
 /**
- * Finds the jobs of one message, and the state of each. The message's copies form a graph: dead-lettering, links and
- * republishing lead from queue to queue. Each consumed queue that the message reaches first is the home of one job,
- * which also owns every copy that follows from there.
+ * Finds the jobs of one message, and the state of each. Each consumed queue that its lineage reaches first is the home
+ * of one job. The job owns every copy that follows from there, up to a queue that serves other consumers.
  */
+import { omitCluster } from '../../../model/world/records/queue-key.ts';
 import type { JobState } from '../../scenario/results.ts';
-import type { History } from '../history/history.ts';
-import type { CopyAccount } from '../accounts/accounts.ts';
-import { listHolders } from '../accounts/copy-fate.ts';
 import { CopyFlag, IdFlag } from '../accounts/message-flags.ts';
-import type { QueueEnd } from '../accounts/queue-end.ts';
+import { type JobBook, JobFlag, type JobMark, type MessageKey, type Subscription } from './job-accounts.ts';
 import {
-  type Continuation,
-  type JobAccounts,
-  type JobBook,
-  JobFlag,
-  type JobMark,
-  type MessageKey,
-  ONE_FAILURE,
-  type Subscription,
-} from './job-accounts.ts';
+  buildGraph,
+  countSuccesses,
+  type LineageBreak,
+  listReachable,
+  pickLater,
+  type Stop,
+  type TraceContext,
+} from './lineage.ts';
 import type { ServiceInput } from './open-outputs.ts';
-import type { Roles } from './roles.ts';
-import type { Subscribers } from './subscribers.ts';
 import type { JobReason } from '../result/work.ts';
 
 /** A job as its copies show it. What its publisher knows, and whether a backlog drains, is decided later. */
@@ -39,54 +33,13 @@ export interface TracedJob {
   readonly repeatedUs?: number | undefined;
   /** For a waiting job: who has to take it from its queue. Null if it moves on by itself. */
   readonly subscription: Subscription | null;
-}
-
-export interface TraceContext {
-  readonly jobs: JobAccounts;
-  readonly subscribers: Subscribers;
-  readonly roles: Roles;
-  readonly history: History;
-  readonly getQueueEnd: (queue: string) => QueueEnd | null;
-  readonly listContinuations: (message: MessageKey) => readonly Continuation[];
-}
-
-/** All instances of a message in one queue, including republished ones. */
-class Stop {
-  readonly targets = new Set<Stop>();
-  successes = 0;
-  attempts = 0;
-  isRecognised = false;
-  isPoison = false;
-  /** `queued` includes messages that a consumer is working on. */
-  held: 'queued' | 'unreachable' | null = null;
-  mark: JobMark | null = null;
-  repeatedUs: number | undefined;
-  /** It came by dead-lettering or republishing. */
-  isSetAside = false;
-  /** The queue keeps it as a dead letter that its target has not confirmed. */
-  isKept = false;
-
-  constructor(
-    readonly copies: CopyAccount,
-    readonly sequence: number,
-  ) {}
-
-  get queue(): string {
-    return this.copies.queue.name;
-  }
+  /** The republished copy that carried an unprocessed job last. Absent if the original message did. */
+  readonly carrier?: MessageKey | undefined;
+  readonly lineageBreak?: LineageBreak;
 }
 
 /** A job that has been attempted this often without success is going round in circles. */
 const CIRCLING_ATTEMPTS = 3;
-
-/** The queues to which the publisher routed the message. */
-export function listRoots(jobs: JobAccounts, { publisher, sequence }: MessageKey): readonly CopyAccount[] {
-  return publisher.copyAccounts.filter(
-    (copies) =>
-      copies.flags.get(sequence) !== 0 &&
-      (jobs.getCopyJobs(copies).flags.get(sequence) & JobFlag.movedIn) === 0,
-  );
-}
 
 export function traceMessage(context: TraceContext, message: MessageKey): readonly TracedJob[] {
   const roots = buildGraph(context, message);
@@ -104,11 +57,12 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
       const stops = homes.get(equivalent ?? home) ?? new Set<Stop>();
       // A queue on the way may still have the message, and send it again.
       const passed = before.filter((stop) => listReachable(stop).has(home) && !stop.copies.queue.isStream);
-      for (const stop of [...listReachable(home), ...passed]) stops.add(stop);
+      for (const stop of [...listOwnStops(context, home), ...passed]) stops.add(stop);
       homes.set(equivalent ?? home, stops);
     }
   }
   const isShared = (stop: Stop): boolean => [...homes.values()].filter((stops) => stops.has(stop)).length > 1;
+  const isOwned = (stop: Stop): boolean => [...homes.values()].some((stops) => stops.has(stop));
   for (const [home, stops] of homes) {
     const own = [...stops].filter((stop) => stop === home || !homes.has(stop));
     const elsewhere = [...stops]
@@ -119,7 +73,11 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
         return isShared(stop) ? Math.min(1, stop.successes) : stop.successes;
       });
     const successes = home.successes + Math.max(0, ...elsewhere);
-    const job = judge(context, home, own, successes);
+    // An unrelated consumer cannot complete the job, but it can repeat it.
+    const isRepeatedElsewhere =
+      successes === 1 &&
+      [...listReachable(home)].some((stop) => stop.successes > 0 && !stops.has(stop) && !isOwned(stop));
+    const job = judge(context, home, own, successes + Number(isRepeatedElsewhere));
     // A job that moved on to the home of another job is not lost: it shares the fate of the copies there.
     const hasMovedOn = job.state === 'gone' && isMove(job.mark, own);
     traced.push(hasMovedOn ? judge(context, home, [...stops], successes) : job);
@@ -127,100 +85,32 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
   return traced;
 }
 
-/** Returns the stops to which the publisher routed the message. */
-function buildGraph(context: TraceContext, original: MessageKey): readonly Stop[] {
-  const { jobs } = context;
-  const stops = new Map<string, Stop>();
-  const getStop = (copies: CopyAccount, sequence: number): Stop => {
-    const { name } = copies.queue;
-    if (!stops.has(name)) stops.set(name, new Stop(copies, sequence));
-    return stops.get(name)!;
-  };
-  const roots = listRoots(jobs, original).map((copies) => getStop(copies, original.sequence));
-  // The list grows while it is read.
-  const messages: MessageKey[] = [original];
-  for (const message of messages) {
-    const { publisher, sequence } = message;
-    const continuations = context.listContinuations(message);
-    for (const copies of publisher.copyAccounts) {
-      if (copies.flags.get(sequence) === 0) continue;
-      const stop = getStop(copies, sequence);
-      const isPassedOn = continuations.some((each) => each.source === copies && each.followsSuccess);
-      addInstance(context, stop, copies, sequence, isPassedOn);
-      for (const target of jobs.listTargets(copies, sequence)) stop.targets.add(getStop(target, sequence));
-    }
-    for (const next of continuations) {
-      const source = getStop(next.source, sequence);
-      source.mark = pickLater(source.mark, next.mark);
-      for (const copies of listRoots(jobs, next)) {
-        const target = getStop(copies, next.sequence);
-        target.isSetAside = true;
-        source.targets.add(target);
-      }
-      messages.push(next);
-    }
-  }
-  return roots;
+/** The stops at which the job of `home` can still be completed. */
+function listOwnStops(context: TraceContext, home: Stop): ReadonlySet<Stop> {
+  return listReachable(home, (stop) => !isAstray(context, home, stop));
 }
 
-function addInstance(
+/** Shovels and federation share the work of a queue on purpose, so only dead letters and republished copies stray. */
+function isAstray({ subscribers }: TraceContext, home: Stop, stop: Stop): boolean {
+  return stop.isSetAside && subscribers.isUnrelated(stop.queue, home.queue);
+}
+
+/** What became of the input of a service, whichever copy carried it last. */
+export function traceInput(
   context: TraceContext,
-  stop: Stop,
-  copies: CopyAccount,
-  sequence: number,
-  isPassedOn: boolean,
-): void {
-  const { jobs } = context;
-  const book = jobs.getCopyJobs(copies);
-  const word = book.flags.get(sequence);
-  const copy = copies.flags.get(sequence);
-  const mark = jobs.getMark(book.marks.get(sequence));
-  if (!isPassedOn) stop.successes += countSuccesses(word);
-  for (const reader of book.readers.values())
-    stop.successes = Math.max(stop.successes, countSuccesses(reader.flags.get(sequence)));
-  stop.repeatedUs ??= jobs.getMark(book.repeats.get(sequence))?.timeUs;
-  stop.attempts += Math.max(copy & CopyFlag.deliveries, (word & JobFlag.failures) / ONE_FAILURE);
-  stop.isRecognised ||= (word & JobFlag.recognised) !== 0;
-  stop.isPoison ||= (word & JobFlag.poison) !== 0;
-  stop.isSetAside ||= (copy & CopyFlag.deadLetter) !== 0;
-  stop.isKept ||= (word & JobFlag.kept) !== 0;
-  stop.held ??= mark?.isAfterEnd === true ? 'queued' : findHeld(context, copies, sequence, word);
-  if (mark?.isAfterEnd === false) stop.mark = pickLater(stop.mark, mark);
-}
-
-function countSuccesses(word: number): number {
-  return (word & JobFlag.succeeded) + ((word & JobFlag.repeated) === 0 ? 0 : 1);
-}
-
-function pickLater(a: JobMark | null, b: JobMark | null): JobMark | null {
-  if (a === null || b === null) return a ?? b;
-  return b.timeUs > a.timeUs || (b.timeUs === a.timeUs && b.record > a.record) ? b : a;
-}
-
-/** Says whether a queue or its consumer still has the copy at the end. */
-function findHeld(context: TraceContext, copies: CopyAccount, sequence: number, word: number): Stop['held'] {
-  const copy = copies.flags.get(sequence);
-  if ((word & JobFlag.inHand) !== 0 || (copy & CopyFlag.drained) !== 0) return 'queued';
-  const hasLeft = (copy & CopyFlag.finished) !== 0 || (word & JobFlag.departed) !== 0;
-  const end = context.getQueueEnd(copies.queue.name);
-  if (end === null || (hasLeft && (copy & CopyFlag.several) === 0)) return null;
-  const holders = listHolders(sequence, copy, copies);
-  if (holders.length === 0) return null;
-  if (!end.readable) return 'unreachable';
-  return !end.empty && end.leaders.some((leader) => holders.includes(leader)) ? 'queued' : null;
-}
-
-/** Says whether the queue of a service still has its input at the end. */
-export function findHeldInput(context: TraceContext, { copies, sequence }: ServiceInput): Stop['held'] {
-  const stop = new Stop(copies, sequence);
-  addInstance(context, stop, copies, sequence, false);
-  return stop.held;
-}
-
-function listReachable(start: Stop): ReadonlySet<Stop> {
-  const stops = new Set([start]);
-  for (const stop of stops) for (const target of stop.targets) stops.add(target);
-  return stops;
+  { copies, sequence }: ServiceInput,
+): 'queued' | 'unreachable' | 'set_aside' | 'deduplicated' | 'gone' {
+  const home = buildGraph(context, { publisher: copies.publisher, sequence })
+    .flatMap((root) => [...listReachable(root)])
+    .find(({ queue }) => queue === copies.queue.name);
+  if (home === undefined) return 'gone';
+  const stops = [...listOwnStops(context, home)];
+  const pending = stops.find(
+    (stop) => stop.held !== null && (stop === home || context.subscribers.get(stop.queue).isDelay),
+  );
+  if (pending !== undefined) return pending.held!;
+  if (stops.some((stop) => stop !== home && (stop.held !== null || stop.successes > 0))) return 'set_aside';
+  return home.isRecognised ? 'deduplicated' : 'gone';
 }
 
 /** The homes of the jobs behind a root, and the stops on the way to them. */
@@ -247,11 +137,10 @@ function findHomes(
 
 /** True if two attempts to publish a message reached the same subscriber through different queues. */
 function serveAlike({ subscribers }: TraceContext, a: Stop, b: Stop): boolean {
-  const stripCluster = ({ queue }: Stop): string => queue.replace(/@[^@]*$/, '');
   const { clients } = subscribers.get(a.queue);
   const isPrivate = (stop: Stop): boolean => stop.queue.includes('amq.gen-');
   return (
-    stripCluster(a) === stripCluster(b) ||
+    omitCluster(a.queue) === omitCluster(b.queue) ||
     (isPrivate(a) && isPrivate(b) && subscribers.get(b.queue).clients.some((each) => clients.includes(each)))
   );
 }
@@ -274,6 +163,7 @@ function judge(context: TraceContext, home: Stop, stops: readonly Stop[], succes
   if (successes === 1 || stops.some(({ isRecognised }) => isRecognised))
     return { ...job, state: 'processed_once', reason: 'processed' };
 
+  const carrier = stops.findLast(({ republishedAs }) => republishedAs !== undefined)?.republishedAs;
   const holding = stops.filter(({ held }) => held !== null);
   const active = holding.find((stop) => {
     const { isConsumed, hasLink, isDelay } = subscribers.get(stop.queue);
@@ -287,6 +177,7 @@ function judge(context: TraceContext, home: Stop, stops: readonly Stop[], succes
     const usual = isDelay && !jobs.expiryRoutes.has(active.queue) ? 'delayed' : 'draining';
     return {
       ...job,
+      carrier,
       state: 'waiting',
       reason: isCircling ? 'circling' : usual,
       queue: isCircling ? home.queue : active.queue,
@@ -296,16 +187,29 @@ function judge(context: TraceContext, home: Stop, stops: readonly Stop[], succes
     };
   }
   const kept = holding.find(({ held }) => held === 'queued');
-  if (kept !== undefined)
+  if (kept !== undefined) {
+    const isRetry = kept.isSetAside && home.attempts > 0;
+    const lacks = isRetry ? subscribers.purposes.findRetryDefect(kept.queue, home.queue) : null;
     return {
       ...job,
       state: 'parked',
       reason: kept.isSetAside ? 'set_aside' : 'no_consumer',
       queue: kept.queue,
+      ...(lacks !== null && { lineageBreak: { kind: 'retry_never_returns', lacks } }),
     };
+  }
   if (holding.length > 0)
-    return { ...job, state: 'waiting', reason: 'unreachable', queue: holding[0]!.queue };
-  return { ...job, state: 'gone', reason: nameLoss(last.mark), queue: last.queue };
+    return { ...job, carrier, state: 'waiting', reason: 'unreachable', queue: holding[0]!.queue };
+  const gone = { ...job, carrier, state: 'gone', queue: last.queue } as const;
+  const stray = [...last.targets].find((stop) => isAstray(context, home, stop));
+  if (stray === undefined || last.targets.has(home) || !isMove(last.mark, stops))
+    return { ...gone, reason: nameLoss(last.mark) };
+  const isDeadLetter = last.mark?.reason !== 'republished';
+  return {
+    ...gone,
+    reason: 'misrouted',
+    lineageBreak: { kind: 'misrouted', target: stray.queue, isDeadLetter },
+  };
 }
 
 /** A dead-letter cycle drops only the copy that would return. The exchange may route others elsewhere. */

@@ -9,6 +9,7 @@ import { bulkDelivered, bulkPublished } from '../../../model/world/records/bulk.
 import { consumerStarted, deadLetterCycle } from '../../../model/world/records/cluster.ts';
 import { linkRouted } from '../../../model/world/records/links.ts';
 import * as messages from '../../../model/world/records/messages.ts';
+import { DEAD_LETTER_PROBE } from '../../scenario/workload-roles.ts';
 import type { History } from '../history/history.ts';
 import type { CopyAccount } from '../accounts/accounts.ts';
 import { CopyFlag } from '../accounts/message-flags.ts';
@@ -302,8 +303,11 @@ function watchContinuations(journal: Journal, jobs: JobAccounts, roles: Roles, h
       );
       if (source === undefined) return;
       const publisher = accounts.publishing(name, workload);
-      if (followsSuccess && roles.get(workload).retriesOutputs && !source.queue.isStream)
-        jobs.openOutputs.add({ copies: source, sequence: causeSequence }, { publisher, sequence });
+      const { retriesOutputs, repeatsOutputs } = roles.get(workload);
+      if (followsSuccess && (retriesOutputs || repeatsOutputs)) {
+        const job = jobs.findJob({ copies: source, sequence: causeSequence });
+        jobs.openOutputs.add(jobs.getBook(job.copies, workload), job, { publisher, sequence });
+      }
       const { isAfterEnd } = jobs;
       const mark: JobMark = { reason: 'republished', timeUs, record: journal.recordsWritten, isAfterEnd };
       const continuation = { publisher, sequence, cause, source, mark, followsSuccess };
@@ -315,7 +319,14 @@ function watchContinuations(journal: Journal, jobs: JobAccounts, roles: Roles, h
       if ((word & JobFlag.inHand) !== 0) flags.set(causeSequence, word - ONE_IN_HAND);
     });
 
+  const isOriginal = (name: number, sequence: number): boolean => {
+    const publisher = accounts.publisher(name, sequence, 'routed');
+    const isCopy = jobs.getPublisherJobs(publisher).continuations.get(sequence)?.followsSuccess === false;
+    return !isCopy && !publisher.name.startsWith(DEAD_LETTER_PROBE);
+  };
+
   journal.on(messages.routed, ({ publisher: name, sequence, queue }) => {
+    if (!jobs.entryQueues.has(queue) && isOriginal(name, sequence)) jobs.entryQueues.add(queue);
     if (candidates === 0) return;
     const { continuations } = jobs.getPublisherJobs(accounts.publisher(name, sequence, 'routed'));
     const continuation = continuations.get(sequence);

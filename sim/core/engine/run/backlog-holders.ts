@@ -1,7 +1,10 @@
 /** A queue's leader as the simulator uses it to remove and add many ready messages at once. */
 import { assumePid } from '../../../model/world/erlang/message.ts';
 import { BasicMessage } from '../../../model/world/rabbitmq/broker/amqp/basic-message.ts';
-import { readQueueSettings } from '../../../model/world/rabbitmq/broker/queue-settings.ts';
+import {
+  type QueueSettings,
+  readQueueSettings,
+} from '../../../model/world/rabbitmq/broker/queue-settings.ts';
 import type { ChannelPid } from '../../../model/world/rabbitmq/broker/queue-type.ts';
 import type { BackingQueue } from '../../../model/world/rabbitmq/queues/classic/backing-queue.ts';
 import type { Leader } from '../../../model/world/rabbitmq/queues/classic/leader.ts';
@@ -10,6 +13,7 @@ import { QueueProcess } from '../../../model/world/rabbitmq/queues/classic/queue
 import { LeaderQueue } from '../../../model/world/rabbitmq/queues/mirrored/leader-queue.ts';
 import { Mirror } from '../../../model/world/rabbitmq/queues/mirrored/mirror.ts';
 import { hasPlainBacklog } from '../../../model/world/rabbitmq/queues/quorum/fifo-backlog.ts';
+import type { FifoConfig } from '../../../model/world/rabbitmq/queues/quorum/fifo-config.ts';
 import type { QuorumMachine } from '../../../model/world/rabbitmq/queues/quorum/quorum-machine.ts';
 import { Backlog } from '../../../model/world/rabbitmq/queues/shared/backlog.ts';
 import { bulkStored } from '../../../model/world/records/bulk.ts';
@@ -20,7 +24,7 @@ export interface BacklogHolder {
   readonly consumers: number;
   readonly ready: number;
   readonly readyBytes: number;
-  readonly limits: Readonly<Record<'maxLength' | 'maxLengthBytes' | 'messageTtlUs', number | null>>;
+  readonly limits: QueueSettings & Partial<Pick<FifoConfig, 'deliveryLimit' | 'delayedRetry'>>;
   /** True if ready messages leave in the order of their arrival, and none expires. */
   isPlain(): boolean;
   /**

@@ -14,7 +14,7 @@ import { phase, type ExperimentPhase } from '../../../model/world/records/cluste
 import { published } from '../../../model/world/records/messages.ts';
 import type { LinkSaturation } from '../../../model/world/records/link-saturation.ts';
 import type { Observation } from '../../../model/world/records/observation.ts';
-import type { LateBacklog, UnsettledEnd } from '../../../model/world/records/pending-change.ts';
+import type { LateBacklog, PendingWork, UnsettledEnd } from '../../../model/world/records/pending-change.ts';
 import type { ChaosRow, NodePair, Scenario } from '../../scenario/model.ts';
 import type { Kubernetes } from '../../../model/world/kubernetes/kubernetes.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
@@ -91,6 +91,8 @@ export interface Experiment {
   readonly endUs: number;
   /** What was still changing when the workloads were closed; null if the run was quiet, or hit a limit. */
   readonly unsettled: UnsettledEnd | null;
+  /** Undefined if the run did not settle to its end. */
+  readonly pendingWork: PendingWork | undefined;
   readonly lateBacklog: LateBacklog | null;
   /** The workloads that gave up an attempt to connect at the default client's limit. */
   readonly assumedTimeouts: readonly string[];
@@ -394,6 +396,7 @@ export class OpenExperiment {
       drainFromUs: this.drainFromUs,
       endUs: this.nowUs,
       unsettled: this.settling.unsettled,
+      pendingWork: this.settling.pendingWork,
       lateBacklog: this.settling.lateBacklog,
       assumedTimeouts: [
         ...new Set(

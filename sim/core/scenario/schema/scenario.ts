@@ -62,7 +62,7 @@ export const scenario = z.strictObject({
     time.optional().meta({
       description:
         'how long the run continues after the last step and the last `stop` of a client. Without it, the run ' +
-        'continues until the cluster and the clients are quiet: at least 20s and at most 15m. With pods it ' +
+        'continues until the cluster and the clients are quiet: at least 20s and at most 15m, or longer for retries with limited attempts. With pods it ' +
         'continues for 15m, because Kubernetes timeouts are long',
     }),
   ),

@@ -43,3 +43,15 @@ export interface UnsettledEnd {
   readonly ended_by: 'settle' | 'cap';
   readonly pending: readonly PendingChange[];
 }
+
+/** What more time would do for the messages that wait at the end of a run. */
+export interface PendingWork {
+  /** The queues whose failed messages get further attempts, but not for ever. */
+  readonly retryingQueues: ReadonlySet<string>;
+  /** The queues that dead-letter their messages after a TTL. */
+  readonly delayQueues: ReadonlySet<string>;
+  /** True if a queue or a client holds messages that are moving, or that a timer will move. */
+  readonly isMoving: boolean;
+  /** True if a publisher never stops, so that some messages are under way whenever the run ends. */
+  readonly hasEndlessTraffic: boolean;
+}

@@ -20,3 +20,8 @@ export function parseQueueKey(cluster: string, key: string): string | null {
   const end = `@${cluster}`;
   return key.endsWith(end) ? key.slice(0, -end.length) : null;
 }
+
+/** The name that a queue shares with its namesakes in other clusters. */
+export function omitCluster(key: string): string {
+  return key.replace(/@[^@]*$/, '');
+}

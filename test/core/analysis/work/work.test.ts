@@ -1,16 +1,7 @@
 // Every job ends in the state that the application would report. The independent checker recounts each run.
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
-import { loadText } from '../../../../sim/core/scenario/load.ts';
-import { checkWork } from '../../../checker/check-work.ts';
-import { RunRecording } from '../../../checker/recording.ts';
-
-function run(text: string): RunResult {
-  const recording = new RunRecording(loadText('jobs.yaml', `name: jobs\nrabbitmq: "4.1"\n${text}`)[0]!);
-  const { result } = recording.run;
-  expect(checkWork(result.work, recording)).toEqual([]);
-  return result;
-}
+import { run } from './run-jobs.ts';
 
 const shop =
   '{ name: shop, publish: { routing_key: orders, start: 100ms, rate: 10/s, messages: 100, confirms: true } }';

@@ -9,6 +9,9 @@ import { delivered } from '../../../../model/world/records/messages.ts';
 import type { Observation, ObservedQueue } from '../../../../model/world/records/observation.ts';
 import type { PendingChange } from '../../../../model/world/records/pending-change.ts';
 import { formatDisplayName } from '../../../../model/world/records/resource-name.ts';
+import type { BacklogHolder } from '../backlog-holders.ts';
+import { findLeaders } from '../backlogs.ts';
+import type { World } from '../world.ts';
 import { findConsumerTimeoutUs, findLongestStepUs, findTtlUs } from './timeouts.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 
@@ -40,9 +43,12 @@ export class BacklogWatch {
   private readonly inFlight: number;
   private settings: ScenarioQueueSettings | undefined;
   private sampledUs = 0;
+  /** When any backlog last shrank. Its messages may have gone to a delay queue, whose TTL then began. */
+  private shrunkUs = 0;
 
   constructor(
     private readonly scenario: Scenario,
+    private readonly world: World,
     private readonly clients: readonly Client[],
     journal: Journal,
   ) {
@@ -62,7 +68,11 @@ export class BacklogWatch {
     );
   }
 
-  /** Takes a sample. `changedUs` is the time of the latest change in the cluster, after which anything may move. */
+  get hasEndlessTraffic(): boolean {
+    return this.inFlight > 0;
+  }
+
+  /** Takes a sample. `changedUs` is the time of the latest change or retry, after which anything may move. */
   sample(observation: Observation, nowUs: number, changedUs: number): readonly AwaitedChange[] {
     // Under steady traffic, a backlog rises and falls for ever. Only a new low is progress then.
     const mayRise = this.inFlight === 0 || changedUs > this.sampledUs;
@@ -73,7 +83,7 @@ export class BacklogWatch {
         const trend = this.trends.get(key) ?? { messages, movedUs: 0 };
         this.trends.set(key, trend);
         const hasShrunk = messages < trend.messages - this.inFlight;
-        if (hasShrunk) trend.movedUs = nowUs;
+        if (hasShrunk) this.shrunkUs = trend.movedUs = nowUs;
         if (hasShrunk || (mayRise && messages > trend.messages)) trend.messages = messages;
         if (messages <= this.inFlight) return [];
         const movedUs = Math.max(trend.movedUs, changedUs);
@@ -81,7 +91,13 @@ export class BacklogWatch {
         if (untilUs > nowUs) return [{ kind, subject, untilUs, hasShrunk }];
         return timeoutUs === 0
           ? []
-          : [{ kind: 'timeout', subject, untilUs: movedUs + timeoutUs + STUCK_AFTER_US }];
+          : [
+              {
+                kind: 'timeout',
+                subject,
+                untilUs: Math.max(movedUs, this.shrunkUs) + timeoutUs + STUCK_AFTER_US,
+              },
+            ];
       },
     );
   }
@@ -100,12 +116,15 @@ export class BacklogWatch {
   /** In a split-brain, each leader of a queue has its own messages. */
   private listQueues({ seenBy }: Observation): readonly HeldBacklog[] {
     const holdings = new Map<string, HeldBacklog>();
+    let leaders: ReturnType<typeof findLeaders> | undefined;
     for (const queues of Object.values(seenBy))
       for (const [name, queue] of Object.entries(queues)) {
         const key = `queue ${name} ${queue.type === 'classic' ? queue.master : ''}`;
         const messages = this.countBacklog(name, queue);
         if (messages <= (holdings.get(key)?.messages ?? -Infinity)) continue;
-        const timeoutUs = messages > this.inFlight ? this.findTimeoutUs(name, queue) : 0;
+        const isBacklog = messages > this.inFlight;
+        const leader = isBacklog ? (leaders ??= findLeaders(this.world)).get(name)?.[0] : undefined;
+        const timeoutUs = isBacklog ? this.findTimeoutUs(name, queue, leader) : 0;
         const isServed = this.consumed.has(name) || queue.messages_unacknowledged > 0;
         holdings.set(key, { kind: 'backlog', key, subject: name, messages, isServed, timeoutUs });
       }
@@ -128,11 +147,13 @@ export class BacklogWatch {
     });
   }
 
-  private findTimeoutUs(name: string, queue: ObservedQueue): number {
+  /** The leader has the settings in force, also for a delay queue that a client has declared on demand. */
+  private findTimeoutUs(name: string, queue: ObservedQueue, leader: BacklogHolder | undefined): number {
     const { scenario } = this;
     const settings = (this.settings ??= new ScenarioQueueSettings(scenario));
     return Math.max(
-      queue.messages_ready > 0 ? findTtlUs(scenario, settings, name) : 0,
+      queue.messages_ready > 0 && leader ? findTtlUs(scenario, leader.limits) : 0,
+      'messages_delayed' in queue ? (leader?.limits.delayedRetry?.maxUs ?? 0) : 0,
       queue.messages_unacknowledged > 0 ? findConsumerTimeoutUs(scenario, settings, name) : 0,
     );
   }

@@ -10,9 +10,12 @@ import type { Client } from '../../../../model/world/clients/client.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
 import type { Observation } from '../../../../model/world/records/observation.ts';
 import { waitBegan, waitEnded } from '../../../../model/world/records/reasons.ts';
+import type { PendingWork } from '../../../../model/world/records/pending-change.ts';
+import { findLeaders } from '../backlogs.ts';
 import { observe } from '../observe.ts';
 import type { World } from '../world.ts';
 import { type AwaitedChange, BacklogWatch } from './backlog-watch.ts';
+import { RetryWatch } from './retry-watch.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 
 /** The time between two looks. It is also how long the cluster must go without a change. */
@@ -41,6 +44,7 @@ const CHANGES: readonly RecordType[] = [
 
 export class QuietWatch {
   private readonly backlogs: BacklogWatch;
+  private readonly retries: RetryWatch;
   private changedUs = 0;
   private autohealedUs = -Infinity;
   /** Nodes that autoheal has begun to restart. */
@@ -58,7 +62,8 @@ export class QuietWatch {
     journal: Journal,
     private readonly originUs: number,
   ) {
-    this.backlogs = new BacklogWatch(scenario, clients, journal);
+    this.backlogs = new BacklogWatch(scenario, world, clients, journal);
+    this.retries = new RetryWatch(scenario.workloads, world, journal);
     this.detectionUs = scenario.workloads.reduce(
       (most, { heartbeatUs }) => Math.max(most, 3 * heartbeatUs),
       Math.max(RETRANSMISSION_US, 2 * scenario.netTicktimeUs),
@@ -77,6 +82,11 @@ export class QuietWatch {
     });
   }
 
+  /** When a message last used up one of a limited number of attempts; 0 if such retries never cease. */
+  get countedRetryUs(): number {
+    return this.backlogs.hasEndlessTraffic ? 0 : this.retries.countedUs;
+  }
+
   /** What is still under way. `busyUntilUs` is the end of the last step. Call every `LOOK_INTERVAL_US`. */
   look(nowUs: number, busyUntilUs: number): readonly AwaitedChange[] {
     const { workloads } = this.scenario;
@@ -85,6 +95,7 @@ export class QuietWatch {
       Math.max(this.changedUs, busyUntilUs),
     );
     const observation = observe(this.world, {}, nowUs);
+    const retriedUs = this.backlogs.hasEndlessTraffic ? 0 : this.retries.retriedUs;
     const awaited: readonly AwaitedChange[] = [
       ...workloads.map((workload) => awaitWorkload(workload, nowUs)),
       ...this.listNodes(observation, nowUs, changedUs),
@@ -95,10 +106,30 @@ export class QuietWatch {
       ...Object.values(observation.seenBy)
         .flatMap((queues) => Object.entries(queues).filter(([, { state }]) => state === 'syncing'))
         .map(([name]) => ({ kind: 'synchronisation', subject: name, untilUs: nowUs + 1 }) as const),
-      ...this.backlogs.sample(observation, nowUs, changedUs),
+      ...this.backlogs.sample(observation, nowUs, Math.max(changedUs, retriedUs)),
       { kind: 'cluster', subject: '', untilUs: changedUs + LOOK_INTERVAL_US },
     ];
     return awaited.filter(({ untilUs }) => untilUs > nowUs);
+  }
+
+  /** `awaited` is the result of the last look. */
+  describeWork(awaited: readonly AwaitedChange[], nowUs: number): PendingWork {
+    const retrying = this.retries.listRetryingQueues();
+    // A dead letter that no queue accepts never gets its next attempt.
+    const isHeldUp =
+      retrying.length > 0 &&
+      Object.values(observe(this.world, {}, nowUs).queues).some((queue) => 'messages_dlx' in queue);
+    const delaying = [...findLeaders(this.world)].filter(([, leaders]) =>
+      leaders.some(({ limits }) => limits.messageTtlUs !== null && limits.deadLetter !== null),
+    );
+    return {
+      retryingQueues: new Set(isHeldUp ? [] : retrying),
+      delayQueues: new Set(delaying.map(([name]) => name)),
+      isMoving: awaited.some(
+        ({ kind }) => kind === 'backlog' || kind === 'client_backlog' || kind === 'timeout',
+      ),
+      hasEndlessTraffic: this.backlogs.hasEndlessTraffic,
+    };
   }
 
   private listNodes({ nodes }: Observation, nowUs: number, changedUs: number): readonly AwaitedChange[] {

@@ -9,6 +9,7 @@ import {
 import type {
   LateBacklog,
   PendingChange,
+  PendingWork,
   UnsettledEnd,
 } from '../../../../model/world/records/pending-change.ts';
 import type { Schedule } from '../schedule.ts';
@@ -21,6 +22,8 @@ const EARLY_LOOKS = 4;
 export class Settling {
   /** Null unless the run has ended while it was still changing. */
   unsettled: UnsettledEnd | null = null;
+  /** Undefined until the run has ended. */
+  pendingWork: PendingWork | undefined;
 
   /** The queue whose backlog kept the run going longest; null if none did. */
   lateBacklog: LateBacklog | null = null;
@@ -46,11 +49,17 @@ export class Settling {
     const awaited = this.watch.look(nowUs, schedule.settlingFromUs);
     if (nowUs < schedule.endUs) return;
     this.noteBacklogs(awaited, nowUs);
-    const capUs = Math.max(schedule.settlingFromUs, computePlannedBusyUs(scenario)) + SETTLE_CAP_US;
+    const busyUs = Math.max(
+      schedule.settlingFromUs,
+      computePlannedBusyUs(scenario),
+      this.watch.countedRetryUs,
+    );
+    const capUs = busyUs + SETTLE_CAP_US;
     const isOpen = scenario.settlesUntilQuiet === true;
     const isWorthWaiting = awaited.some(({ kind, untilUs }) => kind !== 'timeout' || untilUs <= capUs);
     if (isOpen && isWorthWaiting && hasRoom && nowUs < capUs)
       return schedule.extendTo(nowUs + LOOK_INTERVAL_US);
+    this.pendingWork = this.watch.describeWork(awaited, nowUs);
     // A short `settle` always ends soon after a change, which is no news.
     const pending = new Map<string, PendingChange>();
     for (const { kind, subject } of awaited)

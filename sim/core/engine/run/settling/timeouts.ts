@@ -3,6 +3,7 @@ import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { SETTLE_CAP_US } from '../../../scenario/queries/planned-size.ts';
 import type { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
 import { computeLongestWorkUs, isSubscriber } from '../../../scenario/workload-roles.ts';
+import type { QueueSettings } from '../../../../model/world/rabbitmq/broker/queue-settings.ts';
 import type { RetryPolicy } from '../../../../model/world/clients/workload-options.ts';
 
 /** `channel_tick_interval`: a channel checks its consumers' timeouts this often. */
@@ -42,11 +43,18 @@ function sumRetriesUs(policy: RetryPolicy | undefined): number {
   return Math.ceil(sumUs);
 }
 
-/** The longest time after which a message or its queue expires; 0 if neither does. */
-export function findTtlUs({ workloads }: Scenario, settings: ScenarioQueueSettings, queue: string): number {
-  const ofQueueMs = ['message-ttl', 'expires'].map((key) => settings.smallest(queue, key)?.value ?? 0);
+/**
+ * The longest time after which a message or its queue expires; 0 if neither does. An expiry beyond the cap counts only
+ * if it passes messages on. Otherwise it merely discards what is stuck, as the expiry of an MQTT session does.
+ */
+export function findTtlUs(
+  { workloads }: Scenario,
+  { messageTtlUs, expiresUs, deadLetter }: QueueSettings,
+): number {
   const ofMessagesUs = workloads.map((each) => ('expirationUs' in each ? (each.expirationUs ?? 0) : 0));
-  return Math.max(...ofQueueMs.map((ms) => ms * 1_000), ...ofMessagesUs);
+  const ttlsUs = [messageTtlUs ?? 0, ...ofMessagesUs];
+  const nearUs = [...ttlsUs, expiresUs ?? 0].filter((us) => us <= SETTLE_CAP_US);
+  return Math.max(0, ...nearUs, ...(deadLetter === null ? [] : ttlsUs));
 }
 
 /** 0 for a timeout beyond the cap, such as the default: it would be pending for every stuck delivery. */
