@@ -396,7 +396,8 @@ export class JobTracer {
       const text = `Messages were unroutable until ${ofConsumers} had declared and bound queue "${queue}"`;
       return this.createOrigin(group, text, consumers, ['start']);
     }
-    const text = `Messages for ${ofConsumers} were unroutable while queue "${queue}" did not exist`;
+    const subject = consumers.length === 0 ? 'Messages' : `Messages for ${ofConsumers}`;
+    const text = `${subject} were unroutable while queue "${queue}" did not exist`;
     const end = this.createOrigin(group, text, consumers, ['declare.exclusive', 'declare.auto_delete']);
     return { ...end, causes: findRecords(this.history, deletion.number) };
   }

@@ -51,7 +51,7 @@ queues:
 workloads:
   - { name: till, publish: { routing_key: labels, messages: 5, confirms: true } }
   - { name: printer, consume: { queue: labels, fail_first: 1, ${RETRY} } }
-chaos: [{ at: 2s, stop: oak, for: 10s }]`);
+chaos: [{ at: 2s, rolling_restart: [oak], downtime: 10s }]`);
     expect(work.gone).toBe(5);
     expect(answer.hazard).toBe('HAZ-27');
   });
