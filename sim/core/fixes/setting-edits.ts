@@ -2,6 +2,7 @@
 import { findPurpose, type SettingPurpose } from '../../model/catalog/rules/setting-purposes.ts';
 import type { AdviceLine } from '../analysis/result/answer.ts';
 import { formatNumber, formatSeconds } from '../analysis/words/phrases.ts';
+import { findVocabulary } from '../analysis/words/vocabulary.ts';
 import { getVerb } from '../scenario/chaos/verbs.ts';
 import { type Data, toList } from '../scenario/text/document.ts';
 import { formatFlowValue } from '../scenario/text/flow-text.ts';
@@ -183,8 +184,11 @@ function formatAdvice({ setting: { advice, place }, context, entryName }: Settin
   const added = Array.isArray(value)
     ? toList(value).filter((each) => !toList(context.value).includes(each))
     : null;
+  const words = findVocabulary(context.scenario.workloads.filter(({ name }) => name === entryName));
   return (entryName === '' ? template.replace(/ (?:of|from) \{name\}/, '') : template)
     .replace('{key}', context.key)
+    .replace('{aConfirm}', words.aConfirm)
+    .replace('{confirmed}', words.confirmed)
     .replace('{value}', () => added?.map(formatFlowValue).join(' and ') ?? formatProse(value));
 }
 

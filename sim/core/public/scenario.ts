@@ -41,6 +41,7 @@ export {
   listOwnObjects,
 } from '../scenario/workload-roles.ts';
 export { isMqtt } from '../../model/world/records/protocols.ts';
+export { PROTOCOL_PORTS, type ProtocolName } from '../../model/world/records/protocols.ts';
 export { enableMqtt, requireAmqp091, usesMqtt } from '../scenario/protocol-support.ts';
 export { hasProtocolKey } from '../scenario/protocol-keys.ts';
 export { predictHeartbeatSeconds } from '../scenario/predictions/clients.ts';

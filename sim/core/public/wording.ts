@@ -23,6 +23,7 @@ export {
 
 // Sentences about runs and versions
 export { NOT_TESTED } from '../analysis/answer/coverage.ts';
+export { chooseVocabulary, type Vocabulary } from '../analysis/words/vocabulary.ts';
 export { describeKnownBugs } from '../analysis/words/known-bugs.ts';
 
 // Users' text and command lines

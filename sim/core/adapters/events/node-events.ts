@@ -39,7 +39,7 @@ type NodeEventDetails =
   | { readonly kind: 'mirror_added'; readonly queue: string; readonly leader: string }
   | { readonly kind: 'metadata_leader' }
   // Clients
-  | { readonly kind: 'connection_opened' | 'connection_lost' };
+  | { readonly kind: 'connection_opened' | 'connection_lost'; readonly workload: string };
 
 export interface NodeEventSource {
   readonly scenario: Scenario;
@@ -121,8 +121,8 @@ export function watchNodes(
   }));
   on(records.metadataLeader, () => ({ kind: 'metadata_leader' }));
 
-  on(records.connectionOpened, () => ({ kind: 'connection_opened' }));
-  on(records.connectionLost, () => ({ kind: 'connection_lost' }));
+  on(records.connectionOpened, ({ workload }) => ({ kind: 'connection_opened', workload: text(workload) }));
+  on(records.connectionLost, ({ workload }) => ({ kind: 'connection_lost', workload: text(workload) }));
 }
 
 function getInitialVersion({ nodes, rabbitmq }: Scenario, node: string): Version {

@@ -86,7 +86,9 @@ export function joinClauses(first: string, joint: string, second: string): strin
 
 /** A broker error on one line, with its reply code: `404 NOT_FOUND - no queue 'jobs' in vhost '/'`. */
 export function formatBrokerError(code: number, text: string): string {
-  return `${code > 0 && !text.includes(String(code)) ? `${code} ` : ''}${text.replaceAll(/\s+/g, ' ')}`;
+  // AMQP 1.0 has conditions instead of reply codes.
+  const showsCode = code > 0 && !text.includes(String(code)) && !text.startsWith('amqp:');
+  return `${showsCode ? `${code} ` : ''}${text.replaceAll(/\s+/g, ' ')}`;
 }
 
 /** The name of a queue, exchange, client or policy. Node names stay bare. */

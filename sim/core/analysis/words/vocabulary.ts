@@ -24,6 +24,8 @@ export interface Vocabulary {
   /** What a publisher got while a queue refused its messages. */
   readonly gotNacks: string;
   readonly returned: string;
+  /** The broker's answers to a publish, as they are called on the wire. */
+  readonly answers: Readonly<Record<'confirmed' | 'nacked' | 'returned', string>>;
   /** What carries a client's messages, and ends with an error. */
   readonly channel: string;
   readonly heartbeats: string;
@@ -46,6 +48,7 @@ export const AMQP_091_WORDS: Vocabulary = {
   aNack: 'a nack',
   gotNacks: 'got nacks instead of confirms',
   returned: 'returned',
+  answers: { confirmed: 'basic.ack', nacked: 'basic.nack', returned: 'basic.return' },
   channel: 'channel',
   heartbeats: 'heartbeats',
   lacksConfirms: ['does not use confirms', 'do not use confirms'],
@@ -75,6 +78,7 @@ const MQTT_WORDS: Vocabulary = {
   unconfirmed: 'unacknowledged',
   gotNacks: 'got error codes in PUBACK',
   returned: 'reported',
+  answers: { confirmed: 'PUBACK', nacked: 'PUBACK with an error', returned: 'no matching subscribers' },
   heartbeats: 'keep-alives',
   lacksConfirms: ['uses QoS 0', 'use QoS 0'],
   autoAcks: ['uses QoS 0', 'use QoS 0'],
@@ -91,6 +95,7 @@ const VOCABULARIES: Readonly<Record<ProtocolName, Vocabulary>> = {
     confirms: 'receipts',
     aSuccess: 'a receipt',
     successes: 'receipts',
+    answers: { confirmed: 'RECEIPT', nacked: 'ERROR', returned: 'ERROR' },
     lacksConfirms: ['asks for no receipts', 'ask for no receipts'],
     autoAcks: ['subscribes with ack:auto', 'subscribe with ack:auto'],
   },
@@ -107,7 +112,9 @@ const VOCABULARIES: Readonly<Record<ProtocolName, Vocabulary>> = {
     nacked: 'rejected',
     gotNacks: 'had messages rejected',
     returned: 'released',
+    answers: { confirmed: 'accepted', nacked: 'rejected', returned: 'released' },
     channel: 'link',
+    heartbeats: 'idle timeouts',
     lacksConfirms: ['sends settled messages', 'send settled messages'],
     autoAcks: ['receives settled messages', 'receive settled messages'],
   },

@@ -35,7 +35,7 @@ export const impactWords: {
   lost_unnoticed: {
     verdict: 'Lost unnoticed',
     label: 'Silently lost',
-    clause: 'Messages published without confirms are lost',
+    clause: 'Fire-and-forget messages are lost',
     severity: 'critical',
   },
   dead_letter_lost: {

@@ -77,7 +77,7 @@ export interface Setting {
   /**
    * The change as an instruction in lower case, or one for each value with `*` for the others. `{name}` is the entry,
    * `{key}` the key and `{value}` the new value. `{each}` is the entry before a noun in the singular. By default:
-   * `set KEY of {name} to {value}`.
+   * `set KEY of {name} to {value}`. `{aConfirm}` and `{confirmed}` are those words in the client's protocol.
    */
   readonly advice?: string | Readonly<Record<string, string>>;
   /** The change as a noun, for the values at which `KEY: VALUE` says too little. */

@@ -165,8 +165,8 @@ const exporters: Record<JournalFormat, (scenario: Scenario, write: Write, given:
   ndjson: (_, write) => createNdjsonExporter(write),
   jepsen: (scenario, write) => new JepsenHistory(scenario, asEdn, write),
   'jepsen-json': (scenario, write) => new JepsenHistory(scenario, asJson, write),
-  mermaid: ({ nodes }, write, { message }) =>
+  mermaid: ({ nodes, workloads }, write, { message }) =>
     message === undefined
       ? { end: ({ keyEvents }) => write(drawMermaidTimeline(nodes, keyEvents)) }
-      : new MermaidMessage(message, write),
+      : new MermaidMessage(message, workloads, write),
 };

@@ -1,6 +1,8 @@
 /** Draws the life of a message. Steps name no senders, so these follow from the rules of the broker. */
 import type { RunEvents, MessageStep } from '../../../core/public/clients.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
+import { getWorkloadClients, type Scenario } from '../../../core/public/scenario.ts';
+import { chooseVocabulary, type Vocabulary } from '../../../core/public/wording.ts';
 import type { Exporter, Write } from './exporter.ts';
 import { SequenceDiagram } from './mermaid-text.ts';
 
@@ -13,12 +15,19 @@ export class MermaidMessage implements Exporter {
   /** Channel that routed the message last. `leaders` has the last leader of each queue that had the message. */
   private channel = 0;
   private readonly leaders = new Map<string, number>();
+  /** The words of the message's publisher. */
+  private readonly words: Vocabulary;
 
   /** `id` is the ID of the message as in results: `shop-17`. */
   constructor(
     private readonly id: string,
+    workloads: Scenario['workloads'],
     private readonly write: Write,
-  ) {}
+  ) {
+    const client = id.replace(/(?: \(will\))?-\d+$/, '');
+    const publisher = workloads.flatMap(getWorkloadClients).find(({ name }) => name === client);
+    this.words = chooseVocabulary([publisher?.spec.protocol?.name]);
+  }
 
   listen(events: RunEvents): void {
     events.onMessageStep(this.id, (step) => {
@@ -38,11 +47,11 @@ export class MermaidMessage implements Exporter {
   }
 
   private draw(step: MessageStep): void {
-    const { diagram } = this;
+    const { diagram, words } = this;
     const { timeUs, queue, node, role, rule } = step;
     const because = rule === '' ? '' : ` (${rule})`;
     const flagged = 'isRedelivered' in step && step.isRedelivered ? ', flagged redelivered' : '';
-    const channelOn = (): number => diagram.participant(`channel on ${node}`);
+    const channelOn = (): number => diagram.participant(`${words.channel} on ${node}`);
     const replicaOn = (): number => diagram.participant(`${queue} ${role} on ${node}`);
     const client = (): number => diagram.participant(step.client);
     switch (step.kind) {
@@ -73,11 +82,9 @@ export class MermaidMessage implements Exporter {
       case 'copy_confirmed':
         return diagram.arrow(timeUs, replicaOn(), this.channel, 'confirms');
       case 'confirmed':
-        return diagram.arrow(timeUs, channelOn(), client(), 'basic.ack');
       case 'nacked':
-        return diagram.arrow(timeUs, channelOn(), client(), 'basic.nack');
       case 'returned':
-        return diagram.arrow(timeUs, channelOn(), client(), 'basic.return');
+        return diagram.arrow(timeUs, channelOn(), client(), words.answers[step.kind]);
       case 'delivered': {
         const from = this.leaders.get(queue) ?? channelOn();
         return diagram.arrow(timeUs, from, client(), `delivers it through ${node}${flagged}`);
@@ -88,16 +95,16 @@ export class MermaidMessage implements Exporter {
         return diagram.arrow(timeUs, client(), this.leaders.get(queue) ?? this.channel, 'rejects');
       case 'copy_taken':
         this.leaders.set(queue, replicaOn());
-        return diagram.note(timeUs, replicaOn(), replicaOn(), `hands it to a consumer's channel${flagged}`);
+        return diagram.note(timeUs, replicaOn(), replicaOn(), `hands it to a consumer${flagged}`);
       case 'copy_destroyed':
         return diagram.note(timeUs, replicaOn(), replicaOn(), `loses it: ${step.why}${because}`);
       case 'drained':
         return diagram.arrow(timeUs, replicaOn(), diagram.participant('drain'), 'is emptied');
       case 'other': {
-        const words = step.record.replaceAll('_', ' ') + because;
+        const text = step.record.replaceAll('_', ' ') + because;
         const inBroker = queue === '' ? channelOn : replicaOn;
         const place = step.client === '' ? inBroker() : client();
-        return diagram.note(timeUs, place, place, words);
+        return diagram.note(timeUs, place, place, text);
       }
     }
   }

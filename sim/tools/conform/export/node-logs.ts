@@ -6,6 +6,7 @@ import type { RabbitNodeEvent, OutageKind } from '../../../core/public/clients.t
 import type { Scenario } from '../../../core/public/scenario.ts';
 import type { Version } from '../../../core/public/versions.ts';
 import { toUtcMs, toWallClock } from '../../incident/logs/calendar.ts';
+import { formatConnectionLines } from './connection-lines.ts';
 
 /** Takes a line for the log of a node, without its end. */
 export type WriteLine = (node: string, line: string) => void;
@@ -49,7 +50,7 @@ export class NodeLogs {
   private nowUs = 0;
 
   constructor(
-    scenario: Scenario,
+    private readonly scenario: Scenario,
     private readonly writeLine: WriteLine,
   ) {
     for (const { name } of scenario.nodes) this.nodes.set(name, { start: null, outage: null, clients: 0 });
@@ -145,9 +146,9 @@ export class NodeLogs {
         return this.say(node, 'notice', `RabbitMQ metadata store: ${this.nextElection('')}`, 340);
 
       case 'connection_opened':
-        return this.connectionOpened(node);
+        return this.connectionOpened(node, event.workload);
       case 'connection_lost':
-        return this.connectionLost(node);
+        return this.connectionLost(node, event.workload);
     }
   }
 
@@ -267,18 +268,25 @@ export class NodeLogs {
     return `candidate -> leader in term: ${term} machine version: 1`;
   }
 
-  private connectionOpened(node: string): void {
+  private describeLatestConnection({ clients }: NodeState, workload: string) {
+    return formatConnectionLines(
+      this.scenario.workloads.find(({ name }) => name === workload)?.protocol,
+      clients,
+    );
+  }
+
+  private connectionOpened(node: string, workload: string): void {
     const state = this.nodes.get(node);
     if (state === undefined) return;
     state.clients += 1;
-    this.say(node, 'info', `accepting AMQP connection ${formatConnection(state)}`, 2_000);
+    this.say(node, 'info', this.describeLatestConnection(state, workload).opened, 2_000);
   }
 
-  private connectionLost(node: string): void {
+  private connectionLost(node: string, workload: string): void {
     const state = this.nodes.get(node);
     if (state === undefined || state.outage !== null) return;
-    const text = `closing AMQP connection ${formatConnection(state)}:\nclient unexpectedly closed TCP connection`;
-    this.say(node, 'warning', text, 2_000);
+    const { lost, levelOfLoss } = this.describeLatestConnection(state, workload);
+    this.say(node, levelOfLoss, lost, 2_000);
   }
 }
 
@@ -302,11 +310,6 @@ function formatAutohealDecision(winner: string, losers: readonly string[]): stri
     `  * Winner:     ${toFullName(winner)}`,
     `  * Losers:     [${losers.map(toFullName).join(',')}]`,
   ].join('\n');
-}
-
-/** The node's latest connection. */
-function formatConnection({ clients }: NodeState): string {
-  return `<0.${2_000 + clients}.0> (10.0.0.1:${40_000 + (clients % 20_000)} -> 10.0.0.2:5672)`;
 }
 
 /** The full name of a node, as Erlang writes it. */

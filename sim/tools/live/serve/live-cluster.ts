@@ -26,6 +26,8 @@ import { PacketReader } from './mqtt/packet-reader.ts';
 import type { SessionRecording } from './recording.ts';
 import { FrameReader } from './protocol/frames.ts';
 
+const UNSEEN_MESSAGES = 'Watership cannot see messages that a real client dropped before sending them.';
+
 export interface LiveOptions {
   /** The version of the package. It is part of the trace hash. */
   readonly version: string;
@@ -267,10 +269,13 @@ export class LiveCluster implements GatewayHost {
       clients.length === 0
         ? ['No real client connected, so no application was tested.']
         : clients.flatMap(({ caveats }) => [...caveats]);
-    if (added.length === 0) return run;
     const { answer } = run.result;
     const caveats = [...added, ...answer.caveats];
-    const result = { ...run.result, answer: { ...answer, caveats } };
+    const scope = [answer.not_covered, clients.length > 0 && UNSEEN_MESSAGES].filter(Boolean).join(' ');
+    const result = {
+      ...run.result,
+      answer: { ...answer, caveats, ...(scope !== '' && { not_covered: scope }) },
+    };
     const { report } = run;
     return { ...run, result, report: report && ((replay) => ({ ...report(replay), result })) };
   }

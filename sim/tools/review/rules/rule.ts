@@ -85,13 +85,17 @@ export function createTrial(measure: TrialMeasure, cut: Cut, fix: Partial<Cut>):
 }
 
 /** Groups by virtual host and `getVariant`, and keeps code apart. The heaviest item comes first in its group. */
-export function groupAlike<Item extends { readonly vhost: string; readonly stated?: object }>(
+export function groupAlike<
+  Item extends { readonly vhost: string; readonly stated?: object; readonly protocol?: string },
+>(
   items: readonly Item[],
   weigh: (item: Item) => number,
   getVariant: (item: Item) => unknown = () => null,
 ): readonly (readonly [Item, ...Item[]])[] {
   const sorted = items.toSorted((a, b) => weigh(b) - weigh(a));
-  const groups = groupBy(sorted, (item) => JSON.stringify([item.vhost, !item.stated, getVariant(item)]));
+  const groups = groupBy(sorted, (item) =>
+    JSON.stringify([item.vhost, !item.stated, item.protocol, getVariant(item)]),
+  );
   return [...groups.values()] as [Item, ...Item[]][];
 }
 

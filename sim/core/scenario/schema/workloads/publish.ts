@@ -108,7 +108,7 @@ export const publish = z.strictObject({
     scale: 'up',
     needs: requireConfirms,
     applies: isLeftToCode,
-    advice: 'let {name} wait {value} for a confirm',
+    advice: 'let {name} wait {value} for {aConfirm}',
   }),
   republish_unconfirmed: setting(
     frameworkFlag(
@@ -136,7 +136,7 @@ export const publish = z.strictObject({
       values: ['outbox'],
       needs: requireConfirms,
       applies: (context) => isLeftToCode({ ...context, key: 'republish_unconfirmed' }),
-      advice: { outbox: 'let {name} keep each message in an outbox until it is confirmed' },
+      advice: { outbox: 'let {name} keep each message in an outbox until it is {confirmed}' },
       label: { outbox: 'outbox' },
     },
   ),
@@ -163,7 +163,7 @@ export const publish = z.strictObject({
       scale: 'up',
       needs: requireConfirms,
       applies: isLeftToCode,
-      advice: 'let {name} reconnect after {value} without a confirm',
+      advice: 'let {name} reconnect after {value} without {aConfirm}',
       label: { '*': 'publisher watchdog' },
     },
   ),

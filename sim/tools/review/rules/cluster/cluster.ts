@@ -1,4 +1,5 @@
 /** A cluster as the rules see it, whether it comes from the management API, from files or from a scenario. */
+import type { ProtocolName } from '../../../../core/public/scenario.ts';
 import type { StatefulSet } from '../../../../core/public/kubernetes.ts';
 import type { DataMap } from '../../../../core/public/parsing.ts';
 import type { QueueTypeName } from '../../../../core/public/rabbitmq.ts';
@@ -176,6 +177,8 @@ export interface ClusterClient {
   readonly vhost: string;
   /** The node that it is connected to, or tries first. */
   readonly node: string;
+  /** Absent for AMQP 0-9-1. */
+  readonly protocol?: ProtocolName;
   /** 0 means disabled; null if no source shows it. */
   readonly heartbeatSeconds: number | null;
   readonly publishing: ClientPublishing | null;

@@ -49,6 +49,7 @@ export function addWorkloads(
       name,
       vhost,
       node: nodes.find((node) => node === via[0]!.name) ?? nodes[0]!,
+      ...(workload.protocol && { protocol: workload.protocol.name }),
       heartbeatSeconds: predictHeartbeatSeconds(scenario, workload),
       publishing: sent && {
         rate: load.getRate(workload),

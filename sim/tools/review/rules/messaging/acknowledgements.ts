@@ -20,6 +20,7 @@ import {
   cutDuringFailure,
   sumTraffic,
 } from '../trials/common-trials.ts';
+import { rewordAutoAck, rewordFix } from './protocol-wording.ts';
 
 const SAFE_PREFETCH = 10;
 /** A prefetch from this value up limits nothing in practice. Quorum queues apply it in place of "unlimited". */
@@ -89,6 +90,7 @@ export const checkAutoAck: RuleCheck = (cluster) =>
           ],
         ),
       },
+      ...rewordAutoAck(clients),
       trials: polls ? [] : buildStallTrials(cluster, clients[0]),
       explains: ({ hazard }) => hazard === 'HAZ-20',
     };
@@ -106,7 +108,11 @@ export const checkUnlimitedPrefetch: RuleCheck = (cluster) =>
     ({ consuming }) => consuming!.prefetch,
   ).map((clients) => {
     const prefetch = clients[0].consuming!.prefetch!;
-    const limit = prefetch === 0 ? 'no prefetch limit' : `a prefetch of ${formatNumber(prefetch)}`;
+    const none =
+      clients[0].protocol === 'amqp10'
+        ? 'link credit that does not limit unsettled messages'
+        : 'no prefetch limit';
+    const limit = prefetch === 0 ? none : `a prefetch of ${formatNumber(prefetch)}`;
     return {
       kind: 'unlimited_prefetch',
       severity: 'warning',
@@ -122,6 +128,7 @@ export const checkUnlimitedPrefetch: RuleCheck = (cluster) =>
           [toClientsLine(`call basic.qos with prefetch_count = ${SAFE_PREFETCH} before basic.consume`)],
         ),
       },
+      ...rewordFix(clients, 'prefetch'),
       trials: buildLagTrials(cluster, clients[0]),
     };
   });

@@ -1,3 +1,4 @@
+import { chooseVocabulary } from '../../../../core/public/wording.ts';
 import { predictBufferedSeconds } from '../../../../core/public/rabbitmq.ts';
 import { type Cut, FAILURE_AT_S, computeRate, computeStopS } from '../trials/cut.ts';
 import { powerLoss, createTarget } from '../trials/failures.ts';
@@ -13,6 +14,7 @@ import {
   createTrial,
 } from '../rule.ts';
 import { listPublishedQueues, listPublishingFlows } from '../trials/common-trials.ts';
+import { rewordNoConfirms } from './protocol-wording.ts';
 
 /** From then on the publisher loses nothing more. It only stalls, which would hide the loss in the run's answer. */
 function endWhenBufferIsFull(cut: Cut): Cut {
@@ -33,7 +35,7 @@ export const checkNoConfirms: RuleCheck = (cluster) =>
       kind: 'no_confirms',
       severity: 'warning',
       title: `${formatSubjectAndVerb('publisher', clients, 'does', 'do')} not use publisher confirms`,
-      message: `Without confirms, a publisher cannot tell which messages reached the broker. Whatever it sends while its node or connection is failing is lost without an error.${describeGuessedTargets(clients)}`,
+      message: `Without ${chooseVocabulary([clients[0].protocol]).confirms}, a publisher cannot tell which messages reached the broker. Whatever it sends while its node or connection is failing is lost without an error.${describeGuessedTargets(clients)}`,
       hazard: 'HAZ-21',
       ...concernClients(clients, listPublishedQueues, 'confirms'),
       fix: {
@@ -43,6 +45,7 @@ export const checkNoConfirms: RuleCheck = (cluster) =>
           [toClientsLine('call confirm.select on the channel, and keep each message until it is confirmed')],
         ),
       },
+      ...rewordNoConfirms(clients),
       trials: listPublishingFlows(cluster, clients[0], { confirms: false }).map((flow) =>
         createTrial('lost', endWhenBufferIsFull({ cluster, flows: [flow], failure }), {
           flows: [{ ...flow, publishers: setClientKeys(flow.publishers, { confirms: true }) }],

@@ -1,5 +1,5 @@
 import { toMap } from '../../../../core/public/parsing.ts';
-import { formatSeconds, quote } from '../../../../core/public/wording.ts';
+import { chooseVocabulary, formatSeconds, quote } from '../../../../core/public/wording.ts';
 import { createFailure, LAG_S } from '../trials/failures.ts';
 import { createStandIn, rotateNodes, setClientKeys } from '../trials/flow.ts';
 import type { Cluster, ClusterClient } from '../cluster/cluster.ts';
@@ -21,6 +21,7 @@ import {
   listPublishingFlows,
   sumTraffic,
 } from '../trials/common-trials.ts';
+import { rewordFix } from './protocol-wording.ts';
 
 const HEARTBEAT_S = 20;
 /** Several heartbeat timeouts, and far less than TCP or the consumer timeout need. */
@@ -40,7 +41,9 @@ export const checkNoHeartbeat: RuleCheck = (cluster) =>
     const role = classifyClient(clients[0]);
     const seconds = clients[0].heartbeatSeconds!;
     const setting =
-      seconds === 0 ? 'heartbeats disabled' : `a heartbeat timeout of ${formatSeconds(seconds)}`;
+      seconds === 0
+        ? `${chooseVocabulary([clients[0].protocol]).heartbeats} disabled`
+        : `a heartbeat timeout of ${formatSeconds(seconds)}`;
     return {
       kind: seconds === 0 ? 'no_heartbeat' : 'long_heartbeat',
       severity: role === 'client' ? 'info' : 'warning',
@@ -52,6 +55,7 @@ export const checkNoHeartbeat: RuleCheck = (cluster) =>
         summary: seconds === 0 ? 'Enable heartbeats on the connection.' : 'Lower the heartbeat timeout.',
         lines: [toClientsLine(`request a heartbeat timeout of ${HEARTBEAT_S} s`)],
       },
+      ...rewordFix(clients, 'heartbeat'),
       trials: TRIALS[role](seconds === 0 ? cluster : proposeHeartbeat(cluster, seconds), clients[0]),
       explains: ({ kind }) => kind === 'consumer_starved' || kind === 'publisher_stuck',
     };
