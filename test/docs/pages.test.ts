@@ -1,6 +1,6 @@
 // The documentation is correct for this checkout: the files that it names exist, its scenarios run, and
 // its links work. The `.manual` tests beside this file run its examples.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { CODE_BLOCK, CONTENTS_PAGE, manualPages, mapLinks, pages, sections } from '../../bench/docs/pages.ts';
@@ -136,4 +136,9 @@ test('the README of each part names all its modules', async () => {
       `\`${folders.join('/')}\``,
     );
   }
+});
+
+test.each(readdirSync('docs/examples/failover'))('the guide to clients quotes %s as it is tested', (file) => {
+  const code = readFileSync(`docs/examples/failover/${file}`, 'utf8');
+  expect(readFileSync('docs/guides/write-resilient-clients.md', 'utf8')).toContain(code);
 });
