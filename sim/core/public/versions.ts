@@ -30,11 +30,8 @@ export {
 } from '../../model/catalog/versions/feature-flags.ts';
 
 // Upgrades
-export {
-  brings,
-  findSettingChange,
-  isShippedPlugin,
-  type SettingChange,
-} from '../../model/catalog/versions/changes.ts';
+export { brings, findSettingChange, isShippedPlugin } from '../../model/catalog/versions/changes.ts';
 export { findNextSeries, findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
 export { listSeriesAssumptions } from '../scenario/series.ts';
+export { describeSettingFix, findBootRefusals } from '../../model/catalog/versions/boot-refusals.ts';
+export { findPluginsInName } from '../../model/catalog/versions/plugins.ts';

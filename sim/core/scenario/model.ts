@@ -43,6 +43,8 @@ export interface Scenario {
   readonly description: string;
   /** What the scenario guesses; absent if nothing. It does not affect the run. */
   readonly assumed?: readonly string[];
+  /** About settings with which a real node would not start, if `allowUnmodelled` let them through. */
+  readonly bootCaveats?: readonly string[];
   readonly source: ScenarioSource;
   /** Minor version that the file names; `versions/versions.ts` says what is simulated. Absent means 3.10. */
   readonly rabbitmq?: string;

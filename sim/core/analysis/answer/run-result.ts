@@ -58,7 +58,15 @@ import { findPublisherWords, type WordedResult } from '../words/vocabulary.ts';
 export interface ResultParts {
   readonly scenario: Pick<
     Scenario,
-    'name' | 'matrix' | 'expect' | 'workloads' | 'topology' | 'statedRelease' | 'assumed' | 'pluginParts'
+    | 'name'
+    | 'matrix'
+    | 'expect'
+    | 'workloads'
+    | 'topology'
+    | 'statedRelease'
+    | 'assumed'
+    | 'bootCaveats'
+    | 'pluginParts'
   > &
     VersionFacts;
   readonly seed: number;
@@ -177,6 +185,7 @@ export function buildRunResult(parts: ResultParts): {
         ...describeUnsettled(parts.unsettled, parts.durationUs),
         ...listScenarioVersionCaveats(scenario, usedRules),
         ...listKnownBugCaveats(scenario, observation, parts.explainer?.history),
+        ...(scenario.bootCaveats ?? []),
         ...listPluginCaveats(scenario),
         ...listNewFeatureCaveats(scenario),
         ...listIgnoredSettingsCaveats(scenario),

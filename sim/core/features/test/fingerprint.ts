@@ -34,6 +34,7 @@ const IGNORED: ReadonlySet<string> = new Set<keyof Scenario>([
   'name',
   'description',
   'assumed',
+  'bootCaveats',
   'source',
   'seed',
   'seeds',

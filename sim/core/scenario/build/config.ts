@@ -26,6 +26,7 @@ import { readReconciliation } from './reconciliation-settings.ts';
 import { parseByteSize, parseInformationUnit } from './rabbitmq-sizes.ts';
 import { readPlacementSetting } from '../settings/placement-keys.ts';
 import { MQTT_KEYS } from '../settings/mqtt-keys.ts';
+import { findBootRefusals } from '../../../model/catalog/versions/boot-refusals.ts';
 
 type ConfigValue = string | number | boolean;
 type ConfigValues = { readonly [key: string]: ConfigValue };
@@ -230,7 +231,9 @@ function keepUnmodelled(at: Checker, key: string, value: ConfigValue, config: Br
       : `${setting} is valid in RabbitMQ, but is not modelled`;
   const plugin = findPlugin('setting', key);
   const subject = plugin === undefined ? `"${key}"` : `"${key}" (plugin ${plugin.name})`;
-  if (!at.file.allowUnmodelled)
+  // `checkBootSettings` reports a setting that the version refuses.
+  const isRefused = findBootRefusals(at.file.version.name, [{ key, value: String(value) }], false).length > 0;
+  if (!at.file.allowUnmodelled && !isRefused)
     at.key.unmodelled(describeUnmodelled(subject), 'pass --allow-unmodelled to ignore it', {
       kind: 'unmodelled_setting',
       ofAny: describeUnmodelled('this setting'),

@@ -30,6 +30,7 @@ import { DEFAULT_VERSION } from '../../../model/catalog/versions/versions.ts';
 import { parseHaproxyTimeUs } from '../schema/proxies.ts';
 import { listSeries } from '../series.ts';
 import { buildAssumed } from './assumed.ts';
+import { checkBootSettings } from './boot-settings.ts';
 
 const usualSettleUs = 20_000_000;
 /** Kubernetes gives up on a worker node after 6 min, and a boot that waits for peers times out after 5 min. */
@@ -98,6 +99,7 @@ export function buildScenario(
     proxies,
     workloads,
     chaos,
+    ...checkBootSettings(checker, written, { nodes, workloads, chaos }),
     ...buildIntendedLoss(checker, written),
     settleUs,
     ...(written.settle === undefined && { settlesUntilQuiet: true as const }),

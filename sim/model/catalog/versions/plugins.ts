@@ -101,3 +101,11 @@ export function findPlugin(kind: PluginPartKind, name: string): UnmodelledPlugin
     kind === 'setting' ? name.startsWith(`${part}.`) : name === part;
   return PLUGINS.find(({ parts }) => parts[kind]?.some(isMeant));
 }
+
+/** The plugins that act on messages and that a name such as `rabbitmq-delayed:3.13` alludes to. */
+export function findPluginsInName(text: string): readonly string[] {
+  const words = new Set(text.toLowerCase().split(/[^a-z]+/));
+  return PLUGINS.filter(({ lack }) => lack !== undefined)
+    .map(({ name }) => name)
+    .filter((name) => words.has(name.replace(/^rabbitmq_(?:message_)?/, '').split('_')[0]!));
+}

@@ -21,7 +21,7 @@ export interface AlertableImpact {
 }
 
 /** The shortest stall that needs an alert. A stall that never ends always does. */
-const WAIT_S = 120;
+export const WAIT_S = 120;
 /** Impacts this close together are one failure to an operator. */
 const SAME_S = 60;
 

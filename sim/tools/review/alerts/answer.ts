@@ -22,7 +22,7 @@ import {
   runCaveats,
   listUnjudgedCaveats,
 } from './caveats.ts';
-import type { AlertableImpact } from './alertable-impacts.ts';
+import { type AlertableImpact, WAIT_S } from './alertable-impacts.ts';
 import { type FiredAlert, findPendingAlerts } from './detection.ts';
 import type { PrometheusRule } from './rule-file.ts';
 import type { ThresholdCopy } from './thresholds.ts';
@@ -109,7 +109,7 @@ export function buildAlertsAnswer(
   const head = isEvaluated
     ? chooseHeadline(tried.incidents, impacts, open, unchecked.size < ownCount)
     : NOT_TRIED;
-  const outcome = head.gravity === 'good' ? 'passed' : 'unproven';
+  const outcome = head.verdict === 'Heard' || head.verdict === 'No harm' ? 'passed' : 'unproven';
   return {
     answer: {
       ...head,
@@ -204,15 +204,32 @@ function chooseHeadline(
   }
   if (runs.some(({ result }) => result.verdict === 'unknown'))
     return unsure('Some runs hit a limit before they finished.');
-  if (impacts.length === 0)
-    return buildHeadline(
-      'No harm',
-      'good',
-      'These runs affect no messages or clients, so no alert needs to fire.',
-    );
+  if (impacts.length === 0) return describeUntested(runs);
   const lastS = Math.max(...impacts.map(({ alerts }) => alerts[0]!.afterS));
   const all = impacts.length === 1 ? 'this failure' : `each of the ${impacts.length} failures`;
   return buildHeadline('Heard', 'good', `An alert fires for ${all} within ${formatSeconds(lastS)}.`);
+}
+
+/** For runs in which nothing needs an alert. That tests no rule, but does not mean that nothing happened. */
+function describeUntested(runs: readonly TriedIncident[]): AlertsHeadline {
+  const measureWaitS = ({ result }: TriedIncident): number =>
+    Math.max(0, ...(result.answer.effects ?? []).map(({ seconds = 0 }) => seconds));
+  const [worst] = runs
+    .filter(({ result }) => (result.answer.effects ?? []).length > 0)
+    .toSorted((a, b) => measureWaitS(b) - measureWaitS(a));
+  if (worst === undefined)
+    return buildHeadline(
+      'No harm',
+      'good',
+      'These runs lose no message and stall no client, so no alert needs to fire.',
+    );
+  const waitS = measureWaitS(worst);
+  const sentence =
+    waitS > 0 && waitS < WAIT_S
+      ? `Clients waited up to ${formatSeconds(waitS)}, which is too short to test a rule. Make the fault last longer than ${formatSeconds(WAIT_S)}, and than the "for" of your alerts.`
+      : 'These runs affect messages or clients, but not in a way that needs an alert, so they test no rule.';
+  const why = `Scenario "${worst.name}": ${worst.result.answer.what_happened}`;
+  return { ...buildHeadline('No harm', 'unsure', sentence, why), label: 'Not tested' };
 }
 
 function describeUndetected({ incident, impact, status }: ImpactRow): string {

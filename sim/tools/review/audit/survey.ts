@@ -74,13 +74,17 @@ function noteLimits(source: AuditSource, audit: ClusterAudit): void {
     audit.skip('application', reason, { location });
   for (const { reason, location } of cluster.application?.exempt ?? [])
     audit.skip('exempt', reason, { location });
+  for (const { kind, what, location } of cluster.runtime === null
+    ? (cluster.deployment?.unreadParts ?? [])
+    : [])
+    audit.skip(`unread_${kind}`, `Seen, but not simulated: ${what}.`, { location });
   for (const { kind, message, location } of listUnjudged(cluster)) audit.skip(kind, message, { location });
   if (cluster.application !== null && cluster.deployment !== null && knows(cluster, 'clients'))
     audit.assume(
       'application',
       source.sharesCode === true
         ? 'The application was tried against each deployment that it may use. Choose one with --production.'
-        : 'The application is taken to use this broker, because no other one is as near to its code.',
+        : `The application is taken to use this broker, because ${source.borrowsCode ? '--deployment selects it' : 'no other one is as near to its code'}.`,
     );
   if ('derived' in source) {
     audit.assumed.push(

@@ -44,7 +44,7 @@ export function buildAdvice(outage: ConsumerOutage): Advice | null {
   return {
     sentence: `${capitalise(list(clauses))}.`,
     gain: holds(tested)
-      ? `${outageText} then ${firstLoss === null ? 'raises' : 'loses nothing and raises'} no alarm.`
+      ? `${outageText} then ${firstLoss === null ? 'raises' : 'loses nothing and raises'} no ${nameAbsentAlarm(tested.run)}.`
       : '',
     price: holds(tested) && left !== undefined ? describeReachedLimit(left) : '',
     lines: chosen?.lines ?? [],
@@ -60,11 +60,16 @@ export function buildAdvice(outage: ConsumerOutage): Advice | null {
   };
 }
 
+/** A run that holds may still have short alarms within the model's error. */
+function nameAbsentAlarm({ resources }: OutageTrial['run']): string {
+  return Object.values(resources).some(({ alarms }) => alarms.length > 0) ? 'lasting alarm' : 'alarm';
+}
+
 /** What a change achieves if the question gives no length. */
 function describeHeadroomGain({ forecast, run }: OutageTrial): string {
   const first = forecast.find(isCertain);
   return first === undefined
-    ? `A simulated outage of ${formatForecast(run.reachedS, Math.floor)} then raises no alarm.`
+    ? `A simulated outage of ${formatForecast(run.reachedS, Math.floor)} then raises no ${nameAbsentAlarm(run)}.`
     : `With that, ${endClause(first)} after about ${formatForecast(first.after_seconds)}.`;
 }
 

@@ -192,6 +192,23 @@ function buildCertainHeadline(reached: ReachedLimit, outage: ConsumerOutage): Ca
   return { ...headline, sentence: `${headline.sentence} ${regardless}` };
 }
 
+/** The alarms of a run that reaches no limit for certain, because they are within the model's error. Null if none. */
+function describeShortAlarms(outage: ConsumerOutage): CapacityHeadline | null {
+  const { run, forecast } = outage.asItIs;
+  const byNode = Object.values(run.resources).map(({ alarms }) => alarms);
+  const [first] = byNode.flat().toSorted((a, b) => a.from - b.from);
+  const reached = forecast.find(
+    ({ kind, resource }) => kind === 'short_alarm' && resource === first?.resource,
+  );
+  if (first === undefined || reached === undefined) return null;
+  const when = words.formatForecast(first.from);
+  const what = byNode.some((alarms) => alarms.length > 1)
+    ? `Short ${first.resource} alarms recur from about ${when} on, and each blocks publishers.`
+    : `A short ${first.resource} alarm blocks publishers after about ${when}.`;
+  const sentence = `${what} A real node may stay just below the limit.`;
+  return { ...buildHeadline(reached, 'Possible', outage), sentence };
+}
+
 /** How long can consumers be away? */
 function describeHeadroom({ setup }: Assessment, outage: ConsumerOutage): CapacityHeadline {
   const { asItIs, firstLoss } = outage;
@@ -209,6 +226,8 @@ function describeHeadroom({ setup }: Assessment, outage: ConsumerOutage): Capaci
   const simulated = words.formatForecast(run.reachedS, Math.floor);
   const first = forecast.find(isCertain);
   if (first === undefined) {
+    const short = describeShortAlarms(outage);
+    if (short !== null) return { ...short, verdict };
     const alarm = setup.guesses.includes('disk') ? 'a memory alarm' : 'an alarm';
     const hedge = forecast.length > 0 ? ' in the simulation' : '';
     const sentence = `Consumers can be away for at least ${simulated} without ${alarm}${hedge}.`;
@@ -233,12 +252,14 @@ function describeSurvival(assessment: Assessment, outage: ConsumerOutage, awayS:
   if (first !== undefined) return buildCertainHeadline(first, outage);
   const why = `${words.describeGrowth(asItIs)}.`;
   const length = words.formatLength(awayS);
+  const short = describeShortAlarms(outage);
   if (run.obstacle !== null) {
+    if (short !== null) return short;
     const sentence = `No alarm is raised in the first ${words.formatForecast(run.reachedS, Math.floor)}, and none is projected within ${length}.`;
     return { verdict: 'Not checked', sentence, why };
   }
   const alarm = assessment.setup.guesses.includes('disk') ? 'memory alarm' : 'alarm';
-  const survives = `An outage of ${length} raises no ${alarm}`;
+  const survives = `An outage of ${length} raises no ${short === null ? '' : 'lasting '}${alarm}`;
   const late = findLateCatchUp(assessment, outage);
   if (late !== undefined) {
     const how =
@@ -251,6 +272,7 @@ function describeSurvival(assessment: Assessment, outage: ConsumerOutage, awayS:
       why,
     };
   }
+  if (short !== null) return short;
   if (reachedLimits[0] !== undefined) return buildHeadline(reachedLimits[0], 'Possible', outage);
   const greedy = findGreedyConsumers(assessment, outage);
   if (greedy.length === 0) return { verdict: 'Survives', sentence: `${survives}.`, why };

@@ -25,7 +25,10 @@ export interface CapacityResult {
 /** Rejects with UsageError or ScenarioError if the request is wrong. */
 export async function capacity(request: CapacityRequest, options?: FeatureOptions): Promise<CapacityResult> {
   const question = readQuestion(request);
-  const setup = buildSetup(await loadCluster(request, options?.signal), question);
+  const setup = buildSetup(
+    await loadCluster({ ...request, settled: ['clients'] }, options?.signal),
+    question,
+  );
   return runFeature(() => planCapacity(setup, question), options);
 }
 

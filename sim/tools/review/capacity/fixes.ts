@@ -382,8 +382,8 @@ function proposeLengthLimits({ plan, troubles: reachedLimits }: OutageTrial): Ca
   const amount = limits.length === 1 ? ` to ${formatBytes(limits[0]!.value)}` : '';
   return {
     kind: 'max_length_bytes',
-    names: [`max-length-bytes${amount.replace(' to', '')}`],
-    clauses: [`set max-length-bytes on ${quoteFew(names, 'queues')}${amount}`],
+    names: [`max-length-bytes${amount.replace(' to', '')} with reject-publish`],
+    clauses: [`set max-length-bytes on ${quoteFew(names, 'queues')}${amount} with overflow reject-publish`],
     lines: limits.slice(0, POLICY_LINES_MAX).map(({ inflow, value }) => ({
       place: 'policy',
       text: `${limits.length === 1 ? '' : `${inflow.queue}: `}"max-length-bytes": ${value}, "overflow": "reject-publish"`,

@@ -9,6 +9,7 @@ import { readProject, UNUSED_FILE } from '../readers/project/read-project.ts';
 import { readTemplate } from '../readers/project/templates.ts';
 import { reportUnknown, type StaticFinding } from '../rules/index.ts';
 import { listStaticFindings } from './static-findings.ts';
+import { findChartFolder, matchDeployments } from '../readers/project/choose-deployment.ts';
 
 export interface CheckedProject {
   readonly clusters: readonly {
@@ -32,13 +33,18 @@ export function isProjectPath(file: string): boolean {
   if (/^["']?nodes["']?\s*:/m.test(source.text)) return false;
   if (!/\.ya?ml$/.test(file) && file !== '-' && readTemplate(source) !== null) return true;
   return (
-    (isCompose(source.text) || isSettingsFile(source) || isDefinitionsFile(source)) && !isClusterFile(file)
+    (isCompose(source.text) ||
+      isSettingsFile(source) ||
+      isDefinitionsFile(source) ||
+      findChartFolder(file) !== undefined) &&
+    !isClusterFile(file)
   );
 }
 
 /** Throws UsageError if the paths have nothing of RabbitMQ, and ScenarioError if a named file is invalid. */
-export function checkProject(paths: readonly string[]): CheckedProject {
-  const { clusters, scenarios, unread, unused, limitsHit } = readProject(paths);
+export function checkProject(paths: readonly string[], deployment?: string): CheckedProject {
+  const { clusters: all, scenarios, unread, unused, limitsHit } = readProject(paths);
+  const clusters = matchDeployments(all, deployment);
   if (clusters.length + scenarios.length === 0) {
     const reasons = [...unread.map((each) => `${each.location.file}: ${describeUnread(each)}`), ...limitsHit];
     throw new UsageError(

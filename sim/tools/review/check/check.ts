@@ -26,6 +26,8 @@ import { listFileFindings, listManifestFindings } from './findings.ts';
 export interface CheckRequest extends SetOptions {
   /** Scenario files, folders, Compose files, manifests, Helm values, configuration files and definitions. */
   readonly files: readonly string[];
+  /** The only deployment to check, by its name, file or folder. */
+  readonly deployment?: string | undefined;
 }
 
 /** A scenario file with its `scenarios`, or with the `error` that keeps it from loading. */
@@ -50,8 +52,11 @@ export interface CheckResult {
 export async function check(request: CheckRequest, { signal }: FeatureOptions = {}): Promise<CheckResult> {
   signal?.throwIfAborted();
   if (request.files.length === 0) throw new UsageError('nothing was checked: no file was given');
-  const paths = request.files.filter(isProjectPath);
-  const project = paths.length === 0 ? { clusters: [], skipped: [], scenarios: [] } : checkProject(paths);
+  const paths = request.files.filter((file) => request.deployment !== undefined || isProjectPath(file));
+  const project =
+    paths.length === 0
+      ? { clusters: [], skipped: [], scenarios: [] }
+      : checkProject(paths, request.deployment);
   const ofClusters = request.files.filter((file) => !paths.includes(file) && isClusterFile(file));
   const others = request.files.filter((file) => !paths.includes(file) && !ofClusters.includes(file));
   const files = loadFiles([...others, ...project.scenarios], toReaderOptions(request)).map(checkFile);

@@ -8,7 +8,7 @@ import { groupBy } from '../../../core/public/utilities.ts';
 import { type ClusterFiles, importClusterFiles } from '../readers/cluster-scenario.ts';
 import type { ClusterFacts } from '../readers/management/facts.ts';
 import { formatScenarioData } from '../readers/management/format-scenario-data.ts';
-import { type ClusterSources, readFirstSource } from '../readers/read-cluster.ts';
+import { type ClusterSources, readChosenSource } from '../readers/read-cluster.ts';
 import {
   describeNamedFiles,
   describeSource,
@@ -16,10 +16,14 @@ import {
   requireModel,
   surveyQueues,
 } from '../rules/index.ts';
+import { markGuesses } from '../readers/cluster/guess.ts';
+import { listAssumed, summariseImport } from './imported.ts';
 
 export interface InitResult {
   /** The text of the scenario file. */
   readonly scenario: string;
+  /** The nodes, version and queues that were imported, as a sentence. */
+  readonly summary: string;
   /** What was guessed because the files do not say it. */
   readonly caveats: readonly string[];
   /** Misspelt values of a chart, and settings with which RabbitMQ does not start. */
@@ -40,7 +44,7 @@ export async function init(
   const given = typeof cluster === 'string' ? { sources: [cluster] } : cluster;
   if (!('sources' in given)) return writeFirstScenario(describeNamedFiles(importClusterFiles(given)));
   const notes: string[] = [];
-  const chosen = await readFirstSource({ signal, ...given }, (note) => notes.push(note));
+  const chosen = await readChosenSource({ signal, ...given }, (note) => notes.push(note));
   if (chosen.source === 'scenario')
     throw new UsageError(`${chosen.file} is already a scenario`, 'run it with watership run');
   const result = writeFirstScenario(requireModel(describeSource(chosen)));
@@ -50,11 +54,15 @@ export async function init(
 function writeFirstScenario(cluster: ModelledCluster): InitResult {
   const { model, runtime, queues } = cluster;
   const { text, warnings, notes, leftOut } = model.generated!;
+  const assumed = listAssumed(cluster);
   // The scenario of a cluster's files comes with a fault.
   const scenario =
-    text + (runtime === null ? '' : writeFirstFault(runtime)) + writeFurtherChecks(model.load());
+    markGuesses(text, assumed) +
+    (runtime === null ? '' : writeFirstFault(runtime)) +
+    writeFurtherChecks(model.load());
   return {
     scenario,
+    summary: summariseImport(cluster),
     caveats: model.assumptions.map(({ message }) => message),
     warnings,
     notes,

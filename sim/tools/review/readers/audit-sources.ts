@@ -1,4 +1,4 @@
-/** What an audit examines: the clusters of the operands, with their applications and the owner's marks. */
+/** The one reading of the operands that all commands share: clusters, their applications and the owner's marks. */
 import path from 'node:path';
 import { didYouMean, UsageError } from '../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../core/public/results.ts';
@@ -10,6 +10,7 @@ import { isInside } from './project/project-files.ts';
 import { findRepository } from './project/repository.ts';
 import type { ReadContext } from './read-context.ts';
 import { createNoClusterError, readSources, type SourceCluster, type SourceOptions } from './sources.ts';
+import { matchDeployments } from './project/choose-deployment.ts';
 
 export type AuditSource = (
   | (SourceCluster & { readonly application?: Application })
@@ -20,6 +21,8 @@ export type AuditSource = (
   readonly isProduction?: boolean;
   /** True if some of its code may use another deployment instead. */
   readonly sharesCode?: boolean;
+  /** True if its code lies nearer to another deployment. */
+  readonly borrowsCode?: boolean;
 };
 
 export interface AuditSources {
@@ -58,7 +61,41 @@ export async function readAuditSources(
       unread.location === null ? unread.reason : `${unread.location.file}: ${unread.reason}`,
     );
   }
-  return { clusters: attach(markProduction(clusters, options.production ?? []), applications), project };
+  const all = attach(markProduction(clusters, options.production ?? []), applications);
+  if (options.deployment === undefined || clusters.some((each) => 'derived' in each))
+    return { clusters: all, project };
+  const wanted = matchDeployments(project?.clusters ?? [], options.deployment);
+  const chosen = all.filter((each) => each.source === 'files' && wanted.includes(each.files));
+  return { clusters: chosen.map((each) => borrowCode(each, all)), project };
+}
+
+/** A deployment that is examined alone, and has no code near it, gets that of the others in its repository. */
+export function borrowCode<Source extends AuditSource>(chosen: Source, all: readonly AuditSource[]): Source {
+  if (chosen.source !== 'files' || (chosen.application && isUnderstood(chosen.application))) return chosen;
+  const { entry } = chosen.files;
+  const application = selectCode(
+    all.flatMap((each) => each.application ?? []),
+    ({ location }) => countSharedFolders(location?.file ?? entry, entry) >= 0,
+  );
+  return application === undefined
+    ? chosen
+    : { ...chosen, application, borrowsCode: isUnderstood(application) };
+}
+
+/** Undefined if nothing is wanted. */
+function selectCode(
+  applications: readonly Application[],
+  isWanted: (item: Located) => boolean,
+): Application | undefined {
+  const keep = <Item extends Located>(items: readonly Item[]) => [...new Set(items)].filter(isWanted);
+  const part = {
+    queues: keep(applications.flatMap(({ queues }) => queues)),
+    publishers: keep(applications.flatMap(({ publishers }) => publishers)),
+    consumers: keep(applications.flatMap(({ consumers }) => consumers)),
+    unread: keep(applications.flatMap(({ unread }) => unread)),
+    exempt: keep(applications.flatMap(({ exempt }) => exempt)),
+  };
+  return Object.values(part).some((items) => items.length > 0) ? part : undefined;
 }
 
 function isUnderstood({ queues, publishers, consumers }: Application): boolean {
@@ -93,18 +130,8 @@ function attach(
         .filter((each) => each.depth >= 0 && !rated.some((rival) => beats(rival, each)))
         .map(({ cluster }) => cluster);
     });
-  const select = (isWanted: (owners: readonly AuditSource[]) => boolean): Application | undefined => {
-    const keep = <Item extends Located>(items: readonly Item[]) =>
-      items.filter((item) => isWanted(findOwners(item)));
-    const part = {
-      queues: keep(applications.flatMap(({ queues }) => queues)),
-      publishers: keep(applications.flatMap(({ publishers }) => publishers)),
-      consumers: keep(applications.flatMap(({ consumers }) => consumers)),
-      unread: keep(applications.flatMap(({ unread }) => unread)),
-      exempt: keep(applications.flatMap(({ exempt }) => exempt)),
-    };
-    return Object.values(part).some((items) => items.length > 0) ? part : undefined;
-  };
+  const select = (isWanted: (owners: readonly AuditSource[]) => boolean): Application | undefined =>
+    selectCode(applications, (item) => isWanted(findOwners(item)));
   const completed = clusters.map((cluster) => {
     const own = select((owners) => owners.includes(cluster));
     const sharesCode = [...ownersByFile.values()].some(

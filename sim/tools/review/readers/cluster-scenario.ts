@@ -5,7 +5,13 @@ import { UsageError } from '../../../core/public/parsing.ts';
 import { compilePattern, PatternError } from '../../../core/public/rabbitmq.ts';
 import { toShortNodeName } from '../../../core/public/scenario.ts';
 import { quoteFew } from '../../../core/public/wording.ts';
-import { choose, readDefinitions, readTextField, type DefinitionLists } from './cluster/definitions.ts';
+import {
+  choose,
+  readDefinitions,
+  readTextField,
+  type DefinitionLists,
+  type DefinitionFields,
+} from './cluster/definitions.ts';
 import { parseVersion, type VersionNumber } from './cluster/broker-version.ts';
 import type { DefinitionsSource } from './cluster/definition-sources.ts';
 import { isNodeSetting } from './cluster/yaml-settings.ts';
@@ -18,6 +24,9 @@ import { listRefusedSettings } from './cluster/refused-settings.ts';
 import { joinSettings, readSettingsFiles, type SettingsFiles } from './project/settings-file.ts';
 import { chooseModelledVersion, writeFirstScenario } from './cluster/write-scenario.ts';
 import type { ScenarioOfCluster } from './cluster/scenario-of-cluster.ts';
+import type { Application } from './application/application.ts';
+import { listCodeClients } from './cluster/code-clients.ts';
+import { listCodeQueues, listQueueGuesses } from './cluster/code-queues.ts';
 
 /** The files of a real cluster. */
 export interface ClusterFiles {
@@ -79,6 +88,8 @@ export interface ClusterParts extends SettingsFiles {
   readonly name: string;
   readonly files: readonly string[];
   readonly flags?: readonly FlagStatement[];
+  /** The code that uses the cluster. */
+  readonly application?: Application | undefined;
   /** What to assume where the files are silent, instead of refusing them or leaving the scenario without traffic. */
   readonly assumed?: {
     readonly node: string;
@@ -90,7 +101,7 @@ export interface ClusterParts extends SettingsFiles {
 
 /** Throws UsageError and ScenarioError. */
 export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
-  const { kubernetes, settings, definitions: found, queues, assumed, flags = [] } = parts;
+  const { kubernetes, settings, definitions: found, queues, assumed, application, flags = [] } = parts;
   const set = kubernetes?.set ?? null;
   const exported = found ?? guessedDefinitions;
   const ofImage = settings.find((each) => each.version !== null)?.version ?? null;
@@ -103,11 +114,18 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
   const zones = kubernetes?.zones ?? null;
   const dangers = settings.flatMap((each) => each.conf.filter(({ isWarning }) => isWarning === true));
   const read = readDefinitions(exported.file, exported.text, chooseModelledVersion(version));
-  const hasQueues = found !== null && (assumed === undefined || read.queues.length > 0);
-  const definitions = hasQueues || assumed === undefined ? read : replaceQueues(read, assumed.queue);
+  const defined = found === null ? [] : read.queues;
+  const codeQueues = application ? listCodeQueues(application, { ...read, queues: defined }) : [];
+  const codeClients = application && listCodeClients(application);
+  const known = [...defined, ...codeQueues.map(({ fields }) => fields)];
+  const hasQueues = known.length > 0 || (found !== null && assumed === undefined);
+  // A framework declares its queues without a type. With no code at all, only the cluster is put to the test.
+  const standIn = codeClients?.consumers.length || codeClients?.publishers.length ? 'default' : 'quorum';
+  const invented = assumed === undefined ? read.queues : [createStandIn(read, assumed.queue, standIn)];
+  const definitions = { ...read, queues: hasQueues ? known : invented };
   const hasNodes =
     assumed === undefined || parts.nodes.length > 0 || joinSettings(settings).some(isNodeSetting);
-  const scenario = writeFirstScenario({
+  const { origins, ...scenario } = writeFirstScenario({
     definitions: selectQueues(definitions, queues),
     settings: joinSettings(settings),
     version,
@@ -115,6 +133,8 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
     set: set !== null && isDefaultImage && ofExport !== null ? removeImage(set) : set,
     memoryBytes: settings.find(({ memoryBytes }) => memoryBytes !== undefined)?.memoryBytes,
     flags,
+    codeClients,
+    queueLocations: new Map(codeQueues.map(({ fields, location }) => [fields, location])),
     name: parts.name,
     sources: parts.files.map((input) => (input === '-' ? 'standard input' : path.basename(input))),
   });
@@ -134,14 +154,20 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
       ...listRefusedSettings(joinSettings(settings), scenario.invalidSettings),
     ],
     zones,
-    guesses: listGuesses({
-      version,
-      isDefaultImage: isDefaultImage && ofExport === null,
-      isFloating,
-      hasDefinitions: hasQueues,
-      hasNodes,
-      queueUses: scenario.queueUses,
-    }),
+    guesses: [
+      ...listQueueGuesses(codeQueues),
+      ...listGuesses({
+        version,
+        isDefaultImage: isDefaultImage && ofExport === null,
+        isFloating,
+        standIn: hasQueues ? null : standIn,
+        hasNodes,
+        queueUses: scenario.queueUses,
+        refusedQueues: scenario.refusedQueues,
+        origins,
+        settings: joinSettings(settings),
+      }),
+    ],
     notes: [
       ...separateNotes(settings),
       ...(set !== null && isSeparate(set)
@@ -162,13 +188,13 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
   };
 }
 
-/** Replaces the queues by one quorum queue, the kind that survives the most. */
-function replaceQueues(definitions: DefinitionLists, name: string): DefinitionLists {
-  const vhost = definitions.vhosts[0]?.['name'] ?? '/';
-  return {
-    ...definitions,
-    queues: [{ name, vhost, durable: true, arguments: { 'x-queue-type': 'quorum' } }],
-  };
+function createStandIn(
+  { vhosts }: DefinitionLists,
+  name: string,
+  type: 'quorum' | 'default',
+): DefinitionFields {
+  const vhost = vhosts[0]?.['name'] ?? '/';
+  return { name, vhost, durable: true, arguments: type === 'default' ? {} : { 'x-queue-type': type } };
 }
 
 /** A `rabbitmq.conf` beside the Compose file may join its services. */

@@ -11,7 +11,7 @@ import {
 } from '../../../core/public/files.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
-import { formatNounWithNames, quote } from '../../../core/public/wording.ts';
+import { formatShortList, quote } from '../../../core/public/wording.ts';
 import { type ClusterFiles, importClusterFiles } from './cluster-scenario.ts';
 import type { ScenarioOfCluster } from './cluster/scenario-of-cluster.ts';
 import { isAddress } from './management/address.ts';
@@ -19,7 +19,11 @@ import type { SnapshotRemark } from './management/facts.ts';
 import type { DerivedScenario } from './management/derived-data.ts';
 import { UNUSED_FILE } from './project/read-project.ts';
 import { type ReadContext, type ReadingLimit, runInTime } from './read-context.ts';
-import { readSources, type SourceCluster, type SourceOptions } from './sources.ts';
+import { createNoClusterError, type SourceCluster, type SourceOptions } from './sources.ts';
+import { borrowCode, readAuditSources } from './audit-sources.ts';
+import { type Guess, markGuesses } from './cluster/guess.ts';
+import { completeScenario } from './deployment-scenario.ts';
+import { describeDeployment, findChartFolder, rankDeployments } from './project/choose-deployment.ts';
 
 export interface ClusterSources extends SourceOptions {
   /** The URL of a management API or a snapshot folder, and a project's folders and files. */
@@ -36,6 +40,11 @@ export interface ClusterRequest extends SetOptions {
   readonly onNote?: (note: string) => void;
 }
 
+export interface SettledGuesses {
+  /** The guesses that the command replaces or does not depend on, so that its verdict leaves them out. */
+  readonly settled?: readonly Guess['kind'][] | undefined;
+}
+
 export interface SimulatedCluster {
   readonly scenario: Scenario;
   /** The scenario file that the request names; null for other sources. */
@@ -48,11 +57,15 @@ export interface SimulatedCluster {
   readonly chosen?: SourceCluster;
 }
 
-/** True for a URL, a folder or a Compose file. */
+const OTHERS_NAMED_MAX = 8;
+
+/** True for a URL, a folder, a Compose file, or values that need the templates of their chart. */
 export function needsSources(operand: string): boolean {
   if (isAddress(operand)) return true;
   const text = tryReadText(operand);
-  return text === '' ? isFolder(operand) : isCompose(text) && !/^nodes\s*:/m.test(text);
+  if (text === '') return isFolder(operand);
+  const needsChart = findChartFolder(operand) !== undefined && !isClusterFile(operand);
+  return (isCompose(text) || needsChart) && !/^nodes\s*:/m.test(text);
 }
 
 /** What a result that rests on a derived scenario must say about it. */
@@ -77,28 +90,37 @@ export function listDerivedCaveats({
   ];
 }
 
-/** The first cluster of the sources that can be simulated. Rejects with UsageError or ScenarioError. */
-export async function readFirstSource(
+/** The cluster of the sources that most likely matters, with its application. Rejects with UsageError or ScenarioError. */
+export async function readChosenSource(
   { sources, ...options }: ClusterSources & SetOptions & ReadContext,
   onNote?: (note: string) => void,
 ): Promise<SourceCluster> {
-  const { clusters, project } = await readSources(sources, options);
+  const { clusters: all, project } = await readAuditSources(sources, options);
+  const clusters = all.filter((each) => each.source !== 'application');
   const unread = (project?.unread ?? []).map(({ location, message }) => `${location.file}: ${message}`);
-  const chosen = clusters.find((each) => each.source !== 'files' || each.files.scenario !== null);
-  const [failure] = (project?.clusters ?? []).flatMap((cluster) => cluster.failure ?? []);
+  if (clusters.length + unread.length === 0) throw createNoClusterError(sources, project!);
+  const deployments = rankDeployments(
+    clusters.flatMap((each) => (each.source === 'files' ? each.files : [])),
+    sources,
+  );
+  const best = deployments.find(({ scenario }) => scenario !== null);
+  const chosen = clusters.find((each) => each.source !== 'files' || each.files === best);
   if (chosen === undefined)
     throw new UsageError(
       'the files describe no cluster that can be simulated',
-      failure ?? unread[0]?.replace(/\.$/, ''),
+      deployments.flatMap(({ failure }) => failure ?? [])[0] ?? unread[0]?.replace(/\.$/, ''),
     );
-  const others = clusters.filter((each) => each !== chosen).map(({ name }) => name);
+  const describe = (each: SourceCluster): string =>
+    each.source === 'files' ? describeDeployment(each.files) : quote(each.name);
+  const others = clusters.filter((each) => each !== chosen).map(describe);
   if (others.length > 0)
     onNote?.(
-      `using cluster ${quote(chosen.name)}; to examine ${formatNounWithNames('cluster', others)}, pass only those files`,
+      `using cluster ${describe(chosen)}; also found ${formatShortList(others, OTHERS_NAMED_MAX)}. ${deployments.length > 1 ? 'Choose with --deployment NAME or FILE' : 'To examine another, pass it alone'}`,
     );
   const unused = (project?.unused ?? []).map((file) => `${file}: ${UNUSED_FILE}`);
   for (const note of [...unread, ...unused, ...(project?.limitsHit ?? [])]) onNote?.(note);
-  return chosen;
+  if (chosen.source !== 'files') return chosen;
+  return runInTime(options.timeLimit, () => completeScenario(borrowCode(chosen, all), project!));
 }
 
 /**
@@ -106,22 +128,22 @@ export async function readFirstSource(
  * ScenarioError.
  */
 export async function readCluster(
-  request: ClusterRequest,
+  request: ClusterRequest & SettledGuesses,
   signal?: AbortSignal,
   timeLimit?: ReadingLimit,
 ): Promise<SimulatedCluster> {
-  const { cluster, onNote, set, allowUnmodelled } = request;
-  const options = { ...(set && { set }), ...(allowUnmodelled && { allowUnmodelled }) };
+  const { cluster, onNote, set, allowUnmodelled, settled } = request;
+  const options = { settled, ...(set && { set }), ...(allowUnmodelled && { allowUnmodelled }) };
   const isSources = typeof cluster === 'string' ? needsSources(cluster) : 'sources' in cluster;
   if (!isSources) return runInTime(timeLimit, () => readNamed(cluster, options, onNote));
   const sources = typeof cluster === 'string' ? { sources: [cluster] } : (cluster as ClusterSources);
-  const chosen = await readFirstSource({ signal, timeLimit, ...sources, ...options }, onNote);
+  const chosen = await readChosenSource({ signal, timeLimit, ...sources, ...options }, onNote);
   return runInTime(timeLimit, () => loadChosen(chosen, options, onNote));
 }
 
 function loadChosen(
   chosen: SourceCluster,
-  options: SetOptions,
+  options: SetOptions & SettledGuesses,
   onNote: ClusterRequest['onNote'],
 ): SimulatedCluster {
   if (chosen.source === 'scenario')
@@ -134,7 +156,7 @@ function loadChosen(
 
 function readNamed(
   cluster: string | Scenario | ClusterFiles,
-  options: SetOptions,
+  options: SetOptions & SettledGuesses,
   onNote: ClusterRequest['onNote'],
 ): SimulatedCluster {
   if (typeof cluster === 'string' ? !isClusterFile(cluster) : 'source' in cluster || Array.isArray(cluster)) {
@@ -148,11 +170,16 @@ function readNamed(
 function loadFromFiles(
   name: string,
   real: ScenarioOfCluster,
-  options: SetOptions,
+  { settled = [], ...options }: SetOptions & SettledGuesses,
   onNote: ClusterRequest['onNote'],
 ): SimulatedCluster {
   for (const note of real.notes) onNote?.(note);
-  const [scenario] = loadText(name, `${real.withoutGuessedFault}\n`, toReaderOptions(options));
+  const readerOptions = toReaderOptions(options);
+  const isVersionSet = readerOptions.overrides.some(([key]) => key === 'rabbitmq');
+  const entries = real.guesses
+    .filter(({ kind }) => !settled.includes(kind) && !(kind === 'version' && isVersionSet))
+    .map(({ entry }) => entry);
+  const [scenario] = loadText(name, `${markGuesses(real.withoutGuessedFault, entries)}\n`, readerOptions);
   if (scenario === undefined) throw new Error('the cluster produced no scenario');
   return { scenario, file: null, real, derived: null };
 }

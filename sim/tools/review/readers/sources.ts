@@ -19,6 +19,7 @@ import { deriveScenario } from './management/derive-scenario.ts';
 import type { Project, ProjectCluster } from './project/project.ts';
 import { readProject } from './project/read-project.ts';
 import { type ReadContext, runInTime } from './read-context.ts';
+import { matchDeployments } from './project/choose-deployment.ts';
 
 export interface SourceOptions {
   /** A user of the management API with the `monitoring` tag. There is no default. */
@@ -33,6 +34,8 @@ export interface SourceOptions {
   readonly saveSnapshot?: string | undefined;
   /** Configuration files, such as `rabbitmq.conf`. */
   readonly conf?: readonly string[] | undefined;
+  /** The deployment to examine, by its name, file or folder. */
+  readonly deployment?: string | undefined;
   /** Renders charts and kustomizations with the installed `helm` and `kustomize`. */
   readonly render?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -155,12 +158,12 @@ async function readRunningCluster(
 ): Promise<SourceCluster> {
   const { conf = [], saveSnapshot: folder } = options;
   const stated = readSettingsFiles(conf.map((file) => ({ file, text: readText(file) }))).settings;
+  const candidates = matchDeployments(project?.clusters ?? [], options.deployment);
   const isLive = isAddress(operand);
   if (folder !== undefined) checkSnapshotTarget(folder);
   const snapshot = isLive
     ? await loadSnapshot(operand, options)
     : runInTime(options.timeLimit, () => readSnapshot(operand));
-  const candidates = project?.clusters ?? [];
   const files = findMatchingFiles(candidates, snapshot);
   const settings = conf.length > 0 ? joinSettings(stated) : (files?.settings ?? []);
   // advanced.config alone leaves open what rabbitmq.conf says.
@@ -176,7 +179,7 @@ async function readRunningCluster(
       : [
           {
             kind: 'unmatched_files',
-            message: `The files describe ${candidates.length} clusters, and it is not clear which one is running here, so their settings were not used. Pass only that cluster's files.`,
+            message: `The files describe ${candidates.length} clusters, and it is not clear which one is running here, so their settings were not used. Choose one with --deployment.`,
           },
         ];
   return {

@@ -100,8 +100,8 @@ import {
   checkChangedLimits,
   checkForeignPlugins,
   checkLoginPlugins,
-  checkMqttPackets,
-  checkOldSettings,
+  checkIdleSettings,
+  checkRefusedSettings,
   checkPartitionStrategies,
   checkSmallFrames,
   checkOauthDiscovery,
@@ -232,7 +232,7 @@ const RULES: readonly ClusterRule[] = [
   // A line that was read is an obstacle whatever else is set. Only a default needs all of the configuration.
   upgradeRule(
     [],
-    checkOldSettings,
+    checkRefusedSettings,
     checkSmallFrames,
     checkAmqp10Clients,
     checkLoginPlugins,
@@ -240,7 +240,7 @@ const RULES: readonly ClusterRule[] = [
     checkChangedLimits,
     checkPartitionStrategies,
   ),
-  upgradeRule(['settings'], checkMqttPackets),
+  upgradeRule(['settings'], checkIdleSettings),
   upgradeRule(['runtime'], checkConnectionLimits, checkChangedPublishing, checkChangedConsuming),
   upgradeRule(
     ['queues'],

@@ -49,8 +49,12 @@ export interface UpgradeResult {
 
 /** Rejects with UsageError or ScenarioError if the request is wrong. */
 export async function upgrade(request: UpgradeRequest, options?: FeatureOptions): Promise<UpgradeResult> {
+  const settled = [
+    ...(request.from === undefined ? [] : (['version', 'boot'] as const)),
+    ...(request.rehearse === false ? (['clients'] as const) : []),
+  ];
   // Settings without a model have no part in the rehearsal, but the new version may refuse them.
-  const cluster = await loadCluster({ ...request, allowUnmodelled: true }, options?.signal);
+  const cluster = await loadCluster({ ...request, settled, allowUnmodelled: true }, options?.signal);
   requireAmqp091(cluster.model.load(), 'upgrade');
   return runFeature(() => rehearseUpgrade(request, cluster), options);
 }

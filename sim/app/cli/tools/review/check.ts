@@ -13,7 +13,7 @@ import { toPrintable } from '../../../../core/analysis/words/printable.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode, UsageError } from '../../../shared/errors.ts';
 import { printLeftOut } from '../../left-out.ts';
-import { readSetOptions } from '../../options.ts';
+import { readSetOptions, readTextOption } from '../../options.ts';
 import { printCaveats, printOut } from '../../print-blocks.ts';
 import { type Terminal, wantsColour } from '../../terminal.ts';
 
@@ -23,6 +23,7 @@ export async function checkCommand(
 ): Promise<ExitCode> {
   const { passed, findings, manifests, files, project } = await check({
     files: operands,
+    deployment: readTextOption(options, 'deployment') ?? undefined,
     ...readSetOptions(options),
   });
   if (options.json === true) terminal.out(`${JSON.stringify({ passed, findings })}\n`);

@@ -32,6 +32,7 @@ export function readSourceOptions(options: ParsedOptions, terminal: Terminal): S
       'for example 30s or 2m',
     );
   return {
+    deployment: readTextOption(options, 'deployment') ?? undefined,
     user: readTextOption(options, 'user') ?? undefined,
     password:
       readPassword(terminal.environment) ??
@@ -51,6 +52,8 @@ export function readSourceOperands(
   const ofFiles = ['definitions', 'nodes', 'queues'].find((each) => options[each] !== undefined);
   if (ofFiles !== undefined && operands.length > 0)
     throw new UsageError(`--${ofFiles} cannot be combined with a URL, a folder or other operands`);
+  if (ofFiles !== undefined && options['deployment'] !== undefined)
+    throw new UsageError(`--${ofFiles} cannot be combined with --deployment`);
   return { sources: operands, ...readSourceOptions(options, terminal) };
 }
 

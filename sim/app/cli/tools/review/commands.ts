@@ -1,7 +1,7 @@
 /** The commands that review a real cluster, or plan a change to it. */
 import type { Command } from '../../command.ts';
 import { flag, scenarioOptions, text, texts } from '../../options.ts';
-import { sourceFlags, clusterOptions, sources } from './source-flags.ts';
+import { sourceFlags, clusterOptions, deployment, sources } from './source-flags.ts';
 import { files, jobs, json, junit, open, quiet, report, answer, seed } from '../../shared-options.ts';
 import { find } from '../../commands/simulate.ts';
 
@@ -57,6 +57,7 @@ const check: Command = {
   exitCodes: { 0: 'all files are valid', 1: 'with --strict: there is a warning or a finding' },
   options: {
     strict: flag('Fail on warnings, and on failures that a Kubernetes cluster would not survive'),
+    deployment,
     ...scenarioOptions,
     json,
     quiet: flag('Do not list the files that are ok'),

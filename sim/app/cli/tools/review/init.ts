@@ -12,6 +12,7 @@ import { printCaveats, printErr } from '../../print-blocks.ts';
 import { init } from '../../../../tools/review/init/init.ts';
 import { writeWhole } from '../../../shared/output-file.ts';
 import { appendChecksum } from '../../../shared/checksum.ts';
+import { field } from '../../../../core/document/blocks.ts';
 
 export async function runInitCommand(
   given: ParsedArguments,
@@ -22,7 +23,8 @@ export async function runInitCommand(
     operands.length > 0 || hasSourceFlags(options)
       ? readSourceOperands(given, terminal)
       : readClusterFileOptions(options);
-  const { scenario, leftOut, caveats, notes, warnings, queueRisks = [] } = await init(cluster);
+  const { scenario, summary, leftOut, caveats, notes, warnings, queueRisks = [] } = await init(cluster);
+  printErr(terminal, field('Cluster', summary), { proseColumns: Infinity });
   printCaveats(caveats, terminal);
   printErr(terminal, describeQueueClasses('At risk', queueRisks));
   const out = readTextOption(options, 'out');

@@ -1,8 +1,11 @@
 /** The options and operands of commands that read a real cluster. `cluster-options.ts` reads them. */
 import { text, texts } from '../../options.ts';
 
-/** For a running cluster. */
+export const deployment = text('The deployment to examine, if there are several: its name, file or folder');
+
+/** For a repository or a running cluster. */
 export const sourceFlags = {
+  deployment,
   user: text(
     'With a URL: a user with the monitoring tag. Set RABBITMQ_PASSWORD, or enter the password at the prompt',
   ),

@@ -165,6 +165,17 @@ export const clusterSignatures: readonly Signature[] = [
     prevention: 'Give every node a fixed hostname, also in containers.',
   },
   {
+    kind: 'absent_member',
+    label: 'Absent member',
+    severity: 'warning',
+    formats: [compileTemplate(/Peer discovery: node PEER is unreachable/)],
+    summary: (f) => `the automatic cleanup on ${f.node} found ${f.peer} unreachable${f.times}`,
+    meaning:
+      'The node is still a member of the cluster, but it does not respond and peer discovery no longer lists it. It is down, or was removed, as by a scale-down.',
+    fix: 'If the node should be running, start it. If it was removed for good, run "rabbitmqctl forget_cluster_node NODE", which also drops its replicas and cannot be undone. Until then it counts towards every majority that it belonged to.',
+    prevention: 'Remove each node from the cluster when you scale down.',
+  },
+  {
     kind: 'node_removed_by_cleanup',
     label: 'Node removed',
     severity: 'critical',

@@ -11,6 +11,8 @@ export interface Stated<Value> {
   readonly evidence: string;
   /** How to make the value safe, in the library's own syntax. */
   readonly advice: string;
+  /** The framework's settings that give the value; empty for its default. Absent if code gives it. */
+  readonly settings?: DataMap;
 }
 
 /** A name that only the running application knows is written as `${EXPRESSION}`. */
@@ -39,6 +41,10 @@ interface AppClient {
   readonly name: string;
   readonly location: FindingLocation;
   readonly queue: QueueName | null;
+  /** Its library or framework, as a scenario names it under `client`. Absent if that is not modelled. */
+  readonly client?: string | undefined;
+  /** Further settings of its framework. */
+  readonly settings?: DataMap;
 }
 
 /** Here and below, a value is absent if it does not matter for this client. */

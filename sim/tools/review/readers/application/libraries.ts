@@ -52,6 +52,8 @@ export type AdviceTopic =
 
 export interface ClientLibrary {
   readonly name: string;
+  /** What a scenario writes under `client`. */
+  readonly client: string;
   readonly grammars: readonly Grammar[];
   /** Matches an import of it, or its name in a manifest. */
   readonly module: RegExp;
@@ -88,6 +90,7 @@ function call(role: CallRole, names: string, parameters: string, least?: number,
 export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
   {
     name: 'amqplib',
+    client: 'amqplib',
     grammars: ['typescript', 'tsx'],
     module: /\bamqplib\b/,
     lookalikes: /amqp-connection-manager|@golevelup\/nestjs-rabbitmq|\brascal\b/,
@@ -130,6 +133,7 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
   },
   {
     name: 'pika',
+    client: 'pika',
     grammars: ['python'],
     module: /(?<![\w-])pika\b/,
     lookalikes: /\b(?:aioamqp|aiormq|librabbitmq|(?:import|from) amqp)\b/,
@@ -165,6 +169,7 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
   },
   {
     name: 'the Java client',
+    client: 'java',
     grammars: ['java'],
     module: /\bcom\.rabbitmq\b/,
     lookalikes: /\bio\.vertx\.rabbitmq\b/,
@@ -200,6 +205,7 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
   },
   {
     name: 'the .NET client',
+    client: 'dotnet',
     grammars: ['csharp'],
     module: /\bRabbitMQ\.Client\b/,
     extraArgument: /token$|^_?ct$|cancel|^default$/i,
@@ -255,6 +261,7 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
   },
   {
     name: 'the Go client',
+    client: 'go',
     grammars: ['go'],
     module: /rabbitmq\/amqp091-go|streadway\/amqp/,
     lookalikes: /wagslane\/go-rabbitmq/,

@@ -120,8 +120,10 @@ function chooseFiles(codebase: Codebase): (source: TextFile, grammar: Grammar) =
 
 function readCodebase(codebase: Codebase): Application {
   const parts = [
-    ...FRAMEWORK_READERS.flatMap(({ read }) => read(codebase)),
-    ...CLIENT_LIBRARIES.flatMap((library) => readLibrary(library, codebase)),
+    ...FRAMEWORK_READERS.flatMap(({ read, client }) => read(codebase).map((part) => setClient(part, client))),
+    ...CLIENT_LIBRARIES.flatMap((library) =>
+      readLibrary(library, codebase).map((part) => setClient(part, library.client)),
+    ),
   ];
   const publishers = parts.flatMap((part) => part.publishers);
   const consumers = parts.flatMap((part) => part.consumers);
@@ -136,6 +138,14 @@ function readCodebase(codebase: Codebase): Application {
     consumers: consumers.map(rename),
     unread: [...parts.flatMap((part) => part.unread), ...listUnread(codebase)],
     exempt: parts.flatMap((part) => part.exempt),
+  };
+}
+
+function setClient(part: Application, client: string): Application {
+  return {
+    ...part,
+    publishers: part.publishers.map((each) => ({ client, ...each })),
+    consumers: part.consumers.map((each) => ({ client, ...each })),
   };
 }
 

@@ -13,6 +13,7 @@ const named: readonly (readonly [key: RegExp, value: RegExp])[] = [
   [/^cluster_name$/, /^[^:=\n]+$/],
   [/^(?:cluster_formation\.classic_config|cluster_partition_handling\.pause_if_all_down)\.nodes\./, nodeName],
   [/^(?:(?:management\.)?load_definitions|definitions\.local\.path)$/, /^(?:[A-Z]:)?[\w ./\\-]+$/],
+  [/^mqtt\.exchange$/, /^[\w.-]+$/],
   [/^enabled_plugins$/, /^[\w,]+$/],
 ];
 
@@ -42,4 +43,9 @@ export function redactSetting(setting: ConfSetting): ConfSetting {
     ? `${' '.repeat(place.column - 1)}${key} = ${value}`
     : redactExcerpt(place).excerpt;
   return { ...setting, value, place: { ...place, excerpt } };
+}
+
+/** True for what `redactSetting` puts in the place of a value. */
+export function isWithheld(value: unknown): boolean {
+  return value === WITHHELD || value === `$(${WITHHELD})`;
 }

@@ -5,6 +5,7 @@ import { describeRelease } from '../../../../core/public/versions.ts';
 import type { ConfSetting } from './conf-file.ts';
 import { DraftRow } from './row.ts';
 import { parseImageVersion, type VersionNumber, formatVersion } from './broker-version.ts';
+import { isWithheld } from './allowed-settings.ts';
 
 /** Default of RabbitMQ for `net_ticktime`, in seconds. */
 const defaultTicktimeS = 60;
@@ -50,7 +51,7 @@ export function translateSettings(
     nodeOfClassicConfig.test(key) ||
     (isPauseIfAllDown && (key === recover || nodeToPause.test(key)));
   return {
-    clusterName: findValue('cluster_name'),
+    clusterName: isWithheld(findValue('cluster_name')) ? null : findValue('cluster_name'),
     nodes: findValues(nodeOfClassicConfig).map(short),
     versions: new Map(
       settings.flatMap(({ value, image = '' }) => {

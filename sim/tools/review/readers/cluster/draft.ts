@@ -4,6 +4,7 @@ import { type Problem, ScenarioError } from '../../../../core/public/parsing.ts'
 import { getOrInsert, invariant } from '../../../../core/public/utilities.ts';
 import { toPrintable } from '../../../../core/public/wording.ts';
 import type { DraftRow } from './row.ts';
+import { isWithheld } from './allowed-settings.ts';
 
 /** Rows under a key of the scenario, or at its top level where `key` is null. */
 export interface DraftSection {
@@ -44,7 +45,7 @@ export class ScenarioDraft {
     for (;;) {
       const text = this.text();
       const problems = findProblems(text);
-      if (problems.length === 0) return text;
+      if (problems.length === 0 && !this.refuseWithheld()) return text;
       for (const problem of problems) {
         const { kind, line, column, message, hint, fault } = problem;
         const row = this.rowOfLine.get(line);
@@ -55,6 +56,15 @@ export class ScenarioDraft {
         row.refuse(column - 1, toPrintable(reason) + toPrintable(advice));
       }
     }
+  }
+
+  /** The loader takes the mark of a withheld value for a name. Returns true if a setting had one. */
+  private refuseWithheld(): boolean {
+    const rows = [...this.rowOfLine.values()].filter(
+      ({ settingKey, data }) => settingKey !== null && isWithheld(data[settingKey]),
+    );
+    for (const row of rows) row.refuse(0, 'this value was not copied: it is a variable, or may be a secret');
+    return rows.length > 0;
   }
 
   /** The text without the lines of `foot`. */

@@ -1,15 +1,15 @@
 /** What a scenario assumes because a cluster's files do not say it. Commands show these before their results. */
-import { chooseVerb, formatShortList, quote } from '../../../../core/public/wording.ts';
+import { chooseVerb, formatShortList, quote, formatNounWithNames } from '../../../../core/public/wording.ts';
 import { DEAD_LETTER_BACKLOG, isUntested, type QueueUse } from './queue-uses.ts';
 import { parseVersion, formatVersion, type VersionNumber } from './broker-version.ts';
 import { chooseModelledVersion } from './write-scenario.ts';
+import { citeLine, type Guess } from './guess.ts';
+import type { ClientOrigin } from './traffic.ts';
+import type { ConfSetting } from './conf-file.ts';
+import { groupBy } from '../../../../core/public/utilities.ts';
+import { findBootRefusals } from '../../../../core/public/versions.ts';
 
 const NAMES_MAX = 3;
-
-export interface Guess {
-  readonly kind: 'version' | 'nodes' | 'queues' | 'clients';
-  readonly sentence: string;
-}
 
 interface KnownClusterFacts {
   /** Null if no file names a version and no chart or operator has a default image. */
@@ -17,56 +17,141 @@ interface KnownClusterFacts {
   readonly isDefaultImage: boolean;
   /** True if the image tag does not fix the release series. */
   readonly isFloating: boolean;
-  readonly hasDefinitions: boolean;
+  /** The type of the queue that stands in for those that were not found; null if there are some. */
+  readonly standIn: 'quorum' | 'default' | null;
   readonly hasNodes: boolean;
   readonly queueUses: readonly QueueUse[];
+  readonly refusedQueues: readonly string[];
+  readonly origins: readonly ClientOrigin[];
+  readonly settings: readonly ConfSetting[];
 }
 
-export function listGuesses({
-  version,
-  isDefaultImage,
-  isFloating,
-  hasDefinitions,
-  hasNodes,
-  queueUses,
-}: KnownClusterFacts): readonly Guess[] {
-  const sentences: readonly (readonly [Guess['kind'], string | null])[] = [
-    ['version', describeVersionGuess(version, isDefaultImage, isFloating)],
-    ['nodes', hasNodes ? null : 'One node is assumed: no list of nodes was found.'],
-    ['queues', hasDefinitions ? null : 'One quorum queue is assumed: no queue definitions were found.'],
-    [
-      'clients',
-      'Client behaviour is assumed: publishers use confirms, consumers acknowledge manually, and all clients reconnect.',
-    ],
-    ...describeUses(queueUses).map((sentence) => ['clients', sentence] as const),
+export function listGuesses(facts: KnownClusterFacts): readonly Guess[] {
+  const { version, isDefaultImage, isFloating, standIn, hasNodes, refusedQueues } = facts;
+  const simulated = chooseModelledVersion(version);
+  const ofVersion = describeVersionGuess(version, isDefaultImage, isFloating);
+  const standInType = standIn === 'quorum' ? 'quorum queue' : 'queue of the default type';
+  const guesses: readonly (Guess | false)[] = [
+    ofVersion !== null && { kind: 'version', sentence: ofVersion, entry: `RabbitMQ ${simulated}` },
+    !hasNodes && {
+      kind: 'nodes',
+      sentence: 'One node is assumed: no list of nodes was found.',
+      entry: 'a single node',
+    },
+    standIn !== null && {
+      kind: 'queues',
+      sentence: `One ${standInType} is assumed: no queue definitions were found.`,
+      entry: `an invented ${standInType}`,
+    },
+    refusedQueues.length > 0 && describeOmission('declarations', formatNounWithNames('queue', refusedQueues)),
   ];
-  return sentences.flatMap(([kind, sentence]) => (sentence === null ? [] : [{ kind, sentence }]));
+  return [
+    ...describeBootRefusals(simulated, facts.settings),
+    ...guesses.filter((guess) => guess !== false),
+    ...describeClients(facts.origins),
+    ...describeUses(facts.queueUses),
+  ];
 }
 
-function describeUses(uses: readonly QueueUse[]): readonly string[] {
+function describeOmission(kind: Guess['kind'], what: string): Guess {
+  return {
+    kind,
+    sentence: `The scenario leaves out ${what}, which this version of RabbitMQ or the simulator refuses.`,
+    entry: `a system without ${what}`,
+  };
+}
+
+function describeBootRefusals(series: string, settings: readonly ConfSetting[]): readonly Guess[] {
+  return findBootRefusals(series, settings).map(({ setting: { key, place }, reason }) => ({
+    kind: 'boot',
+    sentence: `RabbitMQ ${series} will not start with ${key}${place ? ` (${citeLine(place)})` : ''}, because ${reason}.`,
+    entry: `a fix for ${key}, with which no node starts`,
+  }));
+}
+
+const INVENTED_CLIENTS: Guess = {
+  kind: 'clients',
+  sentence:
+    'Client behaviour is assumed: publishers use confirms, consumers acknowledge manually, and all clients reconnect.',
+  entry: 'invented clients that use confirms, acknowledge manually and reconnect',
+};
+
+function describeClients(origins: readonly ClientOrigin[]): readonly Guess[] {
+  const needed = origins.filter(({ row }) => row.serves?.some(({ isActive }) => isActive));
+  const recognised = needed.flatMap(({ code }) => code ?? []);
+  if (recognised.length === 0) return [INVENTED_CLIENTS];
+  const nameAll = (noun: string, names: readonly string[]): string =>
+    formatNounWithNames(noun, [...new Set(names)]);
+  const invented = groupBy(
+    needed.filter(({ code }) => code === null),
+    ({ role }) => role,
+  );
+  const traits = groupBy(
+    recognised.flatMap(({ name, guessed }) => guessed.map((trait) => ({ name, trait }))),
+    ({ trait }) => trait,
+  );
+  const refused = needed.flatMap(({ code, row }) => (code === null || row.isActive ? [] : code.name));
+  const entries = [
+    ...[...invented].map(
+      ([role, own]) =>
+        `an invented ${role} for ${nameAll(
+          'queue',
+          own.map(({ queue }) => queue),
+        )}`,
+    ),
+    ...[...traits].map(
+      ([trait, own]) =>
+        `${trait} of ${nameAll(
+          'client',
+          own.map(({ name }) => name),
+        )}`,
+    ),
+    'rates, routing, and clients that reconnect to any node',
+  ];
+  return [
+    ...(refused.length === 0 ? [] : [describeOmission('clients', nameAll('client', refused))]),
+    ...entries.map((entry): Guess => ({
+      kind: 'clients',
+      entry,
+      sentence: `Not read from the code, so assumed: ${entry}.`,
+    })),
+  ];
+}
+
+function describeUses(uses: readonly QueueUse[]): readonly Guess[] {
   const describe = (
     applies: (use: QueueUse) => boolean,
+    entry: string,
     ofOne: string,
     ofMany: string,
-  ): readonly string[] => {
+  ): readonly Guess[] => {
     const names = uses.filter(applies).map(({ name }) => name);
-    return names.length === 0
-      ? []
-      : [`${chooseVerb(names, ofOne, ofMany)}: ${formatShortList(names.map(quote), NAMES_MAX)}.`];
+    if (names.length === 0) return [];
+    const listed = formatShortList(names.map(quote), NAMES_MAX);
+    return [
+      {
+        kind: 'clients',
+        sentence: `${chooseVerb(names, ofOne, ofMany)}: ${listed}.`,
+        entry: `${entry} ${listed}`,
+      },
+    ];
   };
   return [
     ...describe(
       (use) => use.role === 'delay' && !isUntested(use),
+      'delayed messages in',
       'Assumed to be a delay queue, in which messages wait',
       'Assumed to be delay queues, in which messages wait',
     ),
     ...describe(
       ({ backlog }) => backlog > 0,
+      'dead letters in',
       `Assumed to hold up to ${DEAD_LETTER_BACKLOG} dead letters`,
       `Assumed to hold up to ${DEAD_LETTER_BACKLOG} dead letters each`,
     ),
     ...describe(
       isUntested,
+      'no messages in',
       'Not tested, because it gets no messages',
       'Not tested, because they get no messages',
     ),

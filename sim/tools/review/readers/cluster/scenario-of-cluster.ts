@@ -4,7 +4,7 @@ import type { FindingLocation } from '../../../../core/public/results.ts';
 import type { ConfSetting } from './conf-file.ts';
 import type { DefinitionsSource } from './definition-sources.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
-import type { Guess } from './guesses.ts';
+import type { Guess } from './guess.ts';
 import type { FirstScenario } from './write-scenario.ts';
 
 export interface ScenarioOfCluster extends FirstScenario {

@@ -13,6 +13,8 @@ import {
 import type { PublishAddress } from './definition-routes.ts';
 import type { QueueUse } from './queue-uses.ts';
 import { DraftRow } from './row.ts';
+import { assignClients, ASSUMED_PREFETCH, type CodeClient, type CodeClients } from './code-clients.ts';
+import { citeLine } from './guess.ts';
 
 /** Messages per second: of all publishers together, and at most of one publisher. */
 const rateOfAll = 200;
@@ -24,6 +26,24 @@ export interface GeneratedTraffic {
   readonly clients: ReadonlyMap<string, number>;
   readonly publishers: readonly DraftRow[];
   readonly consumers: readonly DraftRow[];
+  readonly origins: readonly ClientOrigin[];
+}
+
+/** Where a generated client comes from. */
+export interface ClientOrigin {
+  readonly role: 'publisher' | 'consumer';
+  readonly queue: string;
+  /** Null for an invented client. */
+  readonly code: CodeClient | null;
+  readonly row: DraftRow;
+}
+
+interface TrafficOptions {
+  /** The total of all publishers in messages per second; without it, the rate is a guess. */
+  readonly rate?: number | undefined;
+  /** Without them, every queue has one publisher, and the clients take the nodes in turn. */
+  readonly clientNodes?: ClientNodes | undefined;
+  readonly codeClients?: CodeClients | undefined;
 }
 
 /** Where the clients connect first. */
@@ -34,19 +54,14 @@ export interface ClientNodes {
   readonly consumers: readonly string[];
 }
 
-/**
- * Makes the clients. `queueRows` and `uses` are in the order of the queues in the definitions. `wantedRate` is the
- * total of all publishers in messages per second; without it, the rate is a guess. Without `clientNodes`, every queue
- * has one publisher, and the clients take the nodes in turn.
- */
+/** Makes the clients. `queueRows` and `uses` are in the order of the queues in the definitions. */
 export function generateTraffic(
   definitions: DefinitionLists,
   queueRows: readonly DraftRow[],
   uses: readonly QueueUse[],
   nodes: readonly string[],
   stop: string,
-  wantedRate?: number,
-  clientNodes?: ClientNodes,
+  { rate: wantedRate, clientNodes, codeClients }: TrafficOptions,
 ): GeneratedTraffic {
   const names = new Set<string>();
   const nameClient = (queue: DefinitionFields, role: string): string => {
@@ -70,29 +85,49 @@ export function generateTraffic(
     clients.set(vhost, (clients.get(vhost) ?? 0) + 1);
     return vhost === '/' ? {} : { vhost };
   };
-  const publishings = planPublishers(definitions, queueRows, uses).flatMap((one) =>
-    Array.from({ length: clientNodes?.publishers.length ?? 1 }, () => one),
-  );
+  const origins: ClientOrigin[] = [];
+  const createRow = (
+    role: ClientOrigin['role'],
+    { queue, rows, code }: ClientDraft & Pick<ClientOrigin, 'code'>,
+    keys: DefinitionFields,
+  ): DraftRow => {
+    const row = DraftRow.serving(rows, { name: nameClient(queue, role), ...keys });
+    if (code !== null) row.remark(citeLine(code.location));
+    else if (codeClients !== undefined) row.remark(`invented: no ${role} of this queue was recognised`);
+    origins.push({ role, queue: readTextField(queue, 'name'), code, row });
+    return row;
+  };
+  const publishings = addCodeClients(
+    planPublishers(definitions, queueRows, uses),
+    codeClients?.publishers,
+  ).flatMap((one) => Array.from({ length: clientNodes?.publishers.length ?? 1 }, () => one));
   const share = Math.floor(((wantedRate ?? rateOfAll) / Math.max(1, publishings.length)) * 10) / 10;
   const rate = `${Math.max(0.1, wantedRate === undefined ? Math.min(rateOfOneMax, share) : share)}/s`;
-  const publishers = publishings.map(({ queue, rows, publishing }, index) =>
-    DraftRow.serving(rows, {
-      name: nameClient(queue, 'publisher'),
-      publish: {
-        ...inVhost(queue),
-        ...users.publisher(readVhost(queue), publishing.exchange, publishing.routing_key),
-        ...publishing,
-        via: via(index, clientNodes?.publishers),
-        rate,
-        start: '1s',
-        stop,
-        confirms: true,
+  const publishers = publishings.map(({ queue, rows, code, publishing }, index) =>
+    createRow(
+      'publisher',
+      { queue, rows, code },
+      {
+        publish: {
+          ...inVhost(queue),
+          ...users.publisher(readVhost(queue), publishing.exchange, publishing.routing_key),
+          ...publishing,
+          via: via(index, clientNodes?.publishers),
+          rate,
+          start: '1s',
+          stop,
+          ...(code?.keys ?? { confirms: true }),
+        },
       },
-    }),
+    ),
   );
-  const consumers = definitions.queues.flatMap((queue, index) => {
+  const consumed = definitions.queues
+    .map((queue, index) => ({ queue, index, rows: [queueRows[index]!] }))
+    .filter(
+      ({ queue, index }) => uses[index]!.consumer !== 'none' && !shovelled.has(toRowKey(queue, 'name')),
+    );
+  const consumers = addCodeClients(consumed, codeClients?.consumers).map(({ queue, index, rows, code }) => {
     const { consumer } = uses[index]!;
-    if (consumer === 'none' || shovelled.has(toRowKey(queue, 'name'))) return [];
     const declaration = buildDeclaration(queue);
     const declared = declaration.declare === undefined ? null : toMap(queue['arguments']);
     const consume = {
@@ -100,13 +135,28 @@ export function generateTraffic(
       ...users.consumer(readVhost(queue), readTextField(queue, 'name'), declared),
       queue: readTextField(queue, 'name'),
       via: via(index + 1, clientNodes?.consumers),
-      prefetch: 10,
+      ...(code?.keys ?? { prefetch: ASSUMED_PREFETCH }),
       ...(consumer === 'late' && { start: stop }),
       ...declaration,
     };
-    return [DraftRow.serving([queueRows[index]!], { name: nameClient(queue, 'consumer'), consume })];
+    return createRow('consumer', { queue, rows, code }, { consume });
   });
-  return { publishers, consumers, invented: users.invented(), clients };
+  return { publishers, consumers, invented: users.invented(), clients, origins };
+}
+
+/** One draft for each of the application's clients that fits, or else one for an invented client. */
+function addCodeClients<Draft extends ClientDraft>(
+  drafts: readonly Draft[],
+  clients: readonly CodeClient[] = [],
+): readonly (Draft & Pick<ClientOrigin, 'code'>)[] {
+  const assigned = assignClients(
+    clients,
+    drafts.map(({ rows }) => rows.map(({ data }) => readTextField(data, 'name'))),
+  );
+  return drafts.flatMap((draft, nth) => {
+    const own = assigned[nth]!;
+    return (own.length === 0 ? [null] : own).map((code) => ({ ...draft, code }));
+  });
 }
 
 /** Queues that a shovel in this cluster drains. An additional consumer would take half of the messages. */
@@ -129,9 +179,12 @@ function buildDeclaration(queue: DefinitionFields): { readonly declare?: Definit
   return { declare: { durable, auto_delete, ...(table !== undefined && { arguments: table }) } };
 }
 
-interface PublisherDraft {
+interface ClientDraft {
   readonly queue: DefinitionFields;
   readonly rows: DraftRow[];
+}
+
+interface PublisherDraft extends ClientDraft {
   readonly publishing: PublishAddress;
 }
 

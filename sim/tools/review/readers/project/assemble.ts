@@ -34,6 +34,7 @@ export interface FoundCluster
   readonly ownName?: string;
   readonly flags?: readonly FlagStatement[];
   readonly literals?: ProjectCluster['literals'];
+  readonly unreadParts?: ProjectCluster['unreadParts'];
 }
 
 /** A cluster of which nothing is known yet but its files. */
@@ -120,6 +121,7 @@ export function assembleCluster(
     mountsDefinitions: found.mountsDefinitions,
     mentions,
     literals,
+    unreadParts: found.unreadParts ?? [],
     ...simulated,
   };
 }
@@ -162,10 +164,15 @@ function toDeclared({ list, fields, place, locateKey }: DefinitionRow): Declared
 function loadScenario(
   found: FoundCluster,
   floating: VersionNumber | null,
-): Pick<ProjectCluster, 'scenario' | 'failure'> {
+): Pick<ProjectCluster, 'scenario' | 'failure' | 'buildScenarioWith'> {
   const assumed = { node: 'assumed-node', queue: 'assumed-queue', version: floating };
+  const parts = { ...found, nodes: [], queues: null, assumed };
   try {
-    return { scenario: assembleScenario({ ...found, nodes: [], queues: null, assumed }), failure: null };
+    return {
+      scenario: assembleScenario(parts),
+      failure: null,
+      buildScenarioWith: (application) => assembleScenario({ ...parts, application }),
+    };
   } catch (error) {
     if (error instanceof UsageError) return { scenario: null, failure: error.message };
     if (error instanceof ScenarioError) return { scenario: null, failure: error.problems[0]!.message };

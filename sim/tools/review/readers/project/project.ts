@@ -4,6 +4,7 @@ import type { ScenarioOfCluster } from '../cluster/scenario-of-cluster.ts';
 import type { VersionNumber } from '../cluster/broker-version.ts';
 import type { ConfSetting } from '../cluster/conf-file.ts';
 import type { DefinitionFields } from '../cluster/definitions.ts';
+import type { Application } from '../application/application.ts';
 
 /** File names are the given paths joined with the path below them, so they can be opened and printed as they are. */
 export interface Project {
@@ -81,6 +82,19 @@ export interface ProjectCluster {
   readonly mountsDefinitions: boolean;
   readonly mentions: Mentions;
   readonly literals: readonly Literal[];
+  readonly unreadParts: readonly UnreadPart[];
+  /** Makes `scenario` again, with the queues and clients of an application. Throws UsageError. */
+  readonly buildScenarioWith?: (application: Application) => ScenarioOfCluster;
+}
+
+/** Something beside a deployment that was seen, and may change how it behaves, but was not read. */
+export interface UnreadPart {
+  readonly kind: 'command' | 'unmounted_file' | 'proxy' | 'plugin';
+  /** A noun phrase, such as `the set_policy command`. */
+  readonly what: string;
+  readonly location: FindingLocation;
+  /** For a configuration file: whether it lists the members of a cluster. */
+  readonly listsNodes?: boolean;
 }
 
 /** Something that one line states, whatever the variables are. A name is null if it depends on one. */

@@ -19,6 +19,8 @@ import { findContainerClusters } from './provisioning/docker-run.ts';
 import { selectProvisioningFiles, skipUnevaluated, assignLiterals } from './provisioning/provisioning.ts';
 import { readTemplate } from './templates.ts';
 import { type ProjectLimits, projectLimits } from './walk.ts';
+import { assignUnreadParts } from './unread-parts.ts';
+import { findChartFolder } from './choose-deployment.ts';
 
 /** What to say about each file in `unused`. */
 export const UNUSED_FILE =
@@ -33,6 +35,22 @@ export function readProject(
   limits: ProjectLimits = projectLimits,
   usesTools = false,
   context: ReadContext = {},
+): Project {
+  const project = readPaths(paths, limits, usesTools, context);
+  if (project.clusters.length > 0) return project;
+  // The values of a team's own chart mean nothing without its templates.
+  const charts = new Set(paths.flatMap((file) => findChartFolder(file) ?? []));
+  if (charts.size === 0) return project;
+  const whole = readPaths([...paths, ...charts], limits, usesTools, context);
+  const named = new Set(paths.map((file) => path.resolve(file)));
+  return { ...whole, clusters: whole.clusters.filter(({ entry }) => named.has(path.resolve(entry))) };
+}
+
+function readPaths(
+  paths: readonly string[],
+  limits: ProjectLimits,
+  usesTools: boolean,
+  context: ReadContext,
 ): Project {
   const files = new ProjectFiles(limits, usesTools, context);
   for (const given of paths.filter((each) => !isFolder(each))) {
@@ -94,12 +112,15 @@ function findClusters(files: ProjectFiles): ProjectPart {
       ? each
       : { ...each, ownName: each.name, name: `image built by ${files.displayName(each.entry)}` },
   );
-  const read = dropFixtures(
-    attachLooseFiles([...running, ...images], findLooseClusters(files), files),
+  const loose = findLooseClusters(files);
+  const read = dropFixtures(attachLooseFiles([...running, ...images], loose, files), files);
+  skipUnevaluated(files, read);
+  const clusters = assignUnreadParts(
+    assignFlags(assignLiterals(read, code, files), files),
+    loose,
+    files.found.filter(({ file }) => !scenarios.includes(file)),
     files,
   );
-  skipUnevaluated(files, read);
-  const clusters = assignFlags(assignLiterals(read, code, files), files);
   return { clusters, alertRules, scenarios, files, mentions };
 }
 

@@ -51,6 +51,7 @@ export function describeNamedFiles(
     mountsDefinitions: false,
     mentions: { ...NO_MENTIONS, khepri: read.khepriLocation?.file ?? null },
     literals: [],
+    unreadParts: [],
   };
   return requireModel(describeFiles(deployment, null, scenario));
 }

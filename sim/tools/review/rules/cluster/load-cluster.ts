@@ -1,6 +1,6 @@
 /** Turns whatever names a cluster into a `Cluster`. */
 import type { Application } from '../../readers/application/application.ts';
-import { type ClusterRequest, readCluster } from '../../readers/read-cluster.ts';
+import { type ClusterRequest, readCluster, type SettledGuesses } from '../../readers/read-cluster.ts';
 import type { SourceCluster } from '../../readers/sources.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { type Cluster, type ModelledCluster, requireModel } from './cluster.ts';
@@ -10,7 +10,10 @@ import { describeScenario } from './from-scenario.ts';
 import { describeRunning } from './from-snapshot.ts';
 
 /** Rejects with UsageError or ScenarioError. */
-export async function loadCluster(request: ClusterRequest, signal?: AbortSignal): Promise<ModelledCluster> {
+export async function loadCluster(
+  request: ClusterRequest & SettledGuesses,
+  signal?: AbortSignal,
+): Promise<ModelledCluster> {
   const { scenario, real, chosen } = await readCluster(request, signal);
   if (chosen !== undefined) return requireModel(describeSource(chosen, scenario));
   return real === null ? describeScenario(scenario.name, scenario) : describeNamedFiles(real, scenario);

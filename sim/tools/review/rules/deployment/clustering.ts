@@ -2,8 +2,9 @@
 import { listFew } from '../../../../core/public/wording.ts';
 import { reportUnknown, createProblem, type StaticCheck } from './problem.ts';
 
-const checkNeverJoin: StaticCheck = ({ strangers, location, platform, runtime }) => {
+const checkNeverJoin: StaticCheck = ({ strangers, location, platform, runtime, unreadParts }) => {
   if (strangers.length < 2 || (runtime?.nodes.length ?? 0) > 1) return [];
+  const unmounted = platform === 'kubernetes' ? undefined : unreadParts.find(({ listsNodes }) => listsNodes);
   return [
     createProblem({
       kind: 'never_join',
@@ -27,6 +28,10 @@ const checkNeverJoin: StaticCheck = ({ strangers, location, platform, runtime })
             ),
           ]
       ).map((text) => ({ place: 'rabbitmq.conf', text })),
+      ...(unmounted && {
+        fix: `Mount ${unmounted.location.file}, which already lists the nodes, at /etc/rabbitmq/rabbitmq.conf in each container. All nodes need the same Erlang cookie.`,
+        lines: [],
+      }),
     }),
   ];
 };

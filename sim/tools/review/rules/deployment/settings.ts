@@ -1,7 +1,13 @@
 /** Checks of `rabbitmq.conf`: settings that the version refuses or ignores, and the import of definitions. */
 import { findConflicts } from './conflicts.ts';
 import type { Warning } from '../../../../core/public/parsing.ts';
-import { findSettingChange, knownVersions, describeRelease } from '../../../../core/public/versions.ts';
+import {
+  findSettingChange,
+  knownVersions,
+  describeRelease,
+  describeSettingFix,
+  findBootRefusals,
+} from '../../../../core/public/versions.ts';
 import { capitalise, formatNounWithNames } from '../../../../core/public/wording.ts';
 import { chooseModelledVersion } from '../../readers/cluster/write-scenario.ts';
 import { importKeys } from '../../readers/project/container.ts';
@@ -16,30 +22,47 @@ import {
 import { findVersionInUse } from '../cluster/version-in-use.ts';
 import { formatVersion } from '../../readers/cluster/broker-version.ts';
 
-const checkOutdatedSettings: StaticCheck = (cluster) => {
+function toFix({ remedy, line }: ReturnType<typeof describeSettingFix>) {
+  return {
+    fix: `${capitalise(remedy)}.`,
+    lines: line === undefined ? [] : [{ place: 'rabbitmq.conf', text: line } as const],
+  };
+}
+
+const checkRefusedSettings: StaticCheck = (cluster) => {
+  const version = findVersionInUse(cluster);
+  if (version === null) return [];
+  const refusals = findBootRefusals(chooseModelledVersion(version), cluster.settings);
+  return refusals.flatMap(({ setting: { key, place }, reason, ...fix }) => {
+    if (place === undefined) return [];
+    return createProblem({
+      kind: 'refused_setting',
+      key,
+      severity: 'critical',
+      title: `${capitalise(describeVersion(cluster))} will not start with ${key}`,
+      message: `${capitalise(reason)}.`,
+      location: toLocation(place),
+      hazard: 'U-HAZ-19',
+      ...toFix(describeSettingFix(fix)),
+    });
+  });
+};
+
+const checkIdleSettings: StaticCheck = (cluster) => {
   const version = findVersionInUse(cluster);
   if (version === null || cluster.brokers.length === 0) return [];
   const step = { from: knownVersions[0]!, to: chooseModelledVersion(version) };
   return cluster.settings.flatMap(({ key, value, place }) => {
     const change = findSettingChange(step, key, value);
-    if (change === undefined || place === undefined) return [];
-    const { becomes, instead } = change;
-    const isRefused = becomes === 'refused';
+    if (change?.becomes !== 'idle' || place === undefined) return [];
     return createProblem({
-      kind: isRefused ? 'refused_setting' : 'idle_setting',
+      kind: 'idle_setting',
       key,
-      severity: isRefused ? 'critical' : 'info',
-      title: `${capitalise(describeVersion(cluster))} ${isRefused ? 'will not start with' : 'ignores'} ${key}`,
-      message: isRefused
-        ? `This ${change.value === undefined ? 'setting has been removed' : 'value is no longer accepted'}.`
-        : 'The setting is accepted, but no longer has any effect.',
+      severity: 'info',
+      title: `${capitalise(describeVersion(cluster))} ignores ${key}`,
+      message: 'The setting is accepted, but no longer has any effect.',
       location: toLocation(place),
-      ...(isRefused && { hazard: 'U-HAZ-19' }),
-      fix:
-        instead === undefined
-          ? 'Remove this line.'
-          : `Replace this line${typeof instead === 'string' ? '' : ` with ${instead.words}`}.`,
-      lines: typeof instead === 'string' ? [{ place: 'rabbitmq.conf', text: instead }] : [],
+      ...toFix(describeSettingFix(change)),
     });
   });
 };
@@ -184,7 +207,8 @@ const checkUnsimulated: StaticCheck = ({ name, failure, location }) =>
 export const settingChecks: readonly StaticCheck[] = [
   checkUnsimulated,
   checkInvalidDefinitions,
-  checkOutdatedSettings,
+  checkRefusedSettings,
+  checkIdleSettings,
   checkDoubtfulSettings,
   checkOverriddenSettings,
 ];

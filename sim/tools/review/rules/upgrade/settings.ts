@@ -4,37 +4,48 @@ import {
   brings,
   findSettingChange,
   isShippedPlugin,
-  type SettingChange,
+  describeSettingFix,
+  findBootRefusals,
 } from '../../../../core/public/versions.ts';
 import { formatNumber } from '../../../../core/public/wording.ts';
 import type { UpgradeCheck, HopObstacle, CheckOutcome } from './obstacle.ts';
 import { isSingleNode } from './single-node.ts';
-import type { Cluster } from '../cluster/cluster.ts';
 import { findSetting } from '../cluster/definitions.ts';
 
-function describeReplacement({ instead }: SettingChange): Pick<HopObstacle, 'remedy' | 'copy'> {
-  if (instead === undefined) return { remedy: 'remove this line' };
-  return typeof instead === 'string'
-    ? { remedy: 'replace this line', copy: { place: 'rabbitmq.conf', text: instead } }
-    : { remedy: `replace this line with ${instead.words}` };
+function toRemedy({
+  remedy,
+  line,
+}: ReturnType<typeof describeSettingFix>): Pick<HopObstacle, 'remedy' | 'copy'> {
+  return { remedy, ...(line !== undefined && { copy: { place: 'rabbitmq.conf', text: line } }) };
 }
 
-export const checkOldSettings: UpgradeCheck = (hop, { definitions: { settings } }) =>
+/** The first hop also reports what the present version refuses, since an upgrade restarts every node. */
+export const checkRefusedSettings: UpgradeCheck = ({ from, to, isFirst }, { definitions: { settings } }) => {
+  const reported = new Set(isFirst ? [] : findBootRefusals(from, settings).map(({ setting }) => setting));
+  return findBootRefusals(to, settings)
+    .filter(({ setting }) => !reported.has(setting))
+    .map(({ kind, setting: { key, value, place }, reason, ...fix }) => ({
+      kind,
+      weight: 'refused',
+      place,
+      subject: `${key} = ${value}`,
+      effect: `prevents ${to} nodes from starting, because ${reason}`,
+      ...toRemedy(describeSettingFix(fix)),
+      hazard: 'U-HAZ-19',
+    }));
+};
+
+export const checkIdleSettings: UpgradeCheck = (hop, { definitions: { settings } }) =>
   settings.flatMap(({ key, value, place }): CheckOutcome => {
     const change = findSettingChange(hop, key, value);
-    if (change === undefined) return [];
-    const isRefused = change.becomes === 'refused';
     return [
-      {
-        kind: isRefused ? 'refused_setting' : 'idle_setting',
-        weight: isRefused ? 'refused' : 'changes',
+      change?.becomes === 'idle' && {
+        kind: 'idle_setting',
+        weight: 'changes',
         place,
         subject: `${key} = ${value}`,
-        effect: isRefused
-          ? `prevents ${hop.to} nodes from starting, because this ${change.value === undefined ? 'setting has been removed' : 'value is no longer accepted'}`
-          : 'no longer has any effect',
-        ...describeReplacement(change),
-        ...(isRefused && { hazard: 'U-HAZ-19' }),
+        effect: 'no longer has any effect',
+        ...toRemedy(describeSettingFix(change)),
       },
     ];
   });
@@ -55,45 +66,6 @@ export const checkSmallFrames: UpgradeCheck = ({ before, after }, { definitions:
       hazard: 'U-HAZ-29',
     }));
 };
-
-/** The largest packet of MQTT, if no setting says another one. */
-const PACKET_BYTES = 16_777_216;
-
-/** A node with the plugin for MQTT does not start if packets may be larger than messages. */
-export const checkMqttPackets: UpgradeCheck = (hop, cluster) => {
-  if (!brings(hop, 'mqttPacketsFitMessages') || !speaksMqtt(cluster)) return [];
-  const messageKey = 'max_message_size';
-  const packetKey = 'mqtt.max_packet_size_authenticated';
-  const messageBytes = Number(findSetting(cluster, messageKey) ?? hop.after.defaults.maxMessageSizeBytes);
-  const ownPacket = findSetting(cluster, packetKey);
-  const packetBytes = Number(ownPacket ?? PACKET_BYTES);
-  if (packetBytes <= messageBytes) return [];
-  const isByHand = ownPacket !== undefined;
-  const line = isByHand ? `${messageKey} = ${packetBytes}` : `${packetKey} = ${messageBytes}`;
-  const written = cluster.definitions.settings.findLast(
-    ({ key }) => key === (isByHand ? packetKey : messageKey),
-  );
-  return [
-    {
-      kind: 'mqtt_packet_size',
-      weight: 'refused',
-      place: written?.place ?? null,
-      subject: isByHand ? `${packetKey} = ${packetBytes}` : `${messageKey} = ${messageBytes}`,
-      effect: `prevents ${hop.to} nodes from starting: the MQTT packet limit (${formatNumber(packetBytes)} bytes) exceeds the message size limit (${formatNumber(messageBytes)} bytes)`,
-      remedy: 'align the two limits',
-      copy: { place: 'rabbitmq.conf', text: line },
-      hazard: 'U-HAZ-19',
-    },
-  ];
-};
-
-/** Without an `enabled_plugins` file, MQTT settings imply that the plugin is in use. */
-function speaksMqtt(cluster: Cluster): boolean {
-  const plugins = findSetting(cluster, 'enabled_plugins');
-  return plugins === undefined
-    ? cluster.definitions.settings.some(({ key }) => key.startsWith('mqtt.'))
-    : /\brabbitmq_(?:web_)?mqtt\b/.test(plugins);
-}
 
 export const checkChangedLimits: UpgradeCheck = (hop, cluster) => {
   const relative = /^(vm_memory_high_watermark|disk_free_limit)\.relative$/;

@@ -34,6 +34,7 @@ const REPEATED_OPTIONS = [
   'accept',
   'baseline',
   'production',
+  'deployment',
 ];
 
 export async function runAuditCommand(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {

@@ -157,11 +157,6 @@ export const linkMessages = [
       'Peer discovery: failed to start temporary',
     ],
     [
-      'warning',
-      'the automatic cleanup on {node} found {peer} unreachable',
-      'Peer discovery: node * is unreachable',
-    ],
-    [
       'critical',
       'the automatic cleanup on {node} began to remove all quorum queue replicas from {peer}',
       'Peer discovery: removing all quorum queue replicas',

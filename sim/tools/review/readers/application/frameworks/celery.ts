@@ -144,6 +144,7 @@ function readApp(source: SourceFile, app: Construction, codebase: Codebase): App
 }
 
 export const celeryReader: FrameworkReader = {
+  client: 'celery',
   grammars: ['python'],
   marker: /\bCelery\(|acks_late|broker_url/i,
   read(codebase) {

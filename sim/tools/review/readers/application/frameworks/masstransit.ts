@@ -12,6 +12,7 @@ const NO_CONSUMER =
   'Watership recognised no consumer of this MassTransit bus, so its retries were not checked.';
 
 export const massTransitReader: FrameworkReader = {
+  client: 'masstransit',
   grammars: ['csharp'],
   marker: /UsingRabbitMq\b/,
   read(codebase) {

@@ -133,6 +133,7 @@ function readTransport(source: SourceFile, transport: Construction, codebase: Co
 }
 
 export const nestjsReader: FrameworkReader = {
+  client: 'nestjs',
   grammars: ['typescript', 'tsx'],
   marker: /\bTransport\.RMQ\b|@Module\(/,
   read: (codebase) =>
@@ -151,6 +152,7 @@ export const nestjsReader: FrameworkReader = {
 };
 
 export const golevelupReader: FrameworkReader = {
+  client: 'golevelup',
   grammars: ['typescript', 'tsx'],
   marker: /@golevelup\/nestjs-rabbitmq/,
   read: (codebase) =>

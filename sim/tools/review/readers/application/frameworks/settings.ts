@@ -7,6 +7,8 @@ import type { Codebase } from '../codebase.ts';
 import type { Grammar } from '../grammars.ts';
 
 export interface FrameworkReader {
+  /** What a scenario writes under `client`. */
+  readonly client: string;
   readonly grammars: readonly Grammar[];
   /** Files that contain this are parsed. */
   readonly marker: RegExp;
@@ -48,9 +50,18 @@ export function stateSetting<Value>(
   const usual = framework.getDefault(key);
   const state = (value: Data | undefined, location: FindingLocation, evidence: string) => {
     const parsed = value === undefined ? null : framework.parse(key, value);
+    const settings = value === undefined || value === usual ? {} : { [key]: value };
     return parsed === null
       ? []
-      : [{ value: interpret(parsed.value), location, evidence, advice: framework.write(key, safe) }];
+      : [
+          {
+            value: interpret(parsed.value),
+            location,
+            evidence,
+            advice: framework.write(key, safe),
+            settings,
+          },
+        ];
   };
   const own = lines.filter(({ name }) => framework.findKey(name) === key);
   if (own.length > 0)

@@ -1,6 +1,12 @@
 /** Reads Spring Boot's RabbitMQ settings, and the queues, listeners and templates of Spring AMQP. */
 import path from 'node:path';
-import { type Part, readDocuments, type Data, ScenarioError } from '../../../../../core/public/parsing.ts';
+import {
+  type Part,
+  readDocuments,
+  type Data,
+  ScenarioError,
+  type DataMap,
+} from '../../../../../core/public/parsing.ts';
 import { getFrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
 import type { FindingLocation } from '../../../../../core/public/results.ts';
 import type { TextFile } from '../../kubernetes/manifests/cluster-files.ts';
@@ -14,6 +20,7 @@ import { describeName } from '../library-calls.ts';
 import type { SourceFile } from '../source-file.ts';
 import { type FrameworkReader, NO_APPLICATION, type SettingLine, stateSetting } from './settings.ts';
 import { readSpringQueues } from './spring-queues.ts';
+import { groupBy } from '../../../../../core/public/utilities.ts';
 
 const boot = getFrameworkSettings('spring-boot');
 const stream = getFrameworkSettings('spring-cloud-stream');
@@ -145,6 +152,14 @@ function readSpring(codebase: Codebase): readonly Application[] {
     interpret: (mode) => mode === 'none',
     defaultAt: null,
   }).map(fitToContainer);
+  const findSettings = (role: 'listener' | 'template', { file }: FindingLocation): DataMap => {
+    const isOfListeners = ({ name }: SettingLine): boolean => name.includes('.listener.');
+    const applied = [
+      ...keepApplied(connectionFactories).filter((line) => !isOfListeners(line)),
+      ...(role === 'listener' ? keepApplied(listenerFactories).filter(isOfListeners) : []),
+    ];
+    return collectSettings(applied.filter(({ location }) => codebase.sharesModule(location.file, file)));
+  };
   return [
     {
       ...NO_APPLICATION,
@@ -169,7 +184,7 @@ function readSpring(codebase: Codebase): readonly Application[] {
               : describeSender(location),
           )
           .map((publisher) => fitToRelease(publisher, codebase)),
-      ],
+      ].map((publisher) => ({ ...publisher, settings: findSettings('template', publisher.location) })),
       consumers: [
         ...bindings.map((binding): AppConsumer => {
           const mayKeep =
@@ -181,9 +196,13 @@ function readSpring(codebase: Codebase): readonly Application[] {
             interpret: (hasQueue) => (hasQueue === true ? 'keeps' : 'drops'),
             defaultAt: mayKeep ? null : binding.location,
           });
-          return { ...describeClient(binding), givesUp };
+          return { ...describeClient(binding), client: 'spring-cloud-stream', givesUp };
         }),
-        ...autoAcks.map((autoAck) => ({ ...describeClient(autoAck), autoAck })),
+        ...autoAcks.map((autoAck) => ({
+          ...describeClient(autoAck),
+          autoAck,
+          settings: findSettings('listener', autoAck.location),
+        })),
         ...findCalls(({ name }) => name === 'RabbitListener').map((location): AppConsumer => {
           const mayThrow = !catching.some(
             ({ file, line }) => file === location.file && line === location.line,
@@ -195,12 +214,24 @@ function readSpring(codebase: Codebase): readonly Application[] {
           });
           return {
             ...describeClient({ location }),
+            settings: findSettings('listener', location),
             requeuesFailures: requeuesFailures && fitToContainer(requeuesFailures),
           };
         }),
       ],
     },
   ];
+}
+
+/** The modelled settings on which all profiles agree. No credential or address is among them. */
+function collectSettings(lines: readonly SettingLine[]): DataMap {
+  const entries = [...groupBy(lines, ({ name }) => boot.findKey(name))].flatMap(([key, own]) => {
+    const { name, value } = own[0]!;
+    if (key === undefined || value === undefined || own.some((line) => line.value !== value)) return [];
+    const spelling = name.includes('.listener.direct.') ? name.replace('spring.rabbitmq.', '') : key;
+    return boot.parse(key, value) === null ? [] : [[spelling, value] as const];
+  });
+  return Object.fromEntries(entries);
 }
 
 function isCode(file: string): boolean {
@@ -285,6 +316,7 @@ function isSend({ name, receiver }: Construction, { file, text }: SourceFile): b
 }
 
 export const springReader: FrameworkReader = {
+  client: 'spring-boot',
   grammars: ['java'],
   marker: /\borg\.springframework\.amqp\b/,
   read: readSpring,

@@ -120,6 +120,7 @@ function readTransport(name: string, transport: Part, messenger: Messenger): App
 }
 
 export const symfonyReader: FrameworkReader = {
+  client: 'symfony',
   grammars: [],
   marker: /^ +messenger:/m,
   read(codebase) {

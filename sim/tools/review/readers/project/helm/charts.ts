@@ -301,7 +301,7 @@ function releaseWithoutChart(document: Part, files: ProjectFiles): readonly Helm
   )
     files.skip(
       toLocation(values.place),
-      'These look like Helm values for RabbitMQ, but not for a chart that Watership can identify.',
+      `These look like Helm values for RabbitMQ, but not for a chart that Watership can identify.${isWhole ? ` If the chart is Bitnami's, "watership init --conf ${quoteShellWord(file)}" reads them.` : ''}`,
       `helm template CHART --values ${quoteShellWord(file)} > rendered.yaml`,
     );
   return [];

@@ -1,0 +1,83 @@
+/** Turns the queues that an application declares or uses into rows of definitions. */
+import type { FindingLocation } from '../../../../core/public/results.ts';
+import { groupBy } from '../../../../core/public/utilities.ts';
+import { formatNounWithNames } from '../../../../core/public/wording.ts';
+import type { Application, AppQueue } from '../application/application.ts';
+import { type DefinitionFields, type DefinitionLists, readTextField } from './definitions.ts';
+import type { Guess } from './guess.ts';
+
+/** The guess about some queues, and its reason. */
+const DOUBTS = {
+  name: ['the name of', 'it is only known at run time'],
+  declaration: ['the type and durability of', 'no declaration could be read in full'],
+  conflict: ['the least safe declaration of', 'the code has several that differ'],
+  deadLetters: ['no dead-lettering from', 'exchanges and bindings are not read from code'],
+} as const;
+
+export interface CodeQueue {
+  readonly name: string;
+  readonly fields: DefinitionFields;
+  readonly location: FindingLocation;
+  readonly doubts: Readonly<Partial<Record<keyof typeof DOUBTS, boolean>>>;
+}
+
+/** Those that the definitions lack. Reply queues are left out, as they are by the rules. */
+export function listCodeQueues(
+  { queues, publishers, consumers }: Application,
+  definitions: DefinitionLists,
+): readonly CodeQueue[] {
+  const defined = new Set(definitions.queues.map((queue) => readTextField(queue, 'name')));
+  const exchanges = new Set(['', ...definitions.bindings.map((binding) => readTextField(binding, 'source'))]);
+  const lasting = queues.filter(({ isShortLived }) => !isShortLived);
+  const declared = [...groupBy(lasting, ({ name }) => name.text).values()].map((own) =>
+    mergeDeclarations(own, exchanges),
+  );
+  const undeclared = [...consumers, ...publishers].flatMap(({ queue, location }): readonly CodeQueue[] => {
+    if (queue?.isLiteral !== true || queue.text === '') return [];
+    const name = queue.text;
+    return [{ name, fields: { name, vhost: '/', durable: true }, location, doubts: { declaration: true } }];
+  });
+  return [...groupBy([...declared, ...undeclared], ({ name }) => name).values()]
+    .map(([first]) => first!)
+    .filter(({ name }) => !defined.has(name));
+}
+
+/** Higher for a declaration that is known to lose more in a failure. */
+function rateRisk({ durable, autoDelete, arguments: table }: AppQueue): number {
+  if (durable?.value === false || autoDelete?.value === true) return 3;
+  if (table === null) return 0;
+  return (table['x-queue-type'] ?? 'classic') === 'classic' ? 2 : 1;
+}
+
+function mergeDeclarations(declarations: readonly AppQueue[], exchanges: ReadonlySet<unknown>): CodeQueue {
+  const chosen = declarations.toSorted((a, b) => rateRisk(b) - rateRisk(a))[0]!;
+  const { name, location, durable, autoDelete, arguments: table } = chosen;
+  const hasRoute = exchanges.has(table?.['x-dead-letter-exchange'] ?? '');
+  const kept = Object.entries(table ?? {}).filter(([key]) => hasRoute || !key.startsWith('x-dead-letter-'));
+  return {
+    name: name.text,
+    fields: {
+      name: name.text,
+      vhost: '/',
+      durable: durable?.value ?? true,
+      auto_delete: autoDelete?.value ?? false,
+      arguments: Object.fromEntries(kept),
+    },
+    location,
+    doubts: {
+      name: !name.isLiteral,
+      declaration: durable === null || autoDelete === null || table === null,
+      conflict: declarations.some((other) => rateRisk(other) !== rateRisk(chosen)),
+      deadLetters: !hasRoute,
+    },
+  };
+}
+
+export function listQueueGuesses(queues: readonly CodeQueue[]): readonly Guess[] {
+  return Object.entries(DOUBTS).flatMap(([doubt, [guess, reason]]) => {
+    const names = queues.filter(({ doubts }) => doubts[doubt as keyof typeof DOUBTS]).map(({ name }) => name);
+    if (names.length === 0) return [];
+    const entry = `${guess} ${formatNounWithNames('queue', names)}`;
+    return { kind: 'declarations', entry, sentence: `The scenario assumes ${entry}: ${reason}.` };
+  });
+}

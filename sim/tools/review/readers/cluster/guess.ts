@@ -1,0 +1,32 @@
+/** Something that a generated scenario assumes, and how the scenario marks it. */
+import type { FindingLocation } from '../../../../core/public/results.ts';
+import { toPrintable } from '../../../../core/public/wording.ts';
+
+export interface Guess {
+  readonly kind: 'version' | 'nodes' | 'queues' | 'clients' | 'declarations' | 'not_read' | 'boot';
+  /** The guess with its reason. */
+  readonly sentence: string;
+  /** The guess as a noun phrase, for `assumed`. */
+  readonly entry: string;
+}
+
+export function citeLine({ file, line }: FindingLocation): string {
+  return toPrintable(`${file}:${line}`);
+}
+
+/** Adds `assumed` to the text of a generated scenario. */
+export function markGuesses(text: string, entries: readonly string[]): string {
+  if (entries.length === 0) return text;
+  const lines = [
+    '',
+    '# Every verdict repeats these guesses. Remove each one once you have checked or corrected it below.',
+    'assumed:',
+    ...[...new Set(entries)].map((entry) => `  - ${formatEntry(entry)}`),
+  ];
+  return text.replace(/^(?=rabbitmq:|nodes:)/m, () => `${lines.join('\n')}\n\n`);
+}
+
+/** Single quotes keep the quoted names in an entry readable. */
+function formatEntry(entry: string): string {
+  return `'${toPrintable(entry).replaceAll("'", "''")}'`;
+}

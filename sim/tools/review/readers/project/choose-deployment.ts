@@ -1,0 +1,79 @@
+/** Which of a project's deployments a command examines. */
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import { didYouMean, UsageError } from '../../../../core/public/parsing.ts';
+import { formatCounted, quote } from '../../../../core/public/wording.ts';
+import { isBesideChart } from './helm/own-releases.ts';
+import type { ProjectCluster } from './project.ts';
+import { isInside } from './project-files.ts';
+
+/** `wanted` is a name, or a file or folder that deploys a cluster. Throws UsageError if it matches none. */
+export function matchDeployments(
+  clusters: readonly ProjectCluster[],
+  wanted: string | undefined,
+): readonly ProjectCluster[] {
+  if (wanted === undefined) return clusters;
+  const tests: readonly ((cluster: ProjectCluster) => boolean)[] = [
+    ({ name }) => name === wanted,
+    ({ ownName }) => ownName === wanted,
+    ({ entry }) => isInside(path.resolve(entry), path.resolve(wanted)),
+    ({ entry }) => path.resolve(entry).endsWith(path.sep + path.normalize(wanted)),
+  ];
+  const matches = tests.map((test) => clusters.filter(test)).find((found) => found.length > 0);
+  if (matches !== undefined) return matches;
+  const names = clusters.map(({ name }) => name);
+  throw new UsageError(
+    `--deployment ${quote(wanted)} matches no deployment`,
+    names.length === 0
+      ? 'pass the folder that contains it'
+      : (didYouMean(wanted, names) ?? `expected a file, a folder or one of ${names.map(quote).join(', ')}`),
+  );
+}
+
+const PRODUCTION_PATH = /(?<![a-z]|pre-|non-)prod(?:uction)?(?![a-z])/i;
+
+/** The one that most likely matters comes first. `operands` are the paths that the user passed. */
+export function rankDeployments(
+  clusters: readonly ProjectCluster[],
+  operands: readonly string[],
+): readonly ProjectCluster[] {
+  const named = new Set(operands.map((operand) => path.resolve(operand)));
+  const rate = ({
+    entry,
+    nodes,
+    strangers,
+    purpose,
+    platform,
+    declared,
+  }: ProjectCluster): readonly number[] => {
+    const size = Math.max(nodes.length, strangers.length);
+    const folder = operands.find((operand) => isInside(entry, operand)) ?? '.';
+    return [
+      named.has(path.resolve(entry)),
+      size > 1,
+      purpose === 'deployment',
+      platform !== 'files',
+      PRODUCTION_PATH.test(path.relative(folder, entry)),
+      nodes.length,
+      declared.queues.length,
+    ].map(Number);
+  };
+  return clusters
+    .map((cluster) => ({ cluster, merits: rate(cluster) }))
+    .toSorted((a, b) => b.merits.map((merit, nth) => merit - a.merits[nth]!).find((lead) => lead !== 0) ?? 0)
+    .map(({ cluster }) => cluster);
+}
+
+export function describeDeployment({ name, entry, nodes }: ProjectCluster): string {
+  return `${quote(name)} (${nodes.length === 0 ? '' : `${formatCounted(nodes.length, 'node')}, `}${entry})`;
+}
+
+/** The folder of the Helm chart to which a values file belongs; undefined for other files. */
+export function findChartFolder(file: string): string | undefined {
+  return ['..', '../..']
+    .map((up) => path.join(file, up))
+    .find((folder) => {
+      const chart = path.join(folder, 'Chart.yaml');
+      return isBesideChart(file, chart) && existsSync(chart);
+    });
+}

@@ -1,0 +1,96 @@
+/** Finds what may change a deployment's behaviour, although no reader takes it in. */
+import path from 'node:path';
+import { groupBy } from '../../../../core/public/utilities.ts';
+import { findPluginsInName } from '../../../../core/public/versions.ts';
+import { isNodeSetting } from '../cluster/yaml-settings.ts';
+import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
+import type { FoundCluster } from './assemble.ts';
+import type { UnreadPart } from './project.ts';
+import { isInside, type ProjectFiles } from './project-files.ts';
+import { findLineNumber } from './provisioning/certain-text.ts';
+import { selectProvisioningFiles } from './provisioning/provisioning.ts';
+import { joinSettings } from './settings-file.ts';
+
+/** Only fixed words are captured, because the rest of a command may hold a password. */
+const SIGNS: readonly (readonly [UnreadPart['kind'], RegExp, describe: (word: string) => string])[] = [
+  [
+    'command',
+    /\b(set_(?:operator_)?policy|set_parameter|import_definitions)\b/g,
+    (word) => `the ${word} command`,
+  ],
+  [
+    'command',
+    /\brabbitmqadmin\b.{0,300}?\b(declare|import)\b/g,
+    (word) => `the rabbitmqadmin ${word} command`,
+  ],
+  [
+    'command',
+    /\b(?:PUT|POST)\b.{0,300}?(\/api\/(?:policies|queues|definitions|parameters))/g,
+    (word) => `the request to ${word}`,
+  ],
+  [
+    'proxy',
+    /^[ \t]*server\b.{0,200}:567[12]\b|\b(?:image|build|context):.{0,100}haproxy/gm,
+    () => 'the proxy',
+  ],
+];
+
+/** `loose` are the configuration and definitions that no deployment uses. */
+export function assignUnreadParts(
+  clusters: readonly FoundCluster[],
+  loose: readonly FoundCluster[],
+  sources: readonly TextFile[],
+  files: ProjectFiles,
+): readonly FoundCluster[] {
+  const signs = selectProvisioningFiles(sources, files).flatMap(findSigns);
+  const spare = loose.filter(({ entry }) => !files.isNamed(entry)).flatMap(describeUnmounted);
+  const isBeside = (file: string, { entry }: FoundCluster): boolean =>
+    isInside(path.resolve(file), path.resolve(entry, '..'));
+  const deployed = clusters.filter(({ platform }) => platform !== 'files' && platform !== 'provisioned');
+  const concerns = (cluster: FoundCluster, { location: { file } }: UnreadPart): boolean => {
+    if (cluster.files.includes(file)) return true;
+    if (deployed.some((other) => other.files.includes(file))) return false;
+    return isBeside(file, cluster) || !deployed.some((other) => isBeside(file, other));
+  };
+  return clusters.map((cluster) => {
+    if (cluster.platform === 'provisioned') return cluster;
+    const candidates = deployed.includes(cluster) ? [...signs, ...spare] : signs;
+    const parts = [...candidates.filter((part) => concerns(cluster, part)), ...findImagePlugins(cluster)];
+    return {
+      ...cluster,
+      unreadParts: [...groupBy(parts, ({ what }) => what).values()].map(([first]) => first!),
+    };
+  });
+}
+
+function findSigns({ file, text }: TextFile): readonly UnreadPart[] {
+  return SIGNS.flatMap(([kind, pattern, describe]) =>
+    [...groupBy([...text.matchAll(pattern)], ([, word = '']) => word)].map(([word, [first]]) => ({
+      kind,
+      what: describe(word),
+      location: { file, line: findLineNumber(text, first!.index) },
+    })),
+  );
+}
+
+function describeUnmounted({ files, settings }: FoundCluster): readonly UnreadPart[] {
+  const nodes = joinSettings(settings).filter(isNodeSetting);
+  return files.map((file) => ({
+    kind: 'unmounted_file',
+    what: file.endsWith('.json') ? 'the unmounted definitions' : 'the unmounted configuration',
+    location: { file, line: 1 },
+    listsNodes: nodes.some(({ place }) => place?.file === file),
+  }));
+}
+
+function findImagePlugins({ brokers }: FoundCluster): readonly UnreadPart[] {
+  return brokers
+    .flatMap(({ image }) => image ?? [])
+    .flatMap(({ name, location }) =>
+      findPluginsInName(path.posix.basename(name)).map((plugin): UnreadPart => ({
+        kind: 'plugin',
+        what: `the image's plugin ${plugin}`,
+        location,
+      })),
+    );
+}
