@@ -1,5 +1,5 @@
 /** What a generated scenario takes from its cluster, and what it does not. */
-import { formatCounted, formatNounWithNames, quote } from '../../../core/public/wording.ts';
+import { formatCounted, formatNounWithNames, quote, formatShortList } from '../../../core/public/wording.ts';
 import { applyRules, describeScenario, type ModelledCluster } from '../rules/index.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 
@@ -45,7 +45,9 @@ function listUnsimulatedRisks(cluster: ModelledCluster): readonly string[] {
   if (critical.length === 0) return [];
   const { risks } = applyRules(describeScenario(cluster.name, cluster.model.load()));
   const covered = new Set([...GUESSED_KINDS, ...risks.map(({ kind }) => kind)]);
-  return critical
-    .filter(({ kind }) => !covered.has(kind))
-    .map(({ title }) => `a fix for what audit finds (${title})`);
+  const titles = critical.filter(({ kind }) => !covered.has(kind)).map(({ title }) => title);
+  if (titles.length === 0) return [];
+  return [
+    `a fix for ${formatCounted(titles.length, 'critical finding')} of audit (${formatShortList(titles, 1)})`,
+  ];
 }

@@ -54,10 +54,11 @@ export async function init(
 function writeFirstScenario(cluster: ModelledCluster): InitResult {
   const { model, runtime, queues } = cluster;
   const { text, warnings, notes, leftOut } = model.generated!;
+  const unread = model.assumptions.filter(({ kind }) => kind === 'not_read').map(({ message }) => message);
   const assumed = listAssumed(cluster);
   // The scenario of a cluster's files comes with a fault.
   const scenario =
-    markGuesses(text, assumed) +
+    markGuesses(text, assumed, unread) +
     (runtime === null ? '' : writeFirstFault(runtime)) +
     writeFurtherChecks(model.load());
   return {

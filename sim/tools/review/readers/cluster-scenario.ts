@@ -23,8 +23,7 @@ import { listGuesses } from './cluster/guesses.ts';
 import { listRefusedSettings } from './cluster/refused-settings.ts';
 import { joinSettings, readSettingsFiles, type SettingsFiles } from './project/settings-file.ts';
 import { chooseModelledVersion, writeFirstScenario } from './cluster/write-scenario.ts';
-import type { ScenarioOfCluster } from './cluster/scenario-of-cluster.ts';
-import type { Application } from './application/application.ts';
+import type { ScenarioOfCluster, ScenarioAdditions } from './cluster/scenario-of-cluster.ts';
 import { listCodeClients } from './cluster/code-clients.ts';
 import { listCodeQueues, listQueueGuesses } from './cluster/code-queues.ts';
 
@@ -80,7 +79,7 @@ export function importClusterFiles({
 }
 
 /** What has been read from the files of a cluster. */
-export interface ClusterParts extends SettingsFiles {
+export interface ClusterParts extends SettingsFiles, ScenarioAdditions {
   readonly definitions: DefinitionsSource | null;
   /** Empty: the nodes in the settings. */
   readonly nodes: readonly string[];
@@ -88,8 +87,6 @@ export interface ClusterParts extends SettingsFiles {
   readonly name: string;
   readonly files: readonly string[];
   readonly flags?: readonly FlagStatement[];
-  /** The code that uses the cluster. */
-  readonly application?: Application | undefined;
   /** What to assume where the files are silent, instead of refusing them or leaving the scenario without traffic. */
   readonly assumed?: {
     readonly node: string;
@@ -122,7 +119,11 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
   // A framework declares its queues without a type. With no code at all, only the cluster is put to the test.
   const standIn = codeClients?.consumers.length || codeClients?.publishers.length ? 'default' : 'quorum';
   const invented = assumed === undefined ? read.queues : [createStandIn(read, assumed.queue, standIn)];
-  const definitions = { ...read, queues: hasQueues ? known : invented };
+  const definitions = {
+    ...read,
+    queues: hasQueues ? known : invented,
+    policies: [...read.policies, ...(parts.policies ?? [])],
+  };
   const hasNodes =
     assumed === undefined || parts.nodes.length > 0 || joinSettings(settings).some(isNodeSetting);
   const { origins, ...scenario } = writeFirstScenario({

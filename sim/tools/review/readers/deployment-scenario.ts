@@ -1,17 +1,73 @@
 /** Completes the scenario of a chosen deployment with its application, and with what was seen but not read. */
-import { listFew } from '../../../core/public/wording.ts';
+import { listFew, formatShortList, list } from '../../../core/public/wording.ts';
 import type { AuditSource } from './audit-sources.ts';
 import { citeLine, type Guess } from './cluster/guess.ts';
-import type { Project, ProjectCluster } from './project/project.ts';
+import type { Project, ProjectCluster, UnreadPart } from './project/project.ts';
+import type { Application, AppQueue } from './application/application.ts';
+import { NO_APPLICATION } from './application/frameworks/settings.ts';
 
 type DeployedSource = Extract<AuditSource, { readonly source: 'files' }>;
 
+const FILES_NAMED_MAX = 2;
+
 /** The deployment must have a scenario. Throws UsageError. */
 export function completeScenario(source: DeployedSource, project: Project): DeployedSource {
-  const { files, application } = source;
-  const scenario = (application && files.buildScenarioWith?.(application)) ?? files.scenario!;
-  const guesses = [...listNodeGuesses(files), ...scenario.guesses, ...listUnread(source, project)];
-  return { ...source, files: { ...files, scenario: { ...scenario, guesses } } };
+  const { files } = source;
+  const script = files.unreadParts.find((part) => canApply(part, files));
+  const policies = script?.policies ?? [];
+  const application = addProvisionedQueues(source.application, files);
+  const additions = { application, policies: policies.map(({ fields }) => fields) };
+  const scenario = ((application ?? script) && files.buildScenarioWith?.(additions)) ?? files.scenario!;
+  const guesses = [
+    ...listNodeGuesses(files),
+    ...scenario.guesses,
+    ...(source.borrowsCode ? [BORROWED_CODE] : []),
+    ...(script === undefined ? [] : [describeScript(script)]),
+    ...describeUnread(source, project, script),
+  ];
+  const declared = { ...files.declared, policies: [...files.declared.policies, ...policies] };
+  return { ...source, files: { ...files, declared, scenario: { ...scenario, guesses } } };
+}
+
+const BORROWED_CODE: Guess = {
+  kind: 'declarations',
+  entry: 'that the code uses this deployment',
+  sentence: 'The code is taken to use this deployment, although another is nearer to it.',
+};
+
+/** True for policies that are new, and in virtual hosts that the scenario has. */
+function canApply({ policies }: UnreadPart, { declared }: ProjectCluster): boolean {
+  const vhosts = ['/', ...declared.vhosts.map(({ name }) => name)];
+  const taken = declared.policies.map(({ name }) => name);
+  return policies?.every(({ name, vhost }) => vhosts.includes(vhost) && !taken.includes(name)) === true;
+}
+
+function describeScript({ what, location }: UnreadPart): Guess {
+  const entry = `that ${what} (${citeLine(location)}) was run`;
+  return { kind: 'declarations', entry, sentence: `The scenario assumes ${entry}.` };
+}
+
+/** Of a queue in Terraform or Ansible, only the name and that it is not durable are read. */
+function addProvisionedQueues(
+  application: Application | undefined,
+  { literals }: ProjectCluster,
+): Application | undefined {
+  const queues = literals.flatMap((literal): readonly AppQueue[] => {
+    if (literal.kind !== 'non_durable_queue') return [];
+    const { name, location } = literal;
+    const durable = { value: false, location, evidence: '', advice: '' };
+    return [
+      {
+        name: { text: name ?? '${NAME}', isLiteral: name !== null },
+        location,
+        durable,
+        autoDelete: null,
+        arguments: null,
+      },
+    ];
+  });
+  if (queues.length === 0) return application;
+  return { ...(application ?? NO_APPLICATION), queues: [...queues, ...(application?.queues ?? [])] };
 }
 
 function listNodeGuesses({
@@ -40,32 +96,37 @@ function listNodeGuesses({
   return guess('that the nodes form a cluster', `A cluster is assumed, because ${reason}.`);
 }
 
-function listUnread({ files, application, borrowsCode }: DeployedSource, project: Project): readonly Guess[] {
+function describeUnread(
+  { files, application }: DeployedSource,
+  project: Project,
+  applied: UnreadPart | undefined,
+): readonly Guess[] {
   const { gaps, unreadParts, mentions } = files;
-  const guess = (entry: string, sentence: string): Guess => ({ kind: 'not_read', entry, sentence });
-  const describe = (what: string): Guess => guess(`no effect of ${what}`, `Seen, but not read: ${what}.`);
-  const describeFiles = (what: string, names: readonly string[]): readonly Guess[] =>
-    names.length === 0 ? [] : [describe(`${what} in ${listFew([...new Set(names)], 'files')}`)];
-  const parts = new Map([...gaps, ...unreadParts].map(({ what, location }) => [what, location]));
+  const describeFiles = (what: string, names: readonly string[]) =>
+    names.length === 0 ? [] : [[what, formatShortList([...new Set(names)], FILES_NAMED_MAX)] as const];
   const hasCommand = unreadParts.some(({ kind }) => kind === 'command');
-  return [
-    ...(borrowsCode
-      ? [
-          guess(
-            'that the code uses this deployment',
-            'The code is taken to use this deployment, although another is nearer to it.',
-          ),
-        ]
-      : []),
-    ...[...parts].map(([what, location]) => describe(`${what} (${citeLine(location)})`)),
-    ...describeFiles('the policies', mentions.policies === null || hasCommand ? [] : [mentions.policies]),
+  const places = new Map([
+    ...[...gaps, ...unreadParts]
+      .filter((part) => part !== applied)
+      .map(({ what, location }) => [what, citeLine(location)] as const),
     ...describeFiles(
-      'some of the code',
-      (application?.unread ?? []).map(({ location }) => location?.file ?? 'the repository'),
+      'policies that are set by hand',
+      mentions.policies === null || hasCommand ? [] : [mentions.policies],
     ),
     ...describeFiles(
-      'the setup',
+      'some client code',
+      (application?.unread ?? []).map(({ location }) => location?.file ?? 'too many files'),
+    ),
+    ...describeFiles(
+      'other setup files',
       project.unread.filter(({ isDoubtful }) => !isDoubtful).map(({ location }) => location.file),
     ),
-  ];
+  ]);
+  // They share one entry, which keeps the line beside a verdict short.
+  const entry = `no effect of what was not read: ${list([...places.keys()])}`;
+  return [...places].map(([what, place]) => ({
+    kind: 'not_read',
+    entry,
+    sentence: `Seen, but not read: ${what} (${place}).`,
+  }));
 }

@@ -45,6 +45,16 @@ export function findInputGaps(
       ...listSeriesAssumptions([plan.to]).map((message) =>
         createSkippedFinding('upgrade', 'not_compared', `The model of ${message}.`),
       ),
+      ...(deployment?.unreadParts ?? [])
+        .filter(({ kind }) => kind === 'plugin')
+        .map(({ what, location }) =>
+          createSkippedFinding(
+            'upgrade',
+            'image_plugin',
+            `Not checked: whether each release on the path has a build of ${what}. A node does not start without one.`,
+            location,
+          ),
+        ),
       ...describeAssumedStore(cluster, plan),
       ...[asked.from, asked.to]
         .flatMap((release) => describeClusterBugs(cluster, release))

@@ -15,13 +15,18 @@ export function citeLine({ file, line }: FindingLocation): string {
 }
 
 /** Adds `assumed` to the text of a generated scenario. */
-export function markGuesses(text: string, entries: readonly string[]): string {
+export function markGuesses(
+  text: string,
+  entries: readonly string[],
+  remarks: readonly string[] = [],
+): string {
   if (entries.length === 0) return text;
   const lines = [
     '',
     '# Every verdict repeats these guesses. Remove each one once you have checked or corrected it below.',
     'assumed:',
     ...[...new Set(entries)].map((entry) => `  - ${formatEntry(entry)}`),
+    ...remarks.map((remark) => `# ${toPrintable(remark)}`),
   ];
   return text.replace(/^(?=rabbitmq:|nodes:)/m, () => `${lines.join('\n')}\n\n`);
 }

@@ -6,6 +6,8 @@ import type { DefinitionsSource } from './definition-sources.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
 import type { Guess } from './guess.ts';
 import type { FirstScenario } from './write-scenario.ts';
+import type { Application } from '../application/application.ts';
+import type { DefinitionFields } from './definitions.ts';
 
 export interface ScenarioOfCluster extends FirstScenario {
   /** The files that were read. */
@@ -31,4 +33,10 @@ export interface ScenarioOfCluster extends FirstScenario {
   readonly guesses: readonly Guess[];
   /** Remarks for a user who does not read the comments in the scenario. */
   readonly notes: readonly string[];
+}
+
+/** What code and scripts add to the files of a deployment. */
+export interface ScenarioAdditions {
+  readonly application?: Application | undefined;
+  readonly policies?: readonly DefinitionFields[];
 }

@@ -171,7 +171,7 @@ function loadScenario(
     return {
       scenario: assembleScenario(parts),
       failure: null,
-      buildScenarioWith: (application) => assembleScenario({ ...parts, application }),
+      buildScenarioWith: (additions) => assembleScenario({ ...parts, ...additions }),
     };
   } catch (error) {
     if (error instanceof UsageError) return { scenario: null, failure: error.message };

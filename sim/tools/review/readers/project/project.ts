@@ -1,10 +1,9 @@
 /** What the files of a repository say about RabbitMQ. Types only. */
 import type { FindingLocation } from '../../../../core/public/results.ts';
-import type { ScenarioOfCluster } from '../cluster/scenario-of-cluster.ts';
+import type { ScenarioOfCluster, ScenarioAdditions } from '../cluster/scenario-of-cluster.ts';
 import type { VersionNumber } from '../cluster/broker-version.ts';
 import type { ConfSetting } from '../cluster/conf-file.ts';
 import type { DefinitionFields } from '../cluster/definitions.ts';
-import type { Application } from '../application/application.ts';
 
 /** File names are the given paths joined with the path below them, so they can be opened and printed as they are. */
 export interface Project {
@@ -83,8 +82,8 @@ export interface ProjectCluster {
   readonly mentions: Mentions;
   readonly literals: readonly Literal[];
   readonly unreadParts: readonly UnreadPart[];
-  /** Makes `scenario` again, with the queues and clients of an application. Throws UsageError. */
-  readonly buildScenarioWith?: (application: Application) => ScenarioOfCluster;
+  /** Makes `scenario` again, with what code and scripts add. Throws UsageError. */
+  readonly buildScenarioWith?: (additions: ScenarioAdditions) => ScenarioOfCluster;
 }
 
 /** Something beside a deployment that was seen, and may change how it behaves, but was not read. */
@@ -95,6 +94,8 @@ export interface UnreadPart {
   readonly location: FindingLocation;
   /** For a configuration file: whether it lists the members of a cluster. */
   readonly listsNodes?: boolean;
+  /** For `set_policy`: what it sets, if that is literal. No file shows whether the command was run. */
+  readonly policies?: readonly DeclaredEntry[] | undefined;
 }
 
 /** Something that one line states, whatever the variables are. A name is null if it depends on one. */

@@ -10,6 +10,7 @@ import { isInside, type ProjectFiles } from './project-files.ts';
 import { findLineNumber } from './provisioning/certain-text.ts';
 import { selectProvisioningFiles } from './provisioning/provisioning.ts';
 import { joinSettings } from './settings-file.ts';
+import { readScriptedPolicies } from './provisioning/policy-commands.ts';
 
 /** Only fixed words are captured, because the rest of a command may hold a password. */
 const SIGNS: readonly (readonly [UnreadPart['kind'], RegExp, describe: (word: string) => string])[] = [
@@ -58,9 +59,17 @@ export function assignUnreadParts(
     const parts = [...candidates.filter((part) => concerns(cluster, part)), ...findImagePlugins(cluster)];
     return {
       ...cluster,
-      unreadParts: [...groupBy(parts, ({ what }) => what).values()].map(([first]) => first!),
+      unreadParts: [...groupBy(parts, ({ what }) => what).values()].map(mergeParts),
     };
   });
+}
+
+/** Scripts that set different policies may be alternatives, so none of them counts. */
+function mergeParts(parts: readonly UnreadPart[]): UnreadPart {
+  const variants = new Set(
+    parts.map(({ policies }) => JSON.stringify(policies?.map(({ fields }) => fields))),
+  );
+  return variants.size === 1 ? parts[0]! : { ...parts[0]!, policies: undefined };
 }
 
 function findSigns({ file, text }: TextFile): readonly UnreadPart[] {
@@ -69,6 +78,7 @@ function findSigns({ file, text }: TextFile): readonly UnreadPart[] {
       kind,
       what: describe(word),
       location: { file, line: findLineNumber(text, first!.index) },
+      ...(word === 'set_policy' && { policies: readScriptedPolicies({ file, text }) }),
     })),
   );
 }

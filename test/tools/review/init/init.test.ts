@@ -1,0 +1,231 @@
+// Promise: init describes the deployment that matters with what audit reads, and marks everything else as a guess.
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { check } from '../../../../sim/tools/review/check/check.ts';
+import { init } from '../../../../sim/tools/review/init/init.ts';
+import { upgrade } from '../../../../sim/tools/review/upgrade/upgrade.ts';
+import { fileWith, perform } from '../../../app/cli/captured.ts';
+import { auditStatically } from '../readers/application/audited.ts';
+import { type Files, repository } from '../readers/project/repository.ts';
+
+const NODES = ['mq1', 'mq2', 'mq3'];
+const MEMBERS = NODES.map(
+  (node, nth) => `cluster_formation.classic_config.nodes.${nth + 1} = rabbit@${node}\n`,
+).join('');
+const MOUNT = './rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf';
+
+function deploy(fields: object = {}, others: object = {}): Files {
+  const describeNode = (hostname: string) => ({
+    image: 'rabbitmq:4.2',
+    hostname,
+    volumes: [MOUNT, `${hostname}:/var/lib/rabbitmq`],
+    ...fields,
+  });
+  const services = { ...Object.fromEntries(NODES.map((node) => [node, describeNode(node)])), ...others };
+  return { 'compose.yaml': stringify({ services }), 'rabbitmq.conf': MEMBERS };
+}
+
+const operate = (replicas: string): string =>
+  `apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata:\n  name: kiln\nspec:\n  image: rabbitmq:4.2\n  replicas: ${replicas}\n`;
+const usePika = (...calls: readonly string[]): string =>
+  [
+    'import pika',
+    'channel = pika.BlockingConnection().channel()',
+    ...calls.map((call) => `channel.${call}`),
+  ].join('\n');
+
+async function generate(files: Files, deployment?: string) {
+  const result = await init({ sources: [repository(files)], deployment });
+  const written = parse(result.scenario);
+  return { ...result, written, assumed: written.assumed.join('; ') as string };
+}
+
+test('queues and clients come from the code, each with its line', async () => {
+  const { written, scenario } = await generate({
+    ...deploy(),
+    'press.py': usePika('queue_declare("tiles", durable=True)', 'basic_publish("", "tiles", "x")'),
+    'oven.py': usePika('basic_consume("tiles", print, auto_ack=True)'),
+  });
+  expect(written.queues).toEqual([{ name: 'tiles', durable: true, declare_on: 'mq1' }]);
+  expect(written.workloads).toMatchObject([
+    { publish: { client: 'pika', routing_key: 'tiles', confirms: false, persistent: false } },
+    { consume: { client: 'pika', queue: 'tiles', ack: 'auto' } },
+  ]);
+  expect(scenario.match(/\w+\.py:\d/g)).toEqual(['press.py:3', 'press.py:4', 'oven.py:3']);
+});
+
+test('what the code leaves open is marked', async () => {
+  const { assumed } = await generate({
+    ...deploy(),
+    'press.py': usePika(
+      'queue_declare(name, durable=True, arguments=load())',
+      'basic_publish("shop", "new", "x")',
+    ),
+  });
+  for (const guess of ['the name of', 'the type and durability of', 'an invented consumer', 'the queues of'])
+    expect(assumed).toContain(guess);
+});
+
+const QUORUM_QUEUE = {
+  'kiln.yaml': `${operate('3')}---\n${stringify({
+    apiVersion: 'rabbitmq.com/v1beta1',
+    kind: 'Queue',
+    metadata: { name: 'tiles' },
+    spec: { name: 'tiles', type: 'quorum', durable: true, rabbitmqClusterReference: { name: 'kiln' } },
+  })}`,
+};
+
+test.each<[string, Files, object]>([
+  [
+    'spring-boot',
+    {
+      'Oven.java':
+        'import org.springframework.amqp.rabbit.annotation.RabbitListener;\nclass Oven { @RabbitListener(queues = "tiles") void fire(String tile) { rabbitTemplate.convertAndSend("tiles", tile); } }',
+      'application.properties':
+        'spring.rabbitmq.password=hunter2\nspring.rabbitmq.listener.simple.prefetch=7\n',
+    },
+    { settings: { 'listener.simple.prefetch': 7 } },
+  ],
+  [
+    'celery',
+    {
+      'tasks.py':
+        'from celery import Celery\napp = Celery(broker="amqp://a:hunter2@mq")\n@app.task\ndef fire(): pass\nfire.delay()',
+    },
+    {},
+  ],
+  [
+    'masstransit',
+    { 'Bus.cs': 'class Bus : IConsumer<Tile> { void Add() { x.AddConsumer<Bus>(); x.UsingRabbitMq(); } }' },
+    {},
+  ],
+  [
+    'nestjs',
+    {
+      'main.ts':
+        'NestFactory.createMicroservice(App, { transport: Transport.RMQ, options: { queue: "tiles", noAck: false } });',
+    },
+    { settings: { noAck: false } },
+  ],
+])('the clients of %s keep their settings, and work without a fault', async (client, code, keys) => {
+  const { written, scenario } = await generate({ ...QUORUM_QUEUE, ...code });
+  expect(written.workloads.at(-1).consume).toMatchObject({ client, ...keys });
+  expect(scenario).not.toContain('hunter2');
+  const file = fileWith(
+    'faultless.yaml',
+    stringify({ ...written, chaos: [], settle: '5s', expect: undefined }),
+  );
+  const { out } = await perform(['run', file, '--answer', 'json', '--no-remedies']);
+  expect(JSON.parse(out).effects).toEqual([]);
+});
+
+const LAPTOP_AND_CLUSTER = {
+  'app/compose.yaml': 'services:\n  laptop: { image: "rabbitmq:4.2", hostname: laptop }\n',
+  'app/press.py': usePika('queue_declare("tiles")'),
+  'deploy/kiln.yaml': operate('3'),
+};
+
+test('the cluster is preferred to the single broker, and gets the queues of the code', async () => {
+  const { summary, notes } = await generate(LAPTOP_AND_CLUSTER);
+  expect(summary).toMatch(/^"kiln": 3 nodes.*"tiles"/);
+  expect(notes[0]).toMatch(/also found "laptop".*--deployment/);
+  const { data } = await upgrade({ cluster: repository(LAPTOP_AND_CLUSTER), to: '4.3', rehearse: false });
+  expect(data.before).toContainEqual(
+    expect.objectContaining({ subject: 'queue "tiles"', weight: 'refused' }),
+  );
+});
+
+test.each(['laptop', 'app/compose.yaml'])('--deployment %s selects in each command', async (deployment) => {
+  expect((await generate(LAPTOP_AND_CLUSTER, deployment)).written.nodes).toEqual(['laptop']);
+  const folder = repository(LAPTOP_AND_CLUSTER);
+  expect((await auditStatically(folder, { deployment })).data.clusters).toMatchObject([{ name: 'laptop' }]);
+  expect((await check({ files: [folder], deployment })).project.clusters).toMatchObject([{ name: 'laptop' }]);
+});
+
+test('a misspelt deployment is refused', async () => {
+  const { code, err } = await perform(['init', repository(LAPTOP_AND_CLUSTER), '--deployment', 'klin']);
+  expect(code).toBe(2);
+  expect(err).toContain('"kiln"');
+});
+
+test('a values file selects its release, alone or beside its chart', async () => {
+  const folder = repository({
+    'Chart.yaml': 'apiVersion: v2\nname: kiln\nversion: 1.0.0\n',
+    'templates/kiln.yaml': operate('{{ .Values.pods }}'),
+    'values.yaml': 'pods: 5\n',
+    'values-east.yaml': 'pods: 3\n',
+  });
+  const values = path.join(folder, 'values-east.yaml');
+  for (const request of [values, { sources: [folder, values] }, { sources: [folder], deployment: values }])
+    expect((await init(request)).summary).toContain('3 nodes');
+});
+
+test('values of an unknown chart are refused with the option that reads them', async () => {
+  const folder = repository({ 'rabbitmq/values.yaml': 'replicaCount: 3\nclustering: { enabled: true }\n' });
+  expect((await perform(['init', folder])).err).toContain('init --conf');
+});
+
+test.each([
+  String.raw`rabbitmqctl set_policy --priority 2 copies "^tiles$" '{"ha-mode":"all"}'`,
+  String.raw`sh -c "rabbitmqctl -n rabbit@mq1 set_policy copies '^tiles$' '{\"ha-mode\":\"all\"}' --priority=2"`,
+])('the policy of %s is imported as a guess', async (command) => {
+  const { written, assumed } = await generate({ ...deploy({ image: 'rabbitmq:3.13' }), 'setup.sh': command });
+  expect(written.policies).toMatchObject([
+    { pattern: '^tiles$', priority: 2, definition: { 'ha-mode': 'all' } },
+  ]);
+  expect(assumed).toContain('setup.sh:1) was run');
+});
+
+test.each<[string, Files]>([
+  [
+    'not read: the set_policy command',
+    { ...deploy(), 'setup.sh': `rabbitmqctl set_policy cap "$NAME" '{"max-length":5}'` },
+  ],
+  ['not read: the proxy', deploy({}, { front: { image: 'haproxy:3' } })],
+  ['rabbitmq_delayed_message_exchange', deploy({ image: 'acme/rabbitmq-delayed:4.2-management' })],
+  ['critical finding of audit', deploy({ volumes: [MOUNT] })],
+])('the scenario marks "%s"', async (guess, files) => {
+  expect((await generate(files)).assumed).toContain(guess);
+});
+
+test("upgrade says that it has not checked the image's plugin", async () => {
+  const cluster = repository(deploy({ image: 'acme/rabbitmq-delayed:4.2-management' }));
+  const { findings, answer } = await upgrade({ cluster, to: '4.3', rehearse: false });
+  expect(findings.map(({ kind }) => kind)).toContain('image_plugin');
+  expect(answer.assumed).toContain('an invented quorum queue');
+});
+
+test('a configuration that is not mounted joins no nodes, and the fix is to mount it', async () => {
+  const files = deploy({ volumes: [] });
+  expect((await generate(files)).assumed).toMatch(/nothing joins.*the unmounted configuration/);
+  const { findings } = await auditStatically(repository(files));
+  expect(findings.find(({ kind }) => kind === 'never_join')?.fix?.summary).toMatch(/^Mount .*rabbitmq\.conf/);
+});
+
+test.each([
+  ['amq.topic', 'amq.topic'],
+  ['$(EXCHANGE)', undefined],
+])('mqtt.exchange = %s never becomes a redacted setting', async (value, expected) => {
+  const { written } = await generate({
+    ...deploy(),
+    'rabbitmq.conf': `${MEMBERS}mqtt.exchange = ${value}\n`,
+  });
+  expect(written.config?.['mqtt.exchange']).toBe(expected);
+});
+
+test('every command knows the settings with which no node starts', async () => {
+  const files = {
+    'rabbitmq.conf': `${MEMBERS}mqtt.subscription_ttl = 1000\nmax_message_size = 4096\n`,
+    'definitions.json': { rabbit_version: '4.2.5', vhosts: [{ name: '/' }] },
+  };
+  const folder = repository(files);
+  const results = [
+    await auditStatically(folder),
+    await check({ files: [folder] }),
+    await upgrade({ cluster: folder, to: '4.3', rehearse: false }),
+  ];
+  for (const { findings } of results)
+    expect(findings.filter(({ hazard }) => hazard === 'U-HAZ-19')).toHaveLength(2);
+  expect((await generate(files)).assumed).toMatch(/subscription_ttl.*max_message_size/);
+});
