@@ -522,6 +522,8 @@ const uncounted: ReadonlySet<string> = new Set([
   'settlesUntilQuiet',
   'strictness',
   'isDowngrade',
+  'assumed',
+  'bootCaveats',
 ]);
 
 /** Fixed, so that a release that leaves a run alone also leaves its hash alone, and stored baselines still match. */

@@ -35,5 +35,5 @@ test('--allow-unmodelled turns the refusal into a caveat', async () => {
     '--answer',
     'json',
   ]);
-  expect(JSON.parse(out).caveats.join()).toContain('will not start');
+  expect(JSON.parse(out).answer.caveats.join()).toContain('will not start');
 });

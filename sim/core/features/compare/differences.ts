@@ -154,17 +154,7 @@ export function findTimelineParting(a: StoredResult, b: StoredResult): TimelineP
   return null;
 }
 
-const noSettings = new Set([
-  'source',
-  'line',
-  'text',
-  'seed',
-  'seeds',
-  'matrix',
-  'description',
-  'assumed',
-  'bootCaveats',
-]);
+const noSettings = new Set(['source', 'line', 'text', 'seed', 'seeds', 'matrix', 'description', 'assumed']);
 
 /** Lists settings that differ, defaults included, by their path in the normalised scenario. */
 export function diffScenarios(a: Scenario, b: Scenario): readonly ValueDifference[] {

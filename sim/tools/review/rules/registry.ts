@@ -101,6 +101,7 @@ import {
   checkForeignPlugins,
   checkLoginPlugins,
   checkIdleSettings,
+  checkMqttPackets,
   checkRefusedSettings,
   checkPartitionStrategies,
   checkSmallFrames,
@@ -233,6 +234,7 @@ const RULES: readonly ClusterRule[] = [
   upgradeRule(
     [],
     checkRefusedSettings,
+    checkIdleSettings,
     checkSmallFrames,
     checkAmqp10Clients,
     checkLoginPlugins,
@@ -240,7 +242,7 @@ const RULES: readonly ClusterRule[] = [
     checkChangedLimits,
     checkPartitionStrategies,
   ),
-  upgradeRule(['settings'], checkIdleSettings),
+  upgradeRule(['settings'], checkMqttPackets),
   upgradeRule(['runtime'], checkConnectionLimits, checkChangedPublishing, checkChangedConsuming),
   upgradeRule(
     ['queues'],
@@ -314,7 +316,13 @@ function apply(cluster: Cluster, rules: readonly ClusterRule[]): RuleResults {
         unchecked: found.filter((result) => !('trials' in result)),
       };
     });
-  const others = blockers.map(({ obstacle }) => obstacle).filter((obstacle) => !mentioned.has(obstacle));
+  // A line with which no node starts today is not reported again for the next version.
+  const fatal = results.flatMap(({ risks }) => risks).filter(({ kind }) => kind === 'refused_setting');
+  const isFatal = ({ place }: UpgradeObstacle): boolean =>
+    fatal.some(({ location }) => location?.file === place?.file && location?.line === place?.line);
+  const others = blockers
+    .map(({ obstacle }) => obstacle)
+    .filter((obstacle) => !mentioned.has(obstacle) && !isFatal(obstacle));
   return {
     risks: [
       ...results

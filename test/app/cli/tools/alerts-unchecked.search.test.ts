@@ -214,3 +214,15 @@ test.skipIf(!hasPromtool)('an interrupt while promtool runs leaves no temporary 
   });
   expect([code, readdirSync(folder)]).toEqual([130, []]);
 });
+
+test.skipIf(!hasPromtool)('an outage that is too short to test a rule is reported as that', async () => {
+  const short = fileWith(
+    'short.yaml',
+    `${readFileSync(outage, 'utf8').replace('550s', '370s')}assumed: [the shop]\n`,
+  );
+  const { code, out } = await perform(['alerts', plain, short, '--json']);
+  const { answer } = JSON.parse(out);
+  expect(code).toBe(0);
+  expect(answer).toMatchObject({ verdict: 'No harm', label: 'Not tested', assumed: ['the shop'] });
+  expect(answer.in_short).toContain('too short to test a rule');
+});

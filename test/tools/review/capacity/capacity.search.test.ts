@@ -296,3 +296,17 @@ test('for an audit, guesses are skipped without a run', async () => {
     hasRun: true,
   });
 });
+
+test('the headline says that short alarms recur, although each is within the error of the model', async () => {
+  const { answer, passed } = await ask(
+    {
+      assumed: '[the shop]',
+      memory: '1638MiB',
+      disk: '100GB',
+      queues: '[{ name: orders, arguments: { x-queue-type: quorum } }]',
+    },
+    { consumersAway: '1h', rate: '200/s', body: '2kB' },
+  );
+  expect(answer.in_short).toMatch(/^Short memory alarms recur/);
+  expect([answer.verdict, answer.assumed, passed]).toEqual(['Possible', ['the shop'], false]);
+});

@@ -21,6 +21,7 @@ import {
 } from './problem.ts';
 import { findVersionInUse } from '../cluster/version-in-use.ts';
 import { formatVersion } from '../../readers/cluster/broker-version.ts';
+import { locateGaps } from '../cluster/file-origins.ts';
 
 function toFix({ remedy, line }: ReturnType<typeof describeSettingFix>) {
   return {
@@ -33,8 +34,10 @@ const checkRefusedSettings: StaticCheck = (cluster) => {
   const version = findVersionInUse(cluster);
   if (version === null) return [];
   const refusals = findBootRefusals(chooseModelledVersion(version), cluster.settings);
-  return refusals.flatMap(({ setting: { key, place }, reason, ...fix }) => {
-    if (place === undefined) return [];
+  // A file that was not read may set the other limit.
+  const isComplete = locateGaps(cluster, 'settings').kind === 'read';
+  return refusals.flatMap(({ kind, setting: { key, place }, reason, ...fix }) => {
+    if (place === undefined || (kind === 'mqtt_packet_size' && !isComplete)) return [];
     return createProblem({
       kind: 'refused_setting',
       key,

@@ -20,20 +20,25 @@ function toRemedy({
 }
 
 /** The first hop also reports what the present version refuses, since an upgrade restarts every node. */
-export const checkRefusedSettings: UpgradeCheck = ({ from, to, isFirst }, { definitions: { settings } }) => {
-  const reported = new Set(isFirst ? [] : findBootRefusals(from, settings).map(({ setting }) => setting));
-  return findBootRefusals(to, settings)
-    .filter(({ setting }) => !reported.has(setting))
-    .map(({ kind, setting: { key, value, place }, reason, ...fix }) => ({
-      kind,
-      weight: 'refused',
-      place,
-      subject: `${key} = ${value}`,
-      effect: `prevents ${to} nodes from starting, because ${reason}`,
-      ...toRemedy(describeSettingFix(fix)),
-      hazard: 'U-HAZ-19',
-    }));
-};
+function createBootCheck(wanted: 'refused_setting' | 'mqtt_packet_size'): UpgradeCheck {
+  return ({ from, to, isFirst }, { definitions: { settings } }) => {
+    const reported = new Set(isFirst ? [] : findBootRefusals(from, settings).map(({ setting }) => setting));
+    return findBootRefusals(to, settings)
+      .filter(({ kind, setting }) => kind === wanted && !reported.has(setting))
+      .map(({ kind, setting: { key, value, place }, reason, ...fix }) => ({
+        kind,
+        weight: 'refused',
+        place,
+        subject: `${key} = ${value}`,
+        effect: `prevents ${to} nodes from starting, because ${reason}`,
+        ...toRemedy(describeSettingFix(fix)),
+        hazard: 'U-HAZ-19',
+      }));
+  };
+}
+
+export const checkRefusedSettings = createBootCheck('refused_setting');
+export const checkMqttPackets = createBootCheck('mqtt_packet_size');
 
 export const checkIdleSettings: UpgradeCheck = (hop, { definitions: { settings } }) =>
   settings.flatMap(({ key, value, place }): CheckOutcome => {
