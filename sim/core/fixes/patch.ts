@@ -4,8 +4,9 @@ import type { Scenario } from '../scenario/model.ts';
 import { parseOverride } from '../scenario/settings/overrides.ts';
 import { tryIfValid } from './change.ts';
 import { type DiffLine, diffLines } from './diff.ts';
-import { alignEntries, isSameData, rewriteYaml } from './rewrite-yaml.ts';
+import { alignEntries, isSameData } from './rewrite-yaml.ts';
 import { inspectCopy, toWrittenForm } from './sites.ts';
+import { rewriteScenario } from './rewrite-scenario.ts';
 
 export interface Patch {
   readonly file: string;
@@ -30,7 +31,7 @@ export function createPatch(scenario: Scenario, set: readonly string[]): Patch |
     const wanted = inspectCopy(scenario, text, changes);
     const after = toMap(wanted.written()[0]);
     const imports = 'definitions' in before;
-    const patched = rewriteYaml(text, (own) => carryOver(toMap(own), before, after, imports));
+    const patched = rewriteScenario(text, (own) => carryOver(toMap(own), before, after, imports));
     if (patched === text) return null;
     const loaded = inspectCopy(scenario, patched);
     const isFaithful = isSameData(normalise(toMap(loaded.written()[0]), imports), normalise(after, imports));

@@ -4,15 +4,7 @@
  */
 
 // Quantities, such as `250ms` or `2GiB`
-export {
-  capacity,
-  formatTime,
-  parseQuantity,
-  type Quantity,
-  rate,
-  suggestQuantity,
-  time,
-} from '../scenario/units.ts';
+export { capacity, formatTime, parseQuantity, type Quantity, rate, time } from '../scenario/units.ts';
 
 // Overrides, as `--set` takes them
 export { type Override, parseOverride } from '../scenario/settings/overrides.ts';
@@ -20,3 +12,4 @@ export { type Override, parseOverride } from '../scenario/settings/overrides.ts'
 // Keys and values as one line of YAML
 export { formatFlowValue, formatKey } from '../scenario/text/flow-text.ts';
 export { workloadKinds } from '../scenario/schema/workloads/workload.ts';
+export { suggestQuantity } from '../scenario/spelling/quantities.ts';

@@ -54,15 +54,6 @@ export const simulatedCommands = Object.fromEntries(
   Object.keys(otherCommands).map((tool) => [tool, listSimulatedCommands(tool as ToolName)]),
 ) as Readonly<Record<ToolName, readonly string[]>>;
 
-/** Unmodelled commands, and the modelled ones that have the same effect on a cluster. */
-const equivalentCommands = new Map([['rabbitmqctl shutdown', 'rabbitmqctl stop']]);
-
-/** Undefined if no modelled command does the same. */
-export function suggestEquivalent(tool: ToolName, command: string): string | undefined {
-  const other = equivalentCommands.get(`${tool} ${command}`);
-  return other && `"${other}" has the same effect`;
-}
-
 /** Whether an unmodelled command has no effect on messages, so that a scenario can leave it out. */
 export function onlyLooks(tool: ToolName, command: string): boolean {
   return (

@@ -102,38 +102,6 @@ export function parseQuantity(quantity: Quantity, text: string): number | undefi
   return unit === '%' ? Number(number) / 100 : Number(number) * worth;
 }
 
-/** Other common spellings of units, with the unit to use here. */
-const otherUnits: readonly (readonly [RegExp, string])[] = [
-  [/(?:msgs?|messages)?(?:\/sec(?:ond)?|\/s|persecond|persec)$/i, '/s'],
-  [/(?:msecs?|millis|milliseconds?)$/i, 'ms'],
-  [/(?:secs?|seconds?|(?<=\d)s)$/i, 's'],
-  [/(?:mins?|minutes?)$/i, 'm'],
-  [/(?:hrs?|hours?)$/i, 'h'],
-];
-
-/** Corrects a quantity such as `10 s`, `1,5s` or `50 msg/s`. Returns undefined if the text is no such quantity. */
-export function suggestQuantity(quantity: Quantity, text: string): string | undefined {
-  // A comma before three digits may separate thousands, so only one or two digits count as decimals.
-  const plain = text
-    .replaceAll(' ', '')
-    .replace(/[,;]$/, '')
-    .replace(/,(?=\d{1,2}(?!\d))/, '.');
-  if (quantity === time && compound.test(plain)) return suggestCompound(plain);
-  const [, perMinute] = /^(\d+)\/m(?:in(?:ute)?)?$/.exec(plain) ?? [];
-  if (quantity === rate && perMinute !== undefined) return `${Number((Number(perMinute) / 60).toFixed(3))}/s`;
-  const [pattern, unit] = otherUnits.find(([each]) => each.test(plain)) ?? [/$/, ''];
-  const meant = plain.replace(pattern, unit);
-  return quantity.pattern.test(meant) ? meant : undefined;
-}
-
-/** A time as Go and Kubernetes write it: `1m30s`. */
-const compound = /^(?:\d{1,6}(?:ms|[smh])){2,4}$/;
-
-function suggestCompound(text: string): string {
-  const parts = text.match(/\d+(?:ms|[smh])/g) ?? [];
-  return formatTime(parts.reduce((sum, part) => sum + (parseQuantity(time, part) ?? 0), 0));
-}
-
 /** Writes a time with a suitable unit: `8s`, `1.5s`, `250ms`. */
 export function formatTime(us: number): string {
   for (const unit of ['h', 'm', 's', 'ms'] as const) {

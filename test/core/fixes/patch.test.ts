@@ -12,10 +12,11 @@ import { rewriteYaml } from '../../../sim/core/fixes/rewrite-yaml.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import { applyOverride, parseOverride } from '../../../sim/core/scenario/settings/overrides.ts';
-import { readDocument, toData } from '../../../sim/core/scenario/text/document.ts';
+import { toData } from '../../../sim/core/scenario/text/document.ts';
+import { readScenarioDocument } from '../../../sim/core/scenario/spelling/normalise.ts';
 
 function apply(text: string, ...set: readonly string[]): string {
-  const document = readDocument('', text);
+  const document = readScenarioDocument('', text);
   for (const change of set) applyOverride(document, parseOverride(change));
   return rewriteYaml(text, () => toData(document));
 }
@@ -52,7 +53,27 @@ test.each([
   ['a removed line', 'm:\n  a: 1 # old\n  b: 2\n', 'm.a=!unset', 'm:\n  b: 2\n'],
   ['a removed last key', 'm: { a: 1, b: 2 }\n', 'm.b=!unset', 'm: { a: 1 }\n'],
   ['an anchor alone', 'a: &own [x]\nc: *own\n', 'a=[z]', 'a: &own [z]\nc: [x]\n'],
-  ['an anchor with its alias', 'a: &own { b: 1 }\nc: *own\n', 'c.b=2', 'a: &own { b: 2 }\nc: *own\n'],
+  ['an alias alone', 'a: &own { b: 1 }\nc: *own\n', 'c.b=2', 'a: &own { b: 1 }\nc: { b: 2 }\n'],
+  ['a merged key', 'a: &x { b: 1 }\nc:\n  <<: *x\n', 'c.b=2', 'a: &x { b: 1 }\nc:\n  <<: *x\n  b: 2\n'],
+  [
+    'the source of a merge',
+    'a: &x { b: 1 }\nc: { <<: *x }\n',
+    'a.b=2',
+    'a: &x { b: 2 }\nc: { <<: *x, b: 1 }\n',
+  ],
+  [
+    'a new key in such a source',
+    'a: &x { b: 1 }\nc: { <<: *x }\n',
+    'a.d=2',
+    'a: &x { b: 1, d: 2 }\nc: { b: 1 }\n',
+  ],
+  [
+    'a removed merged key',
+    'a: &x { b: 1 }\nc: { <<: *x, d: 2 }\n',
+    'c.b=!unset',
+    'a: &x { b: 1 }\nc: { d: 2 }\n',
+  ],
+  ['a removed anchor', 'a: &x b\nc: [*x, d]\n', 'a=!unset', 'c: [b, d]\n'],
 ])('%s', (_, text, change, expected) => {
   expect(apply(text, change)).toBe(expected);
 });

@@ -97,7 +97,7 @@ test('a matrix with a hundred cells is refused in a large file', () => {
   );
 });
 
-test('merge keys of YAML 1.1 are refused', () => {
+test('a merged key is checked where it is used', () => {
   const merge = 'name: x\nnodes: [a]\ndisks: { a: &d { fsync: 1ms } }\nlimits: { <<: *d }\n';
-  expect(reported(merge)[0]).toMatch(/^4:11 unknown key "<<" \| YAML 1.2 has no merge keys/);
+  expect(reported(merge)[0]).toMatch(/^3:18 unknown key "fsync" \| valid keys: events/);
 });

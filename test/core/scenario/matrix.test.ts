@@ -41,10 +41,8 @@ test('a matrix path to an unknown element is an error', () => {
   expect(reported(`${base}matrix: { seed: [] }\n`)[0]).toMatch(/^5:17 /);
 });
 
-test('a matrix with an alias as a value is refused', () => {
-  expect(reported(`${base}config: {}\nmatrix: { seed: &s [1, 2], seeds: *s }\n`)[0]).toMatch(
-    /cannot be a YAML alias/,
-  );
+test('an axis may be an alias', () => {
+  expect(loadText('a.yaml', `${base}matrix: { seed: &s [1, 2], seeds: *s }\n`)).toHaveLength(4);
 });
 
 test('a matrix with 1,600 combinations is refused', () => {

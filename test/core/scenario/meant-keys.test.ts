@@ -9,7 +9,6 @@ const cases: readonly (readonly [line: string, hint: string])[] = [
   ['netTicktime: 8s', 'did you mean "net_ticktime"?'],
   ['policy: []', 'did you mean "policies"?'],
   ['queue_master_locator: random', 'move it under config'],
-  ['nodes2: { a: { heartbeat: 60 } }', 'did you mean "nodes"?'],
   ['queues: [{ name: q, x-max-length: 5 }]', 'move it under arguments'],
   [
     'policies: [{ name: p, pattern: q, definition: { ha-mode: all }, ha-sync-mode: automatic }]',
@@ -20,21 +19,17 @@ const cases: readonly (readonly [line: string, hint: string])[] = [
     'did you mean "apply-to"?',
   ],
   ['workloads: [{ name: p, publish: { rate: 1/s }, routing_key: q }]', 'move it under publish'],
-  ['workloads: [{ name: p, publish: { rate: 1/s, count: 3 } }]', 'move it up one level, next to publish'],
+  [
+    'workloads: [{ name: p, publish: { rate: 1/s, count: 3 } }]',
+    'write messages: 3 (the number of messages to publish), or move it up one level, next to publish (the number of publishers)',
+  ],
   [
     'workloads: [{ name: p, publish: { rate: 1/s, settle: 3s } }]',
     'move it to the top level of the scenario',
   ],
-  [
-    'workloads: [{ name: c, publish: { rate: 1/s, prefetch: 3 } }]',
-    'it belongs under workloads.consume or workloads.service or workloads.rpc',
-  ],
-  ['chaos: [{ at: 1s, stop_app: a }]', 'it is a CLI command: use rabbitmqctl: stop_app with on: NODE'],
+  ['chaos: [{ at: 1s, stop_app: a }]', 'write rabbitmqctl: stop_app, on: a'],
   ['chaos: [{ at: 1s, queue.declare: { queue: q } }]', 'move it under amqp'],
-  [
-    'expect: { messages: { longest_without_confirm: 3 } }',
-    'it belongs under expect.availability or expect.workloads or expect.queues',
-  ],
+  ['expect: { messages: { longest_without_confirm: 3 } }', 'move it under expect.availability'],
   ['expect: { timeline: [{ event: paused }] }', 'did you mean "node_paused"?'],
   [
     'cluster_partition_handling: pause_if_all_down',
@@ -42,41 +37,41 @@ const cases: readonly (readonly [line: string, hint: string])[] = [
   ],
   [
     'chaos: [{ at: 1s, crash: a }]',
-    'use kill: NODE to crash the broker, or power_off: NODE to crash its host',
+    'write kill: a (the broker crashes), or power_off: a (its host goes down)',
   ],
   ['description: 12', 'add quotes to make it a string'],
-  [
-    'chaos: { at: 1s, kill: a }',
-    'even a single entry must be a list: wrap it in [ ] or start it with a hyphen',
-  ],
-  ['queues: [orders]', 'write { name: orders }'],
-  ['queues: orders', 'write [{ name: orders }]'],
-  ['clients: []', 'use "workloads"'],
+  ['chaos: { at: 1s, kill: a }', 'write chaos: [{ at: 1s, kill: a }]'],
+  ['queues: [orders]', 'write queues: [{ name: orders }]'],
+  ['queues: orders', 'write queues: [{ name: orders }]'],
+  ['clients: []', 'did you mean "workloads"?'],
   ['chaos: [{ at: 1s, partition: [a, b] }]', 'write [[a], [b]]'],
   ['chaos: [{ at: 1s, partition: [[a, b], c] }]', 'write [[a, b], [c]]'],
-  ['partition_strategy: autoheal', 'use "cluster_partition_handling"'],
+  ['partition_strategy: autoheal', 'did you mean "cluster_partition_handling"?'],
   [
     'duration: 5m',
     'a run lasts as long as its clients and steps: set "stop" on the publishers, and "for" on faults',
   ],
-  ['chaos: [{ at: 1s, isolate: a }]', 'use partition: [NODE]'],
-  ['chaos: [{ at: 1s, cut: [a, b], times: 3 }]', 'use "repeat"'],
+  ['chaos: [{ at: 1s, isolate: a }]', 'did you mean "partition"?'],
+  ['chaos: [{ at: 1s, cut: [a, b], for: 1s, every: 5s, times: 3 }]', 'did you mean "repeat"?'],
   ['chaos: [{ at: 1s, heal: [a, b] }]', 'write [[a, b]]'],
   ['chaos: [{ at: 1s, cut: [[a], b] }]', 'write a without brackets'],
   [
     'workloads: [{ name: w, get: { queue: "q-{n}", every: 1s } }]',
     '{n} stands for the client number, and is only valid in a workload with a count',
   ],
-  ['queues: { orders: { durable: true } }', 'each entry has a name key: - { name: orders, ... }'],
+  ['queues: { orders: { durable: true } }', 'write queues: [{ name: orders, durable: true }]'],
   ['chaos: [{ at: 1s, rolling_restart: "a, b" }]', 'write [a, b]'],
   [
     'workloads: [{ name: p, publish: { rate: 1/s, queue: q } }]',
-    'use "routing_key": with the default exchange, the routing key is the queue name',
+    'did you mean "routing_key" (with the default exchange, the name of the queue)?',
   ],
   ['policies: [{ name: p, pattern: "*", definition: { max-length: 1 } }]', 'use ".*" to match every name'],
-  ['queues: [{ name: q, replicas: 3 }]', 'set x-quorum-initial-group-size under "arguments"'],
-  ['chaos: [{ at: 1s, stop: a }]', 'use rabbitmqctl: stop with on: NODE, or kill: NODE'],
-  ['chaos: [{ at: 1s, restart: a }]', 'use rolling_restart: [NODE]'],
+  ['queues: [{ name: q, type: quorum, replicas: 3 }]', 'write arguments: { x-quorum-initial-group-size: 3 }'],
+  [
+    'chaos: [{ at: 1s, stop: a }]',
+    'write rabbitmqctl: stop, on: a (a graceful stop), or rolling_restart: [a] (a graceful stop and start)',
+  ],
+  ['chaos: [{ at: 1s, restart: a }]', 'write rolling_restart: [a] (a graceful stop and start)'],
   [
     'queues: [{ name: q }]\nworkloads: [{ name: p, publish: { exchange: q, routing_key: q, via: a, rate: 1/s } }]',
     '"q" is a queue: omit the exchange and use it as the routing_key',
@@ -90,15 +85,6 @@ test.each(cases)('the error for this line has a helpful hint: %s', (line, hint) 
 
 test('a list in which all elements have the wrong form is one error', () => {
   expect(reported(`${head}chaos: [{ at: 1s, partition: [a, b] }]\n`)).toHaveLength(1);
-});
-
-test('an unknown key that resembles no other gets a list of the known keys, if the list is short', () => {
-  expect(reported(`${head}links: [{ speed: 3Mbit }]\n`)).toMatchInlineSnapshot(`
-    [
-      "3:11 unknown key "speed" | valid keys: between, from, to, latency, jitter, bandwidth, loss, clients",
-    ]
-  `);
-  expect(reported(`${head}name2x: 1\ncolours: []\n`)[1]).toBe('4:1 unknown key "colours"');
 });
 
 test('a list of nodes with settings gets a hint to write a map', () => {
@@ -118,22 +104,10 @@ test('a package.json is one error', () => {
   ]);
 });
 
-test('a number of nodes gets a hint to name them', () => {
-  expect(reported('name: t\nnodes: 3\n')).toMatchInlineSnapshot(`
-    [
-      "2:8 expected a list or a map, not 3 | list the node names: [rabbit1, rabbit2, rabbit3]",
-    ]
-  `);
-});
-
 test.each([
-  ['settle: 10 s', '10s'],
   ['settle: "1,5s"', '1.5s'],
-  ['settle: 30 sec', '30s'],
-  ['settle: 250 msec', '250ms'],
-  ['settle: 2 minutes', '2m'],
-  ['workloads: [{ name: p, publish: { via: a, rate: 50 msg/s } }]', '50/s'],
-  ['workloads: [{ name: p, publish: { via: a, rate: 50 per second } }]', '50/s'],
+  ['settle: 10S', '10s'],
+  ['rabbitmq: 3.13.7-debian', '"3.13.7"'],
 ])('the error for a misspelled quantity suggests the right form: %s', (line, meant) => {
   expect(reported(`${head}${line}\n`)[0]).toMatch(new RegExp(`: write ${meant}$`));
 });

@@ -90,28 +90,27 @@ const cases: readonly (readonly [promise: string, addition: string, reported: re
       '6:44 expected a number or a metric name, not "publishd" | did you mean "published"?',
       '6:81 max must not be less than min',
       '6:95 expected min, max or both',
-      '6:100 unknown key "lost" | it applies to the whole run: write expect: { lost: ... }',
+      '6:100 unknown key "lost" | it applies to the whole run: write it directly under "expect"',
       '7:39 expected one of running, paused, stopped, down, frozen, booting or a list, not "runing" | did you mean "running"?',
       '7:78 "runing" is not one of running, syncing, down, stopped, crashed | did you mean "running"?',
     ],
   ],
   [
     'a command line has to be one of the tool’s',
-    'chaos:\n  - { at: 1s, rabbitmqctl: stop_ap }\n  - { at: 1s, rabbitmqctl: "set_policy \'a" }\n  - { at: 1s, rabbitmqctl: "eval 1" }\n  - { at: 1s, rabbitmqctl: list_connections }\n  - { at: 1s, rabbitmqctl: shutdown }\n',
+    'chaos:\n  - { at: 1s, rabbitmqctl: stop_ap }\n  - { at: 1s, rabbitmqctl: "set_policy \'a" }\n  - { at: 1s, rabbitmqctl: "eval 1" }\n  - { at: 1s, rabbitmqctl: list_connections }\n',
     [
       '6:28 unknown rabbitmqctl command "stop_ap" | did you mean "stop_app"?',
       "7:28 unclosed quote (')",
       '8:28 "rabbitmqctl eval" is a valid RabbitMQ command, but it is not modelled',
       '9:28 "rabbitmqctl list_connections" is a valid RabbitMQ command, but it is not modelled | it does not affect messages, so you can remove this step',
-      '10:28 "rabbitmqctl shutdown" is a valid RabbitMQ command, but it is not modelled | "rabbitmqctl stop" has the same effect',
     ],
   ],
   [
     'a key of rabbitmq.conf is simulated, RabbitMQ’s own, written elsewhere, or unknown',
-    'config:\n  heartbeat: 30\n  frame_max: 4096\n  net_ticktime: 5\n  queue_master_locatr: random\n  channel_max: 2k\n',
+    'config:\n  heartbeat: 30\n  frame_max: 4096\n  cluster_partition_handling.pause_if_all_down.recover: ignore\n  queue_master_locatr: random\n  channel_max: 2k\n',
     [
       '7:3 "frame_max" is valid in RabbitMQ, but is not modelled | pass --allow-unmodelled to ignore it',
-      '8:3 "net_ticktime" does not belong under config | move net_ticktime to the top level of the scenario',
+      '8:3 "cluster_partition_handling.pause_if_all_down.recover" does not belong under config | move cluster_partition_handling to the top level of the scenario',
       '9:3 unknown rabbitmq.conf setting "queue_master_locatr" | did you mean "queue_master_locator"?',
       '10:16 channel_max: expected an integer (0 for unlimited), not "2k"',
     ],
@@ -161,8 +160,8 @@ test('an error in a value hides the errors that would follow from it', () => {
 test('an error in a list element does not change the lines of later errors', () => {
   const rows = '  - { at: 5s, after: 3 }\n  - 5\n  - { at: 5s, kill: rabbit9 }\n';
   expect(reported(`${base}chaos:\n${rows}`)).toEqual([
-    '6:22 expected a map, not 3',
-    '7:5 expected a map, not 5',
+    '6:22 expected a map, not 3 | for example, after: { event: node_killed, plus: 5s }',
+    '7:5 expected a map, not 5 | for example, chaos: [{ at: 20s, kill: rabbit1, for: 30s }]',
     '8:21 unknown node "rabbit9" | did you mean "rabbit1"?',
   ]);
 });

@@ -4,23 +4,14 @@
 import { formatFlowValue, formatKey } from '../../scenario/text/flow-text.ts';
 import { type Override, setPath, parseOverride } from '../../scenario/settings/overrides.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
-import { rewriteYaml } from '../../fixes/rewrite-yaml.ts';
+import { rewriteScenario } from '../../fixes/rewrite-scenario.ts';
+import { readScenarioDocument } from '../../scenario/spelling/normalise.ts';
 import { scenario } from '../../scenario/schema/scenario.ts';
 import { readDocument, readKeyText, type SourceDocument, toData } from '../../scenario/text/document.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import type { FieldValue } from '../../scenario/model.ts';
 import { fail } from '../../../model/kernel/invariant.ts';
-import {
-  isAlias,
-  isCollection,
-  isMap,
-  isPair,
-  isSeq,
-  type Node,
-  parse,
-  type YAMLMap,
-  type YAMLSeq,
-} from 'yaml';
+import { isCollection, isMap, isPair, isSeq, type Node, parse, type YAMLMap, type YAMLSeq } from 'yaml';
 
 /** A path, as in `--set`, and its new value. */
 export type PathValue = readonly [path: string, value: FieldValue];
@@ -31,10 +22,10 @@ type PathSegment = string | number;
 export function setValue(text: string, path: string, value: FieldValue): string | null {
   try {
     const before = readDocument('scenario', text);
-    const after = readDocument('scenario', text);
-    const node = after.yaml.createNode(value);
+    const after = readScenarioDocument('scenario', text);
+    const node = after.yaml.createNode(value, { aliasDuplicateObjects: false });
     if (setPath(after, path, node, { removes: value === UNSET }) !== undefined) return null;
-    if (value === UNSET) return rewriteYaml(text, () => toData(after));
+    if (value === UNSET || after.spelling.differsFromText) return rewriteScenario(text, () => toData(after));
     const steps = findPath(after.yaml.contents, node);
     return steps && writeAtPath(text, before, steps, value);
   } catch (error) {
@@ -78,6 +69,9 @@ export function removeRow(text: string, list: string, index: number): string | n
   if (pair === undefined || !isSeq(rows)) return null;
   const row = rows.items[index];
   if (row === undefined) return null;
+  // Other rows may use an anchor of this one.
+  if (text.slice(getStartOffset(rows), findEndOffset(text, row)).includes('&'))
+    return setValue(text, rows.items.length === 1 ? list : `${list}.${index}`, UNSET);
   if (rows.items.length === 1) return cutLines(text, getStartOffset(pair.key), findEndOffset(text, rows));
   if (!isFlow(rows))
     return cutLines(text, text.lastIndexOf('-', getStartOffset(row)), findEndOffset(text, row));
@@ -116,7 +110,6 @@ function writeAtPath(
 ): string {
   let node: unknown = yaml.contents;
   for (const [at, step] of steps.entries()) {
-    if (isAlias(node)) node = node.resolve(yaml);
     const rest = steps.slice(at + 1);
     if (isMap(node)) {
       const pair = node.items.find((each) => readKeyText(each) === step);

@@ -3,7 +3,7 @@ import { createHostClusterLookup, type Declarations, collectDeclarations } from 
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import type { Warning } from '../../scenario/problem.ts';
-import { type RowReference, RowPlaces } from '../../scenario/queries/row-place.ts';
+import { findTopLevelLine, type RowReference, RowPlaces } from '../../scenario/queries/row-place.ts';
 import { intendsLoss } from '../work/job-ledger.ts';
 import { noteSentence } from './note-texts.ts';
 import type { NoteOf, NoteOfFile } from './note.ts';
@@ -218,13 +218,12 @@ function notePartitionsWithoutEffect(scenario: Scenario): readonly NoteOfFile[] 
 }
 
 function hasKey({ source }: Scenario, key: string): boolean {
-  return source.text.split('\n').some((line) => line.startsWith(`${key}:`));
+  return findTopLevelLine(source, key) !== undefined;
 }
 
 /** The line of a key at the top level of the file; line 1 if the key is not there. */
 function findLine({ source }: Scenario, key: string): number {
-  const index = source.text.split('\n').findIndex((line) => line.startsWith(`${key}:`));
-  return Math.max(1, index + 1);
+  return findTopLevelLine(source, key) ?? 1;
 }
 
 /** A queue gives up expired messages only at its head. This matters only if no consumer empties the queue. */

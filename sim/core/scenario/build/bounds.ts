@@ -2,9 +2,10 @@
 import type { Bound } from '../expect-model.ts';
 import { formatValue } from '../values/values.ts';
 import { didYouMean } from '../text/suggest.ts';
-import { amount, capacity, parseQuantity, type Quantity, suggestQuantity, time } from '../units.ts';
+import { amount, capacity, parseQuantity, type Quantity, time } from '../units.ts';
 import type { WrittenBound } from '../schema/expect.ts';
 import type { Checker } from '../checks/checker.ts';
+import { respellQuantity, suggestQuantity } from '../spelling/quantities.ts';
 
 export const COUNT_FORMS = 'write 0, "<= 3" or { min: 1, max: 5 }';
 export const OUTAGE_FORMS = 'write "< 30s", { max: 2m } or 0';
@@ -70,8 +71,8 @@ function convertUnits(
   const convert = <Value>(value: Value): Value | string =>
     typeof value !== 'string'
       ? value
-      : value.replace(/\d[\d.]{0,30} ?[a-z]{1,30}\s*$/i, (quantity) => {
-          const base = parseQuantity(kind, quantity.replaceAll(' ', ''));
+      : value.replace(/(?:\d[\d.]{0,30} ?[a-z]{1,30}\s*){1,4}$/i, (quantity) => {
+          const base = parseQuantity(kind, respellQuantity(kind, quantity.replaceAll(' ', '')));
           if (base === undefined) wrong.push(quantity);
           return String(toNumber(base ?? 0));
         });

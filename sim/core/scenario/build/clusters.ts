@@ -101,7 +101,10 @@ function checkClient(
     at.in('via').problem('a client can only fail over between nodes of the same cluster');
   const check = (what: 'queue' | 'exchange', name: string, declared: ReadonlySet<string>): void => {
     if (!declared.has(toQueueKey(key, name)))
-      at.in(what).problem(`${what} "${name}" is not declared in the cluster of ${first!.name}`);
+      at.in(what).problem(
+        `${what} "${name}" is not declared in the cluster of ${first!.name}`,
+        `set "cluster" on the ${what}, or "via" on the client`,
+      );
   };
   const { consumes, requestQueue } = describeRole(workload);
   const [queue] = requestQueue === null ? consumes : [];

@@ -101,7 +101,12 @@ function buildWorkload(
     return undefined;
   }
   if (second !== undefined) {
-    at.in(second).key.problem(`a workload has only one role, and this one already has ${kind}`);
+    const hint =
+      'split it in two, or publish for each delivery with service: { queue: ..., publish: { ... } }';
+    at.in(second).key.problem(
+      `a workload has only one role, and this one already has ${kind}`,
+      row.publish && row.consume && hint,
+    );
     return undefined;
   }
   const identity: WorkloadIdentity = {

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { Checker } from '../checks/checker.ts';
 import { predeclaredExchanges, type ScenarioNames } from '../checks/names.ts';
 import { listClusters } from '../clusters.ts';
-import { readDocument, toData } from '../text/document.ts';
+import { toData } from '../text/document.ts';
 import type { Scenario } from '../model.ts';
 import type { FieldValue } from '../model-parts.ts';
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
@@ -12,6 +12,7 @@ import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { toShapeProblems } from '../checks/shape.ts';
 import { chaosRow, checkRows } from './row.ts';
 import type { ChaosRow } from './row-model.ts';
+import { readScenarioDocument } from '../spelling/normalise.ts';
 
 const schema = z.strictObject({
   chaos: z.array(chaosRow.omit({ at: true, after: true, repeat: true, every: true })),
@@ -25,7 +26,7 @@ export function buildManualStep(
   queues: readonly string[],
   written: { readonly [key: string]: FieldValue },
 ): ChaosRow {
-  const document = readDocument(NOWHERE, JSON.stringify({ chaos: [written] }));
+  const document = readScenarioDocument(NOWHERE, JSON.stringify({ chaos: [written] }));
   const data = toData(document);
   const parsed = schema.safeParse(data, { jitless: true });
   const names = collectNames(scenario, queues);

@@ -11,7 +11,6 @@ import {
   otherCommands,
   otherQueueColumns,
   simulatedCommands,
-  suggestEquivalent,
 } from '../commands.ts';
 import { commandText, toShortNodeName } from '../values/values.ts';
 import { didYouMean } from '../text/suggest.ts';
@@ -101,9 +100,7 @@ export function parseCommandLine<Name extends ToolName>(
   } else if (isOther)
     at.unmodelled(
       `"${tool} ${name}" is a valid RabbitMQ command, but it is not modelled`,
-      onlyLooks(tool, name)
-        ? 'it does not affect messages, so you can remove this step'
-        : suggestEquivalent(tool, name),
+      onlyLooks(tool, name) ? 'it does not affect messages, so you can remove this step' : undefined,
     );
   else {
     const known = [...simulatedCommands[tool], ...otherCommands[tool]];

@@ -73,7 +73,10 @@ function findOnlyVerb(row: Checker, written: WrittenRow): ChaosVerb | undefined 
 
 function checkCompanions(row: Checker, written: WrittenRow, verb: ChaosVerb): void {
   const { takesFor, takes = [] } = getVerb({ verb });
-  if (written.for !== undefined && !takesFor) row.in('for').key.problem(`${verb} does not accept "for"`);
+  if (written.for !== undefined && !takesFor)
+    row
+      .in('for')
+      .key.problem(`${verb} does not accept "for"`, 'remove it; to undo the action later, add another step');
   for (const key of Object.keys(companions) as (keyof Companions)[])
     if (written[key] !== undefined && !takes.includes(key))
       row.in(key).key.problem(`${verb} does not accept "${key}"`);

@@ -34,6 +34,7 @@ import {
   type NameKind,
   type ScenarioNames,
 } from './names.ts';
+import { suggestDeclared } from './suggest-declared.ts';
 import { suggestRole } from './suggest-role.ts';
 
 const kindWords: Readonly<Record<NameKind, string>> = {
@@ -50,6 +51,8 @@ const kindWords: Readonly<Record<NameKind, string>> = {
 };
 
 const KEYS_WITHOUT_ROLES = ['after', 'apply', 'kubectl', 'move_clients'];
+
+const LINK_KEYS = ['links', 'delay', 'drop', 'throttle'];
 
 const notExported = 'exports leave internal exchanges out: declare it in the scenario';
 
@@ -70,6 +73,8 @@ export interface FileContext {
   readonly readHandler?: ReadHandler | undefined;
   version: Version;
   readonly problems: Problem[];
+  /** Where each problem is in the document. */
+  readonly paths: Map<Problem, Path>;
   /** The parts of plugins that were accepted without a model. */
   readonly pluginParts: PluginPart[];
   /** Paths of data that did not fit the schema and were removed. */
@@ -107,6 +112,7 @@ export class Checker {
       realClients: false,
       version: getVersion(),
       problems: [],
+      paths: new Map(),
       pluginParts: [],
       removed: [],
       ...file,
@@ -210,13 +216,15 @@ export class Checker {
 
   #report({ kind, message, hint, fault }: CheckerFinding, path = this.#original, at = this.#at): void {
     const place = locatePath(this.file.document, path, at);
-    this.file.problems.push({
+    const problem = {
       kind,
       ...place,
       message,
       ...(hint !== undefined && { hint }),
       ...(fault !== undefined && { fault }),
-    });
+    };
+    this.file.problems.push(problem);
+    this.file.paths.set(problem, path);
   }
 
   /** Notes a part of the language that the scenario uses. Reports it if the version has no model of it. */
@@ -286,7 +294,11 @@ export class Checker {
 
   #isListWrong(kind: NameKind): boolean {
     const { names, removed } = this.file;
-    if (kind === 'node' && names.node.size === 0) return true;
+    if (
+      kind === 'node' &&
+      (names.node.size === 0 || removed.some((path) => path.length === 2 && path[0] === 'nodes'))
+    )
+      return true;
     const list = `${kind}s`;
     return removed.some((path) => path.length === 1 && path[0] === list);
   }
@@ -308,11 +320,16 @@ export class Checker {
       return `"${name}" is a queue: write { leader_of: ${name} }`;
     if (['leader_of', 'follower_of'].includes(String(this.path.at(-1))) && names.workload.has(name))
       return `"${name}" is a workload: write { node_of: ${name} }`;
+    if (kinds.includes('node') && names.clusters.has(name))
+      return `"${name}" is a cluster: name its nodes, ${names.clusters.get(name)!.join(', ')}`;
+    if (names.workload.has(name) && this.path.some((key) => LINK_KEYS.includes(String(key))))
+      return 'the links of clients are set for the whole run, as in links: [{ clients: { latency: 200ms } }]';
     const { missing, imported } = document;
     const reason = kinds.map((kind) => missing?.get(`${kind} ${name}`)).find((each) => each !== undefined);
     return reason === undefined
       ? (didYouMean(name, new Set(sets.flatMap((set) => [...set]))) ??
-          (this.#takesRole(kinds) ? suggestRole(name, names) : undefined))
+          (this.#takesRole(kinds) ? suggestRole(name, names) : undefined) ??
+          suggestDeclared(kinds, names))
       : `it is defined in ${imported?.file ?? 'the definitions file'}, but was skipped: ${reason}`;
   }
 

@@ -1,11 +1,11 @@
 /** Explains where data does not fit the schema. For a union, only the branch that the user meant is explained. */
 import type { z } from 'zod';
 import type { Data, Path } from '../text/document.ts';
-import { findKeyHint, findValueHint } from '../key-places.ts';
+import { findValueHint } from '../hints/value-hints.ts';
 import type { ProblemDetail } from '../problem.ts';
 import { findKeys } from './schema-keys.ts';
 import { formatValue } from '../values/values.ts';
-import { didYouMean } from '../text/suggest.ts';
+import { didYouMean, findMisspelling, formatSuggestion } from '../text/suggest.ts';
 import { describeMissingSpace } from '../text/syntax.ts';
 import type { ShapeProblem } from './shape-problem.ts';
 
@@ -92,15 +92,16 @@ function readCustomMessage(issue: Issue): string | undefined {
   return /^(Invalid|Too|Unrecognized)/.test(issue.message) ? undefined : issue.message;
 }
 
-const noMerging = 'YAML 1.2 has no merge keys: use an alias for the whole map, or repeat its keys';
-
+/** In a scenario file, `hints/` replaces this hint by one that it has tried. */
 function describeUnknownKey(schema: z.ZodType, path: Path, key: string): ShapeProblem {
   const map = path.slice(0, -1);
   const fault: ProblemDetail = { kind: 'unknown_key', path };
-  if (key === '<<') return { path, at: 'key', message: 'unknown key "<<"', hint: noMerging, fault };
-  const grown = findKeys(schema, map).keys.find((each) => key.startsWith(`${each}:`));
-  const hint = grown === undefined ? findKeyHint(schema, map, key) : describeMissingSpace(grown);
-  return { path, at: 'key', message: `unknown key "${key.slice(0, 60)}"`, ...(hint && { hint }), fault };
+  const { keys } = findKeys(schema, map);
+  const grown = keys.find((each) => key.startsWith(`${each}:`));
+  const near =
+    grown === undefined ? formatSuggestion(findMisspelling(key, keys)) : describeMissingSpace(grown);
+  const hint = near ?? `valid keys: ${keys.join(', ')}`;
+  return { path, at: 'key', message: `unknown key "${key.slice(0, 60)}"`, hint, fault };
 }
 
 function describeInvalidChoice(path: Path, value: unknown, allowed: readonly string[]): ShapeProblem {
@@ -213,25 +214,23 @@ function buildTypeHint(
     const { name } = value as { readonly name?: unknown };
     return { hint: `to give nodes settings, use a map: { ${toPlainText(name ?? 'rabbit1')}: { ... }, ... }` };
   }
-  if (typeof value === 'number' && path.length === 1 && path[0] === 'nodes')
-    return { hint: 'list the node names: [rabbit1, rabbit2, rabbit3]' };
-  const isOfRows = needed.has('list') && findKeys(schema, [...path, 0]).keys.includes('name');
-  if (isMap && isOfRows && !Object.hasOwn(value, 'name')) {
-    const [name = 'NAME'] = Object.keys(value);
-    return { hint: `each entry has a name key: - { name: ${toPlainText(name)}, ... }` };
-  }
-  if (isMap && needed.size === 1 && needed.has('list'))
+  // `hints/` tries other shapes for the top-level lists of maps.
+  if (path.length === 1 && path[0] !== 'nodes' && findKeys(schema, [...path, 0]).keys.length > 0)
+    return undefined;
+  if (
+    isMap &&
+    needed.size === 1 &&
+    needed.has('list') &&
+    findKeys(schema, [...path, 0]).keys.some((key) => key in value)
+  )
     return { hint: 'even a single entry must be a list: wrap it in [ ] or start it with a hyphen' };
-  if (typeof value === 'string' && needed.has('list') && isOfRows && path[0] !== 'nodes')
-    return { hint: `write [{ name: ${toPlainText(value)} }]` };
   if (typeof value === 'string' && (value.includes(',') || path[0] === 'nodes') && needed.has('list'))
     return { hint: `write [${value}]` };
-  if (typeof value === 'string' && needed.has('map') && findKeys(schema, path).keys.includes('name'))
-    return { hint: `write { name: ${toPlainText(value)} }` };
   if (needed.has('flag')) return buildFlagHint(value);
   if (Array.isArray(value) && value.length === 1 && typeof value[0] === 'string' && needed.has('text'))
     return { hint: `write ${toPlainText(value[0])} without brackets` };
-  if ((typeof value === 'number' || typeof value === 'boolean') && needed.has('text'))
+  // Where a map would do too, the string has a syntax that a quoted number does not fit.
+  if ((typeof value === 'number' || typeof value === 'boolean') && needed.has('text') && !needed.has('map'))
     return { hint: 'add quotes to make it a string' };
   const isNumber = typeof value === 'string' && /^-?\d+(\.\d+)?$/.test(value);
   return isNumber && needed.has('number') ? { hint: 'remove the quotes to make it a number' } : undefined;
@@ -242,11 +241,11 @@ const flagWords: readonly (readonly [flag: string, words: readonly unknown[]])[]
   ['false', ['false', 'no', 'n', 'off', 0]],
 ];
 
-/** Hint for `yes`, which was true in YAML 1.1, and for `"true"` and `ture`. */
+/** Hint for `y`, `1`, `"true"` and `ture`. */
 function buildFlagHint(value: unknown): { readonly hint: string } | undefined {
   const plain = typeof value === 'string' ? value.toLowerCase() : value;
   const flag = flagWords.find(([, words]) => words.includes(plain))?.[0];
-  if (flag !== undefined) return { hint: `write ${flag} without quotes` };
+  if (flag !== undefined) return { hint: `write ${flag}${value === flag ? ' without quotes' : ''}` };
   const near = typeof plain === 'string' ? didYouMean(plain, ['true', 'false']) : undefined;
   return near === undefined ? undefined : { hint: near };
 }

@@ -35,7 +35,7 @@ export function compileHandler(file: string, text: string): string {
       importing + 1,
       1,
       'a handler can only import types',
-      'for a whole application, use watership rehearse',
+      'for a whole application, use watership drill',
     );
   // The compiler drops a namespace with all that it holds, which is only right for types.
   const isDropped = (pattern: RegExp, nth: number): boolean => {

@@ -2,10 +2,10 @@
 import path from 'node:path';
 import { isMap, isSeq } from 'yaml';
 import { findImportedFile } from '../commands.ts';
-import { readDocument } from '../text/document.ts';
 import { findScenarioFolder, readNamedFile } from './named-file.ts';
 import { UnreadableError } from './ordinary-file.ts';
 import { ScenarioError } from '../problem.ts';
+import { readScenarioDocument } from '../spelling/normalise.ts';
 
 /** Top-level keys of a scenario whose value names another file. */
 const including = ['definitions'] as const;
@@ -22,7 +22,7 @@ export function listIncludedFiles(file: string): readonly string[] {
     return [];
   }
   try {
-    const { yaml } = readDocument(file, text);
+    const { yaml } = readScenarioDocument(file, text);
     const steps: unknown = yaml.get('chaos');
     const commands = isSeq(steps) ? steps.items.map((step) => isMap(step) && step.get('rabbitmqctl')) : [];
     const workloads: unknown = yaml.get('workloads');

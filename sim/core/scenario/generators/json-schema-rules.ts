@@ -11,6 +11,8 @@ import type { DataMap } from '../text/document.ts';
 import { suggestOtherPlace, listUnmodelledKeys } from '../settings/rabbitmq-conf.ts';
 import { isTimeMetric, metricLabels, timelineEvents } from '../results.ts';
 import { workloadKinds } from '../schema/workloads/workload.ts';
+import { TIME_UNIT } from '../spelling/quantities.ts';
+import { KEY_SPELLINGS, VERSION_AFFIXES } from '../spelling/table.ts';
 
 type SchemaRuleName = 'config' | 'node' | 'queue' | 'policy' | 'metrics' | 'expectations';
 
@@ -125,7 +127,9 @@ function buildMetricsRule(): DataMap {
     pattern: String.raw`^\s*(==?|!=|[<>]=?)?\s*(-?\d[\d.]*(${units})?|${metrics.join('|')})\s*$`,
   });
   return {
-    patternProperties: { [`^(${metrics.filter(isTimeMetric).join('|')})$`]: allow(' ?(us|ms|s|m|h)') },
+    patternProperties: {
+      [`^(${metrics.filter(isTimeMetric).join('|')})$`]: allow(`( ?${TIME_UNIT}( ?[\\d.]+)?)+`),
+    },
     additionalProperties: allow('[kMG]'),
   };
 }
@@ -161,7 +165,8 @@ function buildEventRule(ownKeys: readonly string[]): DataMap {
 function buildConfigRule(): DataMap {
   const others = listUnmodelledKeys().filter((key) => key !== '' && suggestOtherPlace(key) === undefined);
   const patterns = new Map<string, string[]>();
-  for (const key of new Set(others)) {
+  const moved = KEY_SPELLINGS.filter(({ under }) => under === 'config').map(({ key }) => key);
+  for (const key of new Set([...others, ...moved])) {
     const [first = '', ...rest] = key.split('.').map((step) => (step === '*' ? '.+' : escapePattern(step)));
     patterns.set(first, [...(patterns.get(first) ?? []), rest.map((step) => `\\.${step}`).join('')]);
   }
@@ -181,7 +186,8 @@ function limitExtensions(properties: DataMap): DataMap {
 
 /** A pattern does not apply to numbers, which is how YAML reads a version without quotes. */
 function buildVersionRule(): DataMap {
-  return { pattern: `^(${knownVersions.map(escapePattern).join('|')})(\\.\\d+)?$` };
+  const { before, after } = VERSION_AFFIXES;
+  return { pattern: `^${before}(${knownVersions.map(escapePattern).join('|')})(\\.\\d+)?${after}$` };
 }
 
 function escapePattern(text: string): string {

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { buildSchemaRules } from './json-schema-rules.ts';
 import { scenario } from '../schema/scenario.ts';
 import { formatDefault } from './type-text.ts';
+import { allowSpellings } from './spellings.ts';
 
 /** Text of the JSON Schema (draft 7) for a scenario file, with a line feed at its end. */
 export function generateJsonSchema(): string {
@@ -12,6 +13,7 @@ export function generateJsonSchema(): string {
     unrepresentable: 'any',
     reused: 'ref',
     override: ({ zodSchema, jsonSchema: part }) => {
+      allowSpellings(zodSchema, part);
       delete part.default;
       const value = formatDefault(zodSchema);
       if (value !== undefined) part.default = value;

@@ -6,6 +6,7 @@
  *     <!-- keys shared by workloads.get workloads.rpc -->  keys that these maps share; their own tables leave them out
  *     <!-- actions -->                                     actions of `chaos`
  *     <!-- events -->                                      events of the timeline
+ *     <!-- spellings -->                                   alternative spellings
  */
 import type * as z from 'zod';
 import { verbs } from '../chaos/verbs.ts';
@@ -14,6 +15,7 @@ import { scenario } from '../schema/scenario.ts';
 import { statefulSet } from '../values/stateful-set.ts';
 import { getElementSchema, getShape, unwrap } from '../checks/schema-keys.ts';
 import { getDescription, formatType, formatDefault } from './type-text.ts';
+import { listSpellingRows } from './spellings.ts';
 
 interface KeyRow {
   readonly key: string;
@@ -23,7 +25,8 @@ interface KeyRow {
   readonly words: string;
 }
 
-const tablePattern = /<!-- (keys of|keys shared by|actions|events) ?([^>]*) -->\n[\s\S]*?<!-- end -->/g;
+const tablePattern =
+  /<!-- (keys of|keys shared by|actions|events|spellings) ?([^>]*) -->\n[\s\S]*?<!-- end -->/g;
 
 export function fillTables(page: string): string {
   const headings = [...page.matchAll(tablePattern)];
@@ -34,6 +37,7 @@ export function fillTables(page: string): string {
     listRowsAt(path, ownTables).filter(({ key }) => described.get(path)?.has(key) !== true);
   const table = (kind: string, names: string): readonly string[] => {
     if (kind === 'actions') return formatActionTable();
+    if (kind === 'spellings') return formatTable(['Where', 'Also accepted', 'Means'], listSpellingRows());
     if (kind === 'events') return formatEventTable();
     if (kind === 'keys of') return formatKeyTable(undescribed(names));
     const paths = names.split(' ');

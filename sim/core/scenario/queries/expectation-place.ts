@@ -1,6 +1,7 @@
 /** Finds the column in which an expectation begins, for annotations. The model only keeps lines. */
-import { type Path, locatePath, readDocument, type SourceDocument } from '../text/document.ts';
+import { type Path, locatePath, type SourceDocument } from '../text/document.ts';
 import { ScenarioError } from '../problem.ts';
+import { readScenarioDocument } from '../spelling/normalise.ts';
 
 export class ExpectationPlaces {
   private readonly document: SourceDocument | null;
@@ -25,7 +26,7 @@ export class ExpectationPlaces {
 
 function tryReadDocument(file: string, text: string): SourceDocument | null {
   try {
-    return readDocument(file, text);
+    return readScenarioDocument(file, text);
   } catch (error) {
     if (error instanceof ScenarioError) return null;
     throw error;

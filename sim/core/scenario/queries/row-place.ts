@@ -1,14 +1,7 @@
 /** Finds the position of a row in a scenario's lists, for messages after loading. The model itself only keeps lines. */
-import {
-  type Data,
-  readField,
-  toList,
-  type Path,
-  locatePath,
-  readDocument,
-  toData,
-} from '../text/document.ts';
+import { type Data, readField, toList, type Path, locatePath, toData } from '../text/document.ts';
 import type { Place } from '../problem.ts';
+import { readScenarioDocument } from '../spelling/normalise.ts';
 
 export interface RowReference {
   /** List of the row; null for a key on its own line. */
@@ -20,11 +13,11 @@ export interface RowReference {
 }
 
 export class RowPlaces {
-  private readonly document: ReturnType<typeof readDocument>;
+  private readonly document: ReturnType<typeof readScenarioDocument>;
   private readonly data: Data;
 
   constructor({ file, text }: { readonly file: string; readonly text: string }) {
-    this.document = readDocument(file, text);
+    this.document = readScenarioDocument(file, text);
     this.data = toData(this.document);
   }
 
@@ -40,4 +33,17 @@ export class RowPlaces {
     const excerpt = document.text.split(/\r?\n/)[line - 1] ?? '';
     return { file: document.file, line, column: excerpt.search(/\S|$/) + 1, excerpt };
   }
+}
+
+/** The line of a top-level key in any of its spellings; undefined if the file does not have it. */
+export function findTopLevelLine(
+  { file, text }: { readonly file: string; readonly text: string },
+  key: string,
+): number | undefined {
+  // Every run asks, so the text is only parsed if the key is written in an unusual place.
+  const index = text.split('\n').findIndex((line) => line.startsWith(`${key}:`));
+  if (index >= 0) return index + 1;
+  if (!text.includes(key)) return undefined;
+  const document = readScenarioDocument(file, text);
+  return document.yaml.has(key) ? locatePath(document, [key], 'key').line : undefined;
 }

@@ -8,7 +8,6 @@ import {
   toList,
   type Path,
   locatePath,
-  readDocument,
   readSourceText,
   toData,
 } from '../text/document.ts';
@@ -17,6 +16,7 @@ import { applyOverride } from '../settings/overrides.ts';
 import { ScenarioError } from '../problem.ts';
 import { ScenarioQueueSettings } from './queue-settings.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../workload-clients.ts';
+import { readScenarioDocument } from '../spelling/normalise.ts';
 
 interface CitedSetting {
   readonly scope: SubjectKind;
@@ -44,14 +44,14 @@ export function createSettingLocator(scenario: Scenario): LocateSetting {
 }
 
 interface ReadSource {
-  readonly document: ReturnType<typeof readDocument>;
+  readonly document: ReturnType<typeof readScenarioDocument>;
   readonly data: Data;
 }
 
 const readSources = new WeakMap<ScenarioSource, ReadSource>();
 
 function readSource({ file, text, overrides = [] }: ScenarioSource): ReadSource {
-  const document = readDocument(file, text);
+  const document = readScenarioDocument(file, text);
   for (const override of overrides) {
     try {
       applyOverride(document, override);

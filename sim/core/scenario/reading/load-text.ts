@@ -1,5 +1,5 @@
 /** Turns a text into scenarios. All problems are collected in one ScenarioError. Imported texts are passed in. */
-import { Checker } from '../checks/checker.ts';
+import { Checker, type FileContext } from '../checks/checker.ts';
 import { collectNames } from '../build/names.ts';
 import { buildScenario } from '../build/scenario.ts';
 import {
@@ -13,7 +13,6 @@ import {
   hasCommentForValue,
   locatePath,
   locateOffset,
-  readDocument,
   toData,
   type Data,
   type SourceDocument,
@@ -31,6 +30,9 @@ import { findKeys } from '../checks/schema-keys.ts';
 import { toShapeProblems } from '../checks/shape.ts';
 import { readStepImports } from '../imports/step-imports.ts';
 import { findLookAlike } from '../text/syntax.ts';
+import { readScenarioDocument } from '../spelling/normalise.ts';
+import { addHints } from '../hints/add-hints.ts';
+import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 
 /** The options of the scenario loader. `toReaderOptions` makes them from those of a request. */
 export interface TextLoadOptions {
@@ -54,9 +56,14 @@ export function loadScenarios(
   text: string,
   options: TextLoadOptions & FileReader,
 ): readonly Scenario[] {
-  const { scenarios, problems } = inspect(file, text, options);
+  const { scenarios, problems } = inspect(file, text, { ...options, triesHints: true });
   if (problems.length > 0) throw new ScenarioError(problems.slice(0, problemLimit));
   return scenarios;
+}
+
+interface InspectOptions extends TextLoadOptions, FileReader {
+  /** True to search for corrections, which only pays off if a person reads the problems. */
+  readonly triesHints?: boolean;
 }
 
 export interface Inspection {
@@ -66,7 +73,7 @@ export interface Inspection {
 }
 
 /** Loads like `loadScenarios`, with all problems. `written` gives each scenario as a single file would have it. */
-export function inspect(file: string, text: string, options: TextLoadOptions & FileReader): Inspection {
+export function inspect(file: string, text: string, options: InspectOptions): Inspection {
   const leftOut = new LeftOut();
   const imports: Imports = { later: new Map() };
   for (let round = 1; ; round++) {
@@ -102,14 +109,14 @@ interface Imports {
 function inspectOnce(
   file: string,
   text: string,
-  options: TextLoadOptions & FileReader,
+  options: InspectOptions,
   leftOut: LeftOut,
   imports: Imports,
 ): ReadScenarios {
   const problems: Problem[] = [];
   const overrides = options.overrides ?? [];
   const read = (): SourceDocument => {
-    const document = readDocument(file, text);
+    const document = readScenarioDocument(file, text);
     for (const override of overrides) if (isImport(override)) applyOverride(document, override);
     const definitions =
       imports.definitions === undefined
@@ -130,9 +137,22 @@ function inspectOnce(
   toData(document);
   const scenarios: Scenario[] = [];
   const documents: SourceDocument[] = [];
+  // The cells of a matrix mostly share their mistakes.
+  const hinted = new Map<string, readonly Problem[]>();
   for (const cell of expandMatrix(document, read)) {
-    const { scenario, found } = loadCell(cell, text, options, imports.later, leftOut);
-    problems.push(...found);
+    const { scenario, found, checked } = loadCell(cell, text, options, imports.later, leftOut);
+    const validate = (revised: SourceDocument): FileContext | undefined => {
+      try {
+        return loadCell({ ...cell, document: revised }, text, options, imports.later, new LeftOut()).checked;
+      } catch (error) {
+        if (error instanceof ScenarioError) return undefined;
+        throw error;
+      }
+    };
+    const needsHints = options.triesHints && checked && found.some(({ kind }) => kind === 'invalid');
+    const places = found.map(({ line, column, message }) => [line, column, message]).join();
+    problems.push(...(needsHints ? getOrInsert(hinted, places, () => addHints(checked, validate)) : found));
+    problems.push(...(cell.document.spelling?.problems ?? []));
     if (scenario) scenarios.push(scenario);
     if (scenario) documents.push(cell.document);
   }
@@ -165,7 +185,7 @@ function loadCell(
   options: TextLoadOptions & FileReader,
   files: Map<string, DefinitionsFile>,
   leftOut: LeftOut,
-): { readonly scenario?: Scenario; readonly found: readonly Problem[] } {
+): { readonly scenario?: Scenario; readonly found: readonly Problem[]; readonly checked?: FileContext } {
   const { data, replaced } = replacePluginExchanges(toData(document));
   if (typeof data !== 'object' || data === null || Array.isArray(data)) {
     const odd = findLookAlike(text);
@@ -210,7 +230,7 @@ function loadCell(
     const isComment = misfit.hint === undefined && hasCommentForValue(document, misfit.path);
     checker.remove(isComment ? { ...misfit, hint: 'quote strings that start with #' } : misfit);
   }
-  if (!parsed.success) return { found: checker.file.problems };
+  if (!parsed.success) return { found: checker.file.problems, checked: checker.file };
   const { overrides = [], allowUnmodelled = false } = options;
   const source = {
     file: document.file,
@@ -225,7 +245,7 @@ function loadCell(
     }),
   };
   const scenario = buildScenario(checker, parsed.data, source, values);
-  return { scenario, found: checker.file.problems };
+  return { scenario, found: checker.file.problems, checked: checker.file };
 }
 
 /** Whether the text is an export of `rabbitmqctl export_definitions` instead of a scenario. */

@@ -1,5 +1,5 @@
 /** `matrix`: makes one scenario for each combination of values. The last path varies fastest, as in a CI matrix. */
-import { isAlias, isMap, isScalar, isSeq, type Node } from 'yaml';
+import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import { readKeyText, locatePath, toData, type SourceDocument } from '../text/document.ts';
 import type { FieldValue } from '../model-parts.ts';
 import { setPath } from '../settings/overrides.ts';
@@ -45,9 +45,7 @@ export function expandMatrix(document: SourceDocument, read: () => SourceDocumen
     for (const { path, length } of axes.toReversed()) {
       const choice = rest % length;
       rest = Math.floor(rest / length);
-      const written = cell.yaml.getIn(['matrix', path, choice], true) as Node;
-      // The alias may repeat the very value that it replaces.
-      const node = isAlias(written) ? (written.resolve(cell.yaml) ?? written) : written;
+      const node = cell.yaml.getIn(['matrix', path, choice], true) as Node;
       const problem = setPath(cell, path, node);
       if (problem) fail(cell, ['matrix', path], problem.message, problem.hint);
       // An axis that replaces all expectations must not undo `--strict`.
@@ -64,11 +62,7 @@ export function expandMatrix(document: SourceDocument, read: () => SourceDocumen
 
 function readAxes(document: SourceDocument): readonly { readonly path: string; readonly length: number }[] {
   const matrix: unknown = document.yaml.get('matrix');
-  if (isAlias(matrix)) fail(document, ['matrix'], 'a matrix cannot be a YAML alias');
   if (!isMap(matrix)) return [];
-  for (const pair of matrix.items)
-    if (isAlias(pair.value))
-      fail(document, ['matrix', readKeyText(pair) ?? ''], 'matrix values cannot be a YAML alias');
   const axes = matrix.items.map((pair) => ({
     path: readKeyText(pair) ?? '',
     length: isSeq(pair.value) ? pair.value.items.length : 0,

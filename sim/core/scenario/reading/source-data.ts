@@ -1,11 +1,12 @@
 /** A loaded scenario as its author wrote it, with the parts that are not simulated and the place of each value. */
 import { mergeDefinitions } from '../imports/definitions.ts';
-import { type DataMap, locatePath, type Path, readDocument, toData, toMap } from '../text/document.ts';
+import { type DataMap, locatePath, type Path, toData, toMap } from '../text/document.ts';
 import { readDefinitionsFile } from '../load.ts';
 import type { Scenario } from '../model.ts';
 import { applyOverride, type Override } from '../settings/overrides.ts';
 import type { Place } from '../problem.ts';
 import { UNSET } from '../settings/setting.ts';
+import { readScenarioDocument } from '../spelling/normalise.ts';
 
 interface SourceData {
   readonly data: DataMap;
@@ -17,7 +18,7 @@ interface SourceData {
 
 /** The scenario's file with its imports, overrides and matrix values, and without defaults. Throws ScenarioError. */
 export function readSourceData({ source, matrix }: Scenario): SourceData {
-  const own = readDocument(source.file, source.text);
+  const own = readScenarioDocument(source.file, source.text);
   // While the matrix is there, a value for one of its axes only selects cells.
   applyOverride(own, ['matrix', UNSET]);
   const overrides = [

@@ -7,24 +7,13 @@
  * 0, or by its `name`. `+` adds a new element at the end. The value `!unset` removes a key
  * or an element.
  */
-import {
-  isAlias,
-  isMap,
-  isNode,
-  isPair,
-  isSeq,
-  Pair,
-  Scalar,
-  visit,
-  YAMLMap,
-  YAMLSeq,
-  type Node,
-} from 'yaml';
+import { isMap, isNode, isSeq, Pair, Scalar, YAMLMap, YAMLSeq, type Node } from 'yaml';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { readKeyText, createOrigin, readDocument, type SourceDocument } from '../text/document.ts';
 import { ScenarioError } from '../problem.ts';
 import { UNSET } from './setting.ts';
 import { didYouMean } from '../text/suggest.ts';
+import { expandAliases } from '../text/aliases.ts';
 
 /** An override from the command line: the path, and the value as YAML text. */
 export type Override = readonly [path: string, yamlText: string];
@@ -54,6 +43,7 @@ export function applyOverride(document: SourceDocument, [path, yamlText]: Overri
   let value: SourceDocument;
   try {
     value = readDocument('--set', yamlText === UNSET ? '' : yamlText);
+    expandAliases(value);
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     const [first] = error.problems;
@@ -67,14 +57,26 @@ export function applyOverride(document: SourceDocument, [path, yamlText]: Overri
   const node = (value.yaml.contents as Node | null) ?? new Scalar(null);
   eachNode(node, (each) => document.foreign.set(each, { origin, shift }));
   const removes = yamlText === UNSET;
-  if (document.yaml.hasIn(['matrix', path])) {
+  const axis = findAxis(document, path);
+  if (axis !== undefined) {
     // The matrix would replace the value, so the value becomes the only one of its axis.
-    keepRepeated(document, document.yaml.getIn(['matrix', path], true));
-    if (removes) document.yaml.deleteIn(['matrix', path]);
-    else return document.yaml.setIn(['matrix', path], Object.assign(new YAMLSeq(), { items: [node] }));
+    if (removes || axis !== path) document.yaml.deleteIn(['matrix', axis]);
+    if (!removes)
+      return document.yaml.setIn(
+        ['matrix', createKeyNode(document, path, node)],
+        Object.assign(new YAMLSeq(), { items: [node] }),
+      );
   }
   const problem = setPath(document, path, node, { removes });
   if (problem) fail(problem.message, problem.hint);
+}
+
+/** The axis of the matrix that varies this path, in any spelling. */
+function findAxis({ yaml, spelling }: SourceDocument, path: string): string | undefined {
+  const matrix = yaml.get('matrix');
+  if (!isMap(matrix)) return undefined;
+  const respell = (written: string): string => spelling?.respellPath(written) ?? written;
+  return matrix.items.map((pair) => readKeyText(pair) ?? '').find((axis) => respell(axis) === respell(path));
 }
 
 /** Calls `visit` for a node and all nodes in it. */
@@ -89,13 +91,34 @@ export function eachNode(node: unknown, visit: (node: Node) => void): void {
     }
 }
 
-/** Sets `value` at `path` and creates missing maps. Returns the problem with the path, if there is one. */
+interface PathProblem {
+  readonly message: string;
+  readonly hint?: string;
+}
+
+/** Sets `value` at `path` in a document without aliases, and creates missing maps. */
 export function setPath(
   document: SourceDocument,
   path: string,
   value: Node,
   { removes = false } = {},
-): { readonly message: string; readonly hint?: string } | undefined {
+): PathProblem | undefined {
+  const followed: (string | number)[] = [];
+  // A new key is respelled together with its value.
+  const usualPath = (removes && document.spelling?.respellPath(path)) || path;
+  const problem = followAndSet(document, usualPath, value, removes, followed);
+  if (problem === undefined && !removes) document.spelling?.normalise(followed);
+  return problem;
+}
+
+/** Adds each key and index on the way to `followed`. */
+function followAndSet(
+  document: SourceDocument,
+  path: string,
+  value: Node,
+  removes: boolean,
+  followed: (string | number)[],
+): PathProblem | undefined {
   const steps = path.split('.');
   if (steps.some((step) => step === '' || step === '__proto__'))
     return { message: `"${path}" is not a valid path` };
@@ -104,27 +127,24 @@ export function setPath(
   let above: YAMLMap | undefined;
   let at = 0;
   while (at < steps.length) {
-    if (isAlias(node)) node = node.resolve(document.yaml);
     if (isMap(node)) {
       const map: YAMLMap = node;
       const found = findLongestKey(map, steps.slice(at), parentKey);
+      followed.push(found.key);
       const last = at + found.length === steps.length;
       const pair = map.items.find((each) => readKeyText(each) === found.key);
       if (found.key === 'name') namesOfLists.delete(document);
       if (removes && (last || pair === undefined)) {
-        keepRepeated(document, pair?.value);
         map.items = map.items.filter((each) => each !== pair);
         return undefined;
       }
       if (last) {
-        if (pair) {
-          keepRepeated(document, pair.value);
-          pair.value = value;
-        } else map.items.push(new Pair(createKeyNode(document, found.key, value), value));
+        if (pair) pair.value = value;
+        else map.items.push(new Pair(createKeyNode(document, found.key, value), value));
         forgetOtherForm(found.key, map, above);
         return undefined;
       }
-      if (pair && (isMap(pair.value) || isSeq(pair.value) || isAlias(pair.value))) node = pair.value;
+      if (pair && (isMap(pair.value) || isSeq(pair.value))) node = pair.value;
       else {
         const created = steps[at + found.length] === ADDED ? new YAMLSeq() : new YAMLMap();
         created.range = value.range;
@@ -138,6 +158,7 @@ export function setPath(
     } else if (isSeq(node)) {
       const list = node;
       if (steps[at] === ADDED && at === steps.length - 1) {
+        followed.push(list.items.length);
         list.items.push(value);
         return undefined;
       }
@@ -153,9 +174,9 @@ export function setPath(
           index < 0 ? `no list entry is named "${steps[at]}"` : describeOutOfRange(index, list.items.length);
         return { message: `"${path}": ${problem}`, ...(hint && { hint }) };
       }
+      followed.push(index);
       at += found?.length ?? 1;
       if (at === steps.length) {
-        keepRepeated(document, list.items[index]);
         if (removes) {
           namesOfLists.get(document)?.delete(list);
           list.items.splice(index, 1);
@@ -210,26 +231,6 @@ function forgetOtherForm(key: string, map: YAMLMap, above: YAMLMap | undefined):
 }
 
 const TYPE_ARGUMENT = 'x-queue-type';
-
-/** Copies a value to all aliases that refer to it, before the value is replaced. */
-function keepRepeated(document: SourceDocument, old: unknown): void {
-  const { yaml } = document;
-  const anchored = new Set<unknown>();
-  eachNode(old, (node) => {
-    if (!isAlias(node) && node.anchor !== undefined) anchored.add(node);
-  });
-  if (anchored.size === 0) return;
-  namesOfLists.delete(document);
-  visit(yaml, {
-    Alias: (key, alias, path) => {
-      const target = alias.resolve(yaml);
-      const parent = path.at(-1);
-      if (!anchored.has(target)) return;
-      if (isSeq(parent) && typeof key === 'number') parent.items[key] = target;
-      if (isPair(parent) && key === 'value') parent.value = target;
-    },
-  });
-}
 
 /** Makes a new key. Errors at the key point to the position of its value. */
 function createKeyNode(document: SourceDocument, key: string, value: Node): Scalar {

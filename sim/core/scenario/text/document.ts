@@ -70,6 +70,17 @@ export interface SourceDocument extends Origin {
   readonly imported?: Origin;
   /** Reasons why parts of the import are missing, by kind and name: `queue shop/log`. */
   readonly missing?: ReadonlyMap<string, string>;
+  /** Present in a scenario, whose alternative spellings have been replaced. */
+  readonly spelling?: DocumentSpelling;
+}
+
+export interface DocumentSpelling {
+  /** Alternative spellings that have a wrong value, or disagree with another one. */
+  readonly problems: readonly Problem[];
+  /** Replaces the alternative spellings on and below a path that was set. */
+  normalise(changed: Path): void;
+  /** A path of `--set` with the usual spelling of its last key. */
+  respellPath(path: string): string;
 }
 
 /** Indexes the lines of a text, for `locateOffset`. */
@@ -89,11 +100,10 @@ export function readDocument(file: string, text: string): SourceDocument {
   if (text.length > SCENARIO_CHARACTERS_MAX)
     refuse(0, `the file exceeds the limit of ${formatThousands(SCENARIO_CHARACTERS_MAX)} characters`);
   const tokens = parseTokens(text, depthLimit, (offset) => refuse(offset, 'the nesting is too deep'));
-  // YAML 1.2 has no merge keys, and no booleans such as `yes`. Here they are unknown keys and plain strings. The
-  // library's check for duplicate keys takes quadratic time, so `toData` has its own check.
+  // `toData` applies merge keys. It also finds duplicate keys, for which the library takes quadratic time.
   const composer = new Composer({ version: '1.2', merge: false, uniqueKeys: false });
   const documents = [...composer.compose(tokens, true, text.length)];
-  const [first, second] = documents;
+  const [first = documents[0], second] = documents.filter((each) => !isEmptyDocument(each));
   if (!first || first.errors.length + first.warnings.length > 0) {
     const faults = listSyntaxFaults(text, [...(first?.errors ?? []), ...(first?.warnings ?? [])]);
     throw new ScenarioError(
@@ -104,6 +114,11 @@ export function readDocument(file: string, text: string): SourceDocument {
   }
   if (second) refuse(second.range[0], 'a scenario file must contain only one YAML document');
   return { ...origin, yaml: first, foreign: new Map() };
+}
+
+/** What follows a final `---`. */
+function isEmptyDocument({ contents, errors }: Document.Parsed): boolean {
+  return errors.length === 0 && isScalar(contents) && contents.value === null && contents.source === '';
 }
 
 /** Parses without recursion, and calls `tooDeep` before the nesting could overflow the stack of later steps. */
@@ -149,6 +164,15 @@ export function toData(document: SourceDocument): Data {
     problems.push({ ...createSyntaxProblem(document, 0, message, hint), ...locateNode(document, node) });
     return null;
   };
+  const merge = (object: Record<string, Data>, pair: Pair, depth: number): void => {
+    const known = problems.length;
+    const sources = [convert(pair.value, depth + 1)].flat();
+    if (problems.length === known && !sources.every(isDataMap))
+      report(pair.key as Node, 'a merge key takes a map or a list of maps', 'write <<: *NAME');
+    for (const source of sources)
+      for (const [key, value] of Object.entries(toMap(source)))
+        if (!Object.hasOwn(object, key)) object[key] = value;
+  };
   const convert = (node: unknown, depth: number): Data => {
     if (++nodes > nodesRepeatedMax + document.text.length + document.foreign.size)
       throw new ScenarioError([
@@ -179,14 +203,17 @@ export function toData(document: SourceDocument): Data {
     if (isSeq(node)) data = node.items.map((item) => convert(item, depth + 1));
     if (isMap(node)) {
       const object: Record<string, Data> = {};
+      const ownKeys = new Set<string>();
       for (const pair of node.items) {
         const key = readKeyText(pair);
         const trap = findTrap(pair.key, 'key');
         if (trap) report(pair.key as Node, trap.message, trap.hint);
         else if (key === undefined) report(pair.key as Node, 'keys must be strings');
         else if (key === '__proto__') report(pair.key as Node, '__proto__ is not allowed as a key');
-        else if (Object.hasOwn(object, key)) report(pair.key as Node, 'duplicate key');
+        else if (ownKeys.has(key)) report(pair.key as Node, 'duplicate key');
+        else if (isMergePair(pair)) merge(object, pair, depth);
         else object[key] = convert(pair.value, depth + 1);
+        if (key !== undefined) ownKeys.add(key);
       }
       data = object;
     }
@@ -196,6 +223,11 @@ export function toData(document: SourceDocument): Data {
   const data = convert(document.yaml.contents, 0);
   if (problems.length > 0) throw new ScenarioError(problems.slice(0, problemLimit));
   return data;
+}
+
+/** In quotes, `<<` is an ordinary key. */
+export function isMergePair({ key }: Pair): boolean {
+  return isScalar(key) && key.type === 'PLAIN' && key.source === '<<';
 }
 
 function findTrap(node: unknown, at: 'key' | 'value'): ReturnType<typeof findMisleadingText> {
@@ -220,7 +252,7 @@ export function readKeyText(pair: Pair): string | undefined {
 }
 
 /** Follows a path as far as it exists, including aliases. Returns the last node and its key. */
-function follow(
+export function follow(
   document: SourceDocument,
   path: Path,
 ): { readonly node: Node | null; readonly key: Node | null } {
@@ -263,7 +295,14 @@ export function hasCommentForValue(document: SourceDocument, path: Path): boolea
   );
 }
 
-function locateNode(document: SourceDocument, node: Node): Place {
+/** Makes messages about a new node point to the place of an existing one. */
+export function copyPosition<Target extends Node>(document: SourceDocument, from: Node, to: Target): Target {
+  const foreign = document.foreign.get(from);
+  if (foreign) document.foreign.set(to, foreign);
+  return Object.assign(to, { range: from.range });
+}
+
+export function locateNode(document: SourceDocument, node: Node): Place {
   const foreign = document.foreign.get(node);
   const offset = node.range?.[0] ?? 0;
   return foreign ? locateOffset(foreign.origin, offset + foreign.shift) : locateOffset(document, offset);

@@ -3,6 +3,8 @@ import * as z from 'zod';
 import type { Duration, FieldTable, FieldValue } from '../model-parts.ts';
 import { knownVersions, parseMinorVersion } from '../../../model/catalog/versions/versions.ts';
 import * as units from '../units.ts';
+import { suggestQuantity } from '../spelling/quantities.ts';
+import { OTHER_NODE_NAME } from '../spelling/table.ts';
 
 /** Type of a queue. RabbitMQ itself has an argument for the type, but users often write this key first. */
 export const queueType = z
@@ -25,7 +27,7 @@ function quantity(kind: units.Quantity, options: { readonly atLeast?: number; re
     if (typeof input === 'number' && '' in kind.units) return `expected an integer, not ${input}`;
     const needed = `expected ${kind.what} such as ${kind.examples}`;
     if (typeof input === 'number') return `${needed}, but ${input} has no unit`;
-    const meant = typeof input === 'string' ? units.suggestQuantity(kind, input) : undefined;
+    const meant = typeof input === 'string' ? suggestQuantity(kind, input) : undefined;
     return `${needed}, not ${formatValue(input)}${meant === undefined ? '' : `: write ${meant}`}`;
   };
   const parse = (text: string): number => {
@@ -111,6 +113,7 @@ export const NODE_NAME = /^(rabbit@)?[A-Za-z0-9_][A-Za-z0-9_.-]{0,99}$/;
 const writtenNodeName = z.string().regex(NODE_NAME, { error: describeInvalidNodeName });
 
 export function describeInvalidNodeName({ input }: { readonly input?: unknown }): string {
+  if (OTHER_NODE_NAME.test(String(input))) return `unknown node ${formatValue(input)}`;
   const advice = String(input).includes(',') ? ': write several nodes as a list, such as [a, b]' : '';
   return `${formatValue(input)} is not a valid node name${advice}`;
 }
@@ -137,7 +140,7 @@ export const rabbitmqVersion = z
   .refine((written) => parseMinorVersion(written) !== undefined, {
     error: ({ input }) => {
       const range = `${knownVersions[0]} to ${knownVersions.at(-1)}`;
-      const [, meant = ''] = /^v?(\d+\.\d+)(?:[.-].*)?$/.exec(String(input)) ?? [];
+      const [, meant = ''] = /^v?(\d+\.\d+(?:\.\d+)?)(?:[.-].*)?$/.exec(String(input)) ?? [];
       const write = parseMinorVersion(meant) === undefined ? '' : `: write "${meant}"`;
       return `${formatValue(input)} is not a supported version (supported: ${range})${write}`;
     },

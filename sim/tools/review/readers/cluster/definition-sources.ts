@@ -9,6 +9,9 @@ import {
 import { isolateBlock } from '../kubernetes/manifests/chart-values.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 
+/** JSON has no comments, but a file that starts with some is still meant as definitions, and gets a syntax error. */
+const OBJECT_START = /^\s*(?:(?:(?:\/\/|#)[^\n]*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)\s*)*\{/;
+
 /** Definitions as JSON. */
 export interface DefinitionsSource extends TextFile {
   /** If the text was put together from several sources: the real place of each of its lines that holds a row. */
@@ -26,7 +29,8 @@ export interface DefinitionRow {
 
 export function looksLikeDefinitions(text: string): boolean {
   return (
-    /^\s*\{/.test(text) && /"(?:queues|vhosts|exchanges|bindings|policies|permissions)"\s*:\s*\[/.test(text)
+    OBJECT_START.test(text) &&
+    /"(?:queues|vhosts|exchanges|bindings|policies|permissions)"\s*:\s*\[/.test(text)
   );
 }
 

@@ -1,0 +1,71 @@
+/** A valid example of each section whose shape is hard to guess. Capitals stand for names from the user's scenario. */
+import type { ScenarioNames } from '../checks/names.ts';
+
+export const EXAMPLES: Readonly<Record<string, string>> = {
+  nodes: '[rabbit1, rabbit2, rabbit3]',
+  config: '{ vm_memory_high_watermark.relative: 0.6, consumer_timeout: 60000 }',
+  links: '[{ between: [NODE, PEER], latency: 40ms }]',
+  vhosts: '[{ name: shop }]',
+  exchanges: '[{ name: events, type: topic }]',
+  queues: '[{ name: QUEUE, type: quorum, arguments: { x-max-length: 1000 } }]',
+  bindings: '[{ source: amq.topic, destination: QUEUE, routing_key: "order.*" }]',
+  policies: '[{ name: limit, pattern: ".*", definition: { max-length: 1000 } }]',
+  parameters:
+    '[{ component: shovel, name: move, value: { src-uri: "amqp://NODE", src-queue: QUEUE, dest-uri: "amqp://PEER", dest-queue: inbox } }]',
+  proxies: '[{ name: lb, servers: [NODES] }]',
+  'proxies.check': 'inter 2s rise 2 fall 3',
+  'proxies.options': '[timeout client 60s, timeout server 60s]',
+  workloads:
+    '[{ name: app, publish: { routing_key: QUEUE, rate: 10/s } }, { name: worker, consume: { queue: QUEUE } }]',
+  'workloads.publish': '{ routing_key: QUEUE, rate: 10/s, confirms: true }',
+  'workloads.consume': '{ queue: QUEUE, prefetch: 10 }',
+  'workloads.consume.processing_time': '100ms',
+  'workloads.consume.retry': '{ attempts: 3, delay: 1s }',
+  'workloads.consume.declare': '{ durable: true }',
+  'workloads.consume.refuse_with': 'nack',
+  'workloads.service': '{ queue: QUEUE, publish: { exchange: amq.topic, routing_key: done } }',
+  'workloads.rpc': '{ role: client, queue: QUEUE, rate: 1/s }',
+  chaos: '[{ at: 20s, kill: NODE, for: 30s }]',
+  'chaos.after': '{ event: node_killed, plus: 5s }',
+  'chaos.partition': '[NODE]',
+  'chaos.cut': '[NODE, PEER]',
+  'chaos.heal': 'all',
+  'chaos.delay': '{ between: [NODE, PEER], latency: 200ms }',
+  'chaos.drop': '{ between: [NODE, PEER], loss: 5% }',
+  'chaos.throttle': '{ between: [NODE, PEER], bandwidth: 1Mbit }',
+  'chaos.slow_disk': '{ node: NODE, fsync: 200ms }',
+  'chaos.rolling_restart': '[NODES]',
+  'chaos.amqp': '{ queue.purge: { queue: QUEUE } }',
+  ...forActions('kill power_off freeze fill_disk fill_memory cut_clients', 'NODE'),
+  ...forActions('kill_client restart_client freeze_client dependency_down', 'CLIENT'),
+  expect: '{ lost: 0, duplicates: "<= 10", outage: "< 30s" }',
+  'expect.lost': '0',
+  'expect.duplicates': '0',
+  'expect.outage': '"< 30s"',
+  'expect.ends': 'healthy',
+  'expect.queues': '{ QUEUE: { delivered: ">= 1" } }',
+  'expect.at': '[{ time: before_drain, queues: { QUEUE: { messages_ready: 0 } } }]',
+  matrix: '{ net_ticktime: [10s, 60s] }',
+};
+
+/** For keys without an example, of which the schema accepts the one of their type. */
+export const SAMPLE_VALUES = ['true', '10s', '1kB', '10/s', '5%', '1Mbit', '3'];
+
+function forActions(actions: string, example: string): Record<string, string> {
+  return Object.fromEntries(actions.split(' ').map((action) => [`chaos.${action}`, example]));
+}
+
+export function fillNames(text: string, names: ScenarioNames): string {
+  // Other names would need quotes.
+  const plain = (all: Iterable<string>): string[] => [...all].filter((name) => /^[a-z][\w.-]*$/i.test(name));
+  const chosen: Readonly<Record<string, string | null | undefined>> = {
+    NODE: plain(names.node)[0],
+    NODES: plain(names.node).join(', '),
+    PEER: plain(names.node).slice(1).at(-1),
+    QUEUE: plain(names.queue)[0],
+    CLIENT: plain(names.workload).at(-1),
+    WORKER: plain(names.machine)[0],
+    SERVICE: names.service,
+  };
+  return text.replaceAll(/\b[A-Z]+\b/g, (word) => chosen[word] ?? word);
+}

@@ -1,0 +1,86 @@
+/** Hints for keys that no single edit corrects, because the language expresses the thing in another way. */
+import { countLabels } from '../results.ts';
+import { EXAMPLES } from './examples.ts';
+
+const KUBERNETES = 'nodes: { kind: StatefulSet, replicas: 3 }';
+const CLUSTERS =
+  'give each node its cluster, as in nodes: { east1: { cluster: east }, west1: { cluster: west } }';
+const BINDINGS = `bindings are a top-level list, as in bindings: ${EXAMPLES['bindings']}`;
+const ONE_DIRECTION = { direction: 'for one direction, write from: NODE, to: PEER instead of "between"' };
+const WHOLE_RUN = {
+  [[...Object.keys(countLabels), 'outage', 'ends'].join(' ')]:
+    'it applies to the whole run: write it directly under "expect"',
+};
+const QUEUE_LENGTH = {
+  'depth length messages messages_ready queue_depth queue_length': `for the length of a queue, write expect: { at: ${EXAMPLES['expect.at']} }`,
+};
+const DEAD_LETTERS =
+  'dead-lettering is set on the queue, as in arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: failed }';
+
+export const DYNAMIC_SHOVEL = `a dynamic shovel is a parameter, as in parameters: ${EXAMPLES['parameters']}`;
+
+/** By section and by keys, as in `guesses.ts`. A section may be followed by the protocol to which it is limited. */
+export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  '': {
+    'publishers producers consumers': `clients are workloads, as in workloads: ${EXAMPLES['workloads']}`,
+    'duration run_for until':
+      'a run lasts as long as its clients and steps: set "stop" on the publishers, and "for" on faults',
+    'kubernetes k8s platform statefulset operator deployment': `for Kubernetes, write ${KUBERNETES}; its pods are rabbitmq-0 and so on, and clients use via: rabbitmq`,
+    'clusters cluster': `for several clusters, ${CLUSTERS}; queues and policies then take "cluster" too`,
+    'plugins enabled_plugins':
+      'remove it: the modelled plugins, such as MQTT, STOMP, shovel and federation, are always enabled',
+    shovel: DYNAMIC_SHOVEL,
+    'federation upstreams federation_upstreams':
+      'write parameters: [{ component: federation-upstream, name: up, value: { uri: "amqp://PEER" } }], and a policy with federation-upstream-set: all',
+  },
+  nodes: {
+    'zone zones machines az availability_zone':
+      'zones exist only for the worker nodes of a StatefulSet, as in nodes: { kind: StatefulSet, machines: { w1: { zone: a }, w2: { zone: b }, w3: { zone: c } } }',
+  },
+  queues: {
+    'bind bindings exchange routing_key': BINDINGS,
+    dead_letter: DEAD_LETTERS,
+    exclusive: 'an exclusive queue belongs to a client: give its consumer declare: { exclusive: true }',
+  },
+  exchanges: { 'bind bindings': BINDINGS },
+  proxies: { 'type kind mode port': 'remove it: every proxy is an HAProxy in TCP mode' },
+  workloads: {
+    mqtt: 'write publish: or consume: with the protocol inside, as in consume: { protocol: mqtt, topic: a/b, qos: 1 }',
+  },
+  'workloads.consume': {
+    'dead_letter dlq dlx': DEAD_LETTERS,
+    publish: 'for a consumer that publishes, rename "consume" to "service"',
+    'crash crash_at crash_after': 'a crash is a step under "chaos", such as { at: 30s, kill_client: CLIENT }',
+  },
+  'workloads.consume stomp': {
+    auto_delete:
+      'remove it: durable: true covers auto-delete: false, and other subscriptions are auto-delete',
+    id: 'remove it: each client keeps its subscription ID when it reconnects',
+  },
+  'workloads.rpc': { declare: 'an RPC workload does not declare its request queue: list it under "queues"' },
+  chaos: {
+    'action type fault target':
+      'the action is a key, and its target the value, as in { at: 20s, kill: NODE }',
+    flap: 'use cut: [NODE, PEER] with "for", "every" and "repeat"',
+    clients: 'to cut off clients with their nodes, name both: partition: [NODE, CLIENT]',
+    leader_of: 'a role stands in place of a node: kill: { leader_of: QUEUE }',
+  },
+  links: ONE_DIRECTION,
+  'chaos.delay': {
+    ...ONE_DIRECTION,
+    loss: `add a step with drop: ${EXAMPLES['chaos.drop']}`,
+    bandwidth: `add a step with throttle: ${EXAMPLES['chaos.throttle']}`,
+  },
+  'chaos.drop': ONE_DIRECTION,
+  'chaos.throttle': ONE_DIRECTION,
+  expect: {
+    ...QUEUE_LENGTH,
+    'ordered order ordering in_order': 'write messages: { out_of_order: 0 }',
+    'nacked returned blocked unsent never_sent': 'such messages count as "refused"',
+  },
+  ...Object.fromEntries(
+    'messages availability work queues workloads sometimes any_of hazard.shows'
+      .split(' ')
+      .map((block) => [`expect.${block}`, { ...WHOLE_RUN, ...QUEUE_LENGTH }]),
+  ),
+};

@@ -1,0 +1,220 @@
+/**
+ * What people write who know RabbitMQ but not the scenario language, and what they may mean. Nothing here is offered
+ * unless it is valid in the user's scenario.
+ *
+ * A meaning lists forms, separated by ` | `, that replace the key. `$` is its value, and `$KEY` that of a sibling,
+ * which is replaced too. `KEY` alone is short for `KEY: $`, and then for an example of that key. `../` leads to the
+ * enclosing map. Capitals are names, as in `examples.ts`. A comment says what the form does,
+ * where the description of its key does not.
+ */
+
+/** The meanings of keys, which are separated by spaces. Case and word separators do not count. */
+type Guesses = Readonly<Record<string, readonly string[]>>;
+
+const TOP_LEVEL: Guesses = {
+  'clients applications apps': ['workloads'],
+  'faults failures events steps timeline': ['chaos'],
+  'assert assertions expectations checks': ['expect'],
+  'title scenario': ['name'],
+  'version rabbitmq_version': ['rabbitmq'],
+  policy: ['policies | policies: [$]'],
+  'partition_handling partition_strategy strategy': ['cluster_partition_handling'],
+  network: ['links | links: [$]'],
+  latency: ['links: [{ latency: $ }]'],
+  'load_balancer load_balancers lb haproxy proxy': ['proxies | proxies: [$]'],
+  'conf rabbitmq_conf settings configuration': ['config'],
+  vm_memory_high_watermark: [
+    'config: { vm_memory_high_watermark.relative: $ } | config: { vm_memory_high_watermark.absolute: $ }',
+  ],
+  disk_free_limit: ['config: { disk_free_limit.absolute: $ }'],
+};
+
+const CONFIG: Guesses = {
+  vm_memory_high_watermark: ['vm_memory_high_watermark.relative: $ | vm_memory_high_watermark.absolute: $'],
+  disk_free_limit: [
+    'disk_free_limit.absolute: $ # a size',
+    'disk_free_limit.relative: $ # a multiple of the memory',
+  ],
+};
+
+const toArgument = (name: string, example: string): string =>
+  `arguments: { ${name}: $ } | arguments: { ${name}: ${example} }`;
+
+const QUEUE: Guesses = {
+  'replicas replication_factor initial_group_size': [toArgument('x-quorum-initial-group-size', '3')],
+  'ttl message_ttl': [`${toArgument('x-message-ttl', '30000')} # in milliseconds`],
+  'dlx dead_letter_exchange': ['arguments: { x-dead-letter-exchange: $ }'],
+  'dlq dead_letter_queue': ['arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: $ }'],
+  args: ['arguments'],
+  queue_type: ['type'],
+  'node leader master on': ['declare_on'],
+  'messages depth initial_messages': ['backlog'],
+};
+
+const CLIENT: Guesses = {
+  'node nodes host hosts connect connect_to proxy addresses': ['via'],
+  'library framework': ['client'],
+  virtual_host: ['vhost'],
+  username: ['user'],
+  'until end': ['stop'],
+  'duration for': ['stop # the time since the start of the run'],
+  'reconnect auto_reconnect automatic_recovery reconnect_delay': ['reconnect'],
+  'instances replicas clients connections devices': ['../count'],
+};
+
+const PUBLISHER: Guesses = {
+  ...CLIENT,
+  count: ['messages', '../count # the number of publishers'],
+  'total limit': ['messages'],
+  'queue key': ['routing_key # with the default exchange, the name of the queue'],
+  'size message_size payload payload_size body_size': ['body'],
+  'ttl message_ttl': ['expiration'],
+  durable: ['persistent'],
+  'retry retries max_retries resend republish retry_unconfirmed retry_on_nack on_nack': [
+    'republish_unconfirmed | republish_unconfirmed: $, confirms: true | republish_unconfirmed: true, confirms: true',
+  ],
+  'interval every': ['rate'],
+  timeout: ['confirm_timeout | confirm_timeout: $, confirms: true', 'connection_timeout'],
+};
+
+const CONSUMER: Guesses = {
+  ...CLIENT,
+  'count consumers workers': ['../count # the number of consumers, each with a connection', 'concurrency'],
+  'processing process_time processing_delay work work_time handler_time delay latency ack_delay ack_after rate':
+    ['processing_time # how long one message takes'],
+  'fail_rate failure_rate error_rate reject_rate nack_rate failures errors reject nack': [
+    'fail # of deliveries, so a retry may succeed',
+    'poison # of messages, which fail every time',
+  ],
+  'on_failure on_error on_fail': ['refuse_with # how a message is failed', 'requeue'],
+  'retry retries max_retries max_attempts attempts': [
+    'retry: $ | retry: { attempts: $ } | retry: { attempts: 3, delay: 1s } # attempts include the first',
+  ],
+  'retry_delay backoff': ['retry: { delay: $ } | retry: { attempts: 3, delay: 1s }'],
+  'idempotent deduplicate dedup': ['dedupe'],
+  'ack_mode acks manual_ack': ['ack | ack: manual'],
+  'subscribe filter': ['topic'],
+  offset: ['arguments: { x-stream-offset: $ }'],
+};
+
+const onLink = (verb: string, key: string): string =>
+  [
+    `${verb}: { between: $between, ${key}: $ }`,
+    `${verb}: { from: $from, to: $to, ${key}: $ }`,
+    `${verb}: { between: $, ${key}: $${key} }`,
+    verb,
+  ].join(' | ');
+
+const [DELAY, DROP, THROTTLE] = [
+  onLink('delay', 'latency'),
+  onLink('drop', 'loss'),
+  onLink('throttle', 'bandwidth'),
+];
+const KILL = 'kill # the broker crashes';
+const KILL_CLIENT = 'kill_client | restart_client: $, grace: 0s, downtime: $for # the client crashes';
+const RESTART_CLIENT = 'restart_client | restart_client: $, downtime: $for # the client restarts gracefully';
+const RESTART_NODE = `${['$', '[$]']
+  .map((nodes) => `rolling_restart: ${nodes} | rolling_restart: ${nodes}, downtime: $for`)
+  .join(' | ')} | rolling_restart # a graceful stop and start`;
+
+const STEP: Guesses = {
+  'duration lasting': ['for', 'downtime'],
+  for: ['downtime: $ | restart_client: $kill_client, grace: 0s, downtime: $'],
+  'time when': ['at'],
+  'times count': ['repeat'],
+  'period interval': ['every'],
+  node: ['on'],
+  'isolate split netsplit network_partition': ['partition | partition: [$]'],
+  'link slow_link slow slow_network network degrade netem': [DELAY, DROP, THROTTLE],
+  'latency delay lag': [DELAY],
+  'loss packet_loss drop': [DROP],
+  'bandwidth throttle': [THROTTLE],
+  kill: [KILL_CLIENT, 'kill: { node_of: $ } # the broker that it is connected to crashes'],
+  'crash fail': [KILL, 'power_off # its host goes down', KILL_CLIENT],
+  'kill_node crash_node': [KILL],
+  'crash_client client_crash crash_consumer consumer_crash kill_consumer kill_publisher kill_workload': [
+    KILL_CLIENT,
+  ],
+  'stop shutdown stop_node': [`rabbitmqctl: stop, on: $ # a graceful stop`, RESTART_NODE, RESTART_CLIENT],
+  'restart reboot restart_node': [RESTART_NODE, RESTART_CLIENT],
+  'stop_client stop_consumer restart_consumer': [RESTART_CLIENT],
+  'pause hang freeze': ['freeze', 'freeze_client'],
+  disconnect: ['partition: [$] # from the other nodes', 'cut_clients # from its clients', 'kill_client'],
+  'memory_alarm memory memory_pressure': ['fill_memory'],
+  'disk_alarm disk_full disk': ['fill_disk'],
+  alarm: ['fill_memory', 'fill_disk'].map((verb) => `${verb}: $node | ${verb}: $on | ${verb}`),
+  upgrade: ['upgrade: [NODES], to: $'],
+  'drain maintenance': ['rabbitmq-upgrade: drain, on: $ # maintenance mode'],
+  'delete_pod kill_pod': ['kubectl: delete pod $ | kubectl: delete pod NODE'],
+  'drain_node evict evict_pod': ['kubectl: drain $ | kubectl: drain WORKER'],
+  'rollout rollout_restart': ['kubectl: rollout restart statefulset/SERVICE'],
+};
+
+const LINK: Guesses = {
+  'nodes link': ['between'],
+  'delay by': ['latency'],
+  'packet_loss drop percent': ['loss'],
+  'speed rate': ['bandwidth', 'loss: $'],
+};
+
+export const GUESSES: Readonly<Record<string, Guesses>> = {
+  '': TOP_LEVEL,
+  config: CONFIG,
+  'nodes.config': CONFIG,
+  nodes: {
+    'memory memory_limit': ['resources: { limits: { memory: $ } }'],
+    'disk storage': ['persistence: { storage: $ } | volumes: $'],
+    pdb: ['podDisruptionBudget'],
+  },
+  queues: QUEUE,
+  exchanges: { args: ['arguments'], kind: ['type'] },
+  bindings: {
+    from: ['source'],
+    to: ['destination'],
+    'key pattern': ['routing_key'],
+    'args headers': ['arguments'],
+  },
+  proxies: {
+    'nodes backends backend targets upstreams': ['servers'],
+    'algorithm strategy': ['balance'],
+    'health_check healthcheck': ['check'],
+    check_interval: ['check: { inter: $ }'],
+    'timeout idle_timeout': ['options: [timeout client $, timeout server $] | options'],
+    'timeout_client client_timeout': ['options: [timeout client $]'],
+    'timeout_server server_timeout': ['options: [timeout server $]'],
+  },
+  'proxies.check': { interval: ['inter'] },
+  workloads: {
+    'subscribe consumer': ['consume'],
+    'produce producer publisher': ['publish'],
+    'instances replicas clients devices': ['count'],
+  },
+  'workloads.publish': PUBLISHER,
+  'workloads.service.publish': PUBLISHER,
+  'workloads.rpc': CLIENT,
+  'workloads.get': CLIENT,
+  ...Object.fromEntries(
+    ['workloads.consume', 'workloads.service'].flatMap((section): [string, Guesses][] => [
+      [section, CONSUMER],
+      [
+        `${section}.retry`,
+        {
+          'max max_attempts max_retries retries count times limit': ['attempts # including the first'],
+          'backoff interval wait': ['delay', 'multiplier'],
+        },
+      ],
+    ]),
+  ),
+  chaos: STEP,
+  ...Object.fromEntries(
+    ['links', 'chaos.delay', 'chaos.drop', 'chaos.throttle'].map((section) => [section, LINK]),
+  ),
+  expect: {
+    'downtime unavailable max_outage max_downtime longest_outage': ['outage: { max: $ } | outage'],
+    'loss no_loss no_message_loss messages_lost lost_messages': ['lost'],
+    max_lost: ['lost: { max: $ }'],
+    max_duplicates: ['duplicates: { max: $ }'],
+    'no_duplicates duplicated': ['duplicates'],
+    'state healthy recovered recovers': ['ends'],
+  },
+};

@@ -1,0 +1,53 @@
+/** Hints for values that belong to another key, or have a syntax of their own. */
+import type { z } from 'zod';
+import { PROTOCOL_NAMES, PROTOCOL_TITLES } from '../../../model/world/records/protocols.ts';
+import { COUNT_FORMS, OUTAGE_FORMS } from '../build/bounds.ts';
+import { findKeys } from '../checks/schema-keys.ts';
+import { clusterEndings, countLabels } from '../results.ts';
+import type { Path } from '../text/document.ts';
+import { didYouMean } from '../text/suggest.ts';
+
+const ONE_LINK =
+  'a step takes one link: write a step for each pair, or give the groups a permanent setting under links';
+
+/** Keys whose value users mistake for something else, with the hint for any value that does not fit. */
+const otherValues: Readonly<Record<string, (value: unknown) => string | false>> = {
+  'workloads.publish.client': suggestProtocol,
+  'workloads.consume.client': suggestProtocol,
+  'workloads.publish.protocol': suggestNoProtocol,
+  'workloads.consume.protocol': suggestNoProtocol,
+  'expect.ends': (value) =>
+    !(typeof value === 'string' && didYouMean(value, clusterEndings)) &&
+    'for a cluster that has recovered, write healthy',
+  'chaos.cut': (value) => hasGroup(value) && 'to separate groups, use partition',
+  'chaos.delay.between': (value) => hasGroup(value) && ONE_LINK,
+  'chaos.drop.between': (value) => hasGroup(value) && ONE_LINK,
+  'chaos.throttle.between': (value) => hasGroup(value) && ONE_LINK,
+};
+
+function suggestProtocol(value: unknown): string | false {
+  const protocol =
+    typeof value === 'string' && PROTOCOL_NAMES.findLast((name) => value.toLowerCase().startsWith(name));
+  return (
+    !!protocol &&
+    `"client" names an AMQP 0-9-1 library: for ${PROTOCOL_TITLES[protocol]}, write protocol: ${protocol}`
+  );
+}
+
+function suggestNoProtocol(value: unknown): string | false {
+  if (/^amqp[ _-]?1/i.test(String(value))) return 'for AMQP 1.0, write protocol: amqp10';
+  return /^amqp[ _-]?(?:0.?9.?1)?$/i.test(String(value)) && 'for AMQP 0-9-1, leave out "protocol"';
+}
+
+function hasGroup(value: unknown): boolean {
+  return Array.isArray(value) && value.some((each) => Array.isArray(each) && each.length > 1);
+}
+
+/** Hint for an invalid value at `path` that belongs to another key; undefined if there is none. */
+export function findValueHint(schema: z.ZodType, path: Path, value: unknown): string | undefined {
+  const { within } = findKeys(schema, path);
+  const key = within.findLast((each) => each !== 'min' && each !== 'max') ?? '';
+  if (within[0] === 'expect' && key === 'outage') return OUTAGE_FORMS;
+  if (within[0] === 'expect' && Object.hasOwn(countLabels, key)) return COUNT_FORMS;
+  return otherValues[within.join('.')]?.(value) || undefined;
+}

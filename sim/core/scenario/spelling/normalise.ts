@@ -1,0 +1,185 @@
+/** Rewrites a document to the spelling of the manual before it is validated. Every node keeps its position. */
+import { isMap, isNode, isScalar, isSeq, type Node, type Pair, type Scalar, type YAMLMap } from 'yaml';
+import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
+import type { Problem } from '../problem.ts';
+import { eachNode } from '../settings/overrides.ts';
+import { expandAliases } from '../text/aliases.ts';
+import {
+  copyPosition,
+  type Data,
+  type DocumentSpelling,
+  locateNode,
+  type Path,
+  readDocument,
+  readKeyText,
+  type SourceDocument,
+} from '../text/document.ts';
+import { formatFlowValue } from '../text/flow-text.ts';
+import { mapNodeNames, replaceNodeNames } from './node-names.ts';
+import { LanguageSection } from './section.ts';
+import { ANCHOR_HOLDER, FLAG_SPELLINGS, KEY_SPELLINGS, type KeySpelling } from './table.ts';
+
+export type RenamedKey = Omit<KeySpelling, 'sections'>;
+
+export interface ScenarioDocument extends SourceDocument {
+  readonly spelling: Normaliser;
+}
+
+/** Reads a scenario without aliases, merge keys and alternative spellings. Throws ScenarioError. */
+export function readScenarioDocument(file: string, text: string): ScenarioDocument {
+  const document = readDocument(file, text);
+  return normaliseDocument(document, expandAliases(document));
+}
+
+/** Changes the nodes of the document, which must have no aliases. */
+export function normaliseDocument(document: SourceDocument, differsFromText = true): ScenarioDocument {
+  const spelling = new Normaliser(document, differsFromText);
+  spelling.normalise([]);
+  return { ...document, spelling };
+}
+
+class Normaliser implements DocumentSpelling {
+  readonly problems: Problem[] = [];
+  private readonly renamed = new Map<string, RenamedKey[]>();
+  private readonly nodeNames = new Map<string, string>();
+
+  constructor(
+    private readonly document: SourceDocument,
+    public differsFromText: boolean,
+  ) {}
+
+  normalise(changed: Path): void {
+    const { yaml } = this.document;
+    if (!isMap(yaml.contents)) return;
+    if (changed.length === 0) yaml.contents.items = yaml.contents.items.filter((pair) => !holdsAnchors(pair));
+    if (changed.length === 0 || changed[0] === 'nodes')
+      for (const [written, name] of mapNodeNames(yaml)) this.nodeNames.set(written, name);
+    this.visit(yaml.contents, LanguageSection.root, [], changed);
+  }
+
+  respellPath(path: string): string {
+    for (const spelling of KEY_SPELLINGS) {
+      const key = formatKeyPath(spelling);
+      if (!path.endsWith(key)) continue;
+      const map = path.slice(0, -key.length);
+      if (spelling.sections.some((section) => leadsToSection(map, section))) return map + spelling.means;
+    }
+    return path;
+  }
+
+  /** The keys of a map that the text spells differently. */
+  listRenamed(map: Path): readonly RenamedKey[] {
+    return this.renamed.get(JSON.stringify(map)) ?? [];
+  }
+
+  /** Returns the node or its replacement. Only what lies on or below the path `changed` is visited. */
+  private visit(node: unknown, section: LanguageSection, path: Path, changed: Path = []): unknown {
+    if (isScalar(node)) return this.respellValue(node, section);
+    const only = changed[path.length];
+    if (isSeq(node))
+      for (const index of typeof only === 'number' ? [only] : node.items.keys())
+        node.items[index] = this.visit(node.items[index], section.enter(index), [...path, index], changed);
+    if (!isMap(node)) return node;
+    for (const pair of node.items) {
+      const key = readKeyText(pair) ?? '';
+      if (only !== undefined && key !== only) continue;
+      const means = this.nodeNames.get(key);
+      if (means !== undefined) this.rename(pair, path, { key, means });
+      pair.value = this.visit(pair.value, section.enter(key), [...path, means ?? key], changed);
+    }
+    for (const spelling of section.keySpellings) this.respellKey(node, path, spelling, only !== undefined);
+    return node;
+  }
+
+  private respellValue(node: Scalar, section: LanguageSection): Node {
+    const value = typeof node.value === 'string' ? replaceNodeNames(node.value, this.nodeNames) : node.value;
+    const usual = section.respell(value) ?? (value as Data);
+    return Object.is(usual, node.value) ? node : this.replace(node, usual);
+  }
+
+  /** `overrides` is true for a key that `--set` or a matrix has just added. */
+  private respellKey(map: YAMLMap, path: Path, spelling: KeySpelling, overrides: boolean): void {
+    const { under, key, means } = spelling;
+    const owner = under === undefined ? map : map.get(under);
+    if (!isMap(owner)) return;
+    const pair = findPair(owner, key);
+    if (pair === undefined) return;
+    owner.items = owner.items.filter((each) => each !== pair);
+    if (!this.translateValue(pair, spelling)) return;
+    pair.value = this.visit(pair.value, LanguageSection.at([...path, means]), [...path, means]);
+    const usual = findPair(map, means);
+    this.rename(pair, path, spelling);
+    if (usual === undefined) map.items.push(pair);
+    else if (overrides) Object.assign(usual, { key: pair.key, value: pair.value });
+    else if (!isSameValue(usual.value, pair.value, LanguageSection.at([...path, means]))) {
+      const { line } = locateNode(this.document, usual.key as Node);
+      const message = `"${formatKeyPath(spelling)}" means "${means}", which has another value on line ${line}`;
+      this.report(pair.key, message, 'remove one of them');
+    }
+  }
+
+  /** Returns false, and reports it, if the alternative key has no such value. */
+  private translateValue(pair: Pair, { key, values, unit }: KeySpelling): boolean {
+    const value = isScalar(pair.value) ? pair.value.value : undefined;
+    if (unit !== undefined && /^\d+$/.test(String(value)))
+      pair.value = this.replace(pair.value as Node, `${String(value)}${unit}`);
+    if (values === undefined) return true;
+    const meaning = values.find(([written]) => written === (FLAG_SPELLINGS.get(value) ?? value));
+    if (meaning) pair.value = this.replace(pair.value as Node, meaning[1]);
+    else {
+      const allowed = values.map(([written]) => formatFlowValue(written)).join(' or ');
+      this.report(pair.value ?? pair.key, `"${key}" must be ${allowed}`);
+    }
+    return meaning !== undefined;
+  }
+
+  private rename(pair: Pair, map: Path, renamed: RenamedKey): void {
+    pair.key = this.replace(pair.key as Node, renamed.means);
+    getOrInsert(this.renamed, JSON.stringify(map), () => []).push(renamed);
+  }
+
+  private replace(old: Node, data: Data): Node {
+    const node = this.document.yaml.createNode(data);
+    eachNode(node, (each) => copyPosition(this.document, old, each));
+    this.differsFromText = true;
+    return node;
+  }
+
+  private report(node: unknown, message: string, hint?: string): void {
+    this.problems.push({ kind: 'invalid', ...locateNode(this.document, node as Node), message, hint });
+  }
+}
+
+export function formatKeyPath({ under, key }: RenamedKey): string {
+  return under === undefined ? key : `${under}.${key}`;
+}
+
+/** `map` is the beginning of a path, with its final dot. The name of a list's entry may have dots of its own. */
+function leadsToSection(map: string, section: string): boolean {
+  const [list, ...inner] = section.split('.');
+  if (section === '') return map === '';
+  return (
+    map.startsWith(`${list}.`) && map.endsWith(['', ...inner, ''].join('.')) && !map.endsWith('.arguments.')
+  );
+}
+
+function findPair(map: YAMLMap, key: string): Pair | undefined {
+  return map.items.find((pair) => readKeyText(pair) === key);
+}
+
+/** Compares meanings, so that `60s` agrees with `1m`. */
+function isSameValue(a: unknown, b: unknown, section: LanguageSection): boolean {
+  const format = (node: unknown): string => {
+    const data = isNode(node) ? (node.toJSON() as Data) : null;
+    return JSON.stringify(section.parse(data) ?? data);
+  };
+  return format(a) === format(b);
+}
+
+/** Without an anchor, such a key is more likely a misplaced argument, which must not be ignored. */
+function holdsAnchors(pair: Pair): boolean {
+  if (!ANCHOR_HOLDER.test(readKeyText(pair) ?? '')) return false;
+  let hasAnchor = false;
+  eachNode(pair.value, ({ anchor }) => (hasAnchor ||= anchor !== undefined));
+  return hasAnchor;
+}
