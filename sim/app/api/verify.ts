@@ -12,7 +12,12 @@ import { repeatForReport } from '../../core/features/run/repeat-for-report.ts';
 import { formatFaultId } from '../../core/features/survival/index.ts';
 import { describeVerification, listFailures, listWarnings } from '../../core/features/verify/document.ts';
 import { readSubject, type ScenarioInput } from '../../core/features/verify/subject.ts';
-import { runSets, type VerificationStatus, VerifiedSet } from '../../core/features/verify/verify-runs.ts';
+import {
+  adviseOnGrid,
+  runSets,
+  type VerificationStatus,
+  VerifiedSet,
+} from '../../core/features/verify/verify-runs.ts';
 import { checkOptionTypes } from '../../core/inputs/check-arguments.ts';
 import {
   applyStrict,
@@ -98,7 +103,7 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
   const plan = { ...set.seeds.plan, ...(ofGrid && { scenario: ofGrid.cell.scenario }) };
   const first = ofGrid?.run.result ?? set.shown!;
   const fault = ofGrid === null ? undefined : formatFaultId(ofGrid.cell.added);
-  const remedies = fix && first.verdict === 'failed';
+  const remedies = fix && ofGrid === null && first.verdict === 'failed';
   const run =
     remedies || report !== null
       ? await repeatForReport(plan, first, { ...fixGate, ...running, remedies, effort: fixEffort })
@@ -107,7 +112,14 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
   const rerun = `${subject.pipe}${set.rerun(first.seed, fault)}${isOfAllSeeds ? ` --seeds ${plan.seeds}` : ''}`;
   if (run !== null && report !== null)
     writeWhole(report, 'result', await renderHtmlReport(run, rerun), inputs);
-  const { answer } = run?.result ?? first;
+  let { answer } = run?.result ?? first;
+  if (fix && ofGrid !== null) {
+    const advice = await runFeature((session) => adviseOnGrid(survival!, session, fixEffort), {
+      ...fixGate,
+      ...running,
+    });
+    answer = { ...answer, do_this: advice };
+  }
   return {
     passed: status === 'passed',
     status,

@@ -29,4 +29,6 @@ export type QueueSurveyor = (scenario: Scenario) => QueueSurvey;
 export type SetupAuditor = (scenario: Scenario) => {
   readonly gaps: readonly CoverageGap[];
   readonly survey: QueueSurvey;
+  /** The weaknesses of the pods, which need other faults than those of `survives`: titles by kind. */
+  readonly podRisks: Readonly<Record<string, string>>;
 };

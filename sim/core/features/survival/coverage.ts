@@ -19,6 +19,7 @@ export interface CheckCoverage {
   readonly proofGaps: readonly ProofGap[];
   /** Null without the rules of `audit`. */
   readonly survey: QueueSurvey | null;
+  readonly podRisks: ReturnType<SetupAuditor>['podRisks'];
 }
 
 /** What has to be kept of the first run of a scenario as it is written. */
@@ -42,7 +43,7 @@ export function assessCoverage(
 ): CheckCoverage | null {
   if (coverage === undefined) return null;
   const { survival, allowedCoverageGaps: allowances = [] } = scenario.expect!;
-  const { gaps: audited = [], survey = null } = audit?.(scenario) ?? {};
+  const { gaps: audited = [], survey = null, podRisks = {} } = audit?.(scenario) ?? {};
   // Only `survives` promises anything about risks that no run shows.
   const further =
     survival === undefined
@@ -66,6 +67,7 @@ export function assessCoverage(
     })),
     proofGaps: proof.gaps,
     survey,
+    podRisks,
   };
 }
 

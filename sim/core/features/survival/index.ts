@@ -12,7 +12,9 @@ export {
 } from './coverage.ts';
 export { addedFaultNames, describeGrid } from './document.ts';
 export type { GridCell } from './grid-cell.ts';
+export { findGridFix, tryFixOnGrid } from './grid-fix.ts';
+export { listFailureRoutes } from './failure-routes.ts';
 export { SurvivalGrid } from './grid.ts';
 export { repeatFailedCells, runGrids } from './run-grids.ts';
-export { listSafeguards, type Safeguard, safeguardEffects } from './safeguards.ts';
+export { listPodSafeguards, listSafeguards, type Safeguard, safeguardEffects } from './safeguards.ts';
 export { SurvivalCheck } from './survival-check.ts';

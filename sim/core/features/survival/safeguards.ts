@@ -1,18 +1,24 @@
 /** Settings that matter only when something goes wrong, so that a run may pass as well without them. */
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
+import type { StatefulSet } from '../../../model/world/kubernetes/stateful-set.ts';
 import { toDisplayName } from '../../../model/world/records/resource-name.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 
-/** What a queue or a publisher no longer does without each. */
+/** What a queue, a publisher or a StatefulSet no longer does without each. */
 export const safeguardEffects = {
   dead_lettering: 'has a dead-letter exchange',
   at_least_once: 'dead-letters at least once',
   delivery_limit: 'has a delivery limit',
   single_active_consumer: 'has a single active consumer',
   mandatory: 'learns of unroutable messages',
+  readiness_probe: 'has a readiness probe',
+  pre_stop_hook: 'has a preStop hook',
+  disruption_budget: 'has a PodDisruptionBudget',
+  anti_affinity: 'requires a worker node for each pod',
+  zones: 'spreads its pods over zones',
 } as const;
 export type Safeguard = keyof typeof safeguardEffects;
 
@@ -40,6 +46,16 @@ export function listSafeguards(scenario: Scenario): Safeguards {
     .filter(isPublisher)
     .map(({ name, mandatory }) => [name, select({ mandatory })] as const);
   return { queues: Object.fromEntries(queues), publishers: Object.fromEntries(publishers) };
+}
+
+export function listPodSafeguards(set: StatefulSet): readonly Safeguard[] {
+  return select({
+    readiness_probe: set.template.readinessProbe !== null,
+    pre_stop_hook: (set.template.preStop?.length ?? 0) > 0,
+    disruption_budget: set.podDisruptionBudget !== null,
+    anti_affinity: set.podAntiAffinity === 'required',
+    zones: new Set(set.machines.map(({ zone }) => zone)).size > 1,
+  });
 }
 
 function select(present: Partial<Record<Safeguard, boolean>>): readonly Safeguard[] {

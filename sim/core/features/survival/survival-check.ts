@@ -10,6 +10,7 @@ import { chooseMetadataStore } from '../../scenario/predictions/metadata-store.t
 import { ScenarioError } from '../../scenario/problem.ts';
 import { cellVerdicts } from './cell-state.ts';
 import { type CheckCoverage, listForbiddenGaps } from './coverage.ts';
+import { describeUnconfirmedCopies } from './failure-routes.ts';
 import { listCellFailures, listGapFailures, rankFailure, type SurvivalFailure } from './failures.ts';
 import { GridCell } from './grid-cell.ts';
 import { SurvivalGrid } from './grid.ts';
@@ -63,7 +64,12 @@ export class SurvivalCheck {
   }
 
   get caveats(): readonly string[] {
-    return [...(this.grid?.caveats ?? []), ...this.describeRace()];
+    return [
+      ...(this.grid?.caveats ?? []),
+      ...describeUnconfirmedCopies(this.plan.scenario),
+      ...this.describePodRisks(),
+      ...this.describeRace(),
+    ];
   }
 
   *jobs(): Iterable<CellJob> {
@@ -123,6 +129,13 @@ export class SurvivalCheck {
     return listForbiddenProofGaps(this.plan.scenario.expect!, result.proof.gaps).filter(
       (gap) => gap.kind !== 'idle_fault' && gap.kind !== 'idle_policy' && !isKnown(gap),
     );
+  }
+
+  private describePodRisks(): readonly string[] {
+    const { length } = Object.keys(this.coverage?.podRisks ?? {});
+    if (length === 0) return [];
+    const weaknesses = formatCounted(length, 'weakness', 'weaknesses');
+    return [`The pods have ${weaknesses} that these faults may not reveal: see "watership check".`];
   }
 
   /** A file that accepts the race does not depend on who wins it. */

@@ -33,6 +33,8 @@ export interface SetupComparison {
   readonly shortfalls: readonly BaselineShortfall[];
   /** True under `survives`, where the flows guard who gets what, so that other rates are no regression. */
   readonly allowsForRates: boolean;
+  /** True if the routes guard where poison messages go, so that their number is only chance. */
+  readonly excusesPoison?: boolean;
 }
 
 /** With other traffic, chance picks other messages, so a small count can double. That excuses no grave damage. */
@@ -63,7 +65,11 @@ export function compareWithBaseline(
     const isOfTraffic =
       setup.allowsForRates &&
       growsWithTraffic(column, trend === 'better' ? pairs.map(([old, run]) => [run, old]) : pairs);
-    const change = isOfTraffic ? 'noise' : trend;
+    const isOfPoison =
+      column === 'parked' &&
+      setup.excusesPoison === true &&
+      pairs.flat().every((run) => !run.figures['work.parked_healthy']);
+    const change = isOfTraffic || isOfPoison ? 'noise' : trend;
     if (change === 'noise' && was.text === is.text) return [];
     return [{ column, change, was: was.value, is: is.value, text: formatChange(column, before, after) }];
   });

@@ -69,6 +69,7 @@ export class Baseline {
   private runsWithoutWork = 0;
   private casesWithoutFingerprint = 0;
   private casesWithoutFlows = 0;
+  private casesWithoutRoutes = 0;
   private casesWithoutResilience = 0;
   private readonly columnsNotCompared = new Set<string>();
 
@@ -117,6 +118,7 @@ export class Baseline {
     const comparison = compareWithBaseline(pairs, isOnlyRenamed(entry!.fingerprint, report.fingerprint), {
       shortfalls: this.compareSetups(entry!, report),
       allowsForRates: entry!.resilience !== undefined && report.survival !== undefined,
+      excusesPoison: entry!.resilience?.routes !== undefined && report.survival !== undefined,
     });
     for (const column of comparison.not_compared) this.columnsNotCompared.add(column);
     const compared = { ...report, moved, comparison };
@@ -134,12 +136,13 @@ export class Baseline {
   private compareSetups(entry: BaselineEntry, { flows, survival }: CaseReport): readonly BaselineShortfall[] {
     if (entry.flows === undefined && flows !== undefined) this.casesWithoutFlows += 1;
     if (entry.resilience === undefined && survival !== undefined) this.casesWithoutResilience += 1;
+    if (entry.resilience && entry.resilience.routes === undefined) this.casesWithoutRoutes += 1;
     if (entry.flows === undefined || flows === undefined) return [];
     const successors = matchConsumers(entry.flows, flows);
     const rename = (name: string): string => successors.get(name)?.name ?? name;
     return [
       ...listFlowShortfalls(entry.flows, flows, survival !== undefined),
-      ...(entry.resilience ? listResilienceShortfalls(entry.resilience, survival?.resilience, rename) : []),
+      ...(entry.resilience ? listResilienceShortfalls(entry.resilience, survival, rename) : []),
     ];
   }
 
@@ -189,6 +192,10 @@ export class Baseline {
     if (this.casesWithoutResilience > 0)
       notes.push(
         `the faults of "survives" were not compared in ${formatCounted(this.casesWithoutResilience, 'scenario')} recorded without them: use --update`,
+      );
+    if (this.casesWithoutRoutes > 0)
+      notes.push(
+        `dead-letter routes, retries and pod settings were not compared in ${formatCounted(this.casesWithoutRoutes, 'scenario')} recorded by an earlier version: use --update`,
       );
     const gone = complete ? this.goneEntries(files).length : 0;
     if (gone > 0)

@@ -15,7 +15,7 @@ import { availabilityMetrics, messageMetrics } from '../../scenario/results.ts';
 import { formatReplayCommand, type Replayable } from '../../engine/replay.ts';
 import type { ScenarioRun, SetupAuditor } from '../../experiments/engine-types.ts';
 import { formatCellValues, type PlannedSet } from '../../experiments/plan.ts';
-import type { Rounds } from '../../experiments/rounds.ts';
+import type { AsyncFeature, Rounds } from '../../experiments/rounds.ts';
 import { describeWorstRange, type MappedRun } from '../../analysis/scorecard/risk-ranges.ts';
 import type { RunJob, JobEnd } from '../../experiments/job.ts';
 import {
@@ -51,6 +51,7 @@ import {
   assessCoverage,
   type CheckCoverage,
   describeCoverage,
+  findGridFix,
   formatAcceptance,
   formatFaultId,
   type GridCell,
@@ -59,6 +60,7 @@ import {
   suggestChecks,
   SurvivalCheck,
   toSetupEvidence,
+  tryFixOnGrid,
   warnOfAcceptance,
 } from '../survival/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
@@ -254,7 +256,9 @@ export class CaseTally {
   }
 
   private reportGrid(check: SurvivalCheck): SurvivalReport {
-    return reportSurvival(check, this.latencies, (seed, fault) => this.replay(seed, undefined, fault));
+    return reportSurvival(check, this.latencies, this.flows, (seed, fault) =>
+      this.replay(seed, undefined, fault),
+    );
   }
 
   /** Null if the check is not strict, has passed, or no line would do. It covers the runs of the file so far. */
@@ -278,12 +282,22 @@ export class CaseTally {
   }
 
   /** Returns the answer for the summary with a remedy that `seek` has found; null if the case has no summary. */
-  async answered(
+  async *answered(
     seek: (plan: PlannedSet, run: ScenarioRun) => Promise<Answer>,
-  ): Promise<ReportedAnswer | null> {
+  ): AsyncFeature<ReportedAnswer | null> {
     if (this.failed === null) return null;
     const { run, scenario } = this.failed;
-    return toReportedAnswer(await seek({ ...this.planned.plan, scenario }, run), run.judgement);
+    const { survival, planned } = this;
+    if (survival !== null && this.summary?.fault !== undefined) {
+      const search = async (cell: Scenario, failed: ScenarioRun) =>
+        (await seek({ ...planned.plan, scenario: cell }, failed)).do_this;
+      const { sentence, coverage, price } = (yield* findGridFix(survival, search)) ?? {};
+      return { ...this.summary.answer!, do_this: [sentence, coverage, price].filter(Boolean).join(' ') };
+    }
+    const answer = await seek({ ...planned.plan, scenario }, run);
+    const reported = toReportedAnswer(answer, run.judgement);
+    const ofGrid = survival && answer.do_this ? yield* tryFixOnGrid(survival, answer.do_this) : '';
+    return { ...reported, do_this: `${reported.do_this} ${ofGrid}`.trim() };
   }
 
   /** Returns the report of a case that was not run, or not to its end. */

@@ -1,9 +1,12 @@
 /** Compares how a setup survives faults with a baseline. What the baseline did not have cannot have got worse. */
+import { mergeScorecards } from '../../analysis/scorecard/scorecard-table.ts';
 import { type CountColumn } from '../../analysis/scorecard/scorecard.ts';
 import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../analysis/words/phrases.ts';
 import { addedFaultKinds } from '../../scenario/results.ts';
 import { addedFaultNames, type Safeguard, safeguardEffects } from '../survival/index.ts';
-import type { BaselineShortfall, Resilience } from './report.ts';
+import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';
+import { listRouteChanges } from './route-changes.ts';
+import { readScorecard, storeScorecard } from './stored-scorecard.ts';
 
 /** Timing alone moves the detection of a fault, and with it every wait, by a good part of its length. */
 const WAIT_NOISE = { factor: 2, seconds: 10 };
@@ -11,21 +14,46 @@ const LATENCY_NOISE = { factor: 3, seconds: 1 };
 /** The columns that the file may allow under faults, although no failover needs them. */
 const AVOIDABLE: readonly CountColumn[] = ['lost', 'unconfirmed', 'dropped', 'stuck', 'parked'];
 
-/** `rename` gives today's name of a workload of the baseline. `after` is undefined without `survives`. */
+/** `rename` gives today's name of a workload of the baseline. `survival` is undefined without `survives`. */
 export function listResilienceShortfalls(
   before: Resilience,
-  after: Resilience | undefined,
+  survival: SurvivalReport | undefined,
   rename: (workload: string) => string,
 ): readonly BaselineShortfall[] {
-  if (after === undefined) return [toShortfall(1, 0, 'The scenario no longer expects "survives"')];
+  if (survival === undefined) return [toShortfall(1, 0, 'The scenario no longer expects "survives"')];
+  const after = before.routes === undefined ? omitChangedFaults(survival) : survival.resilience;
   return [
     ...listNewImpacts(before, after),
     ...listNewRisks(before, after),
     ...listLostSafeguards(before, after),
+    ...[...listRouteChanges(before, after, rename), ...listPodChanges(before, after)].map((text) =>
+      toShortfall(1, 0, text),
+    ),
     ...listFullQueues(before, after),
     ...listLongerWaits(before, after, rename),
     ...listSlowerConsumers(before, after, rename),
     ...listUnguardedConsumers(before, after, rename),
+  ];
+}
+
+/** A baseline without routes was recorded when these faults were milder on Kubernetes, so it cannot judge them. */
+function omitChangedFaults({ cells, resilience }: SurvivalReport): Resilience {
+  if (resilience.pods === undefined) return resilience;
+  const { power_off: _powerOff, rolling_restart: _restart, ...waits } = resilience.waits;
+  const scorecards = cells.filter(({ fault }) => fault in waits).map(readScorecard);
+  const scorecard = scorecards.length === 0 ? undefined : storeScorecard(mergeScorecards(scorecards));
+  return { ...resilience, waits, scorecard };
+}
+
+function listPodChanges({ pods: was }: Resilience, { pods: is }: Resilience): readonly string[] {
+  if (was === undefined || is === undefined) return [];
+  return [
+    ...Object.entries(safeguardEffects)
+      .filter(([safeguard]) => was.safeguards.includes(safeguard) && !is.safeguards.includes(safeguard))
+      .map(([, effect]) => `The StatefulSet no longer ${effect}`),
+    ...Object.entries(is.risks)
+      .filter(([kind]) => !Object.hasOwn(was.risks, kind))
+      .map(([, title]) => `New risk for the pods: ${title}`),
   ];
 }
 

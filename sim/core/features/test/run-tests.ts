@@ -81,7 +81,7 @@ async function* testRounds(
     options.remedies !== false && tests.files.some(({ cases }) => cases.some((each) => each.story !== null));
   options.onVerdicts?.(run, { isComplete: true, searchesNext });
   if (searchesNext)
-    await tests.findRemedies(async (plan, failed) => (await addFix(failed, plan, session)).result.answer);
+    yield* tests.findRemedies(async (plan, failed) => (await addFix(failed, plan, session)).result.answer);
   return run;
 }
 
@@ -186,7 +186,7 @@ class TestSession {
   }
 
   /** Adds remedies to the first summaries. */
-  async findRemedies(find: (plan: PlannedSet, run: ScenarioRun) => Promise<Answer>): Promise<void> {
+  async *findRemedies(find: (plan: PlannedSet, run: ScenarioRun) => Promise<Answer>): AsyncFeature<void> {
     const withSummary = this.units
       .flatMap(({ file, tally }) => {
         const nth = file.cases.findIndex((report) => tally?.matchesCase(report) === true);
@@ -195,7 +195,7 @@ class TestSession {
       .slice(0, SUMMARIES_WITH_REMEDIES);
     for (const { file, tally, nth } of withSummary) {
       const report = file.cases[nth]!;
-      const answer = await tally.answered(find);
+      const answer = yield* tally.answered(find);
       if (answer !== null && report.story !== null)
         file.cases[nth] = { ...report, story: { ...report.story, answer } };
     }

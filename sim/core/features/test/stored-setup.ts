@@ -46,6 +46,14 @@ export const storedCoverage = z.strictObject({
 const safeguards = z.record(z.string(), names);
 const seconds = z.record(z.string(), z.number());
 
+const route = z.strictObject({
+  queues: names,
+  /** The TTL of a queue, or the first delay of a consumer that sets its own. */
+  delay_seconds: z.number().optional(),
+  /** Absent if nothing in the scenario limits them. */
+  attempts: z.number().optional(),
+});
+
 /** What a baseline compares under `survives`. It names no node, so that moving a leader or a client changes nothing. */
 export const storedResilience = z.strictObject({
   /** The worst of all cells. */
@@ -58,6 +66,15 @@ export const storedResilience = z.strictObject({
   deduplicates: z.record(z.string(), z.boolean()),
   /** By queue and by publisher: the settings that matter only when something goes wrong. */
   safeguards: z.strictObject({ queues: safeguards, publishers: safeguards }).optional(),
+  /** Where the dead letters of each queue and the copies of each consumer go. Absent from earlier versions. */
+  routes: z
+    .strictObject({
+      dead_letters: z.record(z.string(), route),
+      retries: z.record(z.string(), route.extend({ unconfirmed_copies: z.boolean() })),
+    })
+    .optional(),
+  /** Only on Kubernetes. `risks` has titles by kind. Absent from earlier versions. */
+  pods: z.strictObject({ safeguards: names, risks: z.record(z.string(), z.string()) }).optional(),
   /** The queues that were full, so that they rejected messages. */
   full_queues: names.optional(),
   /** The queues that the rules of `audit` judged, and what they found. */

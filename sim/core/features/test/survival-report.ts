@@ -14,6 +14,8 @@ import {
   describeGrid,
   formatFaultId,
   type GridCell,
+  listFailureRoutes,
+  listPodSafeguards,
   listSafeguards,
   type SurvivalCheck,
 } from '../survival/index.ts';
@@ -23,10 +25,12 @@ import { readScorecard, storeScorecard } from './stored-scorecard.ts';
 export function reportSurvival(
   { cells, coverage, plan }: SurvivalCheck,
   latencies: Readonly<Record<string, number>>,
+  flows: ScenarioRun['flows'],
   replay: (seed: number, fault: string) => string,
 ): SurvivalReport {
   const scorecards = cells.flatMap(({ comparableScorecard }) => comparableScorecard ?? []);
   const { queues = [], risks = [] } = coverage?.survey ?? {};
+  const { statefulSet } = plan.scenario;
   return {
     cells: cells.map(({ outcome, counts, firstFailure }) => ({
       fault: outcome.kind,
@@ -55,6 +59,10 @@ export function reportSurvival(
           .map(({ name, dedupe, tracksOffset }) => [name, dedupe || tracksOffset === true]),
       ),
       safeguards: listSafeguards(plan.scenario),
+      routes: listFailureRoutes(plan.scenario, flows),
+      ...(statefulSet && {
+        pods: { safeguards: listPodSafeguards(statefulSet), risks: coverage?.podRisks ?? {} },
+      }),
       full_queues: listFullQueues(plan.scenario, cells),
       queues: queues.map(({ name }) => name),
       risks: risks.map(({ kind, label, queues: exposed }) => ({ kind, label, queues: exposed })),

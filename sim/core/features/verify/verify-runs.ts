@@ -1,4 +1,5 @@
 /** Runs the seeds of `verify`, and decides whether the expectations held, failed or could not be judged. */
+import type { Advice } from '../../analysis/result/answer.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { judgeSeeds } from '../../analysis/expectations/judge-seeds.ts';
 import { Overlooked } from '../../analysis/expectations/overlooked.ts';
@@ -10,7 +11,8 @@ import { type AsyncFeature, runEach } from '../../experiments/rounds.ts';
 import type { Session } from '../../experiments/runner.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { expectedCounts } from '../../scenario/results.ts';
-import { checkSurvival, SeedSet } from '../run/index.ts';
+import { addFix, checkSurvival, SeedSet } from '../run/index.ts';
+import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
 import { describeUnguardedLoss } from '../test/index.ts';
 import type { VerifiedScenario } from './subject.ts';
 
@@ -113,6 +115,22 @@ export async function* runSets(sets: readonly VerifiedSet[], session: Session): 
     (own) => owners.get(own)!.gridSeeds,
   );
   if (session.brokenRuns[0] !== undefined) throw session.brokenRuns[0].error;
+}
+
+/** The first of `remains` says how the failed cells fare with the fix. */
+export async function* adviseOnGrid(
+  check: SurvivalCheck,
+  session: Session,
+  effort: number,
+): AsyncFeature<Advice | null> {
+  const advice = yield* findGridFix(
+    check,
+    async (scenario, run) =>
+      (await addFix(run, { ...check.plan, scenario }, session, effort)).result.answer.do_this,
+  );
+  return advice?.coverage === undefined
+    ? advice
+    : { ...advice, remains: [advice.coverage, ...(advice.remains ?? [])] };
 }
 
 function* listJobs(sets: readonly VerifiedSet[]) {

@@ -27,16 +27,19 @@ export const auditSetup: SetupAuditor = (scenario) => {
   const { risks } = applyRules(cluster);
   return {
     gaps: risks.flatMap((risk) => {
-      const { kind, title, message, ineffective, severity, location } = risk;
+      const { kind, title, ineffective, severity, location } = risk;
       if (ineffective === undefined && (severity === 'info' || !NODE_FAILURE_RISKS.has(kind))) return [];
       return listSubjects(risk).map((subject) => ({
         kind: ineffective === undefined ? ('risk' as const) : ('ineffective_setting' as const),
         subject,
         line: location?.file === scenario.source.file ? location.line : undefined,
-        sentence: `${title}. ${ineffective ?? message}`,
+        sentence: ineffective === undefined ? `${title} (risk ${kind}).` : `${title}. ${ineffective}`,
       }));
     }),
     survey: surveyQueues(cluster, risks),
+    podRisks: Object.fromEntries(
+      risks.filter(({ detail }) => detail?.pod).map(({ kind, title }) => [kind, title]),
+    ),
   };
 };
 

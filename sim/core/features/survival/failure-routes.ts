@@ -1,0 +1,95 @@
+/** Where messages go when they fail or die, and when they come back. A run may use none of these routes. */
+import { SECOND_US } from '../../../model/time.ts';
+import {
+  DEFAULT_VHOST,
+  formatDisplayName,
+  getVhost,
+  toDisplayName,
+  toResourceName,
+} from '../../../model/world/records/resource-name.ts';
+import type { RunFlows } from '../../analysis/result/flows.ts';
+import { capitalise, formatNounWithNames } from '../../analysis/words/phrases.ts';
+import { collectDeclarations } from '../../scenario/declared.ts';
+import type { Scenario, Workload } from '../../scenario/model.ts';
+import { BindingGraph } from '../../scenario/queries/binding-graph.ts';
+import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';
+import { isForwarder, isSubscriber } from '../../scenario/workload-roles.ts';
+
+/** As a baseline stores them. */
+export function listFailureRoutes(scenario: Scenario, flows: RunFlows | undefined) {
+  const graph = new BindingGraph(scenario);
+  return {
+    dead_letters: listDeadLetterRoutes(scenario, graph, flows),
+    retries: listRetryRoutes(scenario, graph),
+  };
+}
+
+function listDeadLetterRoutes(scenario: Scenario, graph: BindingGraph, flows: RunFlows | undefined) {
+  const settings = new ScenarioQueueSettings(scenario);
+  const received = (flows?.consumers ?? []).flatMap((consumer) => consumer.flows);
+  const entries = collectDeclarations(scenario).queues.flatMap(({ name }) => {
+    const queue = toDisplayName(name);
+    const exchange = settings.of(queue, 'dead-letter-exchange')[0]?.value;
+    if (typeof exchange !== 'string') return [];
+    const ownKey = settings.of(queue, 'dead-letter-routing-key')[0]?.value;
+    const keys =
+      typeof ownKey === 'string'
+        ? [ownKey]
+        : received.filter(({ queues }) => queues.includes(queue)).map(({ key }) => key);
+    const targets = (keys.length === 0 ? [null] : keys).flatMap(
+      (key) => graph.follow({ exchange: toResourceName(getVhost(name), exchange), key }).queues,
+    );
+    const ttlMs = settings.smallest(queue, 'message-ttl')?.value;
+    const limit = settings.smallest(queue, 'delivery-limit')?.value ?? -1;
+    const route = {
+      queues: [...new Set(targets.map(toDisplayName))].toSorted(),
+      ...(ttlMs !== undefined && { delay_seconds: ttlMs / 1_000 }),
+      ...(limit >= 0 && { attempts: limit + 1 }),
+    };
+    return [[queue, route] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
+function listRetryRoutes({ workloads }: Scenario, graph: BindingGraph) {
+  const entries = workloads.filter(isSubscriber).map((workload) => {
+    const { name, vhost = DEFAULT_VHOST, errorTarget: target, requeue } = workload;
+    const policy = workload.redelivery ?? workload.retry;
+    const errorQueues = target
+      ? graph.follow({ exchange: toResourceName(vhost, target.exchange), key: target.routingKey }).queues
+      : [];
+    const withoutPolicy = requeue && target === undefined ? null : 1;
+    const attempts = policy === undefined ? withoutPolicy : policy.attempts;
+    const route = {
+      queues: [
+        ...(policy?.queue === undefined ? [] : [formatDisplayName(vhost, policy.queue)]),
+        ...errorQueues.map(toDisplayName),
+      ],
+      // A queue of the scenario has its own TTL.
+      ...(policy && policy.queue === undefined && { delay_seconds: policy.delaysUs[0]! / SECOND_US }),
+      ...(attempts !== null && { attempts }),
+      unconfirmed_copies: hasUnconfirmedCopies(workload),
+    };
+    return [name, route] as const;
+  });
+  return Object.fromEntries(entries);
+}
+
+/** A service publishes its copies on the same channel as its outputs. */
+function hasUnconfirmedCopies(workload: Workload): boolean {
+  if (!isSubscriber(workload) || workload.confirms === true) return false;
+  if (isForwarder(workload) && (workload.publish.confirms || workload.publish.transaction === true))
+    return false;
+  const { retry, redelivery, errorTarget } = workload;
+  return (redelivery ?? errorTarget) !== undefined || (retry !== undefined && retry.mode !== 'in_process');
+}
+
+/** The moment in which such a copy can be lost is so short that the grid rarely meets it. */
+export function describeUnconfirmedCopies({ workloads }: Scenario): readonly string[] {
+  const names = workloads.filter(hasUnconfirmedCopies).map(({ name }) => name);
+  if (names.length === 0) return [];
+  const verb = names.length === 1 ? 'settles' : 'settle';
+  return [
+    `${capitalise(formatNounWithNames('consumer', names))} ${verb} a failed message before its copy in the retry or error queue is confirmed, so a node failure can lose it (risk no_confirms). Wait for the confirm: "confirm_copies: true".`,
+  ];
+}

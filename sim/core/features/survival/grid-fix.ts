@@ -1,0 +1,132 @@
+/** Searches for a fix from the worst cell, and judges it on every cell that failed. */
+import { parse } from 'yaml';
+import type { Advice } from '../../analysis/result/answer.ts';
+import { formatCounted, list, listFew } from '../../analysis/words/phrases.ts';
+import type { ScenarioRun } from '../../experiments/engine-types.ts';
+import type { AsyncFeature, Rounds } from '../../experiments/rounds.ts';
+import { tryIfValid } from '../../fixes/change.ts';
+import { createReader } from '../../fixes/reread.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { UnavoidableHazardName } from '../../scenario/results.ts';
+import { parseOverride } from '../../scenario/settings/overrides.ts';
+import { formatFaultId } from './added-faults.ts';
+import { rankFailure } from './failures.ts';
+import type { GridCell } from './grid-cell.ts';
+import { SurvivalCheck } from './survival-check.ts';
+import { unavoidableHazards } from './unavoidable-hazards.ts';
+
+/** The search of `run`, for one run. */
+type CellSearch = (scenario: Scenario, run: ScenarioRun) => Promise<Advice | null>;
+
+interface JudgedFix {
+  readonly advice: Advice;
+  /** The cells that still fail for a reason that the setup could avoid, the worst first. */
+  readonly remaining: readonly GridCell[];
+  /** What fails besides. */
+  readonly hazards: readonly UnavoidableHazardName[];
+}
+
+/** A search takes much longer than the grid. Further cells mostly show the same mistakes. */
+const SEARCHES_MAX = 3;
+
+/** `coverage` says how the failed cells fare with the change. Null if no cell has failed. */
+export async function* findGridFix(check: SurvivalCheck, search: CellSearch): AsyncFeature<Advice | null> {
+  const avoidable = check.failedCells.filter(({ failures }) =>
+    failures.some(({ hazards }) => hazards.length === 0),
+  );
+  if (avoidable.length === 0) return adviseOnHazards(check);
+  const searched = new Set<string>();
+  let best: JudgedFix | undefined;
+  while (searched.size < SEARCHES_MAX) {
+    const open = best?.remaining ?? avoidable;
+    const cell = open.find(({ added }) => !searched.has(added.kind));
+    if (cell === undefined) break;
+    searched.add(cell.added.kind);
+    const [run] = yield* runFailedSeeds([cell], [cell]);
+    const advice = run && (await search(cell.scenario, run));
+    const judged = advice && (yield* judgeFix(check, advice));
+    if (judged && judged.remaining.length < open.length) best = judged;
+  }
+  if (best === undefined) return toUntestedAdvice('No change was found with which a failed cell passes.');
+  return { ...best.advice, coverage: describeJudgement(check, best) };
+}
+
+/** How the failed cells fare with the fix for the scenario as it is written; empty if there is nothing to say. */
+export function* tryFixOnGrid(check: SurvivalCheck, advice: Advice): Rounds<string> {
+  const judged = check.failedCells.length === 0 ? null : yield* judgeFix(check, advice);
+  return judged === null ? '' : describeJudgement(check, judged);
+}
+
+/** Another setting would only change the odds of these hazards. */
+function adviseOnHazards({ failedCells }: SurvivalCheck): Advice | null {
+  const names = [
+    ...new Set(failedCells.flatMap(({ failures }) => failures.flatMap(({ hazards }) => hazards))),
+  ];
+  if (names.length === 0) return null;
+  const sentences = names.map((name) => unavoidableHazards[name].advice);
+  return toUntestedAdvice(`${sentences.join(' ')} To live with it, expect "accept: [${names.join(', ')}]".`);
+}
+
+function toUntestedAdvice(sentence: string): Advice {
+  return { sentence, gain: '', price: '', lines: [], command: '' };
+}
+
+/** Null unless the advice changes the setup. An operator's step belongs to one run. */
+function* judgeFix(check: SurvivalCheck, advice: Advice): Rounds<JudgedFix | null> {
+  const { plan, failedCells, coverage } = check;
+  const { source, matrix } = plan.scenario;
+  const changes = (advice.set ?? [])
+    .map((each) => parseOverride(each))
+    .filter(([path]) => !/^chaos\b/.test(path));
+  if (changes.length === 0) return null;
+  const overrides = [...(source.overrides ?? []), ...changes];
+  // The values of a matrix are set last, so they would undo a change of their own paths.
+  const cellValues = changes.filter(([path]) => path in matrix).map(([path, value]) => [path, parse(value)]);
+  const reading = { overrides, matrix: { ...matrix, ...Object.fromEntries(cellValues) } };
+  const scenario = tryIfValid(() => createReader(plan.scenario)(reading)[0]!);
+  if (scenario === null) return null;
+  const fixed = new SurvivalCheck({ ...plan, scenario });
+  fixed.coverage = coverage;
+  const fixedCells = failedCells.map((cell) =>
+    fixed.cells.find(({ added }) => formatFaultId(added) === formatFaultId(cell.added)),
+  );
+  if (!fixedCells.every((cell) => cell !== undefined)) return null;
+  const runs = yield* runFailedSeeds(fixedCells, failedCells);
+  const failures = runs.map((run, nth) => run && fixed.judge(fixedCells[nth]!, run).failures);
+  return {
+    advice,
+    remaining: failedCells.filter(
+      (_, nth) => failures[nth]?.some(({ hazards }) => hazards.length === 0) ?? true,
+    ),
+    hazards: [...new Set(failures.flatMap((own) => own?.flatMap(({ hazards }) => hazards) ?? []))],
+  };
+}
+
+/** Runs each cell with the seed of the worst failure of its counterpart in `failed`. */
+function* runFailedSeeds(
+  cells: readonly GridCell[],
+  failed: readonly GridCell[],
+): Rounds<readonly (ScenarioRun | null)[]> {
+  const runs: (ScenarioRun | null)[] = [];
+  yield {
+    scenarios: cells.map(({ scenario }) => scenario),
+    getSeed: (nth) => failed[nth]!.failures.toSorted((a, b) => rankFailure(a) - rankFailure(b))[0]!.seed,
+    onRun: (_, run) => void runs.push(run),
+  };
+  return runs;
+}
+
+function describeJudgement(
+  { failedCells: { length } }: SurvivalCheck,
+  { remaining, hazards }: JudgedFix,
+): string {
+  const proviso = hazards.length === 0 ? '' : `, if you also accept ${list(hazards)}`;
+  const cells = `the ${length === 1 ? 'failed cell' : formatCounted(length, 'failed cell')}`;
+  if (remaining.length === 0) return `This fixes ${cells}${proviso}.`;
+  if (remaining.length === length) return `This does not fix ${cells}.`;
+  const rest = listFew(
+    remaining.map(({ added }) => formatFaultId(added)),
+    'cells',
+  );
+  return `This fixes ${length - remaining.length} of ${cells}${proviso}, but not ${rest}.`;
+}
