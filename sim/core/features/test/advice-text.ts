@@ -6,6 +6,15 @@ import { list } from '../../analysis/words/phrases.ts';
 import { findComparison, formatComparison, listRemains } from '../../document/comparison.ts';
 import { listMeasureRows, type MeasureRow } from '../../document/measures.ts';
 
+/** For the failed cells of `survives`. The sentence need not name the key of rabbitmq.conf that it means. */
+export function formatGridAdvice(advice: Advice | null): string {
+  if (advice === null) return '';
+  const { sentence, lines, coverage = '', price } = advice;
+  const settings = lines.filter(({ place }) => place === 'rabbitmq.conf').map(({ text }) => text);
+  const ofConf = settings.length === 0 ? '' : `In rabbitmq.conf: ${settings.join(', ')}.`;
+  return [sentence, ofConf, coverage, price].filter((text) => text !== '').join(' ');
+}
+
 /** Negative if the figure falls. */
 function findSign({ cells }: MeasureRow): number {
   const [before, after] = [cells[0]!, cells.at(-1)!];

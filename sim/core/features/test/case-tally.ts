@@ -30,6 +30,7 @@ import {
   type ReportedAnswer,
   type VariedRunReport,
 } from './report.ts';
+import { formatGridAdvice } from './advice-text.ts';
 import { buildBurstsField } from './bursts.ts';
 import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
 import { readPackageVersion } from '../../engine/package.ts';
@@ -291,8 +292,7 @@ export class CaseTally {
     if (survival !== null && this.summary?.fault !== undefined) {
       const search = async (cell: Scenario, failed: ScenarioRun) =>
         (await seek({ ...planned.plan, scenario: cell }, failed)).do_this;
-      const { sentence, coverage, price } = (yield* findGridFix(survival, search)) ?? {};
-      return { ...this.summary.answer!, do_this: [sentence, coverage, price].filter(Boolean).join(' ') };
+      return { ...this.summary.answer!, do_this: formatGridAdvice(yield* findGridFix(survival, search)) };
     }
     const answer = await seek({ ...planned.plan, scenario }, run);
     const reported = toReportedAnswer(answer, run.judgement);

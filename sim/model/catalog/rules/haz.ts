@@ -238,7 +238,7 @@ HAZ-47 stall: A channel blocks while it resubscribes
 HAZ-48 stall: A queue is unavailable until its old leader returns
   When: The leader's node is down and no mirror can be promoted
   What: Operations fail with 404 after a minute, and publishes are nacked. The queue recovers when its node is back
-  Prevented by: {sync_automatically: synchronised mirrors}; {quorum_queue}; restarting the node that last led the queue, and starting it first after a full stop
+  Prevented by: {sync_automatically: synchronised mirrors}; {quorum_queue}; restarting the node that last led the queue, and starting it first after a full stop; {quorum_sessions: quorum queues for MQTT sessions}
   Follows from: MIR-20 MIR-21 MIR-45
 HAZ-49 stall: Confirms never arrive after a promotion
   When: A mirror is promoted after it has processed publishes from the leader but not the direct copies from the channel, and the channel stays open

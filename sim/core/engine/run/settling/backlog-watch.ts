@@ -5,6 +5,8 @@ import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { computeLongestWorkUs, isOriginator } from '../../../scenario/workload-roles.ts';
 import type { Client } from '../../../../model/world/clients/client.ts';
+import { BEYOND_TICKTIME_US } from '../../../../model/world/rabbitmq/queues/quorum/fifo-client.ts';
+import { queueDown } from '../../../../model/world/records/cluster.ts';
 import { delivered } from '../../../../model/world/records/messages.ts';
 import type { Observation, ObservedQueue } from '../../../../model/world/records/observation.ts';
 import type { PendingChange } from '../../../../model/world/records/pending-change.ts';
@@ -45,6 +47,8 @@ export class BacklogWatch {
   private sampledUs = 0;
   /** When any backlog last shrank. Its messages may have gone to a delay queue, whose TTL then began. */
   private shrunkUs = 0;
+  /** A leader that steps down answers none of its callers. Until they time out, their channels do nothing (QQ-10). */
+  private callsTimeOutUs = 0;
 
   constructor(
     private readonly scenario: Scenario,
@@ -55,6 +59,10 @@ export class BacklogWatch {
     for (const { vhost, name, arguments: table } of scenario.topology.queues)
       if (table['x-queue-type'] === 'stream') this.reads.set(formatDisplayName(vhost, name), new Map());
     if (this.reads.size > 0) this.countReads(journal);
+    journal.on(queueDown, ({ timeUs, why }) => {
+      if (journal.text(why) === 'follower')
+        this.callsTimeOutUs = timeUs + scenario.netTicktimeUs + BEYOND_TICKTIME_US;
+    });
     const { workloads } = scenario;
     this.consumed = new Set(workloads.flatMap(getWorkloadQueues));
     this.stepUs = workloads.reduce((most, each) => Math.max(most, findLongestStepUs(each)), 0);
@@ -89,6 +97,8 @@ export class BacklogWatch {
         const movedUs = Math.max(trend.movedUs, changedUs);
         const untilUs = (isServed ? movedUs : trend.movedUs || -Infinity) + STUCK_AFTER_US + this.stepUs;
         if (untilUs > nowUs) return [{ kind, subject, untilUs, hasShrunk }];
+        const unblockedUs = this.callsTimeOutUs + STUCK_AFTER_US;
+        if (isServed && unblockedUs > nowUs) return [{ kind: 'timeout', subject, untilUs: unblockedUs }];
         return timeoutUs === 0
           ? []
           : [

@@ -39,7 +39,7 @@ const SOFT_LIMIT = 32;
 const FIND_LEADER_TIMEOUT_US = 500_000;
 const MEMBERS_TIMEOUT_US = 5_000_000;
 /** Time that a synchronous command waits, in addition to `net_ticktime`. */
-const BEYOND_TICKTIME_US = 5_000_000;
+export const BEYOND_TICKTIME_US = 5_000_000;
 
 const OPERATIONS: readonly SettleOperation[] = ['complete', 'requeue', 'release', 'discard', 'pass_over'];
 
