@@ -86,13 +86,17 @@ function listShownColumns(advice: Advice | null): ReadonlySet<string> {
     [advice?.comparison, 'advice'],
     [advice?.worse_in, 'other'],
   ] as const;
-  return new Set(
-    tables.flatMap(([table, role]) =>
+  const remaining = (advice?.claims ?? []).flatMap(({ kind, measure }) =>
+    kind === 'remains' ? measure : [],
+  );
+  return new Set([
+    ...remaining,
+    ...tables.flatMap(([table, role]) =>
       (table?.rows ?? [])
         .filter((row) => row.role === role)
         .flatMap(({ cells }) => table!.columns.filter((_, nth) => cells[nth]!.value !== 0)),
     ),
-  );
+  ]);
 }
 
 /** Written apart from the search, for the one shape that textbook scenarios have. */

@@ -1,18 +1,26 @@
 /** The answer as plain text, for a chat or a ticket that shows no pictures. */
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
+import { formatComparison, listRemains } from '../../sim/core/document/comparison.ts';
 
 /** `command` repeats the run. */
 export function formatAnswer(
   { verdict, label = verdict, what_happened: happened, why, do_this: advice }: Answer,
   command: string,
 ): string {
-  const advised = [advice?.sentence, advice?.gain, advice?.price, advice?.coverage].filter(Boolean).join(' ');
+  const advised = [
+    advice?.sentence,
+    advice && (formatComparison(advice) || advice.gain),
+    advice?.price,
+    advice?.coverage,
+  ]
+    .filter(Boolean)
+    .join(' ');
   return [
     `${label}: ${happened}`,
     ...(why === '' ? [] : [`Why: ${why}`]),
     ...(advice?.sentence ? [`Do this: ${advised}`] : []),
     ...(advice?.lines ?? []).map(({ place, file = place, text }) => `  ${file}: ${text}`),
-    ...(advice?.remains ?? []).map((sentence) => `Remains: ${sentence}`),
+    ...listRemains(advice).map((sentence) => `Remains: ${sentence}`),
     `Simulated by Watership. Rerun: ${command}`,
   ].join('\n');
 }

@@ -74,10 +74,16 @@ function renderBlock(block: ContentBlock, scope: HtmlScope): HtmlContent {
       return renderField(block, scope);
     case 'paragraph':
       return html`<p class="prose">${renderInline(block.text)}</p>`;
-    case 'list':
-      return html`<ul class="prose">
-        ${block.items.map((item) => html`<li>${renderInline(item)}</li>`)}
-      </ul>`;
+    case 'list': {
+      const items = block.items.map((item) => html`<li>${renderInline(item)}</li>`);
+      return block.isNumbered
+        ? html`<ol class="prose">
+            ${items}
+          </ol>`
+        : html`<ul class="prose">
+            ${items}
+          </ul>`;
+    }
     case 'table':
       return renderTable(block, scope);
     case 'metrics':

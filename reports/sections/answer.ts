@@ -17,6 +17,7 @@ import { describeDiff } from '../../sim/core/document/diff.ts';
 import type { Block } from '../../sim/core/document/document.ts';
 import {
   describeChange,
+  describeClaimedRuns,
   describeEvidence,
   describeOtherLengths,
   describeSecondChoice,
@@ -112,6 +113,7 @@ function describeRest(report: RunReport, isScripted: boolean): Blocks {
       { title: 'Other seeds and fault lengths', summary: 'how those runs ended' },
       describeVariations(result.answer),
     ),
+    describeClaimedRuns(result.answer),
     describeSidelights(result),
     details({ title: 'All metrics', summary: `${counts}, ${expected}` }, figure('metrics')),
     details(

@@ -1,8 +1,10 @@
 /** The answer checker: verifies the claims of an answer against the journal of its run. */
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { addRemedies } from '../../sim/core/fixes/with-remedies.ts';
+import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { checkAcceptance } from './check-acceptance.ts';
 import { checkAdvice } from './check-advice.ts';
 import { checkConfirmedBlame } from './check-blame.ts';
+import { checkClaims } from './check-claims.ts';
 import { checkCounts } from './check-counts.ts';
 import { checkFlow } from './check-flow.ts';
 import { checkImpact } from './check-impact.ts';
@@ -11,6 +13,7 @@ import { checkSizes } from './check-sizes.ts';
 import { checkSum } from './check-sum.ts';
 import { checkTimes } from './check-times.ts';
 import { checkJobEffects, checkWork } from './check-work.ts';
+import { adviseWithCommands, createCommandRunner } from './commands.ts';
 import { checkPage } from './page.ts';
 import { checkPictures } from './pictures.ts';
 import type { RunRecording } from './recording.ts';
@@ -47,7 +50,17 @@ export function checkRun(
     ...(report ? checkPage(report) : []),
     ...drawn.map((violation) => ({ kind: 'false picture', ...violation })),
     ...(blame ? checkConfirmedBlame(recording) : []),
-    ...(advice ? checkAdvice(addRemedies(scenario, run).result, recording) : []),
+    ...(advice ? checkAdvised(adviseWithCommands(scenario, run).result, recording) : []),
+  ];
+}
+
+/** Checks what the search has added to a result, by running its commands. */
+export function checkAdvised(result: RunResult, recording: RunRecording): readonly Violation[] {
+  const runCommand = createCommandRunner(recording.scenario);
+  return [
+    ...checkAdvice(result, recording),
+    ...checkClaims(result.answer, runCommand),
+    ...checkAcceptance(result.answer, runCommand),
   ];
 }
 

@@ -106,7 +106,7 @@ export function describeAdvice(advice: Advice | null, ...below: readonly Blocks[
   return [
     describeAdviceInWords({ ...advice, gain: '', coverage: '' }),
     [steps, worseIn].map((table) => table && group(describeTable(table))),
-    describeRemains({ ...advice, steps: undefined, worse_in: undefined }),
+    describeRemains({ ...advice, steps: undefined }),
     only(['full', 'markdown', 'page'], field('Coverage', coverage)),
     field('Change', '', below),
   ];

@@ -152,6 +152,7 @@ export interface ParagraphBlock {
 
 export interface ListBlock extends Abridged {
   readonly kind: 'list';
+  readonly isNumbered?: boolean;
   readonly items: readonly Inline[];
 }
 

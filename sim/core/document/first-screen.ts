@@ -1,16 +1,7 @@
 /** What follows "Why" in a terminal and in Markdown: a worse variation, the change, its table, and what remains. */
 import type { Advice, Answer } from '../analysis/result/answer.ts';
-import type { Scorecard, TriedVariation } from '../analysis/result/measured-run.ts';
-import { compareScorecards } from '../analysis/scorecard/compare-scorecards.ts';
-import { compareRunsByImpact, impactOrder } from '../analysis/scorecard/impact-order.ts';
-import { countColumns } from '../analysis/scorecard/scorecard.ts';
-import { hasImpact, mergeScorecards, nameAmount } from '../analysis/scorecard/scorecard-table.ts';
-import {
-  describeFaultLengths,
-  findWorstVariation,
-  formatColumn,
-} from '../analysis/scorecard/scorecard-words.ts';
-import { capitalise, formatNumber } from '../analysis/words/phrases.ts';
+import type { Claim } from '../analysis/result/claim.ts';
+import { findWorseClaim } from '../analysis/scorecard/claims.ts';
 import { quoteShellWord } from '../analysis/words/shell-word.ts';
 import { describeAdviceInWords, describeLines, describeTable, splitCoverage } from './answer.ts';
 import {
@@ -28,101 +19,82 @@ import {
   tint,
 } from './blocks.ts';
 import {
-  type ComparedAnswer,
   describeRemains,
   findComparison,
   formatComparison,
   tabulateComparison,
+  tabulateWorst,
 } from './comparison.ts';
 import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
 import { describeMigrations, describeVariations } from './run-answer.ts';
 
 const COMMAND_CHARACTERS_MAX = 300;
-/** Beyond this many rows, those that the change brings to zero are left to `--details`. */
-const MEASURES_MAX = 5;
 
-/** A variation with a worse kind of outcome. The others are summed up only where no table of the advice does it. */
-export function describeOtherLengths(answer: Pick<Answer, 'variations' | 'do_this'>, opening = ''): Blocks {
+/** A variation with a worse outcome. The others are summed up only where there is no change to compare. */
+export function describeOtherLengths(
+  answer: Pick<Answer, 'variations' | 'do_this' | 'claims'>,
+  opening = '',
+): Blocks {
   const all = describeVariations(answer, opening);
-  const worse = describeWorseKind(answer.variations ?? [], opening);
+  const claim =
+    answer.claims?.find(({ kind }) => kind === 'worse') ?? findWorseClaim(answer.variations ?? [], opening);
+  const worse = claim && describeWorse(claim);
   const summary = findComparison(answer.do_this) === undefined && all;
-  return [only(['brief', 'markdown'], worse ?? summary), only(IN_FULL, all)];
+  return [only(['brief', 'markdown'], worse ?? summary), only('full', worse), only(IN_FULL, all)];
 }
 
-function describeWorseKind([own, ...others]: readonly TriedVariation[], opening: string): Blocks {
-  if (own === undefined) return null;
-  const worst = findWorstVariation(others.filter(({ scorecard }) => findWorseKind(scorecard, own.scorecard)));
-  if (worst === undefined) return null;
-  const { scorecard, fault, faultSeconds, seed } = worst;
-  const column = findWorseKind(scorecard, own.scorecard)!;
-  const isLong = worst.command.length > COMMAND_CHARACTERS_MAX;
-  const length = faultSeconds === null ? '' : `${describeFaultLengths(fault, [faultSeconds])}, `;
-  const outcome =
-    column === 'ends' || column === 'outage'
-      ? formatColumn([scorecard], column)
-      : nameAmount(formatNumber(scorecard[column]), column, [scorecard]);
-  const traffic =
-    worst.hasMoreTraffic && column !== 'ends' && column !== 'outage'
-      ? ', with traffic extended to match'
-      : '';
-  const text = capitalise(`${opening}${length}seed ${seed}: ${outcome}${traffic}.`);
+function describeWorse({ text, runs }: Claim): Blocks {
+  const rerun = runs[0]!.command;
+  const isLong = rerun.length > COMMAND_CHARACTERS_MAX;
+  const state = (words: string): Blocks => ({ ...field('Worse', words), tone: 'unsure' });
   return [
-    { ...field('Worse', isLong ? `${text} --details prints the command.` : text), tone: 'unsure' },
-    !isLong && [
-      only('brief', command('', worst.command)),
-      only('markdown', command('Rerun the worse run', worst.command)),
-    ],
+    only('full', state(text), command('', rerun)),
+    only(['brief', 'markdown'], state(isLong ? `${text} --details prints the command.` : text)),
+    !isLong && [only('brief', command('', rerun)), only('markdown', command('Rerun the worse run', rerun))],
   ];
 }
 
-/** The gravest column of `run`, if `own` has nothing as grave. More of the same is no other kind. */
-function findWorseKind(run: Scorecard, own: Scorecard) {
-  const column = impactOrder.find((each) => hasImpact(run, each) || hasImpact(own, each));
-  if (column === undefined || !compareScorecards([own], [run]).worse.includes(column)) return undefined;
-  if (!hasImpact(own, column)) return column;
-  if (column === 'ends')
-    return compareRunsByImpact(run, own) > 0 && run.ends[0] !== own.ends[0] ? column : undefined;
-  return column === 'outage' && run.outage.end === 'never' && own.outage.end !== 'never' ? column : undefined;
-}
-
-/** The change, the scenario without and with it, and what remains. Below another table, the figures are a sentence. */
-export function describeChange(answer: ComparedAnswer, { followsTable = false } = {}): Blocks {
+/** The change, one run without and with it, and what remains. Below another table, the figures are a sentence. */
+export function describeChange(answer: Pick<Answer, 'do_this'>, { followsTable = false } = {}): Blocks {
   const { advice } = splitCoverage(answer.do_this);
   if (advice === null) return null;
-  const table = tabulateComparison(answer);
+  const table = tabulateComparison(advice);
   const { lines, diff } = advice;
   // A patch has the scenario's syntax, which says nothing about a framework's.
   const ofApplications = lines.filter(({ place, file }) => place === 'clients' && file !== undefined);
   const ofCluster =
     table === null && diff === undefined ? lines.filter(({ place }) => place !== 'clients') : [];
   return [
-    describeAdviceInWords(
-      table === null ? advice : { ...advice, gain: '' },
+    describeInstructions(
+      (advice.comparison ?? advice.steps) === undefined ? advice : { ...advice, gain: '' },
       only('brief', describeLines(ofApplications), describeLines(ofCluster, CHANGED_LINES_MAX)),
     ),
-    only(
-      'brief',
-      followsTable
-        ? field('', formatComparison(answer))
-        : group(field('', '', tabulateComparison(answer, MEASURES_MAX))),
-    ),
-    only('full', group(field('', '', table))),
-    only(['markdown', 'page'], table),
-    table !== null && field('', describeMoreTraffic(answer.variations ?? [])),
+    followsTable
+      ? field('', formatComparison(advice))
+      : [only(TERMINAL, group(field('', '', table))), only(['markdown', 'page'], table)],
     describeRemains(advice),
   ];
 }
 
-/** Empty unless a count of the worst runs comes from one that published more messages than the scenario does. */
-function describeMoreTraffic(variations: readonly TriedVariation[]): string {
-  const longer = variations.filter(({ hasMoreTraffic }) => hasMoreTraffic);
-  const others = variations.filter((each) => !longer.includes(each));
-  if (longer.length === 0 || others.length === 0) return '';
-  const [extended, written] = [longer, others].map((runs) => runs.map(({ scorecard }) => scorecard));
-  const { worse } = compareScorecards([mergeScorecards(written!)], [mergeScorecards(extended!)]);
-  return countColumns.some((column) => worse.includes(column))
-    ? `In longer ${longer[0]!.fault}s, publishers also go on for longer.`
-    : '';
+/** Several steps are numbered. */
+function describeInstructions(advice: Advice, below: Blocks): Blocks {
+  const { instructions: items = [], price } = advice;
+  const inWords = describeAdviceInWords(advice, below);
+  if (items.length < 2) return inWords;
+  return [field(inWords.label, '', { kind: 'list', isNumbered: true, items }), field('', price, below)];
+}
+
+/** Each claim with the commands that show it. `Worse` has its command beside it. */
+export function describeClaimedRuns({
+  claims = [],
+  do_this: advice,
+}: Pick<Answer, 'claims' | 'do_this'>): Blocks {
+  return details(
+    { title: 'Runs behind this answer', summary: 'the commands that repeat them' },
+    [...claims, ...(advice?.claims ?? [])]
+      .filter(({ kind }) => kind !== 'worse')
+      .map(({ text, runs }) => [paragraph(text), runs.map((run) => command('', run.command))]),
+  );
 }
 
 /** For `--details`. `shown` may have shortened node names, but the diff and the command need those of `exact`. */
@@ -132,6 +104,7 @@ export function describeChangeInFull(exact: Advice | null, shown = exact): Block
   return [
     only(
       'full',
+      group(tabulateWorst(shown)),
       steps !== undefined && steps.rows.length > 2 && group(describeTable(steps)),
       worseIn && group(describeTable(worseIn)),
       describeHowToApply(exact),
@@ -144,8 +117,13 @@ export function describeChangeInFull(exact: Advice | null, shown = exact): Block
 }
 
 /** For pages: the tables behind the comparison, folded. */
-export function describeEvidence({ steps, worse_in: worseIn }: Advice): Blocks {
+export function describeEvidence(advice: Advice): Blocks {
+  const { steps, worse_in: worseIn } = advice;
   return [
+    details(
+      { title: 'Worst figures of all variations', summary: 'longer faults have more traffic' },
+      tabulateWorst(advice),
+    ),
     details(
       { title: 'Steps of the change', summary: 'what each one gains' },
       steps && steps.rows.length > 2 && describeTable(steps),
@@ -157,9 +135,17 @@ export function describeEvidence({ steps, worse_in: worseIn }: Advice): Blocks {
   ];
 }
 
-export function describeSecondChoice({ second_choice: second }: Advice): Blocks {
+export function describeSecondChoice({
+  second_choice: second,
+  options: further = [],
+  set = [],
+}: Advice): Blocks {
   const options = second?.set.map((change) => `--set ${quoteShellWord(change)}`).join(' ') ?? '';
-  return second && [field('Or', second.sentence), command('', options)];
+  return [
+    // Without a change, the first screen has them.
+    set.length > 0 && further.map((text) => field('Option', text)),
+    second && [field('Or', second.sentence), command('', options)],
+  ];
 }
 
 /** The change as a diff and as a command. */

@@ -45,7 +45,7 @@ export function describeVariations(
   const isNews = compareRunsByImpact(scorecard, own.scorecard) > 0 && worse.length > 0;
   const window = describeWorstRange(variations);
   const outcome = window ?? describeOtherRuns(others);
-  const hasTable = advice?.steps !== undefined;
+  const hasTable = (advice?.steps?.rows.length ?? 0) > 1;
   const summary = summariseWorst(scorecard, WORST_COLUMNS_MAX);
   // The line has counted the endings already.
   const ofWorst =
@@ -64,10 +64,9 @@ export function describeVariations(
   ];
 }
 
-const MIGRATION_GUIDE = 'https://www.rabbitmq.com/docs/migrate-mcq-to-qq';
 const MIGRATIONS_MAX = 20;
 
-export function describeMigrations({ migrations = [] }: Advice): Blocks {
+export function describeMigrations({ migrations = [], migration_guide: guide }: Advice): Blocks {
   const quoted = migrations.map(quote);
   const names =
     quoted.length > MIGRATIONS_MAX
@@ -77,7 +76,7 @@ export function describeMigrations({ migrations = [] }: Advice): Blocks {
     migrations.length > 0 &&
     field(
       'Migrate',
-      `A broker refuses a changed declaration, so drain, delete and redeclare ${names}. The steps: ${MIGRATION_GUIDE}`,
+      `A broker refuses a changed declaration, so drain, delete and redeclare ${names}.${guide === undefined ? '' : ` The steps: ${guide}`}`,
     )
   );
 }

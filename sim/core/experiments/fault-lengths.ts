@@ -21,6 +21,8 @@ export interface FaultVariation {
   readonly fault: string;
   /** Its length in this variation; null if no fault has a length. */
   readonly faultSeconds: number | null;
+  /** Present if the fault keeps its length, and comes so much later. */
+  readonly delaySeconds?: number;
   /** Empty if only the seed differs. `reread(scenario, changes)` of `fixes/reread.ts` applies them. */
   readonly changes: readonly TimeChange[];
 }
@@ -31,8 +33,12 @@ export function describeOwnRun(scenario: Scenario, seed = scenario.seed): FaultV
   return { seed, fault: fault?.noun ?? '', faultSeconds: fault && fault.lastsUs / 1_000_000, changes: [] };
 }
 
+export function isResized({ changes, delaySeconds }: FaultVariation): boolean {
+  return changes.length > 0 && delaySeconds === undefined;
+}
+
 /** The field of a tried variation, which is absent unless its clients stop later than the scenario says. */
-export function markMoreTraffic({ changes }: Pick<FaultVariation, 'changes'>): {
+export function markMoreTraffic({ changes }: { readonly changes: readonly { readonly path: string }[] }): {
   readonly hasMoreTraffic?: true;
 } {
   return changes.some(({ path }) => path.startsWith('workloads.') && path.endsWith('.stop'))

@@ -1,16 +1,15 @@
-/** The figures of a fix: over all variations, after each step, and in the other failures that it makes worse. */
+/** The figures of a fix: in one run, over all variations, after each step, and in other failures. */
 import type { Advice, AnswerTable } from '../analysis/result/answer.ts';
-import { LONG_DELAY_US, measureLongestWait } from '../analysis/result/ordering.ts';
-import type { RunResult } from '../analysis/result/result.ts';
+import { nameVariation } from '../analysis/scorecard/claims.ts';
 import { isSerious } from '../analysis/scorecard/impact-order.ts';
 import { buildScorecardTable, type ScorecardRow } from '../analysis/scorecard/scorecard-table.ts';
 import { contrastScorecards, summariseScorecards } from '../analysis/scorecard/scorecard-words.ts';
 import { measureScorecard, type Scorecard } from '../analysis/scorecard/scorecard.ts';
-import { formatCounted, formatNumber, formatSeconds, list } from '../analysis/words/phrases.ts';
+import { capitalise, list } from '../analysis/words/phrases.ts';
+import { findOtherMetric } from './beyond-scorecard.ts';
 import type { FixCheck } from './checks.ts';
 import { type Edits, formatLabel, identifyEdit } from './edit.ts';
-import type { Judge } from './judge.ts';
-import { measureConfirmWait } from './penalty.ts';
+import type { AssessedFix, Judge } from './judge.ts';
 import type { TradeOff } from './safety-gate.ts';
 import type { Steps, TrialCase } from './trials.ts';
 
@@ -25,14 +24,11 @@ interface TabulatedFix {
 export function* tabulateFix(
   judge: Judge,
   { steps, checks, tradeOffs, formatSet }: TabulatedFix,
-): Steps<Pick<Advice, 'gain' | 'steps' | 'seeds' | 'comparison' | 'worse_in'>> {
-  const { trials } = judge;
-  const { shortcut, baseline } = trials;
+): Steps<Pick<Advice, 'gain' | 'steps' | 'seeds' | 'comparison' | 'one_run' | 'worse_in'>> {
+  const { shortcut } = judge.trials;
   const edits = steps.at(-1)!;
-  const [ofBefore, ofAfter] = describeBeyondScorecard(
-    baseline.run.result,
-    (yield* trials.test(edits))!.run.result,
-  );
+  const assessed = yield* judge.assess(edits);
+  const [ofBefore, ofAfter] = assessed.otherMetric.remarks;
   function* tabulate(setups: readonly Edits[], cases: readonly TrialCase[]) {
     let shared = cases;
     for (const setup of setups) shared = (yield* judge.rank(setup, shared)).map(({ each }) => each);
@@ -57,13 +53,13 @@ export function* tabulateFix(
   }
   const all = [...judge.variations.keys()];
   const whole = yield* tabulate([...new Set([steps[0]!, edits])], all);
-  const judged = all.filter((each) => judge.cases.some(({ seed }) => seed === each.seed));
+  const judged = all.filter((each) => judge.cases.some((own) => all.includes(own) && own.seed === each.seed));
   const stepwise = steps.length > 2 ? yield* tabulate(steps, judged) : whole;
   const [before, after] = [whole.rows[0]!.runs, whole.rows.at(-1)!.runs];
   const others = [
     ...tradeOffs.flatMap(({ failure, ...runs }): ScorecardRow[] => [
-      { name: `${failure}, as written`, role: 'as_it_is', runs: [runs.before] },
-      { name: `${failure}, changed`, runs: [runs.after] },
+      { name: `${failure.name}, as written`, role: 'as_it_is', runs: [runs.before] },
+      { name: `${failure.name}, changed`, runs: [runs.after] },
     ]),
     ...checks.flatMap(({ variation: { fault }, trial, holds }) => {
       const runs: readonly Scorecard[] = holds || trial === null ? [] : [measureScorecard(trial.run.result)];
@@ -74,50 +70,38 @@ export function* tabulateFix(
   return {
     gain: [
       `${whole.table.title}: ${metrics}${ofBefore === '' ? '' : `; ${ofBefore} → ${ofAfter}`}.`,
-      ...tradeOffs.map((each) => `With ${each.failure}: ${contrastScorecards([each.before], [each.after])}.`),
+      ...tradeOffs.map(
+        (each) => `With ${each.failure.name}: ${contrastScorecards([each.before], [each.after])}.`,
+      ),
     ].join(' '),
     comparison: whole.table,
+    ...(edits.length > 0 && { one_run: tabulateOneRun(judge, assessed, formatSet(edits)) }),
     steps: stepwise.table,
     seeds: stepwise.seeds,
     ...(others.length > 0 && { worse_in: buildScorecardTable(others, 'Other failures') }),
   };
 }
 
-/**
- * What a change can be about that has no column: memory, disk space, luck and latency. Empty if it is about none of
- * them.
- */
-function describeBeyondScorecard(before: RunResult, after: RunResult): readonly [string, string] {
-  const describeNodes = ({ resources = {} }: RunResult): string => {
-    const nodes = Object.values(resources);
-    const count = (read: (node: (typeof nodes)[number]) => number, noun: string): string => {
-      const sum = nodes.reduce((total, node) => total + read(node), 0);
-      return sum === 0 ? '' : formatCounted(sum, noun);
-    };
-    return list([
-      count((node) => node.oom_kills, 'OOM kill'),
-      count((node) => Number(node.disk_full === 'reached'), 'full disk'),
-      count((node) => node.alarm_count, 'alarm'),
-    ]);
-  };
-  if (describeNodes(before) !== describeNodes(after))
-    return [describeNodes(before) || 'no alarm', describeNodes(after) || 'no alarm'];
-  if (before.at_stake !== undefined && measureScorecard(before).lost === 0) {
-    const describe = (run: RunResult): string =>
-      `lost if the other side wins ${formatNumber(measureScorecard(run).atStake ?? 0)}`;
-    return [describe(before), describe(after)];
-  }
-  const [from = 0, to = 0] = [before, after].map(({ availability, work }) =>
-    Math.max(availability.end_to_end_latency_max ?? 0, work.time_to_drain),
+/** The user's own run as written and with the change, or else the variation that is the reason for it. */
+function tabulateOneRun(judge: Judge, assessed: AssessedFix, set: readonly string[]): AnswerTable {
+  const { pairs, reason, otherMetric } = assessed;
+  const { each, before, after } = pairs[reason?.index ?? 0]!;
+  const [from, to] = [before.run.result, after.run.result];
+  const { remarks } = reason === null ? otherMetric : findOtherMetric(from, to, false);
+  const { shortcut } = judge.trials;
+  const name = reason === null ? 'this run' : nameVariation(judge.variations.get(each)!.variation);
+  return buildScorecardTable(
+    [
+      { name: 'as written', role: 'as_it_is', runs: [measureScorecard(from)], remark: remarks[0] },
+      { name: 'changed', role: 'advice', runs: [measureScorecard(to)], remark: remarks[1], set },
+    ],
+    capitalise(shortcut === null ? name : `${name}, ${shortcut.words}`),
   );
-  const isAboutLatency =
-    from > 1.5 * to && from > 2 * measureScorecard(before).outage.seconds + LONG_DELAY_US / 1_000_000;
-  if (isAboutLatency) return [`latency ${formatSeconds(from)}`, `latency ${formatSeconds(to)}`];
-  // A consumer's longer wait can hide what publishers gain.
-  const [was, is] = [measureConfirmWait(before), measureConfirmWait(after)];
-  const isHidden =
-    was > 2 * is + LONG_DELAY_US / 1_000_000 && 2 * measureLongestWait(after) > measureLongestWait(before);
-  return isHidden
-    ? [`wait for a confirm ${formatSeconds(was)}`, `wait for a confirm ${formatSeconds(is)}`]
-    : ['', ''];
+}
+
+/** What gets worse in the user's own run, as a clause; empty if nothing does. */
+export function describeTradeOffs({ pairs: [own], tradeOffs }: AssessedFix): string {
+  const [before, after] = [own!.before, own!.after].map(({ run }) => [measureScorecard(run.result)]);
+  const metrics = tradeOffs.map((column) => contrastScorecards(before!, after!, [column]));
+  return list(metrics) && `${list(metrics)} in this run`;
 }

@@ -15,38 +15,25 @@ import type { Scenario } from '../scenario/model.ts';
 import { tabulateFix } from './advice-tables.ts';
 import { formatChanges } from './alternatives.ts';
 import { listAffectedCluster } from './affected.ts';
-import { listAssumedLines } from './assumed-settings.ts';
 import { hasLeak, listOutcomes } from './causes.ts';
-import { checkFix, type FixCheck, isMitigation, sparesLeak } from './checks.ts';
+import { checkFix, completeChecks, type FixCheck, isMitigation, planChecks, sparesLeak } from './checks.ts';
 import { describeChoices } from './choices.ts';
+import { describeChange } from './describe-change.ts';
+import { type Edits, formatInstruction, formatName, isCorrection } from './edit.ts';
+import { EvidenceCollector, type FixEvidence } from './evidence.ts';
+import { LONG_OUTAGE_S } from './fix-claims.ts';
 import {
-  type Edits,
-  formatInstruction,
-  formatName,
-  isCorrection,
-  isOfClients,
-  listChanges,
-  listLines,
-} from './edit.ts';
-import { expandInstruction, expandLines, expandQueues } from './groups/representatives.ts';
-import type { Judge, JudgedRun } from './judge.ts';
-import { listMigrations } from './migrations.ts';
-import { needsFix } from './needs-fix.ts';
-import { createPatch } from './patch.ts';
-import {
-  describeLongerWait,
-  LONG_OUTAGE_S,
-  findRemains,
+  findFurtherChanges,
   findRepair,
-  type Remains,
+  type FurtherChanges,
   type SecondChoice,
   toClause,
-} from './remains.ts';
+} from './further-changes.ts';
+import type { Judge, JudgedRun } from './judge.ts';
+import { needsFix } from './needs-fix.ts';
 import type { SafetyGate } from './safety-gate.ts';
 import type { FoundFix } from './search.ts';
-import { showPatch } from './show-patch.ts';
 import { listRealised } from './standard-remedies.ts';
-import { describeUnconvertible } from './to-quorum.ts';
 import type { ScenarioRunner, Steps, Trial, TriedRun } from './trials.ts';
 import { describeInstruction, findExplainedHazard, prefersProcedure } from './untested-advice.ts';
 
@@ -60,6 +47,20 @@ interface Advised {
   readonly chosen: Trial | null;
 }
 
+export interface AdviceOptions {
+  /** If true, what only ends this outage, such as starting a node, is not tried. */
+  readonly onlyPrevention?: boolean | undefined;
+  /** If true, runs that only `--details`, a report or JSON would show are not made. The first screen is the same. */
+  readonly omitsDetails?: boolean | undefined;
+}
+
+interface AdviceParts {
+  readonly described: Advice;
+  readonly evidence: FixEvidence;
+  readonly further: FurtherChanges;
+  readonly trial: Trial | null;
+}
+
 export class Advisor {
   private readonly scenario: Scenario;
   private readonly hazard: string;
@@ -70,13 +71,14 @@ export class Advisor {
     private readonly found: FoundFix,
     private readonly run: TriedRun,
     private readonly runner: ScenarioRunner,
+    private readonly options: AdviceOptions,
   ) {
     this.scenario = judge.trials.scenario;
     this.hazard = findExplainedHazard(run);
   }
 
   /** Null if the run is green, and there is nothing to say. */
-  *advise(onlyPrevention = false): Steps<Advised | null> {
+  *advise(): Steps<Advised | null> {
     const { judge, found } = this;
     const isGreen = !needsFix(this.run.result);
     const isSound = [...judge.variations.values()].every(
@@ -84,35 +86,26 @@ export class Advisor {
     );
     const tested = yield* describeChoices(judge, found, this.runner);
     if (found.plan.length === 0 && tested === null && isGreen && isSound) return null;
-    let edits = found.completer.complete(found.plan);
-    let remains = yield* findRemains(judge, found, edits, !onlyPrevention);
-    // Without a change of configuration, what an operator can do at once is the advice.
-    const makeshift =
-      edits.length === 0 && !isGreen && remains.secondChoice?.kind !== 'rebuild'
-        ? remains.secondChoice
-        : null;
-    if (
-      makeshift !== null &&
-      (makeshift.kind === 'repair' || (yield* this.gate.examine(makeshift.edits)).objection === null)
-    ) {
-      ({ edits } = makeshift);
-      remains = yield* findRemains(judge, { ...found, plan: [edits] }, edits, false);
-    }
-    const trial = edits.length === 0 ? null : yield* judge.trials.test(edits);
-    const { sentences, secondChoice: second } = remains;
-    const mayRepair = !onlyPrevention && !isGreen && makeshift?.kind !== 'repair';
-    const repair = mayRepair && trial !== null ? yield* findRepair(judge, found) : null;
-    const described =
-      trial === null
-        ? yield* this.describeNoFix(remains, tested?.choice)
-        : yield* this.describeFix(trial, makeshift?.kind, repair);
+    const edits = found.completer.complete(found.plan);
+    const { described, evidence, further, trial } =
+      edits.length === 0 ? yield* this.adviseWithoutFix(tested?.choice) : yield* this.describeFix(edits);
+    const { claims } = evidence;
+    const caveats = [...evidence.caveats, trial === null ? '' : this.describeUntested()].filter(
+      (sentence) => sentence !== '',
+    );
+    const second = further.secondChoice ?? (yield* this.offerRefused());
     const advice = {
       ...described,
       tried: judge.trials.countTried(),
       settled: found.isSettled,
+      // No command repeats a run of a reduced scenario.
+      claims: (this.runner.whole ?? this.runner.representatives) ? [] : claims,
+      options: further.sentences,
+      caveats,
       remains: [
-        ...sentences,
-        ...(described.remains ?? []),
+        ...claims.flatMap(({ kind, text }) => (kind === 'remains' ? text : [])),
+        ...further.sentences,
+        ...caveats,
         ...(tested === null || described.kind === 'choice' ? [] : [tested.choice.sentence]),
       ],
       ...(tested && { choice: tested.choice }),
@@ -123,6 +116,33 @@ export class Advisor {
     return { advice, trial, chosen: tested?.trial ?? null };
   }
 
+  /** Without a change of configuration, what an operator can do at once is the advice. */
+  private *adviseWithoutFix(choice: Advice['choice']): Steps<AdviceParts> {
+    const { judge, found } = this;
+    const evidence = yield* new EvidenceCollector(judge, this.runner, found, []).collect([], []);
+    const mayRepair = this.options.onlyPrevention !== true;
+    const further = yield* findFurtherChanges(judge, found, [], { mayRepair, lostRace: evidence.lostRace });
+    const { secondChoice: step } = further;
+    const isAdvised =
+      step !== null &&
+      step.kind !== 'rebuild' &&
+      needsFix(this.run.result) &&
+      (yield* judge.findObjection(step.edits)) === null &&
+      (step.kind === 'repair' || (yield* this.gate.examine(step.edits)).objection === null);
+    if (isAdvised) return yield* this.describeFix(step.edits, step.kind);
+    return { described: yield* this.describeNoFix(further, choice), evidence, further, trial: null };
+  }
+
+  /** A change that helps the user's own run but loses over the variations is the user's decision. */
+  private *offerRefused(): Steps<Omit<SecondChoice, 'kind'> | null> {
+    const { judge, found } = this;
+    const refusal = found.refused.find(({ isSafe }) => isSafe);
+    if (refusal === undefined || (yield* judge.trials.test(refusal.edits)) === null) return null;
+    const { edits, objection } = refusal;
+    const instruction = `${formatInstruction(edits)}. That helps in this run, but ${objection}`;
+    return (yield* judge.assess(edits)).helpsOwnRun ? { edits, instruction } : null;
+  }
+
   /** Empty if the search tested all of its candidates. */
   private describeUntested(): string {
     const { untested, isSettled } = this.found;
@@ -131,22 +151,41 @@ export class Advisor {
     return isSettled ? '' : 'The search ran out of its budget, so further changes may help.';
   }
 
-  private *describeFix(
-    trial: Trial,
-    makeshift: SecondChoice['kind'] | undefined,
-    repair: SecondChoice | null,
-  ): Steps<Advice> {
-    const { scenario, judge, hazard } = this;
+  private *describeFix(edits: Edits, makeshift?: SecondChoice['kind']): Steps<AdviceParts> {
+    const { scenario, judge, hazard, runner } = this;
+    const { onlyPrevention = false, omitsDetails = false } = this.options;
     const { plan, earlier, completer } = this.found;
     const { trials } = judge;
     const { shortcut, baseline } = trials;
-    const { edits } = trial;
+    const trial = (yield* trials.test(edits))!;
     const isRepair = makeshift === 'repair';
+    const mayRepair = !onlyPrevention && !isRepair && needsFix(this.run.result);
+    const repair = mayRepair ? yield* findRepair(judge, this.found) : null;
     const safety = isRepair ? null : yield* this.gate.examine(edits);
     const isStandard = completer.threat !== 'any' && edits.some((edit) => completer.findPart(edit));
-    const isStructural = isStandard && edits.every((edit) => completer.findPart(edit));
-    const checks = isRepair || this.runner.whole ? [] : yield* checkFix(judge, trial, isStructural);
-    const between = earlier
+    const isStructural =
+      isStandard && edits.every((edit) => edit.key === 'buffer' || completer.findPart(edit));
+    const planned = isRepair || runner.whole ? [] : planChecks(judge, trial, isStructural);
+    // The search has met the other nodes with light traffic.
+    const needed = yield* checkFix(
+      judge,
+      trial,
+      planned.filter(({ kind }) => kind !== 'other_node'),
+    );
+    const tradeOffs = safety?.tradeOffs ?? [];
+    const evidence = yield* new EvidenceCollector(judge, runner, this.found, edits).collect(
+      needed,
+      tradeOffs,
+    );
+    // The runs for details come last, so that their share of the budget cannot change the first screen.
+    const checks = omitsDetails ? needed : yield* completeChecks(judge, trial, planned, needed);
+    const further = omitsDetails
+      ? { sentences: [], secondChoice: null }
+      : yield* findFurtherChanges(judge, makeshift ? { ...this.found, plan: [edits] } : this.found, edits, {
+          mayRepair: !onlyPrevention && makeshift === undefined,
+          lostRace: evidence.lostRace,
+        });
+    const between = (omitsDetails ? [] : earlier)
       .filter((moves) => moves.length > 0 && moves.every((move) => plan.includes(move)))
       // A withdrawn move leads back to an earlier plan.
       .filter(({ length }, nth, all) =>
@@ -155,7 +194,7 @@ export class Advisor {
     const tables = yield* tabulateFix(judge, {
       steps: [[], ...between.map((moves) => completer.complete(moves)), edits],
       checks,
-      tradeOffs: safety?.tradeOffs ?? [],
+      tradeOffs,
       formatSet: this.formatSet,
     });
     const leaks = !isRepair && sparesLeak(baseline.run.result, edits);
@@ -170,26 +209,20 @@ export class Advisor {
     const isUrgent = leaks || (needsProcedure && this.found.races === null && repair === null && !isRepair);
     const isDown = measureScorecard(baseline.run.result).ends.length > 0;
     const tried = this.listChecks(trial, checks);
-    const change = describeChange(
-      scenario,
-      trials.apply(listChanges(edits))!,
-      edits,
-      this.runner,
-      !isRepair && !this.runner.whole,
-    );
+    const change = yield* describeChange(judge, edits, runner, !isRepair);
     const kind = mitigates ? 'mitigation' : 'fix';
-    const varied = yield* judge.rank(edits, judge.variations.keys());
-    return {
+    const described: Advice = {
       ...change,
       ...tables,
-      lines: [...change.lines, ...listAssumedLines(varied.map((each) => each.trial.run.result))],
-      remains: [...describeLongerWait(checks, varied), this.describeUntested()].filter(
-        (sentence) => sentence !== '',
-      ),
       // What brings the cluster back comes before any change to it.
-      ...(isUrgent && isDown && { sentence: join(procedures, change.sentence) }),
+      ...(isUrgent &&
+        isDown && {
+          sentence: join(procedures, change.sentence),
+          instructions: [procedures, ...change.instructions].filter((text) => text !== ''),
+        }),
       ...(repair && {
         sentence: `${repair.instruction} to end this outage. To prevent the next one, ${toClause(change.sentence)}`,
+        instructions: [`${repair.instruction} to end this outage.`, ...change.instructions],
         first_step: { sentence: `${repair.instruction}.`, set: this.formatSet(repair.edits) },
       }),
       price: join(change.price, isUrgent && !isDown ? procedures : ''),
@@ -205,9 +238,10 @@ export class Advisor {
       preventions,
       ...(safety && { safety: safety.checks }),
     };
+    return { described, evidence, further, trial };
   }
 
-  private *describeNoFix(remains: Remains, choice: Advice['choice']): Steps<Advice> {
+  private *describeNoFix(further: FurtherChanges, choice: Advice['choice']): Steps<Advice> {
     const { scenario, judge, run } = this;
     const [refusal] = this.found.refused;
     const count = judge.trials.countTried();
@@ -231,7 +265,7 @@ export class Advisor {
     const sentence = join(untested, procedures);
     if (!mayBeSound || !runs.every(getsEverythingThrough)) return { ...blank, sentence, coverage };
     const needsCodeChange = hasLeak(run.result) || listOutcomes(run.result).includes('unsent');
-    const approval = remains.secondChoice === null && !needsCodeChange ? this.approve(runs) : '';
+    const approval = further.secondChoice === null && !needsCodeChange ? this.approve(runs) : '';
     if (approval === '' && this.found.completer.threat === 'any') return { ...blank, sentence, coverage };
     const tables = yield* tabulateFix(judge, {
       steps: [[]],
@@ -289,41 +323,6 @@ export class Advisor {
 
   private readonly formatSet = (edits: Edits): readonly string[] =>
     formatChanges(this.scenario, this.runner, edits).set;
-}
-
-/** The edits in words, as overrides, as lines for the real world and as a diff. */
-export function describeChange(
-  scenario: Scenario,
-  fixed: Scenario,
-  edits: Edits,
-  runner: ScenarioRunner,
-  isPatchable: boolean,
-): Pick<Advice, 'sentence' | 'price' | 'lines' | 'command' | 'set' | 'migrations' | 'diff'> {
-  const { representatives } = runner;
-  const changes = listChanges(edits);
-  const { set, command } = formatChanges(scenario, runner, edits);
-  const expand = (names: readonly string[]) =>
-    representatives ? expandQueues(representatives, names) : names;
-  const migrations = expand(listMigrations(scenario, fixed));
-  const patch = isPatchable && !representatives ? createPatch(scenario, set) : null;
-  const drawbacks = [...new Set(edits.flatMap(({ drawback }) => drawback ?? []))];
-  // One sentence for operators, and one for developers.
-  const instruction = [false, true]
-    .map((isForDevelopers) => edits.filter((edit) => isOfClients(edit) === isForDevelopers))
-    .flatMap((own) => (own.length === 0 ? [] : formatInstruction(own)))
-    .join('. ');
-  return {
-    sentence: `${set.length > changes.length ? expandInstruction(instruction) : instruction}.`,
-    price: join(
-      drawbacks.length === 0 ? '' : `Trade-off: ${drawbacks.join('; ')}.`,
-      describeUnconvertible(fixed, edits, expand),
-    ),
-    lines: representatives ? expandLines(representatives, changes, listLines(edits)) : listLines(edits),
-    command,
-    set,
-    ...(migrations.length > 0 && { migrations }),
-    ...(patch !== null && { diff: showPatch(patch) }),
-  };
 }
 
 function getsEverythingThrough({ penalty }: JudgedRun): boolean {

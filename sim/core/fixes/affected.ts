@@ -84,6 +84,32 @@ function listUsedQueues({ topology }: Scenario, workload: Workload): readonly st
   return [...getWorkloadQueues(workload), ...(target.exchange === '' ? target.routingKeys : reached)];
 }
 
+/** The queues that hold no messages, and to which no client, dead-letter route or link leads. */
+export function listIdleQueues(scenario: Scenario, { result }: TriedRun): ReadonlySet<string> {
+  const { workloads, topology } = scenario;
+  const { queues, bindings, policies, parameters, shovels } = topology;
+  const tables = [
+    ...listNamedQueues(scenario).map((each) => each.arguments),
+    ...policies.map((each) => each.definition),
+  ];
+  const routes = new Set(tables.flatMap((table) => Object.values(table)));
+  const used = new Set([
+    ...workloads.flatMap((workload) => listUsedQueues(scenario, workload)),
+    ...bindings.flatMap(({ source, destination }) => (routes.has(source) ? destination : [])),
+    ...Object.entries(result.by_queue).flatMap(([name, counts]) =>
+      counts['published'] ? [name, name.replace(/^.*[/:]/, '')] : [],
+    ),
+  ]);
+  // Retries, shovels and upstreams name their queues under many keys.
+  const mentions = JSON.stringify([workloads, parameters, shovels]);
+  const idle = queues.filter(
+    ({ name, backlog }) =>
+      !backlog && !used.has(name) && !routes.has(name) && !mentions.includes(JSON.stringify(name)),
+  );
+  // A scenario without any traffic is about its queues themselves.
+  return new Set(idle.length === queues.length && workloads.length === 0 ? [] : idle.map(({ name }) => name));
+}
+
 /** The queues whose messages are lost, dropped or stuck. */
 export function listFailingQueues({ work }: RunResult): readonly string[] {
   const failed = work.groups.filter((group) => group.state === 'gone' || isUnfinished(group));

@@ -4,7 +4,7 @@
  */
 import { getOrInsert, groupBy } from '../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../scenario/model.ts';
-import { findAffected, listShortages } from './affected.ts';
+import { findAffected, listIdleQueues, listShortages } from './affected.ts';
 import { hasLeak, listCitedPaths } from './causes.ts';
 import type { Edit, Edits } from './edit.ts';
 import { realisePreventions } from './preventions.ts';
@@ -31,7 +31,11 @@ interface RankedEdit {
 export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
   const affected = findAffected(scenario, run);
   const paths = listCitedPaths(run.result);
-  const sites = listSites(scenario, listShortages(run.result));
+  const idle = listIdleQueues(scenario, run);
+  const sites = listSites(scenario, listShortages(run.result)).filter(
+    (site) =>
+      !(site.path.startsWith('queues.') && idle.has(site.entryName)) || findCitation(paths, site) >= 0,
+  );
   // A chain cites one queue or client, which stands for the affected ones with the same value.
   const examples = new Map(
     sites.filter((site) => findCitation(paths, site) >= 0).map((site) => [classifySite(site), site]),

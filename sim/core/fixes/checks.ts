@@ -1,12 +1,13 @@
 /** Repeats the advised run with a longer fault, on another node, at another moment and with longer traffic. */
 import type { RunResult } from '../analysis/result/result.ts';
+import { isResized } from '../experiments/fault-lengths.ts';
 import { hasLeak } from './causes.ts';
 import { type Edits, isCorrection } from './edit.ts';
 import type { Judge } from './judge.ts';
 import { needsFix } from './needs-fix.ts';
 import { failsWorse, measurePenalty, scalePenalty, sumPoints } from './penalty.ts';
 import { joinSteps, type Steps, type Trial } from './trials.ts';
-import { listVariations, type Variation } from './variations.ts';
+import { findBlamedLine, listVariations, type Variation } from './variations.ts';
 
 export interface FixCheck {
   readonly variation: Variation;
@@ -15,23 +16,25 @@ export interface FixCheck {
   readonly holds: boolean;
 }
 
-/**
- * What the fix could not prevent may grow with a variation. Of what it did prevent, half must stay away. A change of
- * structure that has met other seeds and lengths can only still depend on the node.
- */
-export function* checkFix(
+/** A change of structure that has met other seeds and lengths can only still depend on the node. */
+export function planChecks(
   { trials, variations }: Judge,
   fix: Trial,
   isStructural: boolean,
-): Steps<readonly FixCheck[]> {
-  const { result, causes } = trials.baseline.run;
-  const onChain = result.answer.chain?.links.findLast(({ fault }) => fault)?.fault;
-  const line = (onChain ?? causes[0]?.fault ?? result.standstills[0]?.fault)?.line;
-  const measure = ({ run }: Trial) => measurePenalty(run.result, run.result);
-  const isVaried = [...variations.keys()].some(({ changes }) => changes.length > 0);
-  const open = listVariations(fix.scenario, line).filter(
+): readonly Variation[] {
+  const isVaried = [...variations.values()].some(({ variation }) => isResized(variation));
+  return listVariations(fix.scenario, findBlamedLine(trials.baseline.run)).filter(
     ({ kind }) => kind === 'other_node' || !isStructural || !isVaried,
   );
+}
+
+/** What the fix could not prevent may grow with a variation. Of what it did prevent, half must stay away. */
+export function* checkFix(
+  { trials }: Judge,
+  fix: Trial,
+  open: readonly Variation[],
+): Steps<readonly FixCheck[]> {
+  const measure = ({ run }: Trial) => measurePenalty(run.result, run.result);
   const made = yield* joinSteps(
     open.map(({ changes }) => trials.test(fix.edits, { seed: trials.own.seed, changes })),
   );
@@ -44,6 +47,18 @@ export function* checkFix(
       (!needsFix(trial.run.result) || 2 * sumPoints(measure(trial)) <= expect(fix) + expect(trials.baseline));
     return { variation, trial, holds };
   });
+}
+
+/** All planned checks in their order, of which some have been made. */
+export function* completeChecks(
+  judge: Judge,
+  fix: Trial,
+  planned: readonly Variation[],
+  made: readonly FixCheck[],
+): Steps<readonly FixCheck[]> {
+  const open = planned.filter((each) => !made.some(({ variation }) => variation === each));
+  const all = [...made, ...(yield* checkFix(judge, fix, open))];
+  return all.toSorted((a, b) => planned.indexOf(a.variation) - planned.indexOf(b.variation));
 }
 
 /** True if the change leaves the cause in place: every link of "Why" is still there, or is back in a variation. */

@@ -12,7 +12,7 @@ import type { Plan } from './complete.ts';
 import { findIntent, formatInstruction } from './edit.ts';
 import type { Judge } from './judge.ts';
 import { measureSaving } from './penalty.ts';
-import { toClause } from './remains.ts';
+import { toClause } from './further-changes.ts';
 import type { FoundFix } from './search.ts';
 import type { ScenarioRunner, Steps, Trial } from './trials.ts';
 

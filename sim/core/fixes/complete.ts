@@ -5,8 +5,10 @@ import {
   setupParts,
   type Threat,
   threats,
+  transitionalCompanions,
 } from '../../model/catalog/rules/companions.ts';
 import { assessMemoryLimit } from '../scenario/predictions/container-limit.ts';
+import { listCandidates } from './candidates.ts';
 import { type Edit, type Edits, isCorrection, listChanges, mergeEdits } from './edit.ts';
 import { isMirroringKey } from './policies.ts';
 import { createSettingEdit } from './setting-edits.ts';
@@ -19,12 +21,15 @@ export type Plan = readonly Edits[];
 
 export class Completer {
   private readonly partsByTarget: ReadonlyMap<string, SetupPart>;
+  /** The edits that the catalog names against the hazards of the user's run. */
+  private readonly preventions: Edits;
 
   constructor(
     private readonly trials: Trials,
     readonly parts: MissingParts,
     readonly threat: Threat,
   ) {
+    this.preventions = listCandidates(trials.baseline.scenario, trials.baseline.run).preventions.flat();
     this.partsByTarget = new Map(
       setupParts.flatMap((part) => parts[part].map(({ target }) => [target, part] as const)),
     );
@@ -37,7 +42,7 @@ export class Completer {
   /** Of two edits of one setting, the later one counts. */
   complete(plan: Plan): Edits {
     const own = mergeEdits(plan.flat().toReversed()).toReversed();
-    const needed = this.listNeeded(own).map((part) => this.parts[part]);
+    const needed = [...this.listNeeded(own).map((part) => this.parts[part]), this.listTransitional(own)];
     const isValid = (edits: Edits): boolean => this.trials.apply(listChanges(this.arrange(edits))) !== null;
     let edits = mergeEdits(own, ...needed);
     // Not every queue can be a quorum queue, and not every client has every setting.
@@ -47,6 +52,13 @@ export class Completer {
         own,
       );
     return this.restoreAlarm(this.arrange(edits));
+  }
+
+  private listTransitional(edits: Edits): Edits {
+    const needed = this.preventions
+      .filter(({ target }) => edits.some((edit) => edit.target === target))
+      .flatMap(({ prevention }) => (prevention && transitionalCompanions[prevention]) ?? []);
+    return this.preventions.filter(({ prevention }) => prevention && needed.includes(prevention));
   }
 
   private listNeeded(edits: Edits): readonly SetupPart[] {

@@ -128,7 +128,14 @@ export function formatName(edits: Edits): string {
 }
 
 export function formatInstruction(edits: Edits): string {
-  const all = groupAlike(edits).map((group) => {
+  const clauses = listClauses(edits);
+  const last = clauses.at(-1) ?? '';
+  return capitalise(clauses.length < 2 ? last : `${clauses.slice(0, -1).join(', ')}, and ${last}`);
+}
+
+/** Each is one step, in lower case. */
+export function listClauses(edits: Edits): readonly string[] {
+  const all = groupAlike(omitImplied(edits)).map((group) => {
     const names = listEntryNames(group);
     const companions = [...new Set(group.flatMap((edit) => edit.companions ?? []))];
     const template = group[0]!.instruction.replace('{each}', names.length > 1 ? 'each of {name}' : '{name}');
@@ -140,11 +147,20 @@ export function formatInstruction(edits: Edits): string {
     };
   });
   // The things that one client should do share their clause.
-  const clauses = [...groupBy(all, ({ key }) => key).values()].map(
+  return [...groupBy(all, ({ key }) => key).values()].map(
     (own) => own[0]!.opening + list(own.map(({ rest }, nth) => (nth === 0 ? rest : rest.trimStart()))),
   );
-  const last = clauses.pop() ?? '';
-  return capitalise(clauses.length === 0 ? last : `${clauses.join(', ')}, and ${last}`);
+}
+
+/** An outbox republishes by itself, so it takes the place of that instruction. */
+function omitImplied(edits: Edits): Edits {
+  const find = (key: string, { entryName }: Edit): Edit | undefined =>
+    edits.find((each) => each.key === key && each.entryName === entryName);
+  return edits.flatMap((edit) => {
+    if (edit.key === 'buffer' && find('republish_unconfirmed', edit)) return [];
+    const outbox = edit.key === 'republish_unconfirmed' ? find('buffer', edit) : undefined;
+    return outbox === undefined ? edit : { ...edit, instruction: outbox.instruction };
+  });
 }
 
 const NOUNS: readonly (readonly [target: RegExp, noun: string])[] = [

@@ -1,8 +1,9 @@
 /** Tests a fix that a feature already knows, with the trials of the search. */
+import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
 import type { Scenario } from '../scenario/model.ts';
+import { acceptFix } from './acceptance.ts';
 import type { Change } from './change.ts';
 import { createEdit } from './edit.ts';
-import { measureGain, measurePenalty } from './penalty.ts';
 import { createReader } from './reread.ts';
 import { type TriedRun, Trials } from './trials.ts';
 
@@ -25,9 +26,7 @@ export async function testGivenFix(
   while (step.done !== true) step = steps.next([await simulate(step.value.scenarios[0]!)]);
   const trial = step.value;
   if (trial === null || trial.run === run) return null;
-  const gain = measureGain(
-    measurePenalty(run.result, run.result),
-    measurePenalty(trial.run.result, run.result),
-  );
-  return { run: trial.run, isWorse: gain < 0 };
+  const pair = { before: measureScorecard(run.result), after: measureScorecard(trial.run.result) };
+  const { objection, decisive, tradeOffs } = acceptFix([pair], true);
+  return { run: trial.run, isWorse: objection !== null && tradeOffs.some((column) => column === decisive) };
 }

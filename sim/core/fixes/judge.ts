@@ -1,12 +1,24 @@
 /** Judges a setup, not a run: on the user's own run, and on other seeds and lengths of its fault. */
+import type { BeforeAndAfter } from '../analysis/result/claim.ts';
 import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
-import { aimVariations, RUN_BUDGET, thinTraffic } from '../experiments/aim-variations.ts';
+import { aimVariations, RUN_BUDGET } from '../experiments/aim-variations.ts';
 import { describeOwnRun, type FaultVariation } from '../experiments/fault-lengths.ts';
-import type { Edits } from './edit.ts';
+import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
+import { acceptFix, type FixAcceptance } from './acceptance.ts';
+import { findOtherMetric, type OtherMetric } from './beyond-scorecard.ts';
+import { type Edits, listChanges } from './edit.ts';
 import { isWorthSearching } from './needs-fix.ts';
 import { measureGain, measurePenalty, type Penalty, sumPoints } from './penalty.ts';
-import { CASE_SEED, joinSteps, type Steps, type Trial, type TrialCase, type Trials } from './trials.ts';
-import { listVariations } from './variations.ts';
+import {
+  CASE_SEED,
+  fitsCase,
+  joinSteps,
+  type Steps,
+  type Trial,
+  type TrialCase,
+  type Trials,
+} from './trials.ts';
+import { alignWithPublish, findBlamedLine, listVariations, moveToOtherNodes } from './variations.ts';
 
 const CASES = {
   variationsMax: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,
@@ -27,6 +39,18 @@ export interface JudgedRun {
   readonly points: number;
 }
 
+export interface AssessedFix extends FixAcceptance {
+  /** The variations that could be run with the change, the user's own first. */
+  readonly pairs: readonly (BeforeAndAfter<Trial> & { readonly each: TrialCase })[];
+  /** That of the user's own run. */
+  readonly otherMetric: OtherMetric;
+}
+
+/** The fault on a node that it spares, with the user's traffic and with light traffic. */
+interface OtherNodeCase extends Readonly<Record<'real' | 'light', TrialCase>> {
+  readonly fault: string;
+}
+
 export class Judge {
   /** The runs as written, the user's own first. */
   readonly variations = new Map<TrialCase, { readonly variation: FaultVariation; readonly trial: Trial }>();
@@ -44,7 +68,10 @@ export class Judge {
   /**
    * The variations that are only run with real traffic if thin traffic shows something new, each with its thin form.
    */
-  private readonly spare = new Map<FaultVariation, TrialCase>();
+  readonly spare = new Map<FaultVariation, TrialCase>();
+  private readonly otherNodes = new Map<string, OtherNodeCase>();
+  /** False for a caller that varies the fault itself. */
+  private mayVary = false;
 
   constructor(readonly trials: Trials) {
     const { own, scenario, baseline } = trials;
@@ -61,9 +88,11 @@ export class Judge {
     const aimed = yield* this.aim(Math.min(most, affordable, CASES.variationsMax));
     // Variations look for something worse than the user's run, and nothing is worse than a loss.
     const real = measureScorecard(baseline.run.result).lost > 0 ? aimed.slice(0, CASES.besideLoss) : aimed;
-    for (const variation of aimed.slice(real.length))
-      this.spare.set(variation, { ...variation, stage: thinTraffic });
-    yield* this.admit(real);
+    for (const variation of aimed.slice(real.length)) this.spare.set(variation, trials.lighten(variation));
+    const freeSeed = Math.max(CASE_SEED, ...aimed.map(({ seed }) => seed)) + 1;
+    const aligned = alignWithPublish(trials.scenario, findBlamedLine(baseline.run), freeSeed);
+    this.mayVary = most > 0;
+    yield* this.admit(aligned === null || aimed.length === 0 ? real : [...real, aligned]);
     let longestS = describeOwnRun(trials.scenario).faultSeconds ?? 0;
     for (const variation of aimed.slice(0, CASES.judged).filter((each) => this.variations.has(each))) {
       cases.push(variation);
@@ -113,15 +142,70 @@ export class Judge {
     const news = (yield* this.rank(edits, others)).find(({ penalty }) =>
       FAILURES.some((key) => isNew(key, penalty, known)),
     );
-    if (news !== undefined) this.cases.push(news.each);
-    return news !== undefined;
+    const added = news?.each ?? (edits.length === 0 ? undefined : yield* this.screenOtherNodes(edits));
+    if (added !== undefined) this.cases.push(added);
+    return added !== undefined;
+  }
+
+  listOtherNodes(edits: Edits): readonly OtherNodeCase[] {
+    const { trials } = this;
+    const fixed = this.mayVary ? trials.apply(listChanges(edits)) : null;
+    const moved = fixed === null ? [] : moveToOtherNodes(fixed, findBlamedLine(trials.baseline.run));
+    return moved.map(({ fault, changes }) =>
+      getOrInsert(this.otherNodes, JSON.stringify(changes), () => {
+        const real = { seed: CASE_SEED, changes };
+        return { fault, real, light: trials.lighten(real) };
+      }),
+    );
+  }
+
+  /** The next fault may hit another node. Returns the first on which the change leaves a new kind of failure. */
+  private *screenOtherNodes(edits: Edits): Steps<TrialCase | undefined> {
+    const known = (yield* this.rank(edits)).map(({ penalty }) => penalty);
+    for (const { real, light } of this.listOtherNodes(edits)) {
+      const trial = this.cases.includes(real) ? null : yield* this.trials.test(edits, light);
+      const penalty = trial && this.penalise(trial, trial);
+      // A lost race does not depend on the node.
+      const isNews =
+        penalty !== null && FAILURES.some((key) => key !== 'split' && isNew(key, penalty, known));
+      if (isNews && (yield* this.measure(edits, real)) !== null) return real;
+    }
+    return undefined;
+  }
+
+  /** Why a change is not advised; null if it wins over the variations. */
+  *findObjection(edits: Edits): Steps<string | null> {
+    if ((yield* this.trials.test(edits)) === null) return 'could not be run to the end';
+    return (yield* this.assess(edits)).objection;
+  }
+
+  /** Runs a change in every variation. The user's own run has to end with it. */
+  *assess(edits: Edits): Steps<AssessedFix> {
+    const made = yield* joinSteps([...this.variations.keys()].map((each) => this.trials.test(edits, each)));
+    const pairs = [...this.variations].flatMap(([each, { trial: before }], nth) => {
+      const after = made[nth];
+      return after ? { each, before, after } : [];
+    });
+    const cards = pairs.map(({ before, after }) => ({
+      before: measureScorecard(before.run.result),
+      after: measureScorecard(after.run.result),
+    }));
+    const { before, after } = pairs[0]!;
+    const isTie = acceptFix(cards, false).decisive === null;
+    const otherMetric = findOtherMetric(before.run.result, after.run.result, isTie);
+    return { ...acceptFix(cards, otherMetric.isBetter), pairs, otherMetric };
+  }
+
+  /** The variations that fit a change, beyond those whose runs have ended. */
+  countUnfinished(edits: Edits, ended: number): number {
+    return [...this.variations.keys()].filter((each) => fitsCase(edits, each)).length - ended;
   }
 
   /** For each kind of failure that only thin runs show, the first of them becomes a variation. */
   private *screenSpare(edits: Edits, known: readonly Penalty[]): Steps<void> {
     const spare = [...this.spare];
     const made = yield* joinSteps(spare.map(([, thin]) => this.trials.test(edits, thin)));
-    const penalties = made.map((trial) => trial && measurePenalty(trial.run.result, trial.run.result));
+    const penalties = made.map((trial) => trial && this.penalise(trial, trial));
     const telling = FAILURES.flatMap(
       (key) => spare.find((_, nth) => penalties[nth] && isNew(key, penalties[nth], known))?.[0] ?? [],
     );
@@ -134,14 +218,17 @@ export class Judge {
     const asWritten = yield* this.trials.test([], each);
     const trial = asWritten && (yield* this.trials.test(edits, each));
     if (trial === null) return null;
-    const measured = measurePenalty(trial.run.result, asWritten!.run.result);
-    const penalty = {
-      ...measured,
+    const penalty = this.penalise(trial, asWritten!);
+    return { each, trial, penalty, points: sumPoints(penalty) };
+  }
+
+  private penalise(trial: Trial, asWritten: Trial): Penalty {
+    return {
+      ...measurePenalty(trial.run.result, asWritten.run.result),
       ...(trial.scenario.partitionHandling.kind === this.bestStrategy && { split: 0 }),
       // Expectations are written for the fault as it is.
       ...(this.trials.baseline.run.result.failures.length === 0 && { expectations: 0 }),
     };
-    return { each, trial, penalty, points: sumPoints(penalty) };
   }
 
   /** The runs that could be made, the worst first. */

@@ -3,6 +3,8 @@ import { DEFAULT_VHOST, formatDisplayName } from '../../model/world/records/reso
 import type { Scenario } from '../scenario/model.ts';
 import { listClientSpecs } from '../scenario/workload-clients.ts';
 import { listOwnObjects } from '../scenario/workload-roles.ts';
+import { findPolicy } from '../scenario/queries/queue-policy.ts';
+import { listNamedQueues } from './declarations.ts';
 
 /** The queues that have to be deleted and declared again. */
 export function listMigrations(before: Scenario, after: Scenario): readonly string[] {
@@ -10,6 +12,18 @@ export function listMigrations(before: Scenario, after: Scenario): readonly stri
   return [...describeQueues(before)].flatMap(([name, old]) =>
     (changed.get(name) ?? old) === old ? [] : name,
   );
+}
+
+/** Undefined unless a mirrored queue becomes a quorum queue. */
+export function findMigrationGuide(before: Scenario, after: Scenario): string | undefined {
+  const converted = listNamedQueues(after).filter((queue) => queue.arguments['x-queue-type'] === 'quorum');
+  const leavesMirrors = listNamedQueues(before).some(
+    (queue) =>
+      queue.arguments['x-queue-type'] !== 'quorum' &&
+      findPolicy(before, queue)?.definition['ha-mode'] !== undefined &&
+      converted.some(({ vhost, name }) => vhost === queue.vhost && name === queue.name),
+  );
+  return leavesMirrors ? 'https://www.rabbitmq.com/docs/migrate-mcq-to-qq' : undefined;
 }
 
 /** Leaves out the queues that go with their clients. */

@@ -230,8 +230,11 @@ export class Moves {
     // Races choose the strategy, and outlasting the fault is at best a second choice.
     const isAllowed = (edit: Edit): boolean =>
       edit.key === STRATEGY_KEY ? isFree || parts.partition_strategy.includes(edit) : !edit.isStopgap;
-    const undoesTimeout = ({ key, isAdvised }: Edit): boolean =>
-      threat !== 'any' && isAdvised === true && ['watchdog', 'heartbeat', 'confirm_timeout'].includes(key);
+    // A longer timeout only seems to save messages, because a write to a dead socket counts as sent.
+    const undoesTimeout = ({ key, isAdvised, isSound, direction }: Edit): boolean =>
+      threat !== 'any' &&
+      (isAdvised === true || (isSound === true && direction === 'higher')) &&
+      ['watchdog', 'heartbeat', 'confirm_timeout'].includes(key);
     return move
       .filter((edit) => isAllowed(edit) && !undoesTimeout(edit))
       .filter(

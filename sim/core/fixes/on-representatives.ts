@@ -5,16 +5,14 @@ import type { CauseRemedies } from '../analysis/result/result.ts';
 import { formatCounted } from '../analysis/words/phrases.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { tabulateFix } from './advice-tables.ts';
-import { describeChange } from './advisor.ts';
-import { listAssumedLines } from './assumed-settings.ts';
 import { tryIfValid } from './change.ts';
 import { listNamedQueues } from './declarations.ts';
-import { type Edits, listChanges } from './edit.ts';
+import { describeChange } from './describe-change.ts';
+import type { Edits } from './edit.ts';
 import { createExtender } from './groups/extend-edits.ts';
 import { needsLoad, reduceLargeRun } from './reduce-large-run.ts';
 import { Judge } from './judge.ts';
-import { failsWorse, measureGain, measurePenalty, type Penalty } from './penalty.ts';
-import { describeRest } from './remains.ts';
+import { failsWorse, measurePenalty, type Penalty } from './penalty.ts';
 import {
   type FixSearchOptions,
   type Pausing,
@@ -62,12 +60,23 @@ export function* searchOnRepresentatives(
   if (found === null || (sought.edits === undefined && isWorseWhole)) return null;
   const scope = `${listNamedQueues(reduced).length} of ${formatCounted(listNamedQueues(scenario).length, 'queue')}`;
   const label = (each: AnswerTable): AnswerTable => ({ ...each, title: `${each.title}, on ${scope}` });
-  const { seeds: _, steps, comparison, worse_in: worse, remains = [], ...rest } = found;
+  const {
+    seeds: _,
+    steps,
+    comparison,
+    worse_in: worse,
+    remains = [],
+    options: further = [],
+    caveats = [],
+    ...rest
+  } = found;
   const labelled: Advice = {
     ...rest,
     ...(steps && comparison && { steps: label(steps), comparison: label(comparison) }),
     ...(worse && { worse_in: label(worse) }),
     gain: found.gain && `On ${scope}: ${found.gain}`,
+    options: further.map((sentence) => `On ${scope}: ${sentence}`),
+    caveats: [`Other seeds and faults were only tested on ${scope}.`, ...caveats],
     remains: remains.map((sentence, nth) => (nth === 0 ? `On ${scope}: ${sentence}` : sentence)),
     coverage:
       `The search ran on ${scope}, one of each class${needsLoad(scenario, run) ? '' : ', with light traffic'}. ${found.coverage ?? ''}`.trim(),
@@ -112,31 +121,26 @@ function* confirm(
   const judge = new Judge(trials);
   const [before, after] = [yield* judge.measure([], trials.own), yield* judge.measure(edits, trials.own)];
   if (after === null || failsWorse(before!.penalty, after.penalty) || !isShown(after.penalty)) return null;
-  // How the cluster ends is a race, which one run cannot judge.
-  if (measureGain({ ...before!.penalty, split: 0 }, { ...after.penalty, split: 0 }) < 0) return null;
+  if ((yield* judge.findObjection(edits)) !== null) return null;
   const { result } = after.trial.run;
-  const change = describeChange(
-    trials.scenario,
-    trials.apply(listChanges(edits))!,
-    edits,
-    runner,
-    advice.kind !== 'repair',
-  );
-  const { set = [], command } = change;
-  const { comparison, gain } = yield* tabulateFix(judge, {
+  const change = yield* describeChange(judge, edits, runner, advice.kind !== 'repair');
+  const { set, command } = change;
+  const {
+    comparison,
+    one_run: oneRun,
+    gain,
+  } = yield* tabulateFix(judge, {
     steps: [[], edits],
     checks: [],
     tradeOffs: [],
     formatSet: () => set,
   });
-  const { failed, down, split } = after.penalty;
   return {
     ...advice,
     ...change,
-    lines: [...change.lines, ...listAssumedLines([result])],
+    one_run: oneRun!,
     comparison: comparison!,
     gain: `${gain} ${advice.gain}`,
-    remains: [...(failed + down + split > 0 ? [describeRest([after])] : []), ...advice.remains!],
     ...recordChecks(trials.baseline.run.result, [
       { kind: 'same_fault', fault: 'the same fault', holds: true, set, command, result },
     ]),

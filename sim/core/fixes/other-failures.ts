@@ -6,8 +6,9 @@ import type { AdviceSafetyCheck } from '../analysis/result/answer.ts';
 import { type Data, toMap } from '../scenario/text/document.ts';
 import { loadScenarios } from '../scenario/reading/load-text.ts';
 import type { Scenario } from '../scenario/model.ts';
+import { UNSET } from '../scenario/settings/setting.ts';
 import { isOriginator, listOwnObjects } from '../scenario/workload-roles.ts';
-import { tryIfValid } from './change.ts';
+import { type Change, tryIfValid } from './change.ts';
 import { changeClients, type Draft, readRows, setKeys } from './draft.ts';
 import { createCopyReader, toWrittenForm } from './sites.ts';
 
@@ -111,7 +112,7 @@ export function listOtherFailures(
 export function stageFailure(scenario: Scenario, failure: OtherFailure): Scenario | null {
   const written = toWrittenForm(scenario);
   const draft = setKeys(
-    changeClients(written, (settings, _, nth) => scheduleClient(scenario, nth, settings, failure)),
+    changeClients(written, (settings, _, nth) => setKeys(settings, scheduleClient(scenario, nth, failure))),
     {
       queues: readRows(written, 'queues').map(limitBacklog),
       chaos: failure.listSteps(scenario),
@@ -123,6 +124,24 @@ export function stageFailure(scenario: Scenario, failure: OtherFailure): Scenari
   return loadDraft(scenario, draft);
 }
 
+/** The same steps and traffic as overrides, which a command can repeat. Backlogs stay as they are. */
+export function listFailureChanges(scenario: Scenario, failure: OtherFailure): readonly Change[] {
+  const written = toWrittenForm(scenario);
+  const ofClients = scenario.workloads.flatMap(({ name, kind }, nth) => {
+    const settings = toMap(toMap(readRows(written, 'workloads')[nth])[kind]);
+    return Object.entries(scheduleClient(scenario, nth, failure))
+      .filter(([key, value]) => value !== settings[key])
+      .map(([key, value = UNSET]) => ({ path: `workloads.${name}.${kind}.${key}`, value }));
+  });
+  return [
+    { path: 'chaos', value: failure.listSteps(scenario) },
+    ...ofClients,
+    ...['settle', 'limits', 'fast_forward', 'expect']
+      .filter((key) => key in written)
+      .map((path) => ({ path, value: UNSET })),
+  ];
+}
+
 /** Reads a changed copy of a scenario as a single run without expectations. Null if it is not valid. */
 export function loadDraft(scenario: Scenario, draft: Draft): Scenario | null {
   const text = JSON.stringify(setKeys(draft, { expect: undefined, matrix: undefined }));
@@ -131,25 +150,30 @@ export function loadDraft(scenario: Scenario, draft: Draft): Scenario | null {
   return tryIfValid(() => loadScenarios(file, text, options)[0]!);
 }
 
-function scheduleClient({ workloads }: Scenario, nth: number, settings: Draft, failure: OtherFailure): Draft {
+/** The keys to set, or with `undefined` to remove. */
+function scheduleClient(
+  { workloads }: Scenario,
+  nth: number,
+  failure: OtherFailure,
+): Readonly<Record<string, string | undefined>> {
   const workload = workloads[nth]!;
   // Without its client, the queue that it declares would not exist.
   const isNeededEarly = listOwnObjects(workload).queues.length > 0 || workload.kind === 'rpc';
   if (isOriginator(workload)) {
     const rate = `${(MESSAGES_PER_PUBLISHER / failure.publishUntilS).toFixed(3)}/s`;
-    return setKeys(settings, {
+    return {
       rate,
       messages: undefined,
       body: undefined,
       start: '1s',
       stop: `${failure.publishUntilS}s`,
-    });
+    };
   }
-  return setKeys(settings, {
+  return {
     start: isNeededEarly ? undefined : `${failure.overS}s`,
     stop: workload.kind === 'declare' ? `${failure.overS}s` : undefined,
     handler: undefined,
-  });
+  };
 }
 
 function limitBacklog(row: Data): Data {

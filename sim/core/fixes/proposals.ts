@@ -35,7 +35,7 @@ function* search(scenario: Scenario): Steps<readonly Edits[]> {
   const safe = plan.length === 0 ? [] : [completer.complete(plan)];
   for (const move of plan.length > 1 ? plan : []) {
     const edits = completer.complete([move]);
-    if ((yield* trials.test(edits)) !== null && (yield* gate.examine(edits)).objection === null)
+    if ((yield* judge.findObjection(edits)) === null && (yield* gate.examine(edits)).objection === null)
       safe.push(edits);
   }
   return safe;

@@ -1,18 +1,20 @@
 /** The search for the fixes of one run, and its outcome as a part of the result. */
 import type { Advice, Answer } from '../analysis/result/answer.ts';
+import { describeStakes } from '../analysis/answer/luck-caveats.ts';
+import { claimWorse, createClaim, findWorseClaim } from '../analysis/scorecard/claims.ts';
 import { buildRangesField } from '../analysis/scorecard/risk-ranges.ts';
 import { isSerious } from '../analysis/scorecard/impact-order.ts';
 import { measureScorecard } from '../analysis/scorecard/scorecard.ts';
 import type { CauseRemedies } from '../analysis/result/result.ts';
-import { markMoreTraffic } from '../experiments/fault-lengths.ts';
+import { isResized, markMoreTraffic } from '../experiments/fault-lengths.ts';
 import type { FindingLister } from '../experiments/engine-types.ts';
 import type { Scenario } from '../scenario/model.ts';
-import { Advisor } from './advisor.ts';
+import { type AdviceOptions, Advisor } from './advisor.ts';
 import { Alternatives } from './alternatives.ts';
 import { listCandidates } from './candidates.ts';
 import { toRereadOptions, tryIfValid } from './change.ts';
 import { createEdit, type Edit, type Edits, findIntent, formatInstruction, listLines } from './edit.ts';
-import { Judge } from './judge.ts';
+import { type AssessedFix, Judge } from './judge.ts';
 import { hasMoreToTry, isWorthSearching } from './needs-fix.ts';
 import { SafetyGate } from './safety-gate.ts';
 import { searchFix } from './search.ts';
@@ -46,9 +48,7 @@ export type Pausing<Result> = Generator<TrialBatch | undefined, Result, BatchRun
 /** A fix that the caller expects to help. It is plain data, because it is sent to workers. */
 export type ProposedFix = Pick<Edit, 'label' | 'instruction' | 'changes'> & Partial<Pick<Edit, 'lines'>>;
 
-export interface FixSearchOptions {
-  /** If true, what only ends this outage, such as starting a node, is not tried. */
-  readonly onlyPrevention?: boolean | undefined;
+export interface FixSearchOptions extends AdviceOptions {
   /** Tried before everything else, and judged, shrunk and checked like everything else. */
   readonly proposed?: readonly ProposedFix[] | undefined;
   /** The share of the usual budget of trials; 1 if absent. */
@@ -111,8 +111,7 @@ function* advise(
   const gate = new SafetyGate(trials, options.listFindings);
   const proposed = options.proposed?.map((fix) => [createEdit({ ...fix, isWritten: true, isCited: true })]);
   const found = isWanted ? yield* searchFix(judge, gate, proposed) : null;
-  const advised =
-    found && (yield* new Advisor(judge, gate, found, run, runner).advise(options.onlyPrevention));
+  const advised = found && (yield* new Advisor(judge, gate, found, run, runner, options).advise());
   const alternatives = new Alternatives(
     trials,
     runner,
@@ -121,11 +120,12 @@ function* advise(
     advised?.chosen ?? null,
   );
   const remedies = alternatives.listByCause(run);
-  const answer = { ...run.result.answer, ...describeVariations(judge, runner) };
+  const assessed = advised?.trial ? yield* judge.assess(advised.trial.edits) : null;
+  const answer = { ...run.result.answer, ...describeVariations(judge, runner, run, assessed) };
   if (advised === null)
     return {
       remedies: remedies.map((cause) => ({ ...cause, advice: NOT_NEEDED })),
-      answer: judge.variations.size > 1 ? answer : run.result.answer,
+      answer: judge.variations.size > 1 || answer.claims !== undefined ? answer : run.result.answer,
     };
   return {
     remedies,
@@ -138,18 +138,37 @@ function* advise(
 function describeVariations(
   judge: Judge,
   runner: ScenarioRunner,
-): Pick<Answer, 'variations' | 'risk_ranges'> {
+  { result }: TriedRun,
+  assessed: AssessedFix | null,
+): Pick<Answer, 'variations' | 'risk_ranges' | 'claims'> {
   const variations = [...judge.variations].map(([{ changes }, { variation, trial }]) => ({
     configuration: '',
     seed: variation.seed,
     fault: variation.fault,
     faultSeconds: variation.faultSeconds,
-    isResized: changes.length > 0,
+    isResized: isResized(variation),
+    ...(variation.delaySeconds !== undefined && { delaySeconds: variation.delaySeconds }),
     ...markMoreTraffic(variation),
     scorecard: measureScorecard(trial.run.result),
     command: runner.command(toRereadOptions(judge.trials.scenario, changes), variation.seed),
   }));
-  return variations.length > 1 ? { variations, ...buildRangesField(variations) } : {};
+  const { reason = null, pairs = [] } = assessed ?? {};
+  const cases = [...judge.variations.keys()];
+  const worse =
+    reason === null
+      ? findWorseClaim(variations)
+      : claimWorse(variations[cases.indexOf(pairs[reason.index]!.each)]!, reason.measure);
+  const own = { ...variations[0]!, scorecard: measureScorecard(result) };
+  const claims = [
+    ...describeStakes(result.at_stake ?? [])
+      .filter((text) => result.answer.caveats.includes(text))
+      .map((text) => createClaim('could_lose', text, 'at_stake', [own])),
+    ...(worse === null ? [] : [worse]),
+  ];
+  return {
+    ...(variations.length > 1 && { variations, ...buildRangesField(variations) }),
+    ...(claims.length > 0 && { claims }),
+  };
 }
 
 /** For a run that cannot be repeated: the first change on its causal chain, or else the first prevention. */

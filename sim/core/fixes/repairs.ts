@@ -23,7 +23,7 @@ export function listRepairs(scenario: Scenario, { answer }: RunResult): Edits {
   const recorded = (answer.chain?.links ?? []).filter(({ kind }) => !/^(?:found|note)_/.test(kind));
   const atSeconds =
     Math.ceil(Math.max(findLastStep(scenario), ...recorded.map(({ time }) => time))) + REACTION_SECONDS;
-  return [startAgain, healLinks, clearAlarms, restoreLimits, addReplicas]
+  return [startAgain, startApplications, healLinks, clearAlarms, restoreLimits, addReplicas]
     .flatMap((list) => list(scenario, atSeconds))
     .filter(({ changes }) => changes.length > 0)
     .map((repair) => createEdit({ ...repair, lines: buildAdviceLines(repair.changes) }));
@@ -44,6 +44,27 @@ function startAgain(scenario: Scenario, atSeconds: number): readonly RepairEdit[
   return down.length === 1
     ? [startNodes(down, atSeconds)]
     : [startNodes([last], atSeconds), startNodes(down, atSeconds)];
+}
+
+/** Undoes each `stop_app` that no later step does, the last one first. */
+function startApplications({ chaos }: Scenario, atSeconds: number): readonly RepairEdit[] {
+  const stopped = new Set<string>();
+  for (const { action, forUs } of chaos) {
+    if (action.verb !== 'rabbitmqctl') continue;
+    if (action.words[0] === 'stop_app' && forUs === null) stopped.add(action.on);
+    if (action.words[0] === 'start_app') stopped.delete(action.on);
+  }
+  const nodes = [...stopped].toReversed();
+  return [
+    {
+      label: `${list(nodes)} started at ${formatMoment(atSeconds)}`,
+      instruction: `start ${list(nodes)} (rabbitmqctl start_app)`,
+      changes: nodes.map((on) => ({
+        path: 'chaos.+',
+        value: { at: `${atSeconds}s`, rabbitmqctl: 'start_app', on },
+      })),
+    },
+  ];
 }
 
 /** Heals every link that is still cut at the end of the run. */

@@ -19,7 +19,7 @@ import { failsWorse, measureGain, measurePenalty } from './penalty.ts';
 import type { FindingLister } from '../experiments/engine-types.ts';
 
 export interface TradeOff {
-  readonly failure: string;
+  readonly failure: OtherFailure;
   readonly before: Scorecard;
   readonly after: Scorecard;
 }
@@ -118,11 +118,13 @@ export class SafetyGate {
       ];
       // Without confirms, a publisher does not notice that its messages wait.
       const comparable =
-        countConfirming(fixed) > countConfirming(scenario) ? { ...to, outage: from.outage } : to;
+        countConfirming(fixed) > countConfirming(scenario)
+          ? { ...to, outage: from.outage, latency: from.latency }
+          : to;
       const endsWorse = changed.ends.length > 0 && own.ends.length === 0;
       endsWorseInFreeze ||= endsWorse && failure.isRace === true;
       if (isLossier || endsWorse || failsWorse(from, to) || measureGain(comparable, from) > TRADE_OFF_POINTS)
-        tradeOffs.push({ failure: failure.name, before: own, after: changed });
+        tradeOffs.push({ failure, before: own, after: changed });
       const thinned =
         failure.kind === 'rolling_restart' ? findThinnedQueue(before.result, after.result) : null;
       if (thinned !== null) return { objection: `leaves "${thinned}" with fewer replicas`, ...loss, checks };

@@ -34,6 +34,8 @@ import type { Steps, Trial, TrialCase } from './trials.ts';
 export interface RefusedFix {
   readonly edits: Edits;
   readonly objection: string;
+  /** True if it is safe in other failures, and only loses over the variations. */
+  readonly isSafe?: true;
 }
 
 export interface FoundFix {
@@ -113,6 +115,8 @@ class FixSearch {
   private isCutShort = false;
   /** Most advice is safe, so single steps only meet the gate once a whole plan has failed there. */
   private isCareful = false;
+  /** Likewise, single steps only have to win over all variations once a whole plan has lost. */
+  private isStrict = false;
   private readonly isTight: boolean;
   /** The setups that were adopted or refused. None is taken up again, so the loop ends. */
   private readonly visited = new Set<string>();
@@ -137,16 +141,28 @@ class FixSearch {
         while (!(yield* this.isSafe(plans.at(-1)!))) plans.pop();
         this.isCareful = true;
         this.visited.clear();
-      } else if (this.isCutShort || !(yield* this.judge.widen(this.completer.complete(plan))))
-        return {
-          plan: dropChoices(plan),
-          choices: plan.filter((move) => findIntent(move) !== undefined),
-          untested: this.untested,
-          earlier: plans.slice(0, -1),
-          isSettled: !this.isCutShort && !this.judge.trials.hasSkippedRuns,
-          refused: this.refused,
-        };
+      } else if (this.isCutShort || !(yield* this.judge.widen(this.completer.complete(plan)))) {
+        while (!((yield* this.isSafe(plans.at(-1)!)) && (yield* this.isAccepted(plans.at(-1)!)))) plans.pop();
+        if (plans.at(-1) === plan || this.isStrict || this.isCutShort) break;
+        this.isStrict = true;
+      }
     }
+    const plan = plans.pop()!;
+    return {
+      plan: dropChoices(plan),
+      choices: plan.filter((move) => findIntent(move) !== undefined),
+      untested: this.untested,
+      earlier: plans,
+      isSettled: !this.isCutShort && !this.judge.trials.hasSkippedRuns,
+      refused: this.refused,
+    };
+  }
+
+  private *isAccepted(plan: Plan): Steps<boolean> {
+    const edits = this.completer.complete(dropChoices(plan));
+    const objection = edits.length === 0 ? null : yield* this.judge.findObjection(edits);
+    if (objection !== null) this.refused.push({ edits, objection, ...(!this.isStrict && { isSafe: true }) });
+    return objection === null;
   }
 
   private *isSafe(plan: Plan): Steps<boolean> {
@@ -329,7 +345,7 @@ class FixSearch {
     );
     if (grown.length === plan.length) return null;
     if (penalty.lost > 0 && this.moves.classify(grown.at(-1)!) === 'standard')
-      grown = yield* this.addTimeouts(grown, each);
+      grown = yield* this.addOutbox(yield* this.addTimeouts(grown, each), each);
     let added: Plan = grown.slice(plan.length);
     if (!(yield* this.isWorthwhile(plan, added))) {
       const setback = this.moves.isSpeculative(added[0]!) ? null : yield* this.findSetback(plan, grown);
@@ -355,7 +371,8 @@ class FixSearch {
     const key = identifyEdits(completer.complete(next));
     if (this.visited.has(key)) return null;
     this.visited.add(key);
-    return yield* this.makeSafe(next, plan);
+    const safe = yield* this.makeSafe(next, plan);
+    return safe !== null && this.isStrict && !(yield* this.isAccepted(safe)) ? null : safe;
   }
 
   /** Timeouts that leave only a quick failover join the recommended setup before it meets the other cases. */
@@ -369,6 +386,15 @@ class FixSearch {
       return yield* this.shrink([...plan, ...timeouts], timeouts, [each]);
     }
     return plan;
+  }
+
+  /** So does an outbox for what clients cannot send meanwhile, which spares every case a second run. */
+  private *addOutbox(plan: Plan, each: TrialCase): Steps<Plan> {
+    const { judge, completer, moves } = this;
+    const before = yield* judge.measure(completer.complete(plan), each);
+    const offers = before?.penalty.failed === 0 && !this.isTight ? moves.list('causes', before) : [];
+    const outbox = offers.find(([move]) => move![0]!.key === 'buffer');
+    return outbox === undefined ? plan : yield* this.shrink([...plan, ...outbox], outbox, [each]);
   }
 
   /** The run of `plan` in a case where `grown` has exposed another hazard. */

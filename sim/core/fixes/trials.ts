@@ -7,10 +7,12 @@ import type { RunResult } from '../analysis/result/result.ts';
 import type { DescribedCause } from '../analysis/explain/cause-list.ts';
 import type { Impact } from '../analysis/impacts/impact.ts';
 import { LIMIT_SHARE } from '../engine/run/experiment.ts';
+import { thinTraffic } from '../experiments/aim-variations.ts';
 import { hashText } from '../../model/kernel/digest.ts';
 import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { countPlannedMessages } from '../scenario/queries/planned-size.ts';
+import { isOriginator } from '../scenario/workload-roles.ts';
 import { type Change, formatChange, tryIfValid, type RereadOptions, toRereadOptions } from './change.ts';
 import { type Edits, formatLabel, listChanges } from './edit.ts';
 import type { Representatives } from './groups/representatives.ts';
@@ -83,6 +85,8 @@ export interface TrialCase {
   readonly changes: readonly Change[];
   /** Replaces the traffic with lighter traffic, and perhaps the fault with another. Null if that is not possible. */
   readonly stage?: (scenario: Scenario) => Scenario | null;
+  /** True if `changes` make the traffic light. Unlike a staged run, such a run has a command. */
+  readonly isLight?: boolean;
 }
 
 export interface Trial {
@@ -184,7 +188,7 @@ export class Trials {
 
   /** The number of different changes that were tried in any case. */
   countTried(): number {
-    const made = [...this.trials.keys()].flatMap((each) => (each.stage ? [] : this.listMade(each)));
+    const made = [...this.trials.keys()].flatMap((each) => (isCheap(each) ? [] : this.listMade(each)));
     return new Set(made.map(({ edits }) => identify(listChanges(edits)))).size;
   }
 
@@ -201,25 +205,39 @@ export class Trials {
     });
   }
 
+  /** The same seed and fault with light traffic. */
+  lighten({ seed, changes }: TrialCase): TrialCase {
+    const { workloads } = this.scenario;
+    const lighter = thinTraffic(this.scenario).workloads.flatMap((workload, nth): readonly Change[] => {
+      if (workload === workloads[nth] || !isOriginator(workload)) return [];
+      const { name, kind, ratePerSecond, messages } = workload;
+      return [
+        { path: `workloads.${name}.${kind}.rate`, value: `${ratePerSecond}/s` },
+        ...(messages === null ? [] : [{ path: `workloads.${name}.${kind}.messages`, value: messages }]),
+      ];
+    });
+    return { seed, changes: [...changes, ...lighter], isLight: lighter.length > 0 };
+  }
+
   /** Null if the edits do not fit the case, or if the run is beyond the budget or does not end. */
   *test(edits: Edits, each = this.own): Steps<Trial | null> {
     const changes = listChanges(edits);
     const known = getOrInsert(this.trials, each, () => new Map<string, Trial | null>());
     const key = identify(changes);
     if (known.has(key)) return known.get(key)!;
-    // Steps that were moved or added would not fit a fault of another length.
-    const movesSteps = changes.some(({ path }) => /^chaos(?:$|\.\+|\.\d+\.for$)/.test(path));
-    if (movesSteps && each.changes.length > 0) return null;
-    const fixed = this.shortcut && !each.stage ? this.apply(changes) : null;
+    if (!fitsCase(edits, each)) return null;
+    const fixed = this.shortcut && !isCheap(each) ? this.apply(changes) : null;
     const variation = [...(fixed === null ? [] : this.shortcut!.changesFor(fixed)), ...each.changes];
     const varied = this.apply([...changes, ...variation]);
     const scenario = varied && each.stage ? each.stage(varied) : varied;
-    const isAffordable = each.stage ? this.spent < this.budget + BUDGET.overdraft : this.countRunsLeft() > 0;
+    const isAffordable = isCheap(each)
+      ? this.spent < this.budget + BUDGET.overdraft
+      : this.countRunsLeft() > 0;
     this.hasSkippedRuns ||= !isAffordable;
     const ofOwn = this.trials.get(this.own)!.get(key)?.run;
     const run =
       scenario && isAffordable
-        ? yield* this.run({ ...scenario, seed: each.seed }, formatLabel(edits), each.stage ? null : ofOwn)
+        ? yield* this.run({ ...scenario, seed: each.seed }, formatLabel(edits), isCheap(each) ? null : ofOwn)
         : null;
     const isDecided =
       run && run.result.verdict !== 'unknown' && !missesFault(run.result, this.baseline.run.result);
@@ -264,6 +282,16 @@ export class Trials {
     }
     return this.runs.get(key)!;
   }
+}
+
+/** Steps that were moved or added would not fit another fault. */
+export function fitsCase(edits: Edits, { changes }: TrialCase): boolean {
+  const movesSteps = listChanges(edits).some(({ path }) => /^chaos(?:$|\.\+|\.\d+\.for$)/.test(path));
+  return !movesSteps || !changes.some(({ path }) => path.startsWith('chaos'));
+}
+
+function isCheap({ stage, isLight }: TrialCase): boolean {
+  return stage !== undefined || isLight === true;
 }
 
 function identify(changes: readonly Change[]): string {

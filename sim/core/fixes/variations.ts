@@ -5,11 +5,14 @@
 import type { AdviceCheck } from '../analysis/result/answer.ts';
 import { groupBy } from '../../model/kernel/get-or-insert.ts';
 import {
+  describeOwnRun,
+  type FaultVariation,
   type FaultWithLength,
   lengthenFault,
   listFaults,
   measureFault,
   shutsDown,
+  type TimeChange,
 } from '../experiments/fault-lengths.ts';
 import type { ChaosAction } from '../scenario/chaos/actions.ts';
 import { listSides } from '../scenario/chaos/partition.ts';
@@ -17,9 +20,10 @@ import { listWrittenRows } from '../scenario/chaos/repeats.ts';
 import { getVerb } from '../scenario/chaos/verbs.ts';
 import type { ChaosRow, FieldValue, Scenario, Workload } from '../scenario/model.ts';
 import { formatTime } from '../scenario/units.ts';
-import { isSubscriber } from '../scenario/workload-roles.ts';
+import { isOriginator, isPublisher, isSubscriber } from '../scenario/workload-roles.ts';
 import type { Change } from './change.ts';
 import { formatSeconds } from '../analysis/words/phrases.ts';
+import type { TriedRun } from './trials.ts';
 
 export interface Variation {
   readonly kind: Exclude<AdviceCheck['kind'], 'same_fault'>;
@@ -38,23 +42,67 @@ const LONGER_FAULTS_MAX = 2;
 /** The variations that apply to this scenario. The step on `blamedLine` is varied, if it can be. */
 export function listVariations(scenario: Scenario, blamedLine: number | undefined): readonly Variation[] {
   const faults = listFaults(scenario);
-  const isBlamed = ({ line }: ChaosRow): boolean => line === blamedLine;
-  const blamedFirst = [...faults.filter(isBlamed), ...faults.filter((row) => !isBlamed(row))];
-  const first = (vary: (row: ChaosRow) => Variation | null): readonly Variation[] => {
-    for (const row of blamedFirst) {
-      const variation = vary(row);
-      if (variation !== null) return [variation];
-    }
-    return [];
-  };
+  const blamedFirst = sortBlamedFirst(faults, blamedLine);
   const spans = blamedFirst.flatMap((row) => measureFault(scenario, row) ?? []);
   const kinds = [...groupBy(spans, ({ row }) => row.action.verb).values()].slice(0, LONGER_FAULTS_MAX);
   return [
     ...kinds.map(([fault]) => prolongFault(scenario, fault!)),
-    ...first((row) => moveToOtherZone(scenario, row) ?? onOtherNode(scenario, row)),
+    ...moveToOtherNodes(scenario, blamedLine).slice(0, 1),
     ...(faults.length === 0 ? [] : shiftFaults(scenario, faults)),
     ...prolongTraffic(scenario),
   ];
+}
+
+/** The line of the step that a run's impact comes from. */
+export function findBlamedLine({ result, causes }: TriedRun): number | undefined {
+  const onChain = result.answer.chain?.links.findLast(({ fault }) => fault)?.fault;
+  return (onChain ?? causes[0]?.fault ?? result.standstills[0]?.fault)?.line;
+}
+
+function sortBlamedFirst(faults: readonly ChaosRow[], blamedLine: number | undefined): readonly ChaosRow[] {
+  return faults.toSorted((a, b) => Number(b.line === blamedLine) - Number(a.line === blamedLine));
+}
+
+/**
+ * Delays the steps until a fault falls on a publish. Seeds do not move a fault against a publisher's fixed rhythm, so
+ * one that falls between two messages would do so in every run. Null if there is nothing to move.
+ */
+export function alignWithPublish(
+  scenario: Scenario,
+  blamedLine: number | undefined,
+  seed: number,
+): FaultVariation | null {
+  const [fault] = sortBlamedFirst(listFaults(scenario), blamedLine);
+  if (fault?.when.kind !== 'at') return null;
+  const { atUs } = fault.when;
+  const hit = 'workloads' in fault.action ? fault.action.workloads : listHitNodes(fault.action);
+  const turns = scenario.workloads.filter(isOriginator).flatMap((client) => {
+    const { name, startUs, ratePerSecond: rate, via } = client;
+    if (rate === null || startUs > atUs) return [];
+    const turnUs =
+      startUs + Math.round((Math.ceil(((atUs - startUs) * rate) / 1_000_000) * 1_000_000) / rate);
+    if (turnUs >= (findTrafficEndUs(client) || Infinity)) return [];
+    return {
+      delayUs: turnUs - atUs,
+      isProtected: isPublisher(client) && client.republishUnconfirmed,
+      isHit: hit.some((each) => each === name || each === via[0]?.name),
+    };
+  });
+  const [turn] = turns.toSorted(
+    (a, b) => Number(a.isProtected) - Number(b.isProtected) || Number(b.isHit) - Number(a.isHit),
+  );
+  const delayUs = turn?.delayUs ?? 0;
+  if (delayUs === 0) return null;
+  const changes = moveSteps(scenario.chaos, atUs, delayUs);
+  return { ...describeOwnRun(scenario, seed), delaySeconds: delayUs / 1_000_000, changes };
+}
+
+function moveSteps(chaos: readonly ChaosRow[], fromUs: number, shiftUs: number): readonly TimeChange[] {
+  return listWrittenRows(chaos).flatMap(({ when, index }) =>
+    when.kind === 'at' && when.atUs >= fromUs
+      ? { path: `chaos.${index}.at`, value: formatTime(when.atUs + shiftUs) }
+      : [],
+  );
 }
 
 /** No multiple of a usual period, so that the fault meets timers and messages in another phase. */
@@ -71,11 +119,7 @@ function shiftFaults({ chaos, workloads }: Scenario, faults: readonly ChaosRow[]
   const earliestUs = Math.max(0, ...setUpUs, ...workloads.map(({ startUs }) => startUs)) + SUBSCRIBED_US;
   const comesEarlier = onlyDrains && Number.isFinite(firstUs) && firstUs - earliestUs > SHIFT_US;
   const shiftUs = comesEarlier ? earliestUs - firstUs : SHIFT_US;
-  const changes = listWrittenRows(chaos).flatMap(({ when, index }) =>
-    when.kind === 'at' && (!comesEarlier || when.atUs >= firstUs)
-      ? { path: `chaos.${index}.at`, value: formatTime(when.atUs + shiftUs) }
-      : [],
-  );
+  const changes = moveSteps(chaos, comesEarlier ? firstUs : 0, shiftUs);
   const fault = `the fault ${formatSeconds(Math.abs(shiftUs) / 1_000_000)} ${shiftUs < 0 ? 'earlier' : 'later'}`;
   return changes.length === 0
     ? []
@@ -129,31 +173,45 @@ function prolongFault(scenario: Scenario, fault: FaultWithLength): Variation {
 
 // --- the same fault elsewhere --------------------------------------------------------------------------------
 
-function moveToOtherZone({ statefulSet }: Scenario, { action, index }: ChaosRow): Variation | null {
-  if (action.verb !== 'cut_off') return null;
-  const zone = statefulSet?.machines.find((machine) => machine.zone !== action.zone)?.zone;
-  if (zone === undefined) return null;
-  const changes = [{ path: `chaos.${index}.cut_off.zone`, value: zone }];
-  return { kind: 'other_node', fault: `the same fault in zone ${zone}`, changes, addedUs: 0, factor: 1 };
+/** The same fault on each node that it spares, the busiest first. */
+export function moveToOtherNodes(scenario: Scenario, blamedLine: number | undefined): readonly Variation[] {
+  for (const row of sortBlamedFirst(listFaults(scenario), blamedLine)) {
+    const moved = [...listOtherZones(scenario, row), ...listSwaps(scenario, row)];
+    if (moved.length > 0) return moved;
+  }
+  return [];
 }
 
-/** Swaps two nodes in all steps, so that the steps still fit together. The busiest spared node gets the fault. */
-function onOtherNode(scenario: Scenario, { action }: ChaosRow): Variation | null {
+function listOtherZones({ statefulSet }: Scenario, { action, index }: ChaosRow): readonly Variation[] {
+  if (action.verb !== 'cut_off') return [];
+  return [...new Set(statefulSet?.machines.flatMap(({ zone }) => zone ?? []))]
+    .filter((zone) => zone !== action.zone)
+    .map((zone) => {
+      const changes = [{ path: `chaos.${index}.cut_off.zone`, value: zone }];
+      return { kind: 'other_node', fault: `the same fault in zone ${zone}`, changes, addedUs: 0, factor: 1 };
+    });
+}
+
+function listSwaps(scenario: Scenario, { action }: ChaosRow): readonly Variation[] {
   const hit = listHitNodes(action);
   const members = scenario.nodes.filter(({ clustered }) => clustered);
   const from = members.find(({ name }) => hit.includes(name));
-  if (from === undefined) return null;
+  if (from === undefined) return [];
   const load = (node: string): number =>
     scenario.workloads.filter(({ via }) => via[0]?.name === node).length +
     scenario.topology.queues.filter(({ declareOn }) => declareOn === node).length;
-  const [to] = members
+  return members
     .filter(({ name, cluster }) => cluster === from.cluster && !hit.includes(name))
     .map(({ name }) => name)
-    .toSorted((a, b) => load(b) - load(a));
-  if (to === undefined) return null;
+    .toSorted((a, b) => load(b) - load(a))
+    .map((to) => swapNodes(scenario, from.name, to));
+}
+
+/** Swaps two nodes in all steps, so that the steps still fit together. */
+function swapNodes(scenario: Scenario, from: string, to: string): Variation {
   const swapped = new Map([
-    [from.name, to],
-    [to, from.name],
+    [from, to],
+    [to, from],
   ]);
   const swap = (name: string): string => swapped.get(name) ?? name;
   const changes = listWrittenRows(scenario.chaos).flatMap((row) => {
@@ -204,6 +262,10 @@ function renameNodes(
       return { cut_one_way: all([action.from, action.to]) };
     case 'heal':
       return action.pairs === null ? {} : { heal: action.pairs.map(all) };
+    case 'amqp':
+      return { via: rename(action.via) };
+    case 'move_clients':
+      return { 'move_clients.to': all(action.target) };
     case 'slow_disk':
       return { 'slow_disk.node': rename(action.node) };
     case 'kubectl':

@@ -45,6 +45,7 @@ function compare(from: readonly Scorecard[], to: readonly Scorecard[], remarks: 
   ]);
 }
 
+const REMAINS = 'A partition of 80 s can leave the cluster split.';
 const advice: Advice = {
   sentence: 'Make "orders" a quorum queue.',
   gain: 'All figures.',
@@ -54,7 +55,25 @@ const advice: Advice = {
   command: 'npx watership run a.yaml --set queues.orders.type=quorum',
   diff: { file: 'a.yaml', lines: [{ sign: '+', line: 4, text: 'type: quorum' }] },
   comparison: compare(before, after),
-  remains: ['A partition of 80 s can leave the cluster split.'],
+  one_run: { ...compare(before.slice(0, 1), after.slice(0, 1)), title: 'This run' },
+  instructions: ['Make "orders" a quorum queue.', 'Switch to pause_minority.'],
+  claims: [
+    {
+      kind: 'checked',
+      text: '2 other runs lost no message.',
+      measure: 'lost',
+      value: 0,
+      runs: [{ seed: 2, command: 'first proof' }],
+    },
+    {
+      kind: 'remains',
+      text: REMAINS,
+      measure: 'ends',
+      value: 1,
+      runs: [{ seed: 3, command: 'second proof' }],
+    },
+  ],
+  remains: [REMAINS],
   second_choice: { sentence: 'Upgrade to RabbitMQ 4.2.', set: ['rabbitmq="4.2"'] },
   worse_in: buildScorecardTable([
     { name: 'a freeze, as written', role: 'as_it_is', runs: createRuns({ lost: 9, ...wait(10) }) },
@@ -86,18 +105,16 @@ test('an answer with a fix', () => {
     LOST    120 of 1,000 confirmed messages were lost.
     Caveat  The rate is a guess.
     Why     Autoheal restarted mq1.
-    Do this Make "orders" a quorum queue. Trade-off: more disk writes.
+    Do this 1. Make "orders" a quorum queue.
+            2. Switch to pause_minority.
+            Trade-off: more disk writes.
 
-            Worst of 3 partitions, 60 to 80 s      as written           fixed
-            messages lost (this run: 120)                 900               0
-            messages refused                                4               4
-            duplicates                                      0               3
-            longest outage                         never ends            11 s
-            partitioned at the end             in 1 of 3 runs  in 1 of 3 runs
+            This run        as written  fixed
+            messages lost          120      0
+            longest outage        60 s   11 s
 
-    Remains A partition of 80 s can leave the cluster split. The change does worse
-            with a freeze (longest outage 10 s → 40 s), and is not enough for a lost
-            disk (messages stuck 7).
+    Checked 2 other runs lost no message.
+    Remains A partition of 80 s can leave the cluster split.
     Next    --patch fix.diff writes the fix. More: --report FILE, --details
     "
   `);
@@ -121,7 +138,15 @@ test('an answer without advice has its seed, and one command for a worse run', (
 
 test('--details has what the screen leaves out', () => {
   const details = renderTerminal(describeRun(createRun(), options).blocks, { details: true });
-  for (const part of [/unconfirmed +28 +0/, /\+ type: quorum/, /type=quorum/, /rabbitmq="4.2"/, /--seed 2/]) {
+  for (const part of [
+    /unconfirmed +28 +0/,
+    /\+ type: quorum/,
+    /type=quorum/,
+    /rabbitmq="4.2"/,
+    /--seed 2/,
+    /first proof/,
+    /second proof/,
+  ]) {
     expect(details).toMatch(part);
     expect(show()).not.toMatch(part);
   }
@@ -129,49 +154,33 @@ test('--details has what the screen leaves out', () => {
 
 test('Markdown has the same table, and what remains', () => {
   const text = renderMarkdown(describeRun(createRun(), options));
-  expect(text).toContain('| duplicates | 0 | 3 |');
+  expect(text).toContain('| longest outage | 60 s | 11 s |');
   expect(text).toContain(advice.remains![0]);
 });
 
-test('a stored result with steps alone gets the same table', () => {
+test('a stored result with steps alone keeps its table, and what remains', () => {
   const steps = buildScorecardTable([before, before.slice(1), after].map((runs) => ({ name: 'step', runs })));
-  expect(show({ do_this: { ...advice, comparison: undefined, steps } })).toBe(show());
+  const text = show({
+    do_this: { ...advice, comparison: undefined, one_run: undefined, claims: undefined, steps },
+  });
+  expect(text).toMatch(/Worst of 3 runs.*\n.*lost +900 +0\n/);
+  expect(text).toContain(REMAINS);
 });
 
-test('no measure is omitted that the change leaves above zero', () => {
-  const text = show({ do_this: { ...advice, comparison: compare(before, before) } });
-  expect(text).toMatch(/unconfirmed +28 +28\n.*stuck +1 +1\n/);
+test('there is no table without a change', () => {
+  const comparison = buildScorecardTable([{ name: 'as written', runs: before }]);
+  expect(show({ do_this: { ...advice, comparison, one_run: undefined } })).not.toContain('as written');
 });
 
 test.each([
   [['latency 4 min', 'latency 2 s'], /latency +4 min +2 s/],
   [['2 alarms', 'no alarm'], /2 alarms +no alarm/],
 ])('the remarks %j are a row, and a qualifier stays in the title', (remarks, row) => {
-  const comparison = { ...compare(before, after, remarks), title: 'Worst of 3 runs, on 9 of 120 queues' };
-  const { text, ...size } = measureScreen(createRun({ do_this: { ...advice, comparison } }));
+  const comparison = { ...compare(before, after, remarks), title: 'This run, with fast-forward' };
+  const { text, ...size } = measureScreen(createRun({ do_this: { ...advice, one_run: comparison } }));
   expect(text).toMatch(row);
-  expect(text).toContain('60 to 80 s, on 9 of 120 queues');
+  expect(text).toContain('with fast-forward');
   expect(size).toMatchObject({ wraps: false, overflows: false });
-});
-
-test('another failure is named with the measure that got worse, and with the queues that it counts', () => {
-  const worseIn = compare(
-    createRuns({ ends: ['queue_down', 'partitioned'] }),
-    createRuns({ ends: ['partitioned'], unconfirmed: 77 }),
-  );
-  const text = show({
-    do_this: { ...advice, worse_in: { ...worseIn, title: 'Others, on 9 of 120 queues' } },
-  });
-  expect(text.replaceAll(/\s+/g, ' ')).toMatch(/9 of 120 queues.*unconfirmed 0 → 77/);
-});
-
-test('a rise that rounding hides is not cited', () => {
-  const worseIn = compare(
-    createRuns({ outage: { seconds: 22.31, end: 'recovered' } }),
-    createRuns({ outage: { seconds: 22.32, end: 'recovered' }, refused: 7 }),
-  );
-  const text = show({ do_this: { ...advice, worse_in: worseIn } });
-  expect(text.replaceAll(/\s+/g, ' ')).toMatch(/does worse.*refused 0 → 7/);
 });
 
 test('lines to copy keep the full names of nodes', () => {
@@ -190,7 +199,9 @@ test('the page of a matrix keeps the table of other failures', () => {
 
 test('the measurement notices a row that does not fit', () => {
   const comparison = compare(before, after, ['x'.repeat(70), 'y']);
-  expect(measureScreen(createRun({ do_this: { ...advice, comparison } }))).toMatchObject({ wraps: true });
+  expect(measureScreen(createRun({ do_this: { ...advice, one_run: comparison } }))).toMatchObject({
+    wraps: true,
+  });
 });
 
 describe('a variation', () => {

@@ -33,6 +33,7 @@ export function runCommand(given: ParsedArguments, context: CommandContext): Pro
     let rerun: RunPlan['rerun'];
     const listener: RunListener = {
       ...printer.listener,
+      omitsDetails: !options.details && !options.json && (options.report ?? options.form) === null,
       showsComparison:
         (options.report ?? options.picture) !== null ||
         (!options.json && !options.quiet && options.form === null),

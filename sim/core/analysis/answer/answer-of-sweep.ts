@@ -166,7 +166,9 @@ function buildRunsAnswer({ cells, outcomes, worst }: SweepFacts): Answer {
     cells.some((cell) => countUnfinishedRuns(cell) > 0) && getRating(seen) === 'good' ? 'undecided' : seen;
   const affected = cells.filter((cell) => cell.worst === seen).map(({ name }) => name);
   const where =
-    affected.length < cells.length ? `; the worst came with ${listFew(affected, 'configurations')}` : '';
+    affected.length > 0 && affected.length < cells.length
+      ? `; the worst came with ${listFew(affected, 'configurations')}`
+      : '';
   const isLossless = cells.every(({ scorecards }) =>
     scorecards.every(
       ({ lost, dropped, stuck, unconfirmed, isIncomplete }) =>

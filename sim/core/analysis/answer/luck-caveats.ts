@@ -22,7 +22,7 @@ export function listLuckCaveats(facts: LuckFacts): readonly string[] {
   return hasFault ? [...describeStakes(facts.atStake ?? []), ...listUnprotected(facts)] : [];
 }
 
-function describeStakes(stakes: readonly MessagesAtStake[]): readonly string[] {
+export function describeStakes(stakes: readonly MessagesAtStake[]): readonly string[] {
   if (stakes.length === 0) return [];
   const [queues, nodes] = (['queue', 'node'] as const).map((key) => [
     ...new Set(stakes.map((each) => each[key])),
@@ -57,13 +57,13 @@ function listUnprotected({ scenario, byWorkload, hasUnconfirmedDeadLetters }: Lu
   const faults = scenario.chaos
     .map(({ action }) => action)
     .filter((action) => getVerb(action).kind !== 'harmless');
-  const isOfCluster = faults.some(({ verb: kind }) => kind !== 'kill_client' && kind !== 'freeze_client');
+  const isOfCluster = faults.some((action) => !('workloads' in action));
   // A fault of one client endangers only that client's messages.
   const isExposed = (workload: Workload): boolean =>
     isOfCluster ||
     faults.some(
       (action) =>
-        (action.verb === 'kill_client' || action.verb === 'freeze_client') &&
+        'workloads' in action &&
         [workload, ...getWorkloadClients(workload)].some(({ name }) => action.workloads.includes(name)),
     );
   const select = (holds: (workload: Workload) => boolean): readonly Workload[] =>
@@ -87,5 +87,6 @@ function listUnprotected({ scenario, byWorkload, hasUnconfirmedDeadLetters }: Lu
     ...describe('consumer', autoAcking, 'autoAcks'),
     isOfCluster && hasUnconfirmedDeadLetters ? 'classic queues dead-letter without confirms' : '',
   ]);
-  return gaps === '' ? [] : [`With different timing, this failure could lose messages silently: ${gaps}.`];
+  // Only a run can show that the fault loses them, and `Worse` then names it.
+  return gaps === '' ? [] : [`Messages in flight are not protected: ${gaps}.`];
 }

@@ -3,6 +3,7 @@
  * answer, so each command computes it once. Sentences contain no codes of rules. Types only.
  */
 import type { Chain } from './chain.ts';
+import type { Claim, BeforeAndAfter } from './claim.ts';
 import type { ExplainedColumn } from './column-cause.ts';
 import type { StatedEffect } from './stated-effect.ts';
 import type { SettingPlace } from '../../scenario/settings/setting.ts';
@@ -54,6 +55,8 @@ export interface Answer {
   readonly trials?: AnswerTable;
   /** For one run: this run, and those with other seeds and fault lengths. Absent if no other run was made. */
   readonly variations?: readonly TriedVariation[];
+  /** `Worse`, and what a split-brain could have lost, with their runs. Absent if there is neither. */
+  readonly claims?: readonly Claim[];
   /** The outcome by the length of the fault. Absent unless several lengths were tried. */
   readonly risk_ranges?: readonly RiskRange[];
   /** Other effects, the worst first, in a sentence each. */
@@ -114,9 +117,21 @@ export interface Advice {
   readonly steps?: AnswerTable;
   /** The scorecard as written and with the whole change, over all variations. Absent if nothing was tested. */
   readonly comparison?: AnswerTable;
-  /** What still goes wrong with the change, and what would end it, in a sentence each. */
+  /** The runs behind `comparison`, the user's own first. Absent if no command repeats them. */
+  readonly compared_runs?: readonly BeforeAndAfter[];
+  /** One run as written and with the change: the user's, or else the variation that is the reason for it. */
+  readonly one_run?: AnswerTable;
+  /** `sentence` as steps, in a sentence each. */
+  readonly instructions?: readonly string[];
+  /** `Checked` and `Remains`, with their runs. Absent if there was no search. */
+  readonly claims?: readonly Claim[];
+  /** Further changes that were tested in one run, but are not advised, in a sentence each. */
+  readonly options?: readonly string[];
+  /** What the search could not test, in a sentence each. */
+  readonly caveats?: readonly string[];
+  /** The texts of `Remains`, `options`, `caveats` and `choice`. */
   readonly remains?: readonly string[];
-  /** The upgrade, the further nodes or the operator's step that `remains` names. `set` includes the change itself. */
+  /** One of `options`, or a change that was refused for other runs. `set` includes the change itself. */
   readonly second_choice?: { readonly sentence: string; readonly set: readonly string[] };
   /** The operator's step with which `sentence` begins, if something is still down at the end. */
   readonly first_step?: { readonly sentence: string; readonly set: readonly string[] };
@@ -137,6 +152,8 @@ export interface Advice {
   readonly diff?: AdviceDiff;
   /** The queues whose declaration changes, which a real broker refuses while they exist. Absent if there are none. */
   readonly migrations?: readonly string[];
+  /** RabbitMQ's guide to these migrations, if it has one. */
+  readonly migration_guide?: string;
   /** The damage of the run without and with the change. */
   readonly damage?: { readonly before: Damage; readonly after: Damage };
   /** The number of different changes that were tested. */

@@ -51,6 +51,8 @@ export interface TriedVariation {
   readonly isResized: boolean;
   /** Present if publishers go on for longer than the scenario says, so that they outlast the longer fault. */
   readonly hasMoreTraffic?: true;
+  /** Present if the fault comes so much later than the scenario says, so that it falls on a publish. */
+  readonly delaySeconds?: number;
   readonly seed: number;
   readonly scorecard: Scorecard;
   /** The command that repeats this run. */

@@ -100,9 +100,10 @@ function renderBlock(block: ContentBlock, scope: TerminalScope): readonly Termin
       return wrapText(block.text, paint, columns);
     case 'list':
       return [
-        ...block.items
-          .slice(0, limit)
-          .flatMap((item) => hang('  - ', 4, wrapText(item, paint, proseColumns - 4))),
+        ...block.items.slice(0, limit).flatMap((item, nth) => {
+          const mark = block.isNumbered ? `${nth + 1}. ` : '  - ';
+          return hang(mark, mark.length, wrapText(item, paint, proseColumns - mark.length));
+        }),
         ...countHidden(block.items),
       ];
     case 'table':

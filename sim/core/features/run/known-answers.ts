@@ -7,8 +7,11 @@ import type { PlannedSet } from '../../experiments/plan.ts';
 import type { Session } from '../../experiments/runner.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 
-/** How far a run has been worked out: as simulated, with its blame confirmed, or with its fix as well. */
-export type AnswerStage = 'simulated' | 'blamed' | 'fixed';
+/**
+ * How far a run has been worked out: as simulated, with its blame confirmed, with the first screen of its fix, or with
+ * the details of that as well.
+ */
+export type AnswerStage = 'simulated' | 'blamed' | 'advised' | 'fixed';
 
 type AnsweredSet = Pick<PlannedSet, 'file' | 'scenario'>;
 
@@ -22,6 +25,7 @@ export class KnownAnswers {
   /** The run has no `report`. Null if it is not known. */
   recall(stage: AnswerStage, subject: AnsweredSet, seed: number): ScenarioRun | null {
     const known = this.selectCache(subject)?.read(createKey(stage, subject, seed));
+    if (known === undefined && stage === 'advised') return this.recall('fixed', subject, seed);
     return (known as ScenarioRun | undefined) ?? null;
   }
 
@@ -43,8 +47,12 @@ export class KnownAnswers {
   }
 
   /** The run with its known fix, ready for a report if it was before. Null if no fix is known. */
-  async recallFix(subject: AnsweredSet, run: ScenarioRun): Promise<ScenarioRun | null> {
-    const known = this.recall('fixed', subject, run.result.seed);
+  async recallFix(
+    subject: AnsweredSet,
+    run: ScenarioRun,
+    stage: AnswerStage = 'fixed',
+  ): Promise<ScenarioRun | null> {
+    const known = this.recall(stage, subject, run.result.seed);
     if (known === null || run.report === null) return known;
     const { offerFixedRun } = await import('./fixed-run.ts');
     return offerFixedRun(

@@ -24,6 +24,6 @@ export function repeatForReport(
     };
     const run = runs[0]!;
     invariant(run.result.trace_hash === hash, 'a second run of the same seed diverged from the first');
-    return remedies ? addFix(yield* checkBlame(plan.scenario, run), plan, session, effort) : run;
+    return remedies ? addFix(yield* checkBlame(plan.scenario, run), plan, session, { effort }) : run;
   }, options);
 }

@@ -10,7 +10,7 @@ import type { RunJob, JobEnd } from '../../experiments/job.ts';
 import { type AsyncFeature, runEach } from '../../experiments/rounds.ts';
 import type { BrokenRun, Session } from '../../experiments/runner.ts';
 import type { ScenarioError } from '../../scenario/problem.ts';
-import { type KnownAnswers, replaceResult } from './known-answers.ts';
+import { type AnswerStage, type KnownAnswers, replaceResult } from './known-answers.ts';
 import type { RunPlan, RunRequest } from './plan.ts';
 import type { SeedSet } from './seed-set.ts';
 import { addFix } from './with-fix.ts';
@@ -21,6 +21,8 @@ import { checkBlame } from './check-blame.ts';
 export interface RunListener {
   /** True if somebody will read the comparison of a matrix, which is then worth extra seeds. */
   readonly showsComparison?: boolean;
+  /** True if only the first screen of a fix will be read. The runs for its details are then skipped. */
+  readonly omitsDetails?: boolean;
   /** Called before the first run. */
   onPlan?(plan: RunPlan): void;
   /** Whether the fix for a set with this verdict would be shown. If not, the search is skipped. */
@@ -134,12 +136,20 @@ export class SetRunner {
   }
 
   private async fixed(run: ScenarioRun, set: SeedSet): Promise<ScenarioRun> {
-    const { listener, session, answers } = this;
+    const { listener, answers } = this;
     if (listener.showsFix?.(set, run.result.verdict) === false) return run;
-    const known = await answers.recallFix(set.plan, run);
+    const known = await answers.recallFix(set.plan, run, this.fixStage);
     await listener.onSearchForFix?.(set, run, known !== null);
-    const search = async () => answers.keep('fixed', set.plan, await addFix(run, set.plan, session));
-    return known ?? this.tryToExtend(run, set, search);
+    return known ?? this.tryToExtend(run, set, () => this.searchFix(run, set.plan));
+  }
+
+  private get fixStage(): AnswerStage {
+    return this.listener.omitsDetails === true ? 'advised' : 'fixed';
+  }
+
+  private async searchFix(run: ScenarioRun, plan: SeedSet['plan']): Promise<ScenarioRun> {
+    const { omitsDetails } = this.listener;
+    return this.answers.keep(this.fixStage, plan, await addFix(run, plan, this.session, { omitsDetails }));
   }
 
   private async surveyQueues(run: ScenarioRun, set: SeedSet): Promise<ScenarioRun> {
@@ -186,7 +196,7 @@ export class SetRunner {
   /** Null if no run of the set ended. */
   async *adviseOnWorstRun({ plan, worstSeed: seed }: SeedSet): AsyncFeature<Answer | null> {
     if (seed === null) return null;
-    const known = this.answers.recall('fixed', plan, seed);
+    const known = this.answers.recall(this.fixStage, plan, seed);
     if (known !== null) return known.result.answer;
     const simulate = await this.session[ENGINE].load();
     const onProgress = this.session.trackProgress('Testing fixes', plan.scenario, seed);
@@ -194,7 +204,7 @@ export class SetRunner {
       dropHistory(simulate(plan.scenario, { seed, onProgress })),
     );
     const confirmed = yield* checkBlame(plan.scenario, run);
-    return this.answers.keep('fixed', plan, await addFix(confirmed, plan, this.session)).result.answer;
+    return (await this.searchFix(confirmed, plan)).result.answer;
   }
 }
 

@@ -5,15 +5,16 @@ import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
 import type { Session } from '../../experiments/runner.ts';
 import { hasMoreToTry } from '../../fixes/needs-fix.ts';
+import type { FixSearchOptions } from '../../fixes/remedies.ts';
 import type { BatchRuns, TrialBatch } from '../../fixes/trials.ts';
 import { computePlannedEndUs } from '../../scenario/queries/planned-size.ts';
 
-/** Returns the run with its remedies, and with the best one as the advice of its answer. `effort` scales the budget. */
+/** Returns the run with its remedies, and with the best one as the advice of its answer. */
 export async function addFix(
   run: ScenarioRun,
   { file, scenario }: Pick<PlannedSet, 'file' | 'scenario'>,
   session: Session,
-  effort?: number,
+  options: Pick<FixSearchOptions, 'effort' | 'omitsDetails'> = {},
 ): Promise<ScenarioRun> {
   const { [ENGINE]: engine, loadFindingLister, interruptibly, trackProgress, phaseProgress } = session;
   const simulate = await engine.load();
@@ -27,7 +28,7 @@ export async function addFix(
   let trials = 0;
   let runsLeft: number | null = null;
   const steps = addRemediesInSteps(scenario, run, {
-    effort,
+    ...options,
     listFindings,
     onRunsLeft: (runs) => void (runsLeft = runs),
     runScenario: (changed, { seed: own = seed }) => {

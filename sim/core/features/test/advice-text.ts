@@ -3,7 +3,12 @@ import type { Advice } from '../../analysis/result/answer.ts';
 import { columnHeadings } from '../../analysis/scorecard/scorecard-table.ts';
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { list } from '../../analysis/words/phrases.ts';
-import { findComparison, formatComparison, listRemains } from '../../document/comparison.ts';
+import {
+  describeOpenChoice,
+  findComparison,
+  formatComparison,
+  listRemains,
+} from '../../document/comparison.ts';
 import { listMeasureRows, type MeasureRow } from '../../document/measures.ts';
 
 /** For the failed cells of `survives`. The sentence need not name the key of rabbitmq.conf that it means. */
@@ -28,13 +33,21 @@ export function formatAdvice(advice: Advice | null, failed: readonly ScorecardCo
   const { sentence, gain, price, coverage = '', tried, kind } = advice;
   const join = (...texts: readonly string[]): string => texts.filter((text) => text !== '').join(' ');
   const table = findComparison(advice);
-  if (table === undefined) return join(sentence, gain, price, tried === undefined ? coverage : '');
+  if (table === undefined && kind !== 'no_change')
+    return tried === undefined ? join(sentence, gain, price, coverage) : join(sentence, price);
   const headings = failed.map((column) => columnHeadings[column]);
   const hasFailed = ({ column }: MeasureRow): boolean => column !== undefined && failed.includes(column);
-  const ofFailed = listMeasureRows(table).filter(hasFailed);
+  const ofFailed = table === undefined ? [] : listMeasureRows(table).filter(hasFailed);
   if (kind === 'no_change' || (ofFailed.length > 0 && ofFailed.every((each) => findSign(each) >= 0)))
     return `No fix was found for ${list(headings.map((heading) => `"${heading}"`)) || 'this expectation'}.`;
   const isShown = (each: MeasureRow): boolean =>
     ofFailed.length === 0 || findSign(each) > 0 || hasFailed(each);
-  return join(sentence, formatComparison({ do_this: advice }, isShown), price, ...listRemains(advice));
+  return join(
+    sentence,
+    formatComparison(advice, isShown),
+    price,
+    ...listRemains(advice),
+    describeOpenChoice(advice),
+    ...(advice.caveats ?? []),
+  );
 }

@@ -1,4 +1,5 @@
 /** The changes that are only safe together with others, whether or not a run shows it. */
+import type { PreventionKind } from './preventions.ts';
 
 /** In the order in which to adopt them: clients are made ready before the cluster changes. */
 export const setupParts = [
@@ -44,3 +45,11 @@ export const companions: Readonly<Partial<Record<SetupPart, Partial<Record<Threa
     // under every strategy.
     partition_strategy: { partition: ['quorum_queues'] },
   };
+
+/**
+ * A run starts from nothing, but a real cluster has a past. These preventions only reach what is created after them, so
+ * each comes with the one that covers what exists already, if the hazard names it.
+ */
+export const transitionalCompanions: Readonly<Partial<Record<PreventionKind, PreventionKind>>> = {
+  quorum_sessions: 'retry_when_refused',
+};

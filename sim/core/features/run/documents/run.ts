@@ -17,6 +17,7 @@ import { describeExposedQueues, describeQueuesAtRisk } from '../../../document/q
 import {
   describeChange,
   describeChangeInFull,
+  describeClaimedRuns,
   describeOtherLengths,
   pointToNext,
 } from '../../../document/first-screen.ts';
@@ -69,6 +70,7 @@ export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Docu
         describeTried(answer.trials ?? null),
         group(describeLines(answer.do_this?.lines)),
         describeRunDetails(run, options),
+        describeClaimedRuns(result.answer),
       ),
     ),
   };

@@ -44,6 +44,7 @@ import type { Document, Medium } from '../../../document/document.ts';
 import {
   describeChange,
   describeChangeInFull,
+  describeClaimedRuns,
   describeOtherLengths,
 } from '../../../document/first-screen.ts';
 import { parseOverride } from '../../../scenario/settings/overrides.ts';
@@ -164,12 +165,14 @@ function describeWinner({ cells, winnerAnswer }: SweepReport, taken: number): Bl
   const replacesChoice = advice.set!.some((change) => parseOverride(change)[0] in values);
   const whole = {
     ...advice,
+    instructions: undefined,
     sentence: `${replacesChoice ? 'Better still,' : 'Also'} ${advice.sentence.charAt(0).toLowerCase()}${advice.sentence.slice(1)}`,
   };
   return [
     varied(advice),
-    describeChange({ do_this: whole, variations }, { followsTable: true }),
+    describeChange({ do_this: whole }, { followsTable: true }),
     describeChangeInFull(whole),
+    describeClaimedRuns({ do_this: whole }),
   ];
 }
 
@@ -224,6 +227,7 @@ function describeSpread({ answer, cells: [cell] }: SweepReport, rerun: string | 
     describeTried(trials),
     describeChange({ do_this: advice }, { followsTable: true }),
     describeChangeInFull(advice),
+    describeClaimedRuns({ do_this: advice }),
     aside(figure('worst run')),
     figure('risk'),
     describeChoice(answer),

@@ -1,0 +1,33 @@
+/** What an answer says about other runs than the user's, with the means to repeat them. Types only. */
+import type { Scorecard } from './measured-run.ts';
+import type { ScorecardColumn } from './scorecard-columns.ts';
+
+export interface RepeatableRun {
+  readonly seed: number;
+  /** Empty if the name of the command is not known. */
+  readonly command: string;
+}
+
+export interface RunWithScorecard extends RepeatableRun {
+  readonly scorecard: Scorecard;
+}
+
+/** The same seed and fault, without and with a change. */
+export interface BeforeAndAfter<Run = RunWithScorecard> {
+  readonly before: Run;
+  readonly after: Run;
+}
+
+/** `at_stake` counts the messages that only the winning side of a split-brain had. */
+export type ClaimedMeasure = ScorecardColumn | 'at_stake';
+
+/** A sentence, and the runs that show it. */
+export interface Claim {
+  /** `worse` and `could_lose` are about the scenario as written, and the others about exactly the advised change. */
+  readonly kind: 'worse' | 'could_lose' | 'checked' | 'remains';
+  readonly text: string;
+  readonly measure: ClaimedMeasure;
+  /** The highest in `runs`. An outage is in seconds, or null if it never ends. `ends` is 1 for a bad ending. */
+  readonly value: number | null;
+  readonly runs: readonly RepeatableRun[];
+}

@@ -1,0 +1,120 @@
+/** Checks on fresh runs that advice wins on its own figures. It shares no comparison with the search. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
+import type { ClaimedMeasure, BeforeAndAfter } from '../../sim/core/analysis/result/claim.ts';
+import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { buildScorecardTable } from '../../sim/core/analysis/scorecard/scorecard-table.ts';
+import { measureScorecard, type Scorecard } from '../../sim/core/analysis/scorecard/scorecard.ts';
+import { readMetric } from './check-claims.ts';
+import type { CommandRunner } from './commands.ts';
+import { largest, type Violation } from './violation.ts';
+
+/** Most serious first, each with the difference that timing explains. The serious ones have none. */
+const ORDER: readonly (readonly [ClaimedMeasure, slack?: number])[] = [
+  ['lost'],
+  ['dropped'],
+  ['at_stake'],
+  ['stuck'],
+  ['ends'],
+  ['not_recovered'],
+  ['unconfirmed'],
+  ['parked', 0],
+  ['outage', 1],
+  ['refused', 2],
+  ['unroutable', 0],
+  ['duplicates', 2],
+];
+const NOISE_SHARE = 0.1;
+const ENDINGS = ['cluster_down', 'queue_down', 'partitioned', 'node_down'];
+
+type FreshPairs = readonly BeforeAndAfter<Scorecard>[];
+
+export function checkAcceptance(answer: Answer, runCommand: CommandRunner): readonly Violation[] {
+  const { do_this: advice } = answer;
+  if (!advice?.set?.length) return [];
+  const { compared_runs: runs = [], sentence: claim } = advice;
+  if (runs.length === 0) return [{ kind: 'advice: no runs', claim, problem: 'it names no compared run' }];
+  const results = runs.map(({ before, after }) => ({
+    before: runCommand(before.command),
+    after: runCommand(after.command),
+  }));
+  const pairs = results.map(({ before, after }) => ({
+    before: measureScorecard(before),
+    after: measureScorecard(after),
+  }));
+  const stated = runs.map(({ before, after }) => ({ before: before.scorecard, after: after.scorecard }));
+  const problems = {
+    'wrong scorecard': isDeepStrictEqual(pairs, stated) ? '' : 'a compared run has other figures',
+    'does not win': findDefeat(pairs, results[0]!, advice),
+    'wrong table': checkTable(answer, pairs),
+    'unnamed trade-off': listUnnamed(pairs[0]!, advice).join(', '),
+  };
+  return Object.entries(problems).flatMap(([kind, problem]) =>
+    problem === '' ? [] : { kind: `advice: ${kind}`, claim, problem },
+  );
+}
+
+/** Negative if the change improves the measure. */
+function compare(pairs: FreshPairs, measure: ClaimedMeasure, slack?: number): number {
+  const [before, after] = [pairs.map((pair) => pair.before), pairs.map((pair) => pair.after)];
+  if (measure === 'ends') {
+    const count = (runs: readonly Scorecard[], endings: readonly string[]): number =>
+      runs.filter(({ ends }) => endings.includes(ends[0] ?? '')).length;
+    const kinds = [ENDINGS, ...ENDINGS.map((ending) => [ending])];
+    return kinds.map((endings) => count(after, endings) - count(before, endings)).find(Boolean) ?? 0;
+  }
+  const from = largest(before.map((run) => readMetric(run, measure)));
+  const to = largest(after.map((run) => readMetric(run, measure)));
+  if (from === to) return 0;
+  const isExact = slack === undefined || from + to === Infinity || (to === 0 && measure !== 'outage');
+  return isExact || Math.abs(to - from) > Math.max(slack, NOISE_SHARE * Math.max(from, to)) ? to - from : 0;
+}
+
+function findDefeat(pairs: FreshPairs, own: BeforeAndAfter<RunResult>, { one_run: table }: Advice): string {
+  const decisive = ORDER.find(([measure, slack]) => compare(pairs, measure, slack) !== 0);
+  if (decisive !== undefined) return compare(pairs, ...decisive) < 0 ? '' : `${decisive[0]} gets worse`;
+  const [before, after] = [listOtherMetrics(own.before), listOtherMetrics(own.after)];
+  const isPrinted = table?.rows[0]?.remark !== table?.rows[1]?.remark;
+  return isPrinted && after.some((metric, nth) => metric < before[nth]!) ? '' : 'no printed figure improves';
+}
+
+function listOtherMetrics(result: RunResult): readonly number[] {
+  const { availability, work, failures, resources = {}, worst_clients: clients } = result;
+  const nodes = Object.values(resources);
+  return [
+    availability.end_to_end_latency_max ?? 0,
+    work.time_to_drain,
+    (clients.without_confirm?.until ?? 0) - (clients.without_confirm?.from ?? 0),
+    failures.length,
+    nodes.reduce((sum, node) => sum + node.oom_kills, 0),
+    nodes.reduce((sum, node) => sum + node.alarm_count, 0),
+    nodes.filter((node) => node.disk_full === 'reached').length,
+  ];
+}
+
+/** The table is the user's run, or else the one under `Worse`. */
+function checkTable({ do_this: advice, claims = [] }: Answer, pairs: FreshPairs): string {
+  const { one_run: table, compared_runs: runs = [] } = advice!;
+  if (table === undefined) return 'there is none';
+  const worse = claims.find(({ kind }) => kind === 'worse')?.runs[0]?.command;
+  const pair =
+    pairs[table.title.startsWith('This run') ? 0 : runs.findIndex(({ before }) => before.command === worse)];
+  if (pair === undefined) return 'it is neither this run nor the worse one';
+  const fresh = buildScorecardTable([pair.before, pair.after].map((run) => ({ name: '', runs: [run] })));
+  const [shown, real] = [table, fresh].map(({ rows }) =>
+    JSON.stringify(rows.map(({ cells }) => cells.map(({ text }) => text))),
+  );
+  return shown === real ? '' : `fresh runs have ${real}`;
+}
+
+/** The measures that get worse in the user's run, and whose new figure is in no trade-off. */
+function listUnnamed(own: BeforeAndAfter<Scorecard>, { price }: Advice): readonly string[] {
+  return ORDER.flatMap(([measure, slack]) => {
+    const isImplied =
+      measure === 'at_stake' || (measure === 'not_recovered' && own.after.outage.end === 'never');
+    if (isImplied || compare([own], measure, slack) <= 0) return [];
+    const isCount = measure !== 'outage' && measure !== 'ends';
+    const sign = isCount ? `→ ${own.after[measure].toLocaleString('en-US')}` : measure;
+    return price.includes(sign) ? [] : measure;
+  });
+}

@@ -1,0 +1,45 @@
+/** Runs the commands that an answer prints, from their text alone. */
+import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { formatReplayCommand } from '../../sim/core/engine/replay.ts';
+import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import { addRemedies, type RemedyOptions } from '../../sim/core/fixes/with-remedies.ts';
+import { loadText } from '../../sim/core/scenario/load.ts';
+import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { parseOverride } from '../../sim/core/scenario/settings/overrides.ts';
+import { splitWords } from '../../sim/core/scenario/text/shell-words.ts';
+import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
+
+/** The search for advice, with the commands of `watership run`. */
+export function adviseWithCommands(
+  scenario: Scenario,
+  run: ScenarioRun,
+  options: RemedyOptions = {},
+): ScenarioRun {
+  const { file, allowUnmodelled = false } = scenario.source;
+  return addRemedies(scenario, run, {
+    ...options,
+    command: (changes, seed = run.result.seed) =>
+      formatReplayCommand({ file, seed, ...changes, allowUnmodelled }),
+  });
+}
+
+export function readFlag(command: string, flag: '--set' | '--seed'): readonly string[] {
+  const split = splitWords(command);
+  if ('error' in split) throw new Error(`${split.error}: ${command}`);
+  return split.words.filter((_, nth) => split.words[nth - 1] === flag);
+}
+
+export type CommandRunner = (command: string) => RunResult;
+
+/** Each command is run once. */
+export function createCommandRunner({ source }: Scenario): CommandRunner {
+  const { file, text, allowUnmodelled = false } = source;
+  const results = new Map<string, RunResult>();
+  return (command) =>
+    getOrInsert(results, command, () => {
+      const overrides = readFlag(command, '--set').map(parseOverride);
+      const [scenario] = loadText(file, text, { overrides, allowUnmodelled });
+      return simulate(scenario!, { seed: Number(readFlag(command, '--seed')[0]) }).result;
+    });
+}
