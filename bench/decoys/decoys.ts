@@ -46,7 +46,7 @@ export function tryDecoy(scenario: Scenario, diceName: string, withReruns: boole
  * fault then may change the outcome of a race, so the last one comes when the run is nearly over.
  */
 function drawDecoys(
-  { nodes }: Scenario,
+  { nodes, workloads }: Scenario,
   { result, history }: RunWithHistory,
   dice: SetupDice,
 ): readonly string[] {
@@ -71,15 +71,22 @@ function drawDecoys(
     `fill_disk: ${names[0]}, for: 50ms`,
     `freeze: ${names.at(-1)}, for: 20ms`,
   ];
+  const clients = dice.shuffle(workloads.map(({ name }) => JSON.stringify(name))).slice(0, 2);
+  const ofClients = clients.map((name) =>
+    dice.pick([`kill_client: ${name}`, `kill_client: ${name}`, `freeze_client: ${name}, for: 20ms`]),
+  );
   const near = [
+    // The first harmless fault is taken, so those of clients come first half of the time.
+    ...(dice.chance(0.5) ? ofClients : []),
     ...idle.slice(0, 1).map((node) => `${dice.pick(['kill', 'power_off'])}: ${node}`),
     ...dice.shuffle(brief),
   ].map((step) => `{ at: ${drawTime()}, ${step} }`);
   return [...near, `{ at: ${Math.floor(result.duration * 950)}ms, ${brief.at(-1)} }`];
 }
 
-function parseDecoy({ nodes, chaos }: Scenario, decoy: string): Scenario['chaos'][number] {
-  const text = `name: decoy\nnodes: [${nodes.map(({ name }) => name).join(', ')}]\nchaos: [${decoy}]\n`;
+function parseDecoy({ nodes, workloads, chaos }: Scenario, decoy: string): Scenario['chaos'][number] {
+  const clients = workloads.map(({ name }) => ({ name, consume: { queue: 'q' } }));
+  const text = `name: decoy\nnodes: [${nodes.map(({ name }) => name).join(', ')}]\nqueues: [{ name: q }]\nworkloads: ${JSON.stringify(clients)}\nchaos: [${decoy}]\n`;
   return { ...loadText('decoy.yaml', text)[0]!.chaos[0]!, index: chaos.length, line: DECOY_LINE };
 }
 

@@ -6,6 +6,7 @@
  */
 import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
+import { parseDocument } from 'yaml';
 import { parse } from '../../sim/core/inputs/load.ts';
 import { loadFile } from '../../sim/core/scenario/load.ts';
 import { bundledPaths } from '../../test/bundled/bundled-file.ts';
@@ -21,11 +22,18 @@ const { values, positionals } = parseArgs({
 });
 const [seed = 1, count = 200] = positionals.map(Number);
 
+/** A second consumer, on another node, that loses the deliveries in flight to it. */
+function addCompetitor(text: string): string {
+  const scenario = parseDocument(text);
+  scenario.addIn(['workloads'], { name: 'rival', consume: { queue: 'payments', via: 'mq2', ack: 'auto' } });
+  return String(scenario);
+}
+
 const hazards = bundledPaths
   .filter((path) => values.hazards && path.startsWith('scenarios/hazards/'))
   .map((path) => ({ name: path, load: () => loadFile(path)[0]! }));
 const textbook = Array.from({ length: count }, (_, index) => drawTextbookCase(seed, index)).map(
-  ({ name, text }) => ({ name, load: () => parse(text)[0]! }),
+  ({ name, text }, index) => ({ name, load: () => parse(index % 2 === 0 ? text : addCompetitor(text))[0]! }),
 );
 // In turns, so that a run which is cut short has samples of both.
 const cases = [hazards, textbook]

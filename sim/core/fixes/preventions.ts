@@ -54,7 +54,8 @@ export function realisePreventions(ingredients: Ingredients, offers: readonly Ed
   const [ofHeadline = [], ...ofOthers] = listHazards(scenario, run).map((id) =>
     listPreventions(scenario, id).flatMap(({ kind }) => kind ?? []),
   );
-  const main = [...ofHeadline, ...listLinkPreventions(run)];
+  // A simulated bug can be behind any hazard.
+  const main: readonly PreventionKind[] = ['patch_release', ...ofHeadline, ...listLinkPreventions(run)];
   // A lesser hazard is no reason for a migration.
   const isInProportion = ([edit]: Edits): boolean =>
     edit!.cost !== 'high' || main.includes(edit!.prevention!);

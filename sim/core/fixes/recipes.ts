@@ -20,7 +20,8 @@ import { createSettingEdit } from './setting-edits.ts';
 import { listSites } from './sites.ts';
 import { mustStayClassic, QUEUE_TYPE_KEYS } from './to-quorum.ts';
 import type { TriedRun } from './trials.ts';
-import { listUpgrades, rehearsesUpgrade } from './upgrade-edits.ts';
+import { liftDeliveryLimits } from './link-recipes.ts';
+import { listPatchUpgrades, listUpgrades, rehearsesUpgrade } from './upgrade-edits.ts';
 
 export interface Ingredients {
   readonly scenario: Scenario;
@@ -511,6 +512,10 @@ const RECIPES: Readonly<Record<RecipeName, FixRecipe>> = {
   at_least_once: deadLetterAtLeastOnce,
   shovel_source: nameShovelSource,
   alternate_exchange: catchUnroutable,
+  no_delivery_limit: ({ scenario, run }) => [
+    liftDeliveryLimits(scenario, run.result).map((edit) => deriveEdit(scenario, edit)),
+  ],
+  patch_release: ({ scenario, run }) => [listPatchUpgrades(scenario, run.result.rules)],
   three_nodes: addNodes,
   upgrade,
 };

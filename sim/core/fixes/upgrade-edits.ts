@@ -11,6 +11,7 @@ import { createEdit, type Edits, joinEffects } from './edit.ts';
 import { listEdits } from './setting-edits.ts';
 import { listSites } from './sites.ts';
 import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
+import { findPatchBugs } from '../../model/catalog/versions/patches.ts';
 
 const NAMES_MAX = 10;
 
@@ -44,6 +45,23 @@ export function listUpgrades(scenario: Scenario): Edits {
         ...(!mirrorsQueues && { drawback }),
       });
     });
+}
+
+/** The first patch release without the simulated bugs that a run has hit. `rules` are those that the run used. */
+export function listPatchUpgrades(scenario: Scenario, rules: readonly string[]): Edits {
+  const bugs = findPatchBugs(scenario.patchRelease).filter(({ rule }) => rules.includes(rule));
+  if (bugs.length === 0 || rehearsesUpgrade(scenario)) return [];
+  const release = `${bugs[0]!.series}.${Math.max(...bugs.map(({ fixedIn }) => fixedIn))}`;
+  return [
+    createEdit({
+      label: `RabbitMQ ${release}`,
+      instruction: `upgrade to RabbitMQ ${release} or later`,
+      changes: [{ path: 'rabbitmq', value: release }],
+      // Like a value outside its range, the bug is a mistake that other changes would only hide.
+      isWritten: true,
+      entersRange: true,
+    }),
+  ];
 }
 
 function isMirrored(scenario: Scenario, queue: NamedQueue): boolean {

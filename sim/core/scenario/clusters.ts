@@ -40,3 +40,13 @@ export function chooseDeclaringNode(nodes: readonly NodeSpec[]): string {
   const running = nodes.filter((node) => node.running);
   return (running.find((node) => node.clustered) ?? running[0])?.name ?? '';
 }
+
+/** True if both hosts are nodes of one cluster. Only those exchange net ticks. */
+export function areClusterPeers(
+  nodes: readonly { readonly name: string; readonly cluster?: string }[],
+  a: string,
+  b: string,
+): boolean {
+  const [one, other] = [a, b].map((host) => nodes.find(({ name }) => name === host));
+  return one !== undefined && other !== undefined && one !== other && one.cluster === other.cluster;
+}

@@ -51,6 +51,9 @@ interface DecisionDetails {
   readonly target: string;
   /** `taken_again`: the node whose leader had handed out the copy before. */
   readonly earlierNode: string;
+  /** `finished` with automatic acknowledgement: the two ends of the consumer's connection. */
+  readonly consumerHost: string;
+  readonly consumerNode: string;
 }
 
 export interface Decision extends DecisionDetails {
@@ -65,6 +68,8 @@ export interface Decision extends DecisionDetails {
   readonly rule: string | null;
   /** The number of the record that this record names as its cause; 0 if there is none. */
   readonly because: number;
+  /** The same if the record itself names it; 0 if the ledger may have inferred it. */
+  readonly recordedBecause: number;
   /**
    * For `taken_again`, `basis` is the decision that put the copy back (null if there is none), and `state` has bits of
    * `Again`. For `jumped`, `state` is 1 for a jump forward and 0 for a jump back.
@@ -82,6 +87,17 @@ export const Again = {
   /** The leader that handed out the copy again had been a mirror. */
   promoted: 4,
 } as const;
+
+/** The kinds whose `because` is always that of their record. */
+const NAME_THEIR_CAUSE: ReadonlySet<DecisionKind> = new Set([
+  'destroyed',
+  'requeued',
+  'delivery_lost',
+  'connection_lost',
+  'nacked',
+  'held_up',
+  'locked_up',
+]);
 
 /** Maximum number of distinct entries. Further records share entries whatever their time and cause. */
 const DECISIONS_MAX = 100_000;
@@ -143,8 +159,11 @@ export class Decisions {
         source: this.name(details?.source),
         target: this.name(details?.target),
         earlierNode: this.name(details?.earlierNode),
+        consumerHost: this.name(details?.consumerHost),
+        consumerNode: this.name(details?.consumerNode),
         rule: rules[rule]?.id ?? null,
         because,
+        recordedBecause: NAME_THEIR_CAUSE.has(kind) ? because : 0,
         basis: this.at(basis),
         state,
       }),

@@ -33,6 +33,7 @@ export function appendNote(chain: Chain, { kind, sentence }: NoteSummary): Chain
     time: links.at(-1)?.time ?? 0,
     kind: `note_${kind}`,
     role: 'impact' as const,
+    basis: 'inferred' as const,
     actor: '',
     text: sentence,
     rule: '',

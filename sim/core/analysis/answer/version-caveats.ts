@@ -11,6 +11,8 @@ import type { Observation } from '../../../model/world/records/observation.ts';
 import type { History } from '../history/history.ts';
 import { describeCrashingBugs, describeKnownBugs } from '../words/known-bugs.ts';
 import { list } from '../words/phrases.ts';
+import { KNOWN_BUGS } from '../../../model/catalog/versions/known-bugs.ts';
+import { listProtocols } from '../../scenario/protocol-support.ts';
 
 export type VersionFacts = Pick<
   Scenario,
@@ -42,7 +44,7 @@ export function listAssumedCauseCaveats(
 
 /** Clients and steps declare queues too, so the types come from what the run left, and from the file. */
 export function listKnownBugCaveats(
-  scenario: Pick<Scenario, 'statedRelease' | 'topology' | 'workloads' | 'chaos'>,
+  scenario: Pick<Scenario, 'statedRelease' | 'topology' | 'workloads' | 'chaos' | 'servesMqtt'>,
   { queues: observed }: Pick<Observation, 'queues'>,
   history?: History,
 ): readonly string[] {
@@ -62,6 +64,7 @@ export function listKnownBugCaveats(
       ...[...queues, ...declared].map((queue) => queue.arguments),
       ...[...policies, ...operatorPolicies].map(({ definition }) => definition),
     ],
+    protocols: listProtocols(scenario),
     hasExclusiveQueue: declared.some(({ exclusive }) => exclusive),
     hasDirectReply: workloads.some((each) => each.kind === 'rpc' && each.directReplyTo),
     hasElection: !!history?.queues.all.some(({ type, promotions }) => type === 'quorum' && promotions[0]),
@@ -81,8 +84,10 @@ function describePatchBugs(
   const met = PATCH_BUGS.filter(({ rule, series }) => series === rabbitmq && rules.includes(rule));
   return met.map((bug) => {
     const releases = `RabbitMQ ${bug.series}.0 to ${bug.series}.${bug.fixedIn - 1}`;
+    const symptom =
+      KNOWN_BUGS.find(({ rule }) => rule === bug.rule)?.symptom ?? `see "watership explain ${bug.rule}"`;
     return findPatchBugs(patchRelease).includes(bug)
-      ? `This run hits a bug in ${releases}. Later releases have a fix.`
+      ? `This run hits a bug in ${releases}: ${symptom}. It is fixed in ${bug.series}.${bug.fixedIn}.`
       : `${releases} have a bug (${bug.rule}) that can change this run. If you use one, name it in "rabbitmq:".`;
   });
 }

@@ -142,6 +142,8 @@ export interface CauseRow<Case> extends Omit<CauseWords, 'rule'> {
 export type CitingMoment = DecisionMoment & {
   readonly rule?: string | null;
   readonly record?: number;
+  /** The cause that this record names itself. Any other `because` is inferred. */
+  readonly recordedBecause?: number;
   /** A record of a client that led to `because`, which the broker could not know. */
   readonly provokedBy?: number;
 };
@@ -178,7 +180,9 @@ export function lookUpCause<Case>(table: readonly CauseRow<Case>[], about: CaseO
     outcome,
     words,
     names,
-    at === undefined ? moment : { record: moment.record ?? 0, ...at(message) },
+    at === undefined
+      ? moment
+      : { record: moment.record ?? 0, recordedBecause: moment.recordedBecause ?? 0, ...at(message) },
   );
 }
 
@@ -188,7 +192,7 @@ export function createCause(
   outcome: MessageOutcome,
   { kind, hazard, rule, after, text, rest: describeRest, restates }: CauseWords,
   about: Partial<CauseNames>,
-  { timeUs, because, rule: cited, record = 0, provokedBy = 0 }: CitingMoment,
+  { timeUs, because, rule: cited, record = 0, recordedBecause, provokedBy = 0 }: CitingMoment,
 ): Cause {
   const names = { ...NO_NAMES, ...about };
   const phrases = {
@@ -223,6 +227,7 @@ export function createCause(
     actor: names.node,
     record: history.records.get(record),
     causes,
+    ...(record !== 0 && { recordedCauses: findRecords(history, recordedBecause) }),
     decision: { timeUs, node: names.node, record, because },
     fault: step && { line: step.line, timeUs: step.timeUs },
     ...(shortage && { shortage }),

@@ -150,6 +150,21 @@ const sentAgain: DuplicateCauses = [
       `${capitalise(source)} got no confirm for the messages it had dead-lettered to ${queue}, so it sent them again`,
   },
 ];
+/** A link also forwards both copies of a message that its publisher has sent twice, which is not its doing. */
+const forwardedAgain: DuplicateCauses = [
+  {
+    kind: 'link_sent_again',
+    when: (message) =>
+      !republished(message) &&
+      (message.id & IdFlag.forwardedAgain) !== 0 &&
+      message.forwarded !== null &&
+      getBasis(message) === null,
+    at: ({ forwarded }) => forwarded!,
+    hazard: 'HAZ-36',
+    text: ({ link, source, queue }) =>
+      `${capitalise(link)} lost its connection before it acknowledged messages to ${source}, so it forwarded them to ${queue} again`,
+  },
+];
 const refusedElsewhere: DuplicateCauses = [
   {
     kind: 'refused_by_another_queue',
@@ -191,15 +206,7 @@ const publishedAgain: DuplicateCauses = [
 
 const ofClassic: DuplicateCauses = [
   ...sentAgain,
-  {
-    kind: 'link_sent_again',
-    when: (message) =>
-      (message.id & IdFlag.forwardedAgain) !== 0 && message.forwarded !== null && getBasis(message) === null,
-    at: ({ forwarded }) => forwarded!,
-    hazard: 'HAZ-36',
-    text: ({ link, source, queue }) =>
-      `${capitalise(link)} lost its connection before it acknowledged messages to ${source}, so it forwarded them to ${queue} again`,
-  },
+  ...forwardedAgain,
   {
     ...words.refused_with_requeue,
     when: putBackBy('BRK-32', 'BRK-31'),
@@ -279,6 +286,7 @@ const ofClassic: DuplicateCauses = [
 
 const ofQuorum: DuplicateCauses = [
   ...sentAgain,
+  ...forwardedAgain,
   {
     ...words.refused_with_requeue,
     when: putBackBy('QQ-22', 'QQ-23', 'Q4-26'),
@@ -338,6 +346,7 @@ const ofStream: DuplicateCauses = [
     text: ({ client, queue, offset }) =>
       `Consumer "${client}" resubscribed to ${queue} at offset ${offset} and received the same messages again`,
   },
+  ...forwardedAgain,
   {
     ...words.dead_letter_returned,
     when: isDeadLetter,

@@ -104,6 +104,20 @@ export const atLossOfMajority = (message: LostCase): DecisionMoment =>
   gone(message.queue?.gone ?? null) ??
   (message.queue && message.history.queues.lastMemberLost(message.queue)) ??
   atEnd(message);
+/** The moment at which a delivery without acknowledgement was lost, with the very consumer to which it was sent. */
+export function atLossOfRecipient({ decision, history }: LostCase): DecisionMoment {
+  const { node, consumerNode, timeUs } = decision!;
+  // What is sent into a silence that ends the connection between two nodes never reaches the consumer's node.
+  const faults = history.waits
+    .listFor('host', node, consumerNode)
+    .filter(({ fromUs, untilUs }) => fromUs <= timeUs && timeUs < untilUs)
+    .map(({ record }) => history.behind(record.number, 'step'));
+  const separation = history.peers
+    .between(node, { fromUs: timeUs, untilUs: Infinity })
+    .find(({ peer, number }) => peer === consumerNode && faults.includes(history.behind(number, 'step')));
+  if (separation !== undefined) return { timeUs: separation.timeUs, because: separation.number };
+  return history.recipients.findLoss(decision!) ?? decision!;
+}
 export const atLastDeletion = ({ queue }: LostCase): DecisionMoment => gone(queue!.deletions.at(-1)!)!;
 export const atEnd = ({ decision, endUs }: LostCase): DecisionMoment =>
   decision ?? { timeUs: endUs, because: 0 };

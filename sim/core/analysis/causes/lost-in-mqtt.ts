@@ -5,6 +5,7 @@ import { statements } from '../reasons/statements.ts';
 import { capitalise } from '../words/phrases.ts';
 import {
   all,
+  atLossOfRecipient,
   atEnd,
   cites,
   confirmed,
@@ -113,10 +114,12 @@ const ofPublishers: LossCauseRows = [
   },
 ];
 
+const missedDirectSubscriber = all(inSession('direct'), not(wasStored), not(endedAs('unroutable')));
+
 const ofSubscribers: LossCauseRows = [
   {
     kind: 'qos_0_subscriber_away',
-    when: all(inSession('direct'), not(wasStored), not(endedAs('unroutable'))),
+    when: all(missedDirectSubscriber, confirmed, speaks('mqtt', 'mqtt5')),
     at: whenSubscriberWasAway,
     hazard: 'P-HAZ-1',
     rule: 'MQ-14',
@@ -124,11 +127,18 @@ const ofSubscribers: LossCauseRows = [
       `Subscriber "${client}" has a clean session with QoS 0, so nothing stores its messages. Publishers got a successful PUBACK although it was unreachable. ${ALLOWED}`,
   },
   {
+    kind: 'qos_0_subscriber_away',
+    when: missedDirectSubscriber,
+    at: whenSubscriberWasAway,
+    hazard: 'P-HAZ-1',
+    rule: 'MQ-14',
+    text: ({ client }) =>
+      `Subscriber "${client}" has a clean session with QoS 0, so nothing stored its messages while it was unreachable. ${ALLOWED}`,
+  },
+  {
     kind: 'qos_0_delivery',
     when: all(inSession('direct', 'clean', 'persistent'), endedAs('delivery_lost', 'finished')),
-    at: ({ decision, queue }) =>
-      (decision!.because === 0 && queue!.consumersLost.find(({ timeUs }) => timeUs >= decision!.timeUs)) ||
-      decision!,
+    at: atLossOfRecipient,
     hazard: 'P-HAZ-1',
     rule: 'MQ-9',
     text: ({ client }) =>

@@ -1,7 +1,15 @@
 /** Causes of losses that follow from STOMP or AMQP 1.0. Other losses of their clients are those of AMQP 0-9-1. */
 import { CopyFlag } from '../accounts/message-flags.ts';
 import type { ClientProtocol } from '../history/protocol-history.ts';
-import { all, cites, citedOr, endedAs, type LossCauseRows, type Test } from './lost-case.ts';
+import {
+  all,
+  atLossOfRecipient,
+  cites,
+  citedOr,
+  endedAs,
+  type LossCauseRows,
+  type Test,
+} from './lost-case.ts';
 
 const isConsumedBy =
   (fits: (consumer: ClientProtocol) => boolean): Test =>
@@ -32,9 +40,7 @@ export const inStompAndAmqp10: LossCauseRows = [
       isUnacknowledged,
       isConsumedBy(({ isAtMostOnce }) => isAtMostOnce),
     ),
-    at: ({ decision, queue }) =>
-      (decision!.because === 0 && queue!.consumersLost.find(({ timeUs }) => timeUs >= decision!.timeUs)) ||
-      decision!,
+    at: atLossOfRecipient,
     hazard: 'HAZ-20',
     rule: 'MIR-42',
     text: ({ queue, consumerWords }) =>
@@ -49,8 +55,6 @@ export const inStompAndAmqp10: LossCauseRows = [
       isConsumedBy(({ name }) => name === 'stomp'),
       ({ queue }) => !queue!.mirrored || queue!.promotions.length === 0,
     ),
-    at: ({ decision, history, queue }) =>
-      history.protocols.findInterruption(queue!.name, decision!.timeUs) ?? decision!,
     hazard: 'P-HAZ-10',
     rule: 'SP-4',
     text: ({ queue }) =>

@@ -14,6 +14,7 @@ import {
   endedAs,
   cites,
   all,
+  atLossOfRecipient,
   not,
   destroyed,
   refused,
@@ -270,12 +271,7 @@ export const onTheWay: LossCauseRows = [
   {
     kind: 'auto_acked',
     when: autoAcked,
-    at: ({ decision, queue }) =>
-      (decision!.kind === 'finished' &&
-        [queue?.consumersLost, queue?.consumerConnectionsLost]
-          .flatMap((lost) => lost ?? [])
-          .find(({ timeUs }) => timeUs >= decision!.timeUs)) ||
-      decision!,
+    at: atLossOfRecipient,
     hazard: 'HAZ-20',
     rule: citedOr('MIR-42'),
     text: ({ queue }) =>

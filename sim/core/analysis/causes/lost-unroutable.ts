@@ -11,6 +11,8 @@ import {
   type Test,
 } from './lost-case.ts';
 import { statements } from '../reasons/statements.ts';
+import { findRecords, listMainLine } from '../reasons/trace.ts';
+import { linkCleanedUp } from '../../../model/world/records/links.ts';
 
 /** The reason why the queue for a publish was not there; undefined if no record mentions such a queue. */
 const deletionBehind = ({ history, decision }: LostCase): string | undefined =>
@@ -40,6 +42,8 @@ const wasDeclaredAgain: Test = ({ history, decision }) => {
 /** The last outage of the node that found no route. */
 const lastOutage = ({ history, decision }: LostCase) =>
   history.node(decision!.node).outages.all.findLast(({ fromUs }) => fromUs <= decision!.timeUs);
+const wasDeletedByLink: Test = ({ history, decision }) =>
+  listMainLine(findRecords(history, decision!.because)).some(({ type }) => type === linkCleanedUp);
 const wasMissed = endedAs('unroutable');
 const whenNotImported = ({ history, decision }: LostCase) =>
   history.behind(decision!.because, 'not_imported');
@@ -86,6 +90,15 @@ export const asUnroutable: LossCauseRows = [
     rule: citedOr('BRK-10'),
     text: ({ node, queue, link }) =>
       `${capitalise(link)} lost its connection, and with it its temporary ${queue}, so ${node} dropped new messages as unroutable`,
+  },
+  {
+    kind: 'queue_deleted_by_link',
+    when: all(wasMissed, wasDeletedByLink),
+    hazard: 'HAZ-91',
+    rule: 'BRK-54',
+    text: ({ node, queue }) =>
+      `Without the federation link's ${queue}, ${node} dropped new messages as unroutable`,
+    restates: ({ queue }) => statements.deletion(queue),
   },
   {
     kind: 'queue_expired',

@@ -41,6 +41,7 @@ interface DraftLink extends Omit<ChainLink, 'because' | 'time'> {
   /** Equal for links that state the same fact at different times. */
   readonly fact: string;
   readonly causes: readonly LoggedRecord[];
+  readonly recordedCauses: readonly LoggedRecord[];
   readonly record: LoggedRecord | null;
 }
 
@@ -133,6 +134,7 @@ function linkDrafts(drafts: readonly DraftLink[]): readonly ChainLink[] {
       seen.add(cause);
       return indexes.get(cause) ?? findLinks(cause.causes, seen);
     });
+  const named = listNamedCauses(drafts);
   const said = new Set<string>();
   return drafts.map((draft, index) => {
     const { timeUs, kind, role, actor, text, fact, rule, fault, settings, causes, key } = draft;
@@ -145,6 +147,7 @@ function linkDrafts(drafts: readonly DraftLink[]): readonly ChainLink[] {
       time: timeUs / SECOND_US,
       kind,
       ...(role && { role }),
+      basis: draft.basis ?? (named.has(draft.record!) ? 'recorded' : 'inferred'),
       actor,
       text,
       rule,
@@ -156,6 +159,13 @@ function linkDrafts(drafts: readonly DraftLink[]): readonly ChainLink[] {
       key: key && !isRepeated,
     };
   });
+}
+
+/** The records that the journal names as causes of these links, also by way of records that have no link. */
+function listNamedCauses(drafts: readonly DraftLink[]): ReadonlySet<LoggedRecord> {
+  const named = new Set(drafts.flatMap(({ recordedCauses }) => recordedCauses));
+  for (const { recordedCauses } of named) for (const cause of recordedCauses) named.add(cause);
+  return named;
 }
 
 function isRestated({ identity }: DraftLink, later: readonly DraftLink[]): boolean {
@@ -171,6 +181,7 @@ function draftRecord(
   const base = {
     record,
     causes: record.causes,
+    recordedCauses: record.recordedCauses,
     kind: nameKind(record, history),
     settings: locateAll(record, context),
   };
@@ -253,6 +264,8 @@ function draftEnd(end: Explanation, context: ChainContext): DraftLink {
     rule,
     record,
     causes,
+    recordedCauses: end.recordedCauses ?? record?.recordedCauses ?? [],
+    ...(end.recordedCauses && { basis: 'recorded' }),
     settings: [
       ...(record?.settings
         .filter((setting) => setting.key !== end.despite && bearsOn(rule, setting, record))

@@ -13,13 +13,14 @@ import { listKeys } from './jobs.ts';
 import type { LostPeer } from '../history/fact.ts';
 import type { History } from '../history/history.ts';
 import type { LoggedRecord } from '../history/record-log.ts';
-import { CLIENT_HOST_PREFIX } from '../reasons/record-clauses.ts';
+import { CLIENT_HOST_PREFIX } from '../history/recipients.ts';
 import type { ImpactPeriod } from './partition-course.ts';
 import { QueueObstacles } from '../obstacles/queue-obstacles.ts';
 import { explainSaturation } from '../obstacles/saturation.ts';
 import { type Explanation, listRecords } from '../reasons/explanation.ts';
 import type { ReasonText } from '../reasons/reason-texts.ts';
 import { findRecords, listAncestors } from '../reasons/trace.ts';
+import type { Identity } from '../obstacles/identity.ts';
 
 /** The kinds of impact in which a channel failed to find the leader of a quorum queue. */
 const WITHOUT_LEADER: ReadonlySet<string> = new Set(['no_leader_found', 'publish_dropped', 'nacked']);
@@ -62,6 +63,7 @@ export class Conditions {
   constructor(
     private readonly history: History,
     private readonly scenario: Scenario,
+    private readonly identity: Identity | undefined,
   ) {}
 
   list(
@@ -73,7 +75,7 @@ export class Conditions {
     return [
       ...this.findSaturation(known),
       ...this.findLossyLink(ends, known),
-      ...(known.length === 0 ? this.findBottleneck(ends) : []),
+      ...(known.length === 0 ? this.findBottleneck(ends, queues[0] ?? '') : []),
       ...this.findLostQuorum(ends, queues, known),
       ...this.findEmptyMirror(ends[0]!, queues[0] ?? ''),
       ...this.findMissingReplicas(ends[0]!, queues[0] ?? '', known),
@@ -319,10 +321,11 @@ export class Conditions {
   }
 
   /** The link on which messages still waited when they were counted as never having arrived. */
-  private findBottleneck([impact]: readonly Explanation[]): readonly Explanation[] {
+  private findBottleneck([impact]: readonly Explanation[], queue: string): readonly Explanation[] {
     if (impact?.kind !== 'never_reached_home') return [];
     const [longest] = this.history.saturations
       .filter(({ fromUs, untilUs }) => fromUs <= impact.timeUs && untilUs >= impact.timeUs)
+      .filter(({ to: node }) => this.identity?.admits({ queue, workloads: [] }, { node }))
       .toSorted((a, b) => a.fromUs - b.fromUs);
     return longest === undefined ? [] : [explainSaturation(longest, this.history)];
   }

@@ -24,6 +24,7 @@ import { type PerformedChaos, StepDescriber } from './steps.ts';
 import { type Explanation, getCauses, listEntryRecords, type Reason } from '../reasons/explanation.ts';
 import { findRecords, findStep, listAncestors } from '../reasons/trace.ts';
 import { SECOND_US } from '../../../model/time.ts';
+import { findRefusedSubscription } from './refused-subscriber.ts';
 
 /** The chain of an impact about which the journal has nothing. */
 const NO_CHAIN: Chain = { links: [], complete: false, confirmed: false };
@@ -58,14 +59,14 @@ export class Explainer {
   constructor(
     readonly history: History,
     reasons: Reasons | null,
-    scenario: Scenario,
+    private readonly scenario: Scenario,
     performed: PerformedChaos & { readonly durationUs: number },
     describeShortage: (shortage: Shortage) => string,
   ) {
     this.backlogs = reasons?.backlogs;
     this.jobs = new JobTracer(history, reasons?.obstacles ?? null, scenario.workloads, performed.durationUs);
     this.partitions = new PartitionTracer(history, scenario, performed.durationUs);
-    this.conditions = new Conditions(history, scenario);
+    this.conditions = new Conditions(history, scenario, reasons?.identity);
     this.context = {
       history,
       steps: new StepDescriber(history, performed),
@@ -145,7 +146,7 @@ export class Explainer {
       ? explainLineageBreak(group, leads.lineageBreak, recorded ?? cause?.explanation)
       : recorded;
     if (end !== null)
-      return this.build([end], {
+      return this.build([this.linkToSubscriber(end, group)], {
         queues: [group.queue],
         clients: group.consumers,
         untilUs: end.record?.untilUs ?? end.timeUs,
@@ -230,6 +231,11 @@ export class Explainer {
       const link = { time, kind: faultBegan.name, actor: '', text: `${text}.`, rule: '' };
       return { ...link, fault: { line, time }, settings: [], because: [], key: true };
     });
+  }
+
+  private linkToSubscriber(end: Explanation, group: JobGroup): Explanation {
+    if (end.kind !== 'unroutable' || getCauses(end).length > 0) return end;
+    return { ...end, causes: findRefusedSubscription(this.scenario, this.history, group) };
   }
 
   /** The broker's record of a requeue has no link to what the consumer did, or was told. */

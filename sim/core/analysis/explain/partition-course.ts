@@ -13,6 +13,7 @@ import type { RecordedWait } from '../history/wait-history.ts';
 import { nameQueue } from '../words/names.ts';
 import { type Explanation, listRecords } from '../reasons/explanation.ts';
 import { findRecords, listAncestors } from '../reasons/trace.ts';
+import { areClusterPeers } from '../../scenario/clusters.ts';
 
 /** A silence ends within this time of the end of its fault or of its connection, unless TCP has backed off. */
 const SLACK_US = 1_000_000;
@@ -108,15 +109,16 @@ export class PartitionTracer {
     return { acts, findings };
   }
 
-  /** The silences between nodes that these steps caused, the earliest first. */
+  /** The silences within a cluster that these steps caused, the earliest first. */
   private listSilences(steps: readonly StepFact[]): readonly RecordedWait[] {
     const { history } = this;
-    const names = new Set(this.scenario.nodes.map(({ name }) => name));
-    return [...names]
-      .flatMap((node) => history.waits.list('host', node))
+    const { nodes } = this.scenario;
+    return nodes
+      .flatMap(({ name }) =>
+        history.waits.list('host', name).filter(({ on }) => areClusterPeers(nodes, name, on)),
+      )
       .filter(
-        ({ kind, on, record }) =>
-          kind === 'silence' && names.has(on) && steps.includes(history.behind(record.number, 'step')!),
+        ({ kind, record }) => kind === 'silence' && steps.includes(history.behind(record.number, 'step')!),
       )
       .toSorted((a, b) => a.fromUs - b.fromUs);
   }

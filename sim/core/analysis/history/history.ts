@@ -23,6 +23,7 @@ import { ProxySessions } from './proxy-sessions.ts';
 import { QueueHistories } from './queue-histories.ts';
 import type { QueueHistory } from './queue-history.ts';
 import { ProtocolHistory } from './protocol-history.ts';
+import { Recipients } from './recipients.ts';
 import { Removals } from './removals.ts';
 import { ShortageHistory } from './shortages.ts';
 import { type Span, Spans } from './spans.ts';
@@ -71,6 +72,7 @@ export class History extends FactLog {
   readonly givenUp: OtherFact[] = [];
   readonly partitions: PartitionHistory;
   readonly protocols: ProtocolHistory;
+  readonly recipients: Recipients;
   readonly removals: Removals;
   readonly vacancies: Vacancies;
   /** The periods in which a link had more to send than its bandwidth allows. Known when the run has ended. */
@@ -93,6 +95,7 @@ export class History extends FactLog {
     this.pods = new PodHistories(journal);
     this.sessions = new ProxySessions(journal);
     this.protocols = new ProtocolHistory(journal);
+    this.recipients = new Recipients(journal, this.waits);
     this.removals = new Removals(journal, this.records);
     this.vacancies = new Vacancies(journal, this.records);
     this.watchSteps();
@@ -148,11 +151,6 @@ export class History extends FactLog {
     this.stepListeners.push(listener);
   }
 
-  /** The last step of the scenario up to this time for which `holds` is true; null if there is none. */
-  latestStep(untilUs: number, holds: (step: StepFact) => boolean = () => true): StepFact | null {
-    return this.steps.all.findLast((step) => step.timeUs <= untilUs && holds(step)) ?? null;
-  }
-
   /** The time since which this client is blocked, and the alarm that blocks it now; null if it is not blocked. */
   blockedSince(client: string): DecisionMoment | null {
     const block = this.workloadOf(client).blocks().find(isLasting);
@@ -184,7 +182,7 @@ export class History extends FactLog {
   private linkToQueues(): void {
     for (const type of [records.requestRefused, records.consumerCancelled, requestAbandoned])
       this.journal.on<HeardRecord<'queue'>>(type, ({ number, queue }) =>
-        this.records.addCause(number, this.queues.goneBy(queue)),
+        this.records.inferCause(number, this.queues.goneBy(queue)),
       );
     this.journal.on(records.exchangeLost, ({ timeUs, exchange, queue, node, because }) => {
       const cause =
@@ -196,10 +194,10 @@ export class History extends FactLog {
     this.journal.on(records.memberStopped, ({ number, queue }) => stopped.set(queue, number));
     this.journal.on(records.requestRefused, ({ number, node, queue, code }) => {
       if (code !== INTERNAL_ERROR) return;
-      this.records.addCause(number, Math.max(this.queues.lastGoneBy(queue), stopped.get(queue) ?? 0));
+      this.records.inferCause(number, Math.max(this.queues.lastGoneBy(queue), stopped.get(queue) ?? 0));
       // A change of metadata times out while the node cannot reach its peers.
       if (this.records.get(number)?.causes.length === 0)
-        this.records.addCause(number, this.findSeparation(node));
+        this.records.inferCause(number, this.findSeparation(node));
     });
   }
 

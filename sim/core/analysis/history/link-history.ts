@@ -27,6 +27,8 @@ export class LinkHistories {
   readonly startedUs = new Map<string, number>();
   /** Each link with each node on which it has run. */
   readonly placements: { readonly link: string; readonly node: string; readonly ackMode: string }[] = [];
+  /** The queues from which each link has consumed. */
+  readonly sources = new Map<string, Set<string>>();
   /** By the record in which a link removed upstream bindings: another node on which the same link was running. */
   private readonly rivals = new Map<number, string>();
 
@@ -40,12 +42,13 @@ export class LinkHistories {
       if (ends.length >= ENDS_MAX) ends.shift();
       const end = log.add('link_end', timeUs, node, because);
       ends.push(end);
-      log.records.addCause(end.number, refusals.get(link) ?? 0);
+      log.records.inferCause(end.number, refusals.get(link) ?? 0);
       refusals.delete(link);
       const outages = getOrInsert(this.outages, name, () => new Spans<LinkOutage>(ENDS_MAX));
       if (outages.latest?.untilUs !== Infinity) outages.begin({ end, fromUs: timeUs, untilUs: Infinity });
     });
-    journal.on(linkRunning, ({ timeUs, link, node, ackMode }) => {
+    journal.on(linkRunning, ({ timeUs, link, node, queue, ackMode }) => {
+      getOrInsert(this.sources, journal.text(link), () => new Set()).add(journal.text(queue));
       const placement = {
         link: journal.text(link),
         node: journal.text(node),
@@ -104,7 +107,7 @@ export class LinkHistories {
         const silence = waits
           .listFor('host', journal.text(node), name)
           .findLast(({ kind }) => kind === 'silence');
-        if (because === 0) log.records.addCause(number, silence?.record.causes[0]?.number ?? 0);
+        if (because === 0) log.records.inferCause(number, silence?.record.causes[0]?.number ?? 0);
       }
     });
   }

@@ -83,7 +83,7 @@ export class PartitionHistory {
   private watchAutoheal(): void {
     const { journal, log, nodes, rounds } = this;
     const linkToPartitions = (number: number, names: readonly string[]): void => {
-      for (const name of names) log.records.addCause(number, nodes.get(name).partition?.number ?? 0);
+      for (const name of names) log.records.inferCause(number, nodes.get(name).partition?.number ?? 0);
     };
     journal.on(records.autohealWinner, ({ timeUs, winner, losers }) => {
       if (rounds.length >= ROUNDS_MAX) rounds.shift();
@@ -121,7 +121,7 @@ export class PartitionHistory {
       // A loser may be restarted before it has noticed the partition itself.
       if (log.records.get(number)?.causes.length === 0)
         linkToPartitions(number, [round.winner, ...round.losers]);
-      log.records.addCause(number, round.aborted);
+      log.records.inferCause(number, round.aborted);
     });
   }
 
@@ -129,7 +129,7 @@ export class PartitionHistory {
   private linkMirrors(): void {
     const { journal, log, nodes, peers, waits } = this;
     journal.on(records.contentErased, ({ number, leadership, ended }) => {
-      if (ended === 0) log.records.addCause(number, leadership);
+      if (ended === 0) log.records.inferCause(number, leadership);
     });
     journal.on(records.replicaEnded, ({ number, node, kind, because }) => {
       if (because !== 0) return;
@@ -142,7 +142,7 @@ export class PartitionHistory {
         (journal.text(kind) === 'outdated' ? silence?.record.causes[0] : undefined) ??
         // The link is back, but the sides have not merged.
         [nodes.get(name), ...nodes.all].find(({ partition }) => partition)?.partition;
-      log.records.addCause(number, cause?.number ?? 0);
+      log.records.inferCause(number, cause?.number ?? 0);
     });
   }
 }

@@ -4,7 +4,6 @@ import { consumerStarted } from '../../../model/world/records/cluster.ts';
 import type { Journal } from '../../../model/kernel/journal.ts';
 import * as records from '../../../model/world/records/protocols.ts';
 import type { DecisionMoment } from './fact.ts';
-import { handlerInterrupted } from '../../../model/world/records/applications.ts';
 
 export interface ClientProtocol {
   readonly name: records.ProtocolName;
@@ -26,7 +25,6 @@ export class ProtocolHistory {
   private readonly sessions = new Map<string, QueueSession>();
   private readonly discards = new Map<string, DiscardMoment[]>();
   private readonly retained = new Map<string, Set<number>>();
-  private readonly interruptions = new Map<string, DecisionMoment[]>();
   private readonly consumers = new Map<string, Set<string>>();
 
   constructor(journal: Journal) {
@@ -43,11 +41,6 @@ export class ProtocolHistory {
     });
     journal.on(records.retainedSent, ({ queue, publisher, sequence }) => {
       getOrInsert(this.retained, `${text(queue)} ${text(publisher)}`, () => new Set()).add(sequence);
-    });
-    journal.on(handlerInterrupted, ({ timeUs, workload, queue, because }) => {
-      if (!this.byClient.has(text(workload))) return;
-      const moments = getOrInsert(this.interruptions, text(queue), () => []);
-      if (moments.at(-1)?.because !== because) moments.push({ timeUs, because });
     });
     journal.on(consumerStarted, ({ workload, queue }) => {
       if (this.byClient.size > 0)
@@ -74,11 +67,6 @@ export class ProtocolHistory {
   /** True if the subscriber of a queue was sent this message as a retained one. */
   gotRetained(queue: string, publisher: string, sequence: number): boolean {
     return this.retained.size > 0 && this.retained.get(`${queue} ${publisher}`)?.has(sequence) === true;
-  }
-
-  /** The first moment from this time on at which a consumer of the queue abandoned the messages in its hands. */
-  findInterruption(queue: string, fromUs: number): DecisionMoment | undefined {
-    return this.interruptions.get(queue)?.find(({ timeUs }) => timeUs >= fromUs);
   }
 
   /** The protocols of the workloads that have consumed from a queue. Empty if all clients speak AMQP 0-9-1. */

@@ -133,21 +133,23 @@ export class QueueHistories {
     return NOT_WANTED.has(why) && this.log.at(because)?.because === 0;
   }
 
-  /**
-   * The queue that had no leader for the longest part of this period, at least for half of it; null if there is none.
-   * `name` limits the search to one queue.
-   */
+  /** The outage of this queue that covers most of the period, and at least half of it; null if there is none. */
   longestOutage(
     fromUs: number,
     untilUs: number,
-    name?: string,
+    name: string,
   ): { queue: QueueHistory; gone: QueueGone } | null {
-    const queue = name === undefined ? undefined : this.byName.get(name);
-    const index =
-      name === undefined
-        ? (this.outageIndex ??= indexOutages([...this.byName.values()]))
-        : indexOutages(queue === undefined ? [] : [queue]);
-    return index.covering(fromUs, untilUs);
+    const queue = this.byName.get(name);
+    return indexOutages(queue === undefined ? [] : [queue]).covering(fromUs, untilUs);
+  }
+
+  /** The same among the eligible queues. */
+  findEligibleOutage(
+    { fromUs, untilUs }: Span,
+    isEligible: (queue: string) => boolean,
+  ): { queue: QueueHistory } | null {
+    this.outageIndex ??= indexOutages([...this.byName.values()]);
+    return this.outageIndex.covering(fromUs, untilUs, ({ queue }) => isEligible(queue.name));
   }
 
   /**
@@ -405,7 +407,7 @@ export class QueueHistories {
     journal.on(records.syncStarted, ({ number, timeUs, queue, node, because }) => {
       const { replicas, synchronisations, refilled } = this.get(journal.text(queue));
       // Without a command, a mirror is filled because it replaces one that has ended.
-      if (because === 0) this.log.records.addCause(number, refilled?.number ?? 0);
+      if (because === 0) this.log.records.inferCause(number, refilled?.number ?? 0);
       replicas.enter(timeUs, 'syncing');
       synchronisations.begin({
         record: number,
@@ -443,19 +445,6 @@ export class QueueHistories {
       const { consumersLost } = getQueue(queue);
       if (consumersLost.length >= CONSUMERS_LOST_MAX) return;
       consumersLost.push(this.log.add('consumer_lost', timeUs, node, because));
-    });
-    const consumed = new Map<number, Set<number>>();
-    journal.on(records.consumerStarted, ({ workload, queue }) => {
-      getOrInsert(consumed, workload, () => new Set<number>()).add(queue);
-    });
-    journal.on(records.connectionLost, ({ timeUs, workload, because }) => {
-      const queues = consumed.get(workload) ?? [];
-      consumed.delete(workload);
-      if (because === 0) return;
-      for (const queue of queues) {
-        const { consumerConnectionsLost: lost } = getQueue(queue);
-        if (lost.length < CONSUMERS_LOST_MAX) lost.push({ timeUs, because });
-      }
     });
     const noteCause = (moments: DecisionMoment[], { timeUs, because }: DecisionMoment): void => {
       if (because !== (moments.at(-1)?.because ?? 0)) moments.push({ timeUs, because });

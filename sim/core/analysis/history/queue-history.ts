@@ -82,8 +82,6 @@ export class QueueHistory {
   readonly ends = new Map<string, ReplicaEnded>();
   /** The first `CONSUMERS_LOST_MAX` consumers that the queue lost although they had not cancelled. */
   readonly consumersLost: OtherFact[] = [];
-  /** When its consumers lost their connections, up to the same limit. Only a classic queue records lost consumers. */
-  readonly consumerConnectionsLost: DecisionMoment[] = [];
   /** When the cause of failed attempts changed, and that of answers on the wrong channel. The broker knows neither. */
   readonly failedAttempts: DecisionMoment[] = [];
   readonly staleAnswers: DecisionMoment[] = [];

@@ -19,29 +19,9 @@ import {
 } from '../../../model/world/records/reasons.ts';
 import { alarmCause, resourceExhausted } from '../../../model/world/records/resources.ts';
 import { clientDismissed, publishesDiscarded } from '../../../model/world/records/protocols.ts';
+import { LoggedRecord } from './logged-record.ts';
 
-/** A setting that the code behind a record has read. */
-export interface SettingCitation {
-  readonly scope: SubjectKind;
-  readonly subject: string;
-  readonly key: string;
-  readonly value: string;
-}
-
-export interface LoggedRecord {
-  readonly number: number;
-  readonly timeUs: number;
-  /** Null for a record of which only the causes and the settings are kept. */
-  readonly type: RecordType | null;
-  readonly slots: readonly number[];
-  /** The main cause first. */
-  causes: readonly LoggedRecord[];
-  settings: readonly SettingCitation[];
-  /** The number of records that the entry stands for. */
-  count: number;
-  /** The time of the last of them, or the end of a wait: `Infinity` while it lasts. */
-  untilUs: number;
-}
+export type { LoggedRecord, SettingCitation } from './logged-record.ts';
 
 /** The fields of a record as texts. Flags and numbers are in decimal. */
 export type RecordTexts<Fields = Readonly<Record<string, unknown>>> = {
@@ -51,8 +31,6 @@ export type RecordTexts<Fields = Readonly<Record<string, unknown>>> = {
 /** A record can be named as a cause until this many others have followed. Pinned records stay. */
 const RECENT_MAX = 20_000;
 const SERIES_MAX = 10_000;
-const CAUSES_MAX = 8;
-const NONE: readonly never[] = [];
 
 /** Records that come with the traffic, and explain nothing. */
 const ROUTINE: ReadonlySet<RecordType> = new Set<RecordType>([
@@ -107,7 +85,7 @@ export class RecordLog {
   constructor(private readonly journal: Journal) {
     for (const type of SINGLE_TYPES) journal.on(type, (record) => this.keep(this.createEntry(type, record)));
     for (const type of SERIES_TYPES) this.watchSeries(type);
-    journal.on(causeAdded, ({ explains, because }) => this.addCause(explains, because));
+    journal.on(causeAdded, ({ explains, because }) => this.get(explains)?.addRecorded(this.get(because)));
     journal.on(settingRead, ({ explains, scope, subject, key, value }) => {
       for (const entry of new Set([this.get(explains), this.findInSeries(explains)])) {
         if (entry === null || entry.settings.some((known) => known.key === journal.text(key))) continue;
@@ -132,23 +110,12 @@ export class RecordLog {
     return [...(this.series.get(type)?.values() ?? [])];
   }
 
-  /** Keeps the record that listeners receive now until `unpin`. `because` replaces its main cause. */
+  /** Keeps the record that listeners receive now until `unpin`. `because` may be an inferred cause. */
   pin(timeUs: number, because: number): number {
     const number = this.journal.recordsWritten;
-    const entry = this.pinned.get(number) ??
-      this.recent.get(number) ?? {
-        number,
-        timeUs,
-        type: null,
-        slots: NONE,
-        causes: NONE,
-        settings: NONE,
-        count: 1,
-        untilUs: timeUs,
-      };
+    const entry = this.pinned.get(number) ?? this.recent.get(number) ?? new LoggedRecord(number, timeUs);
     this.pinned.set(number, entry);
-    const cause = because < number ? this.get(because) : null;
-    if (cause !== null) entry.causes = [cause];
+    if (because < number) entry.addInferred(this.get(because));
     return number;
   }
 
@@ -156,14 +123,9 @@ export class RecordLog {
     this.pinned.delete(number);
   }
 
-  addCause(explains: number, because: number): void {
-    const entry = this.get(explains);
-    if (entry !== null) this.link(entry, this.get(because));
-  }
-
-  link(entry: LoggedRecord, cause: LoggedRecord | null | undefined): void {
-    if (!cause || cause === entry || entry.causes.includes(cause)) return;
-    if (entry.causes.length < CAUSES_MAX) entry.causes = [...entry.causes, cause];
+  /** Gives a record a cause that the journal does not name. */
+  inferCause(explains: number, because: number): void {
+    this.get(explains)?.addInferred(this.get(because));
   }
 
   /** The fields of an entry. A message is left out, and a duration is in microseconds. */
@@ -184,10 +146,11 @@ export class RecordLog {
   }
 
   private createEntry(type: RecordType, record: Heard): LoggedRecord {
-    const { number, timeUs, slots, because = 0 } = record as Heard & { readonly because?: number };
-    const cause = this.get(because);
-    const causes = cause === null ? NONE : [cause];
-    return { number, timeUs, type, slots, causes, settings: NONE, count: 1, untilUs: timeUs };
+    const { number, timeUs, slots, because, ended } = record as Heard &
+      Partial<Record<'because' | 'ended', number>>;
+    const entry = new LoggedRecord(number, timeUs, type, slots);
+    entry.addRecorded(this.get(because ?? ended ?? 0));
+    return entry;
   }
 
   private keep(entry: LoggedRecord): void {
@@ -210,7 +173,7 @@ export class RecordLog {
       latest.number = number;
       if (last === null || compared.some((slot) => slots[slot] !== last.slots[slot])) {
         const key = compared.map((slot) => slots[slot]).join();
-        latest.entry = entries.get(key) ?? { ...this.createEntry(type, record), count: 0 };
+        latest.entry = entries.get(key) ?? Object.assign(this.createEntry(type, record), { count: 0 });
         if (entries.size < SERIES_MAX) entries.set(key, latest.entry);
       }
       latest.entry!.count += 1;

@@ -24,15 +24,15 @@ export class SpanIndex<Span extends SpanBounds> {
   }
 
   /** The span that covers most of the period, and at least half of it. Of equal ones, the first in the list. */
-  covering(fromUs: number, untilUs: number): Span | null {
+  covering(fromUs: number, untilUs: number, isEligible: (span: Span) => boolean = () => true): Span | null {
     let best = { sharedUs: 0, place: -1 };
     const visit = (branch: SpanTreeNode): void => {
       const { place, children } = branch;
       const sharedUs = Math.min(branch.untilUs, untilUs) - Math.max(branch.fromUs, fromUs);
       const mayWin = sharedUs > best.sharedUs || (sharedUs === best.sharedUs && place < best.place);
       if (!mayWin || sharedUs * 2 < untilUs - fromUs) return;
-      if (children.length === 0) best = { sharedUs, place };
-      else children.forEach(visit);
+      if (children.length > 0) children.forEach(visit);
+      else if (isEligible(this.spans[place]!)) best = { sharedUs, place };
     };
     this.roots.forEach(visit);
     return this.spans[best.place] ?? null;

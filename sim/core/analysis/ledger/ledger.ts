@@ -176,7 +176,10 @@ export class Ledger {
     this.stays = new Stays(this.history, scenario);
     this.consumers = new Consumers(this.stays);
     this.reasons = isWhole(scenario)
-      ? new Reasons(this.history, scenario, (queue, timeUs) => this.consumers.of(queue, timeUs))
+      ? new Reasons(this.history, scenario, {
+          listConsumers: (queue, timeUs) => this.consumers.of(queue, timeUs),
+          listPublishers: () => this.accounts.publishers,
+        })
       : null;
     this.accounts = new Accounts(journal, this.history);
     this.jobs = new JobLedger(journal, this.accounts, this.history, scenario);

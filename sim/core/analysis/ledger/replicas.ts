@@ -23,6 +23,7 @@ import type { Accounts, CopyAccount } from '../accounts/accounts.ts';
 import { Again } from '../accounts/decisions.ts';
 import type { History } from '../history/history.ts';
 import { CopyFlag, IdFlag } from '../accounts/message-flags.ts';
+import { HandOuts } from './hand-outs.ts';
 
 const ENDED_METRICS = [
   'expired',
@@ -158,9 +159,11 @@ function watchWaiting(journal: Journal, accounts: Accounts, history: History): v
 /** Copies that a consumer or a link has finished. */
 function watchFinishing(journal: Journal, accounts: Accounts, history: History): void {
   const { decisions } = accounts;
+  const handOuts = new HandOuts(journal, accounts, history);
   journal.on(copyFinished, ({ timeUs, publisher, sequence, queue, node }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'copy_finished');
     const word = copies.routed(sequence, 'copy_finished');
+    const handOut = handOuts.take(copies, sequence);
     const isForwarded = (word & HAD) === 0 && wasForwarded(copies, sequence);
     if (isForwarded) copies.queue.move(timeUs);
     // Nobody has answered this copy, so the acknowledgement was meant for another.
@@ -171,8 +174,9 @@ function watchFinishing(journal: Journal, accounts: Accounts, history: History):
       decisions.at(copies.endDecisions.get(sequence))?.kind === 'delivery_lost';
     if (((word & HAD) === 0 || isUnanswered) && !isForwarded && !isForgotten) {
       const back = (word & CopyFlag.requeued) === 0 ? 0 : copies.returnDecisions.get(sequence);
-      const because = decisions.at(back)?.because ?? 0;
-      copies.endDecisions.set(sequence, decisions.add('finished', { timeUs, node, queue, because }));
+      const because = handOut?.interruption ?? decisions.at(back)?.because ?? 0;
+      const details = handOut?.details;
+      copies.endDecisions.set(sequence, decisions.add('finished', { timeUs, node, queue, because, details }));
     }
     const finished =
       copies.removedByLeader(sequence, word, copies.queue.getSlot(node)) |

@@ -17,6 +17,7 @@ import type { LedgerMetrics } from '../ledger/ledger.ts';
 import type { NoteSummary } from '../result/result.ts';
 import { formatCounted } from '../words/phrases.ts';
 import type { Note } from './note.ts';
+import { areClusterPeers } from '../../scenario/clusters.ts';
 
 const BLIND_SPOTS: ReadonlySet<string> = new Set([
   // The run is not the one that the scenario describes.
@@ -87,7 +88,10 @@ export function noteUntriggeredStrategy(
   const wasSilenced = [...rowsOfSteps.values(), ...drawnSteps].some(
     ({ action }) => getVerb(action).silencesNodes,
   );
-  return isInForce && wasSilenced && history.peers.all.length === 0
+  const wasWithinCluster = nodes.some(({ name }) =>
+    history.waits.list('host', name).some(({ on }) => areClusterPeers(nodes, name, on)),
+  );
+  return isInForce && wasSilenced && wasWithinCluster && history.peers.all.length === 0
     ? [{ kind: 'strategy_not_triggered', strategy, netTicktimeUs }]
     : [];
 }

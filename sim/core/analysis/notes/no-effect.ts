@@ -141,10 +141,12 @@ function noteLongWork(
   const ofQueue = settings.smallest(formatDisplayName(vhost, queue), 'consumer-timeout');
   const timeoutUs = ofQueue === null ? (nodes[0]?.config.consumerTimeoutUs ?? null) : ofQueue.value * 1_000;
   const neededUs = prefetch * computeLongestWorkUs(workload);
+  const isTimedByQueue = nodes[0]?.config.queuesTimeConsumers === true;
   if (timeoutUs === null || neededUs <= timeoutUs) return [];
   return [
     {
       kind: 'work_exceeds_timeout',
+      isTimedByQueue,
       line,
       workload: name,
       prefetch,

@@ -4,7 +4,7 @@ import { classifyReply, findInequivalentArgument } from '../history/replies.ts';
 import type { Note, NoteOf } from './note.ts';
 import type { NoteSummary } from '../result/result.ts';
 import { formatConfiguredBytes } from '../words/bytes.ts';
-import { nameLink } from '../words/names.ts';
+import { isFederationLink, nameLink } from '../words/names.ts';
 import {
   capitalise,
   formatCounted,
@@ -127,11 +127,11 @@ const sentences: NoteFormatters = {
     (type === 'quorum'
       ? `"${queue}" is a quorum queue, and those do not support priorities before RabbitMQ 4.0`
       : `queue "${queue}" was declared without x-max-priority`),
-  work_exceeds_timeout: ({ workload, prefetch, workUs, timeoutUs }) =>
+  work_exceeds_timeout: ({ workload, prefetch, workUs, timeoutUs, isTimedByQueue }) =>
     (prefetch === 1
       ? `Consumer "${workload}" needs up to ${formatDurationUs(workUs)} per message`
       : `Consumer "${workload}" has a prefetch of ${formatNumber(prefetch)} and needs up to ${formatDurationUs(workUs)} per message, so the last one can wait ${formatDurationUs(prefetch * workUs)}`) +
-    `. The broker closes the channel if a delivery is not acknowledged within ${formatDurationUs(timeoutUs)} (consumer_timeout)`,
+    `. ${isTimedByQueue ? 'A quorum queue takes back a delivery that' : 'The broker closes the channel if a delivery'} is not acknowledged within ${formatDurationUs(timeoutUs)} (consumer_timeout)`,
   death_header_kept: ({ workload, target }) =>
     `Publisher "${workload}" sends messages with an x-death header that already names "${target}". The broker treats that as a dead-letter ` +
     'cycle and does not dead-letter them to that queue',
@@ -173,9 +173,11 @@ const sentences: NoteFormatters = {
       ? `Queue "${queue}" was declared without x-max-priority, so it ignores priorities`
       : `Consumer "${consumer}" has ${describePrefetch(prefetch)}, so they wait in the client instead of in queue "${queue}", which ` +
         'would deliver them first'),
-  waits_for_slow_work: ({ workload, queue, prefetch, workUs, medianUs }) =>
-    `Messages in queue "${queue}" have a median end-to-end latency of ${formatDurationUs(medianUs)}. Consumer "${workload}" has ` +
-    `${describePrefetch(prefetch)} and needs up to ${formatDurationUs(workUs)} per message, so fast messages wait behind slow ones`,
+  waits_for_slow_work: ({ workload, queue, prefetch, workUs, medianUs, isPrivate }) =>
+    `Messages in queue "${queue}" have a median end-to-end latency of ${formatDurationUs(medianUs)}. Consumer "${workload}" ` +
+    (isPrivate
+      ? `is its only subscriber, and needs up to ${formatDurationUs(workUs)} per message`
+      : `has ${describePrefetch(prefetch)} and needs up to ${formatDurationUs(workUs)} per message, so fast messages wait behind slow ones`),
   never_acknowledged: ({ workload, queue, messages, held }) =>
     held === 0
       ? `Consumer "${workload}" received ${formatCounted(messages, 'message')} from queue "${queue}" that it never acknowledged`
@@ -272,8 +274,11 @@ const advice: { readonly [Kind in Note['kind']]?: (note: NoteOf<Kind>) => string
       : `Make "${queue}" a quorum queue with a delivery limit and a dead-letter exchange, and set the prefetch to 1.`,
   publishes_come_back: ({ to, workload, deletedUs }) =>
     `${deletedUs === null ? `Route "${to}" to a queue` : `Redeclare queue "${to}"`}, and make service "${workload}" back off before it retries.`,
+  // A federation link has no URI for its local side.
   link_passes_alarm: ({ link }) =>
-    `Specify a host in the URIs of ${nameLink(link)}, so that it uses a network connection.`,
+    isFederationLink(link)
+      ? ''
+      : `Specify a host in the destination URI of ${nameLink(link)}, so that it uses a network connection.`,
   calls_time_out: ({ workload, queue }) =>
     `Add servers for queue "${queue}", and give requests a TTL that matches the timeout of "${workload}".`,
   declaration_is_no_use: ({ queue }) =>
@@ -284,8 +289,10 @@ const advice: { readonly [Kind in Note['kind']]?: (note: NoteOf<Kind>) => string
     why === 'no_priorities'
       ? `Declare queue "${queue}" with x-max-priority.`
       : `Set the prefetch of consumer "${consumer}" to 1.`,
-  waits_for_slow_work: ({ workload, queue }) =>
-    `Set the prefetch of consumer "${workload}" to 1, and add consumers to queue "${queue}".`,
+  waits_for_slow_work: ({ workload, queue, isPrivate }) =>
+    isPrivate
+      ? `Make the handler of "${workload}" faster.`
+      : `Set the prefetch of consumer "${workload}" to 1, and add consumers to queue "${queue}".`,
   never_acknowledged: ({ workload }) =>
     `Make consumer "${workload}" acknowledge every message that it processes.`,
   acknowledged_in_vain: ({ workload, stopped }) =>

@@ -88,6 +88,8 @@ interface FactsOfFile {
   priority_without_effect: { line: number; workload: string; queue: string; type: QueueTypeName };
   /** A consumer takes more messages ahead than it can handle within the time limit for acknowledgements. */
   work_exceeds_timeout: {
+    /** The queue takes overdue deliveries back itself (Q4-30), instead of the channel closing. */
+    isTimedByQueue: boolean;
     line: number;
     workload: string;
     prefetch: number;
@@ -251,6 +253,8 @@ interface FactsOfRun {
   };
   /** Consumers take several messages at a time, and most messages wait there for a long time. */
   waits_for_slow_work: {
+    /** The queue belongs to one subscriber, as that of an MQTT session does. */
+    isPrivate: boolean;
     line: number;
     workload: string;
     queue: string;

@@ -29,7 +29,7 @@ export function listConsumerNotes(
   return [
     ...noteUrgentMessages(scenario, consumers, metrics, settings),
     ...noteIdleConsumers(consumers, metrics, settings),
-    ...noteSlowWork(scenario, metrics),
+    ...noteSlowWork(scenario, metrics, history),
     ...noteNeverAcknowledged(scenario, metrics),
     ...noteLostAcks(consumers, metrics, settings),
     ...noteBeganAtEnd(scenario, metrics, settings, history, endUs),
@@ -153,7 +153,11 @@ export function findLongestFreezeUs({ chaos }: Scenario, workload: string): numb
 const MUCH_LONGER = 3;
 
 /** Notes on consumers in which most messages wait behind others. */
-function noteSlowWork(scenario: Scenario, { byQueue, stalls }: LedgerMetrics): readonly Note[] {
+function noteSlowWork(
+  scenario: Scenario,
+  { byQueue, stalls }: LedgerMetrics,
+  history: History,
+): readonly Note[] {
   const { workloads } = scenario;
   const firstPublishUs = Math.min(...workloads.flatMap((each) => (isPublisher(each) ? [each.startUs] : [])));
   return workloads.flatMap((workload): readonly Note[] => {
@@ -172,7 +176,16 @@ function noteSlowWork(scenario: Scenario, { byQueue, stalls }: LedgerMetrics): r
     const waitedForWorkUs = medianUs - Math.max(findLongestFreezeUs(scenario, name), heldUpS * SECOND_US);
     if (waitedForWorkUs < neededUs * MUCH_LONGER) return [];
     return [
-      { kind: 'waits_for_slow_work', line, workload: name, queue, prefetch, workUs: neededUs, medianUs },
+      {
+        kind: 'waits_for_slow_work',
+        line,
+        workload: name,
+        queue,
+        prefetch,
+        workUs: neededUs,
+        medianUs,
+        isPrivate: history.protocols.findSession(queue) !== undefined || workload.declare?.exclusive === true,
+      },
     ];
   });
 }

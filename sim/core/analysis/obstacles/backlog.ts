@@ -22,6 +22,7 @@ import type { Span } from '../history/spans.ts';
 import type { Obstacles } from './obstacles.ts';
 import { type Explanation, getCauses, listRecords, listEntryRecords } from '../reasons/explanation.ts';
 import { findRecords, listAncestors } from '../reasons/trace.ts';
+import { linkRequeued } from '../../../model/world/records/links.ts';
 
 /** Space that consumers would have freed. */
 const HELD_FOR_CONSUMERS: ReadonlySet<string> = new Set<Shortage['retained']>([
@@ -46,13 +47,13 @@ export class BacklogExplainer {
     private readonly listConsumers: (queue: string, timeUs: number) => readonly Workload[],
   ) {}
 
-  /** Adds the missing causes to the records behind this end. */
+  /** Infers the missing causes of the records behind this end. */
   extend(end: Pick<Explanation, 'record' | 'causes'>): void {
     for (const each of listAncestors(listRecords(end))) {
       if (this.extended.has(each)) continue;
       this.extended.add(each);
       const found = each.causes.length === 0 ? this.findCauses(each) : [];
-      for (const cause of found) this.history.records.link(each, cause);
+      for (const cause of found) each.addInferred(cause);
       this.extend({ record: null, causes: found });
     }
   }
@@ -102,12 +103,17 @@ export class BacklogExplainer {
     }
     if (type === queueDeleted || type === replicaEnded)
       return UNUSED.has(why ?? kind) ? this.findAbsence(queue, timeUs) : [];
+    if (type === linkRequeued) return this.findRefusals(queue, untilUs);
     if (type === redeliveryIgnored) return this.findRedelivery(queue, timeUs);
     if (type === messages.rejectSent) return this.findLargest([handlerFailed], queue, untilUs);
     if (DISCARDS.has(type) && reason === 'rejected')
       return this.findLargest([messages.rejectSent], queue, untilUs);
     if (DISCARDS.has(type) && reason === 'delivery_limit') {
-      const returns = this.findLargest([messages.rejectSent, messages.copyRequeued], queue, untilUs);
+      const returns = this.findLargest(
+        [messages.rejectSent, linkRequeued, messages.copyRequeued],
+        queue,
+        untilUs,
+      );
       // A message that is dropped on its first return was never requeued. How long its consumer stays away is moot.
       return returns.length > 0
         ? returns
@@ -117,6 +123,17 @@ export class BacklogExplainer {
       return reason === 'purged' ? [] : this.findHoldUp(queue, period);
     const full = type === messages.publishDropped ? record.settings[0]?.subject : undefined;
     return full === undefined ? [] : this.findHoldUp(full, period);
+  }
+
+  /** The refusals of the full queues to which a link forwards from this one. */
+  private findRefusals(source: string, untilUs: number): readonly LoggedRecord[] {
+    const { history } = this;
+    const { records } = history;
+    const targets = history.queues.all.filter(({ linkSources }) => linkSources.has(history.queue(source)));
+    return targets.flatMap(({ name }) => [
+      ...this.findLargest([messages.publishRefused], name, untilUs),
+      ...records.listSeries(messages.publishDropped).filter(({ settings }) => settings[0]?.subject === name),
+    ]);
   }
 
   /** What made the queue deliver messages again: a requeue, or else a new leader. */

@@ -7,7 +7,7 @@ import type { RecordedWait } from '../history/wait-history.ts';
 import { findPodCause } from '../causes/causes-of-pods.ts';
 import { explainRecord, type StallScenario } from '../reasons/create-reason.ts';
 import type { Reason } from '../reasons/explanation.ts';
-import { CLIENT_HOST_PREFIX } from '../reasons/record-clauses.ts';
+import { CLIENT_HOST_PREFIX } from '../history/recipients.ts';
 import { isRefusal } from '../reasons/wait-clauses.ts';
 import { type HeldPeriod, type WaitObstacle, findLongest } from './obstacle.ts';
 import { findStep } from '../reasons/trace.ts';

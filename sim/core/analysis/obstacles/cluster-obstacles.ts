@@ -16,6 +16,8 @@ import { type Citation, type QueueRoles, type ReasonText, reasonTexts } from '..
 import { findRecords } from '../reasons/trace.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { listQueueClients } from './queue-clients.ts';
+import { areClusterPeers } from '../../scenario/clusters.ts';
+import type { Identity } from './identity.ts';
 
 const REJOINING_US = 2_000_000;
 
@@ -23,6 +25,7 @@ export class ClusterObstacles {
   constructor(
     private readonly history: History,
     private readonly scenario: StallScenario,
+    private readonly identity: Identity,
   ) {}
 
   /** What separated the nodes of the clients and of the queue's leaders from their peers, the deepest first. */
@@ -84,9 +87,10 @@ export class ClusterObstacles {
   }
 
   /** The periods in which an alarm at the destination blocked a shovel or a federation link. */
-  listLinkBlocks(): readonly WaitObstacle[] {
+  listLinkBlocks(period: HeldPeriod): readonly WaitObstacle[] {
     const { history } = this;
-    return [...groupBy(history.links.placements, ({ node }) => node)].flatMap(([node, own]) =>
+    const placements = history.links.placements.filter(({ link }) => this.identity.admits(period, { link }));
+    return [...groupBy(placements, ({ node }) => node)].flatMap(([node, own]) =>
       history.waits
         .list('host', node)
         .filter(({ kind }) => kind === 'blocked')
@@ -122,12 +126,14 @@ export class ClusterObstacles {
   }
 
   /** The nodes to which publishers were connected when the period began, each with one of them. */
-  private findPublishers({ fromUs }: HeldPeriod): ReadonlyMap<string, string> {
+  private findPublishers(period: HeldPeriod): ReadonlyMap<string, string> {
     return new Map(
       this.scenario.workloads.filter(isPublisher).flatMap((workload) => {
         const [client] = getWorkloadClients(workload);
-        const node = client && this.history.serverOf(workload.name, client.name, fromUs);
-        return node ? [[node, workload.name] as const] : [];
+        const node = client && this.history.serverOf(workload.name, client.name, period.fromUs);
+        return node && this.identity.admits(period, { workload: workload.name })
+          ? [[node, workload.name] as const]
+          : [];
       }),
     );
   }
@@ -351,6 +357,8 @@ export class ClusterObstacles {
     const { history } = this;
     const { on: peer, record } = wait;
     if (wait.kind !== 'silence') return explainRecord(history, record);
+    if (node !== peer && !areClusterPeers(this.scenario.nodes, node, peer))
+      return explainRecord(history, record, reasonTexts.waitedForOtherCluster(node, peer));
     const step = history.behind(record.number, 'step');
     const hasTimedOut = [node, peer]
       .flatMap((each) => history.peers.between(each, { fromUs: wait.fromUs, untilUs: Infinity }))

@@ -16,6 +16,7 @@ import { ClusterObstacles } from './cluster-obstacles.ts';
 import { QueueObstacles } from './queue-obstacles.ts';
 import { listQueueClients } from './queue-clients.ts';
 import type { HeldPeriod, WaitObstacle } from './obstacle.ts';
+import type { Identity } from './identity.ts';
 
 /** Obstacles that cover this share of what the best one covers are as good. The first of them is the deepest. */
 const AS_GOOD = 0.8;
@@ -32,10 +33,11 @@ export class Obstacles {
   constructor(
     private readonly history: History,
     private readonly scenario: StallScenario,
+    private readonly identity: Identity,
   ) {
     this.clients = new ClientObstacles(history, scenario);
     this.queues = new QueueObstacles(history);
-    this.cluster = new ClusterObstacles(history, scenario);
+    this.cluster = new ClusterObstacles(history, scenario, identity);
   }
 
   /**
@@ -161,19 +163,29 @@ export class Obstacles {
 
   /** What may have held up the work: single consumers, the network between the nodes, and everything upstream. */
   private listPossible(period: HeldPeriod): readonly WaitObstacle[] {
-    const { clients, queues, cluster, history, scenario } = this;
+    const { clients, queues, cluster, history, scenario, identity } = this;
     const isReceiving = period.wants === 'delivery' || period.wants === 'reply';
-    const elsewhere = history.queues.longestOutage(period.fromUs, period.untilUs);
+    const elsewhere = history.queues.findEligibleOutage(period, (queue) =>
+      identity.admits(period, { queue }),
+    );
     const { likely, remote } = cluster.list(period);
-    const upstream = isReceiving ? scenario.workloads.filter((each) => !isFinalConsumer(each)) : [];
+    const upstream = isReceiving
+      ? scenario.workloads.filter(
+          (each) => !isFinalConsumer(each) && identity.admits(period, { workload: each.name }),
+        )
+      : [];
     return [
       ...period.workloads.flatMap((workload) => clients.list(workload, period)),
       ...queues.listHeldPublishes(period),
       ...likely,
       ...(elsewhere === null || period.wants === 'relief' ? [] : queues.listOutages(elsewhere.queue.name)),
       ...upstream.flatMap((workload) => clients.list(workload, period)),
-      ...(isReceiving ? history.links.names.flatMap((link) => cluster.listLinkOutages(link, period)) : []),
-      ...(isReceiving || period.workloads.length === 0 ? cluster.listLinkBlocks() : []),
+      ...(isReceiving
+        ? history.links.names
+            .filter((link) => identity.admits(period, { link }))
+            .flatMap((link) => cluster.listLinkOutages(link, period))
+        : []),
+      ...(isReceiving || period.workloads.length === 0 ? cluster.listLinkBlocks(period) : []),
       ...remote,
     ];
   }

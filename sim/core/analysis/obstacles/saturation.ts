@@ -4,7 +4,7 @@ import type { LinkSaturation } from '../../../model/world/records/link-saturatio
 import type { History } from '../history/history.ts';
 import { measureOverlapUs } from '../history/spans.ts';
 import type { Reason } from '../reasons/explanation.ts';
-import { CLIENT_HOST_PREFIX } from '../reasons/record-clauses.ts';
+import { CLIENT_HOST_PREFIX } from '../history/recipients.ts';
 import { findRecords } from '../reasons/trace.ts';
 
 /** `effectOfLoss` is what followed if packet loss was the limit. */

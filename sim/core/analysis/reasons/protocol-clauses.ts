@@ -16,7 +16,9 @@ function nameRefusing(queue: string): string {
   return queue === '' ? 'a queue' : `queue "${queue}"`;
 }
 
-const DISMISSALS: Readonly<Record<DismissalReason, (dismissal: Dismissal) => OwnClause>> = {
+const DISMISSALS: Readonly<
+  Record<DismissalReason, (dismissal: Dismissal, context: ClauseContext) => OwnClause>
+> = {
   taken_over: ({ node, client, text: successor }) =>
     client === successor
       ? { text: `${node} closed the earlier connection of "${client}"`, rule: 'MQ-18', isDetail: true }
@@ -45,8 +47,8 @@ const DISMISSALS: Readonly<Record<DismissalReason, (dismissal: Dismissal) => Own
     text: `${node} accepts MQTT clients only while it reaches the leader of the metadata store`,
     rule: 'MQ-19',
   }),
-  subscription_failed: ({ node, client, text }) => ({
-    text: `${node} refused the SUBSCRIBE of "${client}" and disconnected it: ${formatBrokerError(0, text)}`,
+  subscription_failed: ({ node, client, text }, { cited }) => ({
+    text: `${node} refused the SUBSCRIBE of "${client}" and disconnected it: ${cited('default_queue_type') === undefined ? formatBrokerError(0, text) : 'a clean session needs an exclusive queue, which the default queue type does not allow'}`,
     rule: 'MQ-2',
     isOrigin: true,
   }),
@@ -89,12 +91,15 @@ const DISMISSALS: Readonly<Record<DismissalReason, (dismissal: Dismissal) => Own
   }),
 };
 
-export function describeDismissal(dismissal: Dismissal & { readonly reason: string }): Clause {
+export function describeDismissal(
+  dismissal: Dismissal & { readonly reason: string },
+  context: ClauseContext,
+): Clause {
   const { node, client, reason } = dismissal;
   return {
     actor: node,
     identity: `${client} ${reason}`,
-    ...DISMISSALS[reason as DismissalReason](dismissal),
+    ...DISMISSALS[reason as DismissalReason](dismissal, context),
   };
 }
 

@@ -361,17 +361,30 @@ const reasons = {
     missing: readonly string[],
     place: MissingPlace | null,
   ) => {
+    const citation: Citation = ['HAZ-62', NO_LEADER[type].rule];
+    if (members === 1)
+      return unavailable(
+        nameQueue(queue, type),
+        citation,
+        `has only one replica, on ${list(missing)}, which ${place === null ? 'was unavailable' : describeMissing(missing, place)}`,
+      );
     const share =
-      missing.length === members && members > 1
+      missing.length === members
         ? 'all of its replicas'
         : `${missing.length} of its ${formatCounted(members, 'replica')} (${list(missing)})`;
     const loss = place === null ? 'lost quorum' : 'had no quorum that clients could reach';
     return unavailable(
       nameQueue(queue, type),
-      ['HAZ-62', NO_LEADER[type].rule],
+      citation,
       `${loss}: ${share} ${describeMissing(missing, place)}`,
     );
   },
+  waitedForOtherCluster: (node: string, peer: string) =>
+    cited(
+      '',
+      '',
+      `${node} got no response from ${peer} in the other cluster, so no messages moved between them`,
+    ),
   full: (queue: string) =>
     cited('HAZ-66', 'BRK-41', `Queue "${queue}" reached its length limit and rejected new messages`),
   writerMoved: (queue: string) =>

@@ -25,6 +25,7 @@ import { WAIT_CLAUSES } from './wait-clauses.ts';
 import { clientDismissed } from '../../../model/world/records/protocols.ts';
 import { describeDismissal } from './protocol-clauses.ts';
 import { SILENCES } from '../words/silences.ts';
+import { CLIENT_HOST_PREFIX } from '../history/recipients.ts';
 
 type ClauseFormatter<Fields> = (fields: RecordTexts<Fields>, context: ClauseContext) => Clause;
 
@@ -452,6 +453,20 @@ const RECORD_CLAUSES = new Map([
     actor: link,
     text: `${capitalise(nameLink(link))} was disconnected (${translateLinkReason(reason)})`,
     identity: translateLinkReason(reason),
+    // What stopped it says more.
+    isDetail: reason === 'shutdown',
+    rule: 'BRK-53',
+  })),
+  row(links.linkCleanedUp, ({ link, queue }) => ({
+    actor: link,
+    text: `As it stopped, ${nameLink(link)} deleted its upstream queue "${queue}"`,
+    hazard: 'HAZ-91',
+    rule: 'BRK-54',
+  })),
+  row(links.linkRequeued, ({ link, queue }) => ({
+    actor: link,
+    text: `${capitalise(nameLink(link))} requeued each message that its destination nacked, and queue "${queue}" redelivered it at once`,
+    hazard: 'HAZ-92',
     rule: 'BRK-53',
   })),
   row(links.linkUnbinding, ({ link, node }, { record, history }) => {
@@ -473,9 +488,6 @@ const RECORD_CLAUSES = new Map([
     rule: 'BRK-53',
   })),
 ]);
-
-/** The name of a client's host on the network begins with this. */
-export const CLIENT_HOST_PREFIX = 'client-';
 
 function stripHostPrefix(host: string): string {
   return host.startsWith(CLIENT_HOST_PREFIX) ? host.slice(CLIENT_HOST_PREFIX.length) : host;

@@ -1,7 +1,7 @@
 /** The times during which links between nodes were down, and during which clients could not reach a node. */
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { Workload } from '../../scenario/model.ts';
-import { CLIENT_HOST_PREFIX } from '../reasons/record-clauses.ts';
+import { CLIENT_HOST_PREFIX } from '../history/recipients.ts';
 import { listClientNames } from '../accounts/availability.ts';
 import type { LinkCut, NodeSpan, RunReport, WorkloadCut } from './format/run-report.ts';
 

@@ -26,6 +26,11 @@ export interface ChainLink {
   readonly kind: string;
   /** Absent for faults, and for links that only connect the others. */
   readonly role?: LinkRole;
+  /**
+   * `recorded`: the record of a later link names it as a cause, or it is the record of the affected messages.
+   * `inferred`: the analysis tied it to the impact. Absent from results of earlier releases.
+   */
+  readonly basis?: 'recorded' | 'inferred';
   /** The node, client, queue, link or proxy that acted; empty for a fault. */
   readonly actor: string;
   /** What happened, as a sentence. */

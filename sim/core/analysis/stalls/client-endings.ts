@@ -7,7 +7,7 @@ import { isPublisher } from '../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../accounts/accounts.ts';
 import type { History } from '../history/history.ts';
 import type { RecordedWait } from '../history/wait-history.ts';
-import { CLIENT_HOST_PREFIX } from '../reasons/record-clauses.ts';
+import { CLIENT_HOST_PREFIX } from '../history/recipients.ts';
 import type { ClientEnding } from '../result/result.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
 import { stallTexts as texts } from './stall-texts.ts';

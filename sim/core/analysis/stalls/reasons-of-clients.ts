@@ -3,7 +3,7 @@ import type { Workload } from '../../scenario/model.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { nacked } from '../../../model/world/records/messages.ts';
 import type { Observation } from '../../../model/world/records/observation.ts';
-import { findWaitingCause } from '../causes/causes-stuck.ts';
+import { findStarvingCause, findWaitingCause } from '../causes/causes-stuck.ts';
 import type { Obstacles } from '../obstacles/obstacles.ts';
 import { isLock } from '../history/replies.ts';
 import type { DecisionMoment } from '../history/fact.ts';
@@ -11,8 +11,9 @@ import type { History } from '../history/history.ts';
 import { measureOverlapUs, type Span } from '../history/spans.ts';
 import { compareByLength } from '../accounts/gap-meter.ts';
 import { type ReasonText, reasonTexts } from '../reasons/reason-texts.ts';
-import type { Reason } from '../reasons/explanation.ts';
+import { getCauses, listEntryRecords, type Reason } from '../reasons/explanation.ts';
 import { type ReasonMoment, createReason, type StallScenario } from '../reasons/create-reason.ts';
+import type { QueueUsers } from '../obstacles/identity.ts';
 
 const CHANNEL_ERROR_MIN = 400;
 
@@ -21,6 +22,7 @@ export class ReasonsOfClients {
     private readonly history: History,
     private readonly scenario: StallScenario,
     private readonly obstacles: Obstacles,
+    private readonly listConsumers: QueueUsers['listConsumers'],
   ) {}
 
   /** Durable queues that were declared and not deleted since. */
@@ -99,7 +101,22 @@ export class ReasonsOfClients {
     const fromUs = this.history.client(workload.name).idleSinceUs;
     if (fromUs === null) return null;
     const reason = this.obstacles.explainOwn(workload, { fromUs, untilUs: endUs });
-    return reason && { fromUs, reason };
+    return reason && { fromUs, reason: this.findStarvation(workload, reason) ?? reason };
+  }
+
+  /** A queue that has given up on all of its consumers decides their stall, whatever `first` held them up. */
+  private findStarvation(workload: Workload, first: Reason): Reason | null {
+    const { history } = this;
+    const queue = history.queues.all.find(
+      ({ name, starvedBy }) =>
+        starvedBy?.rule === 'Q4-31' && this.listConsumers(name, starvedBy.timeUs).includes(workload),
+    );
+    if (queue === undefined) return null;
+    const cause = findStarvingCause(queue, queue.starvedBy!, history);
+    // What came later, such as the wait after the cancellation, is no cause of the timeout.
+    return first.kind === 'wait_prefetch'
+      ? { ...cause, causes: [...getCauses(cause), ...listEntryRecords(first)] }
+      : { ...cause, further: [first] };
   }
 
   /** The longest period in which the broker kept refusing this consumer before it could subscribe; else null. */

@@ -1,5 +1,5 @@
 /** Finds the reasons for stalls: those of nodes and clusters, and those of clients and their queues. */
-import type { Workload } from '../../scenario/model.ts';
+import { Identity, type QueueUsers } from '../obstacles/identity.ts';
 import { BacklogExplainer } from '../obstacles/backlog.ts';
 import { Obstacles } from '../obstacles/obstacles.ts';
 import type { History } from '../history/history.ts';
@@ -8,6 +8,7 @@ import { ReasonsOfClients } from './reasons-of-clients.ts';
 import { ReasonsOfNodes } from './reasons-of-nodes.ts';
 
 export class Reasons {
+  readonly identity: Identity;
   readonly nodes: ReasonsOfNodes;
   readonly clients: ReasonsOfClients;
   readonly obstacles: Obstacles;
@@ -16,11 +17,12 @@ export class Reasons {
   constructor(
     readonly history: History,
     scenario: StallScenario,
-    listConsumers: (queue: string, timeUs: number) => readonly Workload[],
+    users: QueueUsers,
   ) {
+    this.identity = new Identity(history, scenario.workloads, users);
     this.nodes = new ReasonsOfNodes(history, scenario);
-    this.obstacles = new Obstacles(history, scenario);
-    this.clients = new ReasonsOfClients(history, scenario, this.obstacles);
-    this.backlogs = new BacklogExplainer(history, this.obstacles, listConsumers);
+    this.obstacles = new Obstacles(history, scenario, this.identity);
+    this.clients = new ReasonsOfClients(history, scenario, this.obstacles, users.listConsumers);
+    this.backlogs = new BacklogExplainer(history, this.obstacles, users.listConsumers);
   }
 }

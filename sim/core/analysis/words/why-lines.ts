@@ -181,7 +181,10 @@ function collectSettings({ because }: ChainLink, links: readonly ChainLink[]): r
 
 /** `reconnect: 40s, shop.yaml:12`, without the folder of the file. */
 function formatSetting(setting: ChainSetting): string {
-  return [`${setting.key}: ${setting.value || '""'}`, ...formatPlace(setting)].join(', ');
+  const { key, value } = setting;
+  // The place says more than a dump of nested YAML.
+  const isNested = /^[[{].*\{ /.test(value);
+  return [isNested ? key : `${key}: ${value || '""'}`, ...formatPlace(setting)].join(', ');
 }
 
 function formatPlace({ file, line }: ChainSetting): readonly string[] {

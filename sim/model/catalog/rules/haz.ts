@@ -113,7 +113,7 @@ HAZ-22 loss-by-design: Killing a node loses unflushed messages
 HAZ-23 loss-by-design: An abrupt close drops received publishes
   When: A client's socket is closed abruptly just after publishing
   What: The broker drops publishes that it has read but not yet routed
-  Prevented by: {confirms}; publishers that wait for their confirms or commits before they close, and republish whatever was not answered
+  Prevented by: {confirms}; {send_again: publishers that wait for their confirms or commits before they close, and republish whatever was not answered}
   Follows from: BRK-37 OVR-2
 HAZ-24 loss-by-design: A queue is deleted when its client disconnects
   When: An exclusive queue briefly loses its connection, an auto-delete queue loses its last consumer, or a queue with a TTL goes unused
@@ -128,7 +128,7 @@ HAZ-25 loss-by-design: A transient queue is lost with its node
 HAZ-26 loss-by-design: TTLs and length limits drop messages
   When: A message expires or exceeds a length limit in a queue without a dead-letter exchange
   What: The queue drops the message although it was confirmed
-  Prevented by: {larger_limits}; {reject_publish: "reject-publish"}; {dead_letter_exchange}; enough consumers to keep up with the publishers
+  Prevented by: {larger_limits}; {reject_publish: "reject-publish"}; {dead_letter_exchange}; {keep_up}
   Follows from: BRK-39 BRK-41
 HAZ-27 loss-by-design: Dead-lettering is not retried
   When: The dead-letter target is down, full, unbound or electing a leader, or a node fails while the message is in transit
@@ -450,4 +450,14 @@ HAZ-90 loss: An isolated node confirms on a new channel
   What: The node leads the mirrored queue on its own and confirms the messages. It discards them when it resumes
   Prevented by: {quorum_queue}
   Follows from: PAR-41 PAR-10 PAR-9
+HAZ-91 loss: A federation link deletes its upstream queue
+  When: The link of a federated exchange stops gracefully, as it does when its node is restarted
+  What: The link deletes its queue upstream, with any backlog. Until it is back, the upstream confirms messages that never reach the downstream
+  Prevented by: {keep_upstream_queue}
+  Follows from: BRK-54 BRK-10
+HAZ-92 loss: A shovel uses up the delivery limit of its source
+  When: The destination of an "on-confirm" shovel nacks messages, and its source is a quorum queue that counts each requeue towards a delivery limit
+  What: The shovel requeues each message and gets it again at once, until the source queue drops it
+  Prevented by: {no_delivery_limit}; {dead_letter_exchange}; {larger_limits: more room at the destination}
+  Follows from: BRK-53 BRK-41 QQ-24
 `;

@@ -101,7 +101,7 @@ HAZ4-Q-30 reorder: Requeued messages overtake higher priorities
 HAZ4-Q-31 stall: Low-priority messages are starved
   When: High-priority messages arrive as fast as consumers can process them
   What: Lower-priority messages are never delivered, however old they are
-  Prevented by: one queue per priority; more consumers
+  Prevented by: one queue per priority; {keep_up: more consumers}
   Follows from: Q4-25
 HAZ4-Q-32 reorder: A delayed retry lets other messages overtake
   When: Requeued messages are delayed, or a consumer times out or is lost
@@ -111,7 +111,7 @@ HAZ4-Q-32 reorder: A delayed retry lets other messages overtake
 HAZ4-Q-40 stall: A queue loses track of its consumers
   When: A node with consumers crashes or is partitioned, and their queue changes leader before the node is back
   What: Their messages stay locked for 30 min, even after the node is back. Surviving consumers stay connected but receive nothing
-  Prevented by: no rebalancing or restarts while a node is down; a shorter "consumer-timeout"; to recover, another leader change and a consumer restart once the node is back
+  Prevented by: no rebalancing or restarts while a node is down; {shorter_consumer_timeout}; to recover, another leader change and a consumer restart once the node is back
   Follows from: Q4-33
 HAZ4-Q-41 stall: Stream clients stall permanently
   When: Two nodes are disconnected, however briefly, while stream clients are connected to one of them
@@ -193,7 +193,7 @@ HAZ4-Q-55 loss: A deleted stream replica comes back and votes
 HAZ4-Q-56 stall: A higher-priority consumer subscribes too early
   When: The node of a single active consumer fails while it holds messages, and a higher-priority consumer subscribes before they are requeued
   What: The queue waits for the lost consumer's acks and delivers nothing for 30 min, even after the node is back
-  Prevented by: the same priority for all consumers; a shorter "consumer-timeout"; to recover, a leader change once the node is back
+  Prevented by: the same priority for all consumers; {shorter_consumer_timeout}; to recover, a leader change once the node is back
   Follows from: Q4-34
 HAZ4-Q-57 loss: A stream discards confirmed messages after a leader change
   When: Before RabbitMQ 4.0, a stream's writer changes while a channel has unconfirmed publishes to it, and that channel has also published elsewhere

@@ -46,7 +46,7 @@ HAZ4-8 stall: A queue is unavailable until its only node returns
 HAZ4-9 stall: An exclusive queue name stays locked
   When: A client's node crashes, and the client redeclares its exclusive queue under the same name on another node
   What: The declaration fails with 405 until the crashed node is back or forgotten
-  Prevented by: server-named queues; a non-exclusive queue
+  Prevented by: server-named queues; {lasting_queue: a non-exclusive queue}
   Follows from: C4-10 K-31
 HAZ4-10 stall: A consumer misses the loss of its queue
   When: A classic queue's node fails, and a consumer on another node ignores the cancel notification

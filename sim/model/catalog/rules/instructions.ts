@@ -30,6 +30,9 @@ const unresolved = (text: string): CatalogInstructions => provided('unresolved',
 const after = (steps: readonly string[], text: string): CatalogInstructions =>
   provided({ after: steps }, text);
 
+const SETTLE_EVERY_DELIVERY =
+  'Make the handler acknowledge or reject every delivery, including those that it skips or fails';
+
 const rejoinBlank = unresolved(
   'Move the data directory of the node that cannot boot aside, and join it to the cluster as a new node',
 );
@@ -40,9 +43,7 @@ const rollForward = unresolved('Start the downgraded nodes on the newer version 
 
 /** By the kind of the link, for causes that belong to no hazard. */
 export const linkInstructions: Readonly<Record<string, CatalogInstructions>> = {
-  wait_prefetch: always(
-    'Make the handler acknowledge or reject every delivery, including those that it skips or fails',
-  ),
+  wait_prefetch: always(SETTLE_EVERY_DELIVERY),
 };
 
 export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstructions>>> = {
@@ -50,7 +51,7 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
     'If the node of the leader is lost for good, run `rabbitmqctl forget_cluster_node --offline` for it before you start another node',
   ),
   'HAZ-9': after(
-    ['stop', 'stop_app', 'restart', 'rolling_restart'],
+    ['stop', 'stop_app', 'shutdown', 'rolling_restart'],
     'Drain the queues on a side of the partition before you restart it',
   ),
   'HAZ-11': always('Make clients redeclare their queues and bindings after every reconnect'),
@@ -102,7 +103,10 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
   'HAZ4-Q-53': always(
     'Bring a majority of the replicas back before you restart a stream or remove a replica',
   ),
-  'HAZ4-Q-54': unresolved('Restart the consumers that have timed out'),
+  'HAZ4-Q-54': [
+    ...provided({ link: 'wait_prefetch' }, SETTLE_EVERY_DELIVERY),
+    ...unresolved('Restart the consumers that have timed out'),
+  ],
   'HAZ4-Q-55': always(
     'Do not restart a stream while `rabbitmq-streams stream_status` lists a deleted replica',
   ),

@@ -1,7 +1,7 @@
 /**
  * The named preventions of hazards, and how a simulation realises each. A hazard refers to one in braces, with the
  * usual words (`{quorum_queue}`) or with its own (`{quorum_queue: a replicated queue}`). A prevention without a name is
- * a procedure or a design that no scenario setting expresses.
+ * background, unless `instructions.ts` makes it advice. One with a name is only advised after a test.
  */
 
 /** The structural changes of `sim/core/fixes/recipes.ts`. */
@@ -14,6 +14,8 @@ export type RecipeName =
   | 'dead_letter_queue'
   | 'delivery_limit'
   | 'failover'
+  | 'no_delivery_limit'
+  | 'patch_release'
   | 'pause_minority'
   | 'predeclared_queue'
   | 'quorum_queue'
@@ -32,8 +34,6 @@ export interface NamedPrevention {
   /** By the end of their paths. `max-length` also stands for the argument `x-max-length`. */
   readonly settings?: Readonly<Record<string, WantedValue>>;
   readonly recipes?: readonly RecipeName[];
-  /** A component that the scenario must have for this to be advice. */
-  readonly tunes?: 'proxies';
   /** True if the settings are no alternatives, but only work together. */
   readonly isWhole?: true;
   /** True if messages still fail, and are only kept or reported. That hides a value which makes them fail. */
@@ -69,6 +69,11 @@ const namedPreventions = {
     text: 'a shovel that does not delete itself',
     settings: { 'src-delete-after': 'any', 'delete-after': 'any' },
   },
+  keep_upstream_queue: {
+    text: '`resource-cleanup-mode: never` on the upstream',
+    settings: { 'resource-cleanup-mode': 'any' },
+  },
+  no_delivery_limit: { text: 'a source queue without a delivery limit', recipes: ['no_delivery_limit'] },
   longer_expiry: { text: 'a longer queue TTL', settings: { expires: 'higher' } },
   larger_limits: {
     text: 'higher limits',
@@ -154,6 +159,7 @@ const namedPreventions = {
     settings: { net_ticktime: 'higher' },
   },
   upgrade: { text: 'a later version of RabbitMQ', recipes: ['upgrade'] },
+  patch_release: { text: 'the patch release that fixes the bug', recipes: ['patch_release'] },
 
   lasting_session: {
     text: 'a persistent session with QoS 1',
@@ -203,9 +209,6 @@ const namedPreventions = {
   },
   failover: { text: 'clients that switch to another node', recipes: ['failover'] },
   manual_acks: { text: 'manual acknowledgements', settings: { ack: 'any' } },
-  settle_every_delivery: {
-    text: 'a handler that acknowledges or rejects every delivery, including those that it skips or fails',
-  },
   prefetch_limit: { text: 'a prefetch limit', settings: { prefetch: 'any' } },
   keep_up: {
     text: 'consumers that keep up with the publishers',
@@ -290,9 +293,6 @@ const namedPreventions = {
     text: '`terminationGracePeriodSeconds: 600` or more',
     settings: { terminationGracePeriodSeconds: 'higher' },
   },
-  deeper_health_checks: { text: 'deeper health checks', tunes: 'proxies' },
-  // A procedure, which has a name because its advice gets the upgrade path.
-  feature_flags: { text: '`rabbitmqctl enable_feature_flag all` before the upgrade' },
 } as const satisfies Record<string, NamedPrevention>;
 
 export type PreventionKind = keyof typeof namedPreventions;

@@ -87,7 +87,7 @@ U-HAZ-5 loss-by-design: Publishers without confirms lose messages during a resta
 U-HAZ-6 loss: Existing quorum queues get a delivery limit
   When: A 4.x node leads a quorum queue created on 3.13, and a message is requeued more than 20 times
   What: The queue drops the message, or dead-letters it if it has a dead-letter exchange
-  Prevented by: a dead-letter exchange, or an explicit delivery limit in a policy, before the upgrade
+  Prevented by: {dead_letter_exchange}, or an explicit delivery limit in a policy, before the upgrade
   Follows from: U-38
 U-HAZ-7 stall: Retries are no longer counted
   When: An application republishes rejected messages and counts attempts with the "x-death" header
@@ -122,7 +122,7 @@ U-HAZ-15 stall: A mirroring policy stops the upgraded node from booting
 U-HAZ-16 stall: Transient queues block the upgrade to 4.3
   When: A transient non-exclusive queue exists, or an application declares one, as Celery does
   What: Nodes on 4.3.0 to 4.3.5 do not boot while the queue exists, and disconnect any client that declares one. 4.3.6 was observed to accept both
-  Prevented by: {durable_queue: durable or exclusive queues}; "deprecated_features.permit.transient_nonexcl_queues = true" on all nodes before the upgrade
+  Prevented by: {durable_queue: durable or exclusive queues}; {permitted_features: "deprecated_features.permit.transient_nonexcl_queues = true"} on all nodes before the upgrade
   Follows from: C4-21
 U-HAZ-19 stall: The new version rejects the configuration
   When: The configuration has "classic_queue.default_version = 1" or a startup delay, or loads definitions with "ha-mode" on boot
@@ -172,7 +172,7 @@ U-HAZ-28 stall: The first boot as 4.x is slow
 U-HAZ-29 stall: Upgraded nodes reject a client
   When: A client requests 4,096-byte frames, as amqplib did before 0.10.7, or publishes messages larger than 16 MiB
   What: The client only works with old nodes. It fails intermittently until the last node is upgraded, and then always
-  Prevented by: upgrading client libraries first; setting "max_message_size" on all nodes
+  Prevented by: upgrading client libraries first; {larger_messages: setting "max_message_size"} on all nodes
   Follows from: U-61
 U-HAZ-30 stall: A stream consumer stalls after a restart
   When: A node restarts while AMQP 0-9-1 clients read a stream through other nodes

@@ -56,6 +56,8 @@ export interface BrokerUse {
   readonly types: readonly string[];
   /** Queue arguments and the definitions of policies. */
   readonly settings: readonly Readonly<Record<string, unknown>>[];
+  /** Those of its clients, besides AMQP 0-9-1. Absent if the clients are not known. */
+  readonly protocols?: ReadonlySet<string>;
   readonly hasExclusiveQueue: boolean;
   readonly hasDirectReply: boolean;
   /** In a run, a quorum queue had to elect a new leader. */
@@ -68,7 +70,11 @@ export function findRelevantBugs(release: string, use: BrokerUse): readonly Know
   const { likely, later } = findKnownBugs(release);
   const isMet = ({ inElection }: KnownBug): boolean => use.hasElection === true && inElection === true;
   const met = likely.some(isMet) ? [...likely, ...later].filter(isMet) : [];
-  return [...new Set([...met, ...likely])].filter(({ features }) => features.every((each) => used.has(each)));
+  // Few bugs are named, and one of the clients' own protocol is likelier than a general one.
+  const ofMqtt = likely.filter(({ features }) => features.includes('mqtt'));
+  return [...new Set([...met, ...ofMqtt, ...likely])].filter(({ features }) =>
+    features.every((each) => used.has(each)),
+  );
 }
 
 export function listUsedFeatures(use: BrokerUse): ReadonlySet<BugFeature> {
@@ -76,6 +82,7 @@ export function listUsedFeatures(use: BrokerUse): ReadonlySet<BugFeature> {
   const sets = (pattern: RegExp): boolean =>
     settings.some(([key, value]) => pattern.test(`${key.replace(/^x-/, '')}=${String(value)}`));
   const has = (type: string): boolean => use.types.includes(type);
+  const speaks = (protocol: string): boolean => use.protocols?.has(protocol) === true;
   const isUsed: Readonly<Partial<Record<BugFeature, boolean>>> = {
     any: true,
     classic: has('classic'),
@@ -91,6 +98,7 @@ export function listUsedFeatures(use: BrokerUse): ReadonlySet<BugFeature> {
     topic: has('topic'),
     consistent_hash: has('x-consistent-hash'),
     direct_reply: use.hasDirectReply,
+    mqtt: speaks('mqtt') || speaks('mqtt5'),
     shovel: has('shovel'),
     federation: has('federation-upstream'),
   };

@@ -24,3 +24,7 @@ export const linkRouted = record('link_routed', 'message queue from');
 export const linkUnbinding = record('link_unbinding', 'link node queue because');
 /** A broker has closed a channel of a link, with this reply. */
 export const linkRefused = record('link_refused', 'link code text');
+/** A federation link that is stopping asks the upstream to delete its queue there. `because` is why it stops. */
+export const linkCleanedUp = record('link_cleaned_up', 'link node queue because');
+/** The destination has nacked a message, which the link therefore requeues in its source `queue`. */
+export const linkRequeued = record('link_requeued', 'message link queue because');

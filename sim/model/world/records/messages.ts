@@ -136,6 +136,10 @@ export const copyStored = record(
 export const copyConfirmed = record('copy_confirmed', 'message queue node role', takes<{ role: CopyRole }>());
 /** The leader has handed the message to a consumer's channel. */
 export const copyTaken = record('copy_taken', 'message queue node redelivered autoAck');
+/** Follows `copy_taken` with automatic acknowledgement: the consumer is connected from `host` to `node`. */
+export const copyAddressed = record('copy_addressed', 'message queue host node');
+/** The leader has lost the channel of a consumer that `copy_addressed` has named. */
+export const recipientLost = record('recipient_lost', 'queue host node because');
 /**
  * The leader has put the message back into the queue after a requeue, the loss of a consumer or a promotion. `because`
  * is the record of the end of the consumer's channel.

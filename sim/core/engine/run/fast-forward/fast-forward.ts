@@ -66,6 +66,7 @@ const ROUTINE: ReadonlySet<RecordType> = new Set([
   messages.copyConfirmed,
   messages.confirmed,
   messages.copyTaken,
+  messages.copyAddressed,
   messages.delivered,
   messages.acked,
   messages.worked,

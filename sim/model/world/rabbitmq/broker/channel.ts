@@ -210,6 +210,7 @@ export class Channel extends QueueClientProcess<ChannelMailbox> implements Opera
       case 'queue.declare':
         return this.operate(() => declareQueue(this, method));
       case 'queue.delete':
+        if (method.because !== undefined) this.vm.why.noteRequest(this, method.because);
         return this.operate(() => deleteQueue(this, method));
       case 'queue.purge':
         return this.operate(() => purgeQueue(this, method));

@@ -127,6 +127,8 @@ export interface QueueDelete extends MethodBase<'queue.delete'> {
   readonly queue: string;
   readonly ifUnused: boolean;
   readonly ifEmpty: boolean;
+  /** Not on the wire: the record of why the client deletes the queue. */
+  readonly because?: number;
 }
 interface QueueBindingMethod<Type extends string> extends MethodBase<Type> {
   readonly queue: string;

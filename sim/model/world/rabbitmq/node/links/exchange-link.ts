@@ -271,7 +271,8 @@ export class ExchangeLink extends FederationLink {
     if (keepsQueue || this.internalExchange === '' || !['shutdown', 'restart', 'gone'].includes(reason))
       return then();
     const { queue, internalExchange } = this;
-    this.rpc('source', { type: 'queue.delete', queue, ifUnused: false, ifEmpty: false }, () =>
+    const because = this.recordCleanUp({ 'resource-cleanup-mode': 'default' });
+    this.rpc('source', { type: 'queue.delete', queue, ifUnused: false, ifEmpty: false, because }, () =>
       this.rpc('source', toDeleteMethod(internalExchange), then),
     );
   }

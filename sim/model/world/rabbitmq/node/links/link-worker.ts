@@ -15,8 +15,10 @@ import { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import type { ExitReason, Incoming, Message } from '../../../erlang/message.ts';
 import {
   forwarded,
+  linkCleanedUp,
   linkPassesAlarm,
   linkRefused,
+  linkRequeued,
   linkRunning,
   linkTerminated,
   linkUnbinding,
@@ -32,7 +34,7 @@ import {
 } from './link-connection.ts';
 import type { LinkContext, LinkStatus } from './link-context.ts';
 import { declareQueue, type LinkMethod, type LinkSide } from './link-methods.ts';
-import { cite } from '../../../records/reasons.ts';
+import { cite, type CitedSettings } from '../../../records/reasons.ts';
 import type { ConsumerState } from './queue-link.ts';
 import type { LinkName, NodeId, QueueId } from '../../../records/names.ts';
 import type { TextId } from '../../../../kernel/record-values.ts';
@@ -286,8 +288,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
       if (awaited !== undefined && method.type === 'channel.close') this.closeConnections();
     } else if (method.type === 'basic.deliver') this.take(method);
     else if (method.type === 'channel.close') this.channelClosed(method);
-    else if (method.type === 'basic.ack') this.settle(method.deliveryTag, method.multiple, true);
-    else if (method.type === 'basic.nack') this.settle(method.deliveryTag, method.multiple, false);
+    else if (method.type === 'basic.ack' || method.type === 'basic.nack') this.settle(method);
     else if (method.type === 'basic.cancel') this.terminate('restart', 'basic_cancel');
   }
 
@@ -348,7 +349,8 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   }
 
   /** Publishes a message. If the link does not wait for a confirm, the message is settled at once. */
-  protected forward({ message, deliveryTag }: BasicDeliver, forwarding: Forwarding): void {
+  protected forward(delivery: BasicDeliver, forwarding: Forwarding): void {
+    const { message, deliveryTag } = delivery;
     const { publisher, sequence, bodyBytes } = message;
     const { exchange, routingKey, properties } = forwarding;
     const { decidedBy, ackMode } = this.options;
@@ -379,7 +381,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
       ),
     );
     if (ackMode === 'on-confirm') {
-      this.unconfirmed.add(deliveryTag);
+      this.unconfirmed.add(delivery);
       return;
     }
     if (ackMode === 'on-publish')
@@ -391,11 +393,19 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   protected settled(_count: number): void {}
 
   /** Passes a confirm or refusal of the destination on to the source, for the same range of messages. */
-  private settle(number: number, multiple: boolean, confirmed: boolean): void {
-    const tags = this.unconfirmed.settle(number, multiple);
+  private settle(answer: BasicAck | BasicNack): void {
+    const { deliveryTag: number, multiple } = answer;
+    const confirmed = answer.type === 'basic.ack';
+    const deliveries = this.unconfirmed.settle(number, multiple);
+    const tags = deliveries.map(({ deliveryTag }) => deliveryTag);
     if (tags.length === 0) return;
     if (confirmed) this.connections.source?.writeSmall(new BasicAck(CHANNEL.source, tags.at(-1)!, multiple));
-    else this.requeue(tags, multiple);
+    else {
+      const fields = { link: this.linkId, queue: this.sourceQueueId, because: answer.because };
+      for (const { message } of deliveries)
+        this.vm.simulation.journal.record(linkRequeued, { message, ...fields });
+      this.requeue(tags, multiple);
+    }
     this.settled(tags.length);
   }
 
@@ -420,6 +430,21 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   /** Cleans up at the source while its connection is still open. */
   protected cleanUp(_reason: ExitReason, then: () => void): void {
     then();
+  }
+
+  /** Records that the link deletes its source queue, and returns that record. */
+  protected recordCleanUp(settings: CitedSettings): number {
+    const {
+      simulation: { journal },
+      why,
+    } = this.vm;
+    const fields = {
+      link: this.linkId,
+      node: this.nodeId,
+      queue: this.sourceQueueId,
+      because: why.ended(this),
+    };
+    return cite(journal, journal.record(linkCleanedUp, fields), 'link', this.options.name, settings);
   }
 
   /** Ends the link, because a broker has closed a channel. */
@@ -465,25 +490,24 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   }
 }
 
-/** Published messages without a confirm: the source's delivery tag for each publish number, oldest first. */
+/** Published messages without a confirm: the source's delivery for each publish number, oldest first. */
 class UnconfirmedMessages {
   private published = 0;
-  private readonly tags = new Map<number, number>();
+  private readonly deliveries = new Map<number, BasicDeliver>();
 
-  /** Adds a published message. `deliveryTag` is its tag at the source. */
-  add(deliveryTag: number): void {
+  add(delivery: BasicDeliver): void {
     this.published += 1;
-    this.tags.set(this.published, deliveryTag);
+    this.deliveries.set(this.published, delivery);
   }
 
-  /** Removes one settled message, or with `multiple` all up to it. Returns their tags at the source. */
-  settle(number: number, multiple: boolean): readonly number[] {
-    if (!this.tags.has(number)) return [];
-    const settled: number[] = [];
-    for (const known of multiple ? this.tags.keys() : [number]) {
+  /** Removes one settled message, or with `multiple` all up to it. Returns their deliveries from the source. */
+  settle(number: number, multiple: boolean): readonly BasicDeliver[] {
+    if (!this.deliveries.has(number)) return [];
+    const settled: BasicDeliver[] = [];
+    for (const known of multiple ? this.deliveries.keys() : [number]) {
       if (known > number) break;
-      settled.push(this.tags.get(known)!);
-      this.tags.delete(known);
+      settled.push(this.deliveries.get(known)!);
+      this.deliveries.delete(known);
     }
     return settled;
   }

@@ -8,7 +8,7 @@ import { invariant } from '../../../../kernel/invariant.ts';
 import { wait, type Task } from '../../../../kernel/task.ts';
 import { queueDown } from '../../../records/cluster.ts';
 import { clientDismissed, type DismissalReason } from '../../../records/protocols.ts';
-import type { Wait } from '../../../records/reasons.ts';
+import { cite, type Wait } from '../../../records/reasons.ts';
 import { toResourceName } from '../../../records/resource-name.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import type { AcceptedSocket } from '../../broker/protocol.ts';
@@ -264,7 +264,11 @@ export class MqttConnection extends NativeConnection<
   }
 
   private dismiss(reason: DismissalReason, failure: SessionFailure): void {
-    if (!this.isEnding) this.stop(this.recordDismissal(reason, failure));
+    if (this.isEnding) return;
+    const { simulation, node } = this.vm;
+    this.stop(
+      cite(simulation.journal, this.recordDismissal(reason, failure), 'node', node, failure.settings ?? {}),
+    );
   }
 
   /** A simulated client does the same after a DISCONNECT of the server as after any other end of the connection. */

@@ -12,6 +12,7 @@ import type { QueueClient, QueueDelivery } from '../../broker/queue-type.ts';
 import type { MqttConnection } from './connection.ts';
 import type { MqttPuback } from './packets.ts';
 import { CONSUMER_TAG } from './session.ts';
+import { recordRecipient } from '../../queues/shared/recipients.ts';
 
 const { MQ_9, MQ_14 } = rulesByName;
 
@@ -105,6 +106,7 @@ export class MqttDeliveries {
     const { context, node, vm } = this.connection;
     const { journal } = vm.simulation;
     recordCopyTaken(journal, message, context.queueId(queue), node.nodeId, false, true);
+    recordRecipient(this.connection.pid, context.queueId(queue), message);
     recordCopyFinished(journal, message, context.queueId(queue), node.nodeId);
   }
 

@@ -2,7 +2,7 @@
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { wait, type Task } from '../../../../kernel/task.ts';
 import { sessionBegan, type SessionKind } from '../../../records/protocols.ts';
-import { cite, type Wait } from '../../../records/reasons.ts';
+import { type CitedSettings, cite, type Wait } from '../../../records/reasons.ts';
 import { toPlainName, toResourceName } from '../../../records/resource-name.ts';
 import { checkQueueLimit } from '../../broker/admission.ts';
 import { rabbitRoute } from '../../broker/binding.ts';
@@ -37,6 +37,8 @@ export interface SessionFailure {
   readonly text: string;
   readonly because: number;
   readonly isAccessRefused?: boolean;
+  /** The node's settings that led to it. */
+  readonly settings?: CitedSettings;
 }
 
 export class MqttSession {
@@ -208,7 +210,14 @@ export class MqttSession {
       (yield* wait<DeclareResult>((done) =>
         getQueueType(context, record).declare(context, connection, record, done),
       ));
-    if ('code' in outcome) return this.toFailure(record, outcome);
+    if ('code' in outcome) {
+      // Only a classic queue can be exclusive.
+      const isOfType = kind === 'clean' && storedType !== 'classic' && outcome.code !== ACCESS_REFUSED;
+      return {
+        ...this.toFailure(record, outcome),
+        ...(isOfType && { settings: { default_queue_type: storedType } }),
+      };
+    }
     if (outcome.existing) return this.toFailure(record, resourceLocked(name));
     const { client } = this.asked;
     vm.simulation.journal.record(sessionBegan, { queue: context.queueId(name), client, kind });

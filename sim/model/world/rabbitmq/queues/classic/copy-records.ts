@@ -25,6 +25,8 @@ import {
   recordCopyTaken,
 } from '../../../records/message-path.ts';
 import type { TextId, RecordNumber } from '../../../../kernel/record-values.ts';
+import type { Pid } from '../../../erlang/message.ts';
+import { recordRecipient } from '../shared/recipients.ts';
 
 const { BRK_13, BRK_21 } = rulesByName;
 
@@ -56,9 +58,10 @@ export class CopyRecords {
     recordCopyConfirmed(this.journal, message, this.queue, this.node, this.role);
   }
 
-  taken(message: BasicMessage, redelivered: boolean, autoAck: boolean): void {
+  taken(message: BasicMessage, redelivered: boolean, autoAck: boolean, channel: Pid): void {
     const { queue, node } = this;
     recordCopyTaken(this.journal, message, queue, node, redelivered, autoAck);
+    if (autoAck) recordRecipient(channel, queue, message);
   }
 
   finished(message: BasicMessage): void {

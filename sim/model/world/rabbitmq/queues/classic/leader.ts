@@ -29,6 +29,7 @@ import { QueueExpiry } from './queue-expiry.ts';
 import { QueueMessages } from './queue-messages.ts';
 import type { StorageTraits } from './storage.ts';
 import { LEADER_SYNC_INTERVAL_US, SyncSchedule } from './sync-schedule.ts';
+import { recordRecipientLost } from '../shared/recipients.ts';
 
 const { BRK_16, BRK_17, BRK_36, BRK_38, MIR_40, OVR_2 } = rulesByName;
 
@@ -354,7 +355,8 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     const because = this.context.vm.why.gone(channel);
     this.consumerLoss.because = because;
     const { journal, queue, node } = this.work.records;
-    if (because !== 0) journal.record(consumerLost, { queue, node, because });
+    if (because !== 0)
+      recordRecipientLost(channel, queue, journal.record(consumerLost, { queue, node, because }));
     if (ends) this.life.delete('auto_delete', because, then);
     else this.expiry.touch();
     return ends;

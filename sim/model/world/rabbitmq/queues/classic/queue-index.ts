@@ -150,7 +150,8 @@ export class QueueIndex {
     const content = new Map<number, BasicMessage>();
     for (const sequence of this.entries.sequences()) content.set(sequence, this.entries.message(sequence)!);
     const lost: number[] = [];
-    for (const { sequence, message, isNew } of this.cache.pending(nowUs).toReversed()) {
+    for (const { sequence, message, isNew, expiresAtUs } of this.cache.pending(nowUs).toReversed()) {
+      if (expiresAtUs !== undefined) this.expiries.set(sequence, expiresAtUs);
       if (!isNew) content.set(sequence, message);
       else if (content.delete(sequence)) lost.push(sequence);
     }
@@ -188,6 +189,8 @@ interface IndexChange {
   readonly sequence: number;
   readonly message: BasicMessage;
   readonly isNew: boolean;
+  /** The expiry of a removed message, which comes back with it. */
+  readonly expiresAtUs?: number | undefined;
 }
 
 /** Changes to a queue's file that the operating system has and the disk does not have yet. A power loss undoes them. */
@@ -199,8 +202,8 @@ class PageCache {
     this.note(nowUs, { sequence, message, isNew: true });
   }
 
-  removed(nowUs: number, sequence: number, message: BasicMessage): void {
-    this.note(nowUs, { sequence, message, isNew: false });
+  removed(nowUs: number, sequence: number, message: BasicMessage, expiresAtUs: number | undefined): void {
+    this.note(nowUs, { sequence, message, isNew: false, expiresAtUs });
   }
 
   /** Changes that have not reached the disk, in order. */

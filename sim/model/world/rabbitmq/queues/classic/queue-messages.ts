@@ -244,7 +244,7 @@ export class QueueMessages {
     this.context.vm.markRule(BRK_27);
     this.context.vm.markRule(BRK_30);
     this.process.spend(DELIVER_COST_US);
-    this.records.taken(message, redelivered, consumer.noAck);
+    this.records.taken(message, redelivered, consumer.noAck, consumer.channel.pid);
     if (consumer.noAck) this.records.finished(message);
     else this.consumers.recordDelivery(consumer, ackTag);
     consumer.channel.unsent += 1;
@@ -288,7 +288,7 @@ export class QueueMessages {
     if (fetched === undefined) return null;
     const { message, ackTag, redelivered } = fetched;
     this.limits.dropExpired();
-    this.records.taken(message, redelivered, noAck);
+    this.records.taken(message, redelivered, noAck, channel);
     if (noAck) this.records.finished(message);
     else {
       this.watch(channel);
@@ -360,7 +360,9 @@ export class QueueMessages {
     if (ackTags === undefined) return false;
     if (endsWithIt()) return true;
     this.limits.countFailures(ackTags);
-    this.requeue(ackTags, decidedBy, this.context.vm.why.gone(channel));
+    const { why } = this.context.vm;
+    // A channel that is told to close gives its messages back before it ends.
+    this.requeue(ackTags, decidedBy, why.gone(channel) || why.acts(channel.process));
     return false;
   }
 

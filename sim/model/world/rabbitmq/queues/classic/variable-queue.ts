@@ -422,7 +422,8 @@ export class VariableQueue implements BackingQueue {
     }
     for (const sequence of flush.acks) {
       const message = waitsForDisk ? undefined : this.index.entries.message(sequence);
-      if (message !== undefined) this.index.cache.removed(nowUs, sequence, message);
+      if (message !== undefined)
+        this.index.cache.removed(nowUs, sequence, message, this.index.expiries.get(sequence));
       this.index.remove(sequence);
     }
   }

@@ -92,7 +92,7 @@ export function assign(state: FifoState, context: ApplyContext, consumer: FifoCo
   }
   const redelivered = countReportedDeliveries(queued) > 0;
   if (redelivered) context.records.markRule(state.version.rules.redelivered);
-  context.records.taken(queued.message, redelivered, consumer.noAck);
+  context.records.taken(queued.message, redelivered, consumer.noAck, consumer.id.pid);
   return { id, queued };
 }
 

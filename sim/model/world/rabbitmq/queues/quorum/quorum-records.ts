@@ -31,6 +31,7 @@ import { getMessage } from './commands.ts';
 import type { QuorumMachine } from './quorum-machine.ts';
 import { HIGHEST_PRIORITY } from './waiting-messages.ts';
 import { LimitCitations } from '../../broker/limit-citations.ts';
+import { recordRecipient } from '../shared/recipients.ts';
 
 const { BRK_23, BRK_52, QQ_7, QQ_31, Q4_30, U_35, Q4_31 } = rulesByName;
 
@@ -125,8 +126,10 @@ export class QuorumRecords {
     journal.record(publishHeldUp, { message, queue, node, rule: QQ_31, because: vm.why.gone(channel) });
   }
 
-  taken(message: BasicMessage, redelivered: boolean, autoAck: boolean): void {
-    if (this.isFirst) recordCopyTaken(this.journal, message, this.queue, this.node, redelivered, autoAck);
+  taken(message: BasicMessage, redelivered: boolean, autoAck: boolean, channel: Pid): void {
+    if (!this.isFirst) return;
+    recordCopyTaken(this.journal, message, this.queue, this.node, redelivered, autoAck);
+    if (autoAck) recordRecipient(channel, this.queue, message);
   }
 
   finished(message: BasicMessage): void {
