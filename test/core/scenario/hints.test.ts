@@ -38,6 +38,8 @@ test.each([
   [step('kill: w'), /^write kill_client: w .*, or kill: \{ node_of: w \} \(the broker/],
   [step('crash: w'), /^did you mean "kill_client"/],
   [step('kill_client: w, for: 5s'), /^write restart_client: w, grace: 0s, downtime: 5s/],
+  [step('rabbitmqctl: drain'), /^did you mean "rabbitmq-upgrade"\?$/],
+  ['expect: { blocked: "< 1m" }', /^did you mean "outage"/],
   [step('link: [a, b]'), /delay: .*drop: .*throttle: /],
   [step('link: { between: [a, b], loss: 5% }'), /^did you mean "drop"\?$/],
   [step('kill: a, latency: 1s'), /^valid keys beside kill: at, after, for, repeat, every$/],

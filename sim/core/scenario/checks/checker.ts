@@ -329,7 +329,7 @@ export class Checker {
     return reason === undefined
       ? (didYouMean(name, new Set(sets.flatMap((set) => [...set]))) ??
           (this.#takesRole(kinds) ? suggestRole(name, names) : undefined) ??
-          suggestDeclared(kinds, names))
+          suggestDeclared(name, kinds, names))
       : `it is defined in ${imported?.file ?? 'the definitions file'}, but was skipped: ${reason}`;
   }
 

@@ -76,7 +76,7 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
   expect: {
     ...QUEUE_LENGTH,
     'ordered order ordering in_order': 'write messages: { out_of_order: 0 }',
-    'nacked returned blocked unsent never_sent': 'such messages count as "refused"',
+    'nacked returned unsent never_sent': 'such messages count as "refused"',
   },
   ...Object.fromEntries(
     'messages availability work queues workloads sometimes any_of hazard.shows'

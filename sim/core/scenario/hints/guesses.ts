@@ -120,6 +120,8 @@ const RESTART_NODE = `${['$', '[$]']
 const STEP: Guesses = {
   'duration lasting': ['for', 'downtime'],
   for: ['downtime: $ | restart_client: $kill_client, grace: 0s, downtime: $'],
+  downtime: ['for: $ | restart_client: $kill_client, grace: 0s, downtime: $'],
+  rabbitmqctl: ['rabbitmq-upgrade: $', 'rabbitmq-queues: $', 'rabbitmq-streams: $', 'rabbitmq-diagnostics: $'],
   'time when': ['at'],
   'times count': ['repeat'],
   'period interval': ['every'],
@@ -154,7 +156,7 @@ const LINK: Guesses = {
   'nodes link': ['between'],
   'delay by': ['latency'],
   'packet_loss drop percent': ['loss'],
-  'speed rate': ['bandwidth', 'loss: $'],
+  'speed rate limit': ['bandwidth', 'loss: $'],
 };
 
 export const GUESSES: Readonly<Record<string, Guesses>> = {
@@ -212,6 +214,9 @@ export const GUESSES: Readonly<Record<string, Guesses>> = {
   expect: {
     'downtime unavailable max_outage max_downtime longest_outage': ['outage: { max: $ } | outage'],
     'loss no_loss no_message_loss messages_lost lost_messages': ['lost'],
+    blocked: ['outage # how long clients waited', 'refused # how many messages were not sent'],
+    latency: ['availability: { end_to_end_latency_p99: $ } # from publish to delivery', 'availability: { confirm_latency_p99: $ } # from publish to confirm'],
+    'processed consumed': ['work: { processed_once: $ } # processed exactly once', 'messages: { acked: $ } # acknowledgements'],
     max_lost: ['lost: { max: $ }'],
     max_duplicates: ['duplicates: { max: $ }'],
     'no_duplicates duplicated': ['duplicates'],
