@@ -17,7 +17,8 @@ const otherValues: Readonly<Record<string, (value: unknown) => string | false>> 
   'workloads.publish.protocol': suggestNoProtocol,
   'workloads.consume.protocol': suggestNoProtocol,
   'proxies.options': (value) =>
-    JSON.stringify(value).includes('on-marked-down') && 'on-marked-down belongs to the health check: write check: inter 2s on-marked-down shutdown-sessions',
+    JSON.stringify(value).includes('on-marked-down') &&
+    'on-marked-down belongs to the health check: write check: inter 2s on-marked-down shutdown-sessions',
   'expect.ends': (value) =>
     !(typeof value === 'string' && didYouMean(value, clusterEndings)) &&
     'for a cluster that has recovered, write healthy',

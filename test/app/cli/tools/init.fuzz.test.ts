@@ -183,7 +183,7 @@ test('names keep the letters of any script, and invisible characters are escaped
 describe('wrong use of `init`', () => {
   const definitions = ['--definitions', fileWith('d.json', '{}')];
   test.each([
-    [[], '--definitions is required'],
+    [['--nodes', 'a'], '--definitions is required'],
     [definitions, 'the files do not list the nodes of the cluster'],
     [[...definitions, '--nodes', 'a,b c'], '"b c" is not a valid node name'],
     [

@@ -72,7 +72,7 @@ const init: Command = {
   usage: 'init [SOURCE...]',
   summary: "Generate a scenario from your cluster's configuration",
   epilogue:
-    'SOURCE is a folder or files of a repository, the URL of a management API, or a snapshot. Or pass --definitions FILE --conf FILE --nodes A,B,C. The generated scenario passes "watership check". Its comments list everything that is not modelled, and why. Passwords are not copied.',
+    'SOURCE is a folder or files of a repository, the URL of a management API, or a snapshot. Or pass --definitions FILE --conf FILE --nodes A,B,C. Without either, it writes a short example to start from. The generated scenario passes "watership check". Its comments list everything that is not modelled, and why. Passwords are not copied.',
   exitCodes: { 0: 'the scenario was written' },
   options: { ...clusterOptions, out: text('Write to this file (default: stdout)') },
   operands: sources,

@@ -6,19 +6,25 @@ import { toPrintable } from '../../../../core/analysis/words/printable.ts';
 import { readClusterFileOptions, hasSourceFlags, readSourceOperands } from './cluster-options.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode } from '../../../shared/errors.ts';
-import { readTextOption } from '../../options.ts';
-import { wantsColour } from '../../terminal.ts';
+import { type ParsedOptions, readTextOption } from '../../options.ts';
+import { type Terminal, wantsColour } from '../../terminal.ts';
 import { printCaveats, printErr } from '../../print-blocks.ts';
 import { init } from '../../../../tools/review/init/init.ts';
 import { writeWhole } from '../../../shared/output-file.ts';
 import { appendChecksum } from '../../../shared/checksum.ts';
 import { field } from '../../../../core/document/blocks.ts';
+import { STARTER_SCENARIO } from '../../../../tools/review/init/starter.ts';
+import { clusterOptions } from './source-flags.ts';
 
 export async function runInitCommand(
   given: ParsedArguments,
   { terminal }: CommandContext,
 ): Promise<ExitCode> {
   const { operands, options } = given;
+  if (operands.length === 0 && Object.keys(clusterOptions).every((name) => options[name] === undefined)) {
+    writeScenario(STARTER_SCENARIO, options, terminal);
+    return ExitCode.held;
+  }
   const cluster =
     operands.length > 0 || hasSourceFlags(options)
       ? readSourceOperands(given, terminal)
@@ -27,10 +33,7 @@ export async function runInitCommand(
   printErr(terminal, field('Cluster', summary), { proseColumns: Infinity });
   printCaveats(caveats, terminal);
   printErr(terminal, describeQueueClasses('At risk', queueRisks));
-  const out = readTextOption(options, 'out');
-  if (out === null) terminal.out(appendChecksum(scenario));
-  else if (!writeWhole(out, 'editable', scenario).isStream)
-    terminal.err(toPrintable(`Wrote ${out}. To run it: watership run ${quoteShellWord(out)}`) + '\n');
+  writeScenario(scenario, options, terminal);
   terminal.err(printWarnings(warnings, { colour: wantsColour(terminal.paintErr) }));
   for (const note of notes) terminal.err(`${toPrintable(note)}\n`);
   if (leftOut > 0)
@@ -40,4 +43,11 @@ export async function runInitCommand(
         : `${leftOut} items are not modelled, or only approximately: see the comments in the scenario\n`,
     );
   return ExitCode.held;
+}
+
+function writeScenario(scenario: string, options: ParsedOptions, terminal: Terminal): void {
+  const out = readTextOption(options, 'out');
+  if (out === null) terminal.out(appendChecksum(scenario));
+  else if (!writeWhole(out, 'editable', scenario).isStream)
+    terminal.err(toPrintable(`Wrote ${out}. To run it: watership run ${quoteShellWord(out)}`) + '\n');
 }
