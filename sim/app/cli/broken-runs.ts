@@ -7,6 +7,7 @@ import type { BrokenRun } from '../../core/experiments/runner.ts';
 import type { CommandContext } from './command.ts';
 import { describeDefect } from '../shared/errors.ts';
 import { isDisposable, findUnusedName, writeWhole } from '../shared/output-file.ts';
+import { redactScenarioText } from '../../core/scenario/redaction/scenario-text.ts';
 
 /** Counts the runs, and saves the scenario of the first one as `broken.yaml` in `folder`. */
 export function reportBrokenExperiments(
@@ -21,7 +22,7 @@ export function reportBrokenExperiments(
   // The user did not ask for this file, so it only replaces an unedited earlier one.
   const stem = path.join(folder, 'broken');
   const file = isDisposable(`${stem}.yaml`) ? `${stem}.yaml` : findUnusedName(stem, 'yaml');
-  writeWhole(file, 'editable', `# ${rerun(path.basename(file))}\n${first.text}`);
+  writeWhole(file, 'editable', `# ${rerun(path.basename(file))}\n${redactScenarioText(first.text)}`);
   terminal.err(describeDefect(first.error, rerun(file), debug, terminal.paintErr));
   const missing = formatCounted(runs.length, `${noun} is`, `${noun}s are`);
   terminal.err(

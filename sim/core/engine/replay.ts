@@ -4,6 +4,7 @@ import { formatFlowValue } from '../scenario/text/flow-text.ts';
 import type { FieldValue } from '../scenario/model.ts';
 import type { Override } from '../scenario/settings/overrides.ts';
 import { toPrintable } from '../analysis/words/printable.ts';
+import { redactSetOptions } from '../scenario/redaction/scenario-text.ts';
 
 export interface Replayable {
   readonly file: string;
@@ -42,8 +43,10 @@ function isAxis(path: string, matrix: Replayable['matrix']): boolean {
 
 /**
  * Returns a command line of Watership for a POSIX shell. Control characters are written as escapes, because the command
- * is printed to a terminal first.
+ * is printed to a terminal first. It has no passwords, because it reaches reports and the logs of CI.
  */
 export function formatCommandLine(words: readonly string[]): string {
-  return ['npx', 'watership', ...words].map((word) => quoteShellWord(toPrintable(word))).join(' ');
+  return ['npx', 'watership', ...redactSetOptions(words)]
+    .map((word) => quoteShellWord(toPrintable(word)))
+    .join(' ');
 }

@@ -3,6 +3,7 @@ import type { Scalar } from '../analysis/result/result.ts';
 import type { FieldValue, Scenario } from '../scenario/model.ts';
 import { toPrintable } from '../analysis/words/printable.ts';
 import type { LoadedFile } from '../inputs/scenario-files.ts';
+import { maskSetting } from '../scenario/redaction/passwords.ts';
 
 /** Set of runs: one scenario (a cell of a matrix is one) with its seeds. Expectations on a set refer to these seeds. */
 export interface PlannedSet {
@@ -39,7 +40,7 @@ export function planRuns(
 /** Returns the values of a matrix cell as in results. Lists and maps become JSON. */
 export function formatCellValues(matrix: Scenario['matrix']): Readonly<Record<string, Scalar>> {
   return Object.fromEntries(
-    Object.entries(matrix).map(([path, value]) => [
+    Object.entries(maskSetting('matrix', matrix)).map(([path, value]) => [
       path,
       typeof value === 'object' && value !== null ? JSON.stringify(value) : value,
     ]),
@@ -48,7 +49,7 @@ export function formatCellValues(matrix: Scenario['matrix']): Readonly<Record<st
 
 /** Formats a matrix cell for people: `key=value key=value`; empty without a matrix. */
 export function formatCell(matrix: { readonly [path: string]: FieldValue }): string {
-  return Object.entries(matrix)
+  return Object.entries(maskSetting('matrix', matrix))
     .map(([path, value]) =>
       toPrintable(`${path}=${typeof value === 'string' ? value : JSON.stringify(value)}`),
     )

@@ -42,6 +42,7 @@ export { didYouMean, findMisspelling } from '../scenario/text/suggest.ts';
 export { countEdits } from '../../model/catalog/rules/suggestions.ts';
 
 // Secrets
+export { redactScenarioText } from '../scenario/redaction/scenario-text.ts';
 export { createSecretMask, maskUrlPasswords } from '../scenario/redaction/secret-mask.ts';
 export { redactDefinitions } from '../scenario/imports/definitions-text.ts';
 export { isPlainValue, redactExcerpt, redactUri, WITHHELD } from '../scenario/redaction/values.ts';

@@ -35,3 +35,4 @@ export {
   tallySeeds,
 } from '../adapters/playground/summary.ts';
 export { outcomeMarks } from '../analysis/words/outcome-words.ts';
+export { redactSource } from '../scenario/redaction/scenario-text.ts';

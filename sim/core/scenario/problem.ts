@@ -1,4 +1,5 @@
 /** Problems of a scenario file with their positions. They are thrown together, to be corrected at once. */
+import { maskExcerpt } from './redaction/passwords.ts';
 
 /** A position in a source text. Line and column count from 1; columns are UTF-16 units. `excerpt` is the whole line. */
 export interface Place {
@@ -131,7 +132,7 @@ function printPlaces(
 }
 
 function clipExcerpt(place: Place): { readonly text: string; readonly caret: number } {
-  const line = toPrintable(place.excerpt);
+  const line = toPrintable(maskExcerpt(place.excerpt));
   const at = place.column - 1;
   if (line.length <= excerptWidth) return { text: line, caret: at };
   const from = Math.max(0, Math.min(at - excerptWidth / 2, line.length - excerptWidth));

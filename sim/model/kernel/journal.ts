@@ -27,6 +27,7 @@ export class Journal {
   private readonly texts: string[] = [];
   private readonly listeners: ((record: Heard) => void)[][] = [];
   private readonly anyListeners: AnyRecordListener[] = [];
+  private readonly masks = new Map<RecordType, (text: string) => string>();
   private written = 0;
   /** Simulation time at which the journal's time is 0; null before `startClock`. */
   private originUs: number | null = 0;
@@ -63,6 +64,18 @@ export class Journal {
     return id as TextId<Text>;
   }
 
+  /** Makes listeners see the texts of later records of that type through `mask`. The hash covers them as written. */
+  maskTexts(type: RecordType, mask: (text: string) => string): void {
+    this.masks.set(type, mask);
+  }
+
+  private internField(type: RecordType, text: string): number {
+    const nextId = this.texts.length;
+    const id = this.intern(text);
+    if (id === nextId) this.texts[id] = this.masks.get(type)?.(text) ?? text;
+    return id;
+  }
+
   text(id: number): string {
     return this.texts[id] ?? fail(`no text was interned as ${id}`);
   }
@@ -91,7 +104,7 @@ export class Journal {
     for (const key of type.keys) {
       const value = (fields as Readonly<Record<string, WrittenValue>>)[key];
       if (typeof value === 'number') slots.push(value);
-      else if (typeof value === 'string') slots.push(this.intern(value));
+      else if (typeof value === 'string') slots.push(this.internField(type, value));
       else if (typeof value === 'boolean') slots.push(value ? 1 : 0);
       else if (value === undefined) fail(`record ${type.name}: ${key} is missing`);
       else if ('sequence' in value) slots.push(value.publisher, value.sequence);

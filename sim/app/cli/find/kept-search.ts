@@ -13,6 +13,8 @@ import { readText } from '../../../core/inputs/text-file.ts';
 import type { Shard } from '../../../core/features/test/report.ts';
 import type { SearchPlan } from '../../../core/features/find/search-plan.ts';
 import { loadText } from '../../../core/scenario/load.ts';
+import { redactSource } from '../../../core/scenario/redaction/scenario-text.ts';
+import { maskSetting } from '../../../core/scenario/redaction/passwords.ts';
 
 /** Largest file that is read, in bytes. A line has some hundred bytes. */
 const BYTES_MAX = 500_000_000;
@@ -56,14 +58,14 @@ export function buildHead({
   return {
     watership_find_part: 1,
     version: readPackageVersion(),
-    source,
+    source: redactSource(source),
     seed,
     experiments: 'experiments' in budget ? budget.experiments : null,
     max_outage: maxOutage,
     duplicates,
     racks,
     ...(caveats.length > 0 && { caveats }),
-    ...(ownFaults.length > 0 && { own_faults: ownFaults }),
+    ...(ownFaults.length > 0 && { own_faults: maskSetting('chaos', ownFaults) }),
     ...(groups !== null && { grouped: true }),
   };
 }
@@ -157,7 +159,13 @@ export function keepIn(file: string, head: KeptHead, shard: Shard | null): Memor
 /** A search that an earlier release began can be continued. */
 function isSameSearch(a: KeptHead, b: KeptHead): boolean {
   const identity = (head: KeptHead): string =>
-    JSON.stringify({ ...head, caveats: undefined, own_faults: undefined, version: undefined });
+    JSON.stringify({
+      ...head,
+      source: redactSource(head.source),
+      caveats: undefined,
+      own_faults: undefined,
+      version: undefined,
+    });
   return identity(a) === identity(b);
 }
 

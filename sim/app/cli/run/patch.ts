@@ -8,6 +8,7 @@ import { describeMigrations } from '../../../core/document/run-answer.ts';
 import type { Scenario } from '../../../core/scenario/model.ts';
 import { isStream } from '../../../core/scenario/files/named-file.ts';
 import type { OutputFile } from '../../shared/output-file.ts';
+import { hasPasswords } from '../../../core/scenario/redaction/passwords.ts';
 
 const BYTE_ORDER_MARK = '\uFEFF';
 
@@ -28,6 +29,7 @@ export async function writePatch(
   output: OutputFile,
   scenario: Scenario,
   set: readonly string[],
+  warn: (text: string) => void,
 ): Promise<string | null> {
   if (set.length === 0) return 'the run has no tested fix';
   const outside = 'git can only patch a file below the working directory';
@@ -46,7 +48,10 @@ export async function writePatch(
   const patch = createPatch(scenario, set);
   if (patch === null) return 'the fix changes the matrix, a value of --set or an imported binding';
   const patched = patch.lines.flatMap((line) => (line.sign === '-' ? [] : line.text)).join('');
-  output.write(formatUnifiedDiff(file, diffLines(stored, mark + patched)));
+  const diff = formatUnifiedDiff(file, diffLines(stored, mark + patched));
+  output.write(diff);
   output.commit();
+  if (hasPasswords(diff))
+    warn('The patch contains a password from the scenario, because git needs the exact lines.\n');
   return null;
 }

@@ -4,6 +4,7 @@ import type { Override } from '../../scenario/settings/overrides.ts';
 import { type ReadDefinitions, redactDefinitions } from '../../scenario/imports/definitions-text.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
+import { maskSetting } from '../../scenario/redaction/passwords.ts';
 
 /** A scenario as text, with everything that is needed to read and run it without files. */
 export interface PlayExperiment {
@@ -64,5 +65,8 @@ export function loadChosenCell(
 
 export function findChosenCell(scenarios: readonly Scenario[], { matrix = {} }: PlayExperiment): Scenario {
   const wanted = JSON.stringify(matrix);
-  return scenarios.find((each) => JSON.stringify(each.matrix) === wanted) ?? scenarios[0]!;
+  const find = (show: (cell: Scenario['matrix']) => unknown) =>
+    scenarios.find((each) => JSON.stringify(show(each.matrix)) === wanted);
+  // Reports, links and recordings name their cell without its passwords.
+  return find((cell) => cell) ?? find((cell) => maskSetting('matrix', cell)) ?? scenarios[0]!;
 }

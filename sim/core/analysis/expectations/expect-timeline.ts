@@ -5,6 +5,7 @@ import { satisfies } from './expect-metrics.ts';
 import type { Scalar } from '../result/result.ts';
 import type { CheckedExpectation, ImpactExpected } from '../result/checked-expectation.ts';
 import type { KeptEvent } from '../ledger/timeline.ts';
+import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 
 /** Checks one row against the events of the run. */
 export function checkTimeline(row: TimelineExpectation, events: readonly KeptEvent[]): CheckedExpectation {
@@ -24,7 +25,7 @@ export function checkTimeline(row: TimelineExpectation, events: readonly KeptEve
   return {
     line: row.line,
     path: [],
-    expected: row.text,
+    expected: maskPasswords(row.text),
     observed: count,
     held,
     ...(impact.length > 0 && { harm: impact }),
@@ -65,5 +66,6 @@ function sameField(expected: FieldValue, observed: Scalar | readonly string[] | 
     return expected.every((name) => observed.includes(String(name)));
   }
   if (Array.isArray(observed)) return observed.length === 1 && observed[0] === expected;
-  return expected === observed;
+  // The timeline has commands without their passwords.
+  return expected === observed || (typeof expected === 'string' && maskPasswords(expected) === observed);
 }

@@ -4,6 +4,7 @@
  */
 import type { Scenario } from '../../scenario/model.ts';
 import type { ConfigurationRow } from './format/run-report.ts';
+import { maskSetting } from '../../scenario/redaction/passwords.ts';
 
 /** Maximum number of rows. A scenario with many workloads would have more rows than anybody reads. */
 const ROWS_MAX = 600;
@@ -15,7 +16,7 @@ export function tabulateConfiguration(scenario: Scenario): ConfigurationRow[] {
   const { seed, netTicktimeUs, partitionHandling, settleUs, drain, limits, timings } = scenario;
   const rows: ConfigurationRow[] = [];
   const add = (part: string, value: Value): void => {
-    for (const [key, text] of flattenValue(value, '')) rows.push({ part, key, value: text });
+    for (const [key, text] of flattenValue(value, '')) rows.push({ part, key, value: maskSetting(key, text) });
   };
   add('run', { seed, settleUs, drain, limits });
   add('cluster', { netTicktimeUs, partitionHandling });

@@ -43,6 +43,8 @@ import * as proxies from '../../../model/world/records/proxies.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { resolveRuleId, rules } from '../../../model/catalog/rules/registry.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
+import { redactSource } from '../../scenario/redaction/scenario-text.ts';
+import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 
 export interface ReportParts {
   readonly result: RunResult;
@@ -96,6 +98,7 @@ export class RunReportBuilder {
     const reaches = reachOverTime(history, nodes, linkCuts, endUs);
     const drainFromUs = history.phaseFromUs('drain');
     const version = getVersion(scenario.rabbitmq).name;
+    const source = redactSource(scenario.source);
     return {
       result,
       description: scenario.description,
@@ -103,8 +106,8 @@ export class RunReportBuilder {
       causeSentences: listCauseSentences(metrics.groups, metrics.stalls, metrics.work.groups),
       expectations: judgement.checked,
       scenarioPath: scenario.source.file,
-      scenarioSource: scenario.source.text,
-      source: scenario.source,
+      scenarioSource: source.text,
+      source,
       nodes,
       partitionHandling: formatHandling(scenario.partitionHandling),
       endUs,
@@ -121,7 +124,7 @@ export class RunReportBuilder {
       ),
       faults: buildFaultSpans(history, endUs, parts.chaos),
       ...(parts.resourceSeries && { resourceSeries: parts.resourceSeries }),
-      commandLines: parts.commandLines.map(({ verb, command, on }) => ({ tool: verb, command, on })),
+      commandLines: parts.commandLines.map(({ verb, command, on }) => ({ tool: verb, command: maskPasswords(command), on })),
       perSecond: series.perSecond(endUs),
       depth: this.depths.series(endUs),
       piles: this.piles.take(),

@@ -18,6 +18,7 @@ import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { describeStep } from '../../scenario/chaos/step-text.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
+import { maskPasswords, maskSetting } from '../../scenario/redaction/passwords.ts';
 
 export interface ChaosListener {
   /** Notifies the listener that a fault or step lasts until `timeUs`, counted from the start of the scenario. */
@@ -62,6 +63,7 @@ export class Chaos {
     private readonly listener: ChaosListener,
   ) {
     this.journal = simulation.journal;
+    for (const type of [records.faultBegan, records.operator]) this.journal.maskTexts(type, maskPasswords);
     this.roles = new RoleResolver(this.journal, target, simulation);
     this.nodes = nodes.map(({ name }) => name);
     this.originUs = simulation.nowUs;
@@ -252,7 +254,8 @@ function fits(
     const field = type.fields[slot];
     if (field === undefined) return false;
     const value = slots[slot]!;
-    if (field.type === 'name') return isText(journal.text(value), expected);
+    if (field.type === 'name')
+      return [expected, maskSetting(name, expected)].some((each) => isText(journal.text(value), each));
     return field.type === 'flag' ? (value !== 0) === expected : value === expected;
   });
 }

@@ -9,6 +9,8 @@ import type {
 import type { Scenario } from '../../scenario/model.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { Parting } from './parting.ts';
+import { maskPasswords, maskSetting } from '../../scenario/redaction/passwords.ts';
+import { quoteShellWord, splitWords } from '../../scenario/text/shell-words.ts';
 
 /** Value that differs; null if that side does not have it. Lists are given as JSON. */
 export interface ValueDifference {
@@ -154,7 +156,15 @@ export function findTimelineParting(a: StoredResult, b: StoredResult): TimelineP
   return null;
 }
 
-const noSettings = new Set(['source', 'line', 'text', 'seed', 'seeds', 'matrix', 'description', 'assumed']);
+const noSettings = new Set([  'source',
+  'line',
+  'text',
+  'seed',
+  'seeds',
+  'matrix',
+  'description',
+  'assumed',
+]);
 
 /** Lists settings that differ, defaults included, by their path in the normalised scenario. */
 export function diffScenarios(a: Scenario, b: Scenario): readonly ValueDifference[] {
@@ -163,7 +173,11 @@ export function diffScenarios(a: Scenario, b: Scenario): readonly ValueDifferenc
     flatten('', scenario, leaves);
     return leaves;
   };
-  return diffValues(flattenSettings(a), flattenSettings(b));
+  return diffValues(flattenSettings(a), flattenSettings(b)).map(({ path, a: before, b: after }) => ({
+    path,
+    a: maskSetting(path, before),
+    b: maskSetting(path, after),
+  }));
 }
 
 function flatten(path: string, value: unknown, into: Map<string, Scalar>): void {
@@ -171,10 +185,15 @@ function flatten(path: string, value: unknown, into: Map<string, Scalar>): void 
     into.set(path, isScalar(value) ? value : null);
     return;
   }
-  if (Array.isArray(value) && value.every(isScalar)) into.set(path, JSON.stringify(value));
+  if (Array.isArray(value) && value.every(isScalar)) into.set(path, JSON.stringify(path.endsWith('.words') ? maskWords(value) : value));
   else
     for (const [key, each] of Array.isArray(value) ? keyRowsByName(value) : Object.entries(value))
       if (!noSettings.has(key)) flatten(path === '' ? key : `${path}.${key}`, each, into);
+}
+
+function maskWords(words: readonly Scalar[]): readonly string[] {
+  const split = splitWords(maskPasswords(words.map((word) => quoteShellWord(String(word))).join(' ')));
+  return 'words' in split ? split.words : [];
 }
 
 /** Keys rows by their names, as `--set` does, or by their places if names are missing or not unique. */

@@ -14,6 +14,7 @@ import { readRows } from '../../fixes/draft.ts';
 import { reread, toScenarioData } from '../../fixes/reread.ts';
 import { type Fault, sudden } from './fault.ts';
 import type { TimedFault } from './stage.ts';
+import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 
 /** The name of this experiment in `covered`. */
 export const OWN_FAULTS = "the scenario's own faults";
@@ -67,7 +68,9 @@ export function placeOwnFaults(cluster: Scenario, written: readonly DataMap[]): 
     computePlannedDuration([], [row], 0) ??
     findStartUs(row) + (row.forUs ?? getVerb(row.action).durationUs?.(row.action) ?? 0);
   const faults = firstRows.filter(({ action }) => getVerb(action).kind === 'fault');
-  const named = faults.slice(0, FAULTS_NAMED_MAX).map(({ action }) => getVerb(action).describe(action).began);
+  const named = faults
+    .slice(0, FAULTS_NAMED_MAX)
+    .map(({ action }) => maskPasswords(getVerb(action).describe(action).began));
   const words = `the scenario's own faults occur (${named.join('; ')}${faults.length > named.length ? '; ...' : ''})`;
   const steps = written.map(({ at: _at, ...row }, nth) => ({
     afterUs: findStartUs(firstRows[nth]!) - atUs,

@@ -32,6 +32,7 @@ import type { Fault } from './fault.ts';
 import { guardPlanning, tryInTime } from './time-limit.ts';
 import { Supports } from './supports.ts';
 import { type SearchCoverage, type Effort, type Lab, type SearchPart, toUntried, tryAll } from './try-all.ts';
+import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
 
 export interface SearchOptions extends ImpactOptions, Effort {
   /** Nodes that fail together. If absent or null, the racks are taken from the scenario. */
@@ -283,7 +284,7 @@ function* buildReproductionFile(
         : []),
     ],
   );
-  return { name, text, seed, story: keyEvents, shown, of: SEEDS };
+  return { name, text: redactScenarioText(text), seed, story: keyEvents, shown, of: SEEDS };
 }
 
 /** The expectations that detect the impact. For a failed expectation, the draft already has them. */

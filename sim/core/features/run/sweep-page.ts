@@ -11,6 +11,7 @@ import type { FeatureOptions } from '../../experiments/runner.ts';
 import { sketchRuns } from '../../experiments/sketch-runs.ts';
 import { describeSweep } from './documents/sweep.ts';
 import type { SeedSet } from './seed-set.ts';
+import { redactSource } from '../../scenario/redaction/scenario-text.ts';
 
 /** `sweep` has a cell for each of `sets`. */
 export async function sketchExamples(
@@ -25,7 +26,12 @@ export async function sketchExamples(
   );
   return examples.map((example, nth) => {
     const { file, scenario } = sets[example.cell]!.plan;
-    const experiment = toExperiment(file, scenario.source, example.seed, formatCellValues(scenario.matrix));
+    const experiment = toExperiment(
+      file,
+      redactSource(scenario.source),
+      example.seed,
+      formatCellValues(scenario.matrix),
+    );
     return { ...example, sketch: sketches[nth]!, experiment };
   });
 }

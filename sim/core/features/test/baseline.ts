@@ -29,6 +29,7 @@ import { listFlowShortfalls, matchConsumers } from './flow-changes.ts';
 import { listRegressions, listSetupRegressions } from './regressions.ts';
 import { listResilienceShortfalls } from './resilience-changes.ts';
 import { computeAllowedRange, baselineMetrics, hasWork, type Tolerances } from './tolerance.ts';
+import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 
 export interface BaselineRequest {
   readonly file: string;
@@ -299,7 +300,8 @@ function passCase(compared: ComparedCase): CaseReport {
 }
 
 function toEntryKey({ file, cell }: Pick<BaselineEntry, 'file' | 'cell'>): string {
-  return `${file}\n${cell}`;
+  // Earlier releases stored cells with their passwords.
+  return `${file}\n${maskPasswords(cell)}`;
 }
 
 /** Metrics that count affected messages. Reporters show only the first findings, so these come first. */

@@ -10,6 +10,7 @@ import { scorecardColumns } from '../../analysis/scorecard/scorecard.ts';
 import { storedFaults, storedScorecard } from './stored-scorecard.ts';
 import { storedCoverage, storedFlows, storedSurvival } from './stored-setup.ts';
 import type { Problem } from '../../scenario/problem.ts';
+import { maskExcerpt } from '../../scenario/redaction/passwords.ts';
 
 export type ReadonlyDeep<T> = { readonly [K in keyof T]: ReadonlyDeep<T[K]> };
 
@@ -246,7 +247,7 @@ export type FileReport = ReadonlyDeep<z.infer<typeof fileReport>>;
 /** Returns a problem with the fields of the report only. */
 export function toReportedProblem(found: Problem): FileReport['problems'][number] {
   const { kind, file, line, column, excerpt, message, hint } = found;
-  return { kind, file, line, column, excerpt, message, ...(hint !== undefined && { hint }) };
+  return { kind, file, line, column, excerpt: maskExcerpt(excerpt), message, ...(hint !== undefined && { hint }) };
 }
 export type CaseReport = ReadonlyDeep<z.infer<typeof caseReport>>;
 export type CaseStatus = CaseReport['status'];

@@ -15,7 +15,7 @@ import { loadFile, loadText } from '../../scenario/load.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { tryReadOrdinaryFile } from '../../scenario/files/ordinary-file.ts';
 import type { Override } from '../../scenario/settings/overrides.ts';
-import { redactUri, WITHHELD } from '../../scenario/redaction/values.ts';
+import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
 
 /** The path of a scenario file, one loaded scenario, or several. */
 export type ScenarioInput = string | URL | Scenario | readonly Scenario[];
@@ -76,9 +76,5 @@ function hasText(file: string, text: string): boolean {
 
 /** The command ends up in the logs of CI. Simulated clients always authenticate, so it needs no password. */
 function toRedactedJson(file: string, text: string): string {
-  return JSON.stringify(readYaml(file, text), (key, value: unknown) => {
-    if (typeof value !== 'string') return value;
-    if (/(?:^|[._])(?:pass|password|password_hash|secret|secret_key|token)$/.test(key)) return WITHHELD;
-    return /^amqps?:\/\//.test(value) ? redactUri(value) : value;
-  });
+  return JSON.stringify(readYaml(file, redactScenarioText(text)));
 }

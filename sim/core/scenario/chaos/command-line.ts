@@ -24,6 +24,7 @@ import {
   type StepText,
   type VerbPlace,
 } from './verb.ts';
+import { maskPasswords } from '../redaction/passwords.ts';
 
 export function defineToolVerb<Name extends ToolName>(
   tool: Name,
@@ -48,7 +49,8 @@ export function defineToolVerb<Name extends ToolName>(
     repairs: ({ words: [name], on }) => (name === 'start_app' ? [toApplicationKey(on)] : []),
     describe: ({ command, words, on }) => ({
       began: `${tool} ${command} on ${on}`,
-      past: describeInPastTense(tool, command, words[0] ?? '', on),
+      shown: { began: `${tool} ${maskPasswords(command)} on ${on}`, ended: '' },
+      past: describeInPastTense(tool, maskPasswords(command), words[0] ?? '', on),
       subjects: STOPS.has(words[0] ?? '') || words[0] === 'start_app' ? [on] : [],
       outage: describeOutage(words[0] ?? '', on),
     }),

@@ -11,7 +11,7 @@ import process from 'node:process';
 import { finished } from 'node:stream/promises';
 import { createGzip, gunzipSync, type Gzip } from 'node:zlib';
 import { maskUrlPasswords } from '../../../core/public/parsing.ts';
-import type { PlayExperiment } from '../../../core/public/playground.ts';
+import { type PlayExperiment, redactSource } from '../../../core/public/playground.ts';
 import { readNamedBytes } from '../../../core/public/files.ts';
 import type { Override } from '../../../core/public/language.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
@@ -32,10 +32,17 @@ export interface Beginning {
 }
 
 export function describeBeginning(
-  { source, matrix, servesMqtt }: Scenario,
+  { source, matrix: cell, servesMqtt }: Scenario,
   run: Pick<Beginning, 'version' | 'seed' | 'speed'>,
 ): Beginning {
-  const { file, text, files, overrides = [], allowUnmodelled } = source;
+  const {
+    file,
+    text,
+    files,
+    matrix,
+    overrides = [],
+    allowUnmodelled,
+  } = redactSource({ ...source, matrix: cell });
   const experiment = {
     file,
     text,

@@ -1,6 +1,7 @@
 /** Collects what the audit of one cluster has found so far, so that an interruption loses nothing. */
 import type { Cluster, Cut, Risk, TrialFailure } from '../rules/index.ts';
 import type { AuditedCluster, AuditFinding, Proof, Remark, TriedFailure } from './audit-finding.ts';
+import { redactScenarioText } from '../../../core/public/parsing.ts';
 
 export class ClusterAudit {
   readonly findings: AuditFinding[] = [];
@@ -49,7 +50,7 @@ export class ClusterAudit {
   }
 
   prove(risk: Risk, proof: Proof, cut: Cut): void {
-    const finding = this.toFinding(risk, proof);
+    const finding = this.toFinding(risk, { ...proof, scenario: redactScenarioText(proof.scenario) });
     this.cuts.set(finding, cut);
     this.add(finding);
   }

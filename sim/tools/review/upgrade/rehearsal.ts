@@ -26,6 +26,7 @@ import { listVersionChanges, toProcedure, findStep } from './steps.ts';
 import type { UpgradeStrategy } from './strategies.ts';
 import { listAffectedJobs, listLeftBehind, needsControlRun } from './affected-jobs.ts';
 import { SECOND_US } from '../../../core/public/utilities.ts';
+import { redactScenarioText } from '../../../core/public/parsing.ts';
 
 export interface RehearsedWait {
   readonly name: string;
@@ -205,12 +206,14 @@ export function measureRehearsal(
     refused: Object.fromEntries(refusals.map(({ node, text }) => [node, text])),
     way_back: rollback,
     instead,
-    scenario: formatDraft({
-      name: `upgrade-${name}`,
-      description: `Upgrade rehearsal: ${how}.`,
-      seed: cluster.seed,
-      ...draft,
-    }),
+    scenario: redactScenarioText(
+      formatDraft({
+        name: `upgrade-${name}`,
+        description: `Upgrade rehearsal: ${how}.`,
+        seed: cluster.seed,
+        ...draft,
+      }),
+    ),
   };
 }
 

@@ -15,6 +15,7 @@ import { type OutputFile, guardOutputs } from '../../../shared/output-file.ts';
 import { createHost } from '../../call-feature.ts';
 import { readScrapeOptions } from './scrape-options.ts';
 import { appendChecksum, CHECKSUM_HOLDER, formatSiblingChecksum } from '../../../shared/checksum.ts';
+import { hasPasswords } from '../../../../core/scenario/redaction/passwords.ts';
 
 export async function exportScenario(
   { operands: [file = ''], options }: ParsedArguments,
@@ -61,6 +62,11 @@ export async function exportScenario(
     for (const output of outputs) if (!holdsChecksums(output)) output.commit();
     for (const output of outputs.filter(holdsChecksums)) output.commit();
     for (const output of outputs) if (!output.isStream) terminal.err(`Wrote ${toPrintable(output.path)}\n`);
+    for (const [output, text] of configuration)
+      if (hasPasswords(text))
+        terminal.err(
+          `${toPrintable(output.path)} contains passwords from the scenario, because the broker needs them\n`,
+        );
     return ExitCode.held;
   });
 }

@@ -15,6 +15,7 @@ import { readLoadOptions, readSeed, readTextOption } from '../../options.ts';
 import { OutputFile } from '../../../shared/output-file.ts';
 import { ProgressDisplay } from '../../progress.ts';
 import { listInputFiles } from '../../../../core/inputs/scenario-files.ts';
+import { redactScenarioText, redactSource } from '../../../../core/scenario/redaction/scenario-text.ts';
 
 export async function runPlayCommand(
   { operands, options }: ParsedArguments,
@@ -25,7 +26,8 @@ export async function runPlayCommand(
   const seed = readSeed(options);
   const scenarios = file === null ? listBundledScenarios() : [];
   const experiment = file === null ? scenarios[0]! : readExperiment(file, load);
-  const text = file === null ? applyOverrides(experiment.text, load.overrides) : experiment.text;
+  const text =
+    file === null ? redactScenarioText(applyOverrides(experiment.text, load.overrides)) : experiment.text;
   const stored = file === null && load.overrides.length > 0 && { stored: experiment.text };
   const name = `${path.parse(file ?? TOUR).name}.play.html`;
   const output = new OutputFile(
@@ -49,10 +51,10 @@ export async function runPlayCommand(
   return ExitCode.held;
 }
 
-/** Returns the scenario in a file, with the files that it imports but without their passwords. Throws ScenarioError. */
+/** Returns the scenario in a file, with the files that it imports but without any passwords. Throws ScenarioError. */
 export function readExperiment(file: string, options: TextLoadOptions = {}): Omit<PlayExperiment, 'seed'> {
   const [scenario] = loadFile(file, options);
-  const { text, overrides = [], files, allowUnmodelled } = scenario!.source;
+  const { text, overrides = [], files, allowUnmodelled } = redactSource(scenario!.source);
   return {
     file,
     text: applyOverrides(text, overrides),

@@ -4,12 +4,13 @@
  */
 import { formatReplayCommand } from '../../../../core/public/wording.ts';
 import type { PlayExperiment } from '../../../../core/public/playground.ts';
+import { redactSource } from '../../../../core/public/playground.ts';
 
 const MARK = 'play=';
 
 /** `zoom` is the range of the charts as `PlayedCharts` saves it; null if they show the whole run. */
 export async function encodeFragment(experiment: PlayExperiment, zoom: string | null): Promise<string> {
-  const text = new Blob([JSON.stringify(experiment)]).stream();
+  const text = new Blob([JSON.stringify(redactSource(experiment))]).stream();
   const packed = await new Response(text.pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer();
   const characters = Array.from(new Uint8Array(packed), (byte) => String.fromCharCode(byte)).join('');
   const code = btoa(characters).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');

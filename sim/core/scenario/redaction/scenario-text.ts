@@ -1,0 +1,122 @@
+/**
+ * Replaces the passwords in a scenario's text by `REDACTED-1`, `REDACTED-2` and so on. The result runs as the original
+ * does: equal passwords get equal placeholders, and every line keeps its number, which seeds a nemesis.
+ */
+import { type Alias, isAlias, isMap, isScalar, isSeq, type Scalar } from 'yaml';
+import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
+import { ScenarioError } from '../problem.ts';
+import { readDocument, readKeyText } from '../text/document.ts';
+import {
+  maskSetting,
+  isSecretPath,
+  maskYamlFragment,
+  mayHavePasswords,
+  replacePasswords,
+  type Substitute,
+} from './passwords.ts';
+import { UNSET } from '../settings/setting.ts';
+
+interface ScenarioTexts {
+  readonly text: string;
+  /** Earlier versions of the text, which the playground compares with it. */
+  readonly written?: string;
+  readonly stored?: string;
+  readonly matrix?: object;
+  readonly overrides?: readonly (readonly [path: string, yamlText: string])[];
+}
+
+export function redactSource<Source extends ScenarioTexts>(source: Source): Source {
+  const substitute = createPlaceholders();
+  const redact = (text: string, path = ''): string => redactYaml(text, path, substitute);
+  const { text, written, stored, matrix, overrides } = source;
+  return {
+    ...source,
+    text: redact(text),
+    ...(written !== undefined && { written: redact(written) }),
+    ...(stored !== undefined && { stored: redact(stored) }),
+    ...(matrix && { matrix: maskSetting('matrix', matrix) }),
+    ...(overrides && { overrides: overrides.map(([path, value]) => [path, redact(value, path)]) }),
+  };
+}
+
+export function redactScenarioText(text: string): string {
+  return redactSource({ text }).text;
+}
+
+/** Redacts the values of `--set` and its variants among the words of a command line. */
+export function redactSetOptions(words: readonly string[]): readonly string[] {
+  const substitute = createPlaceholders();
+  return words.map((word, at) => {
+    const [, path, value = ''] = /^([^=]+)=(.*)$/s.exec(word) ?? [];
+    const isOverride = path !== undefined && /^--set\b/.test(words[at - 1] ?? '');
+    return isOverride ? `${path}=${redactYaml(value, path, substitute)}` : word;
+  });
+}
+
+function createPlaceholders(): Substitute {
+  const placeholders = new Map<string, string>();
+  return (written) => {
+    const password = written.replace(/^(["'])(.*)\1$/s, '$2');
+    if (password === '' || /^REDACTED-\d+$/.test(password)) return written;
+    return getOrInsert(placeholders, password, () => `REDACTED-${placeholders.size + 1}`);
+  };
+}
+
+/** `root` is the path of the text within a scenario. */
+function redactYaml(text: string, root: string, substitute: Substitute): string {
+  if (text === UNSET || !mayHavePasswords(root + text)) return text;
+  let contents: unknown;
+  try {
+    contents = readDocument('', text).yaml.contents;
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    return isSecretPath(root) ? substitute(text) : maskYamlFragment(text, substitute);
+  }
+  const anchors = new Map<string, { readonly scalar: Scalar; readonly shown: string }>();
+  const parts: string[] = [];
+  let copied = 0;
+  for (const [node, path] of listLeaves(contents, root)) {
+    const anchor = isAlias(node) ? anchors.get(node.source) : undefined;
+    const scalar = isAlias(node) ? anchor?.scalar : node;
+    if (scalar === undefined || !node.range || node.range[0] < copied) continue;
+    const shown = redactScalar(scalar, path, substitute);
+    if (isScalar(node) && node.anchor !== undefined) anchors.set(node.anchor, { scalar, shown });
+    const [from, to] = node.range;
+    const written = text.slice(from, to);
+    // An alias is written out if only one of it and its anchor is a password.
+    const value = anchor?.shown ?? String(scalar.value);
+    parts.push(
+      maskComments(text.slice(copied, from)),
+      shown === value ? written : rewriteScalar(written, isAlias(node) ? null : value, shown),
+    );
+    copied = to;
+  }
+  return parts.join('') + maskComments(text.slice(copied));
+}
+
+function* listLeaves(node: unknown, path: string): Generator<readonly [Scalar | Alias, string]> {
+  if (isScalar(node) || isAlias(node)) yield [node, path];
+  else if (isSeq(node)) for (const item of node.items) yield* listLeaves(item, path);
+  else if (isMap(node))
+    for (const pair of node.items) yield* listLeaves(pair.value, `${path}.${readKeyText(pair) ?? ''}`);
+}
+
+function redactScalar({ value }: Scalar, path: string, substitute: Substitute): string {
+  const text = String(value);
+  if (value === null || typeof value === 'boolean') return text;
+  if (isSecretPath(path)) return substitute(text);
+  // A URI that is invalid because of its password must stay invalid.
+  return replacePasswords(text, substitute, (password) =>
+    /[@/?]/.test(password) ? `${substitute(password.replace(/@$/, ''))}@` : substitute(password),
+  );
+}
+
+/** Keeps the style of a scalar if its value is written literally, and otherwise its number of lines. */
+function rewriteScalar(written: string, value: string | null, shown: string): string {
+  if (value !== null && written.includes(value)) return written.replace(value, () => shown);
+  return JSON.stringify(shown) + (written.match(/\r?\n */g) ?? []).join('');
+}
+
+function maskComments(text: string): string {
+  return text.replaceAll(/(?<!\S)#.*/g, (comment) => maskYamlFragment(comment));
+}
