@@ -18,13 +18,15 @@ const CAPACITY_MIN = 8;
 const LARGEST_KEPT = 4096;
 /** Factor for Fibonacci hashing, which spreads numbers with any stride over the slots. */
 const GOLDEN = 0x9e3779b1;
+/** Shared, because most maps stay empty, and even an empty typed array takes 200 bytes. */
+const NO_SLOTS = new Int32Array(0);
 
 export class IntMap<V> {
   /** Numbers of the entries, at least 0. `NONE` marks a gap. */
   private numbers: number[] = [];
   private values: (V | undefined)[] = [];
   /** Position of the entry for each hash, else `NONE`. There are twice as many slots as entries have room. */
-  private slots = new Int32Array(0);
+  private slots = NO_SLOTS;
   private shift = 32;
   private capacity = 0;
   /** Position of the first entry that is not a gap, and the end of the entries. */
@@ -73,7 +75,7 @@ export class IntMap<V> {
   clear(): void {
     this.numbers = [];
     this.values = [];
-    this.slots = new Int32Array(0);
+    this.slots = NO_SLOTS;
     this.shift = 32;
     this.capacity = 0;
     this.first = 0;

@@ -13,6 +13,8 @@ import { fail } from '../../../model/kernel/invariant.ts';
 
 const PAGE_BITS = 10;
 const PAGE_WORDS = 1 << PAGE_BITS;
+/** A table begins with only this many words, because each device of a fleet has tables for a handful of messages. */
+const FIRST_WORDS = 16;
 const OFFSET_MASK = PAGE_WORDS - 1;
 /** Maximum number of runs of a page that is put away. More runs would need more memory than the words. */
 const RUNS_MAX = PAGE_WORDS / 2;
@@ -26,8 +28,8 @@ class StatePage {
   holders = 0;
 
   constructor(
-    /** 1,024 words, or null while the page is put away as runs. */
-    readonly words: Int32Array | null,
+    /** Up to 1,024 words, of which missing ones are 0. Null while the page is put away as runs. */
+    public words: Int32Array | null,
     /** Pairs of (end offset, word) in order; null while the page is open, or when words are smaller. */
     readonly runs: Int32Array | null,
     home: StatePage['home'] = null,
@@ -36,7 +38,7 @@ class StatePage {
   }
 
   word(offset: number): number {
-    if (this.words !== null) return this.words[offset]!;
+    if (this.words !== null) return offset < this.words.length ? this.words[offset]! : 0;
     const runs = this.runs!;
     let low = 0;
     let high = (runs.length >> 1) - 1;
@@ -46,6 +48,15 @@ class StatePage {
       else low = middle + 1;
     }
     return runs[low * 2 + 1]!;
+  }
+
+  /** The words of an open page, at least `length` of them. */
+  reserve(length: number): Int32Array {
+    const words = this.words!;
+    if (length <= words.length) return words;
+    this.words = new Int32Array(PAGE_WORDS);
+    this.words.set(words);
+    return this.words;
   }
 
   get content(): Int32Array {
@@ -91,7 +102,10 @@ export class PagePool {
   /** Opens the page at this place of the table for writing. The new page begins with the content of `shared`. */
   open(table: StateTable, place: number, shared: StatePage): StatePage {
     if (this.openPages.length >= OPEN_PAGES_MIN + this.tablesInUse - 1) this.close(this.openPages.shift()!);
-    const words = this.spareWords.pop() ?? new Int32Array(PAGE_WORDS);
+    const isFirst = place === 0 && shared === this.zero;
+    const words = isFirst
+      ? new Int32Array(FIRST_WORDS)
+      : (this.spareWords.pop() ?? new Int32Array(PAGE_WORDS));
     if (shared.words !== null) words.set(shared.words);
     else unpack(shared.runs!, words);
     this.release(shared);
@@ -114,7 +128,7 @@ export class PagePool {
     const filed =
       alike.find((page) => equal(page.content, content)) ??
       this.file(new StatePage(runs === null ? words : null, runs?.slice() ?? null));
-    if (filed.words !== words) this.spareWords.push(words!);
+    if (filed.words !== words && words!.length === PAGE_WORDS) this.spareWords.push(words!);
     home!.table.replace(home!.place, filed);
     filed.holders += 1;
   }
@@ -161,7 +175,8 @@ export class StateTable {
     const place = number >>> PAGE_BITS;
     let page = this.places[place];
     if (page === undefined || page.home === null) page = this.openAt(place);
-    page.words![number & OFFSET_MASK] = word;
+    const offset = number & OFFSET_MASK;
+    page.reserve(offset + 1)[offset] = word;
   }
 
   /** Sets bits in many words. Returns the number of words that have changed. */
@@ -171,9 +186,9 @@ export class StateTable {
     for (let number = sequence; number < end;) {
       const place = number >>> PAGE_BITS;
       const known = this.places[place];
-      const words = (known === undefined || known.home === null ? this.openAt(place) : known).words!;
       const base = place * PAGE_WORDS;
       const last = Math.min(end - base, PAGE_WORDS);
+      const words = (known === undefined || known.home === null ? this.openAt(place) : known).reserve(last);
       let offset = number - base;
       for (; offset < last; offset += stride) {
         const word = words[offset]!;
@@ -240,12 +255,17 @@ export function walkTogether(
 /** The words as pairs of (end offset, word). The result is a view of `scratch`. */
 function encodeRuns(words: Int32Array, scratch: Int32Array): Int32Array {
   let length = 0;
-  for (let end = 0; end < PAGE_WORDS; length += 2) {
+  for (let end = 0; end < words.length; length += 2) {
     const word = words[end]!;
     do end += 1;
-    while (end < PAGE_WORDS && words[end] === word);
+    while (end < words.length && words[end] === word);
     scratch[length] = end;
     scratch[length + 1] = word;
+  }
+  if (words.length < PAGE_WORDS) {
+    if (scratch[length - 1] !== 0) length += 2;
+    scratch[length - 2] = PAGE_WORDS;
+    scratch[length - 1] = 0;
   }
   return scratch.subarray(0, length);
 }

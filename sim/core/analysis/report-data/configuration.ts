@@ -16,7 +16,8 @@ export function tabulateConfiguration(scenario: Scenario): ConfigurationRow[] {
   const { seed, netTicktimeUs, partitionHandling, settleUs, drain, limits, timings } = scenario;
   const rows: ConfigurationRow[] = [];
   const add = (part: string, value: Value): void => {
-    for (const [key, text] of flattenValue(value, '')) rows.push({ part, key, value: maskSetting(key, text) });
+    for (const [key, text] of flattenValue(value, ''))
+      rows.push({ part, key, value: maskSetting(key, text) });
   };
   add('run', { seed, settleUs, drain, limits });
   add('cluster', { netTicktimeUs, partitionHandling });

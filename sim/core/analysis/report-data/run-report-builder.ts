@@ -124,7 +124,11 @@ export class RunReportBuilder {
       ),
       faults: buildFaultSpans(history, endUs, parts.chaos),
       ...(parts.resourceSeries && { resourceSeries: parts.resourceSeries }),
-      commandLines: parts.commandLines.map(({ verb, command, on }) => ({ tool: verb, command: maskPasswords(command), on })),
+      commandLines: parts.commandLines.map(({ verb, command, on }) => ({
+        tool: verb,
+        command: maskPasswords(command),
+        on,
+      })),
       perSecond: series.perSecond(endUs),
       depth: this.depths.series(endUs),
       piles: this.piles.take(),

@@ -4,11 +4,12 @@ import type { MessageMetrics } from './result.ts';
 
 export type Counts = Record<MessageMetric, number>;
 
+/** V8 turns an object that gains this many keys one by one into a hash table. Copies of this one stay compact. */
+const ZERO_COUNTS = Object.fromEntries(messageMetrics.map((metric) => [metric, 0])) as Counts;
+
 /** All metrics at zero, in the contract's order (which is the order of the JSON). */
 export function createZeroCounts(): Counts {
-  const counts: Partial<Counts> = {};
-  for (const metric of messageMetrics) counts[metric] = 0;
-  return counts as Counts;
+  return { ...ZERO_COUNTS };
 }
 
 /** Adds `more` to `counts`, metric by metric. */

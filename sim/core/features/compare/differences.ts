@@ -156,15 +156,7 @@ export function findTimelineParting(a: StoredResult, b: StoredResult): TimelineP
   return null;
 }
 
-const noSettings = new Set([  'source',
-  'line',
-  'text',
-  'seed',
-  'seeds',
-  'matrix',
-  'description',
-  'assumed',
-]);
+const noSettings = new Set(['source', 'line', 'text', 'seed', 'seeds', 'matrix', 'description', 'assumed']);
 
 /** Lists settings that differ, defaults included, by their path in the normalised scenario. */
 export function diffScenarios(a: Scenario, b: Scenario): readonly ValueDifference[] {
@@ -185,7 +177,8 @@ function flatten(path: string, value: unknown, into: Map<string, Scalar>): void 
     into.set(path, isScalar(value) ? value : null);
     return;
   }
-  if (Array.isArray(value) && value.every(isScalar)) into.set(path, JSON.stringify(path.endsWith('.words') ? maskWords(value) : value));
+  if (Array.isArray(value) && value.every(isScalar))
+    into.set(path, JSON.stringify(path.endsWith('.words') ? maskWords(value) : value));
   else
     for (const [key, each] of Array.isArray(value) ? keyRowsByName(value) : Object.entries(value))
       if (!noSettings.has(key)) flatten(path === '' ? key : `${path}.${key}`, each, into);

@@ -247,7 +247,15 @@ export type FileReport = ReadonlyDeep<z.infer<typeof fileReport>>;
 /** Returns a problem with the fields of the report only. */
 export function toReportedProblem(found: Problem): FileReport['problems'][number] {
   const { kind, file, line, column, excerpt, message, hint } = found;
-  return { kind, file, line, column, excerpt: maskExcerpt(excerpt), message, ...(hint !== undefined && { hint }) };
+  return {
+    kind,
+    file,
+    line,
+    column,
+    excerpt: maskExcerpt(excerpt),
+    message,
+    ...(hint !== undefined && { hint }),
+  };
 }
 export type CaseReport = ReadonlyDeep<z.infer<typeof caseReport>>;
 export type CaseStatus = CaseReport['status'];

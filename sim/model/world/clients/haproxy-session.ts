@@ -31,6 +31,8 @@ export class ProxySession {
   server: ProxyServer | null = null;
   private back: TcpEnd | undefined;
   private dialling: Dialling | undefined;
+  /** All that the idle timer holds. It runs for hours, and must not keep an ended session and its connections. */
+  private readonly watched: { session: ProxySession | null } = { session: this };
   private retriesLeft: number;
   /** Payloads from the client that wait for the connection to a server. */
   private readonly waiting = new RingQueue<object>();
@@ -67,6 +69,7 @@ export class ProxySession {
   abandon(): void {
     for (const end of [this.front, this.back]) end?.close(end.unreadBytes > 0 ? 'reset' : 'fin');
     this.isOver = true;
+    this.watched.session = null;
     this.dialling?.cancel();
   }
 
@@ -168,6 +171,7 @@ export class ProxySession {
   private end(front: 'fin' | 'reset', back: 'fin' | 'reset'): void {
     if (this.isOver) return;
     this.isOver = true;
+    this.watched.session = null;
     this.dialling?.cancel();
     this.front.close(front);
     this.back?.close(back);
@@ -184,9 +188,8 @@ export class ProxySession {
   private watchIdleness(limitUs: number): void {
     const leftUs = this.lastActiveUs(limitUs) + limitUs - this.proxy.nowUs;
     if (leftUs <= 0) return this.shutDown(this.proxy.cutForIdleness(this));
-    this.proxy.after(leftUs, () => {
-      if (!this.isOver) this.watchIdleness(limitUs);
-    });
+    const { watched } = this;
+    this.proxy.after(leftUs, () => watched.session?.watchIdleness(limitUs));
   }
 
   /**

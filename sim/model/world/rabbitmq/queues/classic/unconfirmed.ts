@@ -11,10 +11,13 @@ export const REPLICAS_MAX = 30;
 const SOMEBODY_CONFIRMED = 1 << REPLICAS_MAX;
 const REPLICA_BITS = SOMEBODY_CONFIRMED - 1;
 const SMALLEST = 8;
+/** Shared, because the channels of consumers never publish. */
+const NO_NUMBERS = new Float64Array(0);
+const NO_MASKS = new Int32Array(0);
 
 export class Unconfirmed {
-  private numbers = new Float64Array(SMALLEST);
-  private masks = new Int32Array(SMALLEST);
+  private numbers = NO_NUMBERS;
+  private masks = NO_MASKS;
   private head = 0;
   private count = 0;
 
@@ -132,8 +135,8 @@ export class Unconfirmed {
 
   private grow(): void {
     const size = this.numbers.length;
-    const numbers = new Float64Array(size * 2);
-    const masks = new Int32Array(size * 2);
+    const numbers = new Float64Array(Math.max(SMALLEST, size * 2));
+    const masks = new Int32Array(numbers.length);
     for (let i = 0; i < this.count; i += 1) {
       numbers[i] = this.numbers[(this.head + i) & (size - 1)]!;
       masks[i] = this.masks[(this.head + i) & (size - 1)]!;

@@ -82,9 +82,7 @@ export function settleLate(consumer: FifoConsumer, id: number, { records }: Appl
 export function loseSight(state: FifoState, context: ApplyContext, pid: Pid): void {
   context.records.markRule(state.version.rules.lostNode);
   if (state.config.keepsForLostNodesUs === null) takeFromAll(state, context, pid.node);
-  else
-    for (const consumer of state.everyConsumer())
-      if (consumer.id.pid === pid) suspect(state, context, consumer);
+  else for (const consumer of state.listConsumers(pid)) suspect(state, context, consumer);
   for (const enqueuer of state.enqueuers.values()) {
     if (enqueuer.pid.node === pid.node) enqueuer.isSuspected = true;
   }
@@ -95,8 +93,8 @@ export function loseSight(state: FifoState, context: ApplyContext, pid: Pid): vo
 
 /** Takes the messages of all consumers on this node at once (QQ-20). */
 function takeFromAll(state: FifoState, context: ApplyContext, node: string): void {
-  for (const consumer of [...state.consumers.values()]) {
-    if (consumer.id.pid.node === node && consumer.status === 'up') takeFrom(state, context, consumer);
+  for (const consumer of state.consumers.noteLost(node)) {
+    if (consumer.status === 'up') takeFrom(state, context, consumer);
   }
   for (const consumer of state.waiting) if (consumer.id.pid.node === node) consumer.status = 'suspected';
 }
@@ -148,6 +146,7 @@ export function nodeReturned(state: FifoState, context: ApplyContext, node: stri
     enqueuer.isSuspected = false;
   }
   const publishers = [...suspected];
+  state.consumers.noteUp(node);
   for (const consumer of state.everyConsumer()) {
     const { status, id } = consumer;
     if (id.pid.node !== node || (status !== 'up' && status !== 'suspected')) continue;

@@ -327,7 +327,7 @@ function dequeue(state: FifoState, context: ApplyContext, id: ConsumerId, settle
   }
   const consumer = new FifoConsumer(id, 1, settled, 0, true);
   consumer.timeoutUs = settled ? null : state.config.consumerTimeoutUs;
-  state.consumers.set(consumer.key, consumer);
+  state.consumers.add(consumer);
   const item = assign(state, context, consumer);
   if (settled) settle(state, context, { consumer: id, ids: [item.id] });
   else {
@@ -431,13 +431,13 @@ function hasLengthLimit({ maxLength, maxLengthBytes }: FifoConfig): boolean {
 /** Removes a process that has ended. Messages that its consumers held are returned. */
 function processDown(state: FifoState, context: ApplyContext, pid: Pid): void {
   state.enqueuers.delete(pid);
-  if (state.hasConsumer(pid)) state.lastActiveUs = context.timeUs;
+  if (state.listConsumers(pid).length > 0) state.lastActiveUs = context.timeUs;
   state.waiting = state.waiting.filter((consumer) => {
     if (consumer.id.pid !== pid) return true;
     returnAll(state, context, consumer, BRK_36);
     return false;
   });
-  const ended = [...state.consumers.values()].filter(({ id }) => id.pid === pid);
+  const ended = state.consumers.listOnChannel(pid);
   if (ended.length > 1) context.records.markRule(QQ_33);
   for (const consumer of ended.toSorted((a, b) => compareKeys(state, a, b))) {
     const isLeftInLine = outlivesItsChannel(state, consumer);

@@ -24,6 +24,7 @@ export function subscribe(
     known.priority = priority;
     known.once = false;
     known.status = 'up';
+    state.consumers.noteUp(id.pid.node);
     known.credit = Math.max(0, credit - known.checkedOut.size);
     return updateOrRemove(state, known);
   }
@@ -36,7 +37,7 @@ export function subscribe(
     state.waiting.push(consumer);
     return activateNext(state, context);
   }
-  state.consumers.set(consumer.key, consumer);
+  state.consumers.add(consumer);
   updateOrRemove(state, consumer);
 }
 
@@ -89,7 +90,7 @@ export function activateNext(state: FifoState, context: ApplyContext): void {
     standInLine(state, current);
   }
   state.waiting.splice(state.waiting.indexOf(next), 1);
-  state.consumers.set(next.key, next);
+  state.consumers.add(next);
   updateOrRemove(state, next);
 }
 

@@ -22,6 +22,7 @@ import {
   TwoBands,
   type QueuedMessage,
 } from './waiting-messages.ts';
+import { ConsumerTable } from './consumer-table.ts';
 
 export interface Enqueuer {
   readonly pid: ChannelPid;
@@ -115,7 +116,7 @@ export class FifoState {
   /** Returned messages that wait for their next delivery (Q4-29). */
   readonly delayed = new DelayedMessages();
   readonly enqueuers = new Map<Pid, Enqueuer>();
-  consumers = new Map<string, FifoConsumer>();
+  readonly consumers = new ConsumerTable<FifoConsumer>();
   /** Consumers that wait to become the single active consumer. */
   waiting: FifoConsumer[] = [];
   service = new ServiceQueue();
@@ -286,9 +287,9 @@ export class FifoState {
     return this.consumers.get(key) ?? this.waiting.find((consumer) => consumer.key === key);
   }
 
-  hasConsumer(pid: Pid): boolean {
-    for (const { id } of this.everyConsumer()) if (id.pid === pid) return true;
-    return false;
+  /** The consumers of a channel, active or waiting. */
+  listConsumers(pid: Pid): readonly FifoConsumer[] {
+    return [...this.consumers.listOnChannel(pid), ...this.waiting.filter(({ id }) => id.pid === pid)];
   }
 
   /** True if the queue has been unused for longer than `x-expires` allows (BRK-17). */
@@ -333,7 +334,7 @@ export class FifoState {
     copy.backlogIndex = this.backlogIndex;
     copy.delayed.takeOver(this.delayed);
     for (const [pid, enqueuer] of this.enqueuers) copy.enqueuers.set(pid, { ...enqueuer });
-    for (const [key, consumer] of this.consumers) copy.consumers.set(key, consumer.copy());
+    for (const consumer of this.consumers.values()) copy.consumers.add(consumer.copy());
     copy.waiting = this.waiting.map((consumer) => consumer.copy());
     copy.service = this.service.copy();
     copy.deadLetters = this.deadLetters.copy();

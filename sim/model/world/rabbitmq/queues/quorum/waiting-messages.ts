@@ -214,7 +214,8 @@ export class DelayedMessages {
 // --- waiting consumers ----------------------------------------------------------------------------------------
 
 /**
- * Number of consumers that are remembered after they have left the rows. Above it, all of them are removed together.
+ * Number of consumers that are remembered after they have left the rows. Above it, all of them are removed together,
+ * once they are the majority.
  */
 const IDLE_MAX = 64;
 
@@ -248,7 +249,7 @@ export class ServiceQueue extends PriorityRings<string> {
     if (key === undefined) return undefined;
     this.waits.set(key, false);
     this.idle += 1;
-    if (this.idle > IDLE_MAX) this.forgetIdle();
+    if (this.idle > IDLE_MAX && this.idle * 2 > this.waits.size) this.forgetIdle();
     return key;
   }
 
