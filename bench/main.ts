@@ -10,7 +10,7 @@
  *   the reference, so that a busy machine slows both;
  * - a whole experiment: mirrored messages per CPU second with a short queue and with a million waiting messages, and
  *   memory;
- * - a fleet of MQTT devices in a failover;
+ * - a fleet of MQTT devices, and thousands of consumers, in a failover;
  * - a real client on a served cluster;
  * - the time that the playground takes to respond;
  * - how the cost of a whole command grows with each dimension of a scenario, and what production sizes cost.
@@ -38,6 +38,7 @@ import type { BenchmarkRow } from './row.ts';
 import { listSearchRows } from './searches.ts';
 import { growthRows, productionRows } from './size.ts';
 import { survivalRows } from './survival-speed.ts';
+import { listConsumerRows } from './consumers.ts';
 
 const PAIRS = 7;
 /**
@@ -218,6 +219,7 @@ const parts = {
   speed: speedRows,
   growth: growthRows,
   fleet: [listFleetRows],
+  consumers: [listConsumerRows],
   production: productionRows(values.previous),
 };
 const measurements = Object.entries(parts).flatMap(([name, rows]) =>

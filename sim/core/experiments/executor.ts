@@ -1,5 +1,5 @@
 /** Runs batches of jobs, on several processes if that is worth their start. Outcomes come in the order of the jobs. */
-import { countPlannedMessages } from '../scenario/queries/planned-size.ts';
+import { isSlowToAnalyse, countPlannedMessages } from '../scenario/queries/planned-size.ts';
 import { ScenarioError } from '../scenario/problem.ts';
 import type { SeededRunOptions, ScenarioRun, Simulate } from './engine-types.ts';
 import type { FeatureHost } from './host.ts';
@@ -156,7 +156,12 @@ export class Executor {
     { here, count, wantsPart = false, isAbandoned, guardStep }: BatchOptions<J>,
   ): Promise<JobEnd<unknown>> {
     const { host, signal, checkpoint } = this;
-    const simulate = guardStep === undefined ? engine : guardEngine(engine, guardStep);
+    // Ctrl-C abandons such a run in the middle of a step, because a result up to that point would take too long.
+    const isSlow = isSlowToAnalyse(job.scenario);
+    const guard: typeof guardStep = isSlow
+      ? (work) => this.guarded(guardStep === undefined ? work : () => guardStep(work))
+      : guardStep;
+    const simulate = guard === undefined ? engine : guardEngine(engine, guard);
     const interruptibly: Executor['interruptibly'] =
       guardStep === undefined ? this.interruptibly : (work) => this.interruptibly(() => guardStep(work));
     const given = here?.(job);
@@ -170,7 +175,7 @@ export class Executor {
       if (isAbandoned?.() === true) throw new AbandonedRun();
       // A batch pauses after each job anyway, which is often enough for short ones.
       if (count > 1 && host.nowMs() - beganMs < shortJobMs) return false;
-      await (wantsPart ? host.pause() : checkpoint());
+      await (wantsPart && !isSlow ? host.pause() : checkpoint());
       return signal.aborted;
     };
     try {

@@ -1,4 +1,5 @@
 // Promise: users learn the size of a long run before it starts, see the time left, and can stop it at any moment.
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Simulate } from '../../../sim/core/experiments/engine-types.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
@@ -146,4 +147,31 @@ test('Ctrl-C abandons the formation of a large cluster', async () => {
     },
   }));
   expect(ended).toEqual({ code: 130, shown: 'watership: interrupted\n' });
+});
+
+test('Ctrl-C abandons a run of thousands of clients, whose analysis would take seconds', async () => {
+  const workload = '{ name: worker, count: 3000, consume: { queue: jobs } }';
+  const file = fileWith(
+    'crowd.yaml',
+    `name: crowd\nnodes: [mq1]\nqueues: [{ name: jobs }]\nworkloads: [${workload}]\n`,
+  );
+  let steps = 0;
+  const ended = await runWithCtrlC(['run', file, '--no-remedies'], (press) => ({
+    interruptibly: (work) => {
+      if (steps++ === 0) return work();
+      press();
+      throw new Error('Script execution was interrupted');
+    },
+  }));
+  expect(ended).toEqual({ code: 130, shown: 'watership: interrupted\n' });
+});
+
+test('a report that was written before the search for a fix ended says so', async () => {
+  const file = publishing('rate: 5/s, stop: 5s', 'chaos: [{ at: 3s, power_off: rabbit1, for: 1s }]');
+  const report = fileWith('early.html', '');
+  const { code } = await runWithCtrlC(['run', file, '--report', report], (press) => ({
+    breathe: () => Promise.resolve(readFileSync(report).length > 0 ? press() : undefined),
+  }));
+  expect(code).toBe(130);
+  expect(readFileSync(report, 'utf8')).toContain('before the search for a fix ended');
 });

@@ -1,13 +1,24 @@
 /** Tells the user before a long run how large it is, and whether it can finish. */
+import { getHeapStatistics } from 'node:v8';
 import { isFastForwarded, listLimitWarnings, mayFastForward } from '../../../core/engine/size-warnings.ts';
 import { formatNumber } from '../../../core/analysis/words/phrases.ts';
 import type { RunPlan } from '../../../core/features/run/plan.ts';
 import { countPlannedMessages } from '../../../core/scenario/queries/planned-size.ts';
 import { printWarnings } from '../../../core/scenario/problem.ts';
 import { type Terminal, wantsColour } from '../terminal.ts';
+import { checkHeap } from '../../../core/engine/heap-check.ts';
 
 /** A run with this many messages takes a quarter of a minute or more. */
 const LONG_RUN_MESSAGES = 500_000;
+
+/** Throws ScenarioError if a run cannot fit into the heap. */
+export function printHeapNotice({ sets }: RunPlan, terminal: Terminal): void {
+  const warnings = checkHeap(
+    sets.map(({ plan }) => plan.scenario),
+    getHeapStatistics().heap_size_limit,
+  );
+  if (warnings.length > 0) terminal.err(printWarnings(warnings, { colour: wantsColour(terminal.paintErr) }));
+}
 
 export function printLongRunNotice({ sets, total }: RunPlan, terminal: Terminal): void {
   const long = sets

@@ -20,8 +20,12 @@ import { describePatch, writePatch } from './patch.ts';
 import { writePicture } from './picture.ts';
 import { type RunCommandOptions, readRunOptions } from './run-options.ts';
 import { RunPrinter } from './run-printer.ts';
+import { replaceResult } from '../../../core/features/run/known-answers.ts';
 
 type OutputFiles = Partial<Record<'report' | 'trace' | 'picture' | 'patch', OutputFile | null>>;
+
+const EARLY_REPORT =
+  'This report was written before the search for a fix ended. Reload it when the command has finished, or run the command again if it was interrupted.';
 
 export function runCommand(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {
   const options = readRunOptions(given);
@@ -61,7 +65,12 @@ export function runCommand(given: ParsedArguments, context: CommandContext): Pro
           return;
         // The report is there while fixes are tested, and is written again with the fix.
         const { renderHtmlReport } = await import('../../../core/engine/html-report.ts');
-        report.write(await renderHtmlReport(run, rerun(set, run.result.seed), options.reportForm));
+        const { answer } = run.result;
+        const early = replaceResult(run, {
+          ...run.result,
+          answer: { ...answer, caveats: [EARLY_REPORT, ...answer.caveats] },
+        });
+        report.write(await renderHtmlReport(early, rerun(set, run.result.seed), options.reportForm));
         report.commit();
         files.report = open(report.path, 'result');
       },

@@ -47,7 +47,7 @@ export async function testFiles(
         : { interrupted: true as const, notes: ['the tests were interrupted, so the rest were skipped'] };
       durations.totalMs = terminal.nowMs() - beganMs;
       verdicts = { whole: { watership_test: 1, version, shard, files: reports, ...ending }, durations };
-      if (state.searchesNext) reporters.writeFilesEarly(verdicts.whole, durations);
+      if (state.searchesNext) reporters.writeFilesEarly(noteOpenSearch(verdicts.whole), durations);
     };
     const end = ({ whole, durations }: NonNullable<typeof verdicts>): ExitCode => {
       durations.totalMs = terminal.nowMs() - beganMs;
@@ -61,7 +61,8 @@ export async function testFiles(
       { jobs: request.jobs ?? undefined, showsProgress: !request.quiet },
       context,
     ).catch((error: unknown) => {
-      if (error instanceof Interrupted && verdicts !== undefined) end(verdicts);
+      if (error instanceof Interrupted && verdicts !== undefined)
+        end({ ...verdicts, whole: remedies ? noteOpenSearch(verdicts.whole) : verdicts.whole });
       throw error;
     });
     const { whole } = verdicts!;
@@ -82,4 +83,9 @@ export async function testFiles(
       await writeReport(page, { render, rerun: null, onWritten, open: request.open }, context),
     );
   });
+}
+
+function noteOpenSearch(report: TestReport): TestReport {
+  if (report.interrupted === true) return report;
+  return { ...report, notes: [...report.notes, 'this was written before the search for fixes ended'] };
 }

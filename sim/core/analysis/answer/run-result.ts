@@ -54,6 +54,7 @@ import { describeForesight, describeOutcome, describeUndecided } from '../releas
 import type { JobGroup } from '../result/work.ts';
 import { measureLedger } from '../expectations/evidence.ts';
 import { findPublisherWords, type WordedResult } from '../words/vocabulary.ts';
+import { maskSetting } from '../../scenario/redaction/passwords.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -202,7 +203,7 @@ export function buildRunResult(parts: ResultParts): {
     rabbitmq: getVersion(scenario.rabbitmq).name,
     seed: parts.seed,
     matrix: Object.fromEntries(
-      Object.entries(scenario.matrix).map(([path, value]) => [path, toScalar(value)]),
+      Object.entries(scenario.matrix).map(([path, value]) => [path, toScalar(maskSetting(path, value))]),
     ),
     verdict,
     failures,

@@ -2,6 +2,7 @@
 import { type Path, locatePath, type SourceDocument } from '../text/document.ts';
 import { ScenarioError } from '../problem.ts';
 import { readScenarioDocument } from '../spelling/normalise.ts';
+import { maskExcerpt } from '../redaction/passwords.ts';
 
 export class ExpectationPlaces {
   private readonly document: SourceDocument | null;
@@ -20,7 +21,7 @@ export class ExpectationPlaces {
   }
 
   getText(line: number): string {
-    return (this.lines[line - 1] ?? '').replace(/\r$/, '');
+    return maskExcerpt((this.lines[line - 1] ?? '').replace(/\r$/, ''));
   }
 }
 

@@ -59,3 +59,10 @@ const QUICKLY_FORMED = 200;
 export function hasLargeCluster({ topology, workloads }: Scenario): boolean {
   return topology.queues.length + workloads.length > QUICKLY_FORMED;
 }
+
+/** Up to this many queues and clients, each slice of a run and its analysis take less than a second. */
+const QUICKLY_ANALYSED = 1_000;
+
+export function isSlowToAnalyse({ topology, workloads }: Scenario): boolean {
+  return workloads.reduce((sum, { count }) => sum + count, topology.queues.length) > QUICKLY_ANALYSED;
+}
