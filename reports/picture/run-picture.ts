@@ -7,7 +7,7 @@ import type { KeyFigure } from '../page/key-metrics.ts';
 import { chooseTextColour, colour } from '../page/palette.ts';
 import { drawRect, drawText } from '../replay/svg.ts';
 import { listClusterEntries, listLeaderEntries } from '../sections/legend.ts';
-import { BAND_HEIGHT, placePins } from '../views/pin-band.ts';
+import { BAND_HEIGHT, placePins, toWhyLetter } from '../views/pin-band.ts';
 import { buildSummaryViews } from '../views/rows.ts';
 import { type ChartScene, pinWhy } from '../views/scene.ts';
 import {
@@ -50,7 +50,7 @@ export function drawRunPicture(whole: ChartScene, words: RunPictureWords): strin
         formatMoment(toSeconds(timeUs)),
         `font-size="13" text-anchor="end" fill="${colour('muted')}"`,
       );
-      return { svg: drawPin(0, 18, String(nth + 1)) + time + place(STEP_INDENT_PX, 0, svg), heightPx };
+      return { svg: drawPin(0, 18, toWhyLetter(nth + 1)) + time + place(STEP_INDENT_PX, 0, svg), heightPx };
     });
     const remarks = words.remarks.map((remark) =>
       drawLines(wrapLines(remark, countCharacters(widthPx, TEXT_PX), 2), TEXT_PX),

@@ -1,4 +1,4 @@
-/** The band below the faults: numbered pins for key events or the steps of "Why", and the names of the run's phases. */
+/** The band below the faults: pins for key events or the steps of "Why", and the names of the run's phases. */
 import { toSeconds } from '../page/format.ts';
 import { type Html, html } from '../page/markup.ts';
 import { colour } from '../page/palette.ts';
@@ -12,7 +12,7 @@ const GAP = 4;
 const PIN_PX = 24;
 const CHARACTER_PX = 6.2;
 
-type Pinned = TimeAxis & Pick<ChartScene, 'pins'>;
+type Pinned = TimeAxis & Pick<ChartScene, 'pins' | 'pinsWhy'>;
 
 interface EventPin {
   /** The first and the last line of the timeline that the pin stands for. */
@@ -27,7 +27,7 @@ interface EventPin {
 }
 
 /** Screen readers and the Tab key reach the list of key events instead. */
-export function renderPins(scene: Pinned & Pick<ChartScene, 'story' | 'pinsWhy'>): Html {
+export function renderPins(scene: Pinned & Pick<ChartScene, 'story'>): Html {
   return html`<div class="pins" aria-hidden="true">
     ${placePins(scene).map(({ first, last, leftPx, rightPx, label }) => {
       const sentences = scene.story.slice(first - 1, last).map(({ sentence }) => sentence);
@@ -46,20 +46,32 @@ export function placePins(scene: Pinned): readonly EventPin[] {
   const pins: EventPin[] = [];
   for (const { timeUs, line } of scene.pins) {
     const atPx = toPixel(scene, timeUs);
-    let pin = createPin(line, line, atPx, atPx, scene.plotPx);
+    let pin = createPin(line, line, atPx, atPx, scene);
     for (let before = pins.at(-1); before !== undefined; before = pins.at(-1)) {
       if (before.rightPx <= pin.leftPx) break;
       pins.pop();
-      pin = createPin(before.first, line, before.fromPx, atPx, scene.plotPx);
+      pin = createPin(before.first, line, before.fromPx, atPx, scene);
     }
     pins.push(pin);
   }
   return pins;
 }
 
+/** The steps of "Why" have letters, so that a number means the same key event on every tab. The first step is 1. */
+export function toWhyLetter(step: number): string {
+  return String.fromCharCode('A'.charCodeAt(0) + step - 1);
+}
+
 /** A pin midway between the moments of its events, and within the axis. */
-function createPin(first: number, last: number, fromPx: number, toPx: number, plotPx: number): EventPin {
-  const label = first === last ? String(first) : `${first}–${last}`;
+function createPin(
+  first: number,
+  last: number,
+  fromPx: number,
+  toPx: number,
+  { plotPx, pinsWhy }: Pinned,
+): EventPin {
+  const format = pinsWhy === true ? toWhyLetter : String;
+  const label = first === last ? format(first) : `${format(first)}–${format(last)}`;
   const half = Math.max(PIN_PX, label.length * CHARACTER_PX + PIN_PX / 2) / 2;
   const centre = Math.min(Math.max((fromPx + toPx) / 2, half), plotPx - half);
   return { first, last, fromPx, toPx, leftPx: centre - half, rightPx: centre + half, label };

@@ -62,7 +62,7 @@ function listPins(data: ChartData): readonly Pin[] {
   return data.story.map(({ timeUs }, index) => ({ timeUs, line: index + 1 }));
 }
 
-/** The scene of a first screen, whose pins have the numbers of the steps of "Why". */
+/** The scene of a first screen, whose pins have the letters of the steps of "Why". */
 export function pinWhy(scene: ChartScene): ChartScene {
   const retold = { ...scene, story: scene.why };
   const pins = listPins(retold).filter(({ timeUs }) => timeUs >= scene.fromUs && timeUs <= scene.endUs);

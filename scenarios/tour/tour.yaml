@@ -14,7 +14,7 @@ workloads:
   - name: shop
     publish: { routing_key: orders, via: [rabbit1, rabbit2, rabbit3], rate: 10/s, stop: 3m, confirms: true }
   - name: warehouse
-    consume: { queue: orders, via: [rabbit2, rabbit3, rabbit1] }
+    consume: { queue: orders, via: [rabbit2, rabbit3, rabbit1], prefetch: 10, concurrency: 10, processing_time: 600ms }
 chaos:
   - { at: 20s, partition: [rabbit1], for: 2m }
 # Every bundled scenario states what it shows.

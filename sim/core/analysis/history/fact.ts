@@ -59,6 +59,8 @@ export interface LostPeer extends FactBase, Span {
   readonly kind: 'lost_peer';
   readonly peer: string;
   readonly reason: PeerLoss;
+  /** When the connection ended. A node that first dials its peers logs `nodedown` seconds later (V40-4). */
+  readonly noticedUs: number;
 }
 /** A leadership: one leader of a queue, from the record of its beginning to its end. */
 export interface Leadership extends FactBase {

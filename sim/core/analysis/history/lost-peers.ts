@@ -1,6 +1,12 @@
 /** Losses of peers: periods in which a node had no connection to another node. */
 import type { Journal } from '../../../model/kernel/journal.ts';
-import { nodedown, nodeup, type PeerLoss, rabbitUp } from '../../../model/world/records/cluster.ts';
+import {
+  nodedown,
+  nodeup,
+  type PeerLoss,
+  rabbitDown,
+  rabbitUp,
+} from '../../../model/world/records/cluster.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { FactLog, LostPeer } from './fact.ts';
 import type { Span } from './spans.ts';
@@ -17,14 +23,26 @@ export class LostPeers {
     log: FactLog,
   ) {
     const text = (name: number): string => journal.text(name);
+    const rabbitDowns = new Map<string, { readonly timeUs: number; readonly number: number }>();
+    journal.on(rabbitDown, ({ timeUs, number, node, peer }) =>
+      rabbitDowns.set(`${node} ${peer}`, { timeUs, number }),
+    );
     journal.on(nodedown, ({ timeUs, node, peer, reason, because }) => {
       const losses = getOrInsert(this.byNode, text(node), () => []);
       if (losses.length >= LOST_PEERS_MAX) losses.shift();
+      const earlier = rabbitDowns.get(`${node} ${peer}`);
+      rabbitDowns.delete(`${node} ${peer}`);
+      const isSameLoss =
+        earlier !== undefined &&
+        text(reason) === 'net_tick_timeout' &&
+        because > 0 &&
+        earlier.number > because;
       losses.push(
         log.keep({
           kind: 'lost_peer',
           peer: text(peer),
           reason: text(reason) as PeerLoss,
+          noticedUs: isSameLoss ? earlier.timeUs : timeUs,
           fromUs: timeUs,
           untilUs: Infinity,
           ...log.named(timeUs, because, node),

@@ -150,7 +150,7 @@ export function addLostPeers(history: History, board: TimelineBoard): void {
 function groupSimultaneousLosses(history: History): readonly LostTogether[] {
   const all: LostTogether[] = [];
   const latest = new Map<string, LostTogether>();
-  for (const { timeUs, node, peer, number } of history.peers.all) {
+  for (const { noticedUs: timeUs, node, peer, number } of history.peers.all) {
     let together = latest.get(node);
     if (together === undefined || timeUs - together.timeUs > TOGETHER_US) {
       together = { timeUs, node, peers: new Set(), records: [] };

@@ -8,7 +8,7 @@ import type { Heard } from '../../../../model/kernel/heard-record.ts';
 import type { Journal, RecordType } from '../../../../model/kernel/journal.ts';
 import { formatCounted, formatMoment } from '../../words/phrases.ts';
 import type { TimelineStep } from '../format/run-report.ts';
-import { toTimelineSteps, type KeyedLine } from './timeline-steps.ts';
+import { JUST_BEFORE_US, toTimelineSteps, type KeyedLine } from './timeline-steps.ts';
 
 const TIMELINE_LINES_MAX = 15;
 /** The same for a large cluster, where many things of one kind happen at once. */
@@ -23,11 +23,6 @@ const WHOLE_LINES_MAX = 10;
 const IN_SHORT_TOGETHER_US = 15_000_000;
 const CANDIDATES_MAX = 5_000;
 const EVENTS_OF_LINE_MAX = 100;
-/**
- * Maximum time from the beginning of a wait to the step that caused the wait. A wait begins with the last confirm or
- * delivery, which may come shortly before the step.
- */
-const JUST_BEFORE_US = 500_000;
 /**
  * Limits on the names in lines. All lines together have room for `NAMES_MAX` names. Beyond this, each line still has
  * room for `NAMES_OF_LINE_MIN`.

@@ -13,15 +13,46 @@ export interface KeyedLine extends TimelineLine {
   readonly because?: TimelineStep['because'];
 }
 
+/** A wait begins with the last confirm or delivery, which may come this long before the cause of the wait. */
+export const JUST_BEFORE_US = 500_000;
+
 /** The lines as steps of the timeline. A line follows from the nearest one on the chain of its causes, or from none. */
 export function toTimelineSteps(lines: readonly KeyedLine[], history: History): TimelineStep[] {
-  const owners = new Map(
-    lines.flatMap(({ records }, index) => records.map((record) => [record, index] as const)),
+  const owners = new Map(lines.flatMap((line) => line.records.map((record) => [record, line] as const)));
+  const causes = new Map(
+    lines.map((line) => {
+      const ancestors = listAncestors(line.findCauses?.() ?? findRecords(history, ...line.records));
+      return [line, ancestors.flatMap(({ number }) => owners.get(number) ?? [])];
+    }),
   );
-  return lines.map(({ timeUs, sentence, records, findCauses, because }, index) => {
-    const causes = listAncestors(findCauses?.() ?? findRecords(history, ...records));
+  const ordered = moveBehindCauses(lines, causes);
+  let timeUs = -Infinity;
+  return ordered.map((line, index) => {
+    const { sentence, because } = line;
+    timeUs = Math.max(timeUs, line.timeUs);
     const follows =
-      causes.map(({ number }) => owners.get(number) ?? index).find((owner) => owner < index) ?? null;
+      causes
+        .get(line)!
+        .map((cause) => ordered.indexOf(cause))
+        .find((at) => at < index) ?? null;
     return { timeUs, sentence, follows, ...(because && { because }) };
   });
+}
+
+/** A cause that comes much later has only prolonged or repeated what the line describes. */
+function moveBehindCauses(
+  lines: readonly KeyedLine[],
+  causes: ReadonlyMap<KeyedLine, readonly KeyedLine[]>,
+): readonly KeyedLine[] {
+  const ordered: KeyedLine[] = [];
+  for (const line of lines.toReversed()) {
+    const lastCause = ordered.findLastIndex(
+      (later) =>
+        later.timeUs - line.timeUs <= JUST_BEFORE_US &&
+        causes.get(line)!.includes(later) &&
+        !causes.get(later)!.includes(line),
+    );
+    ordered.splice(lastCause + 1, 0, line);
+  }
+  return ordered;
 }
