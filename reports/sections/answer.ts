@@ -29,6 +29,7 @@ import {
   describeOutcome,
   describeSidelights,
   describeVariations,
+  pointToClientCode,
 } from '../../sim/core/document/run-answer.ts';
 import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { describeQueueSection } from './queue-table.ts';
@@ -71,7 +72,11 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
     selectBlocks(flatten(describeExposedQueues(report.result)), 'brief'),
   );
   const lines = render(
-    section('Lines to copy', describeLines(advice?.lines), advice && describeMigrations(advice)),
+    section(
+      'Lines to copy',
+      describeLines(advice?.lines),
+      advice && [pointToClientCode(advice), describeMigrations(advice)],
+    ),
   );
   return html`<div class="opening say">${headline}</div>
     <div class="halves">

@@ -11,7 +11,10 @@ const canRunAlerts = process.env['CI'] !== undefined || spawnSync('promtool', ['
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 
-test.for(walkthroughs().map((pages, index) => ({ pages, index, first: pages[0] })))(
+// The README has a test of its own.
+const manual = walkthroughs().filter(([first]) => first !== 'README.md');
+
+test.for(manual.map((pages, index) => ({ pages, index, first: pages[0] })))(
   'the output quoted in $first is current (npm run docs:update)',
   async ({ pages, index }, { skip }) => {
     const needsPromtool = pages.some((page) => read(page).includes('$ npx watership alerts'));

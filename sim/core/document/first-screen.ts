@@ -26,7 +26,7 @@ import {
   tabulateWorst,
 } from './comparison.ts';
 import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
-import { describeMigrations, describeVariations } from './run-answer.ts';
+import { describeMigrations, describeVariations, pointToClientCode } from './run-answer.ts';
 
 const COMMAND_CHARACTERS_MAX = 300;
 
@@ -108,6 +108,7 @@ export function describeChangeInFull(exact: Advice | null, shown = exact): Block
       steps !== undefined && steps.rows.length > 2 && group(describeTable(steps)),
       worseIn && group(describeTable(worseIn)),
       describeHowToApply(exact),
+      pointToClientCode(exact),
       describeSecondChoice(exact),
       exact.choice && command('Compare', exact.choice.command),
     ),

@@ -81,6 +81,21 @@ export function describeMigrations({ migrations = [], migration_guide: guide }: 
   );
 }
 
+const CLIENT_GUIDE = 'docs/guides/write-resilient-clients.md';
+/** The settings that the guide shows as code. */
+const CLIENT_CHANGE =
+  /^workloads\.[^=]+\.(?:via|confirms|watchdog|buffer|republish_unconfirmed|reconnect|resubscribe)=/;
+
+export function pointToClientCode({ set = [] }: Advice): Blocks {
+  return (
+    set.some((change) => CLIENT_CHANGE.test(change)) &&
+    field(
+      'Code',
+      `Watership's ${CLIENT_GUIDE} has examples for amqplib, pika, the Java client and amqp091-go.`,
+    )
+  );
+}
+
 /** The evidence for the advice, which a terminal shows only with `--details`. */
 export function describeTrials(answer: Answer): Blocks {
   return [
