@@ -1,5 +1,7 @@
 // A hint is only given if it is valid for this value, protocol and kind of workload.
 import { expect, test } from 'vitest';
+import { summariseNote } from '../../../sim/core/analysis/notes/note-texts.ts';
+import { listFileNotes } from '../../../sim/core/analysis/notes/of-file.ts';
 import { collectNames } from '../../../sim/core/scenario/build/names.ts';
 import { EXAMPLES, fillNames } from '../../../sim/core/scenario/hints/examples.ts';
 import { GUESSES } from '../../../sim/core/scenario/hints/guesses.ts';
@@ -83,4 +85,13 @@ test('every form of a guess is YAML, and begins with a key of a section that use
     if (sections.includes('config')) continue;
     expect(firstKeys.filter((key) => ![...keys, '../count'].includes(key!))).toEqual([]);
   }
+});
+
+test('a topic with {id} gets the advice to write {n}', () => {
+  const workloads = [
+    { name: 'lamps', count: 2, consume: { protocol: 'mqtt', topic: 'lamps/{id}/commands' } },
+    { name: 'switch', publish: { exchange: 'amq.topic', routing_key: 'lamps.1.commands', messages: 1 } },
+  ];
+  const [note] = listFileNotes(loaded(JSON.stringify({ ...BASE, workloads })));
+  expect(JSON.stringify(summariseNote(note!, true))).toContain('Write {n} instead of {id}');
 });

@@ -56,7 +56,7 @@ const sentences: NoteFormatters = {
     `Policy "${policy}" does not apply to ${formatNounWithNames('queue', queues)}: a queue has only one policy, and "${by}" (line ${byLine}) takes ` +
     `precedence but does not set ${list(keys)}`,
   key_leads_nowhere: ({ workload, exchange, key, meant, isBound }) => {
-    const hint = meant === null ? '' : `; did you mean "${meant}"?`;
+    const hint = describeMeantKey(key, meant);
     if (exchange === '')
       return `Client "${workload}" publishes to "${key}", but no queue has that name${hint}`;
     return isBound
@@ -224,6 +224,17 @@ const sentences: NoteFormatters = {
     `closes the connection on a body of over ${formatConfiguredBytes(limit.bytes)} (${limit.setting}). This limit is not modelled`,
 };
 
+/** Text such as `{id}` in a routing key, or in the binding that it nearly matches. Only `{n}` is replaced. */
+function findFalsePlaceholder(key: string, meant: string | null): string | undefined {
+  return /\$?\{+(?!n\})\w+\}+/.exec(`${key} ${meant ?? ''}`)?.[0];
+}
+
+function describeMeantKey(key: string, meant: string | null): string {
+  const placeholder = findFalsePlaceholder(key, meant);
+  if (placeholder === undefined) return meant === null ? '' : `; did you mean "${meant}"?`;
+  return `; ${placeholder} in "${key.includes(placeholder) ? key : meant}" is taken literally`;
+}
+
 function describeMiss(miss: NoteOf<'fault_misses_traffic'>['miss']): string {
   switch (miss.why) {
     case 'too_early':
@@ -243,6 +254,8 @@ const SEPARATE_URGENT = 'Use a separate queue for high-priority messages.';
 /** Advice for each kind of note, as a sentence. */
 const advice: { readonly [Kind in Note['kind']]?: (note: NoteOf<Kind>) => string } = {
   key_leads_nowhere: ({ exchange, key, meant, isBound }) => {
+    const placeholder = findFalsePlaceholder(key, meant);
+    if (placeholder !== undefined) return `Write {n} instead of ${placeholder} for the client number.`;
     if (meant !== null) return `Publish with routing key "${meant}".`;
     if (exchange === '') return `Declare queue "${key}", or correct the routing key.`;
     return isBound
