@@ -42,3 +42,9 @@ test('a scenario of an earlier init is recognised until it has the key', async (
   expect((await runTest(earlier)).assumed.join()).toMatch(/"assumed-queue".*the clients/);
   expect((await runTest(`${earlier}assumed: []\n`)).assumed).toBeUndefined();
 });
+
+test('so is the example queue that it wrote without definitions', async () => {
+  const queue = '{ name: orders, durable: true, arguments: { x-queue-type: quorum } }';
+  const earlier = `# Written by watership init from values.yaml.\nname: cluster\nnodes: [mq1]\nqueues:\n  - ${queue}\n`;
+  expect((await runTest(earlier)).assumed.join()).toContain('queue "orders"');
+});

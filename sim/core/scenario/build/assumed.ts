@@ -6,6 +6,10 @@ import type { Written } from '../schema/scenario.ts';
 /** Up to release 2.1, `init` began with this comment and wrote no `assumed`. */
 const UNMARKED_HEADER = /^# Written by watership init\b/m;
 
+/** The queue that it invented for `--conf` without definitions, as the only one. */
+const EXAMPLE_QUEUE =
+  /^name: cluster$[^]*^queues:\s+- \{ name: orders, durable: true, arguments: \{ x-queue-type: quorum \}/m;
+
 export function buildAssumed(
   written: Written,
   text: string,
@@ -22,6 +26,10 @@ function recogniseGuesses({ queues, workloads }: Written, text: string): readonl
     /^rabbitmq:.*# assumed/m.test(text) && 'the RabbitMQ version',
     /^nodes: \[assumed-node\]/m.test(text) && 'a single node',
     queues.some(({ name }) => name === 'assumed-queue') && 'queue "assumed-queue" and its type',
+    queues.length === 1 &&
+      EXAMPLE_QUEUE.test(text) &&
+      !/^vhosts:/m.test(text) &&
+      'queue "orders" and its type',
     workloads.some(({ name }) => /-(?:publisher|consumer)$/.test(name)) && 'the clients',
   ].filter((guess) => guess !== false);
   return guesses.map((guess, nth) =>

@@ -236,7 +236,7 @@ const SNAPSHOT_REMARKS: ReadonlySet<string> = new Set([
 
 function listAssumptions(cluster: ModelledCluster, { ratePerSecond }: CapacityQuestion): readonly string[] {
   const matters = (kind: string): boolean =>
-    isRunning(cluster) ? SNAPSHOT_REMARKS.has(kind) : kind !== 'clients';
+    isRunning(cluster) ? SNAPSHOT_REMARKS.has(kind) : kind !== 'clients' && kind !== 'declarations';
   return [
     ...(isRunning(cluster) && ratePerSecond === null
       ? ['The rates are those of the moment when the API was read. Pass --rate for your peak.']

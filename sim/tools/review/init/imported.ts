@@ -1,7 +1,8 @@
 /** What a generated scenario takes from its cluster, and what it does not. */
-import { formatCounted, formatNounWithNames, quote, formatShortList } from '../../../core/public/wording.ts';
+import { formatCounted, formatNounWithNames, quote, list } from '../../../core/public/wording.ts';
 import { applyRules, describeScenario, type ModelledCluster } from '../rules/index.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
+import { listGuessedKeys } from '../readers/cluster/set-rows.ts';
 
 export function summariseImport({
   name,
@@ -32,12 +33,17 @@ export function listAssumed(cluster: ModelledCluster): readonly string[] {
     return [
       'how clients recover, and what else the management API does not show (see the comments in the scenario)',
     ];
-  const guesses = cluster.deployment?.scenario?.guesses ?? [];
-  return [...guesses.map(({ entry }) => entry), ...listUnsimulatedRisks(cluster)];
+  const { guesses = [], set = null } = cluster.deployment?.scenario ?? {};
+  const podKeys = set === null ? [] : listGuessedKeys(set).map((key) => `nodes.${key}`);
+  return [
+    ...guesses.map(({ entry }) => entry),
+    ...(podKeys.length === 0 ? [] : [`the value of ${list(podKeys)}`]),
+    ...listUnsimulatedRisks(cluster),
+  ];
 }
 
 /** These findings have a guess of their own. */
-const GUESSED_KINDS = ['refused_setting', 'never_join'];
+const GUESSED_KINDS = ['refused_setting', 'mqtt_packet_size', 'never_join'];
 
 /** A scenario cannot express all that `audit` finds in files, and its pass must not seem to refute the rest. */
 function listUnsimulatedRisks(cluster: ModelledCluster): readonly string[] {
@@ -48,6 +54,6 @@ function listUnsimulatedRisks(cluster: ModelledCluster): readonly string[] {
   const titles = critical.filter(({ kind }) => !covered.has(kind)).map(({ title }) => title);
   if (titles.length === 0) return [];
   return [
-    `a fix for ${formatCounted(titles.length, 'critical finding')} of audit (${formatShortList(titles, 1)})`,
+    `a fix for ${formatCounted(titles.length, 'critical finding')} of audit (${titles.length > 1 ? 'first: ' : ''}${titles[0]})`,
   ];
 }

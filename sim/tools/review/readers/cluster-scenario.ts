@@ -25,7 +25,7 @@ import { joinSettings, readSettingsFiles, type SettingsFiles } from './project/s
 import { chooseModelledVersion, writeFirstScenario } from './cluster/write-scenario.ts';
 import type { ScenarioOfCluster, ScenarioAdditions } from './cluster/scenario-of-cluster.ts';
 import { listCodeClients } from './cluster/code-clients.ts';
-import { listCodeQueues, listQueueGuesses } from './cluster/code-queues.ts';
+import { listCodeQueues, listQueueGuesses, permitTransientQueues } from './cluster/code-queues.ts';
 
 /** The files of a real cluster. */
 export interface ClusterFiles {
@@ -113,6 +113,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
   const read = readDefinitions(exported.file, exported.text, chooseModelledVersion(version));
   const defined = found === null ? [] : read.queues;
   const codeQueues = application ? listCodeQueues(application, { ...read, queues: defined }) : [];
+  const permit = permitTransientQueues(codeQueues, chooseModelledVersion(version), joinSettings(settings));
   const codeClients = application && listCodeClients(application);
   const known = [...defined, ...codeQueues.map(({ fields }) => fields)];
   const hasQueues = known.length > 0 || (found !== null && assumed === undefined);
@@ -128,7 +129,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
     assumed === undefined || parts.nodes.length > 0 || joinSettings(settings).some(isNodeSetting);
   const { origins, ...scenario } = writeFirstScenario({
     definitions: selectQueues(definitions, queues),
-    settings: joinSettings(settings),
+    settings: [...joinSettings(settings), ...(permit === null ? [] : [permit.setting])],
     version,
     nodes: hasNodes ? parts.nodes : [assumed.node],
     set: set !== null && isDefaultImage && ofExport !== null ? removeImage(set) : set,
@@ -156,6 +157,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
     ],
     zones,
     guesses: [
+      ...(permit === null ? [] : [permit.guess]),
       ...listQueueGuesses(codeQueues),
       ...listGuesses({
         version,

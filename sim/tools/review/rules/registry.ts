@@ -317,7 +317,7 @@ function apply(cluster: Cluster, rules: readonly ClusterRule[]): RuleResults {
       };
     });
   // A line with which no node starts today is not reported again for the next version.
-  const fatal = results.flatMap(({ risks }) => risks).filter(({ kind }) => kind === 'refused_setting');
+  const fatal = results.flatMap(({ risks }) => risks).filter(({ hazard }) => hazard === 'U-HAZ-19');
   const isFatal = ({ place }: UpgradeObstacle): boolean =>
     fatal.some(({ location }) => location?.file === place?.file && location?.line === place?.line);
   const others = blockers

@@ -5,6 +5,7 @@ import { capacity, type CapacityRequest, parse, simulate } from '../../../../sim
 import { runFeature } from '../../../../sim/core/experiments/runner.ts';
 import { listCapacityFindings } from '../../../../sim/tools/review/capacity/findings.ts';
 import { loadCluster } from '../../../../sim/tools/review/rules/cluster/load-cluster.ts';
+import { fileWith } from '../../../app/cli/captured.ts';
 
 const SHOP =
   '{ name: shop, publish: { routing_key: orders, rate: 10/s, body: 20kB, confirms: true, stop: 30s } }';
@@ -298,15 +299,16 @@ test('for an audit, guesses are skipped without a run', async () => {
 });
 
 test('the headline says that short alarms recur, although each is within the error of the model', async () => {
-  const { answer, passed } = await ask(
-    {
-      assumed: '[the shop]',
-      memory: '1638MiB',
-      disk: '100GB',
-      queues: '[{ name: orders, arguments: { x-queue-type: quorum } }]',
-    },
-    { consumersAway: '1h', rate: '200/s', body: '2kB' },
+  const cluster = fileWith(
+    'kiln.yaml',
+    'apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: { name: kiln }\n' +
+      'spec: { replicas: 2, image: "rabbitmq:4.2", persistence: { storage: 30Gi } }\n',
+  );
+  const { answer, passed } = await capacity(
+    { cluster, consumersAway: '3h', rate: '200/s', body: '2kB' },
+    { jobs: 1 },
   );
   expect(answer.in_short).toMatch(/^Short memory alarms recur/);
-  expect([answer.verdict, answer.assumed, passed]).toEqual(['Possible', ['the shop'], false]);
+  expect([answer.verdict, passed]).toEqual(['Possible', false]);
+  expect(answer.assumed).toContain('an invented quorum queue');
 });

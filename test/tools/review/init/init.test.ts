@@ -184,6 +184,7 @@ test.each<[string, Files]>([
   ],
   ['not read: the proxy', deploy({}, { front: { image: 'haproxy:3' } })],
   ['rabbitmq_delayed_message_exchange', deploy({ image: 'acme/rabbitmq-delayed:4.2-management' })],
+  ['the value of nodes.operator', QUORUM_QUEUE],
   ['critical finding of audit', deploy({ volumes: [MOUNT] })],
 ])('the scenario marks "%s"', async (guess, files) => {
   expect((await generate(files)).assumed).toContain(guess);
@@ -228,4 +229,21 @@ test('every command knows the settings with which no node starts', async () => {
   for (const { findings } of results)
     expect(findings.filter(({ hazard }) => hazard === 'U-HAZ-19')).toHaveLength(2);
   expect((await generate(files)).assumed).toMatch(/subscription_ttl.*max_message_size/);
+});
+
+test('a transient queue that the version denies stays in the scenario, with a marked permit', async () => {
+  const files = { ...deploy({ image: 'rabbitmq:4.3' }), 'press.py': usePika('queue_declare("tiles")') };
+  const { written, assumed } = await generate(files);
+  expect(written.queues).toMatchObject([{ name: 'tiles', durable: false }]);
+  expect(assumed).toContain('a permit for transient queues');
+  const { data } = await upgrade({ cluster: repository(files), from: '4.2', to: '4.3', rehearse: false });
+  expect(data.before).toContainEqual(
+    expect.objectContaining({ subject: 'queue "tiles"', weight: 'refused' }),
+  );
+});
+
+test('the fix for the MQTT packet limit keeps the message size limit', async () => {
+  const files = { ...deploy(), 'rabbitmq.conf': `${MEMBERS}mqtt.prefetch = 5\nmax_message_size = 4096\n` };
+  const { patch } = await auditStatically(repository(files), { diffs: true });
+  expect(patch.match(/^[-+]\w.*/gm)).toEqual(['+mqtt.max_packet_size_authenticated = 4096']);
 });

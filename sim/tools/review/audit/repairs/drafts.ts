@@ -23,6 +23,7 @@ const DRAFTERS: Readonly<Record<string, Drafter>> = {
   manual_synchronisation: editPolicies,
   partition_handling: (request) => (hasMajority(request.cluster) ? writeLines(request) : null),
   refused_setting: replaceSetting,
+  mqtt_packet_size: writeLines,
   idle_setting: replaceSetting,
   budget: ({ risk, editor }) => editor.addBudget(risk),
   ...Object.fromEntries(

@@ -5,6 +5,8 @@ import { formatNounWithNames } from '../../../../core/public/wording.ts';
 import type { Application, AppQueue } from '../application/application.ts';
 import { type DefinitionFields, type DefinitionLists, readTextField } from './definitions.ts';
 import type { Guess } from './guess.ts';
+import { getVersion } from '../../../../core/public/versions.ts';
+import type { ConfSetting } from './conf-file.ts';
 
 /** The guess about some queues, and its reason. */
 const DOUBTS = {
@@ -80,4 +82,26 @@ export function listQueueGuesses(queues: readonly CodeQueue[]): readonly Guess[]
     const entry = `${guess} ${formatNounWithNames('queue', names)}`;
     return { kind: 'declarations', entry, sentence: `The scenario assumes ${entry}: ${reason}.` };
   });
+}
+
+const TRANSIENT_FEATURE = 'transient_nonexcl_queues';
+
+/** An application whose queues the version denies can only be running where they are permitted. Null if none is denied. */
+export function permitTransientQueues(
+  queues: readonly CodeQueue[],
+  series: string,
+  settings: readonly ConfSetting[],
+): { readonly setting: ConfSetting; readonly guess: Guess } | null {
+  const key = `deprecated_features.permit.${TRANSIENT_FEATURE}`;
+  const names = queues.filter(({ fields }) => fields['durable'] === false).map(({ name }) => name);
+  const isDenied = getVersion(series).defaults.deniedFeatures?.includes(TRANSIENT_FEATURE) === true;
+  if (names.length === 0 || !isDenied || settings.some((each) => each.key === key)) return null;
+  return {
+    setting: { key, value: 'true' },
+    guess: {
+      kind: 'declarations',
+      entry: `a permit for transient queues, which RabbitMQ ${series} refuses by default`,
+      sentence: `RabbitMQ ${series} refuses ${formatNounWithNames('transient queue', names)}. The scenario sets ${key}, which your files do not.`,
+    },
+  };
 }

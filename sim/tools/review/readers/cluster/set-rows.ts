@@ -39,3 +39,10 @@ export function setRows({ keys, image }: FoundSet): readonly DraftRow[] {
     ...keys.map(({ key, value, remark }) => row(key, value, remark)),
   ];
 }
+
+/** The keys under `nodes` whose comment marks them as a guess. The image is part of the guess of the version. */
+export function listGuessedKeys({ keys }: FoundSet): readonly string[] {
+  return keys
+    .filter(({ key, remark }) => key !== 'image' && remark?.startsWith('assumed:'))
+    .map(({ key }) => key);
+}

@@ -16,6 +16,8 @@ export function createClusterReader(request: ClusterRequest): ClusterReader {
     const caveats = [
       ...(real?.guesses ?? [])
         .filter(({ kind }) => kind !== 'version' || !isVersionSet)
+        // Of these, the line `Assumed` says as much.
+        .filter(({ kind }) => kind !== 'declarations')
         .map(({ sentence }) => sentence),
       ...(derived === null ? [] : listDerivedCaveats(derived).map(({ message }) => message)),
     ];

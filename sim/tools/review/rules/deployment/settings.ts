@@ -39,7 +39,7 @@ const checkRefusedSettings: StaticCheck = (cluster) => {
   return refusals.flatMap(({ kind, setting: { key, place }, reason, ...fix }) => {
     if (place === undefined || (kind === 'mqtt_packet_size' && !isComplete)) return [];
     return createProblem({
-      kind: 'refused_setting',
+      kind,
       key,
       severity: 'critical',
       title: `${capitalise(describeVersion(cluster))} will not start with ${key}`,

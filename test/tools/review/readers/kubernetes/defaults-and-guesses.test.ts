@@ -143,7 +143,9 @@ describe('zones', () => {
 describe('guesses and gaps', () => {
   test('init and check begin with a guessed version and guessed queues', async () => {
     for (const { err } of [await init(values()), await check(values())])
-      expect(err).toMatch(/^Caveat {2}RabbitMQ [\d.]+ is assumed.*\nCaveat {2}One quorum queue is assumed/);
+      expect(err).toMatch(
+        /^(?:Cluster .*\n)?Caveat {2}RabbitMQ [\d.]+ is assumed.*\nCaveat {2}One quorum queue is assumed/,
+      );
   });
 
   test('the version of an export counts more than a default image', async () => {
@@ -152,7 +154,7 @@ describe('guesses and gaps', () => {
     const { out, err } = await perform(['init', '--definitions', exported, '--conf', conf]);
     expect(out).toContain('rabbitmq: "3.13"');
     expect(out).not.toContain('image:');
-    expect(err).toMatch(/^Caveat {2}Client behaviour is assumed/);
+    expect(err).toMatch(/^Cluster .*\nCaveat {2}Client behaviour is assumed/);
   });
 
   test('the answer of find has the guesses as caveats', async () => {

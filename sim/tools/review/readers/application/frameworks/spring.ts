@@ -34,6 +34,7 @@ const REMOTE_SETTINGS = /configserver:|cloud-starter-config|nacos-config|consul-
 const ENABLES_CONFIRMS = /publisher[-_]?confirm|Confirm-?Type|ChannelTransacted|channel-transacted/i;
 const HANDLES_FAILURES =
   /requeue[-_]?rejected|DontRequeue|ImmediateAcknowledge|AdviceChain|RetryInterceptor|RabbitListenerErrorHandler|setErrorHandler|ackMode|LISTENER_(?:SIMPLE|DIRECT)|acknowledge-?mode|@Retryable/i;
+const PUBLISHING_KEY = /^spring\.rabbitmq\.(?:publisher|template)/;
 const CONNECTION_FACTORY = /^(?:Caching|PooledChannel|ThreadChannel)ConnectionFactory$/;
 const LISTENER_FACTORY = /^(?:Simple|Direct)RabbitListenerContainerFactory$/;
 const LISTENER_CONTAINER = /^(?:Simple|Direct)MessageListenerContainer$/;
@@ -155,7 +156,9 @@ function readSpring(codebase: Codebase): readonly Application[] {
   const findSettings = (role: 'listener' | 'template', { file }: FindingLocation): DataMap => {
     const isOfListeners = ({ name }: SettingLine): boolean => name.includes('.listener.');
     const applied = [
-      ...keepApplied(connectionFactories).filter((line) => !isOfListeners(line)),
+      ...keepApplied(connectionFactories).filter(
+        (line) => !isOfListeners(line) && (role === 'template' || !PUBLISHING_KEY.test(line.name)),
+      ),
       ...(role === 'listener' ? keepApplied(listenerFactories).filter(isOfListeners) : []),
     ];
     return collectSettings(applied.filter(({ location }) => codebase.sharesModule(location.file, file)));
