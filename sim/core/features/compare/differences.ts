@@ -156,7 +156,17 @@ export function findTimelineParting(a: StoredResult, b: StoredResult): TimelineP
   return null;
 }
 
-const noSettings = new Set(['source', 'line', 'text', 'seed', 'seeds', 'matrix', 'description', 'assumed']);
+const noSettings = new Set([
+  'source',
+  'line',
+  'text',
+  'seed',
+  'seeds',
+  'matrix',
+  'description',
+  'assumed',
+  'bootCaveats',
+]);
 
 /** Lists settings that differ, defaults included, by their path in the normalised scenario. */
 export function diffScenarios(a: Scenario, b: Scenario): readonly ValueDifference[] {
