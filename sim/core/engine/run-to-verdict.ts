@@ -515,6 +515,7 @@ function describeTrigger(when: ChaosTime): string {
 
 const uncounted: ReadonlySet<string> = new Set([
   'statedRelease',
+  'hasAddressV1',
   'source',
   'seed',
   'seeds',

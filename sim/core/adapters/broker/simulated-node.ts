@@ -11,7 +11,10 @@ import type {
   PacketFromMqttClient,
   PacketFromMqttServer,
 } from '../../../model/world/rabbitmq/protocols/mqtt/packets.ts';
-import { readMqttSettings } from '../../../model/world/rabbitmq/protocols/mqtt/settings.ts';
+import {
+  readMaxPacketBytes,
+  readMqttSettings,
+} from '../../../model/world/rabbitmq/protocols/mqtt/settings.ts';
 import { toQueueKey } from '../../../model/world/records/queue-key.ts';
 import { toResourceName } from '../../../model/world/records/resource-name.ts';
 import type { Sample, ScrapeRequest } from '../../engine/metrics/sample.ts';
@@ -72,8 +75,13 @@ export class SimulatedNode {
     return host.findAcceptor(AMQP_PORT) === undefined ? 'closed' : 'open';
   }
 
-  get mqttSettings(): MqttSettings {
-    return readMqttSettings(this.scenario.nodes.find(({ name }) => name === this.node.name)!.config);
+  get mqttSettings(): Required<MqttSettings> {
+    const { config } = this.scenario.nodes.find(({ name }) => name === this.node.name)!;
+    const { defaultMqttPacketBytes } = this.version;
+    return {
+      ...readMqttSettings(config),
+      maxPacketBytes: readMaxPacketBytes({ ...config, defaultMqttPacketBytes }),
+    };
   }
 
   /** The tags of a user, as this node knows them. */

@@ -7,6 +7,7 @@ import type { AvailabilityMetrics, Headline } from '../result/result.ts';
 import type { Reason } from '../reasons/explanation.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
 import {
+  capitalise,
   formatCounted,
   formatMoment,
   formatNumber,
@@ -15,6 +16,7 @@ import {
   chooseVerb,
   joinClauses,
 } from '../words/phrases.ts';
+import { findPublisherWords, type WordedResult } from '../words/vocabulary.ts';
 import type { Explainer } from '../explain/explainer.ts';
 import type { LongestOutage } from '../result/measured-run.ts';
 import { findLargerEffect, isBacklog } from '../result/stated-effect.ts';
@@ -75,7 +77,7 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
     return state(impact, [impact.sentence, impact.detail, cause]);
   });
   const [label, ...opening] = describeCoping(worst, facts) ?? [
-    chooseLabel(worst),
+    chooseLabel(worst, facts),
     ...describeWorst(worst, facts),
   ];
   return {
@@ -196,8 +198,7 @@ function describeSuccess({ work, messages }: SummaryFacts): readonly string[] {
 
 /** A publisher handles each of these differently, and only a nack or a return is the broker's refusal. */
 const PUBLISHER_LABELS: Readonly<Partial<Record<JobReason, string>>> = {
-  unsent: 'Not sent',
-  nacked: 'Refused',
+  unsent: 'Never sent',
   returned: 'Returned',
   unconfirmed: 'Unconfirmed',
   timed_out: 'Timed out',
@@ -209,7 +210,7 @@ export function isBlocked({ kind, stall, groups: [group] = [] }: FoundImpact): b
   return group?.reason === 'blocked' || (stall?.reason?.kind === 'alarm_set' && kind !== 'not_consumed');
 }
 
-function chooseLabel(impact: FoundImpact): string {
+function chooseLabel(impact: FoundImpact, facts: WordedResult): string {
   if (isBlocked(impact)) return 'Blocked';
   if (impact.stall?.withoutBroker) return 'Outage';
   if (isBacklog(impact)) return 'Backlog';
@@ -217,6 +218,7 @@ function chooseLabel(impact: FoundImpact): string {
   if (impact.column === 'not_recovered' && impact.kind === 'long_wait') return 'Not recovered';
   if (impact.column === 'unroutable') return 'Unroutable';
   const { kind, level, groups: [group] = [] } = impact;
+  if (group?.reason === 'nacked') return capitalise(findPublisherWords(facts, group.publishers).nacked);
   const isStranded = kind === 'unconfirmed_lost' && level === 'unfinished';
   return (group && PUBLISHER_LABELS[group.reason]) ?? getHeadlineLabel(isStranded ? 'queue_down' : kind);
 }
@@ -265,7 +267,8 @@ function describeWorst(
   const { kind, queues, nodes, from } = stall;
   const isUncounted = kind === 'not_consumed' && stall.messages === 0;
   const stuck = work.groups.filter(({ reason, queue }) => reason === 'stalled' && queues.includes(queue));
-  const messages = isUncounted ? countMessages(stuck) : stall.messages;
+  // A stall does not count the messages that its consumers hold without processing them.
+  const messages = Math.max(stall.messages, kind === 'not_consumed' ? countMessages(stuck) : 0);
   // With nodes, the queue is unavailable only to the clients of those nodes.
   const opening =
     kind === 'queue_down' && nodes.length === 0

@@ -75,7 +75,7 @@ const ofPublishers: LossCauseRows = [
   },
   {
     kind: 'mqtt_publish_failed',
-    when: all(endedAs('publish_dropped'), cites('MQ-1', 'MQ-8')),
+    when: all(endedAs('publish_dropped'), cites('MQ-1', 'MQ-8', 'MQ-23')),
     hazard: '',
     text: ({ node }) => `${node} dropped these messages, and closed the MQTT connection each time`,
   },

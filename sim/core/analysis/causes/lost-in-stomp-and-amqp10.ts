@@ -27,6 +27,13 @@ export const inStompAndAmqp10: LossCauseRows = [
       `These messages ended with the connection to ${node}, without ${words.aConfirm}, and were not sent again`,
   },
   {
+    kind: 'refused_with_connection',
+    when: all(endedAs('publish_dropped'), cites('SP-10')),
+    hazard: '',
+    rule: 'SP-10',
+    text: ({ node }) => `${node} discarded these oversized messages`,
+  },
+  {
     kind: 'sent_on_ended_link',
     when: all(endedAs('publish_dropped'), cites('A1-6', 'A1-8')),
     hazard: 'HAZ-23',

@@ -7,7 +7,7 @@ import { type Explanation, listEntryRecords } from '../reasons/explanation.ts';
 import type { JobGroup } from '../result/work.ts';
 
 const CLAUSES: Readonly<
-  Record<BufferDropReason, (publisher: string) => Pick<Explanation, 'sentence' | 'rule'>>
+  Record<BufferDropReason, (publisher: string) => Pick<Explanation, 'sentence' | 'rule'> & { key?: string }>
 > = {
   overflow: (publisher) => ({
     sentence: `The buffer of publisher "${publisher}" was full, so it dropped new messages`,
@@ -16,6 +16,20 @@ const CLAUSES: Readonly<
   process_ended: (publisher) => ({
     sentence: `The messages that publisher "${publisher}" had buffered in memory were lost with its process`,
     rule: 'CLI-28',
+  }),
+  resend_interrupted: (publisher) => ({
+    sentence: `MQTT.js failed the publishes of "${publisher}" that were waiting behind its resend when the connection closed`,
+    rule: 'MJ-6',
+  }),
+  qos_2: (publisher) => ({
+    sentence: `RabbitMQ does not support QoS 2, so MQTT.js refused each publish of "${publisher}"`,
+    rule: 'MJ-8',
+    key: 'qos',
+  }),
+  too_large: (publisher) => ({
+    sentence: `MQTT.js refused the messages of "${publisher}", which exceed the broker's mqtt.max_packet_size_authenticated`,
+    rule: 'MJ-8',
+    key: 'body',
   }),
 };
 
@@ -42,14 +56,15 @@ export function findBufferDrop(
   if (largest === undefined || 2 * countMessages(drops) < unsent) return null;
   const first = largest[0]!;
   const { workload, reason } = read(first);
+  const { key = 'buffer', ...clause } = CLAUSES[reason as BufferDropReason](workload);
   const end: Explanation = {
-    kind: 'buffer_dropped',
-    ...CLAUSES[reason as BufferDropReason](workload),
+    kind: `unsent_${reason}`,
+    ...clause,
     timeUs: first.timeUs,
     actor: workload,
     record: null,
     causes: [...first.causes, ...listEntryRecords(findHoldUp())],
-    written: [{ scope: 'workload', subject: workload, key: 'buffer', value: '' }],
+    written: [{ scope: 'workload', subject: workload, key, value: '' }],
   };
   return { end, messages: Math.min(unsent, countMessages(largest)) };
 }

@@ -48,6 +48,11 @@ export class ProtocolHistory {
     });
   }
 
+  /** True if any client speaks another protocol than AMQP 0-9-1. */
+  get isUsed(): boolean {
+    return this.byClient.size > 0;
+  }
+
   /** The protocol of a client or workload; undefined for AMQP 0-9-1. */
   of(client: string): ClientProtocol | undefined {
     return this.byClient.get(client);

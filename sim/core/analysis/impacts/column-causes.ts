@@ -35,7 +35,13 @@ export function explainColumns(
     traced?: TracedImpact,
   ): ExplainedColumn => {
     const cause = traced && summariseCause(traced, count);
-    return { column, count, cause: cause ? { ...cause, in_chain: isStated(cause, answer) } : null };
+    const refusals = column === 'refused' && scorecard.refusals;
+    return {
+      column,
+      count,
+      ...(refusals && { refusals }),
+      cause: cause ? { ...cause, in_chain: isStated(cause, answer) } : null,
+    };
   };
   const ending = stalls.find((stall) => ends.length > 0 && findEnding(stall) === ends[0]);
   const detached = stalls.find((stall) => outlastsClients(stall, stall.until === null));

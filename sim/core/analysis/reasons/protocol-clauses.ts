@@ -71,6 +71,24 @@ const DISMISSALS: Readonly<
     rule: 'MQ-8',
     isOrigin: true,
   }),
+  login_timeout: ({ node, client }) => ({
+    text: `MQTT clients cannot connect during an alarm: ${node} left the CONNECT of "${client}" unread until the login timed out`,
+    rule: 'MQ-22',
+  }),
+  send_timeout: ({ node, client }) => ({
+    text: `${node} disconnected "${client}", because a write to its full socket had timed out`,
+    rule: 'MQ-24',
+  }),
+  packet_too_large: ({ node, client }) => ({
+    text: `${node} disconnected "${client}", because its PUBLISH exceeded the packet size limit`,
+    rule: 'MQ-23',
+    isOrigin: true,
+  }),
+  frame_too_large: ({ node, client }) => ({
+    text: `${node} dropped the connection of "${client}", because its SEND exceeded the frame size limit`,
+    rule: 'SP-10',
+    isOrigin: true,
+  }),
   send_refused: ({ node, client, queue }) => ({
     text: `${capitalise(nameRefusing(queue))} refused a message. STOMP has no negative receipt, so ${node} dropped the connection of "${client}"`,
     hazard: 'P-HAZ-9',
@@ -130,6 +148,11 @@ export const PROTOCOL_WAIT_CLAUSES: Readonly<
     text: `${node} held the CONNECT of "${client}" until it could reach the leader of the metadata store`,
     identity: node,
     rule: 'MQ-19',
+  }),
+  connect_unread: (client, node) => ({
+    text: `MQTT clients cannot connect during an alarm: ${node} left the CONNECT of "${client}" unread`,
+    identity: node,
+    rule: 'MQ-22',
   }),
   credit: (client, queue) => ({
     text: `The AMQP 1.0 plugin subscribed "${client}" to queue "${queue}" again, but without link credit. The link stays attached, and the client only grants credit after a delivery`,

@@ -57,7 +57,7 @@ const SCRIPTED_TEXTS: ReadonlySet<string> = new Set(Object.values(SCRIPTED_LOSSE
 
 /** The first sentence of a reply. */
 function formatReply(code: string, text: string): string {
-  return code === CONNECTION_FORCED
+  return code === CONNECTION_FORCED && !text.startsWith('amqp:')
     ? '320 CONNECTION_FORCED'
     : formatBrokerError(Number(code), text).split('. ')[0]!;
 }
@@ -322,6 +322,12 @@ const RECORD_CLAUSES = new Map([
     actor: client,
     text: `The handler of "${client}" ${cited('processing_time') ? 'was busy with' : 'kept its client from sending heartbeats during'} a task of ${formatSeconds(Number(durationUs) / 1_000_000)}`,
     identity: formatSeconds(Number(durationUs) / 1_000_000),
+    isOrigin: true,
+  })),
+  row(applications.pingHeldUp, ({ client }) => ({
+    actor: client,
+    text: `MQTT.js reads packets in order, so the keep-alive of "${client}" ran out while PINGRESP waited behind unprocessed deliveries`,
+    rule: 'MJ-7',
     isOrigin: true,
   })),
   row(applications.deliveryDeferred, ({ client, durationUs }) => ({

@@ -6,6 +6,8 @@ export interface ExplainedColumn {
   readonly column: ScorecardColumn;
   /** Messages. For `outage` it is seconds, and for `ends` the number of things that are still wrong. */
   readonly count: number;
+  /** For `refused`: what became of the messages, such as `never sent`. */
+  readonly refusals?: readonly string[];
   /** What accounts for most of the count; null if no record shows it. */
   readonly cause: ColumnCause | null;
 }

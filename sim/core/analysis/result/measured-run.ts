@@ -21,7 +21,7 @@ export interface MessagesAtStake {
 }
 
 export interface Scorecard extends Readonly<Record<CountColumn, number>> {
-  /** What `refused` consists of, in words: `never sent`, `nacked`. Absent if it is 0, and in baselines. */
+  /** What `refused` consists of, in words: `never sent`, `nacked`. Absent if it is 0, and in older files. */
   readonly refusals?: readonly string[];
   readonly outage: LongestOutage;
   /** The number of clients that have not recovered at the end. */

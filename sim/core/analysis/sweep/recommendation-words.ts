@@ -2,7 +2,7 @@
 import type { Liability } from '../../../model/catalog/rules/liabilities.ts';
 import { compareScorecards } from '../scorecard/compare-scorecards.ts';
 import { compareRunsByImpact, impactOrder, seriousColumns } from '../scorecard/impact-order.ts';
-import { formatScorecardCell, hasImpact, mergeScorecards } from '../scorecard/scorecard-table.ts';
+import { formatScorecardCell, hasImpact, mergeScorecards, nameColumn } from '../scorecard/scorecard-table.ts';
 import { describeFaultLengths, formatColumn } from '../scorecard/scorecard-words.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import { capitalise, formatNumber, formatSeconds, list, listFew } from '../words/phrases.ts';
@@ -88,7 +88,7 @@ export function describeLead(own: Contender, rival: Contender, isUnfinished = fa
 function formatAverage(side: Contender, column: Measured): string {
   if (column === 'latency') return `latency ${formatSeconds(side.latency.mean)}`;
   if (column !== 'outage')
-    return `${formatMean(averageRuns(side, (run) => run[column]))} ${column} on average`;
+    return `${formatMean(averageRuns(side, (run) => run[column]))} ${nameColumn(column, side.scorecards)} on average`;
   const endless = side.scorecards.filter(({ outage }) => outage.end === 'never').length;
   return endless > 0
     ? `an outage without end in ${endless} of ${side.runs} runs`

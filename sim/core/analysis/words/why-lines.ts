@@ -126,13 +126,16 @@ export function formatColumnCause(
   return lines.map(({ text }) => text).join(' ');
 }
 
-function formatColumn({ column, count, cause }: ExplainedColumn): string {
+function formatColumn({ column, count, cause, refusals }: ExplainedColumn): string {
   if (column === 'outage') return 'outage';
   if (column === 'ends') return 'final state';
   if (column === 'not_recovered') return `${formatCounted(count, 'client')} not recovered`;
   const share = (cause?.messages ?? count) < count ? `${formatNumber(cause!.messages!)} of the ` : '';
   return (
-    share + (column === 'duplicates' ? formatCounted(count, 'duplicate') : `${formatNumber(count)} ${column}`)
+    share +
+    (column === 'duplicates'
+      ? formatCounted(count, 'duplicate')
+      : `${formatNumber(count)} ${refusals?.join(' or ') ?? column}`)
   );
 }
 

@@ -40,7 +40,9 @@ export function makeProtocolClient(
       ...options,
       connector: (...ends) => new RheaConnection(...ends, usual.name, protocol),
     });
-  const client = new MqttClient(usual.name, protocol);
+  const readsAfterProcessing =
+    workload.kind === 'consume' && workload.acksEarly !== true && (workload.concurrency ?? 1) === 1;
+  const client = new MqttClient(usual.name, protocol, readsAfterProcessing);
   const own = { ...options, connector: client.connector };
   return isPublisher(workload) ? new MqttPublisher(context, own, workload, client) : makeUsual(own);
 }

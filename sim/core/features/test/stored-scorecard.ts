@@ -12,6 +12,8 @@ import {
 export const storedScorecard = z.strictObject({
   /** Counts that are zero are absent. */
   messages: z.partialRecord(z.enum(countColumns), z.number().min(0)),
+  /** What `messages.refused` consists of, in words. No comparison reads it. */
+  refusals: z.array(z.string()).readonly().optional(),
   outage: z.strictObject({ seconds: z.number(), end: z.enum(['recovered', 'cut_short', 'never']) }),
   /** Absent if an earlier version recorded the run. */
   not_recovered: z.int().min(0).optional(),
@@ -44,6 +46,7 @@ export function storeScorecard(scorecard: Scorecard, hasUnrouted = false): Store
     .map((column) => [column, scorecard[column]]);
   return {
     messages: Object.fromEntries(counts),
+    ...(scorecard.refusals && { refusals: scorecard.refusals }),
     outage: { seconds: Math.round(outage.seconds * 1_000) / 1_000, end: outage.end },
     not_recovered: scorecard.not_recovered,
     ends,
@@ -57,6 +60,7 @@ export function readScorecard({ scorecard }: Pick<StoredRun, 'scorecard'>): Scor
   const counts = countColumns.map((column) => [column, scorecard?.messages[column] ?? 0]);
   return {
     ...(Object.fromEntries(counts) as Record<CountColumn, number>),
+    ...(scorecard?.refusals && { refusals: scorecard.refusals }),
     outage: scorecard?.outage ?? { seconds: 0, end: 'recovered' },
     not_recovered: scorecard?.not_recovered ?? 0,
     ends: scorecard?.ends ?? [],

@@ -173,6 +173,11 @@ const readers: ReadonlyMap<string, ConfigReader> = new Map<string, ConfigReader>
   ['cluster_queue_limit', createClusterLimitReader('clusterQueueLimit')],
   ['cluster_exchange_limit', createClusterLimitReader('clusterExchangeLimit')],
   ['cluster_name', (value) => (value === '' ? 'a name' : { clusterName: String(value) })],
+  ['stomp.max_frame_size', whole('a number of bytes', 0, (stompMaxFrameBytes) => ({ stompMaxFrameBytes }))],
+  [
+    'deprecated_features.permit.amqp_address_v1',
+    (value) => (typeof value === 'boolean' ? { permitsAddressV1: value } : 'true or false'),
+  ],
   ...Object.entries(MQTT_KEYS).map(([key, { read: readKey }]): [string, ConfigReader] => [
     key,
     (value, below) => {

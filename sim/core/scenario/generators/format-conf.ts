@@ -76,6 +76,8 @@ function formatSettingLines(version: Version, config: BrokerConfig): readonly st
           ([key]) => key.startsWith(walPrefix) || key === 'raft.segment_max_entries',
         ),
       ),
+      'stomp.max_frame_size': config.stompMaxFrameBytes,
+      'deprecated_features.permit.amqp_address_v1': config.permitsAddressV1,
     }).flatMap(([key, value]) => (value === undefined ? [] : [`${key} = ${value}`])),
     ...formatVersionLines(version, config),
     ...formatMqttLines(config.mqtt),

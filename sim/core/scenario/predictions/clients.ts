@@ -5,6 +5,9 @@ import type { Scenario, Workload } from '../model.ts';
 
 /** The heartbeat timeout on which the workload's client library and the first node agree; 0 if heartbeats are off. */
 export function predictHeartbeatSeconds({ nodes }: Scenario, workload: Workload): number {
+  // The broker watches an AMQP 1.0 receiver by its own setting, whatever the client asks for (A1-13).
+  if (workload.protocol?.name === 'amqp10' && workload.kind === 'consume')
+    return nodes[0]!.config.heartbeatUs / 1_000_000;
   const library = getLibrary(workload);
   return negotiateHeartbeatUs(library, workload, nodes[0]!.config.heartbeatUs) / 1_000_000;
 }

@@ -41,9 +41,10 @@ function formatAddress({ exchange, routingKey }: LinkAddress, isNative: boolean)
 }
 
 /** Reads an address in the form that the scenario's release accepts (A1-1, A1-10). */
-function readAddress(at: Checker, text: string): LinkAddress | undefined {
+function readAddress(at: Checker, text: string, isV1Permitted: boolean | undefined): LinkAddress | undefined {
   const { name, hasNativeAmqp10, permitsAmqp10PluginAddresses } = at.file.version;
   const [native, old] = [parseNativeAddress(text), parseDestination(text)];
+  const refusesV1 = hasNativeAmqp10 && !(isV1Permitted ?? permitsAmqp10PluginAddresses);
   const address = native ?? old;
   const forms = [
     { exchange: '', routingKey: 'NAME' },
@@ -51,7 +52,7 @@ function readAddress(at: Checker, text: string): LinkAddress | undefined {
   ];
   const hint = `write ${(address ? [address] : forms).map((each) => formatAddress(each, hasNativeAmqp10)).join(' or ')}`;
   if (address === undefined) at.problem(`"${text}" is not an address of a queue or an exchange`, hint);
-  else if (native === undefined ? !permitsAmqp10PluginAddresses : !hasNativeAmqp10)
+  else if (native === undefined ? refusesV1 : !hasNativeAmqp10)
     at.problem(`RabbitMQ ${name} does not accept this form of address`, hint);
   else if (old?.kind === 'queue') at.unmodelled('addresses that declare a queue are not modelled', hint);
   else return address;
@@ -67,14 +68,18 @@ function translateLink(
   const { settled: isSettled = false, heartbeat = 0, vhost } = given;
   at.in('protocol').uses('amqp10');
   if (given.address === undefined) reportMissingKey(at, 'address');
-  const address = given.address === undefined ? undefined : readAddress(at.in('address'), given.address);
+  const address =
+    given.address === undefined
+      ? undefined
+      : readAddress(at.in('address'), given.address, place.config.permitsAddressV1);
   const { exchange, routingKey } = address ?? NOWHERE;
   if (exchange !== '' && role === 'receiver')
     at.in('address').problem('a receiver needs the address of a queue', 'bind a queue to the exchange');
   else if (address?.exchange === '') checkQueueName(place, 'address', routingKey, vhost);
   else if (address !== undefined && !exchange.includes(CLIENT_NUMBER))
     at.in('address').knownIn(vhost ?? '/', exchange, 'exchange');
-  const link = { role, exchange, queue: exchange === '' ? routingKey : '', isSettled };
+  const hasAddressV1 = parseNativeAddress(given.address ?? '') === undefined;
+  const link = { role, exchange, queue: exchange === '' ? routingKey : '', isSettled, hasAddressV1 };
   const ofSettled = { settled: String(isSettled) };
   const citedAs = {
     client: { protocol: 'amqp10' },

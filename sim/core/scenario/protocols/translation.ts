@@ -16,7 +16,7 @@ export interface TranslationPlace {
   readonly at: Checker;
   readonly identity: WorkloadIdentity;
   /** The configuration of the first node. */
-  readonly config: Pick<BrokerConfig, 'mqtt'>;
+  readonly config: Pick<BrokerConfig, 'mqtt' | 'permitsAddressV1'>;
   readonly isStream: (queue: string, vhost: string | undefined) => boolean;
 }
 

@@ -9,6 +9,7 @@ import { permittableFeatures } from '../../../model/world/rabbitmq/broker/deprec
 import { type Data, toMap } from '../text/document.ts';
 import { listDeniedFeatures } from './rabbitmq-conf.ts';
 import { getWalSizeKey } from '../predictions/node-sizes.ts';
+import { protocolLimitSettings } from './protocol-limits.ts';
 import { isWritten, lacksDisk, listWatermarks } from './alternatives.ts';
 import {
   FACT,
@@ -162,6 +163,7 @@ export const confSettings: SettingsByKey = {
   'mqtt.mailbox_soft_limit': limit,
   'mqtt.retained_message_store_dets_sync_interval': restored,
   'mqtt.exchange': FACT,
+  ...protocolLimitSettings,
 };
 
 /** A node gets no new key of its own: that belongs into the configuration of all nodes. */

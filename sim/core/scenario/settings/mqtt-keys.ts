@@ -10,7 +10,12 @@ interface MqttKey {
   readonly write: (settings: Partial<MqttSettings>) => MqttConfValue | undefined;
 }
 
-type NumberField = 'prefetch' | 'mailboxSoftLimit' | 'retainedSyncUs' | 'maxSessionExpiryUs';
+type NumberField =
+  | 'prefetch'
+  | 'mailboxSoftLimit'
+  | 'retainedSyncUs'
+  | 'maxSessionExpiryUs'
+  | 'maxPacketBytes';
 
 function whole(field: NumberField, what: string, least: number, unit = 1): MqttKey {
   return {
@@ -37,6 +42,7 @@ export const MQTT_KEYS: Readonly<Record<string, MqttKey>> = {
     ...expiry,
     read: (value) => (value === 'infinity' ? { maxSessionExpiryUs: null } : expiry.read(value)),
   },
+  'mqtt.max_packet_size_authenticated': whole('maxPacketBytes', 'a number of bytes', 1),
   'mqtt.mailbox_soft_limit': whole('mailboxSoftLimit', 'an integer (0 for unlimited)', 0),
   'mqtt.retained_message_store_dets_sync_interval': whole(
     'retainedSyncUs',

@@ -1,7 +1,7 @@
 /** A1: AMQP 1.0, as a protocol of the broker from 4.0, and as a plugin from 3.11 to 3.13. */
 export const amqp10 = `
 A1-1 Addresses
-  From 4.0, senders attach to "/queues/NAME" or "/exchanges/NAME/KEY", and receivers to "/queues/NAME". Attaching declares nothing. 4.3 refuses the addresses of the plugin by default.
+  From 4.0, senders attach to "/queues/NAME" or "/exchanges/NAME/KEY", and receivers to "/queues/NAME". Attaching declares nothing. 4.3 refuses the addresses of the plugin, unless the deprecated feature "amqp_address_v1" is permitted.
   rabbit_amqp_session:ensure_target/4
 A1-2 Outcomes for senders
   From 4.0, an unsettled message is "accepted" once all its queues have confirmed it, "released" if it has no route, and "rejected" if any queue is full or down. The link stays attached. A settled message gets no outcome.
@@ -16,7 +16,7 @@ A1-5 Outcomes of receivers
   From 4.0, "rejected" dead-letters a message. "released" requeues it, and so does "modified" with "delivery-failed", which counts as a failed delivery.
   rabbit_amqp_session:settle_op_from_outcome/1 | observed
 A1-6 A link loses its queue
-  From 4.0, the broker detaches receivers whose classic queue goes down, and any link whose queue is deleted. A receiver that attaches again waits up to a minute for a crashed queue. Before 4.2, a failed attach ends the whole session.
+  From 4.0, the broker detaches receivers whose classic queue goes down, and any link whose queue is deleted. A receiver that attaches again waits up to a minute for a crashed queue. Before 4.2, a failed attach ends the whole session. An oversized message always does.
   rabbit_amqp_session:handle_stashed_down/1, rabbit_amqp_session:destroy_links/4 | observed
 A1-8 Links are not resumed
   Unsettled deliveries return to their queue when the link ends, and a message that a sender repeats on a new link is stored again.

@@ -57,9 +57,6 @@ CLI-18 Proxy idle timeouts
 CLI-19 A reliable publisher
   A reliable publisher keeps each message until it is confirmed, and republishes it otherwise. Every message arrives at least once, and some arrive more than once.
   BRK-10, BRK-42 | documented
-CLI-28 A publisher's buffer
-  A buffer keeps the messages that a publisher cannot send yet. One in memory drops new messages while it is full, and is lost with the process. An outbox is durable, and keeps each message until it is confirmed.
-  composition | inferred
 CLI-20 An idempotent consumer
   An idempotent consumer tracks message IDs. It does not rely on the redelivered flag, which has both false positives and false negatives.
   composition | documented

@@ -17,6 +17,7 @@ import {
   parseRules,
 } from './chapters.ts';
 import { cli } from './cli.ts';
+import { clientLimits } from './client-limits.ts';
 import { clientRecovery } from './client-recovery.ts';
 import { clu } from './clu.ts';
 import { differential } from './differential.ts';
@@ -80,6 +81,7 @@ const chapters = [
   stomp,
   amqp10,
   v44,
+  clientLimits,
 ];
 
 /** Every rule, chapter by chapter; `rules[r.index] === r`. */

@@ -18,8 +18,6 @@ interface FatalSetting<Line> extends Pick<SettingChange, 'instead'> {
 
 const MESSAGE_KEY = 'max_message_size';
 const PACKET_KEY = 'mqtt.max_packet_size_authenticated';
-/** The default of `PACKET_KEY` in the series that compare the two. */
-const PACKET_BYTES = 16_777_216;
 
 /** By default, `runsMqtt` follows from the settings. */
 export function findBootRefusals<Line extends ConfLine>(
@@ -54,7 +52,7 @@ function findOversizedPackets<Line extends ConfLine>(
   const message = settings.findLast(({ key }) => key === MESSAGE_KEY);
   const packet = settings.findLast(({ key }) => key === PACKET_KEY);
   const messageBytes = Number(message?.value ?? getVersion(series).defaults.maxMessageSizeBytes);
-  const packetBytes = Number(packet?.value ?? PACKET_BYTES);
+  const packetBytes = Number(packet?.value ?? getVersion(series).defaultMqttPacketBytes);
   const setting = packet ?? message;
   // False, too, for a value that is filled in later.
   const isOversized = packetBytes > messageBytes;

@@ -78,6 +78,8 @@ export interface MqttSettings {
   /** 0: no limit. */
   readonly mailboxSoftLimit: number;
   readonly retainedSyncUs: number;
+  /** Absent: the default of the release. */
+  readonly maxPacketBytes?: number;
 }
 
 /** The keys of `rabbitmq.conf` that have an effect, each with its own field. */
@@ -152,6 +154,10 @@ export interface BrokerDefaults {
   readonly membershipReconciliation?: MembershipReconciliation;
   /** The `mqtt.*` settings that differ from their defaults. */
   readonly mqtt?: Partial<MqttSettings>;
+  /** `stomp.max_frame_size`. Absent: the default of the release. */
+  readonly stompMaxFrameBytes?: number;
+  /** `deprecated_features.permit.amqp_address_v1`. Absent: the default of the release. */
+  readonly permitsAddressV1?: boolean;
   /** RabbitMQ's own keys that the simulator does not model. No version sets any of them. */
   readonly unmodelled: { readonly [key: string]: never };
 }

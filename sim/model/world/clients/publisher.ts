@@ -182,10 +182,15 @@ export class Publisher extends Client {
   }
 
   /** Drops the latest unsent messages from the buffer. */
-  protected dropNewest(messages: number, reason: records.BufferDropReason, because: number): void {
+  protected dropNewest(
+    messages: number,
+    reason: records.BufferDropReason,
+    because: number,
+    rule = CLI_28,
+  ): void {
     if (messages <= 0) return;
     const { journal, turns, workloadId: workload } = this;
-    this.markRule(CLI_28);
+    this.markRule(rule);
     journal.record(records.bufferDropped, { workload, reason, messages, because });
     this.skipOwed(turns.owed - messages);
   }

@@ -81,6 +81,8 @@ export const callTimedOut = record('call_timed_out', 'workload message');
 export const callFailed = record('call_failed', 'workload message');
 /** A handler has begun a long task on the thread that sends its client's heartbeats (CLI-23). */
 export const handlerBlocking = record('handler_blocking', 'client duration');
+/** An MQTT subscriber's keep-alive has run out while PINGRESP waited behind unprocessed deliveries (MJ-7). */
+export const pingHeldUp = record('ping_held_up', 'client');
 /** A consumer has begun to hold deliveries until they are due, the first of them for `duration`. */
 export const deliveryDeferred = record('delivery_deferred', 'client duration');
 /** A consumer has left the first delivery of a channel unsettled for good. `because` is its failure, if it had one. */

@@ -22,8 +22,8 @@ export const publishSkipped = record(
   'workload duration',
   takes<{ workload: ClientName }>(),
 );
-export type BufferDropReason = 'overflow' | 'process_ended';
-/** Explains skipped turns: a publisher's buffer has dropped messages that were never sent (CLI-28). */
+export type BufferDropReason = 'overflow' | 'process_ended' | 'resend_interrupted' | 'qos_2' | 'too_large';
+/** Explains skipped turns: the buffer of a publisher or its library has dropped messages unsent. */
 export const bufferDropped = record(
   'buffer_dropped',
   'workload reason messages because',

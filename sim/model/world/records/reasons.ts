@@ -67,6 +67,7 @@ export type RecordedWaitKind =
   | 'registration'
   | 'session'
   | 'metadata'
+  | 'connect_unread'
   | 'puback'
   | 'credit'
   | 'restart'

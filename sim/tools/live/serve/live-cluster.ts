@@ -213,7 +213,7 @@ export class LiveCluster implements GatewayHost {
   connectWithMqtt(node: string, socket: ClientSocket): LiveClient {
     this.take({ kind: 'connect_mqtt', node }, { socket });
     const connection = this.accepted;
-    const reader = new PacketReader(this.maxMessageBytes);
+    const reader = new PacketReader(this.broker.node(node).mqttSettings.maxPacketBytes);
     return this.describeClient(connection, (bytes) => ({
       kind: 'packets',
       connection,

@@ -269,14 +269,17 @@ export function describeStepRecord(
   const [usual, from] = way ?? [ownRule, ownPeer];
   const peer = from === fromLeader && fields['role'] === 'leader' ? null : from;
   const how = nameVariant(type, fields);
+  // Only AMQP 0-9-1 has channels, and the steps of all clients share their lanes.
+  const nameProcess = (text: Text): string =>
+    text === 'channel' && history?.protocols.isUsed === true ? 'connection' : filled(text);
   return {
     node: filled(process === CLIENT ? CLIENT : '{node}'),
-    process: filled(process),
+    process: nameProcess(process),
     what: filled(what),
     queue:
       (type === records.deadLetterUnrouted || type === deadLetterCycle ? fields['from'] : fields['queue']) ??
       '',
-    peer: peer && { ...peer, node: filled(peer.node), process: filled(peer.process) },
+    peer: peer && { ...peer, node: filled(peer.node), process: nameProcess(peer.process) },
     usual,
     other: type === followed ? fields['cause']! : '',
     ...(fields['redelivered'] === '1' && { redelivered: true }),

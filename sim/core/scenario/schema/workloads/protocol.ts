@@ -75,7 +75,7 @@ const protocolClient = {
     {
       ...IN_CLIENT,
       values: [1],
-      applies: ({ value }) => value === 0,
+      applies: ({ value }) => value === 0 || value === 2,
       advice: 'let {name} use QoS 1',
     },
   ),

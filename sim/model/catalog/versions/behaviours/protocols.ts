@@ -63,6 +63,81 @@ export const protocols = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
+  /** True: an MQTT connection closes when its queue is deleted. False: it stays open, and gets nothing. */
+  mqttNoticesDeletion: defineRow({
+    rules: ['MQ-21'],
+    source: 'rabbit_mqtt_processor:handle_down',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8', { before: { patch: 1, value: false } }),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: a new MQTT connection learns of the alarms that any node has. False: only of its own node's. */
+  mqttSeesRemoteAlarms: defineRow({
+    rules: ['MQ-22'],
+    source: 'rabbit_mqtt_reader:init',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8', { before: { patch: 6, value: false } }),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** The default of `mqtt.max_packet_size_authenticated`. Before 3.13, the limit of the protocol. */
+  defaultMqttPacketBytes: defineRow<number>({
+    rules: ['MQ-23'],
+    source: 'rabbit_mqtt_packet:parse_remaining_len',
+    in: {
+      '3.10': read(268_435_455, 'v3.10.8'),
+      '3.11': read(268_435_455, 'v3.11.28'),
+      '3.12': read(268_435_455, 'v3.12.14'),
+      '3.13': read(268_435_455, 'v3.13.7'),
+      '4.0': read(268_435_455, 'v4.0.5'),
+      '4.1': read(16_777_216, 'v4.1.8'),
+      '4.2': read(16_777_216, 'v4.2.9'),
+      '4.3': read(16_777_216, 'v4.3.5'),
+    },
+  }),
+  /** True: a variable of a topic permission matches only its value. False: the value is part of the pattern. */
+  escapesTopicVariables: defineRow({
+    rules: ['MQ-25'],
+    source: 'rabbit_auth_backend_internal:expand_topic_permission',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9', { before: { patch: 4, value: false } }),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** The default of `stomp.max_frame_size`. Null: there is no such limit. */
+  defaultStompFrameBytes: defineRow<number | null>({
+    rules: ['SP-10'],
+    source: 'rabbit_stomp_reader:process_received_bytes',
+    in: {
+      '3.10': read(null, 'v3.10.8'),
+      '3.11': read(null, 'v3.11.28'),
+      '3.12': read(4_194_304, 'v3.12.14', { before: { patch: 2, value: null } }),
+      '3.13': read(4_194_304, 'v3.13.7'),
+      '4.0': read(4_194_304, 'v4.0.5'),
+      '4.1': read(4_194_304, 'v4.1.8'),
+      '4.2': read(4_194_304, 'v4.2.9'),
+      '4.3': read(4_194_304, 'v4.3.5'),
+    },
+  }),
   /** True: the queue of a STOMP subscription to a topic is exclusive, unless the subscription is durable. */
   stompTopicQueuesAreExclusive: defineRow({
     rules: ['SP-1'],

@@ -21,6 +21,8 @@ import { TranslatingConnection, type DeliveryOutcome } from './translating-conne
 
 /** The share of its credit window that a receiver uses up before the library renews it. */
 const RENEWAL_SHARE = 0.25;
+/** The deliveries that a session keeps, counted from the oldest unsettled one (A1-18). */
+const SESSION_WINDOW = 2_048;
 const NO_ROUTE = 312;
 
 export class RheaConnection extends TranslatingConnection<FrameFromAmqp10Server, FrameFromAmqp10Client> {
@@ -30,7 +32,10 @@ export class RheaConnection extends TranslatingConnection<FrameFromAmqp10Server,
   /** Messages that the library keeps until the link has credit. */
   private readonly unsent = new RingQueue<BasicMessage>();
   private unsentBytes = 0;
+  /** The unsettled messages of the link, whether it sends or receives. */
   private readonly unsettled = new IntMap<BasicMessage>();
+  /** The last delivery for which the receiver has announced room. */
+  private windowEnd = 0;
 
   constructor(
     context: ClientContext,
@@ -69,8 +74,10 @@ export class RheaConnection extends TranslatingConnection<FrameFromAmqp10Server,
       case 'TRANSFER':
         this.deliveryCount += 1;
         this.credit -= 1;
+        if (!this.amqp10.link.isSettled) this.unsettled.set(frame.id, frame.message);
         this.deliver(frame.message, frame.id, frame.redelivered === true);
-        return this.renewCredit();
+        this.renewCredit();
+        return this.renewWindow();
       case 'DISPOSITION':
         return this.answered(frame);
       case 'DETACH':
@@ -119,7 +126,25 @@ export class RheaConnection extends TranslatingConnection<FrameFromAmqp10Server,
     const { credit: window } = this.amqp10.receiver!;
     if (!this.isOpen || window - this.credit < window * RENEWAL_SHARE) return;
     this.credit = window;
-    this.write({ type: 'FLOW', deliveryCount: this.deliveryCount, credit: window });
+    this.writeFlow();
+  }
+
+  /** The last delivery for which the session has room now. */
+  private get roomEnd(): number {
+    if (this.amqp10.link.isSettled) return Infinity;
+    return (this.unsettled.firstNumber() ?? this.deliveryCount + 1) - 1 + SESSION_WINDOW;
+  }
+
+  /** Announces the room once the broker knows of less than half of it. */
+  private renewWindow(): void {
+    const { windowEnd, deliveryCount } = this;
+    if (this.isOpen && windowEnd - deliveryCount < (this.roomEnd - deliveryCount) / 2) this.writeFlow();
+  }
+
+  private writeFlow(): void {
+    const { deliveryCount, credit, roomEnd: windowEnd } = this;
+    this.windowEnd = windowEnd;
+    this.write({ type: 'FLOW', deliveryCount, credit, windowEnd });
   }
 
   protected publish(message: BasicMessage): void {
@@ -153,6 +178,8 @@ export class RheaConnection extends TranslatingConnection<FrameFromAmqp10Server,
   protected settle(id: number, result: DeliveryOutcome): void {
     const failure = result === 'discard' ? 'rejected' : this.amqp10.receiver!.outcome;
     this.write({ type: 'DISPOSITION', id, outcome: result === 'ack' ? 'accepted' : failure });
+    this.unsettled.delete(id);
+    this.renewWindow();
   }
 
   override close(): void {

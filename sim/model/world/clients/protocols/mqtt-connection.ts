@@ -1,6 +1,8 @@
 /** A connection of MQTT.js. `MqttClient` has what the library keeps from one connection to the next. */
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { pingHeldUp } from '../../records/applications.ts';
 import { PROTOCOL_PORTS } from '../../records/protocols.ts';
+import { cite } from '../../records/reasons.ts';
 import { BasicMessage } from '../../rabbitmq/broker/amqp/basic-message.ts';
 import { BasicAck, BasicNack } from '../../rabbitmq/broker/amqp/message-methods.ts';
 import type {
@@ -13,7 +15,7 @@ import type { ClientContext, ConnectionOptions, ConnectionOwner, Connector } fro
 import type { MqttOptions } from './protocol-options.ts';
 import { TranslatingConnection } from './translating-connection.ts';
 
-const { MJ_1, MJ_2, MJ_5 } = rulesByName;
+const { MJ_1, MJ_2, MJ_5, MJ_7 } = rulesByName;
 
 /** The share of the keep-alive for which the library waits for PINGRESP. */
 const PING_PATIENCE = 0.5;
@@ -23,6 +25,7 @@ const NO_ROUTE = 312;
 export class MqttClient {
   /** What the latest CONNACK has said. */
   isSessionPresent = false;
+  maxPacketBytes = Infinity;
   hasSubscribed = false;
   /** For records only: called when the broker has decided never to answer a publish of this connection. */
   pubackWithheld: (because: number) => void = () => {};
@@ -31,6 +34,8 @@ export class MqttClient {
   constructor(
     readonly name: string,
     readonly options: MqttOptions,
+    /** True if the application processes each delivery in `handleMessage`, which holds up later packets (MJ-7). */
+    readonly readsAfterProcessing: boolean,
   ) {}
 
   readonly connector: Connector = (context, options, owner) =>
@@ -63,6 +68,9 @@ class MqttJsConnection extends TranslatingConnection<PacketFromMqttServer, Packe
   /** Messages without a PUBACK. Only MQTT 5 needs them, to report those that no subscription matched. */
   private readonly sent = new Map<number, BasicMessage>();
   private answeredAtUs = 0;
+  /** The latest delivery that holds up later packets, and the one behind which PINGRESP waits. 0: none. */
+  private lastUnprocessed = 0;
+  private pingBehind = 0;
 
   constructor(
     context: ClientContext,
@@ -95,10 +103,12 @@ class MqttJsConnection extends TranslatingConnection<PacketFromMqttServer, Packe
 
   protected handle(packet: PacketFromMqttServer): void {
     if (this.state === 'closed') return;
-    if (packet.type !== 'PUBLISH') this.answeredAtUs = this.simulation.nowUs;
+    if (packet.type === 'PINGRESP' && this.lastUnprocessed !== 0) this.pingBehind = this.lastUnprocessed;
+    else if (packet.type !== 'PUBLISH') this.answeredAtUs = this.simulation.nowUs;
     switch (packet.type) {
       case 'CONNACK':
         this.client.isSessionPresent = packet.sessionPresent;
+        this.client.maxPacketBytes = packet.maxPacketBytes;
         this.opened();
         this.keepAlive();
         return this.owner.connected();
@@ -114,6 +124,7 @@ class MqttJsConnection extends TranslatingConnection<PacketFromMqttServer, Packe
         this.client.hasSubscribed = true;
         return this.subscribed();
       case 'PUBLISH':
+        if (this.client.readsAfterProcessing && packet.packetId !== 0) this.lastUnprocessed = packet.packetId;
         return this.deliver(packet.message, packet.packetId, packet.dup === true);
       case 'PUBACK':
         return this.acknowledged(packet);
@@ -135,13 +146,24 @@ class MqttJsConnection extends TranslatingConnection<PacketFromMqttServer, Packe
     };
     const timeOut = unlessAnswered(() => {
       this.context.markRule(MJ_1);
-      this.giveUp('Keepalive timeout', this.heldUpEnd?.because ?? 0);
+      const held = this.pingBehind === 0 ? 0 : this.recordHeldPing();
+      const because = held || (this.heldUpEnd?.because ?? 0);
+      this.leave('fin', held);
+      this.owner.connectionLost(0, 'Keepalive timeout', because);
     });
     const ping = unlessAnswered(() => {
       this.write({ type: 'PINGREQ' });
       this.rearm(Math.round(keepaliveUs * PING_PATIENCE), timeOut);
     });
     this.rearm(Math.max(0, answeredAtUs + keepaliveUs - this.simulation.nowUs), ping);
+  }
+
+  private recordHeldPing(): number {
+    const { journal } = this.simulation;
+    const { from, heartbeatUs } = this.options;
+    this.context.markRule(MJ_7);
+    const held = journal.record(pingHeldUp, { client: this.client.name });
+    return cite(journal, held, 'host', from.name, { keepalive: { us: heartbeatUs } });
   }
 
   protected publish(message: BasicMessage): void {
@@ -175,6 +197,11 @@ class MqttJsConnection extends TranslatingConnection<PacketFromMqttServer, Packe
 
   /** MQTT has no way to return a message to its queue. */
   protected settle(packetId: number): void {
-    if (packetId !== 0) this.write({ type: 'PUBACK', packetId, result: 'success' });
+    if (packetId === 0) return;
+    this.write({ type: 'PUBACK', packetId, result: 'success' });
+    if (packetId === this.lastUnprocessed) this.lastUnprocessed = 0;
+    if (packetId !== this.pingBehind) return;
+    this.pingBehind = 0;
+    this.answeredAtUs = this.simulation.nowUs;
   }
 }

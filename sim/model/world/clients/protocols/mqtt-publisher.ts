@@ -4,6 +4,8 @@
  */
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import type { ChannelMethodFromServer } from '../../rabbitmq/broker/amqp/methods.ts';
+import { measurePublish } from '../../rabbitmq/protocols/mqtt/packets.ts';
+import type { BufferDropReason } from '../../records/messages.ts';
 import { publishesDiscarded } from '../../records/protocols.ts';
 import type { Wait } from '../../records/reasons.ts';
 import type { ClientOptions } from '../client-process.ts';
@@ -12,12 +14,14 @@ import { Publisher } from '../publisher.ts';
 import type { PublishOptions } from '../workload-options.ts';
 import type { MqttClient } from './mqtt-connection.ts';
 
-const { MJ_3, MJ_4 } = rulesByName;
+const { MJ_3, MJ_4, MJ_6, MJ_8 } = rulesByName;
 
 export class MqttPublisher extends Publisher {
   /** True while the library sends its stored messages one by one: `unanswered`, then `storedTurns`. */
   private isResending = false;
   private storedTurns = 0;
+  /** Why the library refuses every publish on this connection (MJ-8); null if it does not. */
+  private violation: BufferDropReason | null = null;
   /** The publishes of this connection that the broker will never answer. For records only. */
   private withheld = 0;
   private readonly stuck: Wait = this.createWait();
@@ -46,8 +50,21 @@ export class MqttPublisher extends Publisher {
     return this.spec.ratePerSecond !== null && this.spec.buffer === undefined;
   }
 
+  private findViolation(): BufferDropReason | null {
+    const { options, maxPacketBytes } = this.client;
+    if (options.name !== 'mqtt5') return null;
+    if (options.qos === 2) return 'qos_2';
+    return measurePublish(this.getMessage(1, 0)) > maxPacketBytes ? 'too_large' : null;
+  }
+
+  protected override pump(): void {
+    if (this.violation === null) super.pump();
+    else this.dropNewest(this.turns.owed, this.violation, 0, MJ_8);
+  }
+
   protected override resend(): void {
-    if (!this.spec.confirms) return;
+    this.violation = this.findViolation();
+    if (!this.spec.confirms || this.violation !== null) return;
     const { name, cleanSession } = this.client.options;
     if (name === 'mqtt5' && !cleanSession && !this.client.isSessionPresent) this.discardUnanswered();
     this.storedTurns = this.holdsTurns ? this.turns.owed : 0;
@@ -93,8 +110,18 @@ export class MqttPublisher extends Publisher {
     this.cite(this.stuck.begin('puback', because), { protocol: 'mqtt', max_in_flight: limit });
   }
 
+  /** The library fails the publishes that wait behind a resend (MJ-6). Beyond `max_in_flight`, it has none. */
+  private dropBehindResend(): void {
+    const { spec, turns, storedTurns, unanswered } = this;
+    if (!this.holdsTurns || spec.republishUnconfirmed) return;
+    const inLibrary = Math.min(turns.owed, (spec.maxInFlight ?? Infinity) - unanswered.length);
+    this.dropNewest(inLibrary - storedTurns, 'resend_interrupted', this.channelLoss.because, MJ_6);
+  }
+
   protected override channelLost(): void {
     super.channelLost();
+    if (this.isResending) this.dropBehindResend();
+    this.violation = null;
     this.isResending = false;
     this.withheld = 0;
     this.stuck.end();

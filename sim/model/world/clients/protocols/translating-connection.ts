@@ -118,12 +118,6 @@ export abstract class TranslatingConnection<Received extends Packet, Sent extend
     this.end?.send(packet, measurePacket(packet));
   }
 
-  /** Drops the connection on the library's own decision. */
-  protected giveUp(text: string, because = this.because): void {
-    this.leave('fin');
-    this.owner.connectionLost(0, text, because);
-  }
-
   /** Handles an error with which the broker refuses or ends the connection. */
   protected failed({ code, text, because }: { code: number; text: string; because: number }): void {
     if (!this.isOpen) {

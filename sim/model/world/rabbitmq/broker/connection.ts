@@ -232,7 +232,7 @@ export class Connection extends ErlangProcess<ConnectionMailbox> implements Sock
       const access = refusal ?? node.accessControl.enter(user, virtualHost);
       if (access !== null && 'code' in access) return this.closeWith(access);
       this.access = access;
-      if (user !== undefined) this.topics = findTopicAccess(node.context.database, user, virtualHost);
+      if (user !== undefined) this.topics = findTopicAccess(node.context, user, virtualHost);
       this.isAdmitted = true;
       this.node.context.counters?.connectionOpened();
       this.say({ type: 'connection.open-ok' });

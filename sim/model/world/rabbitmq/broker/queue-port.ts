@@ -14,7 +14,7 @@ export interface QueueEvents {
   confirmed(queue: string, confirmNumbers: readonly number[]): void;
   rejected(queue: string, confirmNumbers: readonly number[], because: number): void;
   deliver(port: QueuePort, noAck: boolean, deliveries: readonly QueueDelivery[]): void;
-  consumersLost(queue: string, because: number): void;
+  consumersLost(queue: string, because: number, isDeleted: boolean): void;
   consumerTimedOut(consumerTag: string): void;
   failed(error: ChannelError): void;
   /** A port has run out of credit, or has all of it back. */
@@ -52,8 +52,8 @@ export class QueuePort implements ChannelPort {
     this.events.deliver(this, noAck, deliveries);
   }
 
-  consumersLost(queue: string, _reason: string, because = 0): void {
-    this.events.consumersLost(queue, because);
+  consumersLost(queue: string, reason: string, because = 0): void {
+    this.events.consumersLost(queue, because, reason === 'normal' || reason === 'eol');
   }
 
   consumerTimedOut(_queue: string, consumerTag: string): void {

@@ -1,8 +1,7 @@
 /**
  * Topic permissions (`rabbit_access_control:check_topic_access`): patterns for the routing keys that a user may publish
  * and bind with on a topic exchange. An exchange without such permissions allows every key. In a pattern, `{username}`
- * and `{vhost}` are replaced by the values of the connection. Other variables, which belong to other protocols and
- * backends, are not replaced.
+ * and `{vhost}` are replaced by the values of the connection, and so is `{client_id}` in MQTT (MQ-25).
  */
 import { compilePattern, type Pattern } from './amqp/pattern.ts';
 import { toPlainName, toResourceName, getVhost } from '../../records/resource-name.ts';
@@ -77,12 +76,10 @@ export class TopicAccess {
     private readonly database: Database,
     private readonly user: string,
     permissions: readonly TopicPermissionSpec[],
+    expand: (pattern: string) => string,
   ) {
     for (const { vhost, exchange, write, read } of permissions) {
-      const pattern = (text: string): Pattern =>
-        compilePattern(
-          text === '' ? EMPTY_KEY : text.replaceAll('{username}', user).replaceAll('{vhost}', vhost),
-        );
+      const pattern = (text: string): Pattern => compilePattern(text === '' ? EMPTY_KEY : expand(text));
       this.patterns.set(toResourceName(vhost, exchange), { write: pattern(write), read: pattern(read) });
     }
   }
@@ -114,7 +111,19 @@ export class TopicAccess {
 }
 
 /** The user's topic permissions in a virtual host, or null if there are none. */
-export function findTopicAccess(database: Database, user: string, vhost: string): TopicAccess | null {
+export function findTopicAccess(
+  { database, config }: NodeContext,
+  user: string,
+  vhost: string,
+  clientId?: string,
+): TopicAccess | null {
   const own = listTopicPermissions(database, vhost).filter((permission) => permission.user === user);
-  return own.length === 0 ? null : new TopicAccess(database, user, own);
+  const values: Readonly<Record<string, string | undefined>> = { username: user, vhost, client_id: clientId };
+  const expand = (pattern: string): string =>
+    pattern.replaceAll(/\{(username|vhost|client_id)\}/g, (variable, name: string) => {
+      const value = values[name];
+      if (value === undefined) return variable;
+      return config.escapesTopicVariables ? value.replaceAll(/[\\^$.|?*+()[\]{}]/g, String.raw`\$&`) : value;
+    });
+  return own.length === 0 ? null : new TopicAccess(database, user, own, expand);
 }

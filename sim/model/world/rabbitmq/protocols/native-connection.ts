@@ -240,7 +240,7 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
   }
 
   /** Runs `action` in this process, after the present operation. */
-  private whenIdle(action: () => void): void {
+  whenIdle(action: () => void): void {
     this.deliverUrgent(() => this.whenFree(() => void (this.isEnding || action())));
   }
 
@@ -289,7 +289,7 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
   }
 
   /** Checks the user, the virtual host and the limits on connections. Returns the reason for a refusal, or null. */
-  *logIn(user: string | undefined, vhost = DEFAULT_VHOST): Task<string | null> {
+  *logIn(user: string | undefined, vhost = DEFAULT_VHOST, clientId?: string): Task<string | null> {
     const { node, context } = this;
     this.user = user;
     this.vhost = vhost;
@@ -300,15 +300,21 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
     const access = refusal ?? node.accessControl.enter(user, vhost);
     if (access !== null && 'code' in access) return access.text;
     this.access = access;
-    if (user !== undefined) this.topics = findTopicAccess(context.database, user, vhost);
+    if (user !== undefined) this.topics = findTopicAccess(context, user, vhost, clientId);
     return null;
   }
 
-  /** Counts the connection as open, and lets it hear of alarms. */
+  /** Counts the connection as open. */
   admit(): void {
     this.isAdmitted = true;
     this.context.counters?.connectionOpened();
-    for (const resource of this.node.alarms.register(this.pid)) this.shortages.add(resource);
+  }
+
+  /** Lets the connection hear of alarms. Without `seesRemote`, it misses those that other nodes have already. */
+  protected watchAlarms(seesRemote = true): void {
+    const { alarms } = this.node;
+    for (const resource of alarms.register(this.pid))
+      if (seesRemote || alarms.isSet(resource)) this.shortages.add(resource);
   }
 
   // --- ends ---------------------------------------------------------------------------------------------------

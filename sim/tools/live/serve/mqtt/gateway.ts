@@ -292,7 +292,7 @@ export class MqttGateway extends ClientGateway {
     this.recorder.connectionOpened();
     for (const qos of resumed) this.noteConsumed(qos);
     for (const filter of filters) this.filters.add(filter);
-    const properties = describeLimits(this.cluster, this.target, asked, id);
+    const properties = describeLimits(this.target, asked, id);
     this.say({ cmd: 'connack', sessionPresent, returnCode: 0, reasonCode: 0, properties });
     this.socket.read(true);
     this.readInbox();

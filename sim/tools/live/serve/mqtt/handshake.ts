@@ -9,7 +9,6 @@ import { TOPIC_ALIAS_MAX } from './publishes.ts';
 const ASSIGNED_ID_BYTES = 16;
 const BYTE_VALUES = 256;
 /** The largest length that MQTT can express. */
-const PACKET_MAX_BYTES = 268_435_455;
 
 export function findRefusal(connect: ClientConnect, { version }: SimulatedNode): MqttReason | null {
   const { level, clientId, cleanStart, asksForExtendedLogin, message: will } = connect;
@@ -47,7 +46,6 @@ export function translateConnect(
 
 /** The properties of a successful CONNACK. `clientId` is the one that the node uses. */
 export function describeLimits(
-  { maxMessageBytes }: GatewayHost,
   { mqttSettings }: SimulatedNode,
   connect: ClientConnect,
   clientId: string,
@@ -56,7 +54,7 @@ export function describeLimits(
   return {
     maximumQoS: 1,
     topicAliasMaximum: TOPIC_ALIAS_MAX,
-    maximumPacketSize: Math.min(maxMessageBytes, PACKET_MAX_BYTES),
+    maximumPacketSize: mqttSettings.maxPacketBytes,
     sharedSubscriptionAvailable: false,
     sessionExpiryInterval: Math.min(connect.sessionExpirySeconds, maxExpirySeconds),
     ...(connect.clientId === '' && { assignedClientIdentifier: clientId }),

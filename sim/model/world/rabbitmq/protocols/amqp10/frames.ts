@@ -25,6 +25,8 @@ export interface Amqp10Attach {
   /** The queue of the address. Empty if the address is an exchange. */
   readonly queue: string;
   readonly isSettled: boolean;
+  /** True for an address of the plugin, such as `/amq/queue/NAME`. */
+  readonly hasAddressV1: boolean;
 }
 
 export interface Amqp10Transfer {
@@ -43,8 +45,10 @@ export interface Amqp10Disposition {
   readonly because?: number;
 }
 
-interface Amqp10Flow extends LinkCredit {
+export interface Amqp10Flow extends LinkCredit {
   readonly type: 'FLOW';
+  /** A receiver's session window: the last delivery for which it has room. Absent: any. */
+  readonly windowEnd?: number;
 }
 
 /** The end of the link, its session or the connection. `code` is the nearest reply code; 0 for a lost queue. */
@@ -72,6 +76,8 @@ export type FrameFromAmqp10Server =
   | Amqp10Error;
 
 const CONDITIONS: Readonly<Record<number, string>> = {
+  311: 'amqp:link:message-size-exceeded',
+  402: 'amqp:invalid-field',
   403: 'amqp:unauthorized-access',
   404: 'amqp:not-found',
   405: 'amqp:resource-locked',

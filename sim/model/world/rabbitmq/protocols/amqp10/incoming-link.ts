@@ -4,13 +4,14 @@ import { IntMap } from '../../../../kernel/int-map.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
 import { toResourceName } from '../../../records/resource-name.ts';
 import { Confirms } from '../../broker/confirms.ts';
-import { exchangeNotFound, messageTooLarge } from '../../broker/errors.ts';
+import { exchangeNotFound } from '../../broker/errors.ts';
 import { UnroutableRecords } from '../../broker/unroutable.ts';
 import type { Amqp10Attach, Amqp10Outcome, Amqp10Transfer } from './frames.ts';
 import type { Amqp10Session } from './session.ts';
 
 const { A1_2, A1_3, A1_6 } = rulesByName;
 
+const MESSAGE_SIZE_EXCEEDED = 311;
 const MAX_LINK_CREDIT = 170;
 
 export class IncomingLink {
@@ -36,11 +37,17 @@ export class IncomingLink {
     invariant(this.credit > 0, 'a sender keeps within its link credit');
     this.credit -= 1;
     this.deliveryCount += 1;
+    if (bodyBytes > node.maxMessageBytes) {
+      const text = `message size (${bodyBytes} bytes) > maximum message size (${node.maxMessageBytes} bytes)`;
+      return void session.drop(
+        transfer.message,
+        A1_6,
+        session.detach({ code: MESSAGE_SIZE_EXCEEDED, text }, 'END'),
+      );
+    }
     const source = toResourceName(vhost, exchange);
     const route = context.router.route(source, routingKey, properties.headers);
-    const error =
-      session.topics?.findRefusal('write', source, routingKey) ??
-      (bodyBytes > node.maxMessageBytes ? messageTooLarge(bodyBytes, node.maxMessageBytes) : null);
+    const error = session.topics?.findRefusal('write', source, routingKey) ?? null;
     if (error !== null || route === undefined)
       return void session.drop(transfer.message, A1_6, session.detach(error ?? exchangeNotFound(source)));
     const message = transfer.message.copyForBroker(exchange, context.serials.next());

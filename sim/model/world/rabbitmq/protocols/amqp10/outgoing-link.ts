@@ -2,15 +2,10 @@
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { IntMap } from '../../../../kernel/int-map.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
-import type {
-  ConsumeRequest,
-  LinkCredit,
-  QueueClient,
-  QueueDelivery,
-  SettleOperation,
-} from '../../broker/queue-type.ts';
-import type { Amqp10Disposition, Amqp10Outcome } from './frames.ts';
+import type { ConsumeRequest, QueueClient, QueueDelivery, SettleOperation } from '../../broker/queue-type.ts';
+import type { Amqp10Disposition, Amqp10Flow, Amqp10Outcome } from './frames.ts';
 import type { Amqp10Session } from './session.ts';
+import { SessionWindow } from './session-window.ts';
 
 const { A1_4, A1_5 } = rulesByName;
 
@@ -26,6 +21,7 @@ const OPERATIONS: Readonly<Record<Amqp10Outcome, SettleOperation>> = {
 export class OutgoingLink {
   readonly request: ConsumeRequest;
   private readonly unsettled = new IntMap<{ client: QueueClient; delivery: QueueDelivery }>();
+  private readonly window: SessionWindow;
   private deliveryCount = 0;
   /** The delivery count up to which the receiver has granted credit. */
   private limit = 0;
@@ -37,6 +33,7 @@ export class OutgoingLink {
     readonly queue: string,
     isSettled: boolean,
   ) {
+    this.window = new SessionWindow(session.vm, (transfer) => session.write(transfer));
     const consumerTag = `link-${session.takeNumber()}`;
     this.request = {
       consumerTag,
@@ -48,12 +45,14 @@ export class OutgoingLink {
     };
   }
 
-  flow({ deliveryCount, credit }: LinkCredit): void {
+  flow({ deliveryCount, credit, windowEnd }: Amqp10Flow): void {
+    this.window.moveTo(windowEnd);
     this.limit = deliveryCount + credit;
     this.passCreditOn();
   }
 
   private passCreditOn(): void {
+    if (this.window.isHoldingBack) return;
     const { session, queue, request, deliveryCount } = this;
     const credit = Math.min(this.limit - deliveryCount, MAX_QUEUE_CREDIT);
     session.vm.markRule(A1_4);
@@ -71,7 +70,7 @@ export class OutgoingLink {
     if (request.noAck) return session.writeSettled(transfer, message, this.queue);
     if (session.isEnding) return;
     this.unsettled.set(id, { client, delivery });
-    session.write(transfer);
+    this.window.send(transfer);
   }
 
   settle({ id, outcome }: Amqp10Disposition): void {

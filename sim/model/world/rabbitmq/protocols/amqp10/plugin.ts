@@ -7,16 +7,18 @@ import { toPlainName, toResourceName } from '../../../records/resource-name.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import { BasicAck, type BasicDeliver } from '../../broker/amqp/message-methods.ts';
 import type { ChannelMethodFromServer, ConnectionMethodFromServer } from '../../broker/amqp/methods.ts';
-import { computeCreditLeft, type LinkCredit } from '../../broker/queue-type.ts';
+import { computeCreditLeft } from '../../broker/queue-type.ts';
 import { CHANNEL, ChannelPlugin, CONSUMER_TAG } from '../channel-plugin.ts';
 import {
   computeChatterUs,
   formatCondition,
   type Amqp10Attach,
   type Amqp10Disposition,
+  type Amqp10Flow,
   type FrameFromAmqp10Client,
   type FrameFromAmqp10Server,
 } from './frames.ts';
+import { SessionWindow } from './session-window.ts';
 
 const { A1_4, A1_8, A1_10, A1_13, A1_14, A1_15, A1_16, A1_17 } = rulesByName;
 
@@ -28,6 +30,7 @@ export class Amqp10Plugin extends ChannelPlugin<FrameFromAmqp10Client, FrameFrom
   private attached: Amqp10Attach | null = null;
   private deliveryCount = 0;
   private sessionEnd = 0;
+  private window!: SessionWindow;
   /** The sequence numbers of returned messages whose confirm has yet to come. */
   private readonly returned = new Set<number>();
   private readonly withoutCredit = new Wait(
@@ -47,6 +50,7 @@ export class Amqp10Plugin extends ChannelPlugin<FrameFromAmqp10Client, FrameFrom
       }
       case 'ATTACH':
         this.attached = frame;
+        this.window = new SessionWindow(this.vm, (transfer) => this.writeFrame(transfer));
         this.deliveryCount = 0;
         this.returned.clear();
         return this.openPluginChannel();
@@ -97,8 +101,9 @@ export class Amqp10Plugin extends ChannelPlugin<FrameFromAmqp10Client, FrameFrom
     this.writeFrame({ type: 'FLOW', deliveryCount: this.deliveryCount, credit: SENDER_CREDIT });
   }
 
-  private flow(granted: LinkCredit): void {
+  private flow(granted: Amqp10Flow): void {
     if (this.attached === null) return;
+    this.window.moveTo(granted.windowEnd);
     const { deliveryCount } = this;
     const link = { deliveryCount, credit: computeCreditLeft(granted, deliveryCount) };
     this.vm.markRule(A1_4);
@@ -122,7 +127,7 @@ export class Amqp10Plugin extends ChannelPlugin<FrameFromAmqp10Client, FrameFrom
     const { isSettled, queue } = this.attached!;
     this.withoutCredit.end();
     this.deliveryCount += 1;
-    this.writeFrame({ type: 'TRANSFER', id, message, redelivered });
+    this.window.send({ type: 'TRANSFER', id, message, redelivered });
     if (!isSettled) return;
     this.noteAutoAcked(message, toResourceName(this.vhost, queue));
     this.settle({ type: 'DISPOSITION', id, outcome: 'accepted' });

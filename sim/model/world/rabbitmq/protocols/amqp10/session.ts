@@ -25,6 +25,7 @@ import { OutgoingLink } from './outgoing-link.ts';
 
 const { A1_1, A1_6, A1_8, A1_13 } = rulesByName;
 
+const INVALID_FIELD = 402;
 const NOT_ALLOWED = 530;
 const CONNECTION_FORCED = 320;
 
@@ -45,7 +46,7 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
     deliver: ({ client }, _noAck, deliveries) => {
       for (const delivery of deliveries) this.outgoing?.deliver(client, delivery);
     },
-    consumersLost: (queue, because) => this.queueLost(queue, because),
+    consumersLost: (queue, because, isDeleted) => this.queueLost(queue, because, isDeleted),
     // The link stays attached, and the queue ignores the late outcome (Q4-31).
     consumerTimedOut: () => {},
     failed: (error) => this.detach(error),
@@ -84,6 +85,7 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
     }
     const { heartbeatUs } = this.context.config;
     this.admit();
+    this.watchAlarms();
     this.vm.markRule(A1_13);
     this.clientSocket.agreeOnChatter(computeChatterUs(idleTimeoutUs, heartbeatUs));
     this.watchClient(heartbeatUs, A1_13, {});
@@ -97,11 +99,19 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
   private *attach(asked: Amqp10Attach): Task {
     invariant(this.incoming === null && this.outgoing === null, 'a client has one link at a time');
     this.vm.markRule(A1_1);
-    const error = asked.role === 'sender' ? this.checkTarget(asked) : yield* this.attachReceiver(asked);
+    const error =
+      this.checkAddress(asked) ??
+      (asked.role === 'sender' ? this.checkTarget(asked) : yield* this.attachReceiver(asked));
     if (error !== null)
       return void this.detach(error, this.context.config.refusesLinksAlone ? 'DETACH' : 'END');
     this.write({ type: 'ATTACH' });
     if (asked.role === 'sender') this.incoming = new IncomingLink(this, asked);
+  }
+
+  private checkAddress({ hasAddressV1 }: Amqp10Attach): ChannelError | null {
+    const { permitsAddressV1, permitsAmqp10PluginAddresses } = this.context.config;
+    if (!hasAddressV1 || (permitsAddressV1 ?? permitsAmqp10PluginAddresses)) return null;
+    return { code: INVALID_FIELD, text: 'Attach refused: amqp_address_v1_not_permitted' };
   }
 
   /** A sender may attach to a queue that is down. */
@@ -144,11 +154,16 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
     return because;
   }
 
-  private queueLost(queue: string, because: number): void {
+  private queueLost(queue: string, because: number, isDeleted: boolean): void {
     if (this.outgoing?.queue !== queue || this.isEnding) return;
     this.vm.markRule(A1_6);
     this.outgoing = null;
-    this.write({ type: 'DETACH', code: 0, text: 'amqp:illegal-state', because });
+    this.write({
+      type: 'DETACH',
+      code: 0,
+      text: isDeleted ? 'amqp:resource-deleted' : 'amqp:illegal-state',
+      because,
+    });
   }
 
   /** An alarm closes the session's window for transfers. A slow queue only withholds link credit (A1-3). */

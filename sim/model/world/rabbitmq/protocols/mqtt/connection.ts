@@ -5,6 +5,7 @@
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import type { MqttSettings } from '../../../../catalog/versions/defaults.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
+import { Priority } from '../../../../kernel/simulation.ts';
 import { wait, type Task } from '../../../../kernel/task.ts';
 import { queueDown } from '../../../records/cluster.ts';
 import { clientDismissed, type DismissalReason } from '../../../records/protocols.ts';
@@ -32,12 +33,13 @@ import {
 } from './packets.ts';
 import { MqttPublishes } from './publishes.ts';
 import { MqttSession, type SessionFailure } from './session.ts';
-import { readMqttSettings } from './settings.ts';
+import { readMaxPacketBytes, readMqttSettings } from './settings.ts';
 
-const { MQ_8, MQ_10, MQ_19, MQ_20 } = rulesByName;
+const { MQ_8, MQ_10, MQ_19, MQ_20, MQ_21, MQ_22, MQ_24, MQ_25 } = rulesByName;
 
 /** The share of the keep-alive between two checks (MQ-20). */
 const CHECK_SHARE = 0.75;
+const LOGIN_TIMEOUT_US = 10_000_000;
 const NO_FAILURE: SessionFailure = { queue: '', text: '', because: 0 };
 
 type MqttMessage = TakenOver | DirectDelivery;
@@ -48,17 +50,20 @@ export class MqttConnection extends NativeConnection<
   MqttMessage
 > {
   readonly settings: MqttSettings = readMqttSettings(this.context.config);
+  readonly maxPacketBytes: number = readMaxPacketBytes(this.context.config);
   // CONNECT is the first packet, and sets the next three fields.
   private client!: MqttConnect;
   private session: MqttSession | undefined;
   private publishes: MqttPublishes | undefined;
   private readonly deliveries = new MqttDeliveries(this);
   private readonly metadataWait: Wait = this.createWait();
+  private readonly connectWait: Wait = this.createWait();
+  private hasReadConnect = false;
   readonly isRegistered = false;
   private owesWill = false;
   private lastPacketUs = 0;
 
-  protected readonly queueEvents: QueueEvents = {
+  protected readonly queueEvents: QueueEvents & { isWriterStalled: boolean } = {
     nextDeliveryTag: 0,
     isWriterStalled: false,
     confirmed: (queue, packetIds) => this.publishes!.confirmed(queue, packetIds),
@@ -66,7 +71,7 @@ export class MqttConnection extends NativeConnection<
     deliver: ({ client }, noAck, deliveries) => {
       for (const delivery of deliveries) this.deliveries.deliver(client, noAck, delivery);
     },
-    consumersLost: (queue, because) => this.queueLost(queue, because),
+    consumersLost: (queue, because, isDeleted) => this.queueLost(queue, because, isDeleted),
     consumerTimedOut: () =>
       this.dismiss('consumer_timeout', { ...NO_FAILURE, because: this.vm.why.silent(this) }),
     failed: ({ text }) => this.dismiss('publish_failed', { ...NO_FAILURE, text }),
@@ -109,8 +114,9 @@ export class MqttConnection extends NativeConnection<
   }
 
   private *connect(client: MqttConnect): Task {
-    this.client = client;
-    const refusal = yield* this.logIn(client.user, client.vhost);
+    this.hasReadConnect = true;
+    const refusal = yield* this.logIn(client.user, client.vhost, client.clientId);
+    if (this.topics !== null) this.vm.markRule(MQ_25);
     if (refusal !== null) {
       const reason = this.isLoginKnown ? 'not_authorized' : 'bad_user_name_or_password';
       return this.refuse(reason, `Not authorized: ${refusal}`, 0);
@@ -139,6 +145,7 @@ export class MqttConnection extends NativeConnection<
     this.write({
       type: 'CONNACK',
       sessionPresent,
+      maxPacketBytes: this.maxPacketBytes,
       resumed: [...consumed.values()],
       filters: subscriptions.filters,
     });
@@ -203,17 +210,18 @@ export class MqttConnection extends NativeConnection<
     return this.session?.subscriptions.match(routingKey);
   }
 
-  private queueLost(queue: string, because: number): void {
+  private queueLost(queue: string, because: number, isDeleted: boolean): void {
     const session = this.session!;
     const qos = session.consumed.get(queue);
     if (qos === undefined || this.isEnding) return;
     this.vm.markRule(MQ_10);
     session.consumed.delete(queue);
-    if (this.context.config.mqttConsumesAgain) this.run(this.consumeAgain(queue, qos));
+    const { mqttConsumesAgain, mqttNoticesDeletion } = this.context.config;
+    if (isDeleted && !mqttNoticesDeletion) this.vm.markRule(MQ_21);
+    else if (mqttConsumesAgain) this.run(this.consumeAgain(queue, qos));
     else this.dismiss('queue_down', { queue, text: '', because });
   }
 
-  /** The deletion of the queue goes unnoticed: the client stays connected, and gets nothing. */
   private *consumeAgain(queue: string, qos: 0 | 1): Task {
     const record = this.context.database.read(rabbitQueue, queue);
     const failure = record === undefined ? null : yield* this.session!.consume(record, qos);
@@ -227,7 +235,7 @@ export class MqttConnection extends NativeConnection<
       this.sendDisconnect('session_taken_over');
       this.dismiss('taken_over', { queue: '', text: message.client, because });
     } else if (message.type !== 'direct_delivery') return false;
-    else if (message.message === null) this.queueLost(message.queue, 0);
+    else if (message.message === null) this.queueLost(message.queue, 0, true);
     else this.deliveries.deliverDirectly(message.queue, message.message);
     return true;
   }
@@ -240,7 +248,35 @@ export class MqttConnection extends NativeConnection<
     this.deliverUrgent(() => this.deliveries.writeWaiting());
   }
 
+  /** A process that is blocked in a write does not tell its queues what it has sent, so they soon stop sending. */
+  setWriteBlocked(isBlocked: boolean): void {
+    this.queueEvents.isWriterStalled = isBlocked;
+    if (!isBlocked) this.writerGoesOn();
+  }
+
+  sendTimedOut(): void {
+    this.vm.markRule(MQ_24);
+    this.dismiss('send_timeout', { ...NO_FAILURE, because: this.clientSocket.because });
+  }
+
+  /** During an alarm, CONNECT stays unread until the login times out (MQ-22). */
+  private mustHoldConnect(): boolean {
+    const { vm, connectWait } = this;
+    if (!this.isAlarmed) connectWait.end();
+    else if (connectWait.kind === null) {
+      const because = this.node.alarms.oldest;
+      const timeOut = (): void => {
+        if (!this.hasReadConnect) this.dismiss('login_timeout', { ...NO_FAILURE, because });
+      };
+      vm.markRule(MQ_22);
+      connectWait.begin('connect_unread', because, vm.node);
+      vm.simulation.after(LOGIN_TIMEOUT_US, Priority.timer, () => this.whenIdle(timeOut));
+    }
+    return this.isAlarmed;
+  }
+
   protected mustThrottle(): boolean {
+    if (!this.hasReadConnect) return this.mustHoldConnect();
     const isBlocked = this.isAlarmed && this.publishes?.hasPublished === true;
     this.noteBlocked(isBlocked);
     const mustThrottle = isBlocked || this.slowedDown;
@@ -281,6 +317,12 @@ export class MqttConnection extends NativeConnection<
 
   override read(payload: object): void {
     this.lastPacketUs = this.vm.simulation.nowUs;
+    const packet = payload as PacketFromMqttClient;
+    if (packet.type === 'CONNECT' && this.alive) {
+      this.client = packet;
+      this.watchAlarms(this.context.config.mqttSeesRemoteAlarms);
+      this.updateThrottle();
+    }
     super.read(payload);
   }
 
@@ -326,6 +368,7 @@ export class MqttConnection extends NativeConnection<
   /** Records the loss of what only this process had. */
   private giveUp(): void {
     this.metadataWait.end();
+    this.connectWait.end();
     this.session?.endWait();
     this.deliveries.writeWaiting();
     this.releaseWill(true);

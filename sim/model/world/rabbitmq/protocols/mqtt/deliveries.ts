@@ -3,6 +3,7 @@ import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { IntMap } from '../../../../kernel/int-map.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
 import { RingQueue } from '../../../../kernel/ring-queue.ts';
+import { type EventHandle, Priority } from '../../../../kernel/simulation.ts';
 import { recordCopyFinished, recordCopyTaken, recordRouted } from '../../../records/message-path.ts';
 import { copyEnded, copyStored, deliveryLost } from '../../../records/messages.ts';
 import { retainedSent } from '../../../records/protocols.ts';
@@ -16,16 +17,32 @@ import { recordRecipient } from '../../queues/shared/recipients.ts';
 
 const { MQ_9, MQ_14 } = rulesByName;
 
+const SEND_TIMEOUT_US = 15_000_000;
+
 export class MqttDeliveries {
   lastPacketId = 0;
   private readonly unacknowledged = new IntMap<{ client: QueueClient; delivery: QueueDelivery }>();
   /** Direct deliveries that wait for room in the socket. In RabbitMQ they are in the mailbox of the blocked process. */
   private readonly waiting = new RingQueue<{ queue: string; message: BasicMessage }>();
+  /** The writes of deliveries from queues that wait in the same way. */
+  private readonly blocked = new RingQueue<() => void>();
+  /** Runs while any delivery waits. */
+  private sendTimer: EventHandle = 0;
   private hasDropped = false;
 
   constructor(private readonly connection: MqttConnection) {}
 
+  private get canWrite(): boolean {
+    return this.connection.isEnding || !this.connection.clientSocket.isFull;
+  }
+
   deliver(client: QueueClient, noAck: boolean, delivery: QueueDelivery): void {
+    if (this.canWrite && this.blocked.length === 0) return this.write(client, noAck, delivery);
+    this.blocked.push(() => this.write(client, noAck, delivery));
+    this.writeWaiting();
+  }
+
+  private write(client: QueueClient, noAck: boolean, delivery: QueueDelivery): void {
     const { connection } = this;
     const { message, queue, redelivered } = delivery;
     if (!noAck && connection.isEnding) return;
@@ -64,14 +81,38 @@ export class MqttDeliveries {
     this.writeWaiting();
   }
 
-  /** Writes direct deliveries while the socket has room. Once the connection is ending, they are lost. */
+  /** Writes deliveries while the socket has room. Once the connection is ending, they are lost. */
   writeWaiting(): void {
-    const { connection, waiting } = this;
-    while (waiting.length > 0 && (connection.isEnding || !connection.clientSocket.isFull)) {
+    const { connection, waiting, blocked } = this;
+    if (this.canWrite && this.sendTimer !== 0) {
+      connection.vm.simulation.cancel(this.sendTimer);
+      this.sendTimer = 0;
+      if (!connection.isEnding) connection.setWriteBlocked(false);
+    }
+    while (blocked.length > 0 && this.canWrite) blocked.shift()!();
+    while (waiting.length > 0 && this.canWrite) {
       const { queue, message } = waiting.shift()!;
       this.recordHandOut(queue, message);
       this.writeOnce(queue, message, 0);
     }
+    if (blocked.length + waiting.length > 0 && this.sendTimer === 0) this.watchBlockedWrite();
+  }
+
+  /** Closes the connection if the socket stays full (MQ-24). A slow link that still carries data makes room in time. */
+  private watchBlockedWrite(): void {
+    const { connection } = this;
+    const { clientSocket, vm } = connection;
+    const bytesBefore = clientSocket.bytesWaiting;
+    const timer = vm.simulation.after(SEND_TIMEOUT_US, Priority.timer, () =>
+      connection.whenIdle(() => {
+        if (this.sendTimer !== timer) return;
+        const { bytesWaiting } = clientSocket;
+        if (bytesWaiting > 0 && bytesWaiting < bytesBefore) this.watchBlockedWrite();
+        else connection.sendTimedOut();
+      }),
+    );
+    this.sendTimer = timer;
+    connection.setWriteBlocked(true);
   }
 
   /** No queue has a retained message, so nothing sends it again if it is lost on the way. */

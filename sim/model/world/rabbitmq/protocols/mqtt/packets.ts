@@ -124,6 +124,8 @@ export type PacketFromMqttServer =
   | {
       readonly type: 'CONNACK';
       readonly sessionPresent: boolean;
+      /** Only MQTT 5 tells the client. */
+      readonly maxPacketBytes: number;
       /** For records only: the queues of the resumed session by their QoS, and a real client's filters. */
       readonly resumed: readonly Qos[];
       readonly filters: readonly string[];
@@ -161,4 +163,9 @@ export function toTopicKey(topic: string): string {
 /** The topic under which subscribers get a message with this routing key. */
 export function toTopic(key: string): string {
   return key.replaceAll('.', '/').replaceAll('*', '+');
+}
+
+/** The size of a PUBLISH without its fixed header: the topic with its length, the packet identifier and the payload. */
+export function measurePublish({ routingKey, bodyBytes }: BasicMessage): number {
+  return routingKey.length + 4 + bodyBytes;
 }

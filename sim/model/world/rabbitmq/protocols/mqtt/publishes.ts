@@ -4,16 +4,17 @@ import { IntMap } from '../../../../kernel/int-map.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
 import { recordPublished } from '../../../records/message-path.ts';
 import type { ClientId } from '../../../records/names.ts';
+import { cite } from '../../../records/reasons.ts';
 import { toResourceName } from '../../../records/resource-name.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import { Confirms } from '../../broker/confirms.ts';
-import { exchangeNotFound, messageTooLarge } from '../../broker/errors.ts';
+import { exchangeNotFound } from '../../broker/errors.ts';
 import { UnroutableRecords } from '../../broker/unroutable.ts';
 import type { MqttConnection } from './connection.ts';
-import type { MqttConnect, MqttPuback, MqttPublish } from './packets.ts';
+import { measurePublish, type MqttConnect, type MqttPuback, type MqttPublish } from './packets.ts';
 import type { MqttSession } from './session.ts';
 
-const { MQ_1, MQ_5, MQ_6, MQ_7, MQ_8, MQ_16, PAR_10 } = rulesByName;
+const { MQ_1, MQ_5, MQ_6, MQ_7, MQ_8, MQ_16, MQ_23, PAR_10 } = rulesByName;
 
 export class MqttPublishes {
   /** An alarm only blocks connections that have published. */
@@ -34,6 +35,7 @@ export class MqttPublishes {
   receive({ message, qos, packetId, retain = false }: MqttPublish): void {
     const { connection } = this;
     this.hasPublished = true;
+    if (measurePublish(message) > connection.maxPacketBytes) return this.refuseOversized(message);
     if (qos === 2) connection.vm.markRule(MQ_8);
     if (qos === 2 && this.client.version === 5) {
       const dismissal = connection.recordDismissal('qos_2');
@@ -45,6 +47,18 @@ export class MqttPublishes {
     invariant((qos === 0) === (packetId === 0), 'only a PUBLISH above QoS 0 has a packet identifier');
     invariant(this.open.get(packetId) === undefined, 'a packet identifier is in use only once');
     this.publish(message, packetId, retain);
+  }
+
+  private refuseOversized(message: BasicMessage): void {
+    const { connection } = this;
+    const { vm, maxPacketBytes } = connection;
+    const dismissal = connection.recordDismissal('packet_too_large');
+    cite(vm.simulation.journal, dismissal, 'node', vm.node, {
+      'mqtt.max_packet_size_authenticated': maxPacketBytes,
+    });
+    connection.drop(message, MQ_23, dismissal);
+    connection.sendDisconnect('packet_too_large');
+    connection.stop(dismissal);
   }
 
   /** Publishes the will, or records that the node dies with it (MQ-16). */
@@ -62,9 +76,9 @@ export class MqttPublishes {
 
   private publish(written: BasicMessage, packetId: number, retain: boolean): void {
     const { connection } = this;
-    const { context, vhost, node } = connection;
+    const { context, vhost } = connection;
     const { exchange } = connection.settings;
-    const { routingKey, bodyBytes } = written;
+    const { routingKey } = written;
     const source = toResourceName(vhost, exchange);
     context.vm.markRule(MQ_1);
     const found = context.router.route(source, routingKey);
@@ -72,7 +86,7 @@ export class MqttPublishes {
     const error =
       connection.access?.onExchange('write', exchange) ??
       connection.topics?.findRefusal('write', source, routingKey) ??
-      (bodyBytes > node.maxMessageBytes ? messageTooLarge(bodyBytes, node.maxMessageBytes) : null);
+      null;
     if (error !== null || route === undefined) {
       const { text } = error ?? exchangeNotFound(source);
       const dismissal = connection.recordDismissal('publish_failed', { queue: '', text, because: 0 });

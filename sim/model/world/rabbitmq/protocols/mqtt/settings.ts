@@ -15,6 +15,14 @@ export function readMqttSettings({ mqtt }: { readonly mqtt?: Partial<MqttSetting
   return mqtt === undefined ? DEFAULTS : { ...DEFAULTS, ...mqtt };
 }
 
+/** The largest packet that a node takes from a client (MQ-23). */
+export function readMaxPacketBytes(config: {
+  readonly mqtt?: Partial<MqttSettings>;
+  readonly defaultMqttPacketBytes: number;
+}): number {
+  return config.mqtt?.maxPacketBytes ?? config.defaultMqttPacketBytes;
+}
+
 interface SessionRequest {
   readonly version: 3 | 5;
   readonly cleanStart: boolean;

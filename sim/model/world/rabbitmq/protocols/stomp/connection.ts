@@ -1,7 +1,10 @@
 /** The process of a STOMP client (`rabbit_stomp_reader` and `rabbit_stomp_processor`). */
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
+import { publishDropped } from '../../../records/messages.ts';
 import { PROTOCOL_PORTS } from '../../../records/protocols.ts';
+import { cite } from '../../../records/reasons.ts';
 import { toResourceName } from '../../../records/resource-name.ts';
+import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import { BasicAck, BasicNack } from '../../broker/amqp/message-methods.ts';
 import type { ChannelMethodFromServer, ConnectionMethodFromServer } from '../../broker/amqp/methods.ts';
 import type { Protocol } from '../../broker/protocol.ts';
@@ -14,7 +17,10 @@ import {
   type StompSubscription,
 } from './frames.ts';
 
-const { SP_1, SP_2, SP_3, SP_4, SP_5, SP_6, SP_7, SP_9 } = rulesByName;
+const { SP_1, SP_2, SP_3, SP_4, SP_5, SP_6, SP_7, SP_9, SP_10 } = rulesByName;
+
+/** An estimate of the command and the headers of a SEND frame. */
+const SEND_HEADER_BYTES = 100;
 
 export const STOMP: Protocol = {
   port: PROTOCOL_PORTS.stomp,
@@ -33,6 +39,8 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
         if (frame.heartbeatUs > 0) this.vm.markRule(SP_9);
         return this.connect(frame, frame.heartbeatUs);
       case 'SEND':
+        if (frame.message.bodyBytes + SEND_HEADER_BYTES > this.maxFrameBytes)
+          return this.refuseOversized(frame.message);
         if (!this.hasSent) this.prepareToSend(frame);
         return this.publish(frame.message, { confirm: frame.wantsReceipt, mandatory: false });
       case 'SUBSCRIBE':
@@ -44,6 +52,21 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
       case 'DISCONNECT':
         return this.request({ type: 'connection.close', code: 200, text: 'Goodbye' });
     }
+  }
+
+  private get maxFrameBytes(): number {
+    const { stompMaxFrameBytes, defaultStompFrameBytes } = this.node.context.config;
+    return defaultStompFrameBytes === null ? Infinity : (stompMaxFrameBytes ?? defaultStompFrameBytes);
+  }
+
+  private refuseOversized(message: BasicMessage): void {
+    const { vm, node } = this;
+    const { journal } = vm.simulation;
+    const because = this.recordDismissal('frame_too_large', '', 0);
+    cite(journal, because, 'node', vm.node, { 'stomp.max_frame_size': this.maxFrameBytes });
+    vm.markRule(SP_10);
+    journal.record(publishDropped, { message, node: node.nodeId, rule: SP_10, because });
+    this.closeSocket(because);
   }
 
   /** All SENDs of a simulated client have the same destination, and all or none want a receipt. */
