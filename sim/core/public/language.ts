@@ -13,3 +13,4 @@ export { type Override, parseOverride } from '../scenario/settings/overrides.ts'
 export { formatFlowValue, formatKey } from '../scenario/text/flow-text.ts';
 export { workloadKinds } from '../scenario/schema/workloads/workload.ts';
 export { suggestQuantity } from '../scenario/spelling/quantities.ts';
+export { readScenarioYaml } from '../scenario/spelling/normalise.ts';

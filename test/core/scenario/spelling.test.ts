@@ -9,6 +9,8 @@ import { LanguageSection } from '../../../sim/core/scenario/spelling/section.ts'
 import { KEY_SPELLINGS } from '../../../sim/core/scenario/spelling/table.ts';
 import { readYaml } from '../../../sim/core/scenario/text/document.ts';
 import { loaded, reported } from './a-file.ts';
+import { redactScenarioText } from '../../../sim/core/scenario/redaction/scenario-text.ts';
+import { readScenarioYaml } from '../../../sim/core/scenario/spelling/normalise.ts';
 
 function complete(lines: string): string {
   const usual = ['nodes: [a, b]', 'queues: [{ name: q }]'].filter(
@@ -152,4 +154,10 @@ test('the playground removes a step whose anchor another one uses', () => {
 test('a setting is cited where it is written', () => {
   const { source } = loaded(complete('config:\n  cluster_partition_handling: autoheal'));
   expect(findTopLevelLine(source, 'cluster_partition_handling')).toBe(5);
+});
+
+test('a password in a shared block is redacted, and the scenario still loads as JSON', () => {
+  const text = redactScenarioText(complete('x-word: &w sesame\nusers: [{ name: u, password: *w }]'));
+  expect(text).not.toContain('sesame');
+  expect(loaded(JSON.stringify(readScenarioYaml('', text))).topology.users).toHaveLength(1);
 });

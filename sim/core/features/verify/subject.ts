@@ -8,7 +8,7 @@ import { quoteShellWord } from '../../analysis/words/shell-word.ts';
 import { toOverrides } from '../../fixes/change.ts';
 import { describeArgument, isObject } from '../../inputs/check-arguments.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
-import { readYaml } from '../../scenario/text/document.ts';
+import { readScenarioYaml } from '../../scenario/spelling/normalise.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { isScenario } from '../../scenario/is-scenario.ts';
 import { loadFile, loadText } from '../../scenario/load.ts';
@@ -76,5 +76,5 @@ function hasText(file: string, text: string): boolean {
 
 /** The command ends up in the logs of CI. Simulated clients always authenticate, so it needs no password. */
 function toRedactedJson(file: string, text: string): string {
-  return JSON.stringify(readYaml(file, redactScenarioText(text)));
+  return JSON.stringify(readScenarioYaml(file, redactScenarioText(text)));
 }

@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import type { Path } from '../text/document.ts';
 
 /** A key, and the keys that lead to its map: `rate` is within `workloads`, `publish`. */
-export interface KeyPlace {
+interface KeyPlace {
   readonly within: readonly string[];
   readonly key: string;
 }

@@ -15,6 +15,7 @@ import {
   type Substitute,
 } from './passwords.ts';
 import { UNSET } from '../settings/setting.ts';
+import { ANCHOR_HOLDER } from '../spelling/table.ts';
 
 interface ScenarioTexts {
   readonly text: string;
@@ -75,7 +76,15 @@ function redactYaml(text: string, root: string, substitute: Substitute): string 
   const anchors = new Map<string, { readonly scalar: Scalar; readonly shown: string }>();
   const parts: string[] = [];
   let copied = 0;
-  for (const [node, path] of listLeaves(contents, root)) {
+  const leaves = [...listLeaves(contents, root)];
+  const secretUses = new Map<string | undefined, string>(
+    leaves.flatMap(([node, path]) =>
+      isAlias(node) && isSecretPath(path) ? [[node.source, path] as const] : [],
+    ),
+  );
+  for (const [node, ownPath] of leaves) {
+    // A value that is only there for its anchor is a password if it is used as one.
+    const path = (ANCHOR_HOLDER.test(ownPath.slice(1)) && secretUses.get(node.anchor)) || ownPath;
     const anchor = isAlias(node) ? anchors.get(node.source) : undefined;
     const scalar = isAlias(node) ? anchor?.scalar : node;
     if (scalar === undefined || !node.range || node.range[0] < copied) continue;

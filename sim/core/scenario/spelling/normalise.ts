@@ -13,6 +13,7 @@ import {
   readDocument,
   readKeyText,
   type SourceDocument,
+  toData,
 } from '../text/document.ts';
 import { formatFlowValue } from '../text/flow-text.ts';
 import { mapNodeNames, replaceNodeNames } from './node-names.ts';
@@ -29,6 +30,11 @@ export interface ScenarioDocument extends SourceDocument {
 export function readScenarioDocument(file: string, text: string): ScenarioDocument {
   const document = readDocument(file, text);
   return normaliseDocument(document, expandAliases(document));
+}
+
+/** The text of a scenario as plain data, in the spelling of the manual. Throws ScenarioError. */
+export function readScenarioYaml(file: string, text: string): Data {
+  return toData(readScenarioDocument(file, text));
 }
 
 /** Changes the nodes of the document, which must have no aliases. */

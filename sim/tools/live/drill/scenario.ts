@@ -1,7 +1,7 @@
 /** The cluster of a drill, and the failovers that teams write as scenarios. */
 import { loadFile, loadText, type TextLoadOptions } from '../../../core/public/files.ts';
-import { parseQuantity, time } from '../../../core/public/language.ts';
-import { type Data, didYouMean, isDataMap, readYaml } from '../../../core/public/parsing.ts';
+import { parseQuantity, readScenarioYaml, time } from '../../../core/public/language.ts';
+import { type Data, didYouMean, isDataMap } from '../../../core/public/parsing.ts';
 import { enableMqtt, type Scenario, usesMqtt } from '../../../core/public/scenario.ts';
 import { getVersion } from '../../../core/public/versions.ts';
 import { type Failover, FAILOVERS } from './failovers.ts';
@@ -130,7 +130,7 @@ function loadFailover(file: string): Failover {
 
 /** The rows of `chaos`, each at its time after the beginning of the failover. */
 function toFailover({ name, description, source, chaos: loaded }: Scenario): Failover {
-  const { chaos } = readYaml(source.file, source.text) as { readonly chaos?: Data };
+  const { chaos } = readScenarioYaml(source.file, source.text) as { readonly chaos?: Data };
   const rows = (Array.isArray(chaos) ? (chaos as readonly Data[]) : []).filter(isDataMap);
   const steps = rows.flatMap(({ at, after, every, repeat, ...step }, index) => {
     const length = repeat === undefined ? 1 : loaded.filter((row) => row.index === index).length;
