@@ -18,6 +18,7 @@ export const safeguardEffects = {
   pre_stop_hook: 'has a preStop hook',
   disruption_budget: 'has a PodDisruptionBudget',
   anti_affinity: 'requires a worker node for each pod',
+  one_at_a_time: 'updates one pod at a time',
   zones: 'spreads its pods over zones',
 } as const;
 export type Safeguard = keyof typeof safeguardEffects;
@@ -54,6 +55,7 @@ export function listPodSafeguards(set: StatefulSet): readonly Safeguard[] {
     pre_stop_hook: (set.template.preStop?.length ?? 0) > 0,
     disruption_budget: set.podDisruptionBudget !== null,
     anti_affinity: set.podAntiAffinity === 'required',
+    one_at_a_time: set.updateStrategy.maxUnavailable === 1,
     zones: new Set(set.machines.map(({ zone }) => zone)).size > 1,
   });
 }

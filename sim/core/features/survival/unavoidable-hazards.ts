@@ -20,7 +20,7 @@ export const unavoidableHazards: Readonly<Record<UnavoidableHazardName, Unavoida
   },
   stalled_quorum_consumer: {
     advice:
-      'A consumer of a quorum queue may get no further deliveries after its node lost the connection to the leader. This was simulated, but never seen on a real cluster.',
+      'A consumer of a quorum queue may get no further deliveries after its node lost the connection to the leader. That was simulated, but never seen on a real cluster. Try a prefetch of at most 32.',
     explains: (impact) => hasOnlyCauses(impact, ['deliveriesLost']),
   },
   too_few_nodes: {

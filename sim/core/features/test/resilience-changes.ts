@@ -5,7 +5,7 @@ import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../
 import { addedFaultKinds } from '../../scenario/results.ts';
 import { addedFaultNames, type Safeguard, safeguardEffects } from '../survival/index.ts';
 import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';
-import { listRouteChanges } from './route-changes.ts';
+import { findLongestRetrySeconds, listRouteChanges } from './route-changes.ts';
 import { readScorecard, storeScorecard } from './stored-scorecard.ts';
 
 /** Timing alone moves the detection of a fault, and with it every wait, by a good part of its length. */
@@ -113,10 +113,13 @@ function listLongerWaits(
   after: Resilience,
   rename: (workload: string) => string,
 ): readonly BaselineShortfall[] {
+  const retrySeconds = findLongestRetrySeconds(after);
   const longer = addedFaultKinds.flatMap((kind) =>
     Object.entries(before.waits[kind] ?? {}).flatMap(([old, was]) => {
       const is = after.waits[kind]?.[rename(old)] ?? 0;
-      if (is <= was * WAIT_NOISE.factor + WAIT_NOISE.seconds) return [];
+      const isConsumer = before.routes?.retries[old] !== undefined;
+      const usual = Math.max(was * WAIT_NOISE.factor, isConsumer ? retrySeconds : 0);
+      if (is <= usual + WAIT_NOISE.seconds) return [];
       const wait = `${formatSeconds(is)} (was ${formatSeconds(was)})`;
       return toShortfall(
         was,

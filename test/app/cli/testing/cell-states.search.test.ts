@@ -1,5 +1,6 @@
 // The states of cells: faults that really happen, also on Kubernetes, and damage that is accepted.
 import { describe, expect, test } from 'vitest';
+import { verify } from '../../../../sim/app/api/verify.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { formatFaultId, SurvivalCheck } from '../../../../sim/core/features/survival/index.ts';
 import { loadFile } from '../../../../sim/core/scenario/load.ts';
@@ -135,4 +136,65 @@ test.each([
   const file = writeShop('parked.yaml', expected, ['dedupe: true', `${failures}, requeue: false`]);
   const { result } = simulate(loadFile(file)[0]!, { seed: 1 });
   expect([result.scorecard.parked > 0, result.verdict]).toEqual([true, verdict]);
+});
+
+describe('a failed check', () => {
+  const single = { cluster: 'rabbitmq: "4.2"\nnodes: [a]\nnet_ticktime: 8s', via: 'a' };
+
+  test('leads with a loss in a cell rather than with its written run, and warns of accepting it', async () => {
+    const file = writeDepot({
+      ...single,
+      consumer: 'ack: early, processing_time: 200ms',
+      expected: 'duplicates: 1',
+    });
+    const { story: summary, runs } = await testOne(file);
+    expect(runs[0]!.verdict).toBe('failed');
+    expect(summary).toMatchObject({
+      fault: 'consumer_crash',
+      accept_warning: expect.stringContaining('lost messages'),
+    });
+  });
+
+  test('gets no change of a setting for an unavoidable hazard', async () => {
+    const { do_this: advice } = (await verify(writeDepot(single), { seeds: 1 })).answer;
+    expect([advice!.set, advice!.sentence]).toEqual([
+      undefined,
+      expect.stringContaining('accept: [too_few_nodes]'),
+    ]);
+  });
+
+  test('gets the fix that holds in every failed cell', async () => {
+    const file = fileWith(
+      'lamps.yaml',
+      `name: lamps
+rabbitmq: "4.2"
+nodes: [a, b, c]
+net_ticktime: 8s
+workloads:
+  - { name: panel, publish: { exchange: amq.topic, routing_key: dim, via: [c, a, b], rate: 0.5/s, stop: 9s, confirms: true, republish_unconfirmed: true } }
+  - { name: lamp, consume: { protocol: mqtt, topic: dim, qos: 1, clean_session: false, via: [a, b, c] } }
+expect: { survives: any_node }
+`,
+    );
+    const { out } = await perform(['test', file, '--json', '--jobs', '1']);
+    expect(out).toMatch(/mqtt.durable_queue_type = quorum\. This fixes the \d failed cells\./);
+  });
+});
+
+test('a run waits for a channel whose first publish has reached a deposed leader', () => {
+  const file = fileWith(
+    'deposed.yaml',
+    `name: deposed
+rabbitmq: "4.2"
+nodes: [a, b, c]
+net_ticktime: 30s
+queues: [{ name: first, type: quorum, declare_on: b }, { name: idle, type: quorum, declare_on: a }]
+workloads:
+  - { name: gate, publish: { routing_key: [first, idle], via: a, rate: 0.02/s, messages: 2, confirms: true } }
+chaos: [{ at: 1s, freeze: a, for: 48700ms }]
+`,
+  );
+  const runs = [1, 2, 3, 4, 5].map((seed) => simulate(loadFile(file)[0]!, { seed }).result);
+  expect(runs.map(({ messages }) => messages.confirmed)).toEqual([2, 2, 2, 2, 2]);
+  expect(runs.some(({ by_workload: { gate } }) => gate!['confirm_latency_p99']! > 30)).toBe(true);
 });

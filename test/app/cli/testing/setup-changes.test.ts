@@ -1,0 +1,76 @@
+// What a baseline notices in the failure routes and the pods of a setup, without any run.
+import { expect, test } from 'vitest';
+import { SurvivalCheck } from '../../../../sim/core/features/survival/index.ts';
+import { listResilienceShortfalls } from '../../../../sim/core/features/test/resilience-changes.ts';
+import { reportSurvival } from '../../../../sim/core/features/test/survival-report.ts';
+import { loadText } from '../../../../sim/core/scenario/load.ts';
+import { auditSetup } from '../../../../sim/tools/review/rules/setup-audit.ts';
+
+const PRINT_SHOP = `name: print-shop
+rabbitmq: "4.2"
+nodes: { kind: StatefulSet, operator: "2.21", replicas: 1, podAntiAffinity: required }
+queues:
+  - { name: pages, type: quorum, arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: spoiled } }
+  - { name: later, type: quorum, arguments: { x-message-ttl: 4000, x-dead-letter-exchange: "", x-dead-letter-routing-key: pages } }
+  - { name: spoiled, type: quorum }
+  - { name: archive, type: quorum }
+workloads:
+  - { name: desk, publish: { routing_key: pages, rate: 1/s, stop: 5s, confirms: true } }
+  - { name: press, consume: { queue: pages, prefetch: 5, confirm_copies: true, retry: { attempts: 6, queue: later } } }
+expect: { survives: any_node }
+`;
+
+function survey(text: string) {
+  const scenario = loadText('print-shop.yaml', text)[0]!;
+  const check = new SurvivalCheck({ file: 'print-shop.yaml', scenario, firstSeed: 1, seeds: 1 });
+  check.coverage = { ...auditSetup(scenario), gaps: [], proofGaps: [], sparedNodes: [], sparedQueues: [] };
+  return { ...reportSurvival(check, {}, undefined, () => ''), caveats: check.caveats.join(' ') };
+}
+
+const sound = survey(PRINT_SHOP);
+const { routes: _routes, pods: _pods, ...released } = sound.resilience;
+const compare = (before: typeof released, after: typeof sound) =>
+  listResilienceShortfalls(before, after, (name) => name).map(({ text }) => text);
+
+test.each([
+  ['key: spoiled', 'key: archive', 'now dead-letters to queue "archive" (was queue "spoiled")'],
+  ['key: pages } }', 'key: archive } }', 'Queue "later" now dead-letters to'],
+  ['queue: later', 'queue: archive', 'now sends failed messages to queue "archive"'],
+  ['4000', '4', 'now has a message TTL of'],
+  ['attempts: 6', 'attempts: 2', 'gives up after 2 attempts'],
+  ['confirm_copies: true, ', '', 'without confirms'],
+  ['required', 'preferred', 'no longer requires a worker node for each pod'],
+  ['replicas: 1', 'replicas: 1, terminationGracePeriodSeconds: 5', 'New risk for the pods'],
+])('"%s" to "%s" is a regression, but not against a baseline of an earlier version', (from, to, text) => {
+  const edited = survey(PRINT_SHOP.replace(from, to));
+  expect(compare(sound.resilience, edited)).toContainEqual(expect.stringContaining(text));
+  expect(compare(released, edited)).toEqual([]);
+});
+
+test.each([
+  ['spoiled', 'waste'],
+  ['later', 'again'],
+  ['4000', '20000'],
+  ['attempts: 6', 'attempts: 4'],
+])('"%s" to "%s" is harmless', (from, to) => {
+  expect(compare(sound.resilience, survey(PRINT_SHOP.replaceAll(from, to)))).toEqual([]);
+});
+
+test('a baseline of an earlier version does not judge the power failure of a worker node', () => {
+  const waits = { power_off: { desk: 5 } };
+  const after = { ...sound, resilience: { ...sound.resilience, waits: { power_off: { desk: 110 } } } };
+  expect(compare({ ...released, waits }, after)).toEqual([]);
+  expect(compare({ ...sound.resilience, waits }, after)).toHaveLength(1);
+});
+
+test('a retry copy without a confirm is named as a risk', () => {
+  expect(sound.caveats).not.toContain('no_confirms');
+  expect(survey(PRINT_SHOP.replace('confirm_copies: true, ', '')).caveats).toContain('no_confirms');
+});
+
+test('a consumer may wait as long as its retries are delayed', () => {
+  const edited = survey(PRINT_SHOP.replace('4000', '30000'));
+  const before = { ...sound.resilience, waits: { kill: { press: 5 } } };
+  const wait = (press: number) => ({ ...edited, resilience: { ...edited.resilience, waits: { kill: { press } } } });
+  expect([31, 60].map((seconds) => compare(before, wait(seconds)).length)).toEqual([0, 1]);
+});
