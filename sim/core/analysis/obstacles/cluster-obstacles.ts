@@ -257,7 +257,10 @@ export class ClusterObstacles {
     return [{ spans: [{ fromUs, untilUs }], explain }];
   }
 
-  /** A channel only notices missing deliveries of a quorum queue when a later one arrives (QQ-17). */
+  /**
+   * A channel only notices missing deliveries of a quorum queue when a later one arrives (QQ-17). If it has lost many
+   * acknowledgements, it withholds those for the deliveries that follow the reconnect (Q4-16).
+   */
   private listLostDeliveries(
     period: HeldPeriod,
     servers: readonly string[],
@@ -271,10 +274,10 @@ export class ClusterObstacles {
       servers.includes(server) && leaders.includes(leader);
     // Deliveries go with the connection, whichever end gives it up.
     const lost = losses.findLast(
-      ({ node, peer, timeUs, untilUs }) =>
+      ({ node, peer, untilUs }) =>
         (isBetween(peer, node) || isBetween(node, peer)) &&
         untilUs < period.untilUs &&
-        held.fromUs <= timeUs + REJOINING_US,
+        held.fromUs <= untilUs + REJOINING_US,
     );
     if (lost === undefined || held.untilUs < period.untilUs) return [];
     const [server, leader] = isBetween(lost.peer, lost.node)

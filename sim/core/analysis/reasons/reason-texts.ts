@@ -326,7 +326,7 @@ const reasons = {
     cited(
       'HAZ-50',
       'QQ-17',
-      `Deliveries from queue "${queue}" were lost with the connection between ${leader} and ${node}. They still use up the consumer's prefetch, so no later delivery reveals the gap`,
+      `Deliveries or acknowledgements of queue "${queue}" were lost with the connection between ${leader} and ${node}. Nothing resends them, so the consumer's prefetch stays used up`,
     ),
   leaderCutOff: (node: string, queue: QueueRoles, wasSilent: boolean) =>
     cited(

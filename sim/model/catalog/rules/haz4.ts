@@ -40,7 +40,7 @@ HAZ4-7 stall: Two of three nodes are stopped
 HAZ4-8 stall: A queue is unavailable until its only node returns
   When: Clients on other nodes use a classic queue whose node was killed or is unresponsive
   What: Publishes are nacked. Declaring or consuming blocks the channel for a minute, or for as long as the node is unresponsive
-  Prevented by: {quorum_queue}; one channel per queue; a client-side timeout
+  Prevented by: {quorum_queue}; one channel per queue; a client-side timeout; {quorum_sessions: quorum queues for MQTT sessions}
   Follows from: C4-8
   Told as: HAZ-48
 HAZ4-9 stall: An exclusive queue name stays locked

@@ -12,6 +12,7 @@ interface DepotSetup {
   readonly via: string;
   readonly type?: string;
   readonly rate?: string;
+  readonly prefetch?: number;
   readonly consumer?: string;
   readonly expected?: string;
 }
@@ -21,6 +22,7 @@ function writeDepot({
   via,
   type = 'quorum',
   rate = '1/s',
+  prefetch = 5,
   consumer = '',
   expected = '',
 }: DepotSetup): string {
@@ -31,7 +33,7 @@ ${cluster}
 queues: [{ name: crates, type: ${type} }]
 workloads:
   - { name: gate, publish: { routing_key: crates, via: ${via}, rate: ${rate}, stop: 9s, confirms: true, republish_unconfirmed: true } }
-  - { name: crane, consume: { queue: crates, via: ${via}, prefetch: 5, ${consumer} } }
+  - { name: crane, consume: { queue: crates, via: ${via}, prefetch: ${prefetch}, ${consumer} } }
 expect: { survives: any_node, ${expected} }
 `,
   );
@@ -190,11 +192,25 @@ nodes: [a, b, c]
 net_ticktime: 30s
 queues: [{ name: first, type: quorum, declare_on: b }, { name: idle, type: quorum, declare_on: a }]
 workloads:
-  - { name: gate, publish: { routing_key: [first, idle], via: a, rate: 0.02/s, messages: 2, confirms: true } }
-chaos: [{ at: 1s, freeze: a, for: 48700ms }]
+  - { name: gate, publish: { routing_key: [first, first, first, idle], via: a, rate: 0.0625/s, messages: 4, confirms: true } }
+chaos: [{ at: 1s, freeze: a, for: 46700ms }]
 `,
   );
   const runs = [1, 2, 3, 4, 5].map((seed) => simulate(loadFile(file)[0]!, { seed }).result);
-  expect(runs.map(({ messages }) => messages.confirmed)).toEqual([2, 2, 2, 2, 2]);
-  expect(runs.some(({ by_workload: { gate } }) => gate!['confirm_latency_p99']! > 30)).toBe(true);
+  expect(runs.map(({ messages }) => messages.confirmed)).toEqual([4, 4, 4, 4, 4]);
+  // Without the blocked channel, the run would end 20 s after the freeze.
+  expect(runs.some(({ duration }) => duration > 83)).toBe(true);
+});
+
+test('a consumer that has lost many acknowledgements stalls, which its name accepts', () => {
+  const busy = {
+    cluster: 'rabbitmq: "4.2"\nnodes: [a, b, c]\nnet_ticktime: 8s',
+    via: '[a, b, c]',
+    rate: '20/s',
+    prefetch: 100,
+  };
+  expect(runCell({ ...busy, expected: 'accept: mnesia_split_brain' }, 'freeze:a').state).toBe('failed');
+  expect(runCell({ ...busy, expected: 'accept: stalled_quorum_consumer' }, 'freeze:a').state).toBe(
+    'accepted',
+  );
 });

@@ -71,6 +71,9 @@ test('a retry copy without a confirm is named as a risk', () => {
 test('a consumer may wait as long as its retries are delayed', () => {
   const edited = survey(PRINT_SHOP.replace('4000', '30000'));
   const before = { ...sound.resilience, waits: { kill: { press: 5 } } };
-  const wait = (press: number) => ({ ...edited, resilience: { ...edited.resilience, waits: { kill: { press } } } });
+  const wait = (press: number) => ({
+    ...edited,
+    resilience: { ...edited.resilience, waits: { kill: { press } } },
+  });
   expect([31, 60].map((seconds) => compare(before, wait(seconds)).length)).toEqual([0, 1]);
 });
