@@ -135,6 +135,8 @@ const sharedKeys: Readonly<Record<string, QueueKey>> = {
   'queue-master-locator': { values: ['min-masters'], applies: isWritten },
   'queue-mode': { values: ['lazy'], applies: (context) => lacksMemory(context) && !isQuorum(context) },
   'initial-cluster-size': { values: [3, 5], applies: isWritten },
+  // It acts only when a queue is declared.
+  'member-placement-tag': FACT,
   // These change no result of the simulator.
   'queue-version': FACT,
   'max-in-memory-length': FACT,

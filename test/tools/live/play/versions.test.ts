@@ -59,6 +59,7 @@ test('the play page shows the versions of each node, and which nodes its version
     '4.1',
     '4.2',
     '4.3',
+    '4.4',
   ]);
   expect(ran.charts).toMatch(/rabbit1 running 4\.1 from [^;]* running 4\.2 from/);
 });
@@ -71,7 +72,7 @@ test('the version menu of the play page changes all nodes if each has its own ve
     false,
   ]);
   const { details } = played(setValues(text, control!.choices.at(-1)!.set)!);
-  expect(details.nodes.map(({ versions }) => versions)).toEqual([['4.3'], ['4.3']]);
+  expect(details.nodes.map(({ versions }) => versions)).toEqual([['4.4'], ['4.4']]);
   expect(details.controls[0]!.choices.at(-1)!.isPresent).toBe(true);
 });
 
