@@ -32,6 +32,6 @@ export {
 // Upgrades
 export { brings, findSettingChange, isShippedPlugin } from '../../model/catalog/versions/changes.ts';
 export { findNextSeries, findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
-export { listSeriesAssumptions } from '../scenario/series.ts';
+export { listSeries, listSeriesCaveats } from '../scenario/series.ts';
 export { describeSettingFix, findBootRefusals } from '../../model/catalog/versions/boot-refusals.ts';
 export { findPluginsInName } from '../../model/catalog/versions/plugins.ts';

@@ -22,3 +22,8 @@ export function listSeriesAssumptions(used: readonly string[]): readonly string[
     ? [`RabbitMQ ${series} is ${from} plus its release notes: it was not compared with a real broker`]
     : [];
 }
+
+/** The same as sentences, for answers that have no `Assumed` line. */
+export function listSeriesCaveats(used: readonly string[]): readonly string[] {
+  return listSeriesAssumptions(used).map((assumption) => `The model of ${assumption}.`);
+}

@@ -3,7 +3,7 @@ import { loadFile, loadText, type TextLoadOptions } from '../../../core/public/f
 import { parseQuantity, readScenarioYaml, time } from '../../../core/public/language.ts';
 import { type Data, didYouMean, isDataMap } from '../../../core/public/parsing.ts';
 import { enableMqtt, type Scenario, usesMqtt } from '../../../core/public/scenario.ts';
-import { getVersion } from '../../../core/public/versions.ts';
+import { getVersion, listSeries, listSeriesCaveats } from '../../../core/public/versions.ts';
 import { type Failover, FAILOVERS } from './failovers.ts';
 import { InvalidDrill } from './invalid-drill.ts';
 
@@ -65,7 +65,7 @@ export function readDrill({ file, load: options, failovers, mqtt = false }: Dril
     scenario,
     failovers: makeNamesUnique([...FAILOVERS, ...(failover === null ? [] : [failover]), ...own]),
     caveats: isVersionSet
-      ? []
+      ? listSeriesCaveats(listSeries(scenario))
       : [`No RabbitMQ version was given, so the drill assumed ${getVersion(scenario.rabbitmq).name}.`],
   };
 }

@@ -5,6 +5,7 @@
 
 import { canSimulate, describeClusterBugs, hasModel, isKnownInFull, knows } from '../rules/index.ts';
 import type { AsyncFeature, Deadline, Session } from '../../../core/public/experiments.ts';
+import { listSeriesCaveats } from '../../../core/public/versions.ts';
 import { list } from '../../../core/public/wording.ts';
 import type { Project } from '../readers/project/project.ts';
 import { UNUSED_FILE } from '../readers/project/read-project.ts';
@@ -61,6 +62,8 @@ export async function* examine(
   for (const { audit, risks } of surveys) {
     const { cluster } = audit;
     for (const sentence of describeClusterBugs(cluster)) audit.skip('known_bugs', sentence);
+    if (knows(cluster, 'version'))
+      for (const sentence of listSeriesCaveats([cluster.version.name])) audit.skip('not_compared', sentence);
     session.announce({ status: `trying failures on ${audit.name}` });
     const unknown = (['version', 'nodes', 'queues'] as const).filter((value) => !knows(cluster, value));
     if (canSimulate(cluster) && cluster.queues.some((queue) => isKnownInFull(cluster, queue)))

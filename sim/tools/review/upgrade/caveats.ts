@@ -4,7 +4,7 @@ import { hasPublisher, type UpgradePlan } from './plan.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import type { UpgradeStrategy } from './strategies.ts';
 import { createSkippedFinding, type Finding } from '../../../core/public/results.ts';
-import { getVersion, KHEPRI, listSeriesAssumptions, supportsStore } from '../../../core/public/versions.ts';
+import { getVersion, KHEPRI, listSeriesCaveats, supportsStore } from '../../../core/public/versions.ts';
 import { describeClusterBugs, isRunning, type ModelledCluster, type ValueName } from '../rules/index.ts';
 
 /** What the input does not show. */
@@ -42,8 +42,8 @@ export function findInputGaps(
     parts: [...words].filter(([value]) => unknown.has(value)).map(([, text]) => text),
     hasGuessedClients: unknown.has('runtime'),
     remarks: [
-      ...listSeriesAssumptions([plan.to]).map((message) =>
-        createSkippedFinding('upgrade', 'not_compared', `The model of ${message}.`),
+      ...listSeriesCaveats([plan.to]).map((message) =>
+        createSkippedFinding('upgrade', 'not_compared', message),
       ),
       ...(deployment?.unreadParts ?? [])
         .filter(({ kind }) => kind === 'plugin')

@@ -202,7 +202,7 @@ test('an invented queue is marked as a guess, and the memory limit reaches the s
   expect(cluster).toMatchObject({ version: null, nodes: ['mq'], declared: { queues: [] } });
   expect(cluster!.scenario!.guesses.map(({ kind }) => kind)).toEqual(['version', 'queues', 'clients']);
   expect(cluster!.scenario!.text).toMatch(
-    /rabbitmq: "4\.3"[^]*memory_limit: "1024MiB"[^]*name: assumed-queue/,
+    /rabbitmq: "4\.4"[^]*memory_limit: "1024MiB"[^]*name: assumed-queue/,
   );
 });
 
