@@ -126,7 +126,7 @@ export async function* adviseOnGrid(
   const advice = yield* findGridFix(
     check,
     async (scenario, run) =>
-      (await addFix(run, { ...check.plan, scenario }, session, effort)).result.answer.do_this,
+      (await addFix(run, { ...check.plan, scenario }, session, { effort })).result.answer.do_this,
   );
   return advice?.coverage === undefined
     ? advice
