@@ -59,7 +59,12 @@ export function realisePreventions(ingredients: Ingredients, offers: readonly Ed
   // A lesser hazard is no reason for a migration.
   const isInProportion = ([edit]: Edits): boolean =>
     edit!.cost !== 'high' || main.includes(edit!.prevention!);
+  const postponed = listLinkPreventions(run).flatMap((kind) => {
+    const { precedes } = preventions[kind];
+    return precedes !== undefined && realise(kind, ingredients, offers).length > 0 ? precedes : [];
+  });
   return [...new Set([...main, ...ofOthers.flat()])]
+    .filter((kind) => !postponed.includes(kind))
     .flatMap((kind) => realise(kind, ingredients, offers))
     .filter(isInProportion);
 }

@@ -38,6 +38,8 @@ export interface NamedPrevention {
   readonly isWhole?: true;
   /** True if messages still fail, and are only kept or reported. That hides a value which makes them fail. */
   readonly onlyContains?: true;
+  /** Preventions that only report what this one prevents. They wait while it can still remove a link of the chain. */
+  readonly precedes?: readonly string[];
 }
 
 const namedPreventions = {
@@ -48,6 +50,7 @@ const namedPreventions = {
   lasting_queue: {
     text: 'a durable named queue',
     settings: { auto_delete: 'any', exclusive: 'any', durable: 'any' },
+    precedes: ['mandatory'],
   },
   binding: {
     text: 'a binding for every routing key',
