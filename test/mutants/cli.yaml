@@ -31,7 +31,7 @@
 - rule: CLI-19
   breaks: 'does not publish again what was unanswered'
   file: sim/model/world/clients/publisher.ts
-  original: 'if (this.reliable) this.unanswered = [...this.unanswered, ...open].toSorted((a, b) => a - b);'
+  original: 'if (this.resendsAfterReconnect) this.unanswered = [...this.unanswered, ...open].toSorted((a, b) => a - b);'
   replacement: ''
   noticed_by: { file: test/model/world/clients/publisher.test.ts, test: 'a reliable publisher repeats unconfirmed messages first' }
 

@@ -39,6 +39,13 @@ export function requireConfirms({ siblings }: SettingContext): DataMap {
   };
 }
 
+/** Ending a connection makes MQTT.js drop what waits behind a resend, unless the application keeps it (MJ-6). */
+export function requireOutboxForMqtt({ siblings }: SettingContext): DataMap {
+  const { protocol, buffer, republish_unconfirmed: republishes } = siblings;
+  const drops = (protocol === 'mqtt' || protocol === 'mqtt5') && buffer === undefined && republishes !== true;
+  return drops ? { buffer: 'outbox' } : {};
+}
+
 const qos = z.int().min(0).max(2).optional();
 
 const settled = (standsFor: string, advice: string) =>

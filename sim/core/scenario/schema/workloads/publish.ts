@@ -17,7 +17,7 @@ import {
   timeOrNever,
 } from '../../values/values.ts';
 import { client, ownQueue } from './client.ts';
-import { protocolPublisher, requireConfirms } from './protocol.ts';
+import { protocolPublisher, requireConfirms, requireOutboxForMqtt } from './protocol.ts';
 
 /** A flag whose default a framework can change. */
 function frameworkFlag(usual: boolean, description: string) {
@@ -161,7 +161,7 @@ export const publish = z.strictObject({
       ...IN_CLIENT_CODE,
       values: ['10s'],
       scale: 'up',
-      needs: requireConfirms,
+      needs: (context) => ({ ...requireConfirms(context), ...requireOutboxForMqtt(context) }),
       applies: isLeftToCode,
       advice: 'let {name} reconnect after {value} without {aConfirm}',
       label: { '*': 'publisher watchdog' },

@@ -31,7 +31,7 @@ describe.each([
   },
 ])('$protocol', ({ protocol, target, safe, unsafe, log }) => {
   const client = `protocol: ${protocol}, ${target}, via: [mq1, mq2]`;
-  const write = (more = 'chaos: [{ at: 4s, stop: mq1, for: 5s }]'): string =>
+  const write = (more = 'chaos: [{ at: 4s, rolling_restart: [mq1], downtime: 5s }]'): string =>
     fileWith(
       `${protocol}.yaml`,
       `name: words
