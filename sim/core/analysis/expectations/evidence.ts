@@ -3,6 +3,7 @@ import type { LedgerMetrics } from '../ledger/ledger.ts';
 import type { UnroutableSummary, Verdict } from '../result/result.ts';
 import { listMessageEvents } from '../ledger/timeline.ts';
 import { type ClusterAtEnd, measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
+import type { WordedResult } from '../words/vocabulary.ts';
 import type { RunEvidence } from './expectations.ts';
 import type { MetricSet } from './expect-metrics.ts';
 
@@ -35,9 +36,11 @@ export function measureLedger(
   atEnd: ClusterAtEnd,
   durationUs: number,
   verdict: Verdict,
+  protocols: WordedResult = {},
 ): Scorecard {
   return measureScorecard({
     ...atEnd,
+    ...protocols,
     ...metrics,
     ...(metrics.atStake && { at_stake: metrics.atStake }),
     standstills: metrics.stalls,

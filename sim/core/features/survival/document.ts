@@ -1,5 +1,10 @@
 /** The grid of nodes and faults. */
-import { formatScorecardCell, hasImpact, mergeScorecards } from '../../analysis/scorecard/scorecard-table.ts';
+import {
+  formatScorecardCell,
+  hasImpact,
+  mergeScorecards,
+  nameColumn,
+} from '../../analysis/scorecard/scorecard-table.ts';
 import { formatColumn } from '../../analysis/scorecard/scorecard-words.ts';
 import { impactOrder } from '../../analysis/scorecard/impact-order.ts';
 import type { Scorecard, ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
@@ -45,7 +50,15 @@ export function describeGrid(cells: readonly CellOutcome[]): Blocks {
     [
       column('text', 'Fault'),
       ...nodes.map((node) => column('text', node ?? 'all')),
-      ...SHOWN_COLUMNS.map((each) => column('number', each)),
+      ...SHOWN_COLUMNS.map((each) =>
+        column(
+          'number',
+          nameColumn(
+            each,
+            cells.flatMap(({ scorecard }) => scorecard ?? []),
+          ),
+        ),
+      ),
     ],
     rows,
   );

@@ -10,13 +10,15 @@ export const linkPreventions: Readonly<Record<string, readonly PreventionKind[]>
   queue_deleted: ['lasting_queue'],
   client_dismissed: ['lasting_session'],
   link_terminated: ['lasting_shovel'],
-  channel_closed: ['larger_messages'],
+  channel_closed: ['larger_messages', 'permitted_addresses'],
   connection_lost: ['permitted_features'],
   link_refused: ['larger_messages'],
   found_unroutable: ['binding', 'predeclared_queue', 'matching_policy'],
   found_foundedCluster: ['persistent_volumes'],
   found_hook_awaits_others: ['more_replicas'],
   found_no_majority_at_end: ['names_for_all_pods', 'parallel_pods'],
+  ping_held_up: ['timely_pings'],
+  found_unsent_too_large: ['larger_packets'],
   note_slow_consumers: ['keep_up'],
 };
 

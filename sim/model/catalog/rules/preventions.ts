@@ -179,6 +179,18 @@ const namedPreventions = {
   },
   clean_publisher: { text: 'a clean start for publishers', settings: { clean_session: { is: true } } },
   puback_watchdog: { text: 'reconnecting when a PUBACK is overdue', settings: { watchdog: 'any' } },
+  timely_pings: {
+    text: 'a keep-alive of more than twice the time to process `mqtt.prefetch` messages',
+    settings: { keepalive: 'higher' },
+  },
+  larger_packets: {
+    text: 'a higher MQTT packet size limit',
+    settings: { 'mqtt.max_packet_size_authenticated': 'any' },
+  },
+  permitted_addresses: {
+    text: 'permitting the AMQP 1.0 addresses of the plugin',
+    settings: { 'deprecated_features.permit.amqp_address_v1': 'any' },
+  },
   delivery_watchdog: {
     text: 'reconnecting when no message has arrived for a while',
     settings: { watchdog: 'any' },

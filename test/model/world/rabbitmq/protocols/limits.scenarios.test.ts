@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { countJobOutcomes } from '../../../../../sim/core/analysis/result/job-outcomes.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { predictHeartbeatSeconds } from '../../../../../sim/core/scenario/predictions/clients.ts';
 
 function run(version: string, publisher: string, consumer: string, more = '', nodes = 'mq1') {
   const text = `name: limits
@@ -145,3 +146,14 @@ test.each([
     expect(run('4.2', `${link}, rate: 0.05/s, messages: 2`, link, more).received).toBe(received);
   },
 );
+
+test("an AMQP 1.0 receiver without an idle timeout is watched by the broker's heartbeat (A1-13)", () => {
+  const text = `name: idle
+rabbitmq: "4.2"
+nodes: [mq1]
+config: { heartbeat: 30 }
+queues: [{ name: jobs }]
+workloads: [{ name: worker, consume: { protocol: amqp10, address: /queues/jobs } }]`;
+  const scenario = loadText('idle.yaml', text)[0]!;
+  expect(predictHeartbeatSeconds(scenario, scenario.workloads[0]!)).toBe(30);
+});
