@@ -78,10 +78,11 @@ export function describeChange(answer: Pick<Answer, 'do_this'>, { followsTable =
 
 /** Several steps are numbered. */
 function describeInstructions(advice: Advice, below: Blocks): Blocks {
-  const { instructions: items = [], price } = advice;
+  const { instructions: items = [], price, kind } = advice;
   const inWords = describeAdviceInWords(advice, below);
   if (items.length < 2) return inWords;
-  return [field(inWords.label, '', { kind: 'list', isNumbered: true, items }), field('', price, below)];
+  const opening = kind === 'mitigation' ? 'These steps lessen the impact, but leave its cause:' : '';
+  return [field(inWords.label, opening, { kind: 'list', isNumbered: true, items }), field('', price, below)];
 }
 
 /** Each claim with the commands that show it. `Worse` has its command beside it. */

@@ -154,7 +154,8 @@ export class Judge {
     return moved.map(({ fault, changes }) =>
       getOrInsert(this.otherNodes, JSON.stringify(changes), () => {
         const real = { seed: CASE_SEED, changes };
-        return { fault, real, light: trials.lighten(real) };
+        // The shortcut of a long run is cheaper than all of it with light traffic.
+        return { fault, real, light: trials.shortcut === null ? trials.lighten(real) : real };
       }),
     );
   }

@@ -82,7 +82,7 @@ export function* searchOnRepresentatives(
       `The search ran on ${scope}, one of each class${needsLoad(scenario, run) ? '' : ', with light traffic'}. ${found.coverage ?? ''}`.trim(),
   };
   // However large the scenario, it gets this one run.
-  const trials = new Trials(scenario, run, ofWhole.read, null, Infinity);
+  const trials = new Trials(scenario, run, ofWhole.read, null, Infinity, options.madeTrials);
   const advice = sought.edits
     ? yield* performSteps(confirm(trials, extend(sought.edits), labelled, ofWhole, isShown), trials, {
         ...ofWhole,

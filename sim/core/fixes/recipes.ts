@@ -10,7 +10,7 @@ import { UNSET } from '../scenario/settings/setting.ts';
 import { getWorkloadQueues, listClientSpecs } from '../scenario/workload-clients.ts';
 import { declaresLastingQueue, isSubscriber } from '../scenario/workload-roles.ts';
 import { toResourceName } from '../../model/world/records/resource-name.ts';
-import { listShortages, listIdleQueues } from './affected.ts';
+import { listShortages } from './affected.ts';
 import type { Change } from './change.ts';
 import { createEdit, type Edit, type Edits } from './edit.ts';
 import { findPolicy } from '../scenario/queries/queue-policy.ts';
@@ -44,12 +44,8 @@ function pick({ edits }: Ingredients, ...keys: readonly string[]): Edits {
   return edits.filter(({ key }) => keys.includes(key));
 }
 
-/** Each conversion means draining and deleting a real queue, so idle ones are left alone. */
 export function pickQuorum(ingredients: Ingredients): Edits {
-  const idle = listIdleQueues(ingredients.scenario, ingredients.run);
-  return pick(ingredients, ...QUEUE_TYPE_KEYS).filter(
-    ({ changes, entryName }) => changes[0]?.value === 'quorum' && !idle.has(entryName),
-  );
+  return pick(ingredients, ...QUEUE_TYPE_KEYS).filter(({ changes }) => changes[0]?.value === 'quorum');
 }
 
 function listQueues({ scenario, affected }: Ingredients): readonly NamedQueue[] {

@@ -21,6 +21,7 @@ import { searchFix } from './search.ts';
 import { findShortcut } from './shortcut.ts';
 import {
   type BatchRuns,
+  type MadeTrials,
   type ScenarioRunner,
   type Steps,
   toTriedRun,
@@ -55,6 +56,8 @@ export interface FixSearchOptions extends AdviceOptions {
   readonly effort?: number | undefined;
   /** The most runs with other seeds and fault lengths; by default as many as the size of the scenario allows. */
   readonly variationsMax?: number | undefined;
+  /** For Watership's own cache. The search adds its runs. */
+  readonly madeTrials?: MadeTrials | undefined;
   /** For Watership's own features: the rules of `audit`, so that no fix brings a new finding. */
   readonly listFindings?: FindingLister | undefined;
 }
@@ -70,7 +73,7 @@ export function* searchRemedies(
   const { result } = run;
   if (result.verdict === 'unknown') return { remedies: [], answer: result.answer };
   const shortcut = yield* findShortcut(scenario, run, runner);
-  const trials = new Trials(scenario, run, runner.read, shortcut, options.effort);
+  const trials = new Trials(scenario, run, runner.read, shortcut, options.effort, options.madeTrials);
   return yield* performSteps(advise(trials, run, runner, options), trials, runner);
 }
 

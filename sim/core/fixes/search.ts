@@ -410,7 +410,11 @@ class FixSearch {
   /** Moves have to pay their price on average, or twice that in the worst case. */
   private *isWorthwhile(plan: Plan, added: Plan): Steps<boolean> {
     const { judge, completer, moves } = this;
-    const runs = yield* judge.rank(completer.complete(plan));
+    // A run in which every message is sent says nothing about an outbox.
+    const isOutbox = added.every(([edit]) => edit!.key === 'buffer');
+    const runs = (yield* judge.rank(completer.complete(plan))).filter(
+      ({ each, penalty }) => !isOutbox || each === judge.trials.own || penalty.undone + penalty.failed > 0,
+    );
     const edits = completer.complete([...plan, ...added]);
     const price = this.getPrice(plan, added);
     const isSpeculative = added.every((move) => moves.isSpeculative(move));

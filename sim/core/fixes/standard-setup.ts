@@ -6,7 +6,7 @@ import { getVerb } from '../scenario/chaos/verbs.ts';
 import { listClusters } from '../scenario/clusters.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { formatTime } from '../scenario/units.ts';
-import { findAffected, listAffectedCluster } from './affected.ts';
+import { findAffected, listAffectedCluster, listIdleQueues } from './affected.ts';
 import { createEdit, type Edit, type Edits, joinEffects } from './edit.ts';
 import { growCluster, pickQuorum, secureDelayQueues } from './recipes.ts';
 import { createSettingEdit, listEdits } from './setting-edits.ts';
@@ -43,9 +43,11 @@ function stopsNode(action: ChaosAction): action is ChaosAction<'rabbitmqctl'> {
 export function listMissingParts(scenario: Scenario, run: TriedRun): MissingParts {
   const affected = findAffected(scenario, run);
   const coversAll = isAboutFailover(scenario) && listClusters(scenario.nodes).length === 1;
-  const sites = listSites(scenario, []).filter(
-    ({ entryName }) => coversAll || entryName === '' || affected.has(entryName),
-  );
+  // Each conversion means draining and deleting a real queue, so idle ones are left alone.
+  const idle = listIdleQueues(scenario, run);
+  const sites = listSites(scenario, [])
+    .filter(({ path, entryName }) => !(path.startsWith('queues.') && idle.has(entryName)))
+    .filter(({ entryName }) => coversAll || entryName === '' || affected.has(entryName));
   const edits = sites.flatMap((site) => listEdits(site).edits.slice(0, 1));
   const pick = (...keys: readonly string[]): Edits =>
     edits.filter(({ key, standsFor = [key] }) => standsFor.some((each) => keys.includes(each)));

@@ -126,6 +126,9 @@ const BUDGET = {
 /** The seeds of all cases but the user's own follow from this one, so that the advice does not depend on `--seed`. */
 export const CASE_SEED = 1;
 
+/** The runs of a search. Another search of the same run takes them from here, and is charged as if it made them. */
+export type MadeTrials = Map<string, TriedRun | null>;
+
 export class Trials {
   /** The fault as written, with the user's seed. */
   readonly own: TrialCase;
@@ -151,6 +154,7 @@ export class Trials {
     private readonly read: ScenarioRunner['read'],
     readonly shortcut: Shortcut | null = null,
     effort = 1,
+    private readonly made: MadeTrials = new Map(),
   ) {
     const { seed } = run.result;
     const variation = shortcut?.changesFor(scenario) ?? [];
@@ -266,11 +270,16 @@ export class Trials {
       const events = Math.ceil(Math.min(scenario.limits.events, room, this.budget / 2));
       // Charged in advance, so that a batch cannot outgrow the budget.
       this.spent += expected + this.overhead;
-      const [run = null] = yield {
-        scenarios: [{ ...scenario, limits: { ...scenario.limits, events } }],
+      const limited = { ...scenario, limits: { ...scenario.limits, events } };
+      const name = `${key} ${events}`;
+      // A known run still waits for its batch, so that the budget is charged in the same order.
+      const isKnown = this.made.has(name);
+      const [run = this.made.get(name) ?? null] = yield {
+        scenarios: isKnown ? [] : [limited],
         change,
-        events: expected,
+        events: isKnown ? 0 : expected,
       };
+      this.made.set(name, toTriedRun(run));
       this.spent += (run?.events ?? 0) - expected;
       this.runs.set(key, toTriedRun(run));
       if (

@@ -51,10 +51,12 @@ function createProject() {
 test('every output of a known run equals that of a new one, and nothing is computed again', () => {
   const { run, read, listEntries, listFileIds } = createProject();
   const first = run();
-  const ids = listFileIds();
-  expect(ids).toHaveLength(2);
+  const ofFirstScreen = listFileIds();
   expect(run()).toBe(first);
+  // The details add one entry.
   expect(run('--json')).toBe(run('--json', '--no-cache'));
+  const ids = listFileIds();
+  expect(ids.filter((id) => !ofFirstScreen.includes(id))).toHaveLength(1);
   const collect = (...more: string[]): string[] => [
     run('--details', '--patch', 'fix.patch', '--report', 'page.html', ...more),
     read('fix.patch'),

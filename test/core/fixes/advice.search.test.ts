@@ -428,7 +428,10 @@ workloads:
 chaos: [{ at: 5100ms, kill: n3 }]
 expect: { guarantee: exactly_once }
 `);
-  expect([verdict, advice?.set]).toEqual(['Refused', ['workloads.depot.consume.dedupe=true']]);
+  expect([verdict, advice?.set]).toEqual([
+    'Refused',
+    ['workloads.desk.publish.buffer=outbox', 'workloads.depot.consume.dedupe=true'],
+  ]);
 });
 
 test('a fix that brings a critical finding by itself gets the setting that avoids it', () => {

@@ -4,16 +4,18 @@ import { measureScreen } from '../../../bench/textbook/screen.ts';
 import type { Advice, Answer } from '../../../sim/core/analysis/result/answer.ts';
 import type { Claim } from '../../../sim/core/analysis/result/claim.ts';
 import { simulate } from '../../../sim/core/engine/simulate.ts';
+import type { MadeTrials } from '../../../sim/core/fixes/trials.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
 import { checkAcceptance } from '../../checker/check-acceptance.ts';
 import { checkClaims } from '../../checker/check-claims.ts';
 import { adviseWithCommands, createCommandRunner } from '../../checker/commands.ts';
 
-function advise(text: string, omitsDetails = true) {
+function advise(text: string, omitsDetails = true, madeTrials?: MadeTrials) {
   const scenario = loadText('claims.yaml', `name: claims\n${text}`)[0]!;
   let trials = 0;
   const run = adviseWithCommands(scenario, simulate(scenario), {
     omitsDetails,
+    madeTrials,
     runScenario: (changed, options) => {
       trials += 1;
       return simulate(changed, options);
@@ -102,7 +104,8 @@ describe('the fix of a classic queue beside an idle one', () => {
     'via: [n2, n3, n1], confirms: true',
     'at: 3s, kill: n1, for: 15s',
   );
-  const { answer, advice, check, screen, trials } = advise(text);
+  const made: MadeTrials = new Map();
+  const { answer, advice, check, screen, trials } = advise(text, true, made);
   const [checked] = advice.claims!;
   const forge = (fields: Partial<Claim>): Partial<Advice> => ({ claims: [{ ...checked!, ...fields }] });
 
@@ -110,10 +113,12 @@ describe('the fix of a classic queue beside an idle one', () => {
     expect([advice.migrations, advice.migration_guide]).toEqual([['q'], undefined]);
   });
 
-  test('has the same first screen with details, which take more runs', () => {
+  test('has the same first screen with details, which only add their own runs to those of the cache', () => {
     const detailed = advise(text, false);
     expect(detailed.screen).toBe(screen);
     expect(detailed.trials).toBeGreaterThan(trials);
+    const resumed = advise(text, false, structuredClone(made));
+    expect([resumed.answer, resumed.trials]).toEqual([detailed.answer, detailed.trials - trials]);
   });
 
   test.each<[string, Partial<Advice>]>([

@@ -32,8 +32,7 @@ workloads:
   - { name: fares, consume: { queue: taps } }
 chaos: [{ at: 22s, rolling_restart: [n1], downtime: 4s }]
 `).do_this!;
-  expect(set).toBeUndefined();
-  expect(sentence).toMatch(/^Known to help, but not tested: a publisher that keeps the messages/);
+  expect(set).toContain('workloads.gate.publish.buffer=outbox');
   expect(sentence).not.toMatch(/heartbeat|three nodes/);
 });
 
@@ -147,7 +146,7 @@ workloads:
   - { name: depot, consume: { queue: q, reconnect: 65s } }
 chaos: [{ at: 5s, rolling_restart: [n1], downtime: 1s }]
 `).do_this!;
-  expect(set).toEqual(['workloads.depot.consume.reconnect=1s']);
+  expect(set).toEqual(['workloads.depot.consume.reconnect=1s', 'workloads.desk.publish.buffer=outbox']);
 });
 
 test('a consumer that always acknowledges early does not hide the gain of unblocking its publisher', () => {

@@ -34,7 +34,7 @@ test.each(['pause_minority', 'autoheal'])(
     const setup = `${QUORUM}\ncluster_partition_handling: ${strategy}`;
     const { set = [], second_choice: second, settled } = advise(cluster(setup, 'partition: [n1], for: 74s'));
     expect(set.join()).not.toMatch(/cluster_partition_handling|rabbitmq=/);
-    expect([settled, second?.set.at(-1)]).toEqual([true, 'rabbitmq="4.2"']);
+    expect([settled, second?.set.at(-1)]).toEqual([true, 'rabbitmq="4.3"']);
   },
 );
 

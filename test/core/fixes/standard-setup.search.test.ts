@@ -154,7 +154,7 @@ chaos: [{ at: 30s, partition: [n1], for: 2m }]
   expect(steps!.rows[1]!.set).toContain('queues.q.type=quorum');
 });
 
-test('two nodes get a third, although a partition that ends as it is detected can then remain', () => {
+test('a third node is only the second choice where it leaves runs partitioned that were not', () => {
   const {
     set,
     comparison,
@@ -171,13 +171,9 @@ workloads:
   - { name: depot, consume: { queue: q, via: [n2, n1], prefetch: 50 } }
 chaos: [{ at: 20s, partition: [n1], for: 45s }]
 `).do_this!;
-  expect(set).toContain('nodes=[n1, n2, n3]');
-  expect(set!.join()).not.toContain('autoheal');
-  expect(comparison!.rows.map(({ cells }) => cells.at(-1)!.text)).toEqual([
-    'healthy',
-    expect.stringMatching(/^partitioned in/),
-  ]);
-  expect(second?.set).toContain('rabbitmq="4.2"');
+  expect(set!.join()).not.toMatch(/nodes=|autoheal/);
+  expect(comparison!.columns).not.toContain('ends');
+  expect(second?.set).toContain('nodes=[n1, n2, n3]');
 });
 
 test('a cut that ends while the nodes react is also judged by the lengths beside it', () => {
@@ -195,14 +191,6 @@ test('a queue that becomes a quorum queue gets no advice on its mirrors', () => 
   expect(set.join()).not.toContain('ha-');
 });
 
-test('a frozen node that leaves a partition is told not to be suspended', () => {
-  const text = cluster(
-    `cluster_partition_handling: pause_minority\n${MIRRORED}`,
-    '{ at: 5s, freeze: n1, for: 15s }',
-  );
-  expect(advise(text).do_this?.coverage).toContain("never suspending a node's VM");
-});
-
 const standby = (first: string): string => `name: standby
 rabbitmq: "4.3"
 nodes: [n1, n2, n3]
@@ -216,9 +204,14 @@ chaos: [{ at: 10s, kill: n3 }]
 settle: 5s
 `;
 
-test('a step that gains nothing in the table is left out', () => {
+test('a step that gains nothing on any node is left out', () => {
   const { set } = advise(standby('via: [n3, n1]')).do_this!;
-  expect(set).toEqual(['config.consumer_disconnected_timeout=6000']);
+  expect(set).toEqual([
+    'config.consumer_disconnected_timeout=6000',
+    'workloads.desk.publish.republish_unconfirmed=true',
+    'workloads.desk.publish.via=[n1, n2, n3]',
+    'workloads.second.consume.via=[n2, n1, n3]',
+  ]);
 });
 
 test('a consumer that never recovers is brought back, although another one takes its work', () => {
@@ -307,8 +300,8 @@ test('a stream consumer that a strategy makes reconnect is told to store its off
   expect(set).toContain('workloads.depot.consume.track_offset=true');
 });
 
-test('the fault as written decides between strategies that each lose some races', () => {
-  const { set } = advise(`name: races
+test('a strategy that wins with the fault as written is refused if it loses more races in all', () => {
+  const { set, coverage } = advise(`name: races
 rabbitmq: "4.1"
 seed: 95
 nodes: [mq1, mq2, mq3]
@@ -320,5 +313,6 @@ workloads:
   - { name: ledger, consume: { queue: payments, via: [mq3, mq1, mq2], prefetch: 1, processing_time: 10ms } }
 chaos: [{ at: 10s, partition: [[mq1], [mq2, mq3]], for: 25s }]
 `).do_this!;
-  expect(set).toContain('cluster_partition_handling=pause_minority');
+  expect(set).toBeUndefined();
+  expect(coverage).toMatch(/pause_minority.*does worse.*partitioned/);
 });

@@ -5,6 +5,7 @@ import { ENGINE } from '../../experiments/engine-key.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
 import type { Session } from '../../experiments/runner.ts';
+import type { MadeTrials } from '../../fixes/trials.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 
 /**
@@ -31,9 +32,8 @@ export class KnownAnswers {
 
   /** Returns the run. One that a limit, Ctrl-C or an internal error may have cut short is not kept. */
   keep(stage: AnswerStage, subject: AnsweredSet, run: ScenarioRun): ScenarioRun {
-    const { brokenRuns, signal } = this.session;
     const { verdict, seed } = run.result;
-    if (verdict === 'unknown' || signal.aborted || brokenRuns.length > 0) return run;
+    if (verdict === 'unknown' || this.isDisturbed) return run;
     // What is left out here can only exist in the process that made the run.
     const data = {
       ...run,
@@ -44,6 +44,21 @@ export class KnownAnswers {
     };
     this.selectCache(subject)?.write(createKey(stage, subject, seed), data);
     return run;
+  }
+
+  /** The runs behind a first screen, so that a later command only has to add those for its details. */
+  recallTrials(subject: AnsweredSet, seed: number): MadeTrials {
+    const known = this.selectCache(subject)?.read(createKey('trials', subject, seed));
+    return (known as MadeTrials | undefined) ?? new Map();
+  }
+
+  keepTrials(subject: AnsweredSet, seed: number, trials: MadeTrials): void {
+    if (trials.size > 0 && !this.isDisturbed)
+      this.selectCache(subject)?.write(createKey('trials', subject, seed), trials);
+  }
+
+  private get isDisturbed(): boolean {
+    return this.session.signal.aborted || this.session.brokenRuns.length > 0;
   }
 
   /** The run with its known fix, ready for a report if it was before. Null if no fix is known. */
@@ -74,6 +89,6 @@ export function replaceResult(run: ScenarioRun, result: RunResult): ScenarioRun 
 }
 
 /** A scenario holds its text, its overrides and the texts of its imports. Answers quote the name of its file. */
-function createKey(stage: AnswerStage, { file, scenario }: AnsweredSet, seed: number): unknown {
+function createKey(stage: AnswerStage | 'trials', { file, scenario }: AnsweredSet, seed: number): unknown {
   return [stage, file, scenario, seed];
 }

@@ -149,7 +149,10 @@ export class SetRunner {
 
   private async searchFix(run: ScenarioRun, plan: SeedSet['plan']): Promise<ScenarioRun> {
     const { omitsDetails } = this.listener;
-    return this.answers.keep(this.fixStage, plan, await addFix(run, plan, this.session, { omitsDetails }));
+    const madeTrials = this.answers.recallTrials(plan, run.result.seed);
+    const fixed = await addFix(run, plan, this.session, { omitsDetails, madeTrials });
+    if (omitsDetails) this.answers.keepTrials(plan, run.result.seed, madeTrials);
+    return this.answers.keep(this.fixStage, plan, fixed);
   }
 
   private async surveyQueues(run: ScenarioRun, set: SeedSet): Promise<ScenarioRun> {

@@ -14,7 +14,7 @@ export async function addFix(
   run: ScenarioRun,
   { file, scenario }: Pick<PlannedSet, 'file' | 'scenario'>,
   session: Session,
-  options: Pick<FixSearchOptions, 'effort' | 'omitsDetails'> = {},
+  options: Pick<FixSearchOptions, 'effort' | 'omitsDetails' | 'madeTrials'> = {},
 ): Promise<ScenarioRun> {
   const { [ENGINE]: engine, loadFindingLister, interruptibly, trackProgress, phaseProgress } = session;
   const simulate = await engine.load();

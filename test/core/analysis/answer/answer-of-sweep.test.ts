@@ -190,3 +190,14 @@ describe('runs that are not fine', () => {
     );
   });
 });
+
+test('the seeds of one scenario name no configuration', () => {
+  const outcomes = new Map([
+    ['confirmed_lost', 3],
+    ['refused', 5],
+  ] as const);
+  const cells = [cell('', { lost: 3 }, { worst: 'refused' })];
+  expect(buildSweepAnswer({ cells, recommendations: [], outcomes, worst: null }).in_short).not.toContain(
+    'came with',
+  );
+});

@@ -233,18 +233,19 @@ workloads:
 });
 
 test('a run without loss says what only its timing protected', () => {
-  const caveats = (publish: string): readonly string[] =>
+  const caveats = (publish: string, fault = 'kill_client: probe'): readonly string[] =>
     simulateResult(`rabbitmq: "3.13"
 nodes: [oak]
 queues: [{ name: jobs }]
 workloads:
   - { name: probe, publish: { routing_key: jobs, rate: 2/s, stop: 20s${publish} } }
   - { name: clerk, consume: { queue: jobs } }
-chaos: [{ at: 5.2s, kill_client: probe }]`).answer.caveats;
+chaos: [{ at: 5.2s, ${fault} }]`).answer.caveats;
   expect(caveats(', reconnect: 5s')).toEqual([
     expect.stringContaining('publisher "probe" does not use confirms'),
   ]);
   expect(caveats(', reconnect: 100ms, confirms: true')).toEqual([]);
+  expect(caveats('', 'restart_client: clerk')).toEqual([]);
 });
 
 describe('messages that are not lost are not called lost', () => {
@@ -264,7 +265,7 @@ queues: [{ name: mails, arguments: { x-max-length: 5, x-overflow: reject-publish
 workloads: [{ name: site, publish: { routing_key: mails, rate: 10/s, messages: 20, confirms: true } }]`);
     expect(answer).toMatchObject({
       verdict: 'Lost unconfirmed',
-      label: 'Refused',
+      label: 'Nacked',
       lost: 0,
       what_happened: '15 of 20 messages from publisher "site" were nacked.',
     });
