@@ -81,6 +81,7 @@ export class Consumer extends Subscriber {
       markRule: (rule) => this.markRule(rule),
       cite: (record, settings) => this.cite(record, settings),
       citeOnce: (record, settings) => this.citeOnce(record, settings),
+      finished: ({ message, queueId }) => this.finishOffset(message, queueId),
       settledLater: (lane) => this.dispatch(lane),
       name: this.name,
       workloadId: this.workloadId,

@@ -30,6 +30,8 @@ export interface SettlerOwner extends OutboxContext {
   sendSmall(method: BasicAck): void;
   cite(record: number, settings: CitedSettings): number;
   citeOnce(record: number, settings: CitedSettings): void;
+  /** Called when the application has answered a delivery, and does not want it again. */
+  finished(job: Job): void;
   /** Called when the outbox has finished with a job of this lane. */
   settledLater(lane: Lane): void;
 }
@@ -73,6 +75,9 @@ export class Settler {
   end(job: Job, ending: JobEnding): void {
     const { lane, message } = job;
     const { reason, publish } = ending;
+    // The output cannot be sent, and the input will not come again.
+    if (reason === 'done' && job.isAcked && publish.length > 0 && !this.canPublish(lane, publish))
+      return this.forget(job, lane.lossRecord);
     if (reason === 'done') recordWorked(this.journal, this.owner.nameId, message, job.queueId);
     else if (reason === 'republished' || ending.settle === 'ack' || job.isAcked)
       this.noteFailure(job, ending);
@@ -94,6 +99,7 @@ export class Settler {
     if (reason !== undefined) this.journal.record(settledUnprocessed, { ...this.identify(job), reason });
     this.noteIfStale(job);
     recordAcked(this.journal, this.owner.nameId, job.message, job.queueId);
+    this.owner.finished(job);
     this.owner.sendSmall(new BasicAck(job.lane.channel.number, job.deliveryTag, false));
   }
 
@@ -166,6 +172,7 @@ export class Settler {
     const channel = job.lane.channel.number;
     this.noteIfStale(job);
     this.explain(this.journal.record(rejectSent, { ...this.identify(job), requeue }), job, settings);
+    if (!requeue) this.owner.finished(job);
     if (this.spec.nacks === true) this.owner.send(new BasicNack(channel, deliveryTag, false, requeue));
     else this.owner.send({ type: 'basic.reject', channel, deliveryTag, requeue });
   }

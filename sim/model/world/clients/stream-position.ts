@@ -20,6 +20,8 @@ export class StreamPosition {
   private because = 0;
   private isKept = false;
   private isAsking = false;
+  /** The offsets that the application has received and not finished, in ascending order. It stores none beyond them. */
+  private readonly unfinished = new Set<number>();
 
   constructor(
     private readonly journal: Journal,
@@ -30,13 +32,14 @@ export class StreamPosition {
 
   /** The consumer arguments for the present position. `isKept`: the application has stored the next offset. */
   ask(given: FieldTable, isKept: boolean, because: RecordNumber): FieldTable {
-    const table = isKept && this.next !== null ? { ...given, [ARGUMENT]: this.next } : given;
+    const [stored = this.next] = this.unfinished;
+    const table = isKept && stored !== null ? { ...given, [ARGUMENT]: stored } : given;
     this.asked = describeOffset(table[ARGUMENT]);
     // A subscription that the broker refused does not change why the consumer lost its place.
     if (!this.isAsking || this.because === 0) this.because = because;
     this.isAsking = true;
     this.isKept = isKept;
-    if (this.next !== null && (isKept || this.asked === 'next'))
+    if (this.next !== null && (isKept ? stored === this.next : this.asked === 'next'))
       this.journal.record(streamResumed, { workload: this.client, queue: this.queue, because });
     return table;
   }
@@ -45,13 +48,19 @@ export class StreamPosition {
     this.isAsking = false;
   }
 
+  finish(offset: number): void {
+    this.unfinished.delete(offset);
+  }
+
   /** Moves on by messages that fast-forward has computed. */
   skip(messages: number): void {
     if (this.next !== null) this.next += messages;
   }
 
   /** Notes the offset of a message that has arrived. Records a jump if the offset is not the expected one. */
-  got(offset: number, node: NodeId): void {
+  got(offset: number, node: NodeId, awaitsFinish: boolean): void {
+    if (this.asked !== '') this.unfinished.clear();
+    if (awaitsFinish) this.unfinished.add(offset);
     const { journal, client, queue, next, because } = this;
     if (next !== null && offset !== next) {
       const jump = journal.record(streamJumped, {

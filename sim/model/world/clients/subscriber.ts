@@ -419,7 +419,12 @@ export abstract class Subscriber extends Client {
     const { properties } = message;
     this.heardUs = this.simulation.nowUs;
     const offset = properties.headers?.['x-stream-offset'];
-    if (typeof offset === 'number') this.findPosition(queue.id).got(offset, this.nodeId);
+    if (typeof offset === 'number')
+      this.findPosition(queue.id).got(
+        offset,
+        this.nodeId,
+        this.spec.tracksOffset === true && this.spec.ack === 'manual',
+      );
     recordDelivered(this.journal, this.nameId, message, queue.id, this.nodeId, redelivered);
     if (properties.headers !== undefined) this.noteHeaders(message, properties.headers);
     this.received(delivery, queue, channel);
@@ -429,6 +434,12 @@ export abstract class Subscriber extends Client {
   receiveInBulk(queueId: QueueId, { count }: MessageRun): void {
     this.heardUs = this.simulation.nowUs;
     this.positions.get(queueId)?.skip(count);
+  }
+
+  /** Lets the stored offset of a stream move past a message. */
+  protected finishOffset({ properties }: BasicMessage, queueId: QueueId): void {
+    const offset = properties.headers?.['x-stream-offset'];
+    if (typeof offset === 'number') this.positions.get(queueId)?.finish(offset);
   }
 
   private findPosition(queueId: QueueId): StreamPosition {

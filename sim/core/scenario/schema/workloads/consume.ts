@@ -182,7 +182,7 @@ export const consumer = {
   track_offset: setting(
     flag(
       false,
-      'for streams: tracks the offset and resumes from it; otherwise the consumer restarts from `x-stream-offset`',
+      'for streams: resumes at the first message that the consumer has not settled; otherwise the consumer restarts from `x-stream-offset`',
     ),
     {
       ...IN_CLIENT_CODE,
