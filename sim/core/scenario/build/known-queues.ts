@@ -2,11 +2,13 @@
  * How the queues of a scenario are declared. A framework declares its queue in the way that the scenario lists it, or
  * that its consumer declares it, so that the properties need not be repeated for each client.
  */
+import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { isDenied } from '../../../model/world/rabbitmq/broker/deprecated-features.ts';
 import type { QueueDeclaration } from '../../../model/world/clients/workload-options.ts';
 import { DEFAULT_VHOST, formatDisplayName } from '../../../model/world/records/resource-name.ts';
+import { createHostClusterLookup } from '../declared.ts';
 import type { ConnectionParts, FrameworkContext } from '../frameworks/framework.ts';
-import type { NodeSpec, Topology } from '../model.ts';
+import type { NodeSpec, Scenario, Topology } from '../model.ts';
 
 export const DURABLE_QUEUE: QueueDeclaration = {
   durable: true,
@@ -15,16 +17,37 @@ export const DURABLE_QUEUE: QueueDeclaration = {
   arguments: {},
 };
 
-export class KnownQueues {
+/** Returns the queues as the clients of a host see them. Namesakes in different clusters may differ in type. */
+export function createKnownQueues(
+  scenario: Pick<Scenario, 'topology' | 'nodes' | 'proxies'>,
+): (host: string) => KnownQueues {
+  const findCluster = createHostClusterLookup(scenario);
+  const byCluster = new Map<string, KnownQueues>();
+  const ofConsumers = new Map<string, QueueDeclaration>();
+  return (host) => {
+    const cluster = findCluster(host);
+    return getOrInsert(
+      byCluster,
+      cluster,
+      () => new KnownQueues(scenario.topology, scenario.nodes, cluster, ofConsumers),
+    );
+  };
+}
+
+export type { KnownQueues };
+
+class KnownQueues {
   private readonly listed: ReadonlyMap<string, QueueDeclaration>;
-  private readonly ofConsumers = new Map<string, QueueDeclaration>();
 
   constructor(
     private readonly topology: Topology,
     private readonly nodes: readonly NodeSpec[],
+    cluster: string,
+    private readonly ofConsumers: Map<string, QueueDeclaration>,
   ) {
+    const own = topology.queues.filter((queue) => (queue.cluster ?? '') === cluster);
     this.listed = new Map(
-      topology.queues.map(({ vhost, name, durable, autoDelete, arguments: table }) => [
+      [...topology.queues, ...own].map(({ vhost, name, durable, autoDelete, arguments: table }) => [
         formatDisplayName(vhost, name),
         { durable, exclusive: false, autoDelete, arguments: table },
       ]),

@@ -19,7 +19,7 @@ import {
 } from './cluster.ts';
 import { markDowngrades } from './downgrades.ts';
 import { buildExpect } from './expect.ts';
-import { KnownQueues } from './known-queues.ts';
+import { createKnownQueues } from './known-queues.ts';
 import { checkOrder, computePlannedDuration } from './order.ts';
 import { buildStatefulSet } from './stateful-set.ts';
 import { buildTopology } from './topology.ts';
@@ -66,7 +66,7 @@ export function buildScenario(
     checker,
     written,
     statefulSet?.name ?? firstNode,
-    new KnownQueues(topology, nodes),
+    createKnownQueues({ topology, nodes, proxies }),
   );
   const chaos = markDowngrades(checkRows(checker, written.chaos, firstNode), nodes, rabbitmq);
   checkMetadataRoles(checker, chaos, chooseMetadataStore({ rabbitmq, metadataStore, nodes }));

@@ -52,7 +52,7 @@ export function buildWorkloads(
   checker: Checker,
   { workloads, chaos }: Written,
   firstNode: string,
-  queues: KnownQueues,
+  findQueues: (host: string) => KnownQueues,
 ): readonly Workload[] {
   const all = checker.in('workloads');
   const names = workloads.map(({ name }) => name);
@@ -62,6 +62,8 @@ export function buildWorkloads(
   );
   const build = (row: WrittenWorkload, index: number): Workload | undefined => {
     const hasOutage = outages.flat().some((target) => targetsWorkload(target, row.name));
+    const [host = firstNode] = workloadKinds.flatMap((kind) => row[kind]?.via ?? []);
+    const queues = findQueues(host);
     return buildWorkload(all.in(index), row, { firstNode, queues, hasOutage });
   };
   // Publishers come last, because they declare a queue as its consumer does.
