@@ -161,7 +161,8 @@ class JobReplay {
       for (const copy of path) {
         const isStream = this.streams.has(copy.queue);
         const isConsumed = this.consumed.has(copy.queue);
-        if (isStream && isConsumed) jobs.push(...this.traceReaders(copy));
+        const isBack = copy.message !== message && message.copies.some(({ queue }) => queue === copy.queue);
+        if (isStream && isConsumed && !isBack) jobs.push(...this.traceReaders(copy));
         isRead ||= isStream && isConsumed;
         const next = this.listNext(copy);
         if ((isConsumed && !isStream) || (this.linked.has(copy.queue) && next.length === 0)) found.push(copy);
@@ -309,10 +310,23 @@ class JobReplay {
       listQueues(spec).some((name) => isNamed(queue, name)),
     );
     return readers.map(([client]): CheckedJob => {
-      const processors = this.replay(copy, client).successes;
+      const republished = this.listDescendants(
+        copy,
+        (next) =>
+          next.message.client === client &&
+          this.recording.attempts.causes.get(next.message)?.isRetry === true,
+      ).slice(1);
+      const processors = [copy, ...republished].flatMap((each) => this.replay(each, client).successes);
       const job = { message, processors, min: 1, max: 1 };
       if (processors.length > 0)
         return { ...job, states: [processors.length > 1 ? 'processed_repeatedly' : 'processed_once'] };
+      if (republished.length > 0) {
+        const last = republished.at(-1)!;
+        if (this.replay(last).successes.length > 0 && last.queue !== queue)
+          return { ...job, states: ['processed_once'] };
+        if (last.queue === queue) return { ...job, states: ['waiting', 'gone'] };
+        return { ...job, states: this.locate(last).length === 0 ? ['gone'] : ['parked', 'waiting'] };
+      }
       const { first, lastProcessed } = getOrInsert(
         this.positions,
         `${client} ${queue} ${message.client}`,
@@ -342,10 +356,18 @@ class JobReplay {
         message.sequence < lastProcessed ||
         isSettled === true ||
         isAbandoned;
+      const isUpstream =
+        this.locate(copy).length === 0 &&
+        message.copies.some(
+          (each) =>
+            !this.streams.has(each.queue) &&
+            this.listDescendants(each).includes(copy) &&
+            this.locate(each).length > 0,
+        );
       // Where a reader begins depends on its offset and on when it attached.
       return {
         ...job,
-        states: [isGone ? 'gone' : 'waiting'],
+        states: [isGone && !isUpstream ? 'gone' : 'waiting'],
         min: message.sequence < first || this.deleted.has(queue) ? 0 : 1,
       };
     });

@@ -166,6 +166,7 @@ export type AddedFaultKind = (typeof addedFaultKinds)[number];
 export const unavoidableHazardNames = [
   'mnesia_split_brain',
   'stalled_quorum_consumer',
+  'stalled_stream_client',
   'too_few_nodes',
 ] as const;
 export type UnavoidableHazardName = (typeof unavoidableHazardNames)[number];

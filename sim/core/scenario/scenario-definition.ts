@@ -725,7 +725,7 @@ interface DefinedWorkloadsConsume {
   readonly resubscribe?: boolean;
   /** whether the client supports consumer cancel notifications. If `false`, it is not notified, or its channel is closed (default: true) */
   readonly consumer_cancel_notify?: boolean;
-  /** for streams: tracks the offset and resumes from it; otherwise the consumer restarts from `x-stream-offset` (default: false) */
+  /** for streams: resumes at the first message that the consumer has not settled; otherwise the consumer restarts from `x-stream-offset` (default: false) */
   readonly track_offset?: boolean;
   /** models a bug in some libraries: deliveries from a closed channel are acknowledged on its replacement. The broker either closes that channel (406) or applies the acknowledgement to a different message (default: false) */
   readonly acks_on_new_channel?: boolean;
@@ -906,7 +906,7 @@ interface DefinedWorkloadsService {
   readonly resubscribe?: boolean;
   /** whether the client supports consumer cancel notifications. If `false`, it is not notified, or its channel is closed (default: true) */
   readonly consumer_cancel_notify?: boolean;
-  /** for streams: tracks the offset and resumes from it; otherwise the consumer restarts from `x-stream-offset` (default: false) */
+  /** for streams: resumes at the first message that the consumer has not settled; otherwise the consumer restarts from `x-stream-offset` (default: false) */
   readonly track_offset?: boolean;
   /** models a bug in some libraries: deliveries from a closed channel are acknowledged on its replacement. The broker either closes that channel (406) or applies the acknowledgement to a different message (default: false) */
   readonly acks_on_new_channel?: boolean;
@@ -2061,7 +2061,7 @@ interface DefinedExpect {
   /** also runs the scenario with each node in turn killed, powered off, frozen and isolated, with a rolling restart, and with a crash of its consumers. Implies `strict` */
   readonly survives?: 'any_node';
   /** the hazards that RabbitMQ cannot avoid, and that may occur under the faults of `survives` */
-  readonly accept?: 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'too_few_nodes' | ReadonlyArray<'mnesia_split_brain' | 'stalled_quorum_consumer' | 'too_few_nodes'>;
+  readonly accept?: 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | ReadonlyArray<'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes'>;
   /** the limits for the faults that `survives` adds */
   readonly under_faults?: DefinedExpectUnderFaults;
   /** by consumer: the routing keys of which it must get every message, as topic patterns. A map gives them by exchange */

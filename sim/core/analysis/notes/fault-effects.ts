@@ -45,8 +45,9 @@ function staysUnavailable(
   if (replicas.states.at(lastUs).length === 0) return false;
   const runs = ({ node }: { readonly node: string }): boolean => history.node(node).at(lastUs) === 'running';
   const members = [...replicas.leaders.at(beforeUs), ...replicas.mirrors.at(beforeUs)];
+  // The history has no replicas of a stream before its first election. A lone member is judged as the leader.
   const lacksMajority =
-    type !== 'classic' && members.length > 0 && 2 * members.filter(runs).length <= members.length;
+    type !== 'classic' && members.length > 1 && 2 * members.filter(runs).length <= members.length;
   return lacksMajority || !replicas.leaders.at(lastUs).some(runs);
 }
 

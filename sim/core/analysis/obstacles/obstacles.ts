@@ -85,6 +85,21 @@ export class Obstacles {
       .find(({ spans }) => spans.some((span) => isAtEnd(span, period)));
   }
 
+  /** A shovel or federation link stops if its source delivers nothing, or if its destination confirms nothing. */
+  explainIdleLink(queue: string, span: Span): Reason | null {
+    const { history } = this;
+    const period = { ...span, workloads: [], queue, wants: 'delivery', isLasting: true } as const;
+    const destination = history.queues.all.find(({ linkSources }) => linkSources.has(history.queue(queue)));
+    const own = this.explain(period);
+    if (own !== null || destination === undefined) return own;
+    // A link goes on forwarding, up to its prefetch, long after a lost peer has ended its confirms.
+    const leader = destination.replicas.leaders.all.at(-1)?.node;
+    const losses =
+      leader === undefined ? [] : history.peers.between(leader, { fromUs: 0, untilUs: span.fromUs });
+    const fromUs = losses.at(-1)?.fromUs ?? span.fromUs;
+    return this.explain({ ...period, fromUs, queue: destination.name, wants: 'confirm' });
+  }
+
   /** The reason that follows from the waits of this workload alone. */
   explainOwn(workload: Workload, period: Span): Reason | null {
     return chooseCover(this.clients.list(workload, period), period, 1)[0]?.explain() ?? null;

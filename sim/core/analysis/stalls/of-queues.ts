@@ -181,14 +181,7 @@ export function findIdleLinks({ idleLinks: links, reasons, endUs }: StallFacts):
   return links.map(({ link, queue, messages, sinceUs }) => ({
     kind: 'not_consumed',
     ...texts.idleLink(link, queue, messages, sinceUs),
-    reason: reasons.obstacles.explain({
-      workloads: [],
-      queue,
-      wants: 'delivery',
-      fromUs: sinceUs,
-      untilUs: endUs,
-      isLasting: true,
-    }),
+    reason: reasons.obstacles.explainIdleLink(queue, { fromUs: sinceUs, untilUs: endUs }),
     fromUs: sinceUs,
     queues: [queue],
     messages,

@@ -23,7 +23,7 @@ import { QueuePurposes, type WorkScenario } from './queue-purposes.ts';
 import { Roles } from './roles.ts';
 import { settleJobs } from './settle-jobs.ts';
 import { Subscribers } from './subscribers.ts';
-import type { TracedJob } from './trace-message.ts';
+import type { TracedJob } from './job-state.ts';
 import { Unsent } from './unsent.ts';
 import { watchJobs, watchMoves } from './watch-jobs.ts';
 import type { JobGroup, Work, WorkSeriesKind } from '../result/work.ts';

@@ -3,7 +3,7 @@ import type { PublisherAccount } from '../accounts/accounts.ts';
 import type { LoggedRecord } from '../history/record-log.ts';
 import type { JobReason } from '../result/work.ts';
 import type { LineageBreak } from './lineage.ts';
-import type { TracedJob } from './trace-message.ts';
+import type { TracedJob } from './job-state.ts';
 import type { UnsentBatch } from './unsent.ts';
 
 /** The ledger has no cause for messages that wait in a queue, or that a setting or a consumer ended. */

@@ -6,7 +6,7 @@ import { TimeBins } from '../accounts/time-bins.ts';
 import type { LossClock } from './loss-clock.ts';
 import type { JobAccounts, Subscription } from './job-accounts.ts';
 import { JobSources } from './job-sources.ts';
-import type { TracedJob } from './trace-message.ts';
+import type { TracedJob } from './job-state.ts';
 import type { UnsentBatch } from './unsent.ts';
 import type { JobGroup, WorkSeriesKind } from '../result/work.ts';
 

@@ -11,11 +11,12 @@ import { hasFailedSession, isDirectReply, wasForNobody } from '../accounts/for-n
 import { CopyFlag, IdFlag } from '../accounts/message-flags.ts';
 import { StateTable } from '../accounts/state-table.ts';
 import { CallFlag, type Continuation, type MessageKey } from './job-accounts.ts';
+import type { TracedJob } from './job-state.ts';
 import type { JobCounter, JobTally } from './job-tally.ts';
 import { listRoots, type TraceContext } from './lineage.ts';
 import { hasArrived, type ServiceInput } from './open-outputs.ts';
 import type { ClientRole } from './roles.ts';
-import { type TracedJob, traceInput, traceMessage } from './trace-message.ts';
+import { traceInput, traceMessage } from './trace-message.ts';
 import type { UnsentBatch } from './unsent.ts';
 import type { JobReasons } from '../result/work.ts';
 

@@ -14,6 +14,7 @@ import { describeUnconfirmedCopies } from './failure-routes.ts';
 import { listCellFailures, listGapFailures, rankFailure, type SurvivalFailure } from './failures.ts';
 import { GridCell } from './grid-cell.ts';
 import { SurvivalGrid } from './grid.ts';
+import { describeUnconfirmedLinks } from './unconfirmed-links.ts';
 import { judgeCellRun, type JudgedCellRun } from './judge-cell.ts';
 
 export interface CellJob extends RunJob {
@@ -67,6 +68,7 @@ export class SurvivalCheck {
     return [
       ...(this.grid?.caveats ?? []),
       ...describeUnconfirmedCopies(this.plan.scenario),
+      ...describeUnconfirmedLinks(this.plan.scenario),
       ...this.describePodRisks(),
       ...this.describeRace(),
     ];

@@ -23,6 +23,11 @@ export const unavoidableHazards: Readonly<Record<UnavoidableHazardName, Unavoida
       'A consumer of a quorum queue may get no further deliveries after its node lost the connection to the leader. That was simulated, but never seen on a real cluster. Try a prefetch of at most 32.',
     explains: (impact) => hasOnlyCauses(impact, ['deliveriesLost']),
   },
+  stalled_stream_client: {
+    advice:
+      'After two nodes were disconnected, a stream may stop delivering or confirming to their clients, including shovels. Reconnect a client that makes no progress.',
+    explains: (impact) => hasOnlyCauses(impact, ['forgottenByStream', 'writerMoved', 'writer_of_the_past']),
+  },
   too_few_nodes: {
     advice: 'With fewer than three nodes, no majority is left to take over. Use three nodes.',
   },
@@ -59,7 +64,8 @@ export function findColumnHazards(
 
 /** Empty for other columns, so that no name accepts a lost message. */
 function listLastingImpacts({ impacts, result }: ScenarioRun, column: ScorecardColumn): readonly Impact[] {
-  if (column === 'ends' || column === 'stuck') return impacts.filter((impact) => impact.column === column);
+  if (column === 'ends' || column === 'stuck' || column === 'unconfirmed')
+    return impacts.filter((impact) => impact.column === column);
   const isOfClients =
     column === 'not_recovered' || (column === 'outage' && result.scorecard.outage.end === 'never');
   return isOfClients

@@ -84,6 +84,35 @@ chaos: [{ at: ${settings.includes('retry') ? 5 : 2}s, power_off: ash, for: 30s }
   });
 });
 
+test.each([RETRY, 'retry: { mode: countdown }'])('a reader of a stream keeps its job through %s', (retry) => {
+  const { work } = run(`nodes: [oak]
+queues: [{ name: labels, type: stream }, { name: wait, arguments: { x-message-ttl: 1000, ${routeTo('labels')} } }]
+workloads:
+  - { name: till, publish: { routing_key: labels, start: 1s, messages: 10, confirms: true } }
+  - { name: printer, consume: { queue: labels, prefetch: 10, fail_first: 1, poison: 20%, error_queue: failed, ${retry} } }`);
+  expect(work).toMatchObject({ total: 10, processed_once: 8, parked: 2, parked_healthy: 0 });
+});
+
+test('a reader that tracks its offset resumes at the first message that it has not settled', () => {
+  const { work } = run(`nodes: [oak]
+queues: [{ name: labels, type: stream }]
+workloads:
+  - { name: till, publish: { routing_key: labels, start: 1s, messages: 10, confirms: true } }
+  - { name: printer, consume: { queue: labels, prefetch: 10, processing_time: 1s, track_offset: true } }
+chaos: [{ at: 3.5s, kill_client: printer }]`);
+  expect(work).toMatchObject({ total: 10, processed_once: 10 });
+});
+
+test('a service has not done a job whose input is acknowledged, and whose output it cannot send', () => {
+  const { work } = run(`nodes: [oak, ash]
+queues: [{ name: orders }, { name: bills }]
+workloads:
+  - { name: till, publish: { routing_key: orders, start: 1s, messages: 1, confirms: true } }
+  - { name: clerk, service: { queue: orders, via: ash, ack: auto, processing_time: 2s, publish: { routing_key: bills } } }
+chaos: [{ at: 2s, kill: ash, for: 10s }]`);
+  expect(work).toMatchObject({ total: 1, gone: 1 });
+});
+
 test('a queue loses as many messages with a consumer as without', () => {
   const countLost = (consumer: string): number =>
     run(

@@ -82,6 +82,7 @@ ${more}`,
     [`poison: 100%, ${retry(5)}`, ''],
     [`poison: 100%, ${retry(4, 'delay: 6m')}`, ''],
     [`fail_first: 4, ${retry('unlimited')}`, ''],
+    [`fail_first: 1, processing_time: 8s, ${retry(2)}`, ''],
     ['poison: 100%, requeue: true, processing_time: 10s', ''],
     [
       'poison: 100%, requeue: true',

@@ -92,6 +92,9 @@ export class BacklogWatch {
         this.trends.set(key, trend);
         const hasShrunk = messages < trend.messages - this.inFlight;
         if (hasShrunk) this.shrunkUs = trend.movedUs = nowUs;
+        // Messages that have just come back from a delay are as fresh as any.
+        if (isServed && !this.hasEndlessTraffic && trend.messages === 0 && messages > 0)
+          trend.movedUs = nowUs;
         if (hasShrunk || (mayRise && messages > trend.messages)) trend.messages = messages;
         if (messages <= this.inFlight) return [];
         const movedUs = Math.max(trend.movedUs, changedUs);
