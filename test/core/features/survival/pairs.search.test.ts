@@ -1,0 +1,73 @@
+// A sample of `npm run bench -- pairs`, with the combinations that were once judged wrongly.
+import { expect, test } from 'vitest';
+import { buildPairCase, drawPairCases } from '../../../../bench/pairs/cases.ts';
+import { measurePairCoverage } from '../../../../bench/pairs/cover.ts';
+import type { Features } from '../../../../bench/pairs/features.ts';
+import { scorePairCase } from '../../../../bench/pairs/score.ts';
+import { describeUnconfirmedLinks } from '../../../../sim/core/features/survival/unconfirmed-links.ts';
+import { loadText } from '../../../../sim/core/scenario/load.ts';
+
+const PLAIN: Features = {
+  queue: 'quorum',
+  release: '4.2',
+  retry: 'none',
+  deadLetters: 'none',
+  framework: 'none',
+  batch: false,
+  protocol: 'amqp091',
+  federation: 'none',
+  shovel: false,
+  chain: false,
+  rpc: false,
+  haproxy: false,
+  kubernetes: false,
+};
+
+test('the setups of a seed are valid scenarios, and cover every valid pair', () => {
+  const cases = drawPairCases(1, 0);
+  const features = cases.map((each) => each.features);
+  expect(measurePairCoverage(features).missing).toEqual([]);
+  expect(measurePairCoverage(features.slice(0, -1)).missing).not.toEqual([]);
+  for (const { sound, broken } of cases) {
+    expect(broken).not.toBe(sound);
+    for (const text of [sound, broken]) expect(loadText('pair.yaml', text)).toHaveLength(1);
+  }
+});
+
+test.each<[string, Partial<Features>]>([
+  [
+    'retries return to another service',
+    { retry: 'delay_queue', deadLetters: 'exchange', chain: true, protocol: 'mqtt' },
+  ],
+  [
+    'the stream is read from its end',
+    { queue: 'stream', retry: 'countdown', deadLetters: 'error_queue', shovel: true },
+  ],
+  ['a batch never fills', { queue: 'stream', batch: true, rpc: true, kubernetes: true }],
+  [
+    'the queue has no mirrors',
+    { queue: 'mirrored', release: '3.13', framework: 'masstransit', federation: 'queue' },
+  ],
+])('a sound setup survives, unless %s', (mistake, features) => {
+  expect(scorePairCase(buildPairCase('sample', { ...PLAIN, ...features }, mistake))).toMatchObject({
+    alarms: [],
+    falseLosses: [],
+    falsePasses: [],
+    caughtBy: expect.any(String),
+  });
+});
+
+test.each(['the shovel does not wait for confirms', 'federation does not acknowledge'])(
+  'a note says that %s',
+  (mistake) => {
+    const { sound, broken } = buildPairCase(
+      'sample',
+      { ...PLAIN, shovel: true, federation: 'queue' },
+      mistake,
+    );
+    const notes = [sound, broken].map(
+      (text) => describeUnconfirmedLinks(loadText('pair.yaml', text)[0]!).length,
+    );
+    expect(notes).toEqual([0, 1]);
+  },
+);
