@@ -185,9 +185,9 @@ test('expired messages that a power failure brings back expire again', () => {
     parse(`name: expiry
 rabbitmq: "4.3"
 nodes: [n1]
-queues: [{ name: tiles, arguments: { x-message-ttl: 50000 } }]
+queues: [{ name: tiles, arguments: { x-message-ttl: 10000 } }]
 workloads:
-  - { name: map, publish: { routing_key: tiles, messages: 5, confirms: true } }
+  - { name: map, publish: { routing_key: tiles, rate: 2/s, stop: 52s, confirms: true } }
   - { name: reader, consume: { queue: tiles, start: 70s } }
 chaos: [{ at: 53s, power_off: n1 }, { at: 55s, start: n1 }]
 `)[0]!,
