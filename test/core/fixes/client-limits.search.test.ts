@@ -34,5 +34,5 @@ chaos: [${chaos}]`;
     '--jobs',
     '1',
   ]);
-  expect((JSON.parse(out) as RunResult).answer.do_this?.set.join(' ')).toContain(setting);
+  expect((JSON.parse(out) as RunResult).answer.do_this?.set?.join(' ')).toContain(setting);
 });

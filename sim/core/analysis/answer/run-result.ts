@@ -136,7 +136,13 @@ export function buildRunResult(parts: ResultParts): {
   const impacts = rankImpacts(impactFacts);
   const stated = impacts.filter(({ isImplied }) => isImplied !== true);
   const headline = createHeadline(stated, outcome, remark);
-  const scorecard = measureLedger(metrics, observation, parts.durationUs, verdict);
+  const scorecard = measureLedger(
+    metrics,
+    observation,
+    parts.durationUs,
+    verdict,
+    listPublisherProtocols(parts),
+  );
   const timeline = parts.timeline.toJson();
   const effect = describeEffect(headline.kind, metrics, stated[0]?.groups ?? []);
   const notes = parts.notes.map((note) => summariseNote(note, isReason(note, effect)));
