@@ -60,9 +60,16 @@ step: { rabbitmqctl: add_user app
 });
 
 test.each([
+  ['nodes.a.cookie=x', 'nodes.a.cookie=x'],
   ['users.app.password=x', 'users.app.password=REDACTED-1'],
   ['users=[{name: x, password: x}]', 'users=[{name: x, password: REDACTED-1}]'],
   ['users.app.password=!unset', 'users.app.password=!unset'],
 ])('--set %s', (given, shown) => {
   expect(redactSetOptions(['--set', given])).toEqual(['--set', shown]);
+});
+
+test('nodes that share an Erlang cookie still do, also with the default and in a matrix', () => {
+  const text = `nodes: { a: { cookie: hush }, b: { cookie: hush }, c: { cookie: watership }, d: { cookie: one } }
+matrix: { nodes.c.cookie: [one, two] }`;
+  expect(redactScenarioText(text)).toBe(text.replaceAll('hush', 'REDACTED-1'));
 });

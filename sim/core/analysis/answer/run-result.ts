@@ -209,7 +209,10 @@ export function buildRunResult(parts: ResultParts): {
     rabbitmq: getVersion(scenario.rabbitmq).name,
     seed: parts.seed,
     matrix: Object.fromEntries(
-      Object.entries(scenario.matrix).map(([path, value]) => [path, toScalar(maskSetting(path, value))]),
+      Object.entries(scenario.matrix).map(([path, value]) => [
+        path,
+        toScalar(maskSetting(`matrix.${path}`, value)),
+      ]),
     ),
     verdict,
     failures,

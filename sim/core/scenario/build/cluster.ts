@@ -33,6 +33,7 @@ import {
   isBackend,
   isKubernetes,
 } from './config.ts';
+import { DEFAULT_COOKIE } from '../values/default-cookie.ts';
 
 export function buildNodes(checker: Checker, written: Written): readonly NodeSpec[] {
   const nodes = buildNodeSpecs(checker, written);
@@ -176,7 +177,7 @@ function buildNodeSpecs(checker: Checker, written: Written): readonly NodeSpec[]
       name,
       ...(settings?.rabbitmq !== undefined && { rabbitmq: settings.rabbitmq }),
       type: settings?.type ?? 'disc',
-      cookie: settings?.cookie ?? 'watership',
+      cookie: settings?.cookie ?? DEFAULT_COOKIE,
       ...(settings?.cluster !== undefined && { cluster: settings.cluster }),
       clustered: settings?.clustered ?? true,
       ...(settings?.feature_flags !== undefined && { featureFlags: settings.feature_flags }),

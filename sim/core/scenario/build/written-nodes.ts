@@ -6,6 +6,7 @@ import { formatWorkerNodeName, formatPodName } from '../../../model/world/kubern
 import { usualReplicas } from '../kubernetes/written-set.ts';
 import type { Written } from '../schema/scenario.ts';
 import type { WrittenStatefulSet } from '../../../model/world/kubernetes/written.ts';
+import { DEFAULT_COOKIE } from '../values/default-cookie.ts';
 
 type NodeMap = Exclude<Written['nodes'], readonly string[] | WrittenStatefulSet>;
 export type WrittenNodeSettings = NodeMap[string];
@@ -28,7 +29,7 @@ export function listNodes(written: Written): readonly WrittenNode[] {
 
 const usualSettings = {
   type: 'disc',
-  cookie: 'watership',
+  cookie: DEFAULT_COOKIE,
   clustered: true,
   running: true,
   config: {},

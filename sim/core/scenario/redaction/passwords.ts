@@ -16,7 +16,17 @@ const USER_NAMED = /(?:^|\.)(?:expect|headers|arguments)\./;
 
 /** True if the value at this dotted path is a password as a whole. */
 export function isSecretPath(path: string): boolean {
-  return SECRET_KEY.test(path) && !USER_NAMED.test(path);
+  return SECRET_KEY.test(path) && !USER_NAMED.test(path) && !isVariedCookie(path);
+}
+
+/** The one secret that affects a run: nodes connect only if theirs are equal. */
+export function isErlangCookie(path: string): boolean {
+  return path.endsWith('.cookie');
+}
+
+/** Such values name the cells of a matrix, which must stay distinct. */
+export function isVariedCookie(path: string): boolean {
+  return isErlangCookie(path) && /^\.?matrix\./.test(path);
 }
 
 /** A quick test that spares most texts the search. */

@@ -7,6 +7,8 @@ import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { ScenarioError } from '../problem.ts';
 import { readDocument, readKeyText } from '../text/document.ts';
 import {
+  isErlangCookie,
+  isVariedCookie,
   maskSetting,
   isSecretPath,
   maskYamlFragment,
@@ -16,6 +18,7 @@ import {
 } from './passwords.ts';
 import { UNSET } from '../settings/setting.ts';
 import { ANCHOR_HOLDER } from '../spelling/table.ts';
+import { DEFAULT_COOKIE } from '../values/default-cookie.ts';
 
 interface ScenarioTexts {
   readonly text: string;
@@ -28,7 +31,9 @@ interface ScenarioTexts {
 
 export function redactSource<Source extends ScenarioTexts>(source: Source): Source {
   const substitute = createPlaceholders();
-  const redact = (text: string, path = ''): string => redactYaml(text, path, substitute);
+  const publicCookies = [DEFAULT_COOKIE, ...listVariedCookies(source)];
+  const redact = (text: string, path = ''): string =>
+    redactYaml(text, path, substitute, (cookie) => publicCookies.includes(cookie));
   const { text, written, stored, matrix, overrides } = source;
   return {
     ...source,
@@ -50,7 +55,8 @@ export function redactSetOptions(words: readonly string[]): readonly string[] {
   return words.map((word, at) => {
     const [, path, value = ''] = /^([^=]+)=(.*)$/s.exec(word) ?? [];
     const isOverride = path !== undefined && /^--set\b/.test(words[at - 1] ?? '');
-    return isOverride ? `${path}=${redactYaml(value, path, substitute)}` : word;
+    // The command reads the original file, so a cookie must stay comparable with those in it.
+    return isOverride ? `${path}=${redactYaml(value, path, substitute, () => true)}` : word;
   });
 }
 
@@ -64,15 +70,16 @@ function createPlaceholders(): Substitute {
 }
 
 /** `root` is the path of the text within a scenario. */
-function redactYaml(text: string, root: string, substitute: Substitute): string {
+function redactYaml(
+  text: string,
+  root: string,
+  substitute: Substitute,
+  keepsCookie: (cookie: string) => boolean,
+): string {
   if (text === UNSET || !mayHavePasswords(root + text)) return text;
-  let contents: unknown;
-  try {
-    contents = readDocument('', text).yaml.contents;
-  } catch (error) {
-    if (!(error instanceof ScenarioError)) throw error;
+  const contents = tryParse(text);
+  if (contents === undefined)
     return isSecretPath(root) ? substitute(text) : maskYamlFragment(text, substitute);
-  }
   const anchors = new Map<string, { readonly scalar: Scalar; readonly shown: string }>();
   const parts: string[] = [];
   let copied = 0;
@@ -88,7 +95,8 @@ function redactYaml(text: string, root: string, substitute: Substitute): string 
     const anchor = isAlias(node) ? anchors.get(node.source) : undefined;
     const scalar = isAlias(node) ? anchor?.scalar : node;
     if (scalar === undefined || !node.range || node.range[0] < copied) continue;
-    const shown = redactScalar(scalar, path, substitute);
+    const isKept = isErlangCookie(path) && keepsCookie(String(scalar.value));
+    const shown = isKept ? String(scalar.value) : redactScalar(scalar, path, substitute);
     if (isScalar(node) && node.anchor !== undefined) anchors.set(node.anchor, { scalar, shown });
     const [from, to] = node.range;
     const written = text.slice(from, to);
@@ -101,6 +109,23 @@ function redactYaml(text: string, root: string, substitute: Substitute): string 
     copied = to;
   }
   return parts.join('') + maskComments(text.slice(copied));
+}
+
+function listVariedCookies({ text, overrides = [] }: ScenarioTexts): readonly string[] {
+  return [['', text] as const, ...overrides]
+    .filter(([root, yaml]) => (root + yaml).includes('cookie'))
+    .flatMap(([root, yaml]) => [...listLeaves(tryParse(yaml), root)])
+    .flatMap(([node, path]) => (isScalar(node) && isVariedCookie(path) ? String(node.value) : []));
+}
+
+/** Undefined if the text is not valid YAML. */
+function tryParse(text: string): unknown {
+  try {
+    return readDocument('', text).yaml.contents;
+  } catch (error) {
+    if (error instanceof ScenarioError) return undefined;
+    throw error;
+  }
 }
 
 function* listLeaves(node: unknown, path: string): Generator<readonly [Scalar | Alias, string]> {

@@ -25,6 +25,7 @@ import {
   time,
 } from '../values/values.ts';
 import { statefulSet } from '../values/stateful-set.ts';
+import { DEFAULT_COOKIE } from '../values/default-cookie.ts';
 
 const settings = z.record(name, z.union([z.string(), z.number(), z.boolean()])).meta({ title: 'settings' });
 
@@ -78,7 +79,7 @@ const nodeSettings = z.strictObject({
     },
   ),
   cookie: fact(
-    name.default('watership').describe('the Erlang cookie; nodes with different cookies cannot connect'),
+    name.default(DEFAULT_COOKIE).describe('the Erlang cookie; nodes with different cookies cannot connect'),
   ),
   cluster: fact(
     clusterName.optional().describe('the cluster this node belongs to, if the scenario has more than one'),

@@ -90,6 +90,20 @@ describe('consumers', () => {
     expect(machine.got('c')).toContain(3 + machine.got('d').filter((sequence) => sequence === 3).length);
   });
 
+  test.each([
+    ['has returned', () => machine.do({ kind: 'nodeup', node: 'b' })],
+    ['has subscribed again', () => machine.consume(house, 'c', 2)],
+    ['is new', () => machine.consume(house, 'd', 2)],
+  ])('a second loss of its node takes the messages of a consumer that %s', (_, comeUp) => {
+    machine.consume(house, 'c', 2);
+    machine.do({ kind: 'down', pid: house, reason: 'noconnection' });
+    comeUp();
+    machine.publish(shop, 1);
+    expect(machine.state.messagesReady).toBe(0);
+    machine.do({ kind: 'down', pid: house, reason: 'noconnection' });
+    expect(machine.state.messagesReady).toBe(1);
+  });
+
   test('a consumer that ends returns its messages', () => {
     machine.consume(house, 'c', 2);
     for (const sequence of [1, 2]) machine.publish(shop, sequence);
