@@ -24,7 +24,9 @@ test.each(STARTER_SCENARIO.match(/# (?:- |[a-z]+: )[[{].*/g)!)('%s', (comment) =
   // Other nodes also need other addresses and steps.
   const text = line.startsWith('nodes')
     ? `name: orders\n${line}`
-    : STARTER_SCENARIO.replace(comment, () => line);
+    : STARTER_SCENARIO.replace(/^expect.*/m, '')
+        .replace(comment, () => line)
+        .replace('# - { name: log,', '- { name: log,');
   expect(loaded(text).name).toBe('orders');
 });
 
