@@ -18,7 +18,7 @@ export interface Problem extends Place {
    */
   readonly kind: 'syntax' | 'invalid' | 'unmodelled';
   readonly message: string;
-  /** Suggestion for the user, such as a similar word: a sentence without a full stop. */
+  /** Suggestion for the user, such as a similar word: a sentence without a full stop, or the lines of a list. */
   readonly hint?: string;
   /** The fault, for code that decides by faults. Absent for faults by which no code decides. */
   readonly fault?: ProblemDetail;
@@ -126,7 +126,7 @@ function printPlaces(
       out += `${paint(dim, `${each.line} |`)} ${text}\n`;
       out += `${paint(dim, `${margin} |`)} ${' '.repeat(caret)}${paint(tone, '^')}\n`;
     }
-    if (each.hint !== undefined) out += `${margin}   ${toPrintable(each.hint)}\n`;
+    for (const line of each.hint?.split('\n') ?? []) out += `${margin}   ${toPrintable(line)}\n`;
   }
   return out;
 }

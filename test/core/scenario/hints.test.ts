@@ -5,6 +5,13 @@ import { listFileNotes } from '../../../sim/core/analysis/notes/of-file.ts';
 import { collectNames } from '../../../sim/core/scenario/build/names.ts';
 import { EXAMPLES, fillNames } from '../../../sim/core/scenario/hints/examples.ts';
 import { GUESSES } from '../../../sim/core/scenario/hints/guesses.ts';
+import { IDIOMS } from '../../../sim/core/scenario/hints/idioms.ts';
+import {
+  formatStepExample,
+  isAction,
+  STEP_EXAMPLES,
+} from '../../../sim/core/scenario/hints/step-examples.ts';
+import { workloadKinds } from '../../../sim/core/scenario/schema/workloads/workload.ts';
 import { LanguageSection } from '../../../sim/core/scenario/spelling/section.ts';
 import { replacePath } from '../../../sim/core/scenario/text/data-paths.ts';
 import { type DataMap, readYaml, toMap } from '../../../sim/core/scenario/text/document.ts';
@@ -29,10 +36,16 @@ const step = (keys: string): string => `chaos: [{ at: 1s, ${keys} }]`;
 
 test.each([
   [client('publish', 'rate: 1/s, count: 500'), /^write messages: 500 .*, or move it .*number of publishers/],
-  [client('publish', 'rate: 1/s, count: 500k'), /^did you mean "messages"\?$/],
-  [client('publish', 'rate: 1/s, retry: true'), /^write republish_unconfirmed: true, confirms: true$/],
-  [client('publish', 'rate: 1/s, size: 1024'), /^write something like body: 1kB$/],
-  [client('publish', 'rate: 1/s, prefetch: 5'), /^valid keys: exchange, (?!.*qos)/],
+  [client('publish', 'rate: 1/s, count: 500k'), /^did you mean "messages" \(the number of messages/],
+  [
+    client('publish', 'rate: 1/s, retry: true'),
+    /^write republish_unconfirmed: true, confirms: true \(whether/,
+  ],
+  [
+    client('publish', 'rate: 1/s, size: 1024'),
+    /only examples.*\n- "body" \(the message size\), as in body: 1kB$/,
+  ],
+  [client('publish', 'rate: 1/s, prefetch: 5'), /consume: .*\nvalid keys: exchange, (?!.*qos)/],
   [client('consume', 'queue: q, prefech: 5'), /^did you mean "prefetch"\?$/],
   [client('consume', 'protocol: mqtt, topic: a, prefech: 5'), /^valid keys: (?!.*prefetch).*qos/],
   [client('consume', 'protocol: stomp, destination: /topic/a, auto-delete: false'), /durable: true covers/],
@@ -40,16 +53,24 @@ test.each([
   [step('kill: w'), /^write kill_client: w .*, or kill: \{ node_of: w \} \(the broker/],
   [step('crash: w'), /^did you mean "kill_client"/],
   [step('kill_client: w, for: 5s'), /^write restart_client: w, grace: 0s, downtime: 5s/],
-  [step('rabbitmqctl: drain'), /^did you mean "rabbitmq-upgrade"\?$/],
+  [step('rabbitmqctl: drain'), /^did you mean "rabbitmq-upgrade" \(runs/],
   ['expect: { blocked: "< 1m" }', /^did you mean "outage"/],
-  [step('link: [a, b]'), /delay: .*drop: .*throttle: /],
-  [step('link: { between: [a, b], loss: 5% }'), /^did you mean "drop"\?$/],
-  [step('kill: a, latency: 1s'), /^valid keys beside kill: at, after, for, repeat, every$/],
-  [step('delay: 1s'), /^for example, delay: \{ between: \[a, b\], latency: 200ms \}$/],
+  [step('link: [a, b]'), /delay: .*drop: .*throttle: /s],
+  [step('link: { between: [a, b], loss: 5% }'), /^did you mean "drop" \(adds packet loss/],
+  [step('kill: a, latency: 1s'), /^valid keys beside kill: at, after, for, repeat, every$/m],
+  [step('delay: 1s'), /delay: \{ between: \[a, b\], latency: 200ms \}, for: 30s/],
   ['load_balancer: { name: lb }', /^write proxies: \[\{ name: lb \}\]$/],
   ['nodes: [{ name: a, machines: { zone: x } }]', /^zones exist only for .* a StatefulSet/],
   ['config: { disk_free_limit: 2GB }', /^did you mean "disk_free_limit.absolute"/],
   ['queues: [{ name: q, arguments: { x-message-ttl: 30s } }]', /^write x-message-ttl: 30000 /],
+  [step('rolling_upgrade: { to: "4.3" }'), /^.*\n.*\n +\{ at: 20s, upgrade: \[a, b\], to: "4.3", pause: 30s/],
+  [step('hang_consumer: w'), /heartbeats continue.*"freeze_client" .*heartbeats stop/s],
+  [step('database_outage: w'), /^.*\n- "dependency_down" makes/],
+  [client('publish', 'rate: 1/s, poison: 1%'), /consume: \{ queue: q, poison/],
+  [client('publish', 'rate: 1/s, reply_to: x'), /role: client.*role: server/],
+  [client('publish', 'rate: 1/s, transactions: true'), /only examples.*of this many messages/s],
+  [client('consume', 'queue: q, processing_time: 1s-2s'), /^there are no uniform ranges/],
+  [client('consume', 'queue: q, requeue: true'), /"poison" .*"fail" /],
 ])('%s', (lines, hint) => {
   expect(findHints(lines)).toMatch(hint);
 });
@@ -57,15 +78,51 @@ test.each([
 test('the mistakes inside a misnamed section are reported at once, each at its place', () => {
   expect(reported('name: t\nnodes: [alpha]\nfaults:\n  - time: 1s\n    kill: alpah\n')).toEqual([
     '3:1 unknown key "faults" | did you mean "chaos"?',
-    '4:5 unknown key "time" | did you mean "at"?',
+    '4:5 unknown key "time" | did you mean "at" (when the step runs, measured from the start of the run)?',
     '5:11 unknown node "alpah" | did you mean "alpha"?',
   ]);
 });
 
-test.each(Object.entries(EXAMPLES))('the example of %s is valid', (section, example) => {
+function loadExample(base: DataMap, lines: string): string {
+  const filled = toMap(readYaml('', fillNames(lines, collectNames(base, new Map()))));
+  return loaded(JSON.stringify({ ...base, ...filled })).name;
+}
+
+test.each(Object.keys(STEP_EXAMPLES).filter(isAction))('the step for %s is valid', (action) => {
+  const pods = { kind: 'StatefulSet', machines: { w1: { zone: 'a' }, w2: { zone: 'b' }, w3: { zone: 'c' } } };
+  const nodes = STEP_EXAMPLES[action].needsKubernetes ? pods : BASE.nodes;
+  const faults: Record<string, string> = { heal: 'cut: [a, b]', start: 'kill: a', unfreeze: 'freeze: a' };
+  const before = action in faults ? `{ at: 1s, ${faults[action]} }, ` : '';
+  const base = { ...BASE, nodes, queues: [{ name: 'q', type: 'quorum' }] };
+  expect(loadExample(base, `chaos: [${before}${formatStepExample(action)}]`)).toBe('t');
+});
+
+test.each(IDIOMS)('the idiom is valid: $meaning', ({ workloads = '', step: row = '' }) => {
+  const queues = [{ name: 'q', type: workloads.includes('x-stream') ? 'stream' : 'quorum' }];
+  expect(loadExample({ ...BASE, queues }, `workloads: [${workloads}]\nchaos: [${row}]`)).toBe('t');
+});
+
+test('every kind of workload has an example', () => {
+  expect(workloadKinds.filter((kind) => !(`workloads.${kind}` in EXAMPLES))).toEqual([]);
+});
+
+test('a partition takes the names of clusters, unless that has two meanings', () => {
+  const write = (sides: string, cluster = 'west'): string =>
+    `name: t\nnodes: { a: { cluster: east }, b: { cluster: west }, c: { cluster: ${cluster} } }\n${step(`partition: ${sides}`)}`;
+  for (const sides of ['[east]', '[east, west]', '[[east], [west]]'])
+    expect(loaded(write(sides)).chaos[0]!.action).toEqual({ verb: 'partition', groups: [['a'], ['b', 'c']] });
+  expect(reported(write('[east, west]', 'north'))[0]).toContain('two meanings');
+  expect(reported(write('[[east], [a]]'))).toHaveLength(1);
+});
+
+const SECTION_EXAMPLES = Object.entries(EXAMPLES).filter(
+  ([section]) => !isAction(section.replace('chaos.', '')),
+);
+
+test.each(SECTION_EXAMPLES)('the example of %s is valid', (section, example) => {
   const [top = '', ...inner] = section.split('.');
   const rows: DataMap = {
-    chaos: [inner[0] === 'after' ? { kill: 'a' } : { at: '2s' }, { at: '1s', cut: ['a', 'b'] }],
+    chaos: [{ kill: 'a' }],
     proxies: [{ name: 'lb' }],
     workloads: inner.length > 1 ? BASE.workloads : [{ name: 'w' }],
   };

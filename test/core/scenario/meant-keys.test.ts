@@ -27,7 +27,10 @@ const cases: readonly (readonly [line: string, hint: string])[] = [
     'workloads: [{ name: p, publish: { rate: 1/s, settle: 3s } }]',
     'move it to the top level of the scenario',
   ],
-  ['chaos: [{ at: 1s, stop_app: a }]', 'write rabbitmqctl: stop_app, on: a'],
+  [
+    'chaos: [{ at: 1s, stop_app: a }]',
+    'write rabbitmqctl: stop_app, on: a (runs a "rabbitmqctl" command, written as you would type it)',
+  ],
   ['chaos: [{ at: 1s, queue.declare: { queue: q } }]', 'move it under amqp'],
   ['expect: { messages: { longest_without_confirm: 3 } }', 'move it under expect.availability'],
   ['expect: { timeline: [{ event: paused }] }', 'did you mean "node_paused"?'],
@@ -51,8 +54,11 @@ const cases: readonly (readonly [line: string, hint: string])[] = [
     'duration: 5m',
     'a run lasts as long as its clients and steps: set "stop" on the publishers, and "for" on faults',
   ],
-  ['chaos: [{ at: 1s, isolate: a }]', 'did you mean "partition"?'],
-  ['chaos: [{ at: 1s, cut: [a, b], for: 1s, every: 5s, times: 3 }]', 'did you mean "repeat"?'],
+  ['chaos: [{ at: 1s, isolate: a }]', 'did you mean "partition" (creates a network partition)?'],
+  [
+    'chaos: [{ at: 1s, cut: [a, b], for: 1s, every: 5s, times: 3 }]',
+    'did you mean "repeat" (with "every": how many times the step runs in all, up to 1,000)?',
+  ],
   ['chaos: [{ at: 1s, heal: [a, b] }]', 'write [[a, b]]'],
   ['chaos: [{ at: 1s, cut: [[a], b] }]', 'write a without brackets'],
   [

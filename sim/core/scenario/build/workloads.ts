@@ -104,7 +104,7 @@ function buildWorkload(
   }
   if (second !== undefined) {
     const hint =
-      'split it in two, or publish for each delivery with service: { queue: ..., publish: { ... } }';
+      'two workloads are independent clients, each with its own connection; service: { queue: ..., publish: { ... } } publishes a message for each delivery, on the same connection';
     at.in(second).key.problem(
       `a workload has only one role, and this one already has ${kind}`,
       row.publish && row.consume && hint,
@@ -593,7 +593,11 @@ function checkFailures(
     );
   const fails = failing !== undefined || hasOutage || hasOwnWay;
   for (const key of ['requeue', 'refuse_with'] as const)
-    if (given[key] && !fails) at.in(key).key.problem(`${key} has no effect without fail`);
+    if (given[key] && !fails)
+      at.in(key).key.problem(
+        `${key} has no effect, because this consumer never fails`,
+        'failures come from "poison" (a percentage of messages, which fail every time), "fail" (a percentage of deliveries, so a retry may succeed) or a dependency_down step',
+      );
   if (requeue === true && !isRejecting)
     at.in('requeue').key.problem('requeue has no effect unless the consumer rejects messages');
   return fails;

@@ -110,7 +110,9 @@ export const dependencyDown = defineVerb('dependency_down', {
 });
 
 export const freezeClient = defineVerb('freeze_client', {
-  schema: names.describe('freezes a workload, or one of its clients; the connections stay open'),
+  schema: names.describe(
+    'freezes the whole process of a workload, or of one of its clients; the connections stay open, but heartbeats stop',
+  ),
   takesFor: true,
   notOnRealCluster: 'all clients run in one process, so they cannot be frozen individually',
   check,

@@ -21,15 +21,16 @@ export const partition = defineVerb('partition', {
   schema: z.union([stepNodes, listOfGroups]).meta({
     title: 'nodes, or groups of nodes',
     description:
-      'creates a network partition. `[a]` isolates these nodes from the others, and `[[a], [b, c]]` separates groups. Name clients or proxies beside nodes to cut off a whole site',
+      'creates a network partition. `[a]` isolates these nodes from the others, and `[[a], [b, c]]` separates groups. A cluster stands for its nodes. Name clients or proxies beside nodes to cut off a whole site',
   }),
   takesFor: true,
   silencesNodes: true,
   check(written: readonly string[] | PartitionGroups, { at }): Sides | undefined {
     const { names } = at.file;
     const isFlat = typeof written[0] === 'string';
-    const given = (isFlat ? [written] : written) as PartitionGroups;
-    checkMembers(at, given, isFlat);
+    const named = (isFlat ? [written] : written) as PartitionGroups;
+    checkMembers(at, named, isFlat);
+    const given = expandClusters(at, named);
     const sides = given.length > 1 ? given : [given[0]!, listOthers(given[0]!, names)];
     if (sides[1]!.length === 0) {
       const [first, ...others] = given[0]!;
@@ -71,7 +72,9 @@ function checkMembers(at: Checker, groups: PartitionGroups, isFlat: boolean): vo
     return groups[0]!.length > 1 ? at.in(nth) : at;
   };
   const members = groups.flatMap((group, index) =>
-    group.map((name, nth) => ({ name, place: locate(index, nth) })),
+    group.flatMap((written, nth) =>
+      listHosts(written, names).map((name) => ({ name, place: locate(index, nth) })),
+    ),
   );
   const kinds = MEMBER_KINDS.filter((kind) => kind === 'node' || names[kind].size > 0);
   const all = members.map(({ name }) => name);
@@ -84,6 +87,31 @@ function checkMembers(at: Checker, groups: PartitionGroups, isFlat: boolean): vo
       );
   }
   at.distinct('node', all, (index) => members[index]!.place);
+}
+
+/** Any host or workload wins over a cluster of the same name. */
+function isClusterName(name: string, names: ScenarioNames): boolean {
+  return names.clusters.has(name) && !MEMBER_KINDS.some((kind) => names[kind].has(name));
+}
+
+function listHosts(name: string, names: ScenarioNames): readonly string[] {
+  return isClusterName(name, names) ? names.clusters.get(name)! : [name];
+}
+
+/** Replaces clusters by their nodes. A single list of all clusters can only mean that they are separated. */
+function expandClusters(at: Checker, groups: PartitionGroups): PartitionGroups {
+  const { names } = at.file;
+  const [first = [], second] = groups;
+  if (second !== undefined || first.length < 2 || !first.every((name) => isClusterName(name, names)))
+    return groups.map((group) => group.flatMap((name) => listHosts(name, names)));
+  const clusters = first.map((name) => listHosts(name, names));
+  const others = listOthers(clusters.flat(), names);
+  if (others.length > 0)
+    at.problem(
+      'this list of clusters has two meanings',
+      `[[${first.join('], [')}]] separates them from each other, and [[${first.join(', ')}], [${others.join(', ')}]] from the other nodes`,
+    );
+  return clusters;
 }
 
 /** The nodes in no group, of the clusters that the partition touches. Roles alone may touch any cluster. */

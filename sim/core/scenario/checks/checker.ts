@@ -322,6 +322,8 @@ export class Checker {
       return `"${name}" is a workload: write { node_of: ${name} }`;
     if (kinds.includes('node') && names.clusters.has(name))
       return `"${name}" is a cluster: name its nodes, ${names.clusters.get(name)!.join(', ')}`;
+    if (names.workload.has(name) && this.path.includes('cut'))
+      return `"cut" separates two nodes; partition: [${name}] cuts this client off from all nodes`;
     if (names.workload.has(name) && this.path.some((key) => LINK_KEYS.includes(String(key))))
       return 'the links of clients are set for the whole run, as in links: [{ clients: { latency: 200ms } }]';
     const { missing, imported } = document;

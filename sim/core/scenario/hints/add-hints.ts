@@ -11,7 +11,13 @@ import { isWithin, readPath } from '../text/data-paths.ts';
 import { type Data, isDataMap, type Path, type SourceDocument, toData, toMap } from '../text/document.ts';
 import { findByName, type KeyMeaning, listMeanings, listReshapings, type MistakenKey } from './candidates.ts';
 import { correctData, type Correction, reviseDocument } from './edit.ts';
-import { describeCorrections, describeExample, describeValidKeys, findExplanation } from './hint-texts.ts';
+import {
+  describeCorrections,
+  describeExample,
+  describeUnknownKey,
+  describeValue,
+  findExplanation,
+} from './hint-texts.ts';
 import { companions } from '../chaos/verb.ts';
 import { GUESSES } from './guesses.ts';
 
@@ -99,8 +105,9 @@ class HintSearch {
         hint: problem.hint ?? describeExample(path, names) ?? describeExample(path.slice(0, -1), names),
       };
     const isMisshapen = removed.includes(paths.get(problem)!) || path[0] === 'shovels';
-    const fallback = problem.hint ?? (isMisshapen ? describeExample(path, names) : undefined);
     const mistake = this.locateMistake(path);
+    const shape = mistake?.map[0] === 'workloads' ? describeValue(mistake) : describeExample(path, names);
+    const fallback = problem.hint ?? (isMisshapen ? shape : undefined);
     if (mistake === undefined) return { hint: fallback };
     // In the maps whose keys are RabbitMQ's, the checks know the valid ones.
     const isUnknown = problem.fault?.kind === 'unknown_key' && mistake.section.keys.size > 0;
@@ -113,7 +120,7 @@ class HintSearch {
       const isCertain = second === undefined && first.fit !== 'example';
       return { hint: describeCorrections(mistake, offers), ...(isCertain && { result: first.result }) };
     }
-    return { hint: isUnknown ? describeValidKeys(mistake) : fallback };
+    return { hint: isUnknown ? describeUnknownKey(mistake) : fallback };
   }
 
   /** Undefined for a key that is not written, or has a missing space after a colon. */

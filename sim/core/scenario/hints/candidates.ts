@@ -55,7 +55,7 @@ const OPEN_MAPS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Maps that only group keys. Creating any other map, such as `batch` or `after`, would add behaviour. */
-const GROUPS = new Set(['chaos.amqp', 'expect.messages', 'expect.availability', 'expect.work']);
+export const GROUPS = new Set(['chaos.amqp', 'expect.messages', 'expect.availability', 'expect.work']);
 
 /** A word that more keys share, such as `timeout`, says little about the meaning. */
 const RELATED_KEYS_MAX = 3;
@@ -91,14 +91,22 @@ export function* listMeanings(mistake: MistakenKey): Generator<readonly KeyMeani
   }));
 }
 
-/** The first clause of a key's description. */
+/** A key's description, without its defaults and further sentences. */
 export function describeKey(section: LanguageSection, key: string): string | undefined {
   const description = section
     .enter(key)
     .declared.flatMap((schema) => (schema instanceof z.ZodOptional ? [schema, schema.unwrap()] : [schema]))
     .map((schema) => z.globalRegistry.get(schema)?.description)
     .find((text) => text !== undefined);
-  return description?.split(/[;,]|\. | \(/)[0]!.replaceAll('`', '');
+  return description?.split(/\. |; (?=[^;]*(?:default|accepts|required|`\{))/)[0]!.replaceAll(/"?`"?/g, '"');
+}
+
+export function findSampleValue(section: LanguageSection): string | undefined {
+  const isText = section.parse('text') !== undefined;
+  return (
+    EXAMPLES[section.name] ??
+    SAMPLE_VALUES.find((each) => !isText && section.parse(readYaml('', each)) !== undefined)
+  );
 }
 
 function listMoves({ map, section, key, value, siblings }: MistakenKey): readonly KeyMeaning[] {
@@ -174,11 +182,7 @@ function readForm(mistake: MistakenKey, written: string): readonly Correction[] 
   const form = written.replace('../', '');
   const target = form === written ? map : map.slice(0, -1);
   if (!form.includes(':')) {
-    const section = LanguageSection.at([...target, form]);
-    const isText = section.parse('any text') !== undefined;
-    const example =
-      EXAMPLES[section.name] ??
-      SAMPLE_VALUES.find((each) => !isText && section.parse(readYaml('', each)) !== undefined);
+    const example = findSampleValue(LanguageSection.at([...target, form]));
     return ['$', ...(example ? [example] : [])].flatMap((each) => readForm(mistake, `${written}: ${each}`));
   }
   const used = [...form.matchAll(/\$(\w+)/g)].map(([, sibling]) => sibling!);

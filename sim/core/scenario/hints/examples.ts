@@ -1,5 +1,6 @@
 /** A valid example of each section whose shape is hard to guess. Capitals stand for names from the user's scenario. */
 import type { ScenarioNames } from '../checks/names.ts';
+import { STEP_EXAMPLES } from './step-examples.ts';
 
 export const EXAMPLES: Readonly<Record<string, string>> = {
   nodes: '[rabbit1, rabbit2, rabbit3]',
@@ -19,25 +20,22 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '[{ name: app, publish: { routing_key: QUEUE, rate: 10/s } }, { name: worker, consume: { queue: QUEUE } }]',
   'workloads.publish': '{ routing_key: QUEUE, rate: 10/s, confirms: true }',
   'workloads.consume': '{ queue: QUEUE, prefetch: 10 }',
-  'workloads.consume.processing_time': '100ms',
+  'workloads.consume.processing_time': '{ median: 100ms, p99: 300ms }',
   'workloads.consume.retry': '{ attempts: 3, delay: 1s }',
   'workloads.consume.declare': '{ durable: true }',
+  'workloads.consume.retry.multiplier': '2',
+  'workloads.consume.batch': '{ size: 10, timeout: 1s }',
+  'workloads.consume.supervisor': '{ delay: 5s }',
   'workloads.consume.refuse_with': 'nack',
   'workloads.service': '{ queue: QUEUE, publish: { exchange: amq.topic, routing_key: done } }',
   'workloads.rpc': '{ role: client, queue: QUEUE, rate: 1/s }',
+  'workloads.get': '{ queue: QUEUE, every: 1s }',
+  'workloads.declare': '{ rate: 5/s }',
   chaos: '[{ at: 20s, kill: NODE, for: 30s }]',
   'chaos.after': '{ event: node_killed, plus: 5s }',
-  'chaos.partition': '[NODE]',
-  'chaos.cut': '[NODE, PEER]',
-  'chaos.heal': 'all',
-  'chaos.delay': '{ between: [NODE, PEER], latency: 200ms }',
-  'chaos.drop': '{ between: [NODE, PEER], loss: 5% }',
-  'chaos.throttle': '{ between: [NODE, PEER], bandwidth: 1Mbit }',
-  'chaos.slow_disk': '{ node: NODE, fsync: 200ms }',
-  'chaos.rolling_restart': '[NODES]',
-  'chaos.amqp': '{ queue.purge: { queue: QUEUE } }',
-  ...forActions('kill power_off freeze fill_disk fill_memory cut_clients', 'NODE'),
-  ...forActions('kill_client restart_client freeze_client dependency_down', 'CLIENT'),
+  ...Object.fromEntries(
+    Object.entries(STEP_EXAMPLES).map(([action, { value }]) => [`chaos.${action}`, value]),
+  ),
   expect: '{ lost: 0, duplicates: "<= 10", outage: "< 30s" }',
   'expect.lost': '0',
   'expect.duplicates': '0',
@@ -49,11 +47,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
 };
 
 /** For keys without an example, of which the schema accepts the one of their type. */
-export const SAMPLE_VALUES = ['true', '10s', '1kB', '10/s', '5%', '1Mbit', '3'];
-
-function forActions(actions: string, example: string): Record<string, string> {
-  return Object.fromEntries(actions.split(' ').map((action) => [`chaos.${action}`, example]));
-}
+export const SAMPLE_VALUES = ['true', '10s', '1kB', '10/s', '5%', '1Mbit', '1'];
 
 export function fillNames(text: string, names: ScenarioNames): string {
   // Other names would need quotes.
@@ -64,7 +58,7 @@ export function fillNames(text: string, names: ScenarioNames): string {
     PEER: plain(names.node).slice(1).at(-1),
     QUEUE: plain(names.queue)[0],
     CLIENT: plain(names.workload).at(-1),
-    WORKER: plain(names.machine)[0],
+    WORKER: plain(names.machine)[0] ?? 'w1',
     SERVICE: names.service,
   };
   return text.replaceAll(/\b[A-Z]+\b/g, (word) => chosen[word] ?? word);

@@ -1,6 +1,7 @@
 /** Hints for keys that no single edit corrects, because the language expresses the thing in another way. */
 import { countLabels } from '../results.ts';
 import { EXAMPLES } from './examples.ts';
+import { VARYING_TIME } from './value-hints.ts';
 
 const KUBERNETES = 'nodes: { kind: StatefulSet, replicas: 3 }';
 const CLUSTERS =
@@ -12,7 +13,7 @@ const WHOLE_RUN = {
     'it applies to the whole run: write it directly under "expect"',
 };
 const QUEUE_LENGTH = {
-  'depth length messages messages_ready queue_depth queue_length': `for the length of a queue, write expect: { at: ${EXAMPLES['expect.at']} }`,
+  'depth length messages messages_ready queue_depth queue_length max_depth max_queue_depth backlog': `for the length of a queue, write expect: { at: ${EXAMPLES['expect.at']} }`,
 };
 const DEAD_LETTERS =
   'dead-lettering is set on the queue, as in arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: failed }';
@@ -40,6 +41,8 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
   queues: {
     'bind bindings exchange routing_key': BINDINGS,
     dead_letter: DEAD_LETTERS,
+    'mirrored mirrors ha ha_mode':
+      'before RabbitMQ 4.0, a policy mirrors classic queues, as in policies: [{ name: ha, pattern: ".*", definition: { ha-mode: all } }]',
     exclusive: 'an exclusive queue belongs to a client: give its consumer declare: { exclusive: true }',
   },
   exchanges: { 'bind bindings': BINDINGS },
@@ -49,9 +52,22 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
   },
   'workloads.consume': {
     'dead_letter dlq dlx': DEAD_LETTERS,
+    'exchange routing_key auto_delete temporary':
+      'a consumer can declare and bind its own queue, as in declare: { auto_delete: true }, bind: [{ exchange: amq.topic, routing_key: "#" }]',
+    delivery_limit: 'it is set on a quorum queue, as in arguments: { x-delivery-limit: 3 }',
+    'single_active single_active_consumer':
+      'it is set on the queue, as in arguments: { x-single-active-consumer: true }',
+    'consumer_timeout ack_timeout':
+      'the acknowledgement timeout is set on the broker, in milliseconds, as in config: { consumer_timeout: 60000 }',
     publish: 'for a consumer that publishes, rename "consume" to "service"',
     'crash crash_at crash_after': 'a crash is a step under "chaos", such as { at: 30s, kill_client: CLIENT }',
   },
+  ...Object.fromEntries(
+    ['mqtt', 'mqtt5'].map((protocol) => [
+      `workloads.consume ${protocol}`,
+      { 'exchange routing_key': 'an MQTT client subscribes to a "topic"' },
+    ]),
+  ),
   'workloads.consume stomp': {
     auto_delete:
       'remove it: durable: true covers auto-delete: false, and other subscriptions are auto-delete',
@@ -61,10 +77,19 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
   chaos: {
     'action type fault target':
       'the action is a key, and its target the value, as in { at: 20s, kill: NODE }',
-    flap: 'use cut: [NODE, PEER] with "for", "every" and "repeat"',
+    'start_client start_consumer add_consumer start_publisher stop_publisher slow_consumer slow_client':
+      'a workload has its own "start" and "stop" times; to change its speed, stop it and start another at that time',
+    'add_node join join_node':
+      'list the new node under "nodes" with clustered: false, and add steps on it with rabbitmqctl: stop_app, join_cluster rabbit@NODE and start_app',
     clients: 'to cut off clients with their nodes, name both: partition: [NODE, CLIENT]',
     leader_of: 'a role stands in place of a node: kill: { leader_of: QUEUE }',
   },
+  ...Object.fromEntries(
+    ['consume', 'service', 'rpc'].map((kind) => [
+      `workloads.${kind}.processing_time`,
+      { 'min max from to mean stddev uniform': VARYING_TIME },
+    ]),
+  ),
   links: ONE_DIRECTION,
   'chaos.delay': {
     ...ONE_DIRECTION,
@@ -76,6 +101,7 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
   expect: {
     ...QUEUE_LENGTH,
     'ordered order ordering in_order': 'write messages: { out_of_order: 0 }',
+    'timeouts timed_out': 'calls that fail count as "refused"',
     'nacked returned unsent never_sent': 'such messages count as "refused"',
   },
   ...Object.fromEntries(

@@ -17,6 +17,7 @@ const TOP_LEVEL: Guesses = {
   'assert assertions expectations checks': ['expect'],
   'title scenario': ['name'],
   'version rabbitmq_version': ['rabbitmq'],
+  khepri: ['metadata_store: khepri'],
   policy: ['policies | policies: [$]'],
   'partition_handling partition_strategy strategy': ['cluster_partition_handling'],
   network: ['links | links: [$]'],
@@ -45,6 +46,7 @@ const QUEUE: Guesses = {
   'ttl message_ttl': [`${toArgument('x-message-ttl', '30000')} # in milliseconds`],
   'dlx dead_letter_exchange': ['arguments: { x-dead-letter-exchange: $ }'],
   'dlq dead_letter_queue': ['arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: $ }'],
+  lazy: ['arguments: { x-queue-mode: lazy } # a lazy classic queue'],
   args: ['arguments'],
   queue_type: ['type'],
   'node leader master on': ['declare_on'],
@@ -70,6 +72,11 @@ const PUBLISHER: Guesses = {
   'size message_size payload payload_size body_size': ['body'],
   'ttl message_ttl': ['expiration'],
   durable: ['persistent'],
+  'max_unconfirmed max_outstanding outstanding confirm_window window batch batch_size confirm_batch': [
+    'max_in_flight | max_in_flight: $, confirms: true',
+  ],
+  outbox: ['buffer: outbox | buffer: outbox, confirms: true'],
+  'tx transactional transactions': ['transaction'],
   'retry retries max_retries resend republish retry_unconfirmed retry_on_nack on_nack': [
     'republish_unconfirmed | republish_unconfirmed: $, confirms: true | republish_unconfirmed: true, confirms: true',
   ],
@@ -81,7 +88,7 @@ const CONSUMER: Guesses = {
   ...CLIENT,
   'count consumers workers': ['../count # the number of consumers, each with a connection', 'concurrency'],
   'processing process_time processing_delay work work_time handler_time delay latency ack_delay ack_after rate':
-    ['processing_time # how long one message takes'],
+    ['processing_time: $ | processing_time: 100ms # how long one message takes'],
   'fail_rate failure_rate error_rate reject_rate nack_rate failures errors reject nack': [
     'fail # of deliveries, so a retry may succeed',
     'poison # of messages, which fail every time',
@@ -91,10 +98,13 @@ const CONSUMER: Guesses = {
     'retry: $ | retry: { attempts: $ } | retry: { attempts: 3, delay: 1s } # attempts include the first',
   ],
   'retry_delay backoff': ['retry: { delay: $ } | retry: { attempts: 3, delay: 1s }'],
+  'threads parallelism': ['concurrency'],
+  qos: ['prefetch: $'],
   'idempotent deduplicate dedup': ['dedupe'],
   'ack_mode acks manual_ack': ['ack | ack: manual'],
   'subscribe filter': ['topic'],
-  offset: ['arguments: { x-stream-offset: $ }'],
+  'priority consumer_priority': ['arguments: { x-priority: $ }'],
+  'offset stream_offset': ['arguments: { x-stream-offset: $ }'],
 };
 
 const onLink = (verb: string, key: string): string =>
@@ -112,15 +122,18 @@ const [DELAY, DROP, THROTTLE] = [
 ];
 const KILL = 'kill # the broker crashes';
 const KILL_CLIENT = 'kill_client | restart_client: $, grace: 0s, downtime: $for # the client crashes';
-const RESTART_CLIENT = 'restart_client | restart_client: $, downtime: $for # the client restarts gracefully';
+const CRASH_WITH_DOWNTIME =
+  'restart_client: $kill_client, grace: 0s, downtime: $ # the client crashes, and stays down that long';
+const RESTART_CLIENT =
+  'restart_client | restart_client: $, downtime: $for # the client stops gracefully, and starts again after its downtime';
 const RESTART_NODE = `${['$', '[$]']
   .map((nodes) => `rolling_restart: ${nodes} | rolling_restart: ${nodes}, downtime: $for`)
   .join(' | ')} | rolling_restart # a graceful stop and start`;
 
 const STEP: Guesses = {
   'duration lasting': ['for', 'downtime'],
-  for: ['downtime: $ | restart_client: $kill_client, grace: 0s, downtime: $'],
-  downtime: ['for: $ | restart_client: $kill_client, grace: 0s, downtime: $'],
+  for: ['downtime: $', CRASH_WITH_DOWNTIME],
+  downtime: ['for: $', CRASH_WITH_DOWNTIME],
   rabbitmqctl: [
     'rabbitmq-upgrade: $',
     'rabbitmq-queues: $',
@@ -129,7 +142,8 @@ const STEP: Guesses = {
   ],
   'time when': ['at'],
   'times count': ['repeat'],
-  'period interval': ['every'],
+  'period interval wait gap stagger': ['every', 'pause'],
+  'version target_version to_version': ['to'],
   node: ['on'],
   'isolate split netsplit network_partition': ['partition | partition: [$]'],
   'link slow_link slow slow_network network degrade netem': [DELAY, DROP, THROTTLE],
@@ -150,7 +164,7 @@ const STEP: Guesses = {
   'memory_alarm memory memory_pressure': ['fill_memory'],
   'disk_alarm disk_full disk': ['fill_disk'],
   alarm: ['fill_memory', 'fill_disk'].map((verb) => `${verb}: $node | ${verb}: $on | ${verb}`),
-  upgrade: ['upgrade: [NODES], to: $'],
+  'upgrade rolling_upgrade': ['upgrade: [NODES], to: $ | upgrade: $, to: $to'],
   'drain maintenance': ['rabbitmq-upgrade: drain, on: $ # maintenance mode'],
   'delete_pod kill_pod': ['kubectl: delete pod $ | kubectl: delete pod NODE'],
   'drain_node evict evict_pod': ['kubectl: drain $ | kubectl: drain WORKER'],
@@ -217,7 +231,9 @@ export const GUESSES: Readonly<Record<string, Guesses>> = {
     ['links', 'chaos.delay', 'chaos.drop', 'chaos.throttle'].map((section) => [section, LINK]),
   ),
   expect: {
-    'downtime unavailable max_outage max_downtime longest_outage': ['outage: { max: $ } | outage'],
+    'downtime unavailable max_outage max_downtime longest_outage recovery_time failover_time': [
+      'outage: { max: $ } | outage',
+    ],
     'loss no_loss no_message_loss messages_lost lost_messages': ['lost'],
     blocked: ['outage # how long clients waited', 'refused # how many messages were not sent'],
     latency: [

@@ -1,12 +1,13 @@
 /** The wording of hints. */
-import { PROTOCOL_NAMES } from '../../../model/world/records/protocols.ts';
-import { verbs } from '../chaos/verbs.ts';
+import { countEdits } from '../../../model/catalog/rules/suggestions.ts';
 import type { ScenarioNames } from '../checks/names.ts';
-import { hasProtocolKey } from '../protocol-keys.ts';
 import { LanguageSection } from '../spelling/section.ts';
 import { type Data, isDataMap, type Path, readField, toList } from '../text/document.ts';
 import { formatFlowValue } from '../text/flow-text.ts';
 import { describeKey, findByName, type MistakenKey } from './candidates.ts';
+import { describeUse, listClosestKeys, listIdioms, listOtherKinds, listValidKeys } from './closest.ts';
+import { isAction } from './step-examples.ts';
+import { findMisspelling } from '../text/suggest.ts';
 import type { Correction } from './edit.ts';
 import { EXAMPLES, fillNames } from './examples.ts';
 import { DYNAMIC_SHOVEL, EXPLANATIONS } from './explanations.ts';
@@ -16,36 +17,78 @@ interface OfferedCorrection {
   readonly effect: string | undefined;
 }
 
+const GUESS_HEADING = 'closest matches, which may mean something else (the values are only examples):';
+const STEP = LanguageSection.named('chaos');
+
+function formatChoices(heading: string, choices: readonly string[]): string[] {
+  return choices.length === 0 ? [] : [heading, ...choices.map((choice) => `- ${choice}`)];
+}
+
 export function describeCorrections(mistake: MistakenKey, offers: readonly OfferedCorrection[]): string {
+  const offered = offers.flatMap(({ correction }) => Object.keys(correction.adds));
+  const idioms = listIdioms(mistake)
+    .filter((idiom) => !offered.some((key) => idiom.includes(` ${key}: `)))
+    .map((idiom) => fillNames(idiom, mistake.names));
+  if (offers.some(({ correction }) => correction.isExample)) {
+    const guesses = offers.map((offer) => describeGuess(mistake, offer));
+    return formatChoices(GUESS_HEADING, [...guesses, ...idioms]).join('\n');
+  }
   const texts = offers.map(({ correction, effect }) => {
     const { target, adds } = correction;
     const [key = '', second] = Object.keys(adds);
-    const what = effect ?? (offers.length > 1 ? describeKey(LanguageSection.at(target), key) : undefined);
-    const aside = what === undefined ? '' : ` (${what})`;
     const isRenamed =
       second === undefined && adds[key] === mistake.value && target.length === mistake.map.length;
-    return isRenamed && offers.length === 1 && !correction.isExample
+    // A move, a typo or the name of a top-level section leaves no doubt about the meaning.
+    const isOtherWord =
+      target.length > 0 &&
+      key !== mistake.key &&
+      (isRenamed || !isDataMap(adds[key])) &&
+      !isTypo(mistake.key, key);
+    const needsMeaning = offers.length > 1 || isOtherWord;
+    const what = effect ?? (needsMeaning ? describeKey(LanguageSection.at(target), key) : undefined);
+    const aside = what === undefined ? '' : ` (${what})`;
+    return isRenamed && offers.length === 1
       ? `did you mean "${key}"${aside}?`
       : describeEdit(mistake, correction) + aside;
   });
-  return texts.join(', or ').replaceAll(/, or write (?:something like )?/g, ', or ');
+  return [texts.join(', or ').replaceAll(', or write ', ', or '), ...formatChoices('related:', idioms)].join(
+    '\n',
+  );
 }
 
-function describeEdit(
-  { map, key, value }: MistakenKey,
-  { target, adds, removes, isExample }: Correction,
-): string {
+/** Actions with similar names do different things, so only a single wrong letter counts there. */
+function isTypo(written: string, key: string): boolean {
+  return findMisspelling(written, [key]) !== undefined && (!isAction(key) || countEdits(written, key) <= 1);
+}
+
+/** For a correction that cannot keep the user's value. */
+function describeGuess({ map, names }: MistakenKey, { correction, effect }: OfferedCorrection): string {
+  const { target, adds } = correction;
+  const [key = ''] = Object.keys(adds);
+  const section = LanguageSection.at(target);
+  if (
+    section === STEP &&
+    isAction(key) &&
+    formatHintValue(adds[key]!) === fillNames(EXAMPLES[`chaos.${key}`]!, names)
+  )
+    return fillNames(describeUse(STEP, key), names);
+  const meaning = effect ?? describeKey(section, key);
+  const place = target.length < map.length ? ` next to ${map.at(-1)}` : '';
+  return `"${key}"${place}${meaning ? ` (${meaning})` : ''}, as in ${formatHintValue(adds).slice(2, -2)}`;
+}
+
+function describeEdit({ map, key, value }: MistakenKey, { target, adds, removes }: Correction): string {
   const [inner = '', second] = Object.keys(adds);
   if (second === undefined && removes.length === 1 && readField(adds[inner], key) === value)
     return `move it under ${[...(target.length < map.length ? target.slice(-1) : []), inner].join('.')}`;
   const pairs = formatHintValue(adds).slice(2, -2);
-  const write = isExample ? `write something like ${pairs}` : `write ${pairs}`;
+  const write = `write ${pairs}`;
   if (target.length === map.length)
     return removes.length > 1
       ? `${write} in place of ${removes.map((path) => `"${path.at(-1)}"`).join(' and ')}`
       : write;
   if (target.length === 0) return 'move it to the top level of the scenario';
-  return `${inner === key && !isExample ? 'move it' : write} up one level, next to ${map.at(-1)}`;
+  return `${inner === key ? 'move it' : write} up one level, next to ${map.at(-1)}`;
 }
 
 /** Leaves out the quotes that nobody writes around quantities and commands, and all rows but the first. */
@@ -68,25 +111,43 @@ export function findExplanation({ section, key, siblings, names }: MistakenKey):
   return text && fillNames(text, names);
 }
 
-/** The keys that this protocol and kind of workload have. */
-export function describeValidKeys({ section, siblings, map, names }: MistakenKey): string {
-  const role = (['publish', 'consume'] as const).find((each) => section.name === `workloads.${each}`);
-  const protocol = PROTOCOL_NAMES.find((name) => name === siblings['protocol']);
-  const keys = [...section.keys].filter((key) => role === undefined || hasProtocolKey(protocol, role, key));
-  if (section.name === 'chaos') return describeStepKeys(Object.keys(siblings));
-  const example = map[0] === 'workloads' || map[0] === 'nodes' ? undefined : describeExample(map, names);
-  return `valid keys: ${keys.join(', ')}${example ? `; ${example}` : ''}`;
+/** For a key without a valid correction: what comes closest, and then all that is valid there. */
+export function describeUnknownKey(mistake: MistakenKey): string {
+  const idioms = listIdioms(mistake);
+  const choices = [...(idioms.length > 0 ? idioms : listOtherKinds(mistake)), ...listClosestKeys(mistake)];
+  const lines = formatChoices(GUESS_HEADING, choices).map((line) => fillNames(line, mistake.names));
+  return [...lines, describeValidKeys(mistake)].join('\n');
 }
 
-function describeStepKeys(written: readonly string[]): string {
-  const [name, verb] = Object.entries(verbs).find(([each]) => written.includes(each)) ?? [];
-  if (verb === undefined) return `valid actions: ${Object.keys(verbs).join(', ')}`;
-  const keys = ['at', 'after', ...(verb.takesFor ? ['for'] : []), 'repeat', 'every', ...(verb.takes ?? [])];
-  return `valid keys beside ${name}: ${keys.join(', ')}`;
+function describeValidKeys(mistake: MistakenKey): string {
+  const { section, siblings, map, names } = mistake;
+  const keys = listValidKeys(mistake).join(', ');
+  if (section === STEP) {
+    const action = Object.keys(siblings).find(isAction);
+    if (action === undefined) return `valid actions: ${keys}`;
+    return `valid keys beside ${action}: ${keys}\n${describeExample([...map, action], names)}`;
+  }
+  const example = map[0] === 'workloads' || map[0] === 'nodes' ? undefined : describeExample(map, names);
+  // The keys of a role are no settings of the action.
+  if (example !== undefined && section.keys.has('leader_of'))
+    return `${example}\na map in place of a node names a role: ${keys}`;
+  return `valid keys: ${keys}${example ? `\n${example}` : ''}`;
+}
+
+/** For a wrong value in a workload. The error about a string or a number says enough, unless only a map will do. */
+export function describeValue({ section, key, value, names }: MistakenKey): string | undefined {
+  const inner = section.enter(key);
+  const isScalar = typeof value === 'string' || typeof value === 'number';
+  if (!section.keys.has(key)) return undefined;
+  return isScalar && !inner.schemas.every(({ _zod }) => _zod.def.type === 'object')
+    ? undefined
+    : `this is ${fillNames(describeUse(section, key), names)}`;
 }
 
 export function describeExample(path: Path, names: ScenarioNames): string | undefined {
   if (path[0] === 'shovels') return fillNames(`"shovels" lists static ones; ${DYNAMIC_SHOVEL}`, names);
+  if (path[0] === 'chaos' && path.length === 3 && isAction(path[2]))
+    return fillNames(describeUse(STEP, path[2]), names);
   // A key such as `replicas` is read as the name of a node, unless `kind` is there.
   const { name } = LanguageSection.at(path[0] === 'nodes' && path[1] === 'replicas' ? ['nodes'] : path);
   const example = EXAMPLES[name];

@@ -10,12 +10,20 @@ import { didYouMean } from '../text/suggest.ts';
 const ONE_LINK =
   'a step takes one link: write a step for each pair, or give the groups a permanent setting under links';
 
+export const VARYING_TIME =
+  'there are no uniform ranges: a time that varies has a median and a 99th percentile, as in { median: 100ms, p99: 300ms }';
+
 /** Keys whose value users mistake for something else, with the hint for any value that does not fit. */
 const otherValues: Readonly<Record<string, (value: unknown) => string | false>> = {
   'workloads.publish.client': suggestProtocol,
   'workloads.consume.client': suggestProtocol,
   'workloads.publish.protocol': suggestNoProtocol,
   'workloads.consume.protocol': suggestNoProtocol,
+  'workloads.publish.rate': (value) =>
+    (isRange(value) || value instanceof Object) &&
+    'a rate is constant: for a burst or a ramp, add publishers with their own "rate", "start" and "stop"',
+  'workloads.publish.body': (value) =>
+    isRange(value) && 'the messages of a publisher have one size: add a publisher for each size',
   'proxies.options': (value) =>
     JSON.stringify(value).includes('on-marked-down') &&
     'on-marked-down belongs to the health check: write check: inter 2s on-marked-down shutdown-sessions',
@@ -42,15 +50,20 @@ function suggestNoProtocol(value: unknown): string | false {
   return /^amqp[ _-]?(?:0.?9.?1)?$/i.test(String(value)) && 'for AMQP 0-9-1, leave out "protocol"';
 }
 
+function isRange(value: unknown): boolean {
+  return Array.isArray(value) || (typeof value === 'string' && /\d.*(?:-|\.\.|±|~|, | to ).*\d/.test(value));
+}
+
 function hasGroup(value: unknown): boolean {
   return Array.isArray(value) && value.some((each) => Array.isArray(each) && each.length > 1);
 }
 
 /** Hint for an invalid value at `path` that belongs to another key; undefined if there is none. */
 export function findValueHint(schema: z.ZodType, path: Path, value: unknown): string | undefined {
-  const { within } = findKeys(schema, path);
+  const { within, keys } = findKeys(schema, path);
   const key = within.findLast((each) => each !== 'min' && each !== 'max') ?? '';
   if (within[0] === 'expect' && key === 'outage') return OUTAGE_FORMS;
   if (within[0] === 'expect' && Object.hasOwn(countLabels, key)) return COUNT_FORMS;
+  if (keys.includes('p99') && isRange(value)) return VARYING_TIME;
   return otherValues[within.join('.')]?.(value) || undefined;
 }

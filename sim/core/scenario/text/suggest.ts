@@ -63,7 +63,7 @@ function findBySharedWords(word: string, candidates: readonly string[]): string 
   return best;
 }
 
-function splitWords(text: string): readonly string[] {
+export function splitWords(text: string): readonly string[] {
   return normaliseWord(text)
     .split('_')
     .filter((each) => each !== '');

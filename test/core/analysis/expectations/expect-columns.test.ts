@@ -166,7 +166,7 @@ test('bad values get a line and a hint', () => {
       "messages: { lost: 0 }  9: unknown key "lost": it applies to the whole run: write it directly under "expect"",
       "queues: { orders: { duplicates: 0 } }  9: unknown key "duplicates": it applies to the whole run: write it directly under "expect"",
       "duplicated: 0  9: unknown key "duplicated": did you mean "duplicates"?",
-      "downtime: "< 30s"  9: unknown key "downtime": did you mean "outage"?",
+      "downtime: "< 30s"  9: unknown key "downtime": did you mean "outage" (the longest time in which a client could not work, such as "< 30s"; 0 allows waits below 0.5 s)?",
       "nacked: 0  9: unknown key "nacked": such messages count as "refused"",
     ]
   `);

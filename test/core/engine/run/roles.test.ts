@@ -175,18 +175,20 @@ test('mistakes get a line and a hint', () => {
     [
       "kill: leader  8: unknown node "leader": write { leader_of: orders }",
       "kill: orders  8: unknown node "orders": for the node of its leader, write { leader_of: orders }",
-      "kill: { leader: orders }  8: unknown key "leader": did you mean "leader_of" (a queue or stream)?",
+      "kill: { leader: orders }  8: unknown key "leader": did you mean "leader_of" (a queue or stream, or "metadata_store": the node of its leader)?",
       "kill: { leader_of: order }  8: unknown queue "order": did you mean "orders"?",
       "kill: { leader_of: metadata }  8: unknown queue "metadata": write metadata_store",
       "kill: { leader_of: metadata_store }  8: this cluster uses Mnesia, which has no leader: name a node or a queue, or set metadata_store: khepri",
       "kill: { node_of: shops }  8: unknown workload "shops": did you mean "shop"?",
       "kill: { node_of: orders }  8: unknown workload "orders": "orders" is a queue: write { leader_of: orders }",
-      "kill: { leader_of: orders, node_of: shop }  8: expected one role: { leader_of: QUEUE }, { follower_of: QUEUE } or { node_of: CLIENT }: for example, kill: mq1",
-      "kill: {}  8: expected one role: { leader_of: QUEUE }, { follower_of: QUEUE } or { node_of: CLIENT }: for example, kill: mq1",
-      "partition: [{ follower: orders }]  8: unknown key "follower": did you mean "follower_of" (a queue or stream)?",
+      "kill: { leader_of: orders, node_of: shop }  8: expected one role: { leader_of: QUEUE }, { follower_of: QUEUE } or { node_of: CLIENT }: "kill" kills the process ("kill -9"); peers see its connections close immediately:
+        { at: 20s, kill: mq1, for: 30s }",
+      "kill: {}  8: expected one role: { leader_of: QUEUE }, { follower_of: QUEUE } or { node_of: CLIENT }: "kill" kills the process ("kill -9"); peers see its connections close immediately:
+        { at: 20s, kill: mq1, for: 30s }",
+      "partition: [{ follower: orders }]  8: unknown key "follower": did you mean "follower_of" (a queue or stream, or "metadata_store": the node of a follower, or of the oldest mirror)?",
       "cut: [mq1, { leader_of: 5 }]  8: expected a string, not 5: add quotes to make it a string",
       "kill: mq1, for: 30  8: expected a time such as 250ms, 8s, 2m or 1h, but 30 has no unit: undefined",
-      "pause: mq1, for: 10s  8: expected a time such as 250ms, 8s, 2m or 1h, not "mq1": did you mean "freeze"?",
+      "pause: mq1, for: 10s  8: expected a time such as 250ms, 8s, 2m or 1h, not "mq1": did you mean "freeze" (freezes the process ("SIGSTOP"); its connections stay open)?",
       "delay: { between: [[mq1], [mq2, mq3]], latency: 1s }  8: expected a string or a map, not a list: a step takes one link: write a step for each pair, or give the groups a permanent setting under links
     8: expected a string or a map, not a list: a step takes one link: write a step for each pair, or give the groups a permanent setting under links",
       "[[mq1], [mq1, mq2]]  7: a node can be in only one group: undefined",
