@@ -8,7 +8,6 @@ import { TOPIC_ALIAS_MAX } from './publishes.ts';
 
 const ASSIGNED_ID_BYTES = 16;
 const BYTE_VALUES = 256;
-/** The largest length that MQTT can express. */
 
 export function findRefusal(connect: ClientConnect, { version }: SimulatedNode): MqttReason | null {
   const { level, clientId, cleanStart, asksForExtendedLogin, message: will } = connect;
