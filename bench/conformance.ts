@@ -16,11 +16,16 @@ import { renderTerminal } from '../sim/core/document/terminal/render-terminal.ts
 import { simulate } from '../sim/core/engine/simulate.ts';
 import { collectEvidence, type ConformanceEvidence } from '../sim/tools/conform/conformance/evidence.ts';
 import { judge, seedsOfAFullRange } from '../sim/tools/conform/conformance/judge.ts';
-import { formatPage, formatTable, type JudgedExperiment } from '../sim/tools/conform/conformance/page.ts';
+import {
+  formatPage,
+  formatResults,
+  formatTable,
+  type JudgedExperiment,
+} from '../sim/tools/conform/conformance/page.ts';
 import { sumPublishingRate } from '../sim/tools/conform/conformance/tolerance.ts';
 import { describeExperiment } from '../sim/tools/conform/document.ts';
 import { readExperiment, type RecordedExperiment } from './experiments.ts';
-import { experimentNames, suiteFolder } from './experiment-files.ts';
+import { experimentNames, resultsFile, suiteFolder } from './experiment-files.ts';
 
 const page = 'docs/internals/conformance.md';
 
@@ -54,8 +59,9 @@ async function main(): Promise<void> {
   if (asked.length === names.length) {
     mkdirSync('docs/internals', { recursive: true });
     const introduction = readFileSync(`${suiteFolder}/introduction.md`, 'utf8');
-    writeFileSync(page, formatPage(judged, introduction.replace('{seeds}', `${seeds}`)));
-    stdout.write(`Written to ${page}\n`);
+    writeFileSync(page, formatPage(judged, introduction.replace('{seeds}', `${seeds}`), resultsFile));
+    writeFileSync(resultsFile, formatResults(judged));
+    stdout.write(`Written to ${page} and ${resultsFile}\n`);
   }
   const rows = judged.flatMap((one) => ('rows' in one ? one.rows : []));
   if (rows.some(({ verdict }) => verdict === 'unexplained')) process.exitCode = 1;

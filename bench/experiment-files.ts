@@ -5,6 +5,9 @@ import path from 'node:path';
 /** The folder of the suite, relative to the top of the repository, where npm runs every command. */
 export const suiteFolder = 'test/recordings/conformance';
 
+/** The table that `npm run bench -- conformance` writes, with a row for each experiment. */
+export const resultsFile = `${suiteFolder}/results.md`;
+
 /** The folders of experiments and the files of notes, one pair for each version. */
 export const FOLDERS = ['', '-3.13', '-4.0', '-4.2', '-4.3', '-upgrades'].map((version) => ({
   experiments: `${suiteFolder}/experiments${version}`,

@@ -24,9 +24,9 @@ import {
   type EvidenceTables,
   tables,
 } from '../test/model/catalog/rules/evidence.ts';
+import { resultsFile } from './experiment-files.ts';
 import { brokenText, readMutants } from './mutant-table.ts';
 
-const agreementPage = 'docs/internals/conformance.md';
 const workerFlag = '--worker';
 
 if (argv[2] === workerFlag) stdout.write(JSON.stringify(argv.slice(3).map(exercisedBy)));
@@ -109,10 +109,10 @@ function agreementByExperiment(): ReadonlyMap<string, Agreement> {
   const agreement = new Map<string, Agreement>();
   // The columns: name, description, real runs, then the numbers of metrics that agree, are allowed, and differ.
   const row = /^\| ([\w.-]+) \| .* \| \d+ \| (\d+) \| (\d+) \| (\d+) \| [\d, ]*\|$/gm;
-  for (const [, name = '', ...counts] of readFileSync(agreementPage, 'utf8').matchAll(row)) {
+  for (const [, name = '', ...counts] of readFileSync(resultsFile, 'utf8').matchAll(row)) {
     const [agreeing = 0, allowed = 0, differing = 0] = counts.map(Number);
     agreement.set(name, { compared: agreeing + allowed + differing, differing });
   }
-  if (agreement.size === 0) throw new Error(`${agreementPage} has no table of experiments`);
+  if (agreement.size === 0) throw new Error(`${resultsFile} has no table of experiments`);
   return agreement;
 }

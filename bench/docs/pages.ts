@@ -23,18 +23,25 @@ export const pages: readonly string[] = [
 
 export interface ManualSection {
   readonly title: string;
+  /** All its pages, including those of its groups. */
   readonly entries: readonly { readonly title: string; readonly page: string }[];
+  readonly groups: readonly ManualSection[];
 }
 
 /** The manual in reading order, as the tables of its contents page list it. */
 export function sections(): readonly ManualSection[] {
-  const [, ...parts] = readFileSync(CONTENTS_PAGE, 'utf8').split(/^## /m);
+  return splitSections(readFileSync(CONTENTS_PAGE, 'utf8'), '##');
+}
+
+function splitSections(text: string, headingMark: string): readonly ManualSection[] {
+  const [, ...parts] = text.split(`\n${headingMark} `);
   return parts.map((part) => ({
     title: part.slice(0, part.indexOf('\n')),
     entries: [...part.matchAll(/^\| \[(.+?)\]\((.+?\.md)\)/gm)].map(([, title = '', link = '']) => ({
       title,
       page: path.posix.join('docs', link),
     })),
+    groups: splitSections(part, `${headingMark}#`),
   }));
 }
 

@@ -9,7 +9,7 @@ import path from 'node:path/posix';
 import { execPath } from 'node:process';
 import { parseArgs, promisify } from 'node:util';
 import { pageText, RULES_PAGE } from '../rules-page.ts';
-import { CONTENTS_PAGE, mapLinks, pages, sections } from './pages.ts';
+import { CONTENTS_PAGE, type ManualSection, mapLinks, pages, sections } from './pages.ts';
 import { program } from './program.ts';
 
 const CONTENT = 'docs/site/content';
@@ -48,6 +48,11 @@ function filePage(file: string): string {
   return `${heading}\`\`\`\`${language}\n${readFileSync(file, 'utf8').trimEnd()}\n\`\`\`\`\n`;
 }
 
+function toSidebarItem({ title, entries, groups }: ManualSection): object {
+  const links = entries.map((entry) => ({ text: entry.title, link: toRoute(entry.page) }));
+  return { text: title, items: groups.length > 0 ? groups.map(toSidebarItem) : links };
+}
+
 async function watership(...args: readonly string[]): Promise<void> {
   await promisify(execFile)(execPath, [program, ...args]);
 }
@@ -70,11 +75,7 @@ for (const page of pages) {
 }
 for (const file of linked) write(toRoute(file), filePage(file));
 
-const sidebar = sections().map(({ title, entries }) => ({
-  text: title,
-  items: entries.map((entry) => ({ text: entry.title, link: toRoute(entry.page) })),
-}));
-write('sidebar.json', JSON.stringify(sidebar));
+write('sidebar.json', JSON.stringify(sections().map(toSidebarItem)));
 
 // The playground searches for the tour's fix while VitePress builds.
 const playground = watership('play', '--out', `${CONTENT}/${PLAYGROUND}`);

@@ -39,8 +39,9 @@ export class Workspace {
     private readonly program: string,
     private readonly keepsWallTimes = false,
   ) {
-    mkdirSync(folder, { recursive: true });
-    symlinkSync(path.resolve('docs'), path.join(folder, 'docs'));
+    const installed = path.join(folder, 'node_modules/watership');
+    mkdirSync(installed, { recursive: true });
+    for (const part of ['docs', 'scenarios']) symlinkSync(path.resolve(part), path.join(installed, part));
   }
 
   /** Returns the text of the page with the current output in its `console` blocks. */

@@ -1,6 +1,6 @@
 /**
  * `npm run docs:update [-- --no-screenshots] [-- NAME...]` regenerates whatever the documentation quotes from the
- * program: command output, screenshots and the animated replay. NAME selects pages by a part of their
+ * program: command output, lists, screenshots and the animated replay. NAME selects pages by a part of their
  * path. Exits with 1 if a page could not be followed; the other pages are still updated.
  */
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,6 +10,8 @@ import process, { stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import pMap from 'p-map';
 import { launchChromium } from '../../test/chromium.ts';
+import { fillLists } from './lists.ts';
+import { manualPages } from './pages.ts';
 import { program } from './program.ts';
 import { REPLAY_IMAGE, replaySvg } from './replay.ts';
 import { copyPictures, takeScreenshots } from './screenshots.ts';
@@ -28,6 +30,7 @@ function update(file: string, text: string): void {
   stdout.write(`Updated ${file}\n`);
 }
 
+for (const page of manualPages.filter(isSelected)) update(page, fillLists(readFileSync(page, 'utf8')));
 if (isSelected(REPLAY_IMAGE)) update(REPLAY_IMAGE, replaySvg());
 
 const browser = values['no-screenshots'] ? null : await launchChromium();

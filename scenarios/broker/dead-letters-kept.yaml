@@ -42,3 +42,4 @@ expect:
     - { time: 13s, queues: { work: { messages_ready: 0, messages_dlx: { min: 40 } } } }
     - { time: 100s, queues: { work: { messages_ready: 0, messages_dlx: 70 }, dead: { messages_ready: 0 } } }
     - { time: end, queues: { work: { messages_dlx: 0 } } }
+# Reported by a user: https://github.com/rabbitmq/rabbitmq-server/issues/12625

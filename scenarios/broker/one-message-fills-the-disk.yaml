@@ -28,3 +28,4 @@ expect:
     - timeline: [{ event: alarm_set, never: true }]
       messages: { confirmed: "= published" }
   all_reached: false
+# Reported by a user: https://github.com/rabbitmq/rabbitmq-server/issues/13113

@@ -26,3 +26,4 @@ expect:
   any_of:
     - messages: { dropped_by_delivery_limit: 10 }
     - messages: { dropped_by_delivery_limit: 1 }
+# Reported by a user: https://github.com/rabbitmq/rabbitmq-website/pull/2207

@@ -24,3 +24,4 @@ expect:
   messages: { confirmed: "= published", confirmed_lost: { min: 300, max: 400 }, purged: "> 50" }
   causes: [{ hazard: HAZ-1, outcome: lost }]
   timeline: [{ event: link_terminated, contains: heartbeat_timeout }]
+# Reported by a user: https://github.com/rabbitmq/rabbitmq-server/issues/7248

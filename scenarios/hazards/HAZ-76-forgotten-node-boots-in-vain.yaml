@@ -23,3 +23,4 @@ expect:
     shows:
       at:
         - { time: end, nodes: { rabbit3: down } }
+# Reported by a user: https://github.com/helm/charts/issues/4519

@@ -24,3 +24,4 @@ settle: 30s
 
 expect:
   hazard: { id: HAZ4-Q-1, rule: Q4-40, outcome: lost, messages: 20, confirmed: 20 }
+# Reported by a user: https://github.com/rabbitmq/rabbitmq-server/issues/12366

@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { fillLists } from '../../bench/docs/lists.ts';
 import { CODE_BLOCK, CONTENTS_PAGE, manualPages, mapLinks, pages, sections } from '../../bench/docs/pages.ts';
 import { loadFile, loadText } from '../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
@@ -35,16 +36,15 @@ test('the scenario in README.md is the tour', () => {
   expect(loadText('partition.yaml', text).map(selectSetup)).toEqual([selectSetup(bundled!)]);
 });
 
-/** The anchors that GitHub gives to the headings of a page. */
+/** The anchor that GitHub gives to a heading. */
+function toAnchor(heading: string): string {
+  const words = heading.toLowerCase().replaceAll(/[^\w -]/g, '');
+  return `#${words.replaceAll(' ', '-')}`;
+}
+
 function listAnchors(page: string): readonly string[] {
   const prose = readFileSync(page, 'utf8').replaceAll(CODE_BLOCK, '');
-  return [...prose.matchAll(/^#+ (.*)$/gm)].map(
-    ([, heading = '']) =>
-      `#${heading
-        .toLowerCase()
-        .replaceAll(/[^\w -]/g, '')
-        .replaceAll(' ', '-')}`,
-  );
+  return [...prose.matchAll(/^#+ (.*)$|<a id="(.+?)">/gm)].map(([, heading, id]) => toAnchor(heading ?? id!));
 }
 
 test.each(pages)('the links of %s lead to existing files and headings', (page) => {
@@ -64,9 +64,9 @@ test('every page and anchor of the last release still exists', () => {
     .flatMap((line) => {
       const [page = '', ...anchors] = line.split(' ');
       if (!existsSync(page)) return page;
-      const [text, headings] = [readFileSync(page, 'utf8'), listAnchors(page)];
+      const existing = listAnchors(page);
       return anchors
-        .filter((anchor) => !headings.includes(`#${anchor}`) && !text.includes(`<a id="${anchor}">`))
+        .filter((anchor) => !existing.includes(`#${anchor}`))
         .map((anchor) => `${page}#${anchor}`);
     });
   expect(broken).toEqual([]);
@@ -80,11 +80,23 @@ test.each(pages)('the source files that %s names exist', (page) => {
 
 test('the contents list every page of the manual, and README.md links to each section', () => {
   const listed = sections().flatMap(({ entries }) => entries.map(({ page }) => page));
-  // This page only keeps released links working.
-  const current = manualPages.filter((page) => page !== 'docs/reference/jobs.md');
-  expect(listed).toEqual(expect.arrayContaining(current));
-  for (const anchor of listAnchors(CONTENTS_PAGE).slice(1))
-    expect(readme).toContain(`(${CONTENTS_PAGE}${anchor})`);
+  // These pages only keep released links working.
+  const current = manualPages.filter(
+    (page) => !readFileSync(page, 'utf8').includes('This page has moved to'),
+  );
+  expect(listed.filter((page) => page.startsWith('docs/')).toSorted()).toEqual(current.toSorted());
+  for (const { title } of sections()) expect(readme).toContain(`(${CONTENTS_PAGE}${toAnchor(title)})`);
+});
+
+test.each(manualPages)('the commands in %s need no clone', (page) => {
+  const commands = readFileSync(page, 'utf8').match(/^(?:\$|npx) .*/gm) ?? [];
+  const paths = commands.flatMap((command) => command.match(/(?<= )(?:docs|scenarios)\/\S+\/\S+/g) ?? []);
+  expect(paths.filter((file) => existsSync(file))).toEqual([]);
+});
+
+test.each(manualPages)('the generated lists of %s are current (npm run docs:update)', (page) => {
+  const text = readFileSync(page, 'utf8');
+  expect(text).toBe(fillLists(text));
 });
 
 test('docs/reference/library.md has all exports of the library, and imports only existing ones', async () => {

@@ -13,7 +13,7 @@ const mistakes = [
   'workloads: [{ name: shop, rate: 5/s, publish: { messages: 1 } }]',
   'chaos: [{ at: 1s, wipe_disk: rabbit1, for: 5s }]',
   'description: *.error',
-  'rabbitmq: 4.4',
+  'rabbitmq: 4.5',
   'config: { hearbeat: 10 }',
   'config: { cluster_keepalive_interval: 10000 }',
 ];

@@ -18,7 +18,7 @@ import { program } from '../build.ts';
 import { spawnSync } from '../processes.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
-const chapter = readFileSync(path.join(root, 'docs/guides/run-in-ci.md'), 'utf8');
+const chapter = readFileSync(path.join(root, 'docs/guides/check-a-setup.md'), 'utf8');
 
 interface Step {
   readonly uses?: string;

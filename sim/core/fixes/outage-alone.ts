@@ -14,7 +14,7 @@ import { SECOND_US } from '../../model/time.ts';
 const BEFORE_US = 30 * SECOND_US;
 /** Time after the last step: nodes have noticed a silent peer, and clients have waited for it. */
 const AFTER_US = 150 * SECOND_US;
-/** The shorter run has to save so much of the time. */
+/** Trials repeat only the outage if it takes less than this share of the whole run. */
 const SHARE_MAX = 0.5;
 
 export interface Window {

@@ -81,7 +81,7 @@ export function* joinSteps<Result>(parts: readonly Steps<Result>[]): Steps<reado
 /** The circumstances in which a setup is run. */
 export interface TrialCase {
   readonly seed: number;
-  /** They vary the fault, and follow those of the edits. */
+  /** Overrides that vary the fault. They are applied after the fix's edits. */
   readonly changes: readonly Change[];
   /** Replaces the traffic with lighter traffic, and perhaps the fault with another. Null if that is not possible. */
   readonly stage?: (scenario: Scenario) => Scenario | null;

@@ -157,7 +157,7 @@ function findTrafficEndUs(workload: Workload): number {
 
 // --- a longer fault ------------------------------------------------------------------------------------------
 
-/** The scenario's own net_ticktime only has to run out. */
+/** A prolonged silent fault lasts at least this many times net_ticktime, so that the other nodes detect it. */
 const TICK_FACTOR = 1.5;
 
 function prolongFault(scenario: Scenario, fault: FaultWithLength): Variation {

@@ -92,7 +92,7 @@ export type LossTime = Pick<TimedEvent, 'atMs' | 'notedMs'>;
 export const findFirstNotedMs = (losses: readonly LossTime[]): number =>
   Math.min(...losses.map(({ atMs, notedMs = atMs }) => notedMs));
 
-/** The range in which a silence began that ended in these losses. */
+/** When a node stopped responding, estimated from net_ticktime and the times at which its peers declared it down. */
 export function estimateSilenceStart(
   losses: readonly LossTime[],
   { leastMs, mostMs }: Pick<NetTicktime, 'leastMs' | 'mostMs'>,

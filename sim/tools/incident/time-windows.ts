@@ -29,8 +29,8 @@ export const toUtcMs = ({ atMs, hasZone }: LogTime, zoneMinutes: number): number
   hasZone ? atMs : atMs - zoneMinutes * MINUTE_MS;
 
 /**
- * The windows that can be meant, the latest first: several if a time has no date. `span` has the first and the last
- * line of the logs. The list is empty if the logs have no such time.
+ * The periods that match `--from` and `--to`, the latest first. A time without a date can match on several days.
+ * `span` runs from the first to the last line of the logs. The list is empty if the logs have no such time.
  */
 export function listWindows(
   { from, to }: AskedPart,

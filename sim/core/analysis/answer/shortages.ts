@@ -18,7 +18,7 @@ import {
 } from '../words/shortages.ts';
 import type { Answer } from '../result/answer.ts';
 import { NOT_TESTED } from './coverage.ts';
-import { getHeadlineLabel } from '../result/headlines.ts';
+import { getHeadlineLabel, SPECIFIC_LABELS } from '../result/headlines.ts';
 import { computeLongestWorkUs, isSubscriber } from '../../scenario/workload-roles.ts';
 
 export interface ShortageFacts {
@@ -26,9 +26,6 @@ export interface ShortageFacts {
   readonly shortages: readonly Shortage[];
   readonly resources: Readonly<Record<string, NodeResources>>;
 }
-
-/** The label of an answer whose worst event is a limit that the workload reached. */
-const ALARM_LABEL = 'At risk';
 
 /**
  * `cause` is that of the headline, and `statesCrash` is true if the headline already says that a node crashed. An
@@ -126,7 +123,7 @@ function findAlarm(
 function describeWarning(answer: Answer, shortage: Shortage, facts: ShortageFacts): Partial<Answer> {
   const { node, resource, effect, owner } = shortage;
   const warning = (sentence: string, advice: string): Partial<Answer> => ({
-    ...openWith(answer, ALARM_LABEL, sentence),
+    ...openWith(answer, SPECIFIC_LABELS.atRisk, sentence),
     gravity: 'unsure',
     do_this: { sentence: advice, gain: '', price: '', coverage: NOT_TESTED, lines: [], command: '' },
   });

@@ -2,7 +2,7 @@
 import type { ChaosRow } from '../../scenario/model.ts';
 import { isCrash } from '../causes/causes-of-shortages.ts';
 import type { DistinctCounts } from '../result/counts.ts';
-import { getHeadlineLabel } from '../result/headlines.ts';
+import { getHeadlineLabel, SPECIFIC_LABELS } from '../result/headlines.ts';
 import type { AvailabilityMetrics, Headline } from '../result/result.ts';
 import type { Reason } from '../reasons/explanation.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
@@ -124,7 +124,10 @@ function describeCoping(worst: FoundImpact, facts: SummaryFacts): readonly [stri
     work.intended === 0 &&
     work.processed_once > 0
   )
-    return ['Contained', joinClauses('Every healthy message was processed.', ', and', worst.sentence)];
+    return [
+      SPECIFIC_LABELS.contained,
+      joinClauses('Every healthy message was processed.', ', and', worst.sentence),
+    ];
   const isGap = isUnsent(worst) && impacts.every((each) => each === worst || each.kind === 'duplicated');
   if (!isGap || outage.end !== 'recovered' || chaos.length === 0 || !explainer) return undefined;
   const { clients } = explainer.history;
@@ -137,7 +140,7 @@ function describeCoping(worst: FoundImpact, facts: SummaryFacts): readonly [stri
   if (gapUs === 0 || share > FEW_SHARE || Math.max(gapUs, share * publishingUs) >= LONG_DELAY_US)
     return undefined;
   const longest = formatSeconds(Math.max(outage.seconds, gapUs / 1_000_000));
-  return ['Recovered', `Clients were back at work within ${longest}.`, formatImpact(worst)];
+  return [SPECIFIC_LABELS.recovered, `Clients were back at work within ${longest}.`, formatImpact(worst)];
 }
 
 /** Consumers that wait for the very messages of the worst impact need neither a count nor a cause of their own. */
@@ -198,11 +201,11 @@ function describeSuccess({ work, messages }: SummaryFacts): readonly string[] {
 
 /** A publisher handles each of these differently, and only a nack or a return is the broker's refusal. */
 const PUBLISHER_LABELS: Readonly<Partial<Record<JobReason, string>>> = {
-  unsent: 'Never sent',
-  returned: 'Returned',
-  unconfirmed: 'Unconfirmed',
-  timed_out: 'Timed out',
-  call_failed: 'Calls failed',
+  unsent: SPECIFIC_LABELS.neverSent,
+  returned: SPECIFIC_LABELS.returned,
+  unconfirmed: SPECIFIC_LABELS.unconfirmed,
+  timed_out: SPECIFIC_LABELS.timedOut,
+  call_failed: SPECIFIC_LABELS.callsFailed,
 };
 
 /** True if the impact is that an alarm blocked publishers. */
@@ -211,12 +214,12 @@ export function isBlocked({ kind, stall, groups: [group] = [] }: FoundImpact): b
 }
 
 function chooseLabel(impact: FoundImpact, facts: WordedResult): string {
-  if (isBlocked(impact)) return 'Blocked';
-  if (impact.stall?.withoutBroker) return 'Outage';
-  if (isBacklog(impact)) return 'Backlog';
-  if (impact.groups?.every((group) => group.cut_off)) return 'Unfinished';
-  if (impact.column === 'not_recovered' && impact.kind === 'long_wait') return 'Not recovered';
-  if (impact.column === 'unroutable') return 'Unroutable';
+  if (isBlocked(impact)) return SPECIFIC_LABELS.blocked;
+  if (impact.stall?.withoutBroker) return SPECIFIC_LABELS.outage;
+  if (isBacklog(impact)) return SPECIFIC_LABELS.backlog;
+  if (impact.groups?.every((group) => group.cut_off)) return SPECIFIC_LABELS.unfinished;
+  if (impact.column === 'not_recovered' && impact.kind === 'long_wait') return SPECIFIC_LABELS.notRecovered;
+  if (impact.column === 'unroutable') return SPECIFIC_LABELS.unroutable;
   const { kind, level, groups: [group] = [] } = impact;
   if (group?.reason === 'nacked') return capitalise(findPublisherWords(facts, group.publishers).nacked);
   const isStranded = kind === 'unconfirmed_lost' && level === 'unfinished';

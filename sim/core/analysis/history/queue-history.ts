@@ -47,7 +47,7 @@ export class QueueHistory {
    * since (MIR-54), or an empty name.
    */
   readonly droppedMirrors = new Map<string, string>();
-  /** Nodes whose mirror has crashed in that way, and has not been replaced yet. */
+  /** Nodes whose mirror crashed when a dropped mirror returned (MIR-54), and has not been replaced yet. */
   readonly crashedMirrors = new Set<string>();
   /** The moment at which a cut-off channel first sent its publishes again to the leader that it still saw (QQ-30). */
   leaderAskedOnce: DecisionMoment | null = null;

@@ -56,6 +56,24 @@ const headlines: Readonly<Record<HeadlineKind, HeadlineTraits>> = {
   nothing_published: { rating: 'good', label: 'No messages', predicate: 'published nothing' },
 };
 
+/** Labels that replace that of the kind where a single run shows more. The manual lists both tables. */
+export const SPECIFIC_LABELS = {
+  outage: 'Outage',
+  notRecovered: 'Not recovered',
+  unfinished: 'Unfinished',
+  blocked: 'Blocked',
+  backlog: 'Backlog',
+  unconfirmed: 'Unconfirmed',
+  neverSent: 'Never sent',
+  returned: 'Returned',
+  timedOut: 'Timed out',
+  callsFailed: 'Calls failed',
+  unroutable: 'Unroutable',
+  contained: 'Contained',
+  recovered: 'Recovered',
+  atRisk: 'At risk',
+};
+
 export const headlineKinds = Object.keys(headlines) as HeadlineKind[];
 
 const NOT_OF_MESSAGES: ReadonlySet<string> = new Set<Exclude<HeadlineKind, OutcomeKind>>([

@@ -1,6 +1,6 @@
 /**
  * The parts of the model that a version borrows from another one, without a recording of its own. The recordings are
- * listed in docs/internals/conformance.md. When a version gets a recording of a part, set its cell to false.
+ * in test/recordings/conformance. When a version gets a recording of a part, set its cell to false.
  */
 import type { BrokerVersion } from './version.ts';
 

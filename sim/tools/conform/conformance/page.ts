@@ -101,7 +101,11 @@ function countRows(rows: readonly ConformanceRow[], agreement: RowAgreement): nu
 }
 
 /** Text of the page in Markdown, beginning with `introduction`. */
-export function formatPage(judged: readonly JudgedExperiment[], introduction: string): string {
+export function formatPage(
+  judged: readonly JudgedExperiment[],
+  introduction: string,
+  resultsFile: string,
+): string {
   const rows = judged.flatMap((one) => ('rows' in one ? one.rows : []));
   const reasons = groupByReason(rows);
   const parts = [
@@ -119,7 +123,18 @@ export function formatPage(judged: readonly JudgedExperiment[], introduction: st
     '',
     '## Experiments',
     '',
-    'The last column refers to the numbered differences above.',
+    `In the repository, \`${resultsFile}\` has the result of each experiment.`,
+  ];
+  return `${parts.join('\n')}\n`;
+}
+
+/** The table of all experiments in Markdown, which is too long for the manual. */
+export function formatResults(judged: readonly JudgedExperiment[]): string {
+  const reasons = groupByReason(judged.flatMap((one) => ('rows' in one ? one.rows : [])));
+  const parts = [
+    '# Results by experiment',
+    '',
+    'The last column refers to the numbered differences in `docs/internals/conformance.md`.',
     '',
     ...formatExperimentRows(judged, [...reasons.keys()]),
   ];

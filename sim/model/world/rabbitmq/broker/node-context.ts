@@ -32,7 +32,10 @@ export interface NodeContext {
   /** The router that finds the queues for a message. Channels use it, and queues with dead letters. */
   readonly router: Router;
   readonly serials: MessageSerials;
-  /** Facts for records only, shared by the whole cluster. Absent: records contain only the broker's own knowledge. */
+  /**
+   * Lets the journal say why a route is missing, which a real broker would not know. All nodes share it, and it never
+   * changes what they do. Absent: records contain only the broker's own knowledge.
+   */
   readonly missingTopology?: MissingTopology;
   /** The feature flags of a node whose cluster may run several versions. Absent: the version never changes. */
   readonly featureFlags?: ReadonlySet<string>;

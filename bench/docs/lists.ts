@@ -1,0 +1,32 @@
+/** Fills the manual's lists from the source's tables. Each stands between `<!-- list: NAME -->` and `<!-- end -->`. */
+import { modelledSettings } from '../../sim/core/scenario/build/config.ts';
+import { policyKeyNames, queueArguments } from '../../sim/core/scenario/checks/arguments.ts';
+import { advancedConfigSettings } from '../../sim/core/scenario/settings/conf-keys.ts';
+import { hazards } from '../../sim/model/catalog/rules/registry.ts';
+import { formatOutcomes, formatSpecificLabels } from './labels.ts';
+
+const LISTS: Readonly<Record<string, () => readonly string[]>> = {
+  outcomes: formatOutcomes,
+  'specific labels': formatSpecificLabels,
+  'rabbitmq.conf': () => formatKeys(modelledSettings),
+  'advanced.config': () => formatKeys(Object.keys(advancedConfigSettings)),
+  'queue arguments': () => formatKeys(queueArguments),
+  'policy keys': () => formatKeys(policyKeyNames),
+  hazards: () => [
+    '| Hazard | Description |',
+    '|---|---|',
+    ...hazards.map(({ id, title }) => `| ${id} | ${title} |`),
+  ],
+};
+
+function formatKeys(keys: readonly string[]): readonly string[] {
+  return keys.toSorted().map((key) => `- \`${key}\``);
+}
+
+export function fillLists(text: string): string {
+  return text.replaceAll(/^<!-- list: (.+) -->\n[\s\S]*?^<!-- end -->/gm, (_, name: string) => {
+    const format = LISTS[name];
+    if (format === undefined) throw new Error(`The manual asks for the unknown list "${name}".`);
+    return [`<!-- list: ${name} -->`, '', ...format(), '', '<!-- end -->'].join('\n');
+  });
+}
