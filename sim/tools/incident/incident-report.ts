@@ -13,6 +13,7 @@ import { createProseNamer } from './node-names.ts';
 import { describeLikeness, describeLoss, describeInterpretations, describeRemedy } from './replay-words.ts';
 import type { IncidentReplay } from './replay.ts';
 import { findWorstMoment } from './worst-moment.ts';
+import { listSeriesCaveats } from '../../core/public/versions.ts';
 
 export interface Replayed {
   readonly scenario: string;
@@ -35,6 +36,7 @@ export function buildIncidentReport(
     ...fromLogs,
     caveats: [
       ...fromLogs.caveats,
+      ...(replayed?.explained ? listSeriesCaveats([readSeries(replayed)]) : []),
       ...(only ? [`The simulation matches the logs only if ${only.text.replace(/\.$/, '')}.`] : []),
       ...(replay?.losses === null ? ['No simulated run matches the logs, so message loss is unknown.'] : []),
     ],
@@ -51,6 +53,10 @@ export function buildIncidentReport(
     replay: replay === undefined ? null : buildReplayReport(replay, replayed!.hasTraffic),
     scenario: replayed?.scenario ?? null,
   };
+}
+
+function readSeries({ scenario }: Replayed): string {
+  return /^rabbitmq: "(.*?)"/m.exec(scenario)?.[1] ?? '';
 }
 
 function buildFaultReports(

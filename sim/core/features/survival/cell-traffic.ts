@@ -97,7 +97,10 @@ export function probeDeadLetterQueues(scenario: Scenario, atUs: number): DeadLet
   const groups = [
     ...groupBy(queues, ({ cluster, name }) => JSON.stringify([cluster, getVhost(name)])).values(),
   ];
-  const changes = groups.map((own, nth): Change => {
+  const closed = [...new Set(queues.map(({ name }) => getVhost(name)))].filter(
+    (vhost) => !mayGuestPublish(scenario, vhost),
+  );
+  const publishers = groups.map((own, nth): Change => {
     const { cluster, name: first } = own[0]!;
     const members = nodes.filter(({ name, running }) => running && findClusterKey(nodes, name) === cluster);
     const keys = [...new Set(own.map(({ name }) => toPlainName(name)))];
@@ -108,15 +111,31 @@ export function probeDeadLetterQueues(scenario: Scenario, atUs: number): DeadLet
       confirms: true,
       ...(statefulSet === undefined && { via: members.map(({ name }) => name) }),
       ...(getVhost(first) !== DEFAULT_VHOST && { vhost: getVhost(first) }),
+      ...(closed.includes(getVhost(first)) && { user: DEAD_LETTER_PROBE }),
     };
     return {
       path: 'workloads.+',
       value: { name: `${DEAD_LETTER_PROBE}${nth === 0 ? '' : `-${nth + 1}`}`, publish },
     };
   });
+  const changes = [...addProbeUser(closed), ...publishers];
   const consumed = new Set(workloads.flatMap(getWorkloadQueues));
   const unconsumed = queues.filter(({ name }) => !consumed.has(toPlainName(name)));
   return { changes, parked: new Set(unconsumed.map(({ cluster, name }) => `${cluster} ${name}`)).size };
+}
+
+function mayGuestPublish({ topology }: Scenario, vhost: string): boolean {
+  const permission = topology.permissions.find((each) => each.user === 'guest' && each.vhost === vhost);
+  return permission === undefined ? vhost === DEFAULT_VHOST : permission.write === '.*';
+}
+
+/** The scenario's own users may all be barred from the default exchange. */
+function addProbeUser(vhosts: readonly string[]): readonly Change[] {
+  const permissions = vhosts.map((vhost) => ({
+    path: 'permissions.+',
+    value: { user: DEAD_LETTER_PROBE, vhost, configure: '.*', write: '.*', read: '.*' },
+  }));
+  return vhosts.length === 0 ? [] : [{ path: 'users.+', value: { name: DEAD_LETTER_PROBE } }, ...permissions];
 }
 
 /** A queue that dead-letters in turn would pass a probe on with a routing key that no real message has. */

@@ -13,6 +13,7 @@ import {
 import type { AuditedCluster, AuditFinding } from './audit-finding.ts';
 import { ClusterAudit } from './cluster-audit.ts';
 import type { AuditSource } from '../readers/audit-sources.ts';
+import { listFew } from '../../../core/public/wording.ts';
 
 export interface Survey {
   readonly audit: ClusterAudit;
@@ -78,6 +79,12 @@ function noteLimits(source: AuditSource, audit: ClusterAudit): void {
     ? (cluster.deployment?.unreadParts ?? [])
     : [])
     audit.skip(`unread_${kind}`, `Seen, but not simulated: ${what}.`, { location });
+  const refused = cluster.runtime === null ? (cluster.deployment?.scenario?.refusedParts ?? []) : [];
+  if (refused.length > 0)
+    audit.skip(
+      'refused_definitions',
+      `RabbitMQ or the simulator refuses ${listFew(refused, 'definitions')}. The scenario of "watership init" gives the reasons.`,
+    );
   for (const { kind, message, location } of listUnjudged(cluster)) audit.skip(kind, message, { location });
   if (cluster.application !== null && cluster.deployment !== null && knows(cluster, 'clients'))
     audit.assume(

@@ -1,30 +1,39 @@
 /** What a generated scenario takes from its cluster, and what it does not. */
 import { formatCounted, formatNounWithNames, quote, list } from '../../../core/public/wording.ts';
-import { applyRules, describeScenario, type ModelledCluster } from '../rules/index.ts';
+import { applyRules, describeScenario, knows, type ModelledCluster } from '../rules/index.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import { listGuessedKeys } from '../readers/cluster/set-rows.ts';
 
-export function summariseImport({
-  name,
-  model,
-  queues,
-  clients,
-  metadataStore,
-  partitionHandling,
-  version,
-}: ModelledCluster): string {
+export function summariseImport(cluster: ModelledCluster): string {
+  const { name, model, queues, clients, metadataStore, partitionHandling, version, deployment } = cluster;
+  const mark = (text: string, isGuess = false): string => (isGuess ? `${text} (assumed)` : text);
+  const unmodelled = findUnmodelledSeries(cluster);
   const { nodes } = model.load();
   const names = [...new Set(queues.map((queue) => formatDisplayName(queue.vhost, queue.name)))];
   const parts = [
-    formatCounted(nodes.length, 'node'),
-    `RabbitMQ ${version.name}`,
-    ...(nodes.length > 1 && metadataStore === 'mnesia' ? [`partition handling ${partitionHandling}`] : []),
+    mark(
+      formatCounted(nodes.length, 'node'),
+      model.assumptions.some(({ kind }) => kind === 'nodes'),
+    ),
+    unmodelled === null
+      ? mark(`RabbitMQ ${version.name}`, deployment?.scenario?.isVersionGuessed)
+      : `RabbitMQ ${unmodelled} (simulated as ${version.name})`,
+    ...(nodes.length > 1 && metadataStore === 'mnesia'
+      ? [mark(`partition handling ${partitionHandling}`, !knows(cluster, 'partitionHandling'))]
+      : []),
     names.length === 0 ? 'no declared queue' : formatNounWithNames('queue', names),
     clients.length === 0
       ? 'no recognised client'
-      : formatCounted(new Set(clients.map((each) => each.name)).size, 'client'),
+      : formatCounted(new Set(clients.map((each) => each.name)).size, 'recognised client'),
   ];
   return `${quote(name)}: ${parts.join(', ')}.`;
+}
+
+/** The series that the files state, if it runs on the model of another. */
+function findUnmodelledSeries({ deployment, model, version }: ModelledCluster): string | null {
+  if (deployment?.scenario?.isVersionGuessed === true) return null;
+  const stated = deployment?.version ?? model.load().rabbitmq ?? version.name;
+  return stated === version.name ? null : stated;
 }
 
 /** The entries of `assumed`. */
@@ -35,8 +44,13 @@ export function listAssumed(cluster: ModelledCluster): readonly string[] {
     ];
   const { guesses = [], set = null } = cluster.deployment?.scenario ?? {};
   const podKeys = set === null ? [] : listGuessedKeys(set).map((key) => `nodes.${key}`);
+  const unmodelled = findUnmodelledSeries(cluster);
   return [
-    ...guesses.map(({ entry }) => entry),
+    ...(unmodelled === null ? [] : [`that RabbitMQ ${unmodelled} behaves as ${cluster.version.name}`]),
+    ...guesses.filter(({ kind }) => kind !== 'version' || unmodelled === null).map(({ entry }) => entry),
+    // Where `audit` cannot tell, the scenario still needs a value.
+    ...(knows(cluster, 'partitionHandling') ? [] : [`partition handling ${cluster.partitionHandling}`]),
+    ...(knows(cluster, 'policies') ? [] : ['that no other policy applies to the queues']),
     ...(podKeys.length === 0 ? [] : [`the value of ${list(podKeys)}`]),
     ...listUnsimulatedRisks(cluster),
   ];
@@ -50,10 +64,12 @@ function listUnsimulatedRisks(cluster: ModelledCluster): readonly string[] {
   const critical = applyRules(cluster).risks.filter(({ severity }) => severity === 'critical');
   if (critical.length === 0) return [];
   const { risks } = applyRules(describeScenario(cluster.name, cluster.model.load()));
-  const covered = new Set([...GUESSED_KINDS, ...risks.map(({ kind }) => kind)]);
+  // The faults of a check need not trigger a risk of pods.
+  const checked = risks.filter(({ detail }) => !detail?.pod);
+  const covered = new Set([...GUESSED_KINDS, ...checked.map(({ kind }) => kind)]);
   const titles = critical.filter(({ kind }) => !covered.has(kind)).map(({ title }) => title);
   if (titles.length === 0) return [];
   return [
-    `a fix for ${formatCounted(titles.length, 'critical finding')} of audit (${titles.length > 1 ? 'first: ' : ''}${titles[0]})`,
+    `that you deal with ${formatCounted(titles.length, 'critical finding')} of audit separately (${titles.length > 1 ? 'first: ' : ''}${titles[0]})`,
   ];
 }

@@ -26,6 +26,8 @@ import { chooseModelledVersion, writeFirstScenario } from './cluster/write-scena
 import type { ScenarioOfCluster, ScenarioAdditions } from './cluster/scenario-of-cluster.ts';
 import { listCodeClients } from './cluster/code-clients.ts';
 import { listCodeQueues, listQueueGuesses, permitTransientQueues } from './cluster/code-queues.ts';
+import { createSettingsReader } from './cluster/queue-uses.ts';
+import { getVersion } from '../../../core/public/versions.ts';
 
 /** The files of a real cluster. */
 export interface ClusterFiles {
@@ -118,12 +120,16 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
   const known = [...defined, ...codeQueues.map(({ fields }) => fields)];
   const hasQueues = known.length > 0 || (found !== null && assumed === undefined);
   // A framework declares its queues without a type. With no code at all, only the cluster is put to the test.
-  const standIn = codeClients?.consumers.length || codeClients?.publishers.length ? 'default' : 'quorum';
+  const hasClients = Boolean(codeClients?.consumers.length || codeClients?.publishers.length);
+  const policies = [...read.policies, ...(parts.policies ?? [])];
+  const isMirrored =
+    !hasQueues && assumed !== undefined && wouldMirror({ ...read, policies }, assumed.queue, version);
+  const standIn = hasClients || isMirrored ? 'default' : 'quorum';
   const invented = assumed === undefined ? read.queues : [createStandIn(read, assumed.queue, standIn)];
   const definitions = {
     ...read,
     queues: hasQueues ? known : invented,
-    policies: [...read.policies, ...(parts.policies ?? [])],
+    policies,
   };
   const hasNodes =
     assumed === undefined || parts.nodes.length > 0 || joinSettings(settings).some(isNodeSetting);
@@ -166,7 +172,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
         standIn: hasQueues ? null : standIn,
         hasNodes,
         queueUses: scenario.queueUses,
-        refusedQueues: scenario.refusedQueues,
+        refusedParts: scenario.refusedParts,
         origins,
         settings: joinSettings(settings),
       }),
@@ -189,6 +195,13 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
       ...dangers.map(({ remark = '' }) => remark),
     ],
   };
+}
+
+/** A policy that mirrors a queue of any name shows that the cluster is meant for classic queues. */
+function wouldMirror(definitions: DefinitionLists, name: string, stated: VersionNumber | null): boolean {
+  const version = getVersion(chooseModelledVersion(stated));
+  const readSettings = createSettingsReader(definitions, version);
+  return version.mirrorsQueues && 'ha-mode' in readSettings(createStandIn(definitions, name, 'default'));
 }
 
 function createStandIn(

@@ -110,7 +110,7 @@ function describeUnread(
       .filter((part) => part !== applied)
       .map(({ what, location }) => [what, citeLine(location)] as const),
     ...describeFiles(
-      'policies that are set by hand',
+      'a mention of policies',
       mentions.policies === null || hasCommand ? [] : [mentions.policies],
     ),
     ...describeFiles(

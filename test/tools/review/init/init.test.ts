@@ -247,3 +247,69 @@ test('the fix for the MQTT packet limit keeps the message size limit', async () 
   const { patch } = await auditStatically(repository(files), { diffs: true });
   expect(patch.match(/^[-+]\w.*/gm)).toEqual(['+mqtt.max_packet_size_authenticated = 4096']);
 });
+
+const define = (definitions: object): Files => ({
+  'rabbitmq.conf': MEMBERS,
+  'definitions.json': { rabbit_version: '3.13.7', vhosts: [{ name: '/' }], ...definitions },
+});
+
+test.each([
+  ['rabbitmq:3.7', 'RabbitMQ 3.7 (simulated as 3.10)', 'RabbitMQ 3.7 behaves as 3.10'],
+  ['rabbitmq:3.9.14', 'RabbitMQ 3.9 (simulated as 3.10)', 'RabbitMQ 3.9 behaves as 3.10'],
+  ['acme/rabbitmq', '3.10 (assumed), partition handling ignore (assumed)', 'partition handling ignore'],
+])('what stands in for the facts of %s is marked', async (image, inSummary, entry) => {
+  const { summary, assumed } = await generate(deploy({ image }));
+  expect(summary).toContain(inSummary);
+  expect(assumed).toContain(entry);
+});
+
+test('init and audit name a refused argument', async () => {
+  const files = define({
+    queues: [{ name: 'tiles', vhost: '/', durable: true, arguments: { 'x-max-length': '5' } }],
+  });
+  expect((await generate(files)).assumed).toContain('without x-max-length of queue "tiles"');
+  expect(JSON.stringify((await auditStatically(repository(files))).data)).toContain('refuses x-max-length');
+});
+
+test.each([
+  ['.*', undefined],
+  ['^tiles', 'quorum'],
+])('with mirroring for %s, the invented queue has the type %s', async (pattern, type) => {
+  const policies = [{ name: 'copies', vhost: '/', pattern, definition: { 'ha-mode': 'all' } }];
+  const { written } = await generate(define({ policies }));
+  expect(written.queues[0].arguments?.['x-queue-type']).toBe(type);
+});
+
+test('a load generator is not taken for a broker', async () => {
+  const { notes } = await generate({
+    ...deploy(),
+    'load.sh': 'docker run --rm pivotalrabbitmq/perf-test:latest\n',
+  });
+  expect(notes).toEqual([]);
+});
+
+test('audit can simulate a transient queue that the version denies', async () => {
+  const files = {
+    ...deploy({ image: 'rabbitmq:4.3' }),
+    'press.py': usePika('queue_declare("tiles", auto_delete=True)'),
+  };
+  const { findings } = await auditStatically(repository(files), { budget: { experiments: 2 } });
+  expect(findings.find(({ kind }) => kind === 'auto_delete_queue')).toMatchObject({
+    proven: true,
+    message: expect.stringContaining('refuses to declare'),
+  });
+});
+
+test('the probe of a dead-letter queue gets into a virtual host that is closed to guest', async () => {
+  const vhost = 'kiln';
+  const deadLetters = { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'shards' };
+  const queues = [
+    { name: 'tiles', vhost, durable: true, arguments: deadLetters },
+    { name: 'shards', vhost, durable: true },
+  ];
+  const { scenario } = await generate(define({ vhosts: [{ name: vhost }], queues }));
+  const file = fileWith('closed.yaml', scenario);
+  const { out } = await perform(['run', file, '--fault', 'kill:mq3', '--json', '--no-remedies']);
+  expect(out).toContain('dead-letter-probe');
+  expect(out).not.toContain('NOT_ALLOWED');
+});

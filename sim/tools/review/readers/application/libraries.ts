@@ -317,6 +317,7 @@ export const UNREAD_LIBRARIES: ReadonlyMap<string, RegExp> = new Map([
   ['Bunny', /\bBunny\.new\b/],
   ['lapin', /\buse lapin\b/],
   ['EasyNetQ', /\busing EasyNetQ\b/],
+  ['gocelery', /\bgocelery\.NewAMQP/],
   ['go-rabbitmq', /wagslane\/go-rabbitmq/],
   ...['amqp-connection-manager', 'rabbitmq-client', '@cloudamqp/amqp-client', 'rascal'].map(
     (name) => [name, new RegExp(`\\b(?:from|require\\(|import\\()\\s*['"]${name}['"]`)] as const,

@@ -85,6 +85,7 @@ export function listQueueGuesses(queues: readonly CodeQueue[]): readonly Guess[]
 }
 
 const TRANSIENT_FEATURE = 'transient_nonexcl_queues';
+export const TRANSIENT_PERMIT = `deprecated_features.permit.${TRANSIENT_FEATURE}`;
 
 /** An application whose queues the version denies can only be running where they are permitted. Null if none is denied. */
 export function permitTransientQueues(
@@ -92,7 +93,7 @@ export function permitTransientQueues(
   series: string,
   settings: readonly ConfSetting[],
 ): { readonly setting: ConfSetting; readonly guess: Guess } | null {
-  const key = `deprecated_features.permit.${TRANSIENT_FEATURE}`;
+  const key = TRANSIENT_PERMIT;
   const names = queues.filter(({ fields }) => fields['durable'] === false).map(({ name }) => name);
   const isDenied = getVersion(series).defaults.deniedFeatures?.includes(TRANSIENT_FEATURE) === true;
   if (names.length === 0 || !isDenied || settings.some((each) => each.key === key)) return null;

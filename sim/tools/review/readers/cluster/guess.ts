@@ -3,7 +3,15 @@ import type { FindingLocation } from '../../../../core/public/results.ts';
 import { toPrintable } from '../../../../core/public/wording.ts';
 
 export interface Guess {
-  readonly kind: 'version' | 'nodes' | 'queues' | 'clients' | 'declarations' | 'not_read' | 'boot';
+  readonly kind:
+    | 'version'
+    | 'nodes'
+    | 'queues'
+    | 'clients'
+    | 'declarations'
+    | 'refused'
+    | 'not_read'
+    | 'boot';
   /** The guess with its reason. */
   readonly sentence: string;
   /** The guess as a noun phrase, for `assumed`. */

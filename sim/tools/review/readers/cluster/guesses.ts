@@ -21,13 +21,13 @@ interface KnownClusterFacts {
   readonly standIn: 'quorum' | 'default' | null;
   readonly hasNodes: boolean;
   readonly queueUses: readonly QueueUse[];
-  readonly refusedQueues: readonly string[];
+  readonly refusedParts: readonly string[];
   readonly origins: readonly ClientOrigin[];
   readonly settings: readonly ConfSetting[];
 }
 
 export function listGuesses(facts: KnownClusterFacts): readonly Guess[] {
-  const { version, isDefaultImage, isFloating, standIn, hasNodes, refusedQueues } = facts;
+  const { version, isDefaultImage, isFloating, standIn, hasNodes, refusedParts } = facts;
   const simulated = chooseModelledVersion(version);
   const ofVersion = describeVersionGuess(version, isDefaultImage, isFloating);
   const standInType = standIn === 'quorum' ? 'quorum queue' : 'queue of the default type';
@@ -43,7 +43,7 @@ export function listGuesses(facts: KnownClusterFacts): readonly Guess[] {
       sentence: `One ${standInType} is assumed: no queue definitions were found.`,
       entry: `an invented ${standInType}`,
     },
-    refusedQueues.length > 0 && describeOmission('declarations', formatNounWithNames('queue', refusedQueues)),
+    refusedParts.length > 0 && describeOmission('refused', formatShortList(refusedParts, NAMES_MAX)),
   ];
   return [
     ...describeBootRefusals(simulated, facts.settings),

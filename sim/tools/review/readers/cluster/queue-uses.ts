@@ -120,7 +120,7 @@ function findOutlet(routes: DefinitionRoutes, queue: DefinitionFields, settings:
   return open[0] === undefined ? closed : { settings, address: open[0], targets: open.flatMap(follow) };
 }
 
-function createSettingsReader(
+export function createSettingsReader(
   { policies, operatorPolicies, vhosts }: DefinitionLists,
   version: Version,
 ): (queue: DefinitionFields) => DataMap {

@@ -19,6 +19,8 @@ interface FieldRange {
 export class DraftRow {
   private readonly fields: Map<string, Data>;
   private readonly notes: string[] = [];
+  /** The arguments and policy keys that were refused. */
+  readonly skippedKeys: string[] = [];
   private spans: FieldRange[] = [];
   private isRefused = false;
   /** Reason why the whole row was refused; null if it was not refused, or if it was a comment from the beginning. */
@@ -117,6 +119,7 @@ export class DraftRow {
     const { [span.entry]: entry, ...rest } = value as Fields;
     if (entry === undefined) return;
     this.fields.set(span.field, rest);
+    this.skippedKeys.push(span.entry);
     this.notes.push(`skipped: ${formatKey(span.entry)} ${formatFlowValue(entry)} (${reason})`);
   }
 

@@ -21,6 +21,7 @@ import { type FlagStatement, translateFlags } from './feature-flags.ts';
 import type { CodeClients } from './code-clients.ts';
 import { citeLine } from './guess.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
+import { listRefusedParts } from './refused-parts.ts';
 
 const nodesMax = 24;
 const nodePattern = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,99}$/;
@@ -72,13 +73,12 @@ export interface FirstScenario {
   /** Problems of settings that RabbitMQ itself refuses, by the keys of the settings. */
   readonly invalidSettings: ReadonlyMap<string, Problem>;
   readonly queueUses: readonly QueueUse[];
-  /** The queues that became comments, because the broker or the simulator refuses them. */
-  readonly refusedQueues: readonly string[];
+  /** The definitions, or their keys, that became comments because the broker or the simulator refuses them. */
+  readonly refusedParts: readonly string[];
 }
 
 interface TopologySections {
   readonly sections: readonly DraftSection[];
-  readonly queues: readonly DraftRow[];
   readonly origins: readonly ClientOrigin[];
 }
 
@@ -118,7 +118,7 @@ export function writeFirstScenario(request: InitRequest): FirstScenario & Pick<T
   );
   // An incident is not charged with messages that were invented before it.
   const queueUses = happened === undefined ? guessedUses : guessedUses.map((use) => ({ ...use, backlog: 0 }));
-  const { sections, queues, origins } = buildSections(
+  const { sections, origins } = buildSections(
     request,
     queueUses,
     { ...settings, clusterName },
@@ -151,7 +151,7 @@ export function writeFirstScenario(request: InitRequest): FirstScenario & Pick<T
     leftOut: draft.leftOut,
     invalidSettings: draft.invalidSettings,
     queueUses,
-    refusedQueues: queueUses.filter((_, nth) => !queues[nth]!.isActive).map(({ name }) => name),
+    refusedParts: listRefusedParts(sections),
     origins,
   };
 }
@@ -339,7 +339,7 @@ function buildSections(
           section('chaos', rows(happened.chaos)),
         ]),
   ];
-  return { sections, queues, origins: traffic.origins };
+  return { sections, origins: traffic.origins };
 }
 
 /** Makes the row of a virtual host, without a `max-connections` that the generated clients would exceed. */

@@ -3,6 +3,7 @@ import { getVersion, type Version } from '../../../../core/public/versions.ts';
 import { parseVersion } from '../../readers/cluster/broker-version.ts';
 import { chooseModelledVersion } from '../../readers/cluster/write-scenario.ts';
 import type { ProjectCluster } from '../../readers/project/project.ts';
+import type { Cluster } from './cluster.ts';
 
 /** The oldest version among the brokers, taking a floating tag as the newest series; null if it is not known. */
 export function findVersionInUse({ version, brokers }: ProjectCluster): number | null {
@@ -21,4 +22,9 @@ export function refusesTransientQueues(cluster: ProjectCluster | null): boolean 
   const feature = 'transient_nonexcl_queues';
   if (cluster === null || cluster.settings.some(({ key }) => key.endsWith(feature))) return false;
   return findFeaturesInUse(cluster)?.defaults.deniedFeatures?.includes(feature) === true;
+}
+
+/** A queue that a running cluster shows has evidently been permitted. */
+export function hasRefusedQueue({ source, deployment, queues }: Cluster): boolean {
+  return source === 'files' && refusesTransientQueues(deployment) && queues.some(({ durable }) => !durable);
 }

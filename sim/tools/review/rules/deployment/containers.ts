@@ -1,7 +1,7 @@
 /** Checks of a broker's container: its data, its node name, its image, its variables and its default user. */
 import { computeOverrideBytes } from '../../../../core/public/kubernetes.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
-import { knownVersions, describeRelease } from '../../../../core/public/versions.ts';
+import { describeRelease } from '../../../../core/public/versions.ts';
 import {
   capitalise,
   chooseVerb,
@@ -162,7 +162,7 @@ const checkImages: StaticCheck = (cluster) =>
         locations: group.map((broker) => broker.image!.location),
         nodes,
         hazard: 'U-HAZ-13',
-        fix: `Pin the tag to the series that runs now, such as ${knownVersions.at(-1)}${name.includes('management') ? '-management' : ''}.`,
+        fix: 'Pin the tag to the series that runs now, which "rabbitmq-diagnostics server_version" prints.',
       });
     },
   );

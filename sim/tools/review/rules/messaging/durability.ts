@@ -1,6 +1,6 @@
 import { formatSeconds } from '../../../../core/public/wording.ts';
 import type { Cluster, ClusterQueue } from '../cluster/cluster.ts';
-import { refusesTransientQueues } from '../cluster/version-in-use.ts';
+import { hasRefusedQueue } from '../cluster/version-in-use.ts';
 import { clusterRestart, createFailure, killed, LAG_S, createTarget } from '../trials/failures.ts';
 import { createFlow, setClientKeys, changeQueue } from '../trials/flow.ts';
 import {
@@ -21,17 +21,18 @@ function describeExclusivity({ application }: Cluster, queues: readonly ClusterQ
   return isOpen ? ' This holds unless the queue is exclusive, which the code decides at run time.' : '';
 }
 
+function describeRefusal(cluster: Cluster, queues: readonly ClusterQueue[]): string {
+  return hasRefusedQueue({ ...cluster, queues })
+    ? ` By default, RabbitMQ ${cluster.version.name} even refuses to declare a non-durable queue, so simulations assume that you permit it.`
+    : '';
+}
+
 export const checkNonDurableQueue: RuleCheck = (cluster) =>
   groupAlike(
     cluster.queues.filter(({ durable, autoDelete }) => !durable && !autoDelete),
     estimateExposure,
   ).map((queues) => {
     const { replicas } = queues[0];
-    // A queue that a running cluster shows has evidently been permitted.
-    const refusal =
-      cluster.source === 'files' && refusesTransientQueues(cluster.deployment)
-        ? ` By default, RabbitMQ ${cluster.version.name} even refuses to declare such a queue.`
-        : '';
     const restart =
       replicas.length > 1
         ? clusterRestart(cluster.nodes)
@@ -40,7 +41,7 @@ export const checkNonDurableQueue: RuleCheck = (cluster) =>
       kind: 'non_durable_queue',
       severity: 'critical',
       title: `${formatSubjectAndVerb('queue', queues, 'is', 'are')} not durable`,
-      message: `A non-durable queue is deleted when its last replica stops, with its bindings and all its messages, persistent or not.${refusal}${describeExclusivity(cluster, queues)}`,
+      message: `A non-durable queue is deleted when its last replica stops, with its bindings and all its messages, persistent or not.${describeRefusal(cluster, queues)}${describeExclusivity(cluster, queues)}`,
       hazard: 'HAZ-25',
       ...concernQueues(cluster, queues, 'durable'),
       fix: {
@@ -73,7 +74,7 @@ export const checkAutoDeleteQueue: RuleCheck = (cluster) =>
       kind: 'auto_delete_queue',
       severity: 'warning',
       title: `${formatSubjectAndVerb('queue', queues, 'is', 'are')} deleted when the last consumer disconnects`,
-      message: `An auto-delete queue takes its messages with it, and the broker confirms and discards new ones until a consumer redeclares it. That is fine only for messages that a disconnected consumer does not need.${describeExclusivity(cluster, queues)}`,
+      message: `An auto-delete queue takes its messages with it, and the broker confirms and discards new ones until a consumer redeclares it. That is fine only for messages that a disconnected consumer does not need.${describeRefusal(cluster, queues)}${describeExclusivity(cluster, queues)}`,
       hazard: 'HAZ-24',
       ...concernQueues(cluster, queues, 'autoDelete'),
       fix: {

@@ -10,6 +10,8 @@ import type { TrialFailure } from './failures.ts';
 import { type TrialFlow, hasBacklog, rotateNodes } from './flow.ts';
 import { buildPolicyRows, buildQueueRow } from './queue-rows.ts';
 import { SECOND_US } from '../../../../core/public/utilities.ts';
+import { TRANSIENT_PERMIT } from '../../readers/cluster/code-queues.ts';
+import { hasRefusedQueue } from '../cluster/version-in-use.ts';
 
 export interface Cut {
   readonly cluster: Cluster;
@@ -65,6 +67,7 @@ export function formatCut(cut: Cut, name = 'audit', comments: readonly string[] 
     ...(rabbitmq !== undefined && { rabbitmq }),
     nodes: onPods ? cluster.pods!.written : cluster.nodes,
     ...settings,
+    ...(hasRefusedQueue(cluster) && { config: { ...toMap(settings['config']), [TRANSIENT_PERMIT]: true } }),
     vhosts: vhosts.map((vhost) => ({ name: vhost })),
     policies: buildPolicyRows(flows),
     queues: flows.map((flow) => buildQueueRow(flow, cluster.nodes, BACKLOG_MAX)),

@@ -15,6 +15,6 @@ export function namesTool(name: string): boolean {
 }
 
 /** The name of an image without its registry, its organisation, its tag and its digest. */
-function parseImageName(image: string): string {
+export function parseImageName(image: string): string {
   return image.replace(/@.*$/, '').replace(/^.*\//, '').replace(/:.*$/, '');
 }

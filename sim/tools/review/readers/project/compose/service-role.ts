@@ -1,7 +1,7 @@
 /** Tells the brokers among Compose services from applications, proxies and one-off jobs. */
 import { brokerVariable } from '../broker.ts';
 import { type BuiltImage, isUsualStart } from '../dockerfile.ts';
-import { namesTool } from '../../kubernetes/manifests/broker-image.ts';
+import { namesTool, parseImageName } from '../../kubernetes/manifests/broker-image.ts';
 import { isNamedLikeBroker, runsBroker } from '../image.ts';
 import { publishesBrokerPort } from './service-ports.ts';
 import type { Volume } from './service-volumes.ts';
@@ -46,7 +46,8 @@ function mayBeBroker(container: ServiceContainer): boolean {
   if (NOT_A_BROKER.test(imageName) || namesTool(service.name) || runsOnlyTools(command)) return false;
   if (built !== null && !/rabbit|rmq/i.test([built.base, ...built.commands].join('\n')))
     return hasBrokerSettings(container);
-  return hasBrokerSigns(container) || [imageName, service.name].some(isNamedLikeBroker);
+  if (hasBrokerSigns(container)) return true;
+  return !namesTool(parseImageName(imageName)) && [imageName, service.name].some(isNamedLikeBroker);
 }
 
 /** True if it has a variable, volume or port of RabbitMQ. */
