@@ -24,10 +24,11 @@ import { listRefusedSettings } from './cluster/refused-settings.ts';
 import { joinSettings, readSettingsFiles, type SettingsFiles } from './project/settings-file.ts';
 import { chooseModelledVersion, writeFirstScenario } from './cluster/write-scenario.ts';
 import type { ScenarioOfCluster, ScenarioAdditions } from './cluster/scenario-of-cluster.ts';
-import { listCodeClients } from './cluster/code-clients.ts';
+import { describeOmittedClients, listCodeClients } from './cluster/code-clients.ts';
 import { listCodeQueues, listQueueGuesses, permitTransientQueues } from './cluster/code-queues.ts';
 import { createSettingsReader } from './cluster/queue-uses.ts';
 import { getVersion } from '../../../core/public/versions.ts';
+import { addCodeBindings, routePublishers } from './cluster/code-routes.ts';
 
 /** The files of a real cluster. */
 export interface ClusterFiles {
@@ -116,8 +117,9 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
   const defined = found === null ? [] : read.queues;
   const codeQueues = application ? listCodeQueues(application, { ...read, queues: defined }) : [];
   const permit = permitTransientQueues(codeQueues, chooseModelledVersion(version), joinSettings(settings));
-  const codeClients = application && listCodeClients(application);
   const known = [...defined, ...codeQueues.map(({ fields }) => fields)];
+  const bound = addCodeBindings({ ...read, queues: known }, codeQueues);
+  const codeClients = application && listCodeClients(routePublishers(application, bound));
   const hasQueues = known.length > 0 || (found !== null && assumed === undefined);
   // A framework declares its queues without a type. With no code at all, only the cluster is put to the test.
   const hasClients = Boolean(codeClients?.consumers.length || codeClients?.publishers.length);
@@ -127,7 +129,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
   const standIn = hasClients || isMirrored ? 'default' : 'quorum';
   const invented = assumed === undefined ? read.queues : [createStandIn(read, assumed.queue, standIn)];
   const definitions = {
-    ...read,
+    ...bound,
     queues: hasQueues ? known : invented,
     policies,
   };
@@ -165,6 +167,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
     guesses: [
       ...(permit === null ? [] : [permit.guess]),
       ...listQueueGuesses(codeQueues),
+      ...(codeClients ? describeOmittedClients(codeClients) : []),
       ...listGuesses({
         version,
         isDefaultImage: isDefaultImage && ofExport === null,

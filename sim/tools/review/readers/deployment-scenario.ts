@@ -5,6 +5,7 @@ import { citeLine, type Guess } from './cluster/guess.ts';
 import type { Project, ProjectCluster, UnreadPart } from './project/project.ts';
 import type { Application, AppQueue } from './application/application.ts';
 import { NO_APPLICATION } from './application/frameworks/settings.ts';
+import { applyConfiguredNames } from './cluster/code-routes.ts';
 
 type DeployedSource = Extract<AuditSource, { readonly source: 'files' }>;
 
@@ -15,7 +16,8 @@ export function completeScenario(source: DeployedSource, project: Project): Depl
   const { files } = source;
   const script = files.unreadParts.find((part) => canApply(part, files));
   const policies = script?.policies ?? [];
-  const application = addProvisionedQueues(source.application, files);
+  const code = source.application && applyConfiguredNames(source.application);
+  const application = addProvisionedQueues(code, files);
   const additions = { application, policies: policies.map(({ fields }) => fields) };
   const scenario = ((application ?? script) && files.buildScenarioWith?.(additions)) ?? files.scenario!;
   const guesses = [
@@ -26,7 +28,11 @@ export function completeScenario(source: DeployedSource, project: Project): Depl
     ...describeUnread(source, project, script),
   ];
   const declared = { ...files.declared, policies: [...files.declared.policies, ...policies] };
-  return { ...source, files: { ...files, declared, scenario: { ...scenario, guesses } } };
+  return {
+    ...source,
+    ...(code && { application: code }),
+    files: { ...files, declared, scenario: { ...scenario, guesses } },
+  };
 }
 
 const BORROWED_CODE: Guess = {

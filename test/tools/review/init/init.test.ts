@@ -313,3 +313,96 @@ test('the probe of a dead-letter queue gets into a virtual host that is closed t
   expect(out).toContain('dead-letter-probe');
   expect(out).not.toContain('NOT_ALLOWED');
 });
+
+const useSpring = (body: string): Files => ({
+  'Kiln.java': `import org.springframework.amqp.core.*;\nclass Kiln { ${body}\nvoid press() { rabbitTemplate.convertAndSend("shop", "new", tile); } }`,
+  'Names.java': '@ConfigurationProperties(prefix = "kiln") record Names(String workQueue) {}',
+  'application.properties': 'kiln.work-queue=tiles\n',
+});
+const SPRING_BEANS = useSpring(`Names names;
+  Queue work() { return QueueBuilder.durable(names.workQueue()).build(); }
+  Queue spare() { return new Queue("spare"); }
+  TopicExchange shop() { return new TopicExchange("shop"); }
+  Binding link(Queue work, TopicExchange any) { return BindingBuilder.bind(work).to(any).with("new"); }
+  @RabbitListener(queues = "\${kiln.work-queue}") void fire(String tile) {}`);
+
+test.each<[string, Files]>([
+  ['Spring beans', SPRING_BEANS],
+  [
+    '@Value',
+    useSpring(`@Value("\${kiln.work-queue}") private String name;
+    Queue work() { return new Queue(name); }
+    Binding link() { return BindingBuilder.bind(work()).to(new TopicExchange("shop")).with("new"); }`),
+  ],
+  [
+    '@QueueBinding',
+    useSpring(`@RabbitListener(bindings = @QueueBinding(value = @Queue("tiles"), key = "new",
+    exchange = @Exchange(name = "shop", type = ExchangeTypes.TOPIC))) void fire(String tile) {}`),
+  ],
+  [
+    'pika',
+    {
+      'press.py': usePika(
+        'exchange_declare("shop", "topic")',
+        'queue_declare("tiles", durable=True)',
+        'queue_bind("tiles", "shop", "new")',
+        'basic_publish("shop", "new", "x")',
+      ),
+    },
+  ],
+  [
+    'Go',
+    {
+      'press.go': `package main
+import amqp "github.com/rabbitmq/amqp091-go"
+func main() {
+  ch.ExchangeDeclare("shop", amqp.ExchangeTopic, true, false, false, false, nil)
+  q, err := ch.QueueDeclare("tiles", true, false, false, false, nil)
+  ch.QueueBind(q.Name, "new", "shop", false, nil)
+}`,
+    },
+  ],
+])('names and bindings are read from %s', async (_, code) => {
+  const { written, assumed } = await generate({ ...deploy(), ...code });
+  expect(written.exchanges).toMatchObject([{ name: 'shop', type: 'topic' }]);
+  expect(written.bindings).toEqual([{ source: 'shop', destination: 'tiles', routing_key: 'new' }]);
+  expect(assumed).not.toMatch(/the (?:name|queues) of/);
+});
+
+test('a name on which the profiles differ stays a guess', async () => {
+  const files = { ...deploy(), ...SPRING_BEANS, 'application-east.properties': 'kiln.workQueue=bricks\n' };
+  expect((await generate(files)).assumed).toContain('the name of');
+});
+
+test.each([
+  ['', 'celery'],
+  ['app.conf.task_routes = load()', 'assumed-queue'],
+])('Celery with "%s" uses queue %s', async (line, name) => {
+  const code = `from celery import Celery\napp = Celery(broker="amqp://mq")\n${line}\n@app.task\ndef fire(): pass`;
+  expect((await generate({ ...deploy(), 'tasks.py': code })).written.queues).toMatchObject([{ name }]);
+});
+
+test('the clients of an exclusive queue are named, and not connected to another queue', async () => {
+  const { scenario, assumed } = await generate({
+    ...deploy(),
+    'oven.py': usePika('queue_declare("tiles")'),
+    'gauge.py': usePika('basic_publish("heat", "", "x")'),
+    'dial.py': usePika(
+      'queue_declare("dial", exclusive=True)',
+      'queue_bind("dial", "heat")',
+      'basic_consume("dial", print)',
+    ),
+  });
+  expect(assumed).toMatch(/without the temporary queues.*"gauge.py" and "dial.py"/);
+  expect(scenario).not.toContain('gauge.py:');
+});
+
+test('the policy of a README is a guess, and yields to that of a script', async () => {
+  const command = (name: string): string => `rabbitmqctl set_policy ${name} "^" '{\n"max-length":5}'\n`;
+  const files = { ...deploy(), 'README.md': `# rabbitmqctl set_policy old\n${command('documented')}` };
+  const { written, assumed } = await generate(files);
+  expect(written.policies).toMatchObject([{ name: 'documented' }]);
+  expect(assumed).toContain('README.md:2) was run');
+  const scripted = await generate({ ...files, 'setup.sh': command('scripted') });
+  expect(scripted.written.policies).toMatchObject([{ name: 'scripted' }]);
+});

@@ -34,6 +34,16 @@ export interface AppQueue {
   readonly isShortLived?: boolean;
   /** A flag that is only known at run time may make it exclusive. */
   readonly mayBeExclusive?: boolean;
+  /** The name that settings give it. Findings keep `name`, by which baselines know them. */
+  readonly configuredName?: string | undefined;
+  /** Those that could be read in full. */
+  readonly bindings?: readonly AppBinding[];
+}
+
+export interface AppBinding {
+  readonly exchange: string;
+  readonly type: string;
+  readonly key: string;
 }
 
 interface AppClient {
@@ -41,6 +51,8 @@ interface AppClient {
   readonly name: string;
   readonly location: FindingLocation;
   readonly queue: QueueName | null;
+  /** The queue that its framework's annotations, settings or defaults select. Like `configuredName`, for scenarios. */
+  readonly configuredQueue?: string | undefined;
   /** Its library or framework, as a scenario names it under `client`. Absent if that is not modelled. */
   readonly client?: string | undefined;
   /** Further settings of its framework. */
@@ -51,6 +63,11 @@ interface AppClient {
 export interface AppPublisher extends AppClient {
   readonly confirms?: Stated<boolean> | null;
   readonly persistent?: Stated<boolean> | null;
+  /** Undefined where they are only known at run time. */
+  readonly exchange?: string | undefined;
+  readonly routingKey?: string | undefined;
+  /** True if the code binds queues to its exchange, and all of them end with their consumers. */
+  readonly feedsTemporaryQueues?: boolean;
 }
 
 export interface AppConsumer extends AppClient {

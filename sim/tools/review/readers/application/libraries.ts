@@ -1,7 +1,7 @@
 /** The calls of each client library, with its own parameter names and its documented defaults. */
 import type { Grammar } from './grammars.ts';
 
-export type CallRole = 'declare' | 'publish' | 'consume' | 'prefetch' | 'reject';
+export type CallRole = 'declare' | 'exchange' | 'bind' | 'publish' | 'consume' | 'prefetch' | 'reject';
 
 /** What a value means, whatever the library calls it. */
 export type Meaning = keyof typeof SPELLINGS;
@@ -15,6 +15,7 @@ export const SPELLINGS = {
   autoDelete: ['autodelete'],
   arguments: ['arguments'],
   exchange: ['exchange'],
+  exchangeType: ['type', 'exchangetype'],
   routingKey: ['routingkey'],
   properties: ['properties', 'basicproperties'],
   options: ['options'],
@@ -96,6 +97,8 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
     lookalikes: /amqp-connection-manager|@golevelup\/nestjs-rabbitmq|\brascal\b/,
     calls: [
       call('declare', 'assertQueue', 'queue options callback', 0),
+      call('exchange', 'assertExchange', 'exchange type', 2, 4),
+      call('bind', 'bindQueue', 'queue exchange routingKey', 2, 5),
       call('publish', 'sendToQueue', 'routingKey content options callback', 2),
       { ...call('publish', 'publish', 'exchange routingKey content options callback', 3), isAmbiguous: true },
       { ...call('consume', 'consume', 'queue handler options callback', 2), isAmbiguous: true },
@@ -139,6 +142,8 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
     lookalikes: /\b(?:aioamqp|aiormq|librabbitmq|(?:import|from) amqp)\b/,
     calls: [
       call('declare', 'queue_declare', 'queue passive durable exclusive auto_delete arguments callback', 0),
+      call('exchange', 'exchange_declare', 'exchange exchange_type', 1, 8),
+      call('bind', 'queue_bind', 'queue exchange routing_key', 2, 5),
       call('publish', 'basic_publish', 'exchange routing_key body properties mandatory', 3),
       call(
         'consume',
@@ -152,7 +157,14 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
       call('reject', 'basic_nack', 'delivery_tag multiple requeue', 0),
       call('reject', 'basic_reject', 'delivery_tag requeue', 0),
     ],
-    defaults: { queue: '', durable: false, exclusive: false, autoDelete: false, autoAck: false },
+    defaults: {
+      queue: '',
+      exchangeType: 'direct',
+      durable: false,
+      exclusive: false,
+      autoDelete: false,
+      autoAck: false,
+    },
     opens: ['channel'],
     confirms: ['confirm_delivery', 'tx_select'],
     settles: ['basic_ack', 'basic_nack', 'basic_reject'],
@@ -176,6 +188,8 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
     calls: [
       call('declare', 'queueDeclare', ''),
       call('declare', 'queueDeclare queueDeclareNoWait', 'queue durable exclusive autoDelete arguments'),
+      call('exchange', 'exchangeDeclare', 'exchange type', 2, 6),
+      call('bind', 'queueBind', 'queue exchange routingKey', 3, 4),
       call('publish', 'basicPublish', 'exchange routingKey properties body'),
       call('publish', 'basicPublish', 'exchange routingKey mandatory properties body'),
       call('publish', 'basicPublish', 'exchange routingKey mandatory immediate properties body'),
@@ -211,6 +225,8 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
     extraArgument: /token$|^_?ct$|cancel|^default$/i,
     calls: [
       call('declare', 'QueueDeclare QueueDeclareAsync', 'queue durable exclusive autoDelete arguments', 0, 8),
+      call('exchange', 'ExchangeDeclare ExchangeDeclareAsync', 'exchange type', 2, 8),
+      call('bind', 'QueueBind QueueBindAsync', 'queue exchange routingKey', 3, 6),
       call('publish', 'BasicPublish', 'exchange routingKey basicProperties body', 3),
       call('publish', 'BasicPublishAsync', 'exchange routingKey mandatory body', 3),
       call(
@@ -266,6 +282,8 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
     module: /rabbitmq\/amqp091-go|streadway\/amqp/,
     lookalikes: /wagslane\/go-rabbitmq/,
     calls: [
+      call('exchange', 'ExchangeDeclare', 'exchange type', 7, 7),
+      call('bind', 'QueueBind', 'queue routingKey exchange noWait arguments'),
       call('declare', 'QueueDeclare', 'queue durable autoDelete exclusive noWait arguments'),
       call(
         'publish',

@@ -1,6 +1,14 @@
 /** Reads the declarations, publishers and consumers of one client library from the calls in a code base. */
 import { groupBy } from '../../../../core/public/utilities.ts';
-import type { AppConsumer, Application, AppPublisher, AppQueue, QueueName, Stated } from './application.ts';
+import type {
+  AppBinding,
+  AppConsumer,
+  Application,
+  AppPublisher,
+  AppQueue,
+  QueueName,
+  Stated,
+} from './application.ts';
 import { type FieldSet, findField, mergeFields, nameArguments, readFields, readTable } from './arguments.ts';
 import type { MissingEvidence } from '../value-origin.ts';
 import type { Codebase } from './codebase.ts';
@@ -8,6 +16,7 @@ import { exempt } from './exemptions.ts';
 import type { Construction, Expression } from './expressions.ts';
 import type { AdviceTopic, CallShape, ClientLibrary, Meaning } from './libraries.ts';
 import type { SourceFile } from './source-file.ts';
+import { createBinding } from './bindings.ts';
 
 interface LibraryCall {
   readonly call: Construction;
@@ -55,6 +64,14 @@ export function readLibrary(library: ClientLibrary, codebase: Codebase): readonl
   const rejections = new Map(readers.map((reader) => [reader, reader.readRejections()]));
   // The handler in a file without a consumer may be that of any other file.
   const stray = readers.flatMap((reader) => (consuming.includes(reader) ? [] : rejections.get(reader)!));
+  const exchangeTypes = new Map(readers.flatMap((reader) => reader.readExchangeTypes()));
+  const bindings = groupBy(
+    readers.flatMap((reader) => reader.readBindings(exchangeTypes)),
+    ({ queue }) => queue,
+  );
+  const feedsTemporaryQueues = ({ exchange = '', persistent }: AppPublisher): boolean =>
+    persistent === undefined &&
+    declaring.some((reader) => reader.bindsTo({ text: exchange, isLiteral: true }));
   return [...queues].map(([reader, own]) => {
     const shortLived = own.filter(({ isShortLived }) => isShortLived).map(({ name }) => name);
     const replies = [...shared, ...reader.replyQueues].filter((name) => !lasting.has(toKey(name)));
@@ -63,8 +80,8 @@ export function readLibrary(library: ClientLibrary, codebase: Codebase): readonl
     const { consumers, unread } = reader.readConsumers(transient, own);
     const possible = [...rejections.get(reader)!, ...stray];
     return {
-      queues: own,
-      publishers,
+      queues: own.map((queue) => ({ ...queue, bindings: bindings.get(toKey(queue.name)) ?? [] })),
+      publishers: publishers.map((each) => ({ ...each, feedsTemporaryQueues: feedsTemporaryQueues(each) })),
       consumers:
         possible.length === 0 ? consumers : consumers.map((each) => ({ ...each, rejections: possible })),
       unread,
@@ -120,6 +137,30 @@ class CallReader {
           /bind/i.test(name) && [...positional, ...fields.values()].some(isIt),
       )
     );
+  }
+
+  readExchangeTypes(): readonly (readonly [exchange: string, type: string])[] {
+    return this.select('exchange')
+      .filter((each) => this.readFlag(each, 'passive', 'durable')?.value !== true)
+      .map((each) => [this.readName(each, 'exchange').text, this.readName(each, 'exchangeType').text]);
+  }
+
+  readBindings(types: ReadonlyMap<string, string>): readonly (AppBinding & { readonly queue: string })[] {
+    return this.select('bind').flatMap((each) => {
+      const queue = toKey(this.readName(each, 'queue'));
+      const exchange = this.readLiteral(each, 'exchange');
+      // The libraries differ in what an omitted key means.
+      const key = findField(each.given, 'routingKey') && this.readLiteral(each, 'routingKey');
+      return createBinding(exchange, types.get(exchange ?? ''), key).map((binding) => ({
+        ...binding,
+        queue,
+      }));
+    });
+  }
+
+  private readLiteral(call: LibraryCall, meaning: Meaning): string | undefined {
+    const { text, isLiteral } = this.readName(call, meaning);
+    return isLiteral ? text : undefined;
   }
 
   private isTemporary(declaration: LibraryCall): boolean {
@@ -204,6 +245,8 @@ class CallReader {
       return {
         ...client,
         queue,
+        exchange: this.readLiteral(each, 'exchange'),
+        routingKey: this.readLiteral(each, 'routingKey'),
         confirms: this.findAbsence(each, this.library.confirms, 'confirms', false),
         ...(mustPersist && {
           persistent: this.readPersistence(each, all),

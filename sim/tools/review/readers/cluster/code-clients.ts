@@ -3,6 +3,8 @@ import type { DataMap } from '../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import type { AppConsumer, Application, AppPublisher, Stated } from '../application/application.ts';
+import { formatNounWithNames } from '../../../../core/public/wording.ts';
+import type { Guess } from './guess.ts';
 
 export interface CodeClient {
   readonly name: string;
@@ -17,6 +19,8 @@ export interface CodeClient {
 export interface CodeClients {
   readonly publishers: readonly CodeClient[];
   readonly consumers: readonly CodeClient[];
+  /** The names of those that get no workload. */
+  readonly omitted: readonly string[];
 }
 
 export const ASSUMED_PREFETCH = 10;
@@ -28,14 +32,29 @@ interface ClientTrait {
   readonly guessed?: string;
 }
 
-/** Clients of which the rules judge nothing, such as those of reply queues, are left out. */
+/** Clients of temporary queues, and others of which the rules judge nothing, are left out. */
 export function listCodeClients({ publishers, consumers }: Application): CodeClients {
   const isJudged = ({ autoAck, requeuesFailures, acknowledgesEarly, givesUp }: AppConsumer): boolean =>
     [autoAck, requeuesFailures, acknowledgesEarly, givesUp].some((fact) => fact !== undefined);
+  const isWanted = ({ confirms, queue, feedsTemporaryQueues }: AppPublisher): boolean =>
+    confirms !== undefined && (queue !== null || !feedsTemporaryQueues);
+  const omitted = [
+    ...publishers.filter((each) => !isWanted(each)),
+    ...consumers.filter((each) => !isJudged(each)),
+  ];
   return {
-    publishers: publishers.filter(({ confirms }) => confirms !== undefined).map(translatePublisher),
+    omitted: [...new Set(omitted.map(({ name }) => name))],
+    publishers: publishers.filter(isWanted).map(translatePublisher),
     consumers: consumers.filter(isJudged).map(translateConsumer),
   };
+}
+
+export function describeOmittedClients({ omitted }: CodeClients): readonly Guess[] {
+  if (omitted.length === 0) return [];
+  const what = `the temporary queues or short-lived messages of ${formatNounWithNames('client', omitted)}`;
+  return [
+    { kind: 'clients', entry: `a system without ${what}`, sentence: `The scenario leaves out ${what}.` },
+  ];
 }
 
 function translate<Value>(

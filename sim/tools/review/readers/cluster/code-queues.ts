@@ -2,7 +2,7 @@
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { formatNounWithNames } from '../../../../core/public/wording.ts';
-import type { Application, AppQueue } from '../application/application.ts';
+import type { AppBinding, Application, AppQueue } from '../application/application.ts';
 import { type DefinitionFields, type DefinitionLists, readTextField } from './definitions.ts';
 import type { Guess } from './guess.ts';
 import { getVersion } from '../../../../core/public/versions.ts';
@@ -13,13 +13,15 @@ const DOUBTS = {
   name: ['the name of', 'it is only known at run time'],
   declaration: ['the type and durability of', 'no declaration could be read in full'],
   conflict: ['the least safe declaration of', 'the code has several that differ'],
-  deadLetters: ['no dead-lettering from', 'exchanges and bindings are not read from code'],
+  deadLetters: ['no dead-lettering from', 'no binding of the dead-letter exchange could be read'],
+  exchanges: ['durable exchanges for', 'only their names and types are read from code'],
 } as const;
 
 export interface CodeQueue {
   readonly name: string;
   readonly fields: DefinitionFields;
   readonly location: FindingLocation;
+  readonly bindings: readonly AppBinding[];
   readonly doubts: Readonly<Partial<Record<keyof typeof DOUBTS, boolean>>>;
 }
 
@@ -29,7 +31,14 @@ export function listCodeQueues(
   definitions: DefinitionLists,
 ): readonly CodeQueue[] {
   const defined = new Set(definitions.queues.map((queue) => readTextField(queue, 'name')));
-  const exchanges = new Set(['', ...definitions.bindings.map((binding) => readTextField(binding, 'source'))]);
+  const exchanges = new Set([
+    '',
+    ...definitions.bindings.map((binding) => readTextField(binding, 'source')),
+    ...queues
+      .filter(({ name }) => !defined.has(name.text))
+      .flatMap(listLastingBindings)
+      .map(({ exchange }) => exchange),
+  ]);
   const lasting = queues.filter(({ isShortLived }) => !isShortLived);
   const declared = [...groupBy(lasting, ({ name }) => name.text).values()].map((own) =>
     mergeDeclarations(own, exchanges),
@@ -37,16 +46,34 @@ export function listCodeQueues(
   const undeclared = [...consumers, ...publishers].flatMap(({ queue, location }): readonly CodeQueue[] => {
     if (queue?.isLiteral !== true || queue.text === '') return [];
     const name = queue.text;
-    return [{ name, fields: { name, vhost: '/', durable: true }, location, doubts: { declaration: true } }];
+    return [
+      {
+        name,
+        fields: { name, vhost: '/', durable: true },
+        location,
+        bindings: [],
+        doubts: { declaration: true },
+      },
+    ];
   });
   return [...groupBy([...declared, ...undeclared], ({ name }) => name).values()]
     .map(([first]) => first!)
     .filter(({ name }) => !defined.has(name));
 }
 
+function isTransient({ durable, autoDelete }: AppQueue): boolean {
+  return durable?.value === false || autoDelete?.value === true;
+}
+
+/** A generated consumer redeclares a transient queue, but would not bind it again. */
+function listLastingBindings(queue: AppQueue): readonly AppBinding[] {
+  return isTransient(queue) || queue.isShortLived ? [] : (queue.bindings ?? []);
+}
+
 /** Higher for a declaration that is known to lose more in a failure. */
-function rateRisk({ durable, autoDelete, arguments: table }: AppQueue): number {
-  if (durable?.value === false || autoDelete?.value === true) return 3;
+function rateRisk(queue: AppQueue): number {
+  const table = queue.arguments;
+  if (isTransient(queue)) return 3;
   if (table === null) return 0;
   return (table['x-queue-type'] ?? 'classic') === 'classic' ? 2 : 1;
 }
@@ -54,6 +81,7 @@ function rateRisk({ durable, autoDelete, arguments: table }: AppQueue): number {
 function mergeDeclarations(declarations: readonly AppQueue[], exchanges: ReadonlySet<unknown>): CodeQueue {
   const chosen = declarations.toSorted((a, b) => rateRisk(b) - rateRisk(a))[0]!;
   const { name, location, durable, autoDelete, arguments: table } = chosen;
+  const bindings = isTransient(chosen) ? [] : declarations.flatMap(listLastingBindings);
   const hasRoute = exchanges.has(table?.['x-dead-letter-exchange'] ?? '');
   const kept = Object.entries(table ?? {}).filter(([key]) => hasRoute || !key.startsWith('x-dead-letter-'));
   return {
@@ -66,11 +94,13 @@ function mergeDeclarations(declarations: readonly AppQueue[], exchanges: Readonl
       arguments: Object.fromEntries(kept),
     },
     location,
+    bindings,
     doubts: {
       name: !name.isLiteral,
       declaration: durable === null || autoDelete === null || table === null,
       conflict: declarations.some((other) => rateRisk(other) !== rateRisk(chosen)),
       deadLetters: !hasRoute,
+      exchanges: bindings.length > 0,
     },
   };
 }

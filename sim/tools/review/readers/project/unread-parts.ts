@@ -4,7 +4,7 @@ import { groupBy } from '../../../../core/public/utilities.ts';
 import { findPluginsInName } from '../../../../core/public/versions.ts';
 import { isNodeSetting } from '../cluster/yaml-settings.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
-import type { FoundCluster } from './assemble.ts';
+import { type FoundCluster, isFixture } from './assemble.ts';
 import type { UnreadPart } from './project.ts';
 import { isInside, type ProjectFiles } from './project-files.ts';
 import { findLineNumber } from './provisioning/certain-text.ts';
@@ -36,6 +36,8 @@ const SIGNS: readonly (readonly [UnreadPart['kind'], RegExp, describe: (word: st
   ],
 ];
 
+const README = /\breadme\.md$/i;
+
 /** `loose` are the configuration and definitions that no deployment uses. */
 export function assignUnreadParts(
   clusters: readonly FoundCluster[],
@@ -44,6 +46,9 @@ export function assignUnreadParts(
   files: ProjectFiles,
 ): readonly FoundCluster[] {
   const signs = selectProvisioningFiles(sources, files).flatMap(findSigns);
+  const documented = sources
+    .filter(({ file }) => README.test(file) && !isFixture(file, files))
+    .flatMap(findDocumentedPolicies);
   const spare = loose.filter(({ entry }) => !files.isNamed(entry)).flatMap(describeUnmounted);
   const isBeside = (file: string, { entry }: FoundCluster): boolean =>
     isInside(path.resolve(file), path.resolve(entry, '..'));
@@ -57,6 +62,9 @@ export function assignUnreadParts(
     if (cluster.platform === 'provisioned') return cluster;
     const candidates = deployed.includes(cluster) ? [...signs, ...spare] : signs;
     const parts = [...candidates.filter((part) => concerns(cluster, part)), ...findImagePlugins(cluster)];
+    // Beside a script or definitions, a command in a README is more likely an example than a step of the setup.
+    if (cluster.definitions === null && !parts.some(({ kind }) => kind === 'command'))
+      parts.push(...documented.filter((part) => concerns(cluster, part)));
     return {
       ...cluster,
       unreadParts: [...groupBy(parts, ({ what }) => what).values()].map(mergeParts),
@@ -81,6 +89,12 @@ function findSigns({ file, text }: TextFile): readonly UnreadPart[] {
       ...(word === 'set_policy' && { policies: readScriptedPolicies({ file, text }) }),
     })),
   );
+}
+
+function findDocumentedPolicies({ file, text }: TextFile): readonly UnreadPart[] {
+  if (!text.includes('set_policy')) return [];
+  const uncommented = text.replaceAll(/^[ \t]*#.*/gm, '');
+  return findSigns({ file, text: uncommented }).filter(({ policies }) => policies !== undefined);
 }
 
 function describeUnmounted({ files, settings }: FoundCluster): readonly UnreadPart[] {

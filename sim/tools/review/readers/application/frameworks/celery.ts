@@ -10,6 +10,9 @@ import { type FrameworkReader, NO_APPLICATION, type SettingLine, stateSetting } 
 const celery = getFrameworkSettings('celery');
 const BROKER_SETTING = /^(?:celery_)?broker_url$/i;
 const SENDS_TASKS = /\.(?:delay|apply_async|send_task)\b|beat_schedule|add_periodic_task/i;
+const DEFAULT_QUEUE = 'celery';
+const CHOOSES_QUEUES =
+  /(?:task|celery)_(?:routes|queues|default_queue)|\bqueue["']?\s*[=:]|[\s"'](?:-Q|--queues)\b/i;
 const DJANGO_SETTINGS = /(?:^|[\\/])settings(?:\.py$|[\\/])/;
 
 /** Where an application takes its settings from, which decides how they are spelt. */
@@ -121,7 +124,8 @@ function readApp(source: SourceFile, app: Construction, codebase: Codebase): App
         ? null
         : location,
   });
-  const client = { name: location.file, location, queue: null };
+  const configuredQueue = codebase.mentions(CHOOSES_QUEUES) ? undefined : DEFAULT_QUEUE;
+  const client = { name: location.file, location, queue: null, configuredQueue };
   const moduleHas = (pattern: RegExp): boolean =>
     codebase.mentions(pattern, (file) => codebase.sharesModule(file, source.file));
   // Other libraries have a decorator of the same name. An import may rename the application.

@@ -5,6 +5,8 @@ import { type FieldSet, mergeFields, readFields, readTable } from '../arguments.
 import type { Construction, Expression } from '../expressions.ts';
 import { toQueueName } from '../library-calls.ts';
 import type { SourceFile } from '../source-file.ts';
+import type { SpringNames } from './spring-names.ts';
+import { readSpringBindings } from './spring-routes.ts';
 
 /** A flag is an expression, or a value that the form of the declaration implies. */
 type Flag = Expression | boolean;
@@ -31,10 +33,16 @@ const BUILDER_ARGUMENTS: ReadonlyMap<string, string> = new Map([
 ]);
 const ANY_ARGUMENTS: FieldSet = { fields: new Map(), isOpen: true };
 
-export function readSpringQueues(source: SourceFile): readonly AppQueue[] {
+export function readSpringQueues(source: SourceFile, names: SpringNames): readonly AppQueue[] {
+  const bindings = readSpringBindings(source, names);
   return source.constructions.flatMap((call) => {
     const declaration = readDeclaration(source, call);
-    return declaration === null ? [] : describeQueue(source, call, declaration);
+    if (declaration === null) return [];
+    return describeQueue(source, call, declaration).map((queue) => ({
+      ...queue,
+      configuredName: names.read(source, declaration.name),
+      bindings: bindings.filter((binding) => binding.declaration?.offset === call.offset),
+    }));
   });
 }
 

@@ -21,6 +21,8 @@ import type { SourceFile } from '../source-file.ts';
 import { type FrameworkReader, NO_APPLICATION, type SettingLine, stateSetting } from './settings.ts';
 import { readSpringQueues } from './spring-queues.ts';
 import { groupBy } from '../../../../../core/public/utilities.ts';
+import { SpringNames } from './spring-names.ts';
+import { readListenerQueue, readSendAddress } from './spring-routes.ts';
 
 const boot = getFrameworkSettings('spring-boot');
 const stream = getFrameworkSettings('spring-cloud-stream');
@@ -45,6 +47,8 @@ const BEFORE_CONFIRM_TYPE =
   /(?:(?:spring-boot-(?:starter-parent|dependencies)|spring-rabbit)<\/artifactId>\s*<version>|spring-?boot\.?version\W+|org\.springframework\.boot['")]+ version ['"])(?:1|2\.[01])\./i;
 const OWN_LISTENER_FACTORY =
   "Cannot tell which of Spring Boot's settings reach the listener container factories of this file. Not checked: acknowledgements and failed messages of their listeners.";
+
+type CallFilter = (call: Construction, source: SourceFile) => boolean;
 
 function toValue(text: string): Data | undefined {
   if (text.includes('${')) return undefined;
@@ -115,12 +119,18 @@ function readSpring(codebase: Codebase): readonly Application[] {
   const lacksConfirms = hasDefaults && !codebase.mentions(ENABLES_CONFIRMS);
   const requeues =
     hasDefaults && !lines.some(changesRequeueing) && !codebase.mentions(HANDLES_FAILURES, isCode);
-  const findCalls = (
-    isWanted: (call: Construction, source: SourceFile) => boolean,
-  ): readonly FindingLocation[] =>
+  const listCalls = (isWanted: CallFilter) =>
     sources.flatMap((source) =>
-      source.constructions.filter((call) => isWanted(call, source)).map((call) => source.locate(call)),
+      source.constructions
+        .filter((call) => isWanted(call, source))
+        .map((call) => ({ source, call, location: source.locate(call) })),
     );
+  const findCalls = (isWanted: CallFilter): readonly FindingLocation[] =>
+    listCalls(isWanted).map(({ location }) => location);
+  const properties = codebase.files
+    .filter(({ file }) => !isCode(file))
+    .flatMap((each) => readSettings(each) ?? []);
+  const names = new SpringNames(codebase, hasDefaults ? properties : []);
   // Spring Boot applies its properties only to the factories that it creates itself.
   const connectionFactories = [
     ...findCalls(({ name }) => CONNECTION_FACTORY.test(name)),
@@ -177,16 +187,18 @@ function readSpring(codebase: Codebase): readonly Application[] {
         ...findCalls(({ name }) => LISTENER_CONTAINER.test(name)),
         ...findInXml(codebase, /<rabbit:listener-container/),
       ].map((location) => exempt('this listener container, whose settings are not read', location)),
-      queues: sources.flatMap(readSpringQueues),
+      queues: sources.flatMap((source) => readSpringQueues(source, names)),
       publishers: [
         ...configured,
-        ...findCalls(isSend)
-          .flatMap((location) =>
-            isBeside(connectionFactories, location)
-              ? describeOwnPublisher(location, codebase)
-              : describeSender(location),
-          )
-          .map((publisher) => fitToRelease(publisher, codebase)),
+        ...listCalls(isSend).flatMap(({ source, call, location }) => {
+          const senders = isBeside(connectionFactories, location)
+            ? [describeOwnPublisher(location, codebase)]
+            : describeSender(location);
+          return senders.map((each) => ({
+            ...fitToRelease(each, codebase),
+            ...readSendAddress(source, call, names),
+          }));
+        }),
       ].map((publisher) => ({ ...publisher, settings: findSettings('template', publisher.location) })),
       consumers: [
         ...bindings.map((binding): AppConsumer => {
@@ -206,21 +218,28 @@ function readSpring(codebase: Codebase): readonly Application[] {
           autoAck,
           settings: findSettings('listener', autoAck.location),
         })),
-        ...findCalls(({ name }) => name === 'RabbitListener').map((location): AppConsumer => {
-          const mayThrow = !catching.some(
-            ({ file, line }) => file === location.file && line === location.line,
-          );
-          const query = { key: 'listener.simple.default-requeue-rejected', safe: false, interpret: Boolean };
-          const [requeuesFailures = null] = stateSetting(boot, [], {
-            ...query,
-            defaultAt: requeues && mayThrow && !isBeside(listenerFactories, location) ? location : null,
-          });
-          return {
-            ...describeClient({ location }),
-            settings: findSettings('listener', location),
-            requeuesFailures: requeuesFailures && fitToContainer(requeuesFailures),
-          };
-        }),
+        ...listCalls(({ name }) => name === 'RabbitListener').map(
+          ({ source, call, location }): AppConsumer => {
+            const mayThrow = !catching.some(
+              ({ file, line }) => file === location.file && line === location.line,
+            );
+            const query = {
+              key: 'listener.simple.default-requeue-rejected',
+              safe: false,
+              interpret: Boolean,
+            };
+            const [requeuesFailures = null] = stateSetting(boot, [], {
+              ...query,
+              defaultAt: requeues && mayThrow && !isBeside(listenerFactories, location) ? location : null,
+            });
+            return {
+              ...describeClient({ location }),
+              configuredQueue: readListenerQueue(source, call, names),
+              settings: findSettings('listener', location),
+              requeuesFailures: requeuesFailures && fitToContainer(requeuesFailures),
+            };
+          },
+        ),
       ],
     },
   ];

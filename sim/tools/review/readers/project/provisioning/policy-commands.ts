@@ -5,7 +5,8 @@ import type { TextFile } from '../../kubernetes/manifests/cluster-files.ts';
 import type { DeclaredEntry } from '../project.ts';
 import { findLineNumber } from './certain-text.ts';
 
-const COMMAND = /\brabbitmqctl\b((?:\\\r?\n|[^\n;&|])*?)\bset_policy\b((?:\\\r?\n|(?!&&)[^\n;])*)/g;
+const COMMAND =
+  /\brabbitmqctl\b((?:\\\r?\n|[^\n;&|])*?)\bset_policy\b((?:'\{[^']{0,2000}\}'|\\\r?\n|(?!&&)[^\n;])*)/g;
 const OPTION = /\s(-p|-n|--vhost|--node|--priority|--apply-to)[ =]+["']?([^\s"']+)["']?/g;
 const OPERANDS = /^\s*(["']?)([\w.:-]+)\1\s+(["']?)(\S*?)\3\s+["'](\{.*\})["']/;
 
@@ -24,7 +25,7 @@ function parsePolicy(
   written: string,
 ): (DefinitionFields & { readonly name: string; readonly vhost: string }) | null {
   // Inside `sh -c "..."`, the quotes of the definition are escaped.
-  const line = written.replaceAll(/\\\r?\n/g, ' ').replaceAll(/\\+"/g, '"');
+  const line = written.replaceAll(/\\?\r?\n/g, ' ').replaceAll(/\\+"/g, '"');
   const options = new Map([...line.matchAll(OPTION)].map(([, name, value]) => [name, value]));
   const { 2: name, 4: pattern = '', 5: json = '' } = OPERANDS.exec(line.replaceAll(OPTION, ' ')) ?? [];
   const vhost = options.get('-p') ?? options.get('--vhost') ?? '/';
