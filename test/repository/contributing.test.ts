@@ -14,8 +14,8 @@ describe('npm run bench', () => {
     spawnSync(process.execPath, ['bench/cli.js', ...args], { encoding: 'utf8' });
   const tasks = listMatches(bench().stdout, /^ {2}([\w-]+) /gm);
 
-  test('the help lists the same tasks as CONTRIBUTING.md', () => {
-    const [table = ''] = /\| Task \|[\s\S]*?\n\n/.exec(read('CONTRIBUTING.md')) ?? [];
+  test('the help lists the same tasks as bench/README.md', () => {
+    const [table = ''] = /\| Task \|[\s\S]*?\n\n/.exec(read('bench/README.md')) ?? [];
     expect(tasks).toContain('performance');
     expect(listMatches(table, /^\| `([\w-]+)/gm).toSorted()).toEqual(tasks.toSorted());
   });

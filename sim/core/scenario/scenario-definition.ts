@@ -380,7 +380,7 @@ interface DefinedExchanges {
 }
 
 interface DefinedQueuesBacklog {
-  /** the number of messages; at most 5,000,000 except in a quorum queue */
+  /** the number of messages; at most 100,000,000 in a quorum queue, 5,000,000 in a classic queue, and 1,000,000 in a stream or with a message TTL or priorities */
   readonly messages: number | string;
   /** the message size (default: 100B) */
   readonly body?: string;
@@ -555,7 +555,7 @@ interface DefinedWorkloadsPublish {
   readonly connection_timeout?: 'never' | string;
   /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.3 rejects anything below `8192B` */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
@@ -681,7 +681,7 @@ interface DefinedWorkloadsConsume {
   readonly connection_timeout?: 'never' | string;
   /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.3 rejects anything below `8192B` */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
@@ -812,7 +812,7 @@ interface DefinedWorkloadsGet {
   readonly connection_timeout?: 'never' | string;
   /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.3 rejects anything below `8192B` */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
@@ -862,7 +862,7 @@ interface DefinedWorkloadsService {
   readonly connection_timeout?: 'never' | string;
   /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.3 rejects anything below `8192B` */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
@@ -963,7 +963,7 @@ interface DefinedWorkloadsRpc {
   readonly connection_timeout?: 'never' | string;
   /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.3 rejects anything below `8192B` */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
@@ -1008,7 +1008,7 @@ interface DefinedWorkloadsDeclare {
   readonly connection_timeout?: 'never' | string;
   /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.3 rejects anything below `8192B` */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
@@ -2010,7 +2010,7 @@ interface DefinedExpectHazard {
 }
 
 interface DefinedExpect {
-  /** every column that is not named must be 0, the cluster must end healthy, and the run must prove something. `any` lifts the limit of a column (default: false) */
+  /** every column that is not named must be 0 (except `not_recovered`), the cluster must end healthy, and the run must prove something. `any` lifts the limit of a column (default: false) */
   readonly strict?: boolean;
   /** what a strict check may leave untested */
   readonly allow?: 'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | DefinedExpectAllow | ReadonlyArray<'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | DefinedExpectAllow>;

@@ -274,7 +274,7 @@ const allowance = z.union([
 export const expect = z.strictObject({
   strict: flag(
     false,
-    'every column that is not named must be 0, the cluster must end healthy, and the run must prove something. `any` lifts the limit of a column',
+    'every column that is not named must be 0 (except `not_recovered`), the cluster must end healthy, and the run must prove something. `any` lifts the limit of a column',
   ),
   allow: oneOrMore(allowance).optional().describe('what a strict check may leave untested'),
   ...blockKeys,

@@ -133,7 +133,9 @@ const exchange = z.strictObject({
 
 const backlogMessages = count(0, 100_000_000);
 const backlog = z.strictObject({
-  messages: backlogMessages.describe('the number of messages; at most 5,000,000 except in a quorum queue'),
+  messages: backlogMessages.describe(
+    'the number of messages; at most 100,000,000 in a quorum queue, 5,000,000 in a classic queue, and 1,000,000 in a stream or with a message TTL or priorities',
+  ),
   body: size.default(100).describe('the message size'),
   synchronised: flag(
     true,

@@ -100,7 +100,7 @@ export const client = {
     size
       .optional()
       .describe(
-        "the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.3 rejects anything below `8192B`",
+        "the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B`",
       ),
     { ...IN_CLIENT, values: [UNSET] },
   ),
