@@ -143,10 +143,12 @@ export function describeSecondChoice({
   set = [],
 }: Advice): Blocks {
   const options = second?.set.map((change) => `--set ${quoteShellWord(change)}`).join(' ') ?? '';
+  // Without a change, the first screen has them.
+  const unstated = set.length > 0 ? further : [];
+  const chosen = second && unstated.find((text) => text.startsWith(second.sentence.slice(0, -1)));
   return [
-    // Without a change, the first screen has them.
-    set.length > 0 && further.map((text) => field('Option', text)),
-    second && [field('Or', second.sentence), command('', options)],
+    unstated.filter((text) => text !== chosen).map((text) => field('Option', text)),
+    second && [field('Or', chosen ?? second.sentence), command('', options)],
   ];
 }
 
