@@ -1,48 +1,116 @@
 /**
- * `npm run bench -- answers [FILE...] [--no-blame] [--no-advice] [--no-pictures] [--seed N]` runs the answer checker
- * (test/checker/) on scenario files, by default on all bundled ones. It prints each violation and a count for each
- * class, and exits with 1 if there is any.
+ * `npm run bench -- answers [FILE...]` runs the answer checker (test/checker/) on scenario files, by default on all
+ * bundled ones. `--draw SEED --count N` takes drawn scenarios instead. It prints each violation, a count for each class
+ * and the commonest sentences, and exits with 1 if there is any violation. `--results FILE` keeps each score with its
+ * first screen, and skips the cases that the file has.
  */
-import { readdirSync } from 'node:fs';
 import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
-import { loadFile } from '../sim/core/scenario/load.ts';
-import { checkRun } from '../test/checker/check.ts';
+import { listFaults } from '../sim/core/experiments/fault-lengths.ts';
+import { groupBy } from '../sim/model/kernel/get-or-insert.ts';
+import { checkAdvised, checkRun } from '../test/checker/check.ts';
+import { adviseWithCommands } from '../test/checker/commands.ts';
 import { RunRecording } from '../test/checker/recording.ts';
+import type { Violation } from '../test/checker/violation.ts';
+import { type AnswerCase, drawAnswerCases, loadAnswerCases } from './answer-cases.ts';
+import { StoredScores } from './stored-scores.ts';
+import { scoreTextbookAdvice } from './textbook/score-advice.ts';
+import { measureScreen } from './textbook/screen.ts';
+
+interface AnswerScore {
+  readonly name: string;
+  /** Null if the run hit a limit. */
+  readonly violations: readonly Violation[] | null;
+  readonly screen: string;
+  /** The run has a fault and an impact, but "Why" finds no record. */
+  readonly lacksRecord: boolean;
+  /** Null unless it is a textbook case that the standard setup cures. */
+  readonly isCured: boolean | null;
+}
 
 const { values, positionals } = parseArgs({
   args: argv.slice(2),
   allowPositionals: true,
   options: {
-    'no-blame': { type: 'boolean' },
-    'no-advice': { type: 'boolean' },
-    'no-pictures': { type: 'boolean' },
+    'no-blame': { type: 'boolean', default: false },
+    'no-advice': { type: 'boolean', default: false },
+    'no-pictures': { type: 'boolean', default: false },
     seed: { type: 'string' },
+    draw: { type: 'string' },
+    count: { type: 'string', default: '100' },
+    from: { type: 'string', default: '0' },
+    results: { type: 'string' },
+    sentences: { type: 'string', default: '0' },
   },
 });
-const depth = { blame: values['no-blame'] !== true, advice: values['no-advice'] !== true };
-const forReport = values['no-pictures'] !== true;
-const bundled = (): readonly string[] =>
-  readdirSync('scenarios', { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.yaml'))
-    .map((file) => `scenarios/${file}`)
-    .toSorted();
 
-const counts = new Map<string, number>();
-let runs = 0;
-for (const file of positionals.length > 0 ? positionals : bundled()) {
-  for (const scenario of loadFile(file)) {
-    const recording = new RunRecording(scenario, Number(values.seed ?? scenario.seed), { forReport });
-    const cell = Object.keys(scenario.matrix).length === 0 ? '' : ` ${JSON.stringify(scenario.matrix)}`;
-    if (recording.isIncomplete) stdout.write(`${file}${cell}\n  not checked: the run hit a limit\n`);
-    else runs += 1;
-    for (const { kind, claim, problem } of checkRun(recording, depth)) {
-      counts.set(kind, (counts.get(kind) ?? 0) + 1);
-      stdout.write(`${file}${cell}\n  [${kind}] ${claim}\n    ${problem}\n`);
-    }
-  }
+function scoreAnswer({ name, load, textbook }: AnswerCase): AnswerScore {
+  const scenario = load();
+  const seed = Number(values.seed ?? scenario.seed);
+  const recording = new RunRecording(scenario, seed, { forReport: !values['no-pictures'] });
+  if (recording.isIncomplete)
+    return { name, violations: null, screen: '', lacksRecord: false, isCured: null };
+  const hasAdvice = !values['no-advice'];
+  const run = hasAdvice ? adviseWithCommands(scenario, recording.run) : recording.run;
+  const { answer } = run.result;
+  const { text: screen } = measureScreen(run, scenario.source.file);
+  return {
+    name,
+    violations: [
+      ...checkRun(recording, { blame: !values['no-blame'] }),
+      ...(hasAdvice ? checkAdvised(run.result, recording) : []),
+    ],
+    screen,
+    lacksRecord: listFaults(scenario).length > 0 && /No\s+record/.test(screen),
+    isCured: textbook && hasAdvice ? scoreTextbookAdvice(textbook, answer, false).isCured : null,
+  };
 }
-const classes = [...counts].toSorted((a, b) => b[1] - a[1]);
-for (const [kind, count] of classes) stdout.write(`${String(count).padStart(6)}  ${kind}\n`);
-stdout.write(`${runs} answers checked, ${classes.reduce((sum, [, count]) => sum + count, 0)} violations\n`);
-if (counts.size > 0) process.exitCode = 1;
+
+/** Without their labels, names and numbers. */
+function listSentences({ screen }: AnswerScore): readonly string[] {
+  return screen
+    .split(/\n\n|\n(?=\S)/)
+    .flatMap((block) => block.replaceAll(/\s+/g, ' ').split(/(?<=[^\d]\.|\w\d\.) /))
+    .filter((text) => text.trim().endsWith('.'))
+    .map((text) => text.replace(/^(?:Why |Do this )?(?:[\d:]+\.? )?(?=[A-Za-z])/, ''))
+    .map((text) =>
+      text
+        .replaceAll(/"[^"]*"/g, '"X"')
+        .replaceAll(/[\w-]*\d(?:[\d,.:]*\d)?/g, 'N')
+        .trim(),
+    );
+}
+
+function printCommonest(texts: readonly string[], most = Infinity): void {
+  const groups = [...groupBy(texts, (text) => text)].toSorted((a, b) => b[1].length - a[1].length);
+  for (const [text, { length }] of groups.slice(0, most))
+    stdout.write(`${String(length).padStart(6)}  ${text}\n`);
+}
+
+const cases =
+  values.draw === undefined
+    ? loadAnswerCases(positionals)
+    : drawAnswerCases(Number(values.draw), Number(values.count));
+const stored = new StoredScores<AnswerScore>(values.results);
+for (const each of cases.slice(Number(values.from))) {
+  if (stored.has(each.name)) continue;
+  const score = scoreAnswer(each);
+  stored.add(score);
+  if (score.violations === null) stdout.write(`${each.name}\n  not checked: the run hit a limit\n`);
+  for (const { kind, claim, problem } of score.violations ?? [])
+    stdout.write(`${each.name}\n  [${kind}] ${claim}\n    ${problem}\n`);
+}
+
+const scores = stored.list().filter(({ violations }) => violations !== null);
+const kinds = scores.flatMap(({ violations }) => violations!.map(({ kind }) => kind));
+const curable = scores.filter(({ isCured }) => isCured !== null);
+const uncured = curable.filter(({ isCured }) => !isCured);
+const listNames = (some: readonly AnswerScore[]): string => some.map(({ name }) => `  ${name}\n`).join('');
+const unexplained = scores.filter(({ lacksRecord }) => lacksRecord);
+printCommonest(scores.flatMap(listSentences), Number(values.sentences));
+stdout.write(`${unexplained.length} answers with a fault say "No record"\n${listNames(unexplained)}`);
+if (curable.length > 0)
+  stdout.write(`${uncured.length} of ${curable.length} curable cases are not cured\n${listNames(uncured)}`);
+printCommonest(kinds);
+stdout.write(`${scores.length} answers checked, ${kinds.length} violations\n`);
+if (kinds.length > 0) process.exitCode = 1;

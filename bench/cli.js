@@ -10,7 +10,8 @@ import process, { argv, execPath, stderr, stdout } from 'node:process';
 const TASKS = {
   answers: {
     entry: 'answers.ts',
-    usage: '[FILE...] [--seed N] [--no-blame] [--no-advice] [--no-pictures]',
+    usage:
+      '[FILE... | --draw SEED [--count N]] [--results FILE] [--from N] [--sentences N] [--seed N] [--no-blame] [--no-advice] [--no-pictures]',
     purpose: 'Run the answer checker on the files, or on all bundled scenarios.',
   },
   random: {
