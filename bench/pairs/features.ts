@@ -51,6 +51,8 @@ const EXCLUSIONS: readonly Condition[] = [
   // Symfony polls, which no federation link reacts to. It also fails each redelivered message without an attempt.
   { framework: ['symfony'], federation: ['queue'], shovel: [false] },
   { framework: ['symfony'], retry: ['none', 'in_process', 'requeue', 'delayed_requeue'] },
+  // From 4.0, a rejected message comes back from a dead-letter loop as a redelivery.
+  { framework: ['symfony'], retry: ['dead_letter_loop'], release: from('4.0') },
   // It rejects the original of each retry, which a consumer of dead letters would process too.
   { framework: ['symfony'], deadLetters: ['consumed'] },
   // A failed message takes only one way out.

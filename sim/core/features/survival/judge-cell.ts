@@ -150,8 +150,9 @@ function checkWorkerFailover(
   const { pods } = added;
   if (pods === undefined || !outlastsFault(scorecard, added)) return [];
   const queues = [...new Set(effects.flatMap(({ unavailableQueues = [] }) => unavailableQueues))];
+  const listServers = (host: string) => scenario.proxies.find(({ name }) => name === host)?.servers ?? [host];
   const clients = scenario.workloads
-    .filter(({ via }) => via.every(({ name }) => pods.includes(name)))
+    .filter(({ via }) => via.flatMap(({ name }) => listServers(name)).every((node) => pods.includes(node)))
     .map(({ name }) => name);
   if (queues.length + clients.length === 0) return [];
   const cause =

@@ -183,9 +183,9 @@ export class Outbox {
     });
   }
 
-  private findRefused({ cause, written }: Parcel): NumberedPublish | undefined {
+  private findRefused(parcel: Parcel): NumberedPublish | undefined {
     const { refused } = this.sender;
-    return refused.size === 0 ? undefined : refused.get(formatKey(cause, written));
+    return refused.size === 0 ? undefined : refused.get(formatKey(parcel, parcel.written));
   }
 
   /** Publishes the next message of a parcel. A record links it to its cause. */
@@ -207,7 +207,7 @@ export class Outbox {
         cause,
       });
     } else {
-      sender.refused.delete(formatKey(cause, place));
+      sender.refused.delete(formatKey(parcel, place));
       journal.record(publishRepeated, { message: { publisher: nameId, sequence }, because: this.nackCause });
     }
     recordPublished(journal, nameId, sequence, sender.nodeId(), attempt);
@@ -249,7 +249,7 @@ export class Outbox {
     const { parcel, place, attempt } = message;
     if (!isSafe) {
       parcel.isRefused = true;
-      this.sender.refused.set(formatKey(parcel.cause, place), { sequence, attempt });
+      this.sender.refused.set(formatKey(parcel, place), { sequence, attempt });
     }
     parcel.unconfirmed -= 1;
     if (parcel.unconfirmed === 0 && parcel !== this.waiting[0])
@@ -257,8 +257,9 @@ export class Outbox {
   }
 }
 
-function formatKey(cause: BasicMessage, place: number): string {
-  return `${formatId(cause)}/${place}`;
+/** The next attempt may end otherwise, and a retry copy is not the output that was refused. */
+function formatKey({ cause, publications }: Parcel, place: number): string {
+  return `${formatId(cause)}/${place}/${publications[place]!.role}`;
 }
 
 function pickRoutingKey({ routingKeys }: Publication, sequence: number): string {

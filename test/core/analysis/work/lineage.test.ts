@@ -113,6 +113,19 @@ chaos: [{ at: 2s, kill: ash, for: 10s }]`);
   expect(work).toMatchObject({ total: 1, gone: 1 });
 });
 
+test('a retry copy does not take the identity of an output that was nacked', () => {
+  const { work } = run(`nodes: [oak]
+queues: [{ name: orders }, { name: bills, arguments: { x-max-length: 1, x-overflow: reject-publish } }]
+workloads:
+  - { name: till, publish: { routing_key: orders, messages: 3, confirms: true } }
+  - name: clerk
+    service: { queue: orders, processing_time: 100ms, retry: { attempts: 9, mode: countdown }, publish: { routing_key: bills, confirms: true } }
+  - { name: books, consume: { queue: bills, start: 2s } }
+chaos: [{ at: 1s, dependency_down: clerk, for: 2s }]`);
+  expect(work.gone).toBe(0);
+  expect(work.by_consumer['books']).toMatchObject({ total: 3, processed_once: 3 });
+});
+
 test('a queue loses as many messages with a consumer as without', () => {
   const countLost = (consumer: string): number =>
     run(

@@ -43,7 +43,7 @@ test.each<[string, Partial<Features>]>([
     'the stream is read from its end',
     { queue: 'stream', retry: 'countdown', deadLetters: 'error_queue', shovel: true },
   ],
-  ['a batch never fills', { queue: 'stream', batch: true, rpc: true, kubernetes: true }],
+  ['the proxy has one server', { queue: 'stream', haproxy: true, batch: true, rpc: true, kubernetes: true }],
   [
     'the queue has no mirrors',
     { queue: 'mirrored', release: '3.13', framework: 'masstransit', federation: 'queue' },

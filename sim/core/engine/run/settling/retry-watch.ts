@@ -92,6 +92,8 @@ export class RetryWatch {
 /** True if a healthy message that fails succeeds in the end. In a batch, it can fail with a poison message for ever. */
 function healsByItself(spec: Workload & ConsumeOptions): boolean {
   const { fail, handlerModule, timeLimit, batch, poison = 0 } = spec;
+  // A dead letter can come back as a redelivery, and then never reaches the handler.
+  if (spec.failsRedelivered === true) return false;
   const isTooSlow = computeLongestWorkUs(spec) > (timeLimit?.us ?? Infinity);
   return fail < 1 && handlerModule === undefined && !isTooSlow && (batch === undefined || poison === 0);
 }
