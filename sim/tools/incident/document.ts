@@ -294,6 +294,7 @@ function describeReplay({ replay, only: reading }: ExplainedIncident, report: Re
     only(report.hasTraffic ? TERMINAL : 'full', row('If so', report.impact), row('', report.why)),
     row('Tested', report.remedy),
     report.readings.map((sentence) => row('Note', sentence)),
+    report.caveats.map(caveat),
     reading && caveat(`The simulation matches the logs only if ${reading.text}`),
   );
   return only(report.hasTraffic || (replay.losses !== null && same.length > 1) ? TERMINAL : 'full', rows);

@@ -32,11 +32,12 @@ export function buildIncidentReport(
 ): IncidentReport {
   const atMs = leading?.lastMs ?? reconstruction.incident?.fromMs;
   const { replay, only } = replayed?.explained ?? {};
+  const replayReport = replay === undefined ? null : buildReplayReport(replay, replayed!);
   return {
     ...fromLogs,
     caveats: [
       ...fromLogs.caveats,
-      ...(replayed?.explained ? listSeriesCaveats([readSeries(replayed)]) : []),
+      ...(replayReport?.caveats ?? []),
       ...(only ? [`The simulation matches the logs only if ${only.text.replace(/\.$/, '')}.`] : []),
       ...(replay?.losses === null ? ['No simulated run matches the logs, so message loss is unknown.'] : []),
     ],
@@ -50,12 +51,12 @@ export function buildIncidentReport(
       reconstruction.incident === null || replayed === null
         ? null
         : findWorstMoment(reconstruction, replayed.logs),
-    replay: replay === undefined ? null : buildReplayReport(replay, replayed!.hasTraffic),
+    replay: replayReport,
     scenario: replayed?.scenario ?? null,
   };
 }
 
-function readSeries({ scenario }: Replayed): string {
+function readSeries(scenario: string): string {
   return /^rabbitmq: "(.*?)"/m.exec(scenario)?.[1] ?? '';
 }
 
@@ -73,7 +74,7 @@ function buildFaultReports(
   }));
 }
 
-function buildReplayReport(replay: IncidentReplay, hasTraffic: boolean): ReplayReport {
+function buildReplayReport(replay: IncidentReplay, { hasTraffic, scenario }: Replayed): ReplayReport {
   const { losses, why, remedy, logged, best, fromS, readings } = replay;
   const inLogs = indexByKey(logged);
   const inRun = indexByKey(best.simulated);
@@ -82,6 +83,7 @@ function buildReplayReport(replay: IncidentReplay, hasTraffic: boolean): ReplayR
   const canTell = losses !== null && hasTraffic && losses.of > 0;
   return {
     hasTraffic,
+    caveats: listSeriesCaveats([readSeries(scenario)]),
     likeness: `${describeLikeness(replay)}.`,
     events: [...indexByKey([...logged, ...best.simulated]).values()]
       .map(({ key, text }) => ({

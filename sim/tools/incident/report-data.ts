@@ -108,6 +108,8 @@ export interface FaultReport extends ReportedPeriod {
 }
 
 export interface ReplayReport {
+  /** About the model that ran. */
+  readonly caveats: readonly string[];
   /** False if the user gave neither clients nor a rate. The replay then makes no claim about messages. */
   readonly hasTraffic: boolean;
   /** How well the simulation reproduces the logs, as a sentence. */

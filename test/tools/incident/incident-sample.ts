@@ -73,6 +73,7 @@ export const sampleIncident: IncidentReport = {
   },
   replay: {
     hasTraffic: true,
+    caveats: [],
     likeness: 'The simulation reproduces 1 of the 2 logged events.',
     events: [
       { text: 'mq1 is gone', loggedS: 1, simulatedS: 2 },
