@@ -231,9 +231,16 @@ export class Moves {
     const isAllowed = (edit: Edit): boolean =>
       edit.key === STRATEGY_KEY ? isFree || parts.partition_strategy.includes(edit) : !edit.isStopgap;
     // A longer timeout only seems to save messages, because a write to a dead socket counts as sent.
-    const undoesTimeout = ({ key, standsFor = [key], isAdvised, isSound, direction }: Edit): boolean =>
+    const undoesTimeout = ({
+      key,
+      standsFor = [key],
+      isAdvised,
+      isSound,
+      isWritten,
+      direction,
+    }: Edit): boolean =>
       threat !== 'any' &&
-      (isAdvised === true || (isSound === true && direction === 'higher')) &&
+      (isAdvised === true || (direction === 'higher' && (isSound === true || isWritten === false))) &&
       standsFor.some((each) => ['watchdog', 'heartbeat', 'confirm_timeout'].includes(each));
     return move
       .filter((edit) => isAllowed(edit) && !undoesTimeout(edit))
