@@ -1,4 +1,4 @@
-/** Checksums in generated scenarios and configuration. They show whether the user has edited a file since. */
+/** Checksums in generated scenarios, configuration and patches. They show whether the user has edited a file. */
 import process from 'node:process';
 
 const CHECKSUM_LINE = /\n# Checksum, by which Watership notices edits: \w+\n$/;

@@ -1,6 +1,7 @@
 /**
  * Recognises Watership's reports and results, including those of earlier releases. A signature must not match what
  * other programs write in the same format: a missed result only costs a backup, but a false match costs a file.
+ * Patches have a checksum instead, because people write and edit them.
  */
 import process from 'node:process';
 
@@ -15,10 +16,8 @@ const SIGNATURES: Readonly<Record<string, RegExp>> = {
   junit: /^<\?xml .*\n<testsuites name="watership[ "]/,
   sarif: /^\{\n "\$schema": ".*sarif[^]{0,200}"name": "watership/i,
   tap: /^TAP version 14\n1\.\.(?:0\b|\d+\n(?:not )?ok 1 - .*\.(?:ya?ml|json)\b)/,
-  testSummary: /\n Scenarios {2}.*\(\d+\)\n(?: +[A-Z]\w+ {2}.*\n)*$/,
-  annotations: /^(?:::(?:error|warning|notice) .*\n)+$/,
-  // Unlike those of git and diff, these patches have neither a `diff` line nor times.
-  patch: /^--- "?a\/([^\t\n]+)\n\+\+\+ "?b\/\1\n@@ -\d+,\d+ \+\d+,\d+ @@\n/,
+  testSummary: /^(?: \S{1,3} \S|[.ox?!-]+\n)[^]*\n Scenarios {2}.*\(\d+\)\n(?: +[A-Z]\w+ {2}.*\n)*$/,
+  annotations: /^(?:::(?:error|warning|notice) (?:file=[^,\n]+,line=\d+,col=\d+,)?title=[^,:\n]+::.*\n)+$/,
   trace: /^\{"time":"[\d.]+","record":"/,
   liveRecording: /^\{(?:"(?:version|seed|speed)":[^,]+,){3}"experiment":/,
   conformanceRecording: /^\{\n {2}"name": .*\n(?: {2}"description": .*\n)? {2}"broker": "RabbitMQ /,

@@ -1,7 +1,10 @@
 // Aims every output option of every command at a file that a user wrote.
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import path from 'node:path';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { commands } from '../../../sim/app/cli/commands.ts';
 import { exportFormats } from '../../../sim/tools/conform/export/export-run.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
@@ -46,8 +49,6 @@ const outputs = commands.flatMap(({ name: command, options }) =>
       ([option, { describe = '' }]) =>
         /^(?:out|baseline)$/.test(option) || /\b(?:write|save|(?<!-)record)s?\b/i.test(describe),
     )
-    // A snapshot needs a management API. Its tests show that it refuses every folder with a file in it.
-    .filter(([option]) => option !== 'save-snapshot')
     .map(([option, { describe = '' }]) => ({ command, option, isFolder: describe.includes('folder') })),
 );
 
@@ -70,24 +71,46 @@ beforeAll(async () => {
 
 test('the output options are found', () => {
   expect(outputs.map(({ option }) => option)).toEqual(
-    expect.arrayContaining('junit keep out patch picture record report reporter sarif trace'.split(' ')),
+    expect.arrayContaining(
+      'junit keep out patch picture record report reporter sarif save-snapshot trace'.split(' '),
+    ),
   );
 });
 
-test.each(outputs)('$command --$option keeps the file of a user', async ({ command, option, isFolder }) => {
-  const folder = inFolder(`${command}-${option}`);
-  mkdirSync(folder);
-  if (isFolder) await aim(command, option, folder);
-  // Only `--picture` insists on an extension.
-  const files = (isFolder ? readdirSync(folder) : ['mine.svg']).map((name) => path.join(folder, name));
-  expect(files).not.toEqual([]);
-  for (const file of files) writeFileSync(file, MINE);
-  const { code, err } = await aim(command, option, isFolder ? folder : files[0]!);
-  const makesBackup = option === 'out' && !['alerts', 'conform', 'play'].includes(command);
-  expect(err).toContain(folder);
-  expect(code === 2).toBe(!makesBackup);
-  for (const file of files) expect(readFileSync(makesBackup ? `${file}.bak` : file, 'utf8')).toBe(MINE);
+const snapshots = outputs.filter(({ option }) => option === 'save-snapshot');
+const fileOutputs = outputs.filter((each) => !snapshots.includes(each));
+
+test.each(snapshots)('$command --save-snapshot keeps the file of a user', async ({ command }) => {
+  const server = createServer((_, response) => response.writeHead(500).end()).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const url = `http://monitor:secret@127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const file = fileWith('overview.json', MINE);
+  const more = command === 'upgrade' ? ['--to', '4.2'] : [];
+  for (const target of [file, path.dirname(file)]) {
+    const { code, err } = await perform([command, url, ...more, '--save-snapshot', target]);
+    expect([code, err]).toEqual([2, expect.stringContaining('not an empty folder')]);
+  }
+  expect(readFileSync(file, 'utf8')).toBe(MINE);
 });
+
+test.each(fileOutputs)(
+  '$command --$option keeps the file of a user',
+  async ({ command, option, isFolder }) => {
+    const folder = inFolder(`${command}-${option}`);
+    mkdirSync(folder);
+    if (isFolder) await aim(command, option, folder);
+    // Only `--picture` insists on an extension.
+    const files = (isFolder ? readdirSync(folder) : ['mine.svg']).map((name) => path.join(folder, name));
+    expect(files).not.toEqual([]);
+    for (const file of files) writeFileSync(file, MINE);
+    const { code, err } = await aim(command, option, isFolder ? folder : files[0]!);
+    const makesBackup = option === 'out' && !['alerts', 'conform', 'play'].includes(command);
+    expect(err).toContain(folder);
+    expect(code === 2).toBe(!makesBackup);
+    for (const file of files) expect(readFileSync(makesBackup ? `${file}.bak` : file, 'utf8')).toBe(MINE);
+  },
+);
 
 test.each([
   ...['report', 'trace', 'picture'].map((option) => `run --${option} FILE`),

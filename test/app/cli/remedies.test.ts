@@ -8,6 +8,7 @@ import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
 import { engine, fileWith, inFolder, perform, scenarioText, terminalTo } from './captured.ts';
 import { spawnSync } from '../../processes.ts';
+import { isDisposable } from '../../../sim/app/shared/output-file.ts';
 
 const file = fileWith('healing.yaml', `${scenarioText}cluster_partition_handling: autoheal\n`);
 
@@ -174,7 +175,7 @@ chaos: [{ at: 3s, kill: rabbit1 }]
   );
   const { out } = await perform(['run', down, '--details']);
   expect(out.replaceAll(/\s+/g, ' ')).toMatch(
-    /Start rabbit1 to end this outage.* make "orders" a quorum queue/,
+    /Start rabbit1 to end this outage.* Make "orders" a quorum queue/,
   );
 });
 
@@ -189,6 +190,18 @@ describe('--patch', () => {
     );
     expect((await perform(['run', file, '--patch', file], losing())).code).toBe(2);
     expect(readFileSync(file, 'utf8')).toBe(text);
+  });
+
+  test('replaces its own patch, and backs up one that was edited', async () => {
+    vi.spyOn(process, 'cwd').mockReturnValue(path.dirname(file));
+    onTestFinished(() => void vi.restoreAllMocks());
+    const patch = inFolder('edited.patch');
+    await perform(['run', file, '--patch', patch], losing());
+    expect(isDisposable(patch)).toBe(true);
+    const edited = readFileSync(patch, 'utf8').replace('pause_minority', 'ignore');
+    writeFileSync(patch, edited);
+    await perform(['run', file, '--patch', patch], losing());
+    expect(readFileSync(`${patch}.bak`, 'utf8')).toBe(edited);
   });
 
   test('patches the bytes of the file behind a link, and refuses UTF-16', async () => {

@@ -6,7 +6,6 @@ import { readOrdinaryFile } from '../../../sim/core/scenario/files/ordinary-file
 import { trackFilesRead } from '../../../sim/core/scenario/files/files-read.ts';
 import { OutputFile, writeWhole } from '../../../sim/app/shared/output-file.ts';
 import { fileWith, inFolder, perform, scenarioText } from './captured.ts';
-import { diffLines, formatUnifiedDiff } from '../../../sim/core/fixes/diff.ts';
 
 const formatExport = (queue: string): string => JSON.stringify({ queues: [{ name: queue, durable: true }] });
 const definitions = fileWith('definitions.json', formatExport('orders'));
@@ -109,12 +108,6 @@ describe('init --out', () => {
 });
 
 describe('a result', () => {
-  test('replaces an earlier patch', () => {
-    const file = fileWith('fix.patch', formatUnifiedDiff('shop.yaml', diffLines('a\n', 'b\n')));
-    writeWhole(file, 'result', 'new');
-    expect(existsSync(`${file}.bak`)).toBe(false);
-  });
-
   test.each([
     ['a scenario with a syntax error', 'name: shop\nnodes: [a\n'],
     ['rabbitmq.conf', '# TLS\r\nlisteners.ssl.default = 5671\r\n'],
@@ -128,6 +121,9 @@ describe('a result', () => {
   test.each([
     ['a page', '<!doctype html>\n<html lang="en">\n<head><title>Notes on Watership</title>'],
     ['the JUnit file of another tool', '<?xml version="1.0"?>\n<testsuites name="vitest">'],
+    ['a patch from quilt', '--- a/notes\n+++ b/notes\n@@ -1,2 +1,2 @@\n a\n-b\n+c\n'],
+    ['the annotations of another tool', '::error file=app.js,line=1::Missing semicolon\n'],
+    ['notes that end with a test summary', '# Monday\n\n Scenarios  1 passed (1)\n'],
     ['a real log', '2026-03-01 10:00:00.123456+00:00 [info] <0.223.0> Starting RabbitMQ\n'],
   ])('backs up %s', (name, text) => {
     const file = writeWhole(fileWith(name, text), 'result', 'new').path;

@@ -9,6 +9,7 @@ import type { Scenario } from '../../../core/scenario/model.ts';
 import { isStream } from '../../../core/scenario/files/named-file.ts';
 import type { OutputFile } from '../../shared/output-file.ts';
 import { hasPasswords } from '../../../core/scenario/redaction/passwords.ts';
+import { appendChecksum } from '../../shared/checksum.ts';
 
 const BYTE_ORDER_MARK = '\uFEFF';
 
@@ -49,7 +50,7 @@ export async function writePatch(
   if (patch === null) return 'the fix changes the matrix, a value of --set or an imported binding';
   const patched = patch.lines.flatMap((line) => (line.sign === '-' ? [] : line.text)).join('');
   const diff = formatUnifiedDiff(file, diffLines(stored, mark + patched));
-  output.write(diff);
+  output.write(appendChecksum(diff));
   output.commit();
   if (hasPasswords(diff))
     warn('The patch contains a password from the scenario, because git needs the exact lines.\n');

@@ -22,6 +22,7 @@ import type { Terminal } from '../../../terminal.ts';
 import { buildAuditJunit } from './audit-junit.ts';
 import { formatAuditSarif } from './audit-sarif.ts';
 import { EarlyFindings } from './early-findings.ts';
+import { appendChecksum } from '../../../../shared/checksum.ts';
 
 /** The options that affect the findings. */
 const REPEATED_OPTIONS = [
@@ -149,7 +150,7 @@ function savePatch(file: OutputFile, patch: string, isCutShort: boolean, termina
   if (patch === '') return terminal.err(`No patch was written: no open finding has a diff.${hint}\n`);
   if (/^(?:---|diff --git) "?a\/\.\.\//m.test(patch))
     return terminal.err('No patch was written: git can only patch files below the working directory.\n');
-  save(file, patch);
+  save(file, appendChecksum(patch));
   terminal.err(
     `The diffs were written. Review them, and run: git apply ${toPrintable(quoteShellWord(file.path))}\n`,
   );
