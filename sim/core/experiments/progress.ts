@@ -37,15 +37,18 @@ export interface RunProgress {
 
 /** Time for which a run has to be watched before its pace is known. */
 const msForPace = 1_000;
+/** A smaller share of the work says nothing about its pace: thousands of clients may connect at one moment. */
+const shareForPace = 0.01;
 
-/** Returns a function that estimates the remaining time of some work from its pace since the first call. */
+/** Returns a function that estimates the remaining time of some work from its pace, without its very beginning. */
 export function createPaceEstimator(): (done: number, total: number, nowMs: number) => number | null {
   let first = { done: Infinity, nowMs: 0 };
   return (done, total, nowMs) => {
+    const leastProgress = total * shareForPace;
     // The work starts again if a run is repeated.
-    if (done < first.done) first = { done, nowMs };
+    if (done < first.done || done < leastProgress) first = { done, nowMs };
     const [progress, passedMs] = [done - first.done, nowMs - first.nowMs];
-    return passedMs < msForPace || progress === 0 || done >= total
+    return passedMs < msForPace || progress <= leastProgress || done >= total
       ? null
       : (passedMs / progress) * (total - done);
   };

@@ -5,6 +5,7 @@ import type { Simulate } from '../../../sim/core/experiments/engine-types.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
 import type { Terminal } from '../../../sim/app/cli/terminal.ts';
 import { engine, fileWith, perform, terminalTo } from './captured.ts';
+import { createPaceEstimator } from '../../../sim/core/experiments/progress.ts';
 
 const publishing = (publish: string, more = ''): string =>
   fileWith(
@@ -65,6 +66,12 @@ test('the progress line estimates the time left from the pace of the run', async
   const file = publishing('rate: 1/s, stop: 9m', 'settle: 1m');
   const { err } = await perform(['run', file], { runner, errIsTerminal: true, nowMs: () => nowMs });
   expect(err).toContain('long, seed 1, 2 min of 10 min simulated, 40 s left');
+});
+
+test('a slow start, in which all clients connect, does not set the pace', () => {
+  const estimate = createPaceEstimator();
+  expect([estimate(0, 1_000, 0), estimate(1, 1_000, 20_000)]).toEqual([null, null]);
+  expect(estimate(101, 1_000, 21_000)).toBe(8_990);
 });
 
 test('Ctrl-C in the middle of a trial abandons it, and the answer of the run is still printed', async () => {
