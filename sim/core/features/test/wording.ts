@@ -201,12 +201,7 @@ export const statuses = {
   defect: { mark: '!', dot: '!', words: 'with an internal error', badge: '💥 internal error' },
   refused: { mark: '!', dot: '!', words: 'could not run', badge: '🚫 could not run' },
   failed: { mark: '✗', dot: 'x', words: 'failed', badge: 'failed' },
-  unknown: {
-    mark: '?',
-    dot: '?',
-    words: 'hit a limit',
-    badge: '❔ hit a limit',
-  },
+  unknown: { mark: '?', dot: '?', words: 'inconclusive', badge: '❔ inconclusive' },
   skipped: { mark: '-', dot: '-', words: 'skipped', badge: '⏭️ skipped' },
   unchecked: { mark: '○', dot: 'o', words: 'unchecked', badge: '⚪ unchecked' },
   passed: { mark: '✓', dot: '.', words: 'passed', badge: 'passed' },

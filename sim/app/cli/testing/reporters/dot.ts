@@ -1,5 +1,5 @@
 /**
- * Reporter for long lists: one character for each case (`.` passed, `o` unchecked, `x` failed, `?` hit a limit, `!`
+ * Reporter for long lists: one character for each case (`.` passed, `o` unchecked, `x` failed, `?` inconclusive, `!`
  * could not run, `-` skipped), then the same end as `default`.
  */
 import { tint } from '../../../../core/document/blocks.ts';
