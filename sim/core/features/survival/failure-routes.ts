@@ -14,6 +14,7 @@ import type { Scenario, Workload } from '../../scenario/model.ts';
 import { BindingGraph } from '../../scenario/queries/binding-graph.ts';
 import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';
 import { isForwarder, isSubscriber } from '../../scenario/workload-roles.ts';
+import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 
 /** As a baseline stores them. */
 export function listFailureRoutes(scenario: Scenario, flows: RunFlows | undefined) {
@@ -27,6 +28,7 @@ export function listFailureRoutes(scenario: Scenario, flows: RunFlows | undefine
 function listDeadLetterRoutes(scenario: Scenario, graph: BindingGraph, flows: RunFlows | undefined) {
   const settings = new ScenarioQueueSettings(scenario);
   const received = (flows?.consumers ?? []).flatMap((consumer) => consumer.flows);
+  const consumed = new Set(scenario.workloads.flatMap(getWorkloadQueues));
   const entries = collectDeclarations(scenario).queues.flatMap(({ name }) => {
     const queue = toDisplayName(name);
     const exchange = settings.of(queue, 'dead-letter-exchange')[0]?.value;
@@ -45,6 +47,7 @@ function listDeadLetterRoutes(scenario: Scenario, graph: BindingGraph, flows: Ru
       queues: [...new Set(targets.map(toDisplayName))].toSorted(),
       ...(ttlMs !== undefined && { delay_seconds: ttlMs / 1_000 }),
       ...(limit >= 0 && { attempts: limit + 1 }),
+      ...(consumed.has(queue) && { has_consumers: true }),
     };
     return [[queue, route] as const];
   });

@@ -46,7 +46,10 @@ export function findLongestRetrySeconds({ routes }: Resilience): number {
   if (routes === undefined) return 0;
   const retries = Object.values(routes.retries);
   const targets = [...retries, ...Object.values(routes.dead_letters)].flatMap(({ queues }) => queues);
-  const delayQueues = targets.flatMap((queue) => routes.dead_letters[queue] ?? []);
+  // Retries return to a queue with consumers, whose TTL delays nothing.
+  const delayQueues = targets
+    .flatMap((queue) => routes.dead_letters[queue] ?? [])
+    .filter((route) => route.has_consumers !== true);
   return Math.max(0, ...[...retries, ...delayQueues].map(({ delay_seconds: seconds = 0 }) => seconds));
 }
 

@@ -69,7 +69,7 @@ export const storedResilience = z.strictObject({
   /** Where the dead letters of each queue and the copies of each consumer go. Absent from earlier versions. */
   routes: z
     .strictObject({
-      dead_letters: z.record(z.string(), route),
+      dead_letters: z.record(z.string(), route.extend({ has_consumers: z.boolean().optional() })),
       retries: z.record(z.string(), route.extend({ unconfirmed_copies: z.boolean() })),
     })
     .optional(),

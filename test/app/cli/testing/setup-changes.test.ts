@@ -10,7 +10,7 @@ const PRINT_SHOP = `name: print-shop
 rabbitmq: "4.2"
 nodes: { kind: StatefulSet, operator: "2.21", replicas: 1, podAntiAffinity: required }
 queues:
-  - { name: pages, type: quorum, arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: spoiled } }
+  - { name: pages, type: quorum, arguments: { x-message-ttl: 3600000, x-dead-letter-exchange: "", x-dead-letter-routing-key: spoiled } }
   - { name: later, type: quorum, arguments: { x-message-ttl: 4000, x-dead-letter-exchange: "", x-dead-letter-routing-key: pages } }
   - { name: spoiled, type: quorum }
   - { name: archive, type: quorum }
@@ -39,6 +39,11 @@ test.each([
   ['4000', '4', 'now has a message TTL of'],
   ['attempts: 6', 'attempts: 2', 'gives up after 2 attempts'],
   ['confirm_copies: true, ', '', 'without confirms'],
+  [
+    'replicas: 1',
+    'replicas: 1, updateStrategy: { rollingUpdate: { maxUnavailable: 2 } }',
+    'no longer updates one pod at a time',
+  ],
   ['required', 'preferred', 'no longer requires a worker node for each pod'],
   ['replicas: 1', 'replicas: 1, terminationGracePeriodSeconds: 5', 'New risk for the pods'],
 ])('"%s" to "%s" is a regression, but not against a baseline of an earlier version', (from, to, text) => {
@@ -68,7 +73,7 @@ test('a retry copy without a confirm is named as a risk', () => {
   expect(survey(PRINT_SHOP.replace('confirm_copies: true, ', '')).caveats).toContain('no_confirms');
 });
 
-test('a consumer may wait as long as its retries are delayed', () => {
+test('a consumer may wait as long as its retries are delayed, whatever the TTL of its own queue', () => {
   const edited = survey(PRINT_SHOP.replace('4000', '30000'));
   const before = { ...sound.resilience, waits: { kill: { press: 5 } } };
   const wait = (press: number) => ({
