@@ -269,8 +269,10 @@ function describeWorst(
   if (stall === undefined) return [sentence, detail];
   const { kind, queues, nodes, from } = stall;
   const isUncounted = kind === 'not_consumed' && stall.messages === 0;
-  const stuck = work.groups.filter(({ reason, queue }) => reason === 'stalled' && queues.includes(queue));
-  // A stall does not count the messages that its consumers hold without processing them.
+  const stuck = work.groups.filter(
+    ({ reason, queue }) => (reason === 'stalled' || reason === 'circling') && queues.includes(queue),
+  );
+  // A stall does not count the messages that its consumers hold without processing them, or have failed to process.
   const messages = Math.max(stall.messages, kind === 'not_consumed' ? countMessages(stuck) : 0);
   // With nodes, the queue is unavailable only to the clients of those nodes.
   const opening =

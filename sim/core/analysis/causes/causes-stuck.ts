@@ -238,6 +238,12 @@ export function findSynchronisingCause(queue: QueueHistory, history: History, en
   return createCause(history, 'stuck', words.still_synchronising, names, moment);
 }
 
+/** The same cause as `unconfirmed_at_end`, for a publisher that may not use confirms. */
+const inFlightAtEnd: CauseWords = {
+  ...words.unconfirmed_at_end,
+  text: ({ client }) => `Messages from publisher "${client}" were still in flight when the run ended`,
+};
+
 /** The cause of messages that the run left undecided. `later` is what became of them during the drain. */
 export function findCauseAtEnd(
   later: Cause,
@@ -245,12 +251,19 @@ export function findCauseAtEnd(
     publisher,
     queue,
     isConfirmed,
-  }: { readonly publisher: string; readonly queue: string; readonly isConfirmed: boolean },
+    hasConfirms,
+  }: {
+    readonly publisher: string;
+    readonly queue: string;
+    readonly isConfirmed: boolean;
+    readonly hasConfirms: boolean;
+  },
   history: History,
   endUs: number,
 ): Cause {
   const blocked = isConfirmed ? null : history.blockedSince(publisher);
-  const ofPublisher = blocked === null ? words.unconfirmed_at_end : words.blocked;
+  const unanswered = hasConfirms ? words.unconfirmed_at_end : inFlightAtEnd;
+  const ofPublisher = blocked === null ? unanswered : words.blocked;
   const moment = blocked ?? {
     timeUs: endUs,
     because: history.behind(later.decision.because, 'step')?.number ?? 0,

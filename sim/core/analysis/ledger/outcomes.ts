@@ -160,7 +160,7 @@ export class Outcomes {
       const cause = isAfterEnd
         ? findCauseAtEnd(
             found,
-            { publisher: publisher.name, queue, isConfirmed },
+            { publisher: publisher.name, queue, isConfirmed, hasConfirms: publisher.hasConfirms },
             this.history,
             this.end.endUs,
           )

@@ -60,8 +60,8 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
   },
   no_reconnect: (client) => ({ text: `Client "${client}" never reconnects` }),
   server: (client, node, { cited, history }) => {
-    // A proxy or a Service stands for several nodes.
-    const hasOthers = cited('via')?.includes(',') === true || history.node(node).states.latest === undefined;
+    // A proxy stands for several nodes. So does a Service, although the wait names the pod that it chose.
+    const hasOthers = cited('via') !== `[${node}]` || history.node(node).states.latest === undefined;
     const rest = hasOthers ? '' : ', its only address';
     const isFinal = cited('reconnect') === 'never';
     const end = isFinal ? ' and never tries again' : rest;

@@ -138,6 +138,35 @@ test('a stall ends with the timeout of all consumers, not with what first held o
   expect(kinds.slice(-2)).toEqual(['wait_prefetch', 'found_everybody_late']);
 });
 
+test('the headline of a stall counts a poison message among those that wait, as the table does', () => {
+  const text = createTimeout('client: java, poison: 50%, refuse_with: nothing').replace(
+    'messages: 6',
+    'messages: 20',
+  );
+  const { answer, scorecard } = simulate(parse(`name: poison\n${text}`)[0]!).result;
+  expect(answer.in_short).toContain(`${scorecard.stuck} messages are waiting`);
+});
+
+test.each([
+  ['mq', false],
+  ['mq-0', true],
+])('a pod is the only address of a client that connects to %s: %s', (via, isOnly) => {
+  const { answer } = explain(`rabbitmq: "4.2"
+nodes: { kind: StatefulSet, name: mq, replicas: 1 }
+queues: [{ name: tiles }]
+workloads: [{ name: map, publish: { routing_key: tiles, via: ${via}, rate: 1/s, start: 3s, stop: 40s, confirms: true } }]
+chaos: [{ at: 2s, freeze: mq-0, for: 25s }]
+`);
+  const text = answer.chain!.links.map((link) => link.text).join();
+  expect(text).toContain('could not connect to mq-0');
+  expect(text.includes('its only address')).toBe(isOnly);
+});
+
+test('a publisher without confirms does not wait for them', () => {
+  const [scenario] = loadFile('test/core/analysis/causes/witnesses/unconfirmed-at-end.yaml');
+  expect(simulate(scenario!).causeSentences.join()).toContain('still in flight when the run ended');
+});
+
 test('a consumer timeout on 4.3 closes no channel', () => {
   expect(explain(createTimeout('processing_time: 70s')).answer.why).toContain('takes back a delivery');
 });
