@@ -9,7 +9,7 @@ import { getDefaultHost } from '../../core/experiments/host.ts';
 import { type FeatureOptions, runFeature } from '../../core/experiments/runner.ts';
 import { SEEDS_MAX } from '../../core/features/run/plan.ts';
 import { repeatForReport } from '../../core/features/run/repeat-for-report.ts';
-import { formatFaultId } from '../../core/features/survival/index.ts';
+import { formatFaultId, planCell } from '../../core/features/survival/index.ts';
 import { describeVerification, listFailures, listWarnings } from '../../core/features/verify/document.ts';
 import { readSubject, type ScenarioInput } from '../../core/features/verify/subject.ts';
 import {
@@ -100,9 +100,9 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
   const { counts, survival } = set.seeds;
   // A failure of the scenario as it is written comes before one under an added fault.
   const ofGrid = set.shown!.verdict === 'passed' ? (survival?.shown ?? null) : null;
-  const plan = { ...set.seeds.plan, ...(ofGrid && { scenario: ofGrid.cell.scenario }) };
   const first = ofGrid?.run.result ?? set.shown!;
   const fault = ofGrid === null ? undefined : formatFaultId(ofGrid.cell.added);
+  const plan = { ...set.seeds.plan, ...(fault && planCell(set.seeds.plan.scenario, fault)) };
   const remedies = fix && ofGrid === null && first.verdict === 'failed';
   const run =
     remedies || report !== null

@@ -4,6 +4,7 @@ import type { FieldValue, Scenario } from '../scenario/model.ts';
 import { toPrintable } from '../analysis/words/printable.ts';
 import type { LoadedFile } from '../inputs/scenario-files.ts';
 import { maskSetting } from '../scenario/redaction/passwords.ts';
+import type { ScenarioRun } from './engine-types.ts';
 
 /** Set of runs: one scenario (a cell of a matrix is one) with its seeds. Expectations on a set refer to these seeds. */
 export interface PlannedSet {
@@ -11,6 +12,8 @@ export interface PlannedSet {
   readonly scenario: Scenario;
   readonly firstSeed: number;
   readonly seeds: number;
+  /** For a cell of `survives`: gives a new run the verdict that it has in the grid. */
+  readonly rejudge?: (run: ScenarioRun) => ScenarioRun;
 }
 
 interface SeedsWanted {

@@ -5,22 +5,33 @@ import type { FeatureOptions, Session } from '../../experiments/runner.ts';
 import { reread } from '../../fixes/reread.ts';
 import type { LoadedFile } from '../../inputs/scenario-files.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { assessCoverage, formatFaultId, runGrids, SurvivalCheck, SurvivalGrid } from '../survival/index.ts';
+import { assessCoverage, formatFaultId, planCell, runGrids, SurvivalCheck } from '../survival/index.ts';
 import type { RunPlan } from './plan.ts';
 import { repeatForReport } from './repeat-for-report.ts';
 import { listSurvivalFailures, type SeedSet } from './seed-set.ts';
+import { type PlannedSet, planRuns } from '../../experiments/plan.ts';
 
 /** `--fault`. Throws UsageError if a scenario has no such fault. */
-export function stageAddedFault(files: readonly LoadedFile[], id: string): readonly LoadedFile[] {
+export function planAddedFault(
+  loaded: readonly LoadedFile[],
+  id: string,
+  seeds: Parameters<typeof planRuns>[1],
+): { readonly files: readonly LoadedFile[]; readonly plans: readonly PlannedSet[] } {
+  const cells = new Map<Scenario, ReturnType<typeof planCell>>();
   const stage = (scenario: Scenario): Scenario => {
-    const grid = new SurvivalGrid(
+    const cell = planCell(
       scenario.expect?.survival
         ? scenario
         : reread(scenario, [{ path: 'expect.survives', value: 'any_node' }]),
+      id,
     );
-    return grid.stageFault(grid.findFault(id));
+    cells.set(cell.scenario, cell);
+    return cell.scenario;
   };
-  return files.map((each) => ('error' in each ? each : { ...each, scenarios: each.scenarios.map(stage) }));
+  const files = loaded.map((each) =>
+    'error' in each ? each : { ...each, scenarios: each.scenarios.map(stage) },
+  );
+  return { files, plans: planRuns(files, seeds).map((plan) => ({ ...plan, ...cells.get(plan.scenario) })) };
 }
 
 /** Gives each set that expects `survives` its check. `seeds` replaces the number of seeds of the sets. */

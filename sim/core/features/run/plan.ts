@@ -8,7 +8,7 @@ import { toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
 import { type LoadedFile, loadFiles } from '../../inputs/scenario-files.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { countPlannedMessages } from '../../scenario/queries/planned-size.ts';
-import { stageAddedFault } from './added-faults.ts';
+import { planAddedFault } from './added-faults.ts';
 import type { RunbookStep } from './runbook/try-runbook.ts';
 import { SeedSet } from './seed-set.ts';
 
@@ -78,8 +78,11 @@ export async function buildRunPlan(
   checkCount('seeds', seeds, SEEDS_MAX);
   const { load, steps } = await applyRunbook(request, session);
   const loaded = loadFiles(request.files, load);
-  const files = request.fault === undefined ? loaded : stageAddedFault(loaded, request.fault);
-  const plans = planRuns(files, { seed, seeds, seedsLeast: seedsLeast[kind] });
+  const seeding = { seed, seeds, seedsLeast: seedsLeast[kind] };
+  const { files, plans } =
+    request.fault === undefined
+      ? { files: loaded, plans: planRuns(loaded, seeding) }
+      : planAddedFault(loaded, request.fault, seeding);
   const total = plans.reduce((sum, plan) => sum + plan.seeds, 0);
   if (request.onTraceLine !== undefined && total > 1)
     throw new UsageError(`--trace takes one run, but there are ${total}`, 'pick one with --seed and --set');

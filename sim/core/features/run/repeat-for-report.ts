@@ -22,7 +22,7 @@ export function repeatForReport(
       isRequired: true,
       onRun: (_, run) => void runs.push(run as ScenarioRun),
     };
-    const run = runs[0]!;
+    const run = plan.rejudge?.(runs[0]!) ?? runs[0]!;
     invariant(run.result.trace_hash === hash, 'a second run of the same seed diverged from the first');
     return remedies ? addFix(yield* checkBlame(plan.scenario, run), plan, session, { effort }) : run;
   }, options);

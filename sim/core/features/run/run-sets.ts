@@ -86,10 +86,11 @@ export class SetRunner {
           ({ set, seed }) =>
           (file) =>
             plan.rerun(set, seed, file),
-        onOutcome: (outcome, job) => {
-          if (isSingle && outcome.kind === 'ended')
-            held.push({ set: job.set, run: dropHistory(outcome.run) });
-          else this.add(outcome, job.set);
+        onOutcome: (outcome, { set }) => {
+          if (outcome.kind !== 'ended') return this.add(outcome, set);
+          const run = set.plan.rejudge?.(outcome.run) ?? outcome.run;
+          if (isSingle) held.push({ set, run: dropHistory(run) });
+          else this.add({ ...outcome, run }, set);
         },
       });
       for (const each of held) {
@@ -206,7 +207,7 @@ export class SetRunner {
     const run = await this.session.interruptibly(() =>
       dropHistory(simulate(plan.scenario, { seed, onProgress })),
     );
-    const confirmed = yield* checkBlame(plan.scenario, run);
+    const confirmed = yield* checkBlame(plan.scenario, plan.rejudge?.(run) ?? run);
     return (await this.searchFix(confirmed, plan)).result.answer;
   }
 }

@@ -14,7 +14,7 @@ export { addedFaultNames, describeGrid } from './document.ts';
 export type { GridCell } from './grid-cell.ts';
 export { findGridFix, tryFixOnGrid } from './grid-fix.ts';
 export { listFailureRoutes } from './failure-routes.ts';
-export { SurvivalGrid } from './grid.ts';
+export { planCell } from './single-cell.ts';
 export { repeatFailedCells, runGrids } from './run-grids.ts';
 export { listPodSafeguards, listSafeguards, type Safeguard, safeguardEffects } from './safeguards.ts';
 export { SurvivalCheck } from './survival-check.ts';

@@ -21,6 +21,8 @@ interface CellProblem extends Omit<Failure, 'line'> {
   readonly column: ScorecardColumn | null;
   /** Clients waited until the node was back. */
   readonly lacksFailover?: boolean;
+  /** No expectation of the cell's scenario expresses it, so the run's own result lacks it. */
+  readonly isBeyondExpect?: true;
 }
 
 export interface CellFailure extends CellProblem {
@@ -83,7 +85,8 @@ export function judgeCellRun(
   if (verdict === 'unknown') return { ...judged, state: 'not_applied' };
   if (failures.length > 0) return { ...judged, state: 'failed' };
   const doubt = findDoubt(added, effects, gaps);
-  if (doubt !== null) return { ...judged, state: 'not_applied', failures: [toFailure(doubt)] };
+  if (doubt !== null)
+    return { ...judged, state: 'not_applied', failures: [toFailure({ ...doubt, isBeyondExpect: true })] };
   return { ...judged, state: acceptedColumns.length + waived.length > 0 ? 'accepted' : 'passed' };
 }
 
@@ -160,5 +163,7 @@ function checkWorkerFailover(
       ? `Without ${list(pods)}, ${formatNounWithNames('queue', queues)} had no leader or no majority.`
       : `Without ${list(pods)}, ${formatNounWithNames('client', clients)} had no address left.`;
   const observed = `an outage of ${formatSeconds(scorecard.outage.seconds)}`;
-  return [{ expected: 'a failover', observed, cause, column: 'outage', lacksFailover: true }];
+  return [
+    { expected: 'a failover', observed, cause, column: 'outage', lacksFailover: true, isBeyondExpect: true },
+  ];
 }

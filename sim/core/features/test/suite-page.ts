@@ -5,7 +5,7 @@ import { formatReplayCommand } from '../../engine/replay.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
 import type { FeatureOptions } from '../../experiments/runner.ts';
 import { repeatForReport } from '../run/index.ts';
-import { formatFaultId, SurvivalGrid } from '../survival/index.ts';
+import { formatFaultId, planCell } from '../survival/index.ts';
 import { describeVerdict } from './baseline-verdict.ts';
 import type { LoadWords } from './case-tally.ts';
 import type { CaseReport, RunMetrics, TestReport } from './report.ts';
@@ -84,11 +84,8 @@ function findTellingRun(report: CaseReport, { plan }: PlannedCase, load: LoadWor
   }
   const badCell = findFirstLoss((report.survival?.cells ?? []).filter(({ verdict }) => verdict === 'failed'));
   if (bad === undefined && badCell !== undefined) {
-    const grid = new SurvivalGrid(plan.scenario);
-    const scenario = grid.stageFault(
-      grid.findFault(formatFaultId({ kind: badCell.fault, node: badCell.node })),
-    );
-    return { plan: { ...plan, scenario }, run: badCell.first_failure!, rerun: badCell.replay };
+    const cell = planCell(plan.scenario, formatFaultId({ kind: badCell.fault, node: badCell.node }));
+    return { plan: { ...plan, ...cell }, run: badCell.first_failure!, rerun: badCell.replay };
   }
   const worstSeed = describeVerdict(report)?.seed ?? report.headline?.seed;
   const run = bad ?? runs.find(({ seed }) => seed === worstSeed) ?? findFirstLoss(runs);

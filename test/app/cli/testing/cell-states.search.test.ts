@@ -6,6 +6,7 @@ import { formatFaultId, SurvivalCheck } from '../../../../sim/core/features/surv
 import { loadFile } from '../../../../sim/core/scenario/load.ts';
 import { fileWith, perform } from '../captured.ts';
 import { testOne, writeShop } from './shop.ts';
+import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
 
 interface DepotSetup {
   readonly cluster: string;
@@ -78,6 +79,29 @@ describe('on Kubernetes', () => {
     );
     expect(runCell({ ...onPods('replicas: 1'), expected }, 'power_off:mq-0').state).toBe('accepted');
   });
+});
+
+test.each([
+  ['power_off:mq-0', onPods('replicas: 1'), ['a failover']],
+  ['power_off:mq-0', { ...onPods('replicas: 1'), expected: 'accept: too_few_nodes' }, []],
+  ['freeze:a', { ...onMnesia('pause_minority'), expected: 'accept: mnesia_split_brain' }, []],
+  [
+    'rolling_restart',
+    onPods('replicas: 1, updateStrategy: { rollingUpdate: { partition: 1 } }'),
+    ['the stated fault'],
+  ],
+])('run --fault %s agrees with its cell (%#)', async (fault, setup, broken) => {
+  const { code, out } = await perform([
+    'run',
+    writeDepot(setup),
+    '--fault',
+    fault,
+    '--json',
+    '--no-remedies',
+  ]);
+  const { failures, answer } = JSON.parse(out) as RunResult;
+  expect([code, failures.map(({ expected }) => expected)]).toEqual([broken.length, broken]);
+  expect(answer.caveats.join().includes('the scenario accepts')).toBe(code === 0);
 });
 
 describe('the split-brain of Mnesia', () => {
