@@ -40,7 +40,7 @@ function readFlow({ flow: { bytes, ...head } }: RunReport) {
   return unpackFlow(head, bytes);
 }
 
-test('the picture of a run is 16:9, and has both leaders, the numbered steps, the version and the seed', () => {
+test('the picture of a run is 16:9, and has both leaders, the lettered steps, the version and the seed', () => {
   const svg = drawPictureFile(split);
   const [, width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(svg)!;
   expect(Number(width) / Number(height)).toBeCloseTo(16 / 9, 5);
@@ -48,7 +48,7 @@ test('the picture of a run is 16:9, and has both leaders, the numbered steps, th
   expect(texts.filter((text) => text.startsWith('leader (split-brain)')).length).toBeGreaterThanOrEqual(2);
   expect(texts).toContain('Published/s');
   // The first step has a pin on the axis, and another before its sentence.
-  expect(texts.filter((text) => text === '1').length).toBeGreaterThanOrEqual(2);
+  expect(texts.filter((text) => text === 'A').length).toBeGreaterThanOrEqual(2);
   expect(texts.at(-1)).toBe(
     `Simulated with Watership ${split.version}: small, 3 nodes, RabbitMQ 3.13, seed 7`,
   );

@@ -3,7 +3,6 @@ import { trackFilesRead } from '../../core/scenario/files/files-read.ts';
 import { ScenarioError, printScenarioError } from '../../core/scenario/problem.ts';
 import { readPackageVersion } from '../../core/engine/package.ts';
 import { toPrintable } from '../../core/analysis/words/printable.ts';
-import { formatCommandLine } from '../../core/engine/replay.ts';
 import { createSecretMask } from '../../core/scenario/redaction/secret-mask.ts';
 import { parseArguments, type CommandOrText } from './arguments.ts';
 import { importEngine } from '../../core/experiments/engine.ts';
@@ -45,7 +44,7 @@ export async function watership(
   }
 }
 
-function report(error: unknown, terminal: Terminal, debug: boolean, args: readonly string[]): ExitCode {
+async function report(error: unknown, terminal: Terminal, debug: boolean, args: readonly string[]): Promise<ExitCode> {
   if (error instanceof ScenarioError) {
     terminal.err(printScenarioError(error, { colour: wantsColour(terminal.paintErr) }));
     return ExitCode.wrongUse;
@@ -60,6 +59,8 @@ function report(error: unknown, terminal: Terminal, debug: boolean, args: readon
     terminal.err(`${terminal.paintErr('red', 'watership:')} ${error.message}\n`);
     return error.signal === 'SIGINT' ? ExitCode.interrupted : ExitCode.terminated;
   }
+  // It loads the YAML parser, which `--help` must not wait for.
+  const { formatCommandLine } = await import('../../core/engine/replay.ts');
   const again = formatCommandLine(args.filter((word) => word !== '--debug').map(createSecretMask(args, {})));
   terminal.err(describeDefect(error, again, debug, terminal.paintErr));
   return ExitCode.defect;

@@ -275,7 +275,8 @@ function readQueueDefaults(
 ): ConfigPatch | null {
   if (defaultQueueType === undefined) return null;
   if (key === 'classic_queue.default_version') {
-    if (value !== 2 && at.file.version.classicStorage === 2)
+    // Version 1 is among the settings with which a node does not start.
+    if (value !== 2 && value !== 1 && at.file.version.classicStorage === 2)
       at.problem(`${key}: this version of RabbitMQ only supports version 2`);
     return {};
   }

@@ -23,6 +23,7 @@ export const BUG_FEATURES = {
   stream_protocol: 'the stream protocol',
   amqp_1_0: 'AMQP 1.0',
   mqtt: 'MQTT',
+  boot: 'starting a node',
 } as const;
 
 export type BugFeature = keyof typeof BUG_FEATURES;
@@ -308,7 +309,7 @@ const stalls = [
     'a quorum queue that restarts from a checkpoint can run with incomplete state',
   ),
   bug('shovel', '4.3.5', '#17063', 'a static shovel stays down unless it has a declarations section'),
-  bug('classic', '4.3.6', '#17351', 'recovery can count too many references to stored messages'),
+  bug(['classic', 'boot'], '4.3.6', '#17351', 'recovery can count too many references to stored messages'),
   bug('quorum', '4.3.6', '#17310', 'membership reconciliation can add too many members'),
   bug('stream_protocol', '4.3.6', '#17333', 'in a cluster of mixed versions, clients may not see every node'),
   bug('stream', '4.4.0', '#16515', 'a stream can stay without a writer, or a replica may never reconnect'),
@@ -318,8 +319,8 @@ const stalls = [
     '#17794',
     'a shovel stalls after an AMQP 1.0 destination has refused messages',
   ),
-  bug('any', '4.3.8 4.4.1', '#17914', 'on Erlang 28, a node can hang while it imports definitions at boot'),
-  bug('any', '4.3.8 4.4.1', '#18114', 'Khepri can wait for its members for ever'),
+  bug('boot', '4.3.8 4.4.1', '#17914', 'on Erlang 28, a node can hang while it imports definitions at boot'),
+  bug('boot', '4.3.8 4.4.1', '#18114', 'Khepri can wait for its members for ever'),
   bug(
     'quorum',
     '4.3.8 4.4.1',

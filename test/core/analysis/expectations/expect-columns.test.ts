@@ -97,7 +97,7 @@ test('a pass says so if most messages were refused', () => {
   const { result, judgement } = simulate(load('lost: 0'));
   const overlooked = new Overlooked(load('lost: 0').expect);
   overlooked.add(result, judgement.checked);
-  expect(overlooked.describe()).toContain(`${result.scorecard.refused} refused`);
+  expect(overlooked.describe()).toContain(`${result.scorecard.refused} messages nacked`);
 });
 
 test('older metrics of time take a unit, too', () => {

@@ -155,7 +155,7 @@ workloads:
 chaos: [{ at: 5s, kill: mq1, for: ${lasts} }]`).answer;
 
   test('shares their line', () => {
-    expect(listColumnLines(explain('15s'))).toEqual([expect.stringMatching(/^\d+ refused and outage: /)]);
+    expect(listColumnLines(explain('15s'))).toEqual([expect.stringMatching(/^\d+ nacked and outage: /)]);
   });
 
   test('is only named in the details if it is short', () => {

@@ -61,6 +61,7 @@ export const checkShovelledQueues: UpgradeCheck = (hop, cluster) => {
     .map(({ fields }) => toMap(fields['value']))
     .filter((shovel) => (shovel['ack-mode'] ?? 'on-confirm') === 'on-confirm')
     .map((shovel) => shovel['src-queue']);
+  // A URI can lead to any virtual host or cluster, so every queue of that name counts.
   const exposed = listKnownQueues(cluster)
     .filter(({ type, name }) => type === 'quorum' && sources.includes(name))
     .filter(

@@ -296,6 +296,7 @@ workloads:
   - { name: shop, publish: { routing_key: q, via: rabbit1, rate: 10/s, messages: 20, start: 5s } }
   - { name: house, consume: { queue: q, via: rabbit2, heartbeat: 2s, reconnect: never } }
 chaos: [{ at: 4s, cut_clients: rabbit2, for: 20s }]
+settle: 20s
 expect: { at: [{ time: end, queues: { q: { messages_ready: 0, messages_delayed: 20 } } }] }
 `);
   expect(queues['q']).toMatchObject({ messages_delayed: 20 });
