@@ -33,6 +33,7 @@ import type {
 } from '../result/result.ts';
 import type { Timeline } from '../ledger/timeline.ts';
 import { describeHealedFailures, listLuckCaveats } from './luck-caveats.ts';
+import { listPasswordCaveats } from './password-caveats.ts';
 import { listFrameworkCaveats } from './framework-caveats.ts';
 import { buildRunAnswer } from './answer-of-run.ts';
 import { type ImpactFacts, rankImpacts } from '../impacts/rank-impacts.ts';
@@ -189,6 +190,7 @@ export function buildRunResult(parts: ResultParts): {
       },
       caveats: [
         ...(hasSurvival ? [SURVIVAL_CAVEAT] : []),
+        ...listPasswordCaveats(scenario),
         ...describeUnsettled(parts.unsettled, parts.durationUs),
         ...listScenarioVersionCaveats(scenario, usedRules),
         ...listKnownBugCaveats(scenario, observation, parts.explainer?.history),
