@@ -19,7 +19,7 @@ import { isBlocked, summarise, type AnswerSummary, type SummaryFacts } from './w
 import { describeNotCovered, describeSurvived } from './survival.ts';
 import { appendNote } from './append-note.ts';
 import { listAssumedCauseCaveats } from './version-caveats.ts';
-import { type IdleClusterFacts, describeClusterEvents } from './without-traffic.ts';
+import { type IdleClusterFacts, describeClusterEvents, describeFailedSteps } from './without-traffic.ts';
 import { collectAssumed } from '../words/assumed.ts';
 
 export interface AnswerFacts extends SummaryFacts, IdleClusterFacts, TracingFacts {
@@ -75,6 +75,10 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
     table: null,
     ...collectAssumed([facts]),
     caveats: [
+      // Without messages, the summary has them.
+      ...(headline.gravity === 'good' && headline.kind !== 'nothing_published'
+        ? describeFailedSteps(facts)
+        : []),
       ...describeBlindSpots(facts.notes.filter((each) => each !== reason && !isInChain(each, chain))),
       ...listAssumedCauseCaveats(
         facts.rabbitmq,

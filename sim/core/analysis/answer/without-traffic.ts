@@ -70,6 +70,11 @@ function describeNodes(nodes: readonly string[], state: string, past = ''): read
   return [`${listFew(nodes, 'nodes')} ${past && `${past} and `}${chooseVerb(nodes, 'is', 'are')} ${state}.`];
 }
 
+/** A run that went well may only have done so because one of its steps was refused. */
+export function describeFailedSteps(facts: IdleClusterFacts): readonly string[] {
+  return [...describeFailedCommand(facts), ...describeFailedRequest(facts)];
+}
+
 function describeFailedRequest(facts: IdleClusterFacts): readonly string[] {
   const reply = selectEvents(facts, 'amqp_reply').find(hasFailed);
   if (reply === undefined) return [];
