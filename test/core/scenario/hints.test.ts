@@ -5,6 +5,8 @@ import { listFileNotes } from '../../../sim/core/analysis/notes/of-file.ts';
 import { collectNames } from '../../../sim/core/scenario/build/names.ts';
 import { EXAMPLES, fillNames } from '../../../sim/core/scenario/hints/examples.ts';
 import { GUESSES } from '../../../sim/core/scenario/hints/guesses.ts';
+import { listIdiomLines } from '../../../sim/core/scenario/hints/idiom-search.ts';
+import { UNMODELLED_CONCEPTS } from '../../../sim/core/scenario/hints/unmodelled-concepts.ts';
 import { IDIOMS } from '../../../sim/core/scenario/hints/idioms.ts';
 import {
   formatStepExample,
@@ -50,11 +52,22 @@ test.each([
   [client('consume', 'protocol: mqtt, topic: a, prefech: 5'), /^valid keys: (?!.*prefetch).*qos/],
   [client('consume', 'protocol: stomp, destination: /topic/a, auto-delete: false'), /durable: true covers/],
   [client('rpc', 'role: server, queue: q, declare: { durable: false }'), /list it under "queues"$/],
-  [step('kill: w'), /^write kill_client: w .*, or kill: \{ node_of: w \} \(the broker/],
-  [step('crash: w'), /^did you mean "kill_client"/],
+  [step('kill: w'), /kill_client: w\n.*the broker.*kill: \{ node_of: w \}/],
+  [step('crash_client: w'), /^related, .*\n- "kill_client" .*reconnect: never/],
+  [step('crash_client: w, for: 5s'), /^write restart_client: w, grace: 0s, downtime: 5s/],
+  [client('publish', 'rate: 1/s, confirm_batch: 10'), /^related, .*\n.*not modelled.*sliding window/],
+  [client('publish', 'rate: 1/s, password: x'), /not modelled.*\n.*delete_user/],
+  [client('consume', 'queue: q, prefetch_size: 10'), /^related, .*\n.*no prefetch limit in bytes/],
+  [client('consume', 'queue: q, ack_colour: red'), /^valid keys/],
+  [client('consume', 'queue: q, reconnect: false'), /^write reconnect: never$/],
+  [
+    client('consume', 'queue: q, fail: 1%, retry: { mode: dead_letter }'),
+    /where a message waits.*queue: wait/s,
+  ],
+  ['expect: { queues: { q: { max_backlog: 5 } } }', /cannot be asserted.*\n.*messages_ready/],
   [step('kill_client: w, for: 5s'), /^write restart_client: w, grace: 0s, downtime: 5s/],
   [step('rabbitmqctl: drain'), /^did you mean "rabbitmq-upgrade" \(runs/],
-  ['expect: { blocked: "< 1m" }', /^did you mean "outage"/],
+  ['expect: { blocked: "< 1m" }', /^related, .*\n- "outage" .*for any reason/],
   [step('link: [a, b]'), /delay: .*drop: .*throttle: /s],
   [step('link: { between: [a, b], loss: 5% }'), /^did you mean "drop" \(adds packet loss/],
   [step('kill: a, latency: 1s'), /^valid keys beside kill: at, after, for, repeat, every$/m],
@@ -97,9 +110,12 @@ test.each(Object.keys(STEP_EXAMPLES).filter(isAction))('the step for %s is valid
   expect(loadExample(base, `chaos: [${before}${formatStepExample(action)}]`)).toBe('t');
 });
 
-test.each(IDIOMS)('the idiom is valid: $meaning', ({ workloads = '', step: row = '' }) => {
-  const queues = [{ name: 'q', type: workloads.includes('x-stream') ? 'stream' : 'quorum' }];
-  expect(loadExample({ ...BASE, queues }, `workloads: [${workloads}]\nchaos: [${row}]`)).toBe('t');
+const WITH_EXAMPLES = [...IDIOMS, ...UNMODELLED_CONCEPTS].filter((each) => listIdiomLines(each).length > 0);
+
+test.each(WITH_EXAMPLES)('the idiom is valid: $meaning', (idiom) => {
+  const lines = listIdiomLines(idiom).join('\n');
+  const queues = [{ name: 'q', type: lines.includes('x-stream') ? 'stream' : 'quorum' }];
+  expect(loadExample({ ...BASE, queues }, lines)).toBe('t');
 });
 
 test('every kind of workload has an example', () => {
@@ -121,10 +137,12 @@ const SECTION_EXAMPLES = Object.entries(EXAMPLES).filter(
 
 test.each(SECTION_EXAMPLES)('the example of %s is valid', (section, example) => {
   const [top = '', ...inner] = section.split('.');
+  const clients =
+    inner[0] === 'publish' ? [{ name: 'w', publish: { routing_key: 'q', rate: '1/s' } }] : BASE.workloads;
   const rows: DataMap = {
     chaos: [{ kill: 'a' }],
     proxies: [{ name: 'lb' }],
-    workloads: inner.length > 1 ? BASE.workloads : [{ name: 'w' }],
+    workloads: inner.length > 1 ? clients : [{ name: 'w' }],
   };
   const value = readYaml('', fillNames(example, collectNames(BASE, new Map())));
   const filled = replacePath(rows[top], top in rows && inner.length > 0 ? [0, ...inner] : inner, value);
@@ -137,7 +155,7 @@ test('every form of a guess is YAML, and begins with a key of a section that use
     const keys = sections.flatMap((name) => [...LanguageSection.named(name).keys]);
     const forms = Object.values(guesses)
       .flat()
-      .flatMap((guess) => guess.split(' # ')[0]!.split(' | '));
+      .flatMap((guess) => guess.split(/ [#~] /)[0]!.split(' | '));
     const firstKeys = forms.map((form) => Object.keys(toMap(readYaml('', `{ ${form} }`)))[0]);
     if (sections.includes('config')) continue;
     expect(firstKeys.filter((key) => ![...keys, '../count'].includes(key!))).toEqual([]);

@@ -37,7 +37,9 @@ test('an error in a matrix value points at the value, and is reported once', () 
 
 test('a matrix path to an unknown element is an error', () => {
   expect(reported(`${base}matrix: { queues.queue.durable: [true] }\n`)[0]).toMatch(/^5:11 .*"queue"/);
-  expect(reported(`${base}matrix: { name.first: [a] }\n`)[0]).toBe('5:24 expected a string, not a map');
+  expect(reported(`${base}matrix: { name.first: [a] }\n`)[0]).toBe(
+    '5:24 expected a string, not a map | about "name" (the name of the scenario in results and reports)',
+  );
   expect(reported(`${base}matrix: { seed: [] }\n`)[0]).toMatch(/^5:17 /);
 });
 

@@ -100,7 +100,7 @@ test('a list of nodes with settings gets a hint to write a map', () => {
 
 test('an option that takes settings is listed with the other options', () => {
   expect(reported(`${head}cluster_partition_handling: majority\n`)[0]).toMatchInlineSnapshot(
-    `"3:29 expected one of ignore, pause_minority, autoheal or { pause_if_all_down: ... }, not "majority""`,
+    `"3:29 expected one of ignore, pause_minority, autoheal or { pause_if_all_down: ... }, not "majority" | about "cluster_partition_handling" (the network partition handling strategy), as in cluster_partition_handling: ignore"`,
   );
 });
 

@@ -32,7 +32,9 @@ function formatClientsWere(workloads: readonly string[]): string {
 }
 
 export const killClient = defineVerb('kill_client', {
-  schema: names.describe('drops the connections of a workload, or of one of its clients'),
+  schema: names.describe(
+    'drops the connections of a workload, or of one of its clients; it comes back unless it has `reconnect: never`',
+  ),
   check,
   describe: ({ workloads }) => ({
     began: `kill client ${joinWithCommas(workloads)}`,

@@ -79,6 +79,17 @@ function describeInPastTense(tool: ToolName, command: string, name: string, on: 
   return `An operator ran ${tool} ${quoted} on ${on}`;
 }
 
+const CLOSING =
+  'kill_client drops the connections of one workload, and "rabbitmqctl close_all_connections REASON" closes all those of a node';
+
+/** What a scenario can use in place of a command that is not modelled. */
+const NEAREST_COMMANDS: Readonly<Record<string, string>> = {
+  close_connection: CLOSING,
+  close_all_user_connections: CLOSING,
+  clear_password: '"rabbitmqctl delete_user USER" also refuses logins, but closes open connections too',
+  set_permissions_globally: 'run "rabbitmqctl set_permissions" for each virtual host',
+};
+
 /** Checks the command line. Returns undefined if the line has no command. */
 export function parseCommandLine<Name extends ToolName>(
   tool: Name,
@@ -102,7 +113,9 @@ export function parseCommandLine<Name extends ToolName>(
   } else if (isOther)
     at.unmodelled(
       `"${tool} ${name}" is a valid RabbitMQ command, but it is not modelled`,
-      onlyLooks(tool, name) ? 'it does not affect messages, so you can remove this step' : undefined,
+      onlyLooks(tool, name)
+        ? 'it does not affect messages, so you can remove this step'
+        : NEAREST_COMMANDS[name],
     );
   else {
     const known = [...simulatedCommands[tool], ...otherCommands[tool]];

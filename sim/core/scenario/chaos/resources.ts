@@ -11,7 +11,7 @@ export const slowDisk = defineVerb('slow_disk', {
       node: stepNode.describe('the node'),
       fsync: duration.describe('the fsync latency'),
     })
-    .describe("increases the fsync latency of a node's disk"),
+    .describe("increases the fsync latency of one node's disk; several nodes need a step each"),
   takesFor: true,
   kind: 'planned',
   notOnRealCluster: 'real nodes share the disk of this machine',

@@ -30,6 +30,7 @@ const FITS = ['whole', 'partial', 'example'] as const;
 interface TriedCorrection {
   readonly correction: Correction;
   readonly effect: string | undefined;
+  readonly isRelated: boolean;
   readonly fit: (typeof FITS)[number];
   readonly result: FileContext;
 }
@@ -106,7 +107,8 @@ class HintSearch {
       };
     const isMisshapen = removed.includes(paths.get(problem)!) || path[0] === 'shovels';
     const mistake = this.locateMistake(path);
-    const shape = mistake?.map[0] === 'workloads' ? describeValue(mistake) : describeExample(path, names);
+    const example = path[0] === 'workloads' && path.length > 2 ? undefined : describeExample(path, names);
+    const shape = example ?? (mistake && describeValue(mistake));
     const fallback = problem.hint ?? (isMisshapen ? shape : undefined);
     if (mistake === undefined) return { hint: fallback };
     // In the maps whose keys are RabbitMQ's, the checks know the valid ones.
@@ -154,7 +156,7 @@ class HintSearch {
   private tryCorrection(
     { map, key, value }: MistakenKey,
     correction: Correction,
-    { effect, isRemote }: KeyMeaning,
+    { effect, isRemote, isRelated = false }: KeyMeaning,
   ): TriedCorrection | undefined {
     const edited = correctData(this.data, correction);
     if (edited === undefined || !fitsItsMap(edited.data, correction) || this.triesLeft < 1) return undefined;
@@ -179,7 +181,7 @@ class HintSearch {
       (each) => !known.has(identify(each)) && isWithin(findPath(result, each), map),
     );
     const fit = inside.length > 0 || uncovers ? 'partial' : 'whole';
-    return { correction, effect, result, fit: correction.isExample ? 'example' : fit };
+    return { correction, effect, isRelated, result, fit: correction.isExample ? 'example' : fit };
   }
 }
 

@@ -21,6 +21,7 @@ import { findMeantWord, findMisspelling, sameName } from '../text/suggest.ts';
 import type { Correction } from './edit.ts';
 import { EXAMPLES, fillNames, SAMPLE_VALUES } from './examples.ts';
 import { GUESSES } from './guesses.ts';
+import { listIdioms } from './idiom-search.ts';
 import { respellQuantity } from '../spelling/quantities.ts';
 import { FLAG_SPELLINGS } from '../spelling/table.ts';
 import { parseQuantity, size, time } from '../units.ts';
@@ -42,6 +43,8 @@ export interface KeyMeaning {
   readonly effect?: string | undefined;
   /** True if only the name suggests it, so that the whole value has to be valid. */
   readonly isRemote?: boolean;
+  /** True if it is neither a misspelling nor a synonym, so that the hint must not present it as the same thing. */
+  readonly isRelated?: boolean;
 }
 
 /** Maps that accept any key in the schema, with the keys that RabbitMQ knows there. */
@@ -84,10 +87,14 @@ export function* listMeanings(mistake: MistakenKey): Generator<readonly KeyMeani
   yield rename(findMisspelling(key, keys));
   const related = [...section.keys].filter((each) => findMeantWord(key, [each]) !== undefined);
   if (related.length > RELATED_KEYS_MAX) return;
+  // A recognised concept says more than a shared word does.
+  if (listIdioms(mistake).length > 0 && !related.some((each) => each.startsWith(key))) return;
   yield related.map((each) => ({
     ...readGuess(mistake, `${each}: $`),
     effect: describeKey(section, each),
     isRemote: true,
+    // A further word changes the meaning: `prefetch_size` is not `prefetch`.
+    isRelated: !each.startsWith(key),
   }));
 }
 
@@ -103,9 +110,13 @@ export function describeKey(section: LanguageSection, key: string): string | und
 
 export function findSampleValue(section: LanguageSection): string | undefined {
   const isText = section.parse('text') !== undefined;
+  const choices = section.schemas.flatMap((each) =>
+    each instanceof z.ZodEnum ? each.options.map(String) : [],
+  );
   return (
     EXAMPLES[section.name] ??
-    SAMPLE_VALUES.find((each) => !isText && section.parse(readYaml('', each)) !== undefined)
+    EXAMPLES[section.name.replace('.service.', '.consume.')] ??
+    [...SAMPLE_VALUES, ...choices].find((each) => !isText && section.parse(readYaml('', each)) !== undefined)
   );
 }
 
@@ -173,8 +184,12 @@ function listCommands(mistake: MistakenKey): readonly KeyMeaning[] {
 
 /** Reads a meaning in the notation of `guesses.ts`. */
 function readGuess(mistake: MistakenKey, guess: string): KeyMeaning {
-  const [forms = '', effect] = guess.split(' # ');
-  return { forms: forms.split(' | ').flatMap((form) => readForm(mistake, form)), effect };
+  const [forms = '', effect] = guess.split(/ [#~] /);
+  return {
+    forms: forms.split(' | ').flatMap((form) => readForm(mistake, form)),
+    effect,
+    isRelated: guess.includes(' ~ '),
+  };
 }
 
 function readForm(mistake: MistakenKey, written: string): readonly Correction[] {

@@ -12,9 +12,6 @@ const WHOLE_RUN = {
   [[...Object.keys(countLabels), 'outage', 'ends'].join(' ')]:
     'it applies to the whole run: write it directly under "expect"',
 };
-const QUEUE_LENGTH = {
-  'depth length messages messages_ready queue_depth queue_length max_depth max_queue_depth backlog': `for the length of a queue, write expect: { at: ${EXAMPLES['expect.at']} }`,
-};
 const DEAD_LETTERS =
   'dead-lettering is set on the queue, as in arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: failed }';
 
@@ -36,7 +33,7 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
   },
   nodes: {
     'zone zones machines az availability_zone':
-      'zones exist only for the worker nodes of a StatefulSet, as in nodes: { kind: StatefulSet, machines: { w1: { zone: a }, w2: { zone: b }, w3: { zone: c } } }',
+      'zones exist only for the worker nodes of a StatefulSet, as in nodes: { kind: StatefulSet, machines: { w1: { zone: a }, w2: { zone: b }, w3: { zone: c } } }; without Kubernetes, name the nodes of a zone in the step, as in power_off: [NODE, PEER]',
   },
   queues: {
     'bind bindings exchange routing_key': BINDINGS,
@@ -60,7 +57,8 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
     'consumer_timeout ack_timeout':
       'the acknowledgement timeout is set on the broker, in milliseconds, as in config: { consumer_timeout: 60000 }',
     publish: 'for a consumer that publishes, rename "consume" to "service"',
-    'crash crash_at crash_after': 'a crash is a step under "chaos", such as { at: 30s, kill_client: CLIENT }',
+    'crash crash_at crash_after':
+      'a crash is a step under "chaos", such as { at: 30s, restart_client: CLIENT, grace: 0s, downtime: 10s }',
   },
   ...Object.fromEntries(
     ['mqtt', 'mqtt5'].map((protocol) => [
@@ -99,7 +97,6 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
   'chaos.drop': ONE_DIRECTION,
   'chaos.throttle': ONE_DIRECTION,
   expect: {
-    ...QUEUE_LENGTH,
     'ordered order ordering in_order': 'write messages: { out_of_order: 0 }',
     'timeouts timed_out': 'calls that fail count as "refused"',
     'nacked returned unsent never_sent': 'such messages count as "refused"',
@@ -107,6 +104,6 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
   ...Object.fromEntries(
     'messages availability work queues workloads sometimes any_of hazard.shows'
       .split(' ')
-      .map((block) => [`expect.${block}`, { ...WHOLE_RUN, ...QUEUE_LENGTH }]),
+      .map((block) => [`expect.${block}`, WHOLE_RUN]),
   ),
 };

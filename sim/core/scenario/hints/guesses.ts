@@ -5,7 +5,8 @@
  * A meaning lists forms, separated by ` | `, that replace the key. `$` is its value, and `$KEY` that of a sibling,
  * which is replaced too. `KEY` alone is short for `KEY: $`, and then for an example of that key. `../` leads to the
  * enclosing map. Capitals are names, as in `examples.ts`. A comment says what the form does,
- * where the description of its key does not.
+ * where the description of its key does not. A comment after `~` instead of `#` says how a key differs that is only
+ * related.
  */
 
 /** The meanings of keys, which are separated by spaces. Case and word separators do not count. */
@@ -57,10 +58,11 @@ const CLIENT: Guesses = {
   'node nodes host hosts connect connect_to proxy addresses': ['via'],
   'library framework': ['client'],
   virtual_host: ['vhost'],
-  username: ['user'],
+  'username login': ['user'],
+  'requested_heartbeat heartbeat_timeout': ['heartbeat'],
   'until end': ['stop'],
-  'duration for': ['stop # the time since the start of the run'],
-  'reconnect auto_reconnect automatic_recovery reconnect_delay': ['reconnect'],
+  'duration for': ['stop ~ counts from the start of the run, not of the client'],
+  'reconnect_delay reconnect_interval recovery_interval network_recovery_interval': ['reconnect'],
   'instances replicas clients connections devices': ['../count'],
 };
 
@@ -72,9 +74,10 @@ const PUBLISHER: Guesses = {
   'size message_size payload payload_size body_size': ['body'],
   'ttl message_ttl': ['expiration'],
   durable: ['persistent'],
-  'max_unconfirmed max_outstanding outstanding confirm_window window batch batch_size confirm_batch': [
+  'max_unconfirmed max_outstanding outstanding confirm_window window': [
     'max_in_flight | max_in_flight: $, confirms: true',
   ],
+  'on_return returns': ['mandatory ~ returned messages are counted, but not sent again'],
   outbox: ['buffer: outbox | buffer: outbox, confirms: true'],
   'tx transactional transactions': ['transaction'],
   'retry retries max_retries resend republish retry_unconfirmed retry_on_nack on_nack': [
@@ -87,19 +90,30 @@ const PUBLISHER: Guesses = {
 const CONSUMER: Guesses = {
   ...CLIENT,
   'count consumers workers': ['../count # the number of consumers, each with a connection', 'concurrency'],
-  'processing process_time processing_delay work work_time handler_time delay latency ack_delay ack_after rate':
-    ['processing_time: $ | processing_time: 100ms # how long one message takes'],
+  'processing process_time processing_delay work work_time handler_time': ['processing_time'],
+  'delay latency ack_delay ack_after rate': [
+    'processing_time: $ | processing_time: 100ms ~ how long each message occupies the handler before it is acknowledged',
+  ],
+  'batch batch_size': ['batch: { size: $ } # the handler processes that many messages together'],
   'fail_rate failure_rate error_rate reject_rate nack_rate failures errors reject nack': [
-    'fail # of deliveries, so a retry may succeed',
-    'poison # of messages, which fail every time',
+    'fail # the share of deliveries that fail, so a retry may succeed',
+    'poison # the share of messages that fail every time',
   ],
   'on_failure on_error on_fail': ['refuse_with # how a message is failed', 'requeue'],
-  'retry retries max_retries max_attempts attempts': [
+  'retries max_retries': [
+    'retry: { attempts: $ } | retry ~ attempts include the first, so add one; the handler retries without requeueing',
+  ],
+  'retry max_attempts attempts': [
     'retry: $ | retry: { attempts: $ } | retry: { attempts: 3, delay: 1s } # attempts include the first',
   ],
   'retry_delay backoff': ['retry: { delay: $ } | retry: { attempts: 3, delay: 1s }'],
-  'threads parallelism': ['concurrency'],
-  qos: ['prefetch: $'],
+  'threads parallelism dispatch_concurrency': ['concurrency'],
+  on_cancel: ['resubscribe'],
+  'timeout handler_timeout processing_timeout': [
+    'time_limit ~ the client fails the attempt; the limit of the broker is consumer_timeout under "config"',
+  ],
+  'requeue_rejected default_requeue_rejected': ['requeue'],
+  'qos basic_qos': ['prefetch: $'],
   'idempotent deduplicate dedup': ['dedupe'],
   'ack_mode acks manual_ack': ['ack | ack: manual'],
   'subscribe filter': ['topic'],
@@ -121,11 +135,16 @@ const [DELAY, DROP, THROTTLE] = [
   onLink('throttle', 'bandwidth'),
 ];
 const KILL = 'kill # the broker crashes';
-const KILL_CLIENT = 'kill_client | restart_client: $, grace: 0s, downtime: $for # the client crashes';
+const KILL_CLIENT =
+  'kill_client ~ drops its connections; the client comes back unless its workload has reconnect: never';
+const CRASH_CLIENT =
+  'restart_client: $, grace: 0s, downtime: $for # the client crashes, and stays down that long';
 const CRASH_WITH_DOWNTIME =
   'restart_client: $kill_client, grace: 0s, downtime: $ # the client crashes, and stays down that long';
 const RESTART_CLIENT =
   'restart_client | restart_client: $, downtime: $for # the client stops gracefully, and starts again after its downtime';
+const STOP_CLIENT =
+  'restart_client | restart_client: $, downtime: $for ~ the client starts again; to stop it for good, give its workload a "stop" time';
 const RESTART_NODE = `${['$', '[$]']
   .map((nodes) => `rolling_restart: ${nodes} | rolling_restart: ${nodes}, downtime: $for`)
   .join(' | ')} | rolling_restart # a graceful stop and start`;
@@ -150,22 +169,30 @@ const STEP: Guesses = {
   'latency delay lag': [DELAY],
   'loss packet_loss drop': [DROP],
   'bandwidth throttle': [THROTTLE],
-  kill: [KILL_CLIENT, 'kill: { node_of: $ } # the broker that it is connected to crashes'],
-  'crash fail': [KILL, 'power_off # its host goes down', KILL_CLIENT],
+  kill: [KILL_CLIENT, CRASH_CLIENT, 'kill: { node_of: $ } # the broker that it is connected to crashes'],
+  'crash fail': [KILL, 'power_off # its host goes down', KILL_CLIENT, CRASH_CLIENT],
   'kill_node crash_node': [KILL],
   'crash_client client_crash crash_consumer consumer_crash kill_consumer kill_publisher kill_workload': [
     KILL_CLIENT,
+    CRASH_CLIENT,
   ],
-  'stop shutdown stop_node': [`rabbitmqctl: stop, on: $ # a graceful stop`, RESTART_NODE, RESTART_CLIENT],
+  'stop shutdown stop_node': [`rabbitmqctl: stop, on: $ # a graceful stop`, RESTART_NODE, STOP_CLIENT],
   'restart reboot restart_node': [RESTART_NODE, RESTART_CLIENT],
-  'stop_client stop_consumer restart_consumer': [RESTART_CLIENT],
+  'restart_consumer restart_publisher': [RESTART_CLIENT],
+  'stop_client stop_consumer cancel_consumer': [STOP_CLIENT],
+  'pause_consumer pause_client': [STOP_CLIENT, 'freeze_client'],
   'pause hang freeze': ['freeze', 'freeze_client'],
-  disconnect: ['partition: [$] # from the other nodes', 'cut_clients # from its clients', 'kill_client'],
+  disconnect: ['partition: [$] # from the other nodes', 'cut_clients # from its clients', KILL_CLIENT],
   'memory_alarm memory memory_pressure': ['fill_memory'],
   'disk_alarm disk_full disk': ['fill_disk'],
   alarm: ['fill_memory', 'fill_disk'].map((verb) => `${verb}: $node | ${verb}: $on | ${verb}`),
   'upgrade rolling_upgrade': ['upgrade: [NODES], to: $ | upgrade: $, to: $to'],
   'drain maintenance': ['rabbitmq-upgrade: drain, on: $ # maintenance mode'],
+  'undrain end_maintenance': ['rabbitmq-upgrade: revive, on: $ # ends maintenance mode'],
+  'kill_proxy kill_lb': ['kill'],
+  purge: ['amqp: { queue.purge: { queue: $ } }'],
+  delete_exchange: ['amqp: { exchange.delete: { exchange: $ } }'],
+  'remove_policy delete_policy': ['rabbitmqctl: clear_policy $'],
   'delete_pod kill_pod': ['kubectl: delete pod $ | kubectl: delete pod NODE'],
   'drain_node evict evict_pod': ['kubectl: drain $ | kubectl: drain WORKER'],
   'rollout rollout_restart': ['kubectl: rollout restart statefulset/SERVICE'],
@@ -220,22 +247,25 @@ export const GUESSES: Readonly<Record<string, Guesses>> = {
       [
         `${section}.retry`,
         {
-          'max max_attempts max_retries retries count times limit': ['attempts # including the first'],
+          'max max_attempts count times limit': ['attempts # including the first'],
+          'max_retries retries': ['attempts ~ includes the first attempt, so add one'],
           'backoff interval wait': ['delay', 'multiplier'],
         },
       ],
     ]),
   ),
   chaos: STEP,
+  'chaos.slow_disk': { 'latency delay fsync_latency': ['fsync'], on: ['node'] },
   ...Object.fromEntries(
     ['links', 'chaos.delay', 'chaos.drop', 'chaos.throttle'].map((section) => [section, LINK]),
   ),
   expect: {
-    'downtime unavailable max_outage max_downtime longest_outage recovery_time failover_time': [
-      'outage: { max: $ } | outage',
-    ],
+    'downtime unavailable max_outage max_downtime longest_outage': ['outage: { max: $ } | outage'],
     'loss no_loss no_message_loss messages_lost lost_messages': ['lost'],
-    blocked: ['outage # how long clients waited', 'refused # how many messages were not sent'],
+    blocked: [
+      'outage ~ how long clients waited, for any reason',
+      'refused ~ how many messages were not sent, for any reason',
+    ],
     latency: [
       'availability: { end_to_end_latency_p99: $ } # from publish to delivery',
       'availability: { confirm_latency_p99: $ } # from publish to confirm',
@@ -244,6 +274,11 @@ export const GUESSES: Readonly<Record<string, Guesses>> = {
       'work: { processed_once: $ } # processed exactly once',
       'messages: { acked: $ } # acknowledgements',
     ],
+    'recovery_time failover_time': [
+      'outage: { max: $ } | outage ~ the longest wait of a client, including its reconnect delay',
+    ],
+    redeliveries: ['messages: { redelivered: $ }'],
+    'dlq dead_letters': ['parked', 'messages: { dead_lettered: $ } # messages that the broker dead-lettered'],
     max_lost: ['lost: { max: $ }'],
     max_duplicates: ['duplicates: { max: $ }'],
     'no_duplicates duplicated': ['duplicates'],

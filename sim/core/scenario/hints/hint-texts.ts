@@ -2,12 +2,13 @@
 import { countEdits } from '../../../model/catalog/rules/suggestions.ts';
 import type { ScenarioNames } from '../checks/names.ts';
 import { LanguageSection } from '../spelling/section.ts';
-import { type Data, isDataMap, type Path, readField, toList } from '../text/document.ts';
+import { type Data, isDataMap, type Path, readField, toList, toMap } from '../text/document.ts';
 import { formatFlowValue } from '../text/flow-text.ts';
 import { describeKey, findByName, type MistakenKey } from './candidates.ts';
-import { describeUse, listClosestKeys, listIdioms, listOtherKinds, listValidKeys } from './closest.ts';
+import { describeUse, listClosestKeys, listOtherKinds, listValidKeys } from './closest.ts';
+import { listIdioms } from './idiom-search.ts';
 import { isAction } from './step-examples.ts';
-import { findMisspelling } from '../text/suggest.ts';
+import { findMisspelling, splitWords } from '../text/suggest.ts';
 import type { Correction } from './edit.ts';
 import { EXAMPLES, fillNames } from './examples.ts';
 import { DYNAMIC_SHOVEL, EXPLANATIONS } from './explanations.ts';
@@ -15,9 +16,10 @@ import { DYNAMIC_SHOVEL, EXPLANATIONS } from './explanations.ts';
 interface OfferedCorrection {
   readonly correction: Correction;
   readonly effect: string | undefined;
+  readonly isRelated: boolean;
 }
 
-const GUESS_HEADING = 'closest matches, which may mean something else (the values are only examples):';
+const GUESS_HEADING = 'related, but not necessarily the same (the values are only examples):';
 const STEP = LanguageSection.named('chaos');
 
 function formatChoices(heading: string, choices: readonly string[]): string[] {
@@ -29,7 +31,7 @@ export function describeCorrections(mistake: MistakenKey, offers: readonly Offer
   const idioms = listIdioms(mistake)
     .filter((idiom) => !offered.some((key) => idiom.includes(` ${key}: `)))
     .map((idiom) => fillNames(idiom, mistake.names));
-  if (offers.some(({ correction }) => correction.isExample)) {
+  if (offers.some(({ correction, isRelated }) => correction.isExample || isRelated)) {
     const guesses = offers.map((offer) => describeGuess(mistake, offer));
     return formatChoices(GUESS_HEADING, [...guesses, ...idioms]).join('\n');
   }
@@ -58,16 +60,18 @@ export function describeCorrections(mistake: MistakenKey, offers: readonly Offer
 
 /** Actions with similar names do different things, so only a single wrong letter counts there. */
 function isTypo(written: string, key: string): boolean {
+  if (splitWords(written).length > splitWords(key).length) return false;
   return findMisspelling(written, [key]) !== undefined && (!isAction(key) || countEdits(written, key) <= 1);
 }
 
-/** For a correction that cannot keep the user's value. */
+/** For a correction that cannot keep the user's value, or its meaning. */
 function describeGuess({ map, names }: MistakenKey, { correction, effect }: OfferedCorrection): string {
   const { target, adds } = correction;
   const [key = ''] = Object.keys(adds);
   const section = LanguageSection.at(target);
   if (
     section === STEP &&
+    correction.isExample &&
     isAction(key) &&
     formatHintValue(adds[key]!) === fillNames(EXAMPLES[`chaos.${key}`]!, names)
   )
@@ -127,6 +131,11 @@ function describeValidKeys(mistake: MistakenKey): string {
     if (action === undefined) return `valid actions: ${keys}`;
     return `valid keys beside ${action}: ${keys}\n${describeExample([...map, action], names)}`;
   }
+  // The few keys of a part of a client, such as `retry`, fit on the screen with their meanings.
+  if (map[0] === 'workloads' && map.length > 3) {
+    const uses = [...section.keys].map((key) => fillNames(describeUse(section, key), names));
+    return formatChoices('valid keys:', uses).join('\n');
+  }
   const example = map[0] === 'workloads' || map[0] === 'nodes' ? undefined : describeExample(map, names);
   // The keys of a role are no settings of the action.
   if (example !== undefined && section.keys.has('leader_of'))
@@ -134,14 +143,21 @@ function describeValidKeys(mistake: MistakenKey): string {
   return `valid keys: ${keys}${example ? `\n${example}` : ''}`;
 }
 
-/** For a wrong value in a workload. The error about a string or a number says enough, unless only a map will do. */
+/** For a wrong shape or choice. The error about a quantity or a name has its own examples. */
 export function describeValue({ section, key, value, names }: MistakenKey): string | undefined {
-  const inner = section.enter(key);
+  if (!section.keys.has(key) || describeKey(section, key) === undefined) return undefined;
   const isScalar = typeof value === 'string' || typeof value === 'number';
-  if (!section.keys.has(key)) return undefined;
-  return isScalar && !inner.schemas.every(({ _zod }) => _zod.def.type === 'object')
-    ? undefined
-    : `this is ${fillNames(describeUse(section, key), names)}`;
+  const takesFreeScalar = section
+    .enter(key)
+    .schemas.some(
+      ({ _zod }) => !['object', 'array', 'record', 'enum', 'literal', 'boolean'].includes(_zod.def.type),
+    );
+  if (isScalar && takesFreeScalar) return undefined;
+  const words = typeof value === 'string' ? value : Object.keys(toMap(value)).join(' ');
+  const idioms = formatChoices('related:', listIdioms({ section, key: words }));
+  // An empty map says nothing about what was meant.
+  if (isDataMap(value) && words === '') return undefined;
+  return fillNames([`about ${describeUse(section, key)}`, ...idioms].join('\n'), names);
 }
 
 export function describeExample(path: Path, names: ScenarioNames): string | undefined {
@@ -153,5 +169,10 @@ export function describeExample(path: Path, names: ScenarioNames): string | unde
   const example = EXAMPLES[name];
   if (example === undefined) return undefined;
   const pods = name === 'nodes' ? ', or nodes: { kind: StatefulSet, replicas: 3 }' : '';
-  return `for example, ${name.split('.').at(-1)}: ${fillNames(example, names)}${pods}`;
+  // The names of expectations, such as `series`, do not say what they measure.
+  const meaning =
+    path[0] === 'expect' && name === `expect.${path[1]}`
+      ? describeKey(LanguageSection.named('expect'), String(path[1]))
+      : undefined;
+  return `for example, ${name.split('.').at(-1)}: ${fillNames(example, names)}${pods}${meaning ? ` (${meaning})` : ''}`;
 }

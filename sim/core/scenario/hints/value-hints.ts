@@ -65,5 +65,7 @@ export function findValueHint(schema: z.ZodType, path: Path, value: unknown): st
   if (within[0] === 'expect' && key === 'outage') return OUTAGE_FORMS;
   if (within[0] === 'expect' && Object.hasOwn(countLabels, key)) return COUNT_FORMS;
   if (keys.includes('p99') && isRange(value)) return VARYING_TIME;
+  if (key === 'reconnect' && typeof value === 'boolean')
+    return value ? 'write the delay before reconnecting, as in reconnect: 5s' : 'write reconnect: never';
   return otherValues[within.join('.')]?.(value) || undefined;
 }

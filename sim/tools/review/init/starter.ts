@@ -15,6 +15,7 @@ queues:
   - { name: orders, type: quorum, arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: failed } }
   - { name: failed, type: quorum } # or classic, with declare_on: rabbit2; backlog: 500 fills a queue
   # - { name: log, type: stream }
+  # - { name: wait, arguments: { x-message-ttl: 5000, x-dead-letter-exchange: "", x-dead-letter-routing-key: orders } }
 bindings: [{ source: shop, destination: orders, routing_key: "order.*" }]
 # policies: [{ name: limit, pattern: ^orders$, definition: { max-length: 1000, overflow: reject-publish } }]
 # parameters: [{ component: shovel, name: move, value: { src-uri: "amqp://", src-queue: failed, dest-uri: "amqp://rabbit2", dest-queue: inbox } }]
@@ -32,6 +33,8 @@ workloads: # the clients; "via" lists the addresses that each one tries
   # - { name: uneven, consume: { queue: orders, processing_time: { median: 50ms, p99: 2s }, concurrency: 4 } }
   # - { name: flaky, consume: { queue: orders, fail: 5%, retry: { attempts: 3, delay: 1s }, requeue: false } } # at random
   # - { name: picky, consume: { queue: orders, poison: 2%, requeue: true } } # the same messages always fail
+  # - { name: patient, consume: { queue: orders, poison: 2%, retry: { attempts: 3, queue: wait, counter: header }, error_queue: failed } } # or counter: x-death
+  # - { name: bulk, consume: { queue: orders, prefetch: 100, batch: { size: 50, timeout: 5s } } }
   # - { name: hung, consume: { queue: orders, prefetch: 1, ack: never } } # its heartbeats continue
   # - { name: reader, consume: { queue: log, prefetch: 100, arguments: { x-stream-offset: first }, track_offset: true } }
   # - { name: relay, service: { queue: failed, publish: { routing_key: orders } } } # consumes and publishes on one connection
@@ -46,11 +49,15 @@ chaos: # each step has a time and one action
   # - { at: 40s, cut: [rabbit1, rabbit2], for: 10s, every: 30s, repeat: 3 } # one link, flapping; or cut_one_way
   # - { at: 40s, delay: { between: [rabbit1, rabbit2], latency: 200ms }, for: 10s }
   # - { at: 40s, drop: { between: [rabbit1, rabbit2], loss: 5% }, for: 10s } # packet loss
-  # - { at: 40s, restart_client: warehouse, downtime: 10s } # with grace: 0s, a crash; kill_client drops its connection
+  # - { at: 40s, restart_client: warehouse, downtime: 10s } # with grace: 0s, a crash
+  # - { at: 40s, kill_client: warehouse } # it comes back, unless it has reconnect: never
+  # - { at: 40s, slow_disk: { node: rabbit2, fsync: 200ms }, for: 10s }
+  # - { at: 40s, amqp: { queue.unbind: { queue: orders, exchange: shop, routing_key: "order.*" } } }
   # - { at: 40s, dependency_down: warehouse, for: 10s } # its handler fails; freeze_client stops it and its heartbeats
   # - { at: 40s, upgrade: [rabbit1, rabbit2, rabbit3], to: "4.3", pause: 20s } # or rolling_restart, without "to"
   # - { at: 40s, rabbitmqctl: stop_app, on: rabbit3 } # on Kubernetes also kubectl: delete pod rabbitmq-0
 
 expect: { lost: 0, duplicates: "<= 10", outage: "< 30s" }
 # expect: { dropped: 0, stuck: 0, refused: 0, ends: healthy, messages: { dead_lettered: "> 0", out_of_order: 0 } }
+# expect: { at: [{ time: 50s, queues: { orders: { messages_ready: "< 500" } } }] }
 `;

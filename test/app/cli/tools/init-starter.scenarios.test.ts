@@ -26,7 +26,7 @@ test.each(STARTER_SCENARIO.match(/# (?:- |[a-z]+: )[[{].*/g)!)('%s', (comment) =
     ? `name: orders\n${line}`
     : STARTER_SCENARIO.replace(/^expect.*/m, '')
         .replace(comment, () => line)
-        .replace('# - { name: log,', '- { name: log,');
+        .replaceAll(/# (?=- \{ name: (?:log|wait),)/g, '');
   expect(loaded(text).name).toBe('orders');
 });
 

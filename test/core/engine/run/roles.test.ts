@@ -194,7 +194,7 @@ test('mistakes get a line and a hint', () => {
       "[[mq1], [mq1, mq2]]  7: a node can be in only one group: undefined",
       "[[mq1, mq2]]  7: expected two nodes, or groups of nodes: write [a, b], or [[a], [b, c]]",
       "[[mq1], [mq2, mq4]]  7: unknown node "mq4": did you mean "mq1"?",
-      "[[mq1], []]  7: the list must not be empty: undefined",
+      "[[mq1], []]  7: the list must not be empty: about "between" (two nodes or proxies, or groups such as "[[a, b], [c, d]]" for every link from one group to another)",
     ]
   `);
 });
