@@ -86,8 +86,11 @@ function runInterruptibly<Result>(work: () => Result): Result {
       displayErrors: false,
     }) as Result;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException | null)?.code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED')
-      process.emit('SIGINT', 'SIGINT');
+    if ((error as NodeJS.ErrnoException | null)?.code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED') {
+      const wasHeard = process.emit('SIGINT', 'SIGINT');
+      // V8 has swallowed the signal, which would have ended a command that does not listen for it.
+      if (!wasHeard) process.kill(process.pid, 'SIGINT');
+    }
     throw error;
   }
 }
