@@ -61,9 +61,8 @@ export abstract class ErlangProcess<
   readonly pidNumber: number;
   /** Setting for exit signals of linked processes. If true, they come as messages instead of ending this process. */
   protected trapExit = false;
-  // These are created on demand, because there can be a hundred thousand processes.
-  monitoredBy: Set<MonitorRef> | undefined;
-  links: Set<Pid> | undefined;
+  readonly monitoredBy = new Set<MonitorRef>();
+  readonly links = new Set<Pid>();
   private calls: Map<object, PendingCall> | undefined;
   private suspenders: Set<object> | undefined;
 
@@ -362,7 +361,7 @@ export abstract class ErlangProcess<
   }
 
   receiveExit(from: Pid, reason: ExitReason): void {
-    this.links?.delete(from);
+    this.links.delete(from);
     if (this.trapExit) this.execution.deliver({ type: 'EXIT', from, reason } satisfies ExitMessage);
     else if (reason !== 'normal') this.deliverUrgent(() => this.exit(reason));
   }

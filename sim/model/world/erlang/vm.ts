@@ -163,10 +163,10 @@ export class Vm implements ProcessHost, DistributedVm {
       if (this.names.get(name) === process.pid) this.names.delete(name);
     }
     this.namesOf.delete(process);
-    for (const ref of [...(process.monitoredBy ?? [])]) this.notifyDown(ref, reason);
-    process.monitoredBy = undefined;
-    for (const other of [...(process.links ?? [])]) this.sendExit(process, other, reason);
-    process.links = undefined;
+    for (const ref of [...process.monitoredBy]) this.notifyDown(ref, reason);
+    process.monitoredBy.clear();
+    for (const other of [...process.links]) this.sendExit(process, other, reason);
+    process.links.clear();
     for (const linked of this.remoteLinks.values()) linked.delete(process);
   }
 
@@ -254,7 +254,7 @@ export class Vm implements ProcessHost, DistributedVm {
     if (this.isLocal(target)) {
       const process = this.localTarget(target);
       if (process === undefined) this.fireMonitor(ref, 'noproc');
-      else (process.monitoredBy ??= new Set()).add(ref);
+      else process.monitoredBy.add(ref);
       return;
     }
     getOrInsert(this.remoteMonitors, target.node, () => new Set()).add(ref);
@@ -264,16 +264,16 @@ export class Vm implements ProcessHost, DistributedVm {
   demonitor(ref: MonitorRef): void {
     if (!ref.active) return;
     ref.active = false;
-    if (this.isLocal(ref.target)) this.localTarget(ref.target)?.monitoredBy?.delete(ref);
+    if (this.isLocal(ref.target)) this.localTarget(ref.target)?.monitoredBy.delete(ref);
     else if (this.remoteMonitors.get(ref.target.node)?.delete(ref) === true) {
       this.signal(ref.target.node, { kind: 'demonitor', ref }, false);
     }
   }
 
   link(process: ErlangProcess, to: Pid): void {
-    (process.links ??= new Set()).add(to);
+    process.links.add(to);
     if (this.isLocal(to)) {
-      if (to.process.alive) (to.process.links ??= new Set()).add(process.pid);
+      if (to.process.alive) to.process.links.add(process.pid);
       else process.receiveExit(to, 'noproc');
       return;
     }
@@ -282,8 +282,8 @@ export class Vm implements ProcessHost, DistributedVm {
   }
 
   unlink(process: ErlangProcess, to: Pid): void {
-    if (process.links?.delete(to) !== true) return;
-    if (this.isLocal(to)) to.process.links?.delete(process.pid);
+    if (!process.links.delete(to)) return;
+    if (this.isLocal(to)) to.process.links.delete(process.pid);
     else this.signal(to.node, { kind: 'unlink', to, from: process.pid }, false);
   }
 
@@ -312,11 +312,11 @@ export class Vm implements ProcessHost, DistributedVm {
         const process = this.localTarget(signal.ref.target);
         if (process === undefined) {
           this.signal(from, { kind: 'down', ref: signal.ref, reason: 'noproc' }, false);
-        } else (process.monitoredBy ??= new Set()).add(signal.ref);
+        } else process.monitoredBy.add(signal.ref);
         return;
       }
       case 'demonitor':
-        this.localTarget(signal.ref.target)?.monitoredBy?.delete(signal.ref);
+        this.localTarget(signal.ref.target)?.monitoredBy.delete(signal.ref);
         return;
       case 'down':
         return this.fireMonitor(signal.ref, signal.reason);
@@ -326,11 +326,11 @@ export class Vm implements ProcessHost, DistributedVm {
           this.signal(from, { kind: 'exit', to: signal.from, from: signal.to, reason: 'noproc' }, false);
           return;
         }
-        (process.links ??= new Set()).add(signal.from);
+        process.links.add(signal.from);
         return this.noteRemoteLink(process, signal.from);
       }
       case 'unlink':
-        this.localTarget(signal.to)?.links?.delete(signal.from);
+        this.localTarget(signal.to)?.links.delete(signal.from);
         return;
       case 'exit':
         return this.localTarget(signal.to)?.receiveExit(signal.from, signal.reason);
@@ -359,8 +359,8 @@ export class Vm implements ProcessHost, DistributedVm {
     this.why.noteLoss(node, because);
     this.connectionFailed(node);
     for (const process of this.processes) {
-      for (const ref of [...(process.monitoredBy ?? [])]) {
-        if (ref.watcher.vm.node === node) process.monitoredBy?.delete(ref);
+      for (const ref of [...process.monitoredBy]) {
+        if (ref.watcher.vm.node === node) process.monitoredBy.delete(ref);
       }
     }
     const message: NodeMessage = { type: 'nodedown', node, reason, because };
@@ -374,7 +374,7 @@ export class Vm implements ProcessHost, DistributedVm {
     const linked = this.remoteLinks.get(node);
     this.remoteLinks.delete(node);
     for (const process of linked ?? []) {
-      for (const pid of process.links ?? []) if (pid.node === node) process.receiveExit(pid, 'noconnection');
+      for (const pid of process.links) if (pid.node === node) process.receiveExit(pid, 'noconnection');
     }
     for (const request of [...this.remoteRequests]) {
       if (request.node !== node) continue;

@@ -86,7 +86,7 @@ export class QueueProcess extends ErlangProcess<QueueMailbox, QueueRequest> {
 
   /** Turns an exit signal into a message, also for a selective receive. */
   override receiveExit(from: Pid, reason: ExitReason): void {
-    this.links?.delete(from);
+    this.links.delete(from);
     const exit: ExitMessage = { type: 'EXIT', from, reason };
     this.receive(exit);
   }
