@@ -1,7 +1,7 @@
 /** Reads the files of a command line. */
 import path from 'node:path';
 import { readDocuments } from './manifests/documents.ts';
-import { listIncludedFiles } from '../scenario/files/included-files.ts';
+import { listIncludedFiles } from './included-files.ts';
 import { type TextLoadOptions, loadFile } from '../scenario/load.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { findScenarioFolder } from '../scenario/files/named-file.ts';

@@ -12,5 +12,5 @@ export { type Override, parseOverride } from '../scenario/settings/overrides.ts'
 // Keys and values as one line of YAML
 export { formatFlowValue, formatKey } from '../scenario/text/flow-text.ts';
 export { workloadKinds } from '../scenario/schema/workloads/workload.ts';
-export { suggestQuantity } from '../scenario/spelling/quantities.ts';
+export { suggestQuantity } from '../scenario/values/quantity-spellings.ts';
 export { readScenarioYaml } from '../scenario/spelling/normalise.ts';

@@ -6,7 +6,7 @@ import { inspectText } from '../../../sim/core/scenario/load.ts';
 import { findTopLevelLine } from '../../../sim/core/scenario/queries/row-place.ts';
 import { parseOverride } from '../../../sim/core/scenario/settings/overrides.ts';
 import { LanguageSection } from '../../../sim/core/scenario/spelling/section.ts';
-import { KEY_SPELLINGS } from '../../../sim/core/scenario/spelling/table.ts';
+import { KEY_SPELLINGS } from '../../../sim/core/scenario/values/spellings.ts';
 import { readYaml } from '../../../sim/core/scenario/text/document.ts';
 import { loaded, reported } from './a-file.ts';
 import { redactScenarioText } from '../../../sim/core/scenario/redaction/scenario-text.ts';

@@ -7,7 +7,7 @@ import { countDropped } from '../../analysis/result/counts.ts';
 import type { ScenarioRun } from '../../engine/scenario-run.ts';
 import { OpenRun } from '../../engine/run-to-verdict.ts';
 import { createProblem, ScenarioError } from '../../scenario/problem.ts';
-import { buildManualStep } from '../../scenario/chaos/by-hand.ts';
+import { buildManualStep } from '../../scenario/reading/manual-step.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import { type ClusterSnapshot, takeSnapshot } from './cluster-snapshot.ts';
 import {

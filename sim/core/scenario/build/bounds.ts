@@ -5,7 +5,7 @@ import { didYouMean } from '../text/suggest.ts';
 import { amount, capacity, parseQuantity, type Quantity, time } from '../units.ts';
 import type { WrittenBound } from '../schema/expect.ts';
 import type { Checker } from '../checks/checker.ts';
-import { respellQuantity, suggestQuantity } from '../spelling/quantities.ts';
+import { respellQuantity, suggestQuantity } from '../values/quantity-spellings.ts';
 
 export const COUNT_FORMS = 'write 0, "<= 3" or { min: 1, max: 5 }';
 export const OUTAGE_FORMS = 'write "< 30s", { max: 2m } or 0';

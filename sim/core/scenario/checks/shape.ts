@@ -1,7 +1,7 @@
 /** Explains where data does not fit the schema. For a union, only the branch that the user meant is explained. */
 import type { z } from 'zod';
 import type { Data, Path } from '../text/document.ts';
-import { findValueHint } from '../hints/value-hints.ts';
+import { findValueHint } from '../value-hints.ts';
 import type { ProblemDetail } from '../problem.ts';
 import { findKeys } from './schema-keys.ts';
 import { formatValue } from '../values/values.ts';

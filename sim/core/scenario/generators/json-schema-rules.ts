@@ -11,8 +11,8 @@ import type { DataMap } from '../text/document.ts';
 import { suggestOtherPlace, listUnmodelledKeys } from '../settings/rabbitmq-conf.ts';
 import { isTimeMetric, metricLabels, timelineEvents } from '../results.ts';
 import { workloadKinds } from '../schema/workloads/workload.ts';
-import { TIME_UNIT } from '../spelling/quantities.ts';
-import { KEY_SPELLINGS, VERSION_AFFIXES } from '../spelling/table.ts';
+import { TIME_UNIT } from '../values/quantity-spellings.ts';
+import { KEY_SPELLINGS, VERSION_AFFIXES } from '../values/spellings.ts';
 
 type SchemaRuleName = 'config' | 'node' | 'queue' | 'policy' | 'metrics' | 'expectations';
 

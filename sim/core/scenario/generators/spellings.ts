@@ -1,7 +1,7 @@
 /** The alternative spellings in the JSON Schema and the reference. As patterns, editors accept but do not offer them. */
 import type * as z from 'zod';
 import { formatKeyPath } from '../spelling/normalise.ts';
-import { QUANTITY_SPELLINGS } from '../spelling/quantities.ts';
+import { QUANTITY_SPELLINGS } from '../values/quantity-spellings.ts';
 import { LanguageSection } from '../spelling/section.ts';
 import {
   ANCHOR_HOLDER,
@@ -9,7 +9,7 @@ import {
   KEY_SPELLINGS,
   OTHER_NODE_NAME,
   VALUE_SPELLINGS,
-} from '../spelling/table.ts';
+} from '../values/spellings.ts';
 import type { Data } from '../text/document.ts';
 import { formatFlowValue } from '../text/flow-text.ts';
 import { NODE_NAME } from '../values/values.ts';

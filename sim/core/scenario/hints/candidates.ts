@@ -22,8 +22,8 @@ import type { Correction } from './edit.ts';
 import { EXAMPLES, fillNames, SAMPLE_VALUES } from './examples.ts';
 import { GUESSES } from './guesses.ts';
 import { listIdioms } from './idiom-search.ts';
-import { respellQuantity } from '../spelling/quantities.ts';
-import { FLAG_SPELLINGS } from '../spelling/table.ts';
+import { respellQuantity } from '../values/quantity-spellings.ts';
+import { FLAG_SPELLINGS } from '../values/spellings.ts';
 import { parseQuantity, size, time } from '../units.ts';
 
 /** A key that is unknown, or whose value is wrong. */

@@ -1,7 +1,7 @@
 /** Hints for keys that no single edit corrects, because the language expresses the thing in another way. */
 import { countLabels } from '../results.ts';
 import { EXAMPLES } from './examples.ts';
-import { VARYING_TIME } from './value-hints.ts';
+import { VARYING_TIME } from '../value-hints.ts';
 
 const KUBERNETES = 'nodes: { kind: StatefulSet, replicas: 3 }';
 const CLUSTERS =

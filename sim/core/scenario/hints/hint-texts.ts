@@ -140,6 +140,8 @@ function describeValidKeys(mistake: MistakenKey): string {
   // The keys of a role are no settings of the action.
   if (example !== undefined && section.keys.has('leader_of'))
     return `${example}\na map in place of a node names a role: ${keys}`;
+  if (listValidKeys(mistake).includes('handler'))
+    return `valid keys: ${keys}\nfor behaviour that no key describes, write a handler (handler: ./file.ts)`;
   return `valid keys: ${keys}${example ? `\n${example}` : ''}`;
 }
 

@@ -17,7 +17,7 @@ import {
   type Substitute,
 } from './passwords.ts';
 import { UNSET } from '../settings/setting.ts';
-import { ANCHOR_HOLDER } from '../spelling/table.ts';
+import { ANCHOR_HOLDER } from '../values/spellings.ts';
 import { DEFAULT_COOKIE } from '../values/default-cookie.ts';
 
 interface ScenarioTexts {

@@ -1,7 +1,7 @@
 /** Node names such as `mq@host1`. Every simulated node is `rabbit@NAME`, on a host of its own. */
 import { isMap, isNode, type Document } from 'yaml';
 import { type Data, isDataMap, readField, toList } from '../text/document.ts';
-import { OTHER_NODE_NAME } from './table.ts';
+import { OTHER_NODE_NAME } from '../values/spellings.ts';
 
 /** The simulated name of each such node. It keeps the host, unless that does not tell the nodes apart. */
 export function mapNodeNames({ contents }: Document): ReadonlyMap<string, string> {

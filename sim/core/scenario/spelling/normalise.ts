@@ -18,7 +18,7 @@ import {
 import { formatFlowValue } from '../text/flow-text.ts';
 import { mapNodeNames, replaceNodeNames } from './node-names.ts';
 import { LanguageSection } from './section.ts';
-import { ANCHOR_HOLDER, FLAG_SPELLINGS, KEY_SPELLINGS, type KeySpelling } from './table.ts';
+import { ANCHOR_HOLDER, FLAG_SPELLINGS, KEY_SPELLINGS, type KeySpelling } from '../values/spellings.ts';
 
 export type RenamedKey = Omit<KeySpelling, 'sections'>;
 

@@ -4,8 +4,8 @@ import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { getElementSchema, getShape, unwrap } from '../checks/schema-keys.ts';
 import { scenario } from '../schema/scenario.ts';
 import type { Data, Path } from '../text/document.ts';
-import { QUANTITY_SPELLINGS, respellQuantity } from './quantities.ts';
-import { FLAG_SPELLINGS, KEY_SPELLINGS, type KeySpelling, VALUE_SPELLINGS } from './table.ts';
+import { QUANTITY_SPELLINGS, respellQuantity } from '../values/quantity-spellings.ts';
+import { FLAG_SPELLINGS, KEY_SPELLINGS, type KeySpelling, VALUE_SPELLINGS } from '../values/spellings.ts';
 
 type Respell = (value: unknown) => Data | undefined;
 

@@ -3,8 +3,8 @@ import * as z from 'zod';
 import type { Duration, FieldTable, FieldValue } from '../model-parts.ts';
 import { knownVersions, parseMinorVersion } from '../../../model/catalog/versions/versions.ts';
 import * as units from '../units.ts';
-import { suggestQuantity } from '../spelling/quantities.ts';
-import { OTHER_NODE_NAME } from '../spelling/table.ts';
+import { suggestQuantity } from './quantity-spellings.ts';
+import { OTHER_NODE_NAME } from './spellings.ts';
 
 /** Type of a queue. RabbitMQ itself has an argument for the type, but users often write this key first. */
 export const queueType = z

@@ -4,7 +4,7 @@ import { didYouMean, UsageError } from '../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../core/public/results.ts';
 import { getOrInsert } from '../../../core/public/utilities.ts';
 import { list, quote } from '../../../core/public/wording.ts';
-import type { Application } from './application/application.ts';
+import type { Application } from './application-facts.ts';
 import type { Project } from './project/project.ts';
 import { isInside } from './project/project-files.ts';
 import { findRepository } from './project/repository.ts';

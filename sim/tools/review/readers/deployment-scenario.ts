@@ -3,7 +3,7 @@ import { listFew, formatShortList, list } from '../../../core/public/wording.ts'
 import type { AuditSource } from './audit-sources.ts';
 import { citeLine, type Guess } from './cluster/guess.ts';
 import type { Project, ProjectCluster, UnreadPart } from './project/project.ts';
-import type { Application, AppQueue } from './application/application.ts';
+import type { Application, AppQueue } from './application-facts.ts';
 import { NO_APPLICATION } from './application/frameworks/settings.ts';
 import { applyConfiguredNames } from './cluster/code-routes.ts';
 

@@ -13,7 +13,7 @@ import {
   quote,
   quoteFew,
 } from '../../../core/public/wording.ts';
-import type { Stated } from '../readers/application/application.ts';
+import type { Stated } from '../readers/application-facts.ts';
 import type { PodFinding } from './deployment/check-pods.ts';
 import type { Cut } from './trials/cut.ts';
 import type { TrialFailure } from './trials/failures.ts';

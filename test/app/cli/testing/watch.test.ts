@@ -7,7 +7,7 @@ import { readTestRequest } from '../../../../sim/app/cli/testing/test-request.ts
 import { Changes } from '../../../../sim/app/cli/testing/watch/watch-tests.ts';
 import { watchFileChanges } from '../../../../sim/app/cli/testing/watch/watch-tests.ts';
 import { watchTests, type ChangeSource } from '../../../../sim/app/cli/testing/watch/watch-tests.ts';
-import { listIncludedFiles } from '../../../../sim/core/scenario/files/included-files.ts';
+import { listIncludedFiles } from '../../../../sim/core/inputs/included-files.ts';
 import { inFolder, perform, terminalTo } from '../captured.ts';
 import { byName } from './setting.ts';
 

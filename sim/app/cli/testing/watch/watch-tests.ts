@@ -1,7 +1,7 @@
 /** Performs `watership test`. With `--watch`, each change reruns the affected scenarios. */
 import path from 'node:path';
 import { type FSWatcher, watch } from 'node:fs';
-import { listIncludedFiles } from '../../../../core/scenario/files/included-files.ts';
+import { listIncludedFiles } from '../../../../core/inputs/included-files.ts';
 import { toExcerpt, toPrintable } from '../../../../core/analysis/words/printable.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import type { ExitCode } from '../../../shared/errors.ts';

@@ -4,7 +4,7 @@
  */
 import type { PodHistories } from '../../../analysis/history/pod-history.ts';
 import { podState } from '../../../../model/world/records/pods.ts';
-import { buildManualStep } from '../../../scenario/chaos/by-hand.ts';
+import { buildManualStep } from '../../../scenario/reading/manual-step.ts';
 import type { ChaosRow } from '../../../scenario/chaos/row-model.ts';
 import { readTask } from '../../../scenario/kubernetes/task.ts';
 import type { Scenario } from '../../../scenario/model.ts';

@@ -1,5 +1,5 @@
 /** Makes a binding of what code states about it. */
-import type { AppBinding } from './application.ts';
+import type { AppBinding } from '../application-facts.ts';
 
 /** As a string, or as a library's constant, such as `ExchangeType.Topic` or `amqp.ExchangeTopic`. */
 const ROUTES_BY_KEY = /^(?:.*exchange(?:types?\.)?)?(direct|fanout|topic)\}?$/i;

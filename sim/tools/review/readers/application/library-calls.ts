@@ -8,7 +8,7 @@ import type {
   AppQueue,
   QueueName,
   Stated,
-} from './application.ts';
+} from '../application-facts.ts';
 import { type FieldSet, findField, mergeFields, nameArguments, readFields, readTable } from './arguments.ts';
 import type { MissingEvidence } from '../value-origin.ts';
 import type { Codebase } from './codebase.ts';

@@ -9,7 +9,7 @@ import { findRepository } from '../project/repository.ts';
 import { projectLimits, walk } from '../project/walk.ts';
 import { type ReadContext, runInTime } from '../read-context.ts';
 import type { MissingEvidence } from '../value-origin.ts';
-import type { Application } from './application.ts';
+import type { Application } from '../application-facts.ts';
 import { Codebase } from './codebase.ts';
 import { FRAMEWORK_READERS } from './frameworks/frameworks.ts';
 import { NO_APPLICATION } from './frameworks/settings.ts';

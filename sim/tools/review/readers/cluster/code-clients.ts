@@ -2,7 +2,7 @@
 import type { DataMap } from '../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
-import type { AppConsumer, Application, AppPublisher, Stated } from '../application/application.ts';
+import type { AppConsumer, Application, AppPublisher, Stated } from '../application-facts.ts';
 import { formatNounWithNames } from '../../../../core/public/wording.ts';
 import type { Guess } from './guess.ts';
 

@@ -2,7 +2,7 @@
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { formatNounWithNames } from '../../../../core/public/wording.ts';
-import type { AppBinding, Application, AppQueue } from '../application/application.ts';
+import type { AppBinding, Application, AppQueue } from '../application-facts.ts';
 import { type DefinitionFields, type DefinitionLists, readTextField } from './definitions.ts';
 import type { Guess } from './guess.ts';
 import { getVersion } from '../../../../core/public/versions.ts';

@@ -1,6 +1,6 @@
 /** Connects an application's queues and clients, by the names in its settings and by its bindings. */
 import { groupBy } from '../../../../core/public/utilities.ts';
-import type { AppConsumer, Application, AppPublisher, QueueName } from '../application/application.ts';
+import type { AppConsumer, Application, AppPublisher, QueueName } from '../application-facts.ts';
 import type { CodeQueue } from './code-queues.ts';
 import { DefinitionRoutes } from './definition-routes.ts';
 import { type DefinitionLists, readTextField, readVhost, toRowKey } from './definitions.ts';

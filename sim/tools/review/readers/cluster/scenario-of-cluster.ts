@@ -6,7 +6,7 @@ import type { DefinitionsSource } from './definition-sources.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
 import type { Guess } from './guess.ts';
 import type { FirstScenario } from './write-scenario.ts';
-import type { Application } from '../application/application.ts';
+import type { Application } from '../application-facts.ts';
 import type { DefinitionFields } from './definitions.ts';
 
 export interface ScenarioOfCluster extends FirstScenario {

@@ -6,7 +6,7 @@ import type { QueueTypeName } from '../../../../core/public/rabbitmq.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import type { Version } from '../../../../core/public/versions.ts';
-import type { Application, AppQueue, Stated } from '../../readers/application/application.ts';
+import type { Application, AppQueue, Stated } from '../../readers/application-facts.ts';
 import type { ClusterFacts } from '../../readers/management/facts.ts';
 import type { ProjectCluster } from '../../readers/project/project.ts';
 import type { ValueOrigin } from '../../readers/value-origin.ts';

@@ -4,7 +4,7 @@ import { toMap } from '../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import type { Version } from '../../../../core/public/versions.ts';
-import type { AppQueue } from '../../readers/application/application.ts';
+import type { AppQueue } from '../../readers/application-facts.ts';
 import type { TextFile } from '../../readers/kubernetes/manifests/cluster-files.ts';
 import type { DeclaredEntry, ProjectCluster } from '../../readers/project/project.ts';
 import { refusesTransientQueues } from './version-in-use.ts';

@@ -4,7 +4,7 @@ import { toScenarioData } from '../../../../core/public/fixes.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { DEFAULT_VERSION, getVersion } from '../../../../core/public/versions.ts';
-import type { Application, QueueName } from '../../readers/application/application.ts';
+import type { Application, QueueName } from '../../readers/application-facts.ts';
 import type { ProjectCluster } from '../../readers/project/project.ts';
 import {
   createDefaultOrigin,

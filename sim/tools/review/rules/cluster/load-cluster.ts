@@ -1,5 +1,5 @@
 /** Turns whatever names a cluster into a `Cluster`. */
-import type { Application } from '../../readers/application/application.ts';
+import type { Application } from '../../readers/application-facts.ts';
 import { type ClusterRequest, readCluster, type SettledGuesses } from '../../readers/read-cluster.ts';
 import type { SourceCluster } from '../../readers/sources.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';

@@ -1,7 +1,7 @@
 /** Queues that an application declares differently from the definitions. */
 import { type Data, toMap } from '../../../../core/public/parsing.ts';
 import { quote } from '../../../../core/public/wording.ts';
-import type { AppQueue } from '../../readers/application/application.ts';
+import type { AppQueue } from '../../readers/application-facts.ts';
 import { importKeys } from '../../readers/project/container.ts';
 import type { DeclaredEntry } from '../../readers/project/project.ts';
 import { type CheckedCluster, createProblem, type StaticCheck } from './problem.ts';

@@ -6,7 +6,7 @@ import {
   type FindingLocation,
   type HazardId,
 } from '../../../../core/public/results.ts';
-import type { Application } from '../../readers/application/application.ts';
+import type { Application } from '../../readers/application-facts.ts';
 import type { ClusterFacts } from '../../readers/management/facts.ts';
 import type { DeclaredEntry, ProjectCluster } from '../../readers/project/project.ts';
 import type { RiskDetail } from '../rule.ts';

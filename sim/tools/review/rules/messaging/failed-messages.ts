@@ -1,5 +1,5 @@
 /** What an application's consumers do with messages that they cannot process, or have processed. */
-import type { Stated } from '../../readers/application/application.ts';
+import type { Stated } from '../../readers/application-facts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { advise, type RuleCheck, listEvidence, listNames, type Risk, formatSubjectAndVerb } from '../rule.ts';
 

@@ -1,7 +1,7 @@
 /** Handlers that reject messages for good, although their queue has no dead-letter exchange. */
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { formatNounWithNames } from '../../../../core/public/wording.ts';
-import type { AppConsumer, Stated } from '../../readers/application/application.ts';
+import type { AppConsumer, Stated } from '../../readers/application-facts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { formatSubjectAndVerb, listEvidence, listNames, type Risk, type Unchecked } from '../rule.ts';
 

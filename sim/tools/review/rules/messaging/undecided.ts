@@ -1,7 +1,7 @@
 /** Names the values that the files leave open, so that silence is not taken for an all-clear. */
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { formatNounWithNames } from '../../../../core/public/wording.ts';
-import type { Application } from '../../readers/application/application.ts';
+import type { Application } from '../../readers/application-facts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { listNames, type Unchecked } from '../rule.ts';
 

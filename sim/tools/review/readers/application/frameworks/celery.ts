@@ -1,6 +1,6 @@
 /** Reads Celery applications whose broker is RabbitMQ. */
 import { getFrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
-import type { Application, Stated } from '../application.ts';
+import type { Application, Stated } from '../../application-facts.ts';
 import type { Codebase } from '../codebase.ts';
 import { exempt } from '../exemptions.ts';
 import type { Construction, Expression } from '../expressions.ts';

@@ -1,6 +1,6 @@
 /** Reads how a MassTransit bus on RabbitMQ treats failed messages. Its other defaults are safe. */
 import { getFrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
-import type { Stated } from '../application.ts';
+import type { Stated } from '../../application-facts.ts';
 import { type FrameworkReader, NO_APPLICATION } from './settings.ts';
 
 const masstransit = getFrameworkSettings('masstransit');

@@ -1,6 +1,6 @@
 /** Reads the options of NestJS's RabbitMQ transport, and the handlers of @golevelup/nestjs-rabbitmq. */
 import { getFrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
-import type { Application, AppQueue, QueueName, Stated } from '../application.ts';
+import type { Application, AppQueue, QueueName, Stated } from '../../application-facts.ts';
 import { type FieldSet, readFields } from '../arguments.ts';
 import type { Codebase } from '../codebase.ts';
 import { exempt } from '../exemptions.ts';

@@ -2,7 +2,7 @@
 import type { FrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../../core/public/results.ts';
-import type { Application, Stated } from '../application.ts';
+import type { Application, Stated } from '../../application-facts.ts';
 import type { Codebase } from '../codebase.ts';
 import type { Grammar } from '../grammars.ts';
 

@@ -1,6 +1,6 @@
 /** Reads the queues that Spring AMQP declares: `new Queue(...)`, the chain of a `QueueBuilder`, and `@Queue`. */
 import type { DataMap } from '../../../../../core/public/parsing.ts';
-import type { AppQueue, Stated } from '../application.ts';
+import type { AppQueue, Stated } from '../../application-facts.ts';
 import { type FieldSet, mergeFields, readFields, readTable } from '../arguments.ts';
 import type { Construction, Expression } from '../expressions.ts';
 import { toQueueName } from '../library-calls.ts';

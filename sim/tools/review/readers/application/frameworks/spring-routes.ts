@@ -1,5 +1,5 @@
 /** Reads how Spring AMQP connects templates, exchanges, queues and listeners. */
-import type { AppBinding, AppPublisher } from '../application.ts';
+import type { AppBinding, AppPublisher } from '../../application-facts.ts';
 import { createBinding } from '../bindings.ts';
 import type { Construction, Expression } from '../expressions.ts';
 import { describeName } from '../library-calls.ts';

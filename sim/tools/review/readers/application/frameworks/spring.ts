@@ -12,7 +12,7 @@ import type { FindingLocation } from '../../../../../core/public/results.ts';
 import type { TextFile } from '../../kubernetes/manifests/cluster-files.ts';
 import { blankComments } from '../../comments.ts';
 import { isInside } from '../../project/project-files.ts';
-import type { AppConsumer, Application, AppPublisher, Stated } from '../application.ts';
+import type { AppConsumer, Application, AppPublisher, Stated } from '../../application-facts.ts';
 import type { Codebase } from '../codebase.ts';
 import { exempt } from '../exemptions.ts';
 import type { Construction } from '../expressions.ts';

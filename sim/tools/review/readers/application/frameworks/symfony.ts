@@ -5,7 +5,7 @@ import { getFrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
 import { groupBy } from '../../../../../core/public/utilities.ts';
 import type { TextFile } from '../../kubernetes/manifests/cluster-files.ts';
 import { isInside, toLocation } from '../../project/project-files.ts';
-import type { Application, AppQueue, Stated } from '../application.ts';
+import type { Application, AppQueue, Stated } from '../../application-facts.ts';
 import { exempt } from '../exemptions.ts';
 import type { Codebase } from '../codebase.ts';
 import { type FrameworkReader, NO_APPLICATION } from './settings.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { simulate } from '../../../../../../sim/core/engine/simulate.ts';
-import { listIncludedFiles } from '../../../../../../sim/core/scenario/files/included-files.ts';
+import { listIncludedFiles } from '../../../../../../sim/core/inputs/included-files.ts';
 import { loadFile } from '../../../../../../sim/core/scenario/load.ts';
 import { ScenarioError } from '../../../../../../sim/core/scenario/problem.ts';
 import { selectEvents } from '../../../../../language/one-run.ts';

@@ -1,11 +1,11 @@
 /** Hints for values that belong to another key, or have a syntax of their own. */
 import type { z } from 'zod';
-import { PROTOCOL_NAMES, PROTOCOL_TITLES } from '../../../model/world/records/protocols.ts';
-import { COUNT_FORMS, OUTAGE_FORMS } from '../build/bounds.ts';
-import { findKeys } from '../checks/schema-keys.ts';
-import { clusterEndings, countLabels } from '../results.ts';
-import type { Path } from '../text/document.ts';
-import { didYouMean } from '../text/suggest.ts';
+import { PROTOCOL_NAMES, PROTOCOL_TITLES } from '../../model/world/records/protocols.ts';
+import { COUNT_FORMS, OUTAGE_FORMS } from './build/bounds.ts';
+import { findKeys } from './checks/schema-keys.ts';
+import { clusterEndings, countLabels } from './results.ts';
+import type { Path } from './text/document.ts';
+import { didYouMean } from './text/suggest.ts';
 
 const ONE_LINK =
   'a step takes one link: write a step for each pair, or give the groups a permanent setting under links';

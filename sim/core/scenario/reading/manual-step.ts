@@ -10,8 +10,8 @@ import { formatDisplayName } from '../../../model/world/records/resource-name.ts
 import { ScenarioError } from '../problem.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { toShapeProblems } from '../checks/shape.ts';
-import { chaosRow, checkRows } from './row.ts';
-import type { ChaosRow } from './row-model.ts';
+import { chaosRow, checkRows } from '../chaos/row.ts';
+import type { ChaosRow } from '../chaos/row-model.ts';
 import { readScenarioDocument } from '../spelling/normalise.ts';
 
 const schema = z.strictObject({

@@ -1,7 +1,7 @@
 /** What an application's code and settings state about its use of RabbitMQ. Types only. */
-import type { DataMap } from '../../../../core/public/parsing.ts';
-import type { FindingLocation } from '../../../../core/public/results.ts';
-import type { MissingEvidence } from '../value-origin.ts';
+import type { DataMap } from '../../../core/public/parsing.ts';
+import type { FindingLocation } from '../../../core/public/results.ts';
+import type { MissingEvidence } from './value-origin.ts';
 
 /** A value that a line states, or a verified default that applies at that line. */
 export interface Stated<Value> {

@@ -1,11 +1,11 @@
 /** Finds the other files that a scenario reads, so that changes to them can be noticed. */
 import path from 'node:path';
 import { isMap, isSeq } from 'yaml';
-import { findImportedFile } from '../commands.ts';
-import { findScenarioFolder, readNamedFile } from './named-file.ts';
-import { UnreadableError } from './ordinary-file.ts';
-import { ScenarioError } from '../problem.ts';
-import { readScenarioDocument } from '../spelling/normalise.ts';
+import { findImportedFile } from '../scenario/commands.ts';
+import { findScenarioFolder, readNamedFile } from '../scenario/files/named-file.ts';
+import { UnreadableError } from '../scenario/files/ordinary-file.ts';
+import { ScenarioError } from '../scenario/problem.ts';
+import { readScenarioDocument } from '../scenario/spelling/normalise.ts';
 
 /** Top-level keys of a scenario whose value names another file. */
 const including = ['definitions'] as const;
