@@ -96,7 +96,7 @@ function takeFromAll(state: FifoState, context: ApplyContext, node: string): voi
   for (const consumer of state.consumers.noteLost(node)) {
     if (consumer.status === 'up') takeFrom(state, context, consumer);
   }
-  for (const consumer of state.waiting) if (consumer.id.pid.node === node) consumer.status = 'suspected';
+  for (const consumer of state.waiting.noteLost(node)) consumer.status = 'suspected';
 }
 
 /** Returns the messages of a lost consumer. Another consumer may become active in its place. */
@@ -147,6 +147,7 @@ export function nodeReturned(state: FifoState, context: ApplyContext, node: stri
   }
   const publishers = [...suspected];
   state.consumers.noteUp(node);
+  state.waiting.noteUp(node);
   for (const consumer of state.everyConsumer()) {
     const { status, id } = consumer;
     if (id.pid.node !== node || (status !== 'up' && status !== 'suspected')) continue;

@@ -432,11 +432,10 @@ function hasLengthLimit({ maxLength, maxLengthBytes }: FifoConfig): boolean {
 function processDown(state: FifoState, context: ApplyContext, pid: Pid): void {
   state.enqueuers.delete(pid);
   if (state.listConsumers(pid).length > 0) state.lastActiveUs = context.timeUs;
-  state.waiting = state.waiting.filter((consumer) => {
-    if (consumer.id.pid !== pid) return true;
+  for (const consumer of state.waiting.listOnChannel(pid)) {
     returnAll(state, context, consumer, BRK_36);
-    return false;
-  });
+    state.waiting.delete(consumer);
+  }
   const ended = state.consumers.listOnChannel(pid);
   if (ended.length > 1) context.records.markRule(QQ_33);
   for (const consumer of ended.toSorted((a, b) => compareKeys(state, a, b))) {

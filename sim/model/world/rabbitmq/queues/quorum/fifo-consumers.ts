@@ -52,7 +52,8 @@ export function grantCredit(state: FifoState, { consumer: id, link }: CommandOf<
 /** Cancels a consumer. It gets no more messages, and is removed when it has settled those that it holds. */
 export function cancelConsumer(state: FifoState, context: ApplyContext, id: ConsumerId): void {
   const key = id.key;
-  state.waiting = state.waiting.filter((consumer) => consumer.key !== key || consumer.checkedOut.size > 0);
+  for (const standby of state.waiting.listOnChannel(id.pid))
+    if (standby.key === key && standby.checkedOut.size === 0) state.waiting.delete(standby);
   const consumer = state.consumers.get(key);
   if (consumer === undefined) return;
   state.lastActiveUs = context.timeUs;
@@ -78,6 +79,7 @@ export function activateNext(state: FifoState, context: ApplyContext): void {
     standInLine(state, current);
     current = undefined;
   }
+  if (current !== undefined && state.waiting.priorityBound <= current.priority) return;
   const next = findFirstInLine(state);
   if (next === undefined) return;
   if (current !== undefined) {
@@ -89,7 +91,7 @@ export function activateNext(state: FifoState, context: ApplyContext): void {
     }
     standInLine(state, current);
   }
-  state.waiting.splice(state.waiting.indexOf(next), 1);
+  state.waiting.delete(next);
   state.consumers.add(next);
   updateOrRemove(state, next);
 }

@@ -22,6 +22,7 @@ import {
   TwoBands,
   type QueuedMessage,
 } from './waiting-messages.ts';
+import { StandbyLine } from './standby-line.ts';
 import { ConsumerTable } from './consumer-table.ts';
 
 export interface Enqueuer {
@@ -117,8 +118,7 @@ export class FifoState {
   readonly delayed = new DelayedMessages();
   readonly enqueuers = new Map<Pid, Enqueuer>();
   readonly consumers = new ConsumerTable<FifoConsumer>();
-  /** Consumers that wait to become the single active consumer. */
-  waiting: FifoConsumer[] = [];
+  readonly waiting = new StandbyLine<FifoConsumer>();
   service = new ServiceQueue();
   /** Number of messages that are ready, delayed or with consumers. */
   total = 0;
@@ -181,7 +181,7 @@ export class FifoState {
   }
 
   get consumerCount(): number {
-    return this.consumers.size + this.waiting.length;
+    return this.consumers.size + this.waiting.size;
   }
 
   /** Time at which the next message expires or is due, or a consumer loses messages. 0: never. */
@@ -283,13 +283,15 @@ export class FifoState {
   }
 
   /** The consumer with this id, active or waiting. */
-  consumer({ key }: ConsumerId): FifoConsumer | undefined {
-    return this.consumers.get(key) ?? this.waiting.find((consumer) => consumer.key === key);
+  consumer({ key, pid }: ConsumerId): FifoConsumer | undefined {
+    return (
+      this.consumers.get(key) ?? this.waiting.listOnChannel(pid).find((consumer) => consumer.key === key)
+    );
   }
 
   /** The consumers of a channel, active or waiting. */
   listConsumers(pid: Pid): readonly FifoConsumer[] {
-    return [...this.consumers.listOnChannel(pid), ...this.waiting.filter(({ id }) => id.pid === pid)];
+    return [...this.consumers.listOnChannel(pid), ...this.waiting.listOnChannel(pid)];
   }
 
   /** True if the queue has been unused for longer than `x-expires` allows (BRK-17). */
@@ -335,7 +337,7 @@ export class FifoState {
     copy.delayed.takeOver(this.delayed);
     for (const [pid, enqueuer] of this.enqueuers) copy.enqueuers.set(pid, { ...enqueuer });
     for (const consumer of this.consumers.values()) copy.consumers.add(consumer.copy());
-    copy.waiting = this.waiting.map((consumer) => consumer.copy());
+    for (const consumer of this.waiting) copy.waiting.push(consumer.copy());
     copy.service = this.service.copy();
     copy.deadLetters = this.deadLetters.copy();
     copy.deadlineUs = this.deadlineUs;

@@ -309,7 +309,7 @@ export class QuorumMachine extends StateMachine {
 
   override handleCall(request: MachineCall, from: CallFrom<MachineCall>): void {
     if (request.type === 'statistics') {
-      if (this.state.waiting.length > 0) this.context.vm.markRule(QQ_37);
+      if (this.state.waiting.size > 0) this.context.vm.markRule(QQ_37);
       this.member.reply(from, this.statistics());
     } else if (request.type === 'checked_out') this.member.reply(from, this.checkedOut(request));
     else super.handleCall(request satisfies never, from);
