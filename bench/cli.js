@@ -34,11 +34,6 @@ const TASKS = {
     usage: 'SEED COUNT',
     purpose: 'Edit sound scenarios, and count the edits that strict checks and baselines judge wrongly.',
   },
-  pairs: {
-    entry: 'pairs/main.ts',
-    usage: 'SEED COUNT [--results FILE] [--from N] [--keep FOLDER]',
-    purpose: 'Check "survives" on sound and broken setups that cover every valid pair of features.',
-  },
   lengths: {
     entry: 'lengths/main.ts',
     usage: 'SEED COUNT [--file SCENARIO] [--results FILE]',
