@@ -32,6 +32,7 @@ export function describePicture(report: RunReport, domain: string): RunPictureWo
       ...caveats,
       advice?.sentence ? `Do this: ${advice.sentence}` : '',
       remains === '' ? '' : `Remains: ${remains}`,
+      ...(advice?.caveats ?? []),
     ].filter((remark) => remark !== ''),
     provenance: `Simulated with Watership ${report.version}: ${scenario}, ${describeSetup(report, domain)}`,
   };

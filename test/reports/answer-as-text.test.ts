@@ -23,3 +23,23 @@ test('the copied answer has its three sentences, the lines to copy, and the comm
     'Simulated by Watership. Rerun: npx watership run a.yaml',
   ]);
 });
+
+test('it keeps what was guessed, left to the user or not tested', () => {
+  const answer = createAnswer({
+    verdict: 'Lost',
+    what_happened: '2 messages are lost.',
+    do_this: {
+      sentence: 'Use confirms.',
+      gain: '',
+      price: '',
+      command: '',
+      lines: [],
+      claims: [],
+      choice: { sentence: 'Choose a TTL.', set: [], command: '' },
+      caveats: ['1 variation did not end.'],
+    },
+  });
+  expect(formatAnswer({ ...answer, assumed: ['the rate'] }, '')).toMatch(
+    /Assumed: The rate.*Decide: Choose a TTL.*Note: 1 variation/s,
+  );
+});

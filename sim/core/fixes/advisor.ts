@@ -94,16 +94,18 @@ export class Advisor {
       (sentence) => sentence !== '',
     );
     const second = further.secondChoice ?? (yield* this.offerRefused());
+    const remaining = claims.flatMap(({ kind, text }) => (kind === 'remains' ? text : []));
+    // No command repeats a run of a reduced scenario, so what remains there is a caveat instead of a claim.
+    const isReduced = (this.runner.whole ?? this.runner.representatives) !== undefined;
     const advice = {
       ...described,
       tried: judge.trials.countTried(),
       settled: found.isSettled,
-      // No command repeats a run of a reduced scenario.
-      claims: (this.runner.whole ?? this.runner.representatives) ? [] : claims,
+      claims: isReduced ? [] : claims,
       options: further.sentences,
-      caveats,
+      caveats: isReduced ? [...remaining, ...caveats] : caveats,
       remains: [
-        ...claims.flatMap(({ kind, text }) => (kind === 'remains' ? text : [])),
+        ...remaining,
         ...further.sentences,
         ...caveats,
         ...(tested === null || described.kind === 'choice' ? [] : [tested.choice.sentence]),

@@ -117,7 +117,7 @@ export async function* runSets(sets: readonly VerifiedSet[], session: Session): 
   if (session.brokenRuns[0] !== undefined) throw session.brokenRuns[0].error;
 }
 
-/** The first of `remains` says how the failed cells fare with the fix. */
+/** The first of `caveats` and of `remains` says how the failed cells fare with the fix. */
 export async function* adviseOnGrid(
   check: SurvivalCheck,
   session: Session,
@@ -128,9 +128,9 @@ export async function* adviseOnGrid(
     async (scenario, run) =>
       (await addFix(run, { ...check.plan, scenario }, session, { effort })).result.answer.do_this,
   );
-  return advice?.coverage === undefined
-    ? advice
-    : { ...advice, remains: [advice.coverage, ...(advice.remains ?? [])] };
+  if (advice?.coverage === undefined) return advice;
+  const { coverage, caveats = [], remains = [] } = advice;
+  return { ...advice, caveats: [coverage, ...caveats], remains: [coverage, ...remains] };
 }
 
 function* listJobs(sets: readonly VerifiedSet[]) {
