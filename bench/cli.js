@@ -114,6 +114,11 @@ const TASKS = {
     usage: 'record FOLDER [--sample N] [--seed N] [--only TEXT] | compare FOLDER FOLDER',
     purpose: 'Record all output before and after a refactoring, and compare the records.',
   },
+  pairs: {
+    entry: 'pairs/main.ts',
+    usage: 'SEED COUNT [--results FILE] [--from N] [--keep FOLDER]',
+    purpose: 'Check sound setups for every pair of features, and plant one mistake in each.',
+  },
   estate: {
     entry: 'estate/main.ts',
     usage: '[QUEUES...] [--program FILE]',
