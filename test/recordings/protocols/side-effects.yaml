@@ -2,7 +2,7 @@ name: side-effects
 description: Wills, retained messages and deliveries around a reconnect and a lost node.
 rabbitmq: "4.2"
 nodes: [rabbit1, rabbit2, rabbit3]
-config: { max_message_size: 1024 }
+config: { mqtt.max_packet_size_authenticated: 1024 }
 workloads:
   - { name: app, publish: { protocol: mqtt, topic: a/b, retain: true, via: [rabbit3], rate: 5/s, start: 2s, stop: 9s } }
   - { name: clean, consume: { protocol: mqtt, topic: a/b, keepalive: 2s, via: [rabbit3] } }

@@ -119,7 +119,7 @@ export const WITNESSES: Readonly<Record<Exclude<CauseKind, (typeof UNWITNESSED)[
   promoted_unsynchronised: 'scenarios/partitions/should-i-migrate.yaml',
   booted_without_leader: 'scenarios/hazards/U-HAZ-03-only-the-last-leader-keeps-its-copy.yaml',
   dead_letter_unflushed: 'test/core/analysis/causes/witnesses/dead-letter-unflushed.yaml',
-  transient_queue_deleted: 'scenarios/hazards/HAZ-69-one-of-several-queues-refuses.yaml',
+  transient_queue_deleted: 'scenarios/hazards/HAZ-25-transient-queue-goes-with-its-node.yaml',
   deleted_or_purged: 'scenarios/hazards/HAZ-24-queue-goes-with-its-user.yaml',
   transient: 'scenarios/broker/durable-and-persistent.yaml',
   unflushed: 'scenarios/broker/kill-before-fsync.yaml',
