@@ -32,6 +32,7 @@ const parse = (lines: string) => [readYaml('', complete(lines))];
 
 test.each([
   ...['1m30s', '90 sec', '1.5 minutes', '00:01:30'].map((time) => [`settle: ${time}`, 'settle: 90s']),
+  [consume('heartbeat: 0'), consume('heartbeat: 0s')],
   ['settle: 1d', 'settle: 24h'],
   [publish('rate: 600/min, body: 1KB, confirms: yes'), publish('rate: 10/s, body: 1kB, confirms: true')],
   [publish('rate: 1/min, body: 1MiB'), publish('rate: 0.016666666/s, body: 1048576B')],

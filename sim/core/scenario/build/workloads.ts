@@ -104,7 +104,7 @@ function buildWorkload(
   }
   if (second !== undefined) {
     const hint =
-      'two workloads are independent clients, each with its own connection; service: { queue: ..., publish: { ... } } publishes a message for each delivery, on the same connection';
+      'two workloads are independent clients, each with its own connection; service: { queue: ..., publish: { ... } } publishes a message for each delivery, on the same connection. A publisher with its own rate cannot share a connection';
     at.in(second).key.problem(
       `a workload has only one role, and this one already has ${kind}`,
       row.publish && row.consume && hint,

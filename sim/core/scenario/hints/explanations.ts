@@ -91,8 +91,9 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
   links: ONE_DIRECTION,
   'chaos.delay': {
     ...ONE_DIRECTION,
-    loss: `add a step with drop: ${EXAMPLES['chaos.drop']}`,
-    bandwidth: `add a step with throttle: ${EXAMPLES['chaos.throttle']}`,
+    loss: 'packet loss is a step of its own: copy this one, with "drop" for "delay", and "loss" for "latency"',
+    bandwidth:
+      'a bandwidth is a step of its own: copy this one, with "throttle" for "delay", and "bandwidth" for "latency"',
   },
   'chaos.drop': ONE_DIRECTION,
   'chaos.throttle': ONE_DIRECTION,

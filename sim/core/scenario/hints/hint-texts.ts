@@ -19,7 +19,7 @@ interface OfferedCorrection {
   readonly isRelated: boolean;
 }
 
-const GUESS_HEADING = 'related, but not necessarily the same (the values are only examples):';
+const GUESS_HEADING = 'related, but not necessarily the same (names and values are only examples):';
 const STEP = LanguageSection.named('chaos');
 
 function formatChoices(heading: string, choices: readonly string[]): string[] {

@@ -140,6 +140,19 @@ export const IDIOMS: readonly Idiom[] = [
     ],
   },
   {
+    words: 'messages count size consumers state leader',
+    within: ['expect.queues'],
+    meaning:
+      'the keys here count what passed through a queue; its contents and state are asserted at given times',
+    topLevel: ['expect: { at: [{ time: before_drain, queues: { QUEUE: { messages_ready: "> 0" } } }] }'],
+  },
+  {
+    words: 'reconnect reconnection disconnect disconnection connection',
+    within: ['expect'],
+    meaning: 'lost connections are events of the timeline',
+    topLevel: ['expect: { timeline: [{ event: connection_lost, workload: CLIENT, count: "<= 1" }] }'],
+  },
+  {
     words: 'alarm memory disk',
     within: ['expect'],
     meaning: 'alarms, memory and disk are asserted for each node',

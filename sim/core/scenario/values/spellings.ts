@@ -96,6 +96,16 @@ export const VALUE_SPELLINGS: readonly ValueSpelling[] = [
     respell: replaceText(new RegExp(`^${VERSION_AFFIXES.before}([\\d.]+)${VERSION_AFFIXES.after}$`), '$1'),
   },
   {
+    // Any other number would be seconds in AMQP, but milliseconds in STOMP.
+    sections: [
+      ...inWorkloads('publish', 'consume', 'service', 'rpc').map((client) => `${client}.heartbeat`),
+      ...MQTT_CLIENTS.map((client) => `${client}.keepalive`),
+    ],
+    example: 0,
+    schema: { const: 0 },
+    respell: (value) => (value === 0 ? '0s' : undefined),
+  },
+  {
     sections: ['chaos.rabbitmqctl'],
     example: 'shutdown',
     respell: replaceText(
