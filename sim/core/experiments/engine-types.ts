@@ -25,10 +25,22 @@ export type FindingLister = (scenario: Scenario) => ReadonlyMap<string, string>;
 /** The findings of the same rules by queue. */
 export type QueueSurveyor = (scenario: Scenario) => QueueSurvey;
 
+/** A setting whose damage takes longer than a run lasts, or is not simulated. */
+export interface LatentRisk {
+  readonly kind: string;
+  /** A risk of the pods has neither a queue nor a publisher. */
+  readonly queue?: string;
+  readonly publisher?: string;
+  /** In the unit of the setting. Lower is riskier. */
+  readonly limit?: number;
+  readonly text: string;
+}
+
 /** What the same rules say about a setup that a check covers. */
 export type SetupAuditor = (scenario: Scenario) => {
   readonly gaps: readonly CoverageGap[];
   readonly survey: QueueSurvey;
   /** The weaknesses of the pods, which need other faults than those of `survives`: titles by kind. */
   readonly podRisks: Readonly<Record<string, string>>;
+  readonly latentRisks: readonly LatentRisk[];
 };

@@ -18,7 +18,7 @@ export {
 } from '../experiments/runner.ts';
 
 // Rounds of runs, and probes that read a run in its worker
-export type { FindingLister, QueueSurveyor, SetupAuditor } from '../experiments/engine-types.ts';
+export type { FindingLister, QueueSurveyor, LatentRisk, SetupAuditor } from '../experiments/engine-types.ts';
 export type { JobEnd } from '../experiments/job.ts';
 export { formatCell } from '../experiments/plan.ts';
 export { defineProbe, type ProbeContext } from '../experiments/probe.ts';

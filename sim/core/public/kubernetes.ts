@@ -38,3 +38,4 @@ export {
   type ManifestKind,
   type ManifestRemedy,
 } from '../inputs/manifests/remedies.ts';
+export { predictProbe } from '../scenario/predictions/probes.ts';

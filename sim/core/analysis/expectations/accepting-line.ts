@@ -44,7 +44,7 @@ export interface FurtherAcceptance {
   readonly changes: readonly ExpectChange[];
   /** Entries for `allow`. */
   readonly allowances: readonly FieldValue[];
-  /** Declares the flows as they are. It comes only with other changes, unless declared flows have failed. */
+  /** Declares the flows as they are. Empty unless declared flows have failed. */
   readonly flows: readonly ExpectChange[];
 }
 
@@ -66,7 +66,7 @@ export function formatAcceptingLine(
   return formatExpectEntry('expect', {
     ...(expect.survival === undefined && { strict: true }),
     ...expect.strictness.written,
-    ...Object.fromEntries([...changes, ...(breaksFlows || expect.flows === undefined ? flows : [])]),
+    ...Object.fromEntries([...changes, ...flows]),
   });
 }
 

@@ -32,7 +32,8 @@ export function formatAcceptance(
 ): string | null {
   const limits = writeFaultLimits(checks);
   if (limits === null) return null;
-  const isWanted = checks.length > 0 || strictRuns.some(({ breaksFlows }) => breaksFlows);
+  // The flows of a failed check may be the mistake, so they are only offered in place of declared ones that failed.
+  const isWanted = strictRuns.some(({ breaksFlows }) => breaksFlows);
   const declared = isWanted ? declareStableFlows(scenario, flows) : null;
   const ofFlows: readonly ExpectChange[] = [
     ['receives', undefined],
@@ -97,16 +98,18 @@ const ENDINGS: Readonly<Record<Scorecard['ends'][number], string>> = {
 
 /** The grave damage that the limits of the line would allow, whatever its cause. Null if there is none. */
 export function warnOfAcceptance({ strictRuns, checks }: Omit<FileEvidence, 'flows'>): string | null {
+  const ofCells = listFailures(checks).filter(({ hazards }) => hazards.length === 0);
   const allowed = [
     ...strictRuns.flatMap(({ failedColumns, scorecard }) =>
       failedColumns.map((column) => ({ column, scorecard })),
     ),
-    ...listFailures(checks).filter(({ hazards }) => hazards.length === 0),
+    ...ofCells,
   ];
   const damage = new Set([
-    ...(['lost', 'dropped', 'stuck'] as const)
+    ...(['lost', 'dropped', 'unroutable', 'stuck', 'not_recovered'] as const)
       .filter((grave) => allowed.some(({ column, scorecard }) => column === grave && scorecard[grave] > 0))
-      .map((column) => `${column} messages`),
+      .map((column) => (column === 'not_recovered' ? 'clients that never recover' : `${column} messages`)),
+    ...(ofCells.some(({ lacksFailover }) => lacksFailover === true) ? ['the lack of a failover'] : []),
     ...allowed
       .flatMap(({ column, scorecard }) => (column === 'ends' ? scorecard.ends.slice(0, 1) : []))
       .map((ending) => ENDINGS[ending]),
@@ -123,6 +126,13 @@ function declareStableFlows(scenario: Scenario, flows: RunFlows | undefined) {
   return declareFlows(scenario, flows);
 }
 
+const FLOW_SUGGESTION = 'To check who gets what';
+
+/** Such a note would make today's flows the expected ones, so it must not stand beside a failure. */
+export function suggestsFlows(note: string): boolean {
+  return note.startsWith(FLOW_SUGGESTION);
+}
+
 /** The note on a passing `survives` that leaves flows or failover unchecked, with the lines that check them. */
 export function suggestChecks(check: SurvivalCheck, flows: RunFlows | undefined): string | null {
   const { scenario } = check.plan;
@@ -132,7 +142,7 @@ export function suggestChecks(check: SurvivalCheck, flows: RunFlows | undefined)
     scenario.expect?.flows === undefined && hasChoice ? declareStableFlows(scenario, flows) : null;
   const limits = limitFailover([check], toMap(scenario.expect?.strictness?.written['under_faults']));
   const sentences = [
-    declared && `To check who gets what, also expect ${formatExpectEntry('receives_only', declared)}.`,
+    declared && `${FLOW_SUGGESTION}, also expect ${formatExpectEntry('receives_only', declared)}.`,
     limits && `To keep failover quick, also expect ${formatExpectEntry('under_faults', limits)}.`,
     describeSlowFailover(check),
   ];

@@ -4,7 +4,7 @@ import type { CoverageGap } from '../../analysis/result/flows.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
 import type { QueueSurvey } from '../../analysis/result/queue-risks.ts';
 import { formatCounted, formatNounWithNames, listFew } from '../../analysis/words/phrases.ts';
-import type { ScenarioRun, SetupAuditor } from '../../experiments/engine-types.ts';
+import type { LatentRisk, ScenarioRun, SetupAuditor } from '../../experiments/engine-types.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
 import { coverageGapKinds } from '../../scenario/results.ts';
 import { listWorkloadGaps } from './workload-gaps.ts';
@@ -20,6 +20,7 @@ export interface CheckCoverage {
   /** Null without the rules of `audit`. */
   readonly survey: QueueSurvey | null;
   readonly podRisks: ReturnType<SetupAuditor>['podRisks'];
+  readonly latentRisks: readonly LatentRisk[];
 }
 
 /** What has to be kept of the first run of a scenario as it is written. */
@@ -43,7 +44,7 @@ export function assessCoverage(
 ): CheckCoverage | null {
   if (coverage === undefined) return null;
   const { survival, allowedCoverageGaps: allowances = [] } = scenario.expect!;
-  const { gaps: audited = [], survey = null, podRisks = {} } = audit?.(scenario) ?? {};
+  const { gaps: audited = [], survey = null, podRisks = {}, latentRisks = [] } = audit?.(scenario) ?? {};
   // Only `survives` promises anything about risks that no run shows.
   const further =
     survival === undefined
@@ -68,6 +69,7 @@ export function assessCoverage(
     proofGaps: proof.gaps,
     survey,
     podRisks,
+    latentRisks,
   };
 }
 

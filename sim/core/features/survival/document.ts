@@ -87,11 +87,17 @@ function markCell(cell: CellOutcome): Inline {
   if (state === 'not_applied') return [tint('unsure', '? not applied')];
   if (state === 'accepted') return [tint('unsure', appendWorst('~', scorecard, cell.acceptedColumns))];
   const share = showsShare(cell) ? ` (${seeds.failed}/${seeds.tried})` : '';
-  return [tint('bad', appendWorst('✗', scorecard, cell.failedColumns) + share)];
+  const isFailoverWorst = cell.lacksFailover && findWorst(cell.failedColumns) === 'outage';
+  const mark = isFailoverWorst ? '✗ no failover' : appendWorst('✗', scorecard, cell.failedColumns);
+  return [tint('bad', mark + share)];
 }
 
 function appendWorst(mark: string, scorecard: Scorecard | null, columns: readonly ScorecardColumn[]): string {
-  const worst = impactOrder.find((each) => columns.includes(each));
+  const worst = findWorst(columns);
   if (worst === undefined || scorecard === null) return mark;
   return `${mark} ${worst === 'ends' ? formatScorecardCell([scorecard], worst).text : formatColumn([scorecard], worst)}`;
+}
+
+function findWorst(columns: readonly ScorecardColumn[]): ScorecardColumn | undefined {
+  return impactOrder.find((each) => columns.includes(each));
 }

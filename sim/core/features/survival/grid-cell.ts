@@ -15,6 +15,8 @@ export interface CellOutcome extends GridPlace {
   /** The worst of all seeds; null if no run ended. `parked` leaves out poison messages and probes. */
   readonly scorecard: Scorecard | null;
   readonly failedColumns: readonly ScorecardColumn[];
+  /** The outage failed because clients had to wait until the node was back. */
+  readonly lacksFailover: boolean;
   readonly acceptedColumns: readonly ScorecardColumn[];
   readonly acceptedHazards: readonly UnavoidableHazardName[];
   /** With the repeats of a failed cell. */
@@ -51,6 +53,7 @@ export class GridCell {
       state: cellStates.find((state) => counts[state] > 0) ?? 'not_applied',
       scorecard: this.scorecard,
       failedColumns: [...new Set(this.failures.flatMap(({ column }) => column ?? []))],
+      lacksFailover: this.failures.some(({ lacksFailover }) => lacksFailover === true),
       acceptedColumns: [...this.acceptedColumns],
       acceptedHazards: [...this.acceptedHazards],
       seeds: {

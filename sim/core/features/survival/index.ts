@@ -1,8 +1,7 @@
 /** What other features may import: the check of `survives`, and the coverage of any check. */
-export { formatAcceptance, suggestChecks, warnOfAcceptance } from './acceptance.ts';
+export { formatAcceptance, suggestChecks, suggestsFlows, warnOfAcceptance } from './acceptance.ts';
 export { formatFaultId, listAddedFaults } from './added-faults.ts';
 export { type CellState, cellStates, cellVerdicts, formatSurvived } from './cell-state.ts';
-export { rankFailure } from './failures.ts';
 export {
   assessCoverage,
   type CheckCoverage,

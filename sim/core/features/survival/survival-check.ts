@@ -2,6 +2,7 @@
 import { listForbiddenGaps as listForbiddenProofGaps } from '../../analysis/expectations/strict.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
+import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { formatCounted } from '../../analysis/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { RunJob } from '../../experiments/job.ts';
@@ -25,6 +26,7 @@ export interface CellJob extends RunJob {
 const TELLING_SEEDS = 5;
 /** With more failed cells, luck is not the problem, and the repeats would take longer than the grid. */
 const REPEATED_CELLS_MAX = 6;
+const NAMED_RISKS_MAX = 6;
 
 export class SurvivalCheck {
   readonly cells: readonly GridCell[] = [];
@@ -69,7 +71,7 @@ export class SurvivalCheck {
       ...(this.grid?.caveats ?? []),
       ...describeUnconfirmedCopies(this.plan.scenario),
       ...describeUnconfirmedLinks(this.plan.scenario),
-      ...this.describePodRisks(),
+      ...this.describeUntestedRisks(),
       ...this.describeRace(),
     ];
   }
@@ -98,6 +100,18 @@ export class SurvivalCheck {
     const rank = Math.min(...judged.failures.map(rankFailure));
     // Its report would keep the whole history in memory.
     if (rank < (this.shown?.rank ?? Infinity)) this.shown = { cell, run: { ...run, report: null }, rank };
+  }
+
+  /** Whether the worst cell says more than the run as written, which failed in these columns. */
+  outweighs(written: readonly ScorecardColumn[]): boolean {
+    const rank = (column: ScorecardColumn | null): number => rankFailure({ column, hazards: [] });
+    // The simpler run wins a tie, and a cell that proved nothing has no damage to explain.
+    if (this.shown === null || this.shown.rank >= Math.min(...[null, ...written].map(rank))) return false;
+    // If every cell repeats a failure that needs no fault, only a loss is more urgent.
+    const isInherited = this.failedCells.every(({ outcome }) =>
+      outcome.failedColumns.some((column) => written.includes(column)),
+    );
+    return !isInherited || this.shown.cell.outcome.failedColumns.includes('lost');
   }
 
   /** Causes that are part of `told` are not repeated in the sentences. */
@@ -133,11 +147,13 @@ export class SurvivalCheck {
     );
   }
 
-  private describePodRisks(): readonly string[] {
-    const { length } = Object.keys(this.coverage?.podRisks ?? {});
-    if (length === 0) return [];
-    const weaknesses = formatCounted(length, 'weakness', 'weaknesses');
-    return [`The pods have ${weaknesses} that these faults may not reveal: see "watership check".`];
+  private describeUntestedRisks(): readonly string[] {
+    const { podRisks = {}, latentRisks = [] } = this.coverage ?? {};
+    const texts = [...Object.values(podRisks), ...latentRisks.map(({ text }) => text)];
+    if (texts.length === 0) return [];
+    const rest = texts.length - NAMED_RISKS_MAX;
+    const more = rest > 0 ? ` The JSON report of "test" lists ${rest} more.` : '';
+    return [`What these faults may not reveal: ${texts.slice(0, NAMED_RISKS_MAX).join('. ')}.${more}`];
   }
 
   /** A file that accepts the race does not depend on who wins it. */

@@ -29,6 +29,8 @@ import { listFlowShortfalls, matchConsumers } from './flow-changes.ts';
 import { listRegressions, listSetupRegressions } from './regressions.ts';
 import { listResilienceShortfalls } from './resilience-changes.ts';
 import { computeAllowedRange, baselineMetrics, hasWork, type Tolerances } from './tolerance.ts';
+import { type CaseIdentity, describeUnmatchedCases } from './unmatched-cases.ts';
+import { suggestsFlows } from '../survival/index.ts';
 import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 
 export interface BaselineRequest {
@@ -65,6 +67,8 @@ export class Baseline {
   private readonly entries: ReadonlyMap<string, BaselineEntry>;
   private hashesMoved = 0;
   private readonly casesWithMovedHash: string[] = [];
+  private readonly unmatchedCases: CaseIdentity[] = [];
+  private readonly matchedEntries = new Set<BaselineEntry>();
   private unknownRuns = 0;
   private runsWithoutBursts = 0;
   private runsWithoutWork = 0;
@@ -90,9 +94,14 @@ export class Baseline {
   /** Returns the case with a finding for each metric that moved. `replay` returns the command that repeats a seed. */
   judge(file: string, report: CaseReport, replay: ((seed: number) => string) | null): CaseReport {
     if (this.request.update || report.runs.length === 0) return report;
-    const name = toBaselineName(this.request.file, file);
-    const entry = this.entries.get(toEntryKey({ file: name, cell: formatCell(report.matrix) }));
-    const known = new Map(entry?.runs.map((run) => [run.seed, run]));
+    const identity = { file: toBaselineName(this.request.file, file), cell: formatCell(report.matrix) };
+    const entry = this.entries.get(toEntryKey(identity));
+    if (entry === undefined) {
+      this.unmatchedCases.push({ ...identity, fingerprint: report.fingerprint });
+      return { ...report, moved: [] };
+    }
+    this.matchedEntries.add(entry);
+    const known = new Map(entry.runs.map((run) => [run.seed, run]));
     const moved: MovedMetric[] = [];
     const pairs: (readonly [BaselineRun, RunMetrics])[] = [];
     let hashesMoved = 0;
@@ -113,21 +122,23 @@ export class Baseline {
       if (this.request.exact) moved.push({ seed: run.seed, figure: 'trace_hash', ...hashes, allowed: null });
       else if (metrics.length + bursts.length === 0) hashesMoved += 1;
     }
-    this.hashesMoved += hashesMoved;
-    if (hashesMoved > 0) this.casesWithMovedHash.push(file);
     if (pairs.length === 0) return { ...report, moved };
-    const comparison = compareWithBaseline(pairs, isOnlyRenamed(entry!.fingerprint, report.fingerprint), {
-      shortfalls: this.compareSetups(entry!, report),
-      allowsForRates: entry!.resilience !== undefined && report.survival !== undefined,
-      excusesPoison: entry!.resilience?.routes !== undefined && report.survival !== undefined,
+    const comparison = compareWithBaseline(pairs, isOnlyRenamed(entry.fingerprint, report.fingerprint), {
+      shortfalls: this.compareSetups(entry, report),
+      allowsForRates: entry.resilience !== undefined && report.survival !== undefined,
+      excusesPoison: entry.resilience?.routes !== undefined && report.survival !== undefined,
     });
     for (const column of comparison.not_compared) this.columnsNotCompared.add(column);
     const compared = { ...report, moved, comparison };
     const failsOnChange = this.request.failOn === 'changed';
-    if (!failsOnChange && entry!.fingerprint === undefined) this.casesWithoutFingerprint += 1;
+    if (!failsOnChange && entry.fingerprint === undefined) this.casesWithoutFingerprint += 1;
     const regressions = failsOnChange
       ? listSetupRegressions(comparison)
       : listRegressions(comparison, pairs, this.tolerances);
+    if (regressions.length === 0 && hashesMoved > 0) {
+      this.hashesMoved += hashesMoved;
+      this.casesWithMovedHash.push(file);
+    }
     if (regressions.length === 0 && !(failsOnChange && moved.length > 0)) return passCase(compared);
     // No metric shows how the cluster ends, that a fault is idle, or who gets what.
     if (moved.length === 0) moved.push(...regressions.map((each) => ({ seed: pairs[0]![1].seed, ...each })));
@@ -156,8 +167,9 @@ export class Baseline {
 
   private notes(files: readonly FileReport[], complete: boolean): readonly string[] {
     const { version } = this;
-    const notes: string[] = [];
     const { file } = this.request;
+    const unused = this.was.entries.filter((entry) => !this.matchedEntries.has(entry));
+    const notes = [...describeUnmatchedCases(file, this.unmatchedCases, unused)];
     if (this.hashesMoved > 0) {
       const where = listFew([...new Set(this.casesWithMovedHash)], 'files');
       const made =
@@ -196,7 +208,7 @@ export class Baseline {
       );
     if (this.casesWithoutRoutes > 0)
       notes.push(
-        `dead-letter routes, retries and pod settings were not compared in ${formatCounted(this.casesWithoutRoutes, 'scenario')} recorded by an earlier version: use --update`,
+        `dead-letter routes, retries, queue limits and pod settings were not compared in ${formatCounted(this.casesWithoutRoutes, 'scenario')} recorded by an earlier version: use --update`,
       );
     const gone = complete ? this.goneEntries(files).length : 0;
     if (gone > 0)
@@ -279,6 +291,7 @@ function failCase(report: ComparedCase, replay: ((seed: number) => string) | nul
   return {
     ...report,
     status: report.status === 'passed' ? 'failed' : report.status,
+    notes: report.notes.filter((note) => !suggestsFlows(note)),
     findings: [...report.findings, ...toFindings(report.moved, replay)],
     comparison: { ...report.comparison, ...(seed !== null && replay !== null && { replay: replay(seed) }) },
   };

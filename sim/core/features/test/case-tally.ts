@@ -32,7 +32,7 @@ import {
 } from './report.ts';
 import { formatGridAdvice } from './advice-text.ts';
 import { buildBurstsField } from './bursts.ts';
-import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
+import { measureScorecard, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { computeFingerprint } from './fingerprint.ts';
 import { countFaults } from './shortfalls.ts';
@@ -56,7 +56,6 @@ import {
   formatAcceptance,
   formatFaultId,
   type GridCell,
-  rankFailure,
   repeatFailedCells,
   suggestChecks,
   SurvivalCheck,
@@ -223,7 +222,7 @@ export class CaseTally {
 
   private judgeSurvival(check: SurvivalCheck): SurvivalReport {
     const { shown } = check;
-    if (shown !== null && shown.rank < this.rankWrittenFailure()) {
+    if (shown !== null && check.outweighs(this.listFailedColumns())) {
       this.failed = { run: shown.run, scenario: shown.cell.scenario };
       // The notes of a cell are about steps and clients that the file does not have.
       this.summary = { ...summariseRun(shown.run), remarks: [], fault: formatFaultId(shown.cell.added) };
@@ -238,14 +237,9 @@ export class CaseTally {
     return this.reportGrid(check);
   }
 
-  /** On the scale of the cells. The simpler run wins a tie. */
-  private rankWrittenFailure(): number {
-    // A cell that proved nothing has no damage to explain.
-    if (this.failed === null) return rankFailure({ column: null, hazards: [] });
-    const columns = this.failed.run.judgement.checked.flatMap(({ held, column }) =>
-      held ? [] : (column ?? []),
-    );
-    return Math.min(...[null, ...columns].map((column) => rankFailure({ column, hazards: [] })));
+  private listFailedColumns(): readonly ScorecardColumn[] {
+    const checked = this.failed?.run.judgement.checked ?? [];
+    return checked.flatMap(({ held, column }) => (held ? [] : (column ?? [])));
   }
 
   /** Returns the report with the share of seeds in which each failed cell fails. */

@@ -160,14 +160,15 @@ function describeFailure(file: string, report: CaseReport, bugNotice: string): B
     return { ...finding, kind: 'invalid', file, message, ...(isQuotedLater && { excerpt: '' }) };
   });
   const label = tint(chooseCaseTone(report), ` ${nameFailure(report).toUpperCase()} `);
+  const grid = group(describeSurvival(report));
+  const ofProblems: Blocks = [{ kind: 'problems', problems }, countRest(own.length - FINDINGS_MAX)];
   const cell = summary?.fault === undefined ? '' : `, worst with the fault ${summary.fault}`;
   return section(
     { title: [label, ` ${nameCase(file, report)}${cell}`] },
     describeAssumed(report),
     summary && describeRunSummary(summary),
-    group(describeSurvival(report)),
-    { kind: 'problems', problems },
-    countRest(own.length - FINDINGS_MAX),
+    // Without a failed run to explain, the grid would hide what failed.
+    summary === null ? [ofProblems, grid] : [grid, ofProblems],
     describeAcceptance(report),
     describeBaseline(report),
     only('full', listDeviations(report).map(paragraph)),
@@ -199,13 +200,15 @@ function describeBaseline(report: CaseReport): Blocks {
   if (found === null) return null;
   const { verdict, label, text, why } = found;
   const metrics = formatCounted(new Set(report.moved!.map(({ figure: metric }) => metric)).size, 'metric');
+  const isOnlySetup = report.moved!.every(({ figure }) => figure === 'flow' || figure === 'resilience');
   // A new baseline would not fix a failed expectation.
   const isAcceptable = verdict !== 'worse' && report.findings.every(({ kind }) => kind === 'moved');
   const accept = isAcceptable ? '--update accepts this as the new baseline. ' : '';
   return [
     { kind: 'verdict', label, text, tone: VERDICT_TONES[verdict] },
     report.story === null && field('Why', '', why.map(paragraph)),
-    only('brief', field('More', [tint('muted', `${accept}--details lists the ${metrics} that moved.`)])),
+    !isOnlySetup &&
+      only('brief', field('More', [tint('muted', `${accept}--details lists the ${metrics} that moved.`)])),
   ];
 }
 

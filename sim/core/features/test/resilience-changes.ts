@@ -11,6 +11,8 @@ import { readScorecard, storeScorecard } from './stored-scorecard.ts';
 /** Timing alone moves the detection of a fault, and with it every wait, by a good part of its length. */
 const WAIT_NOISE = { factor: 2, seconds: 10 };
 const LATENCY_NOISE = { factor: 3, seconds: 1 };
+/** A limit that shrinks by an order of magnitude has another purpose, or the wrong unit. */
+const LIMIT_FACTOR = 10;
 /** The columns that the file may allow under faults, although no failover needs them. */
 const AVOIDABLE: readonly CountColumn[] = ['lost', 'unconfirmed', 'dropped', 'stuck', 'parked'];
 
@@ -26,9 +28,11 @@ export function listResilienceShortfalls(
     ...listNewImpacts(before, after),
     ...listNewRisks(before, after),
     ...listLostSafeguards(before, after),
-    ...[...listRouteChanges(before, after, rename), ...listPodChanges(before, after)].map((text) =>
-      toShortfall(1, 0, text),
-    ),
+    ...[
+      ...listRouteChanges(before, after, rename),
+      ...listPodChanges(before, after),
+      ...listLatentChanges(before, after),
+    ].map((text) => toShortfall(1, 0, text)),
     ...listFullQueues(before, after),
     ...listLongerWaits(before, after, rename),
     ...listSlowerConsumers(before, after, rename),
@@ -55,6 +59,23 @@ function listPodChanges({ pods: was }: Resilience, { pods: is }: Resilience): re
       .filter(([kind]) => !Object.hasOwn(was.risks, kind))
       .map(([, title]) => `New risk for the pods: ${title}`),
   ];
+}
+
+function listLatentChanges(before: Resilience, after: Resilience): readonly string[] {
+  const { latent_risks: known, queues, safeguards } = before;
+  if (known === undefined) return [];
+  const publishers = Object.keys(safeguards?.publishers ?? {});
+  return (after.latent_risks ?? []).flatMap(({ kind, queue, publisher, limit, text }) => {
+    if (queue !== undefined && !queues.includes(queue)) return [];
+    if (publisher !== undefined && !publishers.includes(publisher)) return [];
+    const was = known.find(
+      (each) => each.kind === kind && each.queue === queue && each.publisher === publisher,
+    );
+    if (was === undefined) return `New risk: ${text}`;
+    const isTighter =
+      limit !== undefined && was.limit !== undefined && was.limit > 0 && limit * LIMIT_FACTOR <= was.limit;
+    return isTighter ? `Much lower limit: ${text}` : [];
+  });
 }
 
 function toShortfall(was: number, is: number, text: string): BaselineShortfall {

@@ -75,6 +75,19 @@ export const storedResilience = z.strictObject({
     .optional(),
   /** Only on Kubernetes. `risks` has titles by kind. Absent from earlier versions. */
   pods: z.strictObject({ safeguards: names, risks: z.record(z.string(), z.string()) }).optional(),
+  /** As `LatentRisk`. Absent from earlier versions. */
+  latent_risks: z
+    .array(
+      z.strictObject({
+        kind: z.string(),
+        queue: z.string().optional(),
+        publisher: z.string().optional(),
+        limit: z.number().optional(),
+        text: z.string(),
+      }),
+    )
+    .readonly()
+    .optional(),
   /** The queues that were full, so that they rejected messages. */
   full_queues: names.optional(),
   /** The queues that the rules of `audit` judged, and what they found. */
@@ -105,6 +118,8 @@ export const storedSurvival = z.strictObject({
       /** The worst of all seeds; absent if no run ended. */
       scorecard: storedScorecard.optional(),
       failed_columns: z.array(z.enum(scorecardColumns)).readonly(),
+      /** Present if the outage failed because clients had to wait until the node was back. */
+      lacks_failover: z.literal(true).optional(),
       first_failure: z.strictObject({ seed: z.int(), trace_hash: z.string() }).optional(),
       /** The command for the first seed that did not pass, or else for the first. */
       replay: z.string(),

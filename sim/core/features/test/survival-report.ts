@@ -44,6 +44,7 @@ export function reportSurvival(
       ...(outcome.state === 'failed' && { seeds: outcome.seeds }),
       ...(outcome.scorecard && { scorecard: storeScorecard(outcome.scorecard) }),
       failed_columns: outcome.failedColumns,
+      ...(outcome.lacksFailover && { lacks_failover: true as const }),
       ...(firstFailure && { first_failure: firstFailure }),
       replay: replay(firstFailure?.seed ?? plan.firstSeed, formatFaultId(outcome)),
     })),
@@ -63,6 +64,7 @@ export function reportSurvival(
       ...(statefulSet && {
         pods: { safeguards: listPodSafeguards(statefulSet), risks: coverage?.podRisks ?? {} },
       }),
+      ...(coverage && { latent_risks: coverage.latentRisks }),
       full_queues: listFullQueues(plan.scenario, cells),
       queues: queues.map(({ name }) => name),
       risks: risks.map(({ kind, label, queues: exposed }) => ({ kind, label, queues: exposed })),
@@ -123,6 +125,7 @@ export function describeSurvival({ survival }: CaseReport): Blocks {
       state: readCellState(cell),
       scorecard: cell.scorecard === undefined ? null : readScorecard(cell),
       failedColumns: cell.failed_columns,
+      lacksFailover: cell.lacks_failover === true,
       acceptedColumns: cell.accepted?.columns ?? [],
       acceptedHazards: cell.accepted?.hazards ?? [],
       seeds: cell.seeds ?? { failed: 0, tried: 0 },

@@ -173,8 +173,10 @@ function remarkOnSeeds(report: CaseReport): string {
   const cells = report.survival?.cells ?? [];
   const survived = formatSurvived(cells.map(readCellState));
   if (cells.some(({ verdict }) => verdict !== 'passed') && (bad === 0 || seeds.count === 1))
-    return bad === 0 ? `passes as written, but ${survived}` : survived;
+    return bad === 0 ? `passes as written, but ${survived}` : `fails as written, and ${survived}`;
   const hasOwnFindings = report.findings.some(({ kind }) => kind !== 'moved');
+  if (bad === 0 && cells.length > 0 && report.coverage?.gaps.some(({ allowed }) => !allowed))
+    return 'has a risk or a gap that no run shows';
   const ofBaseline = bad === 0 && !(hasOwnFindings && cells.length > 0) ? describeVerdict(report) : null;
   if (ofBaseline !== null) return BASELINE_REMARKS[ofBaseline.verdict];
   if (bad > 0) return seeds.count === 1 ? '' : `${bad} of ${seeds.count} seeds ${verb}`;

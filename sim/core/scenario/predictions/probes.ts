@@ -9,6 +9,10 @@ export interface ProbeBehaviour {
   readonly runsTool: boolean;
   /** True if it fails on a healthy node that has a memory or disk alarm. */
   readonly failsWithAlarm: boolean;
+  /** True if it can fail on a healthy node because another node is down. */
+  readonly dependsOnPeers: boolean;
+  /** The ports that it needs to be open, as far as it names them. */
+  readonly ports: readonly number[];
   readonly timeoutSeconds: number;
   /** The earliest time at which it counts as failed if it never passes. */
   readonly failsAfterSeconds: number;
@@ -19,7 +23,9 @@ export function predictProbe(probe: PodProbe): ProbeBehaviour {
   return {
     passesEarly: passesEarly(check),
     runsTool: runsTool(check),
-    failsWithAlarm: failsWithAlarm(check),
+    failsWithAlarm: alarms.test(formatRequest(check)),
+    dependsOnPeers: peers.test(formatRequest(check)),
+    ports: listPorts(check),
     timeoutSeconds,
     failsAfterSeconds: initialDelaySeconds + (failureThreshold - 1) * periodSeconds,
   };
@@ -88,12 +94,18 @@ function findSubcommand(words: readonly string[]): string {
 const alarms =
   /check_(?:local_)?alarms|node_health_check|health\/checks\/(?:local-)?alarms|healthchecks\/node/;
 
-/** True if the check fails on a healthy node that has a memory or disk alarm. */
-function failsWithAlarm(check: ProbeCheck): boolean {
-  if (check.kind === 'tcpSocket') return false;
-  return check.kind === 'httpGet'
-    ? alarms.test(check.path)
-    : check.script.some(({ words }) => alarms.test(words.join(' ')));
+const peers = /(?:quorum|mirror.sync).critical|await_online_|cluster_status|list_queues|aliveness-test/;
+const namedPorts = /(?:(?:localhost|127\.0\.0\.1)[: /]|port.listener[ /])(\d+)/g;
+
+/** The path or the commands of a check. */
+function formatRequest(check: ProbeCheck): string {
+  if (check.kind === 'tcpSocket') return '';
+  return check.kind === 'httpGet' ? check.path : check.script.map(({ words }) => words.join(' ')).join('\n');
+}
+
+function listPorts(check: ProbeCheck): readonly number[] {
+  const named = [...formatRequest(check).matchAll(namedPorts)].map(([, port]) => Number(port));
+  return check.kind === 'exec' ? named : [check.port, ...named];
 }
 
 /** Seconds for which the preStop hook keeps a node that others cannot spare; 0 if the hook does not ask. */

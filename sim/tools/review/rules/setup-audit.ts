@@ -1,7 +1,11 @@
 /** The rules of `audit`, as checks apply them: the gaps in a setup, and what a baseline should know about it. */
 import type { SetupAuditor } from '../../../core/public/experiments.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
+import { toScenarioData } from '../../../core/public/fixes.ts';
+import { toMap } from '../../../core/public/parsing.ts';
 import { describeScenario } from './cluster/from-scenario.ts';
+import { listLatentProbeRisks } from './latent/probes.ts';
+import { listLatentQueueRisks } from './latent/queues.ts';
 import { surveyQueues } from './queue-survey.ts';
 import { applyRules } from './registry.ts';
 import type { Risk } from './rule.ts';
@@ -37,6 +41,10 @@ export const auditSetup: SetupAuditor = (scenario) => {
       }));
     }),
     survey: surveyQueues(cluster, risks),
+    latentRisks: [
+      ...listLatentProbeRisks(scenario, toMap(toScenarioData(scenario)['config'])),
+      ...listLatentQueueRisks(scenario, cluster.queues),
+    ],
     podRisks: Object.fromEntries(
       risks.filter(({ detail }) => detail?.pod).map(({ kind, title }) => [kind, title]),
     ),

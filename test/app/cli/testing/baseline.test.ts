@@ -102,6 +102,14 @@ describe('a baseline', () => {
     expect(out).toContain('11 runs are not in');
   });
 
+  test('says that a moved scenario was not compared, and where it is stored', async () => {
+    const moved = fileWith('renamed.yaml', readFileSync(one, 'utf8'));
+    const { code, out } = await perform(['test', moved, '--baseline', baseline], { runner: today });
+    expect(code).toBe(0);
+    expect(out).toContain('nothing was compared for ../renamed.yaml');
+    expect(out).toContain('probably stored as ../one.yaml');
+  });
+
   test('--update stores the figures of failed runs, too', async () => {
     const fails = engine(() => ({ verdict: 'failed', failures: [], messages: { published: 1 } }));
     expect((await tested(fails, '--update')).code).toBe(1);

@@ -139,7 +139,8 @@ describe('the split-brain of Mnesia', () => {
       passed: 0,
       seeds: { tried: 5 },
     });
-    expect(accept).toContain('accept: [ mnesia_split_brain ], receives_only');
+    expect(accept).toContain('accept: [ mnesia_split_brain ]');
+    expect(accept).not.toContain('receives_only');
     const { code, out } = await perform([
       'test',
       writeDepot({ ...onMnesia('pause_minority'), expected }),
@@ -179,6 +180,12 @@ describe('a failed check', () => {
       fault: 'consumer_crash',
       accept_warning: expect.stringContaining('lost messages'),
     });
+  });
+
+  test('names the lack of a failover, and warns of accepting it', async () => {
+    const file = writeDepot({ cluster: 'rabbitmq: "4.2"\nnodes: [a, b, c]\nnet_ticktime: 8s', via: 'a' });
+    const { out } = await perform(['test', file, '--jobs', '1', '--no-remedies']);
+    expect(out).toMatch(/✗ no failover.*despite the lack of a failover/s);
   });
 
   test('gets no change of a setting for an unavoidable hazard', async () => {

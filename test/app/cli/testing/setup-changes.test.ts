@@ -21,14 +21,14 @@ expect: { survives: any_node }
 `;
 
 function survey(text: string) {
-  const scenario = loadText('print-shop.yaml', text)[0]!;
+  const scenario = loadText('print-shop.yaml', text, { allowUnmodelled: true })[0]!;
   const check = new SurvivalCheck({ file: 'print-shop.yaml', scenario, firstSeed: 1, seeds: 1 });
   check.coverage = { ...auditSetup(scenario), gaps: [], proofGaps: [], sparedNodes: [], sparedQueues: [] };
   return { ...reportSurvival(check, {}, undefined, () => ''), caveats: check.caveats.join(' ') };
 }
 
 const sound = survey(PRINT_SHOP);
-const { routes: _routes, pods: _pods, ...released } = sound.resilience;
+const { routes: _routes, pods: _pods, latent_risks: _latent, ...released } = sound.resilience;
 const compare = (before: typeof released, after: typeof sound) =>
   listResilienceShortfalls(before, after, (name) => name).map(({ text }) => text);
 
@@ -81,4 +81,46 @@ test('a consumer may wait as long as its retries are delayed, whatever the TTL o
     resilience: { ...edited.resilience, waits: { kill: { press } } },
   });
   expect([31, 60].map((seconds) => compare(before, wait(seconds)).length)).toEqual([0, 1]);
+});
+
+const addProbe = (probe: string) => PRINT_SHOP.replace('replicas: 1', `replicas: 1, ${probe}`);
+const addArguments = (text: string) =>
+  PRINT_SHOP.replace('spoiled, type: quorum', `$&, arguments: { ${text} }`);
+const tlsProbe = addProbe('readinessProbe: { tcpSocket: { port: 5671 } }');
+
+test.each([
+  ['"later" has no consumer, so it is deleted', PRINT_SHOP.replace('4000', '4000, x-expires: 1800000')],
+  ['"spoiled" discards messages that wait', addArguments('x-message-ttl: 86400000')],
+  ['"spoiled" rejects messages', addArguments('x-max-length: 5000, x-overflow: reject-publish')],
+  ['"pages" dead-letters messages once', PRINT_SHOP.replace('3600000', '3600000, x-max-length: 5000')],
+  ['"pages" dead-letters messages that wait', PRINT_SHOP.replace('3600000', '360000')],
+  ['publisher "desk" expire', PRINT_SHOP.replace('stop: 5s', 'stop: 5s, expiration: 600s')],
+  [
+    'depends on other nodes',
+    addProbe('livenessProbe: { exec: rabbitmq-queues check_if_node_is_quorum_critical }'),
+  ],
+  ['disk alarm', addProbe('livenessProbe: { httpGet: { path: /api/health/checks/alarms, port: 15672 } }')],
+  ['unresponsive for only', addProbe('livenessProbe: { tcpSocket: { port: 5672 }, failureThreshold: 1 }')],
+  ['s to boot', addProbe('startupProbe: { tcpSocket: { port: 5672 }, failureThreshold: 6 }')],
+  ['uses port 5671', tlsProbe],
+  ['uses port 5672', `${PRINT_SHOP}config: { listeners.tcp.default: 5673 }`],
+])(
+  'a latent risk is a note, and a regression only if the baseline stores such risks: %s',
+  (text, scenario) => {
+    const edited = survey(scenario);
+    expect(edited.caveats).toContain(text);
+    expect(compare(sound.resilience, edited).join()).toContain(text);
+    expect(compare(released, edited).join()).not.toContain(text);
+    expect(compare(edited.resilience, edited)).toEqual([]);
+  },
+);
+
+test.each([
+  ['a probe of a configured listener', `${tlsProbe}config: { listeners.ssl.default: 5671 }`],
+  [
+    'back pressure',
+    PRINT_SHOP.replace('3600000', '3600000, x-max-length: 500000, x-overflow: reject-publish'),
+  ],
+])('%s is no latent risk', (_, scenario) => {
+  expect(survey(scenario).resilience.latent_risks).toEqual(sound.resilience.latent_risks);
 });

@@ -1,0 +1,62 @@
+/** Probes that fail on a healthy node, in conditions that a run does not have or the model does not simulate. */
+import type { LatentRisk } from '../../../../core/public/experiments.ts';
+import { predictProbe } from '../../../../core/public/kubernetes.ts';
+import type { DataMap } from '../../../../core/public/parsing.ts';
+import type { Scenario } from '../../../../core/public/scenario.ts';
+import { toText } from '../cluster/scenario-data.ts';
+
+const PROBE_EFFECTS = {
+  startup: 'a starting pod is killed',
+  readiness: 'healthy pods leave the Service',
+  liveness: 'healthy pods are restarted',
+};
+
+/** The ports that are open in the usual images, unless one of these keys of rabbitmq.conf moves or closes them. */
+const DEFAULT_PORTS: ReadonlyMap<number, RegExp | null> = new Map([
+  [4_369, null],
+  [25_672, null],
+  [5_672, /^listeners\.tcp\b/],
+  [15_672, /^management\.(?:tcp|listener)\.port$/],
+  [15_692, /^prometheus\.tcp\.port$/],
+]);
+
+/** A busy node can be unresponsive for a few seconds, and one with long queues boots for minutes. */
+const PATIENCE_SECONDS_MIN = { liveness: 10, startup: 120 };
+
+/** `config` has the keys of rabbitmq.conf. */
+export function listLatentProbeRisks({ statefulSet }: Scenario, config: DataMap): readonly LatentRisk[] {
+  return (['startup', 'readiness', 'liveness'] as const).flatMap((role) => {
+    const probe = statefulSet?.template[`${role}Probe`];
+    if (!probe) return [];
+    const { failsWithAlarm, dependsOnPeers, ports, failsAfterSeconds, passesEarly } = predictProbe(probe);
+    const effect = PROBE_EFFECTS[role];
+    const closedPort = ports.find((port) => !hasListener(port, config));
+    const stallSeconds = (probe.failureThreshold - 1) * probe.periodSeconds + probe.timeoutSeconds;
+    const flaws = {
+      peers: dependsOnPeers && `depends on other nodes, so ${effect} while another node is down`,
+      // For readiness, this is among the weaknesses of the pods.
+      alarm: failsWithAlarm && role !== 'readiness' && `fails during a memory or disk alarm, so ${effect}`,
+      port:
+        closedPort !== undefined &&
+        `uses port ${closedPort}, for which the scenario configures no listener. Without one, the probe never passes`,
+      stall:
+        role === 'liveness' &&
+        stallSeconds < PATIENCE_SECONDS_MIN.liveness &&
+        `can restart a pod that is unresponsive for only ${stallSeconds} s`,
+      boot:
+        role === 'startup' &&
+        passesEarly === false &&
+        failsAfterSeconds < PATIENCE_SECONDS_MIN.startup &&
+        `kills a pod that needs more than ${failsAfterSeconds} s to boot, for example to recover long queues`,
+    };
+    return Object.entries(flaws).flatMap(([flaw, text]) =>
+      text === false ? [] : { kind: `${role}_probe_${flaw}`, text: `The ${role} probe ${text}` },
+    );
+  });
+}
+
+function hasListener(port: number, config: DataMap): boolean {
+  const keys = Object.keys(config).filter((key) => /\blisteners\.|\.port$/.test(key));
+  if (keys.some((key) => Number(toText(config[key]).split(':').at(-1)) === port)) return true;
+  return DEFAULT_PORTS.has(port) && !keys.some((key) => DEFAULT_PORTS.get(port)?.test(key));
+}
