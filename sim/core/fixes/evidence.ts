@@ -3,7 +3,7 @@ import type { Claim, RunWithScorecard } from '../analysis/result/claim.ts';
 import { findWorseKind } from '../analysis/scorecard/claims.ts';
 import { isSerious } from '../analysis/scorecard/impact-order.ts';
 import { describeFaultLengths } from '../analysis/scorecard/scorecard-words.ts';
-import { measureScorecard, type Scorecard } from '../analysis/scorecard/scorecard.ts';
+import { findGroupColumn, measureScorecard, type Scorecard } from '../analysis/scorecard/scorecard.ts';
 import { formatCounted } from '../analysis/words/phrases.ts';
 import { type FaultVariation, markMoreTraffic } from '../experiments/fault-lengths.ts';
 import { formatChanges } from './alternatives.ts';
@@ -168,7 +168,13 @@ export class EvidenceCollector {
   private record(trial: Trial, each: TrialCase, subject: string): CaseRun {
     const written = markMoreTraffic(each).hasMoreTraffic ? 'extended' : 'own';
     const traffic = each.isLight ? 'light' : written;
-    return { ...recordTrial(this.judge, this.runner, trial), each, subject, traffic };
+    return {
+      ...recordTrial(this.judge, this.runner, trial),
+      each,
+      subject,
+      traffic,
+      isUnfinished: isUnfinished(trial),
+    };
   }
 }
 
@@ -180,6 +186,12 @@ export function recordTrial({ trials }: Judge, runner: ScenarioRunner, trial: Tr
 
 function score({ run }: Trial): Scorecard {
   return measureScorecard(run.result);
+}
+
+function isUnfinished({ run }: Trial): boolean {
+  const { work, messages } = run.result;
+  const stuck = work.groups.filter((group) => findGroupColumn(group, messages) === 'stuck');
+  return stuck.length > 0 && stuck.every((group) => group.cut_off);
 }
 
 function nameFault({ fault, faultSeconds, delaySeconds, changes, seed }: FaultVariation): string {

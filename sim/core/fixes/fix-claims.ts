@@ -19,6 +19,8 @@ export interface FixedRun extends RunWithScorecard {
   readonly traffic: 'own' | 'light' | 'extended';
   /** The same run without the change, if it is of another failure. */
   readonly asWritten?: Scorecard;
+  /** True if its column `stuck` only has messages that were still being worked on when it ended. */
+  readonly isUnfinished?: boolean;
 }
 
 /** In how many runs the change does as well as in `shown`, that of the table. Null if in none. */
@@ -84,7 +86,10 @@ export function claimRemains(
   const format = (run: Scorecard): string => describeRemainder(run, measure, true);
   const hasNumber =
     (traffic === 'own' || measure === 'outage') && !stated.some((run) => format(run) === format(scorecard));
-  const outcome = describeRemainder(scorecard, measure, hasNumber);
+  const outcome =
+    measure === 'stuck' && worst.isUnfinished
+      ? 'end before consumers have finished their messages'
+      : describeRemainder(scorecard, measure, hasNumber);
   const text =
     asWritten !== undefined && readMeasure(asWritten, measure) === 0
       ? `With this change, ${subject} can ${outcome}. The same run without it does not.`

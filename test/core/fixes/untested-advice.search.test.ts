@@ -48,7 +48,6 @@ chaos: [{ at: 4s, partition: [n3], for: 20s }]
 });
 
 test.each([
-  ['an alarm', '{ at: 3s, fill_disk: n1, for: 30s }'],
   ['a stopped node', '{ at: 3s, kill: n1 }, { at: 30s, start: n1 }'],
   ['a lost disk', '{ at: 3s, kill: n1 }, { at: 4s, wipe_disk: n1 }, { at: 5s, start: n1 }'],
 ])('%s gets no instruction whose condition does not hold', (_, steps) => {
@@ -61,6 +60,15 @@ chaos: [${steps}]
   const run = simulate(scenario);
   expect(run.result.answer.chain).toBeDefined();
   expect(describeInstruction(scenario, run)).toBe('');
+});
+
+test('a disk alarm gets the instruction for the disk, and none for memory or shared connections', () => {
+  const scenario = read(`nodes: [n1]
+queues: [{ name: tiles }]
+workloads: [{ name: map, publish: { routing_key: tiles, rate: 1/s, stop: 40s, confirms: true } }]
+chaos: [{ at: 3s, fill_disk: n1, for: 30s }]
+`);
+  expect(describeInstruction(scenario, simulate(scenario))).toMatch(/^Give the node more disk space[^.]*\.$/);
 });
 
 test('the reset of a node gets the instruction that a lost disk does not', () => {

@@ -69,7 +69,14 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
   'HAZ-54': always(
     'After a full shutdown, start all nodes together, or begin with the one that stopped last',
   ),
-  'HAZ-55': provided({ link: 'found_shared_connection' }, 'Publish and consume on separate connections'),
+  'HAZ-55': [
+    ...provided({ link: 'found_shared_connection' }, 'Publish and consume on separate connections'),
+    ...after(
+      ['fill_memory'],
+      'Give the node more memory, and alert before it reaches `vm_memory_high_watermark`',
+    ),
+    ...after(['fill_disk'], 'Give the node more disk space, and alert before it reaches `disk_free_limit`'),
+  ],
   'HAZ-71': always('Use a new queue name for each connection, such as one that the broker generates'),
   'HAZ-73': unresolved('Restart the whole node that hangs, not only its RabbitMQ application'),
   'HAZ-75': always('Restart the former leader after such a partition, before it can lead again'),

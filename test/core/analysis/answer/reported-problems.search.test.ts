@@ -77,7 +77,7 @@ chaos:
   - { at: 10s, start: rabbit3 }\n`);
   expect(kind).toBe('node_down');
   expect(causes[0]).toMatch(/^rabbit3 was removed from the cluster.*HAZ-76, CLU-4/);
-  expect(findFix()).toContain('wiping its data directory and rejoining it');
+  expect(findFix()).toMatch(/^Move the data directory .* aside, and join it to the cluster as a new node/);
 });
 
 test('a shovel that reads from an exchange needs a queue of its own', () => {
@@ -109,7 +109,7 @@ nodes: [rabbit1, rabbit2]
 queues: [{ name: jobs }]
 workloads: [{ name: app, publish: { routing_key: jobs, via: rabbit2, rate: 10/s, stop: 60s, confirms: true } }]
 chaos: [{ at: 10s, fill_memory: rabbit1, for: 30s }]\n`);
-  expect(findFix()).toContain('enough memory and disk on every node');
+  expect(findFix()).toMatch(/^Give the node more memory/);
 });
 
 test('messages that a stream consumer has skipped count as missed, not as waiting', () => {
@@ -237,13 +237,22 @@ workloads: [{ name: app, publish: { routing_key: retry-1, messages: 8, rate: 10/
   expect(causes[0]).toMatch(/HAZ-74/);
 });
 
-test('the default delivery limit of 4.0 drops messages after too many returns, and a higher limit helps', () => {
-  const { kind, headline, findFix } = describedRun(`rabbitmq: "4.0"
+const requeues = (failures: number): string => `rabbitmq: "4.0"
 nodes: [rabbit1]
 queues: [{ name: sales, type: quorum }]
 workloads:
   - { name: site, publish: { routing_key: sales, messages: 5, rate: 10/s, confirms: true } }
-  - { name: endpoint, consume: { queue: sales, fail_first: 30, requeue: true } }\n`);
+  - { name: endpoint, consume: { queue: sales, fail_first: ${failures}, requeue: true } }\n`;
+
+test('retries in the consumer avoid the default delivery limit, and slow ones are not called stuck', () => {
+  const [scenario] = parse(`name: x\n${requeues(30)}`);
+  const { set, remains } = withRemedies(scenario!, simulate(scenario!)).result.answer.do_this!;
+  expect(set).toEqual([expect.stringContaining('endpoint.consume.retry=')]);
+  expect(remains).toEqual([expect.stringContaining('end before consumers have finished')]);
+});
+
+test('the default delivery limit of 4.0 drops messages after too many returns, and a higher limit helps', () => {
+  const { kind, headline, findFix } = describedRun(requeues(150));
   expect(kind).toBe('dropped');
   expect(headline).toMatch(/^5 of 5 messages were dropped by the delivery limit of queue "sales"/);
   expect(findFix()).toBe('queues.sales.arguments.x-delivery-limit=200');
