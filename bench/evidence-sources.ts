@@ -28,7 +28,7 @@ export function citesByRule(): EvidenceTables['cites'] {
 }
 
 /** Its titles are the names of the programs that it replays. */
-const CORPUS_TEST = 'test/recordings/differential/corpus.recorded.test.ts';
+const CORPUS_TEST = 'test/recordings/differential/corpus.recorded.push.test.ts';
 
 /** Titles of tests that name a rule or a hazard, by file. Files without such titles are absent. */
 export function testsByFile(): EvidenceTables['tests'] {

@@ -1,5 +1,5 @@
 // Promise: the bundled scenarios are complete, and easy to find. The tests in test/bundled run them.
-import { existsSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { hazards } from '../../sim/model/catalog/rules/registry.ts';
@@ -33,5 +33,8 @@ test('the scenario of a hazard has the number of the hazard in its file name', (
 });
 
 test('every shard of the scenarios has a test file', () => {
-  expect(SHARDS.filter(({ name }) => !existsSync(`test/bundled/${name}.scenarios.test.ts`))).toEqual([]);
+  const tested = readdirSync('test/bundled').map((file) =>
+    file.replace(/\.scenarios(\.push)?\.test\.ts$/, ''),
+  );
+  expect(SHARDS.filter(({ name }) => !tested.includes(name))).toEqual([]);
 });

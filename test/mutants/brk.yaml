@@ -328,25 +328,25 @@
   file: sim/model/world/rabbitmq/queues/classic/variable-queue.ts
   original: 'this.wasReset && this.storage.purgeLosesTerms === true'
   replacement: 'false'
-  noticed_by: { file: test/recordings/differential/corpus.recorded.test.ts, test: 'as on RabbitMQ' }
+  noticed_by: { file: test/recordings/differential/corpus.recorded.push.test.ts, test: 'as on RabbitMQ' }
 
 - rule: BRK-72
   breaks: 'dead-letters rejected messages in the order of delivery'
   file: sim/model/world/rabbitmq/queues/classic/priority-queue.ts
   original: '(a % BANDS_MAX) - (b % BANDS_MAX)'
   replacement: '0'
-  noticed_by: { file: test/recordings/differential/corpus.recorded.test.ts, test: 'as on RabbitMQ' }
+  noticed_by: { file: test/recordings/differential/corpus.recorded.push.test.ts, test: 'as on RabbitMQ' }
 
 - rule: BRK-73
   breaks: 'ignores the rejection of an unknown delivery'
   file: sim/model/world/rabbitmq/queues/classic/queue-limits.ts
   original: 'message === undefined && deadLetters'
   replacement: 'false'
-  noticed_by: { file: test/recordings/differential/corpus.recorded.test.ts, test: 'as on RabbitMQ' }
+  noticed_by: { file: test/recordings/differential/corpus.recorded.push.test.ts, test: 'as on RabbitMQ' }
 
 - rule: BRK-74
   breaks: 'forgets the state of a deleted queue'
   file: sim/model/world/rabbitmq/queues/shared/channel-client.ts
   original: 'if (client.queue === queue) return true;'
   replacement: 'if (client.queue === queue) return false;'
-  noticed_by: { file: test/recordings/differential/corpus.recorded.test.ts, test: 'as on RabbitMQ' }
+  noticed_by: { file: test/recordings/differential/corpus.recorded.push.test.ts, test: 'as on RabbitMQ' }

@@ -61,7 +61,7 @@
   file: sim/model/world/rabbitmq/metadata/mnesia/mnesia.ts
   original: 'if (!alsoDown) return;'
   replacement: ''
-  noticed_by: { file: test/bundled/other-chapters.scenarios.test.ts, test: 'scenarios/failover/freeze.yaml the scenario meets its expectations' }
+  noticed_by: { file: test/bundled/other-chapters.scenarios.push.test.ts, test: 'scenarios/failover/freeze.yaml the scenario meets its expectations' }
 
 - rule: CLU-10
   breaks: 'reports no partition after a heal'
