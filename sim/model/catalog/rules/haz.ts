@@ -128,7 +128,7 @@ HAZ-25 loss-by-design: A transient queue is lost with its node
 HAZ-26 loss-by-design: TTLs and length limits drop messages
   When: A message expires or exceeds a length limit in a queue without a dead-letter exchange
   What: The queue drops the message although it was confirmed
-  Prevented by: {larger_limits}; {reject_publish: "reject-publish"}; {dead_letter_exchange}; {keep_up}
+  Prevented by: {larger_limits}; {reject_publish: "reject-publish"}; {dead_letter_exchange}; enough consumers to keep up with the publishers
   Follows from: BRK-39 BRK-41
 HAZ-27 loss-by-design: Dead-lettering is not retried
   When: The dead-letter target is down, full, unbound or electing a leader, or a node fails while the message is in transit
