@@ -5,6 +5,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { clusterWith, quorumQueue } from '../../core/features/find/find-in.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
+import { appendChecksum } from '../../../sim/app/shared/checksum.ts';
 import { fileWith, inFolder, perform, scenarioText, terminalTo } from './captured.ts';
 
 const sound = fileWith('sound.yaml', clusterWith({ queues: quorumQueue }));
@@ -126,7 +127,7 @@ describe('find', () => {
     expect(answer).toMatchObject({ cures: expect.any(Array), best_cure: { cures: [0] } });
     const { out } = await weakness();
     expect(out).toContain(`Tested: ${answer.covered[0].tried} of ${answer.covered[0].of} single faults`);
-    expect(answer.findings.map(({ file }: { file: { text: string } }) => file.text)).toEqual(
+    expect(answer.findings.map(({ file }: { file: { text: string } }) => appendChecksum(file.text))).toEqual(
       readdirSync(folder).map((name) => readFileSync(path.join(folder, name), 'utf8')),
     );
     const other = await perform(part(1, '7'));
