@@ -485,14 +485,7 @@ function nameNodes(present: readonly string[], size: number): readonly string[] 
   return [...names];
 }
 
-const upgrade: FixRecipe = ({ scenario, run }) => {
-  const edits = [...listUpgrades(scenario)];
-  const newest = edits.pop();
-  if (newest === undefined) return [];
-  // Series differ in their use of memory and disk, so the next one may have room where the newest has none.
-  const next = listShortages(run.result).length > 0 ? edits.slice(0, 1) : [];
-  return [{ ...newest, milder: edits }, ...next].map((edit) => [edit]);
-};
+const upgrade: FixRecipe = ({ scenario }) => listUpgrades(scenario).map((edit) => [edit]);
 
 const RECIPES: Readonly<Record<RecipeName, FixRecipe>> = {
   binding: addBinding,

@@ -1,11 +1,13 @@
 /** A later version of RabbitMQ as a fix. */
+import { walKeys } from '../../model/catalog/versions/defaults.ts';
 import { ADVISED_SERIES } from '../../model/catalog/versions/releases.ts';
 import { findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
-import { getVersion, versions } from '../../model/catalog/versions/versions.ts';
+import { compareVersions, getVersion } from '../../model/catalog/versions/versions.ts';
 import { formatDisplayName } from '../../model/world/records/resource-name.ts';
 import { formatShortList, list, quote, quoteFew } from '../analysis/words/phrases.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { findPolicy } from '../scenario/queries/queue-policy.ts';
+import { UNSET } from '../scenario/settings/setting.ts';
 import { listNamedQueues, type NamedQueue, toQueueId } from './declarations.ts';
 import { createEdit, type Edits, joinEffects } from './edit.ts';
 import { listEdits } from './setting-edits.ts';
@@ -21,30 +23,51 @@ export function rehearsesUpgrade({ chaos }: Scenario): boolean {
 
 /** The upgrade to the advised series, with its path and the migration of mirrored queues. Empty from that series on. */
 export function listUpgrades(scenario: Scenario): Edits {
-  // A scenario that rehearses an upgrade starts from the version that the cluster has.
-  if (rehearsesUpgrade(scenario)) return [];
   const own = getVersion(scenario.rabbitmq);
+  // A scenario that rehearses an upgrade starts from the version that the cluster has.
+  if (rehearsesUpgrade(scenario) || compareVersions(own.name, ADVISED_SERIES) >= 0) return [];
   const migration = own.mirrorsQueues ? migrateMirroredQueues(scenario) : [];
   const migrated = quoteFew([...new Set(migration.map(({ entryName }) => entryName))], 'queues');
-  const drawback = own.mirrorsQueues ? describeLostMirrors(scenario, migration) : undefined;
-  return versions
-    .slice(versions.findIndex(({ name }) => name === own.name) + 1)
-    .filter(({ name }) => name === ADVISED_SERIES)
-    .map(({ name, mirrorsQueues }) => {
-      const before = mirrorsQueues ? [] : migration;
-      const effects = joinEffects(before);
-      const between = findUpgradePath(own.name, name)?.slice(0, -1) ?? [];
-      const first = before.length === 0 ? '' : `migrate ${migrated} from mirroring to quorum queues, then `;
-      return createEdit({
-        target: 'rabbitmq',
-        label: `RabbitMQ ${name}`,
-        instruction: `${first}upgrade to RabbitMQ ${name}${between.length === 0 ? '' : ` (through ${list(between)})`}`,
-        ...effects,
-        changes: [...effects.changes, { path: 'rabbitmq', value: name }],
-        cost: 'high',
-        ...(!mirrorsQueues && { drawback }),
-      });
+  const renames = renameWalSettings(scenario);
+  const effects = joinEffects(migration);
+  const between = findUpgradePath(own.name, ADVISED_SERIES)?.slice(0, -1) ?? [];
+  const first = migration.length === 0 ? '' : `migrate ${migrated} from mirroring to quorum queues, then `;
+  const route = between.length === 0 ? '' : ` (through ${list(between)})`;
+  const last =
+    renames.length === 0 ? '' : `, and ${list([...new Set(renames.map(({ instruction }) => instruction))])}`;
+  return [
+    createEdit({
+      target: 'rabbitmq',
+      label: `RabbitMQ ${ADVISED_SERIES}`,
+      instruction: `${first}upgrade to RabbitMQ ${ADVISED_SERIES}${route}${last}`,
+      ...effects,
+      changes: [
+        ...effects.changes,
+        { path: 'rabbitmq', value: ADVISED_SERIES },
+        ...joinEffects(renames).changes,
+      ],
+      cost: 'high',
+      drawback: own.mirrorsQueues ? describeLostMirrors(scenario, migration) : undefined,
+    }),
+  ];
+}
+
+/** A limit of the WAL under a key that the advised series does not read would silently return to its default. */
+function renameWalSettings(scenario: Scenario): Edits {
+  if (scenario.nodes.every(({ config }) => config.wal === undefined)) return [];
+  const prefix = getVersion(ADVISED_SERIES).footprint.walKeys;
+  return listSites(scenario, []).flatMap(({ path, context: { key, value, siblings } }) => {
+    const renamed = key.replace(/^\w+/, prefix);
+    if (!walKeys.some((each) => each === key) || typeof value !== 'number' || renamed in siblings) return [];
+    return createEdit({
+      label: `${renamed}: ${value}`,
+      instruction: `rename ${key} to ${renamed}`,
+      changes: [
+        { path, value: UNSET },
+        { path: path.replace(key, renamed), value },
+      ],
     });
+  });
 }
 
 /** The first patch release without the simulated bugs that a run has hit. `rules` are those that the run used. */

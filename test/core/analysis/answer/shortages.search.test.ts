@@ -175,7 +175,9 @@ describe('no false all-clear', () => {
     );
     expect(answer.why).toMatch(/raised a disk alarm.*Segment files of its queues took/);
     expect(answer.caveats.join()).toContain('4.0.0 to 4.0.7');
-    expect(answer.do_this!.sentence).toBe('Upgrade to RabbitMQ 4.1.');
+    expect(answer.do_this!.sentence).toBe(
+      'Upgrade to RabbitMQ 4.3 (through 4.2), and rename raft.wal_max_size_bytes to quorum_queue.wal_max_size_bytes.',
+    );
   });
 
   test('a crash loop has the cause of the first kill and that of the later ones', () => {
