@@ -115,8 +115,8 @@
 - rule: K-2
   breaks: 'answers before the node of whoever asked has made the change'
   file: sim/model/world/rabbitmq/metadata/khepri/request.ts
-  original: "answeredBy: 'nearest' };"
-  replacement: "answeredBy: 'leader' };"
+  original: "answeredBy: 'nearest' }"
+  replacement: "answeredBy: 'leader' }"
   noticed_by: { file: test/model/world/rabbitmq/metadata/khepri/khepri.test.ts, test: 'a node also sees its own change at once if it does not lead' }
 
 - rule: K-38

@@ -298,8 +298,8 @@
 - rule: MIR-40
   breaks: 'loses what a dead channel had'
   file: sim/model/world/rabbitmq/queues/classic/queue-messages.ts
-  original: 'if (endsWithIt()) return true; this.limits.countFailures(ackTags); this.requeue(ackTags, decidedBy, this.context.vm.why.gone(channel));'
-  replacement: 'if (endsWithIt()) return true;'
+  original: 'this.requeue(ackTags, decidedBy, why.gone(channel) || why.acts(channel.process));'
+  replacement: ''
   noticed_by: { file: test/model/world/rabbitmq/queues/classic/queue-process.test.ts, test: 'MIR-40: the messages of a dead channel are requeued for other' }
 
 - rule: MIR-41

@@ -151,7 +151,7 @@
 - rule: NET-19
   breaks: 'reads what had arrived before a reset'
   file: sim/model/world/erlang/net-kernel.ts
-  original: "if (peer.state === 'gone' || peer.isReset) return;"
+  original: "if (peer.state === 'gone' || (peer.isReset && signal.message?.outlastsReset !== true)) return;"
   replacement: "if (peer.state === 'gone') return;"
   noticed_by: { file: test/model/world/erlang/frozen.test.ts, test: 'NET-19: a disconnect by reset loses messages that had' }
 

@@ -3,8 +3,8 @@
 - rule: QQ-2
   breaks: 'places a member on every node'
   file: sim/model/world/rabbitmq/queues/shared/placement.ts
-  original: '[node, ...sortByLoad(context, listMembers)].slice(0, size)'
-  replacement: '[node, ...sortByLoad(context, listMembers)]'
+  original: 'members = preferred.slice(0, size);'
+  replacement: 'members = preferred;'
   noticed_by: { file: test/model/world/rabbitmq/queues/quorum/membership.test.ts, test: 'has three members' }
 
 - rule: QQ-3

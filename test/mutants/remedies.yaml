@@ -8,8 +8,8 @@
 
 - breaks: 'tries changes for as long as there are any'
   file: sim/core/fixes/trials.ts
-  original: 'this.spent += (run?.events ?? 0) + this.overhead;'
-  replacement: ''
+  original: 'this.spent += (run?.events ?? 0) - expected;'
+  replacement: 'this.spent = 0;'
   noticed_by: { file: test/core/fixes/large-runs.search.test.ts, test: 'a search ends when its budget is used up' }
 
 - breaks: 'has the matrix take back what a fix changes'
