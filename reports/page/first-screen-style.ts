@@ -41,6 +41,7 @@ export const FIRST_SCREEN = `
 .say>.fields>dt{float:left;margin-right:10px;padding-top:2px;font-size:13px;line-height:20px;font-weight:650;letter-spacing:.04em;text-transform:uppercase;color:var(--muted)}
 .tried .fields{display:block;margin:10px 0 0;font-size:15px}.has-time .tried .to-copy{margin-top:18px}
 .say>.fields>dd{margin:0 0 8px;font-size:16px;line-height:1.42;text-wrap:pretty;overflow-wrap:anywhere}
+.say>.fields>dd>:is(ol,ul).prose{display:flow-root;padding-left:1.5em}.say>.fields>dt:empty{margin:0}
 .say b{font-weight:650}
 .inner:not([open]):has(+.how){display:inline-block;margin-right:16px}
 .how{border:0;background:none;padding:0;font-size:.9rem;color:var(--muted);text-decoration:underline;text-underline-offset:3px}
