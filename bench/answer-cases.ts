@@ -1,6 +1,6 @@
 /** The scenarios whose answers `answers.ts` checks. */
 import { readdirSync } from 'node:fs';
-import { SurvivalGrid } from '../sim/core/features/survival/index.ts';
+import { SurvivalGrid } from '../sim/core/features/survival/grid.ts';
 import { loadFile, loadText } from '../sim/core/scenario/load.ts';
 import type { Scenario } from '../sim/core/scenario/model.ts';
 import { drawPairCases } from './pairs/cases.ts';

@@ -15,7 +15,7 @@ function submit(order) {
 }
 
 async function publish(connection, fail) {
-  const channel = await withTimeout(connection.createConfirmChannel());
+  const channel = await addTimeout(connection.createConfirmChannel());
   channel.on('error', fail);
   let isReturned = false;
   channel.on('return', () => (isReturned = true));
@@ -23,7 +23,7 @@ async function publish(connection, fail) {
     const batch = buffer.slice(0, 100);
     for (const order of batch)
       channel.sendToQueue('orders', Buffer.from(order), { messageId: order, persistent: true, mandatory: true });
-    await withTimeout(channel.waitForConfirms());
+    await addTimeout(channel.waitForConfirms());
     if (isReturned) throw new Error('no queue took the message');
     // Only confirmed messages leave the buffer. The next connection republishes the others.
     buffer.splice(0, batch.length);
@@ -68,7 +68,7 @@ async function stayConnected(name, work) {
   }
 }
 
-function withTimeout(promise) {
+function addTimeout(promise) {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error('no answer in time')), TIMEOUT_MS);
     promise.then(resolve, reject).finally(() => clearTimeout(timer));
@@ -76,7 +76,7 @@ function withTimeout(promise) {
 }
 
 void stayConnected('shop', publish);
-void stayConnected('warehouse', (connection, fail) => withTimeout(consume(connection, fail)));
+void stayConnected('warehouse', (connection, fail) => addTimeout(consume(connection, fail)));
 
 let orders = 0;
 setInterval(() => {
