@@ -72,7 +72,8 @@ export function createWorker(features: Features, dice: SetupDice): SetupKeys {
           resubscribe: true,
         }),
     ...(queue === 'stream' && { arguments: { 'x-stream-offset': 'first' }, track_offset: true }),
-    ...(batch && { batch: { size: 3, timeout: '2s' } }),
+    // A service must have published before the fault: an old release nacks a first publish without a leader (QQ-10).
+    ...(batch && { batch: { size: 3, timeout: features.chain ? '1500ms' : '2s' } }),
     ...(retry !== 'none' && { fail: batch ? '4%' : '10%' }),
     ...(hasPoison(features) && { poison: '5%' }),
     requeue: retry === 'requeue' || retry === 'delayed_requeue',

@@ -39,8 +39,6 @@ const EXCLUSIONS: readonly Condition[] = [
   { protocol: ['amqp10'], release: before('3.11') },
   { protocol: ['mqtt'], release: before('3.12') },
   { protocol: ['mqtt5'], release: before('3.13') },
-  // The model has the upstream queue of a federated exchange only as a classic queue, which needs mirrors.
-  { federation: ['exchange'], release: from('4.0') },
   // Only quorum queues dead-letter at least once.
   { queue: ['mirrored', 'stream'], deadLetters: ['exchange', 'consumed'] },
   { queue: ['mirrored', 'stream'], retry: ['dead_letter_loop', 'delayed_requeue'] },

@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- pairs SEED COUNT` checks at least COUNT sound setups with `survives`, and as many as it takes to
  * cover every valid pair of features. One planted mistake must then make each fail. It exits with 1 after a false pass,
- * a false loss, or more than two other false alarms.
+ * a false loss, or if more than two sound setups fail, whether or not their damage is real.
  * `--results FILE` keeps the scores, so that a later call resumes,
  * `--from N` begins with that case, and `--keep FOLDER` writes the scenarios.
  */
@@ -59,12 +59,8 @@ function printCount(label: string, isMeant: (score: PairScore) => boolean): numb
 const wrong =
   printCount('False passes', ({ falsePasses, caughtBy }) => falsePasses.length > 0 || caughtBy === null) +
   printCount('False losses', ({ falseLosses }) => falseLosses.length > 0);
-const isTrueAlarm = ({ redRuns, damagedRuns }: PairScore): boolean =>
-  redRuns.length > 0 && damagedRuns.length === redRuns.length;
-const alarmed = printCount(
-  'Other false alarms',
-  (score) => score.alarms.length > 0 && score.falseLosses.length === 0 && !isTrueAlarm(score),
-);
-printCount('Red, with orders really unfinished in each red run', isTrueAlarm);
+const alarmed = printCount('Sound setups that failed', ({ alarms }) => alarms.length > 0);
+printCount('Of these, with unfinished orders', ({ damagedRuns }) => damagedRuns.length > 0);
+printCount('With accepted losses', ({ acceptedLosses }) => acceptedLosses.length > 0);
 printCount('With accepted cells', ({ acceptedCells }) => acceptedCells > 0);
 if (missing.length > 0 || wrong > 0 || alarmed > ALARMS_MAX) process.exitCode = 1;

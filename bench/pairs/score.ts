@@ -19,6 +19,8 @@ export interface PairScore {
   readonly redRuns: readonly string[];
   readonly damagedRuns: readonly string[];
   readonly acceptedCells: number;
+  /** Those of them in which an order is missing. */
+  readonly acceptedLosses: readonly string[];
   /** Its runs that report lost or dropped messages although no order is missing. */
   readonly falseLosses: readonly string[];
   /** Its runs that passed although an order is unfinished or missing. */
@@ -43,6 +45,7 @@ export function scorePairCase({ name, features, sound, broken, mistake }: PairCa
       id: identify(job),
       state: job.cell?.outcome.state ?? verdict,
       isDamaged: unfinished + missing > 0,
+      hasLoss: missing > 0,
       isFalseLoss: scorecard.lost + scorecard.dropped > 0 && missing === 0,
     };
   });
@@ -57,6 +60,7 @@ export function scorePairCase({ name, features, sound, broken, mistake }: PairCa
     redRuns,
     damagedRuns: list(({ id, isDamaged }) => isDamaged && redRuns.includes(id)),
     acceptedCells: list(({ state }) => state === 'accepted').length,
+    acceptedLosses: list(({ state, hasLoss }) => state === 'accepted' && hasLoss),
     falseLosses: list(({ isFalseLoss }) => isFalseLoss),
     falsePasses: list(({ state, isDamaged }) => state === 'passed' && isDamaged),
     caughtBy: findNewFailure(openTally(name, broken), alarms, redRuns),

@@ -36,6 +36,12 @@ export function buildSoundSetup(name: string, features: Features, dice: SetupDic
   return new SetupBuilder(name, features, dice).setup;
 }
 
+/** An isolated node starts its own link of a federated exchange, which publishes on a new channel. */
+function listAcceptedLosses({ federation, queue }: Features): readonly string[] {
+  if (federation !== 'exchange') return [];
+  return ['duplicate_federation_link', ...(queue === 'mirrored' ? ['mirror_confirms_before_pause'] : [])];
+}
+
 class SetupBuilder {
   readonly setup: PairSetup;
   /** The publisher has a cluster of its own. */
@@ -73,7 +79,12 @@ class SetupBuilder {
       workloads: [],
       expect: {
         survives: 'any_node',
-        accept: ['mnesia_split_brain', 'stalled_quorum_consumer', 'stalled_stream_client'],
+        accept: [
+          'mnesia_split_brain',
+          'stalled_quorum_consumer',
+          'stalled_stream_client',
+          ...listAcceptedLosses(features),
+        ],
         // A handler does nothing else between its attempts, even without a fault.
         ...(features.retry === 'in_process' && { outage: '< 10s' }),
       },
@@ -182,13 +193,15 @@ class SetupBuilder {
     }
     if (federation === 'none') return;
     if (shovel) this.addQueue(first);
+    const hasMirrors = !isSince(features, '4.0');
     const value = {
       uri: toUris(EDGE),
       ...(federation === 'exchange' && { 'resource-cleanup-mode': 'never' }),
+      ...(federation === 'exchange' && !hasMirrors && { 'queue-type': 'quorum' }),
     };
     setup.parameters.push({ component: 'federation-upstream', name: 'edge', value });
     this.configure(federation === 'queue' ? first : EXCHANGE, { 'federation-upstream': 'edge' });
-    if (federation === 'exchange')
+    if (federation === 'exchange' && hasMirrors)
       setup.policies.push({
         name: 'upstream',
         pattern: '^federation:',

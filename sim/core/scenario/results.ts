@@ -168,6 +168,8 @@ export const unavoidableHazardNames = [
   'stalled_quorum_consumer',
   'stalled_stream_client',
   'too_few_nodes',
+  'duplicate_federation_link',
+  'mirror_confirms_before_pause',
 ] as const;
 export type UnavoidableHazardName = (typeof unavoidableHazardNames)[number];
 

@@ -2061,7 +2061,7 @@ interface DefinedExpect {
   /** also runs the scenario with each node in turn killed, powered off, frozen and isolated, with a rolling restart, and with a crash of its consumers. Implies `strict` */
   readonly survives?: 'any_node';
   /** the hazards that RabbitMQ cannot avoid, and that may occur under the faults of `survives` */
-  readonly accept?: 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | ReadonlyArray<'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes'>;
+  readonly accept?: 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause' | ReadonlyArray<'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause'>;
   /** the limits for the faults that `survives` adds */
   readonly under_faults?: DefinedExpectUnderFaults;
   /** by consumer: the routing keys of which it must get every message, as topic patterns. A map gives them by exchange */

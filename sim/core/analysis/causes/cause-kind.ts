@@ -205,6 +205,7 @@ export const CAUSE_IDENTITIES = {
   deleted_in_partition: ['queue'],
   namesake_deleted: ['queue'],
   not_imported: ['queue'],
+  unbound_by_duplicate_link: ['node', 'queue'],
   queue_deleted_by_link: ['node', 'queue'],
   queue_went_with_link: ['link', 'node', 'queue'],
   queue_expired: ['node', 'queue'],

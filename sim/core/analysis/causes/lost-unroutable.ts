@@ -44,6 +44,10 @@ const lastOutage = ({ history, decision }: LostCase) =>
   history.node(decision!.node).outages.all.findLast(({ fromUs }) => fromUs <= decision!.timeUs);
 const wasDeletedByLink: Test = ({ history, decision }) =>
   listMainLine(findRecords(history, decision!.because)).some(({ type }) => type === linkCleanedUp);
+const wasUnboundByDuplicateLink: Test = ({ history, decision }) =>
+  listMainLine(findRecords(history, decision!.because)).some(
+    ({ number }) => history.links.findRival(number) !== undefined,
+  );
 const wasMissed = endedAs('unroutable');
 const whenNotImported = ({ history, decision }: LostCase) =>
   history.behind(decision!.because, 'not_imported');
@@ -173,6 +177,14 @@ export const asUnroutable: LossCauseRows = [
     rule: 'K-32',
     text: ({ node }) =>
       `${node} missed the queues and bindings that the other nodes created in the meantime, so it dropped new messages as unroutable`,
+  },
+  {
+    kind: 'unbound_by_duplicate_link',
+    when: all(wasMissed, wasUnboundByDuplicateLink),
+    hazard: 'HAZ-93',
+    rule: 'BRK-54',
+    text: ({ node, queue }) =>
+      `The federation link's ${queue} was no longer bound, so ${node} dropped its messages as unroutable`,
   },
   {
     kind: 'unbound',

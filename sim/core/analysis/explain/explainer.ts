@@ -154,6 +154,13 @@ export class Explainer {
     return cause === undefined ? NO_CHAIN : this.explainCause(cause, group.publishers);
   }
 
+  /** True if the queue of these jobs ends with two leaders, and nothing else holds up its consumers. */
+  isStrandedBySplit(group: JobGroup): boolean {
+    // The other side's copy of a message that has failed counts as circling, although nobody gets it.
+    if (group.reason !== 'stalled' && group.reason !== 'circling') return false;
+    return this.jobs.findEnd({ ...group, reason: 'stalled' }, {})?.kind === 'onOtherSide';
+  }
+
   /**
    * A publisher can wait for a queue during one part of a stall, and have no connection during another. If that is when
    * its unsent messages were due, this is their reason; otherwise null.

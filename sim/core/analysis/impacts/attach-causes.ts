@@ -57,6 +57,10 @@ function listGroupCauses(
   const ofQueue = listOfQueue(group.queue);
   const holding = findHoldingCause({ causes: ofQueue }, group);
   if (holding !== undefined) return [holding];
+  // Consumers that are still busy on their own side of a split-brain have no stall.
+  const split = facts.stalls.find(({ kind }) => kind === 'cluster_split')?.reason;
+  if (split && facts.explainer?.isStrandedBySplit(group))
+    return facts.causes.filter(({ key }) => key === split.key);
   // The ids of very many messages are not all kept.
   const outcomes: readonly string[] = group.reason === 'lost' ? listOutcomes(group) : [];
   return ofQueue.filter(({ outcome }) => outcomes.includes(outcome));

@@ -195,6 +195,7 @@ export class Obstacles {
       ...likely,
       ...(elsewhere === null || period.wants === 'relief' ? [] : queues.listOutages(elsewhere.queue.name)),
       ...upstream.flatMap((workload) => clients.list(workload, period)),
+      ...queues.listFailedRegistrations(period, upstream),
       ...(isReceiving
         ? history.links.names
             .filter((link) => identity.admits(period, { link }))

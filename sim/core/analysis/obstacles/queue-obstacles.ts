@@ -134,6 +134,26 @@ export class QueueObstacles {
     return [...dropped, ...full];
   }
 
+  /** A quorum queue has nothing to deliver while the channels of its publishers cannot register with it (QQ-10). */
+  listFailedRegistrations(
+    { queue }: HeldPeriod,
+    publishers: HeldPeriod['workloads'],
+  ): readonly WaitObstacle[] {
+    const { history } = this;
+    if (history.queue(queue).type !== 'quorum') return [];
+    return history.records.listSeries(publishDropped).flatMap((record) => {
+      const { node, rule } = history.records.read(record, publishDropped);
+      if (Number(rule) !== QQ_10.index) return [];
+      const refused = publishers.filter((each) =>
+        getWorkloadClients(each).some(
+          ({ name }) => history.serverOf(each.name, name, record.timeUs) === node,
+        ),
+      );
+      if (refused.length === 0) return [];
+      return this.during(record, reasonTexts.refusesPublishes(node, findVocabulary(refused).nacks));
+    });
+  }
+
   /** A publish that was lost on its way to the leader holds up the later ones of its channel (QQ-13). */
   listHeldPublishes({ queue, workloads, untilUs, fromUs }: HeldPeriod): readonly WaitObstacle[] {
     const { channel } = findVocabulary(workloads);

@@ -64,7 +64,9 @@ function adviseOnHazards({ failedCells }: SurvivalCheck): Advice | null {
   ];
   if (names.length === 0) return null;
   const sentences = names.map((name) => unavoidableHazards[name].advice);
-  return toUntestedAdvice(`${sentences.join(' ')} To live with it, expect "accept: [${names.join(', ')}]".`);
+  const allowsLoss = names.some((name) => unavoidableHazards[name].lossCause !== undefined);
+  const purpose = allowsLoss ? 'To allow these lost messages' : 'To live with it';
+  return toUntestedAdvice(`${sentences.join(' ')} ${purpose}, expect "accept: [${names.join(', ')}]".`);
 }
 
 function toUntestedAdvice(sentence: string): Advice {

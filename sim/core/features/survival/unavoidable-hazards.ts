@@ -1,6 +1,6 @@
 /** The hazards that `accept` names. Each is recognised by its recorded cause, so it covers no other damage of a run. */
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
-import type { Impact } from '../../analysis/impacts/impact.ts';
+import { type Impact, listCauses } from '../../analysis/impacts/impact.ts';
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { outlastsClients } from '../../analysis/stalls/client-endings.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
@@ -10,6 +10,8 @@ interface UnavoidableHazard {
   /** What happens, and what a user can do about it. */
   readonly advice: string;
   readonly explains?: (impact: Impact, run: ScenarioRun) => boolean;
+  /** The cause of the lost messages that it allows. Without one, it allows none. */
+  readonly lossCause?: CitedHazard;
 }
 
 export const unavoidableHazards: Readonly<Record<UnavoidableHazardName, UnavoidableHazard>> = {
@@ -31,6 +33,16 @@ export const unavoidableHazards: Readonly<Record<UnavoidableHazardName, Unavoida
   too_few_nodes: {
     advice: 'With fewer than three nodes, no majority is left to take over. Use three nodes.',
   },
+  duplicate_federation_link: {
+    advice:
+      'After a freeze or a partition, two nodes may run the link of a federated exchange, and one unbinds its upstream queue. That loses confirmed messages in any ack-mode. Use a shovel from a durable upstream queue instead.',
+    lossCause: 'HAZ-93',
+  },
+  mirror_confirms_before_pause: {
+    advice:
+      'Until it pauses, an isolated node confirms messages for a mirrored queue on new channels, and later loses them. Use a quorum queue.',
+    lossCause: 'HAZ-90',
+  },
 };
 
 /** The races that a pausing strategy or autoheal can lose. `ignore` does not try, so it is not among them. */
@@ -44,7 +56,9 @@ function isUnhandledSplit({ stall }: Impact): boolean {
 
 /** The clients of a mirrored queue wait for the other side of such a split. */
 function isStrandedBySplit(impact: Impact, { impacts }: ScenarioRun): boolean {
-  return impacts.some(isUnhandledSplit) && hasOnlyCauses(impact, ['onOtherSide', 'mirrorNeverConfirms']);
+  const splits = impacts.filter(isUnhandledSplit);
+  const ofSplits = impact.column === 'stuck' ? listCauses(splits).map(({ kind }) => kind) : [];
+  return splits.length > 0 && hasOnlyCauses(impact, ['onOtherSide', 'mirrorNeverConfirms', ...ofSplits]);
 }
 
 function hasOnlyCauses({ causes }: Impact, kinds: readonly string[]): boolean {
@@ -56,13 +70,27 @@ export function findColumnHazards(
   run: ScenarioRun,
   column: ScorecardColumn,
 ): readonly UnavoidableHazardName[] {
-  const names = listLastingImpacts(run, column).map((impact) =>
-    unavoidableHazardNames.find((name) => unavoidableHazards[name].explains?.(impact, run)),
-  );
+  const names =
+    column === 'lost'
+      ? nameLosses(run)
+      : listLastingImpacts(run, column).map((impact) =>
+          unavoidableHazardNames.find((name) => unavoidableHazards[name].explains?.(impact, run)),
+        );
   return names.every((name) => name !== undefined) ? [...new Set(names)] : [];
 }
 
-/** Empty for other columns, so that no name accepts a lost message. */
+/** The name for each cause of lost messages. Empty unless the recorded causes account for all of them. */
+function nameLosses({ impacts, result }: ScenarioRun): readonly (UnavoidableHazardName | undefined)[] {
+  const losses = impacts.filter(({ column }) => column === 'lost');
+  const causes = listCauses(losses);
+  const explained = causes.reduce((sum, { messages }) => sum + messages, 0);
+  if (explained < result.scorecard.lost || losses.some((loss) => loss.causes.length === 0)) return [];
+  return causes.map(({ hazard }) =>
+    unavoidableHazardNames.find((name) => unavoidableHazards[name].lossCause === hazard),
+  );
+}
+
+/** Empty for the columns that no stall explains. */
 function listLastingImpacts({ impacts, result }: ScenarioRun, column: ScorecardColumn): readonly Impact[] {
   if (column === 'ends' || column === 'stuck' || column === 'unconfirmed')
     return impacts.filter((impact) => impact.column === column);

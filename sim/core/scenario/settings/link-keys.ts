@@ -60,6 +60,7 @@ const upstreamSettings: SettingsByKey = {
   expires: { ...removable, scale: 'up' },
   'message-ttl': { ...removable, scale: 'up' },
   'max-hops': { ...IN_PARAMETER, values: [1, 2], applies: ({ value }) => value !== undefined },
+  'queue-type': { ...IN_PARAMETER, values: ['quorum'], applies: ({ value }) => value !== undefined },
   'resource-cleanup-mode': { ...IN_PARAMETER, values: ['never'], default: 'default' },
   ...declareFacts(['exchange', 'queue', 'consumer-tag', 'trust-user-id', 'bind-nowait', 'channel-use-mode']),
 };

@@ -460,4 +460,9 @@ HAZ-92 loss: A shovel uses up the delivery limit of its source
   What: The shovel requeues each message and gets it again at once, until the source queue drops it
   Prevented by: {no_delivery_limit}; {dead_letter_exchange}; {larger_limits: more room at the destination}
   Follows from: BRK-53 BRK-41 QQ-24
+HAZ-93 loss: Two nodes run the same federation link
+  When: After a freeze or a partition of the downstream cluster, the link of a federated exchange starts on one node while it runs on another
+  What: A starting link deletes the internal upstream exchange that it takes for unused. If the other link depends on it, the upstream confirms messages that it routes nowhere, until the bindings are back
+  Prevented by: a shovel from a durable upstream queue, instead of exchange federation
+  Follows from: BRK-54 BRK-10
 `;

@@ -165,6 +165,7 @@ export const WITNESSES: Readonly<Record<Exclude<CauseKind, (typeof UNWITNESSED)[
   stale_bucket: 'scenarios/hazards/HAZ4-27-stale-bucket-in-a-hash-ring.yaml#1',
   deleted_in_partition: 'scenarios/hazards/HAZ4-26-exclusive-queue-deleted-in-a-partition.yaml',
   not_imported: 'scenarios/hazards/HAZ4-20-import-stops-half-way.yaml',
+  unbound_by_duplicate_link: 'scenarios/hazards/HAZ-93-two-nodes-run-one-federation-link.yaml',
   queue_deleted_by_link: 'scenarios/hazards/HAZ-91-federation-link-deletes-its-queue.yaml',
   queue_went_with_link: 'scenarios/broker/shovel-from-an-exchange.yaml',
   queue_expired: 'scenarios/broker/queue-expiry.yaml',

@@ -34,6 +34,25 @@ ${more}`);
     expect(runPrinter(toBills, RETRY, 'labels').work).toMatchObject({ total: 10, processed_once: 10 });
   });
 
+  test.each(['requeue: false', 'error_queue: failed'])(
+    'is completed by the consumer of a shared dead-letter queue (%s)',
+    (handling) => {
+      const { work } = run(`nodes: [oak]
+exchanges: [{ name: dlx, type: fanout }]
+queues:
+  - { name: labels, arguments: { x-dead-letter-exchange: dlx } }
+  - { name: bills, arguments: { x-dead-letter-exchange: dlx } }
+  - { name: failed }
+bindings: [{ source: dlx, destination: failed }]
+workloads:
+  - { name: till, publish: { routing_key: [labels, bills], messages: 10, confirms: true } }
+  - { name: printer, consume: { queue: labels, fail_first: 1, ${handling} } }
+  - { name: clerk, consume: { queue: bills, fail_first: 1, ${handling} } }
+  - { name: janitor, consume: { queue: failed } }`);
+      expect(work).toMatchObject({ total: 10, processed_once: 10, gone: 0 });
+    },
+  );
+
   test('may be handed to other consumers on purpose', () => {
     const { work } = runPrinter(toBills, RETRY, undefined, 'intended_loss: { wait: misrouted }');
     expect(work).toMatchObject({ gone: 0, intended: 5 });

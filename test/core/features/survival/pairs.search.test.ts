@@ -4,6 +4,9 @@ import { buildPairCase, drawPairCases } from '../../../../bench/pairs/cases.ts';
 import { measurePairCoverage } from '../../../../bench/pairs/cover.ts';
 import type { Features } from '../../../../bench/pairs/features.ts';
 import { scorePairCase } from '../../../../bench/pairs/score.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { SurvivalGrid } from '../../../../sim/core/features/survival/grid.ts';
+import { findColumnHazards } from '../../../../sim/core/features/survival/unavoidable-hazards.ts';
 import { describeUnconfirmedLinks } from '../../../../sim/core/features/survival/unconfirmed-links.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 
@@ -55,6 +58,24 @@ test.each<[string, Partial<Features>]>([
     falsePasses: [],
     caughtBy: expect.any(String),
   });
+});
+
+test('a split-brain is accepted by name while the consumer still retries on its own side', () => {
+  const features: Features = {
+    ...PLAIN,
+    release: '3.12',
+    framework: 'golevelup',
+    queue: 'mirrored',
+    retry: 'delay_queue',
+    deadLetters: 'error_queue',
+    protocol: 'mqtt',
+    haproxy: true,
+  };
+  // The name seeds the setup.
+  const { sound } = buildPairCase('pairs-8452-54', features, 'the queue has no mirrors');
+  const grid = new SurvivalGrid(loadText('pair.yaml', sound)[0]!);
+  const run = simulate(grid.stageFault(grid.findFault('freeze:core-1')));
+  expect(findColumnHazards(run, 'stuck')).toEqual(['mnesia_split_brain']);
 });
 
 test.each(['the shovel does not wait for confirms', 'federation does not acknowledge'])(

@@ -85,10 +85,11 @@ export class ExchangeLink extends FederationLink {
   private *prepareQueue(): Task {
     const { clusterName, context } = this.home;
     if (clusterName === `rabbit@${context.node}`) context.vm.markRule(BRK_58);
-    const { expiresMs, messageTtlMs, prefetch, consumerTag } = this.upstream;
+    const { expiresMs, messageTtlMs, queueType, prefetch, consumerTag } = this.upstream;
     const args = {
       ...(expiresMs !== null && { 'x-expires': expiresMs }),
       ...(messageTtlMs !== null && { 'x-message-ttl': messageTtlMs }),
+      ...(context.config.upstreamsHaveQueueType && { 'x-queue-type': queueType }),
       ...INTERNAL,
     };
     yield* this.askUpstream(declareQueue(this.queue, { durable: true, arguments: args }));

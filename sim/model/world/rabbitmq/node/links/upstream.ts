@@ -24,6 +24,7 @@ export interface Upstream {
   /** Time limits in milliseconds of the queue in which messages wait upstream. */
   readonly expiresMs: number | null;
   readonly messageTtlMs: number | null;
+  readonly queueType: 'classic' | 'quorum';
   readonly ackMode: LinkAckMode;
   /** True: the queue upstream stays when the link ends in order. */
   readonly keepsQueue: boolean;
@@ -82,6 +83,7 @@ function readSettings(reader: DefinitionReader, name: string): Omit<Upstream, 'u
     maxHops: reader.number('max-hops', 1),
     expiresMs: reader.has('expires') ? reader.number('expires', 0) : null,
     messageTtlMs: reader.has('message-ttl') ? reader.number('message-ttl', 0) : null,
+    queueType: reader.word('queue-type', ['classic', 'quorum'], 'classic'),
     ackMode: reader.word('ack-mode', ACK_MODES, 'on-confirm'),
     keepsQueue: reader.word('resource-cleanup-mode', ['default', 'never'], 'default') === 'never',
   };

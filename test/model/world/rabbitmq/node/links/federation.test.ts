@@ -127,6 +127,24 @@ settle: 10s
     },
   );
 
+  test.each([
+    ['classic', false],
+    ['quorum', true],
+  ])('an upstream queue of type %s outlives its node: %s', (type, survives) => {
+    const result = simulateResult(`rabbitmq: "4.2"
+nodes: { east1: { cluster: east }, east2: { cluster: east }, east3: { cluster: east }, west1: { cluster: west } }
+${topology}${policy}${upstream(`, queue-type: ${type}`)}
+workloads: [{ name: till, publish: { exchange: orders, routing_key: order.new, via: east2, messages: 5, start: 5s, confirms: true } }]
+chaos: [{ at: 2s, kill: east1 }]
+`);
+    expect(result.by_queue[QUEUE]?.drained_deliveries === 5).toBe(survives);
+  });
+
+  test('an upstream has no queue type before 3.13', () => {
+    const text = `rabbitmq: "3.12"\n${nodes}${topology}${policy}${upstream(', queue-type: quorum')}`;
+    expect(String(complaintsAbout(text))).toContain('RabbitMQ 3.12 does not');
+  });
+
   test('a federation link with no-ack loses the messages on their way when the WAN breaks (HAZ-67)', () => {
     const result = simulateResult(`${nodes}${topology}${policy}${upstream(', ack-mode: no-ack')}${till()}
 chaos: [{ at: 3s, cut: [east1, west1], for: 15s }]
