@@ -197,7 +197,9 @@ function watchFinishing(journal: Journal, accounts: Accounts, history: History):
     const { ids } = copies.publisher;
     const again = wasForwarded(copies, sequence) ? IdFlag.forwardedAgain : 0;
     const linkEnd = history.links.lastEndOf(journal.text(link))?.number ?? 0;
-    const back = decisions.at(copies.returnDecisions.get(sequence))?.because || linkEnd;
+    // A link that resumes after a freeze forwards what its successor has already forwarded, for the same reason.
+    const earlier = again === 0 ? 0 : decisions.at(copies.endDecisions.get(sequence))!.because;
+    const back = decisions.at(copies.returnDecisions.get(sequence))?.because || linkEnd || earlier;
     ids.set(sequence, ids.get(sequence) | IdFlag.forwarded | again);
     copies.endDecisions.set(
       sequence,

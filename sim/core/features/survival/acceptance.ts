@@ -96,7 +96,7 @@ const ENDINGS: Readonly<Record<Scorecard['ends'][number], string>> = {
   node_down: 'a node that stays down',
 };
 
-/** The grave damage that the limits of the line would allow, and any loss that its names would. Null if there is none. */
+/** The grave damage that the line's limits would allow, and any loss that its names would. Null if there is none. */
 export function warnOfAcceptance({ strictRuns, checks }: Omit<FileEvidence, 'flows'>): string | null {
   const ofCells = listFailures(checks).filter(
     ({ hazards, column }) => hazards.length === 0 || column === 'lost',

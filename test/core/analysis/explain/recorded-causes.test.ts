@@ -209,18 +209,6 @@ chaos: [{ at: 4s, partition: [[edge1], [edge2]], for: 20s }]`);
     expect(result.answer.why).toMatch(/isolated edge1 from edge2.* both ran the federation link/);
   });
 
-  test('the nacks that leave the consumer behind a service without messages', () => {
-    const result = run(`
-nodes: [oak, ash, elm]
-queues: [{ name: orders, declare_on: ash }, { name: bills, type: quorum, declare_on: oak }]
-workloads:
-  - { name: till, publish: { routing_key: orders, via: ash, rate: 1/s, start: 2001ms, stop: 70s, confirms: true } }
-  - { name: clerk, service: { queue: orders, via: ash, processing_time: 20ms, publish: { routing_key: bills, confirms: true } } }
-  - { name: printer, consume: { queue: bills, via: elm } }
-chaos: [{ at: 2s, kill: oak, for: 60s }]`);
-    expect(result.answer.columns?.find(({ column }) => column === 'outage')?.cause?.rule).toBe('QQ-10');
-  });
-
   test('the restart that left a mirror empty', () => {
     const result = run(`
 rabbitmq: "3.13"

@@ -78,6 +78,28 @@ test('a split-brain is accepted by name while the consumer still retries on its 
   expect(findColumnHazards(run, 'stuck')).toEqual(['mnesia_split_brain']);
 });
 
+test('a consumer waits because the first publishes of its service are nacked (QQ-10)', () => {
+  const features: Features = {
+    ...PLAIN,
+    release: '3.10',
+    queue: 'mirrored',
+    retry: 'requeue',
+    batch: true,
+    protocol: 'stomp',
+    chain: true,
+    rpc: true,
+  };
+  const { sound } = buildPairCase('pairs-8452-60', features, 'the queue has no mirrors');
+  const listRules = (text: string) => {
+    const grid = new SurvivalGrid(loadText('pair.yaml', text)[0]!);
+    const { impacts } = simulate(grid.stageFault(grid.findFault('kill:core-0')));
+    return impacts.flatMap(({ stall }) => stall?.rule ?? []);
+  };
+  expect(listRules(sound)).toEqual([]);
+  // The first batch now ends after the fault.
+  expect(listRules(sound.replace('timeout: 1500ms', 'timeout: 2s'))).toEqual(['QQ-10']);
+});
+
 test.each(['the shovel does not wait for confirms', 'federation does not acknowledge'])(
   'a note says that %s',
   (mistake) => {
