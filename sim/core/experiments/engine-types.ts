@@ -25,10 +25,10 @@ export type FindingLister = (scenario: Scenario) => ReadonlyMap<string, string>;
 /** The findings of the same rules by queue. */
 export type QueueSurveyor = (scenario: Scenario) => QueueSurvey;
 
-/** A setting whose damage takes longer than a run lasts, or is not simulated. */
+/** A mistake whose damage takes longer than a run lasts, is not simulated, or is in no column. */
 export interface LatentRisk {
   readonly kind: string;
-  /** A risk of the pods has neither a queue nor a publisher. */
+  /** A risk of the whole setup has neither a queue nor a publisher. */
   readonly queue?: string;
   readonly publisher?: string;
   /** In the unit of the setting. Lower is riskier. */

@@ -7,6 +7,7 @@
 export { capacity, formatTime, parseQuantity, type Quantity, rate, time } from '../scenario/units.ts';
 
 // Overrides, as `--set` takes them
+export { confSettings } from '../scenario/settings/conf-keys.ts';
 export { type Override, parseOverride } from '../scenario/settings/overrides.ts';
 
 // Keys and values as one line of YAML

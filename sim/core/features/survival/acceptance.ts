@@ -108,7 +108,7 @@ export function warnOfAcceptance({ strictRuns, checks }: Omit<FileEvidence, 'flo
     ...ofCells,
   ];
   const damage = new Set([
-    ...(['lost', 'dropped', 'unroutable', 'stuck', 'not_recovered'] as const)
+    ...(['lost', 'unconfirmed', 'dropped', 'unroutable', 'stuck', 'not_recovered'] as const)
       .filter((grave) => allowed.some(({ column, scorecard }) => column === grave && scorecard[grave] > 0))
       .map((column) => (column === 'not_recovered' ? 'clients that never recover' : `${column} messages`)),
     ...(ofCells.some(({ lacksFailover }) => lacksFailover === true) ? ['the lack of a failover'] : []),

@@ -7,6 +7,7 @@ import { formatCounted, formatNounWithNames, listFew } from '../../analysis/word
 import type { LatentRisk, ScenarioRun, SetupAuditor } from '../../experiments/engine-types.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
 import { coverageGapKinds } from '../../scenario/results.ts';
+import { listChannelErrors } from './channel-errors.ts';
 import { listWorkloadGaps } from './workload-gaps.ts';
 
 export interface CheckCoverage {
@@ -25,7 +26,7 @@ export interface CheckCoverage {
 
 /** What has to be kept of the first run of a scenario as it is written. */
 export type SetupEvidence = Pick<ScenarioRun, 'coverage' | 'flows'> &
-  Pick<ScenarioRun['result'], 'queues' | 'proof'>;
+  Pick<ScenarioRun['result'], 'queues' | 'proof'> & { readonly channelErrors: readonly LatentRisk[] };
 
 export function toSetupEvidence({ coverage, flows, result }: ScenarioRun): SetupEvidence {
   return {
@@ -33,13 +34,14 @@ export function toSetupEvidence({ coverage, flows, result }: ScenarioRun): Setup
     ...(flows && { flows }),
     queues: result.queues,
     proof: result.proof,
+    channelErrors: listChannelErrors(result.timeline),
   };
 }
 
 /** Null if a limit ended the run. */
 export function assessCoverage(
   scenario: Scenario,
-  { coverage, flows, queues, proof }: SetupEvidence,
+  { coverage, flows, queues, proof, channelErrors }: SetupEvidence,
   audit: SetupAuditor | undefined,
 ): CheckCoverage | null {
   if (coverage === undefined) return null;
@@ -69,7 +71,7 @@ export function assessCoverage(
     proofGaps: proof.gaps,
     survey,
     podRisks,
-    latentRisks,
+    latentRisks: [...channelErrors, ...latentRisks],
   };
 }
 

@@ -5,15 +5,17 @@ import { toDisplayName } from '../../../model/world/records/resource-name.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';
-import { isPublisher } from '../../scenario/workload-roles.ts';
+import { isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
 
-/** What a queue, a publisher or a StatefulSet no longer does without each. */
+/** What a queue, a client or a StatefulSet no longer does without each. */
 export const safeguardEffects = {
   dead_lettering: 'has a dead-letter exchange',
   at_least_once: 'dead-letters at least once',
   delivery_limit: 'has a delivery limit',
   single_active_consumer: 'has a single active consumer',
   mandatory: 'learns of unroutable messages',
+  outbox: 'keeps its messages in an outbox',
+  late_ack: 'acknowledges only after processing',
   readiness_probe: 'has a readiness probe',
   pre_stop_hook: 'has a preStop hook',
   disruption_budget: 'has a PodDisruptionBudget',
@@ -26,6 +28,7 @@ export type Safeguard = keyof typeof safeguardEffects;
 export interface Safeguards {
   readonly queues: Record<string, readonly Safeguard[]>;
   readonly publishers: Record<string, readonly Safeguard[]>;
+  readonly consumers: Record<string, readonly Safeguard[]>;
 }
 
 export function listSafeguards(scenario: Scenario): Safeguards {
@@ -45,8 +48,20 @@ export function listSafeguards(scenario: Scenario): Safeguards {
   });
   const publishers = scenario.workloads
     .filter(isPublisher)
-    .map(({ name, mandatory }) => [name, select({ mandatory })] as const);
-  return { queues: Object.fromEntries(queues), publishers: Object.fromEntries(publishers) };
+    .map(
+      ({ name, mandatory, buffer }) => [name, select({ mandatory, outbox: buffer === 'outbox' })] as const,
+    );
+  const consumers = scenario.workloads
+    .filter(isSubscriber)
+    .map(
+      ({ name, ack, acksEarly }) =>
+        [name, select({ late_ack: ack === 'manual' && acksEarly !== true })] as const,
+    );
+  return {
+    queues: Object.fromEntries(queues),
+    publishers: Object.fromEntries(publishers),
+    consumers: Object.fromEntries(consumers),
+  };
 }
 
 export function listPodSafeguards(set: StatefulSet): readonly Safeguard[] {

@@ -106,18 +106,25 @@ function listNewRisks(before: Resilience, after: Resilience): readonly BaselineS
 }
 
 function listLostSafeguards(before: Resilience, after: Resilience): readonly BaselineShortfall[] {
-  const compare = (noun: string, owners: 'queues' | 'publishers'): readonly BaselineShortfall[] =>
+  const compare = (
+    noun: string,
+    owners: 'queues' | 'publishers' | 'consumers',
+  ): readonly BaselineShortfall[] =>
     (Object.keys(safeguardEffects) as Safeguard[]).flatMap((safeguard) =>
       Object.entries(before.safeguards?.[owners] ?? {})
         .filter(
           ([name, had]) =>
-            had.includes(safeguard) && after.safeguards?.[owners][name]?.includes(safeguard) === false,
+            had.includes(safeguard) && after.safeguards?.[owners]?.[name]?.includes(safeguard) === false,
         )
         .map(([name]) =>
           toShortfall(1, 0, `${noun} ${quote(name)} no longer ${safeguardEffects[safeguard]}`),
         ),
     );
-  return [...compare('Queue', 'queues'), ...compare('Publisher', 'publishers')];
+  return [
+    ...compare('Queue', 'queues'),
+    ...compare('Publisher', 'publishers'),
+    ...compare('Consumer', 'consumers'),
+  ];
 }
 
 function listFullQueues(before: Resilience, after: Resilience): readonly BaselineShortfall[] {

@@ -64,8 +64,10 @@ export const storedResilience = z.strictObject({
   latencies: seconds,
   /** By consumer: whether it guards against duplicates. Their count would also grow with its instances and rates. */
   deduplicates: z.record(z.string(), z.boolean()),
-  /** By queue and by publisher: the settings that matter only when something goes wrong. */
-  safeguards: z.strictObject({ queues: safeguards, publishers: safeguards }).optional(),
+  /** By queue and by client: the settings that matter only when something goes wrong. */
+  safeguards: z
+    .strictObject({ queues: safeguards, publishers: safeguards, consumers: safeguards.optional() })
+    .optional(),
   /** Where the dead letters of each queue and the copies of each consumer go. Absent from earlier versions. */
   routes: z
     .strictObject({

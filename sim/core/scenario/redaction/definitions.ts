@@ -38,7 +38,6 @@ const link = map({
   ...all('name', 'upstream exchange queue consumer-tag'),
   ...all('name', 'src-queue src-exchange src-exchange-key dest-queue dest-exchange dest-exchange-key'),
   ...all('plain', 'ack-mode src-protocol dest-protocol delete-after src-delete-after queue-type'),
-  ...all('plain', 'queue-type'),
   ...all('plain', 'channel-use-mode resource-cleanup-mode prefetch-count src-prefetch-count reconnect-delay'),
   ...all('plain', 'max-hops expires message-ttl'),
   ...all(table, 'src-queue-args dest-queue-args src-consumer-args'),

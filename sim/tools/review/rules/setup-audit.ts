@@ -6,6 +6,7 @@ import { toMap } from '../../../core/public/parsing.ts';
 import { describeScenario } from './cluster/from-scenario.ts';
 import { listLatentProbeRisks } from './latent/probes.ts';
 import { listLatentQueueRisks } from './latent/queues.ts';
+import { listLatentSettingRisks } from './latent/settings.ts';
 import { surveyQueues } from './queue-survey.ts';
 import { applyRules } from './registry.ts';
 import type { Risk } from './rule.ts';
@@ -28,6 +29,7 @@ const NODE_FAILURE_RISKS: ReadonlySet<string> = new Set([
 
 export const auditSetup: SetupAuditor = (scenario) => {
   const cluster = describeScenario(scenario.name, scenario);
+  const config = toMap(toScenarioData(scenario)['config']);
   const { risks } = applyRules(cluster);
   return {
     gaps: risks.flatMap((risk) => {
@@ -42,7 +44,8 @@ export const auditSetup: SetupAuditor = (scenario) => {
     }),
     survey: surveyQueues(cluster, risks),
     latentRisks: [
-      ...listLatentProbeRisks(scenario, toMap(toScenarioData(scenario)['config'])),
+      ...listLatentProbeRisks(scenario, config),
+      ...listLatentSettingRisks(config),
       ...listLatentQueueRisks(scenario, cluster.queues),
     ],
     podRisks: Object.fromEntries(

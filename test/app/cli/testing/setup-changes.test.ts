@@ -83,6 +83,18 @@ test('a consumer may wait as long as its retries are delayed, whatever the TTL o
   expect([31, 60].map((seconds) => compare(before, wait(seconds)).length)).toEqual([0, 1]);
 });
 
+test('it is a regression if a client keeps its messages less safely', () => {
+  const early = survey(PRINT_SHOP.replace('prefetch: 5', '$&, ack: early'));
+  expect(compare(sound.resilience, early)).toContain(
+    'Consumer "press" no longer acknowledges only after processing',
+  );
+  const durable = survey(PRINT_SHOP.replace('stop: 5s', '$&, buffer: outbox'));
+  expect(compare(durable.resilience, sound)).toContain(
+    'Publisher "desk" no longer keeps its messages in an outbox',
+  );
+  expect(compare(sound.resilience, durable)).toEqual([]);
+});
+
 const addProbe = (probe: string) => PRINT_SHOP.replace('replicas: 1', `replicas: 1, ${probe}`);
 const addArguments = (text: string) =>
   PRINT_SHOP.replace('spoiled, type: quorum', `$&, arguments: { ${text} }`);
@@ -102,6 +114,8 @@ test.each([
   ['disk alarm', addProbe('livenessProbe: { httpGet: { path: /api/health/checks/alarms, port: 15672 } }')],
   ['unresponsive for only', addProbe('livenessProbe: { tcpSocket: { port: 5672 }, failureThreshold: 1 }')],
   ['s to boot', addProbe('startupProbe: { tcpSocket: { port: 5672 }, failureThreshold: 6 }')],
+  ['recommends at least 300000', `${PRINT_SHOP}config: { consumer_timeout: 900 }`],
+  ['recommends at most 0.7', `${PRINT_SHOP}config: { vm_memory_high_watermark.relative: 0.9 }`],
   ['uses port 5671', tlsProbe],
   ['uses port 5672', `${PRINT_SHOP}config: { listeners.tcp.default: 5673 }`],
 ])(
@@ -116,6 +130,7 @@ test.each([
 );
 
 test.each([
+  ['a recommended value', `${PRINT_SHOP}config: { consumer_timeout: 300000 }`],
   ['a probe of a configured listener', `${tlsProbe}config: { listeners.ssl.default: 5671 }`],
   [
     'back pressure',

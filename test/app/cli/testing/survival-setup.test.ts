@@ -6,7 +6,7 @@ import { assessCoverage, toSetupEvidence } from '../../../../sim/core/features/s
 import { SurvivalGrid } from '../../../../sim/core/features/survival/grid.ts';
 import { SurvivalCheck } from '../../../../sim/core/features/survival/survival-check.ts';
 import { listSites } from '../../../../sim/core/fixes/sites.ts';
-import { loadFile } from '../../../../sim/core/scenario/load.ts';
+import { loadFile, loadText } from '../../../../sim/core/scenario/load.ts';
 import { auditSetup } from '../../../../sim/tools/review/rules/setup-audit.ts';
 import { edits, type TextEdit, writeShop } from './shop.ts';
 
@@ -77,6 +77,29 @@ test('a cell in which a consumer gets nothing is undecided', () => {
   const cell = check.cells.at(-1)!;
   check.add(cell, simulate(cell.scenario, { seed: 1 }));
   expect(cell.counts).toEqual({ passed: 0, failed: 0, accepted: 0, not_applied: 1 });
+});
+
+test.each([
+  ['^proofs', ['channel_error_403']],
+  ['.*', []],
+])('retries with the write permission %s have the risks %j', (write, kinds) => {
+  const scenario = loadText(
+    'proofs.yaml',
+    `name: proofs
+nodes: [oak]
+users: [{ name: reader }]
+permissions: [{ user: reader, configure: ".*", write: "${write}", read: ".*" }]
+queues:
+  - { name: proofs }
+  - { name: proofs.later, arguments: { x-message-ttl: 1000, x-dead-letter-exchange: "", x-dead-letter-routing-key: proofs } }
+workloads:
+  - { name: desk, publish: { routing_key: proofs, messages: 3, confirms: true } }
+  - { name: reader, consume: { queue: proofs, user: reader, fail_first: 1, confirm_copies: true, retry: { attempts: 3, queue: proofs.later } } }
+expect: { survives: any_node }
+`,
+  )[0]!;
+  const { latentRisks } = assessCoverage(scenario, toSetupEvidence(simulate(scenario)), auditSetup)!;
+  expect(latentRisks.map(({ kind }) => kind)).toEqual(kinds);
 });
 
 describe('the gaps that only survives has', () => {

@@ -1,0 +1,15 @@
+/** Values in rabbitmq.conf that RabbitMQ advises against, although a short run with little traffic may pass with them. */
+import type { LatentRisk } from '../../../../core/public/experiments.ts';
+import { confSettings } from '../../../../core/public/language.ts';
+import type { DataMap } from '../../../../core/public/parsing.ts';
+
+export function listLatentSettingRisks(config: DataMap): readonly LatentRisk[] {
+  return Object.entries(confSettings).flatMap(([key, setting]) => {
+    const value = config[key];
+    if (typeof value !== 'number' || !('recommended' in setting)) return [];
+    const { min, max } = setting.recommended ?? {};
+    const text = `The setting ${key} is ${value}, but RabbitMQ recommends`;
+    if (value < Number(min)) return { kind: `low_${key}`, text: `${text} at least ${min}` };
+    return value > Number(max) ? { kind: `high_${key}`, text: `${text} at most ${max}` } : [];
+  });
+}
