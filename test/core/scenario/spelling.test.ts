@@ -162,3 +162,11 @@ test('a password in a shared block is redacted, and the scenario still loads as 
   expect(text).not.toContain('sesame');
   expect(loaded(JSON.stringify(readScenarioYaml('', text))).topology.users).toHaveLength(1);
 });
+
+test.each([
+  'config: { cluster_name: off }',
+  publish('routing_key: q, headers: { lights: off }'),
+  'bindings: [{ source: amq.headers, destination: q, arguments: { lights: "off" } }]',
+])('a word for a flag stays text where text is valid: %s', (lines) => {
+  expect(JSON.stringify(read(lines))).toContain(':"off"');
+});

@@ -81,6 +81,9 @@ export class LanguageSection {
   /** The usual spelling of a scalar; undefined if it has that already, or is invalid. */
   respell(value: unknown): Data | undefined {
     if (value === null) return this.isOptionalList ? [] : undefined;
+    // Where text is valid too, as in rabbitmq.conf or a header, `off` is text.
+    if (typeof value === 'string' && FLAG_SPELLINGS.has(value) && this.parse(value) !== undefined)
+      return undefined;
     for (const respell of this.valueSpellings) {
       const usual = respell(value);
       if (usual !== undefined && usual !== value) return usual;
