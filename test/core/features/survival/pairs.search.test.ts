@@ -78,6 +78,24 @@ test('a split-brain is accepted by name while the consumer still retries on its 
   expect(findColumnHazards(run, 'stuck')).toEqual(['mnesia_split_brain']);
 });
 
+test.each(['isolate:core-0', 'power_off:core-0'])(
+  'after %s, a run waits until dead letters are resent',
+  (fault) => {
+    const features: Features = {
+      ...PLAIN,
+      release: '3.11',
+      retry: 'dead_letter_loop',
+      framework: 'spring-cloud-stream',
+      protocol: 'amqp10',
+      federation: 'queue',
+    };
+    const { sound } = buildPairCase('pairs-9617-37', features, 'retries return at most once');
+    const grid = new SurvivalGrid(loadText('pair.yaml', sound)[0]!);
+    const { work } = simulate(grid.stageFault(grid.findFault(fault))).result;
+    expect(work).toMatchObject({ waiting: 0, gone: 0 });
+  },
+);
+
 test('a consumer waits because the first publishes of its service are nacked (QQ-10)', () => {
   const features: Features = {
     ...PLAIN,

@@ -14,7 +14,7 @@ import { formatDisplayName } from '../../../../model/world/records/resource-name
 import type { BacklogHolder } from '../backlog-holders.ts';
 import { findLeaders } from '../backlogs.ts';
 import type { World } from '../world.ts';
-import { findConsumerTimeoutUs, findLongestStepUs, findTtlUs } from './timeouts.ts';
+import { findConsumerTimeoutUs, findDeadLetterResendUs, findLongestStepUs, findTtlUs } from './timeouts.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 
 /** A backlog that has not moved for this long, beyond the timers of its clients, is stuck. */
@@ -167,6 +167,7 @@ export class BacklogWatch {
     return Math.max(
       queue.messages_ready > 0 && leader ? findTtlUs(scenario, leader.limits) : 0,
       'messages_delayed' in queue ? (leader?.limits.delayedRetry?.maxUs ?? 0) : 0,
+      'messages_dlx' in queue ? findDeadLetterResendUs(scenario) : 0,
       queue.messages_unacknowledged > 0 ? findConsumerTimeoutUs(scenario, settings, name) : 0,
     );
   }

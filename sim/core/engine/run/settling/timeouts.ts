@@ -4,6 +4,7 @@ import { SETTLE_CAP_US } from '../../../scenario/queries/planned-size.ts';
 import type { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
 import { computeLongestWorkUs, isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { QueueSettings } from '../../../../model/world/rabbitmq/broker/queue-settings.ts';
+import { DEAD_LETTER_CONFIRM_TIMEOUT_US } from '../../../../model/world/rabbitmq/queues/quorum/dead-letter-worker.ts';
 import type { RetryPolicy } from '../../../../model/world/clients/workload-options.ts';
 
 /** `channel_tick_interval`: a channel checks its consumers' timeouts this often. */
@@ -66,4 +67,9 @@ export function findConsumerTimeoutUs(
   const ofQueueMs = settings.smallest(queue, 'consumer-timeout')?.value;
   const timeoutUs = ofQueueMs === undefined ? nodes[0]!.config.consumerTimeoutUs : ofQueueMs * 1_000;
   return timeoutUs === null || timeoutUs > SETTLE_CAP_US ? 0 : timeoutUs + CHANNEL_TICK_US;
+}
+
+/** The time within which a quorum queue resends an unconfirmed dead letter (QQ-25). Its timer can just miss one. */
+export function findDeadLetterResendUs({ nodes }: Scenario): number {
+  return 2 * (nodes[0]!.config.deadLetterConfirmTimeoutUs ?? DEAD_LETTER_CONFIRM_TIMEOUT_US);
 }

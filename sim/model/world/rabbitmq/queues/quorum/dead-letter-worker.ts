@@ -38,7 +38,7 @@ const { QQ_25 } = rulesByName;
 
 /** `dead_letter_worker_consumer_prefetch`, and the default of `dead_letter_worker_publisher_confirm_timeout`. */
 const PREFETCH = 32;
-const CONFIRM_TIMEOUT_US = 180_000_000;
+export const DEAD_LETTER_CONFIRM_TIMEOUT_US = 180_000_000;
 /** Number of times that the worker asks the leader for dead letters, and the time to wait for each answer. */
 const CHECKOUT_TRIES = 5;
 const CHECKOUT_TIMEOUT_US = 60_000_000;
@@ -99,7 +99,7 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
     private readonly node: string,
   ) {
     super(context.vm, `dead letters of ${queue}`);
-    this.confirmTimeoutUs = context.config.deadLetterConfirmTimeoutUs ?? CONFIRM_TIMEOUT_US;
+    this.confirmTimeoutUs = context.config.deadLetterConfirmTimeoutUs ?? DEAD_LETTER_CONFIRM_TIMEOUT_US;
     this.leader = this.monitor(toMemberName(queue, node));
     this.port = {
       context,
