@@ -74,7 +74,13 @@ async function runOnRealCluster(fault: object): Promise<ReadonlyMap<string, Watc
     rabbitmq: '4.2',
     nodes: NODES,
     vhosts: examples.map(({ name }) => ({ name })),
-    permissions: examples.map(({ name }) => ({ user: 'guest', vhost: name, configure: '.*', write: '.*', read: '.*' })),
+    permissions: examples.map(({ name }) => ({
+      user: 'guest',
+      vhost: name,
+      configure: '.*',
+      write: '.*',
+      read: '.*',
+    })),
     queues: examples.map(({ name }) => ({
       name: 'orders',
       vhost: name,

@@ -22,7 +22,11 @@ async function publish(connection, fail) {
   for (;;) {
     const batch = buffer.slice(0, 100);
     for (const order of batch)
-      channel.sendToQueue('orders', Buffer.from(order), { messageId: order, persistent: true, mandatory: true });
+      channel.sendToQueue('orders', Buffer.from(order), {
+        messageId: order,
+        persistent: true,
+        mandatory: true,
+      });
     await addTimeout(channel.waitForConfirms());
     if (isReturned) throw new Error('no queue took the message');
     // Only confirmed messages leave the buffer. The next connection republishes the others.
@@ -54,7 +58,10 @@ async function stayConnected(name, work) {
     try {
       const url = new URL(URLS[attempt % URLS.length]);
       url.searchParams.set('heartbeat', '10');
-      connection = await connect(url.href, { timeout: TIMEOUT_MS, clientProperties: { connection_name: name } });
+      connection = await connect(url.href, {
+        timeout: TIMEOUT_MS,
+        clientProperties: { connection_name: name },
+      });
       await new Promise((_, fail) => {
         connection.on('error', fail).on('close', fail);
         work(connection, fail).catch(fail);

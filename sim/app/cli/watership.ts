@@ -44,7 +44,12 @@ export async function watership(
   }
 }
 
-async function report(error: unknown, terminal: Terminal, debug: boolean, args: readonly string[]): Promise<ExitCode> {
+async function report(
+  error: unknown,
+  terminal: Terminal,
+  debug: boolean,
+  args: readonly string[],
+): Promise<ExitCode> {
   if (error instanceof ScenarioError) {
     terminal.err(printScenarioError(error, { colour: wantsColour(terminal.paintErr) }));
     return ExitCode.wrongUse;

@@ -151,7 +151,9 @@ settle: 1s
 
   test('a node of 4.3 does not start with classic_queue.default_version 1', () => {
     const config = 'config: { classic_queue.default_version: 1 }\n';
-    expect(complaintsAbout(base + config)).toEqual([expect.stringContaining('will not start with classic_queue.default_version')]);
+    expect(complaintsAbout(base + config)).toEqual([
+      expect.stringContaining('will not start with classic_queue.default_version'),
+    ]);
     expect(complaintsAbout(base + config.replace('1 }', '2 }'))).toEqual([]);
   });
 });
