@@ -6,7 +6,7 @@ import { toMap } from '../../../core/public/parsing.ts';
 import { describeScenario } from './cluster/from-scenario.ts';
 import { listLatentProbeRisks } from './latent/probes.ts';
 import { listLatentQueueRisks } from './latent/queues.ts';
-import { listLatentSettingRisks } from './latent/settings.ts';
+import { listLatentSettingRisks, listLatentSizeRisks } from './latent/settings.ts';
 import { surveyQueues } from './queue-survey.ts';
 import { applyRules } from './registry.ts';
 import type { Risk } from './rule.ts';
@@ -46,6 +46,7 @@ export const auditSetup: SetupAuditor = (scenario) => {
     latentRisks: [
       ...listLatentProbeRisks(scenario, config),
       ...listLatentSettingRisks(config),
+      ...listLatentSizeRisks(scenario),
       ...listLatentQueueRisks(scenario, cluster.queues),
     ],
     podRisks: Object.fromEntries(

@@ -116,6 +116,7 @@ test.each([
   ['s to boot', addProbe('startupProbe: { tcpSocket: { port: 5672 }, failureThreshold: 6 }')],
   ['recommends at least 300000', `${PRINT_SHOP}config: { consumer_timeout: 900 }`],
   ['recommends at most 0.7', `${PRINT_SHOP}config: { vm_memory_high_watermark.relative: 0.9 }`],
+  ['OOM-killed', `${PRINT_SHOP}config: { vm_memory_high_watermark.absolute: 90GB }`],
   ['uses port 5671', tlsProbe],
   ['uses port 5672', `${PRINT_SHOP}config: { listeners.tcp.default: 5673 }`],
 ])(

@@ -105,7 +105,7 @@ export function findFileSizeProblems(
   );
 }
 
-function collectSizeProblems(scenarios: readonly Scenario[]): readonly SizeProblem[] {
+export function collectSizeProblems(scenarios: readonly Scenario[]): readonly SizeProblem[] {
   const problems = scenarios.flatMap((scenario) => {
     const hasWal = declaresQueueType(scenario, 'quorum');
     return scenario.nodes.flatMap((node) => findProblems(scenario, node, hasWal));
