@@ -136,7 +136,7 @@ describe('the reporter junit', () => {
     const args = ['test', good, bad, '--baseline', file, '--reporter', 'junit'];
     const { out } = await perform(args, { runner: byName });
     const [, comment = ''] = /<!--(.*)-->/.exec(out) ?? [];
-    expect(comment).toContain('a- - -b- -.json yet');
+    expect(comment).toContain('a- - -b- -.json. If it is new, add it with - -update');
     expect(comment).not.toContain('--');
   });
 
