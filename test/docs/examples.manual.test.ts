@@ -136,8 +136,8 @@ const madeUp = {
 const podsText = 'name: shop\nnodes: { kind: StatefulSet, chart: "16.0" }\n';
 
 /**
- * A cluster without weak points. A search ends soon there, and test/app/cli/find.search.test.ts searches where something is
- * to be found.
+ * A cluster without weak points. A search ends soon there, and test/app/cli/find.search.test.ts searches where
+ * something is to be found.
  */
 const soundText = `name: shop\n${around}`;
 

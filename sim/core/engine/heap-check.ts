@@ -16,7 +16,10 @@ export function listHeapWarnings(scenarios: readonly Scenario[]): readonly Warni
     .map((each) => describeNeed(each, `often has a heap of only ${formatGib(USUAL_HEAP_BYTES)}`));
 }
 
-/** Warns of a run that may not fit. Throws ScenarioError for one that cannot, unless its own limits may end it first. */
+/**
+ * Warns of a run that may not fit. Throws ScenarioError for one that cannot, unless its own limits may end it
+ * first.
+ */
 export function checkHeap(scenarios: readonly Scenario[], heapBytes: number): readonly Warning[] {
   const heap = `has a heap of ${formatGib(heapBytes)}`;
   const large = scenarios.filter((each) => estimateHeapBytes(each) * FAULT_HEAP_FACTOR > heapBytes);

@@ -1,4 +1,5 @@
-// Commands read their files from pipes, and write them into pipes. `test/app/cli/processes.program.test.ts` has standard input.
+// Commands read their files from pipes, and write them into pipes. `test/app/cli/processes.program.test.ts` has
+// standard input.
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
-// The lines for a real cluster say all that was tested. test/core/fixes/printed-lines.real.test.ts runs them on brokers.
+// The lines for a real cluster say all that was tested. test/core/fixes/printed-lines.real.test.ts runs them on
+// brokers.
 import { expect, test } from 'vitest';
 import { type Edits, listChanges, listLines } from '../../../sim/core/fixes/edit.ts';
 import { reread } from '../../../sim/core/fixes/reread.ts';

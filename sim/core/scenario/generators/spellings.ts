@@ -1,4 +1,7 @@
-/** The alternative spellings in the JSON Schema and the reference. As patterns, editors accept but do not offer them. */
+/**
+ * The alternative spellings in the JSON Schema and the reference. As patterns, editors accept but do not offer
+ * them.
+ */
 import type * as z from 'zod';
 import { formatKeyPath } from '../spelling/normalise.ts';
 import { QUANTITY_SPELLINGS } from '../values/quantity-spellings.ts';

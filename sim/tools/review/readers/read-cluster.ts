@@ -90,7 +90,10 @@ export function listDerivedCaveats({
   ];
 }
 
-/** The cluster of the sources that most likely matters, with its application. Rejects with UsageError or ScenarioError. */
+/**
+ * The cluster of the sources that most likely matters, with its application. Rejects with UsageError or
+ * ScenarioError.
+ */
 export async function readChosenSource(
   { sources, ...options }: ClusterSources & SetOptions & ReadContext,
   onNote?: (note: string) => void,

@@ -1,5 +1,6 @@
 // Promise: the report and the result name the same leaders, running nodes and active faults as the history, at every
-// second. test/core/analysis/history/agreement.fuzz.test.ts does the same for bundled scenarios and for random experiments.
+// second. test/core/analysis/history/agreement.fuzz.test.ts does the same for bundled scenarios and for random
+// experiments.
 import { expect, test } from 'vitest';
 import { loadFile } from '../../../../sim/core/scenario/load.ts';
 import { differences } from './readers.ts';

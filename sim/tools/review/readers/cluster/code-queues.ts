@@ -117,7 +117,10 @@ export function listQueueGuesses(queues: readonly CodeQueue[]): readonly Guess[]
 const TRANSIENT_FEATURE = 'transient_nonexcl_queues';
 export const TRANSIENT_PERMIT = `deprecated_features.permit.${TRANSIENT_FEATURE}`;
 
-/** An application whose queues the version denies can only be running where they are permitted. Null if none is denied. */
+/**
+ * An application whose queues the version denies can only be running where they are permitted. Null if none is
+ * denied.
+ */
 export function permitTransientQueues(
   queues: readonly CodeQueue[],
   series: string,
