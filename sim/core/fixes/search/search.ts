@@ -3,42 +3,25 @@
  * no move is left. Against the failure of a node or a link, the first move is the whole standard setup. Moves follow
  * from the setup as it then is, so the last pass is the user's next search.
  */
-import { impactOrder } from '../../analysis/verdict/scorecard/impact-order.ts';
-import { hasImpact } from '../../analysis/verdict/scorecard/scorecard-table.ts';
 import type { Threat } from '../../../model/catalog/rules/companions.ts';
-import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { chooseMetadataStore } from '../../scenario/predictions/metadata-store.ts';
-import { listCandidates, listNeighbours } from '../candidates/candidates.ts';
-import { listLinkKinds } from '../candidates/causes.ts';
-import { Completer, type Plan } from '../candidates/complete.ts';
-import {
-  type Edits,
-  findIntent,
-  identifyEdits,
-  isCorrection,
-  listChanges,
-  mergeEdits,
-} from '../edits/edit.ts';
 import type { Judge, JudgedRun } from '../acceptance/judge.ts';
-import { cures, findCure } from './single-cure.ts';
-import { isQuickFailover, Moves, PRICES, type Tier, TIERS } from './moves.ts';
-import {
-  countJobs,
-  destroysMore,
-  failsWorse,
-  isBehind,
-  measureGain,
-  measureSaving,
-} from '../acceptance/penalty.ts';
+import { measureGain } from '../acceptance/penalty.ts';
+import { listCandidates, listNeighbours } from '../candidates/candidates.ts';
+import { Completer, type Plan } from '../candidates/complete.ts';
 import { switchStrategy } from '../candidates/recipes.ts';
-import type { SafetyGate } from './safety-gate.ts';
-import { shrinkPlan } from './shrink.ts';
 import { isAboutFailover, listMissingParts } from '../candidates/standard-setup.ts';
+import { type Edits, findIntent, identifyEdits, isCorrection, listChanges } from '../edits/edit.ts';
 import { listRaces, type Races } from '../trials/races.ts';
-import { chooseStrategy } from './strategy.ts';
-import { failsOnlyUnconvertible } from '../candidates/to-quorum.ts';
 import type { Steps, Trial, TrialCase } from '../trials/trials.ts';
+import { Appraiser, NEARLY_ALL, type ScreenedOffer, SEQUELS_MAX } from './appraiser.ts';
+import { dropChoices, listChoices } from './choices.ts';
+import { isQuickFailover, Moves, PRICES, TIERS } from './moves.ts';
+import { addCombinations, listOffers } from './offers.ts';
+import type { SafetyGate } from './safety-gate.ts';
+import { cures, findCure } from './single-cure.ts';
+import { chooseStrategy } from './strategy.ts';
 
 export interface RefusedFix {
   readonly edits: Edits;
@@ -65,13 +48,6 @@ export interface FoundFix {
   /** The changes with which the best strategy met the races. */
   readonly raced: Edits;
 }
-
-/** Of the offers that gain this share of the best one's points, the plainest is taken. */
-const NEARLY_ALL = 0.9;
-/** The most companions that are tried for an offer which fails by itself. */
-const SEQUELS_MAX = 3;
-/** A budget of fewer runs is unlikely to cover every offer. */
-const RUNS_MIN = 120;
 
 export function* searchFix(judge: Judge, gate: SafetyGate, proposed: Plan = []): Steps<FoundFix> {
   const { trials } = judge;
@@ -113,13 +89,6 @@ function losesNode({ trial }: { readonly trial: Trial }): boolean {
   return trial.run.result.timeline.some(({ event }) => event === 'nodedown');
 }
 
-interface ScreenedOffer {
-  readonly offer: Plan;
-  readonly gain: number;
-  /** True if timeouts have done all that they can. */
-  readonly isQuick?: boolean;
-}
-
 class FixSearch {
   private readonly refused: RefusedFix[] = [];
   private isCutShort = false;
@@ -127,7 +96,7 @@ class FixSearch {
   private isCareful = false;
   /** Likewise, single steps only have to win over all variations once a whole plan has lost. */
   private isStrict = false;
-  private readonly isTight: boolean;
+  private readonly appraiser: Appraiser;
   /** The setups that were adopted or refused. None is taken up again, so the loop ends. */
   private readonly visited = new Set<string>();
   private untested: Edits = [];
@@ -138,7 +107,7 @@ class FixSearch {
     private readonly completer: Completer,
     private readonly moves: Moves,
   ) {
-    this.isTight = judge.trials.countRunsLeft() < RUNS_MIN;
+    this.appraiser = new Appraiser(judge, completer, moves, (offer) => this.noteUntested(offer));
   }
 
   *settle(): Steps<Omit<FoundFix, 'completer' | 'races' | 'raced'>> {
@@ -197,12 +166,12 @@ class FixSearch {
     if (standard.length === 0 || plan.length > 0) return null;
     const runs = yield* judge.rank([]);
     const own = runs.find(({ each }) => each === judge.trials.own)!;
-    const settings = moves.listCures(own).filter(([edit]) => !this.isTight || isCorrection(edit!));
+    const settings = moves.listCures(own).filter(([edit]) => !this.appraiser.isTight || isCorrection(edit!));
     if (judge.trials.isExhausted) this.noteUntested([settings[0] ?? standard]);
     const cure = yield* findCure(judge, moves, settings);
     const hardened = cure && (yield* this.admit([cure, standard], []));
     if (hardened !== null) return hardened;
-    for (const run of new Set([own, ...(this.isTight ? [] : runs)])) {
+    for (const run of new Set([own, ...(this.appraiser.isTight ? [] : runs)])) {
       const next = yield* this.choose(plan, [[standard]], run);
       if (next !== null) return next;
     }
@@ -238,16 +207,18 @@ class FixSearch {
     const key = identifyEdits(this.completer.complete(next));
     if (this.visited.has(key)) return null;
     this.visited.add(key);
-    if (yield* this.worsensOwnRun(before, next)) return null;
+    if (yield* this.appraiser.worsensOwnRun(before, next)) return null;
     const safe = yield* this.makeSafe(next, before);
     return safe !== null && this.isStrict && !(yield* this.isAccepted(safe)) ? null : safe;
   }
 
   /** Null if no move is worth making. */
   private *improve(plan: Plan): Steps<Plan | null> {
-    const runs = yield* this.judge.rank(this.completer.complete(plan));
+    const { judge, completer, moves } = this;
+    const runs = yield* judge.rank(completer.complete(plan));
+    const isSparing = this.appraiser.isTight && completer.threat !== 'any';
     for (const tier of TIERS)
-      for (const [run, offers] of this.listOffers(tier, runs)) {
+      for (const [run, offers] of listOffers(tier, runs, { judge, moves, isSparing })) {
         const next = yield* this.choose(plan, offers, run);
         if (next !== null) return next;
       }
@@ -256,11 +227,11 @@ class FixSearch {
 
   /** A case that joined later can show that a move does more damage than good. Null if every move stays. */
   private *retract(plan: Plan): Steps<Plan | null> {
-    const setback = yield* this.findSetback([], plan);
+    const setback = yield* this.appraiser.findSetback([], plan);
     if (setback === null) return null;
     const cases = [...new Set([setback.each, ...this.judge.cases])];
     const shrink = (moves: Plan) =>
-      this.shrink(
+      this.appraiser.shrink(
         moves,
         moves.filter((move) => !this.moves.isMistake(move)),
         cases,
@@ -277,14 +248,14 @@ class FixSearch {
     const { trials } = this.judge;
     const screened: ScreenedOffer[] = [];
     const mayCombine = run.penalty.failed > 0 || run.each === trials.own;
-    for (const offer of mayCombine ? this.addCombinations(offers, screened) : offers) {
-      if (this.getPrice(plan, offer) > run.points) continue;
+    for (const offer of mayCombine ? addCombinations(offers, screened) : offers) {
+      if (this.appraiser.getPrice(plan, offer) > run.points) continue;
       this.isCutShort ||= trials.isExhausted;
       if (this.isCutShort) {
         this.noteUntested(offer);
         break;
       }
-      const result = yield* this.screen(plan, offer, run);
+      const result = yield* this.appraiser.screen(plan, offer, run);
       screened.push(result);
       const isPlain = !offer
         .flat()
@@ -306,7 +277,8 @@ class FixSearch {
   }
 
   private *adoptBest(plan: Plan, screened: readonly ScreenedOffer[], run: JudgedRun): Steps<Plan | null> {
-    const countProfit = ({ offer, gain }: ScreenedOffer): number => gain - this.getPrice(plan, offer);
+    const countProfit = ({ offer, gain }: ScreenedOffer): number =>
+      gain - this.appraiser.getPrice(plan, offer);
     for (let left = screened.filter((each) => countProfit(each) >= 0); left.length > 0;) {
       const most = Math.max(...left.map(countProfit));
       const best = left.find(
@@ -319,97 +291,11 @@ class FixSearch {
     return null;
   }
 
-  /** An offer is screened on one run: the worst, or else the user's own. */
-  private *listOffers(tier: Tier, runs: readonly JudgedRun[]): Generator<[JudgedRun, readonly Plan[]]> {
-    const { moves, judge } = this;
-    const own = runs.find(({ each }) => each === judge.trials.own)!;
-    const others = runs.filter((run) => run !== own);
-    if (tier === 'deduplication') {
-      const [most] = runs.toSorted((a, b) => b.penalty.duplicates - a.penalty.duplicates);
-      return yield [most!, moves.list(tier, most!)];
-    }
-    // Where runs are few, they go to corrections and timeouts, and then only to messages that can be saved.
-    if (this.isTight && this.completer.threat !== 'any') {
-      const { edits, scenario, run } = own.trial;
-      const corrections = moves
-        .list(tier, own)
-        .filter(([move]) => moves.classify(move!) === 'correction' && move![0]!.isCited);
-      if (tier === 'causes') yield [own, [...corrections, ...moves.listTimeouts(own)]];
-      if (edits.length > 0 && (own.penalty.failed === 0 || failsOnlyUnconvertible(scenario, run.result)))
-        return;
-    }
-    const [worst] = others;
-    // A run that fails in the same way is a cheaper test, and gives the alternatives that the answer shows.
-    const isTypical =
-      worst === undefined ||
-      isBehind(own.penalty) ||
-      (own.penalty.failed > 0 && !failsWorse(own.penalty, worst.penalty));
-    if (isTypical || tier !== 'causes') yield [own, moves.list(tier, own)];
-    // Where only a variation fails, so does a value of intent.
-    if (worst === undefined || (tier !== 'causes' && (isTypical || tier !== 'intents'))) return;
-    yield [worst, moves.list(tier, worst)];
-    if (tier !== 'causes') return;
-    const longest = others.find(({ each }) => each === judge.longest);
-    if (longest !== undefined) yield [longest, moves.listTimeouts(longest)];
-    if (!isTypical) yield [own, moves.list(tier, own)];
-  }
-
-  /** Two mistakes can each cause the same damage, so that neither correction gains anything alone. */
-  private *addCombinations(offers: readonly Plan[], screened: readonly ScreenedOffer[]): Generator<Plan> {
-    yield* offers;
-    const cheap = screened
-      .toSorted((a, b) => b.gain - a.gain)
-      .filter(({ offer, gain }) => gain > -Infinity && offer.length === 1 && offer[0]![0]!.cost !== 'high');
-    const corrections = cheap.filter(({ offer }) => isCorrection(offer[0]![0]!));
-    for (const some of [corrections, cheap.filter(({ offer, gain }) => gain >= 0 && offer[0]![0]!.isCited)]) {
-      const together = some.reduce<Plan>((plan, { offer: [move] }) => {
-        const isNew = mergeEdits(...plan, move!).length === plan.flat().length + move!.length;
-        return isNew ? [...plan, move!] : plan;
-      }, []);
-      if (together.length > 1) yield together;
-    }
-  }
-
-  private getPrice(plan: Plan, offer: Plan): number {
-    return Math.max(...offer.map((move) => this.moves.getPrice(move, plan.length === 0)));
-  }
-
-  private *screen(plan: Plan, offer: Plan, run: JudgedRun): Steps<ScreenedOffer> {
-    const { judge, completer, moves } = this;
-    const after = yield* judge.measure(completer.complete([...plan, ...offer]), run.each);
-    if (after === null && judge.trials.isUnfinished(completer.complete([...plan, ...offer])))
-      this.noteUntested(offer);
-    if (after === null || growsUnreadBacklog(offer, run, after) || repeatsRefusal(run, after))
-      return { offer, gain: -Infinity };
-    // Messages that a value of intent drops are not saved by leaving them stuck instead.
-    const isPostponed = after.penalty.scorecard.stuck > 0 && after.penalty.stuck >= run.penalty.stuck;
-    if (isPostponed && run.penalty.scorecard.stuck === 0 && moves.hasIntent(run.trial))
-      return { offer, gain: 0 };
-    // A shorter wait is no reason to question a value of intent.
-    if (findIntent(offer[0]!) !== undefined && measureSaving(run.penalty, after.penalty) <= 0)
-      return { offer, gain: 0 };
-    const isQuick =
-      moves.classify(offer.at(-1)!) === 'timeout' && isQuickFailover(after.penalty) && !isBehind(run.penalty);
-    let best: ScreenedOffer = { offer, gain: measureGain(run.penalty, after.penalty), isQuick };
-    for (const sequel of this.isTight && best.gain > 0
-      ? []
-      : moves.listSequels(offer, run, after).slice(0, SEQUELS_MAX)) {
-      if (best.gain >= NEARLY_ALL * run.points) break;
-      const gain = yield* judge.compare(
-        run.trial.edits,
-        completer.complete([...plan, ...offer, sequel]),
-        run.each,
-      );
-      if (gain !== null && gain > best.gain + PRICES.correction) best = { offer: [...offer, sequel], gain };
-    }
-    return best;
-  }
-
   /** The plan with the needed moves of the offer; null if they are not worth their price in all cases, or unsafe. */
   private *adopt(plan: Plan, offer: Plan, { each }: JudgedRun): Steps<Plan | null> {
     const { judge, completer } = this;
     const hasMagnitudes = offer.some(([edit]) => (edit!.milder ?? []).length > 0);
-    let grown = yield* this.shrink(
+    let grown = yield* this.appraiser.shrink(
       [...plan, ...offer],
       offer,
       hasMagnitudes ? [each, judge.longest] : [each],
@@ -418,11 +304,13 @@ class FixSearch {
     if (completer.isStandard(grown.at(-1)!))
       grown = yield* this.addOutbox(yield* this.addTimeouts(grown, each), each);
     let added: Plan = grown.slice(plan.length);
-    if (!(yield* this.isWorthwhile(plan, added))) {
-      const setback = this.moves.isSpeculative(added[0]!) ? null : yield* this.findSetback(plan, grown);
-      added = setback === null ? [] : (yield* this.screen(plan, added, setback)).offer;
+    if (!(yield* this.appraiser.isWorthwhile(plan, added))) {
+      const setback = this.moves.isSpeculative(added[0]!)
+        ? null
+        : yield* this.appraiser.findSetback(plan, grown);
+      added = setback === null ? [] : (yield* this.appraiser.screen(plan, added, setback)).offer;
       if (added.length === 0) return null;
-      if (!(yield* this.isWorthwhile(plan, added))) {
+      if (!(yield* this.appraiser.isWorthwhile(plan, added))) {
         this.refused.push({
           edits: completer.complete(grown),
           objection: 'makes more messages fail in a variation',
@@ -442,7 +330,7 @@ class FixSearch {
         !this.moves.isMistake(move) &&
         (!isTuning || this.moves.isSpeculative(move)),
     );
-    return yield* this.admit(yield* this.shrink([...plan, ...added], doubtful, cases), plan);
+    return yield* this.admit(yield* this.appraiser.shrink([...plan, ...added], doubtful, cases), plan);
   }
 
   /** Timeouts that leave only a quick failover join the standard setup before it meets the other cases. */
@@ -452,8 +340,8 @@ class FixSearch {
     for (const timeouts of before?.penalty.failed === 0 ? moves.listTimeouts(before) : []) {
       const after = yield* judge.measure(completer.complete([...plan, ...timeouts]), each);
       if (after === null || !isQuickFailover(after.penalty)) continue;
-      if (measureGain(before!.penalty, after.penalty) < this.getPrice(plan, timeouts)) break;
-      return yield* this.shrink([...plan, ...timeouts], timeouts, [each]);
+      if (measureGain(before!.penalty, after.penalty) < this.appraiser.getPrice(plan, timeouts)) break;
+      return yield* this.appraiser.shrink([...plan, ...timeouts], timeouts, [each]);
     }
     return plan;
   }
@@ -462,93 +350,10 @@ class FixSearch {
   private *addOutbox(plan: Plan, each: TrialCase): Steps<Plan> {
     const { judge, completer, moves } = this;
     const before = yield* judge.measure(completer.complete(plan), each);
-    const offers = before?.penalty.failed === 0 && !this.isTight ? moves.list('causes', before) : [];
+    const offers =
+      before?.penalty.failed === 0 && !this.appraiser.isTight ? moves.list('causes', before) : [];
     const outbox = offers.find(([move]) => move![0]!.key === 'buffer');
-    return outbox === undefined ? plan : yield* this.shrink([...plan, ...outbox], outbox, [each]);
-  }
-
-  /** The run of `plan` in a case where `grown` has exposed another hazard. */
-  private *findSetback(plan: Plan, grown: Plan): Steps<JudgedRun | null> {
-    const { judge, completer } = this;
-    for (const run of yield* judge.rank(completer.complete(plan))) {
-      const after = yield* judge.measure(completer.complete(grown), run.each);
-      if (after !== null && failsWorse(run.penalty, after.penalty)) return run;
-    }
-    return null;
-  }
-
-  /** Moves have to pay their price on average, or twice that in the worst case. */
-  private *isWorthwhile(plan: Plan, added: Plan): Steps<boolean> {
-    const { judge, completer, moves } = this;
-    // A run in which every message is sent says nothing about an outbox.
-    const isOutbox = added.every(([edit]) => edit!.key === 'buffer');
-    const runs = (yield* judge.rank(completer.complete(plan))).filter(
-      ({ each, penalty }) => !isOutbox || each === judge.trials.own || penalty.undone + penalty.failed > 0,
-    );
-    const edits = completer.complete([...plan, ...added]);
-    const price = this.getPrice(plan, added);
-    const isSpeculative = added.every((move) => moves.isSpeculative(move));
-    // A case that has not been run yet may gain all its points.
-    const gains = new Map(runs.map(({ each, points }) => [each, points]));
-    const pays = (): boolean => {
-      const mean = computeMeanGain(gains);
-      const worst = Math.max(...runs.map(({ each, points }) => points - (gains.get(each) ?? 0)));
-      return mean >= price || (!isSpeculative && mean > 0 && runs[0]!.points - worst >= 2 * price);
-    };
-    for (const { each, penalty } of runs) {
-      if (!pays()) return false;
-      const after = yield* judge.measure(edits, each);
-      if (each === judge.trials.own && (after === null || failsWorse(penalty, after.penalty))) return false;
-      if (after === null) gains.delete(each);
-      else gains.set(each, measureGain(penalty, after.penalty));
-    }
-    // Any change reshuffles the timing, so a gain in a single case of many is luck, unless there is a reason for it.
-    if (gains.size > 2 && isSpeculative) gains.delete([...gains].toSorted((a, b) => b[1] - a[1])[0]![0]);
-    return pays() && !(yield* this.worsensOwnRun(plan, [...plan, ...added]));
-  }
-
-  /** No gain in a variation makes up for more loss in the user's own run. The user may decline every choice. */
-  private *worsensOwnRun(plan: Plan, grown: Plan): Steps<boolean> {
-    const { judge, completer } = this;
-    const before = yield* judge.measure(completer.complete(dropChoices(plan)), judge.trials.own);
-    const after = yield* judge.measure(completer.complete(dropChoices(grown)), judge.trials.own);
-    return before !== null && (after === null || destroysMore(before.penalty, after.penalty));
-  }
-
-  /**
-   * A move stays as soon as some cases have paid twice its price. The user may decline every choice, so none makes a
-   * part of the fix needless that ends some impact by itself.
-   */
-  private *shrink(plan: Plan, doubtful: Plan, cases: readonly TrialCase[]): Steps<Plan> {
-    const { judge, completer, moves } = this;
-    function* isMissed(from: Plan, to: Plan, price: number): Steps<boolean> {
-      const [whole, edits] = [completer.complete(from), completer.complete(to)];
-      let lost = 0;
-      for (const each of cases) {
-        if ((yield* judge.measure(whole, each)) === null) continue;
-        lost += (yield* judge.compare(edits, whole, each)) ?? Infinity;
-        if (lost >= Math.min(2, cases.length) * price) return true;
-      }
-      return false;
-    }
-    function* endsImpact(larger: Plan, smaller: Plan): Steps<boolean> {
-      for (const each of cases) {
-        const after = (yield* judge.measure(completer.complete(larger), each))?.penalty.scorecard;
-        const before = (yield* judge.measure(completer.complete(smaller), each))?.penalty.scorecard;
-        if (after === undefined || before === undefined) continue;
-        if (impactOrder.some((column) => hasImpact(before, column) && !hasImpact(after, column))) return true;
-      }
-      return false;
-    }
-    return yield* shrinkPlan(judge.trials.scenario, plan, doubtful, function* (smaller, move, isDropped) {
-      // A bolder value costs no more than a milder one.
-      const price = isDropped ? moves.getPrice(move, false) : PRICES.correction;
-      if (yield* isMissed(plan, smaller, price)) return false;
-      if (findIntent(move) !== undefined) return true;
-      const [alone, without] = [dropChoices(plan), dropChoices(smaller)];
-      if (alone.length === plan.length || !(yield* isMissed(alone, without, price))) return true;
-      return !(yield* endsImpact(alone, without));
-    });
+    return outbox === undefined ? plan : yield* this.appraiser.shrink([...plan, ...outbox], outbox, [each]);
   }
 
   /** An objection adds its prevention to the last move. Null if none meets it. */
@@ -570,7 +375,7 @@ class FixSearch {
       const last = [...plan.at(-1)!, ...addition];
       const completed = [...plan.slice(0, -1), last];
       if (
-        !(yield* this.isWorthwhile(
+        !(yield* this.appraiser.isWorthwhile(
           before,
           completed.filter((move) => !before.includes(move)),
         ))
@@ -585,43 +390,4 @@ class FixSearch {
     this.refused.push({ edits, objection });
     return null;
   }
-}
-
-function dropChoices(plan: Plan): Plan {
-  return plan.filter((move) => findIntent(move) === undefined);
-}
-
-function listChoices(plan: Plan): Plan {
-  return plan.filter((move) => findIntent(move) !== undefined);
-}
-
-/** No amount of room holds a backlog that nobody reads. */
-function growsUnreadBacklog(offer: Plan, before: JudgedRun, after: JudgedRun): boolean {
-  const countUnread = ({ trial }: JudgedRun): number =>
-    countJobs(trial.run.result, 'no_consumer', 'unattended');
-  const holdsMore = offer
-    .flat()
-    .some(({ purpose, cost }) =>
-      purpose === 'room' ? cost === 'high' : purpose === 'limit' && before.penalty.shortages === 0,
-    );
-  return holdsMore && before.penalty.gone === 0 && countUnread(after) > countUnread(before);
-}
-
-/** Without a fault, a publish that closes its channel every time is not helped by confirms or by republishing. */
-function repeatsRefusal(before: JudgedRun, { trial, penalty: { scorecard } }: JudgedRun): boolean {
-  return (
-    trial.scenario.chaos.length === 0 &&
-    listLinkKinds(before.trial.run.result).includes('found_channel_closed') &&
-    scorecard.unconfirmed > before.penalty.scorecard.unconfirmed
-  );
-}
-
-/** The seeds of the fault as written count as one length, so that neither a seed nor that length decides alone. */
-function computeMeanGain(gains: ReadonlyMap<TrialCase, number>): number {
-  const lengths = groupBy(gains, ([each]) => each.changes.length > 0 && each);
-  return computeMean([...lengths.values()].map((own) => computeMean(own.map(([, gain]) => gain))));
-}
-
-function computeMean(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
