@@ -2,7 +2,7 @@
 import {
   describeSettingFix,
   findBootRefusals,
-  findHarmIfAccepted,
+  findHarmOfSetting,
 } from '../../../model/catalog/versions/boot-refusals.ts';
 import type { Checker } from '../checks/checker.ts';
 import { findClusterKey } from '../clusters.ts';
@@ -52,7 +52,7 @@ export function checkBootSettings(
       }
     for (const setting of settings) {
       const id = JSON.stringify(setting.path);
-      const harm = findHarmIfAccepted(setting);
+      const harm = findHarmOfSetting(setting);
       if (harm === undefined || messages.has(id) || warned.has(id)) continue;
       warned.add(id);
       checker

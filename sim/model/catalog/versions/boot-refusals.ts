@@ -44,7 +44,7 @@ function splitRelease(release: string): readonly [series: string, patch: number]
 }
 
 /** The harm of a setting that later releases refuse for that reason; undefined if there is none. */
-export function findHarmIfAccepted({ key, value }: ConfLine): string | undefined {
+export function findHarmOfSetting({ key, value }: ConfLine): string | undefined {
   return findSettingChange({ from: knownVersions[0]!, to: knownVersions.at(-1)! }, key, value)
     ?.harmIfAccepted;
 }
