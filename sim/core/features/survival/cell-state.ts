@@ -16,14 +16,16 @@ export const cellVerdicts: Readonly<Record<CellState, Verdict>> = {
   passed: 'passed',
 };
 
-/** `survives 11 faults, 3 accepted`. */
+/** `survives 11 faults, 3 accepted`, or `does not survive 1 of 14 faults, 3 accepted`. */
 export function formatSurvived(states: readonly CellState[]): string {
   const count = (state: CellState): number => states.filter((each) => each === state).length;
-  const survived = states.every((state) => cellVerdicts[state] === 'passed')
-    ? formatCounted(count('passed'), 'fault')
-    : `only ${count('passed')} of ${formatCounted(states.length, 'fault')}`;
+  const all = formatCounted(states.length, 'fault');
+  const survived =
+    count('not_applied') > 0 ? `only ${count('passed')} of ${all}` : formatCounted(count('passed'), 'fault');
   const others = (['accepted', 'not_applied'] as const)
     .filter((state) => count(state) > 0)
     .map((state) => `${count(state)} ${state.replace('_', ' ')}`);
-  return [`survives ${survived}`, ...others].join(', ');
+  const outcome =
+    count('failed') > 0 ? `does not survive ${count('failed')} of ${all}` : `survives ${survived}`;
+  return [outcome, ...others].join(', ');
 }
