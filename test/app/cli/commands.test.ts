@@ -75,6 +75,25 @@ describe('check', () => {
     expect(out).toBe(`ok  ${sound}  1 run\nok  ${file}  10 runs\n`);
   });
 
+  const warned = fileWith(
+    'warned.yaml',
+    `${soundText}workloads: [{ name: shop, publish: { routing_key: q, rate: 1/s, stop: 50h } }]\nqueues: [{ name: q, type: quorum }]\n`,
+  );
+  const risky = fileWith('risky.yaml', `${soundText}queues: [{ name: orders }]\n`);
+
+  test.each([
+    [sound, [0, 0, 0]],
+    [risky, [0, 0, 1]],
+    [warned, [0, 1, 1]],
+  ])('`check` calls a file ok only if it passes with the given flag (%#)', async (file, codes) => {
+    const outcomes = [];
+    for (const flags of [[], ['--strict'], ['--all-risks']]) {
+      const { code, out } = await perform(['check', file, ...flags]);
+      outcomes.push({ code, isOk: out.includes(`ok  ${file}`) });
+    }
+    expect(outcomes).toEqual(codes.map((code) => ({ code, isOk: code === 0 })));
+  });
+
   test('`check` shows the mistakes of all files at their places', async () => {
     const one = fileWith('one.yaml', 'name: one\nnodes: [a, b]\nchoas: []\n');
     const two = fileWith('two.yaml', 'name: two\nnodes: [a, b]\nsettle: 8\n');

@@ -80,7 +80,7 @@ export async function check(request: CheckRequest, { signal }: FeatureOptions = 
   return { passed, findings, manifests, files, project };
 }
 
-export function isClean({ warnings, findings }: Pick<CheckedFile, 'warnings' | 'findings'>): boolean {
+function isClean({ warnings, findings }: Pick<CheckedFile, 'warnings' | 'findings'>): boolean {
   return warnings.length + findings.length === 0;
 }
 

@@ -14,14 +14,20 @@ import {
 import { formatCounted } from '../../../core/public/wording.ts';
 import type { CheckedManifests } from './check-manifests.ts';
 import type { CheckedProject } from './check-project.ts';
-import { type CheckedFile, isClean } from './check.ts';
+import type { CheckedFile } from './check.ts';
 import { isRisk, type StaticFinding } from './static-findings.ts';
 
 const UNSEEN =
   'Not checked: clients and queues that were not recognised in these files. "watership audit" lists what it read, and simulates failures.';
 
-/** `listsOk`: what has no findings gets a line, too. */
-export function describeProject(project: CheckedProject, listsOk: boolean): Blocks {
+export interface CheckView {
+  /** What passes gets a line, too, and so do notes. */
+  readonly listsOk: boolean;
+  /** The flag by which the check can fail. */
+  readonly gate: 'none' | 'strict' | 'all_risks';
+}
+
+export function describeProject(project: CheckedProject, { listsOk }: CheckView): Blocks {
   return [
     listFindings(project, 'failed').map(describeFinding),
     project.clusters.map(
@@ -62,29 +68,24 @@ function describeFinding({
   );
 }
 
-export function describePods(pods: CheckedManifests['clusters'][number], listsOk: boolean): Blocks {
+export function describePods(pods: CheckedManifests['clusters'][number], view: CheckView): Blocks {
   const { file, name, replicas, isChecked } = pods;
   return [
     describeSuspicions(pods),
-    describeRisks(pods.risks, listsOk),
-    listsOk &&
-      isChecked &&
-      isClean(pods) &&
-      describeOk(file, `${formatCounted(replicas, 'pod')} of ${name}`, pods.risks),
+    describeRisks(pods.risks, view.listsOk),
+    isChecked && describePassed(file, `${formatCounted(replicas, 'pod')} of ${name}`, pods, view),
   ];
 }
 
 export function describeFile(
   checked: Exclude<CheckedFile, { readonly error: unknown }>,
-  listsOk: boolean,
+  view: CheckView,
 ): Blocks {
   const runs = checked.scenarios.reduce((sum, { seeds }) => sum + seeds, 0);
   return [
     describeSuspicions(checked),
-    describeRisks(checked.risks, listsOk),
-    listsOk &&
-      checked.findings.length === 0 &&
-      describeOk(checked.file, formatCounted(runs, 'run'), checked.risks),
+    describeRisks(checked.risks, view.listsOk),
+    describePassed(checked.file, formatCounted(runs, 'run'), checked, view),
   ];
 }
 
@@ -117,8 +118,23 @@ function markChanges(lines: readonly string[]): readonly Inline[] {
   return lines.map((text, nth) => [nth === 0 ? '→ ' : '  ', tint('good', text)]);
 }
 
-function describeOk(file: string, what: string, risks: readonly StaticFinding[] = []): Blocks {
-  const count = risks.filter(isRisk).length;
-  const but = count === 0 ? '' : `, but --all-risks would fail on ${formatCounted(count, 'risk')}`;
-  return paragraph([tint('good', 'ok'), `  ${file}  ${what}${but}`]);
+/** Nothing is called ok that fails the check as it was asked for. */
+function describePassed(
+  file: string,
+  what: string,
+  { warnings, findings, risks }: Pick<CheckedFile, 'warnings' | 'findings' | 'risks'>,
+  { listsOk, gate }: CheckView,
+): Blocks {
+  if (!listsOk || findings.length > 0) return [];
+  const riskCount = risks.filter(isRisk).length;
+  if ((gate !== 'none' && warnings.length > 0) || (gate === 'all_risks' && riskCount > 0)) return [];
+  const failures = [
+    warnings.length > 0 && `--strict would fail on ${formatCounted(warnings.length, 'warning')}`,
+    riskCount > 0 && `--all-risks would fail on ${formatCounted(riskCount, 'risk')}`,
+  ].filter((each) => each !== false);
+  return describeOk(file, failures.length === 0 ? what : `${what}, but ${failures.join(', and ')}`);
+}
+
+function describeOk(file: string, what: string): Blocks {
+  return paragraph([tint('good', 'ok'), `  ${file}  ${what}`]);
 }

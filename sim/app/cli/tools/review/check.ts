@@ -1,5 +1,6 @@
 /** The command `watership check`: validation without running. */
 import {
+  type CheckView,
   describeFile,
   describePods,
   describeProject,
@@ -28,13 +29,14 @@ export async function checkCommand(
     deployment: readTextOption(options, 'deployment') ?? undefined,
     ...readSetOptions(options),
   });
+  const strictGate = options.strict === true ? 'strict' : 'none';
+  const view: CheckView = { listsOk: options.quiet !== true, gate: allRisks ? 'all_risks' : strictGate };
   if (options.json === true) terminal.out(`${JSON.stringify({ passed, findings })}\n`);
   else {
-    const listsOk = options.quiet !== true;
-    printOut(terminal, describeProject(project, listsOk));
+    printOut(terminal, describeProject(project, view));
     printCaveats(listProjectCaveats(project), terminal);
-    printManifests(manifests, listsOk, terminal);
-    for (const file of files) printFile(file, listsOk, terminal);
+    printManifests(manifests, view, terminal);
+    for (const file of files) printFile(file, view, terminal);
   }
   printLeftOut(files, terminal);
   const unchecked = manifests.clusters.find(({ isChecked }) => !isChecked);
@@ -44,22 +46,22 @@ export async function checkCommand(
       `a StatefulSet needs 1 to ${podsMax} replicas, and a name of lowercase letters, digits and hyphens`,
     );
   if (files.some((file) => 'error' in file)) return ExitCode.wrongUse;
-  return passed || !(options.strict === true || allRisks) ? ExitCode.held : ExitCode.failed;
+  return passed || view.gate === 'none' ? ExitCode.held : ExitCode.failed;
 }
 
-function printManifests({ caveats, clusters }: CheckedManifests, listsOk: boolean, terminal: Terminal): void {
+function printManifests({ caveats, clusters }: CheckedManifests, view: CheckView, terminal: Terminal): void {
   printCaveats(caveats, terminal);
   for (const pods of clusters) {
     terminal.err(printWarnings(pods.warnings, { colour: wantsColour(terminal.paintErr) }));
-    printOut(terminal, describePods(pods, listsOk));
+    printOut(terminal, describePods(pods, view));
     for (const note of pods.notes) terminal.err(`${toPrintable(note)}\n`);
   }
 }
 
-function printFile(checked: CheckedFile, listsOk: boolean, terminal: Terminal): void {
+function printFile(checked: CheckedFile, view: CheckView, terminal: Terminal): void {
   if ('error' in checked)
     return terminal.err(printScenarioError(checked.error, { colour: wantsColour(terminal.paintErr) }));
   printCaveats(checked.caveats, terminal);
   terminal.err(printWarnings(checked.warnings, { colour: wantsColour(terminal.paintErr) }));
-  printOut(terminal, describeFile(checked, listsOk));
+  printOut(terminal, describeFile(checked, view));
 }
