@@ -12,6 +12,7 @@ import { availableParallelism } from 'node:os';
 import process, { argv, execPath, stderr, stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
+import { prepareForManyRuns } from '../sim/app/cli/launch/v8-options.ts';
 import { renderTerminal } from '../sim/core/document/terminal/render-terminal.ts';
 import { simulate } from '../sim/core/engine/simulate.ts';
 import { collectEvidence, type ConformanceEvidence } from '../sim/tools/conform/conformance/evidence.ts';
@@ -28,6 +29,8 @@ import { readExperiment, type RecordedExperiment } from './experiments.ts';
 import { experimentNames, resultsFile, suiteFolder } from './experiment-files.ts';
 
 const page = 'docs/internals/conformance.md';
+/** A new process needs seconds to load and optimise the engine, so each makes about this many runs. */
+const RUNS_PER_PROCESS = 600;
 
 const { values, positionals } = parseArgs({
   args: argv.slice(2),
@@ -36,7 +39,7 @@ const { values, positionals } = parseArgs({
 });
 const seeds = Number(values.seeds);
 
-if (values.worker) work(positionals[0]!);
+if (values.worker) work(positionals);
 else await main();
 
 async function main(): Promise<void> {
@@ -59,7 +62,7 @@ async function main(): Promise<void> {
   if (asked.length === names.length) {
     mkdirSync('docs/internals', { recursive: true });
     const introduction = readFileSync(`${suiteFolder}/introduction.md`, 'utf8');
-    writeFileSync(page, formatPage(judged, introduction.replace('{seeds}', `${seeds}`), resultsFile));
+    writeFileSync(page, formatPage(judged, introduction.replaceAll('{seeds}', `${seeds}`), resultsFile));
     writeFileSync(resultsFile, formatResults(judged));
     stdout.write(`Written to ${page} and ${resultsFile}\n`);
   }
@@ -91,23 +94,30 @@ async function gather(
 ): Promise<ReadonlyMap<string, readonly ConformanceEvidence[]>> {
   const evidence = new Map<string, readonly ConformanceEvidence[]>();
   const waiting = [...names];
+  const share = Math.ceil(Math.min(RUNS_PER_PROCESS / seeds, names.length / availableParallelism()));
   const lane = async (): Promise<void> => {
-    for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) {
-      const worker = [fileURLToPath(import.meta.url), '--worker', '--seeds', `${seeds}`, name];
-      const { stdout: lines } = await promisify(execFile)(execPath, worker, { maxBuffer: 1_000_000_000 });
-      evidence.set(name, JSON.parse(lines) as readonly ConformanceEvidence[]);
-      if (stderr.isTTY) stderr.write(`${evidence.size} of ${names.length}: ${name}\n`);
+    while (waiting.length > 0) {
+      const taken = waiting.splice(0, share);
+      const worker = [fileURLToPath(import.meta.url), '--worker', '--seeds', `${seeds}`, ...taken];
+      const { stdout: text } = await promisify(execFile)(execPath, worker, { maxBuffer: 1_000_000_000 });
+      const gathered = JSON.parse(text) as readonly (readonly ConformanceEvidence[])[];
+      for (const [index, name] of taken.entries()) evidence.set(name, gathered[index]!);
+      if (stderr.isTTY) stderr.write(`${evidence.size} of ${names.length}\n`);
     }
   };
   await Promise.all(Array.from({ length: availableParallelism() }, lane));
   return evidence;
 }
 
-/** Runs one experiment over all seeds and prints its evidence as JSON. */
-function work(name: string): void {
-  const { scenario } = readExperiment(name);
-  const evidence = Array.from({ length: seeds }, (_, index) =>
-    collectEvidence(simulate(scenario!, { seed: index + 1 }).result),
-  );
+/** Runs each experiment over all seeds and prints their evidence as JSON. */
+function work(names: readonly string[]): void {
+  prepareForManyRuns();
+  const evidence = names
+    .map(readExperiment)
+    .map(({ scenario }) =>
+      Array.from({ length: seeds }, (_, index) =>
+        collectEvidence(simulate(scenario!, { seed: index + 1 }).result),
+      ),
+    );
   stdout.write(JSON.stringify(evidence));
 }
