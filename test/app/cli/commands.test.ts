@@ -94,6 +94,19 @@ describe('check', () => {
     expect(outcomes).toEqual(codes.map((code) => ({ code, isOk: code === 0 })));
   });
 
+  test.each([
+    ['partition_handling', scenarioText, 'cluster_partition_handling', 'pause_minority', 'ignore'],
+    ['partition_handling', soundText, 'cluster_partition_handling', 'pause_minority', 'ignore'],
+    ['unreplicated_queue', soundText, 'queues', '[{ name: q, type: quorum }]', '[{ name: q }]'],
+  ])('`check` cites the value of a matrix that brings %s (%#)', async (kind, text, axis, ...values) => {
+    const lines = `${text}matrix:\n  ${axis}:\n${values.map((value) => `    - ${value}`).join('\n')}`;
+    const file = fileWith('axis.yaml', lines);
+    const { findings } = JSON.parse((await perform(['check', file, '--json'])).out) as CheckResult;
+    expect(findings.filter((each) => each.kind === kind)).toMatchObject([
+      { location: { file, line: lines.split('\n').length } },
+    ]);
+  });
+
   test('`check` shows the mistakes of all files at their places', async () => {
     const one = fileWith('one.yaml', 'name: one\nnodes: [a, b]\nchoas: []\n');
     const two = fileWith('two.yaml', 'name: two\nnodes: [a, b]\nsettle: 8\n');
