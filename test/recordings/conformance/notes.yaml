@@ -209,7 +209,7 @@ experiments:
         reason: A real node served for 0.26 to 0.40 s after resuming, before autoheal stopped it, because one scheduler had to process the whole client backlog. The simulated node stops after 0.02 to 0.2 s, so it delivers fewer stale messages, and delivers them earlier.
       - on: ["rabbit[123] .*", "autoheal_winner rabbit[123]", "\\w+ connection_lost .*", "at the end: .*"]
         rules: [CLU-10, PAR-24]
-        reason: On the idle machine and in the seeds, the resumed leader restarts and waits for a majority that never contacts it. On the loaded machine, both sides reported the partition in three of five runs, and either the leader recovered or the other nodes restarted.
+        reason: After a freeze under autoheal, the resumed leader restarts and waits for a majority that never contacts it, unless both sides report the partition. It waited in all five runs on the idle machine and in two of five on the loaded one, but it does in only 6 of 30 seeds.
   t08-freeze-master-ignore:
     differs:
       - on: [delivered, acked, redelivered, duplicated, delivered_after_ack, "figure (duplicated|delivered_after_ack).*"]
@@ -217,12 +217,12 @@ experiments:
         reason: The real node took 0.18 s to reconnect after resuming, so its clients' pending messages reached its own consumer before the other side. In the simulator both sides deliver them at once, some through the old leader, which sets the redelivered flag.
       - on: ["at the end: rabbit[23] reports partitions", "rabbit[123] partition_detected rabbit[123]"]
         rules: [CLU-10]
-        reason: On the loaded machine, the resumed node had logged its peers as down before they queried it. This never happened on the idle machine or in the seeds.
+        reason: On the loaded machine, the resumed node had logged its peers as down before they queried it. This never happened on the idle machine.
   t08-freeze-mirror-pause-minority:
     differs:
       - on: ["at the end: rabbit[12] reports partitions", "rabbit[123] partition_detected rabbit[123]"]
         rules: [CLU-10]
-        reason: On the loaded machine, the resumed node had logged its peers as down before they queried it. This never happened on the idle machine or in the seeds.
+        reason: On the loaded machine, the resumed node had logged its peers as down before they queried it. This never happened on the idle machine.
   t08-frozen-node-returns:
     # The application of the woken node needed 1.3 to 2.6 s to stop on the busy machine.
     machine: { timings.app_stop: "{ median: 1900ms, p99: 2600ms }" }
@@ -241,7 +241,7 @@ experiments:
         reason: The real node took 0.18 s to reconnect after resuming. Its old leader accepted the channel's backlog in that time, and the channel resent it after 10 s. Simulated nodes reconnect in 20 ms, so the old leader redirects the channel at once.
       - on: ["at the end: rabbit[123] reports partitions", "rabbit[123] partition_detected rabbit[123]"]
         rules: [CLU-10]
-        reason: On the loaded machine, the resumed node had logged its peers as down before they queried it. This never happened on the idle machine or in the seeds.
+        reason: On the loaded machine, the resumed node had logged its peers as down before they queried it. This never happened on the idle machine.
   t10-quorum-kill-all-start-all:
     machine: { timings.vm_boot: "{ median: 22s, p99: 28s }" }
     laboratory:
@@ -470,7 +470,7 @@ experiments:
     differs: &wokenReports
       - on: ["at the end: rabbit[123] reports partitions", "rabbit[123] partition_detected rabbit[123]"]
         rules: [CLU-10]
-        reason: On the loaded machine, the resumed node had logged its peers as down before they queried it. This never happened on the idle machine or in the seeds.
+        reason: On the loaded machine, the resumed node had logged its peers as down before they queried it. This never happened on the idle machine.
   t24-returned-in-partition:
     chance:
       - on: ["stays channel_closed 404: .*"]
