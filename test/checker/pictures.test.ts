@@ -287,3 +287,30 @@ workloads:
   expect(during.length).toBeGreaterThan(100);
   expect(times.length - during.length).toBeLessThanOrEqual(1);
 });
+
+test('a superseded writer that is elected again before it has stepped down can confirm from then on', () => {
+  const text = `name: pictures
+rabbitmq: "4.0"
+seed: 45
+nodes: [mq1, mq2, mq3]
+cluster_partition_handling: autoheal
+net_ticktime: 5s
+queues: [{ name: payments, type: stream, declare_on: mq1 }]
+workloads:
+  - { name: checkout, publish: { routing_key: payments, via: [mq1, mq2, mq3], rate: 10/s, stop: 135s, confirms: true } }
+  - { name: ledger, consume: { queue: payments, via: [mq1, mq3, mq2], prefetch: 10, processing_time: 50ms } }
+chaos: [{ at: 15s, partition: [[mq1], [mq2, mq3]], for: 90s }]
+`;
+  const { report, claims } = drawPictures(loadText('pictures.yaml', text)[0]!);
+  const { leaders, cannotConfirm = [] } = report.queueLanes[0]!;
+  const listAt = (spans: typeof cannotConfirm, us: number) =>
+    spans
+      .filter(({ fromUs, toUs }) => fromUs <= us && us < toUs)
+      .map(({ node }) => node)
+      .toSorted();
+  expect([60 * S, 120 * S].map((us) => [listAt(leaders, us), listAt(cannotConfirm, us)])).toEqual([
+    [['mq1', 'mq2'], ['mq1']],
+    [['mq1'], []],
+  ]);
+  expect(claims({})).toEqual([]);
+});

@@ -129,6 +129,7 @@ export class RunReportBuilder {
           markForgottenLeaders(lane, moments),
           reaches,
           this.clusterMoments.members.of(lane.queue),
+          history.queue(lane.queue).promotions,
           endUs,
         ),
       ),

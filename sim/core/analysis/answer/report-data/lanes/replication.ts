@@ -19,14 +19,21 @@ interface ReplicationPeriod extends ReportSpan {
   readonly stopped: readonly string[];
 }
 
+interface LeaderStart {
+  readonly node: string;
+  readonly timeUs: number;
+}
+
 export function addReplication(
   lane: QueueLane,
   reaches: readonly Reach[],
   memberships: readonly MembershipPeriod[],
+  promotions: readonly LeaderStart[],
   endUs: number,
 ): QueueLane {
   if (lane.mirrors.length === 0 && memberships.length === 0) return lane;
-  const periods = splitPeriods(lane, reaches, lane.type === 'classic' ? [] : memberships, endUs);
+  const leaderships = listLeaderships(lane, promotions);
+  const periods = splitPeriods(lane, reaches, lane.type === 'classic' ? [] : memberships, leaderships, endUs);
   const mirrors = lane.mirrors.flatMap((span) =>
     divideSpan(span, periods, (period) => findMirror(lane, span, period)),
   );
@@ -47,35 +54,45 @@ export function addReplication(
   };
 }
 
+/** When each node became leader, in order. A superseded leader can be elected again before it has stepped down. */
+function listLeaderships({ leaders }: QueueLane, promotions: readonly LeaderStart[]): readonly LeaderStart[] {
+  // A span that continues an earlier one of its node is no new leadership.
+  const begun = leaders
+    .filter(
+      ({ node, fromUs }) =>
+        !leaders.some((before) => before.node === node && before.toUs === fromUs && before.fromUs < fromUs),
+    )
+    .map(({ node, fromUs }) => ({ node, timeUs: fromUs }));
+  const handovers = promotions.filter(({ node }, nth) => nth > 0 && node !== promotions[nth - 1]!.node);
+  return [...begun, ...handovers].toSorted((a, b) => a.timeUs - b.timeUs);
+}
+
 function splitPeriods(
   { leaders, mirrors }: QueueLane,
   reaches: readonly Reach[],
   memberships: readonly MembershipPeriod[],
+  leaderships: readonly LeaderStart[],
   endUs: number,
 ): readonly ReplicationPeriod[] {
   const changes = [
     ...[...reaches, ...memberships].map(({ fromUs }) => fromUs),
     ...[...leaders, ...mirrors].flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
+    ...leaderships.map(({ timeUs }) => timeUs),
   ];
   const times = [...new Set(changes)].filter((us) => us < endUs).toSorted((a, b) => a - b);
-  // A span that continues an earlier one of its node is no new leadership.
-  const leaderships = leaders.filter(
-    ({ node, fromUs }) =>
-      !leaders.some((before) => before.node === node && before.toUs === fromUs && before.fromUs < fromUs),
-  );
   let at = 0;
   return times.map((fromUs, nth) => {
     while (reaches[at]!.toUs <= fromUs) at += 1;
     // The first observation of a new queue comes just after its declaration.
     const membership = memberships.findLast((each) => each.fromUs <= fromUs) ?? memberships[0];
-    const newest = leaderships.findLast((span) => span.fromUs <= fromUs);
+    const newest = leaderships.findLast(({ timeUs }) => timeUs <= fromUs);
     const reach = reaches[at]!;
     return {
       fromUs,
       toUs: times[nth + 1] ?? endUs,
       reach: {
         awaits: reach.awaits,
-        reaches: (node, peer) => reach.reaches(node, peer, newest?.fromUs ?? -1),
+        reaches: (node, peer) => reach.reaches(node, peer, newest?.timeUs ?? -1),
       },
       newest: newest?.node,
       members: membership?.members ?? null,
