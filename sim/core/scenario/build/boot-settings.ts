@@ -2,7 +2,7 @@
 import {
   describeSettingFix,
   findBootRefusals,
-  findHarmOfSetting,
+  findImpactIfAccepted,
 } from '../../../model/catalog/versions/boot-refusals.ts';
 import type { Checker } from '../checks/checker.ts';
 import { findClusterKey } from '../clusters.ts';
@@ -52,12 +52,12 @@ export function checkBootSettings(
       }
     for (const setting of settings) {
       const id = JSON.stringify(setting.path);
-      const harm = findHarmOfSetting(setting);
-      if (harm === undefined || messages.has(id) || warned.has(id)) continue;
+      const impact = findImpactIfAccepted(setting);
+      if (impact === undefined || messages.has(id) || warned.has(id)) continue;
       warned.add(id);
       checker
         .in(...setting.path)
-        .warn(`RabbitMQ ${first} accepts this value, but ${harm}`, 'this is not simulated');
+        .warn(`RabbitMQ ${first} accepts this value, but ${impact}`, 'this is not simulated');
     }
   }
   return messages.size === 0 ? {} : { bootCaveats: [...new Set(messages.values())] };

@@ -43,10 +43,10 @@ function splitRelease(release: string): readonly [series: string, patch: number]
   return [`${major}.${minor}`, Number(patch ?? Infinity)];
 }
 
-/** The harm of a setting that later releases refuse for that reason; undefined if there is none. */
-export function findHarmOfSetting({ key, value }: ConfLine): string | undefined {
+/** The impact of a setting that later releases refuse for that reason; undefined if there is none. */
+export function findImpactIfAccepted({ key, value }: ConfLine): string | undefined {
   return findSettingChange({ from: knownVersions[0]!, to: knownVersions.at(-1)! }, key, value)
-    ?.harmIfAccepted;
+    ?.impactIfAccepted;
 }
 
 /** Without an `enabled_plugins` file, MQTT settings imply that the plugin is in use. */

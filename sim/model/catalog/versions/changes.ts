@@ -87,7 +87,7 @@ export interface SettingChange {
   /** `refused`: the node does not start. `idle`: the setting is accepted and does nothing. */
   readonly becomes: 'refused' | 'idle';
   /** What happens in earlier releases, as a clause. Absent: the setting works there. */
-  readonly harmIfAccepted?: string;
+  readonly impactIfAccepted?: string;
   /** The line that replaces this one, or words if it takes more than a line; absent: the line is only removed. */
   readonly instead?: string | { readonly words: string };
 }
@@ -109,7 +109,8 @@ const settingChanges: readonly SettingChange[] = [
   {
     ...refused('3.11', /^raft\.segment_max_entries$/, 'raft.segment_max_entries = 65535', above16Bits),
     firstPatches: { '3.11': 25, '3.12': 8 },
-    harmIfAccepted: 'it overflows a field of the segment files, and quorum queues crash when they read them',
+    impactIfAccepted:
+      'it overflows a field of the segment files, and quorum queues crash when they read them',
   },
   refused('3.12', /^management\.enable_uaa$/, 'management.oauth_enabled = true'),
   refused('3.12', /^management\.uaa_client_id$/, 'management.oauth_client_id = ID'),

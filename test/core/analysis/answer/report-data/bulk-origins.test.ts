@@ -13,7 +13,7 @@ function openOrigins() {
     store(timeUs: number, sequence: number, messages: number, stride: number): void {
       clock.nowUs = timeUs;
       const message = { publisher: 0, sequence };
-      journal.record(bulkStored, { message, messages, stride, queue: 'orders', node: 'rabbit1' });
+      journal.record(bulkStored, { message, messages, stride, queue: '', node: 'rabbit1' });
     },
     listTimesUs: (sequence: number) => origins.list(0, sequence).map(({ timeUs }) => timeUs),
   };
