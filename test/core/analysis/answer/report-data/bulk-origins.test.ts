@@ -10,7 +10,7 @@ function openOrigins() {
   const journal = new Journal(clock);
   const origins = new BulkOrigins(journal, new StepKinds([bulkPublished, bulkStored]));
   return {
-    store(timeUs: number, sequence: number, messages: number, stride: number): void {
+    store: (timeUs: number, sequence: number, messages: number, stride: number): void => {
       clock.nowUs = timeUs;
       const message = { publisher: 0, sequence };
       journal.record(bulkStored, { message, messages, stride, queue: '', node: 'rabbit1' });
