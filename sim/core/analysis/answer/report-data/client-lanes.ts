@@ -236,7 +236,12 @@ function mergeWaits(waits: readonly ClientWaitSpan[], clients = 1): readonly Cli
   const merged: (OpenSpan & { readonly parts: ClientWaitSpan[] })[] = [];
   for (const wait of waits.toSorted((a, b) => a.fromUs - b.fromUs)) {
     const last = merged.at(-1);
-    if (last === undefined || wait.fromUs > last.toUs)
+    // A stall that begins as another ends follows a confirm or a delivery, so it is a wait of its own.
+    const followsProgress =
+      wait.kind === 'stalled' &&
+      wait.fromUs === last?.toUs &&
+      last.parts.some(({ kind, toUs }) => kind === 'stalled' && toUs === wait.fromUs);
+    if (last === undefined || wait.fromUs > last.toUs || followsProgress)
       merged.push({ fromUs: wait.fromUs, toUs: wait.toUs, parts: [wait] });
     else {
       last.toUs = Math.max(last.toUs, wait.toUs);
