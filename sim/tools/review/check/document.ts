@@ -73,7 +73,10 @@ export function describePods(pods: CheckedManifests['clusters'][number], view: C
   return [
     describeSuspicions(pods),
     describeRisks(pods.risks, view.listsOk),
-    isChecked && describePassed(file, `${formatCounted(replicas, 'pod')} of ${name}`, pods, view),
+    // Unlike a warning about a scenario, this one is about the real cluster.
+    isChecked &&
+      pods.warnings.length === 0 &&
+      describePassed(file, `${formatCounted(replicas, 'pod')} of ${name}`, pods, view),
   ];
 }
 
