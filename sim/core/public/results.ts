@@ -23,7 +23,8 @@ export type {
 } from '../analysis/result/result.ts';
 export type { JobGroup, JobReason, WorkCounts } from '../analysis/result/work.ts';
 
-// Ranking
+// Judging and ranking
+export { judgeDamage } from '../analysis/verdict/expectations/judge-damage.ts';
 export { classifyGroup } from '../analysis/result/job-outcomes.ts';
 export { rateGroup } from '../analysis/result/ordering.ts';
 export { compareRunsByImpact } from '../analysis/verdict/scorecard/impact-order.ts';

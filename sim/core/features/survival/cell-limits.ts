@@ -4,6 +4,7 @@ import type { ColumnExpectation, ColumnLimits, FieldTable, Scenario } from '../.
 import { type AddedFaultKind, findFaultScope, proofGapKinds } from '../../scenario/results.ts';
 import { type ScorecardColumn, scorecardColumns } from '../../analysis/verdict/scorecard/scorecard.ts';
 import { computeDetectionUs } from '../../faults/catalog.ts';
+import { type AllowedDamage, failoverCosts } from '../../analysis/verdict/expectations/judge-damage.ts';
 
 /** The limits that the file has for its own steps hold under the added faults, too. */
 const INHERITED: readonly ScorecardColumn[] = [
@@ -16,8 +17,6 @@ const INHERITED: readonly ScorecardColumn[] = [
 ];
 /** These can come from the traffic alone, so a limit on them stands for a share of it. */
 const GROWS_WITH_TRAFFIC: readonly ScorecardColumn[] = ['dropped', 'unroutable', 'stuck', 'parked'];
-/** No failover avoids these, so only `under_faults` limits them. */
-const ONLY_SHOWN: readonly ScorecardColumn[] = ['refused', 'duplicates', 'outage'];
 
 export interface CellTraffic {
   /** The cell's messages for each message of the scenario as it is written. */
@@ -63,11 +62,12 @@ export function isOutageOpen({ expect }: Scenario, kind: AddedFaultKind): boolea
   return [limits[kind] ?? {}, limits.all].some(({ openColumns }) => openColumns?.includes('outage'));
 }
 
-/** False for what every failover costs, and for what the file expects of its traffic without any added fault. */
-export function isDamage(scenario: Scenario, kind: AddedFaultKind, column: ScorecardColumn): boolean {
-  if (ONLY_SHOWN.includes(column)) return false;
-  const isRoutine = column !== 'stuck' && GROWS_WITH_TRAFFIC.includes(column);
-  return !(isRoutine && findWrittenLimit(scenario, kind, column).isInherited);
+/** What the file expects of its traffic without any added fault is no damage of that fault. */
+export function allowRoutine(scenario: Scenario, kind: AddedFaultKind): AllowedDamage {
+  const routine = GROWS_WITH_TRAFFIC.filter(
+    (column) => column !== 'stuck' && findWrittenLimit(scenario, kind, column).isInherited,
+  );
+  return Object.fromEntries(routine.map((column) => [column, Infinity]));
 }
 
 /** The most specific limit that the file has; 0 or `healthy` if it has none. */
@@ -91,7 +91,7 @@ function findWrittenLimit(scenario: Scenario, kind: AddedFaultKind, column: Scor
       return { limit, isInherited: source === expect };
   }
   const isPromised = column === 'duplicates' && expect.guarantee?.name === 'exactly_once';
-  if (ONLY_SHOWN.includes(column) && !isPromised) return { limit: null, isInherited: false };
+  if (failoverCosts.includes(column) && !isPromised) return { limit: null, isInherited: false };
   const limit: ColumnExpectation =
     column === 'ends'
       ? { line, column, anyOf: ['healthy'] }

@@ -13,6 +13,7 @@ import type { Inline, TextSpan } from '../../document/document.ts';
 import { type AddedFaultKind, addedFaultKinds, findFaultScope } from '../../scenario/results.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { CellOutcome } from './grid-cell.ts';
+import { failoverCosts } from '../../analysis/verdict/expectations/judge-damage.ts';
 
 export const addedFaultNames: Readonly<Record<AddedFaultKind, string>> = {
   kill: 'kill',
@@ -26,9 +27,6 @@ export const addedFaultNames: Readonly<Record<AddedFaultKind, string>> = {
   proxy_kill: 'kill proxy',
   proxy_power_off: 'power off proxy',
 };
-
-/** No failover avoids these, so every row shows the worst of its cells. */
-const SHOWN_COLUMNS: readonly ScorecardColumn[] = ['outage', 'refused', 'duplicates'];
 
 /** Returns the query with which a page opens a cell. */
 type CellQuery = (cell: CellOutcome) => string;
@@ -47,7 +45,7 @@ function tabulateCells(cells: readonly CellOutcome[], toQuery?: CellQuery): Bloc
   const byKind = groupBy(cells, ({ kind }) => kind);
   const all = cells.flatMap(({ scorecard }) => scorecard ?? []);
   // `refused` is named after what it holds, so an empty one would go by another name than in the next grid.
-  const shown = SHOWN_COLUMNS.filter((each) => each !== 'refused' || all.some(({ refused }) => refused > 0));
+  const shown = failoverCosts.filter((each) => each !== 'refused' || all.some(({ refused }) => refused > 0));
   const rows = addedFaultKinds.flatMap((kind) => {
     const own = byKind.get(kind);
     if (own === undefined) return [];

@@ -3,14 +3,13 @@ import { SECOND_US } from '../../../model/time.ts';
 import type { MeasuredFailover, FaultEffect } from '../../analysis/result/flows.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
 import type { Failure } from '../../analysis/result/result.ts';
-import { impactOrder } from '../../analysis/verdict/scorecard/impact-order.ts';
 import { hasImpact } from '../../analysis/verdict/scorecard/scorecard-table.ts';
 import type { Scorecard, ScorecardColumn } from '../../analysis/verdict/scorecard/scorecard.ts';
 import { formatNounWithNames, formatSeconds, list } from '../../analysis/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
-import { findCellLimit, isDamage, isOutageOpen } from './cell-limits.ts';
+import { allowRoutine, findCellLimit, isOutageOpen } from './cell-limits.ts';
 import type { CellState } from './cell-state.ts';
 import { describeMissingEffect } from './fault-proof.ts';
 import type { SurvivalGrid } from './grid.ts';
@@ -22,6 +21,7 @@ import {
   findBrokenOutageLimit,
   takesClientsDown,
 } from './failover.ts';
+import { judgeDamage } from '../../analysis/verdict/expectations/judge-damage.ts';
 
 interface CellProblem extends Omit<Failure, 'line'> {
   /** Null if the run hit a limit or proved nothing, or the fault did not happen. */
@@ -90,13 +90,11 @@ export function judgeCellRun(
   const lacksFailover =
     ofFailover.some((each) => each.lacksFailover) ||
     (added.kind === 'kill' && outlastsFault(scorecard, added));
-  const acceptedColumns = impactOrder
-    .filter((column) => !failures.some((each) => each.column === column))
-    .filter((column) =>
-      column === 'outage'
-        ? lacksFailover
-        : hasImpact(scorecard, column) && isDamage(scenario, added.kind, column),
-    );
+  // A client that does not fail over is damage, however short the outage is.
+  const allowed = { ...allowRoutine(scenario, added.kind), ...(lacksFailover && { outage: -Infinity }) };
+  const acceptedColumns = judgeDamage({ scorecard }, allowed)
+    .filter((column) => column === 'outage' || hasImpact(scorecard, column))
+    .filter((column) => !failures.some((each) => each.column === column));
   const judged = { scorecard, failures, waived, acceptedColumns };
   if (verdict === 'unknown') return { ...judged, state: 'not_applied' };
   if (failures.length > 0) return { ...judged, state: 'failed' };

@@ -1,6 +1,6 @@
 /** Compares how a setup survives faults with a baseline. What the baseline did not have cannot have got worse. */
 import { mergeScorecards } from '../../analysis/verdict/scorecard/scorecard-table.ts';
-import { type CountColumn } from '../../analysis/verdict/scorecard/scorecard.ts';
+import { type CountColumn, countColumns } from '../../analysis/verdict/scorecard/scorecard.ts';
 import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../analysis/words/phrases.ts';
 import { addedFaultKinds, findFaultScope } from '../../scenario/results.ts';
 import {
@@ -13,14 +13,13 @@ import {
 import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';
 import { findLongestRetrySeconds, listRouteChanges } from './route-changes.ts';
 import { readScorecard, storeScorecard } from './stored-scorecard.ts';
+import { judgeDamage } from '../../analysis/verdict/expectations/judge-damage.ts';
 
 /** Timing alone moves the detection of a fault, and with it every wait, by a good part of its length. */
 const WAIT_NOISE = { factor: 2, seconds: 10 };
 const LATENCY_NOISE = { factor: 3, seconds: 1 };
 /** A limit that shrinks by an order of magnitude has another purpose, or the wrong unit. */
 const LIMIT_FACTOR = 10;
-/** The columns that the file may allow under faults, although no failover needs them. */
-const AVOIDABLE: readonly CountColumn[] = ['lost', 'unconfirmed', 'dropped', 'stuck', 'parked'];
 
 /** `rename` gives today's name of a workload of the baseline. `survival` is undefined without `survives`. */
 export function listResilienceShortfalls(
@@ -134,9 +133,14 @@ function listNewImpacts(
   after: Resilience,
   cells: SurvivalReport['cells'],
 ): readonly BaselineShortfall[] {
-  return AVOIDABLE.flatMap((column) => {
-    const is = after.scorecard?.messages[column] ?? 0;
-    if (is === 0 || before.scorecard === undefined || (before.scorecard.messages[column] ?? 0) > 0) return [];
+  if (before.scorecard === undefined) return [];
+  // The flows show whether a subscriber misses unroutable messages.
+  const [known, damaged] = [before, after].map((each) =>
+    judgeDamage({ scorecard: readScorecard(each) }, { unroutable: Infinity }),
+  );
+  return countColumns.flatMap((column) => {
+    if (known!.includes(column) || !damaged!.includes(column)) return [];
+    const is = readScorecard(after)[column];
     return toShortfall(
       0,
       is,
