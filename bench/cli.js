@@ -14,6 +14,11 @@ const TASKS = {
       '[FILE... | --draw SEED [--count N]] [--results FILE] [--from N] [--sentences N] [--seed N] [--no-blame] [--no-advice] [--no-pictures]',
     purpose: 'Run the answer checker on the files, or on all bundled scenarios.',
   },
+  laws: {
+    entry: 'laws.ts',
+    usage: 'SEED COUNT | FILE... [--from N] [--law NAME]... [--no-reruns] [--keep FOLDER] [--keys]',
+    purpose: 'Judge the answers to drawn incidents by running changed scenarios.',
+  },
   random: {
     entry: 'random.ts',
     usage: '[--runs N] [--seed N] [--processes N] [--keep FOLDER] [--quick] [--protocols]',

@@ -1,0 +1,33 @@
+/** The laws by which answers are judged. `docs/internals/answer-checker.md` describes them. */
+import type { Violation } from '../checker/violation.ts';
+import { checkComplete } from './complete.ts';
+import { checkEquivalent } from './equivalent.ts';
+import type { AnswerLaw } from './law.ts';
+import { checkSound } from './sound.ts';
+import type { AnswerTrial } from './trial.ts';
+
+export const answerLaws: Readonly<Record<string, AnswerLaw>> = {
+  complete: checkComplete,
+  sound: checkSound,
+  equivalent: checkEquivalent,
+};
+
+export interface LawFindings {
+  readonly applied: readonly string[];
+  readonly violations: readonly (Violation & { readonly law: string })[];
+}
+
+/** A run that hit a limit has messages in flight, and is not judged. */
+export function applyLaws(
+  trial: AnswerTrial,
+  names: readonly string[] = Object.keys(answerLaws),
+): LawFindings {
+  const outcomes = (trial.recording.isIncomplete ? [] : names).flatMap((law) => {
+    const violations = answerLaws[law]!(trial);
+    return violations === null ? [] : { law, violations };
+  });
+  return {
+    applied: outcomes.map(({ law }) => law),
+    violations: outcomes.flatMap(({ law, violations }) => violations.map((each) => ({ law, ...each }))),
+  };
+}

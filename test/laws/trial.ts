@@ -1,0 +1,105 @@
+/** A scenario, its answer, and the changed runs that laws compare it with. Each run is made once. */
+import { parse } from 'yaml';
+import { SetupDice } from '../../bench/planted/dice.ts';
+import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { fixEnd } from '../../sim/core/engine/run/schedule.ts';
+import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import { confirmBlame } from '../../sim/core/experiments/confirm-blame.ts';
+import { tryIfValid } from '../../sim/core/fixes/edits/change.ts';
+import { loadText } from '../../sim/core/scenario/load.ts';
+import type { ChaosRow, Scenario } from '../../sim/core/scenario/model.ts';
+import { RunRecording } from '../checker/recording.ts';
+import { replaceSteps } from '../checker/variants.ts';
+import { formatIncident, type IncidentData } from './incidents/incident.ts';
+
+export class AnswerTrial {
+  readonly scenario: Scenario;
+  private readonly reruns = new Map<string, ScenarioRun | null>();
+  private madeRecording: RunRecording | undefined;
+  private madeReport: RunReport | undefined;
+  private madeResult: RunResult | undefined;
+
+  /** With `isSampled`, laws skip most of the experiments that seldom find anything. */
+  constructor(
+    readonly text: string,
+    private readonly options: { readonly isSampled?: boolean; readonly withoutReruns?: boolean } = {},
+  ) {
+    this.scenario = loadText('incident.yaml', text)[0]!;
+  }
+
+  /** The run with its journal. Its answer rests on records alone, like that of `--json` and `--no-remedies`. */
+  get recording(): RunRecording {
+    return (this.madeRecording ??= new RunRecording(this.scenario, this.scenario.seed, { forReport: true }));
+  }
+
+  /** What the page draws. */
+  get report(): RunReport {
+    return (this.madeReport ??= this.recording.run.report!(''));
+  }
+
+  /** The result of `watership run`, after the reruns with which it confirms "Why". */
+  get result(): RunResult {
+    return (this.madeResult ??= this.options.withoutReruns ? this.recording.run.result : this.confirm());
+  }
+
+  /** A fresh copy of what the file says. */
+  readData(): IncidentData {
+    return parse(this.text) as IncidentData;
+  }
+
+  /** This run's seed, and then further ones. */
+  listSeeds(count: number): readonly number[] {
+    return Array.from({ length: count }, (_, nth) => this.scenario.seed + nth);
+  }
+
+  createDice(purpose: string): SetupDice {
+    return new SetupDice(`${this.scenario.name} ${purpose}`);
+  }
+
+  /** True if this trial is among the share of a sample that gets the experiment. */
+  includes(experiment: string, share: number): boolean {
+    return this.options.isSampled !== true || this.createDice(`sample of ${experiment}`).chance(share);
+  }
+
+  /** The run without these rows, up to the same end. Null if it cannot be made, or hits a limit. */
+  runWithout(rows: readonly ChaosRow[], seed = this.scenario.seed): RunResult | null {
+    const chaos = this.scenario.chaos.filter((row) => !rows.includes(row));
+    return getCompleteResult(this.runSteps(chaos, seed));
+  }
+
+  /** The run of an edited file, up to the same end. Null if it is invalid, or hits a limit. */
+  runEdited(data: IncidentData, seed = this.scenario.seed): RunResult | null {
+    const run = tryIfValid(() => {
+      const edited = loadText('incident.yaml', formatIncident(data))[0]!;
+      return simulate(fixEnd({ ...edited, expect: null }, this.recording.endUs), { seed });
+    });
+    return getCompleteResult(run);
+  }
+
+  private runSteps(chaos: readonly ChaosRow[], seed: number): ScenarioRun | null {
+    const { scenario, recording, reruns } = this;
+    if (seed === scenario.seed && chaos.length === scenario.chaos.length) return recording.run;
+    const key = `${seed} ${chaos.map((row) => scenario.chaos.indexOf(row)).join()}`;
+    if (!reruns.has(key))
+      reruns.set(
+        key,
+        tryIfValid(() => simulate(replaceSteps(scenario, chaos, recording.endUs), { seed })),
+      );
+    return reruns.get(key)!;
+  }
+
+  private confirm(): RunResult {
+    const rounds = confirmBlame(this.scenario, this.recording.run);
+    for (let round = rounds.next(); ; round = rounds.next()) {
+      if (round.done === true) return round.value.result;
+      for (const [nth, { chaos, seed }] of round.value.scenarios.entries())
+        round.value.onRun(nth, this.runSteps(chaos, seed));
+    }
+  }
+}
+
+function getCompleteResult(run: ScenarioRun | null): RunResult | null {
+  return run === null || run.result.scorecard.isIncomplete ? null : run.result;
+}
