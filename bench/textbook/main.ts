@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- textbook SEED COUNT [--from N]` draws textbook scenarios and judges each answer: its Why, its
- * claims (test/checker/) and whether a longer run changes it. It prints each flaw, and exits with 1 if there is any.
+ * `npm run bench -- textbook SEED COUNT [--from N]` draws textbook scenarios and judges each answer: its Why and its
+ * claims (test/checker/). It prints each flaw, and exits with 1 if there is any.
  * With `--advice`, it applies the advice instead, measures the result, and repeats the runs behind each figure.
  * `--settling` asks for advice again instead of repeating them. `--patches` tests the patches for
  * mirrored queues, which `--program FILE` takes from another build. `--results FILE` adds each score of these three to
@@ -19,7 +19,7 @@ import { judgePatches } from './patches.ts';
 import { AdviceAsker, scoreSettling, type SettlingScore, addRealCommands } from './score-settling.ts';
 import { type MeasuredScreen, measureScreen } from './screen.ts';
 import { checkSurfaces } from './surfaces.ts';
-import { checkStability, checkWhy } from './score.ts';
+import { checkWhy } from './score.ts';
 
 const { values, positionals } = parseArgs({
   args: argv.slice(2),
@@ -42,12 +42,7 @@ function judgeAnswers(): boolean {
     const scenario = parse(drawTextbookCase(seed, index).text)[0]!;
     const recording = new RunRecording(scenario, scenario.seed, { forReport: true });
     const { result } = recording.run;
-    const flaws = [
-      ...checkWhy(result),
-      ...checkRun(recording),
-      ...checkSurfaces(recording.run),
-      ...checkStability(scenario, result),
-    ];
+    const flaws = [...checkWhy(result), ...checkRun(recording), ...checkSurfaces(recording.run)];
     for (const { kind, problem } of flaws) stdout.write(`#${index} [${kind}] ${problem}\n`);
     if (flaws.length > 0) flawed += 1;
   }

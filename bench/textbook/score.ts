@@ -2,31 +2,10 @@
 import { findExplainedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
 import type { ChainLink } from '../../sim/core/analysis/result/chain.ts';
 import type { RunResult, TimelineEvent } from '../../sim/core/analysis/result/result.ts';
-import { fixEnd } from '../../sim/core/engine/run/schedule.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-
-const QUIET_US = 900_000_000;
 
 export interface TextbookFlaw {
-  readonly kind: 'changes with a longer run' | 'two numbers' | 'incomplete why';
+  readonly kind: 'two numbers' | 'incomplete why';
   readonly problem: string;
-}
-
-/** The run must keep its label and its counts when 15 minutes without traffic are added. */
-export function checkStability(scenario: Scenario, result: RunResult): readonly TextbookFlaw[] {
-  const endUs = Math.round(result.duration * 1_000_000);
-  // A publisher takes its turn at the end of a run, but not at its `stop`.
-  const workloads = scenario.workloads.map((each) =>
-    each.kind === 'publish' && each.stopUs === null ? { ...each, stopUs: endUs + 1 } : each,
-  );
-  const longer = simulate(fixEnd({ ...scenario, workloads }, endUs + QUIET_US)).result;
-  const [before, after] = [result, longer].map(({ answer, work, messages }) => {
-    const { gone, unfinished, refused, processed_repeatedly: repeated } = work;
-    const counts = { gone, unfinished, refused, repeated, confirmedLost: messages.confirmed_lost };
-    return `${answer.label ?? answer.verdict} ${JSON.stringify(counts)}`;
-  });
-  return before === after ? [] : [{ kind: 'changes with a longer run', problem: `${before}, then ${after}` }];
 }
 
 export function checkWhy(result: RunResult): readonly TextbookFlaw[] {

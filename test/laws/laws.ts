@@ -3,12 +3,16 @@ import type { Violation } from '../checker/violation.ts';
 import { checkComplete } from './complete.ts';
 import { checkEquivalent } from './equivalent.ts';
 import type { AnswerLaw } from './law.ts';
+import { checkObservedWaits } from './observed-waits.ts';
+import { checkSettled } from './settled.ts';
 import { checkSound } from './sound.ts';
 import type { AnswerTrial } from './trial.ts';
 
 export const answerLaws: Readonly<Record<string, AnswerLaw>> = {
   complete: checkComplete,
   sound: checkSound,
+  observed: checkObservedWaits,
+  settled: checkSettled,
   equivalent: checkEquivalent,
 };
 

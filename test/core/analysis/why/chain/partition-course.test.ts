@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { drawTextbookCase } from '../../../../../bench/textbook/draw.ts';
-import { checkStability, checkWhy } from '../../../../../bench/textbook/score.ts';
+import { checkWhy } from '../../../../../bench/textbook/score.ts';
+import { checkSettled } from '../../../../laws/settled.ts';
+import { AnswerTrial } from '../../../../laws/trial.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 
@@ -192,7 +194,7 @@ test('a failed expectation decides what "Why" explains', () => {
 });
 
 test.each([0, 1, 2, 3])('textbook scenario %i has a lasting answer and a complete "Why"', (number) => {
-  const [scenario] = loadText('textbook.yaml', drawTextbookCase(1, number).text);
-  const { result } = simulate(scenario!);
-  expect([...checkWhy(result), ...checkStability(scenario!, result)]).toEqual([]);
+  const trial = new AnswerTrial(drawTextbookCase(1, number).text);
+  expect(checkWhy(trial.recording.run.result)).toEqual([]);
+  expect(checkSettled(trial)).toEqual([]);
 });
