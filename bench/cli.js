@@ -42,7 +42,7 @@ const TASKS = {
   },
   edits: {
     entry: 'edits/main.ts',
-    usage: 'SEED COUNT',
+    usage: 'SEED COUNT [outages]',
     purpose: 'Edit sound scenarios, and count the edits that strict checks and baselines judge wrongly.',
   },
   lengths: {

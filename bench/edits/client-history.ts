@@ -14,6 +14,8 @@ export interface ClientHistoryCounts {
   readonly repeated: number;
   /** The longest pause in the confirms of a publisher or the deliveries of a queue. */
   readonly pauseSeconds: number;
+  /** The same by publishing workload and by queue, from the first fault on. */
+  readonly pauses: Readonly<Record<string, number>>;
   readonly isFaultInTraffic: boolean;
 }
 
@@ -25,8 +27,14 @@ export function watchClients({ chaos, workloads }: Scenario, journal: Journal): 
     workloads.flatMap((each) => (each.kind === 'consume' && each.ack === 'auto' ? each.queue : [])),
   );
   let [unsent, repeated, pauseUs] = [0, 0, 0];
+  const pauses: Record<string, number> = {};
+  const first = chaos.find(({ action }) => action.verb !== 'freeze_client')?.when;
+  const faultUs = first?.kind === 'at' ? first.atUs : 0;
   const noteProgress = (flow: string, timeUs: number): void => {
     pauseUs = Math.max(pauseUs, timeUs - (lastUs.get(flow) ?? timeUs));
+    const owner = flow.replace(/\.\d+$/, '');
+    const sinceUs = Math.max(faultUs, lastUs.get(flow) ?? timeUs);
+    pauses[owner] = Math.max(pauses[owner] ?? 0, (timeUs - sinceUs) / 1_000_000);
     lastUs.set(flow, timeUs);
   };
   watchWorkloads(journal, (event) => {
@@ -52,6 +60,7 @@ export function watchClients({ chaos, workloads }: Scenario, journal: Journal): 
       unsent,
       repeated,
       pauseSeconds: pauseUs / 1_000_000,
+      pauses,
       isFaultInTraffic: chaos.some(({ when }) => when.kind === 'at' && when.atUs < endUs),
     };
   };
@@ -69,7 +78,7 @@ export function judgeEdit(
   before: readonly ClientHistoryCounts[],
   after: readonly ClientHistoryCounts[],
 ): 'breaking' | 'harmless' | 'debatable' {
-  type Amount = Exclude<keyof ClientHistoryCounts, 'isFaultInTraffic'>;
+  type Amount = Exclude<keyof ClientHistoryCounts, 'isFaultInTraffic' | 'pauses'>;
   const findMost = (runs: readonly ClientHistoryCounts[], key: Amount): number =>
     Math.max(...runs.map((run) => run[key]));
   const exceeds = (key: Amount, factor: number, slack: number): boolean =>

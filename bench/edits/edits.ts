@@ -3,9 +3,9 @@ import type { SetupDice } from '../planted/dice.ts';
 import { type EditedRow, type EditedSetup, TRAFFIC_SECONDS } from './setups.ts';
 
 /** Changes the setup in place, or leaves it as it is if the edit does not apply. */
-type SetupEdit = (setup: EditedSetup, dice: SetupDice) => unknown;
+export type SetupEdit = (setup: EditedSetup, dice: SetupDice) => unknown;
 
-const change =
+export const change =
   (role: 'publish' | 'consume', values: (client: EditedRow, dice: SetupDice) => EditedRow): SetupEdit =>
   ({ workloads }, dice) => {
     const client = dice.pick(workloads.map((each) => each[role]).filter((each) => each !== undefined));
@@ -46,7 +46,7 @@ const mistypeKeys = (count: number): SetupEdit =>
     routing_key: (client['routing_key'] as string[]).map((key, nth) => (nth < count ? `x${key}` : key)),
   }));
 
-const keepOneAddress = (client: EditedRow): EditedRow => ({ via: (client['via'] as string[])[0] });
+export const keepOneAddress = (client: EditedRow): EditedRow => ({ via: (client['via'] as string[])[0] });
 
 export const riskyEdits: Readonly<Record<string, SetupEdit>> = {
   'mistype all routing keys': mistypeKeys(Infinity),

@@ -14,6 +14,7 @@ import { SetupDice } from '../planted/dice.ts';
 import { riskyEdits, routineEdits } from './edits.ts';
 import { drawSoundSetup } from './setups.ts';
 import { prepareTrial, type SurvivalOutcome } from './trial.ts';
+import { checkOutageEdits } from './outages.ts';
 
 const CAUGHT_SHARE_MIN = 0.98;
 const FALSE_ALARM_SHARE_MAX = 0.03;
@@ -90,26 +91,31 @@ function printSurvivals(name: string, edits: typeof survivals): void {
   stdout.write(`${name}: of ${edits.length}, caught by ${counts.join(', ')}\n`);
 }
 
-const folder = mkdtempSync(path.join(tmpdir(), 'watership-edits-'));
-let setups = 0;
-try {
+/** True if the checks are within both limits. */
+function checkEdits(folder: string): boolean {
+  let setups = 0;
   while (Math.min(counted.breaking.length, counted.harmless.length) < count) editSetup(setups++, folder);
+  for (const [truth, edits] of Object.entries(counted)) {
+    const kinds = groupBy(edits, ({ kind }) => kind);
+    printRow(`${truth}, ${kinds.size} kinds`, edits);
+    for (const [kind, own] of kinds) printRow(`  ${kind}`, own);
+  }
+  printSurvivals('debatable, with survives', survivals);
+  for (const [kind, own] of groupBy(survivals, (each) => each.kind)) printSurvivals(`  ${kind}`, own);
+  stdout.write(
+    `${leftOut.setups} of ${setups} setups were not sound, and ${leftOut.edits} edits were invalid.\n`,
+  );
+  const { strict, baseline } = countFailures(counted.breaking);
+  return (
+    Math.min(strict, baseline) >= CAUGHT_SHARE_MIN * count &&
+    countFailures(counted.harmless).either <= FALSE_ALARM_SHARE_MAX * count
+  );
+}
+
+const folder = mkdtempSync(path.join(tmpdir(), 'watership-edits-'));
+try {
+  if (!(argv[4] === 'outages' ? checkOutageEdits(seed, count, folder) : checkEdits(folder)))
+    process.exitCode = 1;
 } finally {
   rmSync(folder, { recursive: true });
 }
-for (const [truth, edits] of Object.entries(counted)) {
-  const kinds = groupBy(edits, ({ kind }) => kind);
-  printRow(`${truth}, ${kinds.size} kinds`, edits);
-  for (const [kind, own] of kinds) printRow(`  ${kind}`, own);
-}
-printSurvivals('debatable, with survives', survivals);
-for (const [kind, own] of groupBy(survivals, (each) => each.kind)) printSurvivals(`  ${kind}`, own);
-stdout.write(
-  `${leftOut.setups} of ${setups} setups were not sound, and ${leftOut.edits} edits were invalid.\n`,
-);
-const { strict, baseline } = countFailures(counted.breaking);
-if (
-  Math.min(strict, baseline) < CAUGHT_SHARE_MIN * count ||
-  countFailures(counted.harmless).either > FALSE_ALARM_SHARE_MAX * count
-)
-  process.exitCode = 1;

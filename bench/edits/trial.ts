@@ -85,7 +85,11 @@ function prepareSurvival(file: string, sound: EditedSetup, limits: object): Edit
 }
 
 /** Returns the function that compares a later report with this one, as `--fail-on worse` does. */
-function saveBaseline(file: string, name: string, report: CaseReport): (after: CaseReport) => CaseReport {
+export function saveBaseline(
+  file: string,
+  name: string,
+  report: CaseReport,
+): (after: CaseReport) => CaseReport {
   const request = {
     file: path.join(path.dirname(file), name),
     tolerances: {},
@@ -114,7 +118,7 @@ function chooseLimits({ runs }: CaseReport): object {
 }
 
 /** What `watership test` does, without its search for fixes. */
-function runCase(
+export function runCase(
   file: string,
   setup: EditedSetup,
   { stopsAtFailure = false } = {},

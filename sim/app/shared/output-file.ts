@@ -31,6 +31,7 @@ import { ExitCode } from './errors.ts';
 import { classifyFile, isPreservedIn } from './existing-file.ts';
 import { appendChecksum } from './checksum.ts';
 import { toPrintable } from '../../core/analysis/words/printable.ts';
+import { workUnderLock } from './file-lock.ts';
 
 export class OutputError extends Error {
   constructor(message: string) {
@@ -132,6 +133,18 @@ export class OutputFile {
     this.flush();
     attempt(this.path, () => this.target.commit());
     this.letGo();
+  }
+
+  /** Commits the text of `merge`, which may read the file: no other update comes between the two. */
+  update(merge: () => string): void {
+    const replace = (): void => {
+      this.write(merge());
+      this.commit();
+    };
+    if (this.isStream) return replace();
+    const lock = path.join(path.dirname(this.name), `.${path.basename(this.name)}.lock`);
+    if (!workUnderLock(lock, replace))
+      throw new OutputError(`${this.path} is locked: unless another update is running, delete ${lock}`);
   }
 
   /** Removes an uncommitted file. Does nothing to a committed one. */

@@ -20,6 +20,7 @@ import { fixEnd } from '../engine/run/schedule.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { ScenarioRun } from './engine-types.ts';
 import type { Rounds } from './rounds.ts';
+import { isStaging } from '../scenario/chaos/clients.ts';
 
 /** "Why" waits for the reruns, so together they may execute only this many events: a few seconds of work. */
 const EVENTS_MAX = 6_000_000;
@@ -106,7 +107,8 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
     if (open.some((line) => reruns.getResult({ without: [line], seed }) === null)) return unknown;
     const suspects = open.filter((line) => reruns.matters(removal(line), claim));
     // Reruns leave out whole lines, so they cannot tell the steps of one line apart.
-    if (suspects.some((line) => scenario.chaos.filter((row) => row.line === line).length > 1)) return unknown;
+    const steps = scenario.chaos.filter(({ action }) => !isStaging(action));
+    if (suspects.some((line) => steps.filter((row) => row.line === line).length > 1)) return unknown;
     const found: number[] = [];
     for (const line of suspects) {
       const verdict = yield* mattersWithOtherSeeds([line], claim);
@@ -244,7 +246,9 @@ class Reruns {
 
   /** The scenario without some steps. It ends when the original run did, so that their impacts can be compared. */
   private vary({ without, seed }: Variant): Scenario {
-    const chaos = this.scenario.chaos.filter(({ line }) => !without.includes(line));
+    const chaos = this.scenario.chaos.filter(
+      ({ line, action }) => isStaging(action) || !without.includes(line),
+    );
     const varied = { ...this.scenario, chaos, seed, expect: null };
     return fixEnd(varied, Math.round(this.original.result.duration * 1_000_000));
   }

@@ -5,6 +5,7 @@ import type { CoverageGap } from '../analysis/result/flows.ts';
 import type { QueueRisk, QueueSurvey } from '../analysis/result/queue-risks.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
+import type { UsualFaultKind } from '../faults/fault.ts';
 
 /** An entry of `latent_risks` in a baseline. */
 export interface StoredRisk {
@@ -25,6 +26,8 @@ export interface SetupRisk extends QueueRisk {
   readonly hazard: string | null;
   /** The columns in which it can show, whatever hazard a run records. */
   readonly damages: readonly ScorecardColumn[];
+  /** The faults under which it can show, even if a run does not. */
+  readonly bearsOn: readonly UsualFaultKind[];
   readonly fix: string | null;
   /** It may be in a file that the scenario imports. */
   readonly location: FindingLocation | null;

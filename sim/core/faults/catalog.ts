@@ -224,6 +224,12 @@ export function hangConsumers(consumers: Data, forUs: number): Fault {
   return planned('other', names, 10, forUs, lasting('freeze_client', consumers, forUs));
 }
 
+/** The same, only to put messages at stake for another fault. It is no outage, and is never blamed. */
+export function stageBacklog(consumers: Data, forUs: number): Fault {
+  const hang = hangConsumers(consumers, forUs);
+  return { ...hang, steps: hang.steps.map(({ afterUs, row }) => stepAt(afterUs, { ...row, staging: true })) };
+}
+
 /** The consumers crash, and connect again. */
 export function crashConsumers(consumers: Data, lastsUs = DOWNTIME_US): Fault {
   const steps = [stepAt(0, { kill_client: consumers })];

@@ -1378,6 +1378,8 @@ interface DefinedChaos {
   readonly in?: string;
   /** with `rolling_restart` and `upgrade`: how long to wait for a node to start (default: 2m) */
   readonly give_up?: string;
+  /** with `freeze_client`, `at` and `for`: the freeze only lets messages pile up for another fault, so it counts as neither an outage nor a fault */
+  readonly staging?: boolean;
   /** with `rabbitmqctl`: runs the command with another CLI tool instead */
   readonly tool?: string;
   readonly partition?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | ReadonlyArray<ReadonlyArray<string | DefinedChaosOn>>;

@@ -24,9 +24,13 @@ export function openBaseline(
     judge: (...given) => baseline.judge(...given),
     addChanges: (file, report) => baseline.addChanges(file, report),
     close: (files, complete) => {
-      const { notes, text } = baseline.close(files, complete);
-      output?.write(text ?? '');
-      output?.commit();
+      if (output === null) return baseline.close(files, complete).notes;
+      const notes: string[] = [];
+      output.update(() => {
+        const closed = baseline.close(files, complete);
+        notes.push(...closed.notes);
+        return closed.text ?? '';
+      });
       return notes;
     },
   };

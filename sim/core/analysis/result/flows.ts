@@ -60,10 +60,8 @@ export interface FaultEffect {
 /** How the other clients fared while a step kept a zone or a proxy away. */
 export interface MeasuredFailover {
   readonly fromUs: number;
-  /** Their longest wait for a connection, a confirm or a delivery. The last two count after the return too. */
-  readonly longestWaitUs: number;
-  /** The workload that had that wait; null if none waited. */
-  readonly longestWaiter: string | null;
+  /** The workloads that were away with the zone, or that get all their messages from those. */
+  readonly idle: readonly string[];
   /** The workloads that were still waiting when it returned. */
   readonly waiting: readonly string[];
   /** The queues that had no majority or no leader outside the zone by then. `isNeeded`: those clients consume it. */

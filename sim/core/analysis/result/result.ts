@@ -111,6 +111,8 @@ export interface Stall {
   readonly until: number | null;
   /** The longest wait of one client in seconds, if several clients waited at different times of the stall. */
   readonly longest_wait?: number;
+  /** The longest wait of each of `clients` in seconds, if there are several and all their waits have ended. */
+  readonly client_waits?: Readonly<Record<string, number>>;
   /**
    * Present if `until` is null only because the publishers stopped while they waited: nothing would hold them up at the
    * end of the run. The longest of their waits in seconds.

@@ -150,7 +150,8 @@ export interface Closing {
 }
 
 /** The parts of a scenario that the ledger needs. Without `nodes`, stalls are not reported. */
-type LedgerScenario = Pick<Scenario, 'workloads'> & Partial<StallScenario & Pick<Scenario, 'proxies'>>;
+type LedgerScenario = Pick<Scenario, 'workloads'> &
+  Partial<StallScenario & Pick<Scenario, 'proxies' | 'chaos'>>;
 
 export class Ledger {
   private readonly accounts: Accounts;
@@ -185,7 +186,7 @@ export class Ledger {
     this.history = new History(journal);
     this.blocks = new BlockedPeriods(journal);
     this.stays = new Stays(this.history, scenario);
-    this.consumers = new Consumers(this.stays);
+    this.consumers = new Consumers(this.stays, scenario.chaos);
     this.reasons = isWhole(scenario)
       ? new Reasons(this.history, scenario, {
           listConsumers: (queue, timeUs) => this.consumers.of(queue, timeUs),

@@ -16,6 +16,7 @@ import {
   type StoredRisk,
 } from '../../experiments/setup-risks.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import type { Fault } from '../../faults/fault.ts';
 
 export interface CheckCoverage {
   /** The nodes that no fault hit. */
@@ -93,6 +94,14 @@ export function listNotedRisks(scenario: Scenario, coverage: CheckCoverage | nul
     .filter(({ severity, storedAs }) => severity !== 'info' || storedAs !== undefined)
     .filter(({ failsSurvives, gaps }) => !failsSurvives && !gaps.every((gap) => isAllowed(scenario, gap)))
     .toSorted(compareRisks);
+}
+
+/** The rules by which this fault can do damage, however one run ends. */
+export function listKnownRisks(coverage: CheckCoverage | null, fault: Fault): readonly string[] {
+  const known = coverage?.setup?.risks.filter(
+    ({ severity, bearsOn }) => severity !== 'info' && bearsOn.includes(fault.kind),
+  );
+  return [...new Set(known?.map(({ kind }) => kind))];
 }
 
 export function listForbiddenGaps(coverage: CheckCoverage | null): readonly CoverageGap[] {

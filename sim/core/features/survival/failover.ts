@@ -1,5 +1,4 @@
 /** What the cells of zones and proxies demand: all other clients work again before the zone or proxy returns. */
-import { SECOND_US } from '../../../model/time.ts';
 import type { MeasuredFailover } from '../../analysis/result/flows.ts';
 import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../analysis/words/phrases.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
@@ -8,6 +7,8 @@ import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { Zone } from '../../scenario/zones.ts';
 import { findCellLimit } from './cell-limits.ts';
+import { checkColumns } from '../../analysis/verdict/expectations/expect-columns.ts';
+import type { Scorecard } from '../../analysis/verdict/scorecard/scorecard.ts';
 
 /** If so, the run's longest wait is usually theirs, and its cause says nothing about the other clients. */
 export function takesClientsDown({ zone }: AddedFault): boolean {
@@ -64,15 +65,11 @@ function describeLostQueues(zone: Zone, [first, ...others]: MeasuredFailover['qu
 export function findBrokenOutageLimit(
   scenario: Scenario,
   { kind, zone }: AddedFault,
-  { longestWaitUs }: MeasuredFailover,
+  scorecard: Scorecard,
 ): string | null {
   const { limit } = findCellLimit(scenario, kind, 'outage');
-  if (zone === undefined || limit === null || !('bounds' in limit)) return null;
-  const seconds = longestWaitUs / SECOND_US;
-  const broken = limit.bounds.find(({ comparison, than }) =>
-    comparison === '<' ? seconds >= Number(than) : seconds > Number(than),
-  );
-  return broken === undefined ? null : `outage ${broken.comparison} ${Number(broken.than)}s`;
+  if (zone === undefined || limit === null) return null;
+  return checkColumns([limit], scorecard).find(({ held }) => !held)?.expected ?? null;
 }
 
 /** Why a cell has no traffic that could fail over; null if it has some. */

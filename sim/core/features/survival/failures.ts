@@ -11,6 +11,8 @@ import { findCellLimit } from './cell-limits.ts';
 import type { GridCell } from './grid-cell.ts';
 import type { CellFailure } from './judge-cell.ts';
 import { compareFailures } from './failure-order.ts';
+import { outlastsDowntime } from '../../faults/fault.ts';
+import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 
 export interface SurvivalFailure extends Failure {
   /** For people. Absent if a limit ended the run. */
@@ -88,22 +90,21 @@ export function listCellFailures(
 }
 
 export function describeCellDamage({ fault }: AddedFault, failure: CellFailure): string {
-  return `${capitalise(describeDamage(failure))} when ${fault.words}`;
+  return `${capitalise(describeDamage(failure, fault.lastsUs))} when ${fault.words}`;
 }
 
-function describeDamage({
-  column,
-  scorecard,
-  lacksFailover,
-  expected,
-  observed,
-  cause,
-}: CellFailure): string {
+function describeDamage(
+  { column, scorecard, lacksFailover, expected, observed, cause }: CellFailure,
+  faultUs: number,
+): string {
   if (column === null)
     return cause === undefined ? `expected ${expected}, observed ${observed}` : 'nothing was proved';
   const { text } = formatScorecardCell([scorecard], column);
   if (column === 'ends') return `the final state is "${text}"`;
   if (column !== 'outage') return nameAmount(text, column);
+  // A client can be left without a connection while others do its work, or while it has none.
+  if (lacksFailover === true && !outlastsDowntime(scorecard.outage.seconds, faultUs - LONG_DELAY_US))
+    return 'not every client fails over';
   const wait = `clients wait ${scorecard.outage.end === 'never' ? 'for good' : text}`;
   return lacksFailover === true ? `${wait} without a failover` : `${wait}, which breaks "${expected}",`;
 }

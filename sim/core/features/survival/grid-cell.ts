@@ -23,6 +23,8 @@ export interface CellOutcome extends GridPlace {
   readonly lacksFailover: boolean;
   readonly acceptedColumns: readonly ScorecardColumn[];
   readonly acceptedHazards: readonly UnavoidableHazardName[];
+  /** For a cell that passed: the rules that know a risk for its fault, for which the runs had nothing at stake. */
+  readonly openRisks: readonly string[];
   /** With the repeats of a failed cell. */
   readonly seeds: { readonly failed: number; readonly tried: number };
 }
@@ -33,8 +35,8 @@ export class GridCell {
   readonly repeats: CellState[] = [];
   /** The first failure of each expectation, in each seed that has one. */
   readonly failures: CellFailure[] = [];
-  /** The longest wait of each workload for a confirm or a delivery, in seconds. */
-  readonly waits = new Map<string, number>();
+  /** The longest outage of each workload, in seconds. */
+  readonly outages = new Map<string, number>();
   /** The queues for which the broker nacked a message. */
   readonly nackingQueues = new Set<string>();
   /** The worst of all seeds, without the messages that an accepted hazard strands in some of them. */
@@ -44,6 +46,8 @@ export class GridCell {
   shownRun: Pick<RunResult, 'seed' | 'trace_hash'> | null = null;
   /** The cause of the longest outage; null if no record shows one. */
   outageCause: string | null = null;
+  /** The rules that know a risk for this fault. */
+  knownRisks: readonly string[] = [];
   private scorecard: Scorecard | null = null;
   private readonly acceptedColumns = new Set<ScorecardColumn>();
   private readonly acceptedHazards = new Set<UnavoidableHazardName>();
@@ -55,10 +59,11 @@ export class GridCell {
 
   get outcome(): CellOutcome {
     const { counts, repeats, added } = this;
+    const state = cellStates.find((each) => counts[each] > 0) ?? 'not_applied';
     return {
       kind: added.kind,
       node: added.node,
-      state: cellStates.find((state) => counts[state] > 0) ?? 'not_applied',
+      state,
       scorecard: this.scorecard,
       failedColumns: [
         ...new Set(this.failures.toSorted(compareFailures).flatMap(({ column }) => column ?? [])),
@@ -66,13 +71,14 @@ export class GridCell {
       lacksFailover: this.failures.some(({ lacksFailover }) => lacksFailover === true),
       acceptedColumns: [...this.acceptedColumns],
       acceptedHazards: [...this.acceptedHazards],
+      openRisks: state === 'passed' ? this.knownRisks : [],
       seeds: {
-        failed: counts.failed + repeats.filter((state) => state === 'failed').length,
+        failed: counts.failed + repeats.filter((each) => each === 'failed').length,
         tried:
           counts.failed +
           counts.accepted +
           counts.passed +
-          repeats.filter((state) => state !== 'not_applied').length,
+          repeats.filter((each) => each !== 'not_applied').length,
       },
     };
   }
@@ -83,7 +89,10 @@ export class GridCell {
     return tried > 1 && failed === tried;
   }
 
-  add(result: RunResult, { state, scorecard, failures, waived, acceptedColumns }: JudgedCellRun): void {
+  add(
+    result: RunResult,
+    { state, scorecard, outages, failures, waived, acceptedColumns }: JudgedCellRun,
+  ): void {
     this.counts[state] += 1;
     this.failures.push(...failures);
     const { seed, trace_hash, answer } = result;
@@ -101,17 +110,10 @@ export class GridCell {
     const comparable = isWaived('stuck') ? { ...scorecard, stuck: 0 } : scorecard;
     this.scorecard = mergeScorecards([this.scorecard ?? scorecard, scorecard]);
     this.comparableScorecard = mergeScorecards([this.comparableScorecard ?? comparable, comparable]);
-    if (!isWaived('not_recovered')) this.addWaits(result);
+    if (!isWaived('not_recovered'))
+      for (const [name, seconds] of outages)
+        this.outages.set(name, Math.max(this.outages.get(name) ?? 0, seconds));
     for (const [queue, { nacked = 0 }] of Object.entries(result.by_queue))
       if (nacked > 0) this.nackingQueues.add(queue);
-  }
-
-  private addWaits({ by_workload: byWorkload }: RunResult): void {
-    for (const { name } of this.scenario.workloads) {
-      if (this.added.zone?.workloads.includes(name)) continue;
-      const { longest_without_confirm: confirm = 0, longest_without_delivery: delivery = 0 } =
-        byWorkload[name] ?? {};
-      this.waits.set(name, Math.max(this.waits.get(name) ?? 0, confirm, delivery));
-    }
   }
 }

@@ -28,7 +28,7 @@ import {
   prolongTraffic,
 } from './cell-traffic.ts';
 import { computeReadyUs, listFinalNodes, removeFaults } from './setup-steps.ts';
-import { computeDetectionUs, hangConsumers } from '../../faults/catalog.ts';
+import { computeDetectionUs, stageBacklog } from '../../faults/catalog.ts';
 import { findFaultScope, type SurvivalScope } from '../../scenario/results.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { describeUnconsumedQueues } from './failover.ts';
@@ -49,6 +49,8 @@ export class SurvivalGrid {
   /** What the grid does not test. */
   readonly caveats: readonly string[];
   readonly faultAtUs: number;
+  /** Those of the cells, without the probes. */
+  readonly workloads: Scenario['workloads'];
   /** By scope, so that the longer faults of one take no probe away from another. */
   private readonly probes = new Map<SurvivalScope, DeadLetterProbes>();
   private readonly stage: Stage;
@@ -64,6 +66,7 @@ export class SurvivalGrid {
     this.hangAtUs = Math.max(computeReadyUs(setup), ...startsUs) + WARM_UP_US;
     this.faultAtUs = this.hangAtUs + chooseHangUs(setup);
     this.faults = listAddedFaults(scenario, setup);
+    this.workloads = setup.workloads;
     this.writtenMessages = countPlannedMessages(scenario);
     this.stage = new Stage(
       reread(setup, prolongTraffic(setup, this.hangAtUs, computeDetectionUs(setup))),
@@ -133,7 +136,7 @@ export class SurvivalGrid {
     const consumers = this.stage.scenario.workloads.filter(isSubscriber).map(({ name }) => name);
     if (consumers.length === 0) return [{ fault, atUs: faultAtUs }];
     const hang = (atUs: number, overlapUs: number): TimedFault => ({
-      fault: hangConsumers(consumers, faultAtUs - hangAtUs + overlapUs),
+      fault: stageBacklog(consumers, faultAtUs - hangAtUs + overlapUs),
       atUs,
     });
     const overlapUs = OVERLAP_US[fault.isSudden ? 'sudden' : 'planned'];

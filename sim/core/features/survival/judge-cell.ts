@@ -1,5 +1,4 @@
 /** Judges one run of an added fault. */
-import { SECOND_US } from '../../../model/time.ts';
 import type { MeasuredFailover, FaultEffect } from '../../analysis/result/flows.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
 import type { Failure } from '../../analysis/result/result.ts';
@@ -22,6 +21,7 @@ import {
   takesClientsDown,
 } from './failover.ts';
 import { judgeDamage } from '../../analysis/verdict/expectations/judge-damage.ts';
+import { measureWorkloadOutage } from '../../analysis/result/waits.ts';
 
 interface CellProblem extends Omit<Failure, 'line'> {
   /** Null if the run hit a limit or proved nothing, or the fault did not happen. */
@@ -43,6 +43,8 @@ export interface JudgedCellRun {
   readonly state: CellState;
   /** `parked` leaves out poison messages and probes. */
   readonly scorecard: Scorecard;
+  /** The outage of each workload that has to go on working, in seconds. The scorecard has the longest. */
+  readonly outages: ReadonlyMap<string, number>;
   readonly failures: readonly CellFailure[];
   /** What would have failed without `accept`. */
   readonly waived: readonly CellFailure[];
@@ -64,14 +66,18 @@ export function judgeCellRun(
   const { seed, work, verdict } = run.result;
   const { accepted = [] } = scenario.expect!.survival!;
   const failover = run.coverage?.failovers.find(({ fromUs }) => fromUs >= faultAtUs);
+  const working = grid.workloads.filter(({ name }) => failover?.idle.includes(name) !== true);
+  const outages = new Map(
+    working.map((each) => [each.name, measureWorkloadOutage(run.result, [each]).seconds]),
+  );
   const scorecard = {
     ...run.result.scorecard,
     parked: Math.max(0, work.parked_healthy - grid.getProbes(added).parked),
-    ...(added.zone && failover && { outage: measureOutageOutside(run, failover) }),
+    ...(takesClientsDown(added) && { outage: measureWorkloadOutage(run.result, working) }),
   };
   const effects = (run.coverage?.faultEffects ?? []).filter(({ fromUs }) => fromUs >= faultAtUs);
   const ofFailover = failover
-    ? checkFailover(grid, added, failover, run)
+    ? checkFailover(grid, added, failover, run, { scorecard, outages })
     : checkWorkerFailover(grid, added, scorecard, effects);
   const toFailure = (problem: CellProblem): CellFailure => ({
     ...problem,
@@ -95,7 +101,7 @@ export function judgeCellRun(
   const acceptedColumns = judgeDamage({ scorecard }, allowed)
     .filter((column) => column === 'outage' || hasImpact(scorecard, column))
     .filter((column) => !failures.some((each) => each.column === column));
-  const judged = { scorecard, failures, waived, acceptedColumns };
+  const judged = { scorecard, outages, failures, waived, acceptedColumns };
   if (verdict === 'unknown') return { ...judged, state: 'not_applied' };
   if (failures.length > 0) return { ...judged, state: 'failed' };
   const doubt = findDoubt(added, effects, gaps[0]?.sentence ?? explainMissingTraffic(scenario, added));
@@ -151,28 +157,22 @@ function listBrokenLimits(
     });
 }
 
-function measureOutageOutside(
-  { result }: ScenarioRun,
-  { longestWaitUs }: MeasuredFailover,
-): Scorecard['outage'] {
-  const { outage } = result.scorecard;
-  return outage.end === 'never' ? outage : { seconds: longestWaitUs / SECOND_US, end: 'recovered' };
-}
-
 function checkFailover(
   { scenario }: SurvivalGrid,
   added: AddedFault,
   failover: MeasuredFailover,
   { result }: ScenarioRun,
+  { scorecard, outages }: Pick<JudgedCellRun, 'scorecard' | 'outages'>,
 ): readonly CellProblem[] {
   const traced = result.answer.columns?.find(({ column }) => column === 'outage')?.cause?.text;
   const cause = explainMissingFailover(scenario, added, failover, traced);
-  const limit = findBrokenOutageLimit(scenario, added, failover);
-  const observed = `an outage of ${formatSeconds(failover.longestWaitUs / SECOND_US)}`;
+  const limit = findBrokenOutageLimit(scenario, added, scorecard);
+  const observed = `an outage of ${formatSeconds(scorecard.outage.seconds)}`;
   const problem = { observed, column: 'outage', isBeyondExpect: true } as const;
   if (cause !== null) return [{ ...problem, expected: 'a failover', cause, lacksFailover: true }];
   if (limit === null) return [];
-  const waiter = `Outside zone ${added.node}, client "${failover.longestWaiter}" waited the longest.`;
+  const [longest] = [...outages].toSorted(([, a], [, b]) => b - a);
+  const waiter = `Outside zone ${added.node}, client "${longest?.[0]}" waited the longest.`;
   return [{ ...problem, expected: limit, ...(takesClientsDown(added) && { cause: waiter }) }];
 }
 

@@ -26,6 +26,8 @@ const entry = z.strictObject({
   file: z.string(),
   /** Cell of the matrix: `key=value key=value`; empty without a matrix. */
   cell: z.string(),
+  /** Its position, from 1, among the cells that differ only in a secret. Absent if there is no other. */
+  variant: z.int().optional(),
   /** Absent in baselines of earlier versions. */
   fingerprint: fingerprint.optional(),
   /** Tells which corrections the figures include. A partial update keeps entries of earlier versions, without it. */
@@ -79,8 +81,14 @@ export function formatBaseline({ version, figures: metrics, tolerances, entries 
     ` "entries": [`,
   ];
   entries.forEach(
-    ({ file, cell, fingerprint: hashes, revision, runs, flows, resilience, settings, risks }, nth) => {
-      lines.push(`  { "file": ${JSON.stringify(file)}, "cell": ${JSON.stringify(cell)}, "runs": [`);
+    (
+      { file, cell, variant, fingerprint: hashes, revision, runs, flows, resilience, settings, risks },
+      nth,
+    ) => {
+      const position = variant === undefined ? '' : `, "variant": ${variant}`;
+      lines.push(
+        `  { "file": ${JSON.stringify(file)}, "cell": ${JSON.stringify(cell)}${position}, "runs": [`,
+      );
       runs.forEach((run, index) =>
         lines.push(`   ${JSON.stringify(run)}${index + 1 < runs.length ? ',' : ''}`),
       );

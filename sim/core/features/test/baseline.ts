@@ -29,10 +29,11 @@ import { listFlowShortfalls, matchConsumers } from './flow-changes.ts';
 import { listRegressions, listSetupRegressions } from './regressions.ts';
 import { listResilienceShortfalls } from './resilience-changes.ts';
 import { computeAllowedRange, baselineMetrics, hasWork, type Tolerances } from './tolerance.ts';
-import { type CaseIdentity, describeUnmatchedCases } from './unmatched-cases.ts';
-import { maskPasswords } from '../../scenario/redaction/passwords.ts';
+import { describeUnmatchedCases } from './unmatched-cases.ts';
 import { correctEntry, METRICS_REVISION } from './corrections.ts';
 import { addChangesSince } from './failure-opening.ts';
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { type CaseIdentity, compareCases, findSameCase, toCaseName } from './case-identity.ts';
 
 export interface BaselineRequest {
   readonly file: string;
@@ -65,7 +66,7 @@ export interface ClosedBaseline {
 export class Baseline {
   private readonly was: BaselineContent;
   private readonly tolerances: Tolerances;
-  private readonly entries: ReadonlyMap<string, BaselineEntry>;
+  private readonly entries: ReadonlyMap<string, readonly BaselineEntry[]>;
   private hashesMoved = 0;
   private readonly casesWithMovedHash: string[] = [];
   private readonly unmatchedCases: CaseIdentity[] = [];
@@ -76,6 +77,7 @@ export class Baseline {
   private casesWithoutFingerprint = 0;
   private casesWithoutFlows = 0;
   private casesWithoutRoutes = 0;
+  private casesWithoutOutages = 0;
   private casesWithoutResilience = 0;
   private readonly columnsNotCompared = new Set<string>();
 
@@ -89,16 +91,16 @@ export class Baseline {
       throw new UsageError(`the baseline ${request.file} does not exist`, 'create it with --update');
     this.was = read ?? { version, figures: baselineMetrics, tolerances: {}, entries: [] };
     this.tolerances = { ...this.was.tolerances, ...request.tolerances };
-    this.entries = new Map(this.was.entries.map((entry) => [toEntryKey(entry), entry]));
+    this.entries = groupBy(this.was.entries, toCaseName);
   }
 
   /** Returns the case with a finding for each metric that moved. `replay` returns the command that repeats a seed. */
   judge(file: string, report: CaseReport, replay: ((seed: number) => string) | null): CaseReport {
     if (this.request.update || report.runs.length === 0) return report;
-    const identity = { file: toBaselineName(this.request.file, file), cell: formatCell(report.matrix) };
-    const stored = this.entries.get(toEntryKey(identity));
+    const identity = this.identify(file, report);
+    const stored = findSameCase(this.entries, identity);
     if (stored === undefined) {
-      this.unmatchedCases.push({ ...identity, fingerprint: report.fingerprint });
+      this.unmatchedCases.push(identity);
       return { ...report, moved: [], not_in_baseline: true };
     }
     this.matchedEntries.add(stored);
@@ -107,9 +109,12 @@ export class Baseline {
 
   /** Adds what has changed since the baseline to a judged case that was explained anew. */
   addChanges(file: string, report: CaseReport): CaseReport {
-    const identity = { file: toBaselineName(this.request.file, file), cell: formatCell(report.matrix) };
-    const stored = this.request.update ? undefined : this.entries.get(toEntryKey(identity));
+    const stored = this.request.update ? undefined : findSameCase(this.entries, this.identify(file, report));
     return stored === undefined ? report : addChangesSince(stored, report);
+  }
+
+  private identify(file: string, { matrix, variant, fingerprint }: CaseReport): CaseIdentity {
+    return { file: toBaselineName(this.request.file, file), cell: formatCell(matrix), variant, fingerprint };
   }
 
   private compare(
@@ -172,6 +177,7 @@ export class Baseline {
     if (entry.flows === undefined && flows !== undefined) this.casesWithoutFlows += 1;
     if (entry.resilience === undefined && survival !== undefined) this.casesWithoutResilience += 1;
     if (entry.resilience && entry.resilience.routes === undefined) this.casesWithoutRoutes += 1;
+    if (entry.resilience && entry.resilience.outages === undefined) this.casesWithoutOutages += 1;
     if (entry.flows === undefined || flows === undefined) return [];
     const successors = matchConsumers(entry.flows, flows);
     const rename = (name: string): string => successors.get(name)?.name ?? name;
@@ -233,7 +239,11 @@ export class Baseline {
       notes.push(
         `dead-letter routes, retries, queue limits and pod settings were not compared in ${formatCounted(this.casesWithoutRoutes, 'scenario')} recorded by an earlier version: use --update`,
       );
-    const gone = complete ? this.goneEntries(files).length : 0;
+    if (this.casesWithoutOutages > 0)
+      notes.push(
+        `the outages under the faults of "survives" were not compared in ${formatCounted(this.casesWithoutOutages, 'scenario')} recorded by an earlier version, which measured them wrongly: use --update`,
+      );
+    const gone = complete ? this.goneEntries(this.was, files).length : 0;
     if (gone > 0)
       notes.push(
         `${formatCounted(gone, 'scenario')} in ${file} no longer ${gone === 1 ? 'exists' : 'exist'}: use --update`,
@@ -256,15 +266,17 @@ export class Baseline {
   }
 
   private updated(files: readonly FileReport[], complete: boolean): ClosedBaseline {
-    const { version, tolerances } = this;
-    const fresh = new Map<string, BaselineEntry>();
+    const { version } = this;
+    // Another shard may have updated the file during the runs.
+    const current = readBaseline(this.request.file) ?? this.was;
+    const tolerances = { ...current.tolerances, ...this.request.tolerances };
+    const fresh: BaselineEntry[] = [];
     for (const { file, cases } of files)
-      for (const { matrix, runs, fingerprint, flows, survival, settings, coverage } of cases) {
+      for (const report of cases) {
+        const { runs, flows, survival, settings, coverage } = report;
         if (runs.length === 0) continue;
-        const entry: BaselineEntry = {
-          file: toBaselineName(this.request.file, file),
-          cell: formatCell(matrix),
-          fingerprint,
+        fresh.push({
+          ...this.identify(file, report),
           revision: METRICS_REVISION,
           flows,
           resilience: survival?.resilience,
@@ -278,32 +290,28 @@ export class Baseline {
             scorecard,
             faults,
           })),
-        };
-        fresh.set(toEntryKey(entry), entry);
+        });
       }
-    const gone = new Set(complete ? this.goneEntries(files) : []);
-    const kept = this.was.entries.filter(
-      (entry) => !gone.has(entry) && entryFileExists(this.request.file, entry),
+    const gone = new Set(complete ? this.goneEntries(current, files) : []);
+    const byName = groupBy(fresh, toCaseName);
+    const kept = current.entries.filter(
+      (entry) =>
+        !gone.has(entry) && !findSameCase(byName, entry) && entryFileExists(this.request.file, entry),
     );
-    const all = [...kept.filter((entry) => !fresh.has(toEntryKey(entry))), ...fresh.values()];
-    const entries = all.toSorted((a, b) => (toEntryKey(a) < toEntryKey(b) ? -1 : 1));
-    const runs = [...fresh.values()].reduce((sum, entry) => sum + entry.runs.length, 0);
+    // A file can be named twice, by different paths.
+    const added = fresh.filter((entry) => findSameCase(byName, entry) === entry);
+    const entries = [...kept, ...added].toSorted(compareCases);
+    const runs = added.reduce((sum, entry) => sum + entry.runs.length, 0);
     return {
       notes: [`${this.request.file} was updated with ${formatCounted(runs, 'run')}`],
       text: formatBaseline({ version, figures: baselineMetrics, tolerances, entries }),
     };
   }
 
-  private goneEntries(files: readonly FileReport[]): readonly BaselineEntry[] {
-    const tested = new Map(
-      files
-        .filter(({ problems }) => problems.length === 0)
-        .map(({ file, cases }) => [
-          toBaselineName(this.request.file, file),
-          new Set(cases.map(({ matrix }) => formatCell(matrix))),
-        ]),
-    );
-    return this.was.entries.filter(({ file, cell }) => tested.get(file)?.has(cell) === false);
+  private goneEntries({ entries }: BaselineContent, files: readonly FileReport[]): readonly BaselineEntry[] {
+    const tested = files.flatMap(({ file, cases }) => cases.map((report) => this.identify(file, report)));
+    const [names, byName] = [new Set(tested.map(({ file }) => file)), groupBy(tested, toCaseName)];
+    return entries.filter((entry) => names.has(entry.file) && !findSameCase(byName, entry));
   }
 }
 
@@ -350,11 +358,6 @@ function passCase(compared: ComparedCase): CaseReport {
     return report;
   const reason = found === null ? 'no metric left its tolerance' : 'that is within the tolerance';
   return addNote(`it got worse, but passes because ${reason}. ${describeColumns(comparison)}`);
-}
-
-function toEntryKey({ file, cell }: Pick<BaselineEntry, 'file' | 'cell'>): string {
-  // Earlier releases stored cells with their passwords.
-  return `${file}\n${maskPasswords(cell)}`;
 }
 
 /** Metrics that count affected messages. Reporters show only the first findings, so these come first. */

@@ -348,6 +348,7 @@ export class CaseTally {
       scenario: scenario.name,
       nth: this.planned.nth,
       matrix: formatCellValues(scenario.matrix),
+      ...(this.planned.variant && { variant: this.planned.variant }),
       status: 'skipped',
       expects: scenario.expect !== null,
       seeds: { first: firstSeed, count: seeds },

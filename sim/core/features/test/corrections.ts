@@ -79,11 +79,10 @@ export function correctEntry(
   let { resilience } = entry;
   // Every grid has freezes and partitions.
   if (resilience && report.survival && isUnedited) {
-    const { scorecard, waits } = report.survival.resilience;
+    const { scorecard } = report.survival.resilience;
     if (!areEqual(scorecard?.messages, resilience.scorecard?.messages))
       corrected.set('the counts under faults', '');
-    if (!areEqual(waits, resilience.waits)) corrected.set('the waits under faults', '');
-    resilience = { ...resilience, scorecard, waits };
+    resilience = { ...resilience, scorecard };
   }
   return {
     entry: { ...entry, runs, resilience },

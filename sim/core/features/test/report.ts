@@ -214,6 +214,8 @@ const caseReport = z.strictObject({
   scenario: z.string(),
   nth: z.int().min(0),
   matrix: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]).nullable()),
+  /** As in a baseline: tells apart the cells that differ only in a secret. */
+  variant: z.int().optional(),
   /**
    * `failed`: an expectation did not hold, or a metric moved since the baseline. `unknown`: a limit stopped a run
    * first. `refused`: the cluster of the file cannot form. `defect`: Watership contradicted itself. `skipped`: `--bail`

@@ -2,21 +2,14 @@
 import { mergeScorecards } from '../../analysis/verdict/scorecard/scorecard-table.ts';
 import { type CountColumn, countColumns } from '../../analysis/verdict/scorecard/scorecard.ts';
 import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../analysis/words/phrases.ts';
-import { addedFaultKinds, findFaultScope } from '../../scenario/results.ts';
-import {
-  addedFaultNames,
-  compareFailures,
-  formatFaultId,
-  type Safeguard,
-  safeguardEffects,
-} from '../survival/index.ts';
+import { findFaultScope } from '../../scenario/results.ts';
+import { compareFailures, formatFaultId, type Safeguard, safeguardEffects } from '../survival/index.ts';
 import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';
-import { findLongestRetrySeconds, listRouteChanges } from './route-changes.ts';
+import { listRouteChanges } from './route-changes.ts';
 import { readScorecard, storeScorecard } from './stored-scorecard.ts';
 import { judgeDamage } from '../../analysis/verdict/expectations/judge-damage.ts';
+import { listLongerOutages } from './outage-changes.ts';
 
-/** Timing alone moves the detection of a fault, and with it every wait, by a good part of its length. */
-const WAIT_NOISE = { factor: 2, seconds: 10 };
 const LATENCY_NOISE = { factor: 3, seconds: 1 };
 /** A limit that shrinks by an order of magnitude has another purpose, or the wrong unit. */
 const LIMIT_FACTOR = 10;
@@ -43,7 +36,7 @@ export function listResilienceShortfalls(
       ...listLatentChanges(before, after),
     ].map((text) => toShortfall(1, 0, text)),
     ...listFullQueues(before, after),
-    ...listLongerWaits(before, after, rename, survival.cells),
+    ...listLongerOutages(before, survival, rename),
     ...listSlowerConsumers(before, after, rename),
     ...listUnguardedConsumers(before, after, rename),
   ];
@@ -52,10 +45,11 @@ export function listResilienceShortfalls(
 /** A baseline without routes was recorded when these faults were milder on Kubernetes, so it cannot judge them. */
 function omitChangedFaults({ cells, resilience }: SurvivalReport): Resilience {
   if (resilience.pods === undefined) return resilience;
-  const { power_off: _powerOff, rolling_restart: _restart, ...waits } = resilience.waits;
-  const scorecards = cells.filter(({ fault }) => fault in waits).map(readScorecard);
+  const scorecards = cells
+    .filter(({ fault }) => fault !== 'power_off' && fault !== 'rolling_restart')
+    .map(readScorecard);
   const scorecard = scorecards.length === 0 ? undefined : storeScorecard(mergeScorecards(scorecards));
-  return { ...resilience, waits, scorecard };
+  return { ...resilience, scorecard };
 }
 
 /** A risk that the release of the baseline could not record may have been there all along. */
@@ -113,19 +107,11 @@ function toShortfall(
 }
 
 /** The cell with the most damage in a column. */
-function findTellingCell(
-  cells: SurvivalReport['cells'],
-  column: CountColumn | 'outage',
-): BaselineShortfall['cell'] {
+function findTellingCell(cells: SurvivalReport['cells'], column: CountColumn): BaselineShortfall['cell'] {
   const weigh = (cell: (typeof cells)[number]) => ({ column, hazards: [], scorecard: readScorecard(cell) });
   const [worst] = cells.toSorted((a, b) => compareFailures(weigh(a), weigh(b)));
   if (worst === undefined) return undefined;
-  const { fault: kind, node, replay, outage_cause: why } = worst;
-  return {
-    fault: formatFaultId({ kind, node }),
-    replay,
-    ...(column === 'outage' && why !== undefined && { why }),
-  };
+  return { fault: formatFaultId({ kind: worst.fault, node: worst.node }), replay: worst.replay };
 }
 
 function listNewImpacts(
@@ -193,35 +179,6 @@ function listFullQueues(before: Resilience, after: Resilience): readonly Baselin
     .map((queue) =>
       toShortfall(0, 1, `Under the added faults, queue ${quote(queue)} now fills up and rejects messages`),
     );
-}
-
-/** Only the wait that grew most, because the clients behind a publisher wait with it. */
-function listLongerWaits(
-  before: Resilience,
-  after: Resilience,
-  rename: (workload: string) => string,
-  cells: SurvivalReport['cells'],
-): readonly BaselineShortfall[] {
-  const retrySeconds = findLongestRetrySeconds(after);
-  const longer = addedFaultKinds.flatMap((kind) =>
-    Object.entries(before.waits[kind] ?? {}).flatMap(([old, was]) => {
-      const is = after.waits[kind]?.[rename(old)] ?? 0;
-      const isConsumer = before.routes?.retries[old] !== undefined;
-      const usual = Math.max(was * WAIT_NOISE.factor, isConsumer ? retrySeconds : 0);
-      if (is <= usual + WAIT_NOISE.seconds) return [];
-      const wait = `${formatSeconds(is)} (was ${formatSeconds(was)})`;
-      return toShortfall(
-        was,
-        is,
-        `Under the fault "${addedFaultNames[kind]}", client ${quote(rename(old))} waits ${wait}`,
-        findTellingCell(
-          cells.filter(({ fault }) => fault === kind),
-          'outage',
-        ),
-      );
-    }),
-  );
-  return longer.toSorted((a, b) => b.is - b.was - (a.is - a.was)).slice(0, 1);
 }
 
 function listSlowerConsumers(

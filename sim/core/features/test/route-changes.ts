@@ -41,18 +41,6 @@ export function listRouteChanges(
   return [...ofQueues, ...ofConsumers];
 }
 
-/** A consumer that has only a retry left to process waits this long for it, with or without a fault. */
-export function findLongestRetrySeconds({ routes }: Resilience): number {
-  if (routes === undefined) return 0;
-  const retries = Object.values(routes.retries);
-  const targets = [...retries, ...Object.values(routes.dead_letters)].flatMap(({ queues }) => queues);
-  // Retries return to a queue with consumers, whose TTL delays nothing.
-  const delayQueues = targets
-    .flatMap((queue) => routes.dead_letters[queue] ?? [])
-    .filter((route) => route.has_consumers !== true);
-  return Math.max(0, ...[...retries, ...delayQueues].map(({ delay_seconds: seconds = 0 }) => seconds));
-}
-
 function toSentences(subject: string, predicates: readonly (string | false)[]): readonly string[] {
   return predicates.flatMap((predicate) => (predicate === false ? [] : `${subject} ${predicate}`));
 }

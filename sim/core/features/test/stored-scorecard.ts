@@ -47,12 +47,16 @@ export function storeScorecard(scorecard: Scorecard, hasUnrouted = false): Store
   return {
     messages: Object.fromEntries(counts),
     ...(scorecard.refusals && { refusals: scorecard.refusals }),
-    outage: { seconds: Math.round(outage.seconds * 1_000) / 1_000, end: outage.end },
+    outage: { seconds: roundSeconds(outage.seconds), end: outage.end },
     not_recovered: scorecard.not_recovered,
     ends,
     ...(absentNodes && { absent_nodes: absentNodes }),
     ...(isIncomplete && { incomplete: true }),
   };
+}
+
+export function roundSeconds(seconds: number): number {
+  return Math.round(seconds * 1_000) / 1_000;
 }
 
 /** Columns that the run lacks are empty; see `listKnownColumns`. */

@@ -77,7 +77,14 @@ const route = z.strictObject({
 export const storedResilience = z.strictObject({
   /** The worst of all cells. */
   scorecard: storedScorecard.optional(),
-  /** By kind of fault and workload: the longest wait for a confirm or a delivery. */
+  /** By workload: its proxies, and its longest outage under each kind of fault. Absent from earlier versions. */
+  outages: z
+    .record(
+      z.string(),
+      z.strictObject({ proxies: names, seconds: z.partialRecord(z.enum(addedFaultKinds), z.number()) }),
+    )
+    .optional(),
+  /** The same by kind of fault, in whole seconds. Without `outages`, these were measured wrongly. */
   waits: z.partialRecord(z.enum(addedFaultKinds), seconds),
   /** By consumer: the median time from a publish to its delivery, in the first run as written. */
   latencies: seconds,
@@ -141,6 +148,10 @@ export const storedSurvival = z.strictObject({
       passed: z.int().min(0),
       /** The worst of all seeds; absent if no run ended. */
       scorecard: storedScorecard.optional(),
+      /** The outage of each workload. Absent from earlier versions. */
+      outages: seconds.optional(),
+      /** For a cell that passed: the rules that know a risk for its fault. */
+      open_risks: names.optional(),
       failed_columns: z.array(z.enum(scorecardColumns)).readonly(),
       /** Present if the outage failed because clients had to wait until the node was back. */
       lacks_failover: z.literal(true).optional(),

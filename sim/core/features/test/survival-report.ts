@@ -21,8 +21,8 @@ import {
   type SurvivalCheck,
   toLeadingRisk,
 } from '../survival/index.ts';
-import type { CaseReport, SurvivalReport } from './report.ts';
-import { readScorecard, storeScorecard } from './stored-scorecard.ts';
+import type { CaseReport, Resilience, SurvivalReport } from './report.ts';
+import { readScorecard, roundSeconds, storeScorecard } from './stored-scorecard.ts';
 import { surveyQueues } from '../../experiments/setup-risks.ts';
 
 export function reportSurvival(
@@ -33,7 +33,7 @@ export function reportSurvival(
 ): SurvivalReport {
   const scorecards = cells.flatMap(({ comparableScorecard }) => comparableScorecard ?? []);
   return {
-    cells: cells.map(({ outcome, counts, firstFailure, shownRun, outageCause }) => ({
+    cells: cells.map(({ outcome, counts, firstFailure, shownRun, outageCause, outages }) => ({
       fault: outcome.kind,
       node: outcome.node,
       verdict: cellVerdicts[outcome.state],
@@ -44,6 +44,8 @@ export function reportSurvival(
       }),
       ...(outcome.state === 'failed' && { seeds: outcome.seeds }),
       ...(outcome.scorecard && { scorecard: storeScorecard(outcome.scorecard) }),
+      outages: Object.fromEntries([...outages].map(([name, seconds]) => [name, roundSeconds(seconds)])),
+      ...(outcome.openRisks.length > 0 && { open_risks: outcome.openRisks }),
       failed_columns: outcome.failedColumns,
       ...(outcome.lacksFailover && { lacks_failover: true as const }),
       ...(firstFailure && { first_failure: firstFailure }),
@@ -53,9 +55,7 @@ export function reportSurvival(
     })),
     resilience: {
       ...(scorecards.length > 0 && { scorecard: storeScorecard(mergeScorecards(scorecards)) }),
-      waits: Object.fromEntries(
-        [...groupBy(cells, ({ added }) => added.kind)].map(([kind, own]) => [kind, findLongestWaits(own)]),
-      ),
+      ...storeOutages(cells),
       latencies,
       deduplicates: Object.fromEntries(
         plan.scenario.workloads
@@ -115,7 +115,7 @@ export function measureLatencies({ flows, result }: ScenarioRun): Readonly<Recor
   return Object.fromEntries(
     (flows?.consumers ?? []).flatMap(({ name, flows: own }) => {
       const seconds = result.by_workload[name]?.['end_to_end_latency_p50'];
-      return seconds === undefined || own.length === 0 ? [] : [[name, Math.round(seconds * 1_000) / 1_000]];
+      return seconds === undefined || own.length === 0 ? [] : [[name, roundSeconds(seconds)]];
     }),
   );
 }
@@ -133,18 +133,23 @@ function listFullQueues(scenario: Scenario, cells: readonly GridCell[]): readonl
   return [...new Set(full)];
 }
 
-/** In whole seconds, so that a stored baseline changes rarely. */
-function findLongestWaits(cells: readonly GridCell[]): Record<string, number> {
-  const byWorkload = groupBy(
-    cells.flatMap(({ waits }) => [...waits]),
-    ([name]) => name,
-  );
-  return Object.fromEntries(
-    [...byWorkload].map(([name, waits]) => [
-      name,
-      Math.ceil(Math.max(...waits.map(([, seconds]) => seconds))),
-    ]),
-  );
+function storeOutages(cells: readonly GridCell[]): Pick<Resilience, 'outages' | 'waits'> {
+  const { workloads = [], nodes = [] } = cells[0]?.scenario ?? {};
+  const kinds = [...groupBy(cells, ({ added }) => added.kind)];
+  const measured = workloads.flatMap(({ name, via }) => {
+    const longest = kinds.flatMap(([kind, own]) => {
+      const all = own.flatMap(({ outages }) => outages.get(name) ?? []);
+      return all.length === 0 ? [] : [[kind, roundSeconds(Math.max(...all))] as const];
+    });
+    const proxies = via.map((host) => host.name).filter((host) => nodes.every((node) => node.name !== host));
+    return longest.length === 0 ? [] : [[name, { proxies, seconds: Object.fromEntries(longest) }] as const];
+  });
+  const listWaits = (kind: string) =>
+    measured.flatMap(([name, { seconds }]) => (kind in seconds ? [[name, Math.ceil(seconds[kind]!)]] : []));
+  return {
+    outages: Object.fromEntries(measured),
+    waits: Object.fromEntries(kinds.map(([kind]) => [kind, Object.fromEntries(listWaits(kind))])),
+  };
 }
 
 export function readCellState({ state, verdict }: SurvivalReport['cells'][number]): CellState {
@@ -165,6 +170,7 @@ export function readCellOutcome(cell: SurvivalReport['cells'][number]): CellOutc
     lacksFailover: cell.lacks_failover === true,
     acceptedColumns: cell.accepted?.columns ?? [],
     acceptedHazards: cell.accepted?.hazards ?? [],
+    openRisks: cell.open_risks ?? [],
     seeds: cell.seeds ?? { failed: 0, tried: 0 },
   };
 }

@@ -5,6 +5,8 @@ import { formatCell, type PlannedSet, planRuns } from '../../experiments/plan.ts
 import type { LoadedFile } from '../../inputs/scenario-files.ts';
 import { listAddedFaults } from '../survival/index.ts';
 import type { Shard } from './report.ts';
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { toCaseName } from './case-identity.ts';
 
 export const SHARDS_MAX = 10_000;
 
@@ -19,6 +21,8 @@ export interface PlannedFile {
 export interface PlannedCase {
   readonly nth: number;
   readonly plan: PlannedSet;
+  /** Its position, from 1, among the cases of the same name. Absent if there is no other. */
+  readonly variant?: number;
   readonly variesFaults?: boolean;
 }
 
@@ -38,7 +42,7 @@ export function planTests(
   { seeds, patterns, shard, isPart, varyFaults = false }: TestSelection,
 ): readonly PlannedFile[] {
   const all = loaded.map((each, nth): PlannedFile => {
-    const cases = planRuns([each], { seed: null, seeds }).map((plan, index) => ({ nth: index, plan }));
+    const cases = numberCases(planRuns([each], { seed: null, seeds }));
     return { file: each.file, nth, error: 'error' in each ? each.error : null, cases };
   });
   const selected = all.map((file) => ({
@@ -54,6 +58,15 @@ export function planTests(
     ...file,
     cases: file.cases.map((each) => ({ ...each, variesFaults: true })),
   }));
+}
+
+function numberCases(plans: readonly PlannedSet[]): readonly PlannedCase[] {
+  const names = plans.map(({ file, scenario }) => toCaseName({ file, cell: formatCell(scenario.matrix) }));
+  const namesakes = groupBy([...names.keys()], (nth) => names[nth]);
+  return plans.map((plan, nth) => {
+    const alike = namesakes.get(names[nth])!;
+    return { nth, plan, ...(alike.length > 1 && { variant: alike.indexOf(nth) + 1 }) };
+  });
 }
 
 /** True if a pattern matches the name of the case: its file, its scenario, and the values of its cell. */

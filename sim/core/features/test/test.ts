@@ -108,6 +108,8 @@ interface TestedCase {
           readonly verdict: 'passed' | 'failed' | 'unknown';
           /** An accepted cell has the verdict `passed`. */
           readonly state?: 'passed' | 'accepted' | 'failed' | 'not_applied' | undefined;
+          /** For a cell that passed: the rules that know a risk for its fault. */
+          readonly open_risks?: readonly string[] | undefined;
           readonly failed_columns: readonly string[];
           readonly replay: string;
         }[];

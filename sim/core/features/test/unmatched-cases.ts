@@ -1,9 +1,7 @@
 /** Says which cases a baseline does not have, and under which name it probably stores them. */
 import { formatCounted } from '../../analysis/words/phrases.ts';
 import { maskPasswords } from '../../scenario/redaction/passwords.ts';
-import type { BaselineEntry } from './baseline-file.ts';
-
-export type CaseIdentity = Pick<BaselineEntry, 'file' | 'cell' | 'fingerprint'>;
+import type { CaseIdentity } from './case-identity.ts';
 
 const NAMED_CASES_MAX = 5;
 
@@ -28,7 +26,9 @@ export function describeUnmatchedCases(
 }
 
 function findProbableEntry(own: CaseIdentity, unused: readonly CaseIdentity[]): CaseIdentity | undefined {
-  const candidates = unused.filter(({ cell }) => maskPasswords(cell) === maskPasswords(own.cell));
+  const candidates = unused.filter(
+    ({ file, cell }) => file !== own.file && maskPasswords(cell) === maskPasswords(own.cell),
+  );
   const namesakes = candidates.filter(({ file }) => file.split('/').at(-1) === own.file.split('/').at(-1));
   const hasSameContent = ({ fingerprint }: CaseIdentity): boolean =>
     fingerprint !== undefined && fingerprint.structure === own.fingerprint?.structure;

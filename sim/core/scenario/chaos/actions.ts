@@ -63,7 +63,7 @@ interface ActionFields {
   readonly kill_handler: Clients;
   readonly restart_client: Clients & { readonly graceUs: number; readonly downtimeUs: number };
   readonly dependency_down: Clients;
-  readonly freeze_client: Clients;
+  readonly freeze_client: Clients & { readonly isStaging?: true };
   /** `target` is the name of a cluster, or hosts. `via` has the hosts in each case. */
   readonly move_clients: Clients & { readonly target: readonly string[]; readonly via: readonly string[] };
   readonly slow_disk: { readonly node: string; readonly fsync: Duration };

@@ -9,6 +9,7 @@ import { chooseVerbForm, joinNames, joinWithCommas, NAMES_SHOWN_MAX } from './ph
 import { defineVerb, type VerbPlace } from './verb.ts';
 import { toNoEffect } from '../../../model/world/records/step-report.ts';
 import type { RunningStep } from './target.ts';
+import type { ChaosAction } from './actions.ts';
 
 /** Workloads (all their clients), or single clients such as `shop.2`. */
 const names = oneOrMore(name);
@@ -128,7 +129,11 @@ export const freezeClient = defineVerb('freeze_client', {
   ),
   takesFor: true,
   notOnRealCluster: 'all clients run in one process, so they cannot be frozen individually',
-  check,
+  takes: ['staging'],
+  check: (workloads, place) => ({
+    ...check(workloads, place),
+    ...(place.beside.staging === true && { isStaging: true as const }),
+  }),
   describe({ workloads }) {
     const clients = joinWithCommas(workloads);
     return {
@@ -148,6 +153,12 @@ export const freezeClient = defineVerb('freeze_client', {
     return target.inForce.begin('freeze_client', workloads, unfreeze, step);
   },
 });
+
+export function isStaging(
+  action: ChaosAction,
+): action is ChaosAction & { readonly verb: 'freeze_client'; readonly isStaging: true } {
+  return action.verb === 'freeze_client' && action.isStaging === true;
+}
 
 export const moveClients = defineVerb('move_clients', {
   schema: z

@@ -81,6 +81,8 @@ function checkCompanions(row: Checker, written: WrittenRow, verb: ChaosVerb): vo
     row
       .in('for')
       .key.problem(`${verb} does not accept "for"`, 'remove it; to undo the action later, add another step');
+  if (written.staging === true && (written.at === undefined || written.for === undefined))
+    row.in('staging').key.problem('"staging" needs both "at" and "for"');
   for (const key of Object.keys(companions) as (keyof Companions)[])
     if (written[key] !== undefined && !takes.includes(key))
       row.in(key).key.problem(`${verb} does not accept "${key}"`);

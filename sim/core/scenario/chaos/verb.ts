@@ -49,6 +49,12 @@ export const companions = {
     description: 'with `rolling_restart` and `upgrade`: how long to wait for a node to start',
     default: '2m',
   }),
+  staging: z
+    .boolean()
+    .optional()
+    .describe(
+      'with `freeze_client`, `at` and `for`: the freeze only lets messages pile up for another fault, so it counts as neither an outage nor a fault',
+    ),
   tool: z.string().optional().describe('with `rabbitmqctl`: runs the command with another CLI tool instead'),
 };
 

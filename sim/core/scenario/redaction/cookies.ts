@@ -21,6 +21,10 @@ export function isSecretCookie(cookie: string): boolean {
   return cookie !== DEFAULT_COOKIE && !cookie.startsWith(PREFIX);
 }
 
+export function listCookieReferences(text: string): readonly string[] {
+  return text.match(REFERENCE) ?? [];
+}
+
 export function concealCookie(cookie: string, source: CookieSource): string {
   const position = listCookies(source).indexOf(cookie) + 1;
   return position === 0 ? cookie : `${PREFIX}${position}`;

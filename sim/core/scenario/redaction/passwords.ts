@@ -102,6 +102,7 @@ export function maskExcerpt(line: string): string {
 /** For the value at a dotted path of a scenario. */
 export function maskSetting<Value>(path: string, value: Value): Value {
   if (typeof value === 'string') return (isSecretPath(path) ? MASK : maskPasswords(value)) as Value;
+  if (typeof value === 'number' && isSecretPath(path)) return MASK as Value;
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((each: unknown) => maskSetting(path, each)) as Value;
   const entries = Object.entries(value).map(([key, each]) => [key, maskSetting(`${path}.${key}`, each)]);

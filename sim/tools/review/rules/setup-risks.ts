@@ -36,6 +36,7 @@ export function collectSetupRisks(cluster: Cluster): SetupRisks {
         message: risk.message,
         hazard: risk.hazard,
         damages: findRule(kind)?.damages ?? [],
+        bearsOn: findRule(kind)?.bearsOn ?? [],
         fix: fix?.summary ?? null,
         location,
         queues: listExposed(cluster, risk),

@@ -74,11 +74,11 @@ test.each([
   expect(compare(sound.resilience, survey(PRINT_SHOP.replaceAll(from, to)))).toEqual([]);
 });
 
-test('a baseline of an earlier version does not judge the power failure of a worker node', () => {
-  const waits = { power_off: { desk: 5 } };
-  const after = { ...sound, resilience: { ...sound.resilience, waits: { power_off: { desk: 110 } } } };
-  expect(compare({ ...released, waits }, after)).toEqual([]);
-  expect(compare({ ...sound.resilience, waits }, after)).toHaveLength(1);
+test('the waits that an earlier version stored fail nothing', () => {
+  const { outages: _outages, ...before } = sound.resilience;
+  const outages = { press: { proxies: [], seconds: { kill: 90 } } };
+  const after = { ...sound, resilience: { ...before, outages, waits: { kill: { press: 90 } } } };
+  expect(compare({ ...before, waits: { kill: { press: 0 } } }, after)).toEqual([]);
 });
 
 test('a retry copy without a confirm is named as a risk', () => {
@@ -86,14 +86,19 @@ test('a retry copy without a confirm is named as a risk', () => {
   expect(survey(PRINT_SHOP.replace('confirm_copies: true, ', '')).caveats).toContain('unconfirmed_copies');
 });
 
-test('a consumer may wait as long as its retries are delayed, whatever the TTL of its own queue', () => {
-  const edited = survey(PRINT_SHOP.replace('4000', '30000'));
-  const before = { ...sound.resilience, waits: { kill: { press: 5 } } };
-  const wait = (press: number) => ({
-    ...edited,
-    resilience: { ...edited.resilience, waits: { kill: { press } } },
+test.each([
+  { was: 10, is: 20, proxies: [], fails: true },
+  { was: 45, is: 75, proxies: [], fails: false },
+  { was: 0, is: 6, proxies: [], fails: false },
+  { was: 22, is: 87, proxies: ['lb'], fails: false },
+  { was: 22, is: 87, proxies: ['other'], fails: true },
+  { was: 22, is: 172, proxies: ['lb'], fails: true },
+])('an outage from $was s to $is s via $proxies fails: $fails', ({ was, is, proxies, fails }) => {
+  const wait = (freeze: number) => ({
+    ...sound.resilience,
+    outages: { desk: { proxies, seconds: { freeze } }, press: { proxies: ['lb'], seconds: { freeze: 86 } } },
   });
-  expect([31, 60].map((seconds) => compare(before, wait(seconds)).length)).toEqual([0, 1]);
+  expect(compare(wait(was), { ...sound, resilience: wait(is) })).toHaveLength(Number(fails));
 });
 
 test('it is a regression if a client keeps its messages less safely', () => {

@@ -18,6 +18,7 @@ test.each([
     lacksFailover: false,
     acceptedColumns: [],
     acceptedHazards: [],
+    openRisks: [],
     seeds: { failed: 0, tried: 1 },
   }));
   const [heading = ''] = renderTerminal(describeGrid(cells)).trim().split('\n');

@@ -51,7 +51,7 @@ test.each<[string, ZonedParts, string, string]>([
   ],
   ['an MQTT client in the zone', MQTT, 'passed', ''],
   ['a proxy in each of two zones', { ...PROXIES, via: '[p, q]' }, 'passed', ''],
-  ['a slow failover', { expected: limitOutage('"< 30s"') }, 'failed', 'outage < 30s'],
+  ['a slow failover', { expected: limitOutage('"< 30s"') }, 'failed', 'outage < 30 s'],
   ['two sites', { nodes: TWO_SITES }, 'failed', '"bills" has 2 of its 3 replicas in zone a (a1 and b1)'],
   ['two sites that may wait', { nodes: TWO_SITES, expected: limitOutage('any') }, 'accepted', ''],
   ['a classic queue', { queues: '{ name: bills, type: classic }' }, 'failed', 'its only replica in zone a'],

@@ -12,6 +12,7 @@ import type { PerformedChaos } from '../../facts/ended-run.ts';
 import { hasHit, TOOK_EFFECT } from '../../../../model/world/records/step-report.ts';
 import { describePerformed } from '../../words/step-outcomes.ts';
 import { computeDurationUs } from '../../../scenario/chaos/endings.ts';
+import { isStaging } from '../../../scenario/chaos/clients.ts';
 
 /** Of more different steps, the faults come first. */
 const STEPS_NAMED_MAX = 3;
@@ -23,7 +24,9 @@ export function describeSurvived(
   history?: History,
   isUndetectedKnown = false,
 ): string {
-  const hits = performed.filter(({ action, report }) => isDisturbance(action) && hasHit(report));
+  const hits = performed.filter(
+    ({ action, report }) => isDisturbance(action) && !isStaging(action) && hasHit(report),
+  );
   // The faults of a nemesis make one sentence.
   const steps = [...groupBy(hits, ({ row }) => row)].map(([row, [step]]) =>
     row.action.verb === 'nemesis' ? { ...step!, action: row.action, report: TOOK_EFFECT } : step!,

@@ -17,7 +17,7 @@ import {
 import { bulkDelivered } from '../../../../model/world/records/bulk.ts';
 import { acked, copyEnded, delivered, forgotten, worked } from '../../../../model/world/records/messages.ts';
 import { omitCluster } from '../../../../model/world/records/queue-key.ts';
-import type { Workload } from '../../../scenario/model.ts';
+import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs, describeRole } from '../../../scenario/workload-roles.ts';
 import type { OutboxWait } from '../../result/outage.ts';
 import { measureOverlapUs, type Span, extendSpans } from '../cluster/spans.ts';
@@ -40,6 +40,7 @@ import { DueTimes } from './due-times.ts';
 import { PublisherPace } from './publisher-pace.ts';
 import { UnsentOutputs } from './unsent-outputs.ts';
 import type { JobAccounts } from '../jobs/job-accounts.ts';
+import { skipStaging } from './staging.ts';
 
 export interface MeasuredQueueWait extends GapSpan {
   readonly queue: string;
@@ -83,7 +84,7 @@ export class QueueWaits {
     private readonly jobs: JobAccounts,
     private readonly stays: Stays,
     private readonly roles: Roles,
-    scenario: WorkScenario,
+    private readonly scenario: WorkScenario & Partial<Pick<Scenario, 'chaos'>>,
   ) {
     const { accounts } = jobs;
     this.accounts = accounts;
@@ -227,6 +228,10 @@ export class QueueWaits {
     queue.waits = gaps.flatMap((gap) =>
       listOverdue(gap)
         .flatMap((span) => intersect((presence ??= this.listPresence(queue.name)), span))
+        .map((span) => ({
+          ...span,
+          fromUs: skipStaging(this.scenario.chaos ?? [], queue.consumers, span.fromUs),
+        }))
         .filter(({ fromUs, untilUs }) => untilUs - fromUs >= SHORT_WAIT_US + queue.gaps.pollUs)
         .map((span) => ({
           ...span,

@@ -70,15 +70,9 @@ function measureFailover(facts: FailoverFacts, away: Span, zone: Zone | undefine
       replicas: listReplicas(facts, queue, away.fromUs - 1),
       isNeeded: needed.has(queue.name),
     }));
-  // The return can stall clients too, as when a mirror synchronises or autoheal restarts nodes.
-  const [longest] = waits
-    .map(({ name, fromUs, untilUs }) => ({ name, us: untilUs - Math.max(fromUs, away.fromUs) }))
-    .filter(({ us }) => us > 0)
-    .toSorted((a, b) => b.us - a.us);
   return {
     fromUs: away.fromUs,
-    longestWaitUs: longest?.us ?? 0,
-    longestWaiter: longest?.name ?? null,
+    idle: [...idle],
     waiting: [...new Set(open.map(({ name }) => name))],
     queues,
   };

@@ -202,18 +202,20 @@ function draftRecord(
   const step = record.type === faultBegan ? history.behind(record.number, 'step') : null;
   if (step !== null) {
     const { text, isRepair, repeatedAt } = steps.describe(step);
-    return {
+    const link = {
       ...base,
       timeUs: step.timeUs,
       actor: '',
       text: `${text}.`,
       fact: steps.identify(step),
       rule: '',
-      fault: { line: step.line, time: step.timeUs / SECOND_US },
       ...(repeatedAt && { repeated_at: repeatedAt }),
       key: !isRepair,
       isOrigin: true,
     };
+    if (!steps.isStaging(step)) return { ...link, fault: { line: step.line, time: step.timeUs / SECOND_US } };
+    // A queue with a tight limit drops messages for this alone, which nothing else would explain.
+    return { ...link, text: `${text}, to let messages pile up for the test.` };
   }
   const clause = describeRecord(record, history);
   if (clause === null) return null;

@@ -243,7 +243,7 @@ export class Explainer {
     return this.history.steps.all.flatMap((step) => {
       const { line, timeUs, isDrawn } = step;
       const { text, isRepair } = isDrawn ? steps.describeNemesis(step) : steps.describe(step);
-      if (isRepair || drawn.has(line)) return [];
+      if (isRepair || steps.isStaging(step) || drawn.has(line)) return [];
       if (isDrawn) drawn.add(line);
       const time = timeUs / 1_000_000;
       const link = { time, kind: faultBegan.name, actor: '', text: `${text}.`, rule: '' };

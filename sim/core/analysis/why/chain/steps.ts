@@ -12,6 +12,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { PerformedChaos } from '../../facts/ended-run.ts';
 import { describePerformed } from '../../words/step-outcomes.ts';
 import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
+import { isStaging } from '../../../scenario/chaos/clients.ts';
 
 export type { PerformedChaos };
 
@@ -69,6 +70,11 @@ export class StepDescriber {
       isRepair: isRepair(found.action),
       repeatedAt: [...new Set(alike.map(({ line }) => line))],
     };
+  }
+
+  isStaging(step: StepFact): boolean {
+    const found = this.find(step);
+    return found !== null && isStaging(found.action);
   }
 
   /** Equal for the repetitions of a step. */

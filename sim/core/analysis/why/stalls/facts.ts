@@ -46,7 +46,12 @@ export type StallDraft = Pick<Stall, 'kind' | 'sentence'> & {
   readonly withoutBroker?: readonly string[];
   /** Such as `149 of 199 messages`, if publishers could not send some. */
   readonly unsent?: string | undefined;
-} & Partial<Pick<Stall, 'nodes' | 'queues' | 'clients' | 'messages' | 'longest_wait' | 'waited_until_stop'>>;
+} & Partial<
+    Pick<
+      Stall,
+      'nodes' | 'queues' | 'clients' | 'messages' | 'longest_wait' | 'client_waits' | 'waited_until_stop'
+    >
+  >;
 
 /** The members of each quorum queue and stream at the end; none for other queues. */
 export function createMemberLookup(observation: Observation | null): (queue: string) => readonly string[] {

@@ -183,12 +183,23 @@ function groupByReason(
   return [...groups.values()];
 }
 
-function mergeSpans(waits: readonly ClientWait[]): Pick<StallDraft, 'fromUs' | 'untilUs' | 'longest_wait'> {
+function mergeSpans(
+  waits: readonly ClientWait[],
+): Pick<StallDraft, 'fromUs' | 'untilUs' | 'longest_wait' | 'client_waits'> {
   const fromUs = Math.min(...waits.map((wait) => wait.fromUs));
   if (waits.some((wait) => wait.isLasting)) return { fromUs };
   const untilUs = Math.max(...waits.map((wait) => wait.untilUs));
-  const longestUs = Math.max(...waits.map((wait) => wait.untilUs - wait.fromUs));
-  return { fromUs, untilUs, ...(longestUs < untilUs - fromUs && { longest_wait: longestUs / SECOND_US }) };
+  const measureUs = (own: readonly ClientWait[]): number =>
+    Math.max(...own.map((wait) => wait.untilUs - wait.fromUs));
+  const byClient = [...groupBy(waits, ({ workload }) => workload.name)].map(
+    ([name, own]) => [name, measureUs(own) / SECOND_US] as const,
+  );
+  return {
+    fromUs,
+    untilUs,
+    ...(measureUs(waits) < untilUs - fromUs && { longest_wait: measureUs(waits) / SECOND_US }),
+    ...(byClient.length > 1 && { client_waits: Object.fromEntries(byClient) }),
+  };
 }
 
 function listWorkloadNames(waits: readonly ClientWait[]): readonly string[] {

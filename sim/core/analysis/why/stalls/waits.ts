@@ -4,7 +4,7 @@
  */
 import type { ClientMove } from '../../facts/cluster/client-history.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
-import type { Workload } from '../../../scenario/model.ts';
+import type { ChaosRow, Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import { computeLongestWorkUs, describeRole } from '../../../scenario/workload-roles.ts';
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
@@ -17,6 +17,7 @@ import type { CauseGroup } from '../message-fates/cause-tally.ts';
 import type { Cause } from '../message-fates/cause.ts';
 import type { ClientOutage } from '../../result/result.ts';
 import { SECOND_US } from '../../../../model/time.ts';
+import { skipStaging } from '../../facts/waits/staging.ts';
 
 /** A queue with messages that its consumers wait for, although the queue should hand them out. */
 export interface UnservedQueue {
@@ -113,7 +114,10 @@ export class Consumers {
   /** The possible consumers of each queue. */
   private readonly byWorkload = new Map<string, ReadonlyMap<Workload, readonly PossibleConsumer[]>>();
 
-  constructor(private readonly stays: Stays) {}
+  constructor(
+    private readonly stays: Stays,
+    private readonly chaos: readonly ChaosRow[] = [],
+  ) {}
 
   consumesAny(client: string, queues: ReadonlySet<string>, timeUs = Infinity): boolean {
     return this.stays.at(client, timeUs)?.queues.some((queue) => queues.has(queue)) === true;
@@ -234,7 +238,7 @@ export class Consumers {
     leastUs = LONG_WAIT_US,
   ): number | null {
     const cameUs = consumers.map((workload) => Math.max(workload.startUs, this.movedUs(workload, queue)));
-    const sinceUs = Math.max(fromUs, Math.min(...cameUs));
+    const sinceUs = skipStaging(this.chaos, consumers, Math.max(fromUs, Math.min(...cameUs)));
     return untilUs - sinceUs < leastUs + Math.min(...consumers.map(computeLongestWorkUs)) ? null : sinceUs;
   }
 

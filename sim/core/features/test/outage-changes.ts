@@ -1,0 +1,55 @@
+/** Compares the outages of each workload under the added faults with those of a baseline. */
+import { SECOND_US } from '../../../model/time.ts';
+import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
+import { formatSeconds, quote } from '../../analysis/words/phrases.ts';
+import { addedFaultKinds } from '../../scenario/results.ts';
+import { addedFaultNames, formatFaultId } from '../survival/index.ts';
+import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';
+
+/** Timing alone can add two thirds to a wait: a silent node is noticed after 0.75 to 1.25 times `net_ticktime`. */
+const GROWTH_MAX = 0.75;
+
+/** Only the outage that grew most, because the clients behind a publisher wait with it. */
+export function listLongerOutages(
+  { outages: before = {} }: Resilience,
+  { resilience: { outages: after = {} }, cells }: SurvivalReport,
+  rename: (workload: string) => string,
+): readonly BaselineShortfall[] {
+  const longer = Object.entries(before).flatMap(([old, own]) => {
+    const name = rename(old);
+    // Chance decides which of its clients a proxy sends to the faulty node.
+    const group = Object.values(before).filter(
+      (other) => other === own || other.proxies.some((proxy) => own.proxies.includes(proxy)),
+    );
+    return addedFaultKinds.flatMap((kind) => {
+      const is = after[name]?.seconds[kind];
+      if (is === undefined || own.seconds[kind] === undefined) return [];
+      const was = Math.max(...group.map(({ seconds }) => seconds[kind] ?? 0));
+      const noise = GROWTH_MAX * Math.max(was, LONG_DELAY_US / SECOND_US);
+      return is > was + noise ? { name, kind, was, is, isOwn: was === own.seconds[kind] } : [];
+    });
+  });
+  return longer
+    .toSorted((a, b) => b.is - b.was - (a.is - a.was))
+    .slice(0, 1)
+    .map(({ name, kind, was, is, isOwn }) => {
+      const cell = cells.find(({ fault, outages }) => fault === kind && outages?.[name] === is);
+      const former = isOwn
+        ? formatSeconds(was)
+        : `at most ${formatSeconds(was)} for the clients of its proxy`;
+      return {
+        kind: 'resilience',
+        was,
+        is,
+        text: `Under the fault "${addedFaultNames[kind]}", client ${quote(name)} waits ${formatSeconds(is)} (was ${former})`,
+        ...(cell && { cell: citeCell(cell, is) }),
+      };
+    });
+}
+
+/** A cell has only the cause of its longest outage, which may be that of another client. */
+function citeCell(cell: SurvivalReport['cells'][number], seconds: number): BaselineShortfall['cell'] {
+  const { fault: kind, node, replay, outage_cause: why, scorecard } = cell;
+  const isExplained = why !== undefined && scorecard?.outage.seconds === seconds;
+  return { fault: formatFaultId({ kind, node }), replay, ...(isExplained && { why }) };
+}
