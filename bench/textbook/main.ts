@@ -18,7 +18,7 @@ import { scoreTextbookAdvice, type TextbookAdviceScore } from './score-advice.ts
 import { judgePatches } from './patches.ts';
 import { AdviceAsker, scoreSettling, type SettlingScore, addRealCommands } from './score-settling.ts';
 import { type MeasuredScreen, measureScreen } from './screen.ts';
-import { checkSurfaces } from './surfaces.ts';
+import { checkObservedCounts } from '../../test/laws/observed-counts.ts';
 import { checkWhy } from './score.ts';
 
 const { values, positionals } = parseArgs({
@@ -42,7 +42,11 @@ function judgeAnswers(): boolean {
     const scenario = parse(drawTextbookCase(seed, index).text)[0]!;
     const recording = new RunRecording(scenario, scenario.seed, { forReport: true });
     const { result } = recording.run;
-    const flaws = [...checkWhy(result), ...checkRun(recording), ...checkSurfaces(recording.run)];
+    const flaws = [
+      ...checkWhy(result),
+      ...checkRun(recording),
+      ...checkObservedCounts({ recording, report: recording.run.report!('') }),
+    ];
     for (const { kind, problem } of flaws) stdout.write(`#${index} [${kind}] ${problem}\n`);
     if (flaws.length > 0) flawed += 1;
   }

@@ -33,6 +33,8 @@ export interface TrackedMessage {
   unroutable: { readonly queue: string; readonly timeUs: number } | null;
   /** The time at which a broker discarded the last attempt with its connection. */
   discardedUs: number | null;
+  /** The nodes and proxies to which it was sent, and the nodes that routed or discarded it. */
+  readonly passed: Set<string>;
   readonly copies: TrackedCopy[];
 }
 
@@ -274,6 +276,13 @@ function listenToPublishes(journal: Journal, getMessage: (id: MessageId) => Trac
     getMessage(record).nacks += 1;
     getMessage(record).isNacked = true;
   });
+  const pass = (record: MessageId & { readonly node: number }): void =>
+    void getMessage(record).passed.add(journal.text(record.node));
+  journal.on(records.published, pass);
+  journal.on(records.routed, pass);
+  journal.on(records.deadLetterRouted, pass);
+  journal.on(records.unroutable, pass);
+  journal.on(records.publishDropped, pass);
   journal.on(records.returned, (record) => (getMessage(record).returns += 1));
   journal.on(records.rolledBack, (record) => (getMessage(record).isRolledBack = true));
   journal.on(records.publishDropped, (record) => (getMessage(record).discardedUs = record.timeUs));
@@ -377,6 +386,7 @@ function newMessage(client: string, sequence: number, publishedUs: number): Trac
     isRolledBack: false,
     unroutable: null,
     discardedUs: null,
+    passed: new Set(),
     copies: [],
   };
 }

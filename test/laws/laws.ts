@@ -2,16 +2,19 @@
 import type { Violation } from '../checker/violation.ts';
 import { checkComplete } from './complete.ts';
 import { checkEquivalent } from './equivalent.ts';
-import type { AnswerLaw } from './law.ts';
+import { type AnswerLaw, joinLaws } from './law.ts';
 import { checkObservedWaits } from './observed-waits.ts';
 import { checkSettled } from './settled.ts';
 import { checkSound } from './sound.ts';
 import type { AnswerTrial } from './trial.ts';
+import { checkObservedCounts } from './observed-counts.ts';
+import { checkWitnessed } from './witnessed.ts';
 
 export const answerLaws: Readonly<Record<string, AnswerLaw>> = {
   complete: checkComplete,
   sound: checkSound,
-  observed: checkObservedWaits,
+  observed: joinLaws(checkObservedWaits, checkObservedCounts),
+  witnessed: checkWitnessed,
   settled: checkSettled,
   equivalent: checkEquivalent,
 };

@@ -11,11 +11,7 @@ export function explainDeliveryCounts(result: Pick<RunResult, 'work' | 'messages
   if (work.end_to_end)
     return 'In these metrics, each retry and each output of a service is a message of its own.';
   const sentences = [
-    explainLoss(
-      countMessages(result, 'lost', { confirmed: true }),
-      messages.confirmed_lost,
-      hasFanOut(result),
-    ),
+    explainLoss(result),
     messages.unconfirmed_lost > countMessages(result, 'lost', { confirmed: false }) &&
       `A message that was ${findPublisherWords(result).nacked} or never confirmed is not lost in the headline, because its publisher can tell.`,
     explainDuplicates(countMessages(result, 'duplicates'), messages.duplicated),
@@ -27,11 +23,27 @@ function formatSome(count: number): string {
   return count === 0 ? 'none' : formatNumber(count);
 }
 
-function explainLoss(lost: number, undelivered: number, isFannedOut: boolean): string | false {
+/** The confirmed messages that were lost, by whether a consumer received them. Null if that is not worth saying. */
+export function splitLoss(
+  result: Pick<RunResult, 'work' | 'messages'>,
+): { readonly delivered: number; readonly undelivered: number } | null {
+  const lost = countMessages(result, 'lost', { confirmed: true });
+  const undelivered = result.messages.confirmed_lost;
+  return lost > undelivered && !result.work.end_to_end
+    ? { undelivered, delivered: lost - undelivered }
+    : null;
+}
+
+function explainLoss(result: Pick<RunResult, 'work' | 'messages'>): string | false {
+  const lost = countMessages(result, 'lost', { confirmed: true });
+  const undelivered = result.messages.confirmed_lost;
   if (lost === undelivered) return false;
-  const rest = isFannedOut ? 'did, but not every subscriber processed them' : 'did but went unprocessed';
-  return lost > undelivered
-    ? `Of ${formatCounted(lost, 'confirmed message')} lost, ${formatNumber(undelivered)} never reached a consumer, and ${formatNumber(lost - undelivered)} ${rest}.`
+  const split = splitLoss(result);
+  const rest = hasFanOut(result)
+    ? 'did, but not every subscriber processed them'
+    : 'did but went unprocessed';
+  return split
+    ? `Of ${formatCounted(lost, 'confirmed message')} lost, ${formatNumber(split.undelivered)} never reached a consumer, and ${formatNumber(split.delivered)} ${rest}.`
     : `Of ${formatCounted(undelivered, 'confirmed message')} that never reached a consumer, a failure destroyed ${formatSome(lost)}.`;
 }
 

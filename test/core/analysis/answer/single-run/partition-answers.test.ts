@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { drawTextbookCase } from '../../../../../bench/textbook/draw.ts';
 import { checkWhy } from '../../../../../bench/textbook/score.ts';
-import { checkSurfaces } from '../../../../../bench/textbook/surfaces.ts';
 import { explainDeliveryCounts } from '../../../../../sim/core/analysis/words/delivery-counts.ts';
 import { tallyResult } from '../../../../../sim/core/analysis/answer/released-json/tally.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
@@ -113,17 +112,6 @@ chaos: [{ at: 3.5s, kill_client: printer }]`);
   expect(tallyResult(result).stated.duplicates).toBe(0);
   expect(explainDeliveryCounts(result)).toContain(
     'delivered 1 message more than once, and consumers processed none',
-  );
-});
-
-test('the scoreboard notices a surface that disagrees with the headline', () => {
-  const run = simulate(parse(drawTextbookCase(1, 0).text)[0]!, { forReport: true });
-  const { answer } = run.result;
-  const invented = { kind: 'dropped', level: 'gone', state: 'gone', sentence: '', count: 7 } as const;
-  const effects = [...(answer.effects ?? []), invented];
-  expect(checkSurfaces(run)).toEqual([]);
-  expect(checkSurfaces({ ...run, result: { ...run.result, answer: { ...answer, effects } } })).toHaveLength(
-    4,
   );
 });
 

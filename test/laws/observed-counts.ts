@@ -1,0 +1,125 @@
+/** Observed: the counts of the result are those of the clients' own histories, and every surface repeats them. */
+import { tallyResult } from '../../sim/core/analysis/answer/released-json/tally.ts';
+import { listResultLanes } from '../../sim/core/analysis/answer/report-data/result-lanes.ts';
+import { countJobOutcomes, jobOutcomes, countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
+import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { splitLoss } from '../../sim/core/analysis/words/delivery-counts.ts';
+import { hasFanOut } from '../../sim/core/analysis/words/job-table.ts';
+import { measureKeyMetrics } from '../../sim/core/analysis/words/key-metrics.ts';
+import { checkBursts } from '../checker/check-bursts.ts';
+import { checkSum } from '../checker/check-sum.ts';
+import { checkJobEffects, checkWork } from '../checker/check-work.ts';
+import { jobsOf } from '../checker/jobs.ts';
+import type { RunRecording } from '../checker/recording.ts';
+import type { Violation } from '../checker/violation.ts';
+import type { AnswerTrial } from './trial.ts';
+
+type ComparedCount = readonly [name: string, stated: number, observed: number];
+
+export function checkObservedCounts({
+  recording,
+  report,
+}: Pick<AnswerTrial, 'recording' | 'report'>): readonly Violation[] {
+  const { result } = report;
+  const counts = [
+    ...compareMetrics(result, recording),
+    ...compareHeadline(result),
+    ...compareSurfaces(report),
+  ];
+  return [
+    ...checkWork(result.work, recording),
+    ...checkSum(recording, result),
+    ...checkJobEffects(result.answer, recording),
+    // Key events have their counts only in sentences.
+    ...checkBursts(recording, { ...report, story: [] }),
+    ...checkLossSplit(result, recording),
+    ...counts.flatMap(([name, stated, observed]) =>
+      stated === observed
+        ? []
+        : { kind: `two numbers: ${name}`, claim: `${stated}`, problem: `it is ${observed}` },
+    ),
+  ];
+}
+
+function compareMetrics(
+  { messages: stated }: RunResult,
+  { messages, deliveries }: RunRecording,
+): readonly ComparedCount[] {
+  const observed = [
+    ['published', messages],
+    ['confirmed', messages.filter(({ confirmedUs }) => confirmedUs !== null)],
+    ['nacked', messages.filter(({ nacks }) => nacks > 0)],
+    ['returned', messages.filter(({ returns }) => returns > 0)],
+    ['delivered', deliveries],
+    ['redelivered', deliveries.filter(({ isRedelivered }) => isRedelivered)],
+  ] as const;
+  return observed.map(([metric, { length }]) => [`messages.${metric}`, stated[metric], length]);
+}
+
+function compareHeadline(result: RunResult): readonly ComparedCount[] {
+  const {
+    answer: { effects = [] },
+    scorecard,
+  } = result;
+  const { stated } = tallyResult(result);
+  const duplicates = sum(effects.filter(({ state }) => state === 'processed_repeatedly'));
+  return [
+    [
+      'gone in the scorecard',
+      scorecard.lost + scorecard.dropped,
+      sum(effects.filter(({ state }) => state === 'gone')),
+    ],
+    ['duplicates in the scorecard', scorecard.duplicates, duplicates],
+    // A loss from one of several queues has the same kind whether it was confirmed or not.
+    [
+      'lost in the table of fixes',
+      stated.lost + countMessages(result, 'lost', { confirmed: false }),
+      scorecard.lost,
+    ],
+    ['duplicates in the table of fixes', stated.duplicates, duplicates],
+  ];
+}
+
+/** Only the table of consumers may count a message once for each subscriber, because it then says so. */
+function* compareSurfaces({ result, timelines }: AnswerTrial['report']): Generator<ComparedCount> {
+  const { messages } = measureKeyMetrics(result);
+  const jobs = countJobOutcomes(result);
+  const lanes = listResultLanes(result.series, result);
+  for (const outcome of jobOutcomes) {
+    const isOwn = ({ kind }: { readonly kind: string }): boolean =>
+      kind === (outcome === 'duplicates' ? 'duplicated' : outcome);
+    const count = messages[outcome];
+    // Messages that no consumer was meant to take were never set aside, so they have no time.
+    const isTimed =
+      outcome !== 'parked' || result.work.groups.every(({ reason }) => reason !== 'no_consumer');
+    if (!hasFanOut(result)) yield [`${outcome} in the table of consumers`, jobs[outcome], count];
+    if (!isTimed) continue;
+    yield [`${outcome} in the lanes of the page`, sum(timelines.cells.filter(isOwn)), count];
+    for (const { points } of lanes.filter(isOwn))
+      yield [`${outcome} in the lanes of the terminal`, sum(points), count];
+  }
+}
+
+function* checkLossSplit(result: RunResult, recording: RunRecording): Generator<Violation> {
+  const split = splitLoss(result);
+  if (split === null) return;
+  const gone = new Set(
+    jobsOf(recording).flatMap(({ states, message }) =>
+      states.includes('gone') && message.confirmedUs !== null ? message : [],
+    ),
+  );
+  const received = new Set(recording.deliveries.map(({ copy }) => copy.message));
+  for (const part of ['delivered', 'undelivered'] as const) {
+    const { length } = [...gone].filter((message) => received.has(message) === (part === 'delivered'));
+    if (split[part] > length)
+      yield {
+        kind: `wrong count: lost and ${part}`,
+        claim: `${split[part]}`,
+        problem: `the clients have at most ${length}`,
+      };
+  }
+}
+
+function sum(parts: readonly { readonly count?: number }[]): number {
+  return parts.reduce((total, { count = 0 }) => total + count, 0);
+}
