@@ -4,7 +4,12 @@
  */
 
 // Helm values, and the versions of Bitnami's chart
-export { findValues, hasRabbitmqKeys, listCharts } from '../inputs/manifests/recognise-values.ts';
+export {
+  findSecondLevel,
+  findValues,
+  hasRabbitmqKeys,
+  listCharts,
+} from '../inputs/manifests/recognise-values.ts';
 export {
   type ChartDescription,
   type ChartRange,

@@ -29,6 +29,7 @@ const SOURCE_FIELDS = allowFields(
   'saveSnapshot',
   'conf',
   'deployment',
+  'facts',
   'render',
 );
 
@@ -66,6 +67,7 @@ export const toolCommands = {
       'environment',
       'budget',
       'failOn',
+      'failUndecided',
       'strict',
       'allRisks',
       'production',

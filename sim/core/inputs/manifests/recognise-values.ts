@@ -20,9 +20,25 @@ const commonKeys = new Set(
 export function findValues(file: Part | null, isNamed = true): Part | null {
   if (file === null || !file.isMap) return null;
   const parts = file.entries.filter(([, part]) => part.isMap);
-  const [, part] = parts.find(([key, one]) => key.includes('rabbitmq') && isOfBroker(one, true)) ?? [];
-  if (part !== undefined) return part;
+  const [, part] = findNamedPart(file) ?? [];
+  if (part !== undefined) return outweighs(file, part) ? file : part;
   return isOfBroker(file, isNamed) ? file : (parts.find(([, one]) => isOfBroker(one, false))?.[1] ?? null);
+}
+
+function findNamedPart(file: Part): Part['entries'][number] | undefined {
+  return file.entries.find(([key, part]) => key.includes('rabbitmq') && part.isMap && isOfBroker(part, true));
+}
+
+/** A leftover key must not hide the values around it. */
+function outweighs(file: Part, part: Part): boolean {
+  const countKeys = ({ entries }: Part): number =>
+    entries.filter(([key]) => ownKeys.has(key) || commonKeys.has(key)).length;
+  return hasRabbitmqKeys(file) && !part.has('enabled') && countKeys(file) > countKeys(part);
+}
+
+/** The key with values for RabbitMQ, in a file whose top level could be such values too. */
+export function findSecondLevel(file: Part): Part['entries'][number] | undefined {
+  return isOfBroker(file, file.has('replicaCount')) ? findNamedPart(file) : undefined;
 }
 
 /** `isNamed`: the user or the key says that these are values for RabbitMQ, so common keys are enough. */

@@ -12,25 +12,53 @@ import {
   formatTitle,
 } from './words.ts';
 import { failsByDefault } from '../rules/index.ts';
+import { type FactQuestion, nameTopic } from '../questions.ts';
 
 export function isIncomplete({ cut_short: cutShort, skipped }: AuditExamination): boolean {
   return cutShort || skipped.some(({ essential }) => essential === true);
 }
 
-export function buildAuditAnswer(examination: AuditExamination, findings: readonly JudgedFinding[]): Answer {
+function isCertainRisk(finding: JudgedFinding): boolean {
+  return chooseSectionKey(finding) === 'risks' && finding.depends_on === undefined;
+}
+
+/** No answer can clear a setup that has a proven or critical risk of its own. */
+export function isUndecided(
+  { clusters }: AuditExamination,
+  findings: readonly JudgedFinding[],
+  questions: readonly FactQuestion[],
+): boolean {
+  const decides = ({ proven, severity, assumes, clusters: affected }: JudgedFinding): boolean =>
+    (proven || (severity === 'critical' && assumes === undefined)) &&
+    clusters.some(({ name, production }) => production !== false && affected.includes(name));
+  return questions.length > 0 && !findings.filter(isCertainRisk).some(decides);
+}
+
+export function buildAuditAnswer(
+  examination: AuditExamination,
+  findings: readonly JudgedFinding[],
+  questions: readonly FactQuestion[] = [],
+): Answer {
   const inSection = (key: AuditSection['key']) =>
     findings.filter((finding) => chooseSectionKey(finding) === key);
   const risks = inSection('risks');
-  const { headline, ...verdict } = decideVerdict(examination, risks, inSection('known').length > 0);
+  const certain = questions.length === 0 ? risks : risks.filter(isCertainRisk);
+  const hasKnown = inSection('known').length > 0;
+  // The released `verdict` counts the risks that rest on a guess. People get one that does not.
+  const { headline: _headline, ...released } = decideVerdict(examination, risks, hasKnown);
+  const shown = isUndecided(examination, findings, questions)
+    ? describeUndecided(certain, questions)
+    : decideVerdict(examination, certain, hasKnown);
   const sentences = [
-    headline + explainPass(risks),
+    shown.headline + describeDependent(risks.length - certain.length) + explainPass(risks),
     setAsideSentence(inSection('known').length, inSection('accepted').length),
   ];
   const text = sentences.join(' ').trim();
-  const [worst] = risks;
+  const [worst] = certain;
   const essential = examination.skipped.filter((remark) => remark.essential === true);
   return createAnswer({
-    ...verdict,
+    ...released,
+    ...(shown.verdict !== released.verdict && { label: shown.verdict }),
     what_happened: text,
     in_short: text,
     caveats: [
@@ -39,6 +67,26 @@ export function buildAuditAnswer(examination: AuditExamination, findings: readon
     ],
     ...(worst !== undefined && describeWorst(examination, worst)),
   });
+}
+
+function describeUndecided(
+  certain: readonly JudgedFinding[],
+  questions: readonly FactQuestion[],
+): { readonly verdict: string; readonly headline: string } {
+  const found =
+    certain.length === 0
+      ? ''
+      : ` Whatever the answers, ${were(certain, 'risk')} found${countCritical(certain)}.`;
+  return {
+    verdict: 'Undecided',
+    headline: `The verdict depends on ${list(questions.map(({ fact }) => nameTopic(fact)))}.${found}`,
+  };
+}
+
+function describeDependent(count: number): string {
+  return count === 0
+    ? ''
+    : ` ${formatCounted(count, 'possible risk rests', 'possible risks rest')} on a guess.`;
 }
 
 function decideVerdict(

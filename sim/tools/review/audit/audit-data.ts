@@ -2,6 +2,7 @@
 import type { Answer } from '../../../core/public/results.ts';
 import type { AuditExamination } from './audit-finding.ts';
 import type { JudgedFinding } from './gate/gate.ts';
+import type { FactQuestion } from '../questions.ts';
 
 export interface AuditData extends AuditExamination {
   /** The version of Watership. */
@@ -9,6 +10,9 @@ export interface AuditData extends AuditExamination {
   /** False if a finding fails the audit, if nothing could be checked, or if a strict audit is incomplete. */
   readonly passed: boolean;
   readonly answer: Answer;
+  /** True if the verdict depends on the answers to `questions`. */
+  readonly undecided: boolean;
+  readonly questions: readonly FactQuestion[];
   /** Ranked, the most urgent first. */
   readonly findings: readonly JudgedFinding[];
 }

@@ -1,6 +1,7 @@
 /** What an audit finds. Field names are those of `audit --json`. Types only. */
 import type { Finding, FindingLocation } from '../../../core/public/results.ts';
-import type { Cost } from '../rules/index.ts';
+import type { Cost, DecidingFacts } from '../rules/index.ts';
+import type { FactName } from '../readers/cluster-answers.ts';
 
 /** The runs that prove a risk: the failure has a cost, which the fix reduces. */
 export interface Proof {
@@ -31,6 +32,8 @@ export interface AuditFinding extends Finding {
   readonly in_code?: true;
   /** The guesses on which it rests, if there are any. `message` ends with them. */
   readonly assumes?: readonly string[];
+  /** The guessed facts without which it may not hold, if there are any. */
+  readonly depends_on?: readonly FactName[];
   /** True if a simulation showed the impact; false if the problem was only observed. */
   readonly proven: boolean;
   /** Present if and only if the finding is proven. */
@@ -70,6 +73,8 @@ export interface AuditedCluster {
   readonly location: FindingLocation | null;
   /** Whether `--production` names it; null without that option. */
   readonly production: boolean | null;
+  /** Absent for a scenario, and for files that cannot be simulated or that nothing deploys. */
+  readonly facts?: DecidingFacts | undefined;
   readonly tried: readonly TriedFailure[];
 }
 

@@ -13,7 +13,7 @@ import type { Answer } from '../../../core/public/results.ts';
 import { canReadTwice } from '../readers/patchable-files.ts';
 import type { SourceOptions } from '../readers/sources.ts';
 import { OUT_OF_TIME } from './allowance.ts';
-import { buildAuditAnswer, isIncomplete } from './answer.ts';
+import { buildAuditAnswer, isIncomplete, isUndecided } from './answer.ts';
 import type { AuditData } from './audit-data.ts';
 import type { AuditExamination, AuditFinding, Remark } from './audit-finding.ts';
 import { type AuditSources, readAuditSources } from '../readers/audit-sources.ts';
@@ -31,7 +31,10 @@ import {
 import { Repairs } from './repairs/repairs.ts';
 import type { Survey } from './survey.ts';
 import { readQualifier } from '../readers/project/qualified-name.ts';
-import { addInferredNames, type InferredQueues, listInferredQueues } from './gate/inferred-queues.ts';
+import { addInferredNames, listInferredQueues } from './gate/inferred-queues.ts';
+import { markGuessed } from './gate/guessed-findings.ts';
+import { listQuestions } from '../questions.ts';
+import type { Cluster } from '../rules/index.ts';
 
 export interface AuditRequest extends Omit<SourceOptions, 'signal' | 'onProgress'>, ExamineOptions {
   /** Folders, files, a snapshot folder, or the URL of a management API. */
@@ -41,6 +44,8 @@ export interface AuditRequest extends Omit<SourceOptions, 'signal' | 'onProgress
   readonly failOn?: Threshold | undefined;
   /** An audit that leaves out something essential fails, too. */
   readonly strict?: boolean | undefined;
+  /** An audit whose verdict depends on a guess fails, too. */
+  readonly failUndecided?: boolean | undefined;
   /** Also the kinds of risk that are only reported by default fail the audit. */
   readonly allRisks?: boolean | undefined;
   /** The deployments that are production, by name, file or folder. Only their findings fail the audit. */
@@ -129,21 +134,24 @@ export async function audit(request: AuditRequest, options: FeatureOptions = {})
     const budget = deductTime(request.budget, nowMs() - beganMs);
     // Checking the budget between two runs is not enough, because one run of a large cluster can take minutes.
     const deadline = startDeadline(budget);
-    let inferredQueues: InferredQueues = new Map();
+    const examined = new Map<string, Cluster>();
     const onSurveyed = async (surveys: readonly Survey[]): Promise<void> => {
-      inferredQueues = listInferredQueues(surveys.map((each) => each.audit.cluster));
+      for (const each of surveys) examined.set(each.audit.name, each.audit.cluster);
       if (request.diffs !== false && canReadAgain(request, sources))
         await repairs.draft(surveys, (texts) => read(timeLimit, texts, sources), timeLimit);
     };
     return await runFeature(
       async function* (session) {
         const examination = yield* examine(sources, session, request, { deadline, timeLimit, onSurveyed });
+        const findings = examination.findings.map((each) => markGuessed(each, examined.get(each.cluster)!));
+        const inferredQueues = listInferredQueues([...examined.values()]);
         const accepted = gate.accepted.map((each) => addInferredNames(each, inferredQueues));
         result = buildResult(
-          examination,
+          { ...examination, findings },
           { ...gate, accepted, sourceFiles, inferredQueues },
           repairs,
           session.brokenRuns,
+          sources.factsFile,
         );
         if (options.signal?.aborted === true) request.onAborted?.(result);
         return result;
@@ -158,15 +166,24 @@ export async function audit(request: AuditRequest, options: FeatureOptions = {})
 }
 
 /** A running cluster would get every request twice. */
-function canReadAgain({ sources, conf = [] }: AuditRequest, { clusters }: AuditSources): boolean {
-  return clusters.every((each) => !('derived' in each)) && [sources, conf].flat().every(canReadTwice);
+function canReadAgain({ sources, conf = [], facts }: AuditRequest, { clusters }: AuditSources): boolean {
+  return (
+    clusters.every((each) => !('derived' in each)) && [sources, conf, facts ?? []].flat().every(canReadTwice)
+  );
 }
 
 function deductTime(budget: Budget | undefined, spentMs: number): Budget | undefined {
   return budget !== undefined && 'ms' in budget ? { ms: Math.max(0, budget.ms - spentMs) } : budget;
 }
 
-function buildGate({ failOn = 'warning', strict = false, allRisks, accept, baseline }: AuditRequest): Gate {
+function buildGate({
+  failOn = 'warning',
+  strict = false,
+  allRisks,
+  failUndecided,
+  accept,
+  baseline,
+}: AuditRequest): Gate {
   if (!THRESHOLDS.includes(failOn))
     throw new UsageError(
       `--fail-on must be critical, warning or never, not "${failOn}"`,
@@ -177,6 +194,7 @@ function buildGate({ failOn = 'warning', strict = false, allRisks, accept, basel
     failOn,
     allRisks,
     strict,
+    failUndecided,
     accepted: accept === undefined ? [] : readAcceptedRisks(accept),
     baseline: stored?.findings ?? null,
     ruleSet: stored?.rule_set,
@@ -188,6 +206,7 @@ function buildResult(
   stored: Gate,
   repairs: Repairs,
   brokenRuns: readonly BrokenRun[],
+  factsFile: string | null = null,
 ): AuditResult {
   const gate = {
     ...stored,
@@ -218,9 +237,18 @@ function buildResult(
     }),
   );
   const skipped = [...examination.skipped, ...unused];
-  const answer = buildAuditAnswer(examination, findings);
+  const questions = listQuestions(
+    clusters.filter(({ name }) => !exempt.has(name)),
+    factsFile,
+  );
+  const undecided = isUndecided(examination, findings, questions);
+  const answer = buildAuditAnswer(examination, findings, questions);
   const isTooIncomplete = gate.strict && gate.failOn !== 'never' && isIncomplete(examination);
-  const passed = clusters.length > 0 && !isTooIncomplete && !findings.some(({ fails }) => fails);
+  const passed =
+    clusters.length > 0 &&
+    !isTooIncomplete &&
+    !(undecided && gate.failUndecided) &&
+    !findings.some(({ fails }) => fails);
   const version = readPackageVersion();
   return {
     passed,
@@ -228,7 +256,19 @@ function buildResult(
     findings,
     assumed,
     skipped,
-    data: { version, passed, answer, clusters, findings, assumed, skipped, runs, cut_short: cutShort },
+    data: {
+      version,
+      passed,
+      answer,
+      undecided,
+      questions,
+      clusters,
+      findings,
+      assumed,
+      skipped,
+      runs,
+      cut_short: cutShort,
+    },
     baseline: formatAuditBaseline([
       ...unaccepted.map(keepStoredName),
       ...(isIncomplete(examination) ? (stored.baseline ?? []) : []),

@@ -50,6 +50,7 @@ import {
   formatSeverity,
   formatTitle,
 } from './words.ts';
+import { describeQuestions, nameTopic } from '../questions.ts';
 
 export interface AuditDocumentOptions {
   readonly rerun?: string;
@@ -90,6 +91,7 @@ export function describeAudit(data: AuditData, options: AuditDocumentOptions = {
   // The essential ones are caveats already.
   const unchecked = data.skipped.filter(({ essential }) => essential !== true);
   const facts = clusters.length === 1 ? [describeClusterFacts(clusters[0]!)] : [];
+  const questions = describeQuestions(data.questions, clusters.length > 1);
   return {
     title: `Audit of ${describeAuditSubject(data)}`,
     subtitle: [...facts, formatCounted(runs, 'simulation')].join('; '),
@@ -97,7 +99,7 @@ export function describeAudit(data: AuditData, options: AuditDocumentOptions = {
     footer: `Watership ${data.version}. All failures were simulated; nothing was changed on a real cluster.`,
     blocks: flatten(
       firstScreen(
-        describeVerdict(answer),
+        describeVerdict(answer, data.undecided ? 'unsure' : undefined),
         only(TERMINAL, listFindings(data, sections)),
         only(['markdown', 'page'], answer.caveats.map(caveat)),
         only(
@@ -107,7 +109,9 @@ export function describeAudit(data: AuditData, options: AuditDocumentOptions = {
           aside(figure('scorecard'), describeSimulatedFailures(data)),
         ),
       ),
+      data.undecided && questions,
       sections.map((each) => describeSection(data, each, scenarioFiles)),
+      !data.undecided && questions,
       only(TERMINAL, group(answer.caveats.map(caveat))),
       describeClusters(clusters),
       only('full', describeSimulatedFailures(data)),
@@ -136,7 +140,7 @@ function listFindings(data: AuditData, sections: readonly AuditSection[]): Block
     const rows = entries.map(({ number, finding }) => [
       String(number),
       [tint(SEVERITY_TONES[finding.severity], finding.severity.toUpperCase())],
-      [formatTitle(data, finding), tint('muted', finding.proven ? ' (proven)' : '')],
+      [formatTitle(data, finding), tint('muted', describeStanding(finding))],
     ]);
     if (key === 'risks' || key === 'notes') return table(columns, rows);
     const listed = [paragraph([tint('muted', heading)]), table(columns, rows)];
@@ -144,6 +148,11 @@ function listFindings(data: AuditData, sections: readonly AuditSection[]): Block
     const count = `${heading}: ${formatCounted(entries.length, 'finding')}, listed with --details`;
     return [only('brief', paragraph([tint('muted', count)])), only('full', listed)];
   });
+}
+
+function describeStanding({ proven, depends_on: facts }: NumberedFinding['finding']): string {
+  if (facts !== undefined) return ` (depends on ${list(facts.map(nameTopic))})`;
+  return proven ? ' (proven)' : '';
 }
 
 function describeSection(

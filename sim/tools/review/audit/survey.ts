@@ -6,7 +6,9 @@ import {
   type Cluster,
   describeApplication,
   describeSource,
+  findDecidingFacts,
   isInvented,
+  listOverruledAnswers,
   knows,
   listUnjudged,
   type Risk,
@@ -67,6 +69,7 @@ function summarise(source: AuditSource, cluster: Cluster): Omit<AuditedCluster, 
     files: source.source === 'scenario' ? [source.file] : (deployment?.files ?? []),
     location,
     production: source.isProduction ?? null,
+    facts: findDecidingFacts(cluster),
   };
 }
 
@@ -78,6 +81,7 @@ function noteLimits(source: AuditSource, audit: ClusterAudit): void {
     audit.skip('application', reason, { location });
   for (const { reason, location } of cluster.application?.exempt ?? [])
     audit.skip('exempt', reason, { location });
+  for (const message of listOverruledAnswers(cluster)) audit.skip('unused_answer', message);
   const files = cluster.runtime === null ? cluster.deployment : null;
   for (const guess of files?.scenario?.guesses ?? [])
     if (affectsAudit(guess, cluster)) audit.assume(guess.kind, guess.sentence);
@@ -122,7 +126,7 @@ function affectsAudit({ kind }: Guess, cluster: Cluster): boolean {
   if (kind === 'queues') return cluster.queues.some(isInvented);
   if (kind === 'version')
     return !knows(cluster, 'version') && knows(cluster, 'nodes') && cluster.queues.length > 0;
-  return kind === 'script';
+  return kind === 'script' || kind === 'env_example';
 }
 
 /** A name that is computed at run time may stand for any number of queues, or for one that is listed already. */

@@ -53,10 +53,13 @@ export function listAssumed(cluster: ModelledCluster): readonly string[] {
     return [
       'how clients recover, and what else the management API does not show (see the comments in the scenario)',
     ];
-  const { guesses = [], set = null } = cluster.deployment?.scenario ?? {};
+  const { guesses = [], set = null, withholdsChecks } = cluster.deployment?.scenario ?? {};
   const podKeys = set === null ? [] : listGuessedKeys(set).map((key) => `nodes.${key}`);
   const unmodelled = findUnmodelledSeries(cluster);
   return [
+    ...(withholdsChecks
+      ? ['that messages are safe: their checks are off until the queue types are known']
+      : []),
     ...(unmodelled === null ? [] : [`that RabbitMQ ${unmodelled} behaves as ${cluster.version.name}`]),
     ...guesses.filter(({ kind }) => kind !== 'version' || unmodelled === null).map(({ entry }) => entry),
     // Where `audit` cannot tell, the scenario still needs a value.

@@ -12,12 +12,16 @@ import { type ClusterSources, readChosenSource } from '../readers/read-cluster.t
 import {
   describeNamedFiles,
   describeSource,
+  findDecidingFacts,
+  listOverruledAnswers,
   type ModelledCluster,
   requireModel,
   collectSetupRisks,
 } from '../rules/index.ts';
 import { markGuesses } from '../readers/cluster/guess.ts';
 import { listAssumed, summariseImport } from './imported.ts';
+import { type FactQuestion, listQuestions } from '../questions.ts';
+import { formatCheck } from '../readers/cluster/write-scenario.ts';
 
 export interface InitResult {
   /** The text of the scenario file. */
@@ -26,6 +30,8 @@ export interface InitResult {
   readonly summary: string;
   /** What was guessed because the files do not say it. */
   readonly caveats: readonly string[];
+  /** The guesses that decide most verdicts, each with the line that replaces it. */
+  readonly questions: readonly FactQuestion[];
   /** Misspelt values of a chart, and settings with which RabbitMQ does not start. */
   readonly warnings: readonly Warning[];
   readonly notes: readonly string[];
@@ -47,11 +53,11 @@ export async function init(
   const chosen = await readChosenSource({ signal, ...given }, (note) => notes.push(note));
   if (chosen.source === 'scenario')
     throw new UsageError(`${chosen.file} is already a scenario`, 'run it with watership run');
-  const result = writeFirstScenario(requireModel(describeSource(chosen)));
+  const result = writeFirstScenario(requireModel(describeSource(chosen)), chosen.factsFile);
   return { ...result, notes: [...notes, ...result.notes] };
 }
 
-function writeFirstScenario(cluster: ModelledCluster): InitResult {
+function writeFirstScenario(cluster: ModelledCluster, factsFile: string | null = null): InitResult {
   const { model, runtime, queues } = cluster;
   const { text, warnings, notes, leftOut } = model.generated!;
   const unread = model.assumptions.filter(({ kind }) => kind === 'not_read').map(({ message }) => message);
@@ -60,13 +66,17 @@ function writeFirstScenario(cluster: ModelledCluster): InitResult {
   const scenario =
     markGuesses(text, assumed, unread) +
     (runtime === null ? '' : writeFirstFault(runtime)) +
-    writeFurtherChecks(model.load());
+    writeFurtherChecks(
+      model.load(),
+      runtime === null && cluster.deployment?.scenario?.withholdsChecks === true,
+    );
   return {
     scenario,
     summary: summariseImport(cluster),
     caveats: model.assumptions.map(({ message }) => message),
     warnings,
-    notes,
+    questions: listQuestions([{ name: cluster.name, facts: findDecidingFacts(cluster) }], factsFile),
+    notes: [...notes, ...listOverruledAnswers(cluster)],
     leftOut,
     ...(queues.length >= SURVEYED_QUEUES_MIN && {
       queueRisks: surveyQueues(collectSetupRisks(cluster)).risks,
@@ -75,7 +85,7 @@ function writeFirstScenario(cluster: ModelledCluster): InitResult {
 }
 
 /** More lines for `expect`, with which the text ends. */
-function writeFurtherChecks(scenario: Scenario): string {
+function writeFurtherChecks(scenario: Scenario, areWithheld: boolean): string {
   const flows = Object.entries(predictFlows(scenario) ?? {});
   const lines = [
     ...(flows.length === 0
@@ -85,7 +95,7 @@ function writeFurtherChecks(scenario: Scenario): string {
     '# Also kills, powers off, freezes and isolates each node in turn. To run only the steps above, remove this line:',
     'survives: any_node',
   ];
-  return lines.map((line) => `  ${line}\n`).join('');
+  return lines.map((line) => `${formatCheck(line, areWithheld)}\n`).join('');
 }
 
 /** The first fault to try is the loss of the node that leads the most queues. */

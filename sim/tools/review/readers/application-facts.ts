@@ -59,6 +59,8 @@ interface AppClient {
   readonly configuredQueue?: string | undefined;
   /** Its library or framework, as a scenario names it under `client`. Absent if that is not modelled. */
   readonly client?: string | undefined;
+  /** True if that reconnects by itself. */
+  readonly reconnects?: boolean;
   /** Further settings of its framework. */
   readonly settings?: DataMap;
 }

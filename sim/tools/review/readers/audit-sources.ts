@@ -12,7 +12,8 @@ import { type ReadContext, runInTime } from './read-context.ts';
 import { createNoClusterError, readSources, type SourceCluster, type SourceOptions } from './sources.ts';
 import { matchDeployments, rankDeployments } from './project/choose-deployment.ts';
 import { applyConfiguredNames } from './cluster/code-routes.ts';
-import { completeModel } from './deployment-scenario.ts';
+import { applyAnswers, completeModel } from './deployment-scenario.ts';
+import { readFactsFile, selectAnswers } from './answers/facts-file.ts';
 
 export type AuditSource = (
   | (SourceCluster & { readonly application?: Application })
@@ -31,6 +32,8 @@ export interface AuditSources {
   readonly clusters: readonly AuditSource[];
   readonly project: Project | null;
   readonly applications?: readonly Application[];
+  /** Where answers are looked for; null if nowhere. */
+  readonly factsFile?: string | null;
 }
 
 interface Located {
@@ -49,7 +52,9 @@ export async function readAuditSources(
   options: SourceOptions & ReadContext & { readonly production?: readonly string[] | undefined },
   code?: readonly Application[],
 ): Promise<AuditSources> {
-  const { clusters, project } = await readSources(operands, { ...options, allowsNone: true });
+  const facts = readFactsFile(operands, options.facts);
+  const named = [...new Set([...operands, facts.definitions ?? []].flat())];
+  const { clusters, project } = await readSources(named, { ...options, allowsNone: true }, facts.shared);
   // A running cluster shows what its clients really do.
   const needsCode =
     project !== null && clusters.every(({ source }) => source === 'files' || source === 'scenario');
@@ -70,17 +75,29 @@ export async function readAuditSources(
     markProduction(clusters, options.production ?? []),
     applications.map(applyConfiguredNames),
   );
-  if (project === null || !needsCode) return { clusters: all, project };
+  if (project === null || !needsCode) return { clusters: all, project, factsFile: facts.file };
   const wanted = matchDeployments(project.clusters, options.deployment);
   const main = rankDeployments(wanted, operands).find(({ scenario }) => scenario !== null);
   const isSelected = options.deployment !== undefined;
+  const names = project.clusters.map(({ name }) => name);
+  const isDeployed = wanted.some(({ platform, scenario }) => platform !== 'files' && scenario !== null);
   const complete = (each: AuditSource): readonly AuditSource[] => {
     if (each.source !== 'files' || !wanted.includes(each.files)) return isSelected ? [] : [each];
     const borrows = isSelected || (each.files === main && each.isProduction !== false);
     const withCode = borrowCode(each, all);
-    return [completeModel(borrows ? withCode : each, project, withCode.application !== undefined)];
+    const { platform, nodes, scenario } = each.files;
+    const isSpare = isDeployed && platform === 'files' && nodes.length === 0;
+    const read = borrows ? withCode : each;
+    const answered =
+      isSpare || scenario === null ? read : applyAnswers(read, selectAnswers(facts, each.name, names), named);
+    return [completeModel(answered, project, withCode.application !== undefined)];
   };
-  return { clusters: runInTime(options.timeLimit, () => all.flatMap(complete)), project, applications };
+  return {
+    clusters: runInTime(options.timeLimit, () => all.flatMap(complete)),
+    project,
+    applications,
+    factsFile: facts.file,
+  };
 }
 
 /** The deployment that matters most, if it has no code near it, gets that of the others in its repository. */

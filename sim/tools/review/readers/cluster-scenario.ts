@@ -1,7 +1,7 @@
 /** Makes a scenario from the files of a real cluster. */
 import path from 'node:path';
 import { isStream, readText } from '../../../core/public/files.ts';
-import { UsageError } from '../../../core/public/parsing.ts';
+import { toMap, UsageError } from '../../../core/public/parsing.ts';
 import { compilePattern, PatternError } from '../../../core/public/rabbitmq.ts';
 import { toShortNodeName } from '../../../core/public/scenario.ts';
 import { quoteFew } from '../../../core/public/wording.ts';
@@ -119,7 +119,16 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
   const dangers = settings.flatMap((each) => each.conf.filter(({ isWarning }) => isWarning === true));
   const read = readDefinitions(exported.file, exported.text, chooseModelledVersion(version));
   const defined = found === null ? [] : read.queues;
-  const codeQueues = application ? listCodeQueues(application, { ...read, queues: defined }) : [];
+  const policies = [...read.policies, ...(parts.policies ?? [])];
+  const isMirrored = assumed !== undefined && wouldMirror({ ...read, policies }, assumed.queue, version);
+  const expectsQuorum =
+    !isMirrored && (Boolean(application?.quorumMentions?.length) || defined.some(isQuorum));
+  const codeQueues = (application ? listCodeQueues(application, { ...read, queues: defined }) : []).map(
+    (queue) =>
+      expectsQuorum && queue.doubts.declaration
+        ? { ...queue, fields: { ...queue.fields, arguments: { 'x-queue-type': 'quorum' } } }
+        : queue,
+  );
   const permit = permitTransientQueues(codeQueues, chooseModelledVersion(version), joinSettings(settings));
   const known = [...defined, ...codeQueues.map(({ fields }) => fields)];
   const bound = addCodeBindings({ ...read, queues: known }, codeQueues);
@@ -129,10 +138,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
   const hasClients = Boolean(
     codeClients?.consumers.length || codeClients?.publishers.length || application?.unread.length,
   );
-  const policies = [...read.policies, ...(parts.policies ?? [])];
-  const isMirrored =
-    !hasQueues && assumed !== undefined && wouldMirror({ ...read, policies }, assumed.queue, version);
-  const standIn = hasClients || parts.hasClientCode || isMirrored ? 'default' : 'quorum';
+  const standIn = !expectsQuorum && (hasClients || parts.hasClientCode || isMirrored) ? 'default' : 'quorum';
   const invented = assumed === undefined ? read.queues : [createStandIn(read, assumed.queue, standIn)];
   const definitions = {
     ...bound,
@@ -151,6 +157,10 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
     flags,
     earlyQueues: new Set(parts.lateJoin ? defined : []),
     codeClients,
+    failover: parts.failover,
+    untypedQueues: new Set(
+      hasQueues ? codeQueues.flatMap(({ fields, doubts }) => (doubts.declaration ? [fields] : [])) : invented,
+    ),
     queueLocations: new Map(codeQueues.map(({ fields, location }) => [fields, location])),
     name: parts.name,
     sources: parts.files.map((input) => (input === '-' ? 'standard input' : path.basename(input))),
@@ -186,6 +196,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
         queueUses: scenario.queueUses,
         refusedParts: scenario.refusedParts,
         origins,
+        failover: parts.failover,
         settings: joinSettings(settings),
       }),
     ],
@@ -208,6 +219,10 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
       ...dangers.map(({ remark = '' }) => remark),
     ],
   };
+}
+
+function isQuorum(queue: DefinitionFields): boolean {
+  return (queue['type'] ?? toMap(queue['arguments'])['x-queue-type']) === 'quorum';
 }
 
 function describeLateJoin(join: FindingLocation): Guess {

@@ -1,32 +1,64 @@
 /** The model that `init` prints and `audit` examines: a deployment with its code, its scripts and the guesses. */
+import path from 'node:path';
 import { listFew, formatShortList, list } from '../../../core/public/wording.ts';
 import type { AuditSource } from './audit-sources.ts';
 import { citeLine, type Guess } from './cluster/guess.ts';
 import type { Project, ProjectCluster, UnreadPart } from './project/project.ts';
 import type { Application, AppQueue } from './application-facts.ts';
 import { NO_APPLICATION } from './application/frameworks/settings.ts';
+import { addAnsweredQueues, listAnsweredPolicies, omitUntypedQueues } from './answers/answered-queues.ts';
+import { findClientFailover } from './client-failover.ts';
+import type { ClusterAnswers } from './cluster-answers.ts';
+import { findNodeDoubt } from './project/node-count.ts';
 
 type DeployedSource = Extract<AuditSource, { readonly source: 'files' }>;
 
 const FILES_NAMED_MAX = 2;
+
+/** `named` are the files that the user named. An export among them answers for the queues. */
+export function applyAnswers(
+  source: DeployedSource,
+  answers: ClusterAnswers,
+  named: readonly string[],
+): DeployedSource {
+  const { files, application: code } = source;
+  const { declared } = files;
+  const exported = declared.queues[0]?.location.file;
+  const hasExport =
+    exported !== undefined &&
+    !/\.ya?ml$/.test(exported) &&
+    named.some((file) => path.resolve(file) === path.resolve(exported));
+  const typed = answers.queues ? addAnsweredQueues(answers.queues, declared, code) : code;
+  const application = typed && hasExport ? omitUntypedQueues(typed, declared) : typed;
+  const resized = answers.nodes && findNodeDoubt(files) !== null ? files.resize!(answers.nodes.value) : files;
+  return { ...source, answers, files: { ...resized, hasExport }, ...(application && { application }) };
+}
 
 export function completeModel(
   source: DeployedSource,
   project: Project,
   hasClientCode: boolean,
 ): DeployedSource {
-  const { files } = source;
+  const { files, answers = {} } = source;
   if (files.scenario === null) return source;
   const script = files.unreadParts.find((part) => canApply(part, files));
-  const policies = script?.policies ?? [];
+  const scripted = script?.policies ?? [];
+  const read = { ...files.declared, policies: [...files.declared.policies, ...scripted] };
+  const policies = [
+    ...scripted,
+    ...(answers.queues ? listAnsweredPolicies(answers.queues, read, source.application) : []),
+  ];
+  const failover = findClientFailover(answers, files.nodes.length, files.clientServices, source.application);
   const application = addProvisionedQueues(source.application, files);
-  const additions = { application, hasClientCode, policies: policies.map(({ fields }) => fields) };
+  const additions = { application, hasClientCode, failover, policies: policies.map(({ fields }) => fields) };
   const isChanged =
-    (application ?? script) !== undefined || (hasClientCode && files.scenario.standIn !== null);
+    (application ?? script ?? answers.addresses ?? answers.reconnect ?? failover.services[0]) !== undefined ||
+    (hasClientCode && files.scenario.standIn !== null);
   const { scenario, failure } = (isChanged ? files.buildScenarioWith?.(additions) : undefined) ?? files;
   if (scenario === null) return { ...source, files: { ...files, scenario, failure } };
   const guesses = [
     ...listNodeGuesses(files),
+    ...describeExample(files),
     ...scenario.guesses,
     ...(source.borrowsCode ? [BORROWED_CODE] : []),
     ...(script === undefined ? [] : [describeScript(script)]),
@@ -44,6 +76,14 @@ const BORROWED_CODE: Guess = {
   entry: 'that the code uses this deployment',
   sentence: 'The code is taken to use this deployment, although another is nearer to it.',
 };
+
+function describeExample({ brokers }: ProjectCluster): readonly Guess[] {
+  return [...new Set(brokers.flatMap(({ example }) => example ?? []))].map((file) => ({
+    kind: 'env_example',
+    entry: `the values in ${file}`,
+    sentence: `The values in ${file} are assumed, because there is no .env beside it.`,
+  }));
+}
 
 /** True for policies that are new, and in virtual hosts that the scenario has. */
 function canApply({ policies }: UnreadPart, { declared }: ProjectCluster): boolean {
@@ -98,6 +138,8 @@ function listNodeGuesses({
   }
   if (nodes.length === 1 && clusterHint !== undefined)
     return guess('a single node', `One node is assumed. ${clusterHint}`);
+  if (clusterHint !== undefined)
+    return guess(`${nodes.length} nodes`, `${nodes.length} nodes are assumed. ${clusterHint}`);
   if (joining !== 'assumed' || nodes.length < 2) return [];
   const reason =
     mentions.joining === null

@@ -96,8 +96,8 @@ export function listDerivedCaveats({
 export async function readChosenSource(
   { sources, ...options }: ClusterSources & SetOptions & ReadContext,
   onNote?: (note: string) => void,
-): Promise<SourceCluster> {
-  const { clusters: all, project } = await readAuditSources(sources, options);
+): Promise<SourceCluster & { readonly factsFile: string | null }> {
+  const { clusters: all, project, factsFile = null } = await readAuditSources(sources, options);
   const clusters = all.filter((each) => each.source !== 'application');
   const unread = (project?.unread ?? []).map(({ location, message }) => `${location.file}: ${message}`);
   if (clusters.length + unread.length === 0) throw createNoClusterError(sources, project!);
@@ -121,7 +121,7 @@ export async function readChosenSource(
     );
   const unused = (project?.unused ?? []).map((file) => `${file}: ${UNUSED_FILE}`);
   for (const note of [...unread, ...unused, ...(project?.limitsHit ?? [])]) onNote?.(note);
-  return chosen;
+  return { ...chosen, factsFile };
 }
 
 /**

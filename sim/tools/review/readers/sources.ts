@@ -20,6 +20,7 @@ import type { Project, ProjectCluster } from './project/project.ts';
 import { readProject } from './project/read-project.ts';
 import { type ReadContext, runInTime } from './read-context.ts';
 import { matchDeployments } from './project/choose-deployment.ts';
+import type { ClusterAnswers } from './cluster-answers.ts';
 
 export interface SourceOptions {
   /** A user of the management API with the `monitoring` tag. There is no default. */
@@ -36,13 +37,18 @@ export interface SourceOptions {
   readonly conf?: readonly string[] | undefined;
   /** The deployment to examine, by its name, file or folder. */
   readonly deployment?: string | undefined;
+  /** The file with the answers to the questions of `audit` and `init`; by default `watership-facts.yaml` in a source. */
+  readonly facts?: string | undefined;
   /** Renders charts and kustomizations with the installed `helm` and `kustomize`. */
   readonly render?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((text: string) => void) | undefined;
 }
 
-export type SourceCluster =
+export type SourceCluster = {
+  /** Absent if there is nothing to ask about it. */
+  readonly answers?: ClusterAnswers;
+} & (
   | {
       readonly source: 'live' | 'snapshot';
       readonly name: string;
@@ -56,7 +62,8 @@ export type SourceCluster =
       readonly name: string;
       readonly file: string;
       readonly scenario: Scenario;
-    };
+    }
+);
 
 export interface Sources {
   readonly clusters: readonly SourceCluster[];
@@ -78,6 +85,7 @@ function isRunningCluster(operand: string): boolean {
 export async function readSources(
   operands: readonly string[],
   options: SourceOptions & SetOptions & ReadContext & { readonly allowsNone?: boolean } = {},
+  answers: ClusterAnswers = {},
 ): Promise<Sources> {
   const { conf = [] } = options;
   const [running, ...moreRunning] = operands.filter(isRunningCluster);
@@ -103,7 +111,7 @@ export async function readSources(
   if (running !== undefined) {
     // Whatever they are called, these files are read as the running cluster's settings.
     return {
-      clusters: [await readRunningCluster(running, project, options), ...scenarios],
+      clusters: [await readRunningCluster(running, project, options, answers), ...scenarios],
       project: project && {
         ...project,
         unused: project.unused.filter((file) => !settingsFiles.includes(file)),
@@ -161,6 +169,7 @@ async function readRunningCluster(
   operand: string,
   project: Project | null,
   options: SourceOptions & ReadContext,
+  answers: ClusterAnswers,
 ): Promise<SourceCluster> {
   const { conf = [], saveSnapshot: folder } = options;
   const stated = readSettingsFiles(conf.map((file) => ({ file, text: readText(file) }))).settings;
@@ -176,7 +185,7 @@ async function readRunningCluster(
   const hasConf = stated.some(({ advanced }) => advanced.length === 0);
   const areComplete = conf.length > 0 ? hasConf : files?.gaps.length === 0 && files.purpose === 'deployment';
   const derived = runInTime(options.timeLimit, () =>
-    deriveScenario(snapshot, conf.length + settings.length > 0 ? settings : null, areComplete),
+    deriveScenario(snapshot, conf.length + settings.length > 0 ? settings : null, areComplete, answers),
   );
   if (folder !== undefined) saveSnapshot(folder, snapshot);
   const unmatched: readonly SnapshotRemark[] =
@@ -192,6 +201,7 @@ async function readRunningCluster(
     source: isLive ? 'live' : 'snapshot',
     name: derived.facts.name,
     derived: { ...derived, skipped: [...derived.skipped, ...unmatched] },
+    answers,
     files,
   };
 }

@@ -59,5 +59,11 @@ export {
 export { setTarget } from './upgrade/obstacles.ts';
 export { listMirrored } from './upgrade/queues.ts';
 export { isSingleNode } from './upgrade/single-node.ts';
+export {
+  type DecidingFacts,
+  findDecidingFacts,
+  hasGuessedType,
+  listOverruledAnswers,
+} from './deciding-facts.ts';
 export { listUnjudged } from './cluster/unjudged.ts';
 export { addGuesses, describeDoubted } from './messaging/guesses.ts';

@@ -79,9 +79,11 @@ test.each<[string, Files]>([
   ['partition_handling', { ...deploy('3.12', 'cluster_partition_handling = autoheal'), ...MIRRORING }],
 ])('%s is not checked if an unknown library may declare quorum queues', async (wanted, files) => {
   const root = repository({ ...files, 'mill.rs': 'table.insert("x-queue-type", "quorum");' });
-  const { findings, skipped } = await auditStatically(root);
+  const { findings, skipped, data } = await auditStatically(root);
   expect(findings.filter(({ kind, severity }) => kind === wanted || severity === 'critical')).toEqual([]);
-  expect(skipped.find(({ kind }) => kind === wanted)?.message).toContain('mill.rs');
+  expect(data.questions[0]!.reason).toContain('mill.rs');
+  // Only a mirroring policy keeps the stand-in a classic queue.
+  if ('start.sh' in files) expect(skipped.find(({ kind }) => kind === wanted)?.message).toContain('mill.rs');
 });
 
 test.each([

@@ -94,6 +94,8 @@ export function sampleAudit(fields: Partial<AuditExamination> = {}, gate: Partia
     ...examination,
     version: '1.0.0',
     passed,
+    undecided: false,
+    questions: [],
     answer: buildAuditAnswer(examination, findings),
     findings,
   };

@@ -635,6 +635,10 @@ channel.basic_consume("jobs", work)
     inScenario({ nodes: ['a', 'a', 'b', 'b', 'c'].map((zone, nth) => ({ name: `mq${nth + 1}`, zone })) }),
   ],
   [
+    ['single_address', 'no_reconnect'],
+    inCompose({ others: { 'watership-facts.yaml': 'addresses: one\nreconnect: false' } }),
+  ],
+  [
     ['proxy_single_server', 'proxy_without_health_check', 'proxy_timeout'],
     inScenario({
       proxies: [

@@ -33,6 +33,7 @@ export function readSourceOptions(options: ParsedOptions, terminal: Terminal): S
     );
   return {
     deployment: readTextOption(options, 'deployment') ?? undefined,
+    facts: readTextOption(options, 'facts') ?? undefined,
     user: readTextOption(options, 'user') ?? undefined,
     password:
       readPassword(terminal.environment) ??
@@ -52,8 +53,9 @@ export function readSourceOperands(
   const ofFiles = ['definitions', 'nodes', 'queues'].find((each) => options[each] !== undefined);
   if (ofFiles !== undefined && operands.length > 0)
     throw new UsageError(`--${ofFiles} cannot be combined with a URL, a folder or other operands`);
-  if (ofFiles !== undefined && options['deployment'] !== undefined)
-    throw new UsageError(`--${ofFiles} cannot be combined with --deployment`);
+  const ofSources = ['deployment', 'facts'].find((each) => options[each] !== undefined);
+  if (ofFiles !== undefined && ofSources !== undefined)
+    throw new UsageError(`--${ofFiles} cannot be combined with --${ofSources}`);
   return { sources: operands, ...readSourceOptions(options, terminal) };
 }
 

@@ -14,7 +14,7 @@ const audit: Command = {
     'Without an operand, audit reads the current folder. A running cluster gets only GET requests, and all failures are simulated. The password comes from RABBITMQ_PASSWORD or a prompt.',
   exitCodes: {
     0: 'no finding reached the threshold',
-    1: 'a finding reached the threshold; with --strict, also if something essential was not checked',
+    1: 'a finding reached the threshold; with --strict, also if something essential was not checked; with --fail-undecided, also if the verdict is undecided',
     2: 'invalid command line or input, or no cluster could be read',
   },
   options: {
@@ -24,6 +24,7 @@ const audit: Command = {
     budget: text('Stop after this many simulations, or after a time: --budget 30s'),
     'fail-on': text('The lowest severity that fails: critical, warning (default) or never'),
     strict: flag('Also fail if something essential was not checked: an unread file, a failed request or run'),
+    'fail-undecided': flag('Also fail if the verdict depends on a question that is not answered'),
     'all-risks': flag('Also fail on the kinds of risk that are only reported by default'),
     render: flag('Render charts and kustomizations with the installed helm and kustomize, offline'),
     production: texts(

@@ -15,6 +15,7 @@ import { appendChecksum } from '../../../shared/checksum.ts';
 import { field } from '../../../../core/document/blocks.ts';
 import { STARTER_SCENARIO } from '../../../../tools/review/init/starter.ts';
 import { clusterOptions } from './source-flags.ts';
+import { describeQuestions } from '../../../../tools/review/questions.ts';
 
 export async function runInitCommand(
   given: ParsedArguments,
@@ -29,7 +30,16 @@ export async function runInitCommand(
     operands.length > 0 || hasSourceFlags(options)
       ? readSourceOperands(given, terminal)
       : readClusterFileOptions(options);
-  const { scenario, summary, leftOut, caveats, notes, warnings, queueRisks = [] } = await init(cluster);
+  const {
+    scenario,
+    summary,
+    leftOut,
+    caveats,
+    notes,
+    warnings,
+    questions,
+    queueRisks = [],
+  } = await init(cluster);
   printErr(terminal, field('Cluster', summary), { proseColumns: Infinity });
   printCaveats(caveats, terminal);
   printErr(terminal, describeQueueClasses('At risk', queueRisks));
@@ -42,6 +52,7 @@ export async function runInitCommand(
         ? '1 item is not modelled, or only approximately: see the comments in the scenario\n'
         : `${leftOut} items are not modelled, or only approximately: see the comments in the scenario\n`,
     );
+  printErr(terminal, describeQuestions(questions));
   return ExitCode.held;
 }
 

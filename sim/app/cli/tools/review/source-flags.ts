@@ -6,6 +6,9 @@ export const deployment = text('The deployment to examine, if there are several:
 /** For a repository or a running cluster. */
 export const sourceFlags = {
   deployment,
+  facts: text(
+    'Your answers to the questions of audit and init (default: watership-facts.yaml in the folder)',
+  ),
   user: text(
     'With a URL: a user with the monitoring tag. Set RABBITMQ_PASSWORD, or enter the password at the prompt',
   ),

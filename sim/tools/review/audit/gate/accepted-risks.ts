@@ -5,14 +5,13 @@ import {
   type Part,
   readDocuments,
   createOrigin,
-  didYouMean,
   locateOffset,
   type Place,
-  ScenarioError,
 } from '../../../../core/public/parsing.ts';
 import { APPLICATION } from '../../readers/audit-sources.ts';
 import type { AuditFinding } from '../audit-finding.ts';
 import { isSameKind } from './baseline.ts';
+import { refuse, refuseUnknownKeys } from '../../readers/refuse.ts';
 
 const NAME_LISTS = ['queues', 'clients', 'nodes'] as const;
 const KEYS = ['kind', 'reason', 'key', 'cluster', 'vhost', ...NAME_LISTS];
@@ -76,16 +75,6 @@ function readNames(entry: Part, key: string): readonly string[] {
   if (names.length === 0 || names.includes(''))
     refuse((value ?? entry).place, `"${key}" must be a name or a list of names`);
   return names;
-}
-
-function refuseUnknownKeys(map: Part, known: readonly string[]): void {
-  for (const [key, value] of map.entries)
-    if (!known.includes(key))
-      refuse(value.place, `unknown key "${key}"`, didYouMean(key, known) ?? `expected ${known.join(', ')}`);
-}
-
-function refuse(place: Place, message: string, hint?: string): never {
-  throw new ScenarioError([{ kind: 'invalid', ...place, message, ...(hint !== undefined && { hint }) }]);
 }
 
 /** The entries that apply to at least one name of the finding. */

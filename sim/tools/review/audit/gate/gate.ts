@@ -15,6 +15,8 @@ export interface Gate {
   readonly failOn: Threshold;
   /** An incomplete audit fails, too. */
   readonly strict: boolean;
+  /** An undecided audit fails, too. */
+  readonly failUndecided?: boolean | undefined;
   readonly accepted: readonly AcceptedRisk[];
   /** Null without a baseline. */
   readonly baseline: readonly KnownFinding[] | null;
@@ -65,6 +67,8 @@ export function judge(findings: readonly AuditFinding[], gate: Gate): readonly J
     (a, b) =>
       Number(a.state === 'accepted') - Number(b.state === 'accepted') ||
       Number(a.state === 'known') - Number(b.state === 'known') ||
+      Number(a.severity === 'info') - Number(b.severity === 'info') ||
+      Number(a.depends_on !== undefined) - Number(b.depends_on !== undefined) ||
       Number(b.fails) - Number(a.fails) ||
       SEVERITY_RANK[a.severity] - SEVERITY_RANK[b.severity] ||
       Number(b.proven) - Number(a.proven) ||

@@ -60,6 +60,8 @@ export interface ClientLibrary {
   readonly module: RegExp;
   /** Libraries that share its method names, or change its defaults. Nothing is inferred if one of them is in use. */
   readonly lookalikes?: RegExp;
+  /** Code that may turn off its automatic recovery. Absent if it has none by default. */
+  readonly recoveryOptOut?: RegExp;
   readonly calls: readonly CallShape[];
   /** Names of a last argument that any call may have, and that does not count for its overload. */
   readonly extraArgument?: RegExp;
@@ -182,6 +184,7 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
   {
     name: 'the Java client',
     client: 'java',
+    recoveryOptOut: /\bsetAutomaticRecoveryEnabled\((?!\s*true\b)/,
     grammars: ['java'],
     module: /\bcom\.rabbitmq\b/,
     lookalikes: /\bio\.vertx\.rabbitmq\b/,
@@ -220,6 +223,7 @@ export const CLIENT_LIBRARIES: readonly ClientLibrary[] = [
   {
     name: 'the .NET client',
     client: 'dotnet',
+    recoveryOptOut: /\bAutomaticRecoveryEnabled\s*=(?!\s*true\b)/,
     grammars: ['csharp'],
     module: /\bRabbitMQ\.Client\b/,
     extraArgument: /token$|^_?ct$|cancel|^default$/i,

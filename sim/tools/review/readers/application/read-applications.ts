@@ -14,9 +14,10 @@ import { Codebase } from './codebase.ts';
 import { FRAMEWORK_READERS } from './frameworks/frameworks.ts';
 import { NO_APPLICATION } from './frameworks/settings.ts';
 import { findGrammar, type Grammar } from './grammars.ts';
-import { type CallShape, CLIENT_LIBRARIES, UNREAD_LIBRARIES } from './libraries.ts';
+import { type CallShape, CLIENT_LIBRARIES, type ClientLibrary, UNREAD_LIBRARIES } from './libraries.ts';
 import { readLibrary } from './library-calls.ts';
 import { readSample } from '../file-sample.ts';
+import { FACTS_FILE } from '../cluster-answers.ts';
 
 const CODE = /\.(?:[cm]?[jt]s|[jt]sx|py|java|kt|scala|groovy|cs|go|php|rb|rs)$/;
 const SETTINGS = /\.(?:ya?ml|properties|xml|gradle|kts|toml|ini|cfg|env(?:\.\w+)?)$/;
@@ -86,7 +87,11 @@ function mayUseClient(file: string): boolean {
 
 /** The files of each Git repository in the folder. */
 function listCode(root: string): ReadonlyMap<string | null, readonly string[]> {
-  const names = walk(root, projectLimits, (name) => CODE.test(name) || SETTINGS.test(name)).files.filter(
+  const names = walk(
+    root,
+    projectLimits,
+    (name) => CODE.test(name) || (SETTINGS.test(name) && name !== FACTS_FILE),
+  ).files.filter(
     (file) => !NOT_SHIPPED.test(path.relative(findRepository(file) ?? root, file).replaceAll(path.sep, '/')),
   );
   return groupBy(names, (file) => findRepository(file));
@@ -154,9 +159,13 @@ function chooseFiles(codebase: Codebase): (source: TextFile, grammar: Grammar) =
 
 function readCodebase(codebase: Codebase): Application {
   const parts = [
-    ...FRAMEWORK_READERS.flatMap(({ read, client }) => read(codebase).map((part) => setClient(part, client))),
+    ...FRAMEWORK_READERS.flatMap(({ read, client, needsSupervisor }) =>
+      read(codebase).map((part) => setClient(part, client, !needsSupervisor)),
+    ),
     ...CLIENT_LIBRARIES.flatMap((library) =>
-      readLibrary(library, codebase).map((part) => setClient(part, library.client)),
+      readLibrary(library, codebase).map((part) =>
+        setClient(part, library.client, recoversByItself(library, codebase)),
+      ),
     ),
   ];
   const publishers = parts.flatMap((part) => part.publishers);
@@ -175,11 +184,18 @@ function readCodebase(codebase: Codebase): Application {
   };
 }
 
-function setClient(part: Application, client: string): Application {
+function recoversByItself({ recoveryOptOut, grammars }: ClientLibrary, codebase: Codebase): boolean {
+  return (
+    recoveryOptOut !== undefined &&
+    !codebase.mentions(recoveryOptOut, (file) => codebase.isWrittenIn(file, grammars))
+  );
+}
+
+function setClient(part: Application, client: string, reconnects: boolean): Application {
   return {
     ...part,
-    publishers: part.publishers.map((each) => ({ client, ...each })),
-    consumers: part.consumers.map((each) => ({ client, ...each })),
+    publishers: part.publishers.map((each) => ({ client, reconnects, ...each })),
+    consumers: part.consumers.map((each) => ({ client, reconnects, ...each })),
   };
 }
 

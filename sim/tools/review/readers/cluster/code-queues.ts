@@ -13,6 +13,7 @@ import type { DataMap } from '../../../../core/public/parsing.ts';
 const DOUBTS = {
   name: ['the name of', 'it is only known at run time'],
   declaration: ['the type and durability of', 'no declaration could be read in full'],
+  details: ['the other properties of', 'only the type is known'],
   conflict: ['the least safe declaration of', 'the code has several that differ'],
   deadLetters: ['no dead-lettering from', 'no binding of the dead-letter exchange could be read'],
   exchanges: ['durable exchanges for', 'only their names and types are read from code'],
@@ -42,6 +43,16 @@ export function listUsedQueues(
 
 export function showsType({ arguments: table, type }: AppQueue): boolean {
   return table !== null || type !== undefined;
+}
+
+/** The lasting queues of which no declaration shows the type. Only a classic queue can be transient. */
+export function listUntypedNames(queues: readonly AppQueue[]): ReadonlySet<string> {
+  const typed = new Set(
+    queues.filter((each) => showsType(each) || isTransient(each)).map(({ name }) => name.text),
+  );
+  return new Set(
+    queues.flatMap(({ name, isShortLived }) => (isShortLived || typed.has(name.text) ? [] : name.text)),
+  );
 }
 
 /** A queue of unknown type gets the default type of the broker. */
@@ -100,7 +111,8 @@ function mergeDeclarations(declarations: readonly AppQueue[], exchanges: Readonl
     bindings,
     doubts: {
       name: !name.isLiteral,
-      declaration: durable === null || autoDelete === null || table === null,
+      declaration: rateRisk(chosen) === 0,
+      details: rateRisk(chosen) > 0 && (durable === null || autoDelete === null || table === null),
       conflict: declarations.some((other) => rateRisk(other) !== rateRisk(chosen)),
       deadLetters: !hasRoute,
       exchanges: bindings.length > 0,

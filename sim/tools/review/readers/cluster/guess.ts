@@ -10,6 +10,7 @@ export interface Guess {
     | 'clients'
     | 'declarations'
     | 'script'
+    | 'env_example'
     | 'refused'
     | 'not_read'
     | 'boot';

@@ -8,6 +8,8 @@ import type { ClientOrigin } from './traffic.ts';
 import type { ConfSetting } from './conf-file.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { findBootRefusals } from '../../../../core/public/versions.ts';
+import type { ClientFailover } from '../client-failover.ts';
+import { isNodeSetting } from './yaml-settings.ts';
 
 const NAMES_MAX = 3;
 
@@ -23,6 +25,7 @@ interface KnownClusterFacts {
   readonly queueUses: readonly QueueUse[];
   readonly refusedParts: readonly string[];
   readonly origins: readonly ClientOrigin[];
+  readonly failover: ClientFailover | undefined;
   readonly settings: readonly ConfSetting[];
 }
 
@@ -49,6 +52,7 @@ export function listGuesses(facts: KnownClusterFacts): readonly Guess[] {
     ...describeBootRefusals(simulated, facts.settings),
     ...guesses.filter((guess) => guess !== false),
     ...describeClients(facts.origins),
+    ...describeFailover(facts),
     ...describeUses(facts.queueUses),
   ];
 }
@@ -71,9 +75,8 @@ function describeBootRefusals(series: string, settings: readonly ConfSetting[]):
 
 const INVENTED_CLIENTS: Guess = {
   kind: 'clients',
-  sentence:
-    'Client behaviour is assumed: publishers use confirms, consumers acknowledge manually, and all clients reconnect.',
-  entry: 'invented clients that use confirms, acknowledge manually and reconnect',
+  sentence: 'Client behaviour is assumed: publishers use confirms, and consumers acknowledge manually.',
+  entry: 'invented clients that use confirms and acknowledge manually',
 };
 
 function describeClients(origins: readonly ClientOrigin[]): readonly Guess[] {
@@ -106,7 +109,7 @@ function describeClients(origins: readonly ClientOrigin[]): readonly Guess[] {
           own.map(({ name }) => name),
         )}`,
     ),
-    'rates, routing, and clients that reconnect to any node',
+    'rates and routing',
   ];
   return [
     ...(refused.length === 0 ? [] : [describeOmission('clients', nameAll('client', refused))]),
@@ -116,6 +119,21 @@ function describeClients(origins: readonly ClientOrigin[]): readonly Guess[] {
       sentence: `Not read from the code, so assumed: ${entry}.`,
     })),
   ];
+}
+
+function describeFailover({ failover, settings }: KnownClusterFacts): readonly Guess[] {
+  const isGuessed = (fact: 'addresses' | 'reconnect'): boolean =>
+    (failover?.[fact].origin ?? 'guessed') === 'guessed';
+  const abilities = [
+    isGuessed('reconnect') && 'reconnect',
+    isGuessed('addresses') && settings.filter(isNodeSetting).length !== 1 && 'can reach every node',
+  ].filter((each) => each !== false);
+  return [
+    abilities.length > 0 && `that clients ${abilities.join(' and ')}`,
+    failover?.addresses.value === 'load_balancer' && 'that the load balancer reaches every running node',
+  ].flatMap((entry) =>
+    entry === false ? [] : { kind: 'clients', entry, sentence: `The scenario assumes ${entry}.` },
+  );
 }
 
 function describeUses(uses: readonly QueueUse[]): readonly Guess[] {

@@ -150,7 +150,7 @@ export function createDefinitionResolver(
     });
 }
 
-function hasValidPattern(policy: DefinitionFields): boolean {
+export function hasValidPattern(policy: DefinitionFields): boolean {
   try {
     compilePattern(readTextField(policy, 'pattern'));
     return true;

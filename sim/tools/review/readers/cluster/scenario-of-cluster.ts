@@ -8,6 +8,7 @@ import type { Guess } from './guess.ts';
 import type { FirstScenario } from './write-scenario.ts';
 import type { Application } from '../application-facts.ts';
 import type { DefinitionFields } from './definitions.ts';
+import type { ClientFailover } from '../client-failover.ts';
 
 export interface ScenarioOfCluster extends FirstScenario {
   /** The files that were read. */
@@ -42,5 +43,6 @@ export interface ScenarioAdditions {
   /** True if the repository has client code, even if that is nearer to another deployment. */
   readonly hasClientCode?: boolean;
   readonly application?: Application | undefined;
+  readonly failover?: ClientFailover;
   readonly policies?: readonly DefinitionFields[];
 }

@@ -44,6 +44,8 @@ interface TrafficOptions {
   /** Without them, every queue has one publisher, and the clients take the nodes in turn. */
   readonly clientNodes?: ClientNodes | undefined;
   readonly codeClients?: CodeClients | undefined;
+  /** The keys of a client that does not reconnect to any node. */
+  readonly limitFailover?: ((code: CodeClient | null) => DefinitionFields) | undefined;
 }
 
 /** Where the clients connect first. */
@@ -61,7 +63,7 @@ export function generateTraffic(
   uses: readonly QueueUse[],
   nodes: readonly string[],
   stop: string,
-  { rate: wantedRate, clientNodes, codeClients }: TrafficOptions,
+  { rate: wantedRate, clientNodes, codeClients, limitFailover }: TrafficOptions,
 ): GeneratedTraffic {
   const names = new Set<string>();
   const nameClient = (queue: DefinitionFields, role: string): string => {
@@ -117,6 +119,7 @@ export function generateTraffic(
           start: '1s',
           stop,
           ...(code?.keys ?? { confirms: true }),
+          ...limitFailover?.(code),
         },
       },
     ),
@@ -136,6 +139,7 @@ export function generateTraffic(
       queue: readTextField(queue, 'name'),
       via: via(index + 1, clientNodes?.consumers),
       ...(code?.keys ?? { prefetch: ASSUMED_PREFETCH }),
+      ...limitFailover?.(code),
       ...(consumer === 'late' && { start: stop }),
       ...declaration,
     };

@@ -22,6 +22,7 @@ import type { CodeClients } from './code-clients.ts';
 import { citeLine } from './guess.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { listRefusedParts } from './refused-parts.ts';
+import { type ClientFailover, toFailoverKeys } from '../client-failover.ts';
 
 const nodesMax = 24;
 const nodePattern = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,99}$/;
@@ -44,6 +45,9 @@ export interface InitRequest {
   /** The queues that are declared while the first node is still alone. */
   readonly earlyQueues?: ReadonlySet<DefinitionFields>;
   readonly codeClients?: CodeClients | undefined;
+  readonly failover?: ClientFailover | undefined;
+  /** The queues whose type is a guess. */
+  readonly untypedQueues?: ReadonlySet<DefinitionFields>;
   /** Where the application declares the queues that come from its code. */
   readonly queueLocations?: ReadonlyMap<DefinitionFields, FindingLocation>;
   /** The incident that the scenario repeats. Without one, the scenario gets a fault and expectations to begin with. */
@@ -77,9 +81,11 @@ export interface FirstScenario {
   readonly queueUses: readonly QueueUse[];
   /** The definitions, or their keys, that became comments because the broker or the simulator refuses them. */
   readonly refusedParts: readonly string[];
+  /** True if all its classic queues are guesses. It then expects nothing of messages, which only these could fail. */
+  readonly withholdsChecks: boolean;
 }
 
-interface TopologySections {
+interface TopologySections extends Pick<FirstScenario, 'withholdsChecks'> {
   readonly sections: readonly DraftSection[];
   readonly origins: readonly ClientOrigin[];
   /** True if one of `earlyQueues` would otherwise be replicated. */
@@ -141,7 +147,9 @@ export function writeFirstScenario(request: InitRequest): FirstScenario & Omit<T
       ...buildMemorySection(request.memoryBytes),
       ...sections,
     ],
-    happened === undefined ? formatFooter(nodes, `${lastsS}s`, set !== null) : ['settle: 20s'],
+    happened === undefined
+      ? formatFooter(nodes, `${lastsS}s`, set !== null, topology.withholdsChecks)
+      : ['settle: 20s'],
   );
   if (draft.length > SCENARIO_CHARACTERS_MAX)
     throw new UsageError(
@@ -261,6 +269,8 @@ function buildSections(
     codeClients,
     queueLocations,
     earlyQueues,
+    failover,
+    untypedQueues,
     settings: conf,
     version = null,
   }: InitRequest,
@@ -295,6 +305,7 @@ function buildSections(
     rate: happened?.rate,
     clientNodes: happened?.clientNodes,
     codeClients,
+    limitFailover: failover && ((code) => toFailoverKeys(failover, nodes, code)),
   });
   const { publishers, consumers, invented, clients } = traffic;
   const own = happened?.clients?.map((client) => DraftRow.fromList(client)) ?? null;
@@ -351,7 +362,7 @@ function buildSections(
           [...publishers, ...consumers],
           codeClients === undefined
             ? 'Rates, message sizes and prefetch counts are assumed.'
-            : 'Rates, message sizes, routing and addresses are assumed.',
+            : 'Rates, message sizes and routing are assumed.',
         )
       : section('workloads', own),
     ...(happened === undefined
@@ -361,7 +372,14 @@ function buildSections(
           section('chaos', rows(happened.chaos)),
         ]),
   ];
-  return { sections, origins: traffic.origins, hasLoneReplicas: lone.some((keys) => keys !== null) };
+  const classic = definitions.queues.filter((queue) => resolve(queue).type === 'classic');
+  const withholdsChecks = classic.length > 0 && classic.every((queue) => untypedQueues?.has(queue));
+  return {
+    sections,
+    withholdsChecks,
+    origins: traffic.origins,
+    hasLoneReplicas: lone.some((keys) => keys !== null),
+  };
 }
 
 /** The keys that keep a replicated queue on one node; null for a classic queue. */
@@ -417,7 +435,24 @@ function formatFaultRows([first = '', ...others]: readonly string[], lasts: stri
   ];
 }
 
-function formatFooter(nodes: readonly string[], lasts: string, arePods: boolean): readonly string[] {
+const MESSAGE_CHECKS = [
+  'strict: true # whatever is not named here must be zero, and a run that proves nothing fails',
+  'guarantee: at_least_once # every message is processed, unless its publisher was told that it failed',
+  '# Replace "any" with your limits, such as "< 50", or "< 30s" for the outage:',
+  ...['unconfirmed', 'refused', 'duplicates', 'outage'].map((column) => `${column}: any`),
+];
+
+/** A line under `expect`. */
+export function formatCheck(line: string, isWithheld: boolean): string {
+  return `  ${isWithheld ? '# ' : ''}${line}`;
+}
+
+function formatFooter(
+  nodes: readonly string[],
+  lasts: string,
+  arePods: boolean,
+  withholdsChecks: boolean,
+): readonly string[] {
   return [
     '',
     'chaos:',
@@ -428,10 +463,10 @@ function formatFooter(nodes: readonly string[], lasts: string, arePods: boolean)
     '# seeds: 10',
     '',
     'expect:',
-    '  strict: true # whatever is not named here must be zero, and a run that proves nothing fails',
-    '  guarantee: at_least_once # every message is processed, unless its publisher was told that it failed',
-    '  ends: healthy # and every node is back in the cluster. If a fault never ends, write: degraded',
-    '  # Replace "any" with your limits, such as "< 50", or "< 30s" for the outage:',
-    ...['unconfirmed', 'refused', 'duplicates', 'outage'].map((column) => `  ${column}: any`),
+    '  ends: healthy # every node is back in the cluster. If a fault never ends, write: degraded',
+    ...(withholdsChecks
+      ? ['  # A queue of a guessed type could fail these checks. Correct its type, then enable them:']
+      : []),
+    ...MESSAGE_CHECKS.map((line) => formatCheck(line, withholdsChecks)),
   ];
 }

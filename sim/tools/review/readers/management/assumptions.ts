@@ -12,6 +12,7 @@ import { chooseSimulatedSeries } from './settings-rows.ts';
 import { sortDistinct } from './snapshot.ts';
 import { holdsTransientBacklog, isSimulated, computeStartingBacklog } from './topology-rows.ts';
 import { TRANSIENT_BACKLOG_MAX, type SketchedWorkload } from './workloads.ts';
+import type { ClusterAnswers } from '../cluster-answers.ts';
 
 const listNames = (items: readonly { readonly name: string }[]): readonly string[] =>
   sortDistinct(items.map(({ name }) => name));
@@ -29,10 +30,11 @@ export function listAssumptions(
   facts: ClusterFacts,
   workloads: readonly SketchedWorkload[],
   assumesLoad: boolean,
+  answers: ClusterAnswers,
 ): readonly SnapshotRemark[] {
   return [
     ...listBrokerAssumptions(facts),
-    ...listClientAssumptions(facts, workloads, assumesLoad),
+    ...listClientAssumptions(facts, workloads, assumesLoad, answers),
     ...listQueueAssumptions(facts.queues.filter(isSimulated)),
   ];
 }
@@ -80,6 +82,7 @@ function listClientAssumptions(
   facts: ClusterFacts,
   workloads: readonly SketchedWorkload[],
   assumesLoad: boolean,
+  { reconnect, addresses }: ClusterAnswers,
 ): readonly SnapshotRemark[] {
   const simulated = facts.clients.filter((client) => client.workloads.length > 0);
   const publishers = simulated.filter(({ publishing }) => (publishing?.queues.length ?? 0) > 0);
@@ -105,7 +108,7 @@ function listClientAssumptions(
     ...general(
       'recovery',
       simulated.length > 0,
-      'Clients are assumed to reconnect, to know every node, and to republish unconfirmed messages if they use confirms.',
+      `Clients are assumed ${list([reconnect ? '' : 'to reconnect', addresses ? '' : 'to know every node', 'to republish unconfirmed messages if they use confirms'])}.`,
     ),
     ...remarkOn(
       'publisher_targets',

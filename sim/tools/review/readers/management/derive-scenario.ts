@@ -1,7 +1,7 @@
 /** Derives the scenario of a running cluster from a snapshot of its management API. */
 import { SCENARIO_CHARACTERS_MAX } from '../../../../core/public/files.ts';
 import { formatFlowValue, formatKey } from '../../../../core/public/language.ts';
-import { type DataMap, UsageError } from '../../../../core/public/parsing.ts';
+import { type DataMap, isDataMap, UsageError } from '../../../../core/public/parsing.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import {
   capitalise,
@@ -22,6 +22,8 @@ import { type ManagementSnapshot, readText } from './snapshot.ts';
 import { buildTopologyRows } from './topology-rows.ts';
 import type { DerivedScenario, DerivedData, DerivedList } from './derived-data.ts';
 import { buildWorkloads } from './workloads.ts';
+import { type ClientFailover, findClientFailover, toFailoverKeys } from '../client-failover.ts';
+import type { ClusterAnswers } from '../cluster-answers.ts';
 
 const NODES_MAX = 24;
 const REASONS_SHOWN_MAX = 3;
@@ -34,6 +36,7 @@ export function deriveScenario(
   snapshot: ManagementSnapshot,
   settings: readonly ConfSetting[] | null = null,
   areComplete = true,
+  answers: ClusterAnswers = {},
 ): DerivedScenario {
   if (!isOverview(snapshot.overview))
     throw new UsageError("the snapshot's overview.json is not a reply of RabbitMQ's management API");
@@ -49,10 +52,11 @@ export function deriveScenario(
 
   const assumesLoad = read.queues.every(({ rates }) => (rates?.publish ?? 0) === 0);
   const wanted = buildWorkloads(traffic, nodes, assumesLoad);
+  const failover = findClientFailover(answers, nodes.length);
   const { head, top, config, advanced } = buildSettingsRows(snapshot, read, settings);
   const lists = Object.entries({
     ...buildTopologyRows(snapshot, read),
-    workloads: wanted.map(({ row }) => row),
+    workloads: wanted.map(({ row }) => limitFailover(row, failover)),
   }).map(([key, rows]) => ({
     key: key as DerivedList,
     rows: rows.map((row) => DraftRow.fromList(row)),
@@ -95,7 +99,7 @@ export function deriveScenario(
         workloads: (ofClient.get(client) ?? []).map(({ name }) => name),
       })),
   };
-  const assumed = listAssumptions(facts, workloads, assumesLoad);
+  const assumed = listAssumptions(facts, workloads, assumesLoad, answers);
   const skipped = [
     ...findGaps(snapshot, facts),
     ...listUnsimulated(facts),
@@ -114,6 +118,20 @@ export function deriveScenario(
     assumed,
     skipped,
   };
+}
+
+/** A client with one address has that of its present node, which comes first. */
+function limitFailover(workload: DataMap, failover: ClientFailover): DataMap {
+  const limit = (keys: DataMap): DataMap => ({
+    ...keys,
+    ...toFailoverKeys(failover, keys['via'] as readonly string[], null),
+  });
+  return Object.fromEntries(
+    Object.entries(workload).map(([key, value]) => [
+      key,
+      isDataMap(value) && 'via' in value ? limit(value) : value,
+    ]),
+  );
 }
 
 function selectAccepted(rows: readonly DraftRow[]): readonly DataMap[] {

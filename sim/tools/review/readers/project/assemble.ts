@@ -11,6 +11,7 @@ import { isNodeSetting } from '../cluster/yaml-settings.ts';
 import type { ProjectDeclarations, DeclaredEntry, Mentions, ProjectCluster } from './project.ts';
 import { toLocation, type ProjectFiles } from './project-files.ts';
 import type { ScenarioAdditions } from '../cluster/scenario-of-cluster.ts';
+import { resizeCluster } from './node-count.ts';
 
 export interface FoundCluster
   extends
@@ -27,6 +28,7 @@ export interface FoundCluster
       | 'strangers'
       | 'clusterHint'
       | 'peers'
+      | 'clientServices'
       | 'gaps'
       | 'mountsDefinitions'
     > {
@@ -125,6 +127,19 @@ export function assembleCluster(
     mentions,
     literals,
     unreadParts: found.unreadParts ?? [],
+    clientServices: found.clientServices,
+    resize: (count) =>
+      assembleCluster(
+        {
+          ...found,
+          ...resizeCluster(found, count),
+          clusterHint: undefined,
+          joining: 'configured',
+          strangers: [],
+        },
+        files,
+        mentions,
+      ),
     ...simulated,
   };
 }

@@ -86,7 +86,7 @@ export function findLooseClusters(files: ProjectFiles): readonly FoundCluster[] 
   const hasSettings = (each: TextFile): boolean => isSettingsFile(each) || isNamedSettings(each, files);
   const loose = files.unclaimed.filter(
     (each) =>
-      ((each.file.endsWith('.json') || files.isNamed(each.file)) && isDefinitionsFile(each)) ||
+      ((/\.json$/i.test(each.file) || files.isNamed(each.file)) && isDefinitionsFile(each)) ||
       hasSettings(each),
   );
   const findFolder = ({ file }: TextFile): string =>

@@ -4,6 +4,7 @@ import type { ScenarioOfCluster, ScenarioAdditions } from '../cluster/scenario-o
 import type { VersionNumber } from '../cluster/broker-version.ts';
 import type { ConfSetting } from '../cluster/conf-file.ts';
 import type { DefinitionFields } from '../cluster/definitions.ts';
+import type { ClientService } from '../cluster-answers.ts';
 
 /** File names are the given paths joined with the path below them, so they can be opened and printed as they are. */
 export interface Project {
@@ -73,7 +74,7 @@ export interface ProjectCluster {
   readonly lateJoin?: FindingLocation | undefined;
   /** Nodes that look like members of one cluster, although nothing joins them. */
   readonly strangers: readonly string[];
-  /** Why a lone node may be a member of a larger cluster, as a sentence. */
+  /** Why the cluster may have another number of nodes, as a sentence. */
   readonly clusterHint?: string | undefined;
   /** The workloads with the same Erlang cookie, this one included. */
   readonly peers?: readonly string[] | undefined;
@@ -86,6 +87,11 @@ export interface ProjectCluster {
   readonly unreadParts: readonly UnreadPart[];
   /** The one of them whose policies are in `declared`, on the guess that it was run. */
   readonly appliedScript?: UnreadPart | undefined;
+  readonly clientServices?: readonly ClientService[] | undefined;
+  /** True if the user named an export, which has all queues and policies. */
+  readonly hasExport?: boolean;
+  /** The same deployment as a cluster of this many nodes. */
+  readonly resize?: (count: number) => ProjectCluster;
   /** Makes `scenario` again, with what code and scripts add. */
   readonly buildScenarioWith?: (additions: ScenarioAdditions) => Pick<ProjectCluster, 'scenario' | 'failure'>;
 }
@@ -99,6 +105,7 @@ export interface UnreadPart {
     | 'plugin'
     | 'enabled_plugin'
     | 'helm_option'
+    | 'helm_values'
     | 'replica_count';
   /** A noun phrase, such as `the set_policy command`. */
   readonly what: string;
@@ -157,6 +164,8 @@ export interface Broker {
   readonly variables: ReadonlyMap<string, FindingLocation>;
   /** Where its own settings are, if the nodes of its cluster can have different ones. */
   readonly settings?: readonly { readonly key: string; readonly file: string | undefined }[];
+  /** The `.env.example` that supplied some of its values. */
+  readonly example?: string | undefined;
   /** True if a command of its own starts it, which may configure anything. */
   readonly hasOwnStart: boolean;
   /** Null where the checks of pods judge the storage. */

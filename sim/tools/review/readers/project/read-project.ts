@@ -23,6 +23,9 @@ import { assignUnreadParts } from './unread-parts.ts';
 import { findChartFolder } from './choose-deployment.ts';
 import { qualifyName } from './qualified-name.ts';
 import { IMPORT_COMMAND } from './late-join.ts';
+import { createOrigin, locateOffset } from '../../../../core/public/parsing.ts';
+import { looksLikeDefinitions } from '../cluster/definition-sources.ts';
+import { refuse } from '../refuse.ts';
 
 const STRATEGY = /cluster_partition_handling/;
 
@@ -59,7 +62,15 @@ function readPaths(
   const files = new ProjectFiles(limits, usesTools, context);
   for (const given of paths.filter((each) => !isFolder(each))) {
     const file = given === '-' ? given : path.normalize(given);
-    files.addFile({ file, text: context.replacedFiles?.get(file) ?? readText(given) });
+    const text = context.replacedFiles?.get(file) ?? readText(given);
+    const fence = /^\s*(?:```|~~~).*\s/.exec(text)?.[0];
+    if (fence !== undefined && looksLikeDefinitions(text.slice(fence.length)))
+      refuse(
+        locateOffset(createOrigin(file, text), text.search(/\S/)),
+        'these definitions are inside a Markdown code fence',
+        'remove the lines around the JSON',
+      );
+    files.addFile({ file, text });
   }
   const repositories = paths.filter(isFolder).flatMap((folder) => files.addFolder(folder));
   const parts = [files, ...repositories].map(findClusters);
@@ -223,7 +234,8 @@ function mentionsIn(texts: readonly TextFile[]): Mentions {
   const find = (pattern: RegExp): string | null => texts.find(({ text }) => pattern.test(text))?.file ?? null;
   // Definitions in JSON or YAML are read, but a script that writes them is not.
   const mirroring = texts.find(
-    ({ file, text }) => !/\.(?:json|ya?ml)$/.test(file) && /\bha-mode\b/.test(text),
+    ({ file, text }) =>
+      !/\.(?:json|ya?ml)$/i.test(file) && !looksLikeDefinitions(text) && /\bha-mode\b/.test(text),
   );
   return {
     joining: find(/\bjoin_cluster\b|rabbitmq_clusterer|\bautocluster\b/),

@@ -6,12 +6,14 @@ import { isNodeSetting } from '../cluster/yaml-settings.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 import { type FoundCluster, isFixture } from './assemble.ts';
 import type { UnreadPart } from './project.ts';
-import { isInside, type ProjectFiles } from './project-files.ts';
+import { isInside, type ProjectFiles, toLocation } from './project-files.ts';
 import { findLineNumber } from './provisioning/certain-text.ts';
 import { selectProvisioningFiles } from './provisioning/provisioning.ts';
 import { joinSettings } from './settings-file.ts';
 import { readScriptedPolicies } from './provisioning/policy-commands.ts';
 import { findLateJoin } from './late-join.ts';
+import { findSecondLevel } from '../../../../core/public/kubernetes.ts';
+import { findChartFolder } from './choose-deployment.ts';
 
 const HELM_SET = String.raw`\bhelm +(?:install|upgrade)\b(?=(?:.|\\\r?\n){0,999}?rabbit)(?:.|\\\r?\n){0,999}?--set`;
 
@@ -64,7 +66,7 @@ export function assignUnreadParts(
   sources: readonly TextFile[],
   files: ProjectFiles,
 ): readonly FoundCluster[] {
-  const signs = selectProvisioningFiles(sources, files).flatMap(findSigns);
+  const signs = selectProvisioningFiles(sources, files).map(blankSchemas).flatMap(findSigns);
   const documented = sources
     .filter(({ file }) => README.test(file) && !isFixture(file, files))
     .flatMap(findDocumentedPolicies);
@@ -86,13 +88,15 @@ export function assignUnreadParts(
     const isOwn = ({ kind, location }: UnreadPart): boolean =>
       concerns(cluster, location.file) &&
       (cluster.platform === 'kubernetes' || (kind !== 'helm_option' && kind !== 'replica_count'));
-    const parts = [...candidates.filter(isOwn), ...findImagePlugins(cluster)];
+    const rival = findRivalValues(cluster, files);
+    const parts = [...candidates.filter(isOwn), ...findImagePlugins(cluster), ...(rival ? [rival.part] : [])];
     const scaling = parts.find(({ kind }) => kind === 'replica_count');
     // Beside a script or definitions, a command in a README is more likely an example than a step of the setup.
     if (cluster.definitions === null && !parts.some(({ kind }) => kind === 'command'))
       parts.push(...documented.filter(isOwn));
     return {
       ...cluster,
+      ...(rival?.clusterHint !== undefined && { clusterHint: rival.clusterHint }),
       ...(scaling && { clusterHint: `A helm command in ${scaling.location.file} sets the replica count.` }),
       lateJoin: findLateJoin(
         joinSettings(cluster.settings),
@@ -101,6 +105,38 @@ export function assignUnreadParts(
       unreadParts: [...groupBy(parts, ({ what }) => what).values()].map(mergeParts),
     };
   });
+}
+
+/** A CustomResourceDefinition only describes what could be set. Line numbers stay. */
+function blankSchemas({ file, text }: TextFile): TextFile {
+  const documents = text
+    .split(/^(?=---)/m)
+    .map((each) =>
+      /^kind: *["']?CustomResourceDefinition\b/m.test(each) ? each.replaceAll(/.+/g, '') : each,
+    );
+  return { file, text: documents.join('') };
+}
+
+/** The level of a values file that was not read, if no chart says which of two it takes. */
+function findRivalValues(
+  { kubernetes, entry }: FoundCluster,
+  files: ProjectFiles,
+): { readonly part: UnreadPart; readonly clusterHint?: string } | null {
+  const set = kubernetes?.set;
+  const document =
+    set && findChartFolder(entry) === undefined ? files.documentsIfValid(entry)?.[0] : undefined;
+  const nested = document && findSecondLevel(document);
+  if (!set || !nested) return null;
+  const [key, values] = nested;
+  const [rival, where] =
+    set.parentKey === undefined ? [values, `under "${key}"`] : [document, 'at the top level'];
+  const agrees = (Number(rival.textAt('replicaCount')) || 1) === set.replicas;
+  return {
+    part: { kind: 'helm_values', what: `the chart values ${where}`, location: toLocation(rival.place) },
+    ...(!agrees && {
+      clusterHint: `${entry} has chart values both at its top level and under "${key}", and a chart reads only one of the two.`,
+    }),
+  };
 }
 
 /** Scripts that set different policies may be alternatives, so none of them counts. */
@@ -132,7 +168,7 @@ function describeUnmounted({ files, settings }: FoundCluster): readonly UnreadPa
   const nodes = joinSettings(settings).filter(isNodeSetting);
   return files.map((file) => ({
     kind: 'unmounted_file',
-    what: file.endsWith('.json') ? 'the unmounted definitions' : 'the unmounted configuration',
+    what: /\.json$/i.test(file) ? 'the unmounted definitions' : 'the unmounted configuration',
     location: { file, line: 1 },
     listsNodes: nodes.some(({ place }) => place?.file === file),
   }));

@@ -69,7 +69,7 @@ export interface RiskRule {
   readonly isIneffective?: boolean;
   /** It follows from a setting that is absent, which a variable that was not read may supply. */
   readonly isAboutAbsence?: boolean;
-  /** The scenario of `init` does without the mistake, and says so in a guess. */
+  /** The scenario of `init` has the mistake in its workloads, or does without it and says so in a guess. */
   readonly hasOwnGuess?: boolean;
   /** A node loses its data when it is replaced, which exposes every queue. */
   readonly emptiesNodes?: boolean;

@@ -1,9 +1,10 @@
-/** The rules about zones, proxies and firewalls. */
+/** The rules about zones, proxies, firewalls and the failover of clients. */
 import { checkIdleTimeouts } from '../messaging/idle-timeouts.ts';
 import { checkProxies } from '../messaging/proxies.ts';
 import { checkPlacements } from '../messaging/zones.ts';
 import { defineRules, detect } from './define.ts';
 import { NODE_FAULTS } from './fault-groups.ts';
+import { checkReconnect, checkSingleAddress } from '../messaging/client-failover.ts';
 
 const NO_PROXIES = 'Only a scenario describes a proxy.';
 const NO_LINKS = 'Only a scenario describes the network.';
@@ -17,7 +18,28 @@ const OF_PROXIES = {
   exceptions: { files: NO_PROXIES, running: NO_PROXIES },
 } as const;
 
+const OF_CLIENTS = {
+  since: 3,
+  severity: 'warning',
+  hasOwnGuess: true,
+  bearsOn: NODE_FAULTS,
+  exceptions: {
+    scenario: 'The runs of a scenario show what its clients do.',
+    running: 'The management API does not show it, so only an answer does.',
+  },
+} as const;
+
 export const failoverRules = {
+  ...defineRules(OF_CLIENTS, {
+    single_address: {
+      fix: 'Give each client the addresses of all nodes, or that of a load balancer in front of them.',
+      detectors: [detect('client addresses', ['nodes'], checkSingleAddress)],
+    },
+    no_reconnect: {
+      fix: 'Reconnect and subscribe again when the connection closes, or exit and let a supervisor restart the process.',
+      detectors: [detect('reconnection', [], checkReconnect)],
+    },
+  }),
   ...defineRules(OF_PROXIES, {
     proxy_single_server: {
       damages: ['outage', 'stuck', 'not_recovered'],

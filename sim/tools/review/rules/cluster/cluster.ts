@@ -14,6 +14,7 @@ import type { OngoingLoss } from './ongoing-losses.ts';
 import type { ScenarioOfCluster } from '../../readers/cluster/scenario-of-cluster.ts';
 import type { Hop } from './hop.ts';
 import type { ClusterDefinitions, Locate } from './definitions.ts';
+import type { ClusterAnswers } from '../../readers/cluster-answers.ts';
 
 /**
  * The values that a rule can need. `policies` are those that may mirror a queue, `settings` is all of the broker's
@@ -72,6 +73,8 @@ export interface Cluster {
   /** What the management API shows; null for other sources. */
   readonly runtime: ClusterFacts | null;
   readonly application: Application | null;
+  /** What its owner has answered. Absent if there is nothing to ask about it. */
+  readonly answers?: ClusterAnswers;
   /** The scenario that the user named; null for other sources. */
   readonly scenario: Scenario | null;
 }

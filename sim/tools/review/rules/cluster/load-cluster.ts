@@ -8,6 +8,7 @@ import { describeFiles } from './from-files.ts';
 import { describeNamedFiles } from './from-named-files.ts';
 import { describeScenario } from './from-scenario.ts';
 import { describeRunning } from './from-snapshot.ts';
+import { readAt } from '../../readers/value-origin.ts';
 
 /** Rejects with UsageError or ScenarioError. */
 export async function loadCluster(
@@ -26,10 +27,24 @@ export function describeSource(
 ): Cluster {
   switch (source.source) {
     case 'files':
-      return describeFiles(source.files, source.application, loaded);
+      return addAnswers(describeFiles(source.files, source.application, loaded), source);
     case 'scenario':
       return describeScenario(source.name, source.scenario);
     default:
-      return describeRunning(source.name, source.source, source.derived, source.files, loaded);
+      return {
+        ...describeRunning(source.name, source.source, source.derived, source.files, loaded),
+        ...(source.answers && { answers: source.answers }),
+      };
   }
+}
+
+/** The readers have applied the answers. What they settle is no longer unknown. */
+function addAnswers(cluster: Cluster, { answers }: SourceCluster): Cluster {
+  if (answers === undefined) return cluster;
+  const origins = {
+    ...cluster.origins,
+    ...(answers.nodes?.value === cluster.nodes.length && { nodes: readAt(answers.nodes.location) }),
+    ...((answers.queues ?? cluster.deployment?.hasExport) && { policies: readAt(cluster.location) }),
+  };
+  return { ...cluster, answers, origins };
 }

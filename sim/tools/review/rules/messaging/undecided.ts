@@ -5,6 +5,7 @@ import type { Application } from '../../readers/application-facts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { listNames, type Unchecked } from '../rule.ts';
 import { computeLongestWorkUs, isSubscriber } from '../../../../core/public/scenario.ts';
+import { findFailover } from '../deciding-facts.ts';
 
 const ERROR_PATHS =
   "The handlers' own error paths were not followed. A handler that swallows an error and acknowledges loses the message, and one that always requeues it loops.";
@@ -22,7 +23,8 @@ function describeMissingSide({ publishers, consumers }: Application): readonly U
   return [{ kind: 'one_side', message, location: null }];
 }
 
-export function listUndecidedValues({ application, isClustered }: Cluster): readonly Unchecked[] {
+export function listUndecidedValues(cluster: Cluster): readonly Unchecked[] {
+  const { application, isClustered } = cluster;
   if (application === null) return [];
   const { queues, publishers, consumers } = application;
   return [
@@ -78,7 +80,9 @@ export function listUndecidedValues({ application, isClustered }: Cluster): read
         .map(({ name, location }) => ({ name: name.text, location })),
     ),
     ...describeMissingSide(application),
-    ...(isClustered ? [{ kind: 'client_addresses', message: ADDRESSES, location: null }] : []),
+    ...(isClustered && findFailover(cluster).addresses.origin === 'guessed'
+      ? [{ kind: 'client_addresses', message: ADDRESSES, location: null }]
+      : []),
     ...(consumers.length === 0 ? [] : [{ kind: 'error_paths', message: ERROR_PATHS, location: null }]),
   ];
 }

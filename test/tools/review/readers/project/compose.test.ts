@@ -228,7 +228,12 @@ test('an invented queue is marked as a guess, and the memory limit reaches the s
     repository({ 'compose.yaml': compose({ image: 'rabbitmq', mem_limit: '1g' }) }),
   ]).clusters;
   expect(cluster).toMatchObject({ version: null, nodes: ['mq'], declared: { queues: [] } });
-  expect(cluster!.scenario!.guesses.map(({ kind }) => kind)).toEqual(['version', 'queues', 'clients']);
+  expect(cluster!.scenario!.guesses.map(({ kind }) => kind)).toEqual([
+    'version',
+    'queues',
+    'clients',
+    'clients',
+  ]);
   expect(cluster!.scenario!.text).toMatch(
     /rabbitmq: "4\.4"[^]*memory_limit: "1024MiB"[^]*name: assumed-queue/,
   );

@@ -31,7 +31,7 @@ export function buildAuditJunit(data: AuditData): JunitReport {
     problem: failsWithoutFinding
       ? { kind: 'error', message: answer.in_short, lines: answer.caveats }
       : undefined,
-    output: [`${answer.verdict}: ${answer.in_short}`],
+    output: [`${answer.label ?? answer.verdict}: ${answer.in_short}`],
   };
   const general = skipped
     .filter(({ cluster }) => !clusters.some(({ name }) => name === cluster))

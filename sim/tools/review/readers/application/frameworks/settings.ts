@@ -9,6 +9,8 @@ import type { Grammar } from '../grammars.ts';
 export interface FrameworkReader {
   /** What a scenario writes under `client`. */
   readonly client: string;
+  /** Its worker exits when it loses the connection. */
+  readonly needsSupervisor?: true;
   readonly grammars: readonly Grammar[];
   /** Files that contain this are parsed. */
   readonly marker: RegExp;

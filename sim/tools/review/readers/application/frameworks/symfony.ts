@@ -121,6 +121,7 @@ function readTransport(name: string, transport: Part, messenger: Messenger): App
 
 export const symfonyReader: FrameworkReader = {
   client: 'symfony',
+  needsSupervisor: true,
   grammars: [],
   marker: /^ +messenger:/m,
   read(codebase) {

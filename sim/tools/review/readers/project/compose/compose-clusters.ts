@@ -10,6 +10,7 @@ import { isInside, toLocation, type ProjectFiles } from '../project-files.ts';
 import { composeSettings, isJoined } from './compose-settings.ts';
 import { type ServiceBroker, readServiceBroker } from './service-broker.ts';
 import { findServices, readServices } from './services.ts';
+import { listClientServices } from './client-services.ts';
 
 const baseName = /^(?:docker-)?compose\.ya?ml$/;
 const cookie = /^RABBITMQ_ERL(?:ANG)?_COOKIE=/m;
@@ -33,14 +34,18 @@ export function composeClusters(files: ProjectFiles, mentions: MentionFinder): r
     );
     return listStacks(addOverrideFile(documents, files), files);
   });
-  const read = stacks.map((stack) => ({
-    stack,
-    brokers: readServices(stack, files).flatMap((service) => readServiceBroker(service, files) ?? []),
-  }));
+  const read = stacks.map((stack) => {
+    const services = readServices(stack, files);
+    return {
+      stack,
+      services,
+      brokers: services.flatMap((service) => readServiceBroker(service, files) ?? []),
+    };
+  });
   // Files that others extend were claimed above.
   const unclaimed = new Set(files.unclaimed.map(({ file }) => file));
   const own = read.filter(({ stack }) => unclaimed.has(stack[0]!.origin.file));
-  const clusters = own.flatMap(({ stack, brokers }) => {
+  const clusters = own.flatMap(({ stack, services, brokers }) => {
     const file = stack.at(-1)!.origin.file;
     const isVariant = stack.length > 1 && !overrideName.test(path.basename(file)) && !files.isNamed(file);
     const changesBroker = brokers.some(({ configuration }) => configuration.files.includes(file));
@@ -49,9 +54,15 @@ export function composeClusters(files: ProjectFiles, mentions: MentionFinder): r
       .map((document) => document.textAt('name'))
       .findLast((name) => /^[\w-]+$/.test(name));
     const entry = isVariant ? file : stack[0]!.origin.file;
-    return groupServices(brokers, entry, files, mentions(entry)).map((cluster) =>
-      cluster.brokers.length > 1 ? { ...cluster, name: project ?? cluster.name } : cluster,
-    );
+    return groupServices(brokers, entry, files, mentions(entry))
+      .map((cluster) =>
+        cluster.joining !== 'separate' && brokers.flatMap(({ nodes }) => nodes).length > 1
+          ? { ...cluster, clientServices: listClientServices(services, brokers, files) }
+          : cluster,
+      )
+      .map((cluster) =>
+        cluster.brokers.length > 1 ? { ...cluster, name: project ?? cluster.name } : cluster,
+      );
   });
   for (const { origin } of stacks.flat()) files.claim(origin.file);
   return clusters;

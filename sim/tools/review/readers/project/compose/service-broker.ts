@@ -40,7 +40,7 @@ export function readServiceBroker(service: ComposeService, files: ProjectFiles):
   const volumes = readVolumes(service, files);
   const gaps: ProjectGap[] = [];
   const variables = new Map([...(built?.variables ?? []), ...readVariables(service, files, gaps)]);
-  const replicas = service.text(service.last('scale') ?? service.last('deploy', 'replicas'));
+  const replicas = service.omitExample().text(service.last('scale') ?? service.last('deploy', 'replicas'));
   if (replicas === '0') return null;
   const command = ['entrypoint', 'command']
     .flatMap((key) => service.last(key)?.scalars.map(({ text }) => text) ?? [])
@@ -97,6 +97,7 @@ export function readServiceBroker(service: ComposeService, files: ProjectFiles):
         image,
       ),
       guestPort: findGuestPort(service, { image, mounts, variables, configuration, hasOwnStart }),
+      example: service.usedExample,
       ...(memoryBytes !== null && {
         memoryLimit: {
           bytes: memoryBytes,
@@ -155,15 +156,23 @@ function parseBytes(size: string): number | null {
   return Number(amount) * unitBytes[unit.toLowerCase()]! || null;
 }
 
-function findBuiltImage(service: ComposeService, files: ProjectFiles): BuiltImage | null {
+/** Undefined if the service is not built; null if the folder was not found. */
+export function findBuildContext(service: ComposeService, files: ProjectFiles): string | null | undefined {
   const build =
     service.all('build').findLast(({ part }) => !part.isMap || part.has('context')) ??
     service.all('build').at(-1);
-  if (build === undefined) return findOwnImage(service.text(service.last('image')), files);
-  const context = files.resolve(
-    build.folder,
-    service.text(build.part.isMap ? build.part.get('context') : build.part) || '.',
+  return (
+    build &&
+    files.resolve(
+      build.folder,
+      service.text(build.part.isMap ? build.part.get('context') : build.part) || '.',
+    )
   );
+}
+
+function findBuiltImage(service: ComposeService, files: ProjectFiles): BuiltImage | null {
+  const context = findBuildContext(service, files);
+  if (context === undefined) return findOwnImage(service.text(service.last('image')), files);
   const name = service.text(service.last('build', 'dockerfile'));
   const file =
     context && (name === '' ? findDefaultDockerfile(context, files) : files.resolve(context, name));
@@ -179,7 +188,7 @@ function findBuiltImage(service: ComposeService, files: ProjectFiles): BuiltImag
   );
 }
 
-function readVariables(
+export function readVariables(
   service: ComposeService,
   files: ProjectFiles,
   gaps: ProjectGap[],

@@ -11,14 +11,26 @@ interface Layer {
   readonly folder: string;
 }
 
+/** Whoever copies an example replaces these values. */
+const CREDENTIAL = /USER|LOGIN|PASS|PWD|SECRET|COOKIE|TOKEN/i;
+
 export class ComposeService {
+  /** The file of `example`, once `text` has taken a value from it. */
+  usedExample: string | undefined;
+
   constructor(
     readonly name: string,
     private readonly layers: readonly Layer[],
     /** The documents of the files, for their top-level `configs`. */
     readonly documents: readonly Part[],
     readonly lookup: VariableLookup,
+    /** Guesses for the variables that have neither a value nor a default. */
+    private readonly example: ReadonlyMap<string, Variable> = new Map(),
   ) {}
+
+  omitExample(): ComposeService {
+    return new ComposeService(this.name, this.layers, this.documents, this.lookup);
+  }
 
   /** The last definition, which is where a change belongs. */
   get home(): Part {
@@ -54,7 +66,15 @@ export class ComposeService {
 
   /** A value with its variables filled in; empty if it is absent. */
   text(part: Part | null): string {
-    return interpolateText(part?.text ?? '', this.lookup);
+    return interpolateText(part?.text ?? '', this.lookup).replaceAll(
+      /\$\{(\w+)\}/g,
+      (unresolved, name: string) => {
+        const guess = this.example.get(name);
+        if (!guess?.value || CREDENTIAL.test(name)) return unresolved;
+        this.usedExample = guess.place.file;
+        return guess.value;
+      },
+    );
   }
 
   /** The entries of a map, or of a list of `NAME=value`. */
@@ -85,16 +105,19 @@ export function findServices(document: Part): Part | null {
 /** `documents` are in the order of `docker compose -f A -f B`. */
 export function readServices(documents: readonly Part[], files: ProjectFiles): readonly ComposeService[] {
   const folder = path.dirname(documents[0]!.origin.file);
-  const dotEnv = files.resolve(folder, '.env');
-  const values: ReadonlyMap<string, Variable> =
-    dotEnv === null ? new Map() : parseEnvFile(dotEnv, files.text(dotEnv) ?? '');
-  const lookup: VariableLookup = (name) => values.get(name)?.value ?? undefined;
+  const readEnv = (name: string): ReadonlyMap<string, Variable> | undefined => {
+    const file = files.resolve(folder, name);
+    return file === null ? undefined : parseEnvFile(file, files.text(file) ?? '');
+  };
+  const values = readEnv('.env');
+  const example = values === undefined ? readEnv('.env.example') : undefined;
+  const lookup: VariableLookup = (name) => values?.get(name)?.value ?? undefined;
   const names = new Set(
     documents.flatMap((document) => findServices(document)?.entries.map(([name]) => name) ?? []),
   );
   return [...names].map((name) => {
     const layers = documents.flatMap((document) => listLayers(document, name, folder, files));
-    return new ComposeService(name, layers, documents, lookup);
+    return new ComposeService(name, layers, documents, lookup, example);
   });
 }
 

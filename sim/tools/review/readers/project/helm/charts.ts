@@ -1,6 +1,6 @@
 /** Finds the Helm charts and values files of a project. Values are only interpreted if their chart is identified. */
 import path from 'node:path';
-import { findValues } from '../../../../../core/public/kubernetes.ts';
+import { findSecondLevel, findValues } from '../../../../../core/public/kubernetes.ts';
 import { Part } from '../../../../../core/public/parsing.ts';
 import { quoteShellWord } from '../../../../../core/public/wording.ts';
 import { findExactVersion, isInRange, parseChartRange } from '../../kubernetes/manifests/chart-range.ts';
@@ -267,6 +267,7 @@ function releaseWithoutChart(document: Part, files: ProjectFiles): readonly Helm
   const installed = (isWhole ? [...own, ...commands] : [])
     .map(({ text }) => findNamedMaker(BROKER_CHART_WORD.exec(text)![0]))
     .find(Boolean);
+  const leftover = isWhole ? findSecondLevel(document)?.[1] : undefined;
   // An image of Bitnami also runs under a team's own chart, so it alone proves nothing.
   const maker =
     proveMaker(
@@ -276,7 +277,7 @@ function releaseWithoutChart(document: Part, files: ProjectFiles): readonly Helm
       '',
     ) ??
     installed ??
-    null;
+    (leftover ? proveMaker(leftover, '') : null);
   // Up to version 6, Bitnami's chart had the broker's settings under `rabbitmq`, and those of the pods beside them.
   const isOldLayout =
     !isWhole && ['rbacEnabled', 'podManagementPolicy', 'replicas'].some((key) => document.has(key));

@@ -1,0 +1,96 @@
+/** Where each of the four facts that decide most verdicts comes from. `audit` and `init` ask about the guessed ones. */
+import { formatNounWithNames } from '../../../core/public/wording.ts';
+import { type ClientFailover, findClientFailover } from '../readers/client-failover.ts';
+import { type DecidingFact, toAnsweredFact, toGuessedFact } from '../readers/cluster-answers.ts';
+import { findNodeDoubt } from '../readers/project/node-count.ts';
+import { locate } from '../readers/value-origin.ts';
+import { type Cluster, type ClusterQueue, knows } from './cluster/cluster.ts';
+import { listNames } from './rule.ts';
+
+export interface DecidingFacts extends Pick<ClientFailover, 'addresses' | 'reconnect'> {
+  readonly nodes: DecidingFact<number>;
+  /** The types that are known to be in use. */
+  readonly queues: DecidingFact<readonly string[]>;
+}
+
+/** Undefined for a scenario, which states them all, and where no answer would allow a simulation. */
+export function findDecidingFacts(cluster: Cluster): DecidingFacts | undefined {
+  if (cluster.answers === undefined) return undefined;
+  const nodes = findNodeCount(cluster);
+  const { addresses, reconnect } = findFailover(cluster);
+  const isAlone = nodes.origin !== 'guessed' && nodes.value === 1;
+  return {
+    nodes,
+    queues: findQueueTypes(cluster),
+    addresses: isAlone ? { ...nodes, value: 'one' } : addresses,
+    reconnect,
+  };
+}
+
+export function findFailover({
+  answers = {},
+  nodes,
+  deployment,
+  runtime,
+  application,
+}: Cluster): ClientFailover {
+  return findClientFailover(answers, nodes.length, runtime ? [] : deployment?.clientServices, application);
+}
+
+function findNodeCount({ answers, nodes, deployment, runtime, origins }: Cluster): DecidingFacts['nodes'] {
+  if (answers?.nodes?.value === nodes.length) return toAnsweredFact(answers.nodes);
+  const doubt = runtime === null && deployment !== null ? findNodeDoubt(deployment) : null;
+  return doubt === null
+    ? { value: nodes.length, origin: 'read', location: locate(origins.nodes) }
+    : toGuessedFact(nodes.length, doubt);
+}
+
+/** Only a classic queue can be transient. */
+export function hasGuessedType({ guessed, durable, autoDelete }: ClusterQueue): boolean {
+  return guessed?.includes('type') === true && durable && !autoDelete;
+}
+
+function nameType({ type, replicas }: ClusterQueue): string {
+  return type === 'classic' && replicas.length > 1 ? 'mirrored' : type;
+}
+
+function findQueueTypes(cluster: Cluster): DecidingFacts['queues'] {
+  const { queues, answers, origins, runtime } = cluster;
+  const value = [...new Set(queues.filter((queue) => !hasGuessedType(queue)).map(nameType))];
+  const doubt = runtime === null ? findQueueDoubt(cluster, value) : null;
+  if (doubt !== null) return toGuessedFact(value, doubt);
+  const [answer] = answers?.queues?.values() ?? [];
+  return answer
+    ? toAnsweredFact({ ...answer, value })
+    : { value, origin: 'read', location: locate(origins.queues) };
+}
+
+function findQueueDoubt(cluster: Cluster, knownTypes: readonly string[]): string | null {
+  const { queues, application, isClustered, version, answers, deployment } = cluster;
+  const mention = application?.quorumMentions?.[0]?.location.file;
+  const hint = mention === undefined ? '' : `, but ${mention} mentions quorum queues`;
+  if (!knows(cluster, 'queues')) return `No declaration of a lasting queue was read${hint}.`;
+  const untyped = listNames(queues.filter(hasGuessedType));
+  if (untyped.length > 0) return `The type of ${formatNounWithNames('queue', untyped)} was not read${hint}.`;
+  const unread = application?.unread[0]?.location?.file;
+  if (unread !== undefined && answers?.queues === undefined && deployment?.declared.queues.length === 0)
+    return `Code that was not read may declare more queues (${unread}).`;
+  const mayBeMirrored = isClustered && version.mirrorsQueues && knownTypes.includes('classic');
+  return mayBeMirrored && !knows(cluster, 'policies')
+    ? 'A policy that was not read may mirror the classic queues.'
+    : null;
+}
+
+/** The answers that the sources overrule, each as a sentence. */
+export function listOverruledAnswers({ answers, nodes, queues }: Cluster): readonly string[] {
+  const count = answers?.nodes?.value ?? nodes.length;
+  const types = [...(answers?.queues ?? [])].flatMap(([name, { value }]) => {
+    const meant = queues.filter((queue) => name === '*' || queue.name === name);
+    const holds =
+      meant.length === 0 || meant.some(({ type }) => type === (value === 'mirrored' ? 'classic' : value));
+    return holds ? [] : [[`${name === '*' ? 'queues' : name}: ${value}`, meant[0]!.type]];
+  });
+  return [...(count === nodes.length ? [] : [[`nodes: ${count}`, nodes.length]]), ...types].map(
+    ([answer, read]) => `The answer "${answer}" was not used, because the sources say ${read}.`,
+  );
+}

@@ -1,0 +1,236 @@
+// Promise: a guess gets no verdict, and the printed lines answer every question for audit and init alike.
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { loadText } from '../../../../sim/core/scenario/load.ts';
+import { init } from '../../../../sim/tools/review/init/init.ts';
+import { FACTS_FILE, QUEUE_TYPES } from '../../../../sim/tools/review/readers/cluster-answers.ts';
+import { auditStatically } from '../readers/application/audited.ts';
+import { compose, type Files, repository } from '../readers/project/repository.ts';
+
+function deploy(services: object = {}, image = 'rabbitmq:4.3'): Files {
+  const lines = Object.entries(services).map(([name, keys]) => `  ${name}: ${JSON.stringify(keys)}\n`);
+  return {
+    'compose.yaml': compose({ image }, ['mq1', 'mq2', 'mq3']) + lines.join(''),
+    'join.sh': 'rabbitmqctl join_cluster rabbit@mq1',
+  };
+}
+
+const connect = (environment: object, build = '.') => ({ build, environment });
+const java = (line = ''): Files => ({
+  'Mill.java': `import com.rabbitmq.client.*;
+    class Mill { void run(Channel channel) { ${line}
+      channel.queueDeclare("sacks", true, false, false, null);
+      channel.basicConsume("sacks", false, grind, stop); } }`,
+});
+const python = (queue = 'sacks'): string =>
+  `import pika\nchannel.basic_consume("${queue}", grind)\nchannel.basic_ack(tag)`;
+const UNREAD = { 'mill.rb': 'Bunny.new.start' };
+const EVERY_NODE = deploy({ mill: connect({ RABBITMQ_HOSTS: 'mq1,mq2,mq3' }) });
+const OPERATOR =
+  'apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: { name: mill }\nspec: { replicas: 3 }';
+const TWO_LEVELS =
+  'replicaCount: 3\nauth: { username: a }\nclustering: { enabled: true }\nrabbitmq: { extraConfiguration: "" }';
+const EXPORT = {
+  queues: [{ name: 'rye', vhost: '/', durable: true, arguments: { 'x-queue-type': 'quorum' } }],
+};
+const ALL = ['nodes', 'queues', 'addresses', 'reconnect'];
+
+const examine = async (files: Files) => (await auditStatically(repository(files))).data;
+
+test.each<[string, Files, readonly string[]]>([
+  ['all four facts', { ...EVERY_NODE, ...java() }, []],
+  [
+    'disabled recovery',
+    { ...EVERY_NODE, ...java('factory.setAutomaticRecoveryEnabled(false);') },
+    ['reconnect'],
+  ],
+  ['an undeclared queue', { ...EVERY_NODE, 'mill.py': python() }, ['queues', 'reconnect']],
+  ['unread code', { ...deploy(), ...UNREAD }, ALL.slice(1)],
+  ['partly read code', { ...EVERY_NODE, ...java(), ...UNREAD }, ['queues', 'reconnect']],
+  ['the operator', { 'mill.yaml': OPERATOR }, ALL.slice(1)],
+  ['one node', { 'compose.yaml': compose() }, ['queues', 'reconnect']],
+  ['a variable scale', { 'compose.yaml': compose({ scale: '${N}' }) }, ALL],
+  ['only definitions', { 'definitions.json': EXPORT }, ['nodes', 'addresses', 'reconnect']],
+  ['values at two levels', { 'rabbitmq-values.yaml': TWO_LEVELS }, ALL],
+  [
+    'helm --set',
+    {
+      'values.yaml': 'replicaCount: 2',
+      'up.sh': 'helm install mq bitnami/rabbitmq -f values.yaml --set replicaCount=$N',
+    },
+    ALL,
+  ],
+])('the printed lines answer the questions about %s', async (_, files, open) => {
+  const root = repository(files);
+  const { questions } = (await auditStatically(root)).data;
+  expect(questions.map(({ fact }) => fact)).toEqual(open);
+  expect((await init(root)).questions.map(({ fact }) => fact)).toEqual(open);
+  for (const { file, line } of questions) writeFileSync(file!, `${line}\n`, { flag: 'a' });
+  const { data } = await auditStatically(root);
+  const facts = Object.fromEntries(open.map((fact) => [fact, { origin: 'answered' }]));
+  expect(data).toMatchObject({ undecided: false, questions: [], clusters: [{ facts }] });
+  const written = await init(root);
+  expect(written.questions).toEqual([]);
+  expect(loadText('mill.yaml', written.scenario)[0]!.nodes).toHaveLength(
+    data.clusters[0]!.facts!.nodes.value,
+  );
+});
+
+test('a risk on a guess keeps its exit code and its verdict in JSON, but does not make the headline', async () => {
+  expect(await examine({ ...deploy(), ...UNREAD })).toMatchObject({
+    passed: false,
+    undecided: true,
+    answer: { verdict: 'Needs attention', label: 'Undecided', do_this: null },
+    findings: [{ kind: 'unreplicated_queue', depends_on: ['queues'] }],
+  });
+  const certain = await examine({ ...deploy(), [FACTS_FILE]: 'queues: classic' });
+  expect(certain).toMatchObject({ undecided: false, questions: { length: 2 } });
+});
+
+test('only the flag fails an undecided audit', async () => {
+  const root = repository(deploy());
+  expect((await auditStatically(root)).passed).toBe(true);
+  expect((await auditStatically(root, { failUndecided: true })).passed).toBe(false);
+});
+
+test.each(QUEUE_TYPES)('the rules see queues of the answered type %s', async (type) => {
+  for (const code of [UNREAD, { 'mill.py': python() }]) {
+    const { clusters, findings } = await examine({
+      ...deploy({}, 'rabbitmq:3.13'),
+      ...code,
+      [FACTS_FILE]: `queues: ${type}`,
+    });
+    expect(clusters[0]!.facts!.queues).toMatchObject({ value: [type], origin: 'answered' });
+    expect(findings.some(({ kind }) => kind === 'unreplicated_queue')).toBe(type === 'classic');
+    expect(findings.filter(({ assumes }) => assumes)).toEqual([]);
+  }
+});
+
+test.each([
+  ['definitions: export.dump', 'read', ['quorum']],
+  ['queues: { rye: stream }', 'guessed', ['stream']],
+  ['queues: { rye: stream, "*": quorum }', 'answered', ['quorum', 'stream']],
+  ['queues: classic\ndeployments: { compose.yaml: { queues: stream } }', 'answered', ['stream']],
+])('%s', async (text, origin, value) => {
+  const { clusters } = await examine({
+    ...deploy(),
+    'mill.py': python(),
+    'export.dump': EXPORT,
+    [FACTS_FILE]: text,
+  });
+  expect(clusters).toMatchObject([{ facts: { queues: { origin, value } } }]);
+});
+
+test('an answer that the files overrule is named', async () => {
+  const { skipped } = await examine({ ...deploy(), ...java(), [FACTS_FILE]: 'nodes: 5\nqueues: quorum' });
+  expect(skipped.filter(({ kind }) => kind === 'unused_answer')).toHaveLength(2);
+});
+
+test.each<[object, string | null]>([
+  [{ URL: 'amqp://mq2:hush@mq1:5672/mq3' }, 'one'],
+  [{ SPRING_RABBITMQ_ADDRESSES: 'mq1:5672,mq2:5672,mq3:5672' }, 'all'],
+  [{ RABBIT_HOST_1: 'mq1', RABBIT_HOST_2: 'mq2' }, 'some'],
+  [{ ConnectionStrings__Rabbit: 'host=mq2;username=mq1;password=hush' }, 'one'],
+  [{ RABBITMQ_HOST: 'lb', RABBITMQ_VHOST: 'mill', RABBITMQ_API_URL: 'http://mq1:15672' }, 'load_balancer'],
+  [{ RABBITMQ_HOST: 'mq1', RABBITMQ_BACKUP_HOST: '${OTHER}' }, null],
+  [{ RABBITMQ_HOST: 'mq1', FALLBACK: 'mq2,mq3' }, null],
+  [{ RABBITMQ_HOSTS: 'mq1,elsewhere' }, null],
+  [{ WAIT_FOR: 'mq1:5672' }, null],
+])('the addresses in %j are %s', async (environment, value) => {
+  const others = { lb: { image: 'haproxy' }, setup: connect({ RABBITMQ_HOST: 'mq1' }) };
+  const data = await examine(deploy({ mill: connect(environment), ...others }));
+  expect(data.clusters[0]!.facts!.addresses).toMatchObject(
+    value ? { value, origin: 'read' } : { origin: 'guessed' },
+  );
+  expect(data.findings.some(({ kind }) => kind === 'single_address')).toBe(value === 'one');
+  expect(JSON.stringify(data)).not.toContain('hush');
+});
+
+test('each client gets the addresses of the service that is built from its code', async () => {
+  const { scenario } = await init(
+    repository({
+      ...deploy({ a: connect({ AMQP_HOST: 'mq2' }, 'a'), b: connect({ AMQP_HOST: 'mq3,mq1' }, 'b') }),
+      'a/mill.py': python('rye'),
+      'b/oven.py': python('dough'),
+    }),
+  );
+  expect(scenario).toContain('queue: rye, via: [mq2]');
+  expect(scenario).toContain('queue: dough, via: [mq3, mq1]');
+});
+
+test.each([
+  ['pods', () => repository({ 'mill.yaml': OPERATOR })],
+  ['a running cluster', () => 'test/tools/review/readers/management/snapshots/shop'],
+])('the answers reach every client of %s', async (_, createSource) => {
+  const facts = path.join(repository({ answers: 'addresses: one\nreconnect: no' }), 'answers');
+  const { scenario } = await init({ sources: [createSource()], facts });
+  const { workloads } = loadText('mill.yaml', scenario)[0]!;
+  expect(workloads).not.toEqual([]);
+  for (const workload of workloads)
+    expect(workload).toMatchObject({ via: [{ kind: 'node' }], reconnectUs: null });
+});
+
+test.each<[string, Files, boolean]>([
+  ['an invented classic queue', UNREAD, false],
+  ['a guessed classic queue', { 'mill.py': python() }, false],
+  ['an answered one', { ...UNREAD, [FACTS_FILE]: 'queues: classic' }, true],
+  ['a likely quorum queue', { 'mill.py': `${python()}\ndeclare("quorum")` }, true],
+])('whether init checks the messages of %s', async (_, files, isChecked) => {
+  const { scenario } = await init(repository({ ...deploy(), ...files }));
+  expect(/^ {2}(?:survives|guarantee|strict|receives):/m.test(scenario)).toBe(isChecked);
+});
+
+test.each([
+  ['nodes: 3\nadresses: all', 2, 'addresses'],
+  ['queues: quorom', 1, 'quorum'],
+  ['queues: [a]', 1, 'quorum'],
+  ['nodes: 0', 1, 'number'],
+  ['reconnect:', 1, 'true'],
+  ['nodes: 3\nnodes: 5', 2, 'duplicate'],
+  ['nodes 3', 1, 'keys'],
+  ['definitions: join.sh', 1, 'export'],
+  ['deployments:\n  compose.yml: { nodes: 3 }', 2, 'compose.yaml'],
+])('%j is refused', async (text, line, word) => {
+  const audited = examine({ ...deploy(), [FACTS_FILE]: text });
+  await expect(audited).rejects.toMatchObject({
+    problems: [{ file: expect.stringContaining(FACTS_FILE), line }],
+  });
+  await expect(audited).rejects.toSatisfy(({ problems: [first] }) =>
+    `${first.message} ${first.hint}`.includes(word),
+  );
+});
+
+test('.env.example is a guess that yields to .env, and fails no older baseline', async () => {
+  const known = { watership_audit_baseline: 2, rule_set: 2, findings: [] };
+  const files = { ...deploy({}, '${RABBITMQ_IMAGE}'), '.env.example': 'RABBITMQ_IMAGE=rabbitmq:3.12', known };
+  const root = repository(files);
+  const { data } = await auditStatically(root, { baseline: path.join(root, 'known') });
+  expect(data).toMatchObject({ passed: true, clusters: [{ version: '3.12' }] });
+  expect(data.assumed.map(({ kind }) => kind)).toContain('env_example');
+  expect((await examine({ ...files, '.env': 'RABBITMQ_IMAGE=rabbitmq:4.2' })).clusters[0]!.version).toBe(
+    '4.2',
+  );
+});
+
+test('a leftover key does not hide the values around it', async () => {
+  const { summary, caveats } = await init(repository({ 'rabbitmq-values.yaml': TWO_LEVELS }));
+  expect(summary).toContain('3 nodes (assumed)');
+  expect(caveats.join()).toContain('rabbitmq-values.yaml:4');
+});
+
+test('neither a schema nor definitions under another name are unread setup', async () => {
+  const schema = 'kind: CustomResourceDefinition\ndescription: for rabbitmq_web_mqtt';
+  const policies = [{ name: 'ha', vhost: '/', pattern: '.', definition: { 'ha-mode': 'all' } }];
+  const root = repository({
+    'mill.yaml': `${schema}\n---\n${OPERATOR}`,
+    'export.JSON': { ...EXPORT, policies },
+  });
+  const { caveats } = await init({ sources: [root, path.join(root, 'export.JSON')] });
+  expect(caveats.join()).not.toContain('not read');
+});
+
+test('definitions in a code fence are refused as such', async () => {
+  const root = repository({ 'export.json': `\`\`\`json\n${JSON.stringify(EXPORT)}\n\`\`\`` });
+  await expect(init(path.join(root, 'export.json'))).rejects.toThrow(/code fence/);
+});
