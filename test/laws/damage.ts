@@ -42,7 +42,9 @@ export function listDamage(result: RunResult): readonly ExplainedDamage[] {
 /** The lines of the steps in "Why". */
 function listChainLines({ answer }: RunResult): readonly number[] {
   const links = answer.chain?.links.filter(({ key }) => key) ?? [];
-  return [...new Set(links.flatMap(({ fault }) => fault?.line ?? []))];
+  const { cause, steps = [] } = answer.chain?.attribution ?? {};
+  const named = [...links.flatMap(({ fault }) => fault ?? []), ...(cause === 'step' ? steps : [])];
+  return [...new Set(named.map(({ line }) => line))];
 }
 
 /**

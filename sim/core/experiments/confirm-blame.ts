@@ -1,52 +1,35 @@
 /**
- * Confirms which faults an impact needed, by running the scenario again without each one on its chain.
+ * Confirms which faults an impact needed, by running the scenario again without each one.
  *
  * A chain shows what led to an impact, but not whether the impact would have come anyway. Leaving out any step shifts
  * later random choices, which can pass for a cause. For that reason, and because two faults may each suffice, a fault
  * is only cleared if it makes no difference beside fewer faults, or with other seeds, either. A fault is only added if
- * the chain has none left, and if it makes the difference with other seeds too.
+ * it makes the difference with other seeds too.
  */
-import {
-  assignBlame,
-  type BlameClaim,
-  countMessages,
-  listClaims,
-  type ImpactMeasure,
-  type RerunFinding,
-  type RerunResult,
-} from '../analysis/why/chain/blame.ts';
-import { findImpactLink } from '../analysis/why/chain/shorten.ts';
-import { fixEnd } from '../engine/run/schedule.ts';
+import type { ExplainedColumn } from '../analysis/result/column-cause.ts';
+import { findExplainedEffect } from '../analysis/result/stated-effect.ts';
+import { attributeColumn } from '../analysis/why/chain/attribution.ts';
+import { assignBlame, type BlameClaim, listClaims, type RerunFinding } from '../analysis/why/chain/blame.ts';
 import type { Scenario } from '../scenario/model.ts';
+import { ColumnSteps } from './column-steps.ts';
 import type { ScenarioRun } from './engine-types.ts';
+import { Reruns, type VariantPair } from './reruns.ts';
 import type { Rounds } from './rounds.ts';
 import { isStaging } from '../scenario/chaos/clients.ts';
-
-/** "Why" waits for the reruns, so together they may execute only this many events: a few seconds of work. */
-const EVENTS_MAX = 6_000_000;
-const RERUNS_MAX = 40;
-const OTHER_SEEDS = 2;
-/** The share of an impact that must go with a fault. Around one half, chance would decide. */
-const CLEAR_SHARE = 0.6;
-/** The share of an impact that may remain without a fault and those that masked it. */
-const UNMASKED_SHARE_MAX = 0.25;
-
-/** A run with the steps of these lines left out. */
-interface Variant {
-  readonly without: readonly number[];
-  readonly seed: number;
-}
-
-/** Two runs that differ in one fault. */
-type VariantPair = readonly [withFault: Variant, withoutFault: Variant];
 
 /** Returns the run with the faults that its impacts needed. A run that is too long for reruns is returned as it is. */
 export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<ScenarioRun> {
   const { result, faults = [] } = run;
   const claims = listClaims(result, scenario.workloads);
   const lines = [...new Set(faults.map(({ fault }) => fault!.line))];
-  if (claims.length === 0 || result.verdict === 'unknown' || lines.length === 0) return run;
+  // With a single step, a run that only has a short wait leaves nothing to choose between.
+  const hasChoice = result.answer.effects?.length !== 0 || lines.length > 1;
+  if ((claims.length === 0 && !hasChoice) || result.verdict === 'unknown' || lines.length === 0) return run;
   const reruns = new Reruns(scenario, run);
+  const rows = lines.flatMap((line) =>
+    scenario.chaos.filter((row) => row.line === line && !isStaging(row.action)),
+  );
+  const examine = (column: ExplainedColumn): ColumnSteps => new ColumnSteps(reruns, rows, result, column);
   const { seed } = result;
   const removal = (line: number, others: readonly number[] = []): VariantPair => [
     { without: others, seed },
@@ -61,10 +44,9 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   // A rerun that hit a limit neither clears a fault nor confirms one.
   if (blamed.some((line) => reruns.getResult({ without: [line], seed }) === null)) return run;
 
-  const otherSeeds = Array.from({ length: OTHER_SEEDS }, (_, nth) => seed + 1 + nth);
   /** One seed may differ by chance, so each of them has to. */
   function* mattersWithOtherSeeds(without: readonly number[], claim: BlameClaim): Rounds<boolean | null> {
-    for (const other of otherSeeds) {
+    for (const other of reruns.otherSeeds) {
       const trial = removeAll(without, other);
       if (!(yield* reruns.make([trial]))) return null;
       if (!reruns.matters(trial, claim)) return false;
@@ -107,8 +89,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
     if (open.some((line) => reruns.getResult({ without: [line], seed }) === null)) return unknown;
     const suspects = open.filter((line) => reruns.matters(removal(line), claim));
     // Reruns leave out whole lines, so they cannot tell the steps of one line apart.
-    const steps = scenario.chaos.filter(({ action }) => !isStaging(action));
-    if (suspects.some((line) => steps.filter((row) => row.line === line).length > 1)) return unknown;
+    if (suspects.some((line) => rows.filter((row) => row.line === line).length > 1)) return unknown;
     const found: number[] = [];
     for (const line of suspects) {
       const verdict = yield* mattersWithOtherSeeds([line], claim);
@@ -143,121 +124,44 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   else if (isJudged && reruns.recurs(withoutFaults[1], ofHeadline)) finding = { cause: 'setup', lines };
   if (finding?.cause === 'step') needed.set(ofHeadline!, [...finding.lines]);
 
-  const confirmed = assignBlame(result, faults, needed, {
+  // The headline's column needs further steps than its chain has if, say, a restart discards what a partition stranded.
+  const { chain, columns = [] } = result.answer;
+  const main = claims.find(({ isOfHeadline }) => isOfHeadline);
+  const mainColumn = columns.find(({ column }) => column === findExplainedEffect(result.answer)?.column);
+  if (main !== undefined && mainColumn !== undefined) {
+    const shown = chain!.links.flatMap(({ key, fault }) => (key && fault?.line) || []);
+    const known = needed.get(main)!;
+    const corrected = yield* examine(mainColumn).correct(
+      finding?.cause === 'step' ? known : known.filter((line) => shown.includes(line)),
+    );
+    needed.set(main, [...corrected]);
+    if (corrected.some((line) => !shown.includes(line))) finding = { cause: 'step', lines: corrected };
+    else if (corrected.length > 0) finding = undefined;
+    else if ((yield* examine(mainColumn).findContributing()).length > 0)
+      finding = { cause: 'several_steps', lines };
+    else if (known.length > 0) finding = { cause: 'unknown', lines };
+  }
+
+  const assigned = assignBlame(result, faults, needed, {
     confirmed: isConfirmed,
     needsFault,
     finding,
     findChainWithout: (line) => reruns.getResult({ without: [line], seed })?.answer.chain,
   });
+  const tested: ExplainedColumn[] = [];
+  for (const column of assigned.answer.columns ?? []) {
+    const steps = examine(column);
+    const corrected = yield* steps.correct(column.cause?.faults.map(({ line }) => line) ?? []);
+    // The chain has said what is known about its own column.
+    const isSettled = corrected.length > 0 || (main !== undefined && column.column === mainColumn?.column);
+    const due = isSettled ? corrected : yield* steps.findContributing();
+    tested.push(attributeColumn(column, due, faults, assigned.answer.chain));
+  }
+  const confirmed = { ...assigned, answer: { ...assigned.answer, columns: tested } };
   const { report } = run;
   return {
     ...run,
     result: confirmed,
     report: report && ((...given) => ({ ...report(...given), result: confirmed })),
   };
-}
-
-class Reruns {
-  /** Null for a run that could not be made, or that hit a limit. */
-  private readonly results = new Map<string, RerunResult | null>();
-  private runsLeft: number;
-
-  constructor(
-    private readonly scenario: Scenario,
-    private readonly original: ScenarioRun,
-  ) {
-    this.results.set(formatVariant({ without: [], seed: original.result.seed }), toRerunResult(original));
-    this.runsLeft = Math.min(RERUNS_MAX, Math.floor(EVENTS_MAX / Math.max(1, original.events)));
-  }
-
-  getResult(variant: Variant): RerunResult | null {
-    return this.results.get(formatVariant(variant)) ?? null;
-  }
-
-  /** Makes the runs of these trials that are still missing. Returns false, and makes none, if they are too many. */
-  *make(trials: readonly VariantPair[]): Rounds<boolean> {
-    const variants = new Map(trials.flat().map((variant) => [formatVariant(variant), variant]));
-    const missing = [...variants].filter(([key]) => !this.results.has(key));
-    if (missing.length > this.runsLeft) return false;
-    this.runsLeft -= missing.length;
-    if (missing.length > 0)
-      yield {
-        scenarios: missing.map(([, variant]) => this.vary(variant)),
-        onRun: (nth, run) =>
-          void this.results.set(
-            missing[nth]![0],
-            run === null || run.result.verdict === 'unknown' ? null : toRerunResult(run),
-          ),
-      };
-    return true;
-  }
-
-  /**
-   * True if the fault causes the impact in any of these trials, which lack other faults; null if the budget ends first.
-   * Halving it is not enough here: among many subsets, one does that by chance, while its real cause is still at work.
-   */
-  *unmask(trials: readonly VariantPair[], claim: BlameClaim): Rounds<boolean | null> {
-    const restMax = claim.measure(this.original.result) * UNMASKED_SHARE_MAX;
-    for (const trial of trials) {
-      if (!(yield* this.make([trial]))) return null;
-      const withoutFault = this.getResult(trial[1]);
-      if (withoutFault && this.matters(trial, claim, 0.5) && claim.measure(withoutFault) <= restMax)
-        return true;
-    }
-    return false;
-  }
-
-  /** True if the fault accounts for the impact. Messages that are lost anyway, in another manner, do not count. */
-  matters(trial: VariantPair, { entry, measure, measureAlike }: BlameClaim, share = CLEAR_SHARE): boolean {
-    const size = share * measure(this.original.result);
-    const isOfMessages = entry !== null && 'outcome' in entry;
-    return this.reduces(trial, measure, size) && (!isOfMessages || this.reduces(trial, measureAlike, size));
-  }
-
-  /** True if the messages have another outcome without the fault, such as stuck instead of lost. */
-  changesOutcome(trial: VariantPair, { entry, measure }: BlameClaim): boolean {
-    if (entry === null || !('outcome' in entry)) return false;
-    const measureOutcome: ImpactMeasure = (result) =>
-      countMessages(result, entry, ({ outcome }) => outcome === entry.outcome);
-    const size = CLEAR_SHARE * measure(this.original.result);
-    return this.reduces(trial, measure, size) && this.reduces(trial, measureOutcome, size);
-  }
-
-  /** True if the variant has most of the impact, and for the same reason. Leaving out steps can cause a new one. */
-  recurs(variant: Variant, { measure }: BlameClaim): boolean {
-    const [rerun, { result }] = [this.getResult(variant), this.original];
-    const findKind = ({ answer }: RerunResult): string | undefined =>
-      findImpactLink(answer.chain?.links ?? [])?.kind;
-    const size = measure(result);
-    return (
-      rerun !== null &&
-      size > 0 &&
-      measure(rerun) >= CLEAR_SHARE * size &&
-      findKind(rerun) === findKind(result)
-    );
-  }
-
-  /** True if leaving out the fault reduces the measure by at least `size`. */
-  private reduces(trial: VariantPair, measure: ImpactMeasure, size: number): boolean {
-    const [withFault, withoutFault] = trial.map((variant) => this.getResult(variant));
-    if (!withFault || !withoutFault) return false;
-    return size > 0 && measure(withFault) - measure(withoutFault) >= size;
-  }
-
-  /** The scenario without some steps. It ends when the original run did, so that their impacts can be compared. */
-  private vary({ without, seed }: Variant): Scenario {
-    const chaos = this.scenario.chaos.filter(
-      ({ line, action }) => isStaging(action) || !without.includes(line),
-    );
-    const varied = { ...this.scenario, chaos, seed, expect: null };
-    return fixEnd(varied, Math.round(this.original.result.duration * 1_000_000));
-  }
-}
-
-function toRerunResult({ result, deliveryWaits }: ScenarioRun): RerunResult {
-  return { ...result, deliveryWaits };
-}
-
-function formatVariant({ without, seed }: Variant): string {
-  return `${seed} ${without.toSorted((a, b) => a - b).join()}`;
 }

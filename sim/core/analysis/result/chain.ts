@@ -7,7 +7,7 @@ export interface Chain {
   readonly complete: boolean;
   /** True if reruns without each of its faults have checked which of them were needed. */
   readonly confirmed: boolean;
-  /** Present if the records lead to no step that the impact needs, unless they explain it and no rerun was made. */
+  /** Present if the records omit a step that the impact needs, or lead to none and have no other explanation. */
   readonly attribution?: Attribution;
   /** Present if a repeated fault lost or duplicated messages in several bursts, of which the links explain one. */
   readonly bursts?: readonly { readonly from: number; readonly until: number; readonly count: number }[];

@@ -13,7 +13,7 @@ export interface ExplainedColumn {
 }
 
 export interface ColumnCause {
-  /** As in a link of a chain, such as `found_autoheal` or `wait_silence`. */
+  /** As in a link of a chain, such as `found_autoheal` or `wait_silence`; `rerun` if only its steps are known. */
   readonly kind: string;
   /** Who acted, as in a link. Absent from results of earlier releases. */
   readonly actor?: string;

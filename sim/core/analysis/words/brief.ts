@@ -84,7 +84,7 @@ function isCovered(effect: StatedEffect, { columns = [], effects }: Answer): boo
   const column = columns.find((each) => each.column === name);
   // The column has no part of the effects that it merely resembles, such as duplicates that are still queued.
   if (column === undefined || (state === undefined && !isWait(effect))) return false;
-  return isFew(column, effects) || column.cause?.in_chain === false;
+  return isFew(column, effects) || (column.cause?.in_chain === false && column.cause.kind !== 'rerun');
 }
 
 function statesStrategy({ key, role, kind }: ChainLink): boolean {

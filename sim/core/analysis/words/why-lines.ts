@@ -97,25 +97,23 @@ export function listColumnLines(
     explains === undefined &&
     worst?.column === 'stuck' &&
     lesser.every(({ column }) => column !== 'stuck');
-  const addsNothing = ({ column }: ExplainedColumn, { faults, settings }: ColumnCause): boolean =>
-    ((column === 'outage' && faults.length > 0) || (column === 'stuck' && explainsStuck)) &&
+  const addsNothing = ({ column }: ExplainedColumn, { kind, faults, settings }: ColumnCause): boolean =>
+    (kind === 'rerun' ||
+      (column === 'outage' && faults.length > 0) ||
+      (column === 'stuck' && explainsStuck)) &&
     faults.every(({ line }) => named.has(line)) &&
     settings.every((each) => shown.has(identifySetting(each)));
   const open = columns.filter((each) => {
     const { column, count, cause } = each;
-    if (brief && (isFew(each, effects) || (cause && addsNothing(each, cause)))) return false;
-    // A short pause between two messages need have no cause, and a chain says itself that it has none.
-    if (cause === null)
-      return column !== 'outage' && (chain?.links.some(({ basis }) => basis !== 'rerun') ?? true);
+    if (cause === null || (brief && (isFew(each, effects) || addsNothing(each, cause)))) return false;
     return !cause.in_chain && (whole || column !== 'outage' || count >= STALL_MIN_SECONDS);
   });
-  const groups = groupBy(open, (each) => open.find(({ cause }) => isSameCause(cause, each.cause)));
+  const groups = groupBy(open, (each) => open.find(({ cause }) => isSameCause(cause!, each.cause!)));
   return [...groups.values()].map((alike) => {
-    const { cause } = alike[0]!;
+    const cause = alike[0]!.cause!;
     const label = capitalise(list(alike.map(formatColumn)));
-    if (cause === null) return `${label}: ${NO_LINKS}`;
     const known = cause.faults.filter(({ line }) => named.has(line) && !hasOneFault);
-    const after = known.length === 0 ? '' : `, after ${nameSteps(known)}`;
+    const after = known.length === 0 || cause.kind === 'rerun' ? '' : `, after ${nameSteps(known)}`;
     const faults = cause.faults.filter(({ line }) => !named.has(line));
     for (const { line } of faults) named.add(line);
     const dated = faults.map((each) => `${each.text.slice(0, -1)} (${formatMoment(each.time)}).`);
@@ -126,8 +124,7 @@ export function listColumnLines(
 }
 
 /** The same faults, and then the same act, or the same hazard as messages and waiting clients each meet it. */
-function isSameCause(a: ColumnCause | null, b: ColumnCause | null): boolean {
-  if (a === null || b === null) return a === b;
+function isSameCause(a: ColumnCause, b: ColumnCause): boolean {
   const listLines = ({ faults }: ColumnCause): string => faults.map(({ line }) => line).join();
   // A reconnect delay shares the hazard of the stall that it follows, but not its length.
   const isAlike = a.hazard !== '' && a.hazard === b.hazard && ![a.kind, b.kind].includes('wait_reconnect');
@@ -203,7 +200,7 @@ function describeAttribution({ links, complete, attribution }: Chain): readonly 
   const named = nameSteps(steps);
   switch (cause) {
     case 'step':
-      return [`Reruns show that this depends on ${named}.`];
+      return [describeDependency(steps)];
     case 'setup':
       return [`The setup itself causes this: it also happens without ${named}.`];
     case 'several_steps':
@@ -211,6 +208,10 @@ function describeAttribution({ links, complete, attribution }: Chain): readonly 
     case 'unknown':
       return [`Whether this is due to ${named} is not known.`];
   }
+}
+
+export function describeDependency(steps: Attribution['steps']): string {
+  return `Reruns show that this depends on ${nameSteps(steps)}.`;
 }
 
 function nameSteps(steps: Attribution['steps']): string {

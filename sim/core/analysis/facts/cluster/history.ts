@@ -14,6 +14,7 @@ import type { LinkSaturation } from '../../../../model/world/records/link-satura
 import { AlarmHistory } from './alarms.ts';
 import { type ClientHistory, ClientHistories } from './client-history.ts';
 import { FactLog, type DecisionMoment, type OtherFact, type StepFact } from './fact.ts';
+import { linkFirstCauses } from './first-causes.ts';
 import { LinkHistories } from './link-history.ts';
 import { LostPeers } from './lost-peers.ts';
 import { type NodeHistory, NodeHistories } from './node-history.ts';
@@ -103,6 +104,7 @@ export class History extends FactLog {
     this.vacancies = new Vacancies(journal, this.records);
     this.watchSteps();
     this.linkToQueues();
+    linkFirstCauses(journal, this, this.peers, this.queues);
     journal.on(records.phase, ({ timeUs, phase }) => {
       if (this.phases.latest !== undefined) this.phases.latest.untilUs = timeUs;
       this.phases.begin({ name: journal.text(phase), fromUs: timeUs, untilUs: Infinity });

@@ -6,7 +6,9 @@ import {
   deadLetterHeld,
   deadLetterRouted,
   deadLetterUnrouted,
+  unroutable,
 } from '../../../../model/world/records/messages.ts';
+import type { HeardRecord } from '../../../../model/world/records/record.ts';
 import type { QueueHistories } from './queue-histories.ts';
 import type { LoggedRecord, RecordLog } from './record-log.ts';
 import type { Removals } from './removals.ts';
@@ -30,8 +32,8 @@ export class MissingRoutes {
     private readonly queues: QueueHistories,
     private readonly removals: Removals,
   ) {
-    for (const type of [deadLetterUnrouted, deadLetterHeld])
-      journal.on(type, ({ number, exchange, queue }) =>
+    for (const type of [deadLetterUnrouted, deadLetterHeld, unroutable])
+      journal.on<HeardRecord<'exchange queue'>>(type, ({ number, exchange, queue }) =>
         records.inferCause(number, this.findLoss(exchange, queue)),
       );
     journal.on(deadLetterHeld, ({ number, from, publisher, sequence }) => {

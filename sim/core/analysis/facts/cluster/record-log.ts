@@ -73,6 +73,7 @@ const SERIES_TYPES: readonly RecordType[] = [
   messages.publishRefused,
   messages.publishRepeated,
   messages.rejectSent,
+  messages.unroutable,
 ];
 
 export class RecordLog {

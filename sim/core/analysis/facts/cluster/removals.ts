@@ -1,10 +1,20 @@
-/** Who last asked for the messages of a queue, or for its bindings, to be removed. All names are interned. */
+/** Who last asked for the messages of a queue, or for its bindings, to be removed. Names are interned. */
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { bindingRemoved, purgeRequested } from '../../../../model/world/records/cluster.ts';
 import { linkUnbinding } from '../../../../model/world/records/links.ts';
 import type { LoggedRecord, RecordLog } from './record-log.ts';
 
+const UNBINDINGS_MAX = 1_000;
+
+interface Unbinding {
+  readonly exchange: string;
+  readonly queue: string;
+  readonly record: LoggedRecord;
+}
+
 export class Removals {
+  /** The bindings of queues that steps have removed. These names are texts. */
+  readonly unbindings: Unbinding[] = [];
   private readonly purges = new Map<number, LoggedRecord | null>();
   private readonly unbindingsOfQueues = new Map<number, number>();
   private readonly unbindingsOfExchanges = new Map<number, number>();
@@ -15,7 +25,13 @@ export class Removals {
       latest.set(name, records.pin(timeUs, 0));
     };
     journal.on(linkUnbinding, ({ timeUs, queue }) => keep(this.unbindingsOfQueues, queue, timeUs));
-    journal.on(bindingRemoved, ({ timeUs, exchange, queue, because }) => {
+    journal.on(bindingRemoved, ({ number, timeUs, exchange, queue, because }) => {
+      if (because !== 0 && this.unbindings.length < UNBINDINGS_MAX)
+        this.unbindings.push({
+          exchange: journal.text(exchange),
+          queue: journal.text(queue),
+          record: records.get(number)!,
+        });
       const [latest, name] =
         journal.text(queue) === ''
           ? [this.unbindingsOfExchanges, exchange]

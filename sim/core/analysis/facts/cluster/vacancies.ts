@@ -13,21 +13,39 @@ interface MirrorStart extends Span {
   readonly replaces: LoggedRecord | null;
 }
 
+/** A policy no longer wanted the replica on this node. The span ends when the node gets a mirror again. */
+interface ReplicaDrop extends Span {
+  readonly node: string;
+  readonly record: LoggedRecord;
+}
+
 interface KeptConsumer extends Span {
   readonly record: LoggedRecord;
 }
 
 export class Vacancies {
   private readonly mirrorStarts = new Map<string, Spans<MirrorStart>>();
+  private readonly drops = new Map<string, Spans<ReplicaDrop>>();
   private readonly keptConsumers = new Map<string, Spans<KeptConsumer>>();
 
   constructor(journal: Journal, records: RecordLog) {
     /** By queue and node: the ends of replicas that no mirror has replaced yet. */
     const open = new Map<number, Map<number, LoggedRecord>>();
-    journal.on(replicaEnded, ({ number, queue, node }) => {
+    journal.on(replicaEnded, ({ number, timeUs, queue, node, kind }) => {
+      if (journal.text(kind) === 'dropped') {
+        const drop = {
+          node: journal.text(node),
+          record: records.get(number)!,
+          fromUs: timeUs,
+          untilUs: Infinity,
+        };
+        getOrInsert(this.drops, journal.text(queue), () => new Spans<ReplicaDrop>(KEPT_MAX)).begin(drop);
+      }
       getOrInsert(open, queue, () => new Map<number, LoggedRecord>()).set(node, records.get(number)!);
     });
     journal.on(mirrorAdded, ({ timeUs, queue, node }) => {
+      const drop = this.findDrop(journal.text(queue), journal.text(node), timeUs);
+      if (drop !== undefined) drop.untilUs = timeUs;
       const ends = open.get(queue) ?? new Map<number, LoggedRecord>();
       const former = ends.has(node) ? node : ([...ends.keys()].at(-1) ?? node);
       const start = {
@@ -47,6 +65,13 @@ export class Vacancies {
         kept,
       );
     });
+  }
+
+  findDrop(queue: string, node: string, timeUs: number): ReplicaDrop | undefined {
+    return this.drops
+      .get(queue)
+      ?.at(timeUs)
+      .find((each) => each.node === node);
   }
 
   findMirrorStart(queue: string, node: string, untilUs: number): MirrorStart | undefined {

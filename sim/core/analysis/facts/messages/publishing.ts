@@ -3,6 +3,7 @@ import type { Journal } from '../../../../model/kernel/journal.ts';
 import { fail } from '../../../../model/kernel/invariant.ts';
 import {
   connectionLost,
+  requestRefused,
   deadLetterCycle,
   staleBucketHit,
   staleBucketLeft,
@@ -23,11 +24,12 @@ import {
   unroutable,
 } from '../../../../model/world/records/messages.ts';
 import { rulesByName } from '../../../../model/catalog/rules/registry.ts';
+import { SECOND_US } from '../../../../model/time.ts';
 import type { History } from '../cluster/history.ts';
 import type { Accounts, PublisherAccount } from './accounts.ts';
 import { CopyFlag, IdFlag } from './message-flags.ts';
 
-const { K_6, K_32, B4_18 } = rulesByName;
+const { K_6, K_32, B4_18, BRK_8 } = rulesByName;
 
 /** Receives each confirm. `latencyUs` counts from the latest attempt; -1 if its time is no longer kept. */
 export type ConfirmListener = (
@@ -244,11 +246,17 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
     copies.endDecisions.set(sequence, end);
   });
 
+  // A channel drops what follows the request for which it is closed (BRK-8).
+  const refusals = new Map<number, number>();
+  journal.on(requestRefused, ({ number, node }) => refusals.set(node, number));
+
   journal.on(publishDropped, ({ timeUs, publisher: name, sequence, node, rule, because }) => {
     const publisher = accounts.publisher(name, sequence, 'publish_dropped');
     const word = requireKnown(publisher, sequence, 'publish_dropped');
     if ((word & IdFlag.dropped) === 0) publisher.ids.set(sequence, word | IdFlag.dropped);
-    const behind = because || (history.node(journal.text(node)).outage?.number ?? 0);
+    const refusal = rule === BRK_8.index ? history.records.get(refusals.get(node) ?? 0) : null;
+    const closer = refusal !== null && timeUs - refusal.timeUs < SECOND_US ? refusal.causes[0] : undefined;
+    const behind = because || ((history.node(journal.text(node)).outage ?? closer)?.number ?? 0);
     publisher.ends.set(sequence, decisions.add('publish_dropped', { timeUs, node, rule, because: behind }));
   });
 

@@ -68,26 +68,29 @@ export function explainColumns(
 function explainUnroutableHeadline(answer: Answer, columns: readonly ExplainedColumn[]): Partial<Answer> {
   const own = columns.find(({ column }) => column === 'unroutable');
   if (!own?.cause || answer.why !== '' || findExplainedEffect(answer)?.column !== 'unroutable') return {};
-  const { text: why, hazard, rule } = own.cause;
+  const { faults, hazard, rule } = own.cause;
+  const why = [...faults, own.cause].map(({ text }) => text).join(' ');
   const stated = { ...own, cause: { ...own.cause, in_chain: true } };
   return { why, hazard, rule, columns: columns.map((each) => (each === own ? stated : each)) };
 }
 
 /** These messages are no jobs, so no chain leads to them. The scenario may show which key has no binding. */
 function explainUnroutable(
-  { describeUnboundKey, unroutableCauses }: ColumnFacts,
+  { describeUnboundKey, unroutableCauses, explainer }: ColumnFacts,
   { answer, notes }: RunResult,
 ): ColumnCause {
   const [group] = unroutableCauses.sorted();
   const unbound = describeUnboundKey();
+  const steps = unbound === undefined ? (explainer?.listFaults() ?? []) : [];
+  const step = steps.find(({ fault }) => fault!.line === group?.cause.fault?.line);
   const isNoted = notes.some(({ kind, is_reason: isReason }) => kind === 'key_leads_nowhere' && isReason);
   return {
     kind: 'unroutable',
     actor: '',
-    text: unbound ?? 'No binding matched these messages, or their only subscriber had left.',
+    text: unbound ?? (group ? `${group.cause.sentence}.` : 'These messages reached no queue.'),
     time: (group?.cause.timeUs ?? 0) / 1_000_000,
     messages: null,
-    faults: [],
+    faults: step === undefined ? [] : [{ ...step.fault!, text: step.text }],
     settings: [],
     hazard: group?.cause.hazard ?? '',
     rule: group?.cause.rule ?? '',

@@ -207,11 +207,12 @@ export class Conditions {
       promotions.find((each) => !each.synchronised);
     const start =
       promotion && this.history.vacancies.findMirrorStart(queue, promotion.node, promotion.timeUs);
-    if (!start || start.fromUs === 0 || synchronisations.between(start.fromUs, promotion.timeUs).length > 0)
-      return [];
+    if (!start || start.fromUs === 0) return [];
+    const hasBegun = synchronisations.between(start.fromUs, promotion.timeUs).length > 0;
     const mode = { scope: 'queue', subject: queue, key: 'ha-sync-mode', value: '' } as const;
     const { scenario } = this;
     const isByDefault =
+      !hasBegun &&
       new ScenarioQueueSettings(scenario).of(queue, mode.key).length === 0 &&
       !scenario.chaos.some(({ text }) => text.includes(mode.key));
     return [
@@ -219,7 +220,7 @@ export class Conditions {
         kind: 'unsynchronised_mirror',
         role: 'condition',
         timeUs: start.fromUs,
-        sentence: `${start.node} started an empty mirror of queue "${queue}", which was never synchronised${isByDefault ? ', because ha-sync-mode is manual by default' : ''}`,
+        sentence: `${start.node} started an empty mirror of queue "${queue}", which was never ${hasBegun ? 'fully ' : ''}synchronised${isByDefault ? ', because ha-sync-mode is manual by default' : ''}`,
         actor: start.node,
         rule: '',
         record: null,
@@ -231,7 +232,7 @@ export class Conditions {
 
   /**
    * A mirrored queue only fails if several replicas are gone, and a record names the end of just one. These are the
-   * outages of the others: of all mirrors when the leader ended, or of the leader when a mirror came back.
+   * outages or policies that ended the others: all mirrors when the leader ended, or the leader when a mirror returned.
    */
   private findMissingReplicas(
     { kind, timeUs }: Explanation,
@@ -239,13 +240,16 @@ export class Conditions {
     known: readonly LoggedRecord[],
   ): readonly Explanation[] {
     const { history } = this;
-    const { type, mirrored, replicas, outages } = history.queue(queue);
+    const { type, mirrored, replicas, outages, sightLosses } = history.queue(queue);
     if (type !== 'classic' || !mirrored) return [];
     const describe = (nodes: readonly string[], atUs: number, sentence: string): readonly Explanation[] => {
-      const down = nodes.flatMap((node) => history.node(node).outages.at(atUs).slice(0, 1));
-      const causes = findRecords(history, ...down.map(({ number }) => number));
-      if (down.length < nodes.length || !addsFault(causes, known)) return [];
-      const sinceUs = Math.max(...down.map(({ fromUs }) => fromUs));
+      const causes = nodes.flatMap(
+        (node) =>
+          history.vacancies.findDrop(queue, node, atUs)?.record ??
+          findRecords(history, history.node(node).outages.at(atUs)[0]?.number),
+      );
+      if (causes.length < nodes.length || !addsFault(causes, known)) return [];
+      const sinceUs = Math.max(...causes.map((cause) => cause.timeUs));
       const link = {
         kind: 'missing_replicas',
         role: 'condition',
@@ -259,7 +263,7 @@ export class Conditions {
       const { node = '' } = replicas.leaders.all.findLast(({ fromUs }) => fromUs < timeUs) ?? {};
       return describe([node], timeUs, `Queue "${queue}" lost its leader on ${node}`);
     }
-    const outage = outages.find(({ gone }) =>
+    const outage = [...outages, ...sightLosses].find(({ gone }) =>
       known.some(({ number }) => number === gone.number || number === gone.because),
     );
     if (outage === undefined) return [];

@@ -266,6 +266,8 @@ export class Explainer {
     if (end.kind === 'expired_with_queue' && causes.length === 0)
       return { ...end, causes: backlogs.findAbsence(queue, end.timeUs) };
     if (!AFTER_CHANNEL_LOSS.has(end.kind)) return end;
+    if (causes.length === 0)
+      return { ...end, causes: backlogs.findAbsence(queue, end.timeUs).flatMap((wait) => wait.causes) };
     return { ...end, causes: [...backlogs.findChannelError(queue, end), ...causes] };
   }
 

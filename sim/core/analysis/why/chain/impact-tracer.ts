@@ -134,14 +134,16 @@ function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
     return { cause, chain: explainer?.explainStall(publisherStall), messages };
   const chain = explainer?.explainJobs(group, leads, publisherStall ? undefined : cause);
   if (explainer === undefined || chain === undefined) return { cause, chain, messages };
-  const holdUp = findConfirmStall(facts, group)?.reason;
+  const confirmStall = findConfirmStall(facts, group);
+  const holdUp = confirmStall?.reason;
   // Without a quorum, no other node could have confirmed the messages either.
   const lacksQuorum =
     holdUp?.kind === 'lostQuorum' &&
     cause?.explanation !== undefined &&
     cause.hazard !== holdUp.hazard &&
     !chain.links.some(({ kind }) => kind === 'found_lostQuorum');
-  if (isRooted(chain) && !lacksQuorum) return { cause, chain, messages };
+  const wasHeldUpFirst = cause?.explanation && confirmStall && precedesChain(confirmStall, chain);
+  if (isRooted(chain) && !lacksQuorum && !wasHeldUpFirst) return { cause, chain, messages };
   if (holdUp && cause?.explanation)
     return { cause, chain: explainer.explainUnconfirmed(cause.explanation, holdUp, cause.queues), messages };
   const behind = publisherStall ?? findOutage(facts, group);
@@ -153,6 +155,13 @@ function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
   );
   const isRepeating = repetition !== undefined && chain.links.length === 0;
   return { cause, chain: isRepeating ? explainer.explainCause(repetition) : chain, messages };
+}
+
+/** True if an earlier step was already holding up the confirms when the first step of the chain came. */
+function precedesChain({ fault, from, until }: FoundStall, { links }: Chain): boolean {
+  const first = links.find((link) => link.fault !== undefined)?.fault;
+  if (fault === undefined || first === undefined || fault.line === first.line) return false;
+  return Math.max(fault.time, from) < first.time && first.time <= (until ?? Infinity);
 }
 
 /** Why the queue of waiting jobs holds them back, or why its consumers stalled. */

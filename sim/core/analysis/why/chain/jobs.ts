@@ -27,6 +27,7 @@ import { type Explanation, getCauses, listEntryRecords, type Reason } from '../c
 import { findRecords } from '../clauses/trace.ts';
 import { type ConfirmLatencyLookup, explainConfirmWindow } from './confirm-window.ts';
 import { explainFailedCalls, explainLostReplies } from './lost-replies.ts';
+import { explainMissingRoute } from './unrouted-jobs.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { DEAD_LETTER_PROBE, isCaller } from '../../../scenario/workload-roles.ts';
 
@@ -111,13 +112,7 @@ export class JobTracer {
         return this.createOrigin(group, describeUnconsumed(group), [], []);
       case 'unroutable':
       case 'returned':
-        if (reason === 'unroutable' && queue !== '') return this.traceMissingQueue(group);
-        return this.createOrigin(
-          group,
-          `The broker found no queue for messages of ${formatNounWithNames('publisher', publishers)}`,
-          publishers,
-          ['routing_key', 'exchange'],
-        );
+        return this.traceMissingRoute(group);
       case 'unattended':
         return this.createOrigin(group, `The scenario stops ${ofConsumers}`, consumers, ['stop']);
       case 'delayed':
@@ -421,24 +416,9 @@ export class JobTracer {
     return { ...this.endWith(unrouted)!, causes: [discard, ...unrouted.causes] };
   }
 
-  private traceMissingQueue(group: JobGroup): Explanation {
-    const { queue, consumers, from } = group;
-    const deletion = this.history.queue(queue).findDeletion((from + 1) * SECOND_US);
-    const ofConsumers = formatNounWithNames('consumer', consumers);
-    const outage = this.history.queue(queue).findAbsence(from * SECOND_US, SECOND_US);
-    if (outage !== undefined && outage.fromUs > (deletion?.timeUs ?? -1)) {
-      const text = `Queue "${queue}" was unavailable, so the broker routed new messages without it`;
-      const end = this.createOrigin(group, text, [], []);
-      return { ...end, causes: findRecords(this.history, outage.gone.number) };
-    }
-    if (deletion === undefined) {
-      const text = `Messages were unroutable until ${ofConsumers} had declared and bound queue "${queue}"`;
-      return this.createOrigin(group, text, consumers, ['start']);
-    }
-    const subject = consumers.length === 0 ? 'Messages' : `Messages for ${ofConsumers}`;
-    const text = `${subject} were unroutable while queue "${queue}" did not exist`;
-    const end = this.createOrigin(group, text, consumers, ['declare.exclusive', 'declare.auto_delete']);
-    return { ...end, causes: findRecords(this.history, deletion.number) };
+  private traceMissingRoute(group: JobGroup): Explanation {
+    const { text, causes, workloads, keys } = explainMissingRoute(this.history, group);
+    return { ...this.createOrigin(group, text, workloads, keys), causes };
   }
 
   /** A cycle begins where the messages left the queue to which they cannot return. */

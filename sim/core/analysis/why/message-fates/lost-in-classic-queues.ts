@@ -1,6 +1,7 @@
 /** Causes of losses in classic queues, mirrored or not. */
 import type { OutageKind } from '../../../../model/world/records/cluster.ts';
 import type { LeaderLost, Leadership, DecisionMoment, QueueGone } from '../../facts/cluster/fact.ts';
+import { findSplit } from '../../facts/cluster/first-causes.ts';
 import { capitalise, list, chooseVerb } from '../../words/phrases.ts';
 import { type CauseNames, indexByKind } from './cause.ts';
 import {
@@ -35,9 +36,12 @@ const deletedWhileAway = ({ queue }: LostCase): QueueGone | undefined =>
 /** True if the leader that went on was a promoted mirror that was not synchronised. */
 const promotedUnsynchronised: Test = ({ successor }) =>
   successor?.how === 'promoted' && !successor.synchronised;
-/** True if both sides of a partition served: a mirror on the other side was promoted before this replica had ended. */
-const wasSplit: Test = ({ successor, replica }) =>
-  successor?.how === 'promoted' && replica !== null && successor.number < replica.number;
+/** True if both sides of a partition served: a mirror on either side was promoted before this replica had ended. */
+const wasSplit: Test = ({ successor, replica, history, decision }) => {
+  if (successor?.how === 'promoted' && replica !== null && successor.number < replica.number) return true;
+  const erasure = history.behind(decision?.because ?? 0, 'content_erased');
+  return erasure !== null && findSplit(history, replica, erasure.leadership) !== undefined;
+};
 const followsMirrorCrash: Test = ({ successor }) => successor !== null && successor.crashedMirror !== '';
 const wasReplaced = lostBy('mirror_ended', 'erased', 'mirror_stopped');
 /** A leader that stops on a running node gives up what is no longer on disk, whether or not it was persistent. */

@@ -4,6 +4,7 @@ import { indexByKind } from './cause.ts';
 import { classicWords } from './lost-in-classic-queues.ts';
 import {
   all,
+  atEnd,
   atLastDeletion,
   atLossOfMajority,
   cites,
@@ -28,6 +29,10 @@ import { statements } from '../clauses/statements.ts';
 /** True if a channel refused the publish because no member answered. */
 const foundNoLeader = cites('QQ-10');
 const neverCommitted = all(isQuorum, neverArrived, not(isDeadLetter));
+
+/** A publish that was only held up ended with the queue. */
+const atDeletionIfHeldUp: typeof atEnd = (message) =>
+  message.decision?.kind === 'held_up' && wasDeleted(message) ? atLastDeletion(message) : atEnd(message);
 
 /** Words for causes that several rows have, here or in other tables. */
 export const quorumWords = indexByKind({
@@ -161,11 +166,13 @@ export const inQuorumQueues: LossCauseRows = [
       isQuorum(message) &&
       wasDeleted(message) &&
       (refused(message) || neverCommitted(message) || destroyed(message)),
+    at: atDeletionIfHeldUp,
   },
   // The members had ended, and their channels took the publishes for done, before the queue's record was deleted.
   {
     ...quorumWords.deleted_while_published,
     when: all(isQuorum, confirmed, not(isDeadLetter), not(wasStored)),
+    at: atDeletionIfHeldUp,
   },
   {
     ...quorumWords.last_member_removed,

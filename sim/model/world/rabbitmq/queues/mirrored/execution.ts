@@ -2,6 +2,7 @@
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { NumberBatch } from '../../../../kernel/number-batch.ts';
 import { memberWentAstray } from '../../../records/cluster.ts';
+import { causeAdded } from '../../../records/reasons.ts';
 import type { Discard, Instruction, Publish } from './instructions.ts';
 import type { Mirror } from './mirror.ts';
 
@@ -49,6 +50,10 @@ function executeOne(mirror: Mirror, instruction: Instruction): boolean {
       return false;
     case 'delete_and_terminate':
       mirror.deleteContent('mirrors_stopped', instruction.rule, 'dropped');
+      mirror.context.vm.simulation.journal.announce(causeAdded, {
+        explains: mirror.context.vm.why.ended(mirror.process),
+        because: instruction.because,
+      });
       mirror.process.exit('normal');
       return false;
     // Ring processes handle these instructions.

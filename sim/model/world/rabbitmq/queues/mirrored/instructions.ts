@@ -29,7 +29,7 @@ export type Instruction = Readonly<
   /** `round` is the identity of the synchronisation round. */
   | { type: 'sync_start'; round: object; syncer: SyncerPid; mirrors: readonly Pid[] }
   /** `rule` is the rule by which the copies are deleted (MIR-21, MIR-22). */
-  | { type: 'delete_and_terminate'; rule: Rule }
+  | { type: 'delete_and_terminate'; rule: Rule; because: number }
   | { type: 'ensure_monitoring'; channels: readonly Pid[] }
   | { type: 'request_depth' }
   /** `process_death` and `hibernate_heartbeat` only cause traffic in the ring (MIR-14). */

@@ -94,7 +94,7 @@ export function stopAllMirrors(
   context.vm.markRule(decidedBy);
   const mirrors = getMirrors(record).slavePids;
   const watch = new EndWatch(context.vm, context.database, [queue.gm, ...mirrors]);
-  queue.broadcast({ type: 'delete_and_terminate', rule: decidedBy });
+  queue.broadcast({ type: 'delete_and_terminate', rule: decidedBy, because: context.vm.why.acts(process) });
   const forget = (missing: readonly Pid[]): void =>
     context.database.transaction(
       process,

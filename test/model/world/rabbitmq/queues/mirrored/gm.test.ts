@@ -171,7 +171,7 @@ describe('the ring', () => {
   it('MIR-22: all members of a ring stop after the instruction to end', () => {
     const ring = new Ring(['a', 'b', 'c'], 'end');
     for (const number of range(1, 20)) ring.say('a', number);
-    ring.members.get('a')!.receive({ type: 'delete_and_terminate', rule: rulesByName.MIR_22 });
+    ring.members.get('a')!.receive({ type: 'delete_and_terminate', rule: rulesByName.MIR_22, because: 0 });
     ring.world.settle(1);
     for (const name of ['a', 'b', 'c']) {
       expect(ring.members.get(name)!.alive).toBe(false);

@@ -1,0 +1,77 @@
+/** Why jobs found no route to their queue, and were dropped or returned. */
+import { SECOND_US } from '../../../../model/time.ts';
+import { unroutable } from '../../../../model/world/records/messages.ts';
+import type { History } from '../../facts/cluster/history.ts';
+import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
+import type { JobGroup } from '../../result/work.ts';
+import { formatNounWithNames } from '../../words/phrases.ts';
+import { describeMissingRoute, missingRouteTexts } from '../clauses/missing-route.ts';
+import { findRecords } from '../clauses/trace.ts';
+
+interface RouteFinding {
+  readonly text: string;
+  readonly causes: readonly LoggedRecord[];
+  /** The settings that explain it, if these workloads have them. */
+  readonly workloads: readonly string[];
+  readonly keys: readonly string[];
+}
+
+const NO_SETTINGS = { workloads: [], keys: [] };
+
+export function explainMissingRoute(history: History, group: JobGroup): RouteFinding {
+  const isOfSubscriber = group.reason === 'unroutable' && group.queue !== '';
+  return isOfSubscriber ? explainMissedSubscriber(history, group) : explainUnroutable(history, group);
+}
+
+/** For messages that reached no queue at all. Their records name the queue that they used to reach. */
+function explainUnroutable(history: History, { publishers, queue: own }: JobGroup): RouteFinding {
+  const outcome = `found no queue for messages of ${formatNounWithNames('publisher', publishers)}`;
+  const [record] = history.records
+    .listSeries(unroutable)
+    .filter((each) => own === '' || [own, ''].includes(history.records.read(each, unroutable).queue))
+    .toSorted((a, b) => b.count - a.count);
+  const loss = record?.causes[0];
+  if (record === undefined || loss === undefined)
+    return {
+      text: `The broker ${outcome}`,
+      causes: [],
+      workloads: publishers,
+      keys: ['routing_key', 'exchange'],
+    };
+  const { exchange, queue } = history.records.read(record, unroutable);
+  const timeUs = Math.max(record.timeUs, loss.timeUs);
+  const lack = describeMissingRoute(history, { exchange, queue, keys: [], loss, timeUs });
+  return { ...NO_SETTINGS, text: `${lack}, so the broker ${outcome}`, causes: [loss] };
+}
+
+/** Other subscribers may have got these messages, and then no record says that this queue did not. */
+function explainMissedSubscriber(history: History, { queue, consumers, from }: JobGroup): RouteFinding {
+  const untilUs = (from + 1) * SECOND_US;
+  const deletion = history.queue(queue).findDeletion(untilUs);
+  const deletedUs = deletion?.timeUs ?? -1;
+  const ofConsumers = formatNounWithNames('consumer', consumers);
+  const unbinding = history.removals.unbindings.findLast(
+    (each) => each.queue === queue && each.record.timeUs <= untilUs && each.record.timeUs > deletedUs,
+  );
+  const outage = history.queue(queue).findAbsence(from * SECOND_US, SECOND_US);
+  const outcome = 'so the broker routed new messages without it';
+  if (outage !== undefined && outage.fromUs > deletedUs) {
+    const text = `${missingRouteTexts.unavailable(`queue "${queue}"`)}, ${outcome}`;
+    return { ...NO_SETTINGS, text, causes: findRecords(history, outage.gone.number) };
+  }
+  if (unbinding !== undefined) {
+    const text = `${missingRouteTexts.unbound(`queue "${queue}"`, unbinding.exchange)}, ${outcome}`;
+    return { ...NO_SETTINGS, text, causes: [unbinding.record] };
+  }
+  if (deletion === undefined) {
+    const text = `Messages were unroutable until ${ofConsumers} had declared and bound queue "${queue}"`;
+    return { text, causes: [], workloads: consumers, keys: ['start'] };
+  }
+  const subject = consumers.length === 0 ? 'Messages' : `Messages for ${ofConsumers}`;
+  return {
+    text: `${subject} were unroutable while queue "${queue}" did not exist`,
+    causes: findRecords(history, deletion.number),
+    workloads: consumers,
+    keys: ['declare.exclusive', 'declare.auto_delete'],
+  };
+}
