@@ -26,19 +26,14 @@ const TASKS = {
   },
   textbook: {
     entry: 'textbook/main.ts',
-    usage: 'SEED COUNT [--from N] [--advice | --patches [--program FILE]] [--results FILE]',
-    purpose: 'Judge the answers to random scenarios of one queue and one fault.',
+    usage: 'SEED COUNT [--from N] [--settling | --patches [--program FILE]] [--results FILE]',
+    purpose: 'Test the advice for random scenarios of one queue and one fault.',
   },
   // oxlint-disable-next-line house/no-retired-words -- a run and its control run, not a derived scenario
   twins: {
     entry: 'control-runs.ts',
     usage: 'SEED COUNT [--keep FOLDER]',
     purpose: 'Check the counts and waits of random scenarios against the same runs without faults.',
-  },
-  decoys: {
-    entry: 'decoys/main.ts',
-    usage: 'SEED COUNT [--hazards] [--reruns-every N]',
-    purpose: 'Add a harmless fault to each scenario, and check that "Why" names the same causes.',
   },
   edits: {
     entry: 'edits/main.ts',

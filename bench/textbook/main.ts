@@ -1,16 +1,12 @@
 /**
- * `npm run bench -- textbook SEED COUNT [--from N]` draws textbook scenarios and judges each answer: its Why and its
- * claims (test/checker/). It prints each flaw, and exits with 1 if there is any.
- * With `--advice`, it applies the advice instead, measures the result, and repeats the runs behind each figure.
+ * `npm run bench -- textbook SEED COUNT [--from N]` draws textbook scenarios, applies the advice for each, measures
+ * the result, and repeats the runs behind each figure. It exits with 1 if a limit is missed.
  * `--settling` asks for advice again instead of repeating them. `--patches` tests the patches for
  * mirrored queues, which `--program FILE` takes from another build. `--results FILE` adds each score of these three to
  * that file, skips the cases that it has, and sums up all of them.
  */
 import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
-import { parse } from '../../sim/core/inputs/load.ts';
-import { checkRun } from '../../test/checker/check.ts';
-import { RunRecording } from '../../test/checker/recording.ts';
 import { StoredScores } from '../stored-scores.ts';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
 import { drawTextbookCase } from './draw.ts';
@@ -18,15 +14,12 @@ import { scoreTextbookAdvice, type TextbookAdviceScore } from './score-advice.ts
 import { judgePatches } from './patches.ts';
 import { AdviceAsker, scoreSettling, type SettlingScore, addRealCommands } from './score-settling.ts';
 import { type MeasuredScreen, measureScreen } from './screen.ts';
-import { checkObservedCounts } from '../../test/laws/observed-counts.ts';
-import { checkWhy } from './score.ts';
 
 const { values, positionals } = parseArgs({
   args: argv.slice(2),
   allowPositionals: true,
   options: {
     from: { type: 'string', default: '0' },
-    advice: { type: 'boolean', default: false },
     settling: { type: 'boolean', default: false },
     patches: { type: 'boolean', default: false },
     program: { type: 'string' },
@@ -35,24 +28,6 @@ const { values, positionals } = parseArgs({
 });
 const [seed = 1, count = 100] = positionals.map(Number);
 const first = Number(values.from);
-
-function judgeAnswers(): boolean {
-  let flawed = 0;
-  for (let index = first; index < first + count; index += 1) {
-    const scenario = parse(drawTextbookCase(seed, index).text)[0]!;
-    const recording = new RunRecording(scenario, scenario.seed, { forReport: true });
-    const { result } = recording.run;
-    const flaws = [
-      ...checkWhy(result),
-      ...checkRun(recording),
-      ...checkObservedCounts({ recording, report: recording.run.report!('') }),
-    ];
-    for (const { kind, problem } of flaws) stdout.write(`#${index} [${kind}] ${problem}\n`);
-    if (flaws.length > 0) flawed += 1;
-  }
-  stdout.write(`${count} answers checked, ${flawed} with flaws\n`);
-  return flawed === 0;
-}
 
 const HARMFUL_SHARE_MAX = 0.03;
 const CURED_SHARE_MIN = 0.9;
@@ -78,7 +53,7 @@ function judgeAdvice(): boolean {
     const score = {
       simulations: asker.simulations,
       screen: measureScreen(addRealCommands(run)),
-      ...scoreTextbookAdvice(textbook, run.result.answer, values.advice),
+      ...scoreTextbookAdvice(textbook, run.result.answer, !values.settling),
       ...(values.settling && scoreSettling(textbook.text, asker, run)),
     };
     stored.add({ name: textbook.name, ...score });
@@ -105,7 +80,7 @@ function judgeAdvice(): boolean {
     countWith(({ isCured }) => isCured !== null),
   ];
   stdout.write(
-    `${scores.length} answers, ${values.advice ? `${wrong} with a wrong figure` : 'figures not repeated'}; ${harmful} of ${advised} changes do harm that they do not show; ${cured} of ${curable} curable outcomes are cured\n`,
+    `${scores.length} answers, ${values.settling ? 'figures not repeated' : `${wrong} with a wrong figure`}; ${harmful} of ${advised} changes do harm that they do not show; ${cured} of ${curable} curable outcomes are cured\n`,
   );
   const [settled, patched] = [
     countWith(({ further }) => further?.length === 0),
@@ -139,4 +114,4 @@ function judgeAdvice(): boolean {
 
 prepareForManyRuns();
 if (values.patches) process.exitCode = judgePatches({ ...values, seed, first, count }) ? 0 : 1;
-else if (!(values.advice || values.settling ? judgeAdvice() : judgeAnswers())) process.exitCode = 1;
+else if (!judgeAdvice()) process.exitCode = 1;

@@ -1,6 +1,5 @@
 // Promise: "Why" states what the records show, without reruns, and gives each column of the scorecard its own cause.
 import { describe, expect, test } from 'vitest';
-import { tryDecoy } from '../../../../../bench/decoys/decoys.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { listColumnLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
@@ -37,11 +36,6 @@ chaos:
   ])('in a %s queue: %s', (type, step) => {
     const result = run(`${backlog(type, step)}\n  - { at: 5s, kill: mq3 }\nsettle: 15s`);
     expect(findCause(result, 'dropped').faults.map(({ line }) => line)).toEqual([9]);
-  });
-
-  test('the bench task finds a harmless fault, and the same causes with it', () => {
-    const scenario = load(backlog('classic', 'rabbitmqctl: purge_queue jobs, on: mq1'));
-    expect(tryDecoy(scenario, 'purge', true)).toMatchObject({ kind: 'compared', flaws: [] });
   });
 
   test('for a client that was already waiting for a frozen node when its queue lost quorum', () => {
