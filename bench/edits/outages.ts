@@ -24,11 +24,13 @@ function measurePauses({ report, clients }: TestedSetup, flows: readonly string[
   );
 }
 
-/** Dead letters are too rare for their pauses to mean anything. */
-function comparePauses(before: TestedSetup, after: TestedSetup): readonly { was: number; is: number }[] {
+/** Dead letters are too rare for their pauses to mean anything. Behind a proxy, chance decides who waits. */
+function comparePauses(before: TestedSetup, after: TestedSetup, hasProxies: boolean) {
   const flows = Object.keys(before.clients[0]!.pauses).filter((flow) => flow !== DEAD_LETTERS);
-  const longest = measurePauses(after, flows);
-  return measurePauses(before, flows).map((was, nth) => ({ was, is: longest[nth]! }));
+  return (hasProxies ? [flows] : flows.map((flow) => [flow])).flatMap((group) => {
+    const longest = measurePauses(after, group);
+    return measurePauses(before, group).map((was, nth) => ({ was, is: longest[nth]! }));
+  });
 }
 
 function classifyEdit(kind: string, pauses: ReturnType<typeof comparePauses>): string {
@@ -49,7 +51,7 @@ function editSetup(name: string, file: string) {
     edit(edited, dice);
     if (isDeepStrictEqual(edited, sound)) return [];
     const after = runCase(file, edited)!;
-    const pauses = comparePauses(before, after);
+    const pauses = comparePauses(before, after, (sound['proxies'] as unknown[]).length > 0);
     const { status, comparison } = judge(after.report);
     const [truth, fails] = [classifyEdit(kind, pauses), status !== 'passed'];
     stdout.write(`${name}, ${truth}, ${status}: ${kind}. ${comparison?.shortfalls?.[0]?.text ?? ''}\n`);

@@ -1,5 +1,4 @@
 /** Judges for the search of `fixes` whether a change prevents a weakness, and searches again with the best one. */
-import { measureImpactCost, type ImpactCost } from './impact-cost.ts';
 import {
   applyChanges,
   type FailureJudge,
@@ -18,6 +17,7 @@ import type { Racks } from '../../faults/racks.ts';
 import type { Rounds } from '../../experiments/rounds.ts';
 import { planSingleFaults } from './space.ts';
 import { computeSettledUs, Stage } from './stage.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
 
 export interface ClusterRemedy {
   /** The change in words: `quorum queues`. */
@@ -26,7 +26,7 @@ export interface ClusterRemedy {
   readonly lines: readonly AdviceLine[];
   /** The indexes of the weaknesses that the change prevents. */
   readonly prevents: readonly number[];
-  /** The cost of the change across these experiments: the longest wait for a confirm in seconds, and the duplicates. */
+  /** The cost of the change across these experiments: the longest outage in seconds, and the duplicates. */
   readonly outage: { readonly before: number; readonly after: number };
   readonly duplicated: { readonly before: number; readonly after: number };
 }
@@ -51,7 +51,7 @@ export function* testRemedies(
   const seeds = shares.map(countRunsToRuleOutChance);
   const faults = [...new Set(findings.flatMap(({ placed }) => placed.map(({ fault }) => fault)))];
   const unchanged = new Stage(scenario, faults);
-  const beside = yield* listImpactsWithoutChange(unchanged, findings, seeds, options);
+  const { beside, before } = yield* runWithoutChange(unchanged, findings, seeds, options);
   const failures = findings.map(({ impact, placed }, nth) => ({
     kind: `${impact.kind} ${impact.hazard}`,
     changes: unchanged.changesFor(placed),
@@ -66,43 +66,44 @@ export function* testRemedies(
     };
   };
   const { single, sets } = yield* searchAcrossFailures({ scenario, failures, createJudge }, ({ results }) =>
-    Math.round(findLongestOutage(results.map(measureImpactCost))),
+    Math.round(findLongestOutage(results)),
   );
-  const before = findings.map(({ toll }) => toll);
   const describe = (fix: SharedFix): ClusterRemedy => describeRemedy(fix, before);
   return { single: single.map(describe), sets: sets.map(describe) };
 }
 
-/** The impacts that each weakness's faults have with other seeds, which must not be blamed on a change. */
-function* listImpactsWithoutChange(
+/** The results of each weakness's faults, and their impacts with other seeds, which must not be blamed on a change. */
+function* runWithoutChange(
   stage: Stage,
   findings: readonly Weakness[],
   seeds: readonly number[],
   options: ImpactOptions,
-): Rounds<readonly (readonly JudgedImpact[])[]> {
+): Rounds<{ readonly beside: readonly (readonly JudgedImpact[])[]; readonly before: readonly RunResult[] }> {
   const { scenario } = stage;
   const judge = new ImpactJudge(scenario, options);
   const impacts = findings.map(({ beside }) => [...beside]);
-  // The scenario's own seed is the one with which each weakness was found.
+  const before: RunResult[] = [];
   const runs = seeds.flatMap((count, nth) =>
-    Array.from({ length: count - 1 }, (_, more) => ({ nth, seed: scenario.seed + 1 + more })),
+    Array.from({ length: count }, (_, more) => ({ nth, seed: scenario.seed + more })),
   );
   if (runs.length > 0)
     yield {
       scenarios: runs.map(({ nth, seed }) => ({ ...stage.with(findings[nth]!.placed), seed })),
       onRun: (place, run) => {
-        const { nth } = runs[place]!;
-        if (run !== null) impacts[nth]!.push(...judge.listImpacts(run, findings[nth]!.placed));
+        const { nth, seed } = runs[place]!;
+        if (run === null) return;
+        // The scenario's own seed is the one with which each weakness was found.
+        if (seed === scenario.seed) before.push(run.result);
+        else impacts[nth]!.push(...judge.listImpacts(run, findings[nth]!.placed));
       },
     };
-  return impacts;
+  return { beside: impacts, before };
 }
 
 function describeRemedy(
-  { edits, prevents, results }: SharedFix,
-  before: readonly ImpactCost[],
+  { edits, prevents, results: after }: SharedFix,
+  before: readonly RunResult[],
 ): ClusterRemedy {
-  const after = results.map(measureImpactCost);
   return {
     change: formatLabel(edits),
     changes: listChanges(edits),
@@ -143,12 +144,12 @@ function isLike(a: JudgedImpact, b: JudgedImpact): boolean {
   return a.kind === b.kind && isSameQueue;
 }
 
-function findLongestOutage(metrics: readonly ImpactCost[]): number {
-  return Math.max(0, ...metrics.map(({ withoutConfirm }) => withoutConfirm ?? 0));
+function findLongestOutage(results: readonly RunResult[]): number {
+  return Math.max(0, ...results.map(({ scorecard }) => scorecard.outage.seconds));
 }
 
-function countDuplicated(metrics: readonly ImpactCost[]): number {
-  return metrics.reduce((sum, { duplicated }) => sum + duplicated, 0);
+function countDuplicated(results: readonly RunResult[]): number {
+  return results.reduce((sum, { messages }) => sum + messages.duplicated, 0);
 }
 
 // --- the best remedy -------------------------------------------------------------------------------------

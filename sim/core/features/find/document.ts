@@ -182,8 +182,8 @@ function describeBest(best: BestRemedy, weaknesses: number, rerun: string | null
   const share = prevents.length === weaknesses ? 'all' : `${prevents.length} of ${weaknesses}`;
   const waits =
     Math.abs(outage.after - outage.before) < significantSeconds
-      ? 'The longest wait for a confirm is unchanged'
-      : `The longest wait for a confirm is ${formatSeconds(outage.after)} (was ${formatSeconds(outage.before)})`;
+      ? 'The longest outage is unchanged'
+      : `The longest outage is ${formatSeconds(outage.after)} (was ${formatSeconds(outage.before)})`;
   const duplicates =
     duplicated.after === duplicated.before
       ? 'the number of duplicates stays the same'

@@ -1,5 +1,5 @@
 /**
- * Selects the impacts of a run that count as weaknesses. Jobs that are gone or parked always count. Work that never
+ * Names the damage that `judgeDamage` finds as weaknesses. Jobs that are gone or parked always count. Work that never
  * finishes counts unless the injected faults excuse it. So do waits over the limit and failed expectations. Intended
  * losses and redeliveries with a single success are not in `work.groups`, so they never count.
  */
@@ -23,13 +23,14 @@ import type { Draft } from '../../fixes/edits/draft.ts';
 import { createQueueClassifier } from './queue-classes.ts';
 import type { TimedFault } from './stage.ts';
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
-import { listLongestWaits } from '../../analysis/result/waits.ts';
+import { listLongestWaits, measureWait } from '../../analysis/result/waits.ts';
 import { findTier } from '../../analysis/verdict/scorecard/impact-order.ts';
 import type { ScorecardColumn } from '../../analysis/verdict/scorecard/scorecard.ts';
 import { findUnawarePublishers } from '../../analysis/verdict/impacts/unaware-publishers.ts';
 import type { DescribedCause } from '../../analysis/why/chain/cause-list.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { type Impact, listCauses } from '../../analysis/verdict/impacts/impact.ts';
+import { judgeDamage } from '../../analysis/verdict/expectations/judge-damage.ts';
 
 /** The column of the scorecard that ranks each kind of weakness. */
 const COLUMNS = {
@@ -159,14 +160,23 @@ export class ImpactJudge {
 
   /** Worst first, one for each weakness. */
   listImpacts(run: TriedRun, placed: readonly TimedFault[]): readonly JudgedImpact[] {
-    const { result, impacts: all } = run;
+    const { result } = run;
     if (result.verdict === 'unknown') return [];
+    const { maxOutage, duplicates } = this.options;
+    const damaged = judgeDamage(result, {
+      outage: maxOutage ?? Infinity,
+      duplicates: duplicates ? 0 : Infinity,
+    });
+    // No limit allows a stall without end, whichever column measures it.
+    const all = run.impacts.filter(
+      ({ column, stall }) => stall?.until === null || (column && damaged.includes(column)),
+    );
     const mustRecover = !overlap(placed) && placed.every(({ fault }) => fault.isPermanent !== true);
     const explained = [
       ...this.judgeMessages(all, result, mustRecover),
       ...this.judgeDeadLetters(run),
       ...(mustRecover ? this.judgeStalls(all, result, placed) : []),
-      ...this.judgeWaits(result),
+      ...(damaged.includes('outage') ? describeOutages(result, maxOutage!) : []),
     ];
     const mustFinish = mustRecover && placed.every(({ fault }) => fault.gone.length === 0);
     const others = all
@@ -213,7 +223,7 @@ export class ImpactJudge {
     return [
       ...judge('lost', 'lost'),
       ...(mustRecover ? judge('stuck', 'stuck') : []),
-      ...(this.options.duplicates ? judge('duplicates', 'duplicated') : []),
+      ...judge('duplicates', 'duplicated'),
     ];
   }
 
@@ -352,23 +362,6 @@ export class ImpactJudge {
     };
   }
 
-  private judgeWaits(result: RunResult): readonly JudgedImpact[] {
-    const { maxOutage } = this.options;
-    if (maxOutage === null) return [];
-    return listLongestWaits(result).flatMap(({ awaited, client, from, until }): JudgedImpact[] => {
-      if (until - from <= maxOutage) return [];
-      return [
-        {
-          kind: 'outage',
-          subjects: [awaited],
-          sentence: `Client "${client}" waited ${formatSeconds(until - from)} for a ${awaited}. The limit is ${formatSeconds(maxOutage)}.`,
-          ...NONE,
-          expect: { outage: `> ${maxOutage}s` },
-        },
-      ];
-    });
-  }
-
   private judgeExpectations({ failures }: RunResult): readonly JudgedImpact[] {
     return failures
       .filter(({ gap }) => gap === undefined)
@@ -385,6 +378,27 @@ export class ImpactJudge {
         expect: {},
       }));
   }
+}
+
+/** An outage without end is a stall. */
+function describeOutages(result: RunResult, maxOutage: number): readonly JudgedImpact[] {
+  const describe = (subject: string, wait: string): JudgedImpact => ({
+    kind: 'outage',
+    subjects: [subject],
+    sentence: `${wait}. The limit is ${formatSeconds(maxOutage)}.`,
+    ...NONE,
+    expect: { outage: `> ${maxOutage}s` },
+  });
+  const waits = listLongestWaits(result).filter((wait) => measureWait(wait) > maxOutage);
+  const { seconds, end } = result.scorecard.outage;
+  if (waits.length === 0 && end !== 'never' && seconds > maxOutage)
+    return [describe('broker', `A client waited ${formatSeconds(seconds)} for the broker`)];
+  return waits.map((wait) =>
+    describe(
+      wait.awaited,
+      `Client "${wait.client}" waited ${formatSeconds(measureWait(wait))} for a ${wait.awaited}`,
+    ),
+  );
 }
 
 /** True if one of the impacts already reports the loss of these jobs, with its cause. */

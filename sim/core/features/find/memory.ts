@@ -1,12 +1,10 @@
 /** Results of experiments as plain data, which can be stored in a file. */
 import type { JudgedImpact } from './impact-judge.ts';
-import type { ImpactCost } from './impact-cost.ts';
 import type { TriedRun } from '../../fixes/trials/trials.ts';
 
 export interface ExperimentImpact {
-  /** Worst first. Kept searches store `harms` and `toll` under these names. */
+  /** Worst first. Kept searches store them under this name. */
   readonly harms: readonly JudgedImpact[];
-  readonly toll: ImpactCost;
 }
 
 export interface ExperimentResult extends ExperimentImpact {

@@ -1,6 +1,5 @@
 /** Groups the impacts of all experiments into weaknesses, each with the simplest experiment that reproduces it. */
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
-import { measureImpactCost, type ImpactCost } from './impact-cost.ts';
 import type { TriedRun } from '../../fixes/trials/trials.ts';
 import { compareWeaknesses, toWeaknessKey, type JudgedImpact, type ImpactJudge } from './impact-judge.ts';
 import type { ExperimentImpact } from './memory.ts';
@@ -10,9 +9,8 @@ export interface Weakness {
   readonly impact: JudgedImpact;
   /** The faults of the simplest experiment that reproduces it; empty if it needs no fault. */
   readonly placed: readonly TimedFault[];
-  /** All impacts of that experiment. `toll` has its metrics. */
+  /** All impacts of that experiment. */
   readonly beside: readonly JudgedImpact[];
-  readonly toll: ImpactCost;
   /** The number of experiments that reproduced it. */
   readonly shown: number;
   /** The faults of these experiments, in words. */
@@ -21,7 +19,7 @@ export interface Weakness {
   readonly likelihood: number;
 }
 
-type Occurrence = Pick<Weakness, 'impact' | 'placed' | 'beside' | 'toll'>;
+type Occurrence = Pick<Weakness, 'impact' | 'placed' | 'beside'>;
 
 export class Weaknesses {
   private readonly occurrences = new Map<string, Occurrence[]>();
@@ -35,10 +33,10 @@ export class Weaknesses {
   }
 
   see(placed: readonly TimedFault[], run: TriedRun): ExperimentImpact {
-    return { harms: this.judge.listImpacts(run, placed), toll: measureImpactCost(run.result) };
+    return { harms: this.judge.listImpacts(run, placed) };
   }
 
-  add(placed: readonly TimedFault[], { harms: impacts, toll }: ExperimentImpact): void {
+  add(placed: readonly TimedFault[], { harms: impacts }: ExperimentImpact): void {
     const faults = describeFaults(placed);
     this.tries.set(faults, (this.tries.get(faults) ?? 0) + 1);
     for (const impact of impacts)
@@ -46,7 +44,6 @@ export class Weaknesses {
         impact,
         placed,
         beside: impacts,
-        toll,
       });
   }
 

@@ -199,9 +199,7 @@ export function describePrice({ outage, duplicated }: ClusterRemedy): string {
   const parts = [
     ...(outage.after - outage.before < significantSeconds
       ? []
-      : [
-          `publishers wait up to ${formatSeconds(outage.after)} for a confirm (was ${formatSeconds(outage.before)})`,
-        ]),
+      : [`clients wait up to ${formatSeconds(outage.after)} (was ${formatSeconds(outage.before)})`]),
     ...(duplicated.after <= duplicated.before
       ? []
       : [`duplicates rise from ${formatNumber(duplicated.before)} to ${formatNumber(duplicated.after)}`]),

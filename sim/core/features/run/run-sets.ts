@@ -16,6 +16,7 @@ import type { SeedSet } from './seed-set.ts';
 import { addFix } from './with-fix.ts';
 import { WorstRuns } from './worst-runs.ts';
 import { checkBlame } from './check-blame.ts';
+import { addSettingCaveats } from './with-setting-caveats.ts';
 
 /** The events that let the command line print results as they arrive. A listener that throws ends the feature. */
 export interface RunListener {
@@ -101,6 +102,7 @@ export class SetRunner {
           if (remedies) each.run = yield* checkBlame(each.set.plan.scenario, each.run);
           answers.keep(stage, each.set.plan, each.run);
         }
+        each.run = await addSettingCaveats(each.run, each.set.plan.scenario, this.session);
         if (remedies) each.run = await this.fixed(each.run, each.set);
         each.run = await this.surveyQueues(each.run, each.set);
       }

@@ -407,7 +407,7 @@ export class CaseTally {
     this.blindSpots = describeBlindSpots(run.result.notes);
     // A run that a limit ended has only some of its flows.
     if (run.result.verdict !== 'unknown') this.flows = run.flows;
-    this.latencies = measureLatencies(run);
+    this.latencies = measureLatencies(this.planned.plan.scenario, run);
     if (this.overlooked.claimsSafety)
       this.coverage = assessCoverage(scenario, toSetupEvidence(run), this.findRisks);
     if (this.survival !== null) this.survival.coverage = this.coverage;

@@ -11,15 +11,17 @@ const GROWTH_MAX = 0.75;
 
 /** Only the outage that grew most, because the clients behind a publisher wait with it. */
 export function listLongerOutages(
-  { outages: before = {} }: Resilience,
+  { outages: before = {}, deduplicates: consumers, latencies }: Resilience,
   { resilience: { outages: after = {} }, cells }: SurvivalReport,
   rename: (workload: string) => string,
 ): readonly BaselineShortfall[] {
   const longer = Object.entries(before).flatMap(([old, own]) => {
     const name = rename(old);
-    // Chance decides which of its clients a proxy sends to the faulty node.
+    // Chance decides which of its clients a proxy sends to the faulty node, and whether a message is due during a fault
+    // for a consumer without regular traffic, such as that of a dead-letter queue.
+    const isQuiet = Object.hasOwn(consumers, old) && !Object.hasOwn(latencies, old);
     const group = Object.values(before).filter(
-      (other) => other === own || other.proxies.some((proxy) => own.proxies.includes(proxy)),
+      (other) => other === own || isQuiet || other.proxies.some((proxy) => own.proxies.includes(proxy)),
     );
     return addedFaultKinds.flatMap((kind) => {
       const is = after[name]?.seconds[kind];
@@ -34,9 +36,7 @@ export function listLongerOutages(
     .slice(0, 1)
     .map(({ name, kind, was, is, isOwn }) => {
       const cell = cells.find(({ fault, outages }) => fault === kind && outages?.[name] === is);
-      const former = isOwn
-        ? formatSeconds(was)
-        : `at most ${formatSeconds(was)} for the clients of its proxy`;
+      const former = isOwn ? formatSeconds(was) : `at most ${formatSeconds(was)}`;
       return {
         kind: 'resilience',
         was,

@@ -24,6 +24,7 @@ import {
 import type { CaseReport, Resilience, SurvivalReport } from './report.ts';
 import { readScorecard, roundSeconds, storeScorecard } from './stored-scorecard.ts';
 import { surveyQueues } from '../../experiments/setup-risks.ts';
+import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 
 export function reportSurvival(
   { cells, coverage, plan }: SurvivalCheck,
@@ -110,12 +111,18 @@ export function reportCoverage({
   return { spared_nodes: sparedNodes, gaps, ...(risks && { risks }) };
 }
 
-/** By consumer with a flow: the median time from a publish to its delivery, in seconds. */
-export function measureLatencies({ flows, result }: ScenarioRun): Readonly<Record<string, number>> {
+/** By consumer with a flow: the median time from a publish to its delivery, in seconds, at its quickest instance. */
+export function measureLatencies(
+  { workloads }: Scenario,
+  { flows, result }: ScenarioRun,
+): Readonly<Record<string, number>> {
   return Object.fromEntries(
     (flows?.consumers ?? []).flatMap(({ name, flows: own }) => {
-      const seconds = result.by_workload[name]?.['end_to_end_latency_p50'];
-      return seconds === undefined || own.length === 0 ? [] : [[name, roundSeconds(seconds)]];
+      const seconds = workloads
+        .filter((workload) => workload.name === name)
+        .flatMap(getWorkloadClients)
+        .flatMap((client) => result.by_workload[client.name]?.['end_to_end_latency_p50'] ?? []);
+      return seconds.length === 0 || own.length === 0 ? [] : [[name, roundSeconds(Math.min(...seconds))]];
     }),
   );
 }

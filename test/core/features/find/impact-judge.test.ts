@@ -40,3 +40,17 @@ chaos: [{ at: 2s, kill: rabbit3 }]\n`);
   const judge = new ImpactJudge(scenario!, { maxOutage: null, duplicates: false });
   expect(judge.listImpacts(simulate(new Stage(scenario!, []).with([])), [])).toEqual([]);
 });
+
+test('the limit on the outage also holds for a publisher that awaits no confirm', () => {
+  const [scenario] = parse(`name: log
+nodes: [mq1]
+queues: [{ name: lines }]
+workloads: [{ name: app, publish: { routing_key: lines, rate: 1/s, stop: 60s } }]
+chaos: [{ at: 5s, kill: mq1, for: 30s }]`);
+  const run = simulate(scenario!);
+  const hasOutage = (maxOutage: number): boolean =>
+    new ImpactJudge(scenario!, { maxOutage, duplicates: false })
+      .listImpacts(run, [])
+      .some(({ kind }) => kind === 'outage');
+  expect([20, 60].map(hasOutage)).toEqual([true, false]);
+});
