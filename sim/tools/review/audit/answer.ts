@@ -51,6 +51,9 @@ export function buildAuditAnswer(
     : decideVerdict(examination, certain, hasKnown);
   const sentences = [
     shown.headline + describeDependent(risks.length - certain.length) + explainPass(risks),
+    ...(examination.assumed.some(({ kind }) => kind === 'env_example')
+      ? ['The values in .env.example are assumed.']
+      : []),
     setAsideSentence(inSection('known').length, inSection('accepted').length),
   ];
   const text = sentences.join(' ').trim();
