@@ -23,6 +23,7 @@ import { canReadTwice } from '../patchable-files.ts';
 import { toLocation } from '../project/project-files.ts';
 import { projectLimits } from '../project/walk.ts';
 import { refuse, refuseUnknownKeys } from '../refuse.ts';
+import { isSnapshotFolder } from '../management/snapshot-folder.ts';
 
 const KEYS = ['nodes', 'queues', 'addresses', 'reconnect'];
 const BYTES_MAX = 1_000_000;
@@ -71,7 +72,7 @@ export function selectAnswers(facts: FactsFile, wanted: string, names: readonly 
 
 function locateFile(operands: readonly string[]): string | null {
   const candidates = operands
-    .filter((operand) => existsSync(operand) && canReadTwice(operand))
+    .filter((operand) => existsSync(operand) && canReadTwice(operand) && !isSnapshotFolder(operand))
     .map((operand) => path.join(isFolder(operand) ? operand : path.dirname(operand), FACTS_FILE));
   const found = new Map(
     candidates.filter((file) => existsSync(file)).map((file) => [path.resolve(file), file]),
