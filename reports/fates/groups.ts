@@ -1,6 +1,5 @@
 /** Groups messages by outcome and cause, for one queue or many similar ones, and within a group by their steps. */
 import type { MessageOutcome } from '../../sim/core/analysis/result/result.ts';
-import { countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
 import { QUEUES_NAMED_MAX } from '../../sim/core/analysis/words/phrases.ts';
 import {
   type FlowFate,
@@ -169,12 +168,6 @@ function countLostOfGroup(report: RunReport, group: GroupWithoutTotal): number {
 }
 
 export const countGroup = ({ total, lives }: FateGroup): number => total ?? lives.length;
-
-/** The lost messages that no group has, because a consumer had received them. */
-export function countLostAfterDelivery({ result }: RunReport, groups: readonly FateGroup[]): number {
-  const undelivered = groups.reduce((sum, group) => sum + Math.min(group.lost, countGroup(group)), 0);
-  return countMessages(result, 'lost') - undelivered;
-}
 
 /** The courses of a group's messages, the commonest first. */
 export function rankCourses(lives: readonly MessageLife[]): readonly Course[] {

@@ -147,7 +147,7 @@ function buildReplayNode(
   };
 }
 
-/** The states of a box. A box has the state of most of its nodes, and runs if no state has a majority. */
+/** The states of a box. A box has the state of most of its nodes, or else runs if any of them does. */
 function mergeStates(nodes: readonly string[], { nodeLanes }: RunReport): ReplayNode['states'] {
   const lanes = nodeLanes.filter(({ node }) => nodes.includes(node));
   const times = [...new Set(lanes.flatMap(({ spans }) => spans.map(({ fromUs }) => fromUs)))];
@@ -159,7 +159,7 @@ function mergeStates(nodes: readonly string[], { nodeLanes }: RunReport): Replay
 function findMajorityState(states: readonly NodeState[]): NodeState {
   const hasMajority = (state: NodeState): boolean =>
     states.filter((other) => other === state).length * 2 > states.length;
-  return states.find(hasMajority) ?? 'running';
+  return states.find(hasMajority) ?? (states.includes('running') ? 'running' : states[0]!);
 }
 
 /** Times at which a pile is looked at: regular ones, and each change, with the moment before it. */
@@ -197,12 +197,14 @@ function collectLosses(
   );
   return cutBursts(all, { faultsUs: report.faults.map(({ fromUs }) => fromUs) }).map((burst) => {
     const holders = report.nodes.filter((node) => burst.cells.some((cell) => cell.holders.includes(node)));
+    const inFlight = burst.cells.filter(({ isInFlight }) => isInFlight).length;
     return {
       atUs: burst.toUs,
       messages: burst.count,
-      isInFlight: burst.cells.some(({ isInFlight }) => isInFlight),
+      isInFlight: inFlight === burst.cells.length,
+      ...(inFlight > 0 && inFlight < burst.cells.length && { isPartlyInFlight: true }),
       ...(!isInstant(burst) && { steps: burst.cells.map(({ atUs, count }) => [atUs, count] as const) }),
-      ...(holders.some((node) => !nodes.includes(node)) && { holders }),
+      ...((holders.length === 0 || holders.some((node) => !nodes.includes(node))) && { holders }),
     };
   });
 }

@@ -149,9 +149,11 @@ function describeNode({ name, nodes, isGroup, states }: ReplayNode, endUs: numbe
   });
 }
 
-function describePlace({ isInFlight, holders }: ReplayLoss, box: string): string {
+function describePlace({ isInFlight, isPartlyInFlight, holders }: ReplayLoss, box: string): string {
   if (isInFlight === true) return `sent through ${box}`;
+  if (isPartlyInFlight === true) return `held by or sent through ${box}`;
   if (holders === undefined) return `held only by ${box}`;
+  if (holders.length === 0) return `held by ${box}`;
   return `held by ${holders.length <= 2 ? holders.join(' and ') : `${holders.length} nodes`}`;
 }
 

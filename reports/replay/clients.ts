@@ -13,6 +13,7 @@ import type { ReplayClient } from './replay.ts';
 import { covers, findPeriods, joinSpans } from './periods.ts';
 import { findPublisherWords, storeVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
 import { INSTANT_US } from '../../sim/core/analysis/result/bursts.ts';
+import { CONSUMER_KINDS } from '../../sim/core/analysis/answer/report-data/result-lanes.ts';
 
 const CLIENTS_MAX = 4;
 /** Services that pass messages on differ from each other, so they get narrower boxes before they share one. */
@@ -32,8 +33,9 @@ const WORST_FIRST: readonly TimelineKind[] = [
 
 export function buildClients(report: RunReport, boxes: readonly NodeBox[]): readonly ReplayClient[] {
   const { clientLanes, timelines, endUs } = report;
+  const further = timelines.further?.cells.filter(({ kind }) => CONSUMER_KINDS.includes(kind)) ?? [];
   const cellsOf = groupBy(
-    timelines.cells.filter(({ kind }) => WORST_FIRST.includes(kind)),
+    [...timelines.cells, ...further].filter(({ kind }) => WORST_FIRST.includes(kind)),
     ({ client }) => client,
   );
   const isAffected = ({ name, waits }: ClientLane): boolean => waits.length > 0 || cellsOf.has(name);

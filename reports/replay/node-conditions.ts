@@ -3,6 +3,7 @@ import type {
   LinkCut,
   RunReport,
   ReportSpan,
+  StopSpan,
 } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import { findNetworkParts } from './boxes.ts';
 import { findSplits } from './splits.ts';
@@ -10,11 +11,11 @@ import { covers, joinSpans, findPeriods } from './periods.ts';
 
 export interface NodeCondition extends ReportSpan {
   readonly node: string;
-  readonly kind: `${string} alarm` | 'unreachable' | 'partitioned' | 'no quorum';
+  readonly kind: StopSpan['kind'] | `${string} alarm` | 'unreachable' | 'partitioned' | 'no quorum';
 }
 
 export function listNodeConditions(report: RunReport): readonly NodeCondition[] {
-  const { nodes, alarms, clientCuts, queueLanes, endUs } = report;
+  const { nodes, alarms, stops = [], clientCuts, queueLanes, endUs } = report;
   const cuts = [...report.linkCuts, ...findSplits(report)];
   // A cut between two clusters partitions neither.
   const partitioned = (report.clusters ?? [nodes]).flatMap((members) => {
@@ -34,6 +35,7 @@ export function listNodeConditions(report: RunReport): readonly NodeCondition[] 
         .filter(({ fromUs, toUs }) => fromUs < toUs),
     );
   return [
+    ...stops,
     ...alarms.map(({ fromUs, toUs, node, resource }) => ({
       fromUs,
       toUs,

@@ -28,10 +28,11 @@ export interface ReplayLoss {
   readonly fallsUs: number;
   /** For a burst that takes time: how many of the messages went at each moment. */
   readonly steps?: readonly (readonly [atUs: number, messages: number])[];
-  /** The nodes that had stored the messages, if any of them is outside this box. */
+  /** The nodes that had stored the messages, if any of them is outside this box. Empty if they are not known. */
   readonly holders?: readonly string[];
-  /** Some of the messages only passed through the node, and were never stored. */
+  /** All or some of the messages only passed through the node, and were never stored. */
   readonly isInFlight?: boolean;
+  readonly isPartlyInFlight?: boolean;
 }
 
 /**

@@ -132,11 +132,15 @@ export class ClusterView {
   }
 }
 
-function renderCard(nodes: readonly string[], { state }: NodeSnapshot, status: Html): Html {
+function renderCard(nodes: readonly string[], view: NodeSnapshot, status: Html): Html {
+  // A node reports nothing once its application has begun to stop.
+  const isStopping = view.state === 'running' && view.running === null;
   return html`<article class="card">
     <h4>
       ${nodes.map((node, nth) => html`${nth > 0 && ', '}<bdi>${node}</bdi>`)}
-      <span class="state state-${state}">${state}</span>
+      <span class="state state-${isStopping ? 'stopped' : view.state}"
+        >${isStopping ? 'stopping' : view.state}</span
+      >
     </h4>
     ${status}
   </article>`;

@@ -12,6 +12,7 @@ import type { Spot } from '../views/time-row.ts';
 import { button, element, fill } from './dom.ts';
 import { formatMessageFragment } from '../trace/place.ts';
 import { renderRuleLink } from './rule-card.ts';
+import { CONSUMER_KINDS } from '../../sim/core/analysis/answer/report-data/result-lanes.ts';
 
 const CAUSES_MAX = 5;
 const NO_CAUSE =
@@ -26,7 +27,7 @@ export function openSpotCard(
   const card = element('dialog', { class: 'spot-card', 'aria-label': title });
   const body =
     'cells' in subject
-      ? html`${renderCauses(subject, timelines)}${listMessages && renderMessageLinks(listMessages(subject), sumCells(subject.cells))}`
+      ? html`${renderCauses(subject, timelines)}${subject.kind !== 'never sent' && listMessages && renderMessageLinks(listMessages(subject), sumCells(subject.cells))}`
       : subject.cause !== '' && html`<p>${markUpNames(subject.cause)}</p>`;
   fill(
     card,
@@ -50,7 +51,7 @@ function renderCauses({ cells, kind }: ImpactBurst, { causes }: MessageTimelines
   const toKey = ({ cause }: TimelineCell): string =>
     `${causes[cause]!.rule} ${causes[cause]!.ofAnyQueue ?? cause}`;
   const groups = [...groupBy(cells, toKey).values()].toSorted((a, b) => sumCells(b) - sumCells(a));
-  const role = kind === 'duplicated' || kind === 'redelivered' ? 'consumer' : 'publisher';
+  const role = CONSUMER_KINDS.includes(kind) ? 'consumer' : 'publisher';
   const items = groups.slice(0, CAUSES_MAX).map((own) => {
     const { sentence, hazard, rule } = causes[own.toSorted((a, b) => b.count - a.count)[0]!.cause]!;
     const names = (noun: string, facet: 'queue' | 'client'): readonly string[] => {
@@ -74,8 +75,7 @@ function renderCauses({ cells, kind }: ImpactBurst, { causes }: MessageTimelines
 }
 
 function renderMessageLinks(ids: readonly string[], total: number): Html {
-  if (ids.length === 0)
-    return html`<p class="cut">The report keeps only a sample of this run's messages, and none of these.</p>`;
+  if (ids.length === 0) return html`<p class="cut">The report has no trace of these messages.</p>`;
   return html`<h3>${ids.length < total ? 'Some of the messages' : 'Messages'}</h3>
     <p class="ids">
       ${ids.map((id) => html`<a href="${formatMessageFragment(id)}"><code>${id}</code></a> `)}

@@ -10,6 +10,7 @@ import { REFUSED_AT_PUBLISH } from '../views/message-rows.ts';
 import { isInSync } from '../views/queues.ts';
 import type { ChartScene } from '../views/scene.ts';
 import { listPhases, type TimeAxis } from '../views/time-row.ts';
+import { findDrawnState } from '../views/nodes.ts';
 
 /** A fill with its meaning, or false for an entry that does not apply. */
 export type LegendEntry = readonly [fill: string, label: string, frame?: string] | false;
@@ -46,12 +47,14 @@ export function listClusterEntries({
 }: Pick<TimeAxis, 'faults' | 'fastForwarded'> & Pick<ChartData, 'nodeLanes'>): readonly LegendEntry[] {
   const spans = nodeLanes.flatMap((lane) => lane.spans);
   const states = Object.keys(fills.NODE_FILLS) as readonly NodeState[];
-  const conditions = new Set(spans.flatMap((span) => span.troubles ?? []));
+  const conditions = new Set(
+    spans.flatMap((span) => (findDrawnState(span) === undefined ? span.troubles! : [])),
+  );
   return [
     faults.some(({ fromUs, toUs }) => toUs > fromUs) && [colour('faultGround'), 'fault in effect'],
     ...states.map(
       (state): LegendEntry =>
-        spans.some((span) => span.state === state) && [fills.NODE_FILLS[state].fill, state],
+        spans.some((span) => findDrawnState(span) === state) && [fills.NODE_FILLS[state].fill, state],
     ),
     conditions.size > 0 && [fills.IMPAIRED_FILL.fill, [...conditions].join(' / ')],
     fastForwarded.length > 0 && [fills.FAST_FORWARDED_FILL, 'fast-forwarded'],

@@ -9,14 +9,7 @@ import {
   type MessageLife,
   type RunReport,
 } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
-import {
-  countGroup,
-  countLostAfterDelivery,
-  type Course,
-  type FateGroup,
-  rankCourses,
-  groupFates,
-} from '../fates/groups.ts';
+import { countGroup, type Course, type FateGroup, rankCourses, groupFates } from '../fates/groups.ts';
 import { nameCountedFate } from '../fates/names.ts';
 import { formatDuration, formatTime } from '../page/format.ts';
 import { type PageLinks, renderMessageLink } from '../page/links.ts';
@@ -48,9 +41,9 @@ const MARKS = { lost: '✗', stuck: '■', missed: '↷', duplicated: '⇉', reo
 export function renderMessagesSection(report: RunReport, links: PageLinks): Html {
   const groups = groupFates(report);
   const lost = countMessages(report.result, 'lost');
-  const lostAfterDelivery = countLostAfterDelivery(report, groups);
+  const { lostWithoutFate = 0 } = report.flow;
   const unprocessed = renderUnprocessedRows(report.result, links);
-  if (groups.length + unprocessed.length === 0 && lostAfterDelivery === 0) {
+  if (groups.length + unprocessed.length === 0 && lostWithoutFate === 0) {
     return html`<section id="messages" data-views="life">
       <h2>Affected messages</h2>
       <p>
@@ -70,11 +63,11 @@ export function renderMessagesSection(report: RunReport, links: PageLinks): Html
       words: findPublisherWords(report.result),
     });
   });
-  if (lostAfterDelivery > 0)
+  if (lostWithoutFate > 0)
     shown.splice(
       groups.findLastIndex((group) => group.lost > 0) + 1,
       0,
-      renderLostAfterDelivery(lostAfterDelivery, lost),
+      renderLostWithoutFate(lostWithoutFate, lost),
     );
   return html`<section id="messages" data-views="life">
     <h2>Affected messages</h2>
@@ -103,19 +96,18 @@ function renderShare(count: number, part: number, whole: number): Html | false {
   >`;
 }
 
-function renderLostAfterDelivery(count: number, lost: number): Html {
+function renderLostWithoutFate(count: number, lost: number): Html {
   return html`<details class="fate" style="--fate:var(--lost)">
     <summary>
       <span class="count">${formatNumber(count)}${renderShare(count, count, lost)}</span>
       <span class="what"
-        ><b><span aria-hidden="true">${MARKS.lost}</span> lost</b><small>after a delivery</small></span
+        ><b><span aria-hidden="true">${MARKS.lost}</span> lost</b><small>for a subscriber</small></span
       >
-      <span class="why">They were delivered, but lost before every subscriber had processed them</span>
+      <span class="why">They reached a queue, but were lost before every subscriber had processed them</span>
       <span class="rules"></span>
     </summary>
     <p class="cut">
-      Either a failure destroyed them before the consumer had finished, or only some of their queues delivered
-      them.
+      Either a failure destroyed them before the consumer had finished, or they missed one of their queues.
     </p>
   </details>`;
 }

@@ -1,5 +1,6 @@
 /** Narrows the charts to one queue or one client. */
 import type { ChartData } from './chart-data.ts';
+import { CONSUMER_KINDS } from '../../sim/core/analysis/answer/report-data/result-lanes.ts';
 
 /** An empty name stands for all. */
 export interface ChartFilter {
@@ -14,6 +15,13 @@ export function filterChartData(data: ChartData, { queue, client }: ChartFilter)
   const isQueue = (name: string): boolean => queue === '' || name === queue;
   const isClient = (name: string): boolean => client === '' || name === client;
   const isShown = (cell: ChartFilter): boolean => isQueue(cell.queue) && isClient(cell.client);
+  // What several subscribers suffered shows for each of their queues and consumers, but once for its publisher.
+  const select = (lanes: 'cells' | 'published') => {
+    const further = data.timelines.further?.[lanes].filter(
+      ({ kind }) => queue !== '' || (client !== '' && CONSUMER_KINDS.includes(kind)),
+    );
+    return [...data.timelines[lanes], ...(further ?? [])].filter(isShown);
+  };
   const queueLanes =
     queue === ''
       ? data.queueLanes
@@ -24,8 +32,8 @@ export function filterChartData(data: ChartData, { queue, client }: ChartFilter)
     ...data,
     timelines: {
       ...data.timelines,
-      cells: data.timelines.cells.filter(isShown),
-      published: data.timelines.published.filter(isShown),
+      cells: select('cells'),
+      published: select('published'),
     },
     stalls: data.stalls.filter(
       ({ queues, clients }) =>
@@ -45,7 +53,8 @@ export function listAffectedNames(
 ): readonly string[] {
   const counts = new Map<string, number>();
   for (const name of stalls.flatMap((stall) => stall[`${facet}s`])) counts.set(name, 0);
-  for (const cell of timelines.cells) counts.set(cell[facet], (counts.get(cell[facet]) ?? 0) + cell.count);
+  for (const cell of [...timelines.cells, ...(timelines.further?.cells ?? [])])
+    counts.set(cell[facet], (counts.get(cell[facet]) ?? 0) + cell.count);
   counts.delete('');
   return [...counts].toSorted(([, a], [, b]) => b - a).map(([name]) => name);
 }

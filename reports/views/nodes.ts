@@ -33,6 +33,16 @@ export function listLabels({
   return version === undefined || state !== 'running' ? [state] : [`${state} ${version}`, version];
 }
 
+/** The state whose fill a span has; undefined if the node runs impaired. One that is stopping already serves nobody. */
+export function findDrawnState({
+  state,
+  troubles: conditions,
+}: ChartedNodeLane['spans'][number]): typeof state | undefined {
+  if (conditions === undefined) return state;
+  if (conditions.includes('pausing')) return 'paused';
+  return conditions.includes('stopping') ? 'stopped' : undefined;
+}
+
 type NodesScene = TimeAxis & Pick<ChartData, 'nodeLanes'> & Partial<LedQueues>;
 
 /** The states of a node, cut where it begins or ceases to lead. */
@@ -46,7 +56,8 @@ function listPieces(
     return span === undefined ? null : { span, lead: leaderships.find((each) => covers(each, us)) };
   }).map(({ value: { span, lead }, ...range }) => {
     const states = listLabels(span);
-    const fill = span.troubles === undefined ? NODE_FILLS[span.state] : IMPAIRED_FILL;
+    const state = findDrawnState(span);
+    const fill = state === undefined ? IMPAIRED_FILL : NODE_FILLS[state];
     if (lead === undefined) return { ...range, fill, label: chooseLabel(scene, range, states) };
     const roles = lead.isSplitBrain ? lead.labels.slice(0, -1) : lead.labels;
     const withState = states[0] === 'running' ? [] : roles.map((role) => `${role}, ${states[0]}`);

@@ -94,8 +94,9 @@ export function chartStalls({
       isWait: true,
     };
   });
-  // A stall that only says that clients waited would repeat their bars.
+  // A stall that only says that clients waited would repeat their bars. A partition is in the lanes of the nodes.
   const others = result.standstills
+    .filter(({ kind }) => kind !== 'partitioned')
     .filter(
       ({ kind, clients }) =>
         clients.length === 0 ||

@@ -71,7 +71,7 @@ function listTrafficColumns(scene: ChartScene): readonly TrafficColumn[] {
     let sum = 0;
     const stacked = fates.map((cells) => {
       sum += sumCells(cells.filter(({ atUs }) => atUs >= us && atUs < us + columnUs)) / toSeconds(columnUs);
-      // With fan-out, cells count a message once for each subscriber.
+      // With fan-out, a message can have several outcomes.
       return Math.min(sum, published);
     });
     columns.push({ fromUs, toUs, published, stacked });

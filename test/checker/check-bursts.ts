@@ -74,7 +74,9 @@ export function* checkViews(report: RunReport): Generator<Violation> {
   const { result, timelines } = report;
   const groups = groupFates(report);
   for (const outcome of ['lost', 'duplicated'] as const) {
-    const series = selectSeries(result, outcome);
+    // What only one of its queues lost is in the series of jobs alone.
+    const partial = outcome === 'lost' && result.messages.lost_from_queue > 0 ? result.work.series.gone : [];
+    const series = [...selectSeries(result, outcome), ...toSpans(partial)];
     const rows = groups.filter((group) => group.outcome === outcome);
     yield* compare(
       `messages tab: ${outcome}`,
@@ -86,8 +88,8 @@ export function* checkViews(report: RunReport): Generator<Violation> {
     );
     yield* compare(`key events: ${outcome}`, lines.map(readKeyEvent), series);
   }
-  const selectLane = (wanted: string): readonly BurstSpan[] =>
-    timelines.cells.filter(({ kind }) => kind === wanted).map(({ atUs, count }) => at(atUs, count));
+  const selectLane = (wanted: string, cells = timelines.cells): readonly BurstSpan[] =>
+    cells.filter(({ kind }) => kind === wanted).map(({ atUs, count }) => at(atUs, count));
   yield* compare('lane: redelivered', selectLane('redelivered'), toSpans(result.series.redelivered), true);
   yield* checkDuplicateLane(report);
   // The lane counts jobs, so it also has messages that were lost after a delivery.
@@ -95,7 +97,7 @@ export function* checkViews(report: RunReport): Generator<Violation> {
   const undelivered = report.flow.fates
     .filter((fate) => fate.lost !== undefined)
     .map(({ timeUs, untilUs = timeUs, lost: count = 0 }) => ({ fromUs: timeUs, toUs: untilUs, count }));
-  yield* compare('lane: lost', undelivered, lost);
+  yield* compare('lane: lost', undelivered, [...lost, ...selectLane('lost', timelines.further?.cells ?? [])]);
   const fallen = (lost.length === 0 ? [] : buildReplay(report).nodes)
     .flatMap(({ losses }) => losses)
     .flatMap(({ steps, atUs, messages }) => steps?.map((step) => at(...step)) ?? at(atUs, messages));

@@ -1,6 +1,6 @@
 /** Checks that the report of a run agrees with itself, and that its first trace tells a whole story on one screen. */
 import { unpackFlow } from '../../reports/data/flow.ts';
-import { countGroup, countLostAfterDelivery, groupFates } from '../../reports/fates/groups.ts';
+import { countGroup, groupFates } from '../../reports/fates/groups.ts';
 import { buildPageData } from '../../reports/page-data.ts';
 import { findFates, findMessageById, pickFirstMessage } from '../../reports/trace/find-messages.ts';
 import type { TraceRow } from '../../reports/trace/fold.ts';
@@ -13,6 +13,7 @@ import {
   type RunReport,
 } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import type { Violation } from './violation.ts';
+import { countJobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 
 const ROWS_MAX = 25;
 const ORIGINS: readonly string[] = ['published', 'bulk_published', 'followed', 'republished'];
@@ -61,11 +62,14 @@ function* checkTrace(report: RunReport): Generator<Violation> {
 }
 
 /** The rows of affected messages add up to the counts of their outcomes, and the lost ones to the headline's. */
-function* checkParts(report: RunReport): Generator<Violation> {
+export function* checkParts(report: RunReport): Generator<Violation> {
   const groups = groupFates(report);
   const fault = (claim: string, problem: string): Violation => ({ kind: 'parts differ', claim, problem });
-  const rest = countLostAfterDelivery(report, groups);
-  if (rest < 0) yield fault('lost', `the rows have ${-rest} more than the headline`);
+  const { result, flow } = report;
+  const shown = flow.fates.reduce((sum, { lost = 0 }) => sum + lost, flow.lostWithoutFate ?? 0);
+  // A message that several queues lost is in a row for each.
+  if (shown < result.scorecard.lost || shown > countJobOutcomes(result).lost)
+    yield fault('lost', `the rows have ${shown} of ${result.scorecard.lost}`);
   // Beyond the limit, a cause may have no row.
   if (report.messageLives.length >= MESSAGE_LIVES_MAX) return;
   for (const outcome of new Set(report.flow.fates.map((fate) => fate.outcome))) {

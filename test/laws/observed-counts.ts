@@ -1,6 +1,9 @@
 /** Observed: the counts of the result are those of the clients' own histories, and every surface repeats them. */
 import { tallyResult } from '../../sim/core/analysis/answer/released-json/tally.ts';
-import { listResultLanes } from '../../sim/core/analysis/answer/report-data/result-lanes.ts';
+import {
+  listResultLanes,
+  countLaneMessages,
+} from '../../sim/core/analysis/answer/report-data/result-lanes.ts';
 import { countJobOutcomes, jobOutcomes, countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { splitLoss } from '../../sim/core/analysis/words/delivery-counts.ts';
@@ -13,6 +16,7 @@ import { jobsOf } from '../checker/jobs.ts';
 import type { RunRecording } from '../checker/recording.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { AnswerTrial } from './trial.ts';
+import { checkParts } from '../checker/page.ts';
 
 type ComparedCount = readonly [name: string, stated: number, observed: number];
 
@@ -32,6 +36,7 @@ export function checkObservedCounts({
     ...checkJobEffects(result.answer, recording),
     // Key events have their counts only in sentences.
     ...checkBursts(recording, { ...report, story: [] }),
+    ...checkParts(report),
     ...checkLossSplit(result, recording),
     ...counts.flatMap(([name, stated, observed]) =>
       stated === observed
@@ -95,8 +100,8 @@ function* compareSurfaces({ result, timelines }: AnswerTrial['report']): Generat
     if (!hasFanOut(result)) yield [`${outcome} in the table of consumers`, jobs[outcome], count];
     if (!isTimed) continue;
     yield [`${outcome} in the lanes of the page`, sum(timelines.cells.filter(isOwn)), count];
-    for (const { points } of lanes.filter(isOwn))
-      yield [`${outcome} in the lanes of the terminal`, sum(points), count];
+    for (const { kind } of lanes.filter(isOwn))
+      yield [`${outcome} in the lanes of the terminal`, countLaneMessages(kind, result), count];
   }
 }
 

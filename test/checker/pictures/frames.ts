@@ -28,7 +28,7 @@ function* checkBox(box: ReplayNode, { queues, endUs }: Replay, truth: Truth): Ge
     const state = box.states.findLast(([fromUs]) => fromUs <= us)?.[1];
     const states = box.nodes.map((node) => truth.state(node, us));
     const ofMost = states.find((one) => states.filter((other) => other === one).length * 2 > states.length);
-    if (state !== (ofMost ?? 'running'))
+    if (state !== (ofMost ?? (states.includes('running') ? 'running' : states[0])))
       yield { claim: `frame: ${box.name} is ${state}`, problem: `${at}, it is ${states.join(', ')}` };
     const leads = queues.some((queue) => truth.leaders(queue, us).some((node) => box.nodes.includes(node)));
     if (leads !== box.leads.some((span) => within(span, us)))
@@ -115,9 +115,10 @@ export function* worstMomentViolations(
 /** The picture and the timelines count what the ledger counts, and show no duplicate before its second delivery. */
 export function* fateViolations(
   { nodes }: Replay,
-  { cells }: MessageTimelines,
+  timelines: MessageTimelines,
   { report }: Truth,
 ): Generator<PictureViolation> {
+  const cells = [...timelines.cells, ...(timelines.further?.cells ?? [])];
   const selectFates = (outcome: string) => report.flow.fates.filter((fate) => fate.outcome === outcome);
   const sum = (all: readonly { readonly messages: number }[]): number =>
     all.reduce((total, { messages }) => total + messages, 0);

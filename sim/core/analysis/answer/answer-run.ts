@@ -1,7 +1,7 @@
 /** The last stage of the analysis: what do we say? */
 import { describeUnboundKey } from '../verdict/setup-notes/of-file.ts';
 import { addColumnCauses } from '../verdict/expectations/strict.ts';
-import type { Ledger, LedgerMetrics } from '../why/ledger.ts';
+import { type Ledger, type LedgerMetrics, listShownGroups } from '../why/ledger.ts';
 import { haveLives, traceLives } from './report-data/steps/lives.ts';
 import { buildMessageFlow, type FlowSources } from './report-data/steps/message-flow.ts';
 import type { HandlerLogLine, RunResult } from '../result/result.ts';
@@ -70,7 +70,8 @@ export function* answerRun(
   const { ledger, reportBuilder, stepLog } = listeners;
   const { result, impacts } = buildExplainedResult(facts, why, verdict, listeners, isChanged);
   yield;
-  const keyEvents = buildTimeline(facts, metrics, listeners);
+  const groups = listShownGroups(metrics);
+  const keyEvents = buildTimeline(facts, { ...metrics, groups }, listeners);
   const described = new Map(causes.map((cause) => [cause as DescribedCause, stripExplanation(cause)]));
   let texts: MessageTexts | undefined;
   return {
@@ -100,7 +101,7 @@ export function* answerRun(
           resourceSeries: facts.resourceSeries,
           ...(texts ??= describeMessages((listen) => rerun(listen, onProgress), ledger, stepLog, {
             journal: facts.journal,
-            groups: metrics.groups,
+            groups,
             workSources: metrics.workSources,
             classifyGroup: (group) => classifyGroup(group, result.messages),
           })),

@@ -69,6 +69,8 @@ export interface JobGroup {
   readonly jobs: number;
   /** Their messages. A message whose jobs share a state and a reason counts in only one of their groups. */
   readonly messages: number;
+  /** For gone jobs: those of `messages` that a consumer had received, from any queue. Absent if there are none. */
+  readonly delivered?: number;
   /** True if the broker had confirmed the messages. */
   readonly confirmed: boolean;
   /** True if no attempt to process the messages can succeed. */

@@ -25,7 +25,7 @@ import {
   type WaitSpan,
 } from '../facts/messages/availability.ts';
 import type { CauseIndex, IdRange } from './message-fates/cause-index.ts';
-import { type CauseGroup, CauseTally } from './message-fates/cause-tally.ts';
+import { type CauseGroup, CauseTally, compareByImpact } from './message-fates/cause-tally.ts';
 import { watchDeliveries } from '../facts/messages/deliveries.ts';
 import { measureEndToEnd, type LatencyHistogram } from '../facts/messages/latency-histogram.ts';
 import { Disorder } from './message-fates/disorder.ts';
@@ -288,7 +288,7 @@ export class Ledger {
     tally.include(fates.groups);
     tally.include(this.disorder.tally);
     if (version !== undefined)
-      for (const each of [tally, fates.unroutable, fates.index])
+      for (const each of [tally, fates.unroutable, fates.lostFromQueues, fates.index])
         each.cite((rule) => resolveRuleId(version, rule));
     const unserved = consumers.unserved(queues, endUs);
     // A wait that is too short for a stall still lasts until the end.
@@ -479,7 +479,7 @@ export class Ledger {
    * half are the first messages of the group. The others are spread evenly up to the last one. Call after `close`.
    */
   interestingIds(cap: number): InterestingId[] {
-    return (this.metrics?.groups ?? []).flatMap((group) =>
+    return (this.metrics === null ? [] : listShownGroups(this.metrics)).flatMap((group) =>
       spreadIds(group, cap).map(({ publisher, sequence }) => ({
         publisher: publisher.number,
         sequence,
@@ -520,6 +520,16 @@ export class Ledger {
     for (const [name, counts] of counted) metrics.set(name, counts);
     return metrics;
   }
+}
+
+/** The causes that key events and pages show. They include what a subscriber lost although another queue had it. */
+export function listShownGroups({ groups, lostFromQueues, work }: LedgerMetrics): readonly CauseGroup[] {
+  const partial = lostFromQueues.filter(({ queue, confirmed }) =>
+    work.groups.some(
+      (jobs) => jobs.reason === 'lost' && jobs.queue === queue && jobs.confirmed === confirmed > 0,
+    ),
+  );
+  return partial.length === 0 ? groups : [...groups, ...partial].toSorted(compareByImpact);
 }
 
 function isWhole(scenario: LedgerScenario): scenario is StallScenario {

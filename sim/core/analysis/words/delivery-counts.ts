@@ -1,6 +1,6 @@
 /** Relates the metrics of `result.messages`, beside which it is shown, to the counts of the headline. */
 import type { RunResult } from '../result/result.ts';
-import { countMessages } from '../result/job-outcomes.ts';
+import { countMessages, classifyGroup } from '../result/job-outcomes.ts';
 import { hasFanOut } from './job-table.ts';
 import { formatCounted, formatNumber } from './phrases.ts';
 import { findPublisherWords, type WordedResult } from './vocabulary.ts';
@@ -28,23 +28,33 @@ export function splitLoss(
   result: Pick<RunResult, 'work' | 'messages'>,
 ): { readonly delivered: number; readonly undelivered: number } | null {
   const lost = countMessages(result, 'lost', { confirmed: true });
-  const undelivered = result.messages.confirmed_lost;
-  return lost > undelivered && !result.work.end_to_end
-    ? { undelivered, delivered: lost - undelivered }
-    : null;
+  const { work, messages } = result;
+  if (lost <= messages.confirmed_lost || work.end_to_end) return null;
+  const delivered = work.groups
+    .filter((group) => group.confirmed && classifyGroup(group, messages) === 'lost')
+    .reduce((sum, group) => sum + (group.delivered ?? 0), 0);
+  return { delivered, undelivered: lost - delivered };
 }
 
 function explainLoss(result: Pick<RunResult, 'work' | 'messages'>): string | false {
   const lost = countMessages(result, 'lost', { confirmed: true });
-  const undelivered = result.messages.confirmed_lost;
-  if (lost === undelivered) return false;
+  const metric = result.messages.confirmed_lost;
   const split = splitLoss(result);
+  if (split === null)
+    return (
+      lost < metric &&
+      `Unlike confirmed_lost, the headline calls a message lost only if a failure destroyed it: ${formatSome(lost)}.`
+    );
   const rest = hasFanOut(result)
     ? 'did, but not every subscriber processed them'
     : 'did but went unprocessed';
-  return split
-    ? `Of ${formatCounted(lost, 'confirmed message')} lost, ${formatNumber(split.undelivered)} never reached a consumer, and ${formatNumber(split.delivered)} ${rest}.`
-    : `Of ${formatCounted(undelivered, 'confirmed message')} that never reached a consumer, a failure destroyed ${formatSome(lost)}.`;
+  return [
+    split.delivered > 0 &&
+      `Of ${formatCounted(lost, 'confirmed message')} lost, ${formatNumber(split.undelivered)} never reached a consumer, and ${formatNumber(split.delivered)} ${rest}.`,
+    split.undelivered > metric && 'The metric confirmed_lost omits what another queue kept or dropped.',
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function explainDuplicates(processed: number, delivered: number): string | false {

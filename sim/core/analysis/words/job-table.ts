@@ -42,7 +42,10 @@ export const FAN_OUT_REMARK = 'With fan-out, a message counts once for each subs
 /** True if jobs outnumber messages, which is the only time that people need to know the difference. */
 export function hasFanOut({ work, messages }: Pick<RunResult, 'work' | 'messages'>): boolean {
   const unsent = work.groups.reduce((sum, { reason, jobs }) => sum + (reason === 'unsent' ? jobs : 0), 0);
-  return work.total + work.intended - unsent > messages.published;
+  return (
+    work.total + work.intended - unsent > messages.published ||
+    work.groups.some((group) => group.jobs > group.messages)
+  );
 }
 
 /** Empty columns are left out. The columns from `processed once` to `queued` add up to `total`. */

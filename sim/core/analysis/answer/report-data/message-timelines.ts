@@ -4,9 +4,10 @@ import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { SeriesCell } from '../../why/message-fates/message-series.ts';
 import { classifyGroup } from '../../result/job-outcomes.ts';
 import type { WorkCell } from '../../facts/jobs/job-ledger.ts';
-import type { JobReason } from '../../result/work.ts';
-import { listStuckGroups } from './result-lanes.ts';
+import type { JobReason, JobGroup } from '../../result/work.ts';
+import { listStuckGroups, CONSUMER_KINDS } from './result-lanes.ts';
 import type { MessageTimelines, TimelineCause, TimelineCell, TimelineKind } from './format/run-report.ts';
+import { INSTANT_US } from '../../result/bursts.ts';
 
 /** Beyond this number, the cells of one queue, client and cause are merged over longer and longer times. */
 const CELLS_MAX = 3_000;
@@ -16,21 +17,21 @@ interface CausedCell extends Omit<TimelineCell, 'cause'> {
   readonly cause: Partial<TimelineCause> | null;
 }
 
-type TimelineMetrics = Pick<LedgerMetrics, 'seriesCells' | 'workCells' | 'work' | 'messages'>;
+type TimelineMetrics = Pick<LedgerMetrics, 'seriesCells' | 'workCells' | 'work' | 'messages' | 'causeIndex'>;
 
 export function buildMessageTimelines(
-  { seriesCells, workCells, work, messages }: TimelineMetrics,
+  { seriesCells, workCells, work, messages, causeIndex }: TimelineMetrics,
   getWorkloadHistory: ReadonlyMap<string, string>,
   cite: (rule: string) => string,
 ): MessageTimelines {
   const causes: TimelineCause[] = [];
-  const places = new Map<string, number>();
+  const indexes = new Map<string, number>();
   const compact = (all: readonly CausedCell[]): readonly TimelineCell[] =>
     limitCells(
-      all.map(({ kind, atUs, count, queue, client, example, cause }) => {
+      all.map(({ kind, atUs, count, queue, client, example, cause, place }) => {
         const { sentence = '', hazard = '', rule = '', ofAnyQueue } = cause ?? {};
-        const place = getOrInsert(
-          places,
+        const index = getOrInsert(
+          indexes,
           `${rule} ${sentence}`,
           () => causes.push({ sentence, hazard, rule: cite(rule), ofAnyQueue }) - 1,
         );
@@ -41,36 +42,51 @@ export function buildMessageTimelines(
           queue,
           client: getWorkloadHistory.get(client) ?? client,
           example,
-          cause: place,
+          cause: index,
+          ...(kind === 'lost' && place && { place }),
         };
       }),
     );
   const findFate = indexFates(seriesCells);
   const describe = (cell: WorkCell): CausedCell => {
-    const { atUs, count, example, publisher, group } = cell;
-    const { queue, reason, consumers } = group;
+    const { atUs, count, example, publisher, group, carrier, place } = cell;
+    const { queue, reason } = group;
+    const consumers = group.by ?? group.consumers;
     const outcome = classifyGroup(group, messages);
     const kind = (outcome === 'duplicates' ? 'duplicated' : outcome) as TimelineKind;
     const hasFate =
       kind === 'lost' || kind === 'duplicated' || reason === 'nacked' || reason === 'unconfirmed';
     const fate = hasFate ? findFate(cell) : undefined;
     const consumer = consumers.length === 1 ? consumers[0]! : (fate?.client ?? '');
-    const [sentence = '', hazard = ''] = REASONS[kind === 'lost' ? 'lost' : reason] ?? [];
-    const cause = fate?.cause ?? {
-      sentence: sentence.replace('{queue}', () => queue),
-      hazard,
-      ofAnyQueue: reason,
+    const isMissed = kind === 'lost' && reason === 'unroutable';
+    const [sentence = '', hazard = ''] = REASONS[isMissed ? 'missed' : reason] ?? [];
+    const own = hasFate && carrier ? causeIndex.find(group, carrier) : undefined;
+    const cause = own ??
+      fate?.cause ?? {
+        sentence: sentence.replace('{queue}', () => queue),
+        hazard,
+        ofAnyQueue: reason,
+      };
+    const client = CONSUMER_KINDS.includes(kind) ? consumer : publisher;
+    return {
+      kind,
+      atUs,
+      count,
+      queue,
+      client,
+      example,
+      cause,
+      ...(place && cell.kind === 'gone' && { place }),
     };
-    return { kind, atUs, count, queue, client: kind === 'duplicated' ? consumer : publisher, example, cause };
   };
   const redeliveries = seriesCells.filter(({ kind }) => kind === 'redelivered');
-  const stuck = listStuckGroups({ work, messages }).map((group): CausedCell => {
-    const { from, jobs, queue, publishers, first } = group;
+  const describeStuck = (group: JobGroup, count: number): CausedCell => {
+    const { from, queue, publishers, first } = group;
     const fate = seriesCells.find((cell) => cell.cause?.outcome === 'stuck' && cell.queue === queue);
     return {
       kind: 'stuck',
       atUs: Math.round(from * 1_000_000),
-      count: jobs,
+      count,
       queue,
       client: publishers[0] ?? '',
       example: first,
@@ -78,18 +94,29 @@ export function buildMessageTimelines(
         sentence: 'The messages were still waiting at the end, with no sign of catching up',
       },
     };
-  });
-  const ofJobs = workCells.filter(({ kind }) => kind !== 'gone_published').map(describe);
-  return {
-    cells: compact([...ofJobs, ...stuck, ...redeliveries]),
-    published: compact(workCells.filter(({ kind }) => kind === 'gone_published').map(describe)),
-    causes,
   };
+  const buildLanes = (isFurther: boolean, others: readonly CausedCell[]) => {
+    const own = workCells.filter((cell) => cell.isFurther === isFurther);
+    const stuck = listStuckGroups({ work, messages })
+      .map((group) => describeStuck(group, isFurther ? group.jobs - group.messages : group.messages))
+      .filter(({ count }) => count > 0);
+    return {
+      cells: compact([
+        ...own.filter(({ kind }) => kind !== 'gone_published').map(describe),
+        ...stuck,
+        ...others,
+      ]),
+      published: compact(own.filter(({ kind }) => kind === 'gone_published').map(describe)),
+    };
+  };
+  const [first, further] = [buildLanes(false, redeliveries), buildLanes(true, [])];
+  return { ...first, ...(further.cells.length > 0 && { further }), causes };
 }
 
 /** The cause of jobs for which the ledger of messages has none. */
-const REASONS: Partial<Record<JobReason, readonly [sentence: string, hazard?: string]>> = {
+const REASONS: Partial<Record<JobReason | 'missed', readonly [sentence: string, hazard?: string]>> = {
   lost: ['A failure destroyed the messages before they were processed'],
+  missed: ['The broker had no route to their queue when the messages arrived', 'HAZ-1'],
   unroutable: ['The broker discarded messages that matched no binding', 'HAZ-1'],
   dead_letter_unroutable: ['Queue "{queue}" dead-lettered messages to no queue'],
   dead_letter_cycle: ['Queue "{queue}" dropped messages to break a dead-letter cycle'],
@@ -106,7 +133,8 @@ const REASONS: Partial<Record<JobReason, readonly [sentence: string, hazard?: st
   skipped: ['A consumer of "{queue}" continued after these messages'],
   set_aside: ['The messages were moved to "{queue}", which nobody consumes'],
   circling: ['Every attempt to process the messages has failed. They are drawn at the time of their publish'],
-  unsent: ['The publisher was disconnected or blocked, and could not send the messages'],
+  unsent: ['The publisher could not send the messages when they were due'],
+  blocked: ['An alarm kept the broker from reading the messages'],
   nacked: ['The broker refused the messages'],
   returned: ['The broker returned the messages as unroutable'],
   unconfirmed: ['The broker never confirmed the messages'],
@@ -115,7 +143,7 @@ const REASONS: Partial<Record<JobReason, readonly [sentence: string, hazard?: st
   processed: ['A consumer succeeded with the messages more than once'],
 };
 
-/** Returns a function that finds the fate of messages which is nearest in time to some jobs, in the same queue. */
+/** Returns a function that finds the fate of the messages that the same queue lost or repeated with some jobs. */
 function indexFates(cells: readonly SeriesCell[]): (cell: WorkCell) => SeriesCell | undefined {
   const nameLane = (isRepeat: boolean, queue: string, publisher: string): string =>
     isRepeat ? `repeat ${queue}` : `loss ${queue} ${publisher}`;
@@ -133,7 +161,8 @@ function indexFates(cells: readonly SeriesCell[]): (cell: WorkCell) => SeriesCel
       if (atUs - lane[middle]!.atUs > lane[middle + 1]!.atUs - atUs) low = middle + 1;
       else high = middle;
     }
-    return lane[low];
+    const nearest = lane[low];
+    return nearest && Math.abs(nearest.atUs - atUs) < INSTANT_US ? nearest : undefined;
   };
 }
 
@@ -148,7 +177,10 @@ function limitCells(all: readonly TimelineCell[]): readonly TimelineCell[] {
 function mergeCells(cells: readonly TimelineCell[], widthUs: number): TimelineCell[] {
   const byBin = new Map<string, TimelineCell>();
   for (const cell of cells) {
-    const key = [cell.kind, Math.floor(cell.atUs / widthUs), cell.cause, cell.client, cell.queue].join(' ');
+    const { kind, atUs, cause, client, queue, place } = cell;
+    const key = [kind, Math.floor(atUs / widthUs), cause, client, queue, place?.node, place?.isInFlight].join(
+      ' ',
+    );
     const known = byBin.get(key);
     byBin.set(key, known === undefined ? cell : { ...known, count: known.count + cell.count });
   }

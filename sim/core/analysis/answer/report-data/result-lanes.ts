@@ -26,6 +26,9 @@ export const LANE_TITLES: Readonly<Record<TimelineKind, string>> = {
   redelivered: 'Redelivered',
 };
 
+/** The lanes whose cells name a consumer. The others name the publisher. */
+export const CONSUMER_KINDS: readonly TimelineKind[] = ['duplicated', 'redelivered', 'parked', 'circling'];
+
 export function nameLane(kind: TimelineKind, words: Vocabulary): string {
   const name = nameOutcome(kind, words);
   return name === kind ? LANE_TITLES[kind] : capitalise(name);
@@ -59,6 +62,19 @@ export function listResultLanes(
     { kind: 'duplicated', points: repeated },
     { kind: 'redelivered', points: series.redelivered },
   ];
+}
+
+/** As in the headline, a message counts once. The points count it for each subscriber. */
+export function countLaneMessages(
+  kind: TimelineKind,
+  { work, messages }: Pick<RunResult, 'work' | 'messages'>,
+): number {
+  if (kind === 'redelivered') return messages.redelivered;
+  const outcomes: readonly unknown[] =
+    kind === 'gone' ? ['lost', 'dropped'] : [kind === 'duplicated' ? 'duplicates' : kind];
+  return work.groups
+    .filter((group) => group.reason !== 'no_consumer' && outcomes.includes(classifyGroup(group, messages)))
+    .reduce((sum, group) => sum + group.messages, 0);
 }
 
 function listRefusalLanes({ refused, refused_by_reason: byReason }: WorkSeries): readonly ResultLane[] {

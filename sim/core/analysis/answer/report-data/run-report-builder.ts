@@ -19,13 +19,14 @@ import {
   buildNodeLanes,
   buildQueueLanes,
   labelNodePlaces,
+  buildStopSpans,
 } from './lanes/lanes.ts';
 import { reachOverTime } from './lanes/reach.ts';
 import { addReplication } from './lanes/replication.ts';
 import { LinkCuts } from './link-cuts.ts';
 import { buildMessageTimelines } from './message-timelines.ts';
 import { Piles } from './piles.ts';
-import type { LedgerMetrics } from '../../why/ledger.ts';
+import { type LedgerMetrics, listShownGroups } from '../../why/ledger.ts';
 import type { RunResult } from '../../result/result.ts';
 import type {
   ReportEventField,
@@ -150,12 +151,13 @@ export class RunReportBuilder {
       clientCuts,
       workloadCuts,
       alarms: buildAlarmSpans(history, endUs),
+      stops: buildStopSpans(history, nodes, endUs),
       zones: labelNodePlaces(scenario),
       clientLanes,
       timelines,
       confirmLatency: series.confirmLatency(),
       messageLives: parts.lives,
-      messageLivesTotal: metrics.groups.reduce((sum, { messages }) => sum + messages, 0),
+      messageLivesTotal: listShownGroups(metrics).reduce((sum, { messages }) => sum + messages, 0),
       story: parts.keyEvents,
       configuration: tabulateConfiguration(scenario),
       clusterMoments: moments,

@@ -154,11 +154,14 @@ export class PublisherJobs {
   readonly clock = new PublishClock();
   /** Bits of `CallFlag`. */
   readonly calls: StateTable;
+  /** The node to which each message was last sent, as its interned name plus 1. */
+  readonly entryNodes: StateTable;
   /** Messages that may carry on the job of another message, by sequence number. */
   readonly continuations = new Map<number, Continuation>();
 
   constructor(pool: PagePool) {
     this.calls = new StateTable(pool);
+    this.entryNodes = new StateTable(pool);
   }
 }
 

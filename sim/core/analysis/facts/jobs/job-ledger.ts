@@ -17,7 +17,14 @@ import type { SeriesPoint } from '../../result/result.ts';
 import { judgeBacklogs, judgeRetries } from './backlogs.ts';
 import { JobAccounts } from './job-accounts.ts';
 import type { JobSources } from './job-sources.ts';
-import { type DuplicateClock, JobTally, type MessageClass, type OpenGroup } from './job-tally.ts';
+import {
+  type DuplicateClock,
+  JobTally,
+  type MessageClass,
+  type OpenGroup,
+  nameEnding,
+  type CellSubject,
+} from './job-tally.ts';
 import { compareGroups, isUnfinished } from '../../result/ordering.ts';
 import { QueuePurposes, type WorkScenario } from './queue-purposes.ts';
 import { Roles } from './roles.ts';
@@ -32,15 +39,11 @@ import { isForwarder, isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { MissedJobs } from './missed-jobs.ts';
 
 /** Jobs of one group within one bin of a series. */
-export interface WorkCell {
+export interface WorkCell extends Omit<CellSubject, 'group'> {
   readonly kind: WorkSeriesKind;
   readonly atUs: number;
   readonly count: number;
   readonly group: JobGroup;
-  /** The publishing workload. */
-  readonly publisher: string;
-  /** The id of one of the messages; empty if they were never sent. */
-  readonly example: string;
 }
 
 export interface WorkMetrics {
@@ -249,11 +252,11 @@ function addGroup(counts: JobCounters, group: JobGroup, intended: boolean): void
   if (state === 'parked' && !group.poison && group.reason !== 'stored') counts.parked_healthy += jobs;
 }
 
-/** Counts each message in the first of its groups that have the same state and reason. */
+/** Counts each message in the first of its groups that ended in the same way. */
 function shareMessages(classes: readonly MessageClass[]): ReadonlyMap<OpenGroup, number> {
   const shares = new Map<OpenGroup, number>();
   for (const { groups, messages } of classes)
-    for (const [first] of groupBy(groups, ({ state, reason }) => `${state} ${reason}`).values())
+    for (const [first] of groupBy(groups, nameEnding).values())
       shares.set(first!, (shares.get(first!) ?? 0) + messages);
   return shares;
 }
@@ -273,6 +276,7 @@ function closeGroup(
     messages,
     confirmed,
     poison,
+    ...(state === 'gone' && group.delivered > 0 && { delivered: group.delivered }),
     ...(group.isCutOff && { cut_off: true as const }),
     ...(group.hadRoute && { had_route: true as const }),
     queue,

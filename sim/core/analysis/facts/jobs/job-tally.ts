@@ -10,12 +10,15 @@ import type { UnsentBatch } from './unsent.ts';
 import type { JobGroup, WorkSeriesKind } from '../../result/work.ts';
 import type { RangeCounter, StageTally } from './stage-tally.ts';
 import { addMissedJobs, type MissedJobs } from './missed-jobs.ts';
+import { findLossPlace, type LossPlace } from './loss-place.ts';
 
 /** What the jobs of one message have in common. */
 export interface JobOrigin {
   /** The publishing workload. */
   readonly publisher: string;
   readonly isConfirmed: boolean;
+  /** A consumer has received the message, from any queue. */
+  readonly isDelivered?: boolean;
   /** The last decision about the message, which dates a job that has no mark. */
   readonly decision: Decision | null;
 }
@@ -37,6 +40,8 @@ export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poiso
   /** The run ended before the retries or the delay of these jobs did. */
   isCutOff: boolean;
   jobs: number;
+  /** The messages that count here and that a consumer has received. */
+  delivered: number;
   first: string;
   fromUs: number;
   readonly sources: JobSources;
@@ -54,9 +59,16 @@ export interface MessageClass {
 
 export interface CellSubject {
   readonly group: OpenGroup;
+  /** The publishing workload. */
   readonly publisher: string;
-  /** The id of one of the messages. */
+  /** The id of one of the messages; empty if they were never sent. */
   readonly example: string;
+  /** The copy that carried the job of that message last. */
+  readonly carrier: MessageKey | undefined;
+  /** For lost jobs. */
+  readonly place: LossPlace | undefined;
+  /** The messages already count in another cell, for another subscriber. */
+  readonly isFurther: boolean;
 }
 
 /** A message's time in the series of duplicates; undefined if the queue has not delivered it twice. */
@@ -99,8 +111,15 @@ export class JobTally {
       getOrInsert(this.groups, keys[index]!, () => this.createGroup(job, origin)),
     );
     const messageClass = getOrInsert(this.classes, keys.join('\0'), () => ({ groups, messages: 0 }));
+    const endings = groups.map(nameEnding);
     const counters = jobs.map((job, index) =>
-      this.createCounter(job, origin, keys[index]!, index === 0 ? messageClass : null),
+      this.createCounter(
+        job,
+        origin,
+        keys[index]!,
+        index === 0 ? messageClass : null,
+        endings.indexOf(endings[index]!) < index,
+      ),
     );
     const add = this.stages.createCounter(jobs, origin.publisher, origin.isConfirmed);
     // A message that was never sent has entered no stage.
@@ -115,10 +134,11 @@ export class JobTally {
     const { publisher, sequence } = carrier ?? original;
     // A job that never arrived in the next queue still has the name of the one that it left.
     const hasLeft = mark?.reason === 'dead_lettered' || mark?.reason === 'republished';
-    const loss = reason === 'lost' ? this.lossClock.findFrom(publisher, sequence) : undefined;
+    if (reason !== 'lost') return undefined;
+    const copies = publisher.copyAccounts.find((each) => each.queue.name === queue);
+    const loss = this.lossClock.findFrom(publisher, copies, sequence);
     if (loss !== undefined && loss.from <= sequence && (hasLeft || loss.queue === queue || loss.queue === ''))
       return loss.timeUs;
-    const copies = publisher.copyAccounts.find((each) => each.queue.name === queue);
     if (loss?.queue !== queue || copies === undefined) return undefined;
     const markOfLoss = this.jobs.getMark(this.jobs.getCopyJobs(copies).marks.get(loss.from));
     return mark !== null && mark === markOfLoss ? loss.timeUs : undefined;
@@ -142,15 +162,17 @@ export class JobTally {
     origin: JobOrigin,
     key: string,
     messageClass: MessageClass | null,
+    isFurther: boolean,
   ): JobCounter {
     const { state, reason, mark } = job;
     const group = this.groups.get(key)!;
     group.publishers.add(origin.publisher);
-    const cellKey = `${key}\n${origin.publisher}`;
+    const cellKey = `${key}\n${origin.publisher}\n${isFurther}`;
     const count = (jobs: number): void => {
       this.counted += jobs;
       group.jobs += jobs;
       if (messageClass !== null) messageClass.messages += jobs;
+      if (!isFurther && origin.isDelivered === true) group.delivered += jobs;
     };
     const plot = (publishedUs: number, jobs: number, message?: MessageKey): void => {
       const example = message?.publisher.formatName(message.sequence) ?? '';
@@ -164,9 +186,26 @@ export class JobTally {
       }
       const kind = SERIES[reason === 'circling' || reason === 'set_aside' ? reason : state];
       if (kind === undefined || group.isIntended) return;
-      const describe = (): CellSubject => ({ group, publisher: origin.publisher, example });
+      const carrier = job.carrier ?? message;
+      const place =
+        reason === 'lost' || reason === 'unroutable'
+          ? findLossPlace(this.jobs, carrier!, job.queue)
+          : undefined;
+      const describe = (): CellSubject => ({
+        group,
+        publisher: origin.publisher,
+        example,
+        carrier,
+        place,
+        isFurther,
+      });
       const binUs = kind === 'repeated' ? (this.findRepeatUs(job, message!) ?? timeUs) : atUs;
-      this.bins[kind].add(binUs, cellKey, jobs, describe);
+      this.bins[kind].add(
+        binUs,
+        place ? `${cellKey}\n${place.node} ${place.isInFlight}` : cellKey,
+        jobs,
+        describe,
+      );
       if (kind === 'gone') this.bins.gone_published.add(publishedUs, cellKey, jobs, describe);
     };
     const isMissed = reason !== 'processed' && reason !== 'no_consumer' && reason !== 'delayed';
@@ -222,6 +261,7 @@ export class JobTally {
       hadRoute: job.hadRoute === true,
       isCutOff: false,
       jobs: 0,
+      delivered: 0,
       first: '',
       fromUs: Infinity,
       sources: new JobSources(),
@@ -229,6 +269,11 @@ export class JobTally {
       newestUs: 0,
     };
   }
+}
+
+/** A message counts once for each way in which its jobs ended. To miss a queue that a failure took is to be lost. */
+export function nameEnding({ state, reason, queue, isIntended }: OpenGroup): string {
+  return `${state} ${reason === 'unroutable' && queue !== '' ? 'lost' : reason} ${isIntended}`;
 }
 
 const SERIES: Readonly<Record<string, WorkSeriesKind | undefined>> = {

@@ -3,7 +3,7 @@
  * its queue long after an unsynchronised mirror took over, and the disk of a removed node is never erased at all.
  */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
-import type { PublisherAccount } from '../messages/accounts.ts';
+import type { PublisherAccount, CopyAccount } from '../messages/accounts.ts';
 
 export interface TimedLoss {
   readonly from: number;
@@ -13,19 +13,30 @@ export interface TimedLoss {
 }
 
 export class LossClock {
-  private readonly byPublisher = new Map<PublisherAccount, TimedLoss[]>();
+  /** Messages that are safe in another queue are listed under the copies that were lost. */
+  private readonly byAccount = new Map<PublisherAccount | CopyAccount, TimedLoss[]>();
 
-  /** The ranges of a publisher must come in order. */
-  add(publisher: PublisherAccount, { from, to, queue, timeUs }: TimedLoss): void {
-    const losses = getOrInsert(this.byPublisher, publisher, () => []);
+  /** The ranges of an account must come in order. */
+  add(account: PublisherAccount | CopyAccount, { from, to, queue, timeUs }: TimedLoss): void {
+    const losses = getOrInsert(this.byAccount, account, () => []);
     const last = losses.at(-1);
     if (last?.to === from && last.queue === queue && last.timeUs === timeUs) last.to = to;
     else losses.push({ from, to, queue, timeUs });
   }
 
   /** The loss that includes the message, or else the next one of its publisher. */
-  findFrom(publisher: PublisherAccount, sequence: number): TimedLoss | undefined {
-    const losses = this.byPublisher.get(publisher) ?? [];
+  findFrom(
+    publisher: PublisherAccount,
+    copies: CopyAccount | undefined,
+    sequence: number,
+  ): TimedLoss | undefined {
+    const whole = this.search(publisher, sequence);
+    const partial = copies && this.search(copies, sequence);
+    return partial !== undefined && partial.from < (whole?.from ?? Infinity) ? partial : whole;
+  }
+
+  private search(account: PublisherAccount | CopyAccount, sequence: number): TimedLoss | undefined {
+    const losses = this.byAccount.get(account) ?? [];
     let low = 0;
     let high = losses.length;
     while (low < high) {

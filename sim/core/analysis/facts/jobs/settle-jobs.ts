@@ -187,6 +187,7 @@ class PublisherSettlement {
       publisher.ends,
       singles,
       jobs.getPublisherJobs(publisher).calls,
+      jobs.getPublisherJobs(publisher).entryNodes,
       ...publisher.copyAccounts.map(({ flags }) => flags),
       ...copies.map(({ targets }) => targets),
       ...[...copies, ...readers].flatMap(({ flags, marks, repeats }) => [flags, marks, repeats]),
@@ -275,8 +276,7 @@ class PublisherSettlement {
     const isRolledBack = (id & IdFlag.ended) !== 0;
     const isForNobody = wasForNobody(end, context.history);
     const isIntended = isForNobody && context.mayBeUnroutable(end!.exchange);
-    const isUnwanted =
-      (id & IdFlag.returned) === 0 && isForNobody && (isIntended || !this.isMisrouted(end!.exchange));
+    const isUnwanted = (id & IdFlag.returned) === 0 && isForNobody && (isIntended || !this.isMisrouted(end!));
     if (isRolledBack) return;
     if (isUnwanted && !this.isCall(from)) {
       const missed = this.role.hasOneRoute
@@ -330,10 +330,11 @@ class PublisherSettlement {
    * Unroutable messages are nobody's jobs, unless there are signs of a mistake: a consumer gets nothing, no message
    * reaches any queue, or the exchange has subscribers and the publisher reaches none of them.
    */
-  private isMisrouted(exchange: string): boolean {
+  private isMisrouted({ exchange, queue }: Decision): boolean {
     const { subscribers, jobs, isBound } = this.context;
     return (
-      subscribers.hasIdleConsumer ||
+      // A message whose queue was deleted had the right key.
+      (queue === '' && subscribers.hasIdleConsumer) ||
       jobs.accounts.publishers.every(({ copyAccounts }) => copyAccounts.length === 0) ||
       (this.publisher.copyAccounts.length === 0 && isBound(exchange))
     );
@@ -369,7 +370,8 @@ class PublisherSettlement {
       end?.kind === 'connection_lost' &&
       own.every(({ queue }) => queue !== '' && this.context.history.queue(queue).type === 'classic');
     const decision = hasVanished ? { ...end, timeUs: 0 } : end;
-    return this.tally.createCounters(own, { publisher: role.workload, isConfirmed, decision });
+    const isDelivered = (id & (IdFlag.delivered | IdFlag.abandoned)) !== 0;
+    return this.tally.createCounters(own, { publisher: role.workload, isConfirmed, isDelivered, decision });
   }
 
   private isFailedOutput({ state, reason }: TracedJob, sequence: number): boolean {

@@ -25,6 +25,7 @@ import {
 } from './job-accounts.ts';
 import type { JobReason } from '../../result/work.ts';
 import type { Roles } from './roles.ts';
+import { proxySession } from '../../../../model/world/records/proxies.ts';
 
 interface CopyRecord {
   readonly timeUs: number;
@@ -35,7 +36,7 @@ interface CopyRecord {
 
 /** Subscribe after the other watchers of the ledger, which check that each record makes sense. */
 export function watchJobs(journal: Journal, jobs: JobAccounts, roles: Roles, history: History): void {
-  watchPublishes(journal, jobs);
+  watchPublishes(journal, jobs, history);
   watchConsumers(journal, jobs, roles);
   watchUnsentOutputs(journal, jobs, roles, history);
   watchActors(journal, jobs, roles);
@@ -57,13 +58,18 @@ function setMark(
   book.marks.set(record.sequence, jobs.addMark(reason, record.queue, record.timeUs, cause));
 }
 
-function watchPublishes(journal: Journal, jobs: JobAccounts): void {
+function watchPublishes(journal: Journal, jobs: JobAccounts, history: History): void {
   const { accounts } = jobs;
   const getJobs = (publisher: number, workload: number) =>
     jobs.getPublisherJobs(accounts.publishing(publisher, workload));
-  journal.on(messages.published, ({ timeUs, workload, publisher, sequence }) =>
-    getJobs(publisher, workload).clock.note(sequence, 1, timeUs, timeUs),
-  );
+  const proxies = new Set<number>();
+  journal.on(proxySession, ({ proxy }) => proxies.add(proxy));
+  journal.on(messages.published, ({ timeUs, workload, publisher, sequence, node }) => {
+    const { clock, entryNodes } = getJobs(publisher, workload);
+    clock.note(sequence, 1, timeUs, timeUs);
+    const server = proxies.has(node) ? history.behindProxy(node, `client-${journal.text(workload)}`) : node;
+    entryNodes.set(sequence, server + 1);
+  });
   journal.on(bulkPublished, ({ timeUs, workload, publisher, sequence, messages: count, elapsedUs }) =>
     getJobs(publisher, workload).clock.note(sequence, count, timeUs - elapsedUs, timeUs),
   );
@@ -177,6 +183,8 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void
     const word = book.flags.get(sequence) | (poison ? JobFlag.poison : 0);
     const isCounted = (word & JobFlag.failures) !== JobFlag.failures;
     book.flags.set(sequence, isCounted ? word + ONE_FAILURE : word);
+    // A consumer that was cut off may still fail on a message that its queue has since dropped.
+    if ((word & JobFlag.departed) !== 0) return;
     // Most failures heal at the next attempt, and need no mark.
     if (poison || (word & JobFlag.failures) !== 0) setMark(jobs, book, record, 'failed');
   });

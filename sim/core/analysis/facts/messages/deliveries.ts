@@ -244,7 +244,7 @@ class Deliveries {
   /** Clears the mark that the message was delivered, unless a client received the message from another queue. */
   private unhand({ ids, copyAccounts }: PublisherAccount, sequence: number): void {
     if (copyAccounts.some(({ flags }) => (flags.get(sequence) & CopyFlag.deliveries) !== 0)) return;
-    ids.set(sequence, ids.get(sequence) & ~IdFlag.delivered);
+    ids.set(sequence, (ids.get(sequence) & ~IdFlag.delivered) | IdFlag.abandoned);
     this.accounts.deliveredIds -= 1;
   }
 

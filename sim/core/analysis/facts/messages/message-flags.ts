@@ -34,6 +34,8 @@ export const IdFlag = {
   droppedLater: 1 << 16,
   /** The message was published again although a queue or a consumer had it: later attempts add no new cause. */
   repeatedNeedlessly: 1 << 17,
+  /** A consumer received the message and gave it up unhandled, so that it no longer counts as `delivered`. */
+  abandoned: 1 << 18,
 } as const;
 
 /** Bits of a copy. */

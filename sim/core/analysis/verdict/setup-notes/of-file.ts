@@ -28,6 +28,7 @@ import {
 } from '../../../scenario/workload-roles.ts';
 import { onStore, getVersion } from '../../../../model/catalog/versions/versions.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
+import { BindingGraph } from '../../../scenario/queries/binding-graph.ts';
 
 export function listFileNotes(scenario: Scenario): readonly NoteOfFile[] {
   const declared = collectDeclarations(scenario);
@@ -47,7 +48,30 @@ export function describeUnboundKey(scenario: Scenario): string | undefined {
   const note = listRoutingKeyNotes(scenario, collectDeclarations(scenario))
     .filter((each) => each.kind === 'key_leads_nowhere')
     .find(({ exchange }) => exchange !== '' && !intendsLoss(scenario, exchange, 'unroutable'));
-  return note && noteSentence(note);
+  return note ? noteSentence(note) : describeUnboundAlternate(scenario);
+}
+
+/** An alternate exchange routes by the original key, so only a fanout catches every message. */
+function describeUnboundAlternate(scenario: Scenario): string | undefined {
+  const graph = new BindingGraph(scenario);
+  const alternates = new Map(graph.listAlternateRoutes());
+  for (const spec of scenario.workloads.flatMap(listClientSpecs)) {
+    const { publishes } = describeRole(spec);
+    if (publishes === null || intendsLoss(scenario, publishes.exchange, 'unroutable')) continue;
+    const exchange = toResourceName(spec.vhost ?? DEFAULT_VHOST, publishes.exchange);
+    const alternate = alternates.get(exchange);
+    const key = publishes.routingKeys.find(
+      (each) => graph.follow({ exchange, key: each, headers: null }).bindings.length === 0,
+    );
+    if (alternate === undefined || key === undefined) continue;
+    const type = collectDeclarations(scenario).exchanges.find(({ name }) => name === alternate)?.type;
+    const isMissing = graph.findMissingRoute({ exchange: alternate, key }) === 'no_exchange';
+    const problem = isMissing
+      ? 'is not declared'
+      : `${type === undefined ? '' : `is of type ${type}, and `}has no binding for that key either`;
+    return `Routing key "${key}" matches no binding of exchange "${publishes.exchange}". Its alternate exchange "${toPlainName(alternate)}" ${problem}.`;
+  }
+  return undefined;
 }
 
 /** Warnings for all cells of a file's matrix, each once and with its place, in the order of the file. */

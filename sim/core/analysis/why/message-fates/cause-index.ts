@@ -7,6 +7,7 @@ import type { PublisherAccount } from '../../facts/messages/accounts.ts';
 import type { MessageOutcome } from '../../result/result.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { Cause } from './cause.ts';
+import type { MessageKey } from '../../facts/jobs/job-accounts.ts';
 
 /** Ids [from, to) of a publisher. */
 export interface IdRange {
@@ -54,6 +55,21 @@ export class CauseIndex {
   /** `ranges` are the messages of the jobs. What happened to them in other queues counts only if theirs has nothing. */
   listShares(group: JobGroup, ranges: readonly IdRange[]): readonly CauseShare[] {
     return getOrInsert(this.shares, group, () => this.countShares(group, ranges));
+  }
+
+  /** The cause of one message of a group. */
+  find(group: JobGroup, { publisher, sequence }: MessageKey): Cause | undefined {
+    const outcomes = listOutcomes(group);
+    const own = this.byPublisher
+      .get(publisher)
+      ?.filter(
+        ({ cause, ids }) =>
+          outcomes.includes(cause.outcome) &&
+          ids.get(publisher)!.some(({ from, to }) => from <= sequence && sequence < to),
+      );
+    // A job may be lost on its way to the next queue. One that missed its queue owes nothing to the others.
+    const hasMissed = group.reason === 'unroutable' && group.queue !== '';
+    return (own?.find(({ queue }) => queue === group.queue) ?? (hasMissed ? undefined : own?.[0]))?.cause;
   }
 
   private countShares(group: JobGroup, ranges: readonly IdRange[]): readonly CauseShare[] {

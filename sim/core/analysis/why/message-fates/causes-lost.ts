@@ -240,6 +240,9 @@ function findLossCause(known: KnownCase): Cause {
     isErasureHarmless(known) || isRestored(known) ? { ...known, decision: null } : known,
   );
   const { decision, queue, forwarded, heldBy, successor } = lost;
+  // The end of a mirror took nothing away if another replica still has the copy. What keeps that one from clients did.
+  if (decision?.kind === 'destroyed' && heldBy.length > 0 && !table.some(({ when }) => when(lost)))
+    return findLossCause({ ...known, decision: null });
   const link = decision?.kind === 'forwarded' ? decision : forwarded;
   return lookUpCause(table, {
     outcome: 'lost',

@@ -250,7 +250,9 @@ export class Outcomes {
     for (const copy of lost) {
       copy.account.queue.counts.lost_from_queue += count;
       const { cause, queue } = this.losses.judgeCopy(copy, range, range.publishEnd);
-      this.lostFromQueues.add(cause, queue, range, isConfirmed);
+      const group = this.lostFromQueues.add(cause, queue, range, isConfirmed);
+      for (const { from, count: size, atUs } of this.series.dateLoss(group, cause, range))
+        this.lossClock.add(copy.account, { from, to: from + size, queue, timeUs: atUs });
     }
   }
 

@@ -1,5 +1,9 @@
 /** What became of jobs over time, as sparklines on one time axis. */
-import { nameLane, listResultLanes } from '../../../analysis/answer/report-data/result-lanes.ts';
+import {
+  nameLane,
+  listResultLanes,
+  countLaneMessages,
+} from '../../../analysis/answer/report-data/result-lanes.ts';
 import type { RunResult, SeriesPoint } from '../../../analysis/result/result.ts';
 import { formatMoment, formatNumber } from '../../../analysis/words/phrases.ts';
 import { tint } from '../../../document/blocks.ts';
@@ -31,7 +35,7 @@ export function drawSparklines({
         name: nameLane(kind, findPublisherWords(result)).toLowerCase(),
         tone: kind === 'lost' || kind === 'gone' ? 'lost' : 'unsure',
         points,
-        total: formatNumber(sum(points)),
+        total: formatNumber(countLaneMessages(kind, result)),
       },
       { name: '  published', tone: 'muted', points: published ?? [], total: '' },
     ])
@@ -70,8 +74,4 @@ function drawSparkline(
     counts[Math.max(0, Math.min(columns - 1, Math.floor(at / columnSeconds)))]! += count;
   const peak = Math.max(...counts);
   return counts.map((count) => (count === 0 ? null : bars[Math.ceil((count / peak) * bars.length) - 1]!));
-}
-
-function sum(points: readonly SeriesPoint[]): number {
-  return points.reduce((all, { count }) => all + count, 0);
 }

@@ -168,6 +168,11 @@ export interface WorkloadCut extends NodeSpan {
   readonly workload: string;
 }
 
+/** The node serves no clients, but its application has not ended yet. It may wait long for an unreachable peer. */
+export interface StopSpan extends NodeSpan {
+  readonly kind: 'pausing' | 'stopping';
+}
+
 export interface AlarmSpan extends NodeSpan {
   /** `memory` or `disk`. */
   readonly resource: string;
@@ -210,12 +215,14 @@ export interface TimelineCell {
   readonly atUs: number;
   readonly count: number;
   readonly queue: string;
-  /** The workload that published lost messages, or that received duplicates and redeliveries. */
+  /** The workload that published lost messages, or that received duplicates and redeliveries, or failed on them. */
   readonly client: string;
   /** An index into `causes`. */
   readonly cause: number;
   /** The id of one of the messages. */
   readonly example: string;
+  /** For lost messages: the node that held them, or to which they were sent if their queue never stored them. */
+  readonly place?: { readonly node: string; readonly isInFlight: boolean };
 }
 
 /**
@@ -223,9 +230,12 @@ export interface TimelineCell {
  */
 export interface MessageTimelines {
   readonly causes: readonly TimelineCause[];
+  /** As in the headline, a message counts once, however many subscribers it was meant for. */
   readonly cells: readonly TimelineCell[];
   /** The lost and dropped jobs again, at the time when their messages were published. */
   readonly published: readonly TimelineCell[];
+  /** The same messages for their further subscribers. Absent without fan-out. */
+  readonly further?: Pick<MessageTimelines, 'cells' | 'published'>;
 }
 
 /** The time from publish to confirm, by the bucket of the confirm. A bucket without confirms has no point. */
@@ -351,6 +361,8 @@ export interface MessageFlow {
   readonly repeated?: FlowFate['ranges'];
   /** The messages that the headline counts as lost, whether or not they had been delivered. Absent if there are none. */
   readonly lost?: FlowFate['ranges'];
+  /** How many of the headline's lost messages are in none of `fates`. Absent if there are none. */
+  readonly lostWithoutFate?: number;
   /** True if some messages were computed in bulk. Those that never took a step of their own are missing. */
   readonly hasBulk?: true;
   readonly courses: number;
@@ -464,6 +476,7 @@ export interface RunReport {
   readonly clientCuts: readonly NodeSpan[];
   readonly workloadCuts: readonly WorkloadCut[];
   readonly alarms: readonly AlarmSpan[];
+  readonly stops?: readonly StopSpan[];
   /** The zone or cluster of each node that has one, such as `zone a`, and its name alone. */
   readonly zones: readonly { readonly node: string; readonly zone: string; readonly name: string }[];
   readonly clientLanes: readonly ClientLane[];

@@ -11,6 +11,7 @@ import type {
   QueueLane,
   RunReport,
   ReportSpan,
+  StopSpan,
 } from '../format/run-report.ts';
 import { boundSpans, boundStates } from './spans.ts';
 import { computeDurationUs } from '../../../../scenario/chaos/endings.ts';
@@ -18,6 +19,7 @@ import { createStepWording, type PerformedChaos } from '../../../why/chain/steps
 import { describeStep } from '../../../../scenario/chaos/step-text.ts';
 import { listZones } from '../../../../scenario/zones.ts';
 import { describePerformed } from '../../../words/step-outcomes.ts';
+import type { LeaderSpan } from '../../../facts/cluster/replicas.ts';
 
 /** One lane for each node, in the scenario's order. */
 export function buildNodeLanes(
@@ -40,9 +42,17 @@ export function buildQueueLanes(history: History, endUs: number): QueueLane[] {
 }
 
 function buildQueueLane({ name, type, replicas }: QueueHistory, endUs: number): QueueLane {
-  const leaders = toLaneSpans(replicas.leaders.all, endUs, ({ node, view }) => ({
-    node,
-    ...(view && { view }),
+  // The history collects all who followed a leader at any time of its span. The lane names those who had no other.
+  const hasOtherLeader = (node: string, { node: leader, fromUs, untilUs }: LeaderSpan): boolean =>
+    [
+      ...replicas.leaders.all,
+      ...replicas.mirrors.all.filter((span) => span.leader !== '' && span.leader !== leader),
+    ].some((span) => span.node === node && Math.max(fromUs, span.fromUs) < Math.min(untilUs, span.untilUs));
+  const leaders = toLaneSpans(replicas.leaders.all, endUs, (span) => ({
+    node: span.node,
+    ...(span.view && {
+      view: [...new Set(span.view)].filter((node) => node === span.node || !hasOtherLeader(node, span)),
+    }),
   }));
   const mirrors = toLaneSpans(replicas.mirrors.all, endUs, ({ node, synchronised, leader }) => ({
     node,
@@ -62,6 +72,28 @@ function buildQueueLane({ name, type, replicas }: QueueHistory, endUs: number): 
 export function buildAlarmSpans(history: History, endUs: number): AlarmSpan[] {
   return boundSpans(
     toLaneSpans(history.alarms.all, endUs, ({ node, resource }) => ({ node, resource })),
+    endUs,
+  );
+}
+
+/** From the moment at which a node stops serving until its state shows it. */
+export function buildStopSpans(history: History, nodes: readonly string[], endUs: number): StopSpan[] {
+  const stops = nodes.flatMap((node) => {
+    const { outages, states } = history.node(node);
+    return outages.all.flatMap(({ how, fromUs }) => {
+      const end = states.all.find(
+        ({ state, untilUs }) =>
+          untilUs >= fromUs && state !== 'running' && state !== 'frozen' && state !== 'booting',
+      );
+      const untilUs = end?.fromUs ?? Infinity;
+      return how === 'frozen' || untilUs <= fromUs ? [] : { node, how, fromUs, untilUs };
+    });
+  });
+  return boundSpans(
+    toLaneSpans(stops, endUs, ({ node, how }) => ({
+      node,
+      kind: how === 'paused' ? ('pausing' as const) : ('stopping' as const),
+    })),
     endUs,
   );
 }

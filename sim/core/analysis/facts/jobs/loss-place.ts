@@ -1,0 +1,31 @@
+/** Where a message was when it was lost, from the records about that very message. */
+import { listHolders } from '../messages/copy-fate.ts';
+import { CopyFlag } from '../messages/message-flags.ts';
+import type { JobAccounts, MessageKey } from './job-accounts.ts';
+
+export interface LossPlace {
+  readonly node: string;
+  /** The queue never stored the message, and `node` is the one to which it was sent. Otherwise `node` held it. */
+  readonly isInFlight: boolean;
+}
+
+/** Undefined if no record names a node. */
+export function findLossPlace(
+  jobs: JobAccounts,
+  { publisher, sequence }: MessageKey,
+  queue: string,
+): LossPlace | undefined {
+  const { decisions, journal } = jobs.accounts;
+  const copies = publisher.copyAccounts.find((each) => each.queue.name === queue);
+  const word = copies?.flags.get(sequence) ?? 0;
+  if (copies !== undefined && (word & CopyFlag.stored) !== 0) {
+    const end = decisions.at(copies.endDecisions.get(sequence));
+    const taker = copies.queue.nodes[copies.taker(sequence, word)];
+    // The other decisions are made by channels and links, which need not run beside a replica.
+    const isOfReplica = end?.kind === 'destroyed' || end?.kind === 'dead_lettered';
+    const node = isOfReplica ? end.node : (taker ?? listHolders(sequence, word, copies)[0]);
+    if (node !== undefined) return { node, isInFlight: false };
+  }
+  const entry = jobs.getPublisherJobs(publisher).entryNodes.get(sequence);
+  return entry === 0 ? undefined : { node: journal.text(entry - 1), isInFlight: true };
+}
