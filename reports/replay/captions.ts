@@ -207,11 +207,11 @@ function describeLosses({ nodes }: CaptionInput): readonly (Statement & { readon
 
 /** Steps that change neither links nor nodes, such as a full disk. Other statements outweigh the rest. */
 function describeSteps({ faults, endUs }: RunReport): readonly Statement[] {
-  return faults.map(({ fromUs, toUs, now, label }) => ({
+  return faults.map(({ fromUs, toUs, now }) => ({
     fromUs,
     toUs: toUs > fromUs ? toUs : fromUs + Math.round(endUs * MOMENT),
     words: `${now}.`,
-    claim: { kind: 'step', label, atUs: fromUs },
+    claim: { kind: 'step', atUs: fromUs },
     weight: 1,
   }));
 }

@@ -26,7 +26,7 @@ export type CaptionClaim =
   | { readonly kind: 'link_cut' | 'link_up_but_partitioned'; readonly nodes: readonly string[] }
   | { readonly kind: 'some_links_cut' | 'links_up' | 'links_up_but_partitioned' }
   /** The step that began at this time is in force, or has just been performed. */
-  | { readonly kind: 'step'; readonly label: string; readonly atUs: number }
+  | { readonly kind: 'step'; readonly atUs: number }
   | { readonly kind: 'wait'; readonly clients: readonly string[] }
   | { readonly kind: 'loss'; readonly messages: number };
 

@@ -47,11 +47,11 @@ chaos: [{ at: 3s, kill: a, for: 1s }]`;
 
   test('what one subscriber lost has its node, its cause and a key event', () => {
     const report = simulateLawful(autoheal);
-    const { timelines, story, result } = report;
+    const { timelines, result } = report;
     const losses = listAffectedMessages(report).filter(({ outcome }) => outcome === 'lost');
     expect(losses).toMatchObject([{ node: 'c', isInFlight: false, messages: result.scorecard.lost }]);
     expect(timelines.causes[losses[0]!.cells[0]!.cause]!.hazard).toBe('HAZ-8');
-    expect(story.map(({ because }) => because?.hazard)).toContain('HAZ-8');
+    expect(report.story.map(({ because }) => because?.hazard)).toContain('HAZ-8');
     expect(sumCells(timelines.cells.filter(({ kind }) => kind === 'never sent'))).toBe(
       result.scorecard.refused,
     );
@@ -111,7 +111,7 @@ test('the mirror that stops with its leader in a split-brain is not the cause of
 policies: [{ name: ha, pattern: bills, definition: { ha-mode: exactly, ha-params: 2 } }]
 queues: [{ name: bills, declare_on: a }]
 workloads: [{ name: till, publish: { routing_key: bills, via: b, rate: 2/s, stop: 25s, confirms: true } }]
-chaos: [{ at: 2s, partition: [a], for: 40s }, { at: 30s, stop: b }, { at: 35s, stop: c }]`);
+chaos: [{ at: 2s, partition: [a], for: 40s }, { at: 30s, rabbitmqctl: stop_app, on: b }, { at: 35s, rabbitmqctl: stop_app, on: c }]`);
   expect(result.causes.map(({ hazard }) => hazard)).toEqual(['HAZ-10']);
 });
 
@@ -125,8 +125,8 @@ workloads:
 });
 
 describe('unroutable messages', () => {
-  const createShop = (keys: string, rest: string) => `nodes: [a]
-queues: [{ name: bills }]
+  const createShop = (keys: string, rest: string, type = 'classic') => `nodes: [a]
+queues: [{ name: bills, type: ${type} }]
 bindings: [{ source: sales, destination: bills, routing_key: paid }]
 workloads:
   - { name: till, publish: { exchange: sales, routing_key: [${keys}], rate: 2/s, stop: 6s } }
@@ -143,22 +143,14 @@ ${rest}`;
     );
   });
 
-  test('of a deleted queue are not meant for an unrelated subscriber', () => {
-    const [alone, beside] = [
-      '',
-      '  - { name: idler, consume: { queue: own, declare: { exclusive: true } } }',
-    ].map(
-      (idler) =>
-        simulateLawful(
-          createShop(
-            'paid',
-            `${idler}
+  test.each(['classic', 'quorum'])('of a deleted %s queue are lost, whoever else subscribes', (type) => {
+    for (const idler of ['', '  - { name: idler, consume: { queue: own, declare: { exclusive: true } } }']) {
+      const rest = `${idler}
 exchanges: [{ name: sales, type: topic }]
-chaos: [{ at: 1s, rabbitmqctl: delete_queue bills, on: a }]`,
-          ),
-        ).result.scorecard,
-    );
-    expect(alone!.unroutable).toBeGreaterThan(0);
-    expect(beside).toMatchObject({ unroutable: alone!.unroutable, dropped: alone!.dropped });
+chaos: [{ at: 1s, rabbitmqctl: delete_queue bills, on: a }]`;
+      const { scorecard } = simulateLawful(createShop('paid', rest, type)).result;
+      expect(scorecard.lost).toBeGreaterThan(0);
+      expect(scorecard).toMatchObject({ unroutable: 0, dropped: 0 });
+    }
   });
 });

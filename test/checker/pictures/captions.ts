@@ -81,8 +81,7 @@ function findProblem(claim: CaptionClaim, us: number, replay: Replay, truth: Tru
       return nodes.some((a) => nodes.some((b) => truth.areApart(a, b, us))) ? null : 'no node is partitioned';
     case 'step': {
       const isShown = truth.history.steps.all.some(
-        ({ label, fromUs, untilUs }) =>
-          label === claim.label &&
+        ({ fromUs, untilUs }) =>
           fromUs === claim.atUs &&
           within({ fromUs, toUs: untilUs > fromUs ? untilUs : fromUs + replay.endUs * STEP_SHOWN_MAX }, us),
       );

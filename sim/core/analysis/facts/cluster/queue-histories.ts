@@ -126,7 +126,8 @@ export class QueueHistories {
    */
   wasLeft(gone: QueueGone): boolean {
     const isByUser = gone.why === 'deleted' || (NOT_WANTED.has(gone.why) && gone.why !== 'expired');
-    return isByUser && (gone.because === 0 || this.log.at(gone.because)?.because === 0);
+    const cause = this.log.at(gone.because);
+    return isByUser && (gone.because === 0 || (cause?.because === 0 && cause.kind !== 'step'));
   }
 
   private endedByWill({ why, because }: QueueGone): boolean {

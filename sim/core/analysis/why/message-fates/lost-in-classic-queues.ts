@@ -73,6 +73,9 @@ const confirmedBeforePause =
 /** The promotion of a node that still has the copy, while the first leader went on. */
 const partedBy = ({ heldBy, queue }: LostCase): Leadership | undefined =>
   queue?.promotions.findLast(({ node }) => heldBy.includes(node));
+const yieldedToRival = all(steppedDown, ({ queue, decision }) =>
+  queue!.replicas.leaders.at(decision!.timeUs).some(({ node }) => node !== decision!.node),
+);
 const atSuccession = (message: LostCase): DecisionMoment => message.successor ?? atEnd(message);
 
 /** Words for causes that several rows have, here or in other tables. */
@@ -347,7 +350,8 @@ export const inClassicQueues: LossCauseRows = [
   },
   {
     kind: 'outdated',
-    when: all((message) => wasReplaced(message) || steppedDown(message), wasSplit),
+    when: (message) =>
+      ((wasReplaced(message) || steppedDown(message)) && wasSplit(message)) || yieldedToRival(message),
     hazard: 'HAZ-9',
     rule: 'CLU-11',
     text: ({ node, queue }) =>
