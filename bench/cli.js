@@ -29,12 +29,6 @@ const TASKS = {
     usage: 'SEED COUNT [--from N] [--settling | --patches [--program FILE]] [--results FILE]',
     purpose: 'Test the advice for random scenarios of one queue and one fault.',
   },
-  // oxlint-disable-next-line house/no-retired-words -- a run and its control run, not a derived scenario
-  twins: {
-    entry: 'control-runs.ts',
-    usage: 'SEED COUNT [--keep FOLDER]',
-    purpose: 'Check the counts and waits of random scenarios against the same runs without faults.',
-  },
   edits: {
     entry: 'edits/main.ts',
     usage: 'SEED COUNT [outages]',

@@ -1,35 +1,23 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
 import { checkAgainstControl } from './check-against-control.ts';
-import { drawControlCase } from './draw.ts';
-import { recordPair } from './pair.ts';
+import { RunRecording } from '../recording.ts';
+import { type ControlPair, recordControl } from './pair.ts';
 
-const record = (text: string) => recordPair(loadText('control.yaml', text)[0]!);
+const folder = path.join(import.meta.dirname, 'cases');
 
-describe('a seeded sample', () => {
-  // These have skipped turns, unsent and stuck outputs, overtaken messages, and lost dead letters and retries.
-  const cases = [0, 4, 17, 31, 37, 55, 75, 107].map((number) => drawControlCase(3, number));
-  // In these, outputs wait behind a commit.
-  cases.push(drawControlCase(4, 24), drawControlCase(70413, 204));
-  // These have a pause in lost traffic, a replaced output, and duplicates at the end of a wait.
-  cases.push(drawControlCase(81929, 123), drawControlCase(93077, 205), drawControlCase(93077, 293));
-  // These have two equally long silences in a row, and a queue that stays down.
-  cases.push(drawControlCase(731904, 23), drawControlCase(731904, 285));
-  // In these, a restarted service ends a run of losses with a message that is slightly late.
-  cases.push(drawControlCase(558217, 81), drawControlCase(558217, 122));
+function record(text: string): ControlPair {
+  const scenario = loadText('control.yaml', text)[0]!;
+  return recordControl(new RunRecording(scenario, scenario.seed, { forReport: true }));
+}
 
-  test('has chains, repeated faults, two sites and setup steps', () => {
-    expect(cases.flatMap(({ traits }) => traits)).toEqual(
-      expect.arrayContaining(['chain', 'repeated faults', 'two sites', 'setup steps']),
-    );
-  });
-
-  test.each(cases)('$name agrees with its control run', ({ text }) => {
-    const { violations, checked } = checkAgainstControl(record(text));
-    expect(violations).toEqual([]);
-    expect(checked).toContain('arrivals');
-  });
+test.each(readdirSync(folder))('%s agrees with its control run', (file) => {
+  const { violations, checked } = checkAgainstControl(record(readFileSync(path.join(folder, file), 'utf8')));
+  expect(violations).toEqual([]);
+  expect(checked).toContain('arrivals');
 });
 
 describe('the checker', () => {

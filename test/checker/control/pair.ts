@@ -1,5 +1,5 @@
 /** A run and its control run: the same scenario with its setup steps, but without faults. */
-import type { Scenario } from '../../../sim/core/scenario/model.ts';
+import { isPublisher } from '../../../sim/core/scenario/workload-roles.ts';
 import { RunRecording, type TrackedMessage } from '../recording.ts';
 import { replaceSteps } from '../variants.ts';
 import type { Violation } from '../violation.ts';
@@ -15,12 +15,11 @@ export interface ControlFindings {
   readonly checked: readonly string[];
 }
 
-/** Commands and AMQP methods count as setup, and every other step as a fault. */
-export function recordPair(scenario: Scenario): ControlPair {
-  const run = new RunRecording(scenario, scenario.seed, { forReport: true });
-  const setup = scenario.chaos.filter(
-    ({ action }) => action.verb === 'rabbitmqctl' || action.verb === 'amqp',
-  );
+/** Steps before the first publisher starts count as setup, and all others as faults. */
+export function recordControl(run: RunRecording): ControlPair {
+  const { scenario } = run;
+  const startUs = Math.min(...scenario.workloads.filter(isPublisher).map((each) => each.startUs));
+  const setup = scenario.chaos.filter(({ when }) => when.kind === 'at' && when.atUs < startUs);
   return { run, control: new RunRecording(replaceSteps(scenario, setup, run.endUs)) };
 }
 
