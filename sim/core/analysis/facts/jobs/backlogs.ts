@@ -4,7 +4,7 @@ import type { PendingWork } from '../../../../model/world/records/pending-change
 import type { Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs, isOriginator } from '../../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../messages/accounts.ts';
-import type { Subscription } from './job-accounts.ts';
+import type { JobAccounts, Subscription } from './job-accounts.ts';
 import type { OpenGroup } from './job-tally.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { findLastTurnUs } from '../../../scenario/queries/planned-size.ts';
@@ -35,6 +35,7 @@ export function judgeBacklogs(
   groups: readonly OpenGroup[],
   workloads: readonly Workload[],
   endUs: number,
+  accounts: Pick<JobAccounts, 'measureFlow'>,
 ): number {
   const byName = new Map(workloads.map((workload) => [workload.name, workload]));
   const waiting = groups.filter(({ state }) => state === 'waiting');
@@ -76,7 +77,7 @@ export function judgeBacklogs(
           subscription,
           endUs - findPatienceUs(own[0]!, LONG_WAIT_US),
           endUs,
-          own.some(mayGrow),
+          own.some(mayGrow) ? measureArrivals(own, endUs, accounts) : 0,
         );
     for (const group of own) group.reason = reason;
     longestUs = Math.max(longestUs, drainUs);
@@ -92,21 +93,38 @@ interface Projection {
 const UNATTENDED: Projection = { reason: 'unattended', drainUs: 0 };
 const STALLED: Projection = { reason: 'stalled', drainUs: 0 };
 
-/** Compares the recent rate of processing with the rate at which the backlog's messages arrived, if they still do. */
-function projectBacklog(
+function countBacklog(groups: readonly OpenGroup[]): number {
+  return groups.reduce((sum, { jobs }) => sum + jobs, 0);
+}
+
+/** The rate per second at which the backlog's messages arrived; 0 if they no longer do. */
+function measureArrivals(
   groups: readonly OpenGroup[],
-  { progress }: Subscription,
-  recentUs: number,
   endUs: number,
-  mayGrow: boolean,
-): Projection {
-  const outPerSecond = progress.measureRate(recentUs, endUs);
-  if (outPerSecond === 0) return STALLED;
-  const jobs = groups.reduce((sum, group) => sum + group.jobs, 0);
+  accounts: Pick<JobAccounts, 'measureFlow'>,
+): number {
   const oldestUs = Math.min(...groups.map((group) => group.oldestUs));
   const newestUs = Math.max(...groups.map((group) => group.newestUs));
-  const isArriving = mayGrow && endUs - newestUs <= SECOND_US + (2 * (newestUs - oldestUs)) / jobs;
-  const inPerSecond = isArriving ? (jobs * SECOND_US) / (endUs - oldestUs) : 0;
+  // What is left of a starting backlog did not arrive during the run.
+  const flow = oldestUs === 0 ? accounts.measureFlow(groups[0]!.queue) : null;
+  const jobs = flow === null ? countBacklog(groups) : (flow[0] * endUs) / SECOND_US;
+  const isArriving = endUs - newestUs <= SECOND_US + (2 * (newestUs - oldestUs)) / jobs;
+  return isArriving ? (jobs * SECOND_US) / (endUs - oldestUs) : 0;
+}
+
+/** Compares the recent rate of processing with that of arrivals. */
+function projectBacklog(
+  groups: readonly OpenGroup[],
+  { progress, lastAckUs, lastRedeliveryUs }: Subscription,
+  recentUs: number,
+  endUs: number,
+  inPerSecond: number,
+): Projection {
+  const outPerSecond = progress.measureRate(recentUs, endUs);
+  // Work does not advance a queue that takes each delivery back before it is acknowledged.
+  const isRepeating = lastAckUs < recentUs && recentUs < lastRedeliveryUs;
+  if (outPerSecond === 0 || isRepeating) return STALLED;
+  const jobs = countBacklog(groups);
   if (outPerSecond <= inPerSecond) return { reason: 'growing', drainUs: 0 };
   return { reason: 'draining', drainUs: Math.round((jobs * SECOND_US) / (outPerSecond - inPerSecond)) };
 }

@@ -92,6 +92,9 @@ const CHECKPOINTS_MAX = 64;
 /** Whoever takes the jobs of a queue: all its consumers together, or one reader of a stream. */
 export class Subscription {
   readonly progress = new JobProgress();
+  /** When a delivery was last acknowledged, automatically or not, and when one last came again; -1 if none did. */
+  lastAckUs = -1;
+  lastRedeliveryUs = -1;
   /** The clients that have subscribed or received a message, as interned names. */
   readonly clients = new Set<number>();
   /** When each workload first subscribed. */
@@ -206,17 +209,21 @@ export class JobAccounts {
   }
 
   /**
-   * The mean rates per second at which the `messages` of a queue were published and processed, each from the first to
+   * The mean rates per second at which the messages of a queue were published and processed, each from the first to
    * the last. Null for a burst, a stream, or a queue that exchanges messages with others: two rates do not describe it.
    */
-  measureFlow(queue: string, messages: number): readonly [published: number, processed: number] | null {
-    const own = [...this.byCopies.keys()].filter((copies) => copies.queue.name === queue);
+  measureFlow(queue: string): readonly [published: number, processed: number] | null {
+    const getClock = ({ publisher }: CopyAccount): PublishClock => this.getPublisherJobs(publisher).clock;
+    // A starting backlog is there at time 0, and is no traffic.
+    const own = [...this.byCopies.keys()].filter(
+      (copies) => copies.queue.name === queue && getClock(copies).estimateUs(Infinity) > 0,
+    );
     if (own.length === 0 || [...this.routes].some(([from, to]) => from === queue || to.has(queue)))
       return null;
-    const clocks = own.map(({ publisher }) => this.getPublisherJobs(publisher).clock);
+    const messages = own.reduce((sum, { routedCopies }) => sum + routedCopies, 0);
     const inUs =
-      Math.max(...clocks.map((clock) => clock.estimateUs(Infinity))) -
-      Math.min(...clocks.map((clock) => clock.estimateUs(0)));
+      Math.max(...own.map((copies) => getClock(copies).estimateUs(Infinity))) -
+      Math.min(...own.map((copies) => getClock(copies).estimateUs(0)));
     const { count, firstUs, lastUs } = this.getSubscription(own[0]!.queue.nameId).progress;
     if (Math.min(inUs, lastUs - firstUs) < CHECKPOINT_US) return null;
     return [((messages - 1) * 1_000_000) / inUs, ((count - 1) * 1_000_000) / (lastUs - firstUs)];

@@ -150,7 +150,7 @@ export class JobLedger {
 
     const open = [...tally.groups.values()].filter((group) => group.jobs > 0);
     if (pendingWork !== undefined) judgeRetries(open, pendingWork, jobs.expiryRoutes);
-    const drainUs = judgeBacklogs(open, scenario.workloads, endUs);
+    const drainUs = judgeBacklogs(open, scenario.workloads, endUs, jobs);
     const classes = [...tally.classes.values()].filter(({ messages }) => messages > 0);
     const shares = shareMessages(classes);
     const closed = new Map(
@@ -204,7 +204,7 @@ export class JobLedger {
       workCells,
       missedJobs: [...tally.missed.values()],
       workSources: new Map(listed.map(([{ sources }, group]) => [group, sources])),
-      measureFlow: (queue, messages) => jobs.measureFlow(queue, messages),
+      measureFlow: (queue) => jobs.measureFlow(queue),
       countUnsent: (client) => (unsent.get(client) ?? []).reduce((sum, { messages }) => sum + messages, 0),
       countMessages: (groups) => {
         const meant = new Set(groups);

@@ -119,7 +119,9 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void
     const book = jobs.getBook(copies, workload);
     const role = roles.get(workload);
     if (!role.isStep) noteReader(book, workload, sequence);
+    if (record.redelivered) book.subscription.lastRedeliveryUs = record.timeUs;
     if (!(role.isAutoAck ?? (copies.flags.get(sequence) & CopyFlag.autoAck) !== 0)) return;
+    book.subscription.lastAckUs = record.timeUs;
     if (!roles.get(copies.publisher.workload.nameId).sendsReplies) jobs.acknowledgedEarly += 1;
     const word = book.flags.get(sequence);
     if (role.reportsWork) book.flags.set(sequence, take(word));
@@ -143,6 +145,7 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void
     const book = jobs.getBook(findCopies(jobs, record), workload);
     const word = book.flags.get(sequence);
     wordBeforeAck = word;
+    book.subscription.lastAckUs = record.timeUs;
     if ((word & JobFlag.idleAck) === 0) succeed(book, record, word);
     else book.flags.set(sequence, word & ~JobFlag.idleAck);
   });

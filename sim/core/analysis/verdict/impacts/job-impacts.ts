@@ -281,11 +281,11 @@ export function describeBacklog(facts: JobFacts): readonly ImpactDraft[] {
 }
 
 /** Empty unless the mean rates explain a backlog. */
-function formatRates(queue: string, { measureFlow, byQueue, work }: JobFacts): string {
+function formatRates(queue: string, { measureFlow, work }: JobFacts): string {
   // Messages that never reached the queue would distort the first rate.
   const hasMissed = work.groups.some((group) => group.reason !== 'unsent' && group.state === 'refused');
   if (hasMissed || work.gone > 0 || work.unroutable !== undefined) return '';
-  const rates = measureFlow?.(queue, byQueue?.get(queue)?.published ?? 0) ?? [];
+  const rates = measureFlow?.(queue) ?? [];
   const [into = 0, out = 0] = rates.map((rate) => Number(rate.toPrecision(2)));
   return into > out ? ` (${formatNumber(into)}/s published, ${formatNumber(out)}/s processed)` : '';
 }
