@@ -52,6 +52,8 @@ export class NodeHistory {
   diskLoss: OutageFact | null = null;
   /** An operator has reset the node, or made it join another cluster. */
   wasMovedByCommand = false;
+  /** The node has run in one cluster with another node at some time. */
+  hasHadPeer = false;
   /** The time of the last start. */
   startedUs = 0;
   /** The last words of a boot that failed since the last start; null if none failed. */
@@ -193,6 +195,9 @@ export class NodeHistories {
       const partition = log.add('partition', timeUs, node, because);
       history.partition = partition;
       getOrInsert(history.lastingPartitions, journal.text(peer), () => partition);
+    });
+    journal.on(records.rabbitUp, ({ node, peer }) => {
+      if (node !== peer) for (const each of [node, peer]) getNode(each).hasHadPeer = true;
     });
     journal.on(records.partialPartitionDetected, ({ timeUs, node }) => {
       getNode(node).partialPartitionUs = timeUs;

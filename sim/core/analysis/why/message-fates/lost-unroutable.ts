@@ -43,6 +43,11 @@ const wasDeclaredAgain: Test = ({ history, decision }) => {
 /** The last outage of the node that found no route. */
 const lastOutage = ({ history, decision }: LostCase) =>
   history.node(decision!.node).outages.all.findLast(({ fromUs }) => fromUs <= decision!.timeUs);
+const hasNeverJoined: Test = ({ history, decision }) => {
+  const { node, queue } = decision!;
+  const leaders = history.queue(queue).replicas.leaders.all;
+  return !history.node(node).hasHadPeer && leaders.length > 0 && leaders.every((each) => each.node !== node);
+};
 const wasDeletedByLink: Test = ({ history, decision }) =>
   listMainLine(findRecords(history, decision!.because)).some(({ type }) => type === linkCleanedUp);
 const wasUnboundByDuplicateLink: Test = ({ history, decision }) =>
@@ -186,6 +191,14 @@ export const asUnroutable: LossCauseRows = [
     rule: 'BRK-54',
     text: ({ node, queue }) =>
       `The federation link's ${queue} was no longer bound, so ${node} dropped its messages as unroutable`,
+  },
+  {
+    kind: 'unroutable',
+    when: all(wasMissed, hasNeverJoined),
+    hazard: 'HAZ-1',
+    rule: citedOr('BRK-10'),
+    text: ({ node, queue }) =>
+      `${node} never joined the cluster that has ${queue}, so it dropped its messages as unroutable`,
   },
   {
     kind: 'unbound',

@@ -66,11 +66,11 @@ export class ReasonsOfNodes {
     return last.state === 'running' || (last.state === 'booting' && endUs - last.fromUs < LONG_WAIT_US);
   }
 
-  /** True if a node that is alone should belong to the cluster of other nodes. */
+  /** True if a node that is alone booted with an empty disk, and should belong to the cluster of other nodes. */
   hasFoundedCluster(node: string): boolean {
-    const spec = this.scenario.nodes.find(({ name }) => name === node);
-    const isWanted = spec?.clustered === true || (spec?.config.discovery?.nodes.length ?? 0) > 1;
-    return isWanted && !this.history.node(node).wasMovedByCommand && this.history.forgetting([node]) === null;
+    const { clustered, config } = this.scenario.nodes.find(({ name }) => name === node)!;
+    const seeksPeers = config.discovery !== undefined && config.discovery.nodes.length > 1;
+    return (seeksPeers || (clustered && this.hasLostDisk(node))) && !this.hasLeft(node);
   }
 
   hasLostDisk(node: string): boolean {
@@ -306,9 +306,8 @@ export class ReasonsOfNodes {
 
   explainOwnCluster(node: string): Reason {
     const timeUs = this.startedUs(node);
-    // Peer discovery leaves no record of what kept it from the others.
-    const because =
-      this.history.node(node).diskLoss?.because ?? this.history.steps.at(timeUs)[0]?.number ?? 0;
+    // Peer discovery leaves no record of what kept it from the others, so only a rerun can name such a step.
+    const because = this.history.node(node).diskLoss?.because;
     return this.reason(reasonTexts.foundedCluster(node), { timeUs, because });
   }
 
