@@ -6,7 +6,8 @@ import { SECOND_US } from '../../sim/model/time.ts';
 import { findOriginal } from '../checker/control/pair.ts';
 import type { RunRecording, TrackedMessage } from '../checker/recording.ts';
 import { type AllowedRange, contains, largest, nearestText, type Violation } from '../checker/violation.ts';
-import type { AnswerLaw } from './law.ts';
+import { checkControlRun } from './control-run.ts';
+import { type AnswerLaw, joinLaws } from './law.ts';
 
 const ROUNDING_SECONDS = 0.01;
 /** A shorter delay is no wait. */
@@ -14,7 +15,7 @@ const LATENCY_SECONDS = 1;
 
 type PublishingClient = Extract<Workload, { readonly kind: 'publish' }>;
 
-export const checkObservedWaits: AnswerLaw = ({ recording }) => {
+const checkClientHistories: AnswerLaw = ({ recording }) => {
   const { result } = recording.run;
   const publishers = [...recording.clients].flatMap(([client, spec]) =>
     isPublisher(spec) ? { client, spec, silence: measurePublisherSilence(recording, client, spec) } : [],
@@ -44,6 +45,8 @@ export const checkObservedWaits: AnswerLaw = ({ recording }) => {
   };
   return [...ofClients, ...compare('outage', 'scorecard', result.scorecard.outage.seconds, outage)];
 };
+
+export const checkObservedWaits = joinLaws(checkClientHistories, checkControlRun);
 
 function compare(what: string, where: string, seconds: number, seen: AllowedRange): readonly Violation[] {
   if (contains(seen, seconds, ROUNDING_SECONDS)) return [];

@@ -72,12 +72,14 @@ function listPublishers(workloads: readonly Workload[], tally: MessageTally, end
       const publishesUs = own.map(({ firstPublishedUs }) => firstPublishedUs);
       const confirmsUs = own.flatMap(({ confirmedUs }) => confirmedUs ?? []);
       const untilUs = own.length === workload.messages ? findGreatest(publishesUs) : (stopUs ?? endUs);
-      // Nobody waits for the confirm of a message that was given up with its connection.
+      // Nobody waits for the confirm of a message that was given up with its channel, or after its timeout.
       const stillWaits = own.some(
         ({ confirmedUs, isNacked, publishes, publishedUs }) =>
           confirmedUs === null &&
           !isNacked &&
-          (publishes > 1 || publishedUs > tally.getLastDisconnectUs(name)),
+          (publishes > 1 ||
+            publishedUs >
+              Math.max(tally.getLastDisconnectUs(name), endUs - (workload.confirmTimeoutUs ?? Infinity))),
       );
       return {
         confirms,

@@ -69,7 +69,8 @@ export class MessageTally {
     if (event.kind === 'publish_skipped') this.skipped += 1;
     if (event.kind === 'publish_skipped' && this.started.has(event.client)) this.unsent += 1;
     if (event.kind === 'publish_skipped' || event.kind === 'published') this.started.add(event.client);
-    if (event.kind === 'connection_lost') this.lastDisconnectsUs.set(event.client, event.timeUs);
+    if (event.kind === 'connection_lost' || event.kind === 'channel_lost')
+      this.lastDisconnectsUs.set(event.client, event.timeUs);
     if (!('message' in event)) return;
     if (event.kind === 'published') return this.publish(event.message, event.timeUs);
     const message = this.messages.get(event.message.id);

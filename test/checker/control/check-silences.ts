@@ -121,8 +121,10 @@ function awaitsConfirm(run: RunRecording): boolean {
 }
 
 function endsDown(run: RunRecording, queue: string): boolean {
-  const last = run.events('queue_down', 'queue_up').findLast(({ fields }) => fields['queue'] === queue);
-  return last?.fields['record'] === 'queue_down';
+  const last = run
+    .events('queue_down', 'queue_up', 'queue_deleted', 'queue_declared')
+    .findLast(({ fields }) => fields['queue'] === queue);
+  return ['queue_down', 'queue_deleted'].includes(String(last?.fields['record']));
 }
 
 function hasMessagesLeft({ copies }: RunRecording): boolean {

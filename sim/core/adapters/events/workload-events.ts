@@ -2,6 +2,7 @@
 import type { Journal, RecordType } from '../../../model/kernel/journal.ts';
 import { connectionLost } from '../../../model/world/records/cluster.ts';
 import * as records from '../../../model/world/records/messages.ts';
+import { CHANNEL_LOSS_WAITS, waitBegan } from '../../../model/world/records/reasons.ts';
 import type { HeardRecord } from '../../../model/world/records/record.ts';
 import { formatMessageId, type MessageNumbers } from './message-id.ts';
 
@@ -9,7 +10,7 @@ import { formatMessageId, type MessageNumbers } from './message-id.ts';
 export type WorkloadEvent = { readonly timeUs: number } & (
   | ({ readonly client: string; readonly message: ClientMessage } & MessageOperation)
   /** `publish_skipped`: a publisher had no open channel at its turn. */
-  | { readonly kind: 'publish_skipped' | 'connection_lost'; readonly client: string }
+  | { readonly kind: 'publish_skipped' | 'connection_lost' | 'channel_lost'; readonly client: string }
   /** The drain at the end of the run has taken a message out of a queue. */
   | { readonly kind: 'drained'; readonly message: ClientMessage; readonly queue: string }
 );
@@ -72,6 +73,9 @@ export function watchWorkloads(journal: Journal, listener: (event: WorkloadEvent
   journal.on(connectionLost, ({ timeUs, client }) =>
     listener({ timeUs, kind: 'connection_lost', client: text(client) }),
   );
+  journal.on(waitBegan, ({ timeUs, subject, kind }) => {
+    if (CHANNEL_LOSS_WAITS.has(text(kind))) listener({ timeUs, kind: 'channel_lost', client: text(subject) });
+  });
   journal.on(records.drained, (record) =>
     listener({
       timeUs: record.timeUs,

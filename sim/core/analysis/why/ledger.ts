@@ -190,6 +190,9 @@ export class Ledger {
     this.reasons = isWhole(scenario)
       ? new Reasons(this.history, scenario, {
           listConsumers: (queue, timeUs) => this.consumers.of(queue, timeUs),
+          listPossibleConsumers: (queue) =>
+            this.stays.possibleConsumers(queue).map(({ workload }) => workload),
+          getMoves: () => this.jobs.jobs.routes,
           listPublishers: () => this.accounts.publishers,
         })
       : null;
@@ -293,9 +296,9 @@ export class Ledger {
     const unserved = consumers.unserved(queues, endUs);
     // A wait that is too short for a stall still lasts until the end.
     const unservedNames = new Set(consumers.unserved(queues, endUs, SHORT_WAIT_US).map(({ queue }) => queue));
-    const unanswered = new Set(publishers.filter((each) => each.awaitsConfirm).map(({ name }) => name));
+    const unanswered = new Map(publishers.map(({ name, unanswered: span }) => [name, span?.untilUs]));
     const openWaits = {
-      awaitsConfirm: (client: string) => unanswered.has(client),
+      findUnansweredUs: (client: string) => unanswered.get(client),
       awaitsDelivery: (client: string) => consumers.consumesAny(client, unservedNames),
     };
     const handled = queues.map(({ endToEnd }) => endToEnd);

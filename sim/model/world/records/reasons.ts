@@ -72,6 +72,13 @@ export type RecordedWaitKind =
   | 'credit'
   | 'restart'
   | 'no_restart';
+/** A client begins one of these when it loses its channel, even if its connection goes on. */
+export const CHANNEL_LOSS_WAITS: ReadonlySet<string> = new Set<RecordedWaitKind>([
+  'reopen',
+  'no_reopen',
+  'process_restart',
+  'stopped',
+]);
 /** The subject waits. `on` is the node, queue or peer that it waits for, or empty. */
 export const waitBegan = record(
   'wait_began',

@@ -76,6 +76,7 @@ export class JepsenHistory implements Exporter {
         return this.takeOut(timeUs, event.message.id);
       case 'connection_lost':
         return this.abandon(timeUs, event.client, 'connection lost');
+      case 'channel_lost':
       case 'publish_skipped':
       case 'acked':
       case 'dropped':

@@ -13,7 +13,6 @@ import type { NodeHistories } from './node-history.ts';
 import { type OnQueueChange, QueueHistory } from './queue-history.ts';
 import type { Replicas } from './replicas.ts';
 import type { Span } from './spans.ts';
-import { SpanIndex } from './span-index.ts';
 
 /** Reasons for which a queue ends when nobody uses it anymore. */
 const NOT_WANTED = new Set(['auto_delete', 'expired', 'exclusive_owner_down']);
@@ -29,7 +28,6 @@ export class QueueHistories {
   private readonly byName = new Map<string, QueueHistory>();
   private readonly listeners: OnQueueChange[] = [];
   /** The outages of all queues. Built on demand, and dropped when one begins or ends. */
-  private outageIndex: ReturnType<typeof indexOutages> | null = null;
 
   constructor(
     private readonly journal: Journal,
@@ -134,25 +132,6 @@ export class QueueHistories {
     return NOT_WANTED.has(why) && this.log.at(because)?.because === 0;
   }
 
-  /** The outage of this queue that covers most of the period, and at least half of it; null if there is none. */
-  longestOutage(
-    fromUs: number,
-    untilUs: number,
-    name: string,
-  ): { queue: QueueHistory; gone: QueueGone } | null {
-    const queue = this.byName.get(name);
-    return indexOutages(queue === undefined ? [] : [queue]).covering(fromUs, untilUs);
-  }
-
-  /** The same among the eligible queues. */
-  findEligibleOutage(
-    { fromUs, untilUs }: Span,
-    isEligible: (queue: string) => boolean,
-  ): { queue: QueueHistory } | null {
-    this.outageIndex ??= indexOutages([...this.byName.values()]);
-    return this.outageIndex.covering(fromUs, untilUs, ({ queue }) => isEligible(queue.name));
-  }
-
   /**
    * The last record by which a leader lost another member: the member's node was lost or went out of service, or the
    * member stopped. A loss that is over counts only if there is no other.
@@ -167,12 +146,10 @@ export class QueueHistories {
   private beginOutage(history: QueueHistory, fromUs: number, gone: QueueGone): void {
     history.gone = gone;
     history.downSinceUs = fromUs;
-    this.outageIndex = null;
     if (history.outages.length < OUTAGES_MAX) history.outages.push({ gone, fromUs, untilUs: Infinity });
   }
 
   private endOutage({ outages, sightLosses }: QueueHistory, timeUs: number): void {
-    this.outageIndex = null;
     for (const outage of [...outages, ...sightLosses])
       if (outage.untilUs === Infinity) outage.untilUs = timeUs;
   }
@@ -554,10 +531,6 @@ export class QueueHistories {
       getQueue(queue).unacknowledgedLink = { link: journal.text(link), rule: rules[rule]?.id ?? '' };
     });
   }
-}
-
-function indexOutages(queues: readonly QueueHistory[]) {
-  return new SpanIndex(queues.flatMap((queue) => queue.outages.map((outage) => ({ queue, ...outage }))));
 }
 
 /** The fact with the highest number; null if there is none. */

@@ -333,8 +333,8 @@ export class PublisherAccount {
   highestPublished = -1;
   publishedIds = 0;
   hasConfirms = false;
-  /** The publisher has a publish without an answer at the end of the run, which was not lost with a connection. */
-  awaitsConfirm = false;
+  /** When the first and the last publish were sent that can still be answered at the end; null if there is none. */
+  unanswered: { readonly fromUs: number; readonly untilUs: number } | null = null;
 
   constructor(
     readonly number: number,

@@ -62,8 +62,8 @@ export interface ClientWaits {
 
 /** Says which clients still wait for something when the workloads end. */
 export interface OpenWaits {
-  /** True if a publish of this client may still be answered. */
-  readonly awaitsConfirm: (client: string) => boolean;
+  /** The time of this client's last publish that may still be answered; undefined if there is none. */
+  readonly findUnansweredUs: (client: string) => number | undefined;
   /** True if messages are left for this client. */
   readonly awaitsDelivery: (client: string) => boolean;
 }
@@ -328,7 +328,7 @@ export class Availability {
    */
   close(
     endUs: number,
-    { awaitsConfirm, awaitsDelivery }: OpenWaits,
+    { findUnansweredUs, awaitsDelivery }: OpenWaits,
     handled: readonly LatencyHistogram[],
   ): AvailabilitySummary {
     for (const ofQueue of handled) this.total.endToEnd.include(ofQueue);
@@ -345,7 +345,7 @@ export class Availability {
       publishes(client.workload) ? computePublishingEndUs(client, endUs) : publishingUntilUs;
     for (const client of clients) {
       const { name, workload, meters } = client;
-      const isOpen = wantsConfirms(workload) && awaitsConfirm(name);
+      const isOpen = awaitsConfirm(workload, findUnansweredUs(name), endUs);
       if (isOpen)
         for (const each of [this.total, meters])
           each.awaitConfirm({ fromUs: untilUs(client), untilUs: endUs });
@@ -425,6 +425,12 @@ function publishes(workload: Workload): boolean {
 
 function wantsConfirms(workload: Workload): boolean {
   return isPublisher(workload) && workload.confirms;
+}
+
+/** A publisher with a confirm timeout gives a message up, or publishes it again. */
+function awaitsConfirm(workload: Workload, sentUs: number | undefined, endUs: number): boolean {
+  if (sentUs === undefined || !isPublisher(workload) || !workload.confirms) return false;
+  return workload.republishUnconfirmed || sentUs + (workload.confirmTimeoutUs ?? Infinity) > endUs;
 }
 
 /** Without confirms, only its late publishes show that a publisher with a buffer was offline. */

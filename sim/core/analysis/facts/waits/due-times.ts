@@ -33,12 +33,13 @@ export class DueTimes {
       const target = accounts.routedTo(source.publisher, queue);
       if (target.flags.get(sequence) !== 0) return;
       const sources = this.getSources(target);
-      if (journal.text(reason) !== 'expired' || !this.isDelay(source))
-        return void sources.set(source, Infinity);
+      if (!this.isDelay(source)) return void sources.set(source, Infinity);
       // The scenario does not show every TTL. The quickest message does, unless all of them were held up.
       const sentUs = source.publisher.sendTimes.of(sequence);
       const knownUs = sources.get(source) ?? this.findDelayUs(source) + this.findTtlUs(source);
-      sources.set(source, sentUs === -1 ? knownUs : Math.min(knownUs, timeUs - sentUs));
+      // A length limit lets some messages out early, which does not change when the others are due.
+      const showsTtl = sentUs !== -1 && journal.text(reason) === 'expired';
+      sources.set(source, showsTtl ? Math.min(knownUs, timeUs - sentUs) : knownUs);
     });
   }
 

@@ -5,6 +5,7 @@
 import type { History } from '../../facts/cluster/history.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { fail } from '../../../../model/kernel/invariant.ts';
+import { CHANNEL_LOSS_WAITS } from '../../../../model/world/records/reasons.ts';
 import { CauseIndex } from './cause-index.ts';
 import { CauseTally } from './cause-tally.ts';
 import { findMoveCause, findRepeatCause } from './causes-repeated.ts';
@@ -105,6 +106,9 @@ export class Outcomes {
     const { name, copyAccounts, publishedIds } = publisher;
     for (const account of copyAccounts) this.queueEnds.set(account, this.end.queue(account.queue.name));
     const copiesSettled = new Map<CopyAccount, number>();
+    const channelLoss = this.history.waits
+      .list('client', name)
+      .findLast(({ kind, fromUs }) => CHANNEL_LOSS_WAITS.has(kind) && fromUs < this.end.endUs);
     let idsSettled = 0;
 
     walkMessageRanges(publisher, (range) => {
@@ -112,6 +116,7 @@ export class Outcomes {
       const fates = copies.map((copy) => this.settleCopy(copy, range));
       this.countDuplicates(range);
       this.countMessages(range, fates);
+      noteUnanswered(range, channelLoss?.fromUs ?? -Infinity);
       this.settleMessages(range, fates);
       idsSettled += count;
       for (const { account } of copies) copiesSettled.set(account, (copiesSettled.get(account) ?? 0) + count);
@@ -189,10 +194,7 @@ export class Outcomes {
 
   /** Adds messages to the metrics that do not depend on whether the messages are lost. */
   private countMessages(range: MessageRange, fates: readonly CopyFate[]): void {
-    const { publisher, flags, to, count } = range;
-    const isOpen = (flags & (IdFlag.confirmed | IdFlag.nacked)) === 0;
-    const isOnConnection = to - 1 > (publisher.connectionsLost.at(-1)?.highest ?? -1);
-    if (isOpen && (isOnConnection || (flags & IdFlag.republished) !== 0)) publisher.awaitsConfirm = true;
+    const { publisher, flags, count } = range;
     if ((flags & (IdFlag.drained | IdFlag.delivered)) === IdFlag.drained)
       publisher.workload.counts.drained += count;
     if ((flags & IdFlag.delivered) === 0 && (fates.includes('drained') || fates.includes('waiting')))
@@ -403,6 +405,23 @@ export class Outcomes {
     const isInFlight = (flags & CopyFlag.stored) === 0 && endDecision === 0;
     return isInFlight && queues.wasGivenUp(queues.get(account.queue.name));
   }
+}
+
+/** No answer comes for a publish whose channel or connection is gone, unless it is published again. */
+function noteUnanswered({ publisher, flags, from, to }: MessageRange, channelLostUs: number): void {
+  if ((flags & IdFlag.confirmed) !== 0) return;
+  const { times, connectionsLost, unanswered } = publisher;
+  const sentUs = times.of(to - 1);
+  // An answer takes the time of its publish away, and another attempt brings it back.
+  if ((flags & IdFlag.nacked) !== 0 && sentUs < 0) return;
+  const firstOnConnection = (connectionsLost.at(-1)?.highest ?? -1) + 1;
+  const isRepublished = (flags & IdFlag.republished) !== 0;
+  if (!isRepublished && (to <= firstOnConnection || sentUs <= channelLostUs)) return;
+  const firstUs = times.of(isRepublished ? from : Math.max(from, firstOnConnection));
+  publisher.unanswered = {
+    fromUs: unanswered?.fromUs ?? Math.max(firstUs, channelLostUs),
+    untilUs: Math.max(sentUs, unanswered?.untilUs ?? sentUs),
+  };
 }
 
 /** Nobody has waited for these copies. */

@@ -6,7 +6,8 @@ import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts'
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { type HeldUp, type StallText, stallTexts as texts } from './stall-texts.ts';
 import { createMemberLookup, type StallDraft, type StallFacts } from './facts.ts';
-import type { Reason } from '../clauses/explanation.ts';
+import { listRecords, type Reason } from '../clauses/explanation.ts';
+import { findStep } from '../clauses/trace.ts';
 import { type ClientWait, isAfterStop } from './waits.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { isDownFor } from './of-queues.ts';
@@ -38,18 +39,6 @@ export function findClientWaits(
       { ...wait, workloads: consumers, queue },
       createMemberLookup(observation)(queue),
     );
-  // A confirm that never comes is that of a message which was held up at some earlier time.
-  const explainEarlier = ({ wants, isLasting, workload, queue = '', untilUs }: ClientWait): Reason | null =>
-    wants === 'confirm' && isLasting
-      ? reasons.obstacles.explain({
-          workloads: [workload],
-          queue,
-          wants: 'episode',
-          fromUs: workload.startUs,
-          untilUs,
-          isLasting: false,
-        })
-      : null;
   // A client that still waits for a queue or cluster that is down waits for the same reason.
   const findReason = (wait: ClientWait): Reason | null => {
     const down = wait.isLasting
@@ -61,7 +50,10 @@ export function findClientWaits(
       wait.wants === 'delivery' ? waitsFor.get(wait.queue)!.find((other) => holdsUp(other, wait)) : undefined;
     // Consumers share what delayed the publisher's messages, not what kept it from sending others.
     const shared = publisher && explainWait({ ...publisher, unsent: 0 });
-    return down?.reason ?? shared ?? explainWait(wait) ?? explainEarlier(wait);
+    const own = explainWait(wait);
+    const findFault = (reason: Reason) => findStep(listRecords(reason), reasons.history);
+    const isShared = shared && (own === null || findFault(own) === findFault(shared));
+    return down?.reason ?? (isShared ? shared : own);
   };
   const heldUp = (together: readonly ClientWait[], reason: Reason | null): HeldUp => {
     if (reason?.kind === 'alarm_set') return 'blocked';
@@ -131,7 +123,7 @@ export function findClientWaits(
 }
 
 /**
- * True if a wait of consumers has the same reason as the wait of a publisher: both wait for their queue at the same
+ * True if a wait of consumers may have the same reason as the wait of a publisher: both wait for their queue at the same
  * time, and the consumers wait until the publisher goes on.
  */
 function holdsUp(publisher: ClientWait, consumer: ClientWait): boolean {

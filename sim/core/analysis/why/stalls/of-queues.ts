@@ -12,7 +12,7 @@ import type { Reason } from '../clauses/explanation.ts';
 
 /** Queues that clients cannot use at the end although nodes run. Queues with the same reason are reported together. */
 export function findQueueStalls(
-  { scenario, reasons, getCounts }: StallFacts,
+  { scenario, reasons, getCounts, endUs }: StallFacts,
   { queues, seenBy, running }: Observation,
 ): readonly StallDraft[] {
   const byReason = new Map<
@@ -36,8 +36,8 @@ export function findQueueStalls(
     if (isUsed && (queue.type !== 'classic' || !isMissed)) continue;
     const nodes = isUsed ? blind : [];
     const reason = isUsed
-      ? reasons.clients.explainLostSight(name, blind, running)
-      : reasons.clients.explainQueue(name);
+      ? reasons.clients.explainLostSight(name, blind, running, endUs)
+      : reasons.clients.explainQueue(name, endUs);
     getOrInsert(byReason, reason.ofAnyQueue, () => ({ reason, names: [], nodes })).names.push(name);
   }
   return [...byReason.values()].map(({ reason, names, nodes }) => ({

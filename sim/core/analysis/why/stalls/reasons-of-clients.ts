@@ -7,13 +7,15 @@ import { findStarvingCause, findWaitingCause } from '../message-fates/causes-stu
 import { explainHeldLetters } from './obstacles/held-letters.ts';
 import type { Obstacles } from './obstacles/obstacles.ts';
 import { isLock } from '../../facts/cluster/replies.ts';
-import type { DecisionMoment } from '../../facts/cluster/fact.ts';
+import type { DecisionMoment, OutageFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { measureOverlapUs, type Span } from '../../facts/cluster/spans.ts';
 import { compareByLength } from '../../facts/messages/gap-meter.ts';
 import { type ReasonText, reasonTexts } from '../clauses/reason-texts.ts';
 import { getCauses, listEntryRecords, type Reason } from '../clauses/explanation.ts';
 import { type ReasonMoment, createReason, type StallScenario } from '../clauses/create-reason.ts';
+import { findRecords } from '../clauses/trace.ts';
+import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import type { QueueUsers } from './obstacles/identity.ts';
 
 const CHANNEL_ERROR_MIN = 400;
@@ -45,27 +47,45 @@ export class ReasonsOfClients {
     return this.history.queue(queue).type === 'stream';
   }
 
-  explainQueue(name: string): Reason {
+  /** Without a record of its failure, a queue that has had a leader is only known to be down at `endUs`. */
+  explainQueue(name: string, endUs: number): Reason {
     const queue = this.history.queue(name);
+    const knownUs = queue.leaderships.size === 0 ? 0 : endUs;
     const parted = this.firstPartition();
     if (!queue.exists && parted !== null)
       return this.reason(reasonTexts.deletedOnOneSide(name), queue.lastGone ?? parted);
     if (queue.type === 'classic' && (!queue.exists || queue.leader === null)) {
-      const at = queue.lastGone ?? { timeUs: 0, because: 0 };
+      const at = queue.lastGone ?? { timeUs: knownUs };
       return this.reason(reasonTexts.recordWithoutProcess(name), at);
     }
     // A leader without a majority still leads, so its queue has no record of an end.
     const memberLost = this.history.queues.lastMemberLost(queue);
-    const sinceUs = queue.replicas.minoritySinceUs ?? memberLost?.timeUs ?? 0;
-    return findWaitingCause(queue, null, this.history, sinceUs);
+    const outage = this.findReplicaOutage(queue);
+    const sinceUs = queue.replicas.minoritySinceUs ?? (memberLost ?? outage)?.timeUs ?? knownUs;
+    const cause = findWaitingCause(queue, null, this.history, sinceUs);
+    return getCauses(cause).length > 0
+      ? cause
+      : { ...cause, causes: findRecords(this.history, outage?.number) };
+  }
+
+  /** The last outage from which a replica has not returned: its node is still frozen or down, or was reset. */
+  private findReplicaOutage({ replicas: { leaders, mirrors } }: QueueHistory): OutageFact | undefined {
+    return [...leaders.all, ...mirrors.all]
+      .flatMap(({ node, fromUs }) => this.history.node(node).outages.between(fromUs, Infinity))
+      .filter(({ how, untilUs }) => untilUs === Infinity || how === 'reset')
+      .toSorted((a, b) => b.number - a.number)[0];
   }
 
   /** The reason why these nodes take a classic queue for down that other nodes use. */
-  explainLostSight(name: string, nodes: readonly string[], running: Observation['running']): Reason {
-    const { leader, lastGone } = this.history.queue(name);
-    const home = leader ?? name;
+  explainLostSight(
+    name: string,
+    nodes: readonly string[],
+    running: Observation['running'],
+    endUs: number,
+  ): Reason {
+    const { leader: home, lastGone } = this.history.queue(name);
     // If the queue's own node takes it for down, the other nodes are the ones that are wrong.
-    if (nodes.includes(home)) return this.explainQueue(name);
+    if (home === null || nodes.includes(home)) return this.explainQueue(name, endUs);
     const isApart = nodes.every((node) => running[node]?.includes(home) === false);
     const [node = ''] = nodes;
     const outage = this.history.node(node).outages.all.findLast(({ untilUs }) => untilUs !== Infinity);
@@ -76,7 +96,7 @@ export class ReasonsOfClients {
     return createReason(
       this.history,
       text,
-      lastGone ?? lost ?? { timeUs: 0 },
+      lastGone ?? lost ?? { timeUs: endUs },
       separation ? [separation.number] : [],
     );
   }

@@ -107,14 +107,17 @@ export class ClientObstacles {
     const cluster = this.findOnlyCluster(workload, wait);
     if (cluster !== undefined) return `. It knew no host outside cluster "${cluster}", which was down`;
     const { via } = workload;
-    const isPaused = ({ name }: Workload['via'][number]): boolean =>
-      this.history
-        .node(name)
-        .outages.all.some(
-          (outage) =>
-            outage.how === 'paused' && measureOverlapUs(outage, wait) * 2 > wait.untilUs - wait.fromUs,
-        );
-    return via.length > 1 && via.every(isPaused)
+    const arePaused = (timeUs: number): boolean =>
+      via.every(({ name }) =>
+        this.history
+          .node(name)
+          .outages.at(timeUs)
+          .some(({ how }) => how === 'paused'),
+      );
+    const outages = via.flatMap(({ name }) =>
+      this.history.node(name).outages.between(wait.fromUs, wait.untilUs),
+    );
+    return via.length > 1 && outages.some(({ fromUs }) => arePaused(fromUs))
       ? ' or its other nodes, because all of them had paused'
       : undefined;
   }

@@ -17,15 +17,16 @@ import { findRecords } from '../../clauses/trace.ts';
 import { getVersion } from '../../../../../model/catalog/versions/versions.ts';
 import { listQueueClients } from './queue-clients.ts';
 import { areClusterPeers } from '../../../../scenario/clusters.ts';
-import type { Identity } from './identity.ts';
+import type { MessagePaths } from './message-paths.ts';
 
+/** Nodes that are connected again need this long to resume their work. */
 const REJOINING_US = 2_000_000;
 
 export class ClusterObstacles {
   constructor(
     private readonly history: History,
     private readonly scenario: StallScenario,
-    private readonly identity: Identity,
+    private readonly getPaths: () => MessagePaths,
   ) {}
 
   /** What separated the nodes of the clients and of the queue's leaders from their peers, the deepest first. */
@@ -42,10 +43,20 @@ export class ClusterObstacles {
     // Of two faults that each would explain a wait, the later one only joined in.
     const findOriginUs = ({ record }: RecordedWait): number =>
       (history.behind(record.number, 'step') ?? record).timeUs;
+    // Only a shovel or a federation link ties work to another cluster.
+    const isLinked = this.getPaths()
+      .findUpstream(period)
+      .queues.some((name) => history.queue(name).link !== null);
+    const isTied = (node: string, peer: string): boolean =>
+      isLinked ||
+      period.wants === 'reply' ||
+      node === peer ||
+      areClusterPeers(this.scenario.nodes, node, peer);
     const waits = nodes
       .flatMap((node) =>
         peers.flatMap((peer) => history.waits.listFor('host', node, peer).map((wait) => ({ node, wait }))),
       )
+      .filter(({ node, wait }) => isTied(node, wait.on))
       .toSorted((a, b) => findOriginUs(a.wait) - findOriginUs(b.wait));
     const roles = this.findRoles(period.queue, period.fromUs);
     // Any node can hold up a change of metadata. Otherwise, only a node with a role can explain a wait.
@@ -72,7 +83,9 @@ export class ClusterObstacles {
         ...this.listMembersElsewhere(period, servers, roles),
         ...waits.filter(({ wait }) => isNeeded(wait.on)).map(toObstacle),
         ...this.listSaturations(period, nodes),
-        ...minorities.filter(({ isOfQueue }) => isOfQueue),
+        ...minorities
+          .filter(({ isOfQueue }) => isOfQueue)
+          .map((each) => ({ ...each, phases: waits.map(({ wait }) => wait) })),
       ],
       remote: [
         ...losses.map((lost) => ({
@@ -87,9 +100,9 @@ export class ClusterObstacles {
   }
 
   /** The periods in which an alarm at the destination blocked a shovel or a federation link. */
-  listLinkBlocks(period: HeldPeriod): readonly WaitObstacle[] {
+  listLinkBlocks(links: readonly string[]): readonly WaitObstacle[] {
     const { history } = this;
-    const placements = history.links.placements.filter(({ link }) => this.identity.admits(period, { link }));
+    const placements = history.links.placements.filter(({ link }) => links.includes(link));
     return [...groupBy(placements, ({ node }) => node)].flatMap(([node, own]) =>
       history.waits
         .list('host', node)
@@ -128,13 +141,14 @@ export class ClusterObstacles {
   /** The nodes to which publishers were connected when the period began, each with one of them. */
   private findPublishers(period: HeldPeriod): ReadonlyMap<string, string> {
     return new Map(
-      this.scenario.workloads.filter(isPublisher).flatMap((workload) => {
-        const [client] = getWorkloadClients(workload);
-        const node = client && this.history.serverOf(workload.name, client.name, period.fromUs);
-        return node && this.identity.admits(period, { workload: workload.name })
-          ? [[node, workload.name] as const]
-          : [];
-      }),
+      this.getPaths()
+        .findUpstream(period)
+        .workloads.filter(isPublisher)
+        .flatMap((workload) => {
+          const [client] = getWorkloadClients(workload);
+          const node = client && this.history.serverOf(workload.name, client.name, period.fromUs);
+          return node ? [[node, workload.name] as const] : [];
+        }),
     );
   }
 

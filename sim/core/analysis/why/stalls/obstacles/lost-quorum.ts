@@ -17,39 +17,47 @@ export interface LostQuorum {
   readonly span: Span;
 }
 
-/** Null unless the majority was missing for at least half of the period. `members` are those at the end of the run. */
-export function findLostQuorum(
+/** Each time in the period at which the majority was missing. `members` are those at the end of the run. */
+export function listLostQuorums(
   history: History,
   queue: QueueHistory,
   members: readonly string[],
   period: Span,
-): LostQuorum | null {
-  if (!hadMembers(queue, members, period.untilUs)) return null;
-  const covers = (span: Span | null): boolean =>
-    span !== null && measureOverlapUs(span, period) * 2 >= period.untilUs - period.fromUs;
-  const missing = members
-    .flatMap((node) => {
-      const partition = history.pods.zonePartitions.find(
-        (each) => each.node === node && covers(history.behind(each.because, 'step')),
-      );
-      const span = partition
-        ? history.behind(partition.because, 'step')
-        : history.node(node).outages.all.find(covers);
-      return span ? [{ node, span, zone: partition?.zone ?? null }] : [];
+): readonly LostQuorum[] {
+  if (!hadMembers(queue, members, period.untilUs)) return [];
+  const absences = members.map((node) => {
+    const partitions = history.pods.zonePartitions.flatMap((each) => {
+      const span = each.node === node ? history.behind(each.because, 'step') : null;
+      return span === null ? [] : { node, span, zone: each.zone };
+    });
+    const outages = history.node(node).outages.all.map((span) => ({ node, span, zone: null }));
+    return [...partitions, ...outages].filter(({ span }) => measureOverlapUs(span, period) > 0);
+  });
+  const listMissing = (timeUs: number) =>
+    absences
+      .flatMap((own) => own.find(({ span }) => span.fromUs <= timeUs && timeUs < span.untilUs) ?? [])
+      .toSorted((a, b) => a.span.fromUs - b.span.fromUs);
+  const changesUs = new Set(absences.flat().flatMap(({ span }) => [span.fromUs, span.untilUs]));
+  return [...changesUs]
+    .toSorted((a, b) => a - b)
+    .flatMap((timeUs) => {
+      const away = listMissing(timeUs);
+      const deciding = away[Math.ceil(members.length / 2) - 1];
+      if (deciding === undefined) return [];
+      // Members that went later only joined in. Among those that went at once, none was the last.
+      const needed = away.filter(({ span }) => span.fromUs <= deciding.span.fromUs);
+      const untilUs = Math.min(...needed.map(({ span }) => span.untilUs));
+      const missing = listMissing(Math.min(untilUs, period.untilUs) - 1);
+      return {
+        members: members.length,
+        missing: missing.map(({ node }) => node),
+        zone: missing.every(({ zone }) => zone === deciding.zone) ? deciding.zone : null,
+        at: { timeUs: deciding.span.fromUs, because: deciding.span.number },
+        causes: needed.map(({ span }) => span.number),
+        span: { fromUs: deciding.span.fromUs, untilUs },
+      };
     })
-    .toSorted((a, b) => a.span.fromUs - b.span.fromUs);
-  const deciding = missing[Math.ceil(members.length / 2) - 1];
-  if (deciding === undefined) return null;
-  // Members that went later only joined in. Among those that went at once, none was the last.
-  const needed = missing.filter(({ span }) => span.fromUs <= deciding.span.fromUs);
-  return {
-    members: members.length,
-    missing: missing.map(({ node }) => node),
-    zone: missing.every(({ zone }) => zone === deciding.zone) ? deciding.zone : null,
-    at: { timeUs: deciding.span.fromUs, because: deciding.span.number },
-    causes: needed.map(({ span }) => span.number),
-    span: { fromUs: deciding.span.fromUs, untilUs: Math.min(...needed.map(({ span }) => span.untilUs)) },
-  };
+    .filter(({ span }, nth, all) => nth === 0 || span.untilUs > all[nth - 1]!.span.untilUs);
 }
 
 /** False if the queue's members changed, because no record lists the members at an earlier time. */

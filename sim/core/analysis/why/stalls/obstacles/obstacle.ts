@@ -27,6 +27,8 @@ export interface HeldPeriod extends Readonly<Span> {
 export interface WaitObstacle {
   readonly spans: readonly Readonly<Span>[];
   readonly explain: () => Reason;
+  /** The spans of other obstacles that are only its first phase, if the same fault is behind them. */
+  readonly phases?: readonly Span[];
 }
 
 /** An obstacle that lasts from this moment to the end. */
@@ -40,4 +42,20 @@ export function findLongest<S extends Span>(spans: readonly S[], period: Span): 
   return spans.reduce((best, span) =>
     measureOverlapUs(span, period) > measureOverlapUs(best, period) ? span : best,
   );
+}
+
+/** The parts of the periods that lie outside all spans. */
+export function subtractSpans(periods: readonly Span[], spans: readonly Span[]): readonly Span[] {
+  const cut = (period: Span, span: Span): readonly Span[] =>
+    measureOverlapUs(period, span) <= 0
+      ? [period]
+      : [
+          { fromUs: period.fromUs, untilUs: span.fromUs },
+          { fromUs: span.untilUs, untilUs: period.untilUs },
+        ].filter(({ fromUs, untilUs }) => untilUs > fromUs);
+  return spans.reduce((rest, span) => rest.flatMap((period) => cut(period, span)), periods);
+}
+
+export function measureSpansUs(spans: readonly Span[]): number {
+  return spans.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
 }

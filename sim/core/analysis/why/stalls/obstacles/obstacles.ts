@@ -1,88 +1,82 @@
 /**
  * Finds what held up a client. A client depends on its connection, its queue, the queue's replicas and whatever feeds
- * the queue. Each of these has recorded its own waits as spans with causes. The reason for a stall is the span that
- * covers most of it.
+ * the queue. Each of these has recorded its own waits as spans with causes. Only these can be the reason for a
+ * stall, and `holds.ts` chooses among them.
  */
 import type { Workload } from '../../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
 import { isFinalConsumer, DEAD_LETTER_PROBE } from '../../../../scenario/workload-roles.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
-import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
-import { explainRecord, type StallScenario } from '../../clauses/create-reason.ts';
+import { LONG_WAIT_US, SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
+import { computeTurnUs } from '../../../facts/messages/availability.ts';
+import { mergeWindows } from '../../../facts/messages/gap-meter.ts';
+import type { StallScenario } from '../../clauses/create-reason.ts';
 import type { Reason } from '../../clauses/explanation.ts';
 import { ClientObstacles } from './client-obstacles.ts';
 import { ClusterObstacles } from './cluster-obstacles.ts';
 import { QueueObstacles } from './queue-obstacles.ts';
 import { listQueueClients } from './queue-clients.ts';
-import type { HeldPeriod, WaitObstacle } from './obstacle.ts';
-import type { Identity } from './identity.ts';
-
-/** Obstacles that cover this share of what the best one covers are as good. The first of them is the deepest. */
-const AS_GOOD = 0.8;
-/** An obstacle that covers less of a period does not explain it. */
-const SHARE_MIN = 0.2;
-/** Obstacles that may be unrelated count only if the certain ones explain less than this. */
-const CERTAIN_SHARE = 0.5;
+import { type HeldPeriod, measureSpansUs, subtractSpans, type WaitObstacle } from './obstacle.ts';
+import type { Identity, QueueUsers } from './identity.ts';
+import { divideWait, type ObstacleHold } from './holds.ts';
+import { MessagePaths } from './message-paths.ts';
 
 export class Obstacles {
   private readonly clients: ClientObstacles;
   private readonly queues: QueueObstacles;
   private readonly cluster: ClusterObstacles;
+  private madePaths: MessagePaths | undefined;
 
   constructor(
     private readonly history: History,
     private readonly scenario: StallScenario,
     private readonly identity: Identity,
+    private readonly users: QueueUsers,
   ) {
     this.clients = new ClientObstacles(history, scenario);
     this.queues = new QueueObstacles(history);
-    this.cluster = new ClusterObstacles(history, scenario, identity);
+    this.cluster = new ClusterObstacles(history, scenario, () => this.paths);
   }
 
-  /**
-   * The reason for a period; null if no recorded span covers enough of it. `members`: those of the queue at the end.
-   */
+  private get paths(): MessagePaths {
+    return (this.madePaths ??= new MessagePaths(this.scenario.workloads, this.users));
+  }
+
+  /** The reason for a period; null if no record shows it. `members`: those of the queue at the end. */
   explain(period: HeldPeriod, members: readonly string[] = []): Reason | null {
-    const certain = this.listCertain(period, members);
-    const lengthUs = period.untilUs - period.fromUs;
-    const isExplained =
-      measureCoverUs(
-        certain.flatMap(({ spans }) => spans),
-        [period],
-      ) >=
-      lengthUs * CERTAIN_SHARE;
-    const candidates =
-      isExplained || (period.wants === 'episode' && this.beginsEpisode(certain, period))
-        ? certain
-        : [...certain, ...this.listPossible(period)];
-    // Calls can time out in several short episodes, with long times between them.
-    const leastUs = period.wants === 'reply' || period.wants === 'episode' ? 1 : lengthUs * SHARE_MIN;
-    // What is over does not explain why a stall still lasts.
-    const lasting = period.isLasting
-      ? [...certain, ...this.cluster.listLastingEffects(period)].filter(({ spans }) =>
-          spans.some((span) => isAtEnd(span, period)),
-        )
-      : [];
-    const [main, ...others] = chooseCover(
-      candidates,
-      period,
-      leastUs,
-      chooseCover(lasting, period, leastUs)[0] ?? this.findLastingSplit(period),
-      certain,
+    const direct = this.listDirect(period, members).filter(({ spans }) =>
+      spans.some((span) => measureOverlapUs(span, period) > 0),
     );
-    if (main === undefined)
-      return period.wants === 'confirm' && period.isLasting ? this.explainUnanswered(period) : null;
-    const reason = main.explain();
-    const further = others.map((other) => other.explain()).filter(({ kind }) => kind !== 'apart');
-    return { ...reason, further, queue: period.queue };
+    const isExplained =
+      subtractSpans(
+        [period],
+        direct.flatMap(({ spans }) => spans),
+      ).length === 0 ||
+      (period.wants === 'episode' && this.beginsEpisode(direct, period));
+    const lasting = period.isLasting ? this.findLasting(direct, period) : undefined;
+    const indirect = isExplained ? [] : this.listIndirect(period);
+    const divide = (others: readonly WaitObstacle[]): readonly ObstacleHold[] | null => {
+      const holds = divideWait(this.history, [...(lasting ? [lasting] : []), ...direct, ...others], period);
+      return holds.length > 0 && accountsFor(holds, period) ? holds : null;
+    };
+    const holds = divide(indirect.filter((each) => !isBackground(each, period))) ?? divide(indirect);
+    if (holds === null) return this.explainUnanswered(period, members);
+    const main = holds.find(({ obstacle }) => obstacle === lasting) ?? holds[0]!;
+    const further = holds.filter((hold) => hold !== main && isWorthNaming(hold, main, period));
+    return { ...main.reason, further: further.map(({ reason }) => reason), queue: period.queue };
   }
 
-  private findLastingSplit(period: HeldPeriod): WaitObstacle | undefined {
-    if (!period.isLasting) return undefined;
-    return this.cluster
-      .listSplitBrains(period)
-      .find(({ spans }) => spans.some((span) => isAtEnd(span, period)));
+  /** What is over does not explain why a stall still lasts. */
+  private findLasting(direct: readonly WaitObstacle[], period: HeldPeriod): WaitObstacle | undefined {
+    const { cluster, history } = this;
+    const lasts = ({ spans }: WaitObstacle): boolean =>
+      spans.some(({ fromUs, untilUs }) => fromUs < period.untilUs && untilUs >= period.untilUs);
+    const choose = (obstacles: readonly WaitObstacle[]): WaitObstacle | undefined =>
+      divideWait(history, obstacles.filter(lasts), period)[0]?.obstacle;
+    return (
+      choose(direct) ?? choose(cluster.listLastingEffects(period)) ?? choose(cluster.listSplitBrains(period))
+    );
   }
 
   /** A shovel or federation link stops if its source delivers nothing, or if its destination confirms nothing. */
@@ -102,7 +96,7 @@ export class Obstacles {
 
   /** The reason that follows from the waits of this workload alone. */
   explainOwn(workload: Workload, period: Span): Reason | null {
-    return chooseCover(this.clients.list(workload, period), period, 1)[0]?.explain() ?? null;
+    return divideWait(this.history, this.clients.list(workload, period), period)[0]?.reason ?? null;
   }
 
   /**
@@ -117,41 +111,33 @@ export class Obstacles {
     return obstacles.some(({ spans }) => outages.length === 0 || !spans.every(isWithinOutage));
   }
 
-  /** A publish that was lost with its channel is never confirmed, although the client has long had another channel. */
-  private explainUnanswered(period: HeldPeriod): Reason | null {
-    const waits = period.workloads
-      .flatMap(getWorkloadClients)
-      .flatMap(({ name }) => this.clients.listWaits(name));
-    const isAfterLoss = ({ kind }: RecordedWait): boolean => kind === 'reopen' || kind === 'reconnect';
-    const [loss] =
-      waits.find((wait) => isAfterLoss(wait) && measureOverlapUs(wait, period) > 0)?.record.causes ?? [];
-    return loss === undefined ? null : explainRecord(this.history, loss);
+  /** A confirm that never comes is that of a message which was held up when it was published. */
+  private explainUnanswered(period: HeldPeriod, members: readonly string[]): Reason | null {
+    if (period.wants !== 'confirm' || !period.isLasting) return null;
+    const [sent] = this.paths.listAccounts(period.workloads).flatMap(({ unanswered }) => unanswered ?? []);
+    if (sent === undefined) return null;
+    const span = { fromUs: sent.fromUs, untilUs: sent.untilUs + SHORT_WAIT_US };
+    return this.explain({ ...period, ...span, wants: 'episode', isLasting: false, unsent: 0 }, members);
   }
 
-  /** What has certainly held up the work, the deepest first. */
-  private listCertain(period: HeldPeriod, members: readonly string[]): readonly WaitObstacle[] {
+  /** What the clients themselves and their queue have recorded, the deepest first. */
+  private listDirect(period: HeldPeriod, members: readonly string[]): readonly WaitObstacle[] {
     const { clients, queues } = this;
-    const own = this.isEveryoneHeldUp(period)
-      ? period.workloads.flatMap((each) => clients.list(each, period))
-      : [];
-    const lostQuorum = queues.listLostQuorum(period, members);
-    const silences = own.filter(({ kind }) => kind === 'silence');
-    // A client that was already waiting for a silent node has no part in a later loss of quorum.
-    const findStartUs = (obstacles: readonly WaitObstacle[]): number =>
-      Math.min(...obstacles.flatMap(({ spans }) => spans.map(({ fromUs }) => fromUs)));
-    const earlier = silences.filter((each) => findStartUs([each]) < findStartUs(lostQuorum));
+    const ready = this.listReady(period);
+    const own = period.workloads
+      .flatMap((each) => clients.list(each, period))
+      .map((each) => ({ ...each, spans: subtractSpans(each.spans, ready) }));
     // The state of a queue does not keep a publisher from sending while it has no connection.
     const offline = (period.unsent ?? 0) > 0 ? this.listOffline(period) : [];
     const whileConnected = (obstacle: WaitObstacle): WaitObstacle => ({
       ...obstacle,
-      spans: offline.reduce(subtract, obstacle.spans),
+      spans: subtractSpans(obstacle.spans, offline),
     });
     return [
       ...queues.listStuck(period),
       ...own.filter(({ kind }) => kind === 'frozen'),
-      ...earlier,
-      ...lostQuorum.map(whileConnected),
-      ...silences.filter((each) => !earlier.includes(each)),
+      ...queues.listLostQuorum(period, members).map(whileConnected),
+      ...own.filter(({ kind }) => kind === 'silence'),
       ...queues.listDeclaredTargets(period),
       ...queues.listOutages(period.queue).map(whileConnected),
       ...queues.listKeptConsumers(period),
@@ -168,103 +154,107 @@ export class Obstacles {
   /** The parts of the period in which all clients of the workloads waited to connect. */
   private listOffline(period: HeldPeriod): readonly Span[] {
     const online = period.workloads.flatMap(getWorkloadClients).flatMap(({ name }) =>
-      this.clients
-        .listWaits(name)
-        .filter(({ kind }) => kind === 'reconnect' || kind === 'server')
-        .reduce(subtract, [period]),
+      subtractSpans(
+        [period],
+        this.clients.listWaits(name).filter(({ kind }) => kind === 'reconnect' || kind === 'server'),
+      ),
     );
-    return online.reduce(subtract, [period]);
+    return subtractSpans([period], online);
   }
 
-  /** What may have held up the work: single consumers, the network between the nodes, and everything upstream. */
-  private listPossible(period: HeldPeriod): readonly WaitObstacle[] {
-    const { clients, queues, cluster, history, scenario, identity } = this;
-    const isReceiving = period.wants === 'delivery' || period.wants === 'reply';
-    const elsewhere = history.queues.findEligibleOutage(period, (queue) =>
-      identity.admits(period, { queue }),
-    );
+  /** The parts of the period in which one of several consumers could have taken a message. */
+  private listReady(period: HeldPeriod): readonly Span[] {
+    const clients = period.workloads.flatMap((workload) => listQueueClients(workload, period));
+    if (!['delivery', 'relief'].includes(period.wants) || clients.length < 2) return [];
+    return mergeWindows(clients.flatMap((name) => subtractSpans([period], this.clients.listWaits(name))));
+  }
+
+  /** What lies further along the path of the messages: the network between the nodes, other queues and their clients. */
+  private listIndirect(period: HeldPeriod): readonly WaitObstacle[] {
+    const { clients, queues, cluster, history } = this;
     const { likely, remote } = cluster.list(period);
-    const upstream = isReceiving
-      ? scenario.workloads.filter(
-          (each) =>
-            !isFinalConsumer(each) &&
-            !each.name.startsWith(DEAD_LETTER_PROBE) &&
-            identity.admits(period, { workload: each.name }),
-        )
-      : [];
+    const upstream = this.findUpstream(period);
+    const senders = upstream.workloads.filter(({ name }) => !name.startsWith(DEAD_LETTER_PROBE));
+    const links = [...history.links.sources].flatMap(([link, sources]) =>
+      [...sources].some((queue) => upstream.queues.includes(queue)) ? link : [],
+    );
     return [
       ...period.workloads.flatMap((workload) => clients.list(workload, period)),
       ...queues.listHeldPublishes(period),
       ...likely,
-      ...(elsewhere === null || period.wants === 'relief' ? [] : queues.listOutages(elsewhere.queue.name)),
-      ...upstream.flatMap((workload) => clients.list(workload, period)),
-      ...queues.listFailedRegistrations(period, upstream),
-      ...(isReceiving
-        ? history.links.names
-            .filter((link) => identity.admits(period, { link }))
-            .flatMap((link) => cluster.listLinkOutages(link, period))
-        : []),
-      ...(isReceiving || period.workloads.length === 0 ? cluster.listLinkBlocks(period) : []),
+      ...upstream.queues.flatMap((queue) => (period.wants === 'relief' ? [] : queues.listOutages(queue))),
+      ...this.listTargetOutages(period),
+      ...senders.flatMap((workload) => clients.list(workload, period)),
+      ...queues.listFailedRegistrations(period, senders),
+      ...links.flatMap((link) => cluster.listLinkOutages(link, period)),
+      ...cluster.listLinkBlocks(links),
       ...remote,
       ...queues.listHeldLetters(period),
     ];
   }
 
-  /** A queue that delivers nothing is only explained by its consumers if none of them could have taken a message. */
-  private isEveryoneHeldUp(period: HeldPeriod): boolean {
-    const clients = period.workloads.flatMap((workload) => listQueueClients(workload, period));
-    if (!['delivery', 'relief'].includes(period.wants) || clients.length < 2) return true;
-    const leastUs = (period.untilUs - period.fromUs) * SHARE_MIN;
-    return clients.every((name) => measureCoverUs(this.clients.listWaits(name), [period]) >= leastUs);
+  /** What the awaited messages have to pass. A reply depends on the whole round trip of its request. */
+  private findUpstream(period: HeldPeriod): ReturnType<MessagePaths['findUpstream']> {
+    const { identity, scenario, history } = this;
+    if (period.wants === 'delivery') return this.paths.findUpstream(period);
+    if (period.wants !== 'reply')
+      return { workloads: [], queues: period.workloads.length === 0 ? [period.queue] : [] };
+    return {
+      workloads: scenario.workloads.filter(
+        (each) => !isFinalConsumer(each) && identity.admits(period, { workload: each.name }),
+      ),
+      queues: history.queues.all
+        .map(({ name }) => name)
+        .filter((queue) => identity.admits(period, { queue })),
+    };
+  }
+
+  /** The outages of the queues to which the clients publish. A service that went on during one did not wait for it. */
+  private listTargetOutages({
+    workloads,
+    wants,
+    isLasting,
+    untilUs,
+    targets = [],
+  }: HeldPeriod): readonly WaitObstacle[] {
+    if (wants === 'relief') return [];
+    const hasResumed = wants === 'delivery' && !isLasting;
+    return [...new Set([...targets, ...this.paths.listTargets(workloads)])]
+      .flatMap((queue) => this.queues.listOutages(queue))
+      .filter(({ spans }) => !hasResumed || spans.every((span) => span.untilUs <= untilUs));
   }
 }
 
-function isAtEnd({ fromUs, untilUs }: Span, period: Span): boolean {
-  return fromUs < period.untilUs && untilUs >= period.untilUs;
+/** Work went on in spite of it before and after the wait, as over a lossy link. Any other obstacle says more. */
+function isBackground({ spans }: WaitObstacle, { wants, fromUs, untilUs }: HeldPeriod): boolean {
+  if (wants !== 'confirm' && wants !== 'delivery') return false;
+  return spans.some((span) => span.fromUs < fromUs - SHORT_WAIT_US && span.untilUs > untilUs + SHORT_WAIT_US);
 }
 
-/** The obstacle that covers most of the period, or else `first`. Then those that cover a good part of the rest. */
-function chooseCover(
-  candidates: readonly WaitObstacle[],
-  period: Span,
-  leastUs: number,
-  first?: WaitObstacle,
-  certain = candidates,
-): readonly WaitObstacle[] {
-  const chosen = first === undefined ? [] : [first];
-  let uncovered = (first?.spans ?? []).reduce(subtract, [period]);
-  for (;;) {
-    const rest = uncovered;
-    const coversUs = candidates.map(({ spans }) => measureCoverUs(spans, rest));
-    const mostUs = coversUs.reduce((most, us) => Math.max(most, us), 0);
-    const neededUs = chosen.length === 0 ? leastUs : (period.untilUs - period.fromUs) * SHARE_MIN;
-    if (mostUs === 0 || mostUs < neededUs) return chosen;
-    // A certain obstacle only yields to a deeper one at the same time, not to a shorter one before or after it.
-    const longest = candidates[coversUs.indexOf(mostUs)]!;
-    const besideLongest = certain.includes(longest) ? longest.spans.reduce(subtract, rest) : [];
-    const best = candidates.find(
-      ({ spans }, nth) =>
-        coversUs[nth]! >= mostUs * AS_GOOD && measureCoverUs(spans, besideLongest) < coversUs[nth]!,
-    )!;
-    chosen.push(best);
-    uncovered = best.spans.reduce(subtract, rest);
-  }
+/** True if the work was held up from its first turn in the period, and by more than a latency. */
+function beginsWait(parts: readonly Span[], { fromUs, workloads }: HeldPeriod): boolean {
+  const dueUs = fromUs + SHORT_WAIT_US + Math.max(0, ...workloads.map(computeTurnUs));
+  return measureSpansUs(parts) > SHORT_WAIT_US && parts.some((part) => part.fromUs <= dueUs);
 }
 
-/** The time of these periods that the spans cover. Overlapping spans count once. */
-function measureCoverUs(spans: readonly Span[], periods: readonly Span[]): number {
-  const measure = (all: readonly Span[]): number =>
-    all.reduce((sum, each) => sum + each.untilUs - each.fromUs, 0);
-  return measure(periods) - measure(spans.reduce(subtract, periods));
-}
-
-function subtract(periods: readonly Span[], span: Span): readonly Span[] {
-  return periods.flatMap((period) =>
-    measureOverlapUs(period, span) <= 0
-      ? period
-      : [
-          { fromUs: period.fromUs, untilUs: span.fromUs },
-          { fromUs: span.untilUs, untilUs: period.untilUs },
-        ].filter(({ fromUs, untilUs }) => untilUs > fromUs),
+/** False if the holds neither began the wait, nor outweigh a part of it for which no record shows a reason. */
+function accountsFor(holds: readonly ObstacleHold[], period: HeldPeriod): boolean {
+  // Work was only held up in some parts of such a period.
+  if (period.wants === 'reply' || period.wants === 'episode') return true;
+  const parts = holds.flatMap((hold) => hold.parts);
+  const heldUs = measureSpansUs(parts);
+  return (
+    beginsWait(parts, period) ||
+    subtractSpans([period], parts).every(({ fromUs, untilUs }) => untilUs - fromUs <= heldUs)
   );
+}
+
+/** A further hold is named if it is a stall by itself, or if another fault began the wait with it. */
+function isWorthNaming(
+  { reason, step, parts }: ObstacleHold,
+  main: ObstacleHold,
+  period: HeldPeriod,
+): boolean {
+  const isFirstCause = step !== null && step.line !== main.step?.line && beginsWait(parts, period);
+  return reason.kind !== 'apart' && (isFirstCause || measureSpansUs(parts) >= LONG_WAIT_US);
 }

@@ -18,19 +18,17 @@ import type { History } from '../../../facts/cluster/history.ts';
 import { SILENT_OUTAGES } from '../../../facts/cluster/node-history.ts';
 import type { QueueHistory, QueueOutage } from '../../../facts/cluster/queue-history.ts';
 import type { LoggedRecord, SettingCitation } from '../../../facts/cluster/record-log.ts';
+import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { explainHeldLetters } from './held-letters.ts';
-import { findLostQuorum } from './lost-quorum.ts';
+import { listLostQuorums } from './lost-quorum.ts';
 import { explainRecord, createReason } from '../../clauses/create-reason.ts';
 import type { Reason } from '../../clauses/explanation.ts';
 import { type ReasonText, reasonTexts } from '../../clauses/reason-texts.ts';
-import { type HeldPeriod, type WaitObstacle, since } from './obstacle.ts';
+import { type HeldPeriod, type WaitObstacle, since, subtractSpans } from './obstacle.ts';
 import { findRecords } from '../../clauses/trace.ts';
 import { findVocabulary } from '../../../words/vocabulary.ts';
 
 const { QQ_10, QQ_15 } = rulesByName;
-
-/** When a queue stops serving its clients, deliveries and confirms that were under way may arrive for this long. */
-const IN_FLIGHT_US = 1_000_000;
 
 export class QueueObstacles {
   constructor(private readonly history: History) {}
@@ -47,7 +45,7 @@ export class QueueObstacles {
     const { history } = this;
     const queue = history.queue(name);
     const { leftOut, leaderAskedOnce: asked, outdated } = queue;
-    const isStarving = leftOut !== null && Math.abs(leftOut.timeUs - fromUs) <= IN_FLIGHT_US;
+    const isStarving = leftOut !== null && Math.abs(leftOut.timeUs - fromUs) <= SHORT_WAIT_US;
     const starvedBy = isStarving ? leftOut : queue.starvedBy;
     const obstacles: WaitObstacle[] = [];
     const isConsumed = wants === 'delivery' || wants === 'relief';
@@ -78,17 +76,17 @@ export class QueueObstacles {
   listLostQuorum(period: HeldPeriod, members: readonly string[]): readonly WaitObstacle[] {
     const { history } = this;
     const queue = history.queue(period.queue);
-    const lost = findLostQuorum(history, queue, members, period);
-    if (lost === null) return [];
-    const place = lost.zone === null ? null : { zone: lost.zone };
-    const text = reasonTexts.lostQuorum(queue.name, queue.type, lost.members, lost.missing, place);
-    const explain = (): Reason => {
-      const reason = createReason(history, text, lost.at, lost.causes);
-      // A queue that one failure takes down has too few replicas.
-      const written = lost.missing.length === 1 ? listSizeSettings(queue.name, members) : [];
-      return { ...reason, written };
-    };
-    return [{ spans: [lost.span], explain }];
+    return listLostQuorums(history, queue, members, period).map((lost) => {
+      const place = lost.zone === null ? null : { zone: lost.zone };
+      const text = reasonTexts.lostQuorum(queue.name, queue.type, lost.members, lost.missing, place);
+      const explain = (): Reason => {
+        const reason = createReason(history, text, lost.at, lost.causes);
+        // A queue that one failure takes down has too few replicas.
+        const written = lost.missing.length === 1 ? listSizeSettings(queue.name, members) : [];
+        return { ...reason, written };
+      };
+      return { spans: [lost.span], explain };
+    });
   }
 
   /** The periods without a leader, except those in which a successor only waited for a silent node. */
@@ -100,10 +98,8 @@ export class QueueObstacles {
   }
 
   /** A service that declares the queue to which it publishes is held up by that queue's outages (CLI-22). */
-  listDeclaredTargets({ workloads, queue: own, fromUs, untilUs }: HeldPeriod): readonly WaitObstacle[] {
+  listDeclaredTargets({ workloads, queue: own }: HeldPeriod): readonly WaitObstacle[] {
     const { history } = this;
-    // If its own queue is unavailable, too, the service would get nothing without the declaration either.
-    if (history.queues.longestOutage(fromUs, untilUs, own) !== null) return [];
     return workloads.filter(isForwarder).flatMap((service) =>
       listClientSpecs(service)
         .flatMap(listDeclaredTargets)
@@ -116,29 +112,41 @@ export class QueueObstacles {
             const node =
               refusals.length === 0 ? null : history.client(service.name).nodeAt(refusals[0]!.fromUs);
             const text = reasonTexts.targetUnavailable(service.name, target, node);
-            return { spans: [outage, ...refusals], explain: () => createReason(history, text, outage.gone) };
+            // While its own queue is unavailable too, the service would get nothing without the declaration either.
+            const spans = subtractSpans([outage, ...refusals], history.queue(own).outages);
+            return { spans, explain: () => createReason(history, text, outage.gone) };
           });
         }),
     );
   }
 
   /** The periods in which the queue, or the client's node on its behalf, refused publishes. */
-  listRefusals({ queue, workloads, wants, fromUs }: HeldPeriod): readonly WaitObstacle[] {
+  listRefusals({ queue, workloads, wants }: HeldPeriod): readonly WaitObstacle[] {
     if (wants === 'delivery' || wants === 'declaration' || wants === 'relief') return [];
     const { history } = this;
     const { records } = history;
-    const nodes = workloads.flatMap((each) =>
-      getWorkloadClients(each).map(({ name }) => history.serverOf(each.name, name, fromUs)),
-    );
+    const hasServed = (node: string, { timeUs, untilUs }: LoggedRecord): boolean =>
+      workloads.some((each) =>
+        history
+          .client(each.name)
+          .connections.between(timeUs, untilUs)
+          .some((connection) =>
+            getWorkloadClients(each).some(
+              ({ name }) =>
+                history.findServer(connection.node, name, Math.max(timeUs, connection.fromUs)) === node,
+            ),
+          ),
+      );
     const full = records
       .listSeries(publishRefused)
       .filter((record) => records.read(record, publishRefused).queue === queue)
       .map((record) => this.during(record, reasonTexts.full(queue)));
     const dropped = records.listSeries(publishDropped).flatMap((record) => {
       const { node, rule } = records.read(record, publishDropped);
+      if (workloads.length > 0 && !hasServed(node, record)) return [];
       if (Number(rule) === QQ_10.index)
         return this.during(record, reasonTexts.refusesPublishes(node, findVocabulary(workloads).nacks));
-      const isFull = Number(rule) === QQ_15.index && nodes.includes(node);
+      const isFull = Number(rule) === QQ_15.index && workloads.length > 0;
       return isFull ? this.during(record, reasonTexts.full(queue)) : [];
     });
     return [...dropped, ...full];
@@ -172,7 +180,7 @@ export class QueueObstacles {
     return records
       .listSeries(publishHeldUp)
       .filter((record) => records.read(record, publishHeldUp).queue === queue)
-      .filter((record) => record.untilUs >= fromUs - IN_FLIGHT_US && record.timeUs <= untilUs)
+      .filter((record) => record.untilUs >= fromUs - SHORT_WAIT_US && record.timeUs <= untilUs)
       .map((record) =>
         since(record, () => explainRecord(history, record, reasonTexts.commandLost(queue, channel))),
       );
