@@ -119,10 +119,15 @@ const TASKS = {
     usage: 'SEED COUNT [--results FILE] [--from N] [--keep FOLDER]',
     purpose: 'Check sound setups for every pair of features, and plant one mistake in each.',
   },
+  agreement: {
+    entry: 'agreement.ts',
+    usage: 'SEED COUNT [FAULTS]',
+    purpose: 'Compare what audit and survives report for the same fault, on drawn setups.',
+  },
   estate: {
     entry: 'estate/main.ts',
-    usage: '[QUEUES...] [--program FILE]',
-    purpose: 'Import clusters of 120 and 1,200 queues, and measure a run without and with its patch.',
+    usage: '[QUEUES...] [--program FILE] [--previous FILE] [--only-audit]',
+    purpose: 'Import clusters of 120 and 1,200 queues, and measure an audit, a run and its patch.',
   },
   performance: {
     entry: 'main.ts',

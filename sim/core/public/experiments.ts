@@ -33,20 +33,22 @@ export {
   type ClusterReader,
   computeSettledUs,
   findFailureScenarios,
-  findWeaknessColumn,
-  type JudgedImpact,
-  judgeRun,
   type SearchSettings,
   type WeaknessKind,
 } from '../features/find/index.ts';
 export { predictFlows } from '../features/survival/predict-flows.ts';
-export { adviseOnHazard, findColumnHazards } from '../analysis/verdict/impacts/unavoidable-hazards.ts';
+export { adviseOnHazard } from '../analysis/verdict/impacts/unavoidable-hazards.ts';
+
+// The grid of `survives`, as an audit runs it
+export { AuditGrid } from '../adapters/audit/audit-grid.ts';
+export type { AuditedRun, CellDamage } from '../adapters/audit/cell-damage.ts';
+export type { AuditCell } from '../faults/selections/audit-cells.ts';
 
 // The static risks that the core gets from the rules
 export { type SetupRisks, type StoredRisk, surveyQueues } from '../experiments/setup-risks.ts';
 
 // The usual faults
-export { chainFaults, type FaultStep, outlastsDowntime, stepAt, sudden } from '../faults/fault.ts';
+export { chainFaults, type FaultStep, stepAt, sudden } from '../faults/fault.ts';
 export { describeOmittedFaults } from '../faults/omitted.ts';
 export {
   clusterRestart,
@@ -56,7 +58,6 @@ export {
   nodeLost,
   partitioned,
   powerLoss,
-  selectAuditFaults,
   type Target,
   type TrialFailure,
   whileBehind,

@@ -28,14 +28,18 @@ export { judgeDamage } from '../analysis/verdict/expectations/judge-damage.ts';
 export { classifyGroup } from '../analysis/result/job-outcomes.ts';
 export { rateGroup } from '../analysis/result/ordering.ts';
 export { compareRunsByImpact } from '../analysis/verdict/scorecard/impact-order.ts';
-export { measureScorecard, type Scorecard } from '../analysis/verdict/scorecard/scorecard.ts';
+export {
+  measureScorecard,
+  type Scorecard,
+  type ScorecardColumn,
+} from '../analysis/verdict/scorecard/scorecard.ts';
 
 // Shares of many runs
 export { computeShareInterval, type Interval } from '../analysis/verdict/sweep/intervals.ts';
 
 // Impacts
 export { type Impact, listCauses } from '../analysis/verdict/impacts/impact.ts';
-export { countDropped } from '../analysis/result/counts.ts';
+export { formatOutage, isNoticeable, pickLongerOutage } from '../analysis/words/key-metrics.ts';
 export { listLongestWaits, omitQueueWaits } from '../analysis/result/waits.ts';
 
 // Answers

@@ -51,7 +51,7 @@ const COLUMNS = {
 } as const satisfies Record<string, ScorecardColumn>;
 export type WeaknessKind = keyof typeof COLUMNS;
 
-export function findWeaknessColumn({ kind, isStranded }: JudgedImpact): ScorecardColumn {
+function findWeaknessColumn({ kind, isStranded }: JudgedImpact): ScorecardColumn {
   return isStranded ? 'stuck' : COLUMNS[kind];
 }
 
@@ -123,18 +123,6 @@ export interface ImpactOptions {
   readonly duplicates: boolean;
   /** The handler modules of the searched scenario, for loading its variants. */
   readonly handlers?: HandlerModules;
-}
-
-/**
- * The impacts of a single run that count as weaknesses, worst first. Without a fault-free run to compare with, and
- * without limits, neither waits nor duplicates count.
- */
-export function judgeRun(
-  scenario: Scenario,
-  run: TriedRun,
-  faults: readonly TimedFault[],
-): readonly JudgedImpact[] {
-  return new ImpactJudge(scenario, { maxOutage: null, duplicates: false }).listImpacts(run, faults);
 }
 
 /** Judges the runs of one scenario against its fault-free run. */

@@ -11,7 +11,9 @@ export {
 } from './coverage.ts';
 export { addedFaultNames, describeGrid, formatCellVerdict } from './document.ts';
 export type { CellOutcome, GridCell } from './grid-cell.ts';
-export { listAddedFaults } from './grid.ts';
+export { listAddedFaults, SurvivalGrid } from './grid.ts';
+export { judgeCellRun, type JudgedCellRun } from './judge-cell.ts';
+export { removeFaults } from './setup-steps.ts';
 export { findGridFix, tryFixOnGrid } from './grid-fix.ts';
 export { listFailureRoutes } from './failure-routes.ts';
 export { planCell } from './single-cell.ts';

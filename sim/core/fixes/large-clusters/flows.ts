@@ -62,6 +62,26 @@ export function findFlows(scenario: Scenario): readonly QueueFlow[] {
   return new FlowGraph(scenario).flows();
 }
 
+/** `queues` are those that it names, and `targets` those that each of its routing keys reaches. */
+export interface ClientRoutes extends FlowClient {
+  readonly queues: readonly string[];
+  readonly targets: readonly (readonly string[])[];
+}
+
+export interface ScenarioRoutes {
+  readonly clients: readonly ClientRoutes[];
+  /** Every queue, with the queues that each kind of its dead letters reaches. */
+  readonly deadLetters: ReadonlyMap<string, ClientRoutes['targets']>;
+}
+
+export function findRoutes(scenario: Scenario): ScenarioRoutes {
+  return new FlowGraph(scenario).listRoutes();
+}
+
+function nameUses({ uses }: FlowPart): ClientRoutes['targets'] {
+  return uses.map((queues) => queues.map(({ subject }) => subject));
+}
+
 class FlowGraph {
   private readonly queues = new Map<string, QueuePart>();
   private readonly clients: FlowPart[] = [];
@@ -101,6 +121,14 @@ class FlowGraph {
       for (const used of part.uses.flat())
         if (typeof part.subject !== 'string' || !shared.has(used)) join(part, used);
     return [...groupBy(parts, findRoot).values()].map(buildFlow);
+  }
+
+  listRoutes(): ScenarioRoutes {
+    const clients = this.clients.map((part) => {
+      const [queues = [], ...targets] = nameUses(part);
+      return { ...(part.subject as FlowClient), queues, targets };
+    });
+    return { clients, deadLetters: new Map([...this.queues].map(([name, part]) => [name, nameUses(part)])) };
   }
 
   private queue(name: string): QueuePart {
@@ -221,7 +249,7 @@ function isSharedDeadLetterQueue(queue: QueuePart): boolean {
 }
 
 /** The settings of a client without the fields that `uses` and the traits of queues stand for. */
-export function omitNames(spec: Workload): object {
+function omitNames(spec: Workload): object {
   const unrouted = { exchange: undefined, routingKeys: undefined };
   return {
     ...spec,
@@ -233,6 +261,17 @@ export function omitNames(spec: Workload): object {
     bind: 'bind' in spec && spec.bind?.length,
     publish: isForwarder(spec) && { ...spec.publish, ...unrouted },
   };
+}
+
+/** Equal for clients that differ only in names, placement and rate. */
+export function describeClient({ workload }: FlowClient): string {
+  return JSON.stringify({
+    ...omitNames(workload),
+    via: workload.via.length,
+    vhost: '',
+    user: '',
+    ratePerSecond: 0,
+  });
 }
 
 function findRoot(part: FlowPart): FlowPart {

@@ -14,7 +14,7 @@ import {
 import { changeClients, type Draft, isMap, readRows, formatDraft, setKeys } from '../edits/draft.ts';
 import { tryIfValid } from '../edits/change.ts';
 import { toScenarioData } from '../edits/reread.ts';
-import { type FlowClient, type QueueFlow, findFlows, omitNames } from './flows.ts';
+import { describeClient, type QueueFlow, findFlows } from './flows.ts';
 import { listQueueClasses } from '../trials/affected.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
 import { findObstacle } from './obstacles.ts';
@@ -27,7 +27,7 @@ export interface Groups {
 }
 
 /** Smaller clusters are searched as they are. */
-const QUEUES_MIN = 16;
+export const QUEUES_MIN = 16;
 /** Grouping hides the effects of total load, which is only worth it if it leaves at most this share of the queues. */
 const KEPT_SHARE_MAX = 0.5;
 
@@ -80,14 +80,6 @@ export function keepOneOfEachClass(
       queues.map(({ vhost, name }) => [toResourceName(vhost, name), nth] as const),
     ),
   );
-  const describe = ({ workload }: FlowClient): string =>
-    JSON.stringify({
-      ...omitNames(workload),
-      via: workload.via.length,
-      vhost: '',
-      user: '',
-      ratePerSecond: 0,
-    });
   const countDamaged = ({ queues }: QueueFlow): number =>
     queues.filter((queue) => damaged.has(formatDisplayName(getVhost(queue), toPlainName(queue)))).length;
   const seen = new Set<unknown>();
@@ -95,7 +87,7 @@ export function keepOneOfEachClass(
     .toSorted((a, b) => countDamaged(b) - countDamaged(a))
     .filter(({ queues, clients, signature }) => {
       const { size } = seen;
-      for (const trait of [...queues.map((queue) => classes.get(queue)), ...clients.map(describe)])
+      for (const trait of [...queues.map((queue) => classes.get(queue)), ...clients.map(describeClient)])
         seen.add(trait);
       return seen.size > size || signature === null;
     });
@@ -113,7 +105,7 @@ export function keepOneOfEachClass(
   return loadReduced(scenario, draft, flows, kept);
 }
 
-function loadReduced(
+export function loadReduced(
   scenario: Scenario,
   draft: Draft,
   flows: readonly QueueFlow[],
@@ -203,7 +195,7 @@ function toText(data: Data | undefined): string | undefined {
   return typeof data === 'string' || typeof data === 'number' ? String(data) : undefined;
 }
 
-function collectTexts(data: Data): readonly string[] {
+export function collectTexts(data: Data): readonly string[] {
   if (typeof data !== 'object' || data === null) return [String(data)];
   return (Object.values(data) as readonly Data[]).flatMap(collectTexts);
 }

@@ -1,5 +1,5 @@
 /** What an audit finds. Field names are those of `audit --json`. Types only. */
-import type { Finding, FindingLocation } from '../../../core/public/results.ts';
+import type { Finding, FindingLocation, Scorecard, ScorecardColumn } from '../../../core/public/results.ts';
 import type { Cost, DecidingFacts } from '../rules/index.ts';
 import type { FactName } from '../readers/cluster-answers.ts';
 
@@ -83,9 +83,13 @@ export interface TriedFailure {
   readonly failure: string;
   /** False if it was tried with a backlog, on every node that leads a queue, and nothing was lost or stuck. */
   readonly harmful: boolean;
-  /** The longest time in seconds for which a publisher got no confirm; 0 if none had to wait. */
-  readonly outage_s: number;
-  /** Set if clients waited until a killed node was back. */
+  /** The longest time in seconds for which a publisher got no confirm; 0 if none had to wait. Absent if not measured. */
+  readonly outage_s?: number;
+  /** The longest wait of any client, as `test` measures it. Absent, like `damage`, if only a proof tried this failure. */
+  readonly outage?: Scorecard['outage'];
+  /** The columns of the scorecard in which `survives` fails, unless a scenario allows them. */
+  readonly damage?: readonly ScorecardColumn[];
+  /** Set if clients waited until a node or zone was back. */
   readonly no_failover?: true;
   /** The rules and unavoidable hazards that bear on it in this cluster, if there are any. */
   readonly risks?: readonly string[];

@@ -1,5 +1,7 @@
 /** Collects what the audit of one cluster has found so far, so that an interruption loses nothing. */
-import { outlastsDowntime } from '../../../core/public/experiments.ts';
+import type { AuditedRun } from '../../../core/public/experiments.ts';
+import { pickLongerOutage } from '../../../core/public/results.ts';
+import type { Scenario } from '../../../core/public/scenario.ts';
 import {
   type Cluster,
   type Cut,
@@ -11,12 +13,19 @@ import {
 import type { AuditedCluster, AuditFinding, Proof, Remark, TriedFailure } from './audit-finding.ts';
 import { redactScenarioText } from '../../../core/public/parsing.ts';
 
+/** What a proof ran: the cut of a rule, or a cell of the general sweep. */
+export type ProofRun =
+  | Cut
+  | { readonly failure: TrialFailure; readonly scenario: Scenario; readonly queues: readonly string[] };
+
+type MeasuredCell = Pick<AuditedRun, 'columns' | 'outage'> & { readonly confirmWaitS: number | null };
+
 export class ClusterAudit {
   readonly findings: AuditFinding[] = [];
   readonly assumed: Remark[] = [];
   readonly skipped: Remark[] = [];
-  /** The cut behind each proven finding. */
-  readonly cuts = new Map<AuditFinding, Cut>();
+  /** The run behind each proven finding. */
+  readonly cuts = new Map<AuditFinding, ProofRun>();
   private readonly failures = new Map<string, TriedFailure>();
 
   constructor(
@@ -34,15 +43,14 @@ export class ClusterAudit {
   }
 
   /** Keeps the worst result of each kind of failure. */
-  tried({ label, downtimeUs = Infinity }: TrialFailure, isHarmful: boolean, outageS = 0): void {
+  tried({ label }: TrialFailure, isHarmful: boolean, cell?: MeasuredCell): void {
     const earlier = this.failures.get(label);
     const invented = this.cluster.queues.find(isInvented);
     this.failures.set(label, {
       ...earlier,
       failure: label,
       harmful: isHarmful || earlier?.harmful === true,
-      outage_s: Math.max(outageS, earlier?.outage_s ?? 0),
-      ...(outlastsDowntime(outageS, downtimeUs) && { no_failover: true }),
+      ...(cell && mergeMeasurements(earlier, cell)),
       ...(invented && { assumed_queue: invented.type }),
     });
   }
@@ -69,7 +77,7 @@ export class ClusterAudit {
     else this.skipped.push({ cluster: this.name, ...describeDoubted(risk) });
   }
 
-  prove(risk: Risk, proof: Proof, cut: Cut): void {
+  prove(risk: Risk, proof: Proof, cut: ProofRun): void {
     const finding = this.toFinding(risk, { ...proof, scenario: redactScenarioText(proof.scenario) });
     this.cuts.set(finding, cut);
     this.expose(cut.failure, [risk.kind]);
@@ -118,4 +126,16 @@ export class ClusterAudit {
       fix: fix && { ...fix, tested: (proof?.cost_with_fix ?? null) !== null },
     };
   }
+}
+
+function mergeMeasurements(
+  earlier: TriedFailure | undefined,
+  { columns, outage, confirmWaitS }: MeasuredCell,
+): Partial<TriedFailure> {
+  return {
+    ...(confirmWaitS !== null && { outage_s: Math.max(confirmWaitS, earlier?.outage_s ?? 0) }),
+    outage: pickLongerOutage(earlier?.outage ?? outage, outage),
+    damage: [...new Set([...(earlier?.damage ?? []), ...columns])],
+    ...(columns.includes('outage') && { no_failover: true }),
+  };
 }

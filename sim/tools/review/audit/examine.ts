@@ -78,7 +78,7 @@ export async function* examine(
           : `No failure was simulated, because the ${list(unknown)} are unknown.`,
         hasNodes || cluster.application !== null ? {} : { essential: true },
       );
-    if (audit.cuts.size > 0) audit.assume('proofs', ABOUT_PROOFS);
+    if ([...audit.cuts.values()].some((cut) => 'flows' in cut)) audit.assume('proofs', ABOUT_PROOFS);
   }
 
   session.announce({ status: 'checking capacity' });
@@ -99,7 +99,7 @@ export async function* examine(
 }
 
 const ABOUT_PROOFS =
-  'Each cost was measured on one representative queue, with the mistake in question and otherwise well-behaved clients. Other queues and mistakes add to it.';
+  'The cost of each known mistake was measured on one representative queue, with that mistake and otherwise well-behaved clients. Other queues and mistakes add to it.';
 
 function listUnread(project: Project | null): readonly Remark[] {
   const gap = { cluster: null, essential: true } as const;

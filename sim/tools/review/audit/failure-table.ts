@@ -1,15 +1,27 @@
 /** The table of simulated failures. A row is green only if nothing that the audit knows speaks against it. */
 import { type Blocks, column, paragraph, section, table, tint } from '../../../core/public/documents.ts';
-import { capitalise, formatSeconds, list } from '../../../core/public/wording.ts';
+import { formatOutage, isNoticeable, type ScorecardColumn } from '../../../core/public/results.ts';
+import { capitalise, list } from '../../../core/public/wording.ts';
 import type { AuditData } from './audit-data.ts';
 import type { TriedFailure } from './audit-finding.ts';
 import { groupSections } from './words.ts';
 
 const LEGEND =
-  '✓: in one run for each node tried, no confirmed message was lost and nothing stayed stuck. Publishers were taken to republish, unless known not to. Other clients, timing or a longer failure may end worse; "watership test" tries more.';
+  '✓: in one run for each node, no message was lost and nothing stayed stuck. Publishers were taken to republish, unless a scenario describes them. Other clients, timing or a longer failure may end worse; "watership test --seeds 10" tries more.';
 
-export function isSurvived({ harmful, no_failover: lacksFailover, risks }: TriedFailure): boolean {
-  return !harmful && lacksFailover !== true && risks === undefined;
+const DAMAGE_NAMES: Partial<Record<ScorecardColumn, string>> = {
+  outage: 'no failover',
+  not_recovered: 'clients not recovered',
+  ends: 'cluster not recovered',
+};
+
+export function isSurvived({
+  harmful,
+  no_failover: lacksFailover,
+  risks,
+  damage = [],
+}: TriedFailure): boolean {
+  return !harmful && lacksFailover !== true && risks === undefined && damage.length === 0;
 }
 
 /** `survived, with an outage of 20 s`. `references` name its risks. */
@@ -20,9 +32,12 @@ export function describeOutcome(tried: TriedFailure, references = tried.risks ??
 
 function nameOutcome(tried: TriedFailure): string {
   if (tried.harmful) return 'at risk';
-  if (tried.no_failover) return 'no failover';
-  if (!isSurvived(tried)) return 'not shown to be safe';
-  return tried.outage_s > 0 ? `survived, with an outage of ${formatSeconds(tried.outage_s)}` : 'survived';
+  const { outage, damage: [worst] = [] } = tried;
+  const damage = tried.no_failover ? 'outage' : worst;
+  const undamaged = isSurvived(tried) ? 'survived' : 'not shown to be safe';
+  const name = damage === undefined ? undamaged : (DAMAGE_NAMES[damage] ?? `${damage} messages`);
+  const hasLength = outage !== undefined && outage.end !== 'never' && isNoticeable(outage);
+  return hasLength ? `${name}, with an outage of ${formatOutage(outage)}` : name;
 }
 
 export function describeSimulatedFailures(data: AuditData): Blocks {

@@ -1,7 +1,6 @@
 /** What other features may import: the cluster model, its rules and their trials. */
 export {
   type Cluster,
-  type ClusterClient,
   type ClusterModel,
   type ClusterQueue,
   hasModel,
@@ -26,7 +25,7 @@ export { canPartition } from './messaging/partitions.ts';
 export { collectSetupRisks } from './setup-risks.ts';
 export { findRule, type Risk, RULE_SET } from './catalog/index.ts';
 export { applyRules, failsByDefault, findObstacles, type SkippedRules, temper } from './registry.ts';
-export { concernCluster, concernQueues, estimateExposure, listQueueClients } from './rule.ts';
+export { concernCluster, concernQueues } from './rule.ts';
 export { listConsumedQueues, listPublishedQueues } from './trials/common-trials.ts';
 export {
   buildScenario,
@@ -35,14 +34,13 @@ export {
   describeBasis,
   describeScale,
   describeTrialQueue,
-  FAILURE_AT_S,
   formatCut,
   hasKnownLoad,
 } from './trials/cut.ts';
-export { createTarget, type TrialFailure } from './trials/failures.ts';
-export { createFlow, rotateNodes, setClientKeys, type TrialClient, type TrialFlow } from './trials/flow.ts';
-export { type Cost, isFixed, isSignificant, measureCost, type TrialMeasure } from './trials/measures.ts';
-export { isMirrored, pickMirroring } from './trials/queue-rows.ts';
+export type { TrialFailure } from './trials/failures.ts';
+export { setClientKeys } from './trials/flow.ts';
+export { type Cost, isFixed, measureCost, showsCost, type TrialMeasure } from './trials/measures.ts';
+export { isMirrored } from './trials/queue-rows.ts';
 export type { Hop } from './cluster/hop.ts';
 export {
   endsMirroring,

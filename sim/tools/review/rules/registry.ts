@@ -48,7 +48,8 @@ export function failsByDefault(
   gate: RuleGate,
 ): boolean {
   const rule = findRule(kind);
-  if (rule === undefined) return gate === 'audit';
+  // A missing failover loses nothing, and was no finding when the exit codes were released.
+  if (rule === undefined) return gate === 'audit' && kind !== 'outage';
   return rule.fails?.includes(gate) === true && (gate !== 'check_folder' || since === undefined);
 }
 

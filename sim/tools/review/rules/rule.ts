@@ -1,5 +1,5 @@
 /** What a detector returns, and the helpers that all detectors share. */
-import type { JudgedImpact, StoredRisk } from '../../../core/public/experiments.ts';
+import type { CellDamage, StoredRisk } from '../../../core/public/experiments.ts';
 import type { Warning } from '../../../core/public/parsing.ts';
 import type { AdviceLine, Finding, FindingLocation, Fix } from '../../../core/public/results.ts';
 import { getOrInsert, groupBy } from '../../../core/public/utilities.ts';
@@ -87,7 +87,7 @@ export interface DetectedRisk extends Omit<Finding, 'feature' | 'status' | 'seve
   /**
    * True for an impact in the general sweep that has this root cause. Asked only about its own queues, if it has any.
    */
-  readonly explains?: (impact: JudgedImpact, failure: TrialFailure) => boolean;
+  readonly explains?: (damage: CellDamage, failure: TrialFailure) => boolean;
 }
 
 /** Something that a rule could not decide. */

@@ -67,8 +67,8 @@ queues:
   - { name: dead, type: quorum }
   - { name: events, type: stream, arguments: { x-max-age: 7D } }
 workloads:
-  - { name: shop, publish: { routing_key: q, rate: 50/s, stop: 1s, confirms: true } }
-  - { name: worker, consume: { queue: q, prefetch: 10, client: java, heartbeat: 0s } }`),
+  - { name: shop, publish: { routing_key: q, via: [mq1, mq2, mq3], rate: 50/s, stop: 1s, confirms: true } }
+  - { name: worker, consume: { queue: q, via: [mq1, mq2, mq3], prefetch: 10, client: java, heartbeat: 0s } }`),
   );
   expect(examination.findings.filter(({ proven, severity }) => proven || severity !== 'info')).toEqual([]);
   expect(examination.clusters[0]!.tried.map(({ harmful }) => harmful)).toEqual(

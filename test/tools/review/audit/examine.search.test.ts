@@ -32,7 +32,9 @@ test('a budget goes to the worst risk first, and the rest is observed and named'
   expect(provenKinds(examination)).toEqual(['auto_ack']);
   expect(getOnlyFinding(examination, 'no_confirms').fix!.tested).toBe(false);
   expect(examination).toMatchObject({ cut_short: true, runs: 2 });
-  expect(gapsIn(examination)).toMatch(/\(no_confirms\), because the budget ran out[^]*a node loses power/);
+  expect(gapsIn(examination)).toMatch(
+    /\(no_confirms\), because the budget ran out[^]*failure tests were not run/,
+  );
 });
 
 test('a cluster of many queues is checked for capacity', async () => {

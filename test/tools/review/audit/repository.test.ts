@@ -68,18 +68,19 @@ test.each([
   ['', false],
   ['channel.confirm_delivery()', true],
 ])(
-  'with %j, a publisher whose queue is unknown lets failures count as survived: %s',
+  'with %j, a publisher whose queue is unknown lets a power loss count as harmless: %s',
   async (call, survives) => {
     const root = repository({
       'compose.yaml': compose(),
       'mill.py': `import pika
 ${call}
-channel.queue_declare('sacks', durable=True)
+channel.queue_declare('sacks', durable=True, arguments={'x-queue-type': 'quorum'})
 channel.basic_publish('chute', 'rye', body, pika.BasicProperties(delivery_mode=2))`,
     });
-    const { clusters, skipped } = await examined(await readAuditSources([root], {}));
-    expect(clusters[0]!.tried.some(({ harmful }) => !harmful)).toBe(survives);
-    expect(skipped.some(({ kind }) => kind === 'sweep')).toBe(!survives);
+    const { clusters } = await examined(await readAuditSources([root], {}));
+    expect(clusters[0]!.tried.find(({ failure }) => failure === 'a node loses power')!.harmful).toBe(
+      !survives,
+    );
   },
 );
 

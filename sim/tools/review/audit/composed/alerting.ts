@@ -2,7 +2,7 @@
 import type { AsyncFeature, Session } from '../../../../core/public/experiments.ts';
 import { readText } from '../../../../core/public/files.ts';
 import { formatDisplayName } from '../../../../core/public/rabbitmq.ts';
-import type { Scenario } from '../../../../core/public/scenario.ts';
+import { isOriginator, type Scenario } from '../../../../core/public/scenario.ts';
 import { formatCounted } from '../../../../core/public/wording.ts';
 import {
   type AlertSeries,
@@ -22,8 +22,8 @@ import {
 } from '../../alerts/index.ts';
 import { type Allowance, formatError } from '../allowance.ts';
 import type { AuditFinding, Remark } from '../audit-finding.ts';
-import type { ClusterAudit } from '../cluster-audit.ts';
-import { buildScenario, type Cut, setClientKeys } from '../../rules/index.ts';
+import type { ClusterAudit, ProofRun } from '../cluster-audit.ts';
+import { buildScenario, setClientKeys } from '../../rules/index.ts';
 import { SECOND_US } from '../../../../core/public/utilities.ts';
 
 export interface AlertingOptions {
@@ -38,7 +38,7 @@ export interface AlertingOptions {
 interface Proven {
   readonly audit: ClusterAudit;
   readonly finding: AuditFinding;
-  readonly cut: Cut;
+  readonly cut: ProofRun;
 }
 
 /** Alerts need 40 minutes of traffic, which would take too long at the rate of the proof. */
@@ -137,8 +137,14 @@ async function* evaluateBatch(
   });
 }
 
-/** Publishers do not retry here: half an hour of retries to a lost queue would dominate the run. */
-function buildIncident(cut: Cut): Scenario {
+/** Stand-ins do not retry here: half an hour of retries to a lost queue would dominate the run. */
+function buildIncident(cut: ProofRun): Scenario {
+  if ('scenario' in cut) {
+    const workloads = cut.scenario.workloads.map((each) =>
+      isOriginator(each) && each.ratePerSecond !== null ? { ...each, ratePerSecond: RATE_MAX } : each,
+    );
+    return prolongRun({ ...cut.scenario, workloads });
+  }
   const flows = cut.flows.map((flow) => ({
     ...flow,
     publishers: setClientKeys(flow.publishers, { republish_unconfirmed: false }),
@@ -147,14 +153,15 @@ function buildIncident(cut: Cut): Scenario {
 }
 
 /** Alerts that begin with the failure and last long enough to page somebody. One that fired before does not count. */
-function listFiredDuring({ failure, flows }: Cut, { series }: EvaluatedRun): readonly number[] {
+function listFiredDuring(cut: ProofRun, { series }: EvaluatedRun): readonly number[] {
   const fromS = STEADY_US / SECOND_US;
   const isOnBefore = (each: AlertSeries): boolean =>
     listFirings(each).some(({ firesS, untilS }) => firesS < fromS && (untilS ?? Infinity) >= fromS);
   const noisy = new Set(series.filter(isOnBefore).map(({ alert }) => alert));
-  const queues = flows.map(({ queue }) => formatDisplayName(queue.vhost, queue.name));
+  const queues =
+    'queues' in cut ? cut.queues : cut.flows.map(({ queue }) => formatDisplayName(queue.vhost, queue.name));
   // The damage may be over at once, last as long as the failure, or stay.
-  return [fromS, fromS + failure.lastsUs / SECOND_US, null]
+  return [fromS, fromS + cut.failure.lastsUs / SECOND_US, null]
     .flatMap((untilS) =>
       findDetectingAlerts({ kind: 'confirmed_lost', sentence: '', fromS, untilS, queues }, series),
     )

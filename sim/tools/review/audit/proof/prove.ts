@@ -142,7 +142,7 @@ function decide({ audit, risk }: ProofCase, attempt: number, { cost, withFix, he
   return true;
 }
 
-export function buildProof(risk: Risk, cut: Cut, cost: Cost, withFix: Cost | null): Proof {
+function buildProof(risk: Risk, cut: Cut, cost: Cost, withFix: Cost | null): Proof {
   const trigger = cut.failure.words;
   const comments = [`When ${trigger}: ${qualifyCost(cost, risk, cut).text}.`, describeBasis(cut)];
   const scenario = formatCut(cut, risk.kind.replaceAll('_', '-'), comments);

@@ -1,7 +1,7 @@
 /** Runs a trial: the failure first, and the fix only if the failure has an impact. */
 import { defineProbe } from '../../../../core/public/experiments.ts';
 import { type Change, testGivenFix } from '../../../../core/public/fixes.ts';
-import { type Cost, isFixed, isSignificant, measureCost, type TrialMeasure } from '../../rules/index.ts';
+import { type Cost, isFixed, measureCost, showsCost, type TrialMeasure } from '../../rules/index.ts';
 
 export interface TrialInput {
   readonly measure: TrialMeasure;
@@ -22,7 +22,7 @@ export const trialProbe = defineProbe<TrialInput, TrialCosts>(
     const before = await simulate(scenario);
     if (before.result.verdict === 'unknown') throw new Error('the run reached a limit of the simulator');
     const cost = measureCost(measure, before.result);
-    if (!isSignificant(cost)) return { cost, withFix: null, helps: false };
+    if (!showsCost(measure, before.result)) return { cost, withFix: null, helps: false };
     if (fix.length === 0) return { cost, withFix: cost, helps: false };
     const outcome = await testGivenFix(scenario, before, fix, (fixed) => simulate(fixed));
     if (outcome === null) throw new Error('the run with the fix could not be completed');

@@ -130,6 +130,7 @@ export const trafficRules = defineRules(OF_TRAFFIC, {
     fix: 'Reuse queues. For RPC, use direct reply-to or one reply queue for each client.',
   },
   unseen_publisher_without_confirms: {
+    damages: ['lost'],
     severity: 'warning',
     fix: 'Enable publisher confirms, and wait for them before closing the channel.',
     bearsOn: NODE_FAULTS,

@@ -187,8 +187,6 @@ export interface ClusterClient {
   readonly heartbeatSeconds: number | null;
   readonly publishing: ClientPublishing | null;
   readonly consuming: ClientConsuming | null;
-  /** Scenario keys that say how it recovers. Only a scenario states them. */
-  readonly recovery: DataMap;
   readonly location: FindingLocation | null;
   /** The lines of an application that decide these values. */
   readonly stated?: Readonly<Partial<Record<ClientValue, Stated<unknown> | null>>>;

@@ -198,7 +198,6 @@ function describeUsage(
     heartbeatSeconds: null,
     publishing: null,
     consuming: null,
-    recovery: {},
   };
   const publishers = (application?.publishers ?? []).map(
     ({ name, location, queue, confirms = null, persistent = null }): ClusterClient => ({

@@ -237,7 +237,6 @@ function buildClient(
       rejects: false,
       queues: consuming.queuesAreFact ? named(consuming.queues) : [],
     },
-    recovery: {},
     location: null,
   };
 }

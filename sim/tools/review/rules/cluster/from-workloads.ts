@@ -1,5 +1,4 @@
 /** The clients of a scenario, and the load that they put on its queues. */
-import { toMap } from '../../../../core/public/parsing.ts';
 import { DEFAULT_VHOST, toResourceName } from '../../../../core/public/rabbitmq.ts';
 import {
   describeRole,
@@ -12,22 +11,7 @@ import {
   predictHeartbeatSeconds,
 } from '../../../../core/public/scenario.ts';
 import { listEntries, type WrittenScenario } from './written-scenario.ts';
-import { pickKeys } from './scenario-data.ts';
 import type { ClientConsuming, Cluster, ClusterClient, ClusterQueue } from './cluster.ts';
-
-const RECOVERY_KEYS = [
-  'via',
-  'client',
-  'reconnect',
-  'watchdog',
-  'confirm_timeout',
-  'republish_unconfirmed',
-  'buffer',
-  'resubscribe',
-  'consumer_cancel_notify',
-  'acks_on_new_channel',
-  'dedupe',
-];
 
 export function addWorkloads(
   { queues: idle, nodes }: Cluster,
@@ -42,7 +26,7 @@ export function addWorkloads(
   const isLocal = ({ via }: Workload): boolean =>
     via.every(({ kind, name }) => kind !== 'node' || nodes.includes(name));
   const clients = scenario.workloads.filter(isLocal).map((workload): ClusterClient => {
-    const { name, kind, vhost = DEFAULT_VHOST, via } = workload;
+    const { name, vhost = DEFAULT_VHOST, via } = workload;
     const sent = describeRole(workload).publishes;
     const row = rows.get(name);
     return {
@@ -60,7 +44,6 @@ export function addWorkloads(
         rivals: [],
       },
       consuming: describeConsuming(workload, named(listConsumedQueues(workload))),
-      recovery: pickKeys(toMap(row?.fields[kind]), RECOVERY_KEYS),
       location: row?.locate() ?? null,
     };
   });

@@ -18,7 +18,7 @@ import { createFlow, rotateNodes, setClientKeys } from '../trials/flow.ts';
 import { LONG_DOWNTIME_S } from './replicas.ts';
 
 const explains: DetectedRisk['explains'] = ({ kind }) =>
-  kind === 'consumer_starved' || kind === 'publisher_stuck';
+  kind === 'consumer_starved' || kind === 'publisher_stuck' || kind === 'outage';
 
 export const checkSingleAddress: RuleCheck = (cluster) => {
   const { addresses, services } = findFailover(cluster);

@@ -1,5 +1,5 @@
-/** The ways to count what a failure costs. Each reads metrics that `watership run --json` prints. */
-import { countDropped, type RunResult } from '../../../../core/public/results.ts';
+/** What a proof shows. The judge of all commands says whether a run has that damage; this puts a figure on it. */
+import { judgeDamage, type RunResult, type ScorecardColumn } from '../../../../core/public/results.ts';
 import { formatCounted, formatSeconds } from '../../../../core/public/wording.ts';
 
 /** What a failure costs in one run. */
@@ -12,7 +12,11 @@ export interface Cost {
   readonly fate?: string;
 }
 
-type Count = (result: RunResult) => Cost;
+interface CostMeasure {
+  /** Null for redeliveries, which are no damage. */
+  readonly columns: readonly ScorecardColumn[] | null;
+  readonly toCost: (result: RunResult) => Cost;
+}
 
 function count(amount: number, unit: Cost['unit'], noun: string, fate: string, plural = `${noun}s`): Cost {
   return {
@@ -23,46 +27,61 @@ function count(amount: number, unit: Cost['unit'], noun: string, fate: string, p
   };
 }
 
-/** A wait that is shorter than this is an ordinary failover. */
-const OUTAGE_MIN_S = 30;
+/** A wait up to this is an ordinary failover. */
+const ALLOWED = { outage: 30 };
+
+function sumColumns(
+  columns: readonly ('lost' | 'dropped' | 'stuck')[],
+  unit: Cost['unit'],
+  noun: string,
+): CostMeasure {
+  const toCost = ({ scorecard }: RunResult): Cost =>
+    count(
+      columns.reduce((sum, column) => sum + scorecard[column], 0),
+      unit,
+      noun,
+      columns[0]!,
+    );
+  return { columns, toCost };
+}
 
 const measures = {
-  confirmed_lost: ({ messages: { confirmed_lost: lost, unreachable } }) =>
-    count(lost, 'confirmed_messages', 'confirmed message', unreachable > lost / 2 ? 'unreachable' : 'lost'),
-  lost: ({ messages }) =>
-    count(messages.confirmed_lost + messages.unconfirmed_lost, 'messages', 'message', 'lost'),
-  dropped: ({ messages }) =>
-    count(
-      countDropped(messages) + messages.confirmed_lost,
-      'confirmed_messages',
-      'confirmed message',
-      'dropped',
-    ),
-  dead_letters_lost: ({ messages, by_queue: byQueue }) => {
-    // Only the dead-letter queue, which has no consumer, is drained at the end.
-    const arrived = Object.values(byQueue).reduce((sum, { drained = 0 }) => sum + drained, 0);
-    return count(Math.max(0, messages.dead_lettered - arrived), 'messages', 'dead letter', 'lost');
+  confirmed_lost: {
+    columns: ['lost', 'stuck'],
+    toCost: ({ messages: { confirmed_lost: lost, unreachable } }) =>
+      count(lost, 'confirmed_messages', 'confirmed message', unreachable > lost / 2 ? 'unreachable' : 'lost'),
   },
-  redelivered: ({ messages }) => count(messages.redelivered, 'deliveries', 'message', 'redelivered'),
-  held: ({ messages }) => count(messages.drained + messages.held_back, 'messages', 'message', 'stuck'),
-  outage: ({ scorecard }) => {
-    const { seconds } = scorecard.outage;
-    return {
-      text: `${formatSeconds(seconds)} of downtime`,
-      amount: Math.round(seconds * 10) / 10,
+  lost: sumColumns(['lost'], 'messages', 'message'),
+  dropped: sumColumns(['dropped', 'lost'], 'confirmed_messages', 'confirmed message'),
+  dead_letters_lost: sumColumns(['lost', 'dropped'], 'messages', 'dead letter'),
+  held: sumColumns(['stuck'], 'messages', 'message'),
+  redelivered: {
+    columns: null,
+    toCost: ({ messages }) => count(messages.redelivered, 'deliveries', 'message', 'redelivered'),
+  },
+  outage: {
+    columns: ['outage'],
+    toCost: ({ scorecard: { outage } }) => ({
+      text:
+        outage.end === 'never'
+          ? 'downtime that does not end'
+          : `${formatSeconds(outage.seconds)} of downtime`,
+      amount: Math.round(outage.seconds * 10) / 10,
       unit: 'seconds',
-    };
+    }),
   },
-} as const satisfies Record<string, Count>;
+} as const satisfies Record<string, CostMeasure>;
 
 export type TrialMeasure = keyof typeof measures;
 
 export function measureCost(measure: TrialMeasure, result: RunResult): Cost {
-  return measures[measure](result);
+  return measures[measure].toCost(result);
 }
 
-export function isSignificant({ amount, unit }: Cost): boolean {
-  return unit === 'seconds' ? amount >= OUTAGE_MIN_S : amount > 0;
+export function showsCost(measure: TrialMeasure, result: RunResult): boolean {
+  const { columns, toCost }: CostMeasure = measures[measure];
+  const isDamaged = columns === null || judgeDamage(result, ALLOWED).some((each) => columns.includes(each));
+  return isDamaged && toCost(result).amount > 0;
 }
 
 /** A smaller gain could be an accident of timing. */

@@ -55,7 +55,7 @@ function isArgument(queue: ClusterQueue, key: string): boolean {
   return `x-${key}` in queue.arguments && queue.durable && !queue.autoDelete;
 }
 
-export function pickMirroring(queue: ClusterQueue): DataMap {
+function pickMirroring(queue: ClusterQueue): DataMap {
   if (!isMirrored(queue)) return {};
   const mirroring = pickKeys(queue.settings, MIRRORING_KEYS);
   return mirroring['ha-mode'] === 'nodes' ? { ...mirroring, 'ha-params': queue.replicas } : mirroring;

@@ -20,7 +20,7 @@ import { computeStatistics } from '../../../../../sim/core/analysis/verdict/swee
 import { compareWithBaseline } from '../../../../../sim/core/features/test/baseline-verdict.ts';
 import { storeScorecard } from '../../../../../sim/core/features/test/stored-scorecard.ts';
 import { parse, simulate } from '../../../../../sim/app/api/index.ts';
-import { judgeRun, rankWeakness } from '../../../../../sim/core/features/find/impact-judge.ts';
+import { ImpactJudge, rankWeakness } from '../../../../../sim/core/features/find/impact-judge.ts';
 import { measureGain, measurePenalty } from '../../../../../sim/core/fixes/acceptance/penalty.ts';
 import { findLeastDamaging } from '../../../../../sim/tools/review/upgrade/answer.ts';
 
@@ -80,7 +80,9 @@ test('the impacts of a run account for its serious columns, and find ranks its w
     const columns = run.impacts.flatMap(({ column }) => column ?? []);
     for (const column of ['lost', 'dropped', 'unconfirmed', 'refused', 'duplicates', 'ends'] as const)
       expect(columns.includes(column)).toBe(hasImpact(run.result.scorecard, column));
-    const tiers = judgeRun(scenario, run, []).map(rankWeakness);
+    const tiers = new ImpactJudge(scenario, { maxOutage: null, duplicates: false })
+      .listImpacts(run, [])
+      .map(rankWeakness);
     expect(tiers).toEqual(tiers.toSorted((a, b) => a - b));
     if (tiers.length > 0) expect(tiers[0]).toBe(findTier(columns[0]!));
   }

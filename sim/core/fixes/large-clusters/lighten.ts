@@ -1,0 +1,69 @@
+/** Removes traffic from a busy setup. Most damage shows at any rate. */
+import { SECOND_US } from '../../../model/time.ts';
+import { computeDetectionUs } from '../../faults/catalog.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { toMap } from '../../scenario/text/document.ts';
+import { describeRole, isOriginator } from '../../scenario/workload-roles.ts';
+import type { Change } from '../edits/change.ts';
+import { formatSeconds, readRows } from '../edits/draft.ts';
+import { toScenarioData } from '../edits/reread.ts';
+
+/** Of all publishers, and of all queues, together. Up to these, a run takes a fraction of a second. */
+const TOTAL_RATE_PER_SECOND_MAX = 25;
+const TOTAL_BACKLOG_MAX = 1_000;
+/** What is left for each routing key of a publisher, and in each queue. */
+const LIGHT = { ratePerSecond: 0.5, instances: 2, backlog: 20 };
+
+/** Empty if the load is light enough. A sample of the queues no longer has its real load, so it always gets less. */
+export function lightenLoad(scenario: Scenario, isSample: boolean): readonly Change[] {
+  return [
+    ...lowerRates(scenario, isSample ? 0 : TOTAL_RATE_PER_SECOND_MAX),
+    ...shortenBacklogs(scenario),
+    ...(isSample ? startSooner(scenario) : []),
+  ];
+}
+
+/** Faults wait for the last client. The clients keep their order, and still follow any steps that build the setup. */
+function startSooner({ workloads, chaos }: Scenario): readonly Change[] {
+  if (chaos.length > 0) return [];
+  const startsUs = [...new Set(workloads.map(({ startUs }) => startUs))].toSorted((a, b) => a - b);
+  return workloads.flatMap(({ name, kind, startUs }) => {
+    const soonerUs = startsUs.indexOf(startUs) * SECOND_US;
+    return soonerUs < startUs
+      ? { path: `workloads.${name}.${kind}.start`, value: formatSeconds(soonerUs) }
+      : [];
+  });
+}
+
+function lowerRates(scenario: Scenario, totalMax: number): readonly Change[] {
+  // An added fault spreads a burst over its own length.
+  const faultSeconds = computeDetectionUs(scenario) / SECOND_US;
+  const publishers = scenario.workloads.filter(isOriginator).map((workload) => ({
+    workload,
+    rate: workload.ratePerSecond ?? (workload.messages ?? 0) / faultSeconds,
+  }));
+  if (publishers.reduce((sum, { workload, rate }) => sum + rate * workload.count, 0) <= totalMax) return [];
+  return publishers.flatMap(({ workload, rate }) => {
+    const { name, kind, count, numbered } = workload;
+    const light = LIGHT.ratePerSecond * (describeRole(workload).publishes?.routingKeys.length ?? 1);
+    return [
+      ...(rate > light ? [{ path: `workloads.${name}.${kind}.rate`, value: `${light}/s` }] : []),
+      ...(count > LIGHT.instances && numbered !== true
+        ? [{ path: `workloads.${name}.count`, value: LIGHT.instances }]
+        : []),
+    ];
+  });
+}
+
+function shortenBacklogs(scenario: Scenario): readonly Change[] {
+  const total = scenario.topology.queues.reduce((sum, { backlog }) => sum + (backlog?.messages ?? 0), 0);
+  if (total <= TOTAL_BACKLOG_MAX) return [];
+  const queues = readRows(toScenarioData(scenario), 'queues')
+    .map(toMap)
+    .map((row) => {
+      const backlog = toMap(row['backlog']);
+      const isLong = Number(backlog['messages'] ?? row['backlog']) > LIGHT.backlog;
+      return isLong ? { ...row, backlog: { ...backlog, messages: LIGHT.backlog } } : row;
+    });
+  return [{ path: 'queues', value: queues }];
+}

@@ -1,0 +1,147 @@
+// Promise: audit runs the scenario that test runs, or one from which parts were removed, and judges it alike.
+import { expect, test } from 'vitest';
+import { SurvivalGrid } from '../../../../sim/core/features/survival/index.ts';
+import { tryIfValid } from '../../../../sim/core/fixes/edits/change.ts';
+import { toScenarioData } from '../../../../sim/core/fixes/edits/reread.ts';
+import { sampleQueues } from '../../../../sim/core/fixes/large-clusters/sample.ts';
+import { loadText } from '../../../../sim/core/scenario/load.ts';
+import type { Scenario } from '../../../../sim/core/scenario/model.ts';
+import { describeOutcome, isSurvived } from '../../../../sim/tools/review/audit/failure-table.ts';
+import { judge } from '../../../../sim/tools/review/audit/gate/gate.ts';
+import { createGrid } from '../../../../sim/tools/review/audit/sweep/setup.ts';
+import { readAuditSources } from '../../../../sim/tools/review/readers/audit-sources.ts';
+import { describeScenario } from '../../../../sim/tools/review/rules/index.ts';
+import { listSchemaKeys, listSchemaValues } from '../../../laws/incidents/schema-keys.ts';
+import { compose, repository } from '../readers/project/repository.ts';
+import { examined, getOnlyFinding, scenarioSource } from './examined.ts';
+import { compareFaults } from './same-fault.ts';
+
+const load = (data: object): Scenario =>
+  loadText('mill.yaml', JSON.stringify({ name: 'mill', rabbitmq: '4.2', nodes: ['mq'], ...data }))[0]!;
+const planAudit = (scenario: Scenario) => createGrid(describeScenario('mill', scenario));
+const nameQueues = (count: number) => Array.from({ length: count }, (_, nth) => `q${nth + 1}`);
+const declare = (count: number) => nameQueues(count).map((name) => ({ name }));
+
+const CLIENTS = {
+  publish: { routing_key: 'q1', rate: '0.5/s', stop: '1m', confirms: true },
+  consume: { queue: 'q2' },
+  service: { queue: 'q1', publish: { routing_key: 'q2' } },
+};
+
+test.each(Object.keys(CLIENTS))(
+  'each key of "%s" in the schema reaches the runs, also in a reduced setup',
+  (kind) => {
+    const loadWith = (keys: object, queues: number): Scenario =>
+      load({
+        queues: declare(queues),
+        workloads: Object.entries(CLIENTS).map(([name, own]) => ({
+          name,
+          [name]: { ...own, ...(name === kind && keys) },
+        })),
+        expect: { survives: 'any_node' },
+      });
+    const drawn = listSchemaKeys(`workloads.${kind}`).flatMap<object>(
+      (key) =>
+        listSchemaValues(`workloads.${kind}.${key}`)
+          .map((value) => ({ [key]: value }))
+          .find((keys) => tryIfValid(() => loadWith(keys, 2))) ?? [],
+    );
+    expect(drawn.length).toBeGreaterThan(15);
+    for (const keys of drawn) {
+      const [ofTest, ofAudit] = [new SurvivalGrid(loadWith(keys, 2)), planAudit(loadWith(keys, 2))];
+      expect(toScenarioData(ofAudit.stage(ofAudit.cells[1]!))).toEqual(
+        toScenarioData(ofTest.stageFault(ofTest.faults[0]!)),
+      );
+      const setup = sampleQueues(loadWith(keys, 16))!.scenario;
+      expect(setup.topology.queues).toHaveLength(3);
+      expect(toScenarioData(setup)['workloads']).toContainEqual({
+        name: kind,
+        [kind]: expect.objectContaining(keys) as object,
+      });
+    }
+  },
+);
+
+test.each([0, 1, 2])('both commands report the same damage and outage for drawn setup %i', async (index) => {
+  const compared = await compareFaults(1, index, 2);
+  expect(compared).toHaveLength(2);
+  for (const { ofAudit, ofTest } of compared) expect(ofAudit).toEqual(ofTest);
+});
+
+test('one busy flow of many queues is reduced, and keeps its rare client', () => {
+  const { setup, sample } = planAudit(
+    load({
+      queues: nameQueues(40).map((name) => ({ name, backlog: 5_000 })),
+      workloads: [
+        { name: 'farm', count: 50, publish: { routing_key: nameQueues(40), rate: '100/s', stop: '1m' } },
+        { name: 'mill', consume: { queue: nameQueues(39) } },
+        { name: 'oven', consume: { queue: 'q40', reconnect: 'never' } },
+      ],
+    }),
+  );
+  expect(toScenarioData(setup)).toMatchObject({
+    queues: [{ name: 'q1', backlog: { messages: 20 } }, { name: 'q40' }],
+    workloads: [
+      { count: 2, publish: { routing_key: ['q1', 'q40'], rate: '1/s' } },
+      { consume: { queue: ['q1'] } },
+      { consume: { reconnect: 'never' } },
+    ],
+  });
+  expect(sample!.alike.get('q1')).toHaveLength(38);
+});
+
+/** The budget ends after the run without a fault and the three kills. */
+async function killEachNode(consumer: string) {
+  const source = scenarioSource(`rabbitmq: "4.2"
+nodes: [a, b, c]
+queues: [{ name: sacks, type: quorum }]
+workloads:
+  - { name: farm, publish: { routing_key: sacks, via: [a, b, c], rate: 1/s, stop: 9s, confirms: true, buffer: outbox } }
+  - { name: mill, consume: { queue: sacks, via: [b, c, a], ${consumer} } }`);
+  const examination = await examined(source, { budget: { experiments: 4 } });
+  const listFailing = (gate: object) =>
+    judge(examination.findings, {
+      failOn: 'warning',
+      strict: false,
+      accepted: [],
+      baseline: null,
+      ...gate,
+    }).flatMap(({ kind, fails }) => (fails ? kind : []));
+  return { examination, row: examination.clusters[0]!.tried[0]!, listFailing };
+}
+
+test('a consumer that its supervisor restarts recovers', async () => {
+  const { row, listFailing } = await killEachNode('prefetch: 5, reconnect: never, supervisor: { delay: 2s }');
+  expect(isSurvived(row)).toBe(true);
+  expect(listFailing({ allRisks: true })).toEqual([]);
+});
+
+test("a consumer's wait is an outage, and a missing failover fails only with all risks", async () => {
+  const { row, listFailing } = await killEachNode('prefetch: 5, reconnect: 100s');
+  expect(describeOutcome(row)).toMatch(/^no failover, with an outage of 10\d s/);
+  expect(row.outage_s).toBeLessThan(10);
+  expect([listFailing({}), listFailing({ allRisks: true })]).toEqual([[], ['outage']]);
+});
+
+test("a framework's setting that stops a consumer fails the audit, but no older baseline", async () => {
+  const { examination, listFailing } = await killEachNode(
+    'client: celery, settings: { broker_connection_retry: false, task_acks_late: true }',
+  );
+  expect(getOnlyFinding(examination, 'consumer_starved').queues).toEqual(['sacks']);
+  expect([listFailing({}), listFailing({ baseline: [], ruleSet: 2 })]).toEqual([['consumer_starved'], []]);
+});
+
+test('a worker that the broker refuses is named, and a wait that was not measured is not zero', async () => {
+  const root = repository({
+    'compose.yaml': compose({ image: 'rabbitmq:4.3' }),
+    'mill.py':
+      'from celery import Celery\napp = Celery(broker="amqp://mq")\n@app.task\ndef grind(): pass\ngrind.delay()',
+  });
+  const { clusters, skipped } = await examined(await readAuditSources([root], {}));
+  expect(skipped.find(({ kind }) => kind === 'consumer_starved')).toMatchObject({
+    essential: true,
+    message: expect.stringMatching(/even without a failure.*transient_nonexcl_queues/) as string,
+  });
+  const row = clusters[0]!.tried.find(({ failure }) => failure === 'a node loses power')!;
+  expect([row.outage_s, row.outage?.end]).toEqual([undefined, 'never']);
+});
