@@ -35,7 +35,7 @@ export function buildCaptions(
   const others = [
     ...listQueueStatements(report, lanes, boxes),
     ...describeNetwork(report, boxes, splits),
-    ...replay.nodes.flatMap((node) => describeNode(node, endUs)),
+    ...replay.nodes.flatMap((node) => describeNode(node, report)),
     ...describeSteps(report),
     ...describeWaits(replay),
   ];
@@ -136,12 +136,21 @@ const STATE_TEXTS: Readonly<Record<NodeState, VerbForms>> = {
 /** A verb after one node, and after several. */
 type VerbForms = readonly [one: string, many: string];
 
-function describeNode({ name, nodes, isGroup, states }: ReplayNode, endUs: number): readonly Statement[] {
-  return states.flatMap(([fromUs, state], nth) => {
+/** Nothing is said about a group while its nodes are in different states. */
+function describeNode(
+  { name, nodes, isGroup }: ReplayNode,
+  { nodeLanes, endUs }: RunReport,
+): readonly Statement[] {
+  const spans = nodeLanes.flatMap((lane) => (nodes.includes(lane.node) ? lane.spans : []));
+  const periods = findPeriods(spans, endUs, (us) => {
+    const [state = null, other] = new Set(spans.flatMap((span) => (covers(span, us) ? span.state : [])));
+    return other === undefined ? state : null;
+  });
+  return periods.flatMap(({ fromUs, toUs, value: state }) => {
     if (fromUs === 0) return [];
     return {
       fromUs,
-      toUs: states[nth + 1]?.[0] ?? endUs,
+      toUs,
       words: `${isGroup ? `The ${name}` : name} ${STATE_TEXTS[state][isGroup ? 1 : 0]}.`,
       claim: { kind: 'node_state', nodes, state },
       weight: state === 'down' ? 7 : 4,
@@ -163,7 +172,8 @@ function describeLosses({ nodes }: CaptionInput): readonly (Statement & { readon
     firstUs: number;
     atUs: number;
     toUs: number;
-    parts: (readonly [messages: number, where: string])[];
+    /** Messages by the words for their place. */
+    parts: Map<string, number>;
   }[] = [];
   const losses = nodes.flatMap(({ name, isGroup, losses: own }) =>
     own.map((loss) => ({
@@ -176,22 +186,22 @@ function describeLosses({ nodes }: CaptionInput): readonly (Statement & { readon
     const firstUs = steps?.[0]?.[0] ?? atUs;
     const toUs = atUs + fallsUs;
     if (last !== undefined && atUs <= last.toUs) {
-      last.parts.push([messages, where]);
+      last.parts.set(where, (last.parts.get(where) ?? 0) + messages);
       last.firstUs = Math.min(last.firstUs, firstUs);
       last.toUs = Math.max(last.toUs, toUs);
-    } else falls.push({ firstUs, atUs, toUs, parts: [[messages, where]] });
+    } else falls.push({ firstUs, atUs, toUs, parts: new Map([[where, messages]]) });
   }
   return falls.map(({ firstUs, atUs, toUs, parts }) => {
-    const sum = parts.reduce((all, [messages]) => all + messages, 0);
+    const sum = [...parts.values()].reduce((all, messages) => all + messages, 0);
     const burst = { fromUs: firstUs, toUs: atUs, count: sum };
     const areLost = isInstant(burst)
       ? `${sum === 1 ? 'is' : 'are'} lost`
       : `were lost ${formatBurstTimes([burst])}`;
     const what = `${formatNumber(sum)} message${sum === 1 ? '' : 's'}`;
-    const [[, only]] = parts as [readonly [number, string]];
-    const each = parts.map(([messages, where]) => `${formatNumber(messages)} ${where}`);
+    const [only] = parts.keys();
+    const each = [...parts].map(([where, messages]) => `${formatNumber(messages)} ${where}`);
     const words =
-      parts.length === 1
+      parts.size === 1
         ? `${what} ${only} ${areLost}.`
         : `${what} ${areLost}: ${each.slice(0, -1).join(', ')} and ${each.at(-1)}.`;
     return {

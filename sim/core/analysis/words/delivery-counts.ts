@@ -43,7 +43,7 @@ function explainLoss(result: Pick<RunResult, 'work' | 'messages'>): string | fal
   if (split === null)
     return (
       lost < metric &&
-      `Unlike confirmed_lost, the headline calls a message lost only if a failure destroyed it: ${formatSome(lost)}.`
+      `The headline counts ${formatSome(lost)} as lost, because confirmed_lost also includes messages that no failure destroyed.`
     );
   const rest = hasFanOut(result)
     ? 'did, but not every subscriber processed them'

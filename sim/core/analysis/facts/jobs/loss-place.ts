@@ -5,7 +5,7 @@ import type { JobAccounts, MessageKey } from './job-accounts.ts';
 
 export interface LossPlace {
   readonly node: string;
-  /** The queue never stored the message, and `node` is the one to which it was sent. Otherwise `node` held it. */
+  /** No replica is known to have had the message, and `node` is the one to which it was sent.  */
   readonly isInFlight: boolean;
 }
 
@@ -20,10 +20,12 @@ export function findLossPlace(
   const word = copies?.flags.get(sequence) ?? 0;
   if (copies !== undefined && (word & CopyFlag.stored) !== 0) {
     const end = decisions.at(copies.endDecisions.get(sequence));
-    const taker = copies.queue.nodes[copies.taker(sequence, word)];
+    const { nodes } = copies.queue;
+    const taker = nodes[copies.taker(sequence, word)];
     // The other decisions are made by channels and links, which need not run beside a replica.
-    const isOfReplica = end?.kind === 'destroyed' || end?.kind === 'dead_lettered';
-    const node = isOfReplica ? end.node : (taker ?? listHolders(sequence, word, copies)[0]);
+    const isOfReplica = end !== null && ['destroyed', 'dead_lettered', 'finished'].includes(end.kind);
+    const [holder] = nodes.length === 1 ? nodes : listHolders(sequence, word, copies);
+    const node = isOfReplica ? end.node : (taker ?? holder);
     if (node !== undefined) return { node, isInFlight: false };
   }
   const entry = jobs.getPublisherJobs(publisher).entryNodes.get(sequence);
