@@ -60,7 +60,7 @@ function compare(what: string, where: string, seconds: number, seen: AllowedRang
 }
 
 function measureLongestGapSeconds(fromUs: number, timesUs: readonly number[], untilUs: number): number {
-  const sorted = [fromUs, ...timesUs, untilUs].toSorted((a, b) => a - b);
+  const sorted = [fromUs, ...timesUs, Math.max(untilUs, largest(timesUs))].toSorted((a, b) => a - b);
   return largest(sorted.slice(1).map((timeUs, nth) => timeUs - sorted[nth]!)) / SECOND_US;
 }
 

@@ -103,7 +103,7 @@ function measureLongestGap(
   gaps: readonly ArrivalGap[],
 ): number {
   // If the overdue messages were all lost, the wait ends when the last of them was due.
-  const isOpen = hasMessagesLeft(run) || awaitsConfirm(run) || endsDown(run, queue);
+  const isOpen = hasMessagesLeft(run) || awaitsConfirm(run) || endsDown(run, queue) || endsApart(run);
   // A service that works off a backlog publishes its outputs later than in the control run.
   const published = run.copies
     .filter((copy) => copy.queue === queue)
@@ -123,8 +123,16 @@ function awaitsConfirm(run: RunRecording): boolean {
 function endsDown(run: RunRecording, queue: string): boolean {
   const last = run
     .events('queue_down', 'queue_up', 'queue_deleted', 'queue_declared')
-    .findLast(({ fields }) => fields['queue'] === queue);
+    .findLast(({ fields, timeUs }) => fields['queue'] === queue && timeUs <= run.endUs);
   return ['queue_down', 'queue_deleted'].includes(String(last?.fields['record']));
+}
+
+/** A queue that runs can still be out of its consumers' reach. */
+function endsApart({ run: { result } }: RunRecording): boolean {
+  const running = Object.keys(result.nodes).filter((node) => result.nodes[node]!.state === 'running');
+  return running.some((node) =>
+    result.members[node]?.some((peer) => running.includes(peer) && !result.running[node]?.includes(peer)),
+  );
 }
 
 function hasMessagesLeft({ copies }: RunRecording): boolean {

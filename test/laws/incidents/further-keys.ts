@@ -19,7 +19,7 @@ const PLACES: Readonly<Record<string, (data: IncidentData) => readonly unknown[]
 /** These change what is run or judged, or need other values than their types suggest. */
 const NOT_ADDED: ReadonlySet<string> = new Set([
   ...['seeds', 'matrix', 'expect', 'fast_forward', 'limits', 'timings'],
-  ...['memory', 'memory_limit', 'disk', 'disks'],
+  ...['memory', 'memory_limit', 'disk', 'disks', 'policies.definition.expires'],
 ]);
 
 const joinPath = (place: string, key: string): string => (place === '' ? key : `${place}.${key}`);

@@ -44,7 +44,8 @@ export function findQueueStalls(
     kind: 'queue_down',
     sentence: texts.queueDown(names, nodes),
     reason,
-    fromUs: reason.timeUs,
+    // A record may only be written during the drain.
+    fromUs: Math.min(reason.timeUs, endUs),
     nodes,
     queues: names,
     messages: names.reduce((sum, name) => sum + getCounts(name).unreachable, 0),
