@@ -225,6 +225,8 @@ class PublisherSettlement {
     );
     if (hasFailedSession(queue, ends, this.context.history)) return true;
     const copy = account?.flags.get(sequence) ?? 0;
+    // A link takes messages for others, who still want them when it has left.
+    if (queues.get(queue).link !== null && (copy & CopyFlag.autoAck) !== 0) return true;
     return mark === null ? (copy & CopyFlag.stored) !== 0 : mark.reason !== 'purged';
   }
 
