@@ -53,6 +53,8 @@ export interface TrackedCopy {
   readonly holders: string[];
   /** Every node that ever stored the copy. */
   readonly storedOn: string[];
+  /** The leaders that handed it out. With automatic acknowledgement, they need not store it first. */
+  readonly takenOn: Set<string>;
   readonly deliveries: TrackedDelivery[];
   /** Deliveries that the consumer did not handle: it crashed with them, or skipped them. */
   unhandled: number;
@@ -331,6 +333,7 @@ function listenToReplicas(journal: Journal, getCopy: GetCopy): void {
     if (isNewAtLeader) copy.isRemoved = false;
   });
   journal.on(records.copyTaken, (record) => (getCopy(record).isAutoAcked ||= record.autoAck));
+  journal.on(records.copyTaken, (record) => getCopy(record).takenOn.add(journal.text(record.node)));
   journal.on(records.publishRefused, (record) => (getCopy(record).isRefused = true));
   journal.on(records.copyLockedUp, (record) => (getCopy(record).isLockedUp = true));
   journal.on(records.copyRequeued, (record) => (getCopy(record).isLockedUp = false));
@@ -402,6 +405,7 @@ function newCopy(message: TrackedMessage, queue: string, routedUs: number): Trac
     storedUs: null,
     holders: [],
     storedOn: [],
+    takenOn: new Set(),
     deliveries: [],
     unhandled: 0,
     deduplicated: 0,

@@ -89,7 +89,9 @@ function* checkPlaces({ recording, report }: AnswerTrial): Generator<Violation> 
     const wasThere = (message: TrackedMessage, queue: string): boolean =>
       isInFlight
         ? [...message.passed].some((each) => each === node || proxies.includes(each))
-        : message.copies.some((copy) => copy.queue === queue && copy.storedOn.includes(node));
+        : message.copies.some(
+            (copy) => copy.queue === queue && (copy.storedOn.includes(node) || copy.takenOn.has(node)),
+          );
     const stray = cells.find(
       ({ example, queue, count: size }) =>
         !lineages.get(findOriginal(byId.get(example)!))!.some((each) => wasThere(each, queue)) ||
