@@ -3,6 +3,7 @@ import { watchWorkloads } from '../../sim/core/adapters/events/workload-events.t
 import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
 import type { Journal } from '../../sim/model/kernel/journal.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { DEAD_LETTERS } from './service-setups.ts';
 
 export interface ClientHistoryCounts {
   /** The queues from which a message was processed. */
@@ -30,10 +31,12 @@ export function watchClients({ chaos, workloads }: Scenario, journal: Journal): 
   const pauses: Record<string, number> = {};
   const first = chaos.find(({ action }) => action.verb !== 'freeze_client')?.when;
   const faultUs = first?.kind === 'at' ? first.atUs : 0;
-  const noteProgress = (flow: string, timeUs: number): void => {
+  /** When each message was last published or delivered. */
+  const seenUs = new Map<string, number>();
+  const noteProgress = (flow: string, timeUs: number, dueUs?: number): void => {
     pauseUs = Math.max(pauseUs, timeUs - (lastUs.get(flow) ?? timeUs));
     const owner = flow.replace(/\.\d+$/, '');
-    const sinceUs = Math.max(faultUs, lastUs.get(flow) ?? timeUs);
+    const sinceUs = Math.max(faultUs, dueUs ?? 0, lastUs.get(flow) ?? dueUs ?? timeUs);
     pauses[owner] = Math.max(pauses[owner] ?? 0, (timeUs - sinceUs) / 1_000_000);
     lastUs.set(flow, timeUs);
   };
@@ -42,8 +45,17 @@ export function watchClients({ chaos, workloads }: Scenario, journal: Journal): 
     if (!('message' in event)) return;
     const queues = getOrInsert(processedFrom, event.message.id, () => new Set<string>());
     if (event.kind === 'confirmed') noteProgress(event.client, event.timeUs);
+    if (event.kind === 'published') seenUs.set(event.message.id, event.timeUs);
     if (!('queue' in event)) return;
-    if (event.kind === 'delivered') noteProgress(event.queue, event.timeUs);
+    if (event.kind === 'delivered') {
+      // Dead letters are rare, so their consumer only waits while one is under way.
+      noteProgress(
+        event.queue,
+        event.timeUs,
+        event.queue === DEAD_LETTERS ? seenUs.get(event.message.id) : undefined,
+      );
+      seenUs.set(event.message.id, event.timeUs);
+    }
     if (event.kind === 'dropped' && withoutAcks.has(event.queue)) queues.delete(event.queue);
     if (event.kind !== (withoutAcks.has(event.queue) ? 'delivered' : 'acked')) return;
     if (queues.has(event.queue)) repeated += 1;

@@ -24,10 +24,11 @@ function measurePauses({ report, clients }: TestedSetup, flows: readonly string[
   );
 }
 
-/** Dead letters are too rare for their pauses to mean anything. Behind a proxy, chance decides who waits. */
+/** Chance decides who waits behind a proxy, and whether a dead letter meets a fault. */
 function comparePauses(before: TestedSetup, after: TestedSetup, hasProxies: boolean) {
-  const flows = Object.keys(before.clients[0]!.pauses).filter((flow) => flow !== DEAD_LETTERS);
-  return (hasProxies ? [flows] : flows.map((flow) => [flow])).flatMap((group) => {
+  const flows = [...new Set(before.clients.flatMap(({ pauses }) => Object.keys(pauses)))];
+  const alone = flows.filter((flow) => !hasProxies && flow !== DEAD_LETTERS);
+  return [flows, ...alone.map((flow) => [flow])].flatMap((group) => {
     const longest = measurePauses(after, group);
     return measurePauses(before, group).map((was, nth) => ({ was, is: longest[nth]! }));
   });
