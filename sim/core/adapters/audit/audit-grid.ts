@@ -3,7 +3,8 @@ import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { type AuditCell, type AuditScope, selectAuditCells } from '../../faults/selections/audit-cells.ts';
 import { judgeCellRun, removeFaults, SurvivalGrid } from '../../features/survival/index.ts';
 import { type Change, tryIfValid } from '../../fixes/edits/change.ts';
-import { reread } from '../../fixes/edits/reread.ts';
+import { formatDraft, setKeys } from '../../fixes/edits/draft.ts';
+import { reread, toScenarioData } from '../../fixes/edits/reread.ts';
 import { lightenLoad } from '../../fixes/large-clusters/lighten.ts';
 import { type QueueSample, sampleQueues } from '../../fixes/large-clusters/sample.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -23,8 +24,8 @@ export class AuditGrid {
     private readonly scope: AuditScope,
     addClients: (setup: Scenario) => readonly Change[],
   ) {
-    const isBare = scenario.chaos.length === 0 && scenario.expect === null;
-    const whole = isBare ? scenario : removeFaults(scenario).scenario;
+    const plain = removeMatrix(scenario);
+    const whole = plain.chaos.length === 0 && plain.expect === null ? plain : removeFaults(plain).scenario;
     this.sample = sampleQueues(whole);
     const setup = this.sample?.scenario ?? whole;
     const lighter = lightenLoad(setup, this.sample !== null);
@@ -54,4 +55,13 @@ export class AuditGrid {
     const gaps = run.result.proof.gaps.filter(({ kind }) => kind === 'nothing_published');
     return describeCellRun(this.setup, cell, run, judgeCellRun(this.grid, cell, run, gaps));
   }
+}
+
+/** Writes out the values of its cell, because an axis may point into a step or a client that is about to be removed. */
+function removeMatrix(scenario: Scenario): Scenario {
+  if (Object.keys(scenario.matrix).length === 0) return scenario;
+  const text = formatDraft(
+    setKeys(toScenarioData(scenario), { matrix: undefined, expect: undefined, definitions: undefined }),
+  );
+  return reread({ ...scenario, matrix: {}, source: { ...scenario.source, text, overrides: [] } }, []);
 }

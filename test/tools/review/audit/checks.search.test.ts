@@ -120,7 +120,7 @@ test('the sweep finds a stall that no check foresees, with its cause and a teste
   const examination = await examined(
     scenarioSource(`rabbitmq: "3.13"
 nodes: [mq]
-queues: [{ name: q, type: quorum }]
+queues: [{ name: spare }, { name: q, type: quorum }]
 workloads:
   - { name: shop, publish: { routing_key: q, rate: 2/s, stop: 1s, confirms: true } }
   - { name: worker, consume: { queue: q, prefetch: 10, reconnect: never } }`),
@@ -132,6 +132,9 @@ workloads:
       fix: { tested: true, summary: expect.stringMatching(/reconnect/i) as string },
     },
   ]);
+  const { scenario } = getOnlyFinding(examination, 'consumer_starved').proof!;
+  expect(scenario).not.toContain('spare');
+  expect(simulate(loadText('proof.yaml', scenario)[0]!).result.scorecard.not_recovered).toBe(1);
 });
 
 test('a cost says if it comes from one of several queues, and from less traffic', async () => {

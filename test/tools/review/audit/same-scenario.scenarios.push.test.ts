@@ -1,4 +1,5 @@
 // Promise: audit runs the scenario that test runs, or one from which parts were removed, and judges it alike.
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SurvivalGrid } from '../../../../sim/core/features/survival/index.ts';
 import { tryIfValid } from '../../../../sim/core/fixes/edits/change.ts';
@@ -88,6 +89,22 @@ test('one busy flow of many queues is reduced, and keeps its rare client', () =>
     ],
   });
   expect(sample!.alike.get('q1')).toHaveLength(38);
+});
+
+test('a cell of a matrix keeps its values, also if an axis varies a step', () => {
+  const { setup } = planAudit(
+    load({
+      queues: declare(1),
+      chaos: [{ at: '1s', freeze: 'mq', for: '1s' }],
+      matrix: { 'chaos.0.for': ['2s', '3s'], net_ticktime: ['20s', '30s'] },
+    }),
+  );
+  expect(setup).toMatchObject({ chaos: [], netTicktimeUs: 20_000_000 });
+});
+
+test('expectations that name a cell of the matrix are no obstacle', () => {
+  const file = 'scenarios/hazards/HAZ-34-failing-message-spins.yaml';
+  expect(planAudit(loadText(file, readFileSync(file, 'utf8'))[0]!).setup.matrix).toEqual({});
 });
 
 /** The budget ends after the run without a fault and the three kills. */

@@ -28,7 +28,7 @@ function listNeededFacts(
   const hasGuessedQueue = cluster.queues.some(
     (queue) => hasGuessedType(queue) && (isInvented(queue) || queues.includes(queue.name)),
   );
-  const isClientStall = kind === 'consumer_starved' || kind === 'publisher_stuck';
+  const isClientStall = kind === 'consumer_starved' || kind === 'publisher_stuck' || kind === 'outage';
   return [
     (isSimulated || needs.includes('nodes') || needs.includes('partitionHandling')) && ('nodes' as const),
     (isSimulated || assumes !== undefined) && hasGuessedQueue && ('queues' as const),
