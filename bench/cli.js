@@ -19,6 +19,11 @@ const TASKS = {
     usage: 'SEED COUNT | FILE... [--from N] [--law NAME]... [--no-reruns] [--keep FOLDER] [--keys]',
     purpose: 'Judge the answers to drawn incidents by running changed scenarios.',
   },
+  recovery: {
+    entry: 'recovery.ts',
+    usage: 'SEED COUNT [--only N,N]',
+    purpose: 'Plan the recovery of drawn incidents, and run each plan with fresh timings.',
+  },
   random: {
     entry: 'random.ts',
     usage: '[--runs N] [--seed N] [--processes N] [--keep FOLDER] [--quick] [--protocols]',

@@ -42,12 +42,19 @@ export async function renderReport(
   run: RunReport,
   form: ReportForm = 'scripted',
   fixed?: FixedRunReport,
+  recovered?: FixedRunReport,
 ): Promise<string> {
   const { report, domain } = shortenNames(run);
   const links = { scripted: form === 'scripted' };
   const replay = buildReplay(report);
   const data = buildChartData(report);
-  const fixedRuns = typeof fixed === 'object' ? [chartFixedRun(fixed, data)] : [];
+  const fixTitle = report.result.answer.do_this?.kind === 'mitigation' ? 'Mitigated' : 'Fixed';
+  const fixedRuns = [
+    { id: 'recovered-chart-data', title: 'Recovered', other: recovered },
+    { id: 'fixed-chart-data', title: fixTitle, other: fixed },
+  ].flatMap(({ other, ...names }) =>
+    typeof other === 'object' ? { ...chartFixedRun(other, data), ...names } : [],
+  );
   const omission = typeof fixed === 'string' ? fixed : null;
   const { scenario, seed, matrix, answer } = report.result;
   const figures = {
@@ -89,7 +96,7 @@ export async function renderReport(
             packRows({ replay, answer, picture: describePicture(report, domain) }),
           ),
           renderJsonBlock('chart-data', packRows(data)),
-          fixedRuns.map((each) => renderJsonBlock('fixed-chart-data', packRows(each.data))),
+          fixedRuns.map((each) => renderJsonBlock(each.id, packRows(each.data))),
           renderBytesBlock('flow-data', report.flow.bytes),
         ]
       }

@@ -48,7 +48,10 @@ const SECTIONS: Readonly<Partial<Record<PageView, string>>> = {
 class ReportPage {
   private readonly data = readJson('run-data') as PageData;
   private readonly chartData = unpackRows(readJson('chart-data')) as ChartData;
-  private readonly runs = alignRuns([this.chartData, ...readFixedRun()]);
+  private readonly runs = alignRuns([
+    this.chartData,
+    ...['recovered-chart-data', 'fixed-chart-data'].flatMap(readOtherRun),
+  ]);
   private readonly incident = this.runs[0]!.incident ?? null;
   private readonly clusterView = new ClusterView(this.data);
   private readonly replay = new ReplayView(unpackRows(readJson('replay-data')) as ReplayData, {
@@ -230,9 +233,8 @@ function keepPlace(event: MouseEvent): void {
     history.replaceState({ scrollY }, '');
 }
 
-/** Empty if the page has only the run as written. */
-function readFixedRun(): readonly ChartData[] {
-  const id = 'fixed-chart-data';
+/** Empty if the page does not have that run. */
+function readOtherRun(id: string): readonly ChartData[] {
   return document.getElementById(id) === null ? [] : [unpackRows(readJson(id)) as ChartData];
 }
 

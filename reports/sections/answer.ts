@@ -3,6 +3,8 @@ import { describeExpectations, describeFailure } from '../../sim/core/analysis/w
 import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import { sortNotes } from '../../sim/core/analysis/verdict/setup-notes/note-texts.ts';
 import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
+import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
+import { describeRunbook } from '../../sim/core/document/recovery.ts';
 import { describeLines } from '../../sim/core/document/answer.ts';
 import {
   type Blocks,
@@ -60,7 +62,7 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
     describeTypos(report),
     listOutcome(report).filter(isHeadline),
   );
-  const lines = describeLines(advice?.lines);
+  const lines = describeLines(advice ? omitRecovery(advice).lines : []);
   // "Do this" has already said whatever is no code.
   const toCopy = render(
     section('Lines to copy', { ...lines, items: lines.items.filter(({ isProse }) => !isProse) }),
@@ -74,7 +76,7 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
       </div>
       <div>${toCopy}</div>
     </div>
-    ${renderHtml(flatten(figure('risk'), advice && describeHowToApply(advice), describeRest(report, isScripted)), { figures })}`;
+    ${renderHtml(flatten(figure('risk'), advice && [describeRunbook(advice.first_step), describeHowToApply(omitRecovery(advice))], describeRest(report, isScripted)), { figures })}`;
 }
 
 function render(...blocks: readonly Blocks[]): Html {

@@ -1,4 +1,4 @@
-/** The timelines of a report's overview: the run as written, and the same seed with the advised change. */
+/** The timelines of a report's overview: the run as written, and the same seed with the recovery and with the fix. */
 import type {
   FixedRunReport,
   RunReport,
@@ -28,6 +28,8 @@ export const RUN_TIMELINES_STYLE = `
 export interface ChartedRun {
   readonly report: RunReport;
   readonly data: ChartData;
+  /** Absent from the run as written. */
+  readonly title?: string;
 }
 
 /** Lanes that fill less of the axis need an explanation, or they would look like nodes that vanished. */
@@ -58,8 +60,7 @@ export function renderRunTimelines(
   explanation: Html,
 ): Html {
   const aligned = alignRuns(runs.map(({ data }) => data));
-  const changed = runs[0]!.report.result.answer.do_this?.kind === 'mitigation' ? 'Mitigated' : 'Fixed';
-  const titles = runs.length === 1 ? ['This run'] : ['As written', changed];
+  const titles = runs.length === 1 ? ['This run'] : runs.map(({ title = 'As written' }) => title);
   return html`<div class="run-timelines">
     ${runs.map(({ report }, nth) => {
       const { seed, answer, duration } = report.result;

@@ -45,9 +45,14 @@ export function checkAcceptance(answer: Answer, runCommand: CommandRunner): read
   const stated = runs.map(({ before, after }) => ({ before: before.scorecard, after: after.scorecard }));
   const problems = {
     'wrong scorecard': isDeepStrictEqual(pairs, stated) ? '' : 'a compared run has other figures',
-    'does not win': findDefeat(pairs, results[0]!, advice),
-    'wrong table': checkTable(answer, pairs),
-    'unnamed trade-off': listUnnamed(pairs[0]!, advice).join(', '),
+    // A recovery comes after the damage, so it has no table, and only has to end the outage.
+    ...(advice.kind === 'repair'
+      ? { 'does not recover': pairs[0]!.after.ends.join(', ') }
+      : {
+          'does not win': findDefeat(pairs, results[0]!, advice),
+          'wrong table': checkTable(answer, pairs),
+          'unnamed trade-off': listUnnamed(pairs[0]!, advice).join(', '),
+        }),
   };
   return Object.entries(problems).flatMap(([kind, problem]) =>
     problem === '' ? [] : { kind: `advice: ${kind}`, claim, problem },

@@ -27,7 +27,10 @@ export function checkClaims(answer: Answer, runCommand: CommandRunner): readonly
     ...unbacked.map((claim) => ({ kind: 'claim: no run', claim, problem: 'the caveat has no command' })),
     ...all.flatMap((claim) =>
       [
-        ...checkSetup(claim, claims.includes(claim) ? written : advice!.command || written),
+        ...checkSetup(
+          claim,
+          claims.includes(claim) || advice!.kind === 'repair' ? written : advice!.command || written,
+        ),
         ...checkMetric(claim, runCommand),
       ].map(([kind, problem]) => ({ kind: `claim: ${kind}`, claim: claim.text, problem })),
     ),

@@ -26,6 +26,7 @@ export function findFix(scenario: Scenario, run: ScenarioRun, options: RemedyOpt
     madeTrials: true,
     listFindings: true,
     onlyPrevention: true,
+    hasRecovery: true,
     omitsDetails: true,
   });
   const listFindings = (changed: Scenario) => selectCritical(findSetupRisks(changed));

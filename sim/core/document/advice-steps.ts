@@ -17,24 +17,28 @@ export function listAdviceSteps({ instructions = [], reasons = [] }: Advice): Ad
   return { curing: select(false), hardening: select(true) };
 }
 
-/** `sentence` with the reasons, for where there is no room for a list. */
+/** The part of the advice that is for next time. */
+export function omitRecovery(advice: Advice): Advice {
+  const { first_step: plan, ...rest } = advice;
+  if (plan === undefined || advice.kind !== 'repair') return rest;
+  return { ...rest, sentence: advice.instructions?.join(' ') ?? '', gain: '', lines: [], set: [] };
+}
+
+/** The recovery, and `sentence` with the reasons, for where there is no room for a list. */
 export function formatSteps(advice: Advice): string {
-  const { sentence, instructions = [], reasons = [], first_step: repair } = advice;
+  const { sentence, instructions = [], reasons = [], first_step: plan } = advice;
+  if (plan !== undefined) {
+    const change = formatSteps(omitRecovery(advice));
+    const cost = plan.lost === 0 ? '' : plan.outcome;
+    return [`To recover: ${plan.sentence}`, cost, change && `For next time: ${change}`]
+      .filter(Boolean)
+      .join(' ');
+  }
   // A single step ends the sentence.
   if (instructions.length < 2 || reasons.length === 0)
     return addReason(sentence, instructions.length === 1 ? reasons[0]?.reason : '');
   const { curing, hardening } = listAdviceSteps(advice);
-  return [
-    ...(repair ? [describeRepair(repair), TO_PREVENT] : []),
-    ...curing,
-    ...(hardening.length > 0 ? ['To harden the setup:', ...hardening] : []),
-  ].join(' ');
-}
-
-export const TO_PREVENT = 'To prevent the next one:';
-
-export function describeRepair({ sentence }: NonNullable<Advice['first_step']>): string {
-  return `${sentence} That ends this outage.`;
+  return [...curing, ...(hardening.length > 0 ? ['To harden the setup:', ...hardening] : [])].join(' ');
 }
 
 function addReason(sentence: string, reason = ''): string {

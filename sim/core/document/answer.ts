@@ -7,11 +7,12 @@ import { abridgeOtherEffects } from '../analysis/words/brief.ts';
 import { joinStatements, splitHeadline } from '../analysis/words/headline.ts';
 import { listColumnLines, listWhyLines } from '../analysis/words/why-lines.ts';
 import type { BrokerVersion } from '../../model/catalog/versions/versions.ts';
-import { formatSteps } from './advice-steps.ts';
+import { formatSteps, omitRecovery } from './advice-steps.ts';
 import { type Blocks, caveat, column, details, field, group, IN_FULL, only, TERMINAL } from './blocks.ts';
 import { describeRemains } from './comparison.ts';
 import type { Block, ChangesBlock, FieldBlock, TableBlock, Tone, VerdictBlock } from './document.ts';
 import { listMeasureRows, tabulateMeasures, describeCells } from './measures.ts';
+import { describeRecovery } from './recovery.ts';
 import { describeAssumed } from './assumed.ts';
 
 export interface AnswerBlockOptions {
@@ -104,6 +105,8 @@ function describeChain(chain: Chain, others: Blocks, brief: boolean): Blocks {
 
 /** The change in one sentence, then its figures, and then `below`. */
 export function describeAdvice(advice: Advice | null, ...below: readonly Blocks[]): Blocks {
+  if (advice?.first_step !== undefined)
+    return [describeRecovery(advice.first_step), describeAdvice(omitRecovery(advice), below)];
   if (advice?.steps === undefined) return describeAdviceInWords(advice, below);
   const { steps, worse_in: worseIn, coverage = '' } = advice;
   return [

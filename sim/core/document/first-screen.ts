@@ -3,7 +3,7 @@ import type { Advice, Answer } from '../analysis/result/answer.ts';
 import type { Claim } from '../analysis/result/claim.ts';
 import { findWorseClaim } from '../analysis/verdict/scorecard/claims.ts';
 import { quoteShellWord } from '../scenario/text/shell-words.ts';
-import { describeRepair, formatSteps, listAdviceSteps, TO_PREVENT } from './advice-steps.ts';
+import { formatSteps, listAdviceSteps, omitRecovery } from './advice-steps.ts';
 import { describeAdviceInWords, describeLines, describeTable, splitCoverage } from './answer.ts';
 import {
   BEYOND_BRIEF,
@@ -27,6 +27,7 @@ import {
   tabulateWorst,
 } from './comparison.ts';
 import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
+import { describeRecovery } from './recovery.ts';
 import { describeMigrations, describeVariations, pointToClientCode } from './run-answer.ts';
 
 const COMMAND_CHARACTERS_MAX = 300;
@@ -59,6 +60,11 @@ function describeWorse({ text, runs }: Claim): Blocks {
 export function describeChange(answer: Pick<Answer, 'do_this'>, { followsTable = false } = {}): Blocks {
   const { advice } = splitCoverage(answer.do_this);
   if (advice === null) return null;
+  if (advice.first_step !== undefined)
+    return [
+      describeRecovery(advice.first_step),
+      describeChange({ do_this: omitRecovery(advice) }, { followsTable }),
+    ];
   // Runs cannot tell whether their waits and duplicates are acceptable to the user.
   if (advice.kind === 'no_change')
     return [only(BEYOND_BRIEF, describeAdviceInWords({ ...advice, gain: '' })), describeRemains(advice)];
@@ -82,12 +88,10 @@ export function describeChange(answer: Pick<Answer, 'do_this'>, { followsTable =
 
 /** Several steps are numbered. Those that only harden the setup have a label of their own. */
 function describeInstructions(advice: Advice, below: Blocks): Blocks {
-  const { instructions = [], price, kind, first_step: repair } = advice;
+  const { instructions = [], price, kind } = advice;
   const inWords = describeAdviceInWords({ ...advice, sentence: formatSteps(advice) }, below);
   if (instructions.length < 2) return inWords;
-  const aim = kind === 'mitigation' ? 'These steps lessen the impact:' : repair && TO_PREVENT;
-  // The repair has no number, because neither the patch nor the table includes it.
-  const opening = repair ? `${describeRepair(repair)} ${aim}` : (aim ?? '');
+  const opening = kind === 'mitigation' ? 'These steps lessen the impact:' : '';
   const { curing, hardening } = listAdviceSteps(advice);
   return [
     field(inWords.label, opening, { kind: 'list', isNumbered: true, items: curing }),
@@ -120,9 +124,9 @@ export function describeChangeInFull(exact: Advice | null, shown = exact): Block
       group(tabulateWorst(shown)),
       steps !== undefined && steps.rows.length > 2 && group(describeTable(steps)),
       worseIn && group(describeTable(worseIn)),
-      describeHowToApply(exact),
+      describeHowToApply(omitRecovery(exact)),
       pointToClientCode(exact),
-      describeSecondChoice(exact),
+      describeSecondChoice(omitRecovery(exact)),
       exact.choice && command('Compare', exact.choice.command),
     ),
     only('page', describeEvidence(shown)),
@@ -180,7 +184,10 @@ export function pointToNext(advice: Advice | null, report: string | null): Block
   const page = report ?? '--report FILE';
   const text =
     advice.diff === undefined
-      ? ['--details prints the fix. ', tint('muted', `More: ${page}`)]
+      ? [
+          `--details prints the ${advice.kind === 'repair' ? 'commands' : 'fix'}. `,
+          tint('muted', `More: ${page}`),
+        ]
       : ['--patch fix.diff writes the fix. ', tint('muted', `More: ${page}, --details`)];
   return only('brief', field('Next', '', paragraph(text)));
 }

@@ -7,7 +7,7 @@ import type { ScenarioRun } from './scenario-run.ts';
  * repeats the run. A `static` report has no script. Throws RangeError if the run was made without `forReport`.
  */
 export async function renderHtmlReport(
-  { report, reportFixed }: ScenarioRun,
+  { report, reportFixed, reportRecovered }: ScenarioRun,
   replayCommand = '',
   form: ReportForm = 'scripted',
 ): Promise<string> {
@@ -15,5 +15,5 @@ export async function renderHtmlReport(
     throw new RangeError('this run has no report data: simulate it with forReport: true');
   // The renderer is loaded here, so that only callers who want a report wait for it.
   const { renderReport } = await import('../../../reports/write-report.ts');
-  return renderReport(report(replayCommand), form, reportFixed?.());
+  return renderReport(report(replayCommand), form, reportFixed?.(), reportRecovered?.());
 }

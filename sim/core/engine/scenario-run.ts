@@ -92,6 +92,8 @@ export interface ScenarioRun {
   readonly report: ((replayCommand: string, onProgress?: (timeUs: number) => void) => RunReport) | null;
   /** Runs the same seed with the advised change, for the page. Absent without `report`, or without such a change. */
   readonly reportFixed?: (onProgress?: (timeUs: number) => void) => FixedRunReport;
+  /** The same for the plan under "Recover". */
+  readonly reportRecovered?: (onProgress?: (timeUs: number) => void) => FixedRunReport;
 }
 
 /** Run of this process, with its history. The history stays here: it cannot be sent to another process. */

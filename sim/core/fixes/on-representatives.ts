@@ -123,7 +123,7 @@ function* confirm(
   if (after === null || failsWorse(before!.penalty, after.penalty) || !isShown(after.penalty)) return null;
   if ((yield* judge.findObjection(edits)) !== null) return null;
   const { result } = after.trial.run;
-  const change = yield* describeChange(judge, edits, runner, advice.kind !== 'repair');
+  const change = yield* describeChange(judge, edits, runner);
   const { set, command } = change;
   const {
     comparison,

@@ -7,21 +7,14 @@ import { needsFix } from './acceptance/needs-fix.ts';
 import { createReader } from './edits/reread.ts';
 import { SafetyGate } from './search/safety-gate.ts';
 import { searchFix } from './search/search.ts';
-import { type Steps, Trials, type TriedRun } from './trials/trials.ts';
+import { type Steps, toRounds, Trials } from './trials/trials.ts';
 
 /** Several failures share the patience of one user. */
 const EFFORT = 0.2;
 
 /** The fix for the run of this scenario and seed, followed by its parts, as far as they pass the gate. */
-export function* proposeFixes(scenario: Scenario): Rounds<readonly Edits[]> {
-  const steps = search(scenario);
-  let step = steps.next();
-  while (step.done !== true) {
-    const runs: (TriedRun | null)[] = [];
-    yield { scenarios: step.value.scenarios, onRun: (_, run) => void runs.push(run) };
-    step = steps.next(runs);
-  }
-  return step.value;
+export function proposeFixes(scenario: Scenario): Rounds<readonly Edits[]> {
+  return toRounds(search(scenario));
 }
 
 function* search(scenario: Scenario): Steps<readonly Edits[]> {

@@ -15,6 +15,8 @@ import { toRereadOptions, tryIfValid } from './edits/change.ts';
 import { createEdit, type Edit, type Edits, findIntent, formatInstruction, listLines } from './edits/edit.ts';
 import { type AssessedFix, Judge } from './acceptance/judge.ts';
 import { hasMoreToTry, isWorthSearching } from './acceptance/needs-fix.ts';
+import { needsRecovery } from './recovery/end-state.ts';
+import { addRecovery, planRecovery, RECOVERY_EFFORT } from './recovery/recover.ts';
 import { SafetyGate } from './search/safety-gate.ts';
 import { searchFix } from './search/search.ts';
 import { findShortcut } from './trials/shortcut.ts';
@@ -49,6 +51,8 @@ export type Pausing<Result> = Generator<TrialBatch | undefined, Result, BatchRun
 export type ProposedFix = Pick<Edit, 'label' | 'instruction' | 'changes'> & Partial<Pick<Edit, 'lines'>>;
 
 export interface FixSearchOptions extends AdviceOptions {
+  /** If true, what only ends this outage, such as starting a node, is not tried. */
+  readonly onlyPrevention?: boolean | undefined;
   /** Tried before everything else, and judged, shrunk and checked like everything else. */
   readonly proposed?: readonly ProposedFix[] | undefined;
   /** The share of the usual budget of trials; 1 if absent. */
@@ -74,6 +78,26 @@ export function* searchRemedies(
   const shortcut = yield* findShortcut(scenario, run, runner);
   const trials = new Trials(scenario, run, runner.read, shortcut, options.effort, options.madeTrials);
   return yield* performSteps(advise(trials, run, runner, options), trials, runner);
+}
+
+/** Plans the recovery from a bad ending, always on the whole run, and adds it to what `search` advises. */
+export function* searchWithRecovery(
+  scenario: Scenario,
+  run: TriedRun,
+  runner: ScenarioRunner,
+  options: FixSearchOptions = {},
+  search = (given: FixSearchOptions) => searchRemedies(scenario, run, runner, given),
+): Pausing<Sought> {
+  if (options.onlyPrevention === true || !needsRecovery(run.result)) return yield* search(options);
+  const { effort = 1, madeTrials } = options;
+  const isAssumed = (scenario.assumed ?? []).length > 0;
+  const trials = new Trials(scenario, run, runner.read, null, RECOVERY_EFFORT * effort, madeTrials);
+  const recovery = yield* performSteps(planRecovery(trials, runner.command, isAssumed), trials, {
+    ...runner,
+    onRunsLeft: undefined,
+  });
+  const sought = yield* search({ ...options, hasRecovery: recovery.repair !== null });
+  return { ...sought, answer: { ...sought.answer, do_this: addRecovery(sought.answer.do_this, recovery) } };
 }
 
 export function* performSteps<Result>(

@@ -5,7 +5,7 @@ import type { Scenario } from '../scenario/model.ts';
 import type { ScenarioRun, SimulateOptions } from '../engine/scenario-run.ts';
 import { simulate } from '../engine/simulate.ts';
 import type { Representatives } from './edits/representatives.ts';
-import { type FixSearchOptions, type Pausing, searchRemedies } from './remedies.ts';
+import { type FixSearchOptions, type Pausing, searchRemedies, searchWithRecovery } from './remedies.ts';
 import { searchOnRepresentatives } from './on-representatives.ts';
 import type { ScenarioRunner } from './trials/trials.ts';
 
@@ -49,9 +49,13 @@ export function* addRemediesInSteps(
     onRunsLeft: options.onRunsLeft,
     representatives: options.representatives,
   });
-  const { remedies, answer } =
-    (yield* searchOnRepresentatives(scenario, run, createRunner, options)) ??
-    (yield* searchRemedies(scenario, run, createRunner(scenario), options));
+  const runner = createRunner(scenario);
+  const { remedies, answer } = yield* searchWithRecovery(scenario, run, runner, options, function* (given) {
+    return (
+      (yield* searchOnRepresentatives(scenario, run, createRunner, given)) ??
+      (yield* searchRemedies(scenario, run, runner, given))
+    );
+  });
   if (remedies.length === 0 && answer === run.result.answer) return run;
   const result = { ...run.result, answer, remedies };
   const { report } = run;

@@ -64,3 +64,4 @@ export { describeResources } from '../document/resources.ts';
 
 // The frames of pages that run a tool's script
 export { renderPlaygroundPage, renderServedPage } from '../../../reports/page/scripted-pages.ts';
+export { describeRecovery, describeRunbook } from '../document/recovery.ts';

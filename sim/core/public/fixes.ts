@@ -17,6 +17,8 @@ export { toScenarioData } from '../fixes/edits/reread.ts';
 // Advice, and tests of a change
 export { findServedAdvice } from '../adapters/broker/served-advice.ts';
 export { testGivenFix } from '../fixes/given-fix.ts';
+export type { RecoveryPlan } from '../analysis/result/recovery.ts';
+export { planAssumedRecovery } from '../fixes/recovery/assumed-recovery.ts';
 export { answerWithRemedies } from '../fixes/remedy-probe.ts';
 
 // Edits of a user's file that keep its layout, and their diffs. `YamlWriter` takes nodes of the `yaml` package

@@ -17,6 +17,8 @@ import {
   code,
   column,
   command,
+  describeRecovery,
+  describeRunbook,
   details,
   type Document,
   field,
@@ -86,6 +88,7 @@ export function describeLogs(report: LogReport, replay: ReplayReport | null = nu
       TERMINAL_AND_PAGE,
       leading && only(TERMINAL, describeDiagnoses(report)),
       alsoHappened && describePart('What happened to the nodes', describeEvent(alsoHappened)),
+      only('page', section('Recovery', describeWayOut(replay))),
       describeTimeline(report),
       leading === null && only(TERMINAL, describeDiagnoses(report)),
       only('page', replay && describeReplayedImpact(replay, leading !== null), describeDiagnoses(report)),
@@ -255,6 +258,19 @@ function describeReplayedImpact(
   );
 }
 
+function describeWayOut(replay: ReplayReport | null): Blocks {
+  return (
+    replay?.recovery && [
+      field(
+        'Check',
+        'The replay ends partitioned. Take these steps only if "rabbitmqctl cluster_status" shows the same sides.',
+      ),
+      describeRecovery(replay.recovery),
+      describeRunbook(replay.recovery),
+    ]
+  );
+}
+
 function compareEvents({ events }: ReplayReport): Blocks {
   const format = (seconds: number | null) =>
     seconds === null ? [tint('unsure', '–')] : `${seconds.toFixed(1)} s`;
@@ -276,6 +292,7 @@ export function describeSimulation(
   const replay = explained && report.replay && describeReplay(explained, report.replay);
   return [
     replay,
+    group(describeWayOut(report.replay)),
     file !== null && group(command('Rerun', `${formatCommandLine(['run', file])}${seed} --open`)),
   ];
 }

@@ -179,7 +179,7 @@ chaos: [{ at: 3s, kill: rabbit1 }]
   );
   const { out } = await perform(['run', down, '--details']);
   expect(out.replaceAll(/\s+/g, ' ')).toMatch(
-    /Start rabbit1\. That ends this outage.* \d\. Make "orders" a quorum queue/,
+    /Recover Start rabbit1: systemctl start.* \d\. Make "orders" a quorum queue/,
   );
 });
 

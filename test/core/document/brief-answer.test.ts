@@ -27,7 +27,7 @@ test('a lasting partition keeps its cause and its wait, each in few words', () =
     'via: elm',
     'rabbitmq: "3.12"\nnet_ticktime: 8s\ncluster_partition_handling: ignore\nchaos: [{ at: 10s, partition: [oak], for: 20s }]',
   );
-  expect(brief).toMatch(/Also Restart oak .* waited up to \d+ s\. Why/);
+  expect(brief).toMatch(/Also .*waited up to \d+ s\. Why/);
   expect(brief).toMatch(/after net_ticktime \(8s, \S+:\d+\).*With the ignore strategy[^(]+\(\S+:\d+\)/);
   for (const omitted of [/"worker" waited/, /handling: ignore/, /- Outage:/]) {
     expect(brief).not.toMatch(omitted);

@@ -144,7 +144,7 @@ test('an answer without advice has its seed, and one command for a worse run', (
 
 test('a repair is not numbered among the steps that the table shows', () => {
   const screen = show({ do_this: { ...advice, first_step: { sentence: 'Start mq1.', set: [] } } });
-  expect(screen).toMatch(/Do this Start mq1\. .*\n +1\. Make/);
+  expect(screen).toMatch(/Recover Start mq1\.\nDo this 1\. Make/);
 });
 
 test('only --details says that no change is needed', () => {

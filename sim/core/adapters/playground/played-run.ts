@@ -14,7 +14,7 @@ import {
 } from '../../../model/catalog/versions/versions.ts';
 import type { RunReport } from '../../analysis/answer/report-data/format/run-report.ts';
 import { toOverrides } from '../../fixes/edits/change.ts';
-import { searchRemedies } from '../../fixes/remedies.ts';
+import { searchWithRecovery } from '../../fixes/remedies.ts';
 import type { ScenarioRunner, TriedRun } from '../../fixes/trials/trials.ts';
 import { findEndings } from '../../scenario/chaos/endings.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
@@ -107,7 +107,7 @@ export class PlayedRun {
    */
   startFixSearch(): () => string | null {
     const { experiment, run, report, runVariant } = this.kept;
-    const search = searchRemedies(this.scenario, run, {
+    const search = searchWithRecovery(this.scenario, run, {
       read: (reading) => loadAllCells(experiment, toOverrides(reading)),
       run: runVariant,
       command: () => '',

@@ -5,6 +5,7 @@
 import type { Chain } from './chain.ts';
 import type { Claim, BeforeAndAfter } from './claim.ts';
 import type { ExplainedColumn } from './column-cause.ts';
+import type { FirstStep } from './recovery.ts';
 import type { StatedEffect } from './stated-effect.ts';
 import type { SettingPlace } from '../../scenario/settings/setting.ts';
 import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
@@ -145,8 +146,8 @@ export interface Advice {
     /** The index in `options` of the one that says the same, and what came of it. */
     readonly option_index?: number;
   };
-  /** The operator's step with which `sentence` begins, if something is still down at the end. */
-  readonly first_step?: { readonly sentence: string; readonly set: readonly string[] };
+  /** The tested way out, if the run ends badly. It comes before the change, which is for next time. */
+  readonly first_step?: FirstStep;
   /**
    * Other values of a delay, a TTL, routing or a limit that would save messages. They are left to the user, and no
    * patch has them. `set` includes the change itself, and `command` repeats the run behind the figures.
@@ -171,8 +172,8 @@ export interface Advice {
   /** The number of different changes that were tested. */
   readonly tried?: number;
   /**
-   * `fix`: the change removes a link of "Why". `mitigation`: it only lessens the damage. `repair`: an operator's step
-   * that ends this outage. `no_change`: the run only shows a failover. `choice`: the advice is only the
+   * `fix`: the change removes a link of "Why". `mitigation`: it only lessens the damage. `repair`: the advice is
+   * `first_step`. `no_change`: the run only shows a failover. `choice`: the advice is only the
    * field `choice`. Absent from advice that was not tested.
    */
   readonly kind?: 'fix' | 'mitigation' | 'repair' | 'no_change' | 'choice';

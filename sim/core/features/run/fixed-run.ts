@@ -1,4 +1,4 @@
-/** The run with the advised change and the same seed, which a report draws below the run as written. */
+/** The runs with the recovery and with the advised change, which a report draws below the run as written. */
 import type { ScenarioRun, SeededRunOptions } from '../../experiments/engine-types.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -7,18 +7,18 @@ import { applyAdvice } from './apply-advice.ts';
 /** Repeating a larger run would delay the report by more than a few seconds. */
 const EVENTS_MAX = 2_000_000;
 
-/** Adds `reportFixed` to a run that has a report and a tested change. Nothing runs until that is called. */
+/** Adds `reportRecovered` and `reportFixed` to a run that has a report. Nothing runs until they are called. */
 export function offerFixedRun(
   scenario: Scenario,
   run: ScenarioRun,
   simulate: (scenario: Scenario, options: SeededRunOptions) => ScenarioRun,
 ): ScenarioRun {
   const { seed, answer, fast_forward: fastForward } = run.result;
-  const { set = [] } = answer.do_this ?? {};
-  if (run.report === null || set.length === 0) return run;
-  return {
-    ...run,
-    reportFixed: (onProgress) => {
+  const { set: fix = [], kind, first_step: plan } = answer.do_this ?? {};
+  if (run.report === null || (fix.length === 0 && plan === undefined)) return run;
+  const offer =
+    (set: readonly string[]): NonNullable<ScenarioRun['reportFixed']> =>
+    (onProgress) => {
       if (run.events > EVENTS_MAX) return 'too_large';
       const options = {
         seed,
@@ -30,6 +30,10 @@ export function offerFixedRun(
       };
       // The search may have tested the change on a few representative queues only.
       return tryIfValid(() => simulate(applyAdvice(scenario, set), options).report!('')) ?? 'invalid';
-    },
+    };
+  return {
+    ...run,
+    ...(plan && { reportRecovered: offer(plan.set) }),
+    ...(fix.length > 0 && kind !== 'repair' && { reportFixed: offer(fix) }),
   };
 }

@@ -39,6 +39,7 @@ export class KnownAnswers {
       ...run,
       report: null,
       reportFixed: undefined,
+      reportRecovered: undefined,
       history: undefined,
       resourceSeries: undefined,
     };

@@ -186,7 +186,12 @@ function runPage(
     const onProgress = trackProgress('Writing the report', scenario, run.result.seed);
     onProgress(0);
     return interruptibly(() =>
-      renderReport(run.report!(command, onProgress), form, run.reportFixed?.(onProgress)),
+      renderReport(
+        run.report!(command, onProgress),
+        form,
+        run.reportFixed?.(onProgress),
+        run.reportRecovered?.(onProgress),
+      ),
     );
   }, options);
 }

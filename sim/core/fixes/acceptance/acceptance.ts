@@ -25,9 +25,6 @@ export const LONG_OUTAGE_S = 20;
 
 type ScorecardPair = BeforeAndAfter<Scorecard>;
 
-/** What a change is offered for. An operator's step is offered for the `recovery` of every client. */
-export type OfferedImpact = ScorecardColumn | 'recovery';
-
 export interface FixAcceptance {
   /** Why the change is refused, as a predicate; null if it is accepted. */
   readonly objection: string | null;
@@ -59,7 +56,7 @@ export function isSeriousMeasure(measure: ClaimedMeasure): boolean {
 export function acceptFix(
   measured: readonly ScorecardPair[],
   breaksTie: boolean,
-  impact?: OfferedImpact,
+  impact?: ScorecardColumn,
 ): FixAcceptance {
   const pairs = breaksTie ? measured.map(overlookShortOutage) : measured;
   const own = pairs[0]!;
@@ -98,18 +95,12 @@ function missesImpact(
   after: Scorecard,
   gain: ClaimedMeasure | null,
   gainsOtherwise: boolean,
-  impact: OfferedImpact | undefined,
+  impact: ScorecardColumn | undefined,
 ): boolean {
-  if (impact === 'recovery') return !hasRecovered(after);
   if (impact === undefined || (gainsOtherwise && !isSeriousMeasure(impact))) return false;
   // Messages that fail in another column are no gain for clients that still wait for ever.
   if (after.outage.end === 'never' && gain === 'unconfirmed' && impact !== gain) return true;
   return gain === null || findTier(gain === 'at_stake' ? 'lost' : gain) > findTier(impact);
-}
-
-function hasRecovered({ outage, ends, not_recovered: unrecovered }: Scorecard): boolean {
-  const isDown = ends.includes('cluster_down') || ends.includes('queue_down');
-  return outage.end !== 'never' && unrecovered === 0 && !isDown;
 }
 
 /** A consumer that keeps up notices a short interruption, which its backlog used to hide. */

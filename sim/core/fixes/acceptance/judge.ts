@@ -1,11 +1,11 @@
 /** Judges a setup, not a run: on the user's own run, and on other seeds and lengths of its fault. */
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { measureScorecard } from '../../analysis/verdict/scorecard/scorecard.ts';
+import { measureScorecard, type ScorecardColumn } from '../../analysis/verdict/scorecard/scorecard.ts';
 import { aimVariations, RUN_BUDGET } from '../../experiments/aim-variations.ts';
 import { describeOwnRun, type FaultVariation } from '../../experiments/fault-lengths.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
-import { acceptFix, type FixAcceptance, type OfferedImpact } from './acceptance.ts';
+import { acceptFix, type FixAcceptance } from './acceptance.ts';
 import { findOtherMetric, type OtherMetric } from './beyond-scorecard.ts';
 import { type Edits, listChanges } from '../edits/edit.ts';
 import { isWorthSearching } from './needs-fix.ts';
@@ -57,7 +57,7 @@ interface FixOffer {
   readonly base?: Edits;
   /** The runs that it is judged on, the one that the answer is about first; all variations if absent. */
   readonly cases?: readonly TrialCase[];
-  readonly impact?: OfferedImpact | undefined;
+  readonly impact?: ScorecardColumn | undefined;
 }
 
 /** The fault on a node that it spares, with the user's traffic and with light traffic. */
@@ -196,14 +196,14 @@ export class Judge {
   }
 
   /** The main impact of a run, as its headline states it. A lost race is none, since any change reshuffles it. */
-  *findImpact(edits: Edits, each = this.trials.own): Steps<OfferedImpact | undefined> {
+  *findImpact(edits: Edits, each = this.trials.own): Steps<ScorecardColumn | undefined> {
     const run = yield* this.measure(edits, each);
     const isRace = this.bestStrategy !== null && run?.penalty.down === 0;
     const effects = run?.trial.run.result.answer.effects ?? [];
     return effects.find(({ column }) => !(isRace && column === 'ends'))?.column ?? undefined;
   }
 
-  /** Why a change is not offered; null if it is. Every fix, mitigation, option and operator's step has to pass here. */
+  /** Why a change is not offered; null if it is. Every fix, mitigation and option has to pass here. */
   *findObjection(edits: Edits, offer: FixOffer = {}): Steps<string | null> {
     const { base = [], cases: [shown = this.trials.own] = [] } = offer;
     const before = yield* this.trials.test(base, shown);
@@ -212,7 +212,7 @@ export class Judge {
     const [from, to] = [before!.run.result, after.run.result];
     if (fallsBehind(to) && !fallsBehind(from)) return 'only keeps up because publishing stops';
     // A failed expectation says what the user wants fixed.
-    const isWanted = to.failures.length < from.failures.length && offer.impact !== 'recovery';
+    const isWanted = to.failures.length < from.failures.length;
     return (yield* this.assess(edits, isWanted ? { ...offer, impact: undefined } : offer)).objection;
   }
 

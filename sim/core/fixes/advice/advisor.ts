@@ -22,13 +22,7 @@ import { describeChange } from './describe-change.ts';
 import { type Edits, formatInstruction, formatName, isCorrection } from '../edits/edit.ts';
 import { EvidenceCollector, type FixEvidence } from './evidence.ts';
 import { LONG_OUTAGE_S } from '../acceptance/acceptance.ts';
-import {
-  findFurtherChanges,
-  findRepair,
-  type FurtherChanges,
-  type SecondChoice,
-  toClause,
-} from './further-changes.ts';
+import { findFurtherChanges, type FurtherChanges, type SecondChoice, toClause } from './further-changes.ts';
 import type { Judge, JudgedRun } from '../acceptance/judge.ts';
 import { needsFix } from '../acceptance/needs-fix.ts';
 import type { SafetyGate } from '../search/safety-gate.ts';
@@ -53,8 +47,8 @@ interface Advised {
 }
 
 export interface AdviceOptions {
-  /** If true, what only ends this outage, such as starting a node, is not tried. */
-  readonly onlyPrevention?: boolean | undefined;
+  /** For Watership's own search: true if a tested plan ends the outage, so that no untested one is given. */
+  readonly hasRecovery?: boolean | undefined;
   /** If true, runs that only `--details`, a report or JSON would show are not made. The first screen is the same. */
   readonly omitsDetails?: boolean | undefined;
 }
@@ -127,19 +121,18 @@ export class Advisor {
     return { advice, trial, chosen: tested?.trial ?? null };
   }
 
-  /** Without a change of configuration, what an operator can do at once is the advice. */
+  /** Without a change of configuration, a stopgap may be the advice. */
   private *adviseWithoutFix(choice: Advice['choice']): Steps<AdviceParts> {
     const { judge, found } = this;
     const evidence = yield* new EvidenceCollector(judge, this.runner, found, []).collect([], []);
-    const mayRepair = this.options.onlyPrevention !== true;
-    const further = yield* findFurtherChanges(judge, found, [], { mayRepair, lostRace: evidence.lostRace });
+    const further = yield* findFurtherChanges(judge, found, [], evidence.lostRace);
     const { secondChoice: step } = further;
     const isAdvised =
       step !== null &&
       step.kind !== 'rebuild' &&
       needsFix(this.run.result) &&
       (yield* judge.findObjection(step.edits)) === null &&
-      (step.kind === 'repair' || (yield* this.gate.examine(step.edits)).objection === null);
+      (yield* this.gate.examine(step.edits)).objection === null;
     if (isAdvised) return yield* this.describeFix(step.edits, step.kind);
     return { described: yield* this.describeNoFix(further, choice), evidence, further, trial: null };
   }
@@ -164,26 +157,23 @@ export class Advisor {
 
   private *describeFix(edits: Edits, makeshift?: SecondChoice['kind']): Steps<AdviceParts> {
     const { scenario, judge, hazard, runner } = this;
-    const { onlyPrevention = false, omitsDetails = false } = this.options;
+    const { hasRecovery = false, omitsDetails = false } = this.options;
     const { plan, earlier, completer } = this.found;
     const { trials } = judge;
     const { shortcut, baseline } = trials;
     const trial = (yield* trials.test(edits))!;
-    const isRepair = makeshift === 'repair';
-    const mayRepair = !onlyPrevention && !isRepair && needsFix(this.run.result);
-    const repair = mayRepair ? yield* findRepair(judge, this.found) : null;
-    const safety = isRepair ? null : yield* this.gate.examine(edits);
+    const safety = yield* this.gate.examine(edits);
     const isStandard = completer.threat !== 'any' && edits.some((edit) => completer.findPart(edit));
     const isStructural =
       isStandard && edits.every((edit) => edit.key === 'buffer' || completer.findPart(edit));
-    const planned = isRepair || runner.whole ? [] : planChecks(judge, trial, isStructural);
+    const planned = runner.whole ? [] : planChecks(judge, trial, isStructural);
     // The search has met the other nodes with light traffic.
     const needed = yield* checkFix(
       judge,
       trial,
       planned.filter(({ kind }) => kind !== 'other_node'),
     );
-    const tradeOffs = safety?.tradeOffs ?? [];
+    const { tradeOffs = [] } = safety;
     const evidence = yield* new EvidenceCollector(judge, runner, this.found, edits).collect(
       needed,
       tradeOffs,
@@ -192,10 +182,12 @@ export class Advisor {
     const checks = omitsDetails ? needed : yield* completeChecks(judge, trial, planned, needed);
     const further = omitsDetails
       ? { sentences: [], secondChoice: null }
-      : yield* findFurtherChanges(judge, makeshift ? { ...this.found, plan: [edits] } : this.found, edits, {
-          mayRepair: !onlyPrevention && makeshift === undefined,
-          lostRace: evidence.lostRace,
-        });
+      : yield* findFurtherChanges(
+          judge,
+          makeshift ? { ...this.found, plan: [edits] } : this.found,
+          edits,
+          evidence.lostRace,
+        );
     const between = (omitsDetails ? [] : earlier)
       .filter((moves) => moves.length > 0 && moves.every((move) => plan.includes(move)))
       // A withdrawn move leads back to an earlier plan.
@@ -208,19 +200,19 @@ export class Advisor {
       tradeOffs,
       formatSet: this.formatSet,
     });
-    const leaks = !isRepair && sparesLeak(baseline.run.result, edits);
-    const procedures = describeInstruction(scenario, this.run);
+    const leaks = sparesLeak(baseline.run.result, edits);
+    const procedures = describeInstruction(scenario, this.run, hasRecovery);
     const mitigates =
       makeshift === 'stopgap' || leaks || (!isStandard && isMitigation(baseline.run.result, trial, checks));
-    const preventions = isRepair ? [] : listRealised(trials, edits);
+    const preventions = listRealised(trials, edits);
     const isKnown = !mitigates && (isStandard || preventions.length > 0 || edits.some(isCorrection));
     // A change of the setup does not excuse the operator's mistake that the catalog names first.
     const needsProcedure = prefersProcedure(scenario, hazard);
     // For a race, what remains says more.
-    const isUrgent = leaks || (needsProcedure && this.found.races === null && repair === null && !isRepair);
+    const isUrgent = leaks || (needsProcedure && this.found.races === null && !hasRecovery);
     const isDown = measureScorecard(baseline.run.result).ends.length > 0;
     const tried = this.listChecks(trial, checks);
-    const change = yield* describeChange(judge, edits, runner, !isRepair);
+    const change = yield* describeChange(judge, edits, runner);
     const staysDown = measureScorecard(trial.run.result).outage.end === 'never';
     const kind = mitigates || staysDown ? 'mitigation' : 'fix';
     const described: Advice = {
@@ -232,23 +224,19 @@ export class Advisor {
           sentence: join(procedures, change.sentence),
           instructions: [procedures, ...change.instructions].filter((text) => text !== ''),
         }),
-      ...(repair && {
-        sentence: `${repair.instruction} to end this outage. To prevent the next one, ${toClause(change.sentence)}`,
-        first_step: { sentence: `${repair.instruction}.`, set: this.formatSet(repair.edits) },
-      }),
       price: join(change.price, isUrgent && !isDown ? procedures : ''),
       coverage: join(
         formatCoverage(tried),
-        formatSafety(safety?.checks ?? []),
-        safety?.omitted ?? '',
-        safety?.isAudited === false ? NOT_AUDITED : '',
+        formatSafety(safety.checks),
+        safety.omitted ?? '',
+        safety.isAudited ? '' : NOT_AUDITED,
         isUrgent || (isKnown && !needsProcedure) ? '' : procedures,
         `${formatCounted(trials.countTried(), 'change was', 'changes were')} tested${shortcut === null ? '' : ` ${shortcut.words}`}.`,
       ),
       ...recordChecks(baseline.run.result, tried),
-      kind: isRepair ? 'repair' : kind,
+      kind,
       preventions,
-      ...(safety && { safety: safety.checks }),
+      safety: safety.checks,
     };
     return { described, evidence, further, trial };
   }
@@ -271,7 +259,7 @@ export class Advisor {
     const { do_this: ofNote } = run.result.answer;
     if (ofNote !== null)
       return { ...ofNote, price: NOT_TESTED, coverage: join(coverage, untested), checks: [] };
-    const procedures = describeInstruction(scenario, run);
+    const procedures = describeInstruction(scenario, run, this.options.hasRecovery);
     const mayBeSound = untested === '' && refusal === undefined && judge.trials.apply([]) !== null;
     const runs = mayBeSound ? yield* judge.rank([], judge.variations.keys()) : [];
     const sentence = join(untested, procedures);

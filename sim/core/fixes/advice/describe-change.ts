@@ -17,12 +17,7 @@ import type { ScenarioRunner, Steps } from '../trials/trials.ts';
 
 type DescribedChange = Omit<Advice, 'gain'> & Required<Pick<Advice, 'instructions' | 'set'>>;
 
-export function* describeChange(
-  judge: Judge,
-  edits: Edits,
-  runner: ScenarioRunner,
-  isPatchable: boolean,
-): Steps<DescribedChange> {
+export function* describeChange(judge: Judge, edits: Edits, runner: ScenarioRunner): Steps<DescribedChange> {
   const { scenario } = judge.trials;
   const { representatives, whole } = runner;
   const assessed = yield* judge.assess(edits);
@@ -34,7 +29,7 @@ export function* describeChange(
   const migrations = expand(listMigrations(scenario, fixed));
   const guide = findMigrationGuide(scenario, fixed);
   const isReduced = (representatives ?? whole) !== undefined;
-  const patch = isPatchable && !isReduced ? createPatch(scenario, set) : null;
+  const patch = isReduced ? null : createPatch(scenario, set);
   const drawbacks = [...new Set([describeTradeOffs(assessed), ...listCosts(edits)])].filter(
     (text) => text !== '',
   );

@@ -1,20 +1,19 @@
-/** Changes beyond the advice that would end what is left: an operator's step, a stopgap, more nodes or an upgrade. */
+/** Changes beyond the advice that would end what is left: a stopgap, more nodes or an upgrade. */
 import { summariseWorst } from '../../analysis/verdict/scorecard/scorecard-words.ts';
 import { measureScorecard } from '../../analysis/verdict/scorecard/scorecard.ts';
 import { chooseMetadataStore } from '../../scenario/predictions/metadata-store.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
-import { type Edit, type Edits, formatInstruction, listChanges, mergeEdits } from '../edits/edit.ts';
+import { type Edits, formatInstruction, listChanges, mergeEdits } from '../edits/edit.ts';
 import { LONG_OUTAGE_S } from '../acceptance/acceptance.ts';
 import type { Judge, JudgedRun } from '../acceptance/judge.ts';
 import { measureGain } from '../acceptance/penalty.ts';
 import { growCluster } from '../candidates/cluster-size.ts';
-import { extendRepair, listRepairs } from '../candidates/repairs.ts';
 import type { FoundFix } from '../search/search.ts';
 import { listHazards, listPreventions } from '../candidates/preventions.ts';
 import { endsBadly } from '../trials/races.ts';
 import { failsOnlyUnconvertible } from '../candidates/to-quorum.ts';
-import type { Steps, TrialCase, Trials } from '../trials/trials.ts';
+import type { Steps, TrialCase } from '../trials/trials.ts';
 import { listUpgrades } from '../candidates/upgrade-edits.ts';
 
 export interface SecondChoice {
@@ -23,8 +22,8 @@ export interface SecondChoice {
   readonly instruction: string;
   /** The instruction with what came of it, if that is one of the options. */
   readonly sentence?: string;
-  /** A repair ends this outage but prevents no other, and a stopgap only outlasts this fault. */
-  readonly kind: 'repair' | 'stopgap' | 'rebuild';
+  /** A stopgap only outlasts this fault. */
+  readonly kind: 'stopgap' | 'rebuild';
 }
 
 export interface FurtherChanges {
@@ -36,7 +35,7 @@ export function* findFurtherChanges(
   judge: Judge,
   found: FoundFix,
   edits: Edits,
-  { mayRepair, lostRace }: { readonly mayRepair: boolean; readonly lostRace: TrialCase | null },
+  lostRace: TrialCase | null,
 ): Steps<FurtherChanges> {
   const runs = yield* judge.rank(edits, judge.variations.keys());
   const own = runs.find(({ each }) => each === judge.trials.own)!;
@@ -47,9 +46,7 @@ export function* findFurtherChanges(
   const isCurable =
     runs.some(isWorthCuring) &&
     !(edits.length > 0 && failsOnlyUnconvertible(own.trial.scenario, own.trial.run.result));
-  const cure = isCurable
-    ? yield* findCure(judge, found, own, { mayRepair, mayGrow: true, mayUpgrade })
-    : null;
+  const cure = isCurable ? yield* findCure(judge, found, own, mayUpgrade) : null;
   const stopgap = own.penalty.failed > 0 || lostRace === own.each ? yield* findStopgap(judge, own) : null;
   const khepri = lostRace && (yield* findKhepriUpgrade(judge, edits, lostRace));
   const upgrade = khepri && {
@@ -85,70 +82,45 @@ function* findKhepriUpgrade(judge: Judge, edits: Edits, lostRace: TrialCase): St
   return { kind: 'rebuild', edits: [...edits, upgrade], instruction: formatInstruction([upgrade]) };
 }
 
-/** The operator's step that brings back what is down at the end of the run as written; null if none does. */
-export function* findRepair(judge: Judge, found: FoundFix): Steps<SecondChoice | null> {
-  const own = yield* judge.measure([], judge.trials.own);
-  return yield* findCure(judge, { ...found, plan: [] }, own!, { mayRepair: true });
-}
-
 /** The first choice beyond configuration that ends the outage of a run, or halves what is left of it. */
 function* findCure(
   judge: Judge,
   { plan, completer }: FoundFix,
   { each, trial, penalty, points }: JudgedRun,
-  {
-    mayRepair,
-    mayGrow,
-    mayUpgrade,
-  }: Readonly<Partial<Record<'mayRepair' | 'mayGrow' | 'mayUpgrade', boolean>>>,
+  mayUpgrade: boolean,
 ): Steps<SecondChoice | null> {
   const fixed = judge.trials.apply(listChanges(trial.edits));
   if (fixed === null || judge.trials.countRunsLeft() < 2) return null;
-  const offers = {
-    repair: mayRepair ? listRepairs(fixed, trial.run.result).map((edit) => [edit]) : [],
+  const offers = [
     // More nodes do not help against a partition: one side still has no majority.
-    rebuild: [
-      mayGrow && completer.threat === 'node_failure' ? addNodes(fixed) : [],
-      mayUpgrade && completer.threat !== 'any' ? listUpgrades(fixed).slice(-1) : [],
-    ],
-  };
+    completer.threat === 'node_failure' ? addNodes(fixed) : [],
+    mayUpgrade && completer.threat !== 'any' ? listUpgrades(fixed).slice(-1) : [],
+  ];
   const taken = new Set(trial.edits.map(({ target }) => target));
-  for (const kind of ['repair', 'rebuild'] as const)
-    for (const offered of offers[kind].filter(({ length }) => length > 0)) {
-      const move =
-        kind === 'repair' ? [yield* completeRepair(judge.trials, trial.edits, offered[0]!)] : offered;
-      const edits = completer.complete([...plan, move]);
-      const after = yield* judge.measure(edits, each);
-      if (after === null) continue;
-      const gain = measureGain(penalty, after.penalty);
-      // A repair may come too late to save any message, and still end an outage.
-      const recovers = gain > 0 && after.penalty.down + after.penalty.split < penalty.down + penalty.split;
-      if (2 * gain <= points && !recovers) continue;
-      const impact = kind === 'repair' ? 'recovery' : yield* judge.findImpact(trial.edits, each);
-      if ((yield* judge.findObjection(edits, { base: trial.edits, cases: [each], impact })) !== null)
-        continue;
-      const instruction = formatInstruction(
-        mergeEdits(
-          move,
-          edits.filter(({ target }) => !taken.has(target)),
-        ),
-      );
-      const outcome = summariseWorst(measureScorecard(after.trial.run.result), 2) || 'no impact';
-      return {
-        kind,
-        edits,
-        instruction,
-        sentence: `${instruction} (in one run: ${outcome}).`,
-      };
-    }
+  for (const move of offers.filter(({ length }) => length > 0)) {
+    const edits = completer.complete([...plan, move]);
+    const after = yield* judge.measure(edits, each);
+    if (after === null) continue;
+    const gain = measureGain(penalty, after.penalty);
+    const recovers = gain > 0 && after.penalty.down + after.penalty.split < penalty.down + penalty.split;
+    if (2 * gain <= points && !recovers) continue;
+    const impact = yield* judge.findImpact(trial.edits, each);
+    if ((yield* judge.findObjection(edits, { base: trial.edits, cases: [each], impact })) !== null) continue;
+    const instruction = formatInstruction(
+      mergeEdits(
+        move,
+        edits.filter(({ target }) => !taken.has(target)),
+      ),
+    );
+    const outcome = summariseWorst(measureScorecard(after.trial.run.result), 2) || 'no impact';
+    return {
+      kind: 'rebuild',
+      edits,
+      instruction,
+      sentence: `${instruction} (in one run: ${outcome}).`,
+    };
+  }
   return null;
-}
-
-/** With the further steps that clients need: at most one for nodes, and one for the clients themselves. */
-function* completeRepair(trials: Trials, base: Edits, repair: Edit, stepsLeft = 2): Steps<Edit> {
-  const trial = stepsLeft === 0 ? null : yield* trials.test([...base, repair]);
-  const extended = trial && extendRepair(repair, trial.run.result);
-  return extended === null ? repair : yield* completeRepair(trials, base, extended, stepsLeft - 1);
 }
 
 /** A longer timeout under which the fault of this run passes unnoticed. A sound one is only raised to save messages. */

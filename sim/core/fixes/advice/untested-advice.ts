@@ -29,14 +29,14 @@ export function listExplainedOutcomes({ result: { answer }, impacts }: TriedRun)
 }
 
 /** The instruction for the link with which "Why" reaches the impact, marked as untested. Empty if none applies. */
-export function describeInstruction(scenario: Scenario, run: TriedRun): string {
+export function describeInstruction(scenario: Scenario, run: TriedRun, hasRecovery = false): string {
   const { chain } = run.result.answer;
   const hazard = findExplainedHazard(run);
   const instruction = [
     ...(linkInstructions[findImpactLink(chain?.links ?? [])?.kind ?? ''] ?? []),
     ...(isHazardId(hazard) ? (hazardInstructions[hazard] ?? []) : []),
     ...listExplainedOutcomes(run).flatMap((outcome) => outcomeInstructions[outcome] ?? []),
-  ].find(({ when }) => applies(when, scenario, run.result));
+  ].find(({ when }) => !(hasRecovery && when === 'unresolved') && applies(when, scenario, run.result));
   if (instruction === undefined) return '';
   return `${instruction.text.replace('{path}', () => formatUpgradePath(scenario))} (not tested).`;
 }

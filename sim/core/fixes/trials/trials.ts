@@ -8,6 +8,7 @@ import type { DescribedCause } from '../../analysis/why/chain/cause-list.ts';
 import type { Impact } from '../../analysis/verdict/impacts/impact.ts';
 import { LIMIT_SHARE } from '../../engine/run/experiment.ts';
 import { thinTraffic } from '../../experiments/aim-variations.ts';
+import type { Rounds } from '../../experiments/rounds.ts';
 import { hashText } from '../../../model/kernel/digest.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -82,6 +83,17 @@ export function* joinSteps<Result>(parts: readonly Steps<Result>[]): Steps<reado
       state.done === true ? state : parts[nth]!.next(runs.splice(0, state.value.scenarios.length)),
     );
   }
+}
+
+/** For features, whose runner makes the runs. */
+export function* toRounds<Result>(steps: Steps<Result>): Rounds<Result> {
+  let step = steps.next();
+  while (step.done !== true) {
+    const runs: (TriedRun | null)[] = [];
+    yield { scenarios: step.value.scenarios, onRun: (_, run) => void runs.push(run) };
+    step = steps.next(runs);
+  }
+  return step.value;
 }
 
 /** The circumstances in which a setup is run. */

@@ -69,7 +69,7 @@ export function suggestFollowUp(facts: readonly LoggedFact[]): string {
 
 function adviseOnSplit(sides: readonly (readonly string[])[], short: NameShortener): string {
   const named = sides.map((side) => list(side.map(short))).join(' | ');
-  return `If "rabbitmqctl cluster_status" still lists partitions, keep the side that you trust most (${named}) and restart RabbitMQ on the other nodes. Whatever only they hold is lost for good.`;
+  return `If "rabbitmqctl cluster_status" still lists partitions (${named}), empty the classic queues of a side before you restart it: whatever only it holds is lost for good.`;
 }
 
 function adviseOnAlarms(

@@ -9,7 +9,7 @@ export function describeImpacts({ diagnoses }: LogReport): readonly string[] {
     .map(({ summary, delay }) => (delay === '' ? summary : `${summary.slice(0, -1)} (${delay}).`));
 }
 
-export function buildIncidentAnswer({ headline, caveats }: IncidentReport): Answer {
+export function buildIncidentAnswer({ headline, caveats, replay }: IncidentReport): Answer {
   const { verdict, label, gravity: rating, sentence, status = '', why, doThis } = headline;
 
   return createAnswer({
@@ -19,7 +19,17 @@ export function buildIncidentAnswer({ headline, caveats }: IncidentReport): Answ
     what_happened: sentence,
     in_short: `${sentence} ${status}`.trim(),
     why,
-    do_this: doThis === '' ? null : { sentence: doThis, gain: '', price: '', lines: [], command: '' },
+    do_this:
+      doThis === ''
+        ? null
+        : {
+            sentence: doThis,
+            gain: '',
+            price: '',
+            lines: [],
+            command: '',
+            ...(replay?.recovery && { first_step: replay.recovery }),
+          },
     caveats,
   });
 }

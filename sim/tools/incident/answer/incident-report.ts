@@ -75,7 +75,7 @@ function buildFaultReports(
 }
 
 function buildReplayReport(replay: IncidentReplay, { hasTraffic, scenario }: Replayed): ReplayReport {
-  const { losses, why, remedy, logged, best, fromS, readings } = replay;
+  const { losses, why, remedy, recovery, logged, best, fromS, readings } = replay;
   const inLogs = indexByKey(logged);
   const inRun = indexByKey(best.simulated);
   const toOffsetSeconds = (event: ComparableEvent | undefined): number | null =>
@@ -96,5 +96,6 @@ function buildReplayReport(replay: IncidentReplay, { hasTraffic, scenario }: Rep
     why: canTell && why !== '' ? `In the replay: ${why}` : '',
     readings: canTell ? describeInterpretations(readings) : [],
     remedy: canTell && remedy !== null ? describeRemedy(remedy) : '',
+    ...(recovery && { recovery }),
   };
 }

@@ -1,4 +1,5 @@
 /** What `incident` found, as the terminal and the page show it. Times in texts are on the clock of the logs. */
+import type { RecoveryPlan } from '../../../core/public/fixes.ts';
 import type { Gravity, Severity } from '../../../core/public/results.ts';
 
 /** Everything that the logs show by themselves, before any simulation. */
@@ -127,4 +128,6 @@ export interface ReplayReport {
   readonly readings: readonly string[];
   /** The change that would have prevented the impact; empty if none is known. */
   readonly remedy: string;
+  /** The way out, if the replay ends partitioned. */
+  readonly recovery?: RecoveryPlan;
 }

@@ -3,7 +3,7 @@
  */
 import { type Rounds, runAll } from '../../../core/public/experiments.ts';
 import { loadText } from '../../../core/public/files.ts';
-import { answerWithRemedies } from '../../../core/public/fixes.ts';
+import { answerWithRemedies, planAssumedRecovery, type RecoveryPlan } from '../../../core/public/fixes.ts';
 import { type Override, parseOverride } from '../../../core/public/language.ts';
 import type { RunResult } from '../../../core/public/results.ts';
 import { isPublisher, type Scenario } from '../../../core/public/scenario.ts';
@@ -63,6 +63,8 @@ export interface IncidentReplay {
   /** Why messages were lost; or the other impact, if none were. Empty without impact. */
   readonly why: string;
   readonly remedy: IncidentRemedy | null;
+  /** Present if the run that reproduces the logs best ends partitioned, and a plan ends that. */
+  readonly recovery?: RecoveryPlan;
   readonly readings: readonly ReadingTried[];
 }
 
@@ -150,7 +152,9 @@ export function* replayIncident(options: IncidentReplayOptions): Rounds<Incident
   const [best] = tried.toSorted((a, b) => b.likeness.score - a.likeness.score);
   if (best === undefined) throw new Error(`none of ${seeds} runs ended`);
   const whole = tried.filter(({ likeness }) => likeness.score === 1).length;
+  const recovery = yield* searchRecovery(found);
   const common = {
+    ...(recovery && { recovery }),
     events: new Set(logged.map((event) => event.text)).size,
     runs: tried.length,
     whole,
@@ -235,13 +239,20 @@ function countLosses(
   };
 }
 
+/** The fault is only assumed, which is no ground for a step that cannot be undone. */
+function* searchRecovery({ load, fits: [fit], results: [result] }: Search): Rounds<RecoveryPlan | null> {
+  if (fit === undefined || !result!.scorecard.ends.includes('partitioned')) return null;
+  const plan = yield* planAssumedRecovery({ ...load(fit.nth, []), seed: fit.seed });
+  return plan?.steps.some((step) => step.is_irreversible) ? null : plan;
+}
+
 /** The remedy for the worst run. If it prevents losses, it is also tried in all runs that reproduce the logs. */
 function* searchRemedy(
   worstNth: number,
   { load, fits, results, countLosses }: Search,
 ): Rounds<IncidentRemedy | null, unknown> {
   const { nth, seed } = fits[worstNth]!;
-  const { do_this: advice, table } = yield* answerWithRemedies(load(nth, []), { seed });
+  const { do_this: advice, table } = yield* answerWithRemedies(load(nth, []), { seed, onlyPrevention: true });
   if (advice === null) return null;
   const set = table?.rows.find(({ role }) => role === 'advice')?.set ?? [];
   // The fault is only assumed, so the replay may suggest settings, but no step such as a restart or a forced boot.

@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Scorecard } from '../../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 import { describeWayOut } from '../../../../sim/core/analysis/verdict/impacts/unavoidable-hazards.ts';
-import { acceptFix, type OfferedImpact } from '../../../../sim/core/fixes/acceptance/acceptance.ts';
+import type { ScorecardColumn } from '../../../../sim/core/analysis/result/scorecard-columns.ts';
+import { acceptFix } from '../../../../sim/core/fixes/acceptance/acceptance.ts';
 import {
   claimChecked,
   claimRemains,
@@ -85,7 +86,7 @@ test.each<[string, MetricPairs]>([
   expect(judge(pairs).objection).not.toBeNull();
 });
 
-test.each<[string, OfferedImpact, Metrics, Metrics, boolean]>([
+test.each<[string, ScorecardColumn, Metrics, Metrics, boolean]>([
   ['fewer duplicates', 'outage', { duplicates: 40, ...wait(60) }, wait(60), false],
   ['a shorter wait', 'stuck', { stuck: 9, ...wait(60) }, { stuck: 9, ...wait(5) }, false],
   [
@@ -97,20 +98,6 @@ test.each<[string, OfferedImpact, Metrics, Metrics, boolean]>([
   ],
   ['fewer refusals', 'outage', { refused: 40, ...wait(60) }, wait(60), true],
   ['returns instead of losses', 'lost', { lost: 9, ...endless(60) }, { refused: 9, ...endless(60) }, true],
-  [
-    'a queue that is back without its consumer',
-    'recovery',
-    { ends: ['queue_down'], not_recovered: 1 },
-    { not_recovered: 1 },
-    false,
-  ],
-  [
-    'a queue that is back with its consumer',
-    'recovery',
-    { ends: ['queue_down'], not_recovered: 1 },
-    {},
-    true,
-  ],
 ])('%s, offered for %s', (_, impact, before, after, isAccepted) => {
   expect(acceptFix(scorePairs([[before, after]]), false, impact).objection === null).toBe(isAccepted);
 });

@@ -6,7 +6,6 @@ import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { parseOverride } from '../../../../sim/core/scenario/settings/overrides.ts';
 import { parse, simulate, withRemedies } from '../../../../sim/app/api/index.ts';
 import { writePodLines } from '../../../../sim/core/fixes/candidates/pod-lines.ts';
-import { listRepairs } from '../../../../sim/core/fixes/candidates/repairs.ts';
 import { restart } from './advised-runs.ts';
 
 function simulateAnswer(text: string): Answer {
@@ -322,22 +321,6 @@ chaos: [{ at: 15s, power_off: n1 }, { at: 30s, start: n1 }]
   expect(advice!.set?.join()).toMatch(/via.*republish_unconfirmed.*watchdog/);
   expect(Math.max(...variations!.map(({ faultSeconds }) => faultSeconds!))).toBeGreaterThanOrEqual(30);
   expect(advice!.comparison!.columns).not.toContain('lost');
-});
-
-test('a repair is tested after the outage has taken hold', () => {
-  const [scenario] = parse(`name: paused
-rabbitmq: "3.13"
-nodes: [n1, n2]
-cluster_partition_handling: pause_minority
-chaos: [{ at: 5s, cut: [n1, n2] }]
-settle: 2m
-`);
-  const { result } = simulate(scenario!);
-  const pausedAt = result.answer.chain!.links.findLast(({ kind }) => kind === 'outage_began')!.time;
-  expect(pausedAt).toBeGreaterThan(35);
-  expect(listRepairs(scenario!, result).map(({ changes }) => changes[0]?.value)).toEqual([
-    { at: `${Math.ceil(pausedAt) + 30}s`, heal: 'all' },
-  ]);
 });
 
 test('a correction that changes nothing by itself is tried with the setting that it enables', () => {

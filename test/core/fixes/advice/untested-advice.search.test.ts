@@ -120,7 +120,7 @@ chaos: [{ at: 6s, kill: n1, for: 5s }]`,
   ],
 ])('without a change that wins, %s get an instruction', (_, instruction, text) => {
   const scenario = read(`rabbitmq: "4.2"\n${text}`);
-  const advice = withRemedies(scenario, simulate(scenario)).result.answer.do_this!;
+  const advice = withRemedies(scenario, simulate(scenario), { onlyPrevention: true }).result.answer.do_this!;
   expect(advice.sentence).toMatch(instruction);
   expect(advice.kind).toBeUndefined();
 });

@@ -62,11 +62,7 @@ chaos: [{ at: 10500ms, kill_client: reader }]
 });
 
 test('a cluster that is down at the end is started before it is redesigned', () => {
-  const {
-    sentence,
-    first_step: step,
-    set,
-  } = advise(`rabbitmq: "3.13"
+  const { first_step: step, set } = advise(`rabbitmq: "3.13"
 nodes: [east, west]
 queues: [{ name: books, declare_on: east }]
 policies: [{ name: ha, pattern: books, definition: { ha-mode: all, ha-sync-mode: automatic } }]
@@ -75,11 +71,7 @@ workloads:
   - { name: clerk, consume: { queue: books, via: [east, west] } }
 chaos: [{ at: 10s, kill: west }, { at: 15s, kill: east }, { at: 20s, start: west }]
 `).do_this!;
-  expect(sentence).toMatch(/^Start east and then start west to end this outage\. To prevent the next one, /);
-  expect(step?.set).toEqual([
-    expect.stringContaining('start: [east]'),
-    expect.stringContaining('start: [west]'),
-  ]);
+  expect(step?.steps?.flatMap(({ commands }) => commands.map(({ node }) => node))).toEqual(['east', 'west']);
   expect(set).toContain('queues.books.type=quorum');
 });
 

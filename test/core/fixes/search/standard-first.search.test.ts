@@ -59,7 +59,7 @@ chaos: [{ at: 5s, kill: [n1, n2], for: 40s }]`);
 test('the step that ends an outage also restarts a consumer that has given up', () => {
   const text = `nodes: [n1, n2, n3]\n${CLASSIC}\n${clients(', client: dotnet')}\nchaos: [{ at: 5s, kill: n1 }]`;
   const { first_step: step } = advise(text.replace('stop: 50s', 'stop: 100s'));
-  expect(step?.set).toEqual([
+  expect(step?.set.slice(0, 2)).toEqual([
     expect.stringContaining('start: [n1]'),
     expect.stringContaining('restart_client: [depot]'),
   ]);

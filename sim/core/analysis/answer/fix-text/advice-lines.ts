@@ -3,7 +3,6 @@
  * file, a policy, the arguments of a queue, a shell, or the code of clients.
  */
 import type { FieldTable, FieldValue } from '../../../scenario/model.ts';
-import { list } from '../../words/phrases.ts';
 import { DEFAULT_VERSION, getVersion } from '../../../../model/catalog/versions/versions.ts';
 import { UNSET } from '../../../scenario/settings/setting.ts';
 import { formatShellCommand, selectVhost, toWord } from '../../../scenario/settings/shell-commands.ts';
@@ -159,16 +158,7 @@ function formatAddition(group: string, row: FieldTable, rabbitmq: string): strin
       ];
       return formatShellCommand('rabbitmqctl', 'set_policy', ...options, name, pattern, definition);
     }
-    case 'chaos':
-      return formatStep(row);
     default:
       return null;
   }
-}
-
-function formatStep({ start, on, rabbitmqctl, 'rabbitmq-streams': streams }: FieldTable): string | null {
-  if (streams !== undefined) return `rabbitmq-streams ${toWord(streams)}`;
-  const nodes = list([start ?? on].flat().filter((node) => typeof node === 'string'));
-  if (rabbitmqctl !== undefined) return `rabbitmqctl ${toWord(rabbitmqctl)} # on ${nodes}`;
-  return start === undefined ? null : `systemctl start rabbitmq-server # on ${nodes}`;
 }

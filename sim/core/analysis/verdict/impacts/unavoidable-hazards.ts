@@ -26,7 +26,7 @@ export const unavoidableHazards: Readonly<Record<UnavoidableHazardName, Unavoida
   mnesia_split_brain: {
     description:
       'With Mnesia, a node that returns from a freeze or a partition may stay partitioned under any strategy.',
-    wayOut: (rabbitmq) => `Alert on partitions and restart one side, or ${adviseKhepri(rabbitmq)}.`,
+    wayOut: (rabbitmq) => `Alert on partitions and rehearse the recovery, or ${adviseKhepri(rabbitmq)}.`,
     explains: (impact, run) => isUnhandledSplit(impact) || isStrandedBySplit(impact, run),
   },
   stalled_quorum_consumer: {

@@ -306,7 +306,7 @@ const reasons = {
     cited(
       'HAZ-48',
       'BRK-14',
-      `${list(nodes)} lost contact with ${home} and still ${chooseVerb(nodes, 'considers', 'consider')} its queues down. Restarting ${home} fixes this`,
+      `${list(nodes)} lost contact with ${home} and still ${chooseVerb(nodes, 'considers', 'consider')} its queues down`,
     ),
   notRejoined: (nodes: readonly string[], home: string) =>
     cited(

@@ -30,7 +30,7 @@ const CRASH_HAZARDS: ReadonlySet<string> = new Set(['HAZ-83', 'HAZ-86', 'HAZ-87'
 /** One sentence that can open a headline, and what follows it. */
 export interface StallText {
   readonly sentence: string;
-  readonly detail: string;
+  readonly detail?: string;
 }
 
 export const stallTexts = {
@@ -58,11 +58,7 @@ export const stallTexts = {
     const pairs = listPartitionedPairs(partitions);
     const parts = pairs.map(([node, peers]) => `${node} from ${list(peers)}`);
     const partitioned = `The cluster is still partitioned (${parts.join('; ')})`;
-    if (onOneSide.size === 0)
-      return {
-        sentence: `${partitioned}.`,
-        detail: `Restart ${list(pairs.map(([node]) => node))} to heal it.`,
-      };
+    if (onOneSide.size === 0) return { sentence: `${partitioned}.` };
     const atRisk = [...onOneSide].map(
       ([node, count]) =>
         `${formatCounted(count, 'message')} ${count === 1 ? 'exists' : 'exist'} only on the ${node} side`,
@@ -74,11 +70,9 @@ export const stallTexts = {
   },
   restartedForEver: (node: string, peers: readonly string[]): StallText => ({
     sentence: `Autoheal restarts ${list(peers)} every minute because ${node} still reports ${chooseVerb(peers, 'it', 'them')} as partitioned.`,
-    detail: `Restart ${node} to stop this.`,
   }),
   stillListed: (node: string, peers: readonly string[]): StallText => ({
     sentence: `The network partition has healed, but ${node} still reports ${list(peers)} as partitioned.`,
-    detail: `Restart ${node} to clear this.`,
   }),
   ownCluster: (node: string) =>
     `${node} has formed a cluster of its own, without the queues of the original one.`,

@@ -21,6 +21,7 @@ import {
   describeOtherLengths,
   pointToNext,
 } from '../../../document/first-screen.ts';
+import { describeRunbook } from '../../../document/recovery.ts';
 import { describeOutcome, describeTrials } from '../../../document/run-answer.ts';
 import type { ScenarioRun } from '../../../experiments/engine-types.ts';
 import { announceFailure, describeNotJudged, FAILURES_MAX, listRunFailures } from './failures.ts';
@@ -67,8 +68,9 @@ export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Docu
       ),
       only(
         'full',
+        describeRunbook(result.answer.do_this?.first_step),
         describeTried(answer.trials ?? null),
-        group(describeLines(answer.do_this?.lines)),
+        answer.do_this?.kind !== 'repair' && group(describeLines(answer.do_this?.lines)),
         describeRunDetails(run, options),
         describeClaimedRuns(result.answer),
       ),

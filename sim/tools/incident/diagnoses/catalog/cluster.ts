@@ -198,7 +198,7 @@ export const clusterSignatures: readonly Signature[] = [
     summary: (f) => `${f.node} detected a network partition from ${f.peer}`,
     meaning:
       'Each side saw the other as down, so their metadata may differ. Mnesia does not merge them until one side restarts.',
-    fix: 'Check "rabbitmqctl cluster_status". With autoheal or pause_minority, nodes restart by themselves. Only if it still lists partitions, restart the nodes of the side that you trust less. Changes and messages that only that side has are lost.',
+    fix: 'Check "rabbitmqctl cluster_status". With autoheal or pause_minority, nodes restart by themselves. Only if it still lists partitions, empty the classic queues of the side that you trust less, and then restart its nodes. Changes and messages that only that side has are lost.',
     prevention: 'Use quorum queues with "cluster_partition_handling = pause_minority", or move to Khepri.',
     explains: ['queue_stuck', 'old_incarnation', 'queue_unavailable', 'queue_crashed', 'mirrors_stopped'],
     reconstructed: true,
@@ -214,7 +214,7 @@ export const clusterSignatures: readonly Signature[] = [
       `${f.node} aborted the autoheal of a network partition when it lost contact with ${f.peer}, and no later attempt is seen to finish`,
     meaning:
       'Autoheal gives up when a node disconnects while it runs. Until an attempt finishes, the cluster stays in split-brain.',
-    fix: 'Check "rabbitmqctl cluster_status" on every node. If it still lists partitions, keep the side that you trust most and restart the other nodes. Changes and messages that only they have are lost.',
+    fix: 'Check "rabbitmqctl cluster_status" on every node. If it still lists partitions, keep the side that you trust most, and empty the classic queues of the other nodes before you restart them. Changes and messages that only they have are lost.',
     prevention: 'Use quorum queues with "cluster_partition_handling = pause_minority", or move to Khepri.',
     endsWith: ['autoheal_finished', 'peer_up', 'startup'],
     endsOnPeer: true,

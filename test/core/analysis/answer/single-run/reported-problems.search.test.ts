@@ -77,7 +77,7 @@ chaos:
   - { at: 10s, start: rabbit3 }\n`);
   expect(kind).toBe('node_down');
   expect(causes[0]).toMatch(/^rabbit3 was removed from the cluster.*HAZ-76, CLU-4/);
-  expect(findFix()).toMatch(/^Move the data directory .* aside, and join it to the cluster as a new node/);
+  expect(findFix()).toMatch(/wipe_disk: \[rabbit3\].*join_cluster/);
 });
 
 test('a shovel that reads from an exchange needs a queue of its own', () => {
@@ -285,7 +285,7 @@ chaos:
   - { at: 10s, reset: [rabbit2, rabbit1] }
   - { at: 10s, reset: [rabbit2, rabbit3] }\n`);
   expect(kind).toBe('partitioned');
-  expect(headline).toContain('(rabbit2 from rabbit1 and rabbit3). Restart rabbit2 to heal it.');
+  expect(headline).toContain('(rabbit2 from rabbit1 and rabbit3).');
   expect(causes[0]).toMatch(/HAZ-61/);
 });
 
@@ -356,7 +356,7 @@ chaos:
   - { at: 16s, rabbitmqctl: start_app, on: rabbit2 }
   - { at: 30s, kill: rabbit1 }\n`);
   expect(kind).toBe('queue_down');
-  expect(findFix()).toBe('chaos.+={ at: 61s, start: [rabbit1] }');
+  expect(findFix()).toMatch(/^chaos\.\+=\{ at: \S+, start: \[rabbit1\] \}/);
   expect(notes[0]).toContain('0 of 1 replica online');
 });
 

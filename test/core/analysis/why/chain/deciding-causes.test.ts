@@ -215,13 +215,14 @@ chaos: [{ at: 12s, ${fault} }]`;
   });
 });
 
-test('the default answer names the node to restart after a partition', () => {
+test('the answer names the partitioned node, and leaves any restart to a tested plan', () => {
   const { answer } = run(`
 net_ticktime: 4s
 queues: [{ name: jobs, declare_on: a }]
 workloads: [{ name: web, publish: { routing_key: jobs, via: a, rate: 1/s, stop: 3s } }]
 chaos: [{ at: 5s, partition: [c], for: 20s }]`);
-  expect(abridgeOtherEffects(answer)).toContain('Restart c');
+  expect(answer.what_happened).toContain('c from a and b');
+  expect(abridgeOtherEffects(answer)).not.toContain('Restart');
 });
 
 test('nacks for want of a mirror do not deny an earlier promotion', () => {

@@ -1,0 +1,14 @@
+/** The recovery alone, as an experiment of a tool. It reads files, so pages cannot import it. */
+import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
+import { type Rounds, runAll } from '../../experiments/rounds.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { createReader } from '../edits/reread.ts';
+import { toRounds, Trials } from '../trials/trials.ts';
+import { planRecovery, RECOVERY_EFFORT } from './recover.ts';
+
+/** For a scenario whose traffic is a guess, and whose run ends badly. Null if no plan recovers. */
+export function* planAssumedRecovery(scenario: Scenario): Rounds<RecoveryPlan | null> {
+  const [run] = yield* runAll([scenario]);
+  const trials = new Trials(scenario, run!, createReader(scenario), null, RECOVERY_EFFORT);
+  return (yield* toRounds(planRecovery(trials, () => '', true))).repair?.first_step ?? null;
+}

@@ -1,0 +1,61 @@
+/**
+ * Further instances of the user's clients. A client that the scenario has stopped cannot go on without changing the
+ * run so far, so a copy of it, a probe, shows whether it would work after a plan.
+ */
+import { SECOND_US } from '../../../model/time.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import type { FieldTable, Scenario, Workload } from '../../scenario/model.ts';
+import { findLastTurnUs } from '../../scenario/queries/planned-size.ts';
+import { toMap } from '../../scenario/text/document.ts';
+import { formatTime } from '../../scenario/units.ts';
+import { getWorkloadClients } from '../../scenario/workload-clients.ts';
+import { isOriginator, isPublisher } from '../../scenario/workload-roles.ts';
+import type { Change } from '../edits/change.ts';
+import { type Draft, readRows, setKeys } from '../edits/draft.ts';
+import { toWrittenForm } from '../edits/sites.ts';
+
+const PROBE_MESSAGES = 3;
+
+export class ClientCopies {
+  /** The user's workloads. */
+  readonly all: readonly Workload[];
+  /** Those that still have work when the run ends. */
+  readonly live: readonly Workload[];
+  /** The others that a probe stands in for, by its name. */
+  readonly probed: ReadonlyMap<string, Workload>;
+  private readonly written: ReadonlyMap<unknown, Draft>;
+
+  constructor(scenario: Scenario, { duration, clients = {} }: RunResult) {
+    const rows = readRows(toWrittenForm(scenario), 'workloads').map(toMap);
+    this.written = new Map(rows.map((row) => [row['name'], row]));
+    this.all = scenario.workloads;
+    this.live = this.all.filter((workload) => findEndUs(workload) > duration * SECOND_US);
+    const hasFailed = (workload: Workload): boolean =>
+      getWorkloadClients(workload).some(({ name }) => clients[name] === 'not_recovered');
+    this.probed = new Map(
+      this.all
+        .filter((each) => !this.live.includes(each) && (isPublisher(each) || hasFailed(each)))
+        .map((each) => [`${each.name}-probe`, each]),
+    );
+  }
+
+  /** Adds one instance of a workload. It only stops if `settings` say so. */
+  copy({ name: original, kind }: Workload, name: string, settings: FieldTable): Change {
+    const own = setKeys(toMap(this.written.get(original)?.[kind]), { stop: undefined, ...settings });
+    return { path: 'workloads.+', value: { name, [kind]: own } };
+  }
+
+  addProbes(atUs: number): readonly Change[] {
+    return [...this.probed].map(([name, workload]) =>
+      this.copy(workload, name, {
+        start: formatTime(atUs),
+        ...(isOriginator(workload) && { messages: PROBE_MESSAGES, rate: '1/s' }),
+      }),
+    );
+  }
+}
+
+function findEndUs(workload: Workload): number {
+  const isCounted = isOriginator(workload) && workload.messages !== null;
+  return Math.min(workload.stopUs ?? Infinity, isCounted ? findLastTurnUs(workload) : Infinity);
+}

@@ -1,0 +1,97 @@
+/** What an operator finds at the end of a run. */
+import { omitCluster } from '../../../model/world/records/queue-key.ts';
+import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
+import type { NodeState, RunResult, Stall, StallKind } from '../../analysis/result/result.ts';
+import { EVERY_LINK, isLink } from '../../scenario/chaos/verb.ts';
+import { getVerb } from '../../scenario/chaos/verbs.ts';
+import { findClusterKey } from '../../scenario/clusters.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { listNamedQueues, type NamedQueue } from '../edits/declarations.ts';
+import type { ClientCopies } from './client-copies.ts';
+
+export interface EndState {
+  /** With the moves so far. */
+  readonly scenario: Scenario;
+  readonly result: RunResult;
+  readonly clients: ClientCopies;
+  /** The user's clients that do not work. */
+  readonly stalledClients: readonly string[];
+}
+
+export interface KeyedQueue extends NamedQueue {
+  /** Its name in results. */
+  readonly key: string;
+}
+
+export function needsRecovery({ verdict, scorecard }: RunResult): boolean {
+  const { ends, not_recovered: unrecovered, outage } = scorecard;
+  return verdict !== 'unknown' && (ends.length > 0 || unrecovered > 0 || outage.end === 'never');
+}
+
+export function listNodes({ result: { nodes } }: EndState, ...states: NodeState[]): readonly string[] {
+  return Object.keys(nodes).filter((name) => states.includes(nodes[name]!.state));
+}
+
+/** The other running nodes that the scenario puts in the same cluster. */
+export function listRunningPeers(state: EndState, node: string): readonly string[] {
+  const { nodes } = state.scenario;
+  return listNodes(state, 'running').filter(
+    (peer) => peer !== node && findClusterKey(nodes, peer) === findClusterKey(nodes, node),
+  );
+}
+
+export function listLastingStalls({ result }: EndState, ...kinds: StallKind[]): readonly Stall[] {
+  return result.standstills.filter(({ kind, until }) => until === null && kinds.includes(kind));
+}
+
+/** For each side of a partition, the nodes outside it. Those of the largest side come first. */
+export function listOtherSides(state: EndState): readonly (readonly string[])[] {
+  const { nodes, members, running } = state.result;
+  const misses = (node: string, peer: string): boolean =>
+    nodes[node]!.partitions.includes(peer) ||
+    (members[node]?.includes(peer) === true && !running[node]!.includes(peer));
+  const others = listNodes(state, 'running').map((node) => {
+    const peers = listRunningPeers(state, node);
+    const side = [node];
+    for (const peer of peers)
+      if (!side.some((each) => misses(each, peer) || misses(peer, each))) side.push(peer);
+    return peers.filter((peer) => !side.includes(peer));
+  });
+  return [...new Map(others.map((side) => [side.join(), side])).values()]
+    .filter(({ length }) => length > 0)
+    .toSorted((a, b) => a.length - b.length);
+}
+
+/** The queues that exist, without those that the broker has named. */
+export function listQueues({ scenario, result }: EndState): readonly KeyedQueue[] {
+  const named = new Map(
+    listNamedQueues(scenario).map((queue) => [formatDisplayName(queue.vhost, queue.name), queue]),
+  );
+  return Object.keys(result.queues).flatMap((key) => {
+    const queue = named.get(key) ?? named.get(omitCluster(key));
+    return queue === undefined ? [] : { ...queue, key };
+  });
+}
+
+/** The running nodes that take themselves for the leader of a queue. A split-brain has several. */
+export function listLeaders(state: EndState, key: string): readonly string[] {
+  const { queues, views } = state.result;
+  const queue = queues[key];
+  const usual = queue?.type === 'classic' ? queue.master : queue?.leader;
+  return listNodes(state, 'running').filter((node) => (views[node]?.[key]?.master ?? usual) === node);
+}
+
+/** The hosts, applications and links that steps have left broken, in the order in which they broke. */
+export function listBrokenParts({ chaos }: Scenario): readonly string[] {
+  const broken = new Set<string>();
+  for (const { action, forUs } of chaos) {
+    const verb = getVerb(action);
+    // "rabbitmqctl stop" can fail, so its verb only knows that it may break the node.
+    const parts = (action.verb === 'rabbitmqctl' ? verb.mayBreak?.(action) : undefined) ?? [];
+    if (forUs === null) for (const part of [...verb.breaks(action), ...parts]) broken.add(part);
+    const repaired = verb.repairs?.(action) ?? [];
+    const ended = repaired === EVERY_LINK ? [...broken].filter(isLink) : repaired;
+    for (const part of ended) broken.delete(part);
+  }
+  return [...broken];
+}

@@ -1,0 +1,135 @@
+import { expect, test } from 'vitest';
+import type { RecoveryPlan } from '../../../../sim/core/analysis/result/recovery.ts';
+import { renderHtmlReport } from '../../../../sim/core/engine/html-report.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { applyAdvice } from '../../../../sim/core/features/run/apply-advice.ts';
+import { offerFixedRun } from '../../../../sim/core/features/run/fixed-run.ts';
+import { replaceResult } from '../../../../sim/core/features/run/known-answers.ts';
+import { createReader } from '../../../../sim/core/fixes/edits/reread.ts';
+import { searchWithRecovery } from '../../../../sim/core/fixes/remedies.ts';
+import { loadText } from '../../../../sim/core/scenario/load.ts';
+import type { Scenario } from '../../../../sim/core/scenario/model.ts';
+
+/** Without the search for a fix. */
+function recover(text: string) {
+  const scenario = loadText('a.yaml', `name: a\nrabbitmq: "3.13"\nnet_ticktime: 8s\n${text}`)[0]!;
+  const run = simulate(scenario, { forReport: true });
+  let runs = 0;
+  const runner = {
+    read: createReader(scenario),
+    command: () => '',
+    run: (changed: Scenario) => {
+      runs += 1;
+      return simulate(changed);
+    },
+  };
+  const steps = searchWithRecovery(scenario, run, runner, {}, function* () {
+    yield;
+    return { answer: run.result.answer, remedies: [] };
+  });
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  const { answer } = step.value;
+  const plan = answer.do_this?.first_step as RecoveryPlan;
+  return { scenario, run: replaceResult(run, { ...run.result, answer }), plan, runs };
+}
+
+const listMoves = ({ steps }: RecoveryPlan) => steps.map(({ move }) => move);
+const publish = (name: string, via: string, more = 'stop: 40s') =>
+  `{ name: ${name}, publish: { routing_key: q, via: [${via}], rate: 1/s, confirms: true, ${more} } }`;
+const consume = (via: string, more = '') => `{ name: depot, consume: { queue: q, via: [${via}], ${more} } }`;
+const MIRRORED = `queues: [{ name: q, declare_on: n1 }]
+policies: [{ name: ha, pattern: q, definition: { ha-mode: all, ha-sync-mode: automatic } }]`;
+const split = (...clients: string[]) => `nodes: [n1, n2, n3]\n${MIRRORED}
+workloads: [${clients.join()}]
+chaos: [{ at: 4s, partition: [n1], for: 26s }]`;
+
+test('a side is emptied before its restart, after a run that stays the same', async () => {
+  const { scenario, run, plan } = recover(split(publish('shop', 'n1, n2'), consume('n2')));
+  const { duration, scorecard, by_workload: counts } = run.result;
+  expect(listMoves(plan)).toEqual(['consume', 'restart']);
+  expect(plan).toMatchObject({ lost: 0, timings: 4, avoid: { lost: scorecard.stuck } });
+  expect(simulate(applyAdvice(scenario, plan.avoid!.set)).result.scorecard.lost).toBe(scorecard.stuck);
+
+  const trace = (each: Scenario) => {
+    const lines: string[] = [];
+    const { result } = simulate(each, { onTraceLine: (line) => void lines.push(line) });
+    const records = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
+    // The run as written also records that it begins to settle.
+    return {
+      result,
+      records: records.filter((each) => Number(each['time']) < duration && !('phase' in each)),
+    };
+  };
+  const [written, recovered] = [trace(scenario), trace(applyAdvice(scenario, plan.set))];
+  expect(written.records.length).toBeGreaterThan(100);
+  expect(recovered.records).toEqual(written.records);
+  expect(recovered.result.by_workload['shop']!['published']).toBe(counts['shop']!['published']);
+  expect(recovered.result.scorecard).toMatchObject({ lost: 0, stuck: 0, ends: [], not_recovered: 0 });
+
+  const page = await renderHtmlReport(offerFixedRun(scenario, run, simulate), '', 'static');
+  expect(page).toContain('Recovered: faults and their impact');
+  expect(page).toContain('rabbitmqctl start_app');
+});
+
+test('publishers that go on are moved away, and messages without a consumer are shovelled', () => {
+  const { plan } = recover(split(publish('shop', 'n1, n2', ''), publish('till', 'n3', '')));
+  expect(listMoves(plan)).toEqual(['move_publishers', 'shovel', 'restart']);
+  expect(plan.lost).toBe(0);
+  expect(plan.outcome).toContain('while publishing went on');
+});
+
+test('with assumed traffic, even an empty side is rescued, and loss stays unknown', () => {
+  const text = split(publish('shop', 'n2'), consume('n2'));
+  expect(listMoves(recover(text).plan)).toEqual(['restart']);
+  const { plan } = recover(`assumed: [the clients]\n${text}`);
+  expect(listMoves(plan)).toEqual(['move_publishers', 'shovel', 'restart']);
+  expect(plan.lost).toBeNull();
+  expect(plan.outcome).not.toContain('nothing');
+});
+
+test('a message that one queue has lost is still rescued from another', () => {
+  const { plan } = recover(
+    `nodes: [n1, n2, n3]
+exchanges: [{ name: all, type: fanout }]
+queues: [{ name: q, declare_on: n1 }, { name: q2, declare_on: n1 }]
+bindings: [{ source: all, destination: q }, { source: all, destination: q2 }]
+policies: [{ name: ha, pattern: q, definition: { ha-mode: all } }]
+workloads: [${publish('shop', 'n1', 'stop: 40s, exchange: all')}, ${consume('n2')}]
+chaos: [{ at: 4s, partition: [n1], for: 26s }, { at: 45s, crash_queue: { queue: q2, on: n1 } }]`.replace(
+      'confirms: true',
+      'persistent: false',
+    ),
+  );
+  expect(listMoves(plan)).toContain('consume');
+});
+
+const single = (step: string, more = '') => `nodes: [n1]\nqueues: [{ name: q }]
+workloads: [${publish('shop', 'n1')}, ${consume('n1', more)}]\nchaos: [{ at: 3s, ${step} }]`;
+
+test.each([
+  [['free'], single('fill_disk: n1')],
+  [['set_vm_memory_high_watermark'], single('rabbitmqctl: set_vm_memory_high_watermark 0')],
+  [['revive'], single('rabbitmq-upgrade: drain')],
+  [['resume'], single('freeze: n1')],
+  [['declare'], single('rabbitmqctl: delete_queue q')],
+  [['start', 'restart_client'], single('kill: n1', 'reconnect: never')],
+  [
+    ['heal'],
+    'nodes: [n1, n2]\ncluster_partition_handling: pause_minority\nchaos: [{ at: 5s, cut: [n1, n2] }]\nsettle: 2m',
+  ],
+])('the plan is %j', (moves, text) => {
+  expect(listMoves(recover(text).plan)).toEqual(moves);
+});
+
+test('a node that was reset joins again, which cannot be undone', () => {
+  const { plan } = recover(`nodes: [n1, n2, n3]
+queues: [{ name: q, type: quorum, declare_on: n2 }]
+workloads: [${publish('shop', 'n2')}, ${consume('n1')}]
+chaos: [{ at: 3s, rabbitmqctl: stop_app }, { at: 10s, rabbitmqctl: reset }, { at: 18s, rabbitmqctl: start_app }]`);
+  expect(plan.steps).toMatchObject([{ move: 'join_cluster', is_irreversible: true }, { move: 'grow' }]);
+});
+
+test('a run that ends well makes no further run', () => {
+  expect(recover(single('kill: n1, for: 5s'))).toMatchObject({ plan: undefined, runs: 0 });
+});
