@@ -18,7 +18,10 @@ interface ArrivalGap {
   readonly until: number;
 }
 
-export function checkSilences(pair: ControlPair, { queue_waits: waits = [] }: RunResult): ControlFindings {
+export function checkSilences(
+  pair: ControlPair,
+  { queue_waits: waits = [], scorecard }: RunResult,
+): ControlFindings {
   const { run, control } = pair;
   const published = listOriginals(control).map(({ publishedUs }) => publishedUs / SECOND_US);
   const trafficS = published.at(-1)! - published[0]!;
@@ -26,6 +29,8 @@ export function checkSilences(pair: ControlPair, { queue_waits: waits = [] }: Ru
   const violations: Violation[] = [];
   const checked: string[] = [];
   for (const queue of new Set(control.deliveries.map(({ copy }) => copy.queue))) {
+    // Nothing shows when messages were due in a queue that never got one. A stall states that outage.
+    if (scorecard.outage.end === 'never' && run.copies.every((copy) => copy.queue !== queue)) continue;
     const all = listArrivals(control, queue, (message) => findOriginal(control, message));
     // Retries trickle in after the traffic has ended, and other messages fail in the run than in its control run.
     const due = all.filter((time) => time <= all[0]! + trafficS);
@@ -121,6 +126,8 @@ function awaitsConfirm(run: RunRecording): boolean {
 }
 
 function endsDown(run: RunRecording, queue: string): boolean {
+  const state = run.run.result.queues[queue];
+  if (state?.type === 'quorum' && state.online.length * 2 <= state.members.length) return true;
   const last = run
     .events('queue_down', 'queue_up', 'queue_deleted', 'queue_declared')
     .findLast(({ fields, timeUs }) => fields['queue'] === queue && timeUs <= run.endUs);

@@ -1,6 +1,6 @@
 /** Reasons why queues do not serve at the end of a run, and what the history knows about clients that wait. */
 import type { Workload } from '../../../scenario/model.ts';
-import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
+import { getWorkloadClients, getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { deadLetterKept, nacked } from '../../../../model/world/records/messages.ts';
 import type { Observation } from '../../../../model/world/records/observation.ts';
 import { findStarvingCause, findWaitingCause } from '../message-fates/causes-stuck.ts';
@@ -154,6 +154,9 @@ export class ReasonsOfClients {
     const client = this.history.client(workload.name);
     const span = client.longestIdle;
     const disruptions = span === null ? [] : client.troublesIn(span.fromUs, span.untilUs);
+    // An instance that stands by while another one has the queue is not locked out.
+    if (workload.count > 1 && getWorkloadQueues(workload).length === 1 && disruptions.some(isLock))
+      return null;
     const isRefused = disruptions.some(
       ({ kind, code }) => kind === 'channel_closed' && code >= CHANNEL_ERROR_MIN,
     );
