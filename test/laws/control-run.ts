@@ -18,8 +18,10 @@ function isComparable(trial: AnswerTrial): boolean {
   const { workloads, chaos } = trial.scenario;
   const [publisher, ...others] = workloads.filter(isPublisher);
   const isSteady = publisher?.messages === null && publisher.ratePerSecond !== null && others.length === 0;
-  // A branch of a fan-out that a step unbinds has unsubscribed.
-  const mayUnsubscribe =
-    workloads.filter(isFinalConsumer).length > 1 && chaos.some(({ action }) => action.verb === 'amqp');
-  return isSteady && !mayUnsubscribe && workloads.every((each) => each.count === 1 && !('pollUs' in each));
+  // A branch of a fan-out can have a backlog of its own, and one that a step unbinds has unsubscribed.
+  const hasBacklog = trial.readData().queues?.some((queue) => 'backlog' in queue) === true;
+  const mayDiffer =
+    workloads.filter(isFinalConsumer).length > 1 &&
+    (hasBacklog || chaos.some(({ action }) => action.verb === 'amqp'));
+  return isSteady && !mayDiffer && workloads.every((each) => each.count === 1 && !('pollUs' in each));
 }
