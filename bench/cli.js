@@ -44,6 +44,11 @@ const TASKS = {
     usage: 'SEED COUNT [--file SCENARIO] [--results FILE]',
     purpose: 'Check that variations find the losses that a dense sweep of fault lengths finds.',
   },
+  maps: {
+    entry: 'maps/main.ts',
+    usage: 'SEED COUNT',
+    purpose: 'Check that the map of a matrix is fair, and that its clean stretches lose no message.',
+  },
   planted: {
     entry: 'planted/main.ts',
     usage:

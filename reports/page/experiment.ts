@@ -2,12 +2,28 @@
 import type { Scalar } from '../../sim/core/analysis/result/result.ts';
 import type { ScenarioSource } from '../../sim/core/scenario/model.ts';
 
+export interface PageExperiment {
+  readonly experiment: object;
+  readonly overrides: readonly (readonly string[])[];
+  readonly [more: string]: unknown;
+}
+
+/** The run behind a cell that a reader can select. */
+export interface SelectableRun {
+  readonly title: string;
+  /** What is known without simulating it. */
+  readonly verdict: string;
+  readonly rerun: string;
+  /** Without what all cells share. Null if a page cannot simulate it. */
+  readonly opened: PageExperiment | null;
+}
+
 export function toExperiment(
   file: string,
   source: ScenarioSource,
   seed: number,
   matrix: Readonly<Record<string, Scalar>>,
-): { readonly experiment: object; readonly [more: string]: unknown } {
+): PageExperiment {
   const { text, overrides = [], files, allowUnmodelled } = source;
   return {
     experiment: { file, text, seed, matrix, files, allowUnmodelled },

@@ -12,9 +12,11 @@ export function addColourSchemes(svg: string): string {
 
 /** The picture with written colours in place of the variables in its attributes. */
 export function inlineColours(svg: string, scheme: 'light' | 'dark' = 'light'): string {
-  return svg.replaceAll(/<[^>]+>/g, (tag) =>
-    tag.replaceAll(/var\(--(\w+)(?:, #\w+)?\)/g, (variable, name: string) =>
-      name in PALETTE ? PALETTE[name as keyof typeof PALETTE][scheme] : variable,
-    ),
+  return svg.replaceAll(/<[^>]+>/g, (tag) => resolveColours(tag, scheme));
+}
+
+export function resolveColours(text: string, scheme: 'light' | 'dark' = 'light'): string {
+  return text.replaceAll(/var\(--(\w+)(?:, #\w+)?\)/g, (variable, name: string) =>
+    name in PALETTE ? PALETTE[name as keyof typeof PALETTE][scheme] : variable,
   );
 }

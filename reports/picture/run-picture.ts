@@ -6,7 +6,7 @@ import { toSeconds, wrapLines } from '../page/format.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
 import { chooseTextColour, colour } from '../page/palette.ts';
 import { drawRect, drawText } from '../replay/svg.ts';
-import { listClusterEntries, listLeaderEntries } from '../sections/legend.ts';
+import { listNodeEntries } from '../sections/legend.ts';
 import { BAND_HEIGHT, placePins, toWhyLetter } from '../views/pin-band.ts';
 import { buildSummaryViews } from '../views/rows.ts';
 import { type ChartScene, pinWhy } from '../views/scene.ts';
@@ -22,21 +22,31 @@ import {
   type SheetWords,
   stackParts,
 } from './sheet.ts';
+import type { ChartView } from '../views/time-row.ts';
 
 export interface RunPictureWords extends SheetWords {
   readonly figures: readonly KeyFigure[];
   /** Lines below "Why", such as caveats and the advice. */
   readonly remarks: readonly string[];
+  /** The same seed with the advised change. */
+  readonly fixed?: { readonly title: string } & Pick<RunPictureWords, 'figures' | 'remarks'>;
 }
 
 const TEXT_PX = 14;
 const STEP_INDENT_PX = 76;
 
-export function drawRunPicture(whole: ChartScene, words: RunPictureWords): string {
-  return drawSheet(words, [...listClusterEntries(whole), ...listLeaderEntries([whole])], (widthPx) => {
-    const scene = pinWhy({ ...whole, plotPx: measurePlot(widthPx), settleFromUs: null, drainFromUs: null });
-    // The key figures already say that these rows are empty.
-    const rows = buildSummaryViews(scene).filter(({ isEmpty }) => isEmpty !== true);
+/** `scenes` has the run as written, and the fixed one if `words` has it. */
+export function drawRunPicture(scenes: readonly ChartScene[], words: RunPictureWords): string {
+  const { fixed } = words;
+  return drawSheet(words, listNodeEntries(scenes), (widthPx) => {
+    const [written, changed] = scenes.map((each) => ({
+      ...each,
+      plotPx: measurePlot(widthPx),
+      settleFromUs: null,
+      drainFromUs: null,
+    }));
+    const scene = pinWhy(written!);
+    const rows = listRows(scene);
     const lanes = drawLanes(rows, widthPx);
     const pins = placePins(scene).map(({ leftPx, rightPx, label }) =>
       drawPin(leftPx + 3, rightPx - leftPx - 6, label),
@@ -52,15 +62,34 @@ export function drawRunPicture(whole: ChartScene, words: RunPictureWords): strin
       );
       return { svg: drawPin(0, 18, toWhyLetter(nth + 1)) + time + place(STEP_INDENT_PX, 0, svg), heightPx };
     });
-    const remarks = words.remarks.map((remark) =>
-      drawLines(wrapLines(remark, countCharacters(widthPx, TEXT_PX), 2), TEXT_PX),
-    );
+    const drawRemarks = (remarks: readonly string[]): readonly SheetPart[] =>
+      remarks.map((remark) => drawLines(wrapLines(remark, countCharacters(widthPx, TEXT_PX), 2), TEXT_PX));
     return [
-      drawFigures(words.figures, widthPx),
+      fixed ? drawTitledFigures('As written', words.figures, widthPx) : drawFigures(words.figures, widthPx),
       { ...lanes, svg: lanes.svg + place(GUTTER_PX, rows[0]!.heightPx - BAND_HEIGHT + 3, pins.join('')) },
-      stackParts([...steps, ...remarks], 3),
+      stackParts([...steps, ...drawRemarks(words.remarks)], 3),
+      ...(fixed
+        ? [
+            drawTitledFigures(fixed.title, fixed.figures, widthPx),
+            drawLanes(listRows(changed!), widthPx),
+            stackParts(drawRemarks(fixed.remarks), 3),
+          ]
+        : []),
     ];
   });
+}
+
+/** The key figures already say that the other rows are empty. */
+function listRows(scene: ChartScene): readonly ChartView[] {
+  return buildSummaryViews(scene).filter(({ isEmpty }) => isEmpty !== true);
+}
+
+function drawTitledFigures(title: string, figures: readonly KeyFigure[], widthPx: number): SheetPart {
+  const { svg, heightPx } = drawFigures(figures, widthPx - GUTTER_PX);
+  return {
+    svg: drawText(0, 41, title, 'font-size="20" font-weight="700"') + place(GUTTER_PX, 0, svg),
+    heightPx,
+  };
 }
 
 function drawPin(x: number, width: number, label: string): string {

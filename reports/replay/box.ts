@@ -36,10 +36,7 @@ export function renderReplayBox(replay: Replay, scripted: boolean): Html {
         step="any"
         value="${toSeconds(us)}"
       />
-      <span class="copies" role="group" aria-label="Copy"
-        >Copy <button type="button" class="as-picture">image</button>
-        <button type="button" class="as-text">text</button></span
-      >
+      <span class="copies"><button type="button" class="as-text">Copy the answer</button></span>
     </div>
     <div class="replay">${trusted(drawFrame(replay, us, PICTURE_WIDTH))}</div>
     ${caption}`;

@@ -18,7 +18,7 @@ export async function copyText(text: string): Promise<boolean> {
 }
 
 /** Copies an SVG as PNG, in the reader's colour scheme. Resolves to false if the browser does not allow it. */
-export async function copyPicture(svg: string): Promise<boolean> {
+async function copyPicture(svg: string): Promise<boolean> {
   const scheme = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(inlineColours(svg, scheme))}`;
@@ -45,6 +45,13 @@ export function copyOnClick(copy: HTMLElement, act: () => Promise<boolean>): voi
   copy.addEventListener('click', () => {
     void act().then((isCopied) => (copy.textContent = isCopied ? 'Copied' : 'Not allowed'));
   });
+}
+
+/** Adds a button beside the headline that copies the SVG of `draw`. */
+export function addPictureButton(draw: () => string): void {
+  const copy = element('button', { type: 'button', class: 'as-picture' }, 'Copy picture');
+  copyOnClick(copy, () => copyPicture(draw()));
+  document.querySelector('.opening > h1')!.before(copy);
 }
 
 /** Adds a button that copies the text of `source`, or selects it if the page may not copy. */

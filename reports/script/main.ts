@@ -57,7 +57,7 @@ class ReportPage {
   private readonly replay = new ReplayView(unpackRows(readJson('replay-data')) as ReplayData, {
     shown: (us) => this.charts.overview.stacks.forEach((stack) => stack.showMoment(us)),
     pinned: (us) => this.goToCharts('overview', { pinnedUs: us }),
-    getScene: (): ChartScene => this.charts.overview.stacks[0]!.scene,
+    getScenes: (): readonly ChartScene[] => this.charts.overview.stacks.map(({ scene }) => scene),
   });
   private readonly panel = new MomentPanel(
     () => this.chartData,

@@ -11,7 +11,7 @@ import { renderCaption } from '../replay/box.ts';
 import { drawFrame } from '../replay/frame.ts';
 import type { Replay } from '../replay/replay.ts';
 import type { ChartScene } from '../views/scene.ts';
-import { copyOnClick, copyPicture, copyText } from './copying.ts';
+import { copyOnClick, copyText, addPictureButton } from './copying.ts';
 import { fill } from './dom.ts';
 
 /** The replay, and the words that the buttons beside it copy. */
@@ -25,8 +25,8 @@ export interface ReplayActions {
   readonly shown: (us: number) => void;
   /** Called with each moment that the reader chooses. */
   readonly pinned: (us: number) => void;
-  /** The range of the timeline that is on the screen. */
-  readonly getScene: () => ChartScene;
+  /** The timelines as they are on the screen: as written, and fixed. */
+  readonly getScenes: () => readonly ChartScene[];
 }
 
 export class ReplayView {
@@ -51,9 +51,7 @@ export class ReplayView {
     this.playButton.addEventListener('click', () => (this.isPlaying ? this.pause() : this.play()));
     for (const button of this.stillButtons)
       button.addEventListener('click', () => actions.pinned(Number(button.dataset['at'])));
-    copyOnClick(selectOne('.copies .as-picture'), () =>
-      copyPicture(drawRunPicture(actions.getScene(), data.picture)),
-    );
+    addPictureButton(() => drawRunPicture(actions.getScenes(), data.picture));
     copyOnClick(selectOne('.copies .as-text'), () =>
       copyText(formatAnswer(data.answer, document.querySelector('#replay .command')?.textContent ?? '')),
     );

@@ -18,10 +18,15 @@ export function sayTooOld(): void {
   document.querySelector('main')?.prepend(element('p', { role: 'alert' }, words));
 }
 
+/** In a worker, the same program answers questions about runs. */
+export function unpackProgram(): string {
+  return decodeWords(decompressZstd(fromBase91(getById('play-page').textContent)));
+}
+
 export function startPlay(): void {
   if (!isModern()) return sayTooOld();
   const script = document.createElement('script');
-  script.textContent = decodeWords(decompressZstd(fromBase91(getById('play-page').textContent)));
+  script.textContent = unpackProgram();
   document.body.append(script);
 }
 

@@ -1,12 +1,11 @@
 /**
  * The script of a suite's page. With `?run=N`, the page replaces itself with the report of that run, and with
- * `?scenario=N&fault=F` it simulates that cell of a grid.
+ * `?scenario=N&fault=F` it shows the run of that cell beside its grid.
  */
 import type { OpenableGrid } from '../suite/openable-grid.ts';
 import { element, getById } from './dom.ts';
 import { decompress, isModern, sayTooOld, startPlay } from './start-play.ts';
-
-const NOT_PLAYABLE = 'A page cannot simulate this scenario. The command above writes the report of its run.';
+import { RunPanel } from './run-panel.ts';
 
 async function openRun(id: string): Promise<void> {
   if (!isModern()) return sayTooOld();
@@ -18,40 +17,47 @@ async function openRun(id: string): Promise<void> {
   document.close();
 }
 
-async function openCell(scenario: number, fault: string | null): Promise<void> {
-  if (!isModern()) return sayTooOld();
-  const { cells, files } = (await decompress(`grid-${scenario}`).json()) as OpenableGrid;
-  const cell = cells.find((each) => each.fault === fault);
-  if (cell === undefined) return;
-  const { title, verdict, rerun, opened } = cell;
-  const status = element('main', {}, opened === null ? NOT_PLAYABLE : 'Simulating…');
-  document.title = `${title}: Watership`;
-  document
-    .querySelector('main')!
-    .replaceWith(
-      element(
-        'nav',
-        { class: 'opened-cell', 'aria-label': 'This cell' },
-        element('a', { href: `?#scenario-${scenario}` }, '← Back to the grid'),
-        element('b', {}, title),
-        element('span', {}, verdict),
-        element('code', {}, `${rerun} --report run.html`),
-      ),
-      status,
-    );
-  if (opened === null) return;
-  getById('experiment').textContent = JSON.stringify({
-    ...opened,
-    experiment: { ...opened.experiment, files },
-  });
-  // The playground gives up if the cell changes something that only an imported file has.
-  addEventListener('unhandledrejection', () => (status.textContent = NOT_PLAYABLE));
-  startPlay();
+const panel = new RunPanel(element('div', { class: 'run-panel' }));
+const links = [...document.querySelectorAll<HTMLAnchorElement>('a.opens')];
+let shownSearch = '';
+
+function readCell(search: string) {
+  const query = new URLSearchParams(search);
+  return { grid: `grid-${query.get('scenario')}`, fault: query.get('fault') };
 }
 
-const query = new URLSearchParams(location.search);
-const scenario = Number(query.get('scenario'));
-if (document.getElementById(`grid-${scenario}`) !== null) void openCell(scenario, query.get('fault'));
-const id = `run-${query.get('run')}`;
+/** Follows the address. */
+async function showCell(): Promise<void> {
+  shownSearch = location.search;
+  const { grid, fault } = readCell(shownSearch);
+  const link = links.find(({ search }) => readCell(search).grid === grid && readCell(search).fault === fault);
+  for (const each of links) each.setAttribute('aria-current', String(each === link));
+  if (document.getElementById(grid) === null) return panel.box.remove();
+  if (!isModern()) return sayTooOld();
+  const { cells, files } = (await decompress(grid).json()) as OpenableGrid;
+  const cell = cells.find((each) => each.fault === fault);
+  if (cell === undefined) return;
+  // An address with `#play=` holds this run with a reader's changes.
+  if (location.hash.startsWith('#play=') && cell.opened !== null) {
+    getById('experiment').textContent = JSON.stringify(cell.opened);
+    return startPlay();
+  }
+  link?.closest('details')?.setAttribute('open', '');
+  (link?.closest('.scroll') ?? document.querySelector('main > *')!).after(panel.box);
+  panel.show(cell, { files });
+  panel.box.scrollIntoView({ block: 'nearest' });
+}
+
+for (const link of links)
+  link.addEventListener('click', (event) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    history.pushState(null, '', link.search);
+    void showCell();
+  });
+addEventListener('popstate', () => location.search !== shownSearch && void showCell());
+void showCell();
+
+const id = `run-${new URLSearchParams(location.search).get('run')}`;
 if (/^run-\d+$/.test(id) && document.getElementById(id) !== null)
   addEventListener('load', () => void openRun(id));

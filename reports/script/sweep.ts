@@ -1,51 +1,64 @@
-/** The script of the page of a matrix or of many seeds. Its lanes zoom together, and each row opens its run. */
+/** The script of the page of a matrix or of many seeds. A cell of the map shows its run beside it. */
 import { unpackRows } from '../data/rows.ts';
-import { alignScenes, listAlignedLanes } from '../sweep/aligned-scenes.ts';
-import type { SweepPageData } from '../sweep/sweep-data.ts';
-import { buildFaultsView } from '../views/faults.ts';
-import type { ChartScene } from '../views/scene.ts';
-import type { ChartRow } from '../views/time-row.ts';
-import { ChartStack } from './chart-stack.ts';
-import { addCopyButton, copyOnClick, copyPicture } from './copying.ts';
 import { getById } from './dom.ts';
+import type { SweepPageData } from '../sweep/sweep-data.ts';
+import { RunPanel } from './run-panel.ts';
+import { ChartStack } from './chart-stack.ts';
+import type { TimelineSketch } from '../sketch/sketch.ts';
+import { buildSketchScene } from '../sketch/draw-sketch.ts';
+import { addCopyButton, addPictureButton } from './copying.ts';
 import { isModern, sayTooOld, startPlay } from './start-play.ts';
+import { listAlignedLanes } from '../sweep/aligned-scenes.ts';
 import { findIncident } from '../views/incident.ts';
+
+/** Replaces the drawings for fixed widths with one that fits, and can be zoomed. */
+function fitTimelines(box: HTMLElement, timeline: TimelineSketch): void {
+  const [stack, ...others] = box.querySelectorAll<HTMLElement>('.stack');
+  for (const other of others) other.remove();
+  stack!.className = 'stack summary';
+  const scene = buildSketchScene(timeline, []);
+  new ChartStack(stack!, () => scene, { buildRows: (sized) => listAlignedLanes(sized, false) }).showZoom(
+    findIncident([scene], scene.endUs),
+  );
+}
 
 function startSweepPage(): void {
   // An address with `#play=` holds one of the runs.
   if (location.hash.startsWith('#play=')) return startPlay();
-  const { runs, picture } = unpackRows(JSON.parse(getById('run-data').textContent)) as SweepPageData;
-  const { scenes } = alignScenes(runs);
-  const axis = document.querySelector<HTMLElement>('.shared-axis .stack');
-  const stacks: ChartStack[] = [];
-  const addStack = (
-    box: HTMLElement,
-    scene: ChartScene,
-    buildRows: (scene: ChartScene) => readonly ChartRow[],
-  ) =>
-    stacks.push(
-      new ChartStack(box, () => scene, {
-        buildRows,
-        choose: (us) => stacks.forEach((stack) => stack.showMoment(us)),
-        zoomed: (zoom) => stacks.forEach((stack) => stack.showZoom(zoom)),
-      }),
+  const { runs, sources, selected, timeline, picture } = unpackRows(
+    JSON.parse(getById('run-data').textContent),
+  ) as SweepPageData;
+  const box = getById('selected-run');
+  const panel = new RunPanel(box, ({ sketch }) => fitTimelines(box, sketch.timeline));
+  fitTimelines(box, timeline);
+  panel.offerPlayground(runs[selected]!, sources[runs[selected]!.source]!);
+
+  // The map is drawn twice, for wide and for narrow screens.
+  const cells = [...document.querySelectorAll('.length-map [role=img]')].flatMap((chart) => {
+    chart.setAttribute('role', 'group');
+    return [...chart.querySelectorAll<SVGElement>('.cells_marks path').entries()].filter(
+      ([nth]) => runs[nth],
     );
-  if (axis !== null) addStack(axis, scenes[0]!, (scene) => [buildFaultsView(scene)]);
-  for (const [nth, { experiment }] of runs.entries()) {
-    const row = document.querySelector(`[data-run="${nth}"]`)!;
-    addStack(row.querySelector('.stack')!, scenes[nth]!, (scene) => listAlignedLanes(scene, axis !== null));
-    row.querySelector('.open-run')!.addEventListener(
-      'click',
-      () => {
-        getById('experiment').textContent = JSON.stringify(experiment);
-        startPlay();
-      },
-      { once: true },
-    );
+  });
+  const markSelected = (chosen: number): void =>
+    cells.forEach(([nth, cell]) => cell.setAttribute('aria-pressed', String(nth === chosen)));
+  for (const [nth, cell] of cells) {
+    const run = runs[nth]!;
+    const select = (event: Event): void => {
+      event.preventDefault();
+      markSelected(nth);
+      panel.show(run, sources[run.source]!);
+      box.scrollIntoView({ block: 'nearest' });
+    };
+    cell.tabIndex = 0;
+    cell.setAttribute('role', 'button');
+    cell.setAttribute('aria-label', `${run.title}: ${run.verdict}`);
+    cell.addEventListener('click', select);
+    cell.addEventListener('keydown', (event) => ['Enter', ' '].includes(event.key) && select(event));
   }
-  const incident = findIncident(scenes, scenes[0]!.endUs);
-  for (const stack of stacks) stack.showZoom(incident);
-  copyOnClick(getById('copy-image'), () => copyPicture(picture));
+  markSelected(selected);
+
+  addPictureButton(() => picture);
   for (const source of document.querySelectorAll<HTMLElement>('.to-copy dd > code, .command'))
     addCopyButton(source);
 }

@@ -61,7 +61,7 @@ export function listClusterEntries({
   ];
 }
 
-export function listLeaderEntries(scenes: readonly ChartScene[]): readonly LegendEntry[] {
+function listLeaderEntries(scenes: readonly ChartScene[]): readonly LegendEntry[] {
   const all = scenes.flatMap((scene) =>
     scene.nodeLanes.flatMap(({ node }) => listLeaderships(scene, node, scene.endUs)),
   );

@@ -3,6 +3,7 @@ import { html } from '../page/markup.ts';
 import type { Drawings } from '../page/render-page.ts';
 import { loadPackedPlayPage, loadPageScript, renderJsonBlock, renderPackedBlock } from '../page/script.ts';
 import type { OpenableGrid } from './openable-grid.ts';
+import { RUN_PANEL_STYLE } from '../sketch/run-view.ts';
 
 const STYLE = `
 .first-screen{display:block;margin-bottom:18px}
@@ -10,8 +11,7 @@ const STYLE = `
 .entry>.scroll{max-width:none}.entry .fields code{overflow-wrap:anywhere}
 .opens{display:block;min-width:2.2em;padding:2px 8px;border:1px solid var(--hairline);border-radius:5px;background:var(--surface);text-decoration:none}
 .opens:hover,.opens:focus-visible{border-color:var(--ink)}.grid:has(.opens) :is(td,tbody th){padding-block:3px;vertical-align:middle}
-body:has(.opened-cell){display:flex;flex-direction:column}body:has(.opened-cell)>main{width:100%}
-.opened-cell{order:-1;display:flex;flex-wrap:wrap;gap:2px 16px;align-items:baseline;padding:8px 20px;background:var(--sunken);font-size:15px;overflow-wrap:anywhere}
+${RUN_PANEL_STYLE}.entry>.run-panel{max-width:none}.run-panel{min-height:420px;padding-inline:0;border-width:1px 0;border-radius:0}.opens[aria-current=true]{outline:2px solid var(--accent)}
 @media screen and (max-width:800px){.opens{display:inline-block;margin:2px 0}.stacks tr:has(.opens){align-items:baseline}}
 #scenarios .grid tbody th{font-weight:600}#scenarios .remark td{padding-left:1.1em}
 `.replaceAll('\n', '');

@@ -1,4 +1,5 @@
 /** The data with which the page of a suite opens the cells of one grid. Types only. */
+import type { SelectableRun } from '../page/experiment.ts';
 
 export interface OpenableGrid {
   readonly cells: readonly OpenableCell[];
@@ -6,12 +7,7 @@ export interface OpenableGrid {
   readonly files: Readonly<Record<string, string>> | undefined;
 }
 
-interface OpenableCell {
+interface OpenableCell extends SelectableRun {
   /** As for `--fault`. */
   readonly fault: string;
-  readonly title: string;
-  readonly verdict: string;
-  readonly rerun: string;
-  /** For the playground, without `files`. Null if a page cannot simulate it. */
-  readonly opened: { readonly experiment: object } | null;
 }

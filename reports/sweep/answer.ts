@@ -1,6 +1,10 @@
 /** The configuration to take, and the order in which a page shows the others. */
 import { compareCells, selectEligible } from '../../sim/core/analysis/verdict/sweep/measures.ts';
 import type { SweepReport } from '../../sim/core/analysis/verdict/sweep/sweep.ts';
+import { dependsOnLength } from '../../sim/core/analysis/verdict/sweep/map-outcomes.ts';
+import { mapWrittenRuns } from '../../sim/core/analysis/verdict/sweep/map-rows.ts';
+import { ROWS_MAX } from './label.ts';
+import type { LengthMap } from '../../sim/core/analysis/result/length-map.ts';
 
 export interface Compared {
   readonly order: readonly number[];
@@ -8,7 +12,8 @@ export interface Compared {
   readonly taken: number | null;
 }
 
-export function selectCompared({ cells, recommendations, answer }: SweepReport): Compared {
+export function selectCompared(report: SweepReport): Compared {
+  const { recommendations, answer, contenders: cells = report.cells } = report;
   const [choice] = recommendations;
   const taken = choice === undefined || answer.do_this === null ? null : choice.cell;
   const candidates = new Set(selectEligible(cells));
@@ -18,4 +23,23 @@ export function selectCompared({ cells, recommendations, answer }: SweepReport):
   );
   const order = taken === null ? [...cells.keys()] : [taken, ...ranking.filter((cell) => cell !== taken)];
   return { order, taken };
+}
+
+export interface ShownMap {
+  readonly map: LengthMap;
+  /** For each row of `map`, its place in the whole map. */
+  readonly places: readonly number[];
+  /** The row of `map` to take. */
+  readonly taken: number | null;
+}
+
+/** Lengths are left out if they change nothing. Of too many rows, the best ones, the worst and the fix stay. */
+export function selectShownMap(report: SweepReport): ShownMap {
+  const { length_map: varied } = report.answer;
+  const whole = varied && dependsOnLength(varied) ? varied : mapWrittenRuns(report.cells);
+  const { order, taken } = selectCompared(report);
+  const kept = new Set([...order.slice(0, ROWS_MAX), report.worst[0]?.cell]);
+  const places = [...whole.rows.keys()].filter((nth) => kept.has(nth) || whole.rows[nth]!.isFix);
+  const map = { ...whole, rows: places.map((nth) => whole.rows[nth]!) };
+  return { map, places, taken: taken === null ? null : places.indexOf(taken) };
 }

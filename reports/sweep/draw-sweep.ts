@@ -1,65 +1,82 @@
 /** Draws the figures on the page of a matrix or of many seeds. */
-import type { SweepReport } from '../../sim/core/analysis/verdict/sweep/sweep.ts';
+import type { SweepReport, SweepCell, SweepOutcome } from '../../sim/core/analysis/verdict/sweep/sweep.ts';
 import { packRows } from '../data/rows.ts';
 import { renderGlossary } from '../page/glossary.ts';
-import { renderKeyFigures } from '../page/key-metrics.ts';
+import { renderKeyFigures, type KeyFigure, listKeyFigures } from '../page/key-metrics.ts';
 import { html, type Html } from '../page/markup.ts';
 import type { Drawings } from '../page/render-page.ts';
 import { loadPackedPlayPage, loadPageScript, renderJsonBlock } from '../page/script.ts';
-import { drawSweepPicture } from './sweep-picture.ts';
 import { renderRiskMap, RISK_MAP_STYLE } from '../risk/risk-map.ts';
 import { renderSketchPicture } from '../sketch/draw-sketch.ts';
-import { selectCompared } from './answer.ts';
-import { CONFIGURATION_ROWS_STYLE, listCellFigures, renderConfigurationRows } from './configuration-rows.ts';
+import { selectCompared, selectShownMap } from './answer.ts';
 import { chartDowntime } from './downtime.ts';
 import { EACH_RUN_STYLE, renderEachRun } from './each-run.ts';
-import type { DrawnExamples } from './examples.ts';
 import { type Figure, renderFigure } from './figure.ts';
 import { chartSeedCloud } from './seed-cloud.ts';
 import { chartHeatMap } from './heat-map.ts';
 import { chartSpreads } from './spreads.ts';
 import type { SweepPageData } from './sweep-data.ts';
-import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { MAP_STYLE, renderMap, renderRunPanel } from './map-section.ts';
+import type { RunView } from '../sketch/run-view.ts';
+import { type Blocks, flatten } from '../../sim/core/document/blocks.ts';
+import { renderHtml } from '../page/render-html.ts';
+import { formatSomeRuns } from '../../sim/core/analysis/verdict/sweep/remarks.ts';
+import { countRunsWith } from '../../sim/core/analysis/verdict/sweep/measures.ts';
+import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 
 /** The style sheet of a sweep's page, beside the common one. */
 const SWEEP_STYLE = `
-${CONFIGURATION_ROWS_STYLE}${RISK_MAP_STYLE}${EACH_RUN_STYLE}
-.sweep-chart{margin:0 0 1.6rem}.configurations+.sweep-chart{margin-top:1.2rem}
+${MAP_STYLE}${RISK_MAP_STYLE}${EACH_RUN_STYLE}
+.sweep-chart{margin:0 0 1.6rem}
 .sweep-chart .lead{margin:0 0 .5rem;font-size:.86rem}
 .sweep-chart h3{font-size:1rem;margin:0 0 .15rem}
-.sweep-chart .stack{width:fit-content;max-width:100%;height:auto}
-.sweep-chart .row{position:relative;width:max-content}
-.sweep-chart .gutter{flex:0 0 336px;width:336px}
-.sweep-chart .plot{flex:0 0 820px}
 .sweep-chart .data{margin-top:.3rem;font-size:.86rem;color:var(--muted)}
 .sweep-chart .data[open]{color:var(--ink)}
-.sweep-chart .narrow{display:none;max-width:560px;background:var(--surface);border:1px solid var(--hairline);border-radius:6px}
-.sweep-chart .narrow svg{display:block;width:100%;height:auto}
-@media screen and (max-width:1240px){.sweep-chart .gutter{flex-basis:150px;width:150px}}
+.sweep-chart [role=img]{max-width:960px;background:var(--surface);border:1px solid var(--hairline);border-radius:6px}
+.sweep-chart .narrow{display:none;max-width:560px}.sweep-chart svg{display:block;width:100%;height:auto}
 @media screen and (max-width:1023px){
 .sweep-chart .wide{display:none}.sweep-chart .narrow{display:block}}
 @media print{.sweep-chart{break-inside:avoid}.sweep-chart .wide{display:none}.sweep-chart .narrow{display:block}}
 `.replaceAll('\n', '');
 
-export async function drawSweep(report: SweepReport, examples: DrawnExamples = []): Promise<Drawings> {
+/** The runs behind the cells of `selectShownMap`. */
+export interface MapRuns extends Pick<SweepPageData, 'runs' | 'sources' | 'selected'> {
+  readonly view: RunView;
+  /** Null if the page is to have no script. */
+  readonly picture: string | null;
+}
+
+/** `advice` goes below the map. `shown` is absent if no run ended. */
+export async function drawSweep(
+  report: SweepReport,
+  advice: Blocks = null,
+  shown?: MapRuns,
+): Promise<Drawings> {
   const { cells } = report;
   const { first, more, constant } = chartSpreads(report);
   const seeds = chartSeedCloud(report);
-  const [worst] = examples;
-  const isScripted = worst?.experiment !== undefined;
+  const isScripted = typeof shown?.picture === 'string';
+  const panel = shown && renderRunPanel(shown.runs[shown.selected]!, shown.view);
+  const { map, taken } = selectShownMap(report);
   const figures = {
-    examples:
-      (cells.length > 1 || worst !== undefined) && renderConfigurationRows(report, examples, isScripted),
-    'worst run': worst && renderSketchPicture(worst.sketch, `Worst run (seed ${worst.seed})`),
+    map:
+      cells.length > 1 &&
+      html`<div class="map-and-run">
+        ${await renderMap(map, taken, isScripted)}
+        <div class="say">${renderHtml(flatten(advice), { isNested: true })}</div>
+        ${panel}
+      </div>`,
+    examples: panel,
+    'worst run': shown && renderSketchPicture(shown.view.sketch, `Worst run (seed ${cells[0]!.worstSeed})`),
     'each run': renderEachRun(cells, selectCompared(report).order),
-    'key figures':
-      cells.length === 1 && cells[0]!.runs > 0 && renderKeyFigures(listCellFigures(cells[0]!, true)),
+    'key figures': cells.length === 1 && cells[0]!.runs > 0 && renderKeyFigures(listWorstFigures(cells[0]!)),
     risk: renderRiskMap(report.variations ?? report.answer.variations),
     downtime: await renderFigure(chartDowntime(report)),
     outcomes: await drawAll([chartHeatMap(report), ...(seeds === null ? [] : [seeds])]),
     spreads: html`<p class="lead">
         Whiskers show the range, the box the interquartile range, the bar the median and the diamond the mean.
-        With six seeds or more, a bracket shows the 95% confidence interval of the median.
+        With six seeds or more, the line below shows the 95% confidence interval of the median.
         ${constant.length > 0 && `Identical in every run: ${constant.join(', ')}.`}
       </p>
       ${await drawAll(first)}
@@ -72,23 +89,38 @@ export async function drawSweep(report: SweepReport, examples: DrawnExamples = [
       }`,
     glossary: renderGlossary(),
   };
-  return { figures, style: SWEEP_STYLE, ...(isScripted && addScript(report, examples)) };
+  return { figures, style: SWEEP_STYLE, ...(isScripted && addScript(shown)) };
 }
 
-function addScript(report: SweepReport, examples: DrawnExamples): Pick<Drawings, 'scripts' | 'data'> {
-  const data: SweepPageData = {
-    runs: examples.map(({ sketch: { timeline, runEndUs }, experiment }) => ({
-      timeline,
-      runEndUs,
-      experiment: experiment!,
-    })),
-    picture: drawSweepPicture(report, examples),
-  };
+/** The worst of each figure over the seeds. No loss is no all-clear, so its note names the next outcome. */
+function listWorstFigures(cell: SweepCell): readonly KeyFigure[] {
+  const { messages, redelivered, outage, runs } = cell;
+  const inRuns = (outcome: SweepOutcome): string => formatSomeRuns(countRunsWith(cell, outcome), cell);
+  const other = jobOutcomes.find((outcome) => outcome !== 'duplicates' && messages[outcome].max > 0);
+  const worst = `the worst of ${formatCounted(runs, 'run')}`;
+  const lost =
+    other === undefined || other === 'lost'
+      ? inRuns('lost')
+      : `but ${formatNumber(messages[other].max)} ${other} ${inRuns(other)}`.trimEnd();
+  return listKeyFigures(
+    { lost: messages.lost.max, duplicated: messages.duplicates.max, redelivered: redelivered.max, outage },
+    {
+      lost: lost || worst,
+      duplicated: inRuns('duplicates') || worst,
+      redelivered: worst,
+      outage: (outage.end === 'never' && inRuns('stalled')) || worst,
+    },
+  );
+}
+
+function addScript({ view, picture, ...rest }: MapRuns): Pick<Drawings, 'scripts' | 'data'> {
+  const data: SweepPageData = { ...rest, timeline: view.sketch.timeline, picture: picture! };
   return {
     scripts: { script: loadPageScript('sweep'), playPage: loadPackedPlayPage() },
     data: [
       renderJsonBlock('run-data', packRows(data)),
-      renderJsonBlock('experiment', data.runs[0]!.experiment),
+      // An address with `#play=` replaces it.
+      renderJsonBlock('experiment', { experiment: { text: '' } }),
     ],
   };
 }

@@ -1,4 +1,4 @@
-/** Chooses the runs that the page of a sweep draws: the worst one of each configuration. */
+/** Chooses the runs that the picture of a sweep draws: the worst one of each configuration. */
 import type { SweepReport } from '../../sim/core/analysis/verdict/sweep/sweep.ts';
 import type { RunSketch } from '../sketch/sketch.ts';
 import { selectCompared } from './answer.ts';
@@ -11,14 +11,12 @@ export interface SweepExample {
 
 interface DrawnExample extends SweepExample {
   readonly sketch: RunSketch;
-  /** What the playground needs to open the run. Absent if the page is to have no script. */
-  readonly experiment?: object;
 }
 
 export type DrawnExamples = readonly DrawnExample[];
 
-/** Each example costs a run, and about 30 kB. */
-const EXAMPLES_MAX = 12;
+/** More rows would make the type too small to read. */
+const EXAMPLES_MAX = 4;
 
 /** Of too many configurations, the best ones and that of the worst run. */
 export function pickExamples(report: SweepReport): readonly SweepExample[] {

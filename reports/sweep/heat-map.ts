@@ -2,6 +2,7 @@
  * A heat map of the outcomes of each configuration. A field shows in how many seeds the outcome occurred, as a colour
  * and as a number.
  */
+import type { TopLevelSpec } from 'vega-lite';
 import type {
   OutcomeShare,
   SweepCell,
@@ -14,19 +15,12 @@ import {
   refusalOutcomes,
 } from '../../sim/core/analysis/result/job-outcomes.ts';
 import { html } from '../page/markup.ts';
-import type { ColourName } from '../page/palette.ts';
+import { type ColourName, colour } from '../page/palette.ts';
 import { renderDataTable } from '../page/table.ts';
-import {
-  describeOmittedRows,
-  type Drawing,
-  type Figure,
-  drawName,
-  type Room,
-  renderRowNames,
-} from './figure.ts';
+import { describeOmittedRows, type Figure } from './figure.ts';
 import { formatCellLabel, formatPercent, ROWS_MAX } from './label.ts';
-import { chart, type VegaMark, rect, word } from './marks.ts';
 import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
+import { layOutBands, encodeColumns, type Room, labelBands } from './chart-style.ts';
 
 const OUTCOME_WORDS: Readonly<Record<SweepOutcome, string>> = {
   failed: 'expectation failed',
@@ -51,68 +45,58 @@ const COLOURS: Readonly<Partial<Record<SweepOutcome, ColourName>>> = {
   partitioned: 'fault',
 };
 
-const HEAD_PX = 28;
-const BAR_PX = 3;
-const LINE_PX = 18;
-const BAR_AT_PX = 124;
-const BAR_LONG_PX = 150;
+/** More headings have to stand upright. */
+const LEVEL_HEADINGS_MAX = 9;
 
-function drawMap(cells: readonly SweepCell[], columns: readonly SweepOutcome[], room: Room): Drawing {
-  const { plotPx, rowPx } = room;
-  const drawn = cells.slice(0, ROWS_MAX);
-  const widthPx = plotPx / columns.length;
-  const heightPx = HEAD_PX + drawn.length * rowPx;
-  const fields: VegaMark[] = [];
-  const bars: VegaMark[] = [];
-  const findColumnCentre = (column: number): number => (column + 0.5) * widthPx;
-  const words = columns.map((outcome, column) =>
-    word([findColumnCentre(column), HEAD_PX / 2], OUTCOME_WORDS[outcome], 'muted', 'center'),
-  );
-  drawn.forEach((cell, row) =>
-    columns.forEach((outcome, column) => {
+function drawHeatMap(
+  cells: readonly SweepCell[],
+  columns: readonly SweepOutcome[],
+  room: Room,
+): TopLevelSpec {
+  const isTight = room.isNarrow || columns.length > LEVEL_HEADINGS_MAX;
+  const { frame, y } = layOutBands(cells.map(formatCellLabel), room, {
+    top: isTight ? 140 : 52,
+    right: 6,
+    bottom: 6,
+  });
+  const values = cells.flatMap((cell, row) =>
+    columns.map((outcome, column) => {
       const { runs } = findShare(cell, outcome);
-      const share = cell.runs === 0 ? 0 : runs / cell.runs;
-      const x = column * widthPx + 1;
-      const y = HEAD_PX + row * rowPx + 1;
-      const width = widthPx - 2;
-      const colour = COLOURS[outcome] ?? 'unsure';
-      // The fill is pale, so that the text on it stays readable.
-      const opacity = share === 0 ? 1 : 0.08 + 0.42 * share;
-      fields.push(rect([x, y], [width, rowPx - 2], share === 0 ? 'sunken' : colour, opacity));
-      if (share > 0) bars.push(rect([x, y + rowPx - 2 - BAR_PX], [width * share, BAR_PX], colour));
-      const text = cell.runs === 0 ? 'no run' : `${runs} of ${cell.runs}`;
-      words.push(
-        word([findColumnCentre(column), y + rowPx / 2 - 2], text, share === 0 ? 'muted' : 'ink', 'center'),
-      );
+      const text = `${runs}${room.isNarrow ? '/' : ' of '}${cell.runs}`;
+      return { row, column, outcome, share: runs / Math.max(1, cell.runs), text };
     }),
   );
-  return { spec: chart(plotPx, heightPx, fields, [...bars, ...words]), heightPx };
-}
-
-/** The chart for narrow screens: a line with a bar for each outcome of each configuration. */
-function drawList(cells: readonly SweepCell[], columns: readonly SweepOutcome[], room: Room): Drawing {
-  const bars: VegaMark[] = [];
-  const words: VegaMark[] = [];
-  let topPx = 2;
-  for (const [row, cell] of cells.slice(0, ROWS_MAX).entries()) {
-    words.push(drawName(formatCellLabel(cell, row), topPx));
-    topPx += LINE_PX;
-    for (const outcome of columns) {
-      const { runs } = findShare(cell, outcome);
-      if (runs === 0 && outcome !== 'lost') continue;
-      const y = topPx + LINE_PX / 2;
-      const share = cell.runs === 0 ? 0 : runs / cell.runs;
-      bars.push(rect([BAR_AT_PX, y - 4], [BAR_LONG_PX, 8], 'sunken'));
-      const fill = COLOURS[outcome] ?? 'unsure';
-      if (share > 0) bars.push(rect([BAR_AT_PX, y - 4], [BAR_LONG_PX * share, 8], fill, 0.85));
-      const text = cell.runs === 0 ? 'no run' : `${runs} of ${cell.runs}`;
-      words.push(word([BAR_AT_PX - 8, y], OUTCOME_WORDS[outcome], 'muted', 'right'));
-      words.push(word([BAR_AT_PX + BAR_LONG_PX + 8, y], text, 'ink'));
-      topPx += LINE_PX;
-    }
-    topPx += LINE_PX / 2;
-  }
-  return { spec: chart(room.plotPx, topPx, [...bars, ...words]), heightPx: topPx };
+  const headings = columns.map((outcome) => OUTCOME_WORDS[outcome]);
+  const range = columns.map((outcome) => colour(COLOURS[outcome] ?? 'unsure'));
+  return {
+    ...frame,
+    data: { values },
+    encoding: {
+      y,
+      x: encodeColumns(
+        headings,
+        isTight
+          ? { labelAngle: -90 }
+          : { labelExpr: `split(${labelBands(headings)}, ' ')`, labelBaseline: 'top', labelPadding: 46 },
+      ),
+    },
+    layer: [
+      {
+        mark: 'rect',
+        encoding: {
+          color: { field: 'outcome', type: 'nominal', legend: null, scale: { domain: [...columns], range } },
+          // The fill is pale, so that the text on it stays readable.
+          opacity: {
+            field: 'share',
+            type: 'quantitative',
+            legend: null,
+            scale: { domain: [0, 1], range: [0.03, 0.5] },
+          },
+        },
+      },
+      { mark: 'text', encoding: { text: { field: 'text' } } },
+    ],
+  };
 }
 
 export function chartHeatMap({ cells, expects }: SweepReport): Figure {
@@ -120,8 +104,7 @@ export function chartHeatMap({ cells, expects }: SweepReport): Figure {
   const drawn = cells.slice(0, ROWS_MAX);
   return {
     heading: 'Outcomes by configuration',
-    draw: (room) => (room.isNarrow ? drawList : drawMap)(cells, columns, room),
-    gutter: renderRowNames(cells, HEAD_PX),
+    draw: (room) => [drawHeatMap(drawn, columns, room)],
     description: `Number of seeds with each outcome, by configuration: ${drawn
       .map(
         (cell, row) =>

@@ -14,19 +14,6 @@ export function formatCellName({ name }: SweepCell): string {
   return name;
 }
 
-/** The settings in which the configurations differ, by the last words of their paths. */
-export function describeAxes(cells: readonly SweepCell[]): string {
-  return Object.keys(cells[0]?.values ?? {})
-    .map(getLastWord)
-    .join(', ');
-}
-
-function getLastWord(path: string): string {
-  const words = path.split('.');
-  const last = words.at(-1) ?? path;
-  return /^\d+$/.test(last) ? words.slice(-2).join('.') : last;
-}
-
 /** A share in percent: `12.5%`. Shares close to 0 or 1 are never rounded to 0% or 100%. */
 export function formatPercent(share: number): string {
   if (share === 0) return '0%';

@@ -1,21 +1,14 @@
 /** The spread of each metric over the seeds of each configuration. */
+import type { TopLevelSpec } from 'vega-lite';
 import type { MetricSpread, SweepCell, SweepReport } from '../../sim/core/analysis/verdict/sweep/sweep.ts';
 import type { HtmlContent } from '../page/markup.ts';
 import { renderDataTable } from '../page/table.ts';
-import { createAxis, drawGrid } from './axis.ts';
-import {
-  describeOmittedRows,
-  type Drawing,
-  type Figure,
-  drawNamesAbove,
-  type Room,
-  findRowMiddle,
-  renderRowNames,
-} from './figure.ts';
+import { describeOmittedRows, type Figure } from './figure.ts';
 import { formatCellLabel, ROWS_MAX, seconds } from './label.ts';
-import { chart, type VegaMark, point, rect, rule, word } from './marks.ts';
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { isTimeMetric } from '../../sim/core/scenario/results.ts';
+import { layOutBands, type Room } from './chart-style.ts';
+import { colour } from '../page/palette.ts';
 
 type MetricName = MetricSpread['figure'];
 
@@ -35,11 +28,6 @@ const CHARTED_ELSEWHERE: ReadonlySet<MetricName> = new Set([
   'longest_without_confirm',
   'longest_without_delivery',
 ]);
-const FOOT_PX = 22;
-const HEAD_PX = 22;
-const MARGIN_PX = 26;
-const VALUE_PX = 150;
-
 /** A chart for each metric that differs between seeds or configurations. Constant metrics are given in words. */
 export function chartSpreads({ cells }: SweepReport): {
   readonly first: readonly Figure[];
@@ -66,46 +54,40 @@ export function chartSpreads({ cells }: SweepReport): {
   return { first, more, constant };
 }
 
-function drawSpread(cells: readonly SweepCell[], name: MetricName, room: Room): Drawing {
-  const drawn = cells.slice(0, ROWS_MAX);
-  const { plotPx, rowPx, isNarrow } = room;
-  const bodyPx = HEAD_PX + drawn.length * rowPx;
-  const most = drawn.reduce((sofar, cell) => Math.max(sofar, findSpread(cell, name)?.max ?? 0), 0);
-  const written = (value: number): string => write(name, value);
-  // In a narrow chart the values go at the end of the line above.
-  const valueAt = isNarrow ? plotPx - 6 : plotPx - VALUE_PX + 18;
-  const anchor = isNarrow ? 'right' : 'left';
-  const axis = createAxis(most, MARGIN_PX, isNarrow ? plotPx - MARGIN_PX : plotPx - VALUE_PX);
-  const boxes: VegaMark[] = [];
-  const ranges: VegaMark[] = [];
-  const medians: VegaMark[] = [];
-  const means: VegaMark[] = [];
-  const words: VegaMark[] = [
-    word([valueAt, HEAD_PX / 2], 'median (mean)', 'muted', anchor),
-    ...drawNamesAbove(room, cells, HEAD_PX),
-  ];
-  drawn.forEach((cell, row) => {
+function drawSpread(cells: readonly SweepCell[], name: MetricName, room: Room): TopLevelSpec {
+  const { frame, y } = layOutBands(cells.map(formatCellLabel), room);
+  const values = cells.flatMap((cell, row) => {
     const spread = findSpread(cell, name);
-    if (spread === undefined) return;
-    const y = findRowMiddle(room, row, HEAD_PX);
-    const { min, lowerQuartile, median, upperQuartile, max, mean, medianInterval } = spread;
-    means.push(point([axis.at(mean), y], 'diamond', 'ink', false));
-    ranges.push(rule([axis.at(min), y], [axis.at(max), y], 'muted', 1.2));
-    const boxPx = Math.max(2, axis.at(upperQuartile) - axis.at(lowerQuartile));
-    boxes.push(rect([axis.at(lowerQuartile), y - 6], [boxPx, 12], 'mirror'));
-    if (medianInterval !== null) {
-      const from = axis.at(medianInterval.from);
-      const to = axis.at(medianInterval.to);
-      medians.push(rule([from, y + 9], [to, y + 9], 'accent', 2));
-      for (const x of [from, to]) medians.push(rule([x, y + 6.5], [x, y + 11.5], 'accent', 1.5));
-    }
-    medians.push(rule([axis.at(median), y - 8], [axis.at(median), y + 8], 'ink', 2.4));
-    const values = `${written(median)} (${written(roundMean(mean))})`;
-    words.push(word([valueAt, isNarrow ? y - rowPx + 22 : y], values, 'ink', anchor));
+    return spread === undefined ? [] : { ...spread, ...spread.medianInterval, row };
   });
-  const heightPx = bodyPx + FOOT_PX;
-  const grid = drawGrid(axis, bodyPx, written);
-  return { spec: chart(plotPx, heightPx, grid, ranges, boxes, medians, [...means, ...words]), heightPx };
+  const title = isTimeMetric(name) ? 'seconds' : 'messages';
+  const at = (field: string) =>
+    ({ x: { field, type: 'quantitative', title, scale: { zero: true } } }) as const;
+  const span = (from: string, to: string) => ({ ...at(from), x2: { field: to } });
+  return {
+    ...frame,
+    data: { values },
+    encoding: { y },
+    layer: [
+      { mark: { type: 'rule', color: colour('muted') }, encoding: span('min', 'max') },
+      {
+        mark: { type: 'bar', size: 12, color: colour('mirror') },
+        encoding: span('lowerQuartile', 'upperQuartile'),
+      },
+      {
+        mark: { type: 'rule', yOffset: 10, strokeWidth: 2, color: colour('accent') },
+        encoding: span('from', 'to'),
+      },
+      {
+        mark: { type: 'tick', size: 16, thickness: 2, opacity: 1, color: colour('ink') },
+        encoding: at('median'),
+      },
+      {
+        mark: { type: 'point', shape: 'diamond', size: 60, opacity: 1, color: colour('ink') },
+        encoding: at('mean'),
+      },
+    ],
+  };
 }
 
 function spreadChart(cells: readonly SweepCell[], name: MetricName): Figure {
@@ -113,8 +95,7 @@ function spreadChart(cells: readonly SweepCell[], name: MetricName): Figure {
   const written = (value: number): string => write(name, value);
   return {
     heading: name,
-    draw: (room) => drawSpread(cells, name, room),
-    gutter: renderRowNames(cells, HEAD_PX),
+    draw: (room) => [drawSpread(drawn, name, room)],
     description: `${name} across seeds, median and range: ${drawn
       .map((cell, row) => {
         const spread = findSpread(cell, name);

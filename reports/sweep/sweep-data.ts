@@ -1,9 +1,20 @@
 /** The data that the script of a sweep's page reads. Types only. */
-import type { AlignedRun } from './aligned-scenes.ts';
+import type { SelectableRun } from '../page/experiment.ts';
+import type { TimelineSketch } from '../sketch/sketch.ts';
 
 export interface SweepPageData {
-  /** The drawn runs, each with what the playground needs to open it. */
-  readonly runs: readonly (AlignedRun & { readonly experiment: object })[];
-  /** The SVG that "Copy image" copies. */
+  /** The run of each cell of the map, by row and then by column; null if it has none. */
+  readonly runs: readonly (MapRun | null)[];
+  /** The texts of each scenario file and its imports. */
+  readonly sources: readonly object[];
+  /** The run that the page opens with, as an index into `runs`, and its timelines. */
+  readonly selected: number;
+  readonly timeline: TimelineSketch;
+  /** The SVG that "Copy picture" copies. */
   readonly picture: string;
+}
+
+interface MapRun extends SelectableRun {
+  /** An index into `sources`. */
+  readonly source: number;
 }

@@ -28,12 +28,10 @@ import {
 import { listAssumedLines } from '../../sim/core/analysis/words/assumed.ts';
 
 const PANEL_PX = 190;
-/** More rows would make the type too small to read. */
-const ROWS_MAX = 4;
 
 export function drawSweepPicture(report: SweepReport, all: DrawnExamples): string {
   const { cells, answer, names, version } = report;
-  const examples = all.slice(0, ROWS_MAX).toSorted((a, b) => a.cell - b.cell);
+  const examples = all.toSorted((a, b) => a.cell - b.cell);
   const { taken } = selectCompared(report);
   const { scenes, sharesFaults } = alignScenes(examples.map(({ sketch }) => sketch));
   const { label, tone, text, headline = text } = describeVerdict(answer);

@@ -2,12 +2,15 @@
 import { Error as LogLevelError, parse, resetSVGDefIds, View } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
 
+/** Vega gives each group two paths, which these charts leave invisible. */
+const GROUP_FRAMES = /<path class="(?:back|fore)ground"[^>]*\/>/g;
+
 export async function drawSvg(spec: TopLevelSpec): Promise<string> {
   // Vega counts identifiers for the whole process. Equal specifications have to give equal text.
   resetSVGDefIds();
   const view = new View(parse(compile(spec).spec), { renderer: 'none', logLevel: LogLevelError });
   try {
-    return stripRoles(roundCoordinates(await view.toSVG()));
+    return stripRoles(roundCoordinates(await view.toSVG())).replaceAll(GROUP_FRAMES, '');
   } finally {
     view.finalize();
   }

@@ -39,6 +39,7 @@ import { renderAudit, renderIncident } from '../tools/pages.ts';
 import { sampleReport } from './sample.ts';
 import { sampleSweep } from './sweep-sample.ts';
 import { kinds, upgraded } from '../tools/review/upgrade/every-kind.ts';
+import { drawRunView } from '../../reports/sketch/run-view.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);
@@ -112,10 +113,13 @@ const sketch = drawSketch(sampleReport());
 
 const pages: Readonly<Record<string, () => string | Promise<string>>> = {
   sweep: () =>
-    renderSweep(
-      sampleSweep(),
-      [0, 1].map((cell) => ({ cell, seed: 1, sketch })),
-    ),
+    renderSweep(sampleSweep(), {
+      runs: [{ title: 'seed 1', verdict: '', rerun: 'run', opened: null, source: 0 }],
+      sources: [],
+      selected: 0,
+      view: drawRunView(sampleReport()),
+      picture: null,
+    }),
   comparison: async () => {
     const file = fileWith('shop.yaml', lost);
     return (await compare({ a: file, b: file, setB: { 'queues.orders.type': 'quorum' }, seeds: 2 })).report();

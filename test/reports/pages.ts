@@ -1,17 +1,16 @@
 /** The page of each feature, put together as its command does. */
 import { renderPage } from '../../reports/page/render-page.ts';
-import { drawSweep } from '../../reports/sweep/draw-sweep.ts';
-import type { DrawnExamples } from '../../reports/sweep/examples.ts';
+import { drawSweep, type MapRuns } from '../../reports/sweep/draw-sweep.ts';
 import type { GalleryReport } from '../../sim/core/analysis/answer/report-data/gallery.ts';
 import type { SweepReport } from '../../sim/core/analysis/verdict/sweep/sweep.ts';
 import { describeGallery } from '../../sim/core/features/gallery/document.ts';
 import { drawGallery, type HazardSketches } from '../../sim/core/features/gallery/figures.ts';
-import { describeSweep } from '../../sim/core/features/run/documents/sweep.ts';
+import { describeBelowMap, describeSweep } from '../../sim/core/features/run/documents/sweep.ts';
 
 export function renderGallery(report: GalleryReport, sketches?: HazardSketches): string {
   return renderPage(describeGallery(report), drawGallery(report, sketches));
 }
 
-export async function renderSweep(report: SweepReport, examples?: DrawnExamples): Promise<string> {
-  return renderPage(describeSweep(report), await drawSweep(report, examples));
+export async function renderSweep(report: SweepReport, shown?: MapRuns): Promise<string> {
+  return renderPage(describeSweep(report), await drawSweep(report, describeBelowMap(report), shown));
 }

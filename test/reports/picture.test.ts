@@ -54,6 +54,14 @@ test('the picture of a run is 16:9, and has both leaders, the lettered steps, th
   );
 });
 
+test('the picture of a run has the fixed run below the one as written', () => {
+  const fixed = report(`queues: [{ name: q, declare_on: a, type: quorum }]\n${PARTITION}`);
+  const texts = listTexts(drawPictureFile(split, fixed));
+  const order = ['As written', 'Faults', 'Fixed', 'Faults'];
+  expect(texts.filter((text) => order.includes(text))).toEqual(order);
+  expect(texts.slice(texts.indexOf('Fixed'), texts.indexOf('Fixed') + 3)).toEqual(['Fixed', 'Lost', '0']);
+});
+
 test('the picture of a matrix has a row for each drawn configuration, with its seed', () => {
   const sweep = sampleSweep();
   const sketch = drawSketch(split);

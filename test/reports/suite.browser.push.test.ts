@@ -58,9 +58,14 @@ test.skipIf(opener === null)('the grid comes first, and a cell opens a run with 
   const cell = page.getByRole('link', { name: /^kill mq1/ });
   const [, lost] = /(\d+) lost/.exec(await cell.innerText())!;
   await cell.click();
-  await page.waitForSelector('#timeline .stack');
-  expect(await page.locator('[data-part="now"]').innerText()).toContain(`${lost} of`);
-  await page.getByRole('link', { name: 'Back to the grid' }).click();
-  await cell.waitFor();
+  const readPanel = () => page.locator('.run-panel:has(.stack)').innerText();
+  expect(await readPanel()).toMatch(new RegExp(`${lost} of[^]*Why`, 'i'));
+  expect(await cell.getAttribute('aria-current')).toBe('true');
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+  // Its address opens the same cell.
+  await page.reload();
+  expect(await readPanel()).toContain(`${lost} of`);
+  await page.goBack();
+  await page.locator('.run-panel').waitFor({ state: 'detached' });
   expect(complaints.filter((each) => !each.startsWith('request: file:'))).toEqual([]);
 });

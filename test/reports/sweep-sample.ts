@@ -172,7 +172,7 @@ function cell(
     ),
     redelivered: ZERO,
     outage: { seconds: wait.max, end: 'recovered' },
-    reactions: [{ words: `${text}rabbit1 pauses`, runs: SEEDS, min: 1, max: tick }],
+
     latency: ZERO,
     withoutConfirm: wait,
     withoutDelivery: null,

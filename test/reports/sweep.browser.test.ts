@@ -50,7 +50,7 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
     async (width) => {
       const page = await openCharts();
       await page.setViewportSize({ width, height: 800 });
-      const charts = page.locator('.sweep-chart svg:visible');
+      const charts = page.locator('.sweep-chart [role=img]:visible');
       // There is one more chart, which is folded.
       expect(await charts.count()).toBe(4);
       for (const chart of await charts.all()) {
@@ -61,29 +61,25 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
     },
   );
 
-  test('the page of a matrix gives the command of a point of its map, zooms its rows together, and opens a run', async () => {
+  test('the page of a matrix shows the run of a cell beside its map, zooms it, and opens it in the playground', async () => {
     const request = { files: [fileWith('strategies.yaml', STRATEGIES)], seeds: 1 };
     const result = await runScenarios('run', request, { jobs: 1 }, { showsComparison: true });
     expect(await result.report({ jobs: 1, form: 'static' })).not.toContain('<script');
     const { page, complaints } = await opener!.open((await result.report({ jobs: 1 }))!);
     expect(await barriers(page)).toEqual([]);
-    await page.locator('.risk-strip button').first().click();
-    expect(await page.locator('.risk-runs:popover-open').innerText()).toMatch(
-      /watership run .* --seed \d+ .*--set/,
-    );
-    await page.keyboard.press('Escape');
-    await page.locator('.configuration .stack').first().press('+');
-    const labels = page.locator('.shared-axis .role-axis-label text');
+    const cell = page.getByRole('button', { name: /^autoheal, a partition of 80 s/ });
+    const [, lost] = /(\d+) lost/.exec((await cell.getAttribute('aria-label'))!)!;
+    await cell.press('Enter');
+    const panel = page.locator('.run-panel:has(.stack)');
+    expect(await panel.innerText()).toMatch(new RegExp(`${lost} of[^]*Why[^]*--set chaos.0.for=80s`, 'i'));
+    await panel.locator('.stack').press('+');
+    const labels = panel.locator('.role-axis-label text');
     expect(await labels.first().textContent()).not.toBe('0:00');
     for (const width of [390, 1440]) {
       await page.setViewportSize({ width, height: 800 });
       expect(await page.evaluate(CLIPPED_TABLES)).toEqual([]);
     }
-    expect(await page.locator('.configuration').first().getAttribute('class')).toContain('is-taken');
-    await page
-      .locator('.configuration', { hasText: /^\s*autoheal/ })
-      .locator('.open-run')
-      .click();
+    await page.getByRole('button', { name: 'Change it in the playground' }).click();
     await page.locator('.choices [aria-pressed=true]', { hasText: 'autoheal' }).waitFor();
     expect(complaints).toEqual([]);
     await page.context().close();
@@ -112,8 +108,11 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
 
   test('each configuration of a sweep has its name at the height of its row', async () => {
     const page = await openCharts();
-    const map = page.locator('#outcomes .sweep-chart').first();
-    const names = await map.locator('.lane:not(.lane-heading)').all();
+    const map = page.locator('#outcomes .sweep-chart .wide').last();
+    const names = await map
+      .locator('svg text')
+      .filter({ hasText: /^\d\. / })
+      .all();
     const fields = await map
       .locator('svg text')
       .filter({ hasText: /^[038] of 8$/ })

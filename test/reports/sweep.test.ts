@@ -1,8 +1,6 @@
 // The page of a sweep: its charts, the descriptions beside them, and equal pages for equal reports.
-import fc from 'fast-check';
 import { buildSweepAnswer } from '../../sim/core/analysis/answer/comparison/answer-of-sweep.ts';
 import { describe, expect, test } from 'vitest';
-import { createAxis } from '../../reports/sweep/axis.ts';
 import { chartSeedCloud } from '../../reports/sweep/seed-cloud.ts';
 import { pickExamples } from '../../reports/sweep/examples.ts';
 import { chartHeatMap } from '../../reports/sweep/heat-map.ts';
@@ -26,8 +24,8 @@ describe('the page of a sweep', () => {
     const charts = page.match(/<figure class="sweep-chart">/g) ?? [];
     expect(charts.length).toBe(5);
     expect(page.match(/Show data/g)).toHaveLength(charts.length);
-    // Each chart is drawn twice, for wide and for narrow screens.
-    expect(page.match(/role="img" aria-label="[^"]{20,}"/g)).toHaveLength(2 * charts.length);
+    // Each chart and the map are drawn twice, for wide and for narrow screens.
+    expect(page.match(/role="img" aria-label="[^"]{20,}"/g)).toHaveLength(2 * (charts.length + 1));
   });
 
   test('the page of a sweep shows the worst runs with their commands', async () => {
@@ -45,13 +43,13 @@ describe('the page of a sweep', () => {
     expect(page).toContain('An expectation failed in 11 runs.');
   });
 
-  test('the page of a sweep draws the worst seed of each configuration, or of the best and the worst ones', () => {
+  test('the picture of a sweep draws the worst seed of each configuration, or of the best and the worst ones', () => {
     expect(pickExamples(report).toSorted((a, b) => a.cell - b.cell)).toEqual(
       report.cells.map(({ worstSeed: seed }, cell) => ({ cell, seed })),
     );
     const cells = [...report.cells, ...Array.from({ length: 30 }, () => report.cells[3]!)];
     const drawn = pickExamples({ ...report, cells }).map(({ cell }) => cell);
-    expect(drawn).toHaveLength(12);
+    expect(drawn).toHaveLength(4);
     expect(drawn).toEqual(expect.arrayContaining([report.worst[0]!.cell, report.recommendations[0]!.cell]));
   });
 
@@ -112,22 +110,6 @@ test('the seeds of a single configuration are charted if their downtime was meas
   expect(chartSeedCloud({ ...report, cells, seeds })?.heading).toBe('Loss versus downtime, by seed');
   expect(chartSeedCloud({ ...report, cells, seeds: [] })).toBeNull();
   expect(chartSeedCloud({ ...report, seeds })).toBeNull();
-});
-
-test('an axis covers its largest value with two to seven ticks', () => {
-  fc.assert(
-    fc.property(fc.double({ min: 0, max: 1e7, noNaN: true }), (max) => {
-      const axis = createAxis(max, 10, 110);
-      expect(axis.ticks.length).toBeGreaterThanOrEqual(2);
-      expect(axis.ticks.length).toBeLessThanOrEqual(7);
-      expect(axis.max).toBeGreaterThanOrEqual(max * (1 - 1e-9));
-      expect(axis.at(0)).toBe(10);
-      expect(axis.at(axis.max)).toBeCloseTo(110, 6);
-    }),
-  );
-  expect(createAxis(0.125, 0, 300).ticks).toEqual([0, 0.05, 0.1, 0.15]);
-  expect(createAxis(1_100, 0, 300).ticks).toEqual([0, 200, 400, 600, 800, 1_000, 1_200]);
-  expect(createAxis(1_100, 0, 100).ticks).toEqual([0, 1_000, 2_000]);
 });
 
 test('shares and durations have short, comparable texts', () => {

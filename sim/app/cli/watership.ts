@@ -1,17 +1,16 @@
 /** Command line as a function. All errors of commands become one message and one exit code here. */
 import { trackFilesRead } from '../../core/scenario/files/files-read.ts';
-import { ScenarioError, printScenarioError } from '../../core/scenario/problem.ts';
 import { readPackageVersion } from '../../core/engine/package.ts';
-import { toPrintable } from '../../core/analysis/words/printable.ts';
 import { createSecretMask } from '../../core/scenario/redaction/secret-mask.ts';
 import { parseArguments, type CommandOrText } from './arguments.ts';
 import { importEngine } from '../../core/experiments/engine.ts';
 import type { Workers } from '../../core/experiments/worker.ts';
 import { commands } from './commands.ts';
 import type { Simulate } from '../../core/experiments/engine-types.ts';
-import { describeDefect, ExitCode, Interrupted, UsageError } from '../shared/errors.ts';
-import { OutputError, sendNoticesTo } from '../shared/output-file.ts';
-import { wantsColour, type Terminal } from './terminal.ts';
+import { describeDefect, ExitCode, Interrupted } from '../shared/errors.ts';
+import { sendNoticesTo } from '../shared/output-file.ts';
+import type { Terminal } from './terminal.ts';
+import { printMistake } from './print-mistake.ts';
 
 /** Engine that runs scenarios: in this process and, if there are `workers`, in other processes. */
 export interface EngineAccess {
@@ -50,16 +49,7 @@ async function report(
   debug: boolean,
   args: readonly string[],
 ): Promise<ExitCode> {
-  if (error instanceof ScenarioError) {
-    terminal.err(printScenarioError(error, { colour: wantsColour(terminal.paintErr) }));
-    return ExitCode.wrongUse;
-  }
-  if (error instanceof UsageError || error instanceof OutputError) {
-    const hint = error instanceof UsageError ? error.hint : undefined;
-    terminal.err(`${terminal.paintErr('red', 'watership:')} ${toPrintable(error.message)}\n`);
-    if (hint !== undefined) terminal.err(`  ${toPrintable(hint)}\n`);
-    return ExitCode.wrongUse;
-  }
+  if (printMistake(error, terminal)) return ExitCode.wrongUse;
   if (error instanceof Interrupted) {
     terminal.err(`${terminal.paintErr('red', 'watership:')} ${error.message}\n`);
     return error.signal === 'SIGINT' ? ExitCode.interrupted : ExitCode.terminated;

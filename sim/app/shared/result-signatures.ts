@@ -23,6 +23,7 @@ const SIGNATURES: Readonly<Record<string, RegExp>> = {
   conformanceRecording: /^\{\n {2}"name": .*\n(?: {2}"description": .*\n)? {2}"broker": "RabbitMQ /,
   csv: /^series,at,count\n/,
   vegaLite: /^\{\n "\$schema": ".*vega-lite.*\n "description": .*\n "title": \{\n {2}"text": ".*, seed -?\d+/,
+  vegaLiteMap: /^\{\n "\$schema": ".*vega-lite.*\n "description": "Simulated with Watership /,
   perfetto: /^\{"displayTimeUnit":"ms","traceEvents":\[\n.*"args":\{"name":"scenario"\}/,
   jepsen: /^\{:index 0, :time \d+000, :process \S+, :type /,
   jepsenJson: /^\{"index":0,"time":\d+000,"process":/,

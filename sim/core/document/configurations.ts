@@ -2,6 +2,8 @@
 import type { Answer } from '../analysis/result/answer.ts';
 import { describeTable } from './answer.ts';
 import { type Blocks, countRest } from './blocks.ts';
+import type { MapOutcome } from '../analysis/verdict/sweep/map-outcomes.ts';
+import type { TextTone } from './document.ts';
 
 /** The terminal shows this many configurations. The page has all. */
 export const CONFIGURATIONS_MAX = 24;
@@ -12,3 +14,17 @@ export function tabulateConfigurations({ trials }: Answer): Blocks {
   const rows = trials.rows.filter(({ role }, nth) => nth < CONFIGURATIONS_MAX || role === 'advice');
   return [describeTable({ ...trials, rows }), countRest(trials.rows.length - rows.length, 'in the report')];
 }
+
+export const MAP_TONES: Readonly<Record<MapOutcome, TextTone>> = {
+  lost: 'lost',
+  dropped: 'unsure',
+  partitioned: 'fault',
+  down: 'fault',
+  stuck: 'stalled',
+  stalled: 'stalled',
+  at_stake: 'unsure',
+  unconfirmed: 'unconfirmed',
+  unknown: 'muted',
+  parked: 'unsure',
+  clean: 'good',
+};

@@ -213,7 +213,8 @@ function toMicroseconds(seconds: number): number {
   return Math.round(seconds * 1_000_000);
 }
 
-function estimateCost(scenario: Scenario): number {
+/** In messages. */
+export function estimateCost(scenario: Scenario): number {
   const { nodes, topology, workloads } = scenario;
   const backlog = topology.queues.reduce((sum, queue) => sum + (queue.backlog?.messages ?? 0), 0);
   return (

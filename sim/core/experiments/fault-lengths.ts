@@ -8,6 +8,7 @@ import { listOccurrences, listWrittenRows } from '../scenario/chaos/repeats.ts';
 import { getVerb } from '../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../scenario/model.ts';
 import { formatTime } from '../scenario/units.ts';
+import type { WrittenFault } from '../analysis/verdict/sweep/sweep.ts';
 
 /** A new time for a key of the scenario: `--set path=value`. */
 export interface TimeChange {
@@ -85,6 +86,13 @@ export function findMainFault(scenario: Scenario): FaultWithLength | null {
   return timed.find(({ isSilent }) => isSilent) ?? timed[0] ?? null;
 }
 
+export function describeWrittenFault(scenario: Scenario): WrittenFault | undefined {
+  const fault = findMainFault(scenario);
+  return fault
+    ? { noun: fault.noun, needsDetection: fault.isSilent && scenario.nodes.length > 1 }
+    : undefined;
+}
+
 /** Null if the step has no fixed time, or no end. */
 export function measureFault({ chaos }: Scenario, row: ChaosRow): FaultWithLength | null {
   const { when, action, forUs } = row;
@@ -134,19 +142,19 @@ export function lengthenFault(scenario: Scenario, fault: FaultWithLength, length
     if (each.when.kind !== 'at') return [];
     const { atUs } = each.when;
     const changeSpan = (key: string, us: number): readonly TimeChange[] =>
-      change(`chaos.${each.index}.${key}`, us, stretch(atUs + us) - stretch(atUs));
+      changeTime(`chaos.${each.index}.${key}`, us, stretch(atUs + us) - stretch(atUs));
     const [, second] = listOccurrences(each, scenario.chaos);
     return [
-      ...change(`chaos.${each.index}.at`, atUs, stretch(atUs)),
-      ...(each === row && isRolling ? change(`chaos.${row.index}.downtime`, lastsUs, lengthUs) : []),
+      ...changeTime(`chaos.${each.index}.at`, atUs, stretch(atUs)),
+      ...(each === row && isRolling ? changeTime(`chaos.${row.index}.downtime`, lastsUs, lengthUs) : []),
       ...changeSpan('for', each.forUs ?? 0),
       ...(second === undefined ? [] : changeSpan('every', getTimeUs(second) - atUs)),
     ];
   });
   const clients = scenario.workloads.flatMap(({ name, kind, startUs, stopUs }) => [
-    ...change(`workloads.${name}.${kind}.start`, startUs, stretch(startUs)),
+    ...changeTime(`workloads.${name}.${kind}.start`, startUs, stretch(startUs)),
     ...(stopUs !== null && stopUs > fault.atUs
-      ? change(`workloads.${name}.${kind}.stop`, stopUs, Math.max(stretch(stopUs), stopUs + addedUs))
+      ? changeTime(`workloads.${name}.${kind}.stop`, stopUs, Math.max(stretch(stopUs), stopUs + addedUs))
       : []),
   ]);
   return { changes: [...steps, ...clients], addedUs: addedUs * seamsUs.length };
@@ -156,7 +164,7 @@ export function lengthenFault(scenario: Scenario, fault: FaultWithLength, length
 function shortenFault({ chaos }: Scenario, fault: FaultWithLength, lengthUs: number): ResizedFault | null {
   const { row, atUs, lastsUs, endings } = fault;
   if (row.action.verb === 'rolling_restart')
-    return { changes: change(`chaos.${row.index}.downtime`, lastsUs, lengthUs), addedUs: 0 };
+    return { changes: changeTime(`chaos.${row.index}.downtime`, lastsUs, lengthUs), addedUs: 0 };
   const savedUs = lastsUs - lengthUs;
   const seamUs = endings.length === 0 ? atUs + lastsUs : getTimeUs(endings[0]!);
   const rows = listWrittenRows(chaos);
@@ -165,14 +173,14 @@ function shortenFault({ chaos }: Scenario, fault: FaultWithLength, lengthUs: num
   const changes = rows.flatMap((each) => {
     const [startUs, forUs] = [getTimeUs(each), each.forUs];
     if (forUs !== null && startUs + forUs === seamUs)
-      return change(`chaos.${each.index}.for`, forUs, forUs - savedUs);
+      return changeTime(`chaos.${each.index}.for`, forUs, forUs - savedUs);
     const isEnding = endings.includes(each) || (endings.length > 0 && startUs === seamUs);
-    return isEnding ? change(`chaos.${each.index}.at`, startUs, startUs - savedUs) : [];
+    return isEnding ? changeTime(`chaos.${each.index}.at`, startUs, startUs - savedUs) : [];
   });
   return changes.length === 0 ? null : { changes, addedUs: 0 };
 }
 
-function change(path: string, us: number, newUs: number): readonly TimeChange[] {
+export function changeTime(path: string, us: number, newUs: number): readonly TimeChange[] {
   const value = newUs % 1_000_000 === 0 ? `${newUs / 1_000_000}s` : formatTime(newUs);
   return newUs === us ? [] : [{ path, value }];
 }

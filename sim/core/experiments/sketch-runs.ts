@@ -4,6 +4,7 @@ import type { Scenario } from '../scenario/model.ts';
 import { defineProbe } from './probe.ts';
 import { measureAll } from './rounds.ts';
 import { type FeatureOptions, runFeature } from './runner.ts';
+import type { RunView } from '../../../reports/sketch/run-view.ts';
 
 const sketchProbe = defineProbe<null, RunSketch>('sketch of a run', async (scenario, _, { simulate }) => {
   const { drawSketch } = await import('../../../reports/sketch/sketch.ts');
@@ -24,4 +25,14 @@ export function sketchRuns(
       ),
     options,
   );
+}
+
+const viewProbe = defineProbe<null, RunView>('view of a run', async (scenario, _, { simulate }) => {
+  const { drawRunView } = await import('../../../reports/sketch/run-view.ts');
+  const { report } = await simulate(scenario, { forReport: true });
+  return drawRunView(report!(''));
+});
+
+export async function viewRun(scenario: Scenario, options?: FeatureOptions): Promise<RunView> {
+  return (await runFeature(() => measureAll(viewProbe, [{ scenario, input: null }]), options))[0]!;
 }

@@ -23,6 +23,9 @@ export { formatCell } from '../experiments/plan.ts';
 export { defineProbe, type ProbeContext } from '../experiments/probe.ts';
 export { type AsyncFeature, measureAll, type Rounds, runAll } from '../experiments/rounds.ts';
 
+// The map of a matrix
+export { exportMap } from '../features/run/map/export-map.ts';
+
 // The search for failures
 export {
   type Procedure,

@@ -313,7 +313,7 @@ chaos: [{ at: 5s, partition: [[mq1], [mq2, mq3]], for: 25s }]
 
   test('`compare` states what the better side costs', async () => {
     expect(await headline('cluster_partition_handling=pause_minority')).toMatch(
-      /^B IS BETTER B \(nothing lost, \d+ unconfirmed.*\) beats A \(\d+ lost/,
+      /^B IS BETTER B \(nothing lost as written, \d+ unconfirmed.*\) beats A \(\d+ lost/,
     );
   });
 

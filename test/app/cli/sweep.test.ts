@@ -74,7 +74,7 @@ describe('`run` on a file with a matrix', () => {
     expect(out).toMatch(/^ {2}net_ticktime 8s +5 /m);
     const page = readFileSync(report, 'utf8');
     expect(page).toContain('2 configurations, 10 runs');
-    expect(page.match(/<h2 class="configuration-name">/g)).toHaveLength(2);
+    expect(page).toContain('>best: net_ticktime 60s<');
   });
 
   test('keeps the JSON and the exit code of its own seeds, and names a failure of the others', async () => {
@@ -133,7 +133,6 @@ describe('the command `matrix`', () => {
     const page = readFileSync(report, 'utf8');
     expect(page).toContain('1. swept.yaml, net_ticktime 8s');
     expect(page).toContain('3. other.yaml, net_ticktime 8s');
-    expect(page).toContain('file, net_ticktime');
   });
 
   test('the page of `matrix` counts the runs that reached a limit', async () => {
@@ -209,4 +208,37 @@ describe('the command `seeds`', () => {
     expect(code).toBe(2);
     expect(err).toContain('has no option --trace');
   });
+});
+
+test.each(['region=eu', 'a.b=c=d'])('--set selects a cell whose axis has the name %s', async (name) => {
+  const axis = `queues.${name}.type`;
+  const file = fileWith(
+    'equals.yaml',
+    `${scenarioText}queues: [{ name: "${name}" }]\nmatrix: { "${axis}": [classic, quorum] }\n`,
+  );
+  const { out } = await perform([
+    'run',
+    file,
+    '--set',
+    `${axis}=quorum`,
+    '--set',
+    `name=x.${name}=y`,
+    '--json',
+    '--no-remedies',
+  ]);
+  expect(parseLines(out)).toMatchObject([{ scenario: `x.${name}=y`, matrix: { [axis]: 'quorum' } }]);
+});
+
+test('compare refuses an override of one side that it cannot honour', async () => {
+  const saved = fileWith('saved.json', (await perform(['run', plain, '--json'], { runner: lossy })).out);
+  for (const [file, option, change] of [
+    [plain, '--set-b', 'seed=3'],
+    [plain, '--set-a', 'seed=3'],
+    [plain, '--set-b', 'seeds=3'],
+    [saved, '--set-b', 'net_ticktime=8s'],
+  ] as const)
+    expect(await perform(['compare', plain, file, option, change])).toMatchObject({
+      code: 2,
+      err: expect.stringContaining(`${option} cannot`),
+    });
 });

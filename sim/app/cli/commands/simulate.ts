@@ -35,6 +35,7 @@ const runOptions = {
   'fast-forward': flag('Compute steady traffic in bulk, and simulate single messages only around faults'),
   'no-remedies': flag('Skip the search for a fix, and the variations'),
   'no-cache': flag('Neither reuse an earlier answer nor keep this one'),
+  watch: flag('Watch the files, and answer again after each change'),
   patch: text('Write the fix to this file as a patch of the scenario, for git apply'),
   json: flag('Print only JSON, one line per run'),
   answer,

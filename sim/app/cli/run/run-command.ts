@@ -27,8 +27,19 @@ type OutputFiles = Partial<Record<'report' | 'trace' | 'picture' | 'patch', Outp
 const EARLY_REPORT =
   'This report was written before the search for a fix ended. Reload it when the command has finished, or run the command again if it was interrupted.';
 
-export function runCommand(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {
+export async function runCommand(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {
   const options = readRunOptions(given);
+  if (given.options.watch !== true) return runOnce(options, context);
+  const { watchRuns } = await import('./watch-runs.ts');
+  const changes = (await import('../file-changes.ts')).watchFileChanges();
+  try {
+    return await watchRuns(options, (own) => runOnce(own, context), context.terminal, changes);
+  } finally {
+    changes.close();
+  }
+}
+
+export function runOnce(options: RunCommandOptions, context: CommandContext): Promise<ExitCode> {
   const { kind, request } = options;
   const progress = clearProgressOnOutput(context.terminal);
   const printer = new RunPrinter(options, { ...context, terminal: progress.terminal });

@@ -45,6 +45,7 @@ export class RunPrinter {
   private names: readonly string[] = [];
   private isHeadPrinted = false;
   private isSummaryPrinted = false;
+  private isTablePrinted = false;
 
   constructor(
     private readonly options: RunCommandOptions,
@@ -60,6 +61,7 @@ export class RunPrinter {
     },
     onSearchForFix: (set, run) => this.printHead(set, run),
     onVaryFaults: (sweep) => this.printEarly(sweep),
+    onMap: (sweep) => this.printWrittenTable(sweep),
     onRefused: (error) => this.printError(error),
     onSet: (set) => this.printSet(set),
   };
@@ -127,6 +129,16 @@ export class RunPrinter {
     if (json || quiet || form !== null || sweep.cells[0]!.runs === 0) return;
     this.isSummaryPrinted = true;
     await this.printSummary(this.plan.sets, sweep);
+  }
+
+  /** The user can read it while the map is made. */
+  private async printWrittenTable(sweep: SweepReport): Promise<void> {
+    const { json, quiet, form } = this.options;
+    if (json || quiet || form !== null) return;
+    const { tabulateWritten } = await import('../../../core/features/run/documents/length-map.ts');
+    printOut(this.terminal, tabulateWritten(sweep));
+    this.terminal.out('\n');
+    this.isTablePrinted = true;
   }
 
   /** True if the runs are answered together. `--answer` gives programs an answer for each run of one seed. */
@@ -210,6 +222,7 @@ export class RunPrinter {
       sets,
       rerun: formatCommand(this.options),
       rerunSeed: this.plan.rerun,
+      omitsTable: this.isTablePrinted,
       defersMore: report !== null || this.isSummaryPrinted,
     });
     const failures = sets.flatMap((set) => [

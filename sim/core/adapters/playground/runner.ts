@@ -13,6 +13,7 @@ import {
 } from './experiment.ts';
 import { PlayedRun } from './played-run.ts';
 import { type PlaySummary, summariseResult } from './summary.ts';
+import { type RunView, drawRunView } from '../../../../reports/sketch/run-view.ts';
 
 /** Runs experiments. Each method throws ScenarioError with the problems of a text that cannot be run. */
 export class PlayRunner {
@@ -39,6 +40,11 @@ export class PlayRunner {
   /** The outcome of the experiment with `changes`, in a few words. Quicker than `run`. */
   summarise(experiment: PlayExperiment, changes: readonly Override[]): PlaySummary {
     return summariseResult(this.simulate(loadChosenCell(experiment, changes), experiment, false).result);
+  }
+
+  /** The run with `changes`, for the cell of a map or a grid. */
+  view(experiment: PlayExperiment, changes: readonly Override[]): RunView {
+    return drawRunView(this.simulate(loadChosenCell(experiment, changes), experiment, true).report!(''));
   }
 
   /** The result as `watership run --json --no-remedies` prints it. */

@@ -12,6 +12,7 @@ import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
 import type { Damage } from './damage.ts';
 import type { Gravity, HeadlineKind } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
+import type { LengthMap } from './length-map.ts';
 
 /** What happened, why, and what to do. Its fields are part of the output of `--json`. */
 export interface Answer {
@@ -61,6 +62,8 @@ export interface Answer {
   readonly claims?: readonly Claim[];
   /** The outcome by the length of the fault. Absent unless several lengths were tried. */
   readonly risk_ranges?: readonly RiskRange[];
+  /** For a matrix whose configurations were compared over several lengths of the fault. */
+  readonly length_map?: LengthMap;
   /** Other effects, the worst first, in a sentence each. */
   readonly smaller_harms: readonly string[];
   /** The entries under `assumed` in the scenarios behind the verdict. Absent if there are none. */

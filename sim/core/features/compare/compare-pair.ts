@@ -4,14 +4,13 @@ import {
   buildPairAnswer,
   comparePair,
   hasWork,
-  type PairLiabilities,
+  type PairTraits,
 } from '../../analysis/answer/comparison/answer-of-pair.ts';
 import { createAnswer } from '../../analysis/result/create-answer.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { readHeadlineKind } from '../../analysis/answer/released-json/outcome.ts';
 import { type RankedRun, rankRun } from '../../analysis/verdict/sweep/ranked-run.ts';
 import type { StoredResult } from '../../analysis/result/result.ts';
-import { listLiabilities } from '../../scenario/queries/liabilities.ts';
 import {
   type Comparison,
   diffResults,
@@ -21,6 +20,7 @@ import {
 } from './differences.ts';
 import { compareRuns } from './parting.ts';
 import type { ComparedRun, RunPair } from './sides.ts';
+import { readTraits } from '../../experiments/read-traits.ts';
 
 /** A pair in which at least one side has to be simulated. */
 export type RunnablePair = Which & { readonly a: ComparedRun; readonly b: ComparedRun };
@@ -40,12 +40,12 @@ export const pairProbe = defineProbe<RunnablePair, ComparedPair>(
         (onTraceLine) => simulate(a.scenario, { seed, onTraceLine }),
         (onTraceLine) => simulate(b.scenario, { seed, onTraceLine }),
       );
-      const liabilities = { a: listLiabilities(a.scenario), b: listLiabilities(b.scenario) };
-      const compared = compareResults(which, both.a.result, both.b.result, liabilities);
+      const traits = { a: readTraits(a.scenario), b: readTraits(b.scenario) };
+      const compared = compareResults(which, both.a.result, both.b.result, traits);
       const same = compared.same && both.parting === null;
       const comparison = {
         ...compared,
-        answer: buildPairAnswer(both.a.result, both.b.result, same, liabilities),
+        answer: buildPairAnswer(both.a.result, both.b.result, same, traits),
         same,
         scenario: diffScenarios(a.scenario, b.scenario),
         journals: true,
@@ -109,16 +109,11 @@ const nothingCompared: Omit<Comparison, keyof Which> = {
   hashes: { a: null, b: null },
 };
 
-function compareResults(
-  which: Which,
-  a: StoredResult,
-  b: StoredResult,
-  liabilities?: PairLiabilities,
-): Comparison {
+function compareResults(which: Which, a: StoredResult, b: StoredResult, traits?: PairTraits): Comparison {
   const differences = diffResults(a, b);
   const timeline = findTimelineParting(a, b);
   const rules = diffRules(a, b);
-  const order = comparePair(a, b, liabilities);
+  const order = comparePair(a, b, traits);
   return {
     ...which,
     ...nothingCompared,

@@ -8,7 +8,7 @@ import { type ComparedPair, compareWithoutRun, pairProbe } from './compare-pair.
 import type { Comparison } from './differences.ts';
 import { describeComparison } from './document.ts';
 import { identifyConfiguration, judgeSeeds, type SeedsVerdict } from './over-seeds.ts';
-import { type RunPair, pairRuns, readSide, type ComparisonSide } from './sides.ts';
+import { type RunPair, pairRuns, readSide, type ComparisonSide, checkOwnOverrides } from './sides.ts';
 
 export const SEEDS_MAX = 10_000;
 
@@ -66,7 +66,10 @@ function* compareSides(
   const both = toReaderOptions(request);
   const side = (file: string, set: SetOptions['set'] = []): ComparisonSide =>
     readSide(file, { ...both, overrides: [...both.overrides, ...toReaderOptions({ set }).overrides] });
-  const pairs = pairRuns(side(request.a, request.setA), side(request.b, request.setB), seed, seeds);
+  const [sideA, sideB] = [side(request.a, request.setA), side(request.b, request.setB)];
+  checkOwnOverrides('--set-a', request.setA, [sideA, sideB], seed);
+  checkOwnOverrides('--set-b', request.setB, [sideB, sideA], seed);
+  const pairs = pairRuns(sideA, sideB, seed, seeds);
   const known = pairs.map(compareWithoutRun);
   const cases = pairs.flatMap(({ a, b, ...which }, nth) => {
     if (a === null || b === null) return [];

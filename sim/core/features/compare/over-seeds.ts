@@ -7,11 +7,12 @@ import { computeStatistics } from '../../analysis/verdict/sweep/statistics.ts';
 import type { SweepCell } from '../../analysis/verdict/sweep/sweep.ts';
 import type { HeadlineKind } from '../../analysis/result/result.ts';
 import { formatCounted } from '../../analysis/words/phrases.ts';
-import { listLiabilities } from '../../scenario/queries/liabilities.ts';
 import type { ComparedPair } from './compare-pair.ts';
 import type { Comparison } from './differences.ts';
 import type { ComparedRun, RunPair } from './sides.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
+import { readTraits } from '../../experiments/read-traits.ts';
+import { labelBetter } from '../../analysis/answer/comparison/answer-of-pair.ts';
 
 export interface SeedsVerdict {
   readonly answer: Answer;
@@ -57,7 +58,7 @@ export function judgeSeeds(pair: RunPair, compared: readonly ComparedPair[]): Se
       comparisons,
     };
   }
-  const label = better === null ? 'Neither is better' : `${cells[better]!.name} is better`;
+  const label = better === null ? 'Neither is better' : labelBetter(cells[better]!);
   const sentence = answer.do_this?.gain ?? answer.what_happened;
   return {
     answer: { ...answer, label, what_happened: sentence, in_short: sentence },
@@ -71,17 +72,15 @@ function buildSide(name: string, runs: readonly RankedRun[], entry: ComparedRun 
   return {
     ...computeStatistics(runs),
     name,
-    liabilities: entry?.kind === 'scenario' ? listLiabilities(entry.scenario) : [],
     firstSeed: runs[0]!.seed,
     file: '',
     values: {},
-    series: 0,
+    ...(entry?.kind === 'scenario' ? readTraits(entry.scenario) : { series: 0, liabilities: [] }),
     refused: 0,
     defects: 0,
     verdict: 'passed',
     setFailures: [],
     figures: [],
-    reactions: [],
     worstAnswer: null,
     worstCommand: '',
     replayCommand: '',

@@ -8,6 +8,7 @@ import { UnreadableError } from '../../scenario/files/ordinary-file.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { formatCellValues } from '../../experiments/plan.ts';
 import { tryParseJson } from '../../scenario/text/json.ts';
+import { type SetOptions, toReaderOptions } from '../../inputs/load-options.ts';
 
 export type ComparedRun =
   | { readonly kind: 'scenario'; readonly scenario: Scenario }
@@ -63,6 +64,27 @@ export function readSide(file: string, options: TextLoadOptions): ComparisonSide
         };
       });
   return { file, isSaved, runs };
+}
+
+/** Throws UsageError if an override for one side would have no effect, or would also change the other side. */
+export function checkOwnOverrides(
+  option: string,
+  set: SetOptions['set'],
+  [own, other]: readonly [ComparisonSide, ComparisonSide],
+  seed: number | null,
+): void {
+  const keys = toReaderOptions({ set }).overrides.map(([path]) => path.replace(/^matrix\./, ''));
+  if (own.isSaved && keys.length > 0)
+    throw new UsageError(
+      `${option} cannot change ${own.file}, which holds saved results`,
+      'compare its scenario instead',
+    );
+  const hasOwnSeed = own.runs.some((run) => run.seed !== (seed ?? other.runs[0]?.seed));
+  if (keys.includes('seeds') || (keys.includes('seed') && hasOwnSeed))
+    throw new UsageError(
+      `${option} cannot choose seeds, because both sides run with the same ones`,
+      'use --seed or --seeds; to see how seeds differ, use "watership run FILE --seeds 20"',
+    );
 }
 
 /** Distinguishes results from scenarios, which can also be JSON. A truncated result is recognised by its first key. */

@@ -34,6 +34,8 @@ export interface RunListener {
   onSearchForFix?(set: SeedSet, run: ScenarioRun, isFixKnown: boolean): void | Promise<void>;
   /** The seeds of the only set have their answer, and other fault lengths are about to be tried. */
   onVaryFaults?(sweep: SweepReport): Promise<void>;
+  /** A matrix has run as written, and its map is about to be made. */
+  onMap?(sweep: SweepReport): Promise<void>;
   /** The only run was interrupted. Its answer follows after the analysis. */
   readonly onInterrupted?: SeededRunOptions['onInterrupted'];
   /** The cluster of a set cannot form. Called once for each such set. */
@@ -201,7 +203,10 @@ export class SetRunner {
   }
 
   /** Null if no run of the set ended. */
-  async *adviseOnWorstRun({ plan, worstSeed: seed }: SeedSet): AsyncFeature<Answer | null> {
+  async *adviseOnWorstRun({
+    plan,
+    worstSeed: seed,
+  }: Pick<SeedSet, 'plan' | 'worstSeed'>): AsyncFeature<Answer | null> {
     if (seed === null) return null;
     const known = this.answers.recall(this.fixStage, plan, seed);
     if (known !== null) return known.result.answer;

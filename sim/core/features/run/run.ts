@@ -1,7 +1,6 @@
 /** Runs scenario files: once each (`run`), over many seeds (`seeds`), or to compare configurations (`matrix`). */
 import { isSerious } from '../../analysis/verdict/scorecard/impact-order.ts';
 import { compareRuns, rankRun } from '../../analysis/verdict/sweep/ranked-run.ts';
-import type { DrawnExamples } from '../../../../reports/sweep/examples.ts';
 import type { ReportForm } from '../../../../reports/write-report.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { SweepReport } from '../../analysis/verdict/sweep/sweep.ts';
@@ -114,28 +113,33 @@ export function runScenarios(
     const hasMoreSeeds = kind === 'run' && plan.sets.length === 1 && request.seeds !== undefined;
     const isRead = request.remedies && listener.showsComparison === true;
     let sweep = compared;
-    if (compared !== null && isRead && (plan.isComparison || hasMoreSeeds)) {
-      if (hasMoreSeeds) await listener.onVaryFaults?.(compared);
-      const { completeSweep } = await import('./after-sweep.ts');
-      sweep = yield* completeSweep(compared, plan, runner, request.seeds);
+    if (compared !== null && isRead && hasMoreSeeds) {
+      await listener.onVaryFaults?.(compared);
+      const { varyLengths } = await import('./vary-lengths.ts');
+      sweep = yield* varyLengths(compared, plan, request.seeds);
+    } else if (compared !== null && isRead && plan.isComparison) {
+      const { mapMatrix } = await import('./map/map-matrix.ts');
+      const onStart = () => listener.onMap?.(compared);
+      const known = session.brokenRuns.length;
+      sweep = yield* mapMatrix(compared, plan.sets, { seeds: request.seeds, onStart, adviser: runner });
+      // Further runs of the map would mostly repeat the same error.
+      if (session.brokenRuns.length > known) listener.onBroken?.(session.brokenRuns[known]!);
     }
     if (plan.sets.some((set) => set.plan.scenario.expect?.survival))
       yield* checkSurvival(plan.sets, session, plan.rerun);
     const shown = getShownRun(plan, runner, request.remedies, session, answers);
     const isOfMany = kind !== 'run' || plan.isComparison;
-    let examples: DrawnExamples | undefined;
-    const loadExamples = async (all: SweepReport, own?: FeatureOptions): Promise<DrawnExamples> => {
-      const { sketchExamples } = await import('./sweep-page.ts');
-      return (examples ??= await sketchExamples(all, plan.sets, own));
-    };
     const drawPicture = async (own?: FeatureOptions): Promise<string | null> => {
       if (isOfMany) {
         if (sweep === null) return null;
-        const { renderSweepPicture } = await import('./sweep-page.ts');
-        return renderSweepPicture(sweep, await loadExamples(sweep, own));
+        const { drawPictureOfSweep } = await import('./sweep-page.ts');
+        const { inlineColours } = await import('../../../../reports/picture/colours.ts');
+        const svg = await drawPictureOfSweep(sweep, plan.sets, own);
+        return svg && inlineColours(svg);
       }
       const { drawPictureFile } = await import('../../../../reports/picture/picture-of-report.ts');
-      return shown && drawPictureFile((await shown.load(own)).report!(''));
+      const loaded = await shown?.load(own);
+      return loaded ? drawPictureFile(loaded.report!(''), loaded.reportFixed?.()) : null;
     };
     return {
       ...summariseRuns(plan, runner, sweep, session),
@@ -143,7 +147,7 @@ export function runScenarios(
         if (isOfMany) {
           if (sweep === null) return null;
           const { renderSweepPage } = await import('./sweep-page.ts');
-          return renderSweepPage(sweep, await loadExamples(sweep, own), form);
+          return renderSweepPage(sweep, plan.sets, { form, ...own });
         }
         if (shown === null) return null;
         const written = { ...shown, run: showVariations(await shown.load(own), sweep) };

@@ -9,7 +9,6 @@ import {
 import { type StrictRun, toStrictRun } from '../../analysis/verdict/expectations/accepting-line.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { findWorstKind } from '../../analysis/result/headlines.ts';
-import { ReactionTally } from '../../analysis/verdict/sweep/reactions.ts';
 import type { Failure, HeadlineKind, RunResult, Verdict } from '../../analysis/result/result.ts';
 import { availabilityMetrics, messageMetrics, type MessageMetric } from '../../scenario/results.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
@@ -43,7 +42,6 @@ export class SeedSet {
   defects = 0;
   /** Number of runs that could not start because the cluster cannot form. */
   refused = 0;
-  readonly reactions = new ReactionTally();
   readonly failing: FailingSeed[] = [];
   /** Empty unless the check is strict. */
   readonly strictRuns: StrictRun[] = [];
@@ -89,7 +87,6 @@ export class SeedSet {
     }
     const metrics = { ...result.messages, ...result.availability };
     for (const metric of setMetrics) getOrInsert(this.values, metric, () => []).push(metrics[metric]);
-    this.reactions.add(result.timeline);
     if (!this.isExtra(result.seed)) this.judge(run);
   }
 

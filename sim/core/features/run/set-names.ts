@@ -44,3 +44,17 @@ export function listValues({ plan }: SeedSet, sets: readonly SeedSet[]): SweepCe
   const areSeveral = new Set(sets.map((set) => set.plan.file)).size > 1;
   return { ...(areSeveral && { file: path.basename(plan.file) }), ...formatCellValues(plan.scenario.matrix) };
 }
+
+/** Shorter names for a matrix of several axes, if its values speak for themselves: `autoheal, 60s`. */
+export function labelConfigurations(cells: readonly SweepCell[]): readonly string[] {
+  const axes = Object.keys(cells[0]!.values).filter(
+    (axis) => new Set(cells.map(({ values }) => values[axis])).size > 1,
+  );
+  const count = (pattern: RegExp): number =>
+    axes.filter((axis) =>
+      cells.every(({ values }) => typeof values[axis] === 'string' && pattern.test(values[axis])),
+    ).length;
+  const [words, amounts] = [count(/^[a-z][\w-]*$/i), count(/^\d[\w./]*$/)];
+  const isPlain = words > 0 && amounts <= 1 && words + amounts === axes.length && axes.length > 1;
+  return cells.map(({ name, values }) => (isPlain ? axes.map((axis) => values[axis]).join(', ') : name));
+}

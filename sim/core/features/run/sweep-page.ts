@@ -1,54 +1,105 @@
 /** The page and the picture of a matrix or of many seeds. Both repeat the runs that they draw. */
 import { toExperiment } from '../../../../reports/page/experiment.ts';
 import { renderPage } from '../../../../reports/page/render-page.ts';
-import { inlineColours } from '../../../../reports/picture/colours.ts';
 import { drawSweepPicture } from '../../../../reports/sweep/sweep-picture.ts';
-import { type DrawnExamples, pickExamples } from '../../../../reports/sweep/examples.ts';
+import { pickExamples } from '../../../../reports/sweep/examples.ts';
 import type { ReportForm } from '../../../../reports/write-report.ts';
 import type { SweepReport } from '../../analysis/verdict/sweep/sweep.ts';
 import { formatCellValues } from '../../experiments/plan.ts';
 import type { FeatureOptions } from '../../experiments/runner.ts';
-import { sketchRuns } from '../../experiments/sketch-runs.ts';
-import { describeSweep } from './documents/sweep.ts';
+import { sketchRuns, viewRun } from '../../experiments/sketch-runs.ts';
+import { describeSweep, describeBelowMap } from './documents/sweep.ts';
 import type { SeedSet } from './seed-set.ts';
 import { redactSource } from '../../scenario/redaction/scenario-text.ts';
+import { selectShownMap } from '../../../../reports/sweep/answer.ts';
+import { findTellingCell } from './documents/length-map.ts';
+import { applyAdvice } from './apply-advice.ts';
+import { nameMapRun } from '../../analysis/verdict/sweep/map-outcomes.ts';
+import { summariseScorecards } from '../../analysis/verdict/scorecard/scorecard-words.ts';
+import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
+import type { MapRuns } from '../../../../reports/sweep/draw-sweep.ts';
 
-/** `sweep` has a cell for each of `sets`. */
-export async function sketchExamples(
+/** An SVG whose colours are those of a page; null if no run ended. `sweep` has a cell for each of `sets`. */
+export async function drawPictureOfSweep(
   sweep: SweepReport,
   sets: readonly SeedSet[],
   options?: FeatureOptions,
-): Promise<DrawnExamples> {
+): Promise<string | null> {
+  if (selectShownMap(sweep).map.columns.length > 1)
+    return (await import('../../../../reports/sweep/map-picture.ts')).drawMapPicture(sweep);
   const examples = pickExamples(sweep);
+  if (examples.length === 0) return null;
   const sketches = await sketchRuns(
     examples.map(({ cell, seed }) => ({ ...sets[cell]!.plan.scenario, seed })),
     options,
   );
-  return examples.map((example, nth) => {
-    const { file, scenario } = sets[example.cell]!.plan;
-    const experiment = toExperiment(
-      file,
-      redactSource(scenario.source),
-      example.seed,
-      formatCellValues(scenario.matrix),
-    );
-    return { ...example, sketch: sketches[nth]!, experiment };
-  });
+  return drawSweepPicture(
+    sweep,
+    examples.map((example, nth) => ({ ...example, sketch: sketches[nth]! })),
+  );
 }
 
 export async function renderSweepPage(
   sweep: SweepReport,
-  examples: DrawnExamples,
-  form: ReportForm = 'scripted',
+  sets: readonly SeedSet[],
+  { form = 'scripted', ...options }: FeatureOptions & { readonly form: ReportForm | undefined },
 ): Promise<string> {
-  // Vega takes half a second to load, and a picture does not need it.
+  // Vega takes half a second to load, and not every picture needs it.
   const { drawSweep } = await import('../../../../reports/sweep/draw-sweep.ts');
-  const drawn =
-    form === 'static' ? examples.map(({ cell, seed, sketch }) => ({ cell, seed, sketch })) : examples;
-  return renderPage(describeSweep(sweep), await drawSweep(sweep, drawn));
+  const runs = await collectMapRuns(sweep, sets, options);
+  let picture: string | null = null;
+  if (runs && form === 'scripted')
+    picture =
+      sets.length === 1
+        ? drawSweepPicture(sweep, [{ ...pickExamples(sweep)[0]!, sketch: runs.view.sketch }])
+        : await drawPictureOfSweep(sweep, sets, options);
+  return renderPage(
+    describeSweep(sweep),
+    await drawSweep(sweep, describeBelowMap(sweep), runs && { ...runs, picture }),
+  );
 }
 
-/** An SVG file; null if no run ended. */
-export function renderSweepPicture(sweep: SweepReport, examples: DrawnExamples): string | null {
-  return examples.length === 0 ? null : inlineColours(drawSweepPicture(sweep, examples));
+/** Only the run that the page opens with is repeated here. Undefined if no run ended. */
+async function collectMapRuns(
+  sweep: SweepReport,
+  sets: readonly SeedSet[],
+  options: FeatureOptions,
+): Promise<Omit<MapRuns, 'picture'> | undefined> {
+  const { map, places } = selectShownMap(sweep);
+  const telling = findTellingCell(map, sweep, places);
+  if (telling === null) return undefined;
+  const staged = map.rows.flatMap(({ cells, isFix }, row) => {
+    const { file, scenario } = sets[isFix ? sweep.recommendations[0]!.cell : places[row]!]!.plan;
+    return cells.map(
+      (cell, column) =>
+        cell && {
+          file,
+          cell,
+          title: nameMapRun(map, row, column),
+          scenario: { ...applyAdvice(scenario, cell.set), seed: cell.seed },
+        },
+    );
+  });
+  const sources: string[] = [];
+  const runs = staged.map((run) => {
+    if (run === null) return null;
+    const { file, cell, title, scenario } = run;
+    const { text, files, ...source } = redactSource(scenario.source);
+    const shared = JSON.stringify({ text, files });
+    if (!sources.includes(shared)) sources.push(shared);
+    // A page runs no code of the user's.
+    const isPlayable = Object.keys(listHandlerModules(scenario)).length === 0;
+    return {
+      title,
+      verdict: `${summariseScorecards([cell.scorecard])}. ${isPlayable ? '' : cell.why}`.trimEnd(),
+      rerun: cell.command,
+      opened: isPlayable
+        ? toExperiment(file, { ...source, text: '' }, cell.seed, formatCellValues(scenario.matrix))
+        : null,
+      source: sources.indexOf(shared),
+    };
+  });
+  const selected = telling.row * map.columns.length + telling.column;
+  const view = await viewRun(staged[selected]!.scenario, options);
+  return { runs, sources: sources.map((each) => JSON.parse(each) as object), selected, view };
 }

@@ -5,9 +5,6 @@ import {
   computeQuantileInterval,
 } from '../../analysis/verdict/sweep/intervals.ts';
 import { computeRange } from '../../analysis/verdict/scorecard/compare-scorecards.ts';
-import { buildRangesField } from '../../analysis/verdict/scorecard/risk-ranges.ts';
-import type { TriedVariation } from '../../analysis/result/measured-run.ts';
-import { findMainFault } from '../../experiments/fault-lengths.ts';
 import { computeShare, computeStatistics } from '../../analysis/verdict/sweep/statistics.ts';
 import { recommend } from '../../analysis/verdict/sweep/recommendation.ts';
 import type {
@@ -23,16 +20,16 @@ import type { Answer } from '../../analysis/result/answer.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { formatCounted, listFew } from '../../analysis/words/phrases.ts';
 import type { HeadlineKind } from '../../analysis/result/result.ts';
-import { DEFAULT_VERSION, toMinorNumber } from '../../../model/catalog/versions/versions.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { type RerunCommand, setMetrics, type SeedSet, type SetMetric } from './seed-set.ts';
 import { compareRuns } from '../../analysis/verdict/sweep/ranked-run.ts';
-import { listLiabilities } from '../../scenario/queries/liabilities.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import { listSites } from '../../fixes/edits/sites.ts';
 import { setNames, listValues } from './set-names.ts';
 import type { KeptRun, WorstRuns } from './worst-runs.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
+import type { MappedFacts } from '../../analysis/answer/comparison/map-headline.ts';
+import { readTraits } from '../../experiments/read-traits.ts';
 
 /** Most seeds in a chart. More points would be indistinguishable. */
 const pointsMax = 2_000;
@@ -59,19 +56,12 @@ export function buildSweepReport(
   };
 }
 
-/** The report with an answer that takes these runs into account. */
-export function addVariations(
-  sweep: SweepReport,
-  sets: readonly SeedSet[],
-  variations: readonly TriedVariation[],
-): SweepReport {
-  if (variations.length === 0) return sweep;
-  const byName = groupBy(variations, ({ configuration }) => configuration);
-  const cells = sweep.cells.map((cell) =>
-    byName.has(cell.name) ? { ...cell, variations: byName.get(cell.name)! } : cell,
-  );
-  const answer = { ...answerSweep(sets, cells, sweep.recommendations), ...buildRangesField(variations) };
-  return { ...sweep, answer, cells, variations };
+/** The report with the recommendations that follow from the map. */
+export function addMap(sweep: SweepReport, sets: readonly SeedSet[], mapped: MappedFacts): SweepReport {
+  const { map, contenders } = mapped;
+  const recommendations = recommend(contenders);
+  const answer = { ...answerSweep(sets, sweep.cells, recommendations, mapped), length_map: map };
+  return { ...sweep, answer, recommendations, contenders };
 }
 
 /** The answer of all runs together. The sets may have released their runs. */
@@ -79,6 +69,7 @@ function answerSweep(
   sets: readonly SeedSet[],
   cells: readonly SweepCell[],
   recommendations: readonly Recommendation[],
+  mapped?: MappedFacts,
 ): Answer {
   const outcomes = new Map<HeadlineKind, number>();
   for (const set of sets)
@@ -86,7 +77,13 @@ function answerSweep(
   const [set] = sets
     .filter(({ worstRun }) => worstRun !== null)
     .toSorted((a, b) => compareRuns(a.worstRun!, b.worstRun!));
-  const answer = buildSweepAnswer({ cells, recommendations, outcomes, worst: set?.worstAnswer ?? null });
+  const answer = buildSweepAnswer({
+    cells,
+    recommendations,
+    outcomes,
+    mapped,
+    worst: set?.worstAnswer ?? null,
+  });
   const ofRuns = listRunCaveats(cells);
   return {
     ...answer,
@@ -143,7 +140,6 @@ function listClientSettings(sets: readonly SeedSet[]): readonly string[] {
 
 function buildCell(set: SeedSet, name: string, values: SweepCell['values'], replay: RerunCommand): SweepCell {
   const { plan, defects, refused } = set;
-  const { nodes, rabbitmq = DEFAULT_VERSION } = plan.scenario;
   const statistics = computeStatistics(set.runs);
   const ofDeliveries = (['delivered_after_ack', 'out_of_order'] as const).map((metric) =>
     computeShare(metric, set.sorted(metric).filter((value) => value > 0).length, statistics.runs),
@@ -154,19 +150,16 @@ function buildCell(set: SeedSet, name: string, values: SweepCell['values'], repl
     file: plan.file,
     name,
     values,
-    series: Math.min(...nodes.map(({ rabbitmq: own = rabbitmq }) => toMinorNumber(own))),
-    liabilities: listLiabilities(plan.scenario),
+    ...readTraits(plan.scenario),
     firstSeed: plan.firstSeed,
     refused,
     defects,
     verdict: set.verdict(),
     worstAnswer: set.worstAnswer,
     worstCommand: replay(set, statistics.worstSeed ?? plan.firstSeed),
-    ...(findMainFault(plan.scenario)?.isSilent === true && { variations: [] }),
     setFailures: set.setFailures(),
     outcomes: [...statistics.outcomes, ...ofDeliveries],
     figures: setMetrics.flatMap((metric) => computeSpread(set, metric)),
-    reactions: set.reactions.list(),
     replayCommand: replay(set, plan.firstSeed),
   };
 }

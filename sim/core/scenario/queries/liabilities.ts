@@ -26,3 +26,20 @@ function readSyncMode(scenario: Scenario, queue: Queue): 'automatic' | 'manual' 
   if (definition?.['ha-mode'] === undefined) return null;
   return definition['ha-sync-mode'] === 'automatic' ? 'automatic' : 'manual';
 }
+
+/** The number of broker settings that differ from RabbitMQ's defaults on some node. */
+export function countChangedDefaults({
+  nodes,
+  rabbitmq,
+  netTicktimeUs,
+  partitionHandling,
+}: Scenario): number {
+  const keys = nodes.flatMap((node) => {
+    const own = new Map(Object.entries(node.config));
+    return Object.entries(getVersion(node.rabbitmq ?? rabbitmq).defaults)
+      .filter(([key, value]) => JSON.stringify(own.get(key)) !== JSON.stringify(value))
+      .map(([key]) => key);
+  });
+  const changesTick = nodes.some((node) => (node.netTicktimeUs ?? netTicktimeUs) !== DEFAULT_NET_TICKTIME_US);
+  return new Set(keys).size + Number(changesTick) + Number(partitionHandling.kind !== 'ignore');
+}

@@ -31,7 +31,8 @@ const ADDED = '+';
  * Applies `--set path=text`. On an axis of the matrix, it selects the cells with that value. Throws a ScenarioError
  * whose position is inside the option.
  */
-export function applyOverride(document: SourceDocument, [path, yamlText]: Override): void {
+export function applyOverride(document: SourceDocument, override: Override): void {
+  const [path, yamlText] = splitAfterNames(document, override);
   const option = `${path}=${yamlText}`;
   const shift = path.length + 1;
   const fail = (message: string, hint?: string, column = 1): never => {
@@ -69,6 +70,21 @@ export function applyOverride(document: SourceDocument, [path, yamlText]: Overri
   }
   const problem = setPath(document, path, node, { removes });
   if (problem) fail(problem.message, problem.hint);
+}
+
+/** An argument is split at its first `=`. Only the document shows whether that is part of a name in the path. */
+function splitAfterNames(document: SourceDocument, override: Override): Override {
+  const [path, yamlText] = override;
+  if (!yamlText.includes('=')) return override;
+  const option = `${path}=${yamlText}`;
+  let end = path.length;
+  eachNode(document.yaml.contents, (node) => {
+    const name = readName(node);
+    if (typeof name !== 'string') return;
+    const at = option.lastIndexOf(`.${name}`, path.length);
+    if (at !== -1) end = Math.max(end, option.indexOf('=', at + 1 + name.length));
+  });
+  return [option.slice(0, end), option.slice(end + 1)];
 }
 
 /** The axis of the matrix that varies this path, in any spelling. */

@@ -2,6 +2,7 @@
 import { watchRun } from '../../../core/public/clients.ts';
 import {
   defineProbe,
+  exportMap,
   type FeatureOptions,
   measureAll,
   type ProbeContext,
@@ -83,22 +84,29 @@ export async function exportRun(request: ExportRequest, options?: FeatureOptions
     throw new UsageError(
       `intervalMs must be from ${INTERVALS_MS.least} to ${INTERVALS_MS.most}, not ${intervalMs}`,
     );
-  const scenario = readScenario(
-    request.scenario,
-    request,
-    'pick one matrix cell with --set, such as --set "matrix.KEY=[VALUE]"',
-  );
   const files: (ExportedFile & { text: string })[] = [];
   const collect = (file: ExportedFile): Write => {
     const entry = { ...file, text: '' };
     files.push(entry);
     return (text) => void (entry.text += text);
   };
+  const { scenario: file, seed, set, allowUnmodelled, open = collect } = request;
+  const isChart = format === 'vega-lite' && typeof file === 'string';
+  const map = isChart ? await exportMap(file, { seed, set, allowUnmodelled }, options) : null;
+  if (map !== null) {
+    open(ONLY_FILE)(map);
+    return { files, startMs: null };
+  }
+  const scenario = readScenario(
+    request.scenario,
+    request,
+    'pick one matrix cell with --set, such as --set "matrix.KEY=[VALUE]"',
+  );
   const input = {
     ...request,
     intervalMs,
-    seed: request.seed ?? scenario.seed,
-    open: request.open ?? collect,
+    seed: seed ?? scenario.seed,
+    open,
   };
   // The text streams through callbacks, so the run stays in this process.
   const [startMs = null] = await runFeature(() => measureAll(exportProbe, [{ scenario, input }]), {

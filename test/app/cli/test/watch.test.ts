@@ -1,15 +1,14 @@
 // After a change, --watch runs only the affected tests again.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { CommandContext } from '../../../../sim/app/cli/command.ts';
 import { readTestRequest } from '../../../../sim/app/cli/test/test-request.ts';
-import { Changes } from '../../../../sim/app/cli/test/watch/watch-tests.ts';
-import { watchFileChanges } from '../../../../sim/app/cli/test/watch/watch-tests.ts';
-import { watchTests, type ChangeSource } from '../../../../sim/app/cli/test/watch/watch-tests.ts';
+import { watchTests } from '../../../../sim/app/cli/test/watch/watch-tests.ts';
 import { listIncludedFiles } from '../../../../sim/core/inputs/included-files.ts';
 import { inFolder, perform, terminalTo } from '../captured.ts';
 import { byName } from './setting.ts';
+import { Changes, watchFileChanges, type ChangeSource } from '../../../../sim/app/cli/file-changes.ts';
+import path from 'node:path';
 
 const folder = inFolder('watched');
 

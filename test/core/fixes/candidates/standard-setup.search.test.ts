@@ -65,9 +65,9 @@ chaos: [{ at: 2s, kill_client: depot }, { at: 4s, freeze_client: depot, for: 2s 
 matrix: { workloads.depot.consume.ack: [auto, manual] }
 `;
   const { out } = await perform(['run', fileWith('acks.yaml', text), '--report', 'none']);
-  expect(out).toMatch(/^RECOMMENDED +ack manual \(nothing lost/);
+  expect(out).toMatch(/^RECOMMENDED +ack manual \(nothing lost/m);
   expect(out).toMatch(/^Why +With ack auto, seed /m);
-  expect(out).toMatch(/^Varied +With ack manual, /m);
+  expect(out).toMatch(/^Varied +Each configuration has the same /m);
 });
 
 test('an operator who stops all nodes at once is told to stop one at a time', () => {
@@ -247,7 +247,7 @@ test('a matrix without a winner prefers the safer configuration, and explains th
     '{ at: 5s, partition: [n3], for: 20s }',
     '[n1, n2]',
   ).replace('net_ticktime: 8s', 'matrix: { net_ticktime: [10s, 60s] }');
-  const { out } = await perform(['run', fileWith('ticks.yaml', text), '--report', 'none']);
+  const { out } = await perform(['run', fileWith('ticks.yaml', text), '--no-remedies']);
   expect(out).toMatch(/^Also +Prefer net_ticktime 60s/m);
   expect(out).toMatch(/^Why +With net_ticktime 10s, seed /m);
 });

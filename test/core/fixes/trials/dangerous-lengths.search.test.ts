@@ -33,15 +33,20 @@ test('--vary-faults fails a check that passes as written', async () => {
   expect(await repeat(replay)).toMatchObject({ verdict: 'failed', scorecard: scorecard.messages });
 });
 
-test('a matrix says where its winner loses, and how much', async () => {
+test('a matrix says where its winner loses, on a map that fits a terminal', async () => {
   const { out } = await perform([
     'run',
     file,
     '--set',
     'matrix.cluster_partition_handling=[pause_minority, ignore]',
   ]);
-  const { messages } = await repeat(/^Worse [^]*?(npx .*)/m.exec(out)![1]!);
-  expect(out).toMatch(new RegExp(`pause_minority \\(${messages.confirmed_lost} lost in .*partition`));
+  const { messages } = await repeat(/^Why [^]*?(npx .*)/m.exec(out)![1]!);
+  expect(messages.confirmed_lost).toBeGreaterThan(0);
+  expect(out).toMatch(
+    /^ *As written[^]*^LEAST BAD +Every configuration can lose[^]*^> pause_minority +·.* LOST/m,
+  );
+  expect(/^ {2}with the fix.*/m.exec(out)![0]).not.toContain('LOST');
+  expect(out.split('\n').filter((line) => line.length > 80 && !line.includes('npx'))).toEqual([]);
 });
 
 test('run --seeds adds a losing length to its answer, and keeps its exit code', async () => {

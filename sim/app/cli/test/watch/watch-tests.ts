@@ -1,23 +1,12 @@
 /** Performs `watership test`. With `--watch`, each change reruns the affected scenarios. */
 import path from 'node:path';
-import { type FSWatcher, watch } from 'node:fs';
 import { listIncludedFiles } from '../../../../core/inputs/included-files.ts';
-import { toExcerpt, toPrintable } from '../../../../core/analysis/words/printable.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import type { ExitCode } from '../../../shared/errors.ts';
-import { formatShortList } from '../../../../core/analysis/words/phrases.ts';
 import { findFiles, listFolders } from '../../../../core/features/test/find-files.ts';
 import { testFiles } from '../test-files.ts';
 import { type TestCommandRequest, readTestRequest } from '../test-request.ts';
-
-export interface ChangeSource {
-  /** Watches these folders from now on, and no others. */
-  watch(folders: readonly string[]): void;
-  /** Resolves with the absolute paths that changed since the last call; null: no more changes will come. */
-  next(): Promise<readonly string[] | null>;
-}
-
-const filesListed = 3;
+import { type ChangeSource, watchFileChanges, announceWait, announceChange } from '../../file-changes.ts';
 
 export async function runTestCommand(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {
   const request = readTestRequest(given, context.terminal);
@@ -37,13 +26,11 @@ export async function watchTests(
   source: ChangeSource,
 ): Promise<ExitCode> {
   const { terminal } = context;
-  const wait = (): void =>
-    terminal.err(terminal.paintErr('dim', 'Waiting for changes. Press Ctrl-C to quit.\n'));
   let files = findFiles(request.operands);
   // Watching begins before the tests, so that no change during the tests is missed.
   source.watch(listFoldersToWatch(request.operands, files));
   let code = await testFiles(files, request, context);
-  wait();
+  announceWait(terminal);
   for (;;) {
     const changed = await source.next();
     if (changed === null) return code;
@@ -54,9 +41,9 @@ export async function watchTests(
     source.watch(listFoldersToWatch(request.operands, files));
     const affected = listAffectedFiles(changed, files, known);
     if (affected.length === 0) continue;
-    terminal.err(`\n${terminal.paintErr('bold', 'Changed')}  ${formatFileNames(affected)}\n`);
+    announceChange(terminal, affected);
     code = await testFiles(affected, { ...request, isPart: true }, context);
-    wait();
+    announceWait(terminal);
   }
 }
 
@@ -82,95 +69,4 @@ function listFoldersToWatch(operands: readonly string[], files: readonly string[
     for (const included of listIncludedFiles(file)) folders.add(path.dirname(included));
   }
   return [...folders];
-}
-
-function formatFileNames(files: readonly string[]): string {
-  return toPrintable(
-    formatShortList(
-      files.map((file) => toExcerpt(file, 100)),
-      filesListed,
-    ),
-  );
-}
-
-/** Calls `action` once after a moment of quiet. Returns the function that cancels this call. */
-type Later = (action: () => void) => () => void;
-
-/** Collects changes of files until it is quiet for a moment. A checkout makes hundreds. */
-export class Changes {
-  private readonly paths = new Set<string>();
-  private cancel: () => void = () => undefined;
-  private isQuiet = true;
-  private waiting: ((paths: readonly string[]) => void) | null = null;
-
-  constructor(private readonly later: Later) {}
-
-  add(path: string): void {
-    this.paths.add(path);
-    this.isQuiet = false;
-    this.cancel();
-    this.cancel = this.later(() => {
-      this.isQuiet = true;
-      this.handOver();
-    });
-  }
-
-  /** Resolves as soon as there are changes, with all since the last call. Only one call may wait. */
-  next(): Promise<readonly string[]> {
-    return new Promise((resolve) => {
-      this.waiting = resolve;
-      if (this.isQuiet) this.handOver();
-    });
-  }
-
-  private handOver(): void {
-    if (this.waiting === null || this.paths.size === 0) return;
-    const resolve = this.waiting;
-    this.waiting = null;
-    const paths = [...this.paths];
-    this.paths.clear();
-    resolve(paths);
-  }
-}
-
-/** Length of the moment of quiet. An editor can finish saving in this time, and users do not notice it. */
-const quietMs = 100;
-
-/** Reports changes of files on this machine, for `--watch`. */
-export function watchFileChanges(): ChangeSource & { close(): void } {
-  const changes = new Changes((action) => {
-    const timer = setTimeout(action, quietMs);
-    return () => clearTimeout(timer);
-  });
-  const watchFolders = createFolderWatcher((file) => changes.add(file));
-  return { watch: watchFolders, next: () => changes.next(), close: () => watchFolders([]) };
-}
-
-/**
- * Watches folders for changes, with one watcher for each folder. Editors replace a file instead of writing into it, so
- * a watcher of the file itself would miss the second change. Node watches whole trees only on some systems. So callers
- * must name every folder, and name all of them again when there are new ones. `onChange` receives the absolute path.
- */
-function createFolderWatcher(onChange: (file: string) => void): (folders: readonly string[]) => void {
-  const watchers = new Map<string, FSWatcher>();
-  const drop = (folder: string): void => {
-    watchers.get(folder)?.close();
-    watchers.delete(folder);
-  };
-  const begin = (folder: string): void => {
-    try {
-      const watcher = watch(folder, (_, file) => onChange(path.join(folder, file ?? '')));
-      watchers.set(
-        folder,
-        watcher.on('error', () => drop(folder)),
-      );
-    } catch {
-      // The folder was removed before it could be watched. The watcher of its parent folder reports this.
-    }
-  };
-  return (folders) => {
-    const wanted = new Set(folders.map((folder) => path.resolve(folder)));
-    for (const folder of watchers.keys()) if (!wanted.has(folder)) drop(folder);
-    for (const folder of wanted) if (!watchers.has(folder)) begin(folder);
-  };
 }

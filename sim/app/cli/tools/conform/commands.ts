@@ -11,7 +11,7 @@ const exportRun: Command = {
   epilogue: [
     'Formats:',
     '  csv          lost, stuck, refused, duplicated and redelivered messages',
-    '  vega-lite    the same timelines and the faults, as a chart with its data',
+    '  vega-lite    the same timelines as a chart, or the map of a matrix',
     '  perfetto     a trace for ui.perfetto.dev',
     '  mermaid      a sequence diagram of the timeline, or of one --message',
     '  ndjson       the journal, one record per line',

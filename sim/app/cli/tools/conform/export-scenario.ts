@@ -16,6 +16,7 @@ import { createHost } from '../../call-feature.ts';
 import { readScrapeOptions } from './scrape-options.ts';
 import { appendChecksum, CHECKSUM_HOLDER, formatSiblingChecksum } from '../../../shared/checksum.ts';
 import { hasPasswords } from '../../../../core/scenario/redaction/passwords.ts';
+import { rulesHook } from '../../../shared/rules-hook.ts';
 
 export async function exportScenario(
   { operands: [file = ''], options }: ParsedArguments,
@@ -52,7 +53,7 @@ export async function exportScenario(
       if (format === 'conf') return (text: string) => void configuration.set(output, text);
       return (text: string) => output.write(text);
     };
-    const { startMs } = await exportRun({ ...request, open }, { host: createHost(context) });
+    const { startMs } = await exportRun({ ...request, open }, { ...rulesHook, host: createHost(context) });
     if (startMs !== null) terminal.err(`The run starts at ${new Date(startMs).toISOString()}\n`);
     for (const [output, text] of configuration)
       output.write(

@@ -2,16 +2,22 @@
  * The answer of a comparison of two runs, A and B, which are judged like two configurations of a matrix. One run each
  * cannot show which setting is better in general.
  */
-import type { Liability } from '../../../../model/catalog/rules/liabilities.ts';
 import { compareKinds, getRating, getHeadlinePredicate, findWorstKind } from '../../result/headlines.ts';
 import { readHeadlineKind } from '../released-json/outcome.ts';
-import { compareCells, type Contender, isEvading, toContender } from '../../verdict/sweep/measures.ts';
+import {
+  compareCells,
+  type Contender,
+  isEvading,
+  toContender,
+  missesDetection,
+} from '../../verdict/sweep/measures.ts';
 import { rankRun } from '../../verdict/sweep/ranked-run.ts';
 import {
   describeDraw,
   describeEvasion,
   describeLead,
   listRemovalCaveats,
+  listWrittenFaultCaveats,
 } from '../../verdict/sweep/recommendation-words.ts';
 import type { Rating, HeadlineKind, RunResult, StoredResult } from '../../result/result.ts';
 import type { Answer, AnswerTable } from '../../result/answer.ts';
@@ -22,22 +28,26 @@ import { tallyResult } from '../released-json/tally.ts';
 import { compareTallies } from '../released-json/tally-tables.ts';
 import { collectAssumed } from '../../words/assumed.ts';
 
-/** The liabilities of each side. Saved results do not show theirs. */
-export interface PairLiabilities {
-  readonly a: readonly Liability[];
-  readonly b: readonly Liability[];
+/** What the scenario of each side shows. Saved results do not have it. */
+export type PairTraits = Readonly<Record<'a' | 'b', Pick<Contender, 'liabilities' | 'fault'>>>;
+
+const UNKNOWN_TRAITS: PairTraits = { a: { liabilities: [] }, b: { liabilities: [] } };
+
+function listSides(a: RunResult, b: RunResult, traits: PairTraits): [Contender, Contender] {
+  return [
+    { ...toContender(rankRun(a), 'A'), ...traits.a },
+    { ...toContender(rankRun(b), 'B'), ...traits.b },
+  ];
 }
 
-const UNKNOWN_LIABILITIES: PairLiabilities = { a: [], b: [] };
-
-function listSides(a: RunResult, b: RunResult, liabilities: PairLiabilities): [Contender, Contender] {
-  return [toContender(rankRun(a), 'A', liabilities.a), toContender(rankRun(b), 'B', liabilities.b)];
+export function labelBetter(winner: Contender): string {
+  return missesDetection(winner) ? 'Inconclusive' : `${winner.name} is better`;
 }
 
 /** Negative if `a` is the better run, positive if `b` is, and 0 if neither is. */
-export function comparePair(a: StoredResult, b: StoredResult, liabilities = UNKNOWN_LIABILITIES): number {
+export function comparePair(a: StoredResult, b: StoredResult, traits = UNKNOWN_TRAITS): number {
   return hasWork(a) && hasWork(b)
-    ? compareCells(...listSides(a, b, liabilities))
+    ? compareCells(...listSides(a, b, traits))
     : Math.sign(compareKinds(rankByDelivery(b), rankByDelivery(a)));
 }
 
@@ -46,9 +56,9 @@ export function buildPairAnswer(
   a: StoredResult,
   b: StoredResult,
   isSame: boolean,
-  liabilities = UNKNOWN_LIABILITIES,
+  traits = UNKNOWN_TRAITS,
 ): Answer {
-  const order = comparePair(a, b, liabilities);
+  const order = comparePair(a, b, traits);
   const difference = order === 0 ? 'Different' : `${order < 0 ? 'A' : 'B'} is better`;
   const ratings = [a, b].map((run) => run.headline?.gravity ?? getRating(readHeadlineKind(run)));
   const [ofA, ofB] = [a, b].map(describeRun);
@@ -64,7 +74,7 @@ export function buildPairAnswer(
     caveats: listCaveats(a, b),
   });
   if (isSame || !hasWork(a) || !hasWork(b)) return answer;
-  const sides = listSides(a, b, liabilities);
+  const sides = listSides(a, b, traits);
   const [first, second] = order > 0 ? [sides[1], sides[0]] : sides;
   const sentence = order === 0 ? explainDraw(first, second) : describeLead(first, second);
   const { why } = (order > 0 ? a : b).answer;
@@ -78,7 +88,12 @@ export function buildPairAnswer(
     what_happened: sentence,
     in_short: sentence,
     why: order === 0 || why === '' ? '' : `With ${second.name}: ${why}`,
-    caveats: [...listRemovalCaveats(first, [second]), ...listRemovalCaveats(second, [first])],
+    ...(order !== 0 && missesDetection(first) && { label: labelBetter(first) }),
+    caveats: [
+      ...listWrittenFaultCaveats(sides, order === 0 ? undefined : first),
+      ...listRemovalCaveats(first, [second]),
+      ...listRemovalCaveats(second, [first]),
+    ],
     trials: buildScorecardTable(rows, `seed ${a.seed}`),
   };
 }

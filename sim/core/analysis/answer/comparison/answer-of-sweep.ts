@@ -4,7 +4,7 @@
  */
 import { describeOutcomes } from '../../words/outcome-words.ts';
 import { summariseScorecards } from '../../verdict/scorecard/scorecard-words.ts';
-import { countRunsWith, countUnfinishedRuns } from '../../verdict/sweep/measures.ts';
+import { countRunsWith, countUnfinishedRuns, missesDetection } from '../../verdict/sweep/measures.ts';
 import {
   countAtStake,
   describeDraw,
@@ -14,6 +14,7 @@ import {
   listDifferences,
   listNames,
   listRemovalCaveats,
+  listWrittenFaultCaveats,
 } from '../../verdict/sweep/recommendation-words.ts';
 import type { Recommendation, SweepCell } from '../../verdict/sweep/sweep.ts';
 import { getRating, getHeadlineLabel, findWorstKind } from '../../result/headlines.ts';
@@ -24,6 +25,9 @@ import { buildAdviceLines } from '../fix-text/advice-lines.ts';
 import type { Answer } from '../../result/answer.ts';
 import { createAnswer } from '../../result/create-answer.ts';
 import { buildComparisonTable, spreadTable, tabulateCells, tabulateSpread } from './sweep-table.ts';
+import { type MappedFacts, describeMapLead, describeMapDraw, describeCommonLoss } from './map-headline.ts';
+import { isCleanRow, dependsOnLength } from '../../verdict/sweep/map-outcomes.ts';
+import type { LengthRow } from '../../result/length-map.ts';
 
 /** The runs of a sweep, as far as its answer needs them. */
 export interface SweepFacts {
@@ -33,17 +37,19 @@ export interface SweepFacts {
   readonly outcomes: ReadonlyMap<HeadlineKind, number>;
   /** The answer of the worst run, which explains why; null if no run ended. */
   readonly worst: Answer | null;
+  /** Absent if only the written faults were run. */
+  readonly mapped?: MappedFacts | undefined;
 }
 
 export function buildSweepAnswer(facts: SweepFacts): Answer {
-  const { cells, recommendations } = facts;
+  const { cells, recommendations, mapped } = facts;
   const [choice, ...others] = recommendations;
   if (choice === undefined) return buildRunsAnswer(facts);
-  const verdict = describeChoice(choice, cells);
+  const verdict = describeChoice(choice, facts);
   const pick = (indices: readonly number[]) => indices.map((nth) => cells[nth]!);
   return {
     ...verdict,
-    gravity: rateChoices(recommendations, cells),
+    gravity: rateChoices(facts),
     lost: 0,
     twice: 0,
     hazard: '',
@@ -51,6 +57,7 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
     table: buildComparisonTable(cells),
     trials: tabulateCells(cells, verdict.do_this === null ? null : choice.cell),
     caveats: [
+      ...(mapped ? [] : listWrittenFaultCaveats(cells, verdict.do_this ? cells[choice.cell] : undefined)),
       ...recommendations.flatMap(({ cell, compared, losers }) =>
         losers.length === 0 ? [] : listRemovalCaveats(cells[cell]!, pick(compared)),
       ),
@@ -60,14 +67,14 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
     ...(facts.worst?.not_covered !== undefined && { not_covered: facts.worst.not_covered }),
     smaller_harms: [
       ...describeTie(cells[choice.cell]!, pick(choice.equals), verdict.do_this !== null),
-      ...others.map((other) => describeChoice(other, cells).in_short),
+      ...others.map((other) => describeChoice(other, facts).in_short),
     ],
   };
 }
 
 type SweepConclusion = Pick<Answer, 'verdict' | 'label' | 'what_happened' | 'in_short' | 'why' | 'do_this'>;
 
-function describeChoice(choice: Recommendation, cells: readonly SweepCell[]): SweepConclusion {
+function describeChoice(choice: Recommendation, { cells, mapped }: SweepFacts): SweepConclusion {
   const { evaders, losers, compared } = choice;
   const cell = cells[choice.cell]!;
   const when = describeCircumstances(choice);
@@ -75,25 +82,32 @@ function describeChoice(choice: Recommendation, cells: readonly SweepCell[]): Sw
     const sentence = when + text;
     return { verdict: 'Alike', label, what_happened: sentence, in_short: sentence, why: '', do_this: null };
   };
-  if (evaders.length > 0) return concludeDraw('No clear winner', describeEvasion(cells[evaders[0]!]!, cell));
-  if (losers.length === 0) {
+  const ranked = mapped?.contenders ?? cells;
+  if (evaders.length > 0)
+    return concludeDraw('No clear winner', describeEvasion(ranked[evaders[0]!]!, ranked[choice.cell]!));
+  const commonLoss = mapped && describeCommonLoss(mapped.map, choice);
+  const [loser] = losers;
+  if (loser === undefined) {
     const all = compared.map((nth) => cells[nth]!);
+    const isAlike = [all, compared.map((nth) => ranked[nth]!)].every(
+      (some) => listDifferences(some).length === 0,
+    );
+    if (mapped && (commonLoss || !isAlike || dependsOnLength(mapped.map)))
+      return concludeDraw('No clear winner', commonLoss ?? describeMapDraw(mapped, choice));
     return concludeDraw(
-      listDifferences(all).length === 0 ? 'No difference' : 'No clear winner',
+      isAlike ? 'No difference' : 'No clear winner',
       describeDraw(all, `the ${all.length} configurations`),
     );
   }
-  const loser = cells[losers[0]!]!;
-  const gain = describeLead(cell, loser, countUnfinishedRuns(loser) > 0);
+  const gain = mapped
+    ? describeMapLead(mapped, cells, choice.cell, loser)
+    : describeLead(cell, cells[loser]!, countUnfinishedRuns(cells[loser]!) > 0);
   const chosen = Object.entries(cell.values).filter(([path]) => !(path in choice.given) && path !== 'file');
   return {
     verdict: 'Take',
-    label:
-      cell.damage.gone.max + cell.damage.unfinished.max > 0 || losesInVariation(cell)
-        ? 'Least bad'
-        : 'Recommended',
-    what_happened: `Use ${cell.name}.`,
-    in_short: when + gain,
+    label: labelWinner(cell, mapped?.map.rows[choice.cell]),
+    what_happened: commonLoss ?? `Use ${cell.name}.`,
+    in_short: when + (commonLoss ?? gain),
     why: '',
     do_this: {
       sentence: `Use ${cell.name}.`,
@@ -105,30 +119,37 @@ function describeChoice(choice: Recommendation, cells: readonly SweepCell[]): Sw
   };
 }
 
+function labelWinner(cell: SweepCell, row: LengthRow | undefined): string {
+  if (row === undefined && missesDetection(cell)) return 'Inconclusive';
+  return cell.damage.gone.max + cell.damage.unfinished.max > 0 || mayDoWorse(cell, row)
+    ? 'Least bad'
+    : 'Recommended';
+}
+
 /** With another length of the fault, or another winner of a split-brain. */
-function losesInVariation(cell: SweepCell): boolean {
-  return countAtStake(cell) > 0 || (cell.variations ?? []).some(({ scorecard }) => scorecard.lost > 0);
+function mayDoWorse(cell: SweepCell, row: LengthRow | undefined): boolean {
+  return countAtStake(cell) > 0 || (row === undefined ? missesDetection(cell) : !isCleanRow(row));
 }
 
 function describeTie(own: SweepCell, equals: readonly SweepCell[], isTaken: boolean): readonly string[] {
-  const reason = describePreference(
-    own,
-    equals,
-    equals.some(({ series }) => series < own.series),
-  );
+  const reason = describePreference(own, equals);
   if (!isTaken) return reason === '' ? [] : [`Prefer ${own.name}, which ${reason}.`];
   return equals.length === 0 ? [] : [`It ties with ${listNames(equals)}${reason && `, but ${reason}`}.`];
 }
 
 /** The rating of the worst run of any recommended configuration. Any stalled or unfinished run rules out `good`. */
-function rateChoices(choices: readonly Recommendation[], cells: readonly SweepCell[]): Rating {
-  const chosen = choices.flatMap(({ cell, equals }) => [cell, ...equals]).map((nth) => cells[nth]!);
-  const ratings = new Set(chosen.map(({ worst }) => getRating(worst ?? 'undecided')));
+function rateChoices({ recommendations, cells, mapped }: SweepFacts): Rating {
+  const chosen = recommendations.flatMap(({ cell, equals }) => [cell, ...equals]);
+  const ratings = new Set(chosen.map((nth) => getRating(cells[nth]!.worst ?? 'undecided')));
   if (ratings.has('bad')) return 'bad';
   const isInDoubt = cells.some(
     (cell) => cell.goneShare === null || countUnfinishedRuns(cell) + countRunsWith(cell, 'stalled') > 0,
   );
-  return ratings.has('unsure') || isInDoubt || chosen.some(losesInVariation) ? 'unsure' : 'good';
+  return ratings.has('unsure') ||
+    isInDoubt ||
+    chosen.some((nth) => mayDoWorse(cells[nth]!, mapped?.map.rows[nth]))
+    ? 'unsure'
+    : 'good';
 }
 
 function listUnfinishedCaveats(cells: readonly SweepCell[]): readonly string[] {
@@ -160,7 +181,7 @@ function describeCircumstances({ given }: Recommendation): string {
 }
 
 /** The answer of runs between which there is nothing to choose. */
-function buildRunsAnswer({ cells, outcomes, worst }: SweepFacts): Answer {
+function buildRunsAnswer({ cells, outcomes, worst, mapped }: SweepFacts): Answer {
   const seen = findWorstKind(outcomes.keys()) ?? 'nothing_published';
   const kind =
     cells.some((cell) => countUnfinishedRuns(cell) > 0) && getRating(seen) === 'good' ? 'undecided' : seen;
@@ -186,7 +207,12 @@ function buildRunsAnswer({ cells, outcomes, worst }: SweepFacts): Answer {
     ...(getRating(kind) === 'good' && findWarning(worst)),
     what_happened: sentence,
     in_short: sentence,
-    caveats: listUnfinishedCaveats(cells),
+    caveats: [
+      ...listUnfinishedCaveats(cells),
+      ...(mapped && dependsOnLength(mapped.map)
+        ? [`That is the ${mapped.map.fault} as written. Other lengths end differently.`]
+        : []),
+    ],
     ...(worst?.not_covered !== undefined && { not_covered: worst.not_covered }),
     why: worst?.why ?? '',
     hazard: worst?.hazard ?? '',

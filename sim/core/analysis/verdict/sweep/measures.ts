@@ -3,17 +3,19 @@ import { type Liability, SHORT_TICK } from '../../../../model/catalog/rules/liab
 import { countEvaded } from '../../result/damage.ts';
 import { LONG_DELAY_US } from '../../result/ordering.ts';
 import { compareMeans, compareScorecards, TIMING_SLACK_SECONDS } from '../scorecard/compare-scorecards.ts';
-import { findDecisiveColumn } from '../scorecard/impact-order.ts';
+import { findDecisiveColumn, seriousColumns } from '../scorecard/impact-order.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import type { RankedRun } from './ranked-run.ts';
 import { computeStatistics } from './statistics.ts';
-import type { RunStatistics, SweepCell, SweepOutcome } from './sweep.ts';
+import type { RunStatistics, SweepCell, SweepOutcome, Exposure } from './sweep.ts';
+import { hasImpact, mergeScorecards } from '../scorecard/scorecard-table.ts';
 
 /** A configuration of a matrix, or one side of `compare`. */
-export type Contender = RunStatistics & Pick<SweepCell, 'name' | 'liabilities' | 'variations'>;
+export type Contender = RunStatistics &
+  Pick<SweepCell, 'name' | 'liabilities' | 'fault' | 'ticktimeOffsetUs' | 'exposure'>;
 
-export function toContender(run: RankedRun, name = '', liabilities: readonly Liability[] = []): Contender {
-  return { ...computeStatistics([run]), name, liabilities };
+export function toContender(run: RankedRun, name = ''): Contender {
+  return { ...computeStatistics([run]), name, liabilities: [] };
 }
 
 /** The number of runs with this outcome. */
@@ -57,9 +59,44 @@ function countsOutage(own: Contender, rival: Contender, hasPrice: boolean): bool
   return isWorthIt(saved, own, rival, hasPrice);
 }
 
+const EXPOSURES: readonly Exposure[] = ['never', 'sometimes', 'always'];
+
+/** On a map, the worst impact to which the two are not equally exposed. */
+export function findExposureGap({ exposure: own }: Contender, { exposure: rival }: Contender) {
+  if (own === undefined || rival === undefined) return null;
+  const nth = own.findIndex((each, at) => each !== rival[at]);
+  if (nth === -1) return null;
+  return {
+    column: seriousColumns[nth]!,
+    isBetter: EXPOSURES.indexOf(own[nth]!) < EXPOSURES.indexOf(rival[nth]!),
+    isRace: ![own[nth], rival[nth]].includes('always'),
+  };
+}
+
+/** True if the fault as written ended before the cluster reacted to it. */
+export function missesDetection({ fault, isUndisturbed = false }: Contender): boolean {
+  return fault?.needsDetection === true && isUndisturbed;
+}
+
 /** The worst column in which the two differ, if `own` is better there. Latency decides between equal scorecards. */
 export function findLead(own: Contender, rival: Contender): ScorecardColumn | 'latency' | null {
   if (own.runs === 0 || rival.runs === 0) return null;
+  if (own.exposure === undefined) return findLeadInAmounts(own, rival);
+  // A shorter tick has the same races in a narrower window, which briefer and so more common faults reach.
+  const hasShortTick = (own.ticktimeOffsetUs ?? 0) < Math.min(0, rival.ticktimeOffsetUs ?? 0);
+  const gap = findExposureGap(own, rival);
+  if (gap === null) return hasShortTick ? null : findLeadInAmounts(omitLostRaces(own), omitLostRaces(rival));
+  return gap.isBetter && !(hasShortTick && gap.isRace) ? gap.column : null;
+}
+
+/** A few seeds cannot tell which of two configurations loses a race more often, so their other runs are compared. */
+function omitLostRaces(side: Contender): Contender {
+  const races = seriousColumns.filter((_, nth) => side.exposure![nth] === 'sometimes');
+  const scorecards = side.scorecards.filter((run) => !races.some((column) => hasImpact(run, column)));
+  return scorecards.length === 0 ? side : { ...side, scorecards, outage: mergeScorecards(scorecards).outage };
+}
+
+function findLeadInAmounts(own: Contender, rival: Contender): ScorecardColumn | 'latency' | null {
   const { verdict, better, worse } = compareScorecards(rival.scorecards, own.scorecards);
   if (verdict === 'same') {
     const isExact = [...own.scorecards, ...rival.scorecards].every(({ isIncomplete }) => !isIncomplete);
@@ -108,9 +145,14 @@ export function selectEligible(cells: readonly SweepCell[]): readonly SweepCell[
   const unless = (some: readonly SweepCell[], isOut: (cell: SweepCell) => boolean): readonly SweepCell[] =>
     some.every(isOut) ? some : some.filter((cell) => !isOut(cell));
   const finished = unless(cells, (cell) => countUnfinishedRuns(cell) > 0);
-  const whole = finished.filter((cell) => countRunsWith(cell, 'partitioned') === 0);
-  return unless(finished, (cell) => {
+  const measurePartitioned = (cell: SweepCell): number => {
     const share = countRunsWith(cell, 'partitioned') / cell.runs;
+    // On a map, nearly every configuration loses some race, and its exposure accounts for that.
+    return cell.exposure !== undefined && share < 1 ? 0 : share;
+  };
+  const whole = finished.filter((cell) => !(measurePartitioned(cell) > 0));
+  return unless(finished, (cell) => {
+    const share = measurePartitioned(cell);
     // At worst, ending the partition discards every message of such a run.
     const atRisk = cell.damage.gone.mean + share * cell.damage.jobs.mean;
     return share > 0 && whole.some(({ damage }) => damage.gone.mean <= atRisk);

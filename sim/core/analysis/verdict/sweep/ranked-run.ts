@@ -24,6 +24,8 @@ export interface RankedRun extends StoredVocabulary {
   readonly withoutConfirm: number | null;
   readonly withoutDelivery: number | null;
   readonly endsPartitioned: boolean;
+  /** True if a node gave up a peer, or a queue changed its leader. */
+  readonly hasReacted: boolean;
   /** A run can do all its work and still be no all-clear, as when it risks an OOM kill. */
   readonly isGreen: boolean;
   readonly failedExpectations: number;
@@ -43,6 +45,7 @@ export function rankRun(result: RunResult): RankedRun {
     withoutConfirm: result.worst_clients.without_confirm && measureWait(findConfirmWait(result)),
     withoutDelivery: result.worst_clients.without_delivery && measureWait(findDeliveryWait(result)),
     endsPartitioned: Object.values(result.nodes).some(({ partitions }) => partitions.length > 0),
+    hasReacted: result.timeline.some(({ event }) => event === 'nodedown' || event === 'queue_promoted'),
     isGreen: answer.gravity === 'good',
     failedExpectations: expectations.failed,
     ...storeVocabulary(findPublisherWords(result)),

@@ -3,11 +3,12 @@ import type { Liability } from '../../../../model/catalog/rules/liabilities.ts';
 import { compareScorecards } from '../scorecard/compare-scorecards.ts';
 import { compareRunsByImpact, impactOrder, seriousColumns } from '../scorecard/impact-order.ts';
 import { formatScorecardCell, hasImpact, mergeScorecards, nameColumn } from '../scorecard/scorecard-table.ts';
-import { describeFaultLengths, formatColumn } from '../scorecard/scorecard-words.ts';
+import { formatColumn } from '../scorecard/scorecard-words.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import { capitalise, formatNumber, formatSeconds, list, listFew } from '../../words/phrases.ts';
-import { averageRuns, type Contender, findLead, listOwnLiabilities } from './measures.ts';
+import { averageRuns, type Contender, findLead, listOwnLiabilities, missesDetection } from './measures.ts';
 import { formatMean } from './remarks.ts';
+import type { SweepCell } from './sweep.ts';
 
 type Measured = Exclude<ScorecardColumn, 'ends'> | 'latency';
 
@@ -26,38 +27,31 @@ function listMetrics(
   );
   const isLossless = worst.lost + worst.dropped === 0 && !worst.isIncomplete;
   return [
-    ...(isLossless ? [describeLossElsewhere(sides)] : []),
+    ...(isLossless ? [describeNoLoss(sides)] : []),
     ...shown.slice(0, COLUMNS_MAX).map((column) => formatColumn(runs, column)),
   ];
 }
 
-/** For configurations that lose nothing in the runs that are compared: what their variations add to that. */
-function describeLossElsewhere(sides: readonly Contender[]): string {
-  for (const column of ['lost', 'dropped'] as const) {
-    const bad = sides.flatMap(({ variations = [] }) =>
-      variations.filter(({ scorecard }) => scorecard[column] > 0),
-    );
-    if (bad.length === 0) continue;
-    const lengths = bad.flatMap(({ faultSeconds }) => faultSeconds ?? []);
-    const where =
-      lengths.length === 0 ? 'with other seeds' : `in ${describeFaultLengths(bad[0]!.fault, lengths)}`;
-    const losers = sides.filter(({ name }) => bad.some(({ configuration }) => configuration === name));
-    const whose = losers.length < sides.length ? ` with ${listNames(losers)}` : '';
-    const runs = bad.map(({ scorecard }) => scorecard);
-    return `${formatColumn(runs, column)} ${where}${whose}`;
-  }
+function describeNoLoss(sides: readonly Contender[]): string {
   const atStake = Math.max(...sides.map(countAtStake));
   if (atStake > 0) return `${formatNumber(atStake)} lost if the other side of its split-brain wins`;
-  return sides.some(({ variations }) => variations?.length === 0)
+  return sides.some(({ fault, exposure }) => fault?.needsDetection === true && exposure === undefined)
     ? 'nothing lost as written'
     : 'nothing lost';
 }
 
-/** In the runs as written, which its caveat is about; failing that, in any variation. */
-export function countAtStake({ scorecards, variations = [] }: Contender): number {
-  const findMost = (runs: readonly Scorecard[]): number =>
-    runs.reduce((most, { atStake = 0 }) => Math.max(most, atStake), 0);
-  return findMost(scorecards) || findMost(variations.map(({ scorecard }) => scorecard));
+export function countAtStake({ scorecards }: Contender): number {
+  return scorecards.reduce((most, { atStake = 0 }) => Math.max(most, atStake), 0);
+}
+
+/** For a comparison without a map. `winner` is absent in a draw. */
+export function listWrittenFaultCaveats(sides: readonly Contender[], winner?: Contender): readonly string[] {
+  const nouns = new Set(sides.flatMap(({ fault }) => fault?.noun ?? []));
+  if (nouns.size === 0) return [];
+  const scope = `Only the written ${nouns.size > 1 ? 'faults were' : `${[...nouns][0]} was`} compared`;
+  return winner !== undefined && missesDetection(winner)
+    ? [`${scope}, and with ${winner.name} the cluster never noticed it. Try a longer one.`]
+    : [`${scope}. Other lengths may rank differently.`];
 }
 
 function nameWithMetrics({ name }: Contender, metrics: readonly string[]): string {
@@ -140,13 +134,22 @@ export function describeEvasion({ name, damage }: Contender, rival: Contender): 
 }
 
 /** Why `own` wins a tie; empty if it is only the first of its equals. */
-export function describePreference(own: Contender, equals: readonly Contender[], isNewer: boolean): string {
+export function describePreference(own: SweepCell, equals: readonly SweepCell[]): string {
   // Where each has risks of its own, the scenario has not weighed them.
   if (listOwnLiabilities(own, equals).length > 0) return '';
   const avoided = equals.flatMap((other) => listOwnLiabilities(other, [own]));
+  const riskier = equals.filter((other) => listOwnLiabilities(other, [own]).length > 0);
+  const unlike = riskier.length < equals.length ? `, unlike ${listNames(riskier)}` : '';
+  const keepsDefaults = equals.some(
+    (other) =>
+      !riskier.includes(other) &&
+      other.series === own.series &&
+      (other.changedDefaults ?? 0) > (own.changedDefaults ?? 0),
+  );
   return list([
-    isNewer ? 'runs a newer version' : '',
-    avoided.length > 0 ? `avoids ${formatLiabilities(avoided)}` : '',
+    equals.some(({ series }) => series < own.series) ? 'runs a newer version' : '',
+    keepsDefaults ? "keeps RabbitMQ's default" : '',
+    avoided.length > 0 ? `avoids ${formatLiabilities(avoided)}${unlike}` : '',
   ]);
 }
 

@@ -1,6 +1,7 @@
 /**
  * Recommends a configuration of a matrix: one that no other beats by its scorecards. A tie goes to the safer
- * configuration, then to that without removed features, then to the newer version.
+ * configuration, then to that without removed features, then to the newer version, then to RabbitMQ's defaults. The
+ * order of the matrix never decides.
  */
 import { NO_REPLICAS } from '../../../../model/catalog/rules/liabilities.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
@@ -51,9 +52,15 @@ function lacksReplicas({ liabilities }: SweepCell): number {
   return Number(liabilities.some(({ name }) => name === NO_REPLICAS));
 }
 
+/** An arbitrary order that is the same however the matrix is written. */
+function compareValues(a: SweepCell, b: SweepCell): number {
+  const [ofA, ofB] = [a, b].map(({ values }) => JSON.stringify(values, Object.keys(values).toSorted()));
+  return Number(ofA! > ofB!) - Number(ofA! < ofB!);
+}
+
 function recommendBest(group: readonly number[], cells: readonly SweepCell[]): Recommendation {
-  const all = group.map((index) => cells[index]!);
-  const findIndex = (cell: SweepCell): number => group[all.indexOf(cell)]!;
+  const all = group.map((index) => cells[index]!).toSorted(compareValues);
+  const findIndex = (cell: SweepCell): number => cells.indexOf(cell);
   const candidates = selectEligible(all);
   const countDefeats = (cell: SweepCell): number =>
     candidates.filter((rival) => compareCells(rival, cell) < 0).length;
@@ -68,7 +75,9 @@ function recommendBest(group: readonly number[], cells: readonly SweepCell[]): R
       lacksReplicas(a) - lacksReplicas(b) ||
       countRisks(a) - countRisks(b) ||
       a.liabilities.length - b.liabilities.length ||
-      b.series - a.series,
+      b.series - a.series ||
+      (a.changedDefaults ?? 0) - (b.changedDefaults ?? 0) ||
+      Math.abs(a.ticktimeOffsetUs ?? 0) - Math.abs(b.ticktimeOffsetUs ?? 0),
   );
   // A configuration that only another finalist beats has not lost to the recommended one.
   const isBeaten = (cell: SweepCell): boolean => !candidates.includes(cell) || compareCells(first!, cell) < 0;

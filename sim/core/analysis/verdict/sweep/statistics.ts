@@ -51,6 +51,7 @@ export function computeStatistics(runs: readonly RankedRun[]): RunStatistics {
     latency: measure((run) => run.damage.delayUs / 1_000_000 - run.waitSeconds),
     withoutConfirm: computeRange(runs.map((run) => run.withoutConfirm)),
     withoutDelivery: computeRange(runs.map((run) => run.withoutDelivery)),
+    isUndisturbed: runs.every(({ hasReacted }) => !hasReacted),
     eachRun: runs.slice(0, RUNS_MAX).map(({ seed, scorecard }) => ({ seed, scorecard })),
     ...storeVocabulary(readVocabulary(runs)),
   };

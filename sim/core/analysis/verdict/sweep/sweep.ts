@@ -58,14 +58,6 @@ export interface RunInSweep {
   readonly command?: string;
 }
 
-/** Something that the cluster or a client did in `runs` runs, between `min` and `max` times in each of them. */
-export interface Reaction {
-  readonly words: string;
-  readonly runs: number;
-  readonly min: number;
-  readonly max: number;
-}
-
 /** What the runs of a configuration showed. */
 export interface RunStatistics extends StoredVocabulary {
   /** Number of runs that ended. */
@@ -94,8 +86,19 @@ export interface RunStatistics extends StoredVocabulary {
   /** The longest times that any client went without a confirm and a delivery; null if no run could measure them. */
   readonly withoutConfirm: MeanRange | null;
   readonly withoutDelivery: MeanRange | null;
+  /** True if in no run a node gave up a peer, or a queue changed its leader. */
+  readonly isUndisturbed?: boolean;
   /** The first runs in order, at most a hundred. */
   readonly eachRun: readonly RunInSweep[];
+}
+
+/** `always`: in every run of the longest fault. `sometimes`: only with some lengths or seeds. */
+export type Exposure = 'never' | 'sometimes' | 'always';
+
+export interface WrittenFault {
+  readonly noun: string;
+  /** True if nodes only notice it after some time. */
+  readonly needsDetection: boolean;
 }
 
 /** A configuration (a cell of a matrix, or a scenario without a matrix) with the results of its seeds. */
@@ -125,9 +128,14 @@ export interface SweepCell extends RunStatistics {
   readonly worstAnswer: Answer | null;
   /** The command that repeats the worst run. */
   readonly worstCommand: string;
-  /** Its runs with other seeds and fault lengths. Empty if none was made, although its outcome depends on a length. */
-  readonly variations?: readonly TriedVariation[];
-  readonly reactions: readonly Reaction[];
+  /** Absent if no fault of the scenario has a length. */
+  readonly fault?: WrittenFault | undefined;
+  /** The number of broker settings that differ from RabbitMQ's defaults; absent if that is not known. */
+  readonly changedDefaults?: number;
+  /** How far `net_ticktime` is above its default; negative if it is below. */
+  readonly ticktimeOffsetUs?: number;
+  /** For a contender on a map: one for each of `seriousColumns`. */
+  readonly exposure?: readonly Exposure[];
   /** The command that repeats the first run of the configuration. */
   readonly replayCommand: string;
 }
@@ -180,9 +188,9 @@ export interface SweepReport {
   readonly cells: readonly SweepCell[];
   /** The recommended configurations; empty if there is nothing to choose. */
   readonly recommendations: readonly Recommendation[];
-  /**
-   * For a matrix: the runs of each configuration, and those with other lengths of its fault. Absent if none had one.
-   */
+  /** `cells` with the figures by which a map has ranked them. Absent without a map. */
+  readonly contenders?: readonly SweepCell[];
+  /** For a single configuration: its runs, and those with other lengths of its fault. */
   readonly variations?: readonly TriedVariation[];
   /** The answer of the recommended configuration's worst run, with its remaining advice. Absent if none was sought. */
   readonly winnerAnswer?: Answer;

@@ -4,7 +4,6 @@ import { listColumnLines } from '../../../analysis/words/why-lines.ts';
 import { selectCompared } from '../../../../../reports/sweep/answer.ts';
 import { formatCellLabel, formatCellName } from '../../../../../reports/sweep/label.ts';
 import { hasImpact } from '../../../analysis/verdict/scorecard/scorecard-table.ts';
-import { findWorstVariation } from '../../../analysis/verdict/scorecard/scorecard-words.ts';
 import { scorecardColumns } from '../../../analysis/verdict/scorecard/scorecard.ts';
 import {
   countRunsWith,
@@ -13,7 +12,6 @@ import {
 } from '../../../analysis/verdict/sweep/measures.ts';
 import { describeLead } from '../../../analysis/verdict/sweep/recommendation-words.ts';
 import type { SweepCell, SweepOutcome, SweepReport } from '../../../analysis/verdict/sweep/sweep.ts';
-import type { Advice } from '../../../analysis/result/answer.ts';
 import type { Failure } from '../../../analysis/result/result.ts';
 import { formatCounted, formatNumber } from '../../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../../analysis/words/printable.ts';
@@ -25,6 +23,7 @@ import {
   describeTried,
   describeVerdict,
   describeWhy,
+  describeAdviceInWords,
 } from '../../../document/answer.ts';
 import {
   aside,
@@ -46,12 +45,7 @@ import {
 } from '../../../document/blocks.ts';
 import { tabulateConfigurations } from '../../../document/configurations.ts';
 import type { Document, Medium } from '../../../document/document.ts';
-import {
-  describeChange,
-  describeChangeInFull,
-  describeClaimedRuns,
-  describeOtherLengths,
-} from '../../../document/first-screen.ts';
+import { describeChange, describeChangeInFull, describeClaimedRuns } from '../../../document/first-screen.ts';
 import { parseOverride } from '../../../scenario/settings/overrides.ts';
 import type { SeedSet } from '../seed-set.ts';
 import { setNames } from '../set-names.ts';
@@ -69,6 +63,10 @@ import {
   describeWorstRuns,
 } from './sweep-tables.ts';
 import { describeAssumed } from '../../../document/assumed.ts';
+import { describeMap, explainMap, tabulateWritten } from './length-map.ts';
+import { dependsOnLength } from '../../../analysis/verdict/sweep/map-outcomes.ts';
+import { describeMapLead } from '../../../analysis/answer/comparison/map-headline.ts';
+import { describeRemains } from '../../../document/comparison.ts';
 
 const FAILURES_MAX = 6;
 const EXPECTED_CHARACTERS_MAX = 160;
@@ -82,6 +80,8 @@ export interface SweepDocumentOptions {
   readonly rerunSeed: (set: SeedSet, seed: number) => string;
   /** `More` is printed later, after the variations or once the page is written. */
   readonly defersMore: boolean;
+  /** The table of the runs as written was printed before the map was made. */
+  readonly omitsTable?: boolean;
 }
 
 export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions): Document {
@@ -90,7 +90,7 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
   const runs = cells.reduce((sum, cell) => sum + cell.runs, 0);
   return {
     title: names.join(', '),
-    subtitle: `Simulated: ${formatCounted(cells.length, 'configuration')}, ${formatCounted(runs, 'run')}`,
+    subtitle: `Simulated: ${formatCounted(cells.length, 'configuration')}, ${formatCounted(runs, 'run')}${sweep.answer.length_map ? ' as written, and other lengths' : ''}`,
     rerun: options?.rerun,
     footer: `Watership ${sweep.version}. These results are simulated, and identical on every machine for the same files, seeds and version. Shares across seeds show how much an outcome depends on timing, not how often it happens in production.`,
     blocks: flatten(
@@ -100,12 +100,14 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
       firstScreen(
         only(AS_TEXT, options && describeFailures(options.sets)),
         only('page', countFailures(cells)),
-        isComparison ? describeComparison(sweep) : describeSpread(sweep, options && findFailedRerun(options)),
+        isComparison
+          ? describeComparison(sweep, options?.omitsTable)
+          : describeSpread(sweep, options && findFailedRerun(options)),
         only(TERMINAL, options && describeNextSteps(options)),
       ),
       only(
         'page',
-        isComparison && describeEachWorstRun(sweep),
+        isComparison && [group(tabulateWritten(sweep)), describeEachWorstRun(sweep)],
         details(
           { id: 'recommended', title: 'Why this choice', summary: 'against each rival' },
           explainChoice(sweep, formatCellLabel),
@@ -113,7 +115,8 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
         details({ title: 'Scenario', summary: 'description' }, descriptions.map(paragraph)),
         details(
           { id: 'outcomes', title: 'Outcomes', summary: 'across seeds' },
-          figure(isComparison ? 'each run' : 'downtime'),
+          isComparison && figure('each run'),
+          figure('downtime'),
           figure('outcomes'),
         ),
         details(
@@ -129,55 +132,62 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
 }
 
 /** The verdict is the advice itself, so only its figures remain. */
-function describeComparison(sweep: SweepReport): Blocks {
+function describeComparison(sweep: SweepReport, omitsTable = false): Blocks {
   const { answer } = sweep;
-  const { do_this: advice } = answer;
+  const { do_this: advice, length_map: map } = answer;
   const { taken } = selectCompared(sweep);
-  const others = answer.smaller_harms.map((effect) => field('Also', effect));
+  const table = !omitsTable && group(map ? tabulateWritten(sweep) : tabulateConfigurations(answer));
   return [
     describeVerdict(answer),
     describeAssumed(answer),
-    only('page', taken !== null && field('Benefit', advice!.gain)),
-    others,
+    only('page', advice?.sentence === answer.what_happened && field('Benefit', advice.gain)),
+    answer.smaller_harms.map((effect) => field('Also', effect)),
     answer.caveats.map(caveat),
     describeLimits(answer),
-    only(AS_TEXT, explainWinner(sweep, taken), explainLoser(sweep, taken)),
-    figure('examples'),
-    figure('downtime'),
-    figure('risk'),
-    only(AS_TEXT, group(tabulateConfigurations(answer))),
-    only('page', explainWinner(sweep, taken), explainLoser(sweep, taken)),
-    only(['markdown', 'page'], describeLines(advice?.lines)),
-    taken === null ? describeWorstVaried(sweep) : describeWinner(sweep, taken),
+    figure('map'),
+    only(
+      AS_TEXT,
+      map && dependsOnLength(map)
+        ? [table, describeMap(map, taken), explainMap(map, sweep)]
+        : [explainWinner(sweep, taken), explainLoser(sweep, taken), table, map && describeMap(map, taken)],
+      only('markdown', describeLines(advice?.lines)),
+      describeFix(sweep),
+    ),
   ];
 }
 
-/** Without a winner, a loss that only a variation shows still needs its command. */
-function describeWorstVaried({ cells }: SweepReport): Blocks {
-  const lossless = cells.filter(({ scorecards }) => scorecards.every(({ lost }) => lost === 0));
-  const worst = findWorstVariation(lossless.flatMap(({ variations = [] }) => variations));
-  if (worst === undefined || worst.scorecard.lost === 0) return null;
-  const { name, variations = [] } = cells.find((cell) => cell.name === worst.configuration)!;
-  return describeOtherLengths({ variations, do_this: null }, `With ${name}, `);
+/** What a page says below its map. */
+export function describeBelowMap(sweep: SweepReport): Blocks {
+  const { length_map: map, do_this: advice } = sweep.answer;
+  return [
+    map && !dependsOnLength(map) && describeMap(map, null),
+    describeFix(sweep),
+    describeLines(advice?.lines),
+  ];
 }
 
-/** How the winner fares with other lengths of the fault, and what is left to change. */
-function describeWinner({ cells, winnerAnswer }: SweepReport, taken: number): Blocks {
-  const { name, values, variations = [] } = cells[taken]!;
-  const advice = winnerAnswer?.do_this ?? null;
-  const varied = (shown: Advice | null): Blocks =>
-    describeOtherLengths({ variations, do_this: shown }, `With ${name}, `);
-  if (advice === null || (advice.set ?? []).length === 0) return varied(null);
-  const replacesChoice = advice.set!.some((change) => parseOverride(change)[0] in values);
+/** What is left to change in the best configuration. */
+function describeFix({ cells, winnerAnswer, answer, recommendations: [choice] }: SweepReport): Blocks {
+  const advice = winnerAnswer?.do_this;
+  if (!advice?.set?.length) return null;
+  const { name, values } = cells[choice!.cell]!;
+  const replacesChoice = advice.set.some((change) => parseOverride(change)[0] in values);
   const steps = formatSteps(advice);
   const whole = {
     ...advice,
     instructions: undefined,
-    sentence: `${replacesChoice ? 'Better still,' : 'Also'} ${steps.charAt(0).toLowerCase()}${steps.slice(1)}`,
+    sentence: `${replacesChoice ? 'Start from' : 'Use'} ${name}. ${steps}`,
   };
+  const { length_map: map } = answer;
+  // The last row of the map has the figures of the fix, and its other runs.
+  const isOnMap = map !== undefined && dependsOnLength(map) && map.rows.at(-1)!.isFix;
   return [
-    varied(advice),
-    describeChange({ do_this: whole }, { followsTable: true }),
+    isOnMap
+      ? [
+          describeAdviceInWords({ ...whole, gain: '', coverage: '' }),
+          describeRemains({ ...whole, claims: whole.claims?.filter(({ kind }) => kind !== 'checked') }),
+        ]
+      : describeChange({ do_this: whole }, { followsTable: true }),
     describeChangeInFull(whole),
     describeClaimedRuns({ do_this: whole }),
   ];
@@ -222,7 +232,7 @@ function explainLoser(
 /** The seeds of a single configuration. `rerun` is the command that follows anyway, for a failed expectation. */
 function describeSpread({ answer, cells: [cell] }: SweepReport, rerun: string | undefined): Blocks {
   const hasWorst = cell!.scorecards.some((run) => scorecardColumns.some((column) => hasImpact(run, column)));
-  const { do_this: advice, trials = null, hazard, rule } = answer;
+  const { do_this: advice, trials = null } = answer;
   return [
     figure('key figures'),
     describeAnswer({ ...answer, why: '', chain: undefined, do_this: null }),
@@ -230,7 +240,6 @@ function describeSpread({ answer, cells: [cell] }: SweepReport, rerun: string | 
     figure('examples'),
     only(AS_TEXT, describeWhy(answer)),
     hasWorst && cell!.worstCommand !== rerun && only(AS_TEXT, command('Worst', cell!.worstCommand)),
-    only('page', { ...field('Worst run', answer.why), cites: { hazard, rule } }),
     describeTried(trials),
     describeChange({ do_this: advice }, { followsTable: true }),
     describeChangeInFull(advice),
@@ -242,17 +251,21 @@ function describeSpread({ answer, cells: [cell] }: SweepReport, rerun: string | 
 }
 
 function explainChoice(
-  { recommendations, cells }: SweepReport,
+  { recommendations, cells, contenders = cells, answer: { length_map: map } }: SweepReport,
   name: (cell: SweepCell, nth: number) => string,
 ): Blocks {
   const pick = (nth: number): SweepCell => ({ ...cells[nth]!, name: name(cells[nth]!, nth) });
   const sentences = recommendations.flatMap(({ cell, losers, compared }) => {
-    const eligible = selectEligible(compared.map((nth) => cells[nth]!));
+    const eligible = selectEligible(compared.map((nth) => contenders[nth]!));
     return losers.map((nth) => {
-      const isUnfinished = countUnfinishedRuns(cells[nth]!) > 0;
-      const isParted = !isUnfinished && !eligible.includes(cells[nth]!);
+      const isUnfinished = countUnfinishedRuns(contenders[nth]!) > 0;
+      const isParted = !isUnfinished && !eligible.includes(contenders[nth]!);
       const risk = isParted ? " Resolving its partition discards one side's messages." : '';
-      return describeLead(pick(cell), pick(nth), isUnfinished) + risk;
+      return (
+        (map
+          ? describeMapLead({ map, contenders }, cells, cell, nth)
+          : describeLead(pick(cell), pick(nth), isUnfinished)) + risk
+      );
     });
   });
   return keepFirst(sentences.map(paragraph), RIVALS_MAX);

@@ -29,6 +29,8 @@ export type EngineRequest =
   | ({ readonly ask: 'remedies' } & NumberedExperiment)
   /** Asks for the outcome of a changed experiment in a few words. */
   | { readonly ask: 'summary'; readonly experiment: PlayExperiment; readonly changes: readonly Override[] }
+  /** Asks for what the cell of a map or a grid shows (`reports/script/run-panel.ts`). */
+  | { readonly ask: 'view'; readonly experiment: PlayExperiment; readonly changes: readonly Override[] }
   /** Asks for the result as `watership run --json --no-remedies` prints it. */
   | { readonly ask: 'result'; readonly experiment: PlayExperiment };
 
@@ -51,6 +53,7 @@ export type EngineReply =
   | { readonly kind: 'trying' }
   | { readonly kind: 'remedies'; readonly reasons: string }
   | { readonly kind: 'summary'; readonly summary: PlaySummary }
+  | { readonly kind: 'view'; readonly view: ReturnType<PlayRunner['view']> }
   | { readonly kind: 'result'; readonly json: string }
   | { readonly kind: 'refused'; readonly problems: readonly Problem[] };
 
@@ -87,6 +90,8 @@ export class PlayEngine {
           return this.remedies(question);
         case 'summary':
           return { kind: 'summary', summary: this.runner.summarise(question.experiment, question.changes) };
+        case 'view':
+          return { kind: 'view', view: this.runner.view(question.experiment, question.changes) };
         case 'result':
           return { kind: 'result', json: JSON.stringify(this.runner.computeResult(question.experiment)) };
       }

@@ -88,7 +88,7 @@ describe('ties', () => {
     const old = cell('old', waits(0.2));
     expect(answerTo(mirrored, old, lossy).what_happened).toBe('Use old.');
     expect(answerTo(mirrored, old, cell('new', waits(0.3), { series: 1 })).smaller_harms).toEqual([
-      'Prefer new, which runs a newer version and avoids classic queue mirroring (removed in RabbitMQ 4.0).',
+      'Prefer new, which runs a newer version and avoids classic queue mirroring (removed in RabbitMQ 4.0), unlike "mirrored".',
     ]);
   });
 

@@ -1,0 +1,115 @@
+/**
+ * `npm run bench -- maps SEED COUNT` maps drawn matrices as written, reversed, and with another written length. It exits
+ * with 1 if a recommendation changes, or if more than one in ten clean stretches loses a message in further runs.
+ */
+import process, { argv, stdout } from 'node:process';
+import { parse as parseYaml, stringify } from 'yaml';
+import { SetupDice } from '../planted/dice.ts';
+import { drawLengthsCase } from '../lengths/draw.ts';
+import { parse } from '../../sim/core/inputs/load.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import type { Scenario } from '../../sim/core/scenario/model.ts';
+import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
+import { SeedSet } from '../../sim/core/features/run/seed-set.ts';
+import { buildSweepReport } from '../../sim/core/features/run/sweep-report.ts';
+import { WorstRuns } from '../../sim/core/features/run/worst-runs.ts';
+import { mapMatrix } from '../../sim/core/features/run/map/map-matrix.ts';
+import type { SweepReport } from '../../sim/core/analysis/verdict/sweep/sweep.ts';
+import { classifyMapCell, MAP_OUTCOMES } from '../../sim/core/analysis/verdict/sweep/map-outcomes.ts';
+
+const FURTHER_RUNS = 4;
+/** Beyond those of any column. */
+const FURTHER_FIRST_SEED = 101;
+const LOSING_SHARE_MAX = 0.1;
+
+type MatrixAxes = readonly (readonly [path: string, values: readonly unknown[]])[];
+
+function drawAxes(dice: SetupDice): MatrixAxes {
+  const draw = (path: string, values: unknown[]) => [path, dice.shuffle(values).slice(0, 2)] as const;
+  const strategy = draw('cluster_partition_handling', ['ignore', 'pause_minority', 'autoheal']);
+  const tick = draw('net_ticktime', ['10s', '20s', '30s', '60s', '120s']);
+  const type = draw('queues.jobs.type', ['classic', 'quorum']);
+  return dice.pick([[strategy], [tick], [tick], [type], [strategy, tick], [strategy, tick]]);
+}
+
+/** Scenarios that differ only in how they were written share their runs. */
+const made = new Map<string, ScenarioRun>();
+
+function runOnce(scenario: Scenario, seed: number): ScenarioRun {
+  const key = JSON.stringify({ ...scenario, seed, source: null, matrix: null }, (name, value: unknown) =>
+    ['line', 'text'].includes(name) ? undefined : value,
+  );
+  if (!made.has(key)) made.set(key, { ...simulate(scenario, { seed }), history: undefined } as ScenarioRun);
+  return made.get(key)!;
+}
+
+async function mapScenarios(scenarios: readonly Scenario[]): Promise<SweepReport> {
+  const sets = scenarios.map(
+    (scenario) => new SeedSet({ file: '', scenario, firstSeed: scenario.seed, seeds: 1 }),
+  );
+  for (const set of sets) set.add(runOnce(set.plan.scenario, set.plan.firstSeed));
+  const rounds = mapMatrix(
+    buildSweepReport(sets, new WorstRuns(0), () => ''),
+    sets,
+  );
+  for (;;) {
+    const { done, value } = await rounds.next();
+    if (done === true) return value;
+    for (const [nth, scenario] of value.scenarios.entries())
+      value.onRun(nth, runOnce(scenario, value.getSeed!(nth)));
+  }
+}
+
+function describeChoice({ cells, recommendations: [choice], answer }: SweepReport): string {
+  return `${answer.verdict}: ${Object.values(cells[choice!.cell]!.values).map(String).toSorted().join(', ')}`;
+}
+
+const [seed = 1, count = 30] = argv.slice(2).map(Number);
+const totals = { changed: 0, stretches: 0, losing: 0 };
+for (let index = 0; index < count; index++) {
+  const drawn = drawLengthsCase(seed, index);
+  const dice = new SetupDice(`maps/${seed}/${index}`);
+  const axes = drawAxes(dice);
+  const firstSeed = dice.between(1, 90);
+  const load = (lengthS: number, own = axes): readonly Scenario[] =>
+    parse(
+      stringify({
+        ...(parseYaml(drawn.write(lengthS)) as object),
+        seed: firstSeed,
+        matrix: Object.fromEntries(own),
+      }),
+    );
+  made.clear();
+  const sweep = await mapScenarios(load(drawn.writtenS));
+  const reversed = await mapScenarios(
+    load(drawn.writtenS, axes.map(([path, values]) => [path, values.toReversed()] as const).toReversed()),
+  );
+  const resized = await mapScenarios(load(dice.between(3, 240)));
+  const choices = [...new Set([sweep, reversed, resized].map(describeChoice))];
+  totals.changed += Number(choices.length > 1);
+  const { columns, rows } = sweep.answer.length_map!;
+  stdout.write(
+    `${drawn.name}, ${columns.map(({ seconds }) => seconds).join(' ')} s, ${made.size} runs. ${choices.join(' BUT ')}\n`,
+  );
+  for (const [row, { name, cells }] of rows.entries()) {
+    const outcomes = cells.map(classifyMapCell);
+    stdout.write(`  ${name}: ${outcomes.map((each) => MAP_OUTCOMES[each].word).join(' ')}\n`);
+    for (let nth = 1; nth < columns.length; nth++) {
+      const [fromS, toS] = [columns[nth - 1]!.seconds!, columns[nth]!.seconds!];
+      if (fromS === toS || outcomes[nth - 1] !== 'clean' || outcomes[nth] !== 'clean') continue;
+      const isLosing = Array.from({ length: FURTHER_RUNS }, (_, step) => {
+        const lengthS = Number((fromS + ((toS - fromS) * (step + 1)) / (FURTHER_RUNS + 1)).toFixed(1));
+        return simulate(load(lengthS)[row]!, { seed: FURTHER_FIRST_SEED + step }).result.messages
+          .confirmed_lost;
+      }).some((lost) => lost > 0);
+      totals.stretches += 1;
+      totals.losing += Number(isLosing);
+      if (isLosing) stdout.write(`    loses between ${fromS} and ${toS} s\n`);
+    }
+  }
+}
+const { changed, stretches, losing } = totals;
+stdout.write(
+  `${changed} of ${count} recommendations changed; ${losing} of ${stretches} clean stretches lost messages\n`,
+);
+if (changed > 0 || losing > LOSING_SHARE_MAX * stretches) process.exitCode = 1;

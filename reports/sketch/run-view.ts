@@ -1,0 +1,33 @@
+/** What a selected cell shows of its run: the headline, the timelines and "Why". The program and a page's worker draw it. */
+import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import { type RunSketch, drawSketch } from './sketch.ts';
+import { renderSketchTimelines } from './draw-sketch.ts';
+import { renderHtml } from '../page/render-html.ts';
+import { flatten, paragraph, caveat } from '../../sim/core/document/blocks.ts';
+import { describeVerdict, describeWhy } from '../../sim/core/document/answer.ts';
+import { shortenNames } from '../data/short-names.ts';
+import { html } from '../page/markup.ts';
+
+export interface RunView {
+  readonly sketch: RunSketch;
+  /** HTML. */
+  readonly markup: string;
+}
+
+export function drawRunView(run: RunReport): RunView {
+  const sketch = drawSketch(run);
+  const { answer } = shortenNames(run).report.result;
+  const { text, headline = text } = describeVerdict(answer);
+  // The card of a rule has an id, which the page may use already.
+  const why = flatten(describeWhy({ ...answer, hazard: '', rule: '' }), answer.caveats.map(caveat));
+  const markup = html`${renderHtml([paragraph([{ text: headline, style: 'strong' }])])}
+    ${renderSketchTimelines(sketch.timeline)}
+    <div class="say">${renderHtml(why, { isNested: true })}</div>`;
+  return { sketch, markup: markup.text };
+}
+
+export const RUN_PANEL_STYLE = `
+.run-panel{min-width:0;margin:0 0 14px;padding:10px 12px;border:1px solid var(--hairline);border-radius:8px;overflow-wrap:anywhere}
+.run-panel h2{margin:0 0 2px;font-size:14px;font-weight:400;letter-spacing:0;color:var(--muted)}
+.run-panel .prose{margin:0 0 8px}.run-panel .say>.fields>dd{font-size:15px}.run-panel .chain{clear:left}.run-panel .command{font-size:12px}
+`.replaceAll('\n', '');

@@ -1,0 +1,85 @@
+/** The map of a matrix as a Vega-Lite specification, for its page, its picture and `export`. */
+import type { TopLevelSpec } from 'vega-lite';
+import type { LengthMap } from '../../sim/core/analysis/result/length-map.ts';
+import { type Room, layOutBands, encodeColumns } from './chart-style.ts';
+import {
+  MAP_OUTCOMES,
+  type MapOutcome,
+  classifyMapCell,
+  listMapOutcomes,
+  formatColumnHeading,
+  formatRowOutage,
+} from '../../sim/core/analysis/verdict/sweep/map-outcomes.ts';
+import { MAP_TONES } from '../../sim/core/document/configurations.ts';
+import { colour, chooseTextColour, type ColourName } from '../page/palette.ts';
+import { summariseWorst } from '../../sim/core/analysis/verdict/scorecard/scorecard-words.ts';
+import { impactOrder } from '../../sim/core/analysis/verdict/scorecard/impact-order.ts';
+
+const COUNTED = impactOrder.filter((column) => column !== 'outage');
+
+function chooseColours(outcome: MapOutcome): Record<'ground' | 'text', ColourName> {
+  if (outcome === 'clean') return { ground: 'running', text: 'ink' };
+  // A publisher knows of these, so they must not look like a loss.
+  if (outcome === 'unconfirmed') return { ground: 'unsureGround', text: 'ink' };
+  return { ground: chooseTextColour(MAP_TONES[outcome]), text: 'page' };
+}
+
+/** `taken` is the recommended row. The marks of the layer `cells` are in the order of rows, and then of columns. */
+export function chartMap(
+  { fault, columns, rows }: LengthMap,
+  taken: number | null,
+  room: Room,
+): TopLevelSpec {
+  const hasLengths = columns.length > 1;
+  const names = rows.map(({ label }, nth) => (nth === taken ? `best: ${label}` : label));
+  const outagePx = room.isNarrow ? 48 : 64;
+  const { frame, y } = layOutBands(names, room, { top: hasLengths ? 42 : 24, right: outagePx, bottom: 4 });
+  const values = rows.flatMap(({ name, cells }, row) =>
+    cells.map((cell, column) => {
+      const outcome = classifyMapCell(cell);
+      const { word, meaning } = MAP_OUTCOMES[outcome];
+      const figures = cell && summariseWorst(cell.scorecard, room.isNarrow ? 1 : 2, COUNTED);
+      const text = hasLengths ? word : figures || meaning;
+      return { row, column, configuration: name, seconds: columns[column]!.seconds, outcome, text };
+    }),
+  );
+  const domain = [...listMapOutcomes(rows)];
+  const paint = (part: 'ground' | 'text') =>
+    ({
+      field: 'outcome',
+      type: 'nominal',
+      legend: null,
+      scale: { domain, range: domain.map((each) => colour(chooseColours(each)[part])) },
+    }) as const;
+  const fontSize = room.isNarrow && hasLengths ? 10 : 12;
+  const x = encodeColumns(columns.map(formatColumnHeading), {
+    title: hasLengths ? `Length of the ${fault}` : null,
+    labelFontSize: fontSize,
+  });
+  const stressed = JSON.stringify([...rows.keys()].filter((nth) => nth === taken || rows[nth]!.isFix));
+  const labelFontWeight = { expr: `indexof(${stressed}, datum.value) < 0 ? 400 : 700` };
+  const named = { ...y, axis: { ...y.axis, labelFontWeight } };
+  const beside = { type: 'text', x: 'width', dx: outagePx - 2, align: 'right', fontSize } as const;
+  return {
+    ...frame,
+    data: { values },
+    layer: [
+      {
+        name: 'cells',
+        mark: { type: 'rect', cornerRadius: 3 },
+        encoding: { x, y: named, color: paint('ground') },
+      },
+      {
+        mark: { type: 'text', fontSize },
+        encoding: { x, y: named, text: { field: 'text' }, color: paint('text') },
+      },
+      {
+        data: { values: rows.map((each, row) => ({ row, outage: formatRowOutage(each) })) },
+        mark: beside,
+        encoding: { y: named, text: { field: 'outage' } },
+      },
+      { data: { values: [{}] }, mark: { ...beside, y: -12, text: 'outage', color: colour('muted') } },
+    ],
+    resolve: { scale: { color: 'independent' } },
+  };
+}

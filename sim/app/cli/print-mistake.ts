@@ -1,0 +1,21 @@
+/** Prints the errors that a user can correct. */
+import { ScenarioError, printScenarioError } from '../../core/scenario/problem.ts';
+import { wantsColour, type Terminal } from './terminal.ts';
+import { UsageError } from '../../core/inputs/usage-error.ts';
+import { OutputError } from '../shared/output-file.ts';
+import { toPrintable } from '../../core/analysis/words/printable.ts';
+
+/** False, without printing, for any other error. */
+export function printMistake(error: unknown, terminal: Terminal): boolean {
+  if (error instanceof ScenarioError) {
+    terminal.err(printScenarioError(error, { colour: wantsColour(terminal.paintErr) }));
+    return true;
+  }
+  if (error instanceof UsageError || error instanceof OutputError) {
+    const hint = error instanceof UsageError ? error.hint : undefined;
+    terminal.err(`${terminal.paintErr('red', 'watership:')} ${toPrintable(error.message)}\n`);
+    if (hint !== undefined) terminal.err(`  ${toPrintable(hint)}\n`);
+    return true;
+  }
+  return false;
+}

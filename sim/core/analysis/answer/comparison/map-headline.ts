@@ -1,0 +1,68 @@
+/** The sentences with which a map answers a matrix. Whatever they compare has met the same faults. */
+import type { LengthMap } from '../../result/length-map.ts';
+import type { SweepCell, Recommendation } from '../../verdict/sweep/sweep.ts';
+import { compareCells, findExposureGap, countUnfinishedRuns } from '../../verdict/sweep/measures.ts';
+import { describeLead } from '../../verdict/sweep/recommendation-words.ts';
+import {
+  dependsOnLength,
+  describeMapRow,
+  describeMapLengths,
+  listMapOutcomes,
+} from '../../verdict/sweep/map-outcomes.ts';
+import { describeFaultLengths } from '../../verdict/scorecard/scorecard-words.ts';
+
+export interface MappedFacts {
+  readonly map: LengthMap;
+  /** The configurations with the figures by which they were ranked. */
+  readonly contenders: readonly SweepCell[];
+}
+
+/** Why the configuration at `winner` beats that at `loser`. `cells` have the figures as written. */
+export function describeMapLead(
+  { map, contenders }: MappedFacts,
+  cells: readonly SweepCell[],
+  winner: number,
+  loser: number,
+): string {
+  const [own, rival] = [contenders[winner]!, contenders[loser]!];
+  const isUnfinished = countUnfinishedRuns(rival) > 0;
+  // The map is then left out, and the table has these figures.
+  if (!dependsOnLength(map) && compareCells(cells[winner]!, cells[loser]!) < 0)
+    return describeLead(cells[winner]!, cells[loser]!, isUnfinished);
+  const [ours, theirs] = [winner, loser].map((nth) => describeMapRow(map, map.rows[nth]!));
+  if (findExposureGap(own, rival) !== null && ours !== theirs)
+    return `In ${describeMapLengths(map)}, ${own.name} (${ours}) beats ${rival.name} (${theirs}).`;
+  return `In ${describeLongest(map)}, ${describeLead(own, rival, isUnfinished)}${describeRisks(map, winner)}`;
+}
+
+export function describeMapDraw(
+  { map, contenders }: MappedFacts,
+  { cell, compared }: Recommendation,
+): string {
+  const sentence = `None of the ${compared.length} configurations is clearly better in ${describeMapLengths(map)}.`;
+  return `${sentence} With ${contenders[cell]!.name}: ${describeMapRow(map, map.rows[cell]!)}.`;
+}
+
+/** Null if some configuration is safe from loss. One that stays partitioned has its loss ahead of it. */
+export function describeCommonLoss(
+  map: LengthMap,
+  { cell, compared, losers }: Recommendation,
+): string | null {
+  const worst = new Set(compared.map((nth) => listMapOutcomes([map.rows[nth]!])[0]!));
+  const best = map.rows[cell]!;
+  if (!worst.has('lost') || [...worst].some((each) => each !== 'lost' && each !== 'partitioned')) return null;
+  const fix = map.rows.find(({ isFix }) => isFix);
+  const isCured = fix?.cells.every((each) => each?.scorecard.lost === 0 && !each.scorecard.isIncomplete);
+  const harm = worst.has('partitioned') ? 'lose messages or stay partitioned' : 'lose messages';
+  const choice = losers.length > 0 ? `The least bad is ${best.name}` : `With ${best.name}`;
+  return `Every configuration can ${harm}${isCured ? '; the fix below lost none' : ''}. ${choice}: ${describeMapRow(map, best)}.`;
+}
+
+function describeLongest({ fault, columns }: LengthMap): string {
+  return describeFaultLengths(fault, [columns.findLast(({ isRanked }) => isRanked)!.seconds!]);
+}
+
+function describeRisks(map: LengthMap, nth: number): string {
+  const row = map.rows[nth]!;
+  return listMapOutcomes([row]).length > 1 ? ` Its risks: ${describeMapRow(map, row)}.` : '';
+}

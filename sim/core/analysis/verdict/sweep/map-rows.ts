@@ -1,0 +1,81 @@
+/** Sums up the runs of one configuration as a row of a map, and as a contender for the recommendation. */
+import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../result/length-map.ts';
+import type { SweepCell, Exposure } from './sweep.ts';
+import type { RankedRun } from './ranked-run.ts';
+import { mergeScorecards, hasImpact } from '../scorecard/scorecard-table.ts';
+import { seriousColumns } from '../scorecard/impact-order.ts';
+import { computeStatistics } from './statistics.ts';
+import { pickLongerOutage } from '../../words/key-metrics.ts';
+
+/** The seeds of one configuration with one length. */
+export interface LengthSample {
+  /** Without those that could not be made. */
+  readonly runs: readonly RankedRun[];
+  readonly worst: Omit<LengthCell, 'scorecard'> | null;
+}
+
+interface ScoredSample extends Pick<LengthSample, 'worst'> {
+  readonly runs: readonly Pick<RankedRun, 'scorecard'>[];
+}
+
+export function buildMapRow(
+  names: Pick<LengthRow, 'name' | 'label' | 'isFix'>,
+  columns: readonly LengthColumn[],
+  samples: readonly ScoredSample[],
+): LengthRow {
+  const cells = samples.map(({ runs, worst }, nth) => {
+    if (worst === null) return null;
+    const merged = mergeScorecards(runs.map(({ scorecard }) => scorecard));
+    const isIncomplete = merged.isIncomplete || runs.length < columns[nth]!.seeds;
+    return { scorecard: { ...merged, isIncomplete }, ...worst };
+  });
+  // The cell of a lost race says so. Its endless wait would hide what a tick time costs in all other runs.
+  const canRecover = samples.at(-1)!.runs.some(({ scorecard }) => scorecard.outage.end !== 'never');
+  const outage = samples
+    .flatMap(({ runs }) => runs.map(({ scorecard }) => scorecard.outage))
+    .filter(({ end }) => end !== 'never' || !canRecover)
+    .reduce(pickLongerOutage, { seconds: 0, end: 'recovered' });
+  return { ...names, outage, cells };
+}
+
+export function describeWrittenWorst({
+  worstSeed: seed,
+  worstCommand,
+  worstAnswer,
+}: SweepCell): LengthSample['worst'] {
+  return seed === null ? null : { seed, set: [], command: worstCommand, why: worstAnswer?.why ?? '' };
+}
+
+/** A map with one column. */
+export function mapWrittenRuns(cells: readonly SweepCell[]): LengthMap {
+  const seeds = Math.max(...cells.map(({ runs }) => runs));
+  const columns = [{ seconds: null, seeds, isWritten: true, isRanked: true, hasLightTraffic: false }];
+  const rows = cells.map((cell) =>
+    buildMapRow({ name: cell.name, label: cell.name, isFix: false }, columns, [
+      { runs: cell.scorecards.map((scorecard) => ({ scorecard })), worst: describeWrittenWorst(cell) },
+    ]),
+  );
+  return { fault: '', columns, rows };
+}
+
+/**
+ * Amounts are those of the longest fault, which every configuration has noticed. At other lengths they mostly measure
+ * the length itself, or luck in a race, so there only the kind of impact counts.
+ */
+export function toMapContender(
+  cell: SweepCell,
+  columns: readonly LengthColumn[],
+  samples: readonly LengthSample[],
+): SweepCell {
+  const ranked = samples.filter((_, nth) => columns[nth]!.isRanked);
+  const all = ranked.flatMap(({ runs }) => runs);
+  const longest = ranked.at(-1)!.runs;
+  const exposure = seriousColumns.map((column): Exposure => {
+    const shows = ({ scorecard }: RankedRun): boolean => hasImpact(scorecard, column);
+    if (!all.some(shows)) return 'never';
+    return longest.every(shows) ? 'always' : 'sometimes';
+  });
+  const planned = columns.reduce((sum, { seeds, isRanked }) => sum + (isRanked ? seeds : 0), 0);
+  const refused = planned - all.filter(({ scorecard }) => !scorecard.isIncomplete).length;
+  return { ...cell, ...computeStatistics(longest), exposure, refused, defects: 0 };
+}

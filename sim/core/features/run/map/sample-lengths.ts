@@ -1,0 +1,54 @@
+/** Makes the runs of a map. They decide no exit code. */
+import type { PlannedSet } from '../../../experiments/plan.ts';
+import type { LengthColumn } from '../../../analysis/result/length-map.ts';
+import type { LengthSample } from '../../../analysis/verdict/sweep/map-rows.ts';
+import type { Rounds } from '../../../experiments/rounds.ts';
+import { type RankedRun, rankRun, compareRuns } from '../../../analysis/verdict/sweep/ranked-run.ts';
+import { stageLength } from './stage-length.ts';
+import { reread } from '../../../fixes/edits/reread.ts';
+import { tryIfValid, toRereadOptions, formatChange } from '../../../fixes/edits/change.ts';
+import { formatReplayCommand } from '../../../engine/replay.ts';
+import { missesFault } from '../../../analysis/result/skipped-steps.ts';
+import type { RunResult } from '../../../analysis/result/result.ts';
+import { SECOND_US } from '../../../../model/time.ts';
+
+/** A sample for each of `plans` and `columns`, in one round. */
+export function* sampleLengths(
+  plans: readonly PlannedSet[],
+  columns: readonly LengthColumn[],
+): Rounds<readonly (readonly LengthSample[])[]> {
+  const rows = plans.map((plan) => columns.map((column) => startSample(plan, column)));
+  const jobs = rows.flat().flatMap(({ jobs: own }) => own);
+  yield {
+    scenarios: jobs.map(({ scenario }) => scenario),
+    getSeed: (nth) => jobs[nth]!.seed,
+    getRerun: (nth) => jobs[nth]!.rerun,
+    onRun: (nth, run) => {
+      if (run !== null && !missesFault(run.result, { failures: [] })) jobs[nth]!.add(run.result);
+    },
+  };
+  return rows.map((row) => row.map(({ sample }) => sample));
+}
+
+function startSample({ scenario: written, file, firstSeed }: PlannedSet, column: LengthColumn) {
+  const sample: { runs: RankedRun[]; worst: LengthSample['worst'] } = { runs: [], worst: null };
+  const changes = column.isWritten
+    ? []
+    : stageLength(written, Math.round(column.seconds! * SECOND_US), column.hasLightTraffic);
+  const scenario = changes && tryIfValid(() => reread(written, changes));
+  if (changes === null || scenario === null) return { sample, jobs: [] };
+  const { allowUnmodelled = false } = written.source;
+  const jobs = Array.from({ length: column.seeds }, (_, nth) => {
+    const seed = firstSeed + nth;
+    const rerun = (own = file): string =>
+      formatReplayCommand({ file: own, seed, ...toRereadOptions(written, changes), allowUnmodelled });
+    const add = (result: RunResult): void => {
+      const run = rankRun(result);
+      if (sample.runs.every((other) => compareRuns(run, other) < 0))
+        sample.worst = { seed, set: changes.map(formatChange), command: rerun(), why: result.answer.why };
+      sample.runs.push(run);
+    };
+    return { scenario, seed, rerun, add };
+  });
+  return { sample, jobs };
+}

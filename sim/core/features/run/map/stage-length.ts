@@ -1,0 +1,67 @@
+/** The changes that give a scenario one length of its fault, in a form that does not depend on the written length. */
+import type { Scenario } from '../../../scenario/model.ts';
+import type { Change } from '../../../fixes/edits/change.ts';
+import {
+  findMainFault,
+  resizeFault,
+  changeTime,
+  type FaultWithLength,
+} from '../../../experiments/fault-lengths.ts';
+import { isOriginator } from '../../../scenario/workload-roles.ts';
+
+const LIGHT_RATE_PER_SECOND = 1;
+/** Publishers go on for so long after the fault, which shows whether they recover. */
+const RECOVERY_US = 40_000_000;
+
+/** Null if the fault cannot have this length, because other steps depend on it. */
+export function stageLength(
+  scenario: Scenario,
+  lengthUs: number,
+  isLight: boolean,
+): readonly Change[] | null {
+  const fault = findMainFault(scenario);
+  if (fault === null) return null;
+  const resized = lengthUs === fault.lastsUs ? [] : resizeFault(scenario, fault, lengthUs)?.changes;
+  if (resized === undefined) return null;
+  const timed = isLastStep(scenario, fault)
+    ? [
+        ...resized.filter(({ path }) => path.startsWith('chaos.')),
+        ...moveStops(scenario, fault.atUs, lengthUs),
+      ]
+    : resized;
+  return [...timed, ...(isLight ? lightenTraffic(scenario) : [])];
+}
+
+/** Otherwise the traffic has to last for what follows. */
+function isLastStep({ chaos, workloads }: Scenario, { row, atUs, endings }: FaultWithLength): boolean {
+  return (
+    row.action.verb !== 'rolling_restart' &&
+    chaos.every((each) => endings.includes(each) || (each.when.kind === 'at' && each.when.atUs <= atUs)) &&
+    workloads.every(({ startUs }) => startUs <= atUs)
+  );
+}
+
+/** Clients that stop after the last publisher keep their distance from it. */
+function moveStops({ workloads }: Scenario, atUs: number, lengthUs: number): readonly Change[] {
+  const endUs = atUs + lengthUs + RECOVERY_US;
+  const lastUs = Math.max(atUs, ...workloads.filter(isOriginator).map(({ stopUs }) => stopUs ?? 0));
+  return workloads.flatMap(({ name, kind, stopUs }) =>
+    stopUs === null || stopUs <= atUs
+      ? []
+      : changeTime(`workloads.${name}.${kind}.stop`, stopUs, endUs + Math.max(0, stopUs - lastUs)),
+  );
+}
+
+/** Empty if the traffic is light already. */
+export function lightenTraffic({ workloads }: Scenario): readonly Change[] {
+  return workloads.filter(isOriginator).flatMap(({ name, kind, ratePerSecond: rate, messages }) => {
+    if (rate === null || rate <= LIGHT_RATE_PER_SECOND) return [];
+    const path = `workloads.${name}.${kind}`;
+    return [
+      { path: `${path}.rate`, value: `${LIGHT_RATE_PER_SECOND}/s` },
+      ...(messages === null
+        ? []
+        : [{ path: `${path}.messages`, value: Math.ceil((messages * LIGHT_RATE_PER_SECOND) / rate) }]),
+    ];
+  });
+}

@@ -1,0 +1,47 @@
+// `run --watch` answers after each change of its inputs, and outlives an invalid file.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { fileWith, inFolder, perform, terminalTo } from './captured.ts';
+import { watchRuns } from '../../../sim/app/cli/run/watch-runs.ts';
+import { runOnce } from '../../../sim/app/cli/run/run-command.ts';
+import { readRunOptions } from '../../../sim/app/cli/run/run-options.ts';
+import { simulate } from '../../../sim/core/engine/simulate.ts';
+
+const write = (name: string, more = ''): string =>
+  fileWith('watched.yaml', `name: ${name}\nnodes: [a]\n${more}`);
+
+test('each valid change rewrites the report, and nothing else does', async () => {
+  const report = inFolder('watched.html');
+  const options = readRunOptions({
+    operands: [write('first')],
+    options: { report, 'no-cache': true, trace: inFolder('watched.ndjson') },
+  });
+  // A trace takes one run, so the third change is a usage error.
+  const changes = [
+    () => report,
+    () => write('typo', 'nodse: 1'),
+    () => write('many', 'seeds: 2'),
+    () => write('second'),
+  ];
+  const titles: string[] = [];
+  let err = '';
+  const terminal = terminalTo({ out: () => undefined, err: (text) => void (err += text) });
+  const context = { terminal, loadEngine: () => Promise.resolve(simulate), workers: null, debug: false };
+  const code = await watchRuns(options, (own) => runOnce(own, context), terminal, {
+    watch: () => undefined,
+    next: () => {
+      titles.push(/<title>.*?: (\w+)/.exec(readFileSync(report, 'utf8'))![1]!);
+      return Promise.resolve(changes.length === 0 ? null : [changes.shift()!()]);
+    },
+  });
+  expect([code, titles]).toEqual([0, ['first', 'first', 'first', 'first', 'second']]);
+  expect(err.match(/^Changed/gm)).toHaveLength(3);
+  expect(err).toMatch(/watched\.yaml:3:1[^]*--trace takes one run/);
+});
+
+test('standard input cannot be watched', async () => {
+  expect(await perform(['run', '-', '--watch'])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('needs files'),
+  });
+});
