@@ -29,7 +29,9 @@ export function checkClaims(answer: Answer, runCommand: CommandRunner): readonly
       [
         ...checkSetup(
           claim,
-          claims.includes(claim) || advice!.kind === 'repair' ? written : advice!.command || written,
+          claims.includes(claim) || claim.as_written || advice!.kind === 'repair'
+            ? written
+            : advice!.command || written,
         ),
         ...checkMetric(claim, runCommand),
       ].map(([kind, problem]) => ({ kind: `claim: ${kind}`, claim: claim.text, problem })),

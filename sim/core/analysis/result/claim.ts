@@ -30,4 +30,6 @@ export interface Claim {
   /** The highest in `runs`. An outage is in seconds, or null if it never ends. `ends` is 1 for a bad ending. */
   readonly value: number | null;
   readonly runs: readonly RepeatableRun[];
+  /** Present if something remains that the change cannot affect, and only runs without it have shown that. */
+  readonly as_written?: true;
 }

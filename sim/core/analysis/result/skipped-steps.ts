@@ -1,4 +1,5 @@
 import type { RunResult } from './result.ts';
+import type { StepOutcome } from './step-outcome.ts';
 
 /** True if `other` missed a fault that `original` had. Such a run says nothing about the same faults. */
 export function missesFault(
@@ -7,4 +8,12 @@ export function missesFault(
 ): boolean {
   const count = ({ failures }: typeof other): number => failures.filter((each) => each.step_skipped).length;
   return count(other) > count(original);
+}
+
+/** True if a step that took effect in `original` did nothing in `other`, such as a start that overtook its stop. */
+export function disablesStep(other: Pick<RunResult, 'steps'>, original: Pick<RunResult, 'steps'>): boolean {
+  const list = ({ steps = [] }: typeof other, outcome: StepOutcome['outcome']): readonly string[] =>
+    steps.flatMap((each) => (each.outcome === outcome ? `${each.line} ${each.step}` : []));
+  const [effective, idle] = [list(original, 'took_effect'), list(original, 'no_effect')];
+  return list(other, 'no_effect').some((step) => effective.includes(step) && !idle.includes(step));
 }

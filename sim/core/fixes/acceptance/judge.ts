@@ -1,6 +1,7 @@
 /** Judges a setup, not a run: on the user's own run, and on other seeds and lengths of its fault. */
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import { disablesStep } from '../../analysis/result/skipped-steps.ts';
 import { measureScorecard, type ScorecardColumn } from '../../analysis/verdict/scorecard/scorecard.ts';
 import { aimVariations, RUN_BUDGET } from '../../experiments/aim-variations.ts';
 import { describeOwnRun, type FaultVariation } from '../../experiments/fault-lengths.ts';
@@ -136,8 +137,15 @@ export class Judge {
     for (const [nth, trial] of made.entries()) {
       const variation = variations[nth]!;
       if (trial === null) this.undecided += 1;
-      else if (trial.run !== this.trials.baseline.run) this.variations.set(variation, { variation, trial });
+      else if (trial.run !== this.trials.baseline.run && this.keepsSteps(trial))
+        this.variations.set(variation, { variation, trial });
     }
+  }
+
+  /** False if varying the fault has taken away the effect of one of the user's steps. That is another scenario. */
+  keepsSteps({ variation, run }: Trial): boolean {
+    const isVaried = variation.some(({ path }) => path.startsWith('chaos.'));
+    return !isVaried || !disablesStep(run.result, this.trials.baseline.run.result);
   }
 
   private *aim(count: number): Steps<readonly FaultVariation[]> {

@@ -15,6 +15,8 @@ import type { Scenario } from '../../scenario/model.ts';
 import { tabulateFix } from './advice-tables.ts';
 import { formatChanges } from './alternatives.ts';
 import { listAffectedCluster } from '../trials/affected.ts';
+import { furtherTimeouts } from '../../../model/catalog/rules/companions.ts';
+import { listCandidates } from '../candidates/candidates.ts';
 import { hasLeak, listOutcomes } from '../candidates/causes.ts';
 import { checkFix, completeChecks, type FixCheck, isMitigation, planChecks, sparesLeak } from './checks.ts';
 import { describeChoices } from './choices.ts';
@@ -134,7 +136,28 @@ export class Advisor {
       (yield* judge.findObjection(step.edits)) === null &&
       (yield* this.gate.examine(step.edits)).objection === null;
     if (isAdvised) return yield* this.describeFix(step.edits, step.kind);
-    return { described: yield* this.describeNoFix(further, choice), evidence, further, trial: null };
+    const described = yield* this.describeNoFix(further, choice);
+    const relief = described.sentence === '' ? yield* this.findCitedRelief() : null;
+    return relief
+      ? yield* this.describeFix(relief, 'stopgap')
+      : { described, evidence, further, trial: null };
+  }
+
+  /** A cited timeout that shortens a long wait, if by too little to be a fix, is better advice than none. */
+  private *findCitedRelief(): Steps<Edits | null> {
+    const { judge, gate, scenario, run } = this;
+    const { outage } = run.result.scorecard;
+    const impact = yield* judge.findImpact([]);
+    if (impact !== 'outage' || outage.end === 'never' || outage.seconds < LONG_OUTAGE_S) return null;
+    for (const move of listCandidates(scenario, run).cited) {
+      if (judge.trials.isExhausted) break;
+      const isTimeout = furtherTimeouts.some((part) => part === this.found.completer.findPart(move[0]!));
+      if (!isTimeout || move[0]!.direction === 'higher') continue;
+      const edits = this.found.completer.complete([move]);
+      if ((yield* judge.findObjection(edits, { impact })) !== null) continue;
+      if ((yield* gate.examine(edits)).objection === null) return edits;
+    }
+    return null;
   }
 
   /** A change that helps the user's own run but loses over the variations is the user's decision. */

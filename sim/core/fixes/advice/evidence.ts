@@ -13,8 +13,16 @@ import { type FaultVariation, markMoreTraffic } from '../../experiments/fault-le
 import { formatChanges } from './alternatives.ts';
 import type { FixCheck } from './checks.ts';
 import { type Edits, listChanges } from '../edits/edit.ts';
-import { claimChecked, claimRemains, claimShownHazard, type FixedRun, listWaysOut } from './fix-claims.ts';
+import {
+  claimChecked,
+  claimRemains,
+  claimShownHazard,
+  claimUntouched,
+  type FixedRun,
+  listWaysOut,
+} from './fix-claims.ts';
 import type { Judge } from '../acceptance/judge.ts';
+import { listShortages } from '../trials/affected.ts';
 import { listFailureChanges } from '../trials/other-failures.ts';
 import { endsBadly, openEnd, type RaceCase } from '../trials/races.ts';
 import type { TradeOff } from '../search/safety-gate.ts';
@@ -77,9 +85,13 @@ export class EvidenceCollector {
     ];
     // The answer only mentions messages at stake if the run of the table has some.
     const cured = decisive === 'at_stake' ? gain : decisive;
+    const untouched = this.findUntouchedRace(left);
     const claims = [
-      cured && claimChecked(distinct, shown.scorecard, cured),
+      cured === null || (cured === 'ends' && untouched)
+        ? null
+        : claimChecked(distinct, shown.scorecard, cured),
       claimRemains(left, shown.scorecard, stated) ?? (left.includes(shown) ? claimShownHazard(shown) : null),
+      untouched && claimUntouched(untouched),
     ];
     const limit = judge.trials.scenario.settlesUntilQuiet ? 'limits' : 'settle';
     const untested = judge.undecided + judge.countUnfinished(edits, pairs.length);
@@ -93,6 +105,27 @@ export class EvidenceCollector {
       ].filter((sentence) => sentence !== ''),
       lostRace: (this.mayLoseRace() && [...ended, ...left].find(isBad)?.each) || null,
     };
+  }
+
+  /**
+   * A run as written in which nodes fail to rejoin, if the change is only to queues and clients. Such a change merely
+   * reshuffles that race, so its own runs may all miss it.
+   */
+  private findUntouchedRace(left: readonly CaseRun[]): CaseRun | null {
+    const changes = listChanges(this.edits);
+    const sparesNodes = changes.every(({ path }) =>
+      /^(?:queues|policies|exchanges|bindings|workloads)\b/.test(path),
+    );
+    if (this.found.races === null || changes.length === 0 || !sparesNodes) return null;
+    for (const [each, { variation, trial }] of this.judge.variations) {
+      const { result } = trial.run;
+      const [ending] = result.scorecard.ends;
+      const isRace =
+        (ending === 'node_down' || ending === 'partitioned') && listShortages(result).length === 0;
+      if (isRace && !left.some(({ scorecard }) => scorecard.ends.includes(ending)))
+        return this.record(trial, each, nameFault(variation));
+    }
+    return null;
   }
 
   private *runLightCases(): Steps<readonly CaseRun[]> {
@@ -173,7 +206,7 @@ export class EvidenceCollector {
   /** Empty if the run could not be made. */
   private *run(each: TrialCase, subject: string): Steps<readonly CaseRun[]> {
     const trial = yield* this.judge.trials.test(this.edits, each);
-    return trial === null ? [] : [this.record(trial, each, subject)];
+    return trial === null || !this.judge.keepsSteps(trial) ? [] : [this.record(trial, each, subject)];
   }
 
   private record(trial: Trial, each: TrialCase, subject: string): CaseRun {

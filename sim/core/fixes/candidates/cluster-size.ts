@@ -9,13 +9,11 @@ import { changeArguments, listNamedQueues, type NamedQueue } from '../edits/decl
 import { isMap } from '../edits/draft.ts';
 import { createEdit, type Edit, type Edits } from '../edits/edit.ts';
 import { toWrittenForm } from '../edits/sites.ts';
+import { addReplicas, GROUP_SIZE, REPLICAS_MAX } from './replica-count.ts';
 import { rehearsesUpgrade } from './upgrade-edits.ts';
 
 /** The smallest cluster that keeps a majority without one node, and the default size of a quorum queue. */
 export const MAJORITY_NODES = 3;
-/** Each further replica slows every confirm. */
-const REPLICAS_MAX = 5;
-const GROUP_SIZE = 'x-quorum-initial-group-size';
 const NEW_ZONE = 'tiebreaker';
 
 /** True if a step takes away exactly half of the nodes, so that one more would leave a majority. */
@@ -31,14 +29,9 @@ export function splitsEvenly(scenario: Scenario): boolean {
   return scenario.chaos.some(({ action }) => 2 * countHit(action) === scenario.nodes.length);
 }
 
-/** Five replicas for a quorum queue that has the default of three. Null if its cluster has no room for them. */
+/** Null unless it is a quorum queue that can have more replicas. */
 export function growQueue(scenario: Scenario, queue: NamedQueue): Edit | null {
-  const { nodes } = scenario;
-  const members = nodes.filter(
-    (node) => node.clustered && node.cluster === (queue.cluster ?? nodes[0]!.cluster),
-  );
-  if (!isQuorum(queue) || GROUP_SIZE in queue.arguments || members.length < REPLICAS_MAX) return null;
-  const changes = changeArguments(scenario, queue, { [GROUP_SIZE]: REPLICAS_MAX });
+  const changes = isQuorum(queue) ? addReplicas(scenario, queue) : [];
   if (changes.length === 0) return null;
   return createEdit({
     target: changes[0]!.path,

@@ -2,6 +2,7 @@
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
+import { buildAdviceLines } from '../../analysis/answer/fix-text/advice-lines.ts';
 import { formatShortList, list, quote } from '../../analysis/words/phrases.ts';
 import type { Policy, Scenario } from '../../scenario/model.ts';
 import { findQuorumObstacle, listRefusedArguments } from '../../scenario/predictions/quorum-conversion.ts';
@@ -21,6 +22,7 @@ import {
 import type { Edit, Edits } from '../edits/edit.ts';
 import { changePolicy, listClassicKeys } from '../edits/policies.ts';
 import type { SettingSite } from '../edits/sites.ts';
+import { addReplicas, REPLICAS_MAX } from './replica-count.ts';
 
 export const QUEUE_TYPE_KEYS = ['type', 'x-queue-type'];
 const TYPE_PATH = /\.(?:type|arguments\.x-queue-type)$/;
@@ -86,20 +88,26 @@ export function completeConversion(site: SettingSite, edit: Edit): Edit {
   });
   const refused = [...new Set(group.flatMap(listRefused))];
   const durable = group.some(isTransient) ? ['durable: true'] : [];
+  const queues = group.flatMap((each) => each.queues);
+  const replicas = queues.slice(0, 1).flatMap((queue) => addReplicas(scenario, queue));
   const remarks = [
+    ...(replicas.length > 0 ? [`with ${REPLICAS_MAX} replicas`] : []),
     ...durable.map((text) => `with ${text}`),
     ...(refused.length > 0 ? [`without ${list(refused)}`] : []),
     ...(group.length > 1 ? ['in every declaration'] : []),
   ];
   const texts = [...durable, ...refused.map((name) => `# remove ${name}`)];
-  const queues = group.flatMap((each) => each.queues);
   return [...groupBy(queues, (queue) => findPolicy(scenario, queue))].reduce<Edit>(
     (sofar, [policy, own]) => (policy === undefined ? sofar : leavePolicy(scenario, sofar, policy, own)),
     {
       ...edit,
-      changes,
+      changes: [...changes, ...replicas],
       instruction: edit.instruction + (remarks.length === 0 ? '' : ` (${remarks.join(', ')})`),
-      lines: [...edit.lines, ...texts.map((text) => ({ place: 'queue', text }) as const)],
+      lines: [
+        ...edit.lines,
+        ...buildAdviceLines(replicas),
+        ...texts.map((text) => ({ place: 'queue', text }) as const),
+      ],
     },
   );
 }

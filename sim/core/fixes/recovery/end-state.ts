@@ -62,6 +62,13 @@ export function listOtherSides(state: EndState): readonly (readonly string[])[] 
     .toSorted((a, b) => a.length - b.length);
 }
 
+/** The running nodes that a peer has removed from the cluster without their knowing. */
+export function listForgottenNodes({ members }: RunResult): readonly string[] {
+  return Object.keys(members).filter((node) =>
+    members[node]!.some((peer) => members[peer]?.includes(node) === false && members[peer].length > 1),
+  );
+}
+
 /** The queues that exist, without those that the broker has named. */
 export function listQueues({ scenario, result }: EndState): readonly KeyedQueue[] {
   const named = new Map(

@@ -9,7 +9,7 @@ import type { Change } from '../edits/change.ts';
 import { createEdit } from '../edits/edit.ts';
 import type { Steps, Trial, Trials } from '../trials/trials.ts';
 import { ClientCopies } from './client-copies.ts';
-import type { EndState } from './end-state.ts';
+import { type EndState, listForgottenNodes } from './end-state.ts';
 import type { RecoveryMove } from './move.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
 
@@ -110,6 +110,7 @@ export class Rehearsals {
       problems: [
         ...scorecard.ends,
         ...(scorecard.absentNodes ?? []).map((node) => `absent ${node}`),
+        ...listForgottenNodes(result).map((node) => `forgotten ${node}`),
         ...stalledClients.map((name) => `client ${name}`),
         ...failedProbes.map(([name]) => `probe ${name}`),
         ...new Set(stuck.map(({ queue }) => `stuck ${queue}`)),

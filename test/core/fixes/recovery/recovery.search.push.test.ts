@@ -130,6 +130,12 @@ chaos: [{ at: 3s, rabbitmqctl: stop_app }, { at: 10s, rabbitmqctl: reset }, { at
   expect(plan.steps).toMatchObject([{ move: 'join_cluster', is_irreversible: true }, { move: 'grow' }]);
 });
 
+test('a cluster is not whole while it has forgotten a running node', () => {
+  const { plan } = recover(`nodes: [n1, n2, n3]
+chaos: [{ at: 4s, partition: [n3], for: 26s }, { at: 40s, rabbitmqctl: forget_cluster_node rabbit@n3 }]`);
+  expect(listMoves(plan)).toContain('join_cluster');
+});
+
 test('a run that ends well makes no further run', () => {
   expect(recover(single('kill: n1, for: 5s'))).toMatchObject({ plan: undefined, runs: 0 });
 });

@@ -6,6 +6,7 @@ import { toFullNodeName } from '../../../scenario/settings/shell-commands.ts';
 import {
   type EndState,
   listBrokenParts,
+  listForgottenNodes,
   listLastingStalls,
   listLeaders,
   listNodes,
@@ -192,7 +193,8 @@ export function rejoinNode(state: EndState): readonly RecoveryOffer[] {
   const { members, queues } = result;
   const isAlone = (node: string): boolean => members[node]?.length === 1;
   const failed = scenario.statefulSet === undefined ? listNodes(state, 'down', 'stopped') : [];
-  return [...listNodes(state, 'running').filter(isAlone), ...failed].flatMap((node) => {
+  const forgotten = listForgottenNodes(result);
+  return [...forgotten, ...listNodes(state, 'running').filter(isAlone), ...failed].flatMap((node) => {
     const peers = listRunningPeers(state, node);
     const peer = peers.find((each) => !isAlone(each)) ?? peers[0];
     if (peer === undefined) return [];
@@ -217,7 +219,11 @@ export function rejoinNode(state: EndState): readonly RecoveryOffer[] {
       instruction: `Reset ${node}, which erases its data, and join it to ${peer}`,
       acts: [
         stopApp(node),
-        typeCommand(node, ['rabbitmqctl', 'reset'], WAIT_SECONDS.stop),
+        typeCommand(
+          node,
+          ['rabbitmqctl', forgotten.includes(node) ? 'force_reset' : 'reset'],
+          WAIT_SECONDS.stop,
+        ),
         typeCommand(node, ['rabbitmqctl', 'join_cluster', toFullNodeName(peer)], WAIT_SECONDS.stop),
         startApp(node),
       ],
