@@ -81,7 +81,7 @@ export function drawLanes(rows: readonly ChartView[], widthPx: number): SheetPar
 
 function drawHeadline({ label, tone, headline }: SheetWords, widthPx: number): SheetPart {
   const badgePx = label.length * 10.5 + 20;
-  const lines = wrapLines(headline, countCharacters(widthPx - badgePx - 14, HEADLINE_PX, true), 2);
+  const lines = wrapLines(headline, countCharacters(widthPx - badgePx - 14, HEADLINE_PX, true), 4);
   const { svg, heightPx } = drawLines(lines, HEADLINE_PX, 'font-weight="700"');
   const badge =
     drawRect({ x: 0, y: 3, width: badgePx, height: 25 }, `rx="4" fill="${colour(chooseTextColour(tone))}"`) +

@@ -37,20 +37,21 @@ export function describeMapLead(
 
 export function describeMapDraw(
   { map, contenders }: MappedFacts,
-  { cell, compared }: Recommendation,
+  { cell }: Recommendation,
 ): string {
-  const sentence = `None of the ${compared.length} configurations is clearly better in ${describeMapLengths(map)}.`;
+  const sentence = `No configuration is clearly better in ${describeMapLengths(map)}.`;
   return `${sentence} With ${contenders[cell]!.name}: ${describeMapRow(map, map.rows[cell]!)}.`;
 }
 
-/** Null if some configuration is safe from loss. One that stays partitioned has its loss ahead of it. */
+/** Null unless the best one loses messages, and each other one does too, or has its loss ahead in a partition. */
 export function describeCommonLoss(
   map: LengthMap,
   { cell, compared, losers }: Recommendation,
 ): string | null {
   const worst = new Set(compared.map((nth) => listMapOutcomes([map.rows[nth]!])[0]!));
   const best = map.rows[cell]!;
-  if (!worst.has('lost') || [...worst].some((each) => each !== 'lost' && each !== 'partitioned')) return null;
+  if (listMapOutcomes([best])[0] !== 'lost') return null;
+  if ([...worst].some((each) => each !== 'lost' && each !== 'partitioned')) return null;
   const fix = map.rows.find(({ isFix }) => isFix);
   const isCured = fix?.cells.every((each) => each?.scorecard.lost === 0 && !each.scorecard.isIncomplete);
   const harm = worst.has('partitioned') ? 'lose messages or stay partitioned' : 'lose messages';

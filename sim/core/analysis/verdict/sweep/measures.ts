@@ -86,7 +86,9 @@ export function findLead(own: Contender, rival: Contender): ScorecardColumn | 'l
   const hasShortTick = (own.ticktimeOffsetUs ?? 0) < Math.min(0, rival.ticktimeOffsetUs ?? 0);
   const gap = findExposureGap(own, rival);
   if (gap === null) return hasShortTick ? null : findLeadInAmounts(omitLostRaces(own), omitLostRaces(rival));
-  return gap.isBetter && !(hasShortTick && gap.isRace) ? gap.column : null;
+  // A longer one only postpones them, so it is luck if its seeds have lost none.
+  const hasLongTick = (own.ticktimeOffsetUs ?? 0) > Math.max(0, rival.ticktimeOffsetUs ?? 0);
+  return gap.isBetter && !((hasShortTick || hasLongTick) && gap.isRace) ? gap.column : null;
 }
 
 /** A few seeds cannot tell which of two configurations loses a race more often, so their other runs are compared. */

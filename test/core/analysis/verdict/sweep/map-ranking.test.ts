@@ -24,6 +24,7 @@ test.each([
     [{ wait: range(80) }, expose('never', 90)],
     [{ wait: range(160) }, expose('never', 120)],
   ],
+  ['it does not win by luck in a race', [{}, expose('sometimes')], [{}, expose('never', 120)]],
   ['a tie goes to the default', [{}, expose('never')], [{}, expose('never', 120)]],
   ['any other tie ignores the order', [{}, { values: { x: 1, y: 2 } }], [{}, { values: { y: 1, x: 2 } }]],
 ] as const)('%s', (_, best, other) => {
