@@ -1,8 +1,6 @@
 /** The outage of a run: the longest time in which a client could not work. Every figure for it comes from here. */
 import type { LongestOutage } from './measured-run.ts';
 import type { ClientOutage, RunResult, Stall, StallKind } from './result.ts';
-import type { Workload } from '../../scenario/model.ts';
-import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 
 export type WaitedResult = Pick<RunResult, 'worst_clients' | 'standstills' | 'queue_waits'>;
 
@@ -40,47 +38,6 @@ export function measureOutage(result: WaitedResult & Pick<RunResult, 'duration'>
     ...stalls.flatMap((stall) => stall.waited_until_stop ?? []),
   );
   return cutShort >= seconds ? { seconds: cutShort, end: 'cut_short' } : { seconds, end: 'recovered' };
-}
-
-/** The outage of some workloads, with all their instances. That of the run is the longest of all its workloads. */
-export function measureWorkloadOutage(
-  result: WaitedResult & Pick<RunResult, 'duration' | 'by_workload'>,
-  workloads: readonly Workload[],
-): LongestOutage {
-  const names = new Set([...workloads, ...workloads.flatMap(getWorkloadClients)].map(({ name }) => name));
-  const isOwn = (client: string): boolean => names.has(client);
-  const { blocked, with_backlog: backlog } = result.worst_clients;
-  return measureOutage({
-    duration: result.duration,
-    worst_clients: {
-      without_confirm: findOwnConfirmWait(result, names),
-      without_delivery: null,
-      ...(blocked && isOwn(blocked.client) && { blocked }),
-      ...(backlog && isOwn(backlog.client) && { with_backlog: backlog }),
-    },
-    queue_waits: result.queue_waits?.filter(({ consumers }) => consumers.some(isOwn)),
-    standstills: result.standstills.flatMap((stall) => {
-      const { clients, client_waits: waits } = stall;
-      const own = clients.filter(isOwn);
-      // A stall that names no client, such as a cluster that is down, is that of all.
-      if (own.length === 0 && clients.length > 0) return [];
-      return waits ? { ...stall, longest_wait: Math.max(...own.map((name) => waits[name]!)) } : stall;
-    }),
-  });
-}
-
-/** A result has the times of the longest wait only, and the lengths of the others. */
-function findOwnConfirmWait(
-  result: WaitedResult & Pick<RunResult, 'by_workload'>,
-  names: ReadonlySet<string>,
-): ClientOutage | null {
-  const longest = findConfirmWait(result);
-  if (longest === null || names.has(longest.client)) return longest;
-  const until = [...names].reduce(
-    (most, name) => Math.max(most, result.by_workload[name]?.['longest_without_confirm'] ?? 0),
-    0,
-  );
-  return { client: '', from: 0, until };
 }
 
 /** The length of the outage in seconds, apart from stalls that last to the end of the run. */

@@ -21,7 +21,7 @@ import {
   takesClientsDown,
 } from './failover.ts';
 import { judgeDamage } from '../../analysis/verdict/expectations/judge-damage.ts';
-import { measureWorkloadOutage } from '../../analysis/result/waits.ts';
+import { measureWorkloadOutage } from '../../analysis/result/workload-outage.ts';
 
 interface CellProblem extends Omit<Failure, 'line'> {
   /** Null if the run hit a limit or proved nothing, or the fault did not happen. */

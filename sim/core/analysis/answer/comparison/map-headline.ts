@@ -35,10 +35,7 @@ export function describeMapLead(
   return `In ${describeLongest(map)}, ${describeLead(own, rival, isUnfinished)}${describeRisks(map, winner)}`;
 }
 
-export function describeMapDraw(
-  { map, contenders }: MappedFacts,
-  { cell }: Recommendation,
-): string {
+export function describeMapDraw({ map, contenders }: MappedFacts, { cell }: Recommendation): string {
   const sentence = `No configuration is clearly better in ${describeMapLengths(map)}.`;
   return `${sentence} With ${contenders[cell]!.name}: ${describeMapRow(map, map.rows[cell]!)}.`;
 }
