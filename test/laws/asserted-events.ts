@@ -100,11 +100,11 @@ interface StatedCause {
 }
 
 export function* checkAssertedEvents(recording: RunRecording): Generator<Violation> {
-  const { answer, standstills, causes } = recording.run.result;
+  const { answer, standstills: stalls, causes } = recording.run.result;
   const stated: readonly StatedCause[] = [
     ...(answer.chain?.links ?? []),
     ...(answer.columns?.flatMap(({ cause }) => cause ?? []) ?? []),
-    ...standstills,
+    ...stalls,
     ...causes,
   ];
   for (const { kind = '', hazard = '', actor, nodes = actor ? [actor] : [] } of stated)
