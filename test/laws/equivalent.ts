@@ -52,6 +52,8 @@ function createLaw(name: string, share: number, edit: NeutralEdit): AnswerLaw {
     for (const seed of trial.listSeeds(SEEDS_MAX)) {
       const [one, other] = [trial.runWithout([], seed), trial.runEdited(edited, seed)];
       if (one === null || other === null) return null;
+      // A subscriber that the fault hits has an outage of its own.
+      if (other.standstills.some(({ clients }) => clients.includes(BYSTANDER))) return null;
       written.push(one);
       changed.push(other);
       if (compareRuns(name, written, changed).length === 0) break;

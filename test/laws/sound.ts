@@ -2,6 +2,7 @@
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import type { ChaosRow } from '../../sim/core/scenario/model.ts';
 import type { Violation } from '../checker/violation.ts';
+import { checkDeletedQueue, checkStallBeginning } from './cause-periods.ts';
 import { type ExplainedDamage, isNamed, listDamage, listSteps } from './damage.ts';
 import type { AnswerLaw } from './law.ts';
 import type { AnswerTrial } from './trial.ts';
@@ -13,7 +14,11 @@ const SHRINKAGE_MIN = 0.1;
 export const checkSound: AnswerLaw = (trial) => {
   const damage = listDamage(trial.result).filter(({ lines }) => lines.length > 0);
   if (damage.length === 0) return null;
-  return damage.flatMap((each) => [...checkSteps(trial, each), ...checkQueues(trial, each)]);
+  return [
+    ...damage.flatMap((each) => [...checkSteps(trial, each), ...checkQueues(trial, each)]),
+    ...checkStallBeginning(trial),
+    ...checkDeletedQueue(trial),
+  ];
 };
 
 function shrinks(damage: ExplainedDamage, before: RunResult | null, after: RunResult | null): boolean {

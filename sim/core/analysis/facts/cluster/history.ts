@@ -29,6 +29,7 @@ import { Recipients } from './recipients.ts';
 import { Removals } from './removals.ts';
 import { ShortageHistory } from './shortages.ts';
 import { type Span, Spans } from './spans.ts';
+import { StoppedMembers } from './stopped-members.ts';
 import { Vacancies } from './vacancies.ts';
 import { WaitHistory } from './wait-history.ts';
 
@@ -77,6 +78,7 @@ export class History extends FactLog {
   readonly recipients: Recipients;
   readonly removals: Removals;
   readonly missingRoutes: MissingRoutes;
+  readonly stoppedMembers: StoppedMembers;
   readonly vacancies: Vacancies;
   /** The periods in which a link had more to send than its bandwidth allows. Known when the run has ended. */
   saturations: readonly LinkSaturation[] = [];
@@ -101,6 +103,7 @@ export class History extends FactLog {
     this.recipients = new Recipients(journal, this.waits);
     this.removals = new Removals(journal, this.records);
     this.missingRoutes = new MissingRoutes(journal, this.records, this.queues, this.removals);
+    this.stoppedMembers = new StoppedMembers(journal, this);
     this.vacancies = new Vacancies(journal, this.records);
     this.watchSteps();
     this.linkToQueues();

@@ -148,7 +148,7 @@ export function describeStallCause(stall: Stall, reason: Reason): DescribedCause
   return {
     kind: reason.kind,
     key: reason.key,
-    sentence: `${cause} ${formatCitation(hazard, rule, `at ${formatCitedTime((fault?.time ?? from) * 1_000_000)}`)}.`,
+    sentence: `${cause} ${formatCitation(hazard, rule, `at ${formatCitedTime(reason.timeUs || from * 1_000_000)}`)}.`,
     plainSentence: `${cause}.`,
     text: cause,
     afterOutages: reason.afterOutages ?? null,

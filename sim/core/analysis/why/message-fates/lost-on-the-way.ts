@@ -76,7 +76,7 @@ const whileHomeWasDown = (message: LostCase): DecisionMoment => {
   const { decision, queue, history, publisher } = message;
   if (decision?.kind !== 'connection_lost') return whileAway(message);
   const { timeUs } = decision;
-  const connection = history.client(publisher).connections.all.findLast(({ fromUs }) => fromUs < timeUs);
+  const connection = history.workloadOf(publisher).connections.all.findLast(({ fromUs }) => fromUs < timeUs);
   const outages = queue!.outages.filter(
     ({ fromUs, untilUs }) => fromUs < timeUs && untilUs > (connection?.fromUs ?? timeUs),
   );

@@ -145,7 +145,7 @@ export const asUnroutable: LossCauseRows = [
   },
   {
     kind: 'unbound',
-    when: all(wasMissed, wentWithNode, not(missedDurable), wasDeclaredAgain),
+    when: all(wasMissed, (message) => deletionBehind(message) !== undefined, wasDeclaredAgain),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
     text: ({ node, queue, exchange }) =>

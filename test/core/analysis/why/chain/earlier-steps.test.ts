@@ -63,6 +63,20 @@ describe('without a rerun, "Why" names both steps', () => {
       },
     ],
     [
+      'if two drained nodes take the quorum',
+      {
+        nodes: 'oak, ash, elm',
+        type: 'quorum',
+        publish: 'via: elm, republish_unconfirmed: true',
+        consume: 'via: elm',
+        steps: [
+          'at: 5s, rabbitmq-upgrade: drain, on: oak',
+          'at: 25s, rabbitmq-upgrade: drain, on: ash',
+          'at: 38s, rabbitmq-upgrade: revive, on: oak',
+        ],
+      },
+    ],
+    [
       'if a node that is down is forgotten',
       {
         type: 'classic',
@@ -90,6 +104,18 @@ test('returned messages lead back to the deleted binding', () => {
   expect(answer.columns!.find(({ column }) => column === 'refused')!.cause!.faults).toMatchObject([
     { time: 5 },
   ]);
+});
+
+test('once a deleted queue is declared again, messages are lost for want of its binding', () => {
+  const steps = [
+    'at: 5s, rabbitmqctl: delete_queue mails',
+    'at: 10s, amqp: { queue.declare: { queue: mails, durable: true } }',
+  ];
+  const { answer } = createTrial({ type: 'classic', steps }).recording.run.result;
+  expect(answer.columns![0]).toMatchObject({
+    column: 'lost',
+    cause: { kind: 'found_unbound', faults: [{ time: 5 }] },
+  });
 });
 
 test('reruns add a step that made the damage possible, although no record leads to it', () => {

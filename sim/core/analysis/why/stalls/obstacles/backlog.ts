@@ -149,9 +149,8 @@ export class BacklogExplainer {
   private findHoldUp(queue: string, period: Span): readonly LoggedRecord[] {
     const workloads = this.listConsumers(queue, period.fromUs);
     if (workloads.length === 0 && this.history.queue(queue).link === null) return [];
-    const found = listEntryRecords(
-      this.obstacles.explain({ ...period, workloads, queue, wants: 'relief', isLasting: false }),
-    );
+    const reason = this.obstacles.explain({ ...period, workloads, queue, wants: 'relief', isLasting: false });
+    const found = [reason, ...(reason?.further ?? [])].flatMap(listEntryRecords);
     if (found.length > 0) return found;
     const facts = [...this.findDeadLink(queue, period.fromUs), ...this.findBurst(queue, period.fromUs)];
     return facts.flatMap(({ number }) => this.history.records.get(number) ?? []);

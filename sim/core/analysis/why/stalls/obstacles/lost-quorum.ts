@@ -6,7 +6,7 @@ import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 
 export interface LostQuorum {
   readonly members: number;
-  /** The members that were down or in a partitioned zone, in the order in which they went. */
+  /** The members that were down, stopped or in a partitioned zone, in the order in which they went. */
   readonly missing: readonly string[];
   /** The partitioned zone of all missing members; null if any of them was down instead. */
   readonly zone: string | null;
@@ -30,7 +30,9 @@ export function listLostQuorums(
       const span = each.node === node ? history.behind(each.because, 'step') : null;
       return span === null ? [] : { node, span, zone: each.zone };
     });
-    const outages = history.node(node).outages.all.map((span) => ({ node, span, zone: null }));
+    const outages = [...history.node(node).outages.all, ...history.stoppedMembers.list(queue.name, node)].map(
+      (span) => ({ node, span, zone: null }),
+    );
     return [...partitions, ...outages].filter(({ span }) => measureOverlapUs(span, period) > 0);
   });
   const listMissing = (timeUs: number) =>
