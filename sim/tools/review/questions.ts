@@ -34,8 +34,8 @@ const QUESTIONS: Readonly<Record<FactName, readonly [topic: string, question: st
   ],
 };
 
-export function nameTopic(fact: FactName): string {
-  return QUESTIONS[fact][0];
+export function nameTopic(fact: FactName | 'env_example'): string {
+  return fact === 'env_example' ? '.env.example' : QUESTIONS[fact][0];
 }
 
 export function listQuestions(

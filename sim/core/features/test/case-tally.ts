@@ -76,6 +76,7 @@ import { StepRemarks } from '../../analysis/verdict/setup-notes/step-outcomes.ts
 import { checkBlame } from '../run/index.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import { collectSettings } from './settings.ts';
+import { listLeadingGuesses } from './guessed-failure.ts';
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
 
@@ -236,7 +237,10 @@ export class CaseTally {
   }
 
   /** The parts of the report that depend on which cell is the worst. */
-  private explain(): Pick<CaseReport, 'survival' | 'findings' | 'story' | 'leading_risks'> {
+  private explain(): Pick<
+    CaseReport,
+    'survival' | 'findings' | 'story' | 'leading_risks' | 'leading_guesses'
+  > {
     const { survival, failed, coverage, planned } = this;
     const ofCell = this.summariseWorstCell();
     const summary = ofCell ?? this.summary;
@@ -261,11 +265,18 @@ export class CaseTally {
             columns: this.listFailedColumns(),
           })
         : (survival?.leadingRisks ?? []);
+    const shown = ofCell && survival?.shown;
+    const guesses = listLeadingGuesses(
+      planned.plan.scenario,
+      (shown ?? failed)?.run.impacts ?? [],
+      shown?.cell.outcome.failedColumns ?? this.listFailedColumns(),
+    );
     return {
       ...(survival && { survival: this.reportGrid(survival) }),
       findings: [...this.findings.values(), ...ofGrid].toSorted(compareByPlace),
       story: summary,
       ...(this.worst === 'failed' && risks.length > 0 && { leading_risks: risks }),
+      ...(guesses.length > 0 && { leading_guesses: guesses }),
     };
   }
 
@@ -289,7 +300,7 @@ export class CaseTally {
     const { survival } = this;
     if (survival === null || report.survival === undefined) return report;
     yield* repeatFailedCells([survival], (_, { seed, fault }, file) => this.replay(seed, file, fault));
-    const { leading_risks: _earlier, ...rest } = report;
+    const { leading_risks: _risks, leading_guesses: _guesses, ...rest } = report;
     const { findings, ...explained } = this.explain();
     const ofBaseline = report.findings.filter(({ kind }) => kind === 'moved');
     return this.addAcceptingLine({ ...rest, ...explained, findings: [...findings, ...ofBaseline] });

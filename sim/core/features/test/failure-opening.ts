@@ -9,6 +9,7 @@ import { formatChangedSetting, listChangedSettings } from './settings.ts';
 const CHANGES_MAX = 4;
 
 export function describeOpening({
+  leading_guesses: guesses,
   leading_risks: risks = [],
   changed_settings: changes = [],
 }: CaseReport): Blocks {
@@ -18,10 +19,15 @@ export function describeOpening({
     field('Risk', [`${text} `, literal(location === null ? '' : `${location.file}:${location.line}`)]),
   );
   return [
+    guesses !== undefined && { ...field('Guess', formatGuesses(guesses)), tone: 'unsure' },
     only(TERMINAL, announceRisks(risks)),
     only('page', ofPage),
     field('Edited', '', abridge(lines, CHANGES_MAX)),
   ];
+}
+
+function formatGuesses(guesses: readonly string[]): string {
+  return `This failure may come from what the scenario assumes: ${guesses.join('; ')}. Check that first.`;
 }
 
 /** The failed expectations and gaps that the opening does not state. */
@@ -37,12 +43,14 @@ export function listFurtherFindings({
 
 /** For reporters that have no blocks. */
 export function formatOpeningLines({
+  leading_guesses: guesses,
   leading_risks: risks = [],
   changed_settings: changes = [],
 }: CaseReport): readonly string[] {
   const rest = changes.length > CHANGES_MAX ? [`and ${changes.length - CHANGES_MAX} more`] : [];
   const edits = [...changes.slice(0, CHANGES_MAX).map(formatChangedSetting), ...rest];
   return [
+    ...(guesses === undefined ? [] : [`Guess: ${formatGuesses(guesses)}`]),
     ...abridgeRisks(risks).map(
       ({ text, location }) => `Risk: ${location ? `${location.file}:${location.line}: ` : ''}${text}`,
     ),

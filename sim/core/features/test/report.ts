@@ -247,6 +247,8 @@ const caseReport = z.strictObject({
   changed_settings: z.array(changedSetting).optional(),
   /** The risks behind a failure, the most likely first. Absent if there are none. */
   leading_risks: z.array(leadingRisk).optional(),
+  /** The entries of `assumed` that concern all the damage that failed the run in `story`. Absent if there are none. */
+  leading_guesses: z.array(z.string()).optional(),
   /** The further runs of `--vary-faults`. A baseline leaves them out. Absent if there are none. */
   varied_runs: z.array(variedRun).optional(),
   /** Who got what with the first seed. Absent if no run ended, and in reports of earlier versions. */

@@ -88,6 +88,8 @@ interface TestedCase {
         }[];
       }
     | undefined;
+  /** The scenario's guesses that can account for a failure. */
+  readonly leading_guesses?: readonly string[] | undefined;
   /** The risks behind a failure, the most likely first. */
   readonly leading_risks?:
     | readonly {

@@ -52,7 +52,7 @@ export function buildAuditAnswer(
   const sentences = [
     shown.headline + describeDependent(risks.length - certain.length) + explainPass(risks),
     ...(examination.assumed.some(({ kind }) => kind === 'env_example')
-      ? ['The values in .env.example are assumed.']
+      ? ['The values in .env.example are assumed: copy it to .env to confirm them.']
       : []),
     setAsideSentence(inSection('known').length, inSection('accepted').length),
   ];
@@ -149,6 +149,8 @@ function explainPass(risks: readonly JudgedFinding[]): string {
   if (risks.length === 0 || risks.some(({ fails }) => fails)) return '';
   if (risks.some((risk) => risk.newer_than_baseline))
     return ' This does not fail the audit, because the baseline predates the check. Review it, and update the baseline.';
+  if (risks.every((risk) => risk.depends_on?.includes('env_example')))
+    return ' This fails the audit only with --fail-undecided.';
   if (risks.some((risk) => failsByDefault(risk, 'audit'))) return '';
   return ' This fails the audit only with --all-risks.';
 }

@@ -33,7 +33,7 @@ export interface AuditFinding extends Finding {
   /** The guesses on which it rests, if there are any. `message` ends with them. */
   readonly assumes?: readonly string[];
   /** The guessed facts without which it may not hold, if there are any. */
-  readonly depends_on?: readonly FactName[];
+  readonly depends_on?: readonly (FactName | 'env_example')[];
   /** True if a simulation showed the impact; false if the problem was only observed. */
   readonly proven: boolean;
   /** Present if and only if the finding is proven. */

@@ -35,6 +35,7 @@ import { addInferredNames, listInferredQueues } from './gate/inferred-queues.ts'
 import { markGuessed } from './gate/guessed-findings.ts';
 import { listQuestions } from '../questions.ts';
 import type { Cluster } from '../rules/index.ts';
+import { readWithoutExample, weighExample } from './gate/env-example.ts';
 
 export interface AuditRequest extends Omit<SourceOptions, 'signal' | 'onProgress'>, ExamineOptions {
   /** Folders, files, a snapshot folder, or the URL of a management API. */
@@ -111,6 +112,7 @@ export async function audit(request: AuditRequest, options: FeatureOptions = {})
     timeLimit: Deadline | undefined,
     replacedFiles?: ReadonlyMap<string, string>,
     earlier?: AuditSources,
+    readsExample = canReadFilesAgain(request),
   ) =>
     readAuditSources(
       [request.sources].flat(),
@@ -118,6 +120,7 @@ export async function audit(request: AuditRequest, options: FeatureOptions = {})
         ...request,
         timeLimit,
         replacedFiles,
+        readsExample,
         signal: joinSignals(timeLimit),
       },
       earlier?.applications,
@@ -127,6 +130,7 @@ export async function audit(request: AuditRequest, options: FeatureOptions = {})
   let result: AuditResult | undefined;
   try {
     const sources = await read(timeLimit);
+    const plain = await readWithoutExample(sources, () => read(timeLimit, undefined, sources, false));
     const clients = sources.clusters.flatMap(({ application }) =>
       application ? [...application.publishers, ...application.consumers] : [],
     );
@@ -142,7 +146,11 @@ export async function audit(request: AuditRequest, options: FeatureOptions = {})
     };
     return await runFeature(
       async function* (session) {
-        const examination = yield* examine(sources, session, request, { deadline, timeLimit, onSurveyed });
+        const whole = yield* examine(sources, session, request, { deadline, timeLimit, onSurveyed });
+        const examination =
+          plain === null
+            ? whole
+            : weighExample(whole, yield* examine(plain, session, {}, { deadline, timeLimit }));
         const findings = examination.findings.map((each) => markGuessed(each, examined.get(each.cluster)!));
         const inferredQueues = listInferredQueues([...examined.values()]);
         const accepted = gate.accepted.map((each) => addInferredNames(each, inferredQueues));
@@ -166,10 +174,12 @@ export async function audit(request: AuditRequest, options: FeatureOptions = {})
 }
 
 /** A running cluster would get every request twice. */
-function canReadAgain({ sources, conf = [], facts }: AuditRequest, { clusters }: AuditSources): boolean {
-  return (
-    clusters.every((each) => !('derived' in each)) && [sources, conf, facts ?? []].flat().every(canReadTwice)
-  );
+function canReadAgain(request: AuditRequest, { clusters }: AuditSources): boolean {
+  return clusters.every((each) => !('derived' in each)) && canReadFilesAgain(request);
+}
+
+function canReadFilesAgain({ sources, conf = [], facts }: AuditRequest): boolean {
+  return [sources, conf, facts ?? []].flat().every(canReadTwice);
 }
 
 function deductTime(budget: Budget | undefined, spentMs: number): Budget | undefined {

@@ -165,6 +165,11 @@ function describeSection(
     const file = scenarioFiles.get(number);
     return section(
       { id: `finding-${number}`, number, tag, title: formatTitle(data, finding) },
+      finding.depends_on !== undefined &&
+        only(
+          ['markdown', 'page'],
+          field('Guess', `This depends on ${list(finding.depends_on.map(nameTopic))}.`),
+        ),
       body,
       file !== undefined && only(TERMINAL, command('Rerun', formatCommandLine(['run', file]))),
     );

@@ -9,6 +9,7 @@ import {
   findDecidingFacts,
   isInvented,
   listOverruledAnswers,
+  listOverrulingAnswers,
   knows,
   listUnjudged,
   type Risk,
@@ -82,6 +83,7 @@ function noteLimits(source: AuditSource, audit: ClusterAudit): void {
   for (const { reason, location } of cluster.application?.exempt ?? [])
     audit.skip('exempt', reason, { location });
   for (const message of listOverruledAnswers(cluster)) audit.skip('unused_answer', message);
+  for (const message of listOverrulingAnswers(cluster)) audit.assume('overruling_answer', message);
   const files = cluster.runtime === null ? cluster.deployment : null;
   for (const guess of files?.scenario?.guesses ?? [])
     if (affectsAudit(guess, cluster)) audit.assume(guess.kind, guess.sentence);

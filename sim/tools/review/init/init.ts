@@ -14,6 +14,7 @@ import {
   describeSource,
   findDecidingFacts,
   listOverruledAnswers,
+  listOverrulingAnswers,
   type ModelledCluster,
   requireModel,
   collectSetupRisks,
@@ -50,7 +51,7 @@ export async function init(
   const given = typeof cluster === 'string' ? { sources: [cluster] } : cluster;
   if (!('sources' in given)) return writeFirstScenario(describeNamedFiles(importClusterFiles(given)));
   const notes: string[] = [];
-  const chosen = await readChosenSource({ signal, ...given }, (note) => notes.push(note));
+  const chosen = await readChosenSource({ signal, ...given, readsExample: true }, (note) => notes.push(note));
   if (chosen.source === 'scenario')
     throw new UsageError(`${chosen.file} is already a scenario`, 'run it with watership run');
   const result = writeFirstScenario(requireModel(describeSource(chosen)), chosen.factsFile);
@@ -76,7 +77,7 @@ function writeFirstScenario(cluster: ModelledCluster, factsFile: string | null =
     caveats: model.assumptions.map(({ message }) => message),
     warnings,
     questions: listQuestions([{ name: cluster.name, facts: findDecidingFacts(cluster) }], factsFile),
-    notes: [...notes, ...listOverruledAnswers(cluster)],
+    notes: [...notes, ...listOverruledAnswers(cluster), ...listOverrulingAnswers(cluster)],
     leftOut,
     ...(queues.length >= SURVEYED_QUEUES_MIN && {
       queueRisks: surveyQueues(collectSetupRisks(cluster)).risks,

@@ -50,6 +50,13 @@ export interface AppBinding {
   readonly key: string;
 }
 
+export interface ClientAddress {
+  readonly setting: string;
+  /** Never print them: an unescaped password can look like a host. */
+  readonly hosts: readonly string[];
+  readonly location: FindingLocation;
+}
+
 interface AppClient {
   /** The shortest end of its file's path that no other client has. */
   readonly name: string;
@@ -59,6 +66,8 @@ interface AppClient {
   readonly configuredQueue?: string | undefined;
   /** Its library or framework, as a scenario names it under `client`. Absent if that is not modelled. */
   readonly client?: string | undefined;
+  /** Absent unless its framework's settings name the brokers, in one way and without placeholders. */
+  readonly address?: ClientAddress | undefined;
   /** True if that reconnects by itself. */
   readonly reconnects?: boolean;
   /** Further settings of its framework. */

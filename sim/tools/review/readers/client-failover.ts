@@ -11,6 +11,8 @@ import {
   toAnsweredFact,
   toGuessedFact,
 } from './cluster-answers.ts';
+import { findHostRoute, isRouteKnown, joinRoutes } from './broker-hosts.ts';
+import type { ProjectCluster } from './project/project.ts';
 
 export interface ClientFailover {
   /** Those of the client that has the fewest. */
@@ -18,6 +20,8 @@ export interface ClientFailover {
   readonly reconnect: DecidingFact<boolean>;
   /** The services that show the addresses, those with the fewest first. Empty unless the addresses were read. */
   readonly services: readonly ClientService[];
+  /** True if some client code belongs to none of them, and so is taken to know every node. */
+  readonly hasOtherClients: boolean;
   /** The clients whose library reconnects, while others may not. */
   readonly recovering: readonly string[];
 }
@@ -25,34 +29,83 @@ export interface ClientFailover {
 export function findClientFailover(
   answers: ClusterAnswers,
   nodeCount: number,
-  services: readonly ClientService[] = [],
+  deployment?: ProjectCluster | null,
   application?: Application | null,
 ): ClientFailover {
+  const clients = [...(application?.publishers ?? []), ...(application?.consumers ?? [])];
+  const services = deployment ? listServices(deployment, clients) : [];
   const ranked = services.toSorted((a, b) => (a.nodes.length || nodeCount) - (b.nodes.length || nodeCount));
-  const read = readAddresses(ranked, nodeCount);
+  const otherFile = [...clients, ...(application?.unread ?? [])]
+    .flatMap(({ location }) => location?.file ?? [])
+    .find((file) => findService(ranked, file) === undefined);
+  const read = readAddresses(ranked, nodeCount, otherFile);
   const isConfirmed = read.origin === 'read' && read.value === answers.addresses?.value;
   const addresses = answers.addresses && !isConfirmed ? toAnsweredFact(answers.addresses) : read;
-  const clients = [...(application?.publishers ?? []), ...(application?.consumers ?? [])];
   const ofCode = readReconnect(clients, application?.unread ?? []);
   return {
     addresses,
     reconnect: answers.reconnect ? toAnsweredFact(answers.reconnect) : ofCode,
     services: addresses.origin === 'read' ? ranked : [],
+    hasOtherClients: addresses.origin === 'read' && otherFile !== undefined,
     recovering:
       ofCode.origin === 'read' ? [] : clients.flatMap(({ name, reconnects }) => (reconnects ? name : [])),
   };
 }
 
-function readAddresses(services: readonly ClientService[], nodeCount: number): ClientFailover['addresses'] {
+/** A service's variables override the settings in its code. */
+function listServices(
+  deployment: ProjectCluster,
+  clients: readonly AppPublisher[],
+): readonly ClientService[] {
+  const { clientServices = [] } = deployment;
+  const configured = [...new Map(clients.map((each) => [each.name, each])).values()].flatMap(
+    ({ name, address, location: { file } }) =>
+      address === undefined || clientServices.some((each) => hasCode(each, file))
+        ? []
+        : {
+            name,
+            variable: address.setting,
+            location: address.location,
+            codePath: file,
+            ...joinRoutes(address.hosts.map((host) => findHostRoute(host, deployment))),
+          },
+  );
+  return [...clientServices, ...configured.filter(isRouteKnown)];
+}
+
+function hasCode({ codePath }: ClientService, file: string): boolean {
+  return codePath !== null && !path.relative(codePath, file).startsWith('..');
+}
+
+/** The nearest service that is built from the file, or else one with a ready image that is named after its folder. */
+function findService(services: readonly ClientService[], file: string): ClientService | undefined {
+  const [nearest] = services
+    .filter((each) => hasCode(each, file))
+    .toSorted((a, b) => b.codePath!.length - a.codePath!.length);
+  return (
+    nearest ??
+    services.find(
+      ({ name, codePath, location }) =>
+        codePath === null && path.relative(path.dirname(location.file), file).split(path.sep).includes(name),
+    )
+  );
+}
+
+function readAddresses(
+  services: readonly ClientService[],
+  nodeCount: number,
+  otherFile: string | undefined,
+): ClientFailover['addresses'] {
   if (services[0] === undefined) return toGuessedFact('all', 'No address of a client was read.');
   const { nodes, usesProxy, location } = services[0];
   if (nodes.length === 1) return { value: 'one', origin: 'read', location };
-  const unclear = services.find((each) => each.nodes.length === 0 && !each.usesProxy);
+  const unclear = services.find((each) => !isRouteKnown(each));
   if (unclear !== undefined)
     return toGuessedFact(
       'all',
       `Variable ${unclear.variable} of service ${quote(unclear.name)} leaves that open.`,
     );
+  if (otherFile !== undefined) return toGuessedFact('all', `No address was read for ${otherFile}.`);
   const share = nodes.length < nodeCount ? 'some' : 'all';
   return { value: usesProxy ? 'load_balancer' : share, origin: 'read', location };
 }
@@ -82,10 +135,9 @@ export function toFailoverKeys(
   nodes: readonly string[],
   code: Pick<AppPublisher, 'name' | 'location'> | null,
 ): DataMap {
-  const isBuiltFrom = ({ folder }: ClientService): boolean =>
-    code !== null && folder !== null && !path.relative(folder, code.location.file).startsWith('..');
-  const [nearest] = services.filter(isBuiltFrom).toSorted((a, b) => b.folder!.length - a.folder!.length);
-  const positions = (nearest ?? services[0])?.nodes ?? (addresses.value === 'one' ? [0] : []);
+  const service = code === null ? services[0] : findService(services, code.location.file);
+  const positions =
+    addresses.origin === 'answered' && addresses.value === 'one' ? [0] : (service?.nodes ?? []);
   const via = positions.flatMap((nth) => nodes[nth] ?? []);
   return {
     ...(via.length > 0 && via.length < nodes.length && { via }),

@@ -28,16 +28,21 @@ export interface DecidingFact<Value> {
   readonly reason?: string;
 }
 
-/** A Compose service whose variables name its broker. */
-export interface ClientService {
+/** Where an address leads. */
+export interface BrokerRoute {
+  /** Positions in the cluster's list of nodes. Empty for a proxy, or if they are not known. */
+  readonly nodes: readonly number[];
+  /** True for a proxy in front of every node. */
+  readonly usesProxy: boolean;
+}
+
+/** A Compose service whose variables name its broker, or a client whose settings do. */
+export interface ClientService extends BrokerRoute {
   readonly name: string;
   readonly variable: string;
   readonly location: FindingLocation;
-  /** The context of its build; null if it has none. */
-  readonly folder: string | null;
-  /** Positions in the cluster's list of nodes. Empty for a proxy, or if its variables leave them open. */
-  readonly nodes: readonly number[];
-  readonly usesProxy: boolean;
+  /** The context of its build, or the client's file; null for an image that is built elsewhere. */
+  readonly codePath: string | null;
 }
 
 export function toAnsweredFact<Value>(answer: OwnerAnswer<Value>): DecidingFact<Value> {

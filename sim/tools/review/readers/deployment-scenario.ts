@@ -48,7 +48,7 @@ export function completeModel(
     ...scripted,
     ...(answers.queues ? listAnsweredPolicies(answers.queues, read, source.application) : []),
   ];
-  const failover = findClientFailover(answers, files.nodes.length, files.clientServices, source.application);
+  const failover = findClientFailover(answers, files.nodes.length, files, source.application);
   const application = addProvisionedQueues(source.application, files);
   const additions = { application, hasClientCode, failover, policies: policies.map(({ fields }) => fields) };
   const isChanged =

@@ -15,6 +15,8 @@ export function runInTime<Result>(limit: ReadingLimit | undefined, work: () => R
 export interface ReadContext {
   /** Files that the user passed as configuration, whatever they are called. */
   readonly conf?: readonly string[] | undefined;
+  /** Guesses from `.env.example`. Only for a caller whose exit code does not rest on the guess. */
+  readonly readsExample?: boolean;
   readonly timeLimit?: ReadingLimit | undefined;
   /** Texts that take the place of these files, to see what a change of them would do. */
   readonly replacedFiles?: ReadonlyMap<string, string> | undefined;

@@ -103,10 +103,11 @@ export async function readSources(
     return { source: 'scenario', name: scenario.name, file, scenario };
   });
   const paths = [...others.filter((operand) => !isScenarioFile(operand)), ...conf];
+  const context = running === undefined ? options : { ...options, readsExample: false };
   const project =
     paths.length === 0
       ? null
-      : runInTime(options.timeLimit, () => readProject(paths, undefined, options.render, options));
+      : runInTime(options.timeLimit, () => readProject(paths, undefined, options.render, context));
   const settingsFiles = conf.map((file) => path.normalize(file));
   if (running !== undefined) {
     // Whatever they are called, these files are read as the running cluster's settings.

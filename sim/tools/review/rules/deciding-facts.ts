@@ -6,6 +6,7 @@ import { findNodeDoubt } from '../readers/project/node-count.ts';
 import { locate } from '../readers/value-origin.ts';
 import { type Cluster, type ClusterQueue, knows } from './cluster/cluster.ts';
 import { listNames } from './rule.ts';
+import { citeLine } from '../readers/cluster/guess.ts';
 
 export interface DecidingFacts extends Pick<ClientFailover, 'addresses' | 'reconnect'> {
   readonly nodes: DecidingFact<number>;
@@ -34,7 +35,7 @@ export function findFailover({
   runtime,
   application,
 }: Cluster): ClientFailover {
-  return findClientFailover(answers, nodes.length, runtime ? [] : deployment?.clientServices, application);
+  return findClientFailover(answers, nodes.length, runtime ? null : deployment, application);
 }
 
 function findNodeCount({ answers, nodes, deployment, runtime, origins }: Cluster): DecidingFacts['nodes'] {
@@ -79,6 +80,18 @@ function findQueueDoubt(cluster: Cluster, knownTypes: readonly string[]): string
   return mayBeMirrored && !knows(cluster, 'policies')
     ? 'A policy that was not read may mirror the classic queues.'
     : null;
+}
+
+/** The answers that overrule the sources, each as a sentence. */
+export function listOverrulingAnswers(cluster: Cluster): readonly string[] {
+  const read = findFailover({ ...cluster, answers: {} });
+  return (['addresses', 'reconnect'] as const).flatMap((fact) => {
+    const { value, location } = read[fact];
+    const answer = cluster.answers?.[fact]?.value ?? value;
+    return location === null || answer === value
+      ? []
+      : `The answer "${fact}: ${answer}" is used, although ${citeLine(location)} suggests "${value}".`;
+  });
 }
 
 /** The answers that the sources overrule, each as a sentence. */

@@ -62,6 +62,7 @@ export {
   findDecidingFacts,
   hasGuessedType,
   listOverruledAnswers,
+  listOverrulingAnswers,
 } from './deciding-facts.ts';
 export { listUnjudged } from './cluster/unjudged.ts';
 export { addGuesses, describeDoubted } from './messaging/guesses.ts';

@@ -7,6 +7,7 @@ import { init } from '../../../../sim/tools/review/init/init.ts';
 import { FACTS_FILE, QUEUE_TYPES } from '../../../../sim/tools/review/readers/cluster-answers.ts';
 import { auditStatically } from '../readers/application/audited.ts';
 import { compose, type Files, repository } from '../readers/project/repository.ts';
+import { listLeadingGuesses } from '../../../../sim/core/features/test/guessed-failure.ts';
 
 function deploy(services: object = {}, image = 'rabbitmq:4.3'): Files {
   const lines = Object.entries(services).map(([name, keys]) => `  ${name}: ${JSON.stringify(keys)}\n`);
@@ -17,6 +18,7 @@ function deploy(services: object = {}, image = 'rabbitmq:4.3'): Files {
 }
 
 const connect = (environment: object, build = '.') => ({ build, environment });
+const proxy = (folder: string) => ({ image: 'haproxy', volumes: [`./${folder}/haproxy.cfg:/haproxy.cfg`] });
 const java = (line = ''): Files => ({
   'Mill.java': `import com.rabbitmq.client.*;
     class Mill { void run(Channel channel) { ${line}
@@ -136,10 +138,21 @@ test.each<[object, string | null]>([
   [{ RABBITMQ_HOST: 'mq1', RABBITMQ_BACKUP_HOST: '${OTHER}' }, null],
   [{ RABBITMQ_HOST: 'mq1', FALLBACK: 'mq2,mq3' }, null],
   [{ RABBITMQ_HOSTS: 'mq1,elsewhere' }, null],
+  [{ RABBITMQ_HOST: 'narrow' }, null],
+  [{ RABBITMQ_HOST: 'unseen' }, null],
   [{ WAIT_FOR: 'mq1:5672' }, null],
 ])('the addresses in %j are %s', async (environment, value) => {
-  const others = { lb: { image: 'haproxy' }, setup: connect({ RABBITMQ_HOST: 'mq1' }) };
-  const data = await examine(deploy({ mill: connect(environment), ...others }));
+  const others = {
+    lb: proxy('all'),
+    narrow: proxy('one'),
+    unseen: proxy('none'),
+    setup: connect({ RABBITMQ_HOST: 'mq1' }),
+  };
+  const data = await examine({
+    ...deploy({ mill: connect(environment), ...others }),
+    'all/haproxy.cfg': ['mq1', 'mq2', 'mq3'].map((host) => `  server ${host} ${host}:5672 check`).join('\n'),
+    'one/haproxy.cfg': 'server a mq1:5672\n# server b mq2:5672\n# server c mq3:5672',
+  });
   expect(data.clusters[0]!.facts!.addresses).toMatchObject(
     value ? { value, origin: 'read' } : { origin: 'guessed' },
   );
@@ -153,10 +166,86 @@ test('each client gets the addresses of the service that is built from its code'
       ...deploy({ a: connect({ AMQP_HOST: 'mq2' }, 'a'), b: connect({ AMQP_HOST: 'mq3,mq1' }, 'b') }),
       'a/mill.py': python('rye'),
       'b/oven.py': python('dough'),
+      'c/shop.py': python('buns'),
     }),
   );
   expect(scenario).toContain('queue: rye, via: [mq2]');
   expect(scenario).toContain('queue: dough, via: [mq3, mq1]');
+  expect(scenario).toMatch(/queue: buns, via: \[mq\d, mq\d, mq\d\]/);
+});
+
+const spring = (setting: string): Files => ({
+  'application.properties': `spring.rabbitmq.${setting}`,
+  'Mill.java': `import org.springframework.amqp.rabbit.annotation.RabbitListener;
+    class Mill { @RabbitListener(queues = "rye") void grind(String sack) {} }`,
+});
+const CELERY = 'from celery import Celery\napp = Celery(broker="amqp://a:hush@mq2//")\ngrind.delay()';
+const pin = (name: string): Files =>
+  deploy({ mill: connect({ AMQP_HOST: 'mq1,mq2,mq3' }), [name]: connect({ AMQP_HOST: 'mq1' }) });
+
+test.each<[string, string | null, Files]>([
+  ['a worker', 'one', pin('import-worker')],
+  ['a setup job', 'all', pin('init-rabbitmq')],
+  ['what may be a job', null, pin('order-import')],
+  [
+    'code of no service',
+    null,
+    { ...deploy({ ui: { image: 'ui', environment: { AMQP_HOST: 'mq1,mq2,mq3' } } }), ...java() },
+  ],
+  ['a list in Spring', 'all', { ...deploy(), ...spring('addresses=mq1:5672,mq2:5672,mq3:5672') }],
+  ['a placeholder', null, { ...deploy(), ...spring('host=${HOST:mq1}') }],
+  [
+    'two profiles',
+    null,
+    { ...deploy(), ...spring('host=mq1'), 'application-prod.properties': 'spring.rabbitmq.host=lb' },
+  ],
+  ['a variable over a setting', 'all', { ...EVERY_NODE, ...spring('host=mq1') }],
+  ['a Service', 'load_balancer', { 'mill.yaml': OPERATOR, ...spring('host=mill.farm.svc') }],
+  ['a pod', 'one', { 'mill.yaml': OPERATOR, ...spring('host=mill-server-0.mill-nodes') }],
+  ['a foreign host', null, { 'mill.yaml': OPERATOR, ...spring('host=mill.farm.example') }],
+  ['a URL in Celery', 'one', { ...deploy(), 'mill.py': CELERY }],
+])('with %s, the addresses are %s', async (_, value, files) => {
+  const data = await examine(files);
+  expect(data.clusters[0]!.facts!.addresses).toMatchObject(
+    value ? { value, origin: 'read' } : { origin: 'guessed' },
+  );
+  expect(JSON.stringify(data)).not.toContain('hush');
+});
+
+test('an answer that overrules the files is named', async () => {
+  const { assumed } = await examine({ ...pin('oven'), [FACTS_FILE]: 'addresses: all' });
+  expect(assumed.map(({ kind }) => kind)).toContain('overruling_answer');
+});
+
+test('only the findings that rest on .env.example need the flag to fail', async () => {
+  const files = {
+    ...deploy({}, '${RABBITMQ_IMAGE}'),
+    '.env.example': 'RABBITMQ_IMAGE=rabbitmq:3.12',
+    [FACTS_FILE]: 'queues: quorum\naddresses: all\nreconnect: true',
+    known: { watership_audit_baseline: 2, rule_set: 2, findings: [] },
+  };
+  expect((await examine(files)).passed).toBe(true);
+  expect((await auditStatically(repository(files), { failUndecided: true })).passed).toBe(false);
+  const root = repository({
+    ...files,
+    'compose.yaml': compose({ image: 'rabbitmq:3.12', mem_limit: '${LIMIT}' }),
+    '.env.example': 'LIMIT=4g',
+  });
+  expect((await auditStatically(root, { baseline: path.join(root, 'known') })).passed).toBe(false);
+});
+
+test('no secret of .env.example is repeated', async () => {
+  const environment = {
+    RABBITMQ_DEFAULT_PASS: '${A}',
+    RABBITMQ_ERLANG_COOKIE: '${A}',
+    UPSTREAM: '${B}',
+    RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: '${C}',
+  };
+  const root = repository({
+    'compose.yaml': compose({ environment }),
+    '.env.example': 'A=hush\nB=amqp://a:hush@far\nC=-setcookie hush -rabbit default_pass hush',
+  });
+  expect(JSON.stringify([await auditStatically(root), await init(root)])).not.toContain('hush');
 });
 
 test.each([
@@ -213,6 +302,29 @@ test('.env.example is a guess that yields to .env, and fails no older baseline',
     '4.2',
   );
 });
+
+test.each([
+  [UNREAD, 'outage', ['assumed-queue'], ['invented queue']],
+  [UNREAD, 'outage', ['assumed-queue', 'own'], []],
+  [UNREAD, 'ends', [], []],
+  [{ 'mill.py': python() }, 'lost', ['sacks'], ['the type']],
+  [java(), 'outage', ['sacks'], []],
+  [java(), 'unconfirmed', ['sacks'], ['invented publisher']],
+  [{}, 'not_recovered', ['assumed-queue'], ['invented clients']],
+] as const)(
+  'a failure names only the guesses of init that concern all of it: %#',
+  async (files, column, queues, words) => {
+    const { scenario } = await init(repository({ ...deploy(), ...files }));
+    const impact = {
+      column,
+      queues: column === 'outage' ? [] : queues,
+      clients: queues.map((queue) => `${queue}-publisher`),
+    };
+    expect(listLeadingGuesses(loadText('mill.yaml', scenario)[0]!, [impact], [column])).toEqual(
+      words.map((word) => expect.stringContaining(word)),
+    );
+  },
+);
 
 test('a leftover key does not hide the values around it', async () => {
   const { summary, caveats } = await init(repository({ 'rabbitmq-values.yaml': TWO_LEVELS }));

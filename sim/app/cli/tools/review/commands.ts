@@ -24,7 +24,7 @@ const audit: Command = {
     budget: text('Stop after this many simulations, or after a time: --budget 30s'),
     'fail-on': text('The lowest severity that fails: critical, warning (default) or never'),
     strict: flag('Also fail if something essential was not checked: an unread file, a failed request or run'),
-    'fail-undecided': flag('Also fail if the verdict depends on a question that is not answered'),
+    'fail-undecided': flag('Also fail if the verdict depends on an open question, or a risk on .env.example'),
     'all-risks': flag('Also fail on the kinds of risk that are only reported by default'),
     render: flag('Render charts and kustomizations with the installed helm and kustomize, offline'),
     production: texts(

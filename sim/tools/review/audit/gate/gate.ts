@@ -15,7 +15,7 @@ export interface Gate {
   readonly failOn: Threshold;
   /** An incomplete audit fails, too. */
   readonly strict: boolean;
-  /** An undecided audit fails, too. */
+  /** An undecided audit fails, too, and so does a finding that rests on `.env.example`. */
   readonly failUndecided?: boolean | undefined;
   readonly accepted: readonly AcceptedRisk[];
   /** Null without a baseline. */
@@ -115,7 +115,7 @@ function merge(same: readonly JudgedFinding[]): JudgedFinding {
     .flatMap(({ locations }) => locations)
     .map((place) => [`${place.file}:${place.line}`, place] as const);
   return {
-    ...same[0]!,
+    ...(same.find(({ fails }) => fails) ?? same[0]!),
     clusters: [...new Set(same.map(({ cluster }) => cluster))],
     locations: [...new Map(places).values()],
   };
@@ -133,6 +133,7 @@ function judgeFinding(
     baseline,
     ruleSet = RULE_SET,
     allRisks,
+    failUndecided,
     exempt,
     sourceFiles = new Set(),
     inferredQueues = new Map(),
@@ -151,7 +152,9 @@ function judgeFinding(
   if (isStored(finding) || isStored(recordable)) return { ...usual, state: 'known' };
   const isSevere = ({ severity }: AuditFinding): boolean =>
     failOn !== 'never' && SEVERITY_RANK[severity] <= SEVERITY_RANK[failOn];
-  const isSelected = allRisks === true || failsByDefault(finding, 'audit');
+  const isSelected =
+    (allRisks === true || failsByDefault(finding, 'audit')) &&
+    (failUndecided === true || !finding.depends_on?.includes('env_example'));
   if (!isSelected || !isSevere(finding) || exempt?.has(finding.cluster)) return { ...usual, state: 'open' };
   const fails = (finding.since ?? 1) <= ruleSet && recordable !== null && isSevere(recordable);
   return { ...usual, state: 'open', fails, ...(!fails && { newer_than_baseline: true }) };

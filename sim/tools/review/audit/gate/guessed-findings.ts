@@ -3,19 +3,10 @@ import type { FactName } from '../../readers/cluster-answers.ts';
 import { type Cluster, findDecidingFacts, findRule, hasGuessedType, isInvented } from '../../rules/index.ts';
 import type { AuditFinding } from '../audit-finding.ts';
 
-/** The first rule set that read `.env.example`. */
-const EXAMPLE_RULE_SET = 3;
-
 export function markGuessed(finding: AuditFinding, cluster: Cluster): AuditFinding {
   const facts = findDecidingFacts(cluster);
   const open = listNeededFacts(finding, cluster).filter((fact) => facts?.[fact].origin === 'guessed');
-  const usesExample =
-    !finding.in_code && cluster.deployment?.brokers.some(({ example }) => example !== undefined);
-  return {
-    ...finding,
-    ...(open.length > 0 && { depends_on: open }),
-    ...(usesExample && { since: Math.max(finding.since ?? 1, EXAMPLE_RULE_SET) }),
-  };
+  return open.length === 0 ? finding : { ...finding, depends_on: [...open, ...(finding.depends_on ?? [])] };
 }
 
 function listNeededFacts(

@@ -130,6 +130,7 @@ function describeFailover({ failover, settings }: KnownClusterFacts): readonly G
   ].filter((each) => each !== false);
   return [
     abilities.length > 0 && `that clients ${abilities.join(' and ')}`,
+    failover?.hasOtherClients === true && 'that the clients whose address was not read can reach every node',
     failover?.addresses.value === 'load_balancer' && 'that the load balancer reaches every running node',
   ].flatMap((entry) =>
     entry === false ? [] : { kind: 'clients', entry, sentence: `The scenario assumes ${entry}.` },

@@ -28,6 +28,7 @@ export interface FoundCluster
       | 'strangers'
       | 'clusterHint'
       | 'peers'
+      | 'routes'
       | 'clientServices'
       | 'gaps'
       | 'mountsDefinitions'
@@ -127,6 +128,7 @@ export function assembleCluster(
     mentions,
     literals,
     unreadParts: found.unreadParts ?? [],
+    routes: found.routes,
     clientServices: found.clientServices,
     resize: (count) =>
       assembleCluster(

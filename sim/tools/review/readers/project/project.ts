@@ -4,7 +4,7 @@ import type { ScenarioOfCluster, ScenarioAdditions } from '../cluster/scenario-o
 import type { VersionNumber } from '../cluster/broker-version.ts';
 import type { ConfSetting } from '../cluster/conf-file.ts';
 import type { DefinitionFields } from '../cluster/definitions.ts';
-import type { ClientService } from '../cluster-answers.ts';
+import type { BrokerRoute, ClientService } from '../cluster-answers.ts';
 
 /** File names are the given paths joined with the path below them, so they can be opened and printed as they are. */
 export interface Project {
@@ -87,6 +87,8 @@ export interface ProjectCluster {
   readonly unreadParts: readonly UnreadPart[];
   /** The one of them whose policies are in `declared`, on the guess that it was run. */
   readonly appliedScript?: UnreadPart | undefined;
+  /** By host name, for a Compose cluster. */
+  readonly routes?: ReadonlyMap<string, BrokerRoute> | undefined;
   readonly clientServices?: readonly ClientService[] | undefined;
   /** True if the user named an export, which has all queues and policies. */
   readonly hasExport?: boolean;

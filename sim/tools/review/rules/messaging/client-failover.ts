@@ -32,7 +32,7 @@ export const checkSingleAddress: RuleCheck = (cluster) => {
     createRisk({
       kind: 'single_address',
       title: `${formatSubjectAndVerb('client', pinned, 'has', 'have')} the address of only one node`,
-      message: `${pinned.length === 0 ? '' : `Variable ${list([...variables])}. `}A client cannot fail over while its only node is down, even if its queues do.`,
+      message: `${pinned.length === 0 ? '' : `${list([...variables])}. `}A client cannot fail over while its only node is down, even if its queues do.`,
       clients: listNames(pinned),
       location: addresses.location,
       locations: pinned.map(({ location }) => location),

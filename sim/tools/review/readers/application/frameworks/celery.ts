@@ -5,7 +5,13 @@ import type { Codebase } from '../codebase.ts';
 import { exempt } from '../exemptions.ts';
 import type { Construction, Expression } from '../expressions.ts';
 import type { SourceFile } from '../source-file.ts';
-import { type FrameworkReader, NO_APPLICATION, type SettingLine, stateSetting } from './settings.ts';
+import {
+  type FrameworkReader,
+  NO_APPLICATION,
+  readClientAddress,
+  type SettingLine,
+  stateSetting,
+} from './settings.ts';
 
 const celery = getFrameworkSettings('celery');
 const BROKER_SETTING = /^(?:celery_)?broker_url$/i;
@@ -53,8 +59,8 @@ function listWritten({ parsed }: Codebase, names: RegExp) {
   );
 }
 
-function listSettings(codebase: Codebase): readonly SettingLine[] {
-  return listWritten(codebase, /acks_late$/i).map(({ source, name, written }) => {
+function toSettingLines(found: ReturnType<typeof listWritten>): readonly SettingLine[] {
+  return found.map(({ source, name, written }) => {
     const value = source.resolve(written);
     return {
       name,
@@ -79,11 +85,18 @@ function listSchemes(source: SourceFile, url: Expression, codebase: Codebase): r
   });
 }
 
+function listBrokerUrls(source: SourceFile, app: Construction, codebase: Codebase) {
+  const written = app.fields.get('broker');
+  return written === undefined
+    ? listWritten(codebase, BROKER_SETTING)
+    : [{ source, name: 'broker', written }];
+}
+
 /** Why an application is left out; null if its broker is RabbitMQ. The result backend is a separate setting. */
 function doubtBroker(source: SourceFile, app: Construction, codebase: Codebase): string | null {
-  const own = app.fields.get('broker');
-  const urls = own === undefined ? listWritten(codebase, BROKER_SETTING) : [{ source, written: own }];
-  const schemes = urls.flatMap((url) => listSchemes(url.source, url.written, codebase));
+  const schemes = listBrokerUrls(source, app, codebase).flatMap((url) =>
+    listSchemes(url.source, url.written, codebase),
+  );
   // Tests use the transport in memory.
   const others = schemes.filter((scheme) => !/amqp|rabbitmq|memory/.test(scheme));
   const isNamed =
@@ -104,7 +117,7 @@ function readApp(source: SourceFile, app: Construction, codebase: Codebase): App
   const maySet = (inCode: RegExp, inDjango: RegExp): boolean =>
     codebase.mentions(inCode, (file) => !isDjangoSettings(file)) ||
     codebase.mentions(inDjango, isDjangoSettings);
-  const lines = listSettings(codebase).filter(
+  const lines = toSettingLines(listWritten(codebase, /acks_late$/i)).filter(
     ({ name, location: { file } }) => name !== 'task_acks_late' || !isDjangoSettings(file),
   );
   const respell = (stated: Stated<boolean> | undefined): Stated<boolean> | null =>
@@ -125,7 +138,11 @@ function readApp(source: SourceFile, app: Construction, codebase: Codebase): App
         : location,
   });
   const configuredQueue = codebase.mentions(CHOOSES_QUEUES) ? undefined : DEFAULT_QUEUE;
-  const client = { name: location.file, location, queue: null, configuredQueue };
+  // This variable overrides the code.
+  const urls =
+    codebase.listValues('CELERY_BROKER_URL').length > 0 ? [] : listBrokerUrls(source, app, codebase);
+  const address = readClientAddress(toSettingLines(urls));
+  const client = { name: location.file, location, queue: null, configuredQueue, address };
   const moduleHas = (pattern: RegExp): boolean =>
     codebase.mentions(pattern, (file) => codebase.sharesModule(file, source.file));
   // Other libraries have a decorator of the same name. An import may rename the application.

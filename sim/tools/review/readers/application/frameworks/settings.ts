@@ -2,9 +2,10 @@
 import type { FrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
 import type { Data } from '../../../../../core/public/parsing.ts';
 import type { FindingLocation } from '../../../../../core/public/results.ts';
-import type { Application, Stated } from '../../application-facts.ts';
+import type { Application, ClientAddress, Stated } from '../../application-facts.ts';
 import type { Codebase } from '../codebase.ts';
 import type { Grammar } from '../grammars.ts';
+import { listHosts } from '../../broker-hosts.ts';
 
 export interface FrameworkReader {
   /** What a scenario writes under `client`. */
@@ -33,6 +34,12 @@ export interface SettingLine {
   /** The value with its placeholders. */
   readonly text?: string;
   readonly location: FindingLocation;
+}
+
+/** Undefined unless all of these lines have the same literal value. */
+export function readClientAddress([first, ...others]: readonly SettingLine[]): ClientAddress | undefined {
+  if (typeof first?.value !== 'string' || others.some(({ value }) => value !== first.value)) return undefined;
+  return { setting: first.name, hosts: listHosts(first.value), location: first.location };
 }
 
 export interface SettingQuery<Value> {

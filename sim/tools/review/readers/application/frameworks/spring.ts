@@ -18,7 +18,13 @@ import { exempt } from '../exemptions.ts';
 import type { Construction } from '../expressions.ts';
 import { describeName } from '../library-calls.ts';
 import type { SourceFile } from '../source-file.ts';
-import { type FrameworkReader, NO_APPLICATION, type SettingLine, stateSetting } from './settings.ts';
+import {
+  type FrameworkReader,
+  NO_APPLICATION,
+  readClientAddress,
+  type SettingLine,
+  stateSetting,
+} from './settings.ts';
 import { readSpringQueues } from './spring-queues.ts';
 import { groupBy } from '../../../../../core/public/utilities.ts';
 import { SpringNames } from './spring-names.ts';
@@ -36,6 +42,7 @@ const REMOTE_SETTINGS = /configserver:|cloud-starter-config|nacos-config|consul-
 const ENABLES_CONFIRMS = /publisher[-_]?confirm|Confirm-?Type|ChannelTransacted|channel-transacted/i;
 const HANDLES_FAILURES =
   /requeue[-_]?rejected|DontRequeue|ImmediateAcknowledge|AdviceChain|RetryInterceptor|RabbitListenerErrorHandler|setErrorHandler|ackMode|LISTENER_(?:SIMPLE|DIRECT)|acknowledge-?mode|@Retryable/i;
+const OVERRIDES_ADDRESS = /SPRING_RABBITMQ_(?:HOST|ADDRESSES)|(?:--|-D)spring\.rabbitmq\.(?:host|addresses)/;
 const PUBLISHING_KEY = /^spring\.rabbitmq\.(?:publisher|template)/;
 const CONNECTION_FACTORY = /^(?:Caching|PooledChannel|ThreadChannel)ConnectionFactory$/;
 const LISTENER_FACTORY = /^(?:Simple|Direct)RabbitListenerContainerFactory$/;
@@ -182,6 +189,18 @@ function readSpring(codebase: Codebase): readonly Application[] {
     ];
     return collectSettings(applied.filter(({ location }) => codebase.sharesModule(location.file, file)));
   };
+  const addresses =
+    hasDefaults && !codebase.mentions(OVERRIDES_ADDRESS)
+      ? keepApplied(connectionFactories).filter(({ name }) =>
+          /^spring\.rabbitmq\.(?:host|addresses)$/.test(name),
+        )
+      : [];
+  const addAddress = <Client extends AppPublisher>(client: Client): Client => ({
+    ...client,
+    address: readClientAddress(
+      addresses.filter(({ location }) => codebase.sharesModule(location.file, client.location.file)),
+    ),
+  });
   return [
     {
       ...NO_APPLICATION,
@@ -208,7 +227,9 @@ function readSpring(codebase: Codebase): readonly Application[] {
             ...readSendAddress(source, call, names),
           }));
         }),
-      ].map((publisher) => ({ ...publisher, settings: findSettings('template', publisher.location) })),
+      ].map((publisher) =>
+        addAddress({ ...publisher, settings: findSettings('template', publisher.location) }),
+      ),
       consumers: [
         ...bindings.map((binding): AppConsumer => {
           const mayKeep =
@@ -249,7 +270,7 @@ function readSpring(codebase: Codebase): readonly Application[] {
             };
           },
         ),
-      ],
+      ].map(addAddress),
     },
   ];
 }

@@ -10,7 +10,7 @@ import { isInside, toLocation, type ProjectFiles } from '../project-files.ts';
 import { composeSettings, isJoined } from './compose-settings.ts';
 import { type ServiceBroker, readServiceBroker } from './service-broker.ts';
 import { findServices, readServices } from './services.ts';
-import { listClientServices } from './client-services.ts';
+import { readClientServices } from './client-services.ts';
 
 const baseName = /^(?:docker-)?compose\.ya?ml$/;
 const cookie = /^RABBITMQ_ERL(?:ANG)?_COOKIE=/m;
@@ -57,7 +57,7 @@ export function composeClusters(files: ProjectFiles, mentions: MentionFinder): r
     return groupServices(brokers, entry, files, mentions(entry))
       .map((cluster) =>
         cluster.joining !== 'separate' && brokers.flatMap(({ nodes }) => nodes).length > 1
-          ? { ...cluster, clientServices: listClientServices(services, brokers, files) }
+          ? { ...cluster, ...readClientServices(services, brokers, files) }
           : cluster,
       )
       .map((cluster) =>

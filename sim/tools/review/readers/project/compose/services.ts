@@ -12,7 +12,7 @@ interface Layer {
 }
 
 /** Whoever copies an example replaces these values. */
-const CREDENTIAL = /USER|LOGIN|PASS|PWD|SECRET|COOKIE|TOKEN/i;
+const CREDENTIAL = /USER|LOGIN|PASS|PWD|SECRET|COOKIE|TOKEN|KEY$|CREDENTIAL/i;
 
 export class ComposeService {
   /** The file of `example`, once `text` has taken a value from it. */
@@ -110,7 +110,7 @@ export function readServices(documents: readonly Part[], files: ProjectFiles): r
     return file === null ? undefined : parseEnvFile(file, files.text(file) ?? '');
   };
   const values = readEnv('.env');
-  const example = values === undefined ? readEnv('.env.example') : undefined;
+  const example = values === undefined && files.context.readsExample ? readEnv('.env.example') : undefined;
   const lookup: VariableLookup = (name) => values?.get(name)?.value ?? undefined;
   const names = new Set(
     documents.flatMap((document) => findServices(document)?.entries.map(([name]) => name) ?? []),
