@@ -100,7 +100,9 @@ function planned(workload: Workload, endUs: number, firstUs = workload.startUs):
   const countTurns = (fromUs: number): number =>
     (Math.max(0, Math.min(stopUs ?? endUs, endUs) - fromUs) * ratePerSecond) / 1_000_000;
   const bounded = (count: number): number => Math.max(0, Math.min(count, messages ?? count));
-  return { min: bounded(Math.ceil(countTurns(firstUs)) - 1), max: bounded(Math.floor(countTurns(startUs))) };
+  // A buffer also keeps the turn at the start.
+  const round = workload.buffer === undefined ? Math.floor : Math.ceil;
+  return { min: bounded(Math.ceil(countTurns(firstUs)) - 1), max: bounded(round(countTurns(startUs))) };
 }
 
 function plannedAndUnsent({ recording, clients, messages }: Scope): {

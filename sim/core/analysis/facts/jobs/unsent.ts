@@ -35,10 +35,9 @@ export class Unsent {
     journal.on(publishSkipped, ({ timeUs, workload: client, durationUs }) => {
       const { name, lastPublishUs } = accounts.workload(client);
       const { spec } = roles.get(client);
-      const hasBuffer = spec?.kind === 'publish' && spec.buffer !== undefined;
       // The turn at the start is never owed, even if a frozen client takes it late.
       const isConnecting = !this.whileConnecting.has(name) || timeUs < (spec?.startUs ?? 0) + CONNECTING_US;
-      if (lastPublishUs === -1 && isConnecting && !hasBuffer) {
+      if (lastPublishUs === -1 && isConnecting && !(spec && hasBuffer(spec))) {
         this.whileConnecting.set(name, (this.whileConnecting.get(name) ?? 0) + 1);
         return;
       }
@@ -109,8 +108,14 @@ function countPlanned(workload: Workload, endUs: number): number {
   if (!isOriginator(workload)) return 0;
   const { ratePerSecond, messages, startUs, stopUs } = workload;
   if (ratePerSecond === null) return startUs < endUs && !('role' in workload) ? (messages ?? 0) : 0;
-  // The first message comes one turn after the start.
-  const activeUs = Math.min(stopUs ?? endUs, endUs) - startUs;
-  const turns = Math.max(0, Math.ceil((activeUs * ratePerSecond) / 1_000_000) - 1);
+  // Turns are rounded to microseconds, and none is due at the very end.
+  const activeUs = Math.min(stopUs ?? endUs, endUs) - startUs - 0.5;
+  const due = Math.ceil((activeUs * ratePerSecond) / 1_000_000);
+  // The turn at the start comes before the connection, so it is only owed by a buffer.
+  const turns = Math.max(0, hasBuffer(workload) ? due : due - 1);
   return Math.min(turns, messages ?? turns);
+}
+
+function hasBuffer(workload: Workload): boolean {
+  return workload.kind === 'publish' && workload.buffer !== undefined;
 }
