@@ -29,7 +29,7 @@ import type { History } from '../cluster/history.ts';
 import type { Accounts, PublisherAccount } from './accounts.ts';
 import { CopyFlag, IdFlag } from './message-flags.ts';
 
-const { K_6, K_32, B4_18, BRK_8 } = rulesByName;
+const { K_6, K_32, B4_18, BRK_8, BRK_37 } = rulesByName;
 
 /** Receives each confirm. `latencyUs` counts from the latest attempt; -1 if its time is no longer kept. */
 export type ConfirmListener = (
@@ -254,6 +254,8 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
     const publisher = accounts.publisher(name, sequence, 'publish_dropped');
     const word = requireKnown(publisher, sequence, 'publish_dropped');
     if ((word & IdFlag.dropped) === 0) publisher.ids.set(sequence, word | IdFlag.dropped);
+    // A repeated publish that is never read does not replace the reason for the nack.
+    if (rule === BRK_37.index && (word & IdFlag.nacked) !== 0 && (word & IdFlag.dropped) !== 0) return;
     const refusal = rule === BRK_8.index ? history.records.get(refusals.get(node) ?? 0) : null;
     const closer = refusal !== null && timeUs - refusal.timeUs < SECOND_US ? refusal.causes[0] : undefined;
     const behind = because || ((history.node(journal.text(node)).outage ?? closer)?.number ?? 0);

@@ -7,7 +7,7 @@ import { computeLongestWorkUs, isOriginator } from '../../../scenario/workload-r
 import type { Client } from '../../../../model/world/clients/client.ts';
 import { BEYOND_TICKTIME_US } from '../../../../model/world/rabbitmq/queues/quorum/fifo-client.ts';
 import { queueDown } from '../../../../model/world/records/cluster.ts';
-import { delivered } from '../../../../model/world/records/messages.ts';
+import { delivered, nacked } from '../../../../model/world/records/messages.ts';
 import type { Observation, ObservedQueue } from '../../../../model/world/records/observation.ts';
 import type { PendingChange } from '../../../../model/world/records/pending-change.ts';
 import { formatDisplayName } from '../../../../model/world/records/resource-name.ts';
@@ -39,6 +39,8 @@ export class BacklogWatch {
   private readonly trends = new Map<string, { messages: number; movedUs: number }>();
   /** Reading a stream removes nothing, so its backlog is what each consumer has not read yet. */
   private readonly reads = new Map<string, Map<number, number>>();
+  /** By publisher: the furthest message that the broker has nacked. Republishing hides this progress from a count. */
+  private readonly nacks = new Map<string, { sequence: number; timeUs: number }>();
   private readonly consumed: ReadonlySet<string>;
   private readonly stepUs: number;
   /** The messages that publishers without an end keep in flight. So few are no backlog. */
@@ -74,6 +76,7 @@ export class BacklogWatch {
       (sum, { count, ratePerSecond }) => sum + count * (1 + (ratePerSecond ?? 0) * (1 + workS)),
       0,
     );
+    if (!this.hasEndlessTraffic) this.watchNacks(journal);
   }
 
   get hasEndlessTraffic(): boolean {
@@ -97,7 +100,8 @@ export class BacklogWatch {
           trend.movedUs = nowUs;
         if (hasShrunk || (mayRise && messages > trend.messages)) trend.messages = messages;
         if (messages <= this.inFlight) return [];
-        const movedUs = Math.max(trend.movedUs, changedUs);
+        const nack = kind === 'client_backlog' ? this.nacks.get(subject) : undefined;
+        const movedUs = Math.max(trend.movedUs, changedUs, nack?.timeUs ?? -Infinity);
         const untilUs = (isServed ? movedUs : trend.movedUs || -Infinity) + STUCK_AFTER_US + this.stepUs;
         if (untilUs > nowUs) return [{ kind, subject, untilUs, hasShrunk }];
         const unblockedUs = this.callsTimeOutUs + STUCK_AFTER_US;
@@ -151,6 +155,13 @@ export class BacklogWatch {
     }
     const reads = [...(this.reads.get(name)?.values() ?? [])];
     return reads.length === 0 ? 0 : queue.messages_ready - Math.min(...reads);
+  }
+
+  private watchNacks(journal: Journal): void {
+    journal.on(nacked, ({ timeUs, publisher, sequence }) => {
+      const name = journal.text(publisher);
+      if (sequence > (this.nacks.get(name)?.sequence ?? -1)) this.nacks.set(name, { sequence, timeUs });
+    });
   }
 
   private countReads(journal: Journal): void {
