@@ -390,7 +390,8 @@ class JobReplay {
     const most = this.mostSubscribers.get(message.client)!;
     const job = { message, processors: [] };
     if (message.copies.length > 0)
-      return known < most && (this.deleted.size > 0 || this.recording.events('queue_down').length > 0)
+      return known < most &&
+        (this.deleted.size > 0 || this.recording.events('queue_down', 'binding_removed').length > 0)
         ? [{ ...job, states: ['gone'], min: 0, max: most - known }]
         : [];
     if (message.isRolledBack) return [];

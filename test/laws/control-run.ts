@@ -15,13 +15,11 @@ export const checkControlRun: AnswerLaw = (trial) => {
 
 /** The checks need one steady publisher, whose messages are all meant for each consumer as soon as they are due. */
 function isComparable(trial: AnswerTrial): boolean {
-  const { workloads, chaos } = trial.scenario;
+  const { workloads } = trial.scenario;
   const [publisher, ...others] = workloads.filter(isPublisher);
   const isSteady = publisher?.messages === null && publisher.ratePerSecond !== null && others.length === 0;
-  // A branch of a fan-out can have a backlog of its own, and one that a step unbinds has unsubscribed.
+  // A branch of a fan-out can have a backlog of its own.
   const hasBacklog = trial.readData().queues?.some((queue) => 'backlog' in queue) === true;
-  const mayDiffer =
-    workloads.filter(isFinalConsumer).length > 1 &&
-    (hasBacklog || chaos.some(({ action }) => action.verb === 'amqp'));
+  const mayDiffer = workloads.filter(isFinalConsumer).length > 1 && hasBacklog;
   return isSteady && !mayDiffer && workloads.every((each) => each.count === 1 && !('pollUs' in each));
 }

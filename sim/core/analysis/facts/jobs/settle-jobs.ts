@@ -117,6 +117,7 @@ interface TracedHistory {
 class PublisherSettlement {
   /** The queues that the publisher's latest message was meant for, if that says anything about its next one. */
   audience: readonly CopyAccount[] = [];
+  private firstAudience: readonly CopyAccount[] | undefined;
   private readonly remembered: TracedHistory[] = [];
   /** Ranges that reached no queue before any message showed the audience. */
   private readonly postponed: (readonly [from: number, to: number])[] = [];
@@ -230,10 +231,11 @@ class PublisherSettlement {
     return mark === null ? (copy & CopyFlag.stored) !== 0 : mark.reason !== 'purged';
   }
 
-  /** The jobs of subscribers whose queues a failure deleted or took down. They still want what the others get. */
+  /** The jobs of subscribers whose queues a failure deleted, unbound or took down. They still want what the others get. */
   private followAudience(roots: readonly CopyAccount[], to: number): readonly TracedJob[] {
     const { context, publisher } = this;
     if (roots === this.audience) return [];
+    this.firstAudience ??= roots;
     const { subscribers, history, jobs } = context;
     // A publisher that starts during a failure shows its whole audience only later.
     const audience =
@@ -254,12 +256,25 @@ class PublisherSettlement {
       const queue = history.queue(name);
       const deletion = queue.findDeletion(publishedUs + ROUTING_US);
       return deletion === undefined
-        ? queue.findAbsence(publishedUs, ROUTING_US) !== undefined
+        ? queue.findAbsence(publishedUs, ROUTING_US) !== undefined ||
+            this.wasUnbound(name, roots, publishedUs)
         : !history.queues.wasLeft(deletion);
     };
     const missed = roots.some((root) => audience.includes(root)) ? audience.filter(isMissed) : [];
     this.audience = missed.length === 0 ? roots : [...roots, ...missed];
     return this.listMissedJobs(missed);
+  }
+
+  /** True if a step unbound the queue of a consumer that stays. If another queue has been added, it is a migration. */
+  private wasUnbound(queue: string, roots: readonly CopyAccount[], publishedUs: number): boolean {
+    const { history, subscribers, roles } = this.context;
+    return (
+      history.removals.unbindings.some(
+        (each) => each.queue === queue && each.record.timeUs <= publishedUs + ROUTING_US,
+      ) &&
+      subscribers.get(queue).clients.some((client) => roles.find(client).spec?.stopUs === null) &&
+      roots.every((root) => this.firstAudience!.includes(root))
+    );
   }
 
   private listMissedJobs(queues: readonly CopyAccount[]): readonly TracedJob[] {
