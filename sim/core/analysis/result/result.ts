@@ -118,6 +118,8 @@ export interface Stall {
    * end of the run. The longest of their waits in seconds.
    */
   readonly waited_until_stop?: number;
+  /** Present if the queues are down, but no client or message of the run needs them. That is no outage of clients. */
+  readonly unused?: true;
 }
 
 /** The first thing to read about a run: the worst that happened to its jobs (`work`), or its worst stall. */

@@ -22,8 +22,9 @@ export function isEndlessOutage({
   kind,
   until,
   waited_until_stop: waited,
-}: Pick<Stall, 'kind' | 'until' | 'waited_until_stop'>): boolean {
-  return until === null && waited === undefined && STOPS_CLIENTS.has(kind);
+  unused,
+}: Pick<Stall, 'kind' | 'until' | 'waited_until_stop' | 'unused'>): boolean {
+  return until === null && waited === undefined && !unused && STOPS_CLIENTS.has(kind);
 }
 
 export function measureOutage(result: WaitedResult & Pick<RunResult, 'duration'>): LongestOutage {

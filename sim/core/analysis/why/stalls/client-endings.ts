@@ -4,7 +4,7 @@ import { consumerDied } from '../../../../model/world/records/applications.ts';
 import type { RecordedWaitKind } from '../../../../model/world/records/reasons.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
-import { isPublisher } from '../../../scenario/workload-roles.ts';
+import { isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { RecordedWait } from '../../facts/cluster/wait-history.ts';
@@ -65,6 +65,23 @@ function isFrozenAtEnd(client: string, { reasons, endUs }: EndingFacts): boolean
   );
 }
 
+/**
+ * When one of several instances lost its channel, if none has subscribed since; else Infinity. Its waits end with its
+ * new connection, even if the broker never answers its request to consume.
+ */
+function findLostSubscriptionUs(
+  workload: Workload,
+  waits: readonly RecordedWait[],
+  { reasons, endUs }: EndingFacts,
+): number {
+  const { idleSinceUs } = reasons.history.client(workload.name);
+  const isDue = isSubscriber(workload) && computeDueEndUs(workload) >= endUs;
+  if (!isDue || workload.count === 1 || idleSinceUs === null) return Infinity;
+  return Math.min(
+    ...waits.flatMap(({ kind, fromUs }) => (kind !== 'silence' && fromUs >= idleSinceUs ? fromUs : [])),
+  );
+}
+
 /** Each client has waits of its own, so this also finds one whose work the others of its workload have taken over. */
 export function listDetachedClients(workload: Workload, facts: EndingFacts): readonly DetachedClient[] {
   const { reasons, endUs } = facts;
@@ -76,7 +93,10 @@ export function listDetachedClients(workload: Workload, facts: EndingFacts): rea
     const [last] = waits;
     if (last === undefined || isFrozenAtEnd(name, facts)) return [];
     const isFinal = FINAL_WAITS.has(last.kind);
-    if (last.untilUs < (isFinal ? closedUs : endUs)) return [];
+    if (last.untilUs < (isFinal ? closedUs : endUs)) {
+      const lostUs = findLostSubscriptionUs(workload, waits, facts);
+      return endUs - lostUs >= LONG_WAIT_US ? { name, sinceUs: lostUs } : [];
+    }
     // An attempt that fails leaves a short gap between two waits. One that gets as far as a handler has not failed.
     const hasProcessed = listAncestors([last.record]).some(({ type }) => type === consumerDied);
     const sinceUs = (hasProcessed ? [] : waits).reduce(

@@ -49,7 +49,14 @@ export type StallDraft = Pick<Stall, 'kind' | 'sentence'> & {
 } & Partial<
     Pick<
       Stall,
-      'nodes' | 'queues' | 'clients' | 'messages' | 'longest_wait' | 'client_waits' | 'waited_until_stop'
+      | 'nodes'
+      | 'queues'
+      | 'clients'
+      | 'messages'
+      | 'longest_wait'
+      | 'client_waits'
+      | 'waited_until_stop'
+      | 'unused'
     >
   >;
 

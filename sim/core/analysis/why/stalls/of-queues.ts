@@ -1,6 +1,6 @@
 /** Stalls of queues: unavailable at the end, or holding messages that nobody takes. */
 import type { Observation, ObservedQueue } from '../../../../model/world/records/observation.ts';
-import { parseQueueKey } from '../../../../model/world/records/queue-key.ts';
+import { omitCluster, parseQueueKey } from '../../../../model/world/records/queue-key.ts';
 import { type ScenarioCluster, listClusters } from '../../../scenario/clusters.ts';
 import type { NodeSpec } from '../../../scenario/model-parts.ts';
 import type { Workload } from '../../../scenario/model.ts';
@@ -12,9 +12,10 @@ import type { Reason } from '../clauses/explanation.ts';
 
 /** Queues that clients cannot use at the end although nodes run. Queues with the same reason are reported together. */
 export function findQueueStalls(
-  { scenario, reasons, getCounts, endUs }: StallFacts,
+  facts: StallFacts,
   { queues, seenBy, running }: Observation,
 ): readonly StallDraft[] {
+  const { scenario, reasons, getCounts, endUs } = facts;
   const byReason = new Map<
     string,
     { readonly reason: Reason; readonly names: string[]; readonly nodes: readonly string[] }
@@ -49,7 +50,20 @@ export function findQueueStalls(
     nodes,
     queues: names,
     messages: names.reduce((sum, name) => sum + getCounts(name).unreachable, 0),
+    ...(names.every((name) => isUnused(name, facts)) && { unused: true }),
   }));
+}
+
+/** True if the run has traffic, and nothing leads it to this queue. */
+function isUnused(queue: string, { scenario, reasons, getCounts, hasRouted }: StallFacts): boolean {
+  const { workloads, topology } = scenario;
+  if (!hasRouted || getCounts(queue).published > 0) return false;
+  // A namesake in another virtual host or cluster counts, too.
+  const isMeant = (name: string): boolean => name === queue || `/${omitCluster(queue)}`.endsWith(`/${name}`);
+  const isUser = (client: Workload): boolean =>
+    listNamedQueues(client).some(isMeant) ||
+    reasons.identity.admits({ queue, workloads: [] }, { workload: client.name });
+  return !workloads.some(isUser) && !topology?.bindings.some(({ destination }) => isMeant(destination));
 }
 
 /** The queues that a client names: those that it consumes, and the routing keys of its messages. */
@@ -62,10 +76,11 @@ function listNamedQueues(client: Workload): readonly string[] {
  * reason is that of the cluster's stall.
  */
 export function findForgottenQueues(
-  { scenario, reasons, endUs, getCounts }: StallFacts,
+  facts: StallFacts,
   { nodes, queues, seenBy }: Observation,
   clusters: readonly StallDraft[],
 ): readonly StallDraft[] {
+  const { scenario, reasons, endUs, getCounts } = facts;
   const [disruption] = clusters;
   const serves = (queue: string): boolean =>
     findQueueCluster(scenario.nodes, queue).nodes.some(({ name }) => nodes[name]?.state === 'running');
@@ -81,6 +96,7 @@ export function findForgottenQueues(
       fromUs: disruption.reason?.timeUs ?? endUs,
       queues: names,
       messages: names.reduce((sum, name) => sum + getCounts(name).unreachable, 0),
+      ...(names.every((name) => isUnused(name, facts)) && { unused: true }),
     },
   ];
 }

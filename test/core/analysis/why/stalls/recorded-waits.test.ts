@@ -66,3 +66,80 @@ chaos:
   expect(stalls).toEqual([]);
   expect(answer.why).toContain('ash never joined');
 });
+
+test('an outbox owes every turn, also the one at its start', () => {
+  const { work } = simulateResult(`nodes: [oak]
+queues: [{ name: orders }]
+workloads: [{ name: till, publish: { routing_key: orders, rate: 1/s, stop: 9s, confirms: true, buffer: outbox, reconnect: never } }]
+chaos: [{ at: 3500ms, kill: oak, for: 1s }]`);
+  expect(work).toMatchObject({ total: 9, refused: 5 });
+});
+
+test.each([
+  ['orders', 'recovered'],
+  ['spare', 'never'],
+])('with queue "spare" down for good, the outage of a consumer of "%s" ends as %s', (queue, end) => {
+  const { scorecard } = simulateResult(`nodes: [oak, ash, elm]
+queues: [{ name: orders, declare_on: oak }, { name: spare, declare_on: ash }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: oak, rate: 1/s, stop: 5s } }
+  - { name: packer, consume: { queue: ${queue}, via: oak } }
+chaos: [{ at: 2s, kill: ash }]`);
+  expect(scorecard).toMatchObject({ ends: ['queue_down'], outage: { end } });
+});
+
+test.each([
+  ['stays', 4, '', ''],
+  ['stops', 0, 'stop: 6s', ''],
+  ['is replaced', 0, '', '{ at: 3s, amqp: { queue.bind: { queue: next, exchange: amq.fanout } } },'],
+])('an unbound subscriber that %s loses %i messages', (_, lost, keys, step) => {
+  const { scorecard } = simulateResult(`nodes: [oak]
+queues: [{ name: orders }, { name: bills }, { name: next }]
+bindings: [{ source: amq.fanout, destination: orders }, { source: amq.fanout, destination: bills }]
+workloads:
+  - { name: till, publish: { exchange: amq.fanout, rate: 1/s, stop: 10s, confirms: true } }
+  - { name: packer, consume: { queue: orders } }
+  - { name: books, consume: { queue: bills, ${keys} } }
+chaos: [${step} { at: 5500ms, amqp: { queue.unbind: { queue: bills, exchange: amq.fanout } } }]`);
+  expect(scorecard.lost).toBe(lost);
+});
+
+test('a run goes on while a channel slowly nacks its way through an outbox', () => {
+  const { messages, answer } = simulateResult(`rabbitmq: "3.10"
+seed: 10
+nodes: [ mq1, mq2, mq3 ]
+cluster_partition_handling: autoheal
+net_ticktime: 10s
+exchanges:
+  - { name: events, type: fanout }
+queues:
+  - { name: orders, type: classic, declare_on: mq1 }
+  - { name: audit, type: quorum, declare_on: mq1 }
+bindings:
+  - { source: events, destination: orders }
+  - { source: events, destination: audit }
+policies:
+  - { name: orders, pattern: ^orders$, definition: { ha-mode: all, ha-sync-mode: automatic } }
+workloads:
+  - { name: shop, publish: { exchange: events, via: [ mq2, mq3, mq1 ], heartbeat: 10s, rate: 1/s, stop: 60s, confirms: true, buffer: outbox } }
+  - { name: shipper, consume: { queue: orders, via: mq1, ack: manual, prefetch: 20, processing_time: 2s, concurrency: 20, channels: 10 } }
+  - { name: auditor, consume: { queue: audit, via: [ mq3, mq1, mq2 ], heartbeat: 10s, ack: manual, prefetch: 20, processing_time: 2s, concurrency: 20, resubscribe: true } }
+chaos:
+  - { at: 9s, partition: [ mq1 ] }
+  - { at: 20s, kill_handler: shop }
+  - { at: 32s, kill: [ mq1 ], for: 8s }`);
+  expect(messages).toMatchObject({ published: 60, confirmed: 9, nacked: 51 });
+  expect(answer.columns!.find(({ column }) => column === 'refused')!.cause!.faults).toMatchObject([
+    { time: 9 },
+  ]);
+});
+
+test('only the instance whose new subscription hangs has not recovered', () => {
+  const { clients } = simulateResult(`rabbitmq: "4.1"
+nodes: [mq1, mq2, mq3]
+queues: [{ name: orders, type: quorum, declare_on: mq1 }]
+workloads: [{ name: packer, count: 3, consume: { queue: orders, via: "mq{n}" } }]
+chaos: [{ at: 2s, partition: [mq3] }, { at: 3s, kill_handler: packer.3 }]
+settle: 20s`);
+  expect(clients).toEqual({ 'packer.1': 'working', 'packer.2': 'working', 'packer.3': 'not_recovered' });
+});

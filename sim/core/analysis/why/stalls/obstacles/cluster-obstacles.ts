@@ -549,7 +549,7 @@ export class ClusterObstacles {
 /** A node without a role can only hold up a change of metadata. Work that resumed without it did not wait for it. */
 function mayHoldUp(wait: Span, { wants, isLasting, untilUs }: HeldPeriod): boolean {
   const hasResumed = !isLasting && (wants === 'delivery' || wants === 'confirm');
-  return wants !== 'relief' && !(hasResumed && wait.untilUs > untilUs + REJOINING_US);
+  return wants !== 'relief' && !(hasResumed && wait.untilUs > untilUs);
 }
 
 /** Only a peer that fell silent makes a node wait for net_ticktime. */
