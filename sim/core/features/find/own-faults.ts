@@ -11,7 +11,7 @@ import { type DataMap, toMap } from '../../scenario/text/document.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import { readRows } from '../../fixes/edits/draft.ts';
-import { reread, toScenarioData } from '../../fixes/edits/reread.ts';
+import { replaceSteps, reread, toScenarioData } from '../../fixes/edits/reread.ts';
 import { type Fault, sudden } from '../../faults/fault.ts';
 import type { TimedFault } from './stage.ts';
 import { maskPasswords } from '../../scenario/redaction/passwords.ts';
@@ -39,10 +39,10 @@ export function separateOwnFaults(scenario: Scenario): WithoutOwnFaults {
   const missing = findMissingPrerequisites(planned, nodes);
   const kept = planned.filter((row) => missing.get(row)!.length === 0);
   const rows = readRows(toScenarioData(scenario), 'chaos');
-  const cluster = reread(scenario, [
-    { path: 'chaos', value: listWrittenRows(kept).map(({ index }) => rows[index]!) },
-    { path: 'expect', value: {} },
-  ]);
+  const cluster = replaceSteps(
+    scenario,
+    listWrittenRows(kept).map(({ index }) => rows[index]!),
+  );
   const leftOut = chaos.filter((row) => missing.get(row)?.length !== 0);
   return {
     scenario: cluster,

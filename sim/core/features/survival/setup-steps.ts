@@ -2,7 +2,7 @@
 import { SECOND_US } from '../../../model/time.ts';
 import { disturbs } from '../../analysis/verdict/setup-notes/of-file.ts';
 import { formatSeconds, isMap, readRows } from '../../fixes/edits/draft.ts';
-import { reread, toScenarioData } from '../../fixes/edits/reread.ts';
+import { replaceSteps, toScenarioData } from '../../fixes/edits/reread.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
 import type { CommandLine } from '../../scenario/chaos/target.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
@@ -45,10 +45,7 @@ export function removeFaults(scenario: Scenario): BareSetup {
     return { at: formatSeconds(lastUs), ...rest };
   });
   return {
-    scenario: reread(scenario, [
-      { path: 'chaos', value: steps },
-      { path: 'expect', value: {} },
-    ]),
+    scenario: replaceSteps(scenario, steps),
     omittedLines: written.filter((row) => !isSetup(row) && mayChangeSetup(row)).map(({ line }) => line),
   };
 }

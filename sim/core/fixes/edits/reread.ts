@@ -2,6 +2,8 @@
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { inspectText, loadText, type TextOptions } from '../../scenario/load.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
+import type { Data } from '../../scenario/text/document.ts';
 import { isMap, type Draft } from './draft.ts';
 import { toOverrides, toRereadOptions, type Change, type RereadOptions } from './change.ts';
 
@@ -14,6 +16,17 @@ export function createReader(scenario: Scenario): (reading: RereadOptions) => re
 /** The scenario with these changes. Throws a ScenarioError if they are not valid. */
 export function reread(scenario: Scenario, changes: readonly Change[]): Scenario {
   return createReader(scenario)(toRereadOptions(scenario, changes))[0]!;
+}
+
+/** The scenario with only these steps, and no expectations. An axis of the matrix into the former steps goes with them. */
+export function replaceSteps(scenario: Scenario, steps: readonly Data[]): Scenario {
+  const stale = Object.keys(scenario.matrix).filter((axis) => axis.startsWith('chaos.'));
+  const kept = Object.entries(scenario.matrix).filter(([axis]) => !stale.includes(axis));
+  return reread({ ...scenario, matrix: Object.fromEntries(kept) }, [
+    ...stale.map((axis) => ({ path: `matrix.${axis}`, value: UNSET })),
+    { path: 'chaos', value: steps },
+    { path: 'expect', value: {} },
+  ]);
 }
 
 /** The scenario as data, with the keys of the scenario language. */

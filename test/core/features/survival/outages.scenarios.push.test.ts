@@ -68,3 +68,11 @@ test('a workload with several instances has its own outage, from the fault on', 
 test('staging needs a start and an end', () => {
   expect(() => parse(`${JOBS}chaos: [{ at: 1s, freeze_client: worker, staging: true }]`)).toThrow('"for"');
 });
+
+test('a matrix may vary a fault that the grid removes, and a step that it keeps', () => {
+  const scenario =
+    parse(`${JOBS}chaos: [{ at: 1s, kill: mq1, for: 1s }, { at: 2s, rabbitmqctl: add_vhost a, on: mq2 }]
+matrix: { chaos.0.for: [2s, 3s], chaos.1.at: [4s, 5s] }`).at(-1)!;
+  const grid = new SurvivalGrid(scenario);
+  expect(grid.stageFault(grid.faults[0]!).chaos[0]).toMatchObject({ when: { atUs: 5_000_000 }, forUs: null });
+});
