@@ -30,7 +30,7 @@ import { listRegressions, listSetupRegressions } from './regressions.ts';
 import { listResilienceShortfalls } from './resilience-changes.ts';
 import { computeAllowedRange, baselineMetrics, hasWork, type Tolerances } from './tolerance.ts';
 import { describeUnmatchedCases } from './unmatched-cases.ts';
-import { correctEntry, METRICS_REVISION } from './corrections.ts';
+import { correctEntry, METRICS_REVISION, omitUneditedGaps } from './corrections.ts';
 import { addChangesSince } from './failure-opening.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { type CaseIdentity, compareCases, findSameCase, toCaseName } from './case-identity.ts';
@@ -123,7 +123,7 @@ export class Baseline {
     report: CaseReport,
     replay: ((seed: number) => string) | null,
   ): CaseReport {
-    const { entry, corrected } = correctEntry(stored, report);
+    const { entry, corrected } = correctEntry(omitUneditedGaps(stored, report), report);
     const known = new Map(entry.runs.map((run) => [run.seed, run]));
     const moved: MovedMetric[] = [];
     const pairs: (readonly [BaselineRun, RunMetrics])[] = [];
@@ -241,7 +241,7 @@ export class Baseline {
       );
     if (this.casesWithoutOutages > 0)
       notes.push(
-        `the outages under the faults of "survives" were not compared in ${formatCounted(this.casesWithoutOutages, 'scenario')} recorded by an earlier version, which measured them wrongly: use --update`,
+        `the outages under the faults of "survives" were compared only in part in ${formatCounted(this.casesWithoutOutages, 'scenario')} recorded by an earlier version, which missed some, such as those of several instances: use --update`,
       );
     const gone = complete ? this.goneEntries(this.was, files).length : 0;
     if (gone > 0)

@@ -55,6 +55,14 @@ export function buildCorrectionsField(
   return Object.keys(corrections).length === 0 ? {} : { corrections };
 }
 
+/** If nobody has edited the scenario, only the release can have moved the gaps that an earlier one stored. */
+export function omitUneditedGaps(entry: BaselineEntry, { fingerprint }: CaseReport): BaselineEntry {
+  const { resilience } = entry;
+  if (!resilience || resilience.outages || entry.fingerprint?.written !== fingerprint?.written) return entry;
+  const waits = Object.fromEntries(Object.keys(resilience.waits).map((kind) => [kind, {}]));
+  return { ...entry, resilience: { ...resilience, waits } };
+}
+
 /** The entry as this release would have recorded it, and what differs, in words. */
 export function correctEntry(
   entry: BaselineEntry,
@@ -79,10 +87,10 @@ export function correctEntry(
   let { resilience } = entry;
   // Every grid has freezes and partitions.
   if (resilience && report.survival && isUnedited) {
-    const { scorecard } = report.survival.resilience;
+    const { scorecard, waits } = report.survival.resilience;
     if (!areEqual(scorecard?.messages, resilience.scorecard?.messages))
       corrected.set('the counts under faults', '');
-    resilience = { ...resilience, scorecard };
+    resilience = { ...resilience, scorecard, waits };
   }
   return {
     entry: { ...entry, runs, resilience },

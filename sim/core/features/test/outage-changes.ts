@@ -2,20 +2,30 @@
 import { SECOND_US } from '../../../model/time.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import { formatSeconds, quote } from '../../analysis/words/phrases.ts';
-import { addedFaultKinds } from '../../scenario/results.ts';
+import { type AddedFaultKind, addedFaultKinds } from '../../scenario/results.ts';
 import { addedFaultNames, formatFaultId } from '../survival/index.ts';
 import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';
 
 /** Timing alone can add two thirds to a wait: a silent node is noticed after 0.75 to 1.25 times `net_ticktime`. */
 const GROWTH_MAX = 0.75;
+/** What the releases that stored gaps allowed. */
+const GAP_NOISE = { factor: 2, seconds: 10 };
 
-/** Only the outage that grew most, because the clients behind a publisher wait with it. */
-export function listLongerOutages(
+interface LongerOutage {
+  readonly name: string;
+  readonly kind: AddedFaultKind;
+  readonly was: number;
+  readonly is: number;
+  /** False if `was` is only an upper bound. */
+  readonly isOwn: boolean;
+}
+
+function compareOutages(
   { outages: before = {}, deduplicates: consumers, latencies }: Resilience,
-  { resilience: { outages: after = {} }, cells }: SurvivalReport,
+  { resilience: { outages: after = {} } }: SurvivalReport,
   rename: (workload: string) => string,
-): readonly BaselineShortfall[] {
-  const longer = Object.entries(before).flatMap(([old, own]) => {
+): readonly LongerOutage[] {
+  return Object.entries(before).flatMap(([old, own]) => {
     const name = rename(old);
     // Chance decides which of its clients a proxy sends to the faulty node, and whether a message is due during a fault
     // for a consumer without regular traffic, such as that of a dead-letter queue.
@@ -31,11 +41,49 @@ export function listLongerOutages(
       return is > was + noise ? { name, kind, was, is, isOwn: was === own.seconds[kind] } : [];
     });
   });
-  return longer
+}
+
+/** For a baseline of an earlier release. A gap can miss an outage, so it is only compared with a gap. */
+function compareGaps(
+  { waits, routes }: Resilience,
+  { resilience: { outages: after = {}, pods }, cells }: SurvivalReport,
+  rename: (workload: string) => string,
+): readonly LongerOutage[] {
+  const listProxies = (old: string): readonly string[] => after[rename(old)]?.proxies ?? [];
+  const comparable = cells.filter(({ fault }) => routes || !pods || !wasMilderOnPods(fault));
+  return comparable.flatMap(({ fault: kind, outages = {}, gaps = {} }) =>
+    Object.entries(waits[kind] ?? {}).flatMap(([old], _, all) => {
+      const group = all
+        .filter(
+          ([other]) => other === old || listProxies(other).some((proxy) => listProxies(old).includes(proxy)),
+        )
+        .map(([, seconds]) => seconds);
+      // Workloads with several instances, or without confirms, were stored with 0.
+      if (group.includes(0)) return [];
+      const [name, was] = [rename(old), Math.max(...group)];
+      const isLonger = (gaps[name] ?? 0) > was * GAP_NOISE.factor + GAP_NOISE.seconds;
+      return isLonger ? { name, kind, was, is: outages[name]!, isOwn: false } : [];
+    }),
+  );
+}
+
+/** In the releases whose baselines have no routes. */
+export function wasMilderOnPods(fault: AddedFaultKind): boolean {
+  return fault === 'power_off' || fault === 'rolling_restart';
+}
+
+/** Only the outage that grew most, because the clients behind a publisher wait with it. */
+export function listLongerOutages(
+  before: Resilience,
+  survival: SurvivalReport,
+  rename: (workload: string) => string,
+): readonly BaselineShortfall[] {
+  const compare = before.outages === undefined ? compareGaps : compareOutages;
+  return compare(before, survival, rename)
     .toSorted((a, b) => b.is - b.was - (a.is - a.was))
     .slice(0, 1)
     .map(({ name, kind, was, is, isOwn }) => {
-      const cell = cells.find(({ fault, outages }) => fault === kind && outages?.[name] === is);
+      const cell = survival.cells.find(({ fault, outages }) => fault === kind && outages?.[name] === is);
       const former = isOwn ? formatSeconds(was) : `at most ${formatSeconds(was)}`;
       return {
         kind: 'resilience',

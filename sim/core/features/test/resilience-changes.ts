@@ -8,7 +8,7 @@ import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts'
 import { listRouteChanges } from './route-changes.ts';
 import { readScorecard, storeScorecard } from './stored-scorecard.ts';
 import { judgeDamage } from '../../analysis/verdict/expectations/judge-damage.ts';
-import { listLongerOutages } from './outage-changes.ts';
+import { listLongerOutages, wasMilderOnPods } from './outage-changes.ts';
 
 const LATENCY_NOISE = { factor: 3, seconds: 1 };
 /** A limit that shrinks by an order of magnitude has another purpose, or the wrong unit. */
@@ -45,9 +45,7 @@ export function listResilienceShortfalls(
 /** A baseline without routes was recorded when these faults were milder on Kubernetes, so it cannot judge them. */
 function omitChangedFaults({ cells, resilience }: SurvivalReport): Resilience {
   if (resilience.pods === undefined) return resilience;
-  const scorecards = cells
-    .filter(({ fault }) => fault !== 'power_off' && fault !== 'rolling_restart')
-    .map(readScorecard);
+  const scorecards = cells.filter(({ fault }) => !wasMilderOnPods(fault)).map(readScorecard);
   const scorecard = scorecards.length === 0 ? undefined : storeScorecard(mergeScorecards(scorecards));
   return { ...resilience, scorecard };
 }

@@ -84,7 +84,7 @@ export const storedResilience = z.strictObject({
       z.strictObject({ proxies: names, seconds: z.partialRecord(z.enum(addedFaultKinds), z.number()) }),
     )
     .optional(),
-  /** The same by kind of fault, in whole seconds. Without `outages`, these were measured wrongly. */
+  /** The same by kind of fault, in whole seconds. Without `outages`, the gaps of single clients, or 0 if unmeasured. */
   waits: z.partialRecord(z.enum(addedFaultKinds), seconds),
   /** By consumer: the median time from a publish to its delivery, in the first run as written. */
   latencies: seconds,
@@ -150,6 +150,8 @@ export const storedSurvival = z.strictObject({
       scorecard: storedScorecard.optional(),
       /** The outage of each workload. Absent from earlier versions. */
       outages: seconds.optional(),
+      /** The part of each that a baseline without `outages` can be compared with. */
+      gaps: seconds.optional(),
       /** For a cell that passed: the rules that know a risk for its fault. */
       open_risks: names.optional(),
       failed_columns: z.array(z.enum(scorecardColumns)).readonly(),

@@ -34,7 +34,7 @@ export function reportSurvival(
 ): SurvivalReport {
   const scorecards = cells.flatMap(({ comparableScorecard }) => comparableScorecard ?? []);
   return {
-    cells: cells.map(({ outcome, counts, firstFailure, shownRun, outageCause, outages }) => ({
+    cells: cells.map(({ outcome, counts, firstFailure, shownRun, outageCause, outages, gaps }) => ({
       fault: outcome.kind,
       node: outcome.node,
       verdict: cellVerdicts[outcome.state],
@@ -45,7 +45,8 @@ export function reportSurvival(
       }),
       ...(outcome.state === 'failed' && { seeds: outcome.seeds }),
       ...(outcome.scorecard && { scorecard: storeScorecard(outcome.scorecard) }),
-      outages: Object.fromEntries([...outages].map(([name, seconds]) => [name, roundSeconds(seconds)])),
+      outages: storeSeconds(outages),
+      gaps: storeSeconds(gaps),
       ...(outcome.openRisks.length > 0 && { open_risks: outcome.openRisks }),
       failed_columns: outcome.failedColumns,
       ...(outcome.lacksFailover && { lacks_failover: true as const }),
@@ -138,6 +139,10 @@ function listFullQueues(scenario: Scenario, cells: readonly GridCell[]): readonl
     ),
   );
   return [...new Set(full)];
+}
+
+function storeSeconds(byWorkload: ReadonlyMap<string, number>): Record<string, number> {
+  return Object.fromEntries([...byWorkload].map(([name, seconds]) => [name, roundSeconds(seconds)]));
 }
 
 function storeOutages(cells: readonly GridCell[]): Pick<Resilience, 'outages' | 'waits'> {
