@@ -8,6 +8,7 @@ import { reread, toScenarioData } from '../../fixes/edits/reread.ts';
 import { lightenLoad } from '../../fixes/large-clusters/lighten.ts';
 import { type QueueSample, sampleQueues } from '../../fixes/large-clusters/sample.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { isSubscriber } from '../../scenario/workload-roles.ts';
 import { type AuditedRun, describeCellRun } from './cell-damage.ts';
 
 export class AuditGrid {
@@ -48,13 +49,22 @@ export class AuditGrid {
   }
 
   stage(cell: AuditCell): Scenario {
-    return this.grid.stageFault(cell);
+    const staged = this.grid.stageFault(cell);
+    return cell.purpose === 'backlog' && cell.clusterSize === 1 ? limitPrefetch(staged) : staged;
   }
 
   judge(cell: AuditCell, run: ScenarioRun): AuditedRun {
     const gaps = run.result.proof.gaps.filter(({ kind }) => kind === 'nothing_published');
     return describeCellRun(this.setup, cell, run, judgeCellRun(this.grid, cell, run, gaps));
   }
+}
+
+/** Stands for a backlog beyond any prefetch, because a consumer still processes the messages that it holds. */
+function limitPrefetch(staged: Scenario): Scenario {
+  return staged.workloads.filter(isSubscriber).reduce((scenario, { name, kind }) => {
+    const change = { path: `workloads.${name}.${kind}.prefetch`, value: 1 };
+    return tryIfValid(() => reread(scenario, [change])) ?? scenario;
+  }, staged);
 }
 
 /** Writes out the values of its cell, because an axis may point into a step or a client that is about to be removed. */

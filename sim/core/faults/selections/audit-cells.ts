@@ -60,20 +60,19 @@ export function selectAuditCells(
     ? placeFirstPods(statefulSet).filter((_, nth) => leaders.includes(nodes[nth]!))
     : [];
   const consumers = workloads.filter(isSubscriber).map(({ name }) => name);
-  const restarts = shared.filter(
-    ({ kind }) => kind === 'rolling_restart' && consumers.length > 0 && nodes.length > 1,
-  );
+  const needsBacklog = nodes.length > 1 ? 'rolling_restart' : 'power_off';
+  const repeated = shared.filter(({ kind }) => kind === needsBacklog && consumers.length > 0);
   return [
     add(PAUSE, PAUSE.words, 'control'),
     ...shared,
     ...lostDisks.map((fault) => add(fault, fault.label)),
     ...(statefulSet ? leaders : []).map((pod) => add(deletePod(pod, REBOOT_US), 'a pod is deleted')),
     ...[...new Set(workers)].map(({ name }) => add(drainWorker(name), 'a worker node is drained')),
-    ...restarts.map(({ fault }) => add(whileStalled(consumers, fault), fault.label, 'backlog')),
+    ...repeated.map(({ fault }) => add(whileStalled(consumers, fault), fault.label, 'backlog')),
   ];
 }
 
-/** Consumers that are only behind have caught up before the second node restarts. */
+/** Consumers that are only behind have prefetched what a power loss takes, and catch up before a second node restarts. */
 function whileStalled(consumers: readonly string[], then: Fault): Fault {
   const words = `${then.words}, while consumers are stalled`;
   const lagUs = LAG_S * SECOND_US;

@@ -1,7 +1,8 @@
 /** The verdict of an audit. It is green only if the audit saw enough of the cluster to vouch for it. */
 import { type Answer, createAnswer } from '../../../core/public/results.ts';
 import { formatCounted, formatNumber, list } from '../../../core/public/wording.ts';
-import type { AuditExamination } from './audit-finding.ts';
+import type { AuditedCluster, AuditExamination, TriedFailure } from './audit-finding.ts';
+import { describeOutcome } from './failure-table.ts';
 import type { JudgedFinding } from './gate/gate.ts';
 import {
   describeCost,
@@ -126,7 +127,8 @@ function decideVerdict(
       headline: 'No risk was found, but no failure could be simulated.',
     };
   const harmful = examination.clusters.flatMap(({ tried }) => tried).find((each) => each.harmful);
-  if (harmful !== undefined && examination.findings.every(({ severity }) => severity === 'info'))
+  const hasOnlyNotes = examination.findings.every(({ severity }) => severity === 'info');
+  if (harmful !== undefined && hasOnlyNotes)
     return {
       verdict: 'Needs attention',
       gravity: 'unsure',
@@ -138,10 +140,28 @@ function decideVerdict(
       gravity: 'unsure',
       headline: 'No risk was found, but failures were simulated with an assumed queue.',
     };
+  const damaged = examination.clusters.flatMap(listDamaged)[0];
+  if (damaged !== undefined && hasOnlyNotes)
+    return {
+      verdict: 'Needs attention',
+      gravity: 'unsure',
+      headline: `No mistake was found, but the test "${damaged.failure}" showed damage: ${describeOutcome(damaged, [])}.`,
+    };
+  if (!hasKnown && examination.skipped.some(({ kind }) => kind === 'failed_run'))
+    return {
+      verdict: 'Incomplete',
+      gravity: 'unsure',
+      headline: 'No risk was found, but some of the failure tests proved nothing.',
+    };
   const headline = `No ${risk} was found${describeScope(examination)}.`;
   return hasKnown
     ? { verdict: 'No new risk', gravity: 'unsure', headline }
     : { verdict: 'No risk found', gravity: 'good', headline };
+}
+
+/** The note on a single node already says that it has no failover. */
+function listDamaged({ nodes, tried }: AuditedCluster): readonly TriedFailure[] {
+  return tried.filter(({ damage = [] }) => damage.some((column) => column !== 'outage' || nodes.length > 1));
 }
 
 /** Explains an exit code of 0 beside open risks. */

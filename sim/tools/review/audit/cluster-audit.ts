@@ -64,7 +64,8 @@ export class ClusterAudit {
 
   /** A failure that was not tried on every node cannot count as survived. */
   withdrawSurvival({ label }: TrialFailure): void {
-    if (this.failures.get(label)?.harmful === false) this.failures.delete(label);
+    const { harmful, damage = [] } = this.failures.get(label) ?? {};
+    if (!harmful && damage.length === 0) this.failures.delete(label);
   }
 
   add(finding: AuditFinding): void {

@@ -32,10 +32,13 @@ export function describeOutcome(tried: TriedFailure, references = tried.risks ??
 
 function nameOutcome(tried: TriedFailure): string {
   if (tried.harmful) return 'at risk';
-  const { outage, damage: [worst] = [] } = tried;
-  const damage = tried.no_failover ? 'outage' : worst;
+  const { outage, damage = [] } = tried;
+  const columns = new Set([...(tried.no_failover ? (['outage'] as const) : []), ...damage]);
   const undamaged = isSurvived(tried) ? 'survived' : 'not shown to be safe';
-  const name = damage === undefined ? undamaged : (DAMAGE_NAMES[damage] ?? `${damage} messages`);
+  const name =
+    columns.size === 0
+      ? undamaged
+      : list([...columns].map((each) => DAMAGE_NAMES[each] ?? `${each} messages`));
   const hasLength = outage !== undefined && outage.end !== 'never' && isNoticeable(outage);
   return hasLength ? `${name}, with an outage of ${formatOutage(outage)}` : name;
 }

@@ -89,6 +89,22 @@ test('a failure is tried with a backlog, and surviving it names the outage', asy
   expect(survived?.outage_s).toBeGreaterThanOrEqual(15);
 });
 
+test.each(['classic', 'quorum'])(
+  'a large prefetch hides nothing that a power loss does to a %s queue',
+  async (type) => {
+    const { clusters } = await examined(
+      scenarioSource(`rabbitmq: "4.2"
+nodes: [mq]
+queues: [{ name: q, type: ${type} }]
+workloads:
+  - { name: shop, publish: { routing_key: q, rate: 1/s, stop: 5s, confirms: true, republish_unconfirmed: true } }
+  - { name: worker, consume: { queue: q, prefetch: 250 } }`),
+    );
+    const harmful = clusters[0]!.tried.filter((each) => each.harmful).map(({ failure }) => failure);
+    expect(harmful).toEqual(type === 'classic' ? ['a node loses power'] : []);
+  },
+);
+
 test('a rolling restart still meets a backlog on the last node', async () => {
   const { clusters } = await examined(
     scenarioSource(`rabbitmq: "3.13"

@@ -1,5 +1,6 @@
 // The verdict of an audit, and the formats that show it.
 import { describe, expect, test } from 'vitest';
+import { scorecardColumns } from '../../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 import { buildAuditJunit } from '../../../../sim/app/cli/tools/review/audit/audit-junit.ts';
 import { formatAuditSarif } from '../../../../sim/app/cli/tools/review/audit/audit-sarif.ts';
 import { formatJunitXml } from '../../../../sim/app/cli/junit-xml.ts';
@@ -65,6 +66,24 @@ describe('the verdict', () => {
     [{ findings: [], clusters: [] }, 'Not checked', 'unsure', 'No cluster could be read.'],
   ])('case %#', (fields, verdict, rating, sentence) => {
     expect(sampleAudit(fields).answer).toMatchObject({ verdict, gravity: rating, in_short: sentence });
+  });
+
+  test.each(scorecardColumns)('is not green if a failure did damage in the column %s', (column) => {
+    const tried = [{ failure: 'a node freezes', harmful: false, damage: [column] }];
+    const rate = (nodes: readonly string[]) =>
+      sampleAudit({ findings: [], clusters: [{ ...bakery, nodes, tried }] }).answer.gravity;
+    expect([rate(bakery.nodes), rate(['oven1'])]).toEqual([
+      'unsure',
+      column === 'outage' ? 'good' : 'unsure',
+    ]);
+  });
+
+  test('is not green if a run showed nothing', () => {
+    const skipped = [
+      { cluster: 'bakery', kind: 'failed_run', message: 'No message was sent.', location: null },
+    ];
+    const { answer } = sampleAudit({ findings: [], clusters: [{ ...bakery, tried: [] }], skipped });
+    expect(answer.verdict).toBe('Incomplete');
   });
 
   test('is not green while the baseline holds a finding', () => {

@@ -148,6 +148,13 @@ test("a framework's setting that stops a consumer fails the audit, but no older 
   expect([listFailing({}), listFailing({ baseline: [], ruleSet: 2 })]).toEqual([['consumer_starved'], []]);
 });
 
+test('damage that earlier releases found too still fails their baselines', async () => {
+  const { examination, listFailing } = await killEachNode('prefetch: 5, reconnect: never');
+  expect(listFailing({ baseline: [], ruleSet: 2 })).toEqual(['consumer_starved']);
+  const baseline = [{ ...getOnlyFinding(examination, 'consumer_starved'), queues: ['bins'] }];
+  expect([2, 3].map((ruleSet) => listFailing({ baseline, ruleSet }))).toEqual([[], ['consumer_starved']]);
+});
+
 test('a worker that the broker refuses is named, and a wait that was not measured is not zero', async () => {
   const root = repository({
     'compose.yaml': compose({ image: 'rabbitmq:4.3' }),

@@ -5,6 +5,7 @@ import type { AuditFinding } from '../audit-finding.ts';
 import { type AcceptedRisk, isCovered, findConcernedRisks } from './accepted-risks.ts';
 import { isKnown, type KnownFinding } from './baseline.ts';
 import { failsByDefault, RULE_SET } from '../../rules/index.ts';
+import { findFirstRuleSet } from './former-sweep.ts';
 import { type InferredQueues, omitInferred } from './inferred-queues.ts';
 
 export const THRESHOLDS = ['critical', 'warning', 'never'] as const;
@@ -156,7 +157,8 @@ function judgeFinding(
     (allRisks === true || failsByDefault(finding, 'audit')) &&
     (failUndecided === true || !finding.depends_on?.includes('env_example'));
   if (!isSelected || !isSevere(finding) || exempt?.has(finding.cluster)) return { ...usual, state: 'open' };
-  const fails = (finding.since ?? 1) <= ruleSet && recordable !== null && isSevere(recordable);
+  const fails =
+    findFirstRuleSet(finding, baseline ?? []) <= ruleSet && recordable !== null && isSevere(recordable);
   return { ...usual, state: 'open', fails, ...(!fails && { newer_than_baseline: true }) };
 }
 

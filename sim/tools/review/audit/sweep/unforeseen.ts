@@ -19,13 +19,12 @@ import {
   temper,
 } from '../../rules/index.ts';
 import type { ClusterAudit } from '../cluster-audit.ts';
+import { GRID_RULE_SET, showedInCopy } from '../gate/former-sweep.ts';
 import { investigate } from './investigate.ts';
 import { restsOnAssumedClients, type Unforeseen } from './unexplained.ts';
 
 /** A search for a fix takes up to twenty runs. */
 const SEARCHES_MAX = 3;
-/** Earlier rule sets simulated other clients and faults, so their baselines may lack any of these findings. */
-const SINCE = 3;
 
 const EFFECTS: Readonly<Record<CellDamage['kind'], (where: string) => string>> = {
   confirmed_lost: (where) => `Confirmed messages are lost in ${where}`,
@@ -57,7 +56,8 @@ export function* reportUnforeseen(
     const example = same.find(({ cell }) => cell.kind !== 'freeze') ?? same[0]!;
     const isFaultFree = example.cell.purpose === 'control';
     const found = { ...example, queues: [...new Set([example, ...same].flatMap(({ queues }) => queues))] };
-    const risk = toRisk(cluster, found);
+    const isNew = isFaultFree || !same.some((each) => showedInCopy(cluster, grid, each));
+    const risk = { ...toRisk(cluster, found), ...(isNew && { since: GRID_RULE_SET }) };
     const summary = adviseOnUnavoidable(cluster, found.damage);
     for (const { cell } of same) audit.expose(cell.fault, [risk.kind]);
     if (summary !== '') audit.observe({ ...risk, severity: 'info', fix: { summary, lines: [] } });
@@ -121,7 +121,6 @@ function toRisk(cluster: Cluster, { damage, cell, queues: all }: Unforeseen): Ri
     evidence: [`Found by the general failure tests, when ${words}.`, ...concerned.evidence],
     fix: null,
     trials: [],
-    since: SINCE,
   };
   return addGuesses(cluster, queues, { ...risk, severity: temper(cluster, risk) });
 }
