@@ -25,6 +25,8 @@ const exempt = [
   'sim/app/cli/run/picture.ts',
   'sim/tools/live/drill/',
   'sim/tools/live/serve/',
+  // This removes only the lock that it has created, and creates none over an existing file.
+  'sim/app/shared/file-lock.ts',
   // The one exception: the library saves snapshots too. It refuses every folder that is not empty.
   'sim/tools/review/readers/management/snapshot-folder.ts',
 ];

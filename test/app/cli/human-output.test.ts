@@ -108,7 +108,8 @@ describe('the output for a single run', () => {
         { at: 30, count: 250 },
       ],
     };
-    const runner = engine(() => ({ messages: { published: 9, confirmed: 9, confirmed_lost: 3 }, series }));
+    const messages = { published: 9, confirmed: 9, confirmed_lost: 3, redelivered: 1_250 };
+    const runner = engine(() => ({ messages, series }));
     const { out } = await perform(['run', quiet, '--details'], { runner, outColumns: 80 });
     expect(out).toContain(
       [
