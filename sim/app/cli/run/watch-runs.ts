@@ -1,6 +1,5 @@
 /** `run --watch`: answers again after each change, in a process that has compiled the simulator already. */
 import path from 'node:path';
-//+ ChangeSource announceWait announceChange printMistake RunCommandOptions Terminal@cli listInputFiles isStream@named UsageError
 import { ExitCode } from '../../shared/errors.ts';
 import { type ChangeSource, announceWait, announceChange } from '../file-changes.ts';
 import { printMistake } from '../print-mistake.ts';

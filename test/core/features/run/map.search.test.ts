@@ -31,7 +31,7 @@ async function mapFile(file: string) {
     { showsComparison: true },
   );
   const { answer, recommendations } = internal.sweep!;
-  return { passed, choice: recommendations[0], ...answer.length_map! };
+  return { passed, caveats: answer.caveats, choice: recommendations[0], ...answer.length_map! };
 }
 
 test('a limit that light traffic never reaches keeps the written traffic, and does not fail the check', async () => {
@@ -41,10 +41,11 @@ test('a limit that light traffic never reaches keeps the written traffic, and do
   expect({ passed, choice }).toMatchObject({ passed: true, choice: { cell: 1, losers: [0] } });
 });
 
-test('a written fault ranks if only it outlasts a TTL', async () => {
-  const { choice, columns } = await mapFile(writeScenario('6m', 'x-message-ttl: [300000, 900000]'));
-  expect(columns.at(-1)).toMatchObject({ seconds: 360, isWritten: true, isRanked: true });
-  expect(choice).toMatchObject({ cell: 1, losers: [0] });
+test('a written fault that alone outlasts a TTL does not rank, but gets a caveat', async () => {
+  const { choice, columns, caveats } = await mapFile(writeScenario('6m', 'x-message-ttl: [300000, 900000]'));
+  expect(columns.at(-1)).toMatchObject({ seconds: 360, isWritten: true, isRanked: false });
+  expect(choice!.losers).toEqual([]);
+  expect(caveats).toContainEqual(expect.stringContaining('x-message-ttl 900000 did better'));
 });
 
 test('export writes the map as a specification that Vega can draw', async () => {

@@ -25,7 +25,13 @@ import { buildAdviceLines } from '../fix-text/advice-lines.ts';
 import type { Answer } from '../../result/answer.ts';
 import { createAnswer } from '../../result/create-answer.ts';
 import { buildComparisonTable, spreadTable, tabulateCells, tabulateSpread } from './sweep-table.ts';
-import { type MappedFacts, describeMapLead, describeMapDraw, describeCommonLoss } from './map-headline.ts';
+import {
+  type MappedFacts,
+  describeMapLead,
+  describeMapDraw,
+  describeCommonLoss,
+  listUnrankedCaveats,
+} from './map-headline.ts';
 import { isCleanRow, dependsOnLength } from '../../verdict/sweep/map-outcomes.ts';
 import type { LengthRow } from '../../result/length-map.ts';
 
@@ -57,7 +63,9 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
     table: buildComparisonTable(cells),
     trials: tabulateCells(cells, verdict.do_this === null ? null : choice.cell),
     caveats: [
-      ...(mapped ? [] : listWrittenFaultCaveats(cells, verdict.do_this ? cells[choice.cell] : undefined)),
+      ...(mapped
+        ? recommendations.flatMap((each) => listUnrankedCaveats(mapped.map, each))
+        : listWrittenFaultCaveats(cells, verdict.do_this ? cells[choice.cell] : undefined)),
       ...recommendations.flatMap(({ cell, compared, losers }) =>
         losers.length === 0 ? [] : listRemovalCaveats(cells[cell]!, pick(compared)),
       ),
@@ -105,7 +113,10 @@ function describeChoice(choice: Recommendation, { cells, mapped }: SweepFacts): 
   const chosen = Object.entries(cell.values).filter(([path]) => !(path in choice.given) && path !== 'file');
   return {
     verdict: 'Take',
-    label: labelWinner(cell, mapped?.map.rows[choice.cell]),
+    label:
+      mapped && listUnrankedCaveats(mapped.map, choice).length > 0
+        ? 'Inconclusive'
+        : labelWinner(cell, mapped?.map.rows[choice.cell]),
     what_happened: commonLoss ?? `Use ${cell.name}.`,
     in_short: when + (commonLoss ?? gain),
     why: '',

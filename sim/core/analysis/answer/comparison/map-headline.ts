@@ -8,8 +8,11 @@ import {
   describeMapRow,
   describeMapLengths,
   listMapOutcomes,
+  selectRanked,
+  isWorseRow,
 } from '../../verdict/sweep/map-outcomes.ts';
 import { describeFaultLengths } from '../../verdict/scorecard/scorecard-words.ts';
+import { listFew } from '../../words/phrases.ts';
 
 export interface MappedFacts {
   readonly map: LengthMap;
@@ -36,7 +39,7 @@ export function describeMapLead(
 }
 
 export function describeMapDraw({ map, contenders }: MappedFacts, { cell }: Recommendation): string {
-  const sentence = `No configuration is clearly better in ${describeMapLengths(map)}.`;
+  const sentence = `No configuration is clearly better in ${describeMapLengths(selectRanked(map))}.`;
   return `${sentence} With ${contenders[cell]!.name}: ${describeMapRow(map, map.rows[cell]!)}.`;
 }
 
@@ -54,6 +57,21 @@ export function describeCommonLoss(
   const harm = worst.has('partitioned') ? 'lose messages or stay partitioned' : 'lose messages';
   const choice = losers.length > 0 ? `The least bad is ${best.name}` : `With ${best.name}`;
   return `Every configuration can ${harm}${isCured ? '; the fix below lost none' : ''}. ${choice}: ${describeMapRow(map, best)}.`;
+}
+
+/** The written fault does not rank, but it may be the only one that reaches a TTL or a limit. */
+export function listUnrankedCaveats(map: LengthMap, { cell, compared }: Recommendation): readonly string[] {
+  const written = map.columns.findIndex(({ isWritten }) => isWritten);
+  const own = { ...map.rows[cell]!, cells: [map.rows[cell]!.cells[written] ?? null] };
+  const better = compared.map((nth) => map.rows[nth]!).filter((row) => isWorseRow(own, row));
+  if (better.length === 0 || !isWorseRow(own, selectRanked(map).rows[cell]!)) return [];
+  const names = listFew(
+    better.map(({ name }) => name),
+    'configurations',
+  );
+  return [
+    `In the written ${map.fault}, which does not rank, ${names} did better than ${own.name}. To rank by that length, use --no-remedies.`,
+  ];
 }
 
 function describeLongest({ fault, columns }: LengthMap): string {

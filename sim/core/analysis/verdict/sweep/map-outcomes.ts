@@ -59,6 +59,21 @@ export function dependsOnLength({ rows }: LengthMap): boolean {
   return rows.some((row) => listMapOutcomes([row]).length > 1);
 }
 
+/** The part of a map that the recommendation follows from. */
+export function selectRanked({ fault, columns, rows }: LengthMap): LengthMap {
+  const isRanked = (_: unknown, nth: number): boolean => columns[nth]!.isRanked;
+  return {
+    fault,
+    columns: columns.filter(isRanked),
+    rows: rows.map((row) => ({ ...row, cells: row.cells.filter(isRanked) })),
+  };
+}
+
+/** True if `row` has a worse outcome than any of `other`. */
+export function isWorseRow(row: LengthRow, other: LengthRow): boolean {
+  return listMapOutcomes([row, other])[0] !== listMapOutcomes([other])[0];
+}
+
 /** The column of the row's worst cell; undefined if it has no run. */
 export function findWorstColumn({ cells }: LengthRow): number | undefined {
   const rank = (nth: number): number => outcomes.indexOf(classifyMapCell(cells[nth]!));
@@ -128,12 +143,17 @@ export function formatMapLegend({ rows }: LengthMap): string {
   return `${entries.join(', ')}.`;
 }
 
-export function describeMapMethod({ columns }: LengthMap): string {
+export function describeMapMethod({ columns, rows }: LengthMap): string {
   const counts = columns.map(({ seeds }) => seeds);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   const seeds = (least < most ? `${least} to ` : '') + formatCounted(most, 'seed');
-  const sample = `A cell shows what can happen (worst of ${seeds}), not how often.`;
-  if (columns.length === 1) return sample;
-  const { isRanked } = columns.find(({ isWritten }) => isWritten)!;
-  return `${sample} *As written${isRanked ? '' : ', not ranked'}.`;
+  const omitsOutage = rows.some(
+    ({ outage, cells }) =>
+      outage.end !== 'never' && cells.some((cell) => cell?.scorecard.outage.end === 'never'),
+  );
+  return [
+    `A cell shows what can happen (worst of ${seeds}), not how often.`,
+    ...(omitsOutage ? ['Outage times omit endless waits.'] : []),
+    ...(columns.length > 1 ? ['*As written, not ranked.'] : []),
+  ].join(' ');
 }

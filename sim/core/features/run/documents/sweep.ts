@@ -176,7 +176,7 @@ function describeFix({ cells, winnerAnswer, answer, recommendations: [choice] }:
   const whole = {
     ...advice,
     instructions: undefined,
-    sentence: `${replacesChoice ? 'Start from' : 'Use'} ${name}. ${steps}`,
+    sentence: `${replacesChoice || answer.do_this === null ? 'Start from' : 'Use'} ${name}. ${steps}`,
   };
   const { length_map: map } = answer;
   // The last row of the map has the figures of the fix, and its other runs.

@@ -15,7 +15,6 @@ import { planColumns, findUnmappedRace } from './plan-columns.ts';
 import { sampleLengths } from './sample-lengths.ts';
 import { lightenTraffic } from './stage-length.ts';
 import { describeOwnRun } from '../../../experiments/fault-lengths.ts';
-import type { ScorecardColumn } from '../../../analysis/result/scorecard-columns.ts';
 import { hasImpact } from '../../../analysis/verdict/scorecard/scorecard-table.ts';
 import { applyAdvice } from '../apply-advice.ts';
 import { tryIfValid } from '../../../fixes/edits/change.ts';
@@ -27,7 +26,7 @@ import {
 import { addMap } from '../sweep-report.ts';
 import { labelConfigurations } from '../set-names.ts';
 import { buildRangesField } from '../../../analysis/verdict/scorecard/risk-ranges.ts';
-import { seriousColumns, impactOrder } from '../../../analysis/verdict/scorecard/impact-order.ts';
+import { seriousColumns } from '../../../analysis/verdict/scorecard/impact-order.ts';
 
 /** A column of the map, with a sample for each configuration. */
 interface SampledColumn {
@@ -43,9 +42,6 @@ interface MapOptions {
   /** Without it, no fix is searched for. */
   readonly adviser?: Pick<SetRunner, 'adviseOnWorstRun'>;
 }
-
-/** Some duplicates and some wait follow any failover, so they tell no two outcomes apart. */
-const TELLING = impactOrder.filter((column) => column !== 'duplicates' && column !== 'outage');
 
 export async function* mapMatrix(
   written: SweepReport,
@@ -104,9 +100,7 @@ async function* sampleRanked(
   if (!canLighten) return yield* sampleColumns(plans, columns);
   const last = columns.at(-1)!;
   const [longest, light] = yield* sampleColumns(plans, [last, { ...last, hasLightTraffic: true }]);
-  const planned = showsMore(longest!, [light!], [...seriousColumns, 'parked'])
-    ? planColumns(scenarios, false, seeds)
-    : columns;
+  const planned = showsMore(longest!, light!) ? planColumns(scenarios, false, seeds) : columns;
   return planned && [...(yield* sampleColumns(plans, planned.slice(0, -1))), longest!];
 }
 
@@ -118,23 +112,17 @@ function* sampleColumns(
   return columns.map((column, nth) => ({ column, samples: rows.map((row) => row[nth]!) }));
 }
 
-/** True if some configuration has one of `impacts` with every seed here, and with none in `others`. */
-function showsMore(
-  { samples }: SampledColumn,
-  others: readonly SampledColumn[],
-  impacts: readonly ScorecardColumn[],
-): boolean {
-  return samples.some(({ runs }, row) => {
-    const elsewhere = others.flatMap((other) => other.samples[row]!.runs);
-    return impacts.some(
+/** True if some configuration has an impact with every seed here, and with none in `other`. */
+function showsMore({ samples }: SampledColumn, other: SampledColumn): boolean {
+  return samples.some(({ runs }, row) =>
+    [...seriousColumns, 'parked' as const].some(
       (impact) =>
         runs.every(({ scorecard }) => hasImpact(scorecard, impact)) &&
-        !elsewhere.some(({ scorecard }) => hasImpact(scorecard, impact)),
-    );
-  });
+        !other.samples[row]!.runs.some(({ scorecard }) => hasImpact(scorecard, impact)),
+    ),
+  );
 }
 
-/** It only ranks if it outlasts the map and reaches something that the map does not, such as a TTL or a limit. */
 function addWrittenColumn(
   ranked: readonly SampledColumn[],
   cells: readonly SweepCell[],
@@ -144,9 +132,7 @@ function addWrittenColumn(
   const seeds = Math.min(...sets.map(({ size }) => size));
   const column = { seconds, seeds, isWritten: true, isRanked: false, hasLightTraffic: false };
   const samples = sets.map(({ runs }, nth) => ({ runs, worst: describeWrittenWorst(cells[nth]!) }));
-  const isRanked =
-    seconds > ranked.at(-1)!.column.seconds! && showsMore({ column, samples }, ranked, TELLING);
-  return sortColumns([...ranked, { column: { ...column, isRanked }, samples }]);
+  return sortColumns([...ranked, { column, samples }]);
 }
 
 function sortColumns(sampled: readonly SampledColumn[]): readonly SampledColumn[] {
