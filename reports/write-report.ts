@@ -93,7 +93,15 @@ export async function renderReport(
           renderJsonBlock('run-data', buildPageData(report)),
           renderJsonBlock(
             'replay-data',
-            packRows({ replay, answer, picture: describePicture(report, domain, fixedRuns[0]?.report) }),
+            packRows({
+              replay,
+              answer,
+              picture: describePicture(
+                report,
+                domain,
+                fixedRuns.find(({ title }) => title === fixTitle)?.report,
+              ),
+            }),
           ),
           renderJsonBlock('chart-data', packRows(data)),
           fixedRuns.map((each) => renderJsonBlock(each.id, packRows(each.data))),

@@ -35,7 +35,7 @@ export const FIRST_SCREEN = `
 .say code,.caption code,h1 code{background:var(--sunken);border-radius:4px;padding:0 .2em;font-weight:inherit;line-height:inherit}
 .fields{display:grid;grid-template-columns:minmax(4.2rem,max-content) minmax(0,1fr);gap:3px 12px;margin:0 0 8px;max-width:100ch}
 .fields>dt{color:var(--muted);font-size:14px;padding-top:2px}.fields>dd{margin:0;overflow-wrap:anywhere}
-.inner{margin:.2rem 0}.inner>summary{color:var(--muted);font-size:.9rem}.inner>div{margin-top:6px}
+.inner{margin:.2rem 0}.inner>summary{color:var(--muted);font-size:.9rem}.inner>summary small:not(:empty)::before{content:"("}.inner>summary small:not(:empty)::after{content:")"}.inner>div{margin-top:6px}
 .listing{white-space:pre-wrap;overflow-wrap:anywhere;font-size:13px;background:var(--sunken);border-radius:6px;padding:8px 12px;margin:6px 0}
 .say>.fields{display:block;margin:10px 0 0}
 .say>.fields>dt{float:left;margin-right:10px;padding-top:2px;font-size:13px;line-height:20px;font-weight:650;letter-spacing:.04em;text-transform:uppercase;color:var(--muted)}

@@ -35,11 +35,12 @@ export interface RunPictureWords extends SheetWords {
 const TEXT_PX = 14;
 const STEP_INDENT_PX = 76;
 
-/** `scenes` has the run as written, and the fixed one if `words` has it. */
+/** `scenes` begins with the run as written, and ends with the fixed one if `words` has it. */
 export function drawRunPicture(scenes: readonly ChartScene[], words: RunPictureWords): string {
   const { fixed } = words;
-  return drawSheet(words, listNodeEntries(scenes), (widthPx) => {
-    const [written, changed] = scenes.map((each) => ({
+  const drawn = fixed ? [scenes[0]!, scenes.at(-1)!] : [scenes[0]!];
+  return drawSheet(words, listNodeEntries(drawn), (widthPx) => {
+    const [written, changed] = drawn.map((each) => ({
       ...each,
       plotPx: measurePlot(widthPx),
       settleFromUs: null,

@@ -25,7 +25,7 @@ export interface ReplayActions {
   readonly shown: (us: number) => void;
   /** Called with each moment that the reader chooses. */
   readonly pinned: (us: number) => void;
-  /** The timelines as they are on the screen: as written, and fixed. */
+  /** The timelines as they are on the screen: as written, recovered and fixed. */
   readonly getScenes: () => readonly ChartScene[];
 }
 

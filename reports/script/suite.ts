@@ -48,6 +48,11 @@ async function showCell(): Promise<void> {
   panel.box.scrollIntoView({ block: 'nearest' });
 }
 
+for (const grid of document.querySelectorAll('.scroll:has(.opens)')) {
+  const pair = element('div', { class: 'grid-and-run' });
+  grid.replaceWith(pair);
+  pair.append(grid);
+}
 for (const link of links)
   link.addEventListener('click', (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;

@@ -11,7 +11,10 @@ const STYLE = `
 .entry>.scroll{max-width:none}.entry .fields code{overflow-wrap:anywhere}
 .opens{display:block;min-width:2.2em;padding:2px 8px;border:1px solid var(--hairline);border-radius:5px;background:var(--surface);text-decoration:none}
 .opens:hover,.opens:focus-visible{border-color:var(--ink)}.grid:has(.opens) :is(td,tbody th){padding-block:3px;vertical-align:middle}
-${RUN_PANEL_STYLE}.entry>.run-panel{max-width:none}.run-panel{min-height:420px;padding-inline:0;border-width:1px 0;border-radius:0}.opens[aria-current=true]{outline:2px solid var(--accent)}
+${RUN_PANEL_STYLE}.entry>.grid-and-run{max-width:none}.run-panel{min-height:420px;padding-inline:0;border-width:1px 0;border-radius:0}.opens[aria-current=true]{outline:2px solid var(--accent)}
+@media screen and (min-width:1280px){.grid-and-run{display:flex;flex-wrap:wrap;gap:0 20px;align-items:start}.grid-and-run>.scroll{flex:1 1 min-content}
+.grid-and-run>.run-panel{flex:0 0 648px}.grid-and-run:has(.run-panel) .grid{font-size:13px}.grid-and-run:has(.run-panel) .grid :is(td,th){padding-inline:4px;white-space:normal}
+.run-panel .when-desktop{display:none}.run-panel .when-tablet{display:block}}
 @media screen and (max-width:800px){.opens{display:inline-block;margin:2px 0}.stacks tr:has(.opens){align-items:baseline}}
 #scenarios .grid tbody th{font-weight:600}#scenarios .remark td{padding-left:1.1em}
 `.replaceAll('\n', '');

@@ -40,7 +40,8 @@ export const CHART_CONFIG: Config = {
 
 /** Names can repeat, so a band is known by its number, and this expression gives its label. */
 export function labelBands(names: readonly string[]): string {
-  return `${JSON.stringify(names)}[datum.value]`;
+  // Unlike JSON, Vega allows no line separator in a string.
+  return `${JSON.stringify(names.map((name) => name.replaceAll(/\s/g, ' ')))}[datum.value]`;
 }
 
 /** The size of a chart with a band for each name, and the channel that places data by their field `row`. */

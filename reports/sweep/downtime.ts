@@ -8,6 +8,8 @@ import { formatCellLabel, formatPercent, ROWS_MAX, seconds } from './label.ts';
 import { layOutBands, type Room } from './chart-style.ts';
 import { colour } from '../page/palette.ts';
 
+const NOT_MEASURED = 'not measured';
+
 function drawDowntime(cells: readonly SweepCell[], room: Room): readonly TopLevelSpec[] {
   const { frame, y } = layOutBands(cells.map(formatCellLabel), room);
   const domain = ['confirms', 'deliveries'];
@@ -18,22 +20,31 @@ function drawDowntime(cells: readonly SweepCell[], room: Room): readonly TopLeve
       range ? { ...range, row, kind: domain[nth] } : [],
     ),
   );
-  const hasLoss = cells.some(({ goneShare }) => (goneShare ?? 0) > 0);
+  const hasLoss = cells.some(({ goneShare }) => goneShare !== null && goneShare > 0);
   return [
     {
       ...frame,
       data: { values: cells.map(({ goneShare: share }, row) => ({ row, share })) },
-      mark: { type: 'bar', color: colour('lost'), height: { band: 0.5 } },
-      encoding: {
-        y,
-        x: {
-          field: 'share',
-          type: 'quantitative',
-          title: 'messages lost or dropped',
-          axis: { format: '~%' },
-          scale: hasLoss ? {} : { domain: [0, 1] },
+      encoding: { y },
+      layer: [
+        {
+          mark: { type: 'bar', color: colour('lost'), height: { band: 0.5 } },
+          encoding: {
+            x: {
+              field: 'share',
+              type: 'quantitative',
+              title: 'messages lost or dropped',
+              axis: { format: '~%' },
+              scale: hasLoss ? {} : { domain: [0, 1] },
+            },
+          },
         },
-      },
+        // A missing bar would read as no loss.
+        {
+          transform: [{ filter: 'datum.share === null' }],
+          mark: { type: 'text', x: 4, align: 'left', text: NOT_MEASURED },
+        },
+      ],
     },
     {
       ...frame,
@@ -69,7 +80,7 @@ export function chartDowntime({ cells }: SweepReport): Figure {
     description: `Share of messages lost or dropped, and the mean longest wait for confirms: ${drawn
       .map(
         (cell, row) =>
-          `${formatCellLabel(cell, row)}: ${formatPercent(cell.goneShare ?? 0)}, ${seconds(cell.withoutConfirm?.mean ?? null)}`,
+          `${formatCellLabel(cell, row)}: ${formatGoneShare(cell)}, ${seconds(cell.withoutConfirm?.mean ?? null)}`,
       )
       .join('; ')}.`,
     note: html`Above: the share of messages lost or dropped. Below: the longest wait for confirms (dot) and
@@ -85,7 +96,7 @@ export function chartDowntime({ cells }: SweepReport): Figure {
       ],
       cells.map((cell, row) => [
         formatCellLabel(cell, row),
-        cell.goneShare === null ? 'no messages' : formatPercent(cell.goneShare),
+        formatGoneShare(cell),
         formatRange(cell.withoutConfirm),
         formatRange(cell.withoutDelivery),
       ]),
@@ -93,8 +104,12 @@ export function chartDowntime({ cells }: SweepReport): Figure {
   };
 }
 
+function formatGoneShare({ goneShare }: SweepCell): string {
+  return goneShare === null ? NOT_MEASURED : formatPercent(goneShare);
+}
+
 function formatRange(range: MeanRange | null): string {
   return range === null
-    ? 'not measured'
+    ? NOT_MEASURED
     : `${seconds(range.mean)} (${seconds(range.min)} to ${seconds(range.max)})`;
 }

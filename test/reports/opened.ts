@@ -106,3 +106,15 @@ export async function readFragment(page: Page): Promise<string> {
 export async function waitForLife(page: Page, id: string): Promise<void> {
   await page.locator('.life-of', { hasText: new RegExp(`^Trace of ${id}$`) }).waitFor();
 }
+
+/** Clicks "Copy picture". Returns the SVG that it drew, and throws unless the clipboard then has a PNG. */
+export async function copyPicture(page: Page): Promise<string> {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.evaluate(
+    'void (Image = class extends Image { constructor() { super(); globalThis.drawn = this; } })',
+  );
+  await page.getByRole('button', { name: 'Copy picture' }).click();
+  await page.locator('.as-picture', { hasNotText: 'Copy picture' }).waitFor();
+  await page.evaluate(`navigator.clipboard.read().then(([item]) => item.getType('image/png'))`);
+  return decodeURIComponent(await page.evaluate('drawn.src'));
+}

@@ -10,7 +10,7 @@ import { renderHtmlReport } from '../../sim/core/engine/html-report.ts';
 import { NO_CHROMIUM, launchChromium } from '../chromium.ts';
 import { barriers } from './accessible.ts';
 import { makeAdvisedRun } from './advised-run.ts';
-import { answered, follow, readFragment, Opener, SKELETON, waitForLife } from './opened.ts';
+import { answered, copyPicture, follow, readFragment, Opener, SKELETON, waitForLife } from './opened.ts';
 import { CLIPPED_TABLES, HEADINGS, OVERLAPPING, SIDEWAYS } from './laid-out.ts';
 import { sampleReport } from './sample.ts';
 import { UNREADABLE } from './unreadable.ts';
@@ -62,6 +62,18 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
   const at = async (fragment: string): Promise<void> => {
     if ((await readFragment(page)) !== `#${fragment}`) await follow(page, fragment);
   };
+
+  test('the copied picture has the fixed run, and never passes off a recovery as that', async () => {
+    const [written, recovered] = [sampleReport(), reportWithText('mended')];
+    for (const fixed of [undefined, written]) {
+      const own = await opener!.open(await renderReport(written, 'scripted', fixed, recovered));
+      const svg = await copyPicture(own.page);
+      expect(svg.includes('>Fixed<')).toBe(fixed !== undefined);
+      expect(svg).not.toContain('mended');
+      expect(own.complaints).toEqual([]);
+      await own.page.context().close();
+    }
+  });
 
   test('the charts show the values under the pointer, and a drag zooms in', async () => {
     await at('charts');

@@ -62,6 +62,9 @@ test.skipIf(opener === null)('the grid comes first, and a cell opens a run with 
   expect(await readPanel()).toMatch(new RegExp(`${lost} of[^]*Why`, 'i'));
   expect(await cell.getAttribute('aria-current')).toBe('true');
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const grid = (await page.locator('table').boundingBox())!;
+  expect((await page.locator('.run-panel').boundingBox())!.x).toBeGreaterThan(grid.x + grid.width);
   // Its address opens the same cell.
   await page.reload();
   expect(await readPanel()).toContain(`${lost} of`);

@@ -10,7 +10,7 @@ import { barriers } from './accessible.ts';
 import { renderSweep } from './pages.ts';
 import { NO_CHROMIUM, launchChromium } from '../chromium.ts';
 import { CLIPPED_TABLES } from './laid-out.ts';
-import { Opener } from './opened.ts';
+import { copyPicture, Opener } from './opened.ts';
 import { keepsStill } from './still-page.ts';
 import { sampleSweep } from './sweep-sample.ts';
 
@@ -67,6 +67,7 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
     expect(await result.report({ jobs: 1, form: 'static' })).not.toContain('<script');
     const { page, complaints } = await opener!.open((await result.report({ jobs: 1 }))!);
     expect(await barriers(page)).toEqual([]);
+    expect(await copyPicture(page)).toContain('Length of the partition');
     const cell = page.getByRole('button', { name: /^autoheal, a partition of 80 s/ });
     const [, lost] = /(\d+) lost/.exec((await cell.getAttribute('aria-label'))!)!;
     await cell.press('Enter');

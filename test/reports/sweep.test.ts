@@ -1,6 +1,9 @@
 // The page of a sweep: its charts, the descriptions beside them, and equal pages for equal reports.
 import { buildSweepAnswer } from '../../sim/core/analysis/answer/comparison/answer-of-sweep.ts';
 import { describe, expect, test } from 'vitest';
+import { NARROW } from '../../reports/sweep/chart-style.ts';
+import { chartDowntime } from '../../reports/sweep/downtime.ts';
+import { drawSvg } from '../../reports/sweep/vega.ts';
 import { chartSeedCloud } from '../../reports/sweep/seed-cloud.ts';
 import { pickExamples } from '../../reports/sweep/examples.ts';
 import { chartHeatMap } from '../../reports/sweep/heat-map.ts';
@@ -110,6 +113,13 @@ test('the seeds of a single configuration are charted if their downtime was meas
   expect(chartSeedCloud({ ...report, cells, seeds })?.heading).toBe('Loss versus downtime, by seed');
   expect(chartSeedCloud({ ...report, cells, seeds: [] })).toBeNull();
   expect(chartSeedCloud({ ...report, seeds })).toBeNull();
+});
+
+test('an unknown share of lost messages is not shown as zero, whatever the name of its row', async () => {
+  const cells = [{ ...report.cells[0]!, name: 'a\u2028b', goneShare: null }, report.cells[1]!];
+  const figure = chartDowntime({ ...report, cells });
+  expect(figure.description).toContain('b: not measured');
+  expect((await drawSvg(figure.draw(NARROW)[0]!)).match(/>not measured</g)).toHaveLength(1);
 });
 
 test('shares and durations have short, comparable texts', () => {
