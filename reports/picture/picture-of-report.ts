@@ -14,6 +14,7 @@ import { frameOpening } from '../views/scene.ts';
 import { inlineColours } from './colours.ts';
 import { drawRunPicture, type RunPictureWords } from './run-picture.ts';
 import { listAssumedLines } from '../../sim/core/analysis/words/assumed.ts';
+import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
 import { chartFixedRun } from '../sections/run-timelines.ts';
 
 /** `domain` is the part that was removed from the names of nodes. */
@@ -24,7 +25,9 @@ export function describePicture(report: RunReport, domain: string, fixed?: RunRe
   const hasSteps = chain?.links.some(({ key }) => key) === true;
   const remains = listRemains(advice).join(' ');
   const ofAdvice = [
-    advice?.sentence ? `Do this: ${advice.sentence}` : '',
+    advice?.sentence
+      ? `Do this: ${advice.kind === 'repair' ? advice.sentence : omitRecovery(advice).sentence}`
+      : '',
     remains === '' ? '' : `Remains: ${remains}`,
     ...(advice?.caveats ?? []),
   ].filter((remark) => remark !== '');

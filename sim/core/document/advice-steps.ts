@@ -19,9 +19,9 @@ export function listAdviceSteps({ instructions = [], reasons = [] }: Advice): Ad
 
 /** The part of the advice that is for next time. */
 export function omitRecovery(advice: Advice): Advice {
-  const { first_step: plan, ...rest } = advice;
-  if (plan === undefined || advice.kind !== 'repair') return rest;
-  return { ...rest, sentence: advice.instructions?.join(' ') ?? '', gain: '', lines: [], set: [] };
+  const { first_step: plan, next_time: sentence = advice.sentence, ...rest } = advice;
+  if (plan === undefined || advice.kind !== 'repair') return { ...rest, sentence };
+  return { ...rest, sentence, instructions: [], gain: '', lines: [], set: [] };
 }
 
 /** The recovery, and `sentence` with the reasons, for where there is no room for a list. */

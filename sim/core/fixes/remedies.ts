@@ -145,7 +145,7 @@ function* advise(
     found?.refused ?? [],
     advised?.chosen ?? null,
   );
-  const remedies = alternatives.listByCause(run);
+  const remedies = alternatives.listByCause(run, options.hasRecovery);
   const assessed = advised?.trial ? yield* judge.assess(advised.trial.edits) : null;
   const answer = { ...run.result.answer, ...describeVariations(judge, runner, run, assessed) };
   if (advised === null)

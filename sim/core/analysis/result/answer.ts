@@ -149,8 +149,10 @@ export interface Advice {
     /** The index in `options` of the one that says the same, and what came of it. */
     readonly option_index?: number;
   };
-  /** The tested way out, if the run ends badly. It comes before the change, which is for next time. */
+  /** The tested way out, if the run ends badly. The `sentence` of a run's advice begins with it. */
   readonly first_step?: FirstStep;
+  /** With `first_step`: the part of `sentence` that is for next time. Empty if there is none. */
+  readonly next_time?: string;
   /**
    * Other values of a delay, a TTL, routing or a limit that would save messages. They are left to the user, and no
    * patch has them. `set` includes the change itself, and `command` repeats the run behind the figures.

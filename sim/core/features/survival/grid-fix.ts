@@ -80,7 +80,7 @@ function* judgeFix(check: SurvivalCheck, advice: Advice): Rounds<JudgedFix | nul
   const changes = (advice.set ?? [])
     .map((each) => parseOverride(each))
     .filter(([path]) => !/^chaos\b/.test(path));
-  if (changes.length === 0) return null;
+  if (changes.length === 0 || advice.kind === 'repair') return null;
   const overrides = [...(source.overrides ?? []), ...changes];
   // The values of a matrix are set last, so they would undo a change of their own paths.
   const cellValues = changes.filter(([path]) => path in matrix).map(([path, value]) => [path, parse(value)]);

@@ -285,7 +285,9 @@ export class Advisor {
     const procedures = describeInstruction(scenario, run, this.options.hasRecovery);
     const mayBeSound = untested === '' && refusal === undefined && judge.trials.apply([]) !== null;
     const runs = mayBeSound ? yield* judge.rank([], judge.variations.keys()) : [];
-    const sentence = join(untested, procedures);
+    // A search that was cut short has nothing better to show than the change that it has refused.
+    const refused = untested === '' ? null : yield* this.offerRefused();
+    const sentence = join(refused ? `${refused.instruction}.` : '', untested, procedures);
     if (!mayBeSound || !runs.every(getsEverythingThrough)) return { ...blank, sentence, coverage };
     const needsCodeChange =
       hasLeak(run.result) ||

@@ -79,7 +79,7 @@ export class Alternatives {
     ]);
   }
 
-  listByCause(run: TriedRun): readonly CauseRemedies[] {
+  listByCause(run: TriedRun, hasRecovery = false): readonly CauseRemedies[] {
     const { scenario } = this.trials;
     return listCausesToRemedy(run)
       .slice(0, SHOWN.causes)
@@ -97,7 +97,7 @@ export class Alternatives {
           remedies: remedies.map((trial) => this.describeRemedy(trial)),
           advice:
             remedies.length === 0 && hazard === findExplainedHazard(run)
-              ? describeInstruction(scenario, run)
+              ? describeInstruction(scenario, run, hasRecovery)
               : '',
         };
       });

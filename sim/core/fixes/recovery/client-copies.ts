@@ -6,6 +6,7 @@ import { SECOND_US } from '../../../model/time.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { FieldTable, Scenario, Workload } from '../../scenario/model.ts';
 import { findLastTurnUs } from '../../scenario/queries/planned-size.ts';
+import { maskSetting } from '../../scenario/redaction/passwords.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { formatTime } from '../../scenario/units.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
@@ -39,10 +40,10 @@ export class ClientCopies {
     );
   }
 
-  /** Adds one instance of a workload. It only stops if `settings` say so. */
+  /** Adds one instance of a workload. It only stops if `settings` say so. Plans are printed, so it has no passwords. */
   copy({ name: original, kind }: Workload, name: string, settings: FieldTable): Change {
     const own = setKeys(toMap(this.written.get(original)?.[kind]), { stop: undefined, ...settings });
-    return { path: 'workloads.+', value: { name, [kind]: own } };
+    return { path: 'workloads.+', value: { name, [kind]: maskSetting(kind, own) } };
   }
 
   addProbes(atUs: number): readonly Change[] {

@@ -20,7 +20,6 @@ export interface RecoveryMove {
   /** Completes "Done when". */
   readonly doneWhen: string;
   readonly isIrreversible?: true;
-  readonly shovelledQueues?: readonly string[];
   readonly restartedClients?: readonly string[];
 }
 

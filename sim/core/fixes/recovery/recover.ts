@@ -87,7 +87,7 @@ export function* planRecovery(
   };
 }
 
-/** Without a tested change, the plan is the advice, and `instructions` has what is left to say about next time. */
+/** Without a tested change, the plan is the advice. */
 export function addRecovery(given: Advice | null, { repair, caveats }: RecoveryOutcome): Advice | null {
   const advice = given ?? NO_ADVICE;
   if (repair === null) {
@@ -96,14 +96,15 @@ export function addRecovery(given: Advice | null, { repair, caveats }: RecoveryO
       ? given
       : { ...advice, claims, caveats: [...known, ...caveats], remains: [...remains, ...caveats] };
   }
-  if (advice.set !== undefined || advice.kind === 'choice')
-    return { ...advice, first_step: repair.first_step };
-  const rest = advice.kind === 'no_change' ? '' : `${advice.sentence} ${advice.price}`.trim();
+  const hasChange = advice.set !== undefined || advice.kind === 'choice';
+  const untested = advice.kind === 'no_change' ? '' : `${advice.sentence} ${advice.price}`.trim();
+  const nextTime = hasChange ? advice.sentence : untested;
   return {
     ...advice,
-    ...repair,
-    sentence: `${repair.sentence} ${rest}`.trim(),
-    instructions: rest === '' ? [] : [rest],
+    ...(!hasChange && { ...repair, instructions: repair.first_step.steps.map(({ sentence }) => sentence) }),
+    first_step: repair.first_step,
+    sentence: repair.sentence + (nextTime && ` For next time: ${nextTime}`),
+    next_time: nextTime,
   };
 }
 

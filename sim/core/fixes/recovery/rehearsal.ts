@@ -89,13 +89,6 @@ export class Rehearsals {
       .map(([queue, jobs]) => ({ queue, jobs: jobs - (goneBefore.get(queue) ?? 0) }))
       .filter(({ jobs }) => jobs > 0);
     const waiting = work.groups.filter(({ reason }) => reason === 'stalled' || reason === 'unreachable');
-    // After a rescuing shovel, a queue that nobody reads looks as if its consumer had gone.
-    const stuck = waiting.filter(
-      ({ reason, queue, consumers }) =>
-        reason === 'unreachable' ||
-        clients.all.some(({ name }) => consumers.includes(name)) ||
-        !moves.some(({ shovelledQueues }) => shovelledQueues?.includes(queue)),
-    );
     const hasOtherOutage = scorecard.outage.end === 'never' && scorecard.not_recovered + waiting.length === 0;
     return {
       scenario: trial.scenario,
@@ -113,7 +106,7 @@ export class Rehearsals {
         ...listForgottenNodes(result).map((node) => `forgotten ${node}`),
         ...stalledClients.map((name) => `client ${name}`),
         ...failedProbes.map(([name]) => `probe ${name}`),
-        ...new Set(stuck.map(({ queue }) => `stuck ${queue}`)),
+        ...new Set(waiting.map(({ queue }) => `stuck ${queue}`)),
         ...(hasOtherOutage ? ['outage'] : []),
       ],
       hasFailedStep: steps.some(

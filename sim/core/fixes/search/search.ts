@@ -273,7 +273,11 @@ class FixSearch {
   }
 
   private noteUntested(offer: Plan): void {
-    if (this.untested.length === 0) this.untested = dropChoices(offer).flat();
+    if (this.untested.length > 0) return;
+    // After a refusal, the search starts over, and meets the same offer again.
+    const key = identifyEdits(this.completer.complete(dropChoices(offer)));
+    if (!this.refused.some(({ edits }) => identifyEdits(edits) === key))
+      this.untested = dropChoices(offer).flat();
   }
 
   private *adoptBest(plan: Plan, screened: readonly ScreenedOffer[], run: JudgedRun): Steps<Plan | null> {

@@ -62,7 +62,12 @@ chaos: [{ at: 10500ms, kill_client: reader }]
 });
 
 test('a cluster that is down at the end is started before it is redesigned', () => {
-  const { first_step: step, set } = advise(`rabbitmq: "3.13"
+  const {
+    sentence,
+    next_time: nextTime,
+    first_step: step,
+    set,
+  } = advise(`rabbitmq: "3.13"
 nodes: [east, west]
 queues: [{ name: books, declare_on: east }]
 policies: [{ name: ha, pattern: books, definition: { ha-mode: all, ha-sync-mode: automatic } }]
@@ -71,6 +76,7 @@ workloads:
   - { name: clerk, consume: { queue: books, via: [east, west] } }
 chaos: [{ at: 10s, kill: west }, { at: 15s, kill: east }, { at: 20s, start: west }]
 `).do_this!;
+  expect(sentence).toBe(`${step!.sentence} For next time: ${nextTime}`);
   expect(step?.steps?.flatMap(({ commands }) => commands.map(({ node }) => node))).toEqual(['east', 'west']);
   expect(set).toContain('queues.books.type=quorum');
 });

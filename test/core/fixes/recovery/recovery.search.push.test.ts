@@ -6,13 +6,21 @@ import { applyAdvice } from '../../../../sim/core/features/run/apply-advice.ts';
 import { offerFixedRun } from '../../../../sim/core/features/run/fixed-run.ts';
 import { replaceResult } from '../../../../sim/core/features/run/known-answers.ts';
 import { createReader } from '../../../../sim/core/fixes/edits/reread.ts';
+import { forceBoot, killHungNodes } from '../../../../sim/core/fixes/recovery/moves/nodes.ts';
+import { listRescues } from '../../../../sim/core/fixes/recovery/moves/rescues.ts';
+import type { RecoveryMove } from '../../../../sim/core/fixes/recovery/move.ts';
+import { type PlanRun, Rehearsals } from '../../../../sim/core/fixes/recovery/rehearsal.ts';
+import { Trials } from '../../../../sim/core/fixes/trials/trials.ts';
+import { shortenTexts } from '../../../../reports/data/short-names.ts';
 import { searchWithRecovery } from '../../../../sim/core/fixes/remedies.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../sim/core/scenario/model.ts';
 
+const read = (text: string) => loadText('a.yaml', `name: a\nrabbitmq: "3.13"\nnet_ticktime: 8s\n${text}`)[0]!;
+
 /** Without the search for a fix. */
 function recover(text: string) {
-  const scenario = loadText('a.yaml', `name: a\nrabbitmq: "3.13"\nnet_ticktime: 8s\n${text}`)[0]!;
+  const scenario = read(text);
   const run = simulate(scenario, { forReport: true });
   let runs = 0;
   const runner = {
@@ -73,10 +81,13 @@ test('a side is emptied before its restart, after a run that stays the same', as
 });
 
 test('publishers that go on are moved away, and messages without a consumer are shovelled', () => {
-  const { plan } = recover(split(publish('shop', 'n1, n2', ''), publish('till', 'n3', '')));
+  const { scenario, plan } = recover(split(publish('shop', 'n1, n2', ''), publish('till', 'n3', '')));
   expect(listMoves(plan)).toEqual(['move_publishers', 'shovel', 'restart']);
   expect(plan.lost).toBe(0);
   expect(plan.outcome).toContain('while publishing went on');
+  const { result, clientLanes } = simulate(applyAdvice(scenario, plan.set), { forReport: true }).report!('');
+  expect(result.scorecard).toMatchObject({ lost: 0, stuck: 0 });
+  expect(clientLanes.find(({ name }) => name === 'rescue-q')!.waits).toEqual([]);
 });
 
 test('with assumed traffic, even an empty side is rescued, and loss stays unknown', () => {
@@ -111,6 +122,7 @@ test.each([
   [['free'], single('fill_disk: n1')],
   [['set_vm_memory_high_watermark'], single('rabbitmqctl: set_vm_memory_high_watermark 0')],
   [['revive'], single('rabbitmq-upgrade: drain')],
+  [['revive'], single('rabbitmq-upgrade: drain }, { at: 9s, rabbitmqctl: set_vm_memory_high_watermark 0.7')],
   [['resume'], single('freeze: n1')],
   [['declare'], single('rabbitmqctl: delete_queue q')],
   [['start', 'restart_client'], single('kill: n1', 'reconnect: never')],
@@ -138,4 +150,54 @@ chaos: [{ at: 4s, partition: [n3], for: 26s }, { at: 40s, rabbitmqctl: forget_cl
 
 test('a run that ends well makes no further run', () => {
   expect(recover(single('kill: n1, for: 5s'))).toMatchObject({ plan: undefined, runs: 0 });
+});
+
+test('commands keep the domain that sentences drop', () => {
+  const text = split(publish('shop', 'n1'), publish('till', 'n3')).replaceAll(/\bn\d/g, '$&.example.com');
+  const { run, plan } = recover(text);
+  const [shovel] = shortenTexts(plan, Object.keys(run.result.nodes)).steps;
+  expect(shovel!.sentence).not.toContain('example.com');
+  expect(shovel!.commands.at(-1)!.text).toMatch(/@n\d\.example\.com/);
+});
+
+test('the copy of a client has no password', () => {
+  const { plan } = recover(`nodes: [n1]\nqueues: [{ name: q }]\nchaos: [{ at: 3s, kill: n1 }]
+workloads:
+  - name: shop
+    publish: { client: spring-boot, routing_key: q, rate: 1/s, stop: 9s, settings: { spring.rabbitmq.password: sesame } }`);
+  expect(plan.set.join()).toContain('shop-probe');
+  expect(JSON.stringify(plan)).not.toContain('sesame');
+});
+
+/** The results before and after moves that a simpler plan usually beats. */
+function rehearse(text: string, choose: (state: PlanRun) => readonly RecoveryMove[]) {
+  const scenario = read(text);
+  const rehearsals = new Rehearsals(
+    new Trials(scenario, simulate(scenario), createReader(scenario), null, 1),
+  );
+  const steps = rehearsals.run(choose(rehearsals.start), 1);
+  let step = steps.next();
+  while (step.done !== true) step = steps.next(step.value.scenarios.map((each) => simulate(each)));
+  expect(step.value!.hasFailedStep).toBe(false);
+  return [rehearsals.start.result, step.value!.result];
+}
+
+test.each([
+  ['down', '{ at: 3s, kill: n1 }, { at: 9s, kill: n2 }', forceBoot],
+  ['frozen', '{ at: 3s, freeze: n1 }', killHungNodes],
+])('a node that is %s can be forced to run', (state, chaos, offer) => {
+  const results = rehearse(`nodes: [n1, n2]\nchaos: [${chaos}]`, (start) => offer(start)[0]!.moves);
+  expect(results.map(({ nodes }) => nodes['n1']!.state)).toEqual([state, 'running']);
+});
+
+test('sync_queue copies the backlog to an unsynchronised mirror', () => {
+  const text = `nodes: [n1, n2]
+queues: [{ name: q, declare_on: n1, backlog: 5 }]
+policies: [{ name: ha, pattern: q, definition: { ha-mode: all } }]
+chaos: [{ at: 3s, kill: n2, for: 5s }]`;
+  const results = rehearse(text, (start) => listRescues(start, ['n1'], () => true, false)[0]!);
+  expect(results.map(({ timeline }) => timeline.some(({ event }) => event === 'sync_finished'))).toEqual([
+    false,
+    true,
+  ]);
 });

@@ -40,13 +40,14 @@ class ConnectionSpans {
     if (gap !== undefined) gap.toUs = timeUs;
   }
 
-  close(timeUs: number, node: string, client: string | null): void {
+  /** No gap follows if the owner `hasFinished` its work. */
+  close(timeUs: number, node: string, client: string | null, hasFinished = false): void {
     if (this.all.length >= SPANS_MAX) return;
     const connection = this.all.find(
       (each) => isOpen(each) && (each.client === null ? each.node === node : each.client === client),
     );
     if (connection !== undefined) connection.toUs = timeUs;
-    if (connection !== undefined || !this.gaps.some(isOpen))
+    if (!hasFinished && (connection !== undefined || !this.gaps.some(isOpen)))
       this.gaps.push({ fromUs: timeUs, toUs: Infinity });
   }
 }
@@ -101,7 +102,7 @@ export class ClientLanes {
     });
     journal.on(linkTerminated, ({ timeUs, link, type, node, reason }) => {
       if (text(reason) !== 'end_of_experiment')
-        getLinkConnections(link, type).close(timeUs, text(node), null);
+        getLinkConnections(link, type).close(timeUs, text(node), null, text(reason) === 'autodelete');
     });
   }
 

@@ -3,7 +3,7 @@ import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { answeredStale, handlerFailed } from '../../../../model/world/records/applications.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
-import { linkRouted, linkRunning } from '../../../../model/world/records/links.ts';
+import { linkRouted, linkRunning, linkTerminated } from '../../../../model/world/records/links.ts';
 import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
 import { rules } from '../../../../model/catalog/rules/registry.ts';
 import type { Fact, FactBase, FactLog, Leadership, DecisionMoment, QueueGone } from './fact.ts';
@@ -524,11 +524,22 @@ export class QueueHistories {
       history.runningOn.add(name);
     });
     journal.on(linkRouted, ({ queue, from }) => void getQueue(queue).linkSources.add(getQueue(from)));
+    /** By link: its source, and the link that the source had before. */
+    const earlier = new Map<number, readonly [source: QueueHistory, link: string | null, type: string]>();
+    journal.on(linkTerminated, ({ link, reason }) => {
+      const known = earlier.get(link);
+      if (known === undefined || journal.text(reason) !== 'autodelete') return;
+      const [source, ...before] = known;
+      // A shovel between the sides of a split queue has left the messages where they belong.
+      if (source.linkSources.has(source)) [source.link, source.linkType] = before;
+    });
     journal.on(linkRunning, ({ link, type, queue, ackMode, rule }) => {
-      getQueue(queue).link = journal.text(link);
-      getQueue(queue).linkType = journal.text(type);
+      const source = getQueue(queue);
+      if (!earlier.has(link)) earlier.set(link, [source, source.link, source.linkType]);
+      source.link = journal.text(link);
+      source.linkType = journal.text(type);
       if (journal.text(ackMode) !== 'no-ack') return;
-      getQueue(queue).unacknowledgedLink = { link: journal.text(link), rule: rules[rule]?.id ?? '' };
+      source.unacknowledgedLink = { link: journal.text(link), rule: rules[rule]?.id ?? '' };
     });
   }
 }

@@ -1,5 +1,5 @@
 /** Many runs: the expectations that failed, the answer of all runs, and the configurations side by side. */
-import { formatSteps } from '../../../document/advice-steps.ts';
+import { formatSteps, omitRecovery } from '../../../document/advice-steps.ts';
 import { listColumnLines } from '../../../analysis/words/why-lines.ts';
 import { selectCompared } from '../../../../../reports/sweep/answer.ts';
 import { formatCellLabel, formatCellName } from '../../../../../reports/sweep/label.ts';
@@ -168,7 +168,7 @@ export function describeBelowMap(sweep: SweepReport): Blocks {
 
 /** What is left to change in the best configuration. */
 function describeFix({ cells, winnerAnswer, answer, recommendations: [choice] }: SweepReport): Blocks {
-  const advice = winnerAnswer?.do_this;
+  const advice = winnerAnswer?.do_this && omitRecovery(winnerAnswer.do_this);
   if (!advice?.set?.length) return null;
   const { name, values } = cells[choice!.cell]!;
   const replacesChoice = advice.set.some((change) => parseOverride(change)[0] in values);

@@ -112,5 +112,6 @@ export function reverseCommands(state: EndState): readonly RecoveryOffer[] {
     const instruction = `${aim} on ${list(open.map(({ on }) => on))}`;
     return acts.length === 0 ? [] : { name: words[0]!, instruction, acts, doneWhen };
   });
-  return moves.length === 0 ? [] : [{ moves }];
+  // A limit that the operator has set may have nothing to do with the outage.
+  return [...moves.flatMap((move) => offerMove(move)), ...(moves.length > 1 ? [{ moves }] : [])];
 }

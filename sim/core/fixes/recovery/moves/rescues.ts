@@ -160,10 +160,12 @@ function consume(
 function shovel(state: EndState, queues: readonly EndangeredQueue[]): readonly RecoveryMove[] {
   return [...groupBy(queues, ({ leader }) => leader)].map(([node, own]) => {
     const act = joinActs(own.map((queue) => setShovel(queue, estimateSeconds(state, 0))));
-    const preparations = ['rabbitmq-plugins enable rabbitmq_shovel', "read -rsp 'user:password ' LOGIN"];
+    const preparations = [
+      'rabbitmq-plugins enable rabbitmq_shovel',
+      "read -rsp 'user:password (percent-encoded): ' LOGIN",
+    ];
     return {
       name: 'shovel',
-      shovelledQueues: own.map(({ key }) => key),
       instruction: `Shovel ${nameQueues(own)} from ${node} to ${list([...new Set(own.map((each) => each.otherLeader!))])}`,
       acts: [{ ...act, commands: [...preparations.map((text) => ({ node, text })), ...act.commands!] }],
       doneWhen: describeEmpty(node, own),
@@ -186,8 +188,10 @@ function setShovel({ vhost, name, leader, otherLeader }: EndangeredQueue, second
     ['rabbitmqctl', 'set_parameter', ...selectVhost(vhost), 'shovel', `rescue-${name}`, value],
     seconds,
   );
-  // A real node only lets the default user in from its own host.
-  const text = act.commands![0]!.text.replace('"dest-uri":"amqp://', (start) => `${start}'"$LOGIN"'@`);
+  // A real node only lets the default user in from its own host. Without -q, the tool would print the password.
+  const text = act
+    .commands![0]!.text.replace('rabbitmqctl', 'rabbitmqctl -q')
+    .replace('"dest-uri":"amqp://', (start) => `${start}'"$LOGIN"'@`);
   return { ...act, commands: [{ node: leader, text }] };
 }
 

@@ -35,7 +35,7 @@ export const nodeStateRules = defineRules(OF_NODES, {
   },
   network_partition: {
     severity: 'critical',
-    fix: 'Choose the side that you trust, and restart the nodes of the other side.',
+    fix: 'Choose the side that you trust. Empty the classic queues of the other side before you restart it, or their messages can be lost.',
     bearsOn: NODE_FAULTS,
   },
   vhost_down: {
