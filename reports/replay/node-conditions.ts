@@ -26,6 +26,7 @@ export function listNodeConditions(report: RunReport): readonly NodeCondition[] 
     queueLanes.flatMap(({ majorities = [], states }) =>
       majorities
         .filter(({ members, withMajority }) => members.includes(node) && !withMajority.includes(node))
+        .filter(({ stopped = [] }) => !stopped.includes(node))
         .flatMap(({ fromUs, toUs }) =>
           states.map((state) => ({
             fromUs: Math.max(fromUs, state.fromUs),

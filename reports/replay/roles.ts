@@ -37,7 +37,7 @@ function findRole(lane: QueueLane, nodes: readonly string[], us: number): ShownR
   if (leaders.some(isOwn)) return 'leader';
   const follows = lane.mirrors.filter((span) => isOwn(span.node) && covers(span, us));
   const majority = lane.majorities?.find((span) => covers(span, us));
-  if (majority?.members.some(isOwn) === true) {
+  if (majority?.members.some((node) => isOwn(node) && !majority.stopped?.includes(node)) === true) {
     // A follower needs no majority of its own while it reaches a leader that has one.
     const isLed =
       leaders.some((leader) => majority.withMajority.includes(leader)) &&

@@ -34,6 +34,7 @@ export function renderClusterSection(report: RunReport): Html {
   );
   return html`<section id="cluster">
     <h2>Final cluster state</h2>
+    ${report.drainFromUs !== null && html`<p class="lead">Message counts are taken after the simulator drained the queues that it could reach, at ${formatTime(report.drainFromUs)}.</p>`}
     ${renderDataTable(
       'Nodes',
       [

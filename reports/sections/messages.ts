@@ -103,11 +103,11 @@ function renderLostWithoutFate(count: number, lost: number): Html {
       <span class="what"
         ><b><span aria-hidden="true">${MARKS.lost}</span> lost</b><small>for a subscriber</small></span
       >
-      <span class="why">They reached a queue, but were lost before every subscriber had processed them</span>
+      <span class="why">A subscriber that they were meant for never processed them</span>
       <span class="rules"></span>
     </summary>
     <p class="cut">
-      Either a failure destroyed them before the consumer had finished, or they missed one of their queues.
+      Either a failure destroyed them before the consumer had finished, or they never reached its queue.
     </p>
   </details>`;
 }

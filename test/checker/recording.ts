@@ -47,6 +47,8 @@ export interface TrackedCopy {
   arrivals: number;
   /** The time at which a replica last lost the copy; -1 if none did. */
   destroyedUs: number;
+  /** When each node lost the copy, unless it has stored it again. */
+  readonly destroyedOn: Map<string, number>;
   isDeadLetter: boolean;
   storedUs: number | null;
   /** The nodes whose replicas have the copy now, once for each instance. */
@@ -318,6 +320,7 @@ function listenToReplicas(journal: Journal, getCopy: GetCopy): void {
     const copy = getCopy(record);
     const node = journal.text(record.node);
     copy.storedUs ??= record.timeUs;
+    copy.destroyedOn.delete(node);
     if (!copy.storedOn.includes(node)) copy.storedOn.push(node);
     const isRecovered = journal.text(record.how) === 'recover';
     // In a quorum queue, every replica is a member, and the leader is the one that commits.
@@ -337,7 +340,11 @@ function listenToReplicas(journal: Journal, getCopy: GetCopy): void {
   journal.on(records.publishRefused, (record) => (getCopy(record).isRefused = true));
   journal.on(records.copyLockedUp, (record) => (getCopy(record).isLockedUp = true));
   journal.on(records.copyRequeued, (record) => (getCopy(record).isLockedUp = false));
-  journal.on(records.copyDestroyed, (record) => (release(record).destroyedUs = record.timeUs));
+  journal.on(records.copyDestroyed, (record) => {
+    const copy = release(record);
+    copy.destroyedUs = record.timeUs;
+    copy.destroyedOn.set(journal.text(record.node), record.timeUs);
+  });
   journal.on(records.copyFinished, (record) => {
     const copy = remove(record);
     copy.isFinished = true;
@@ -401,6 +408,7 @@ function newCopy(message: TrackedMessage, queue: string, routedUs: number): Trac
     routedUs,
     arrivals: 0,
     destroyedUs: -1,
+    destroyedOn: new Map(),
     isDeadLetter: false,
     storedUs: null,
     holders: [],

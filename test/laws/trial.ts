@@ -78,7 +78,8 @@ export class AnswerTrial {
     return getCompleteResult(run);
   }
 
-  private runSteps(chaos: readonly ChaosRow[], seed: number): ScenarioRun | null {
+  /** The run with only these rows, up to the same end. Null if it cannot be made. */
+  runSteps(chaos: readonly ChaosRow[], seed: number): ScenarioRun | null {
     const { scenario, recording, reruns } = this;
     if (seed === scenario.seed && chaos.length === scenario.chaos.length) return recording.run;
     const key = `${seed} ${chaos.map((row) => scenario.chaos.indexOf(row)).join()}`;

@@ -8,8 +8,12 @@ import { seconds, within } from '../checker/pictures/truth.ts';
 import type { TrackedCopy, TrackedMessage } from '../checker/recording.ts';
 import type { Violation } from '../checker/violation.ts';
 import { checkAssertedEvents } from './asserted-events.ts';
+import { checkKeyEventCauses } from './key-event-causes.ts';
 import type { AnswerLaw } from './law.ts';
 import type { AnswerTrial } from './trial.ts';
+
+/** Replicas that one fault takes down lose their copies within this time. */
+const SAME_FAULT_US = 3_000_000;
 
 export const checkWitnessed: AnswerLaw = (trial) => {
   const { scenario, recording, report } = trial;
@@ -23,6 +27,9 @@ export const checkWitnessed: AnswerLaw = (trial) => {
     ...checkFollowers(trial),
     ...checkLosses(trial),
     ...checkPlaces(trial),
+    ...checkHolders(trial),
+    ...checkQuorumBadges(trial),
+    ...checkKeyEventCauses(trial),
   ];
 };
 
@@ -104,6 +111,47 @@ function* checkPlaces({ recording, report }: AnswerTrial): Generator<Violation> 
         problem: `the ${stray.count} from ${stray.example} on were not all there`,
       };
   }
+}
+
+/** A further holder of lost messages still had one of them when they were lost. */
+function* checkHolders({ recording, report }: AnswerTrial): Generator<Violation> {
+  for (const { queue, node, holders, cells } of listAffectedMessages(report)) {
+    const examples = new Set(cells.map(({ example }) => example));
+    const unhandled = recording.copies.filter(
+      (copy) =>
+        copy.queue === queue &&
+        ((copy.handledUs === null && copy.drains === 0) || examples.has(formatId(copy.message))),
+    );
+    for (const holder of holders.filter((each) => each !== node)) {
+      const lostUs = cells[0]!.atUs;
+      const wasHeld = ({ storedOn, destroyedOn }: TrackedCopy): boolean =>
+        storedOn.includes(holder) && (destroyedOn.get(holder) ?? Infinity) >= lostUs - SAME_FAULT_US;
+      if (!unhandled.some(wasHeld))
+        yield {
+          kind: 'former holder',
+          claim: `replay: ${holder} held lost messages of ${queue}`,
+          problem: `it had none at ${seconds(lostUs)}`,
+        };
+    }
+  }
+}
+
+/** While the network is whole, a node only lacks a quorum if a queue does. */
+function* checkQuorumBadges({ report }: AnswerTrial): Generator<Violation> {
+  const reasons = [
+    ...report.linkCuts,
+    ...report.queueLanes.flatMap(({ majorities = [] }) =>
+      majorities.filter(({ withMajority }) => withMajority.length === 0),
+    ),
+  ];
+  for (const { node, spans } of buildChartData(report).nodeLanes)
+    for (const span of spans)
+      if (span.troubles?.includes('no quorum') && !reasons.some((each) => within(each, span.fromUs)))
+        yield {
+          kind: 'false lack of quorum',
+          claim: `chart: ${node} has no quorum`,
+          problem: `every queue has one at ${seconds(span.fromUs)}`,
+        };
 }
 
 function formatId({ client, sequence }: TrackedMessage): string {

@@ -131,6 +131,16 @@ export class Truth {
     return [...new Map(seen.map(({ replicas }) => [replicas.join(), replicas])).values()];
   }
 
+  /** A deleted queue can be declared again with another type. Null around such a change. */
+  private findType(queue: string, us: number): string | null {
+    const [type = this.history.queue(queue).type, other] = new Set(
+      this.viewsAround(us).flatMap((views) =>
+        Object.values(views).flatMap(({ queues }) => queues[queue]?.type ?? []),
+      ),
+    );
+    return other === undefined ? type : null;
+  }
+
   exists(queue: string, us: number): boolean {
     return this.history.queue(queue).replicas.states.at(us).length > 0;
   }
@@ -174,7 +184,9 @@ export class Truth {
 
   /** Whether this leader can confirm a message; null if the history cannot tell. */
   canConfirm(queue: string, node: string, us: number): boolean | null {
-    const { type, replicas, promotions } = this.history.queue(queue);
+    const { replicas, promotions } = this.history.queue(queue);
+    const type = this.findType(queue, us);
+    if (type === null) return null;
     if (type === 'classic' && replicas.mirrors.all.length === 0) return null;
     if (this.state(node, us) !== 'running') return this.mayServe(node, us) ? null : false;
     if (type !== 'classic') {

@@ -139,6 +139,7 @@ export const freezeClient = defineVerb('freeze_client', {
     return {
       began: `freeze client ${clients}`,
       ended: `client ${clients} ${chooseVerbForm(workloads, 'wakes', 'wake')} up`,
+      shown: { ended: `the freeze of client ${clients} ends` },
       past: `${formatClientsWere(workloads)} frozen`,
       now: `${nameClients(workloads)} ${chooseVerbForm(workloads, 'is', 'are')} frozen`,
     };

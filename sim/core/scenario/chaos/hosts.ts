@@ -172,6 +172,8 @@ export const freeze = defineVerb('freeze', {
   describe: ({ nodes }) => ({
     began: `freeze ${joinWithCommas(nodes)}`,
     ended: `${joinWithCommas(nodes)} ${chooseVerbForm(nodes, 'wakes', 'wake')} up`,
+    // A kill ends a freeze, too.
+    shown: { ended: `the freeze of ${joinWithCommas(nodes)} ends` },
     past: `${were(nodes)} frozen`,
     subjects: nodes,
     now: `${joinNames(nodes)} ${chooseVerbForm(nodes, 'is', 'are')} frozen`,

@@ -46,6 +46,7 @@ export const suspend = defineVerb('suspend', {
   describe: ({ process, on }) => ({
     began: `suspend the process ${process} on ${on}`,
     ended: `the process ${process} on ${on} goes on`,
+    shown: { ended: `the suspension of ${process} on ${on} ends` },
     past: `The ${process} process on ${on} was suspended`,
     now: `The ${process} process on ${on} is suspended`,
   }),

@@ -45,6 +45,7 @@ export const rollingRestart = defineVerb('rolling_restart', {
   describe: ({ nodes, downtimeUs }) => ({
     began: `rolling restart of ${joinWithCommas(nodes)}, each down for ${formatDuration(downtimeUs)}`,
     ended: 'the rolling restart is done',
+    shown: { ended: 'the rolling restart starts its last node' },
     past: `${were(nodes)} restarted${nodes.length === 1 ? '' : ' one at a time'}`,
     attempt: `An operator began a rolling restart of ${joinNames(nodes)}`,
     subjects: nodes,

@@ -11,7 +11,10 @@ const CHARACTERS_MAX = 120;
  * Describes an action: `freeze rabbit1 for 16 s`, or `rabbit1 was frozen for 16 s`. `ended` is empty for steps that are
  * over at once.
  */
-export function describeStep(action: ChaosAction, forUs: number | null): Required<StepText> {
+export function describeStep(
+  action: ChaosAction,
+  forUs: number | null,
+): Required<StepText> & { readonly shown: { readonly began: string } } {
   const text = getVerb(action).describe(action);
   const {
     began,
@@ -27,7 +30,7 @@ export function describeStep(action: ChaosAction, forUs: number | null): Require
   return {
     began: truncateLine(began, limit),
     ended: truncateLine(ended, ''),
-    shown: { began: truncateLine(shown.began, limit), ended: truncateLine(shown.ended, '') },
+    shown: { began: truncateLine(shown.began ?? began, limit), ended: truncateLine(shown.ended, '') },
     past: truncateLine(past, limit),
     attempt: truncateLine(attempt, ''),
     now: truncateLine(now, ''),

@@ -2,7 +2,7 @@
  * Builds the data that the HTML report shows of a run. The builder listens to the journal, as the ledger does, and
  * returns the data at the end.
  */
-import type { PerformedChaos } from '../../why/chain/steps.ts';
+import { createStepWording, type PerformedChaos } from '../../why/chain/steps.ts';
 import { markForgottenLeaders } from './lanes/forgotten-leaders.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { Journal, RecordType } from '../../../../model/kernel/journal.ts';
@@ -162,7 +162,7 @@ export class RunReportBuilder {
       configuration: tabulateConfiguration(scenario),
       clusterMoments: moments,
       clusterMomentsTotal: total,
-      events: this.eventLog.take(),
+      events: this.eventLog.take(createStepWording(parts.chaos)),
       flow: parts.flow,
       replayCommand: parts.replayCommand,
       version: parts.version,
@@ -204,7 +204,7 @@ export class EventLog {
   }
 
   /** The kept records, with names as text. Call after the run. */
-  take(): EventRows {
+  take(wordStep = (recorded: string): string => recorded): EventRows {
     const names: string[] = [];
     const numbers = new Map<string, number>();
     const number = (text: string): number => getOrInsert(numbers, text, () => names.push(text) - 1);
@@ -214,6 +214,7 @@ export class EventLog {
       const values = slots.map((slot, index) => {
         const field = TYPES[kind]!.fields[index]!;
         if (field.name === 'rule') return number(rules[slot]?.id ?? '');
+        if (field.name === 'label') return number(wordStep(this.journal.text(slot)));
         return field.type === 'name' ? number(this.journal.text(slot)) : slot;
       });
       return [timeUs, used.indexOf(kind), ...values];

@@ -1,6 +1,8 @@
 /** A record of the journal as the analysis keeps it, with the causes that it names apart from those inferred later. */
 import type { RecordType } from '../../../../model/kernel/journal.ts';
 import type { SubjectKind } from '../../../../model/world/records/reasons.ts';
+import { SECOND_US } from '../../../../model/time.ts';
+import type { Span } from './spans.ts';
 
 /** A setting that the code behind a record has read. */
 export interface SettingCitation {
@@ -11,6 +13,8 @@ export interface SettingCitation {
 }
 
 const CAUSES_MAX = 8;
+const PAUSES_MAX = 100;
+const PAUSE_MIN_US = 5 * SECOND_US;
 const NONE: readonly never[] = [];
 
 export class LoggedRecord {
@@ -23,6 +27,8 @@ export class LoggedRecord {
   count = 1;
   /** The time of the last of them, or the end of a wait: `Infinity` while it lasts. */
   untilUs: number;
+  /** The first long periods between two of them. */
+  pauses: readonly Span[] = NONE;
 
   /** `type` is null for a record of which only the causes and the settings are kept. */
   constructor(
@@ -38,6 +44,14 @@ export class LoggedRecord {
   get causes(): readonly LoggedRecord[] {
     const { recordedCauses, inferredCauses } = this;
     return inferredCauses.length === 0 ? recordedCauses : [...recordedCauses, ...inferredCauses];
+  }
+
+  /** Counts a further record of a series. */
+  repeat(timeUs: number): void {
+    if (timeUs - this.untilUs >= PAUSE_MIN_US && this.pauses.length < PAUSES_MAX)
+      this.pauses = [...this.pauses, { fromUs: this.untilUs, untilUs: timeUs }];
+    this.count += 1;
+    this.untilUs = timeUs;
   }
 
   addRecorded(cause: LoggedRecord | null): void {

@@ -178,8 +178,7 @@ export class RecordLog {
         latest.entry = entries.get(key) ?? Object.assign(this.createEntry(type, record), { count: 0 });
         if (entries.size < SERIES_MAX) entries.set(key, latest.entry);
       }
-      latest.entry!.count += 1;
-      latest.entry!.untilUs = timeUs;
+      latest.entry!.repeat(timeUs);
     });
   }
 }

@@ -76,6 +76,8 @@ export interface MajoritySpan extends ReportSpan {
   readonly members: readonly string[];
   /** The running members that reach a majority of the members, themselves included. Empty: quorum is lost. */
   readonly withMajority: readonly string[];
+  /** The members that are stopped on a running node, as by a drain, while others have a majority. Absent if none is. */
+  readonly stopped?: readonly string[];
 }
 
 export interface QueueLaneSpan extends ReportSpan {
@@ -89,7 +91,7 @@ export interface QueueLane {
   readonly mirrors: readonly MirrorLaneSpan[];
   /** States of the queue as a client sees them. There is no span before the declaration or after the deletion. */
   readonly states: readonly QueueLaneSpan[];
-  /** Covers the run without a gap. Absent for classic queues. */
+  /** Covers the run, except while the queue is a classic one. Absent if it always is. */
   readonly majorities?: readonly MajoritySpan[];
   /**
    * The times at which a leader of a replicated queue could not confirm: it was frozen or superseded, had no majority,

@@ -21,7 +21,13 @@ export function toTimelineSteps(lines: readonly KeyedLine[], history: History): 
   const owners = new Map(lines.flatMap((line) => line.records.map((record) => [record, line] as const)));
   const causes = new Map(
     lines.map((line) => {
-      const ancestors = listAncestors(line.findCauses?.() ?? findRecords(history, ...line.records));
+      const records = line.findCauses?.() ?? findRecords(history, ...line.records);
+      // What was inferred for a series of records need not hold once it has paused.
+      const ancestors = listAncestors(
+        records.flatMap((record) =>
+          record.pauses.some(({ fromUs }) => fromUs < line.timeUs) ? record.recordedCauses : record,
+        ),
+      );
       return [line, ancestors.flatMap(({ number }) => owners.get(number) ?? [])];
     }),
   );

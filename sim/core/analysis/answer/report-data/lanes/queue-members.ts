@@ -4,7 +4,8 @@ import type { Observation } from '../../../../../model/world/records/observation
 
 export interface MembershipPeriod {
   readonly fromUs: number;
-  readonly members: readonly string[];
+  /** Null while a classic queue has the name. */
+  readonly members: readonly string[] | null;
   /** The members of a quorum queue that are stopped although their node runs. */
   readonly stopped: readonly string[];
 }
@@ -16,9 +17,13 @@ export class QueueMembers {
 
   add(timeUs: number, { queues, seenBy }: Observation): void {
     for (const [name, { type }] of Object.entries(queues)) {
-      if (type === 'classic') continue;
       const known = getOrInsert(this.byQueue, name, () => []);
-      let members = known.at(-1)?.members ?? [];
+      const last = known.at(-1);
+      if (type === 'classic') {
+        if (last?.members !== null) known.push({ fromUs: timeUs, members: null, stopped: [] });
+        continue;
+      }
+      let members = last?.members ?? [];
       const stopped: string[] = [];
       for (const [node, { [name]: seen }] of Object.entries(seenBy)) {
         if (seen === undefined || seen.type === 'classic') continue;
@@ -26,17 +31,17 @@ export class QueueMembers {
           stopped.push(node);
         // A partitioned node keeps an outdated list, so the list that changed last is the true one.
         const listed = seen.members.toSorted();
-        if (this.listed.get(`${name} ${node}`) !== listed.join()) members = listed;
+        if (members.length === 0 || this.listed.get(`${name} ${node}`) !== listed.join()) members = listed;
         this.listed.set(`${name} ${node}`, listed.join());
       }
-      const last = known.at(-1);
-      if (last?.members.join() !== members.join() || last.stopped.join() !== stopped.join())
+      if (last?.members?.join() !== members.join() || last.stopped.join() !== stopped.join())
         known.push({ fromUs: timeUs, members, stopped });
     }
   }
 
-  /** The memberships of a queue in order of time; empty for a classic queue. */
+  /** The memberships of a queue in order of time; empty if it was always a classic queue. */
   of(queue: string): readonly MembershipPeriod[] {
-    return this.byQueue.get(queue) ?? [];
+    const periods = this.byQueue.get(queue) ?? [];
+    return periods.some(({ members }) => members !== null) ? periods : [];
   }
 }

@@ -33,7 +33,7 @@ export function addReplication(
 ): QueueLane {
   if (lane.mirrors.length === 0 && memberships.length === 0) return lane;
   const leaderships = listLeaderships(lane, promotions);
-  const periods = splitPeriods(lane, reaches, lane.type === 'classic' ? [] : memberships, leaderships, endUs);
+  const periods = splitPeriods(lane, reaches, memberships, leaderships, endUs);
   const mirrors = lane.mirrors.flatMap((span) =>
     divideSpan(span, periods, (period) => findMirror(lane, span, period)),
   );
@@ -41,8 +41,10 @@ export function addReplication(
     divideSpan(span, periods, (period) => (canConfirm(lane, span, period) ? null : { node: span.node })),
   );
   const majorities: MajoritySpan[] = divideSpan({ fromUs: 0, toUs: endUs }, periods, (period) => {
-    const { members } = period;
-    return members && { members, withMajority: members.filter((node) => hasMajority(node, period)) };
+    const { members, stopped } = period;
+    if (members === null) return null;
+    const withMajority = members.filter((node) => hasMajority(node, period));
+    return { members, withMajority, ...(stopped.length > 0 && withMajority.length > 0 && { stopped }) };
   });
   return {
     ...lane,

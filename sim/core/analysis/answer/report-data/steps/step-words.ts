@@ -133,6 +133,12 @@ const LOSSES: Readonly<Record<records.CopyLoss, string>> = {
   exclusive_owner_down: "the exclusive queue's connection closed",
 };
 
+/** Why a publish was dropped, by the rule of its record. The step cites the rule in any case. */
+const DROPS: Readonly<Record<string, string>> = {
+  'BRK-37': 'drops it when the connection closes',
+  'QQ-15': 'refuses it: the queue is full',
+};
+
 const steps: readonly StepWording[] = [
   [followed, CLIENT, 'creates it in response to'],
   [republished, CLIENT, 'creates it as a copy of'],
@@ -214,7 +220,7 @@ const steps: readonly StepWording[] = [
   ],
   [records.publishRefused, LEADER, 'refuses it: the queue is full'],
   [records.unroutable, 'channel', 'finds no queue to route it to'],
-  [records.publishDropped, 'channel', 'drops it when the connection closes'],
+  [records.publishDropped, 'channel', ({ rule = '' }) => DROPS[rule] ?? 'drops it'],
   [records.copyStored, nameStorer, (fields) => ARRIVALS[nameArrival(fields)] ?? 'stores it'],
   [bulkStored, '{queue} replica', 'stores it'],
   [records.copyConfirmed, REPLICA, 'confirms it', toSomeChannel, 'MIR-31'],

@@ -121,7 +121,7 @@ export class QueueObstacles {
   }
 
   /** The periods in which the queue, or the client's node on its behalf, refused publishes. */
-  listRefusals({ queue, workloads, wants }: HeldPeriod): readonly WaitObstacle[] {
+  listRefusals({ queue, workloads, wants, fromUs }: HeldPeriod): readonly WaitObstacle[] {
     if (wants === 'delivery' || wants === 'declaration' || wants === 'relief') return [];
     const { history } = this;
     const { records } = history;
@@ -137,17 +137,23 @@ export class QueueObstacles {
             ),
           ),
       );
+    // A wait begins with a confirm, so refusals that had paused by then were over.
+    const during = (record: LoggedRecord, text: ReasonText): WaitObstacle => {
+      const obstacle = this.during(record, text);
+      const over = record.pauses.filter((pause) => wants === 'confirm' && pause.fromUs < fromUs);
+      return { ...obstacle, spans: subtractSpans(obstacle.spans, over) };
+    };
     const full = records
       .listSeries(publishRefused)
       .filter((record) => records.read(record, publishRefused).queue === queue)
-      .map((record) => this.during(record, reasonTexts.full(queue)));
+      .map((record) => during(record, reasonTexts.full(queue)));
     const dropped = records.listSeries(publishDropped).flatMap((record) => {
       const { node, rule } = records.read(record, publishDropped);
       if (workloads.length > 0 && !hasServed(node, record)) return [];
       if (Number(rule) === QQ_10.index)
-        return this.during(record, reasonTexts.refusesPublishes(node, findVocabulary(workloads).nacks));
+        return during(record, reasonTexts.refusesPublishes(node, findVocabulary(workloads).nacks));
       const isFull = Number(rule) === QQ_15.index && workloads.length > 0;
-      return isFull ? this.during(record, reasonTexts.full(queue)) : [];
+      return isFull ? during(record, reasonTexts.full(queue)) : [];
     });
     return [...dropped, ...full];
   }

@@ -1,0 +1,65 @@
+/** Promise: what a page says of a moment was true at that moment, and not only earlier or later in the run. */
+import { expect, test } from 'vitest';
+import { listAffectedMessages } from '../../reports/replay/affected.ts';
+import { listNodeConditions } from '../../reports/replay/node-conditions.ts';
+import { AnswerTrial } from '../laws/trial.ts';
+import { checkWitnessed } from '../laws/witnessed.ts';
+
+function simulateWitnessed(text: string) {
+  const trial = new AnswerTrial(`name: shop\nrabbitmq: "3.13"\nnodes: [a, b, c]\nsettle: 10s\n${text}`);
+  expect(checkWitnessed(trial)).toEqual([]);
+  return trial.report;
+}
+
+const MIRRORED = `queues: [{ name: bills, declare_on: a }]
+policies: [{ name: ha, pattern: bills, definition: { ha-mode: all } }]`;
+
+test('a wait between two periods with a full queue follows from its own cause', () => {
+  const { story: events, alarms } = simulateWitnessed(`
+queues: [{ name: bills, arguments: { x-max-length: 2, x-overflow: reject-publish } }]
+workloads:
+  - { name: till, publish: { routing_key: bills, via: a, rate: 2/s, stop: 50s, confirms: true } }
+  - { name: biller, consume: { queue: bills, via: b, prefetch: 1, processing_time: 100ms } }
+chaos:
+  - { at: 2s, restart_client: biller, downtime: 15s }
+  - { at: 25s, rabbitmqctl: set_vm_memory_high_watermark 0, on: c }
+  - { at: 40s, rabbitmqctl: set_vm_memory_high_watermark 0.6, on: c }`);
+  const wait = events.findLast(({ sentence }) => sentence.includes('no confirms'))!;
+  expect(events[wait.follows!]!.timeUs).toBeGreaterThanOrEqual(alarms[0]!.fromUs);
+});
+
+test('mirrors that discarded their copies earlier do not hold lost messages', () => {
+  const report = simulateWitnessed(`${MIRRORED}
+workloads: [{ name: till, publish: { routing_key: bills, via: a, messages: 3, confirms: true } }]
+chaos: [{ at: 2s, rolling_restart: [b, c], pause: 5s }, { at: 30s, kill: a, for: 2s }]`);
+  expect(listAffectedMessages(report)).toMatchObject([{ holders: ['a'] }]);
+  expect(report.events.names).toContain('the rolling restart starts its last node');
+});
+
+test('a frozen node that is killed does not wake up', () => {
+  const report = simulateWitnessed('chaos: [{ at: 1s, freeze: a }, { at: 2s, kill: a }]');
+  expect(report.story[1]!.sentence).toBe('kill a; the freeze of a ends');
+});
+
+test('a drained node does not lack a quorum while its queue has one', () => {
+  const report = simulateWitnessed(`queues: [{ name: bills, type: quorum, declare_on: a }]
+chaos: [{ at: 2s, rabbitmq-upgrade: drain, on: a }]`);
+  expect(listNodeConditions(report)).toEqual([]);
+});
+
+test('a queue that is declared again as a quorum queue has no majorities before that', () => {
+  const { queueLanes } = simulateWitnessed(`${MIRRORED}
+workloads: [{ name: biller, consume: { queue: bills, start: 8s, declare: { type: quorum } } }]
+chaos: [{ at: 3s, rabbitmqctl: delete_queue bills, on: b }]`);
+  expect(queueLanes[0]!.majorities![0]!.fromUs).toBeGreaterThanOrEqual(8_000_000);
+});
+
+test('the trace blames no closed connection for an MQTT publish that its queue could not take', () => {
+  const { flow } = simulateWitnessed(`workloads:
+  - { name: meter, publish: { protocol: mqtt, topic: t/1, via: b, rate: 2/s, stop: 12s } }
+  - { name: reader, consume: { protocol: mqtt, topic: "t/#", via: [a, c], clean_session: true } }
+chaos: [{ at: 2s, kill: a, for: 2s }, { at: 10s, restart_client: reader, downtime: 1s }]`);
+  expect(flow.kinds.filter(({ record }) => record === 'publish_dropped')).toMatchObject([
+    { what: 'drops it' },
+  ]);
+});
