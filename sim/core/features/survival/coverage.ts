@@ -98,9 +98,7 @@ export function listNotedRisks(scenario: Scenario, coverage: CheckCoverage | nul
 
 /** The rules by which this fault can do damage, however one run ends. */
 export function listKnownRisks(coverage: CheckCoverage | null, fault: Fault): readonly string[] {
-  const known = coverage?.setup?.risks.filter(
-    ({ severity, bearsOn }) => severity !== 'info' && bearsOn.includes(fault.kind),
-  );
+  const known = coverage?.setup?.risks.filter(({ bearsOn }) => bearsOn.includes(fault.kind));
   return [...new Set(known?.map(({ kind }) => kind))];
 }
 
