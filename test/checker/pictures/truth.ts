@@ -128,7 +128,13 @@ export class Truth {
     const seen = this.viewsAround(us).flatMap((views) =>
       Object.values(views).flatMap(({ queues }) => queues[queue] ?? []),
     );
-    return [...new Map(seen.map(({ replicas }) => [replicas.join(), replicas])).values()];
+    // The metadata may still list a member that the Raft group has let go.
+    const leavers = this.history.queue(queue).leavers.filter(({ timeUs }) => timeUs <= us);
+    const lists = seen.flatMap(({ replicas }) => [
+      replicas,
+      replicas.filter((member) => leavers.every(({ node }) => node !== member)),
+    ]);
+    return [...new Map(lists.map((members) => [members.join(), members])).values()];
   }
 
   /** A deleted queue can be declared again with another type. Null around such a change. */

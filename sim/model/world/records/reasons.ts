@@ -46,6 +46,8 @@ export const settingRead = record(
 );
 /** The record `explains` has another cause besides its own `because`. */
 export const causeAdded = record('cause_added', 'explains because');
+/** The Raft group of a queue has let the member on `node` go. The metadata may list it for much longer. Announced. */
+export const memberLeft = record('member_left', 'queue node');
 /** What a subject waits for. With `no_`, it waits for good. */
 export type RecordedWaitKind =
   | 'process_restart'

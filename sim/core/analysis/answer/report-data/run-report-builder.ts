@@ -6,6 +6,7 @@ import { createStepWording, type PerformedChaos } from '../../why/chain/steps.ts
 import { markForgottenLeaders } from './lanes/forgotten-leaders.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { Journal, RecordType } from '../../../../model/kernel/journal.ts';
+import { memberLeft } from '../../../../model/world/records/reasons.ts';
 import * as cluster from '../../../../model/world/records/cluster.ts';
 import type { PartitionHandling, Scenario } from '../../../scenario/model.ts';
 import { ClientLanes } from './client-lanes.ts';
@@ -90,6 +91,9 @@ export class RunReportBuilder {
       scenario.workloads,
     );
     this.eventLog = new EventLog(journal);
+    journal.on(memberLeft, ({ timeUs, queue, node }) =>
+      this.clusterMoments.members.remove(timeUs, journal.text(queue), journal.text(node)),
+    );
   }
 
   build(parts: ReportParts): RunReport {

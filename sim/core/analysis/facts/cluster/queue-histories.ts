@@ -5,6 +5,7 @@ import { answeredStale, handlerFailed } from '../../../../model/world/records/ap
 import * as records from '../../../../model/world/records/cluster.ts';
 import { linkRouted, linkRunning, linkTerminated } from '../../../../model/world/records/links.ts';
 import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
+import { memberLeft } from '../../../../model/world/records/reasons.ts';
 import { rules } from '../../../../model/catalog/rules/registry.ts';
 import type { Fact, FactBase, FactLog, Leadership, DecisionMoment, QueueGone } from './fact.ts';
 import type { WaitHistory } from './wait-history.ts';
@@ -323,6 +324,9 @@ export class QueueHistories {
         if (!isUp && (type === records.followerOnline || states.latest?.state !== 'booting')) return;
         getReplicas(queue).mirror(timeUs, text(node), text(leader), type !== records.mirrorAdded);
       });
+    journal.on(memberLeft, ({ timeUs, queue, node }) =>
+      this.get(text(queue)).leavers.push({ node: text(node), timeUs }),
+    );
     journal.on(records.memberRemoved, ({ queue, node }) => getReplicas(queue).forget(text(node)));
     journal.on(records.mirrorRemoved, ({ timeUs, queue, node, why, by, leader }) => {
       // The mirror is unreachable if its node is up and the mirror did not report its own end.

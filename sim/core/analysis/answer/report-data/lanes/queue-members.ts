@@ -39,6 +39,14 @@ export class QueueMembers {
     }
   }
 
+  /** Without a majority in the metadata store, the nodes go on listing a member that has left. */
+  remove(timeUs: number, queue: string, node: string): void {
+    const known = this.byQueue.get(queue) ?? [];
+    const last = known.at(-1);
+    if (last?.members?.includes(node))
+      known.push({ ...last, fromUs: timeUs, members: last.members.filter((member) => member !== node) });
+  }
+
   /** The memberships of a queue in order of time; empty if it was always a classic queue. */
   of(queue: string): readonly MembershipPeriod[] {
     const periods = this.byQueue.get(queue) ?? [];
