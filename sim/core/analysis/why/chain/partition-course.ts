@@ -3,7 +3,12 @@
  * handling strategy did. The record of an impact often names the fault directly, and skips these acts.
  */
 import type { Scenario } from '../../../scenario/model.ts';
-import { autohealAborted, autohealDenied, faultBegan } from '../../../../model/world/records/cluster.ts';
+import {
+  autohealAborted,
+  autohealDenied,
+  contentErased,
+  faultBegan,
+} from '../../../../model/world/records/cluster.ts';
 import { waitBegan } from '../../../../model/world/records/reasons.ts';
 import type { LinkRole } from '../../result/chain.ts';
 import type { Leadership, LostPeer, OutageFact, StepFact } from '../../facts/cluster/fact.ts';
@@ -80,6 +85,7 @@ export class PartitionTracer {
             losses,
             isKnown,
             ({ number, timeUs }) => timeUs <= untilUs && follows(number),
+            known.some(({ type }) => type === contentErased),
           );
     const outages = this.scenario.nodes
       .flatMap(({ name }) => history.node(name).outages.all)
@@ -138,6 +144,7 @@ export class PartitionTracer {
     losses: readonly LostPeer[],
     isKnown: (promotion: Leadership) => boolean,
     follows: (promotion: Leadership) => boolean,
+    discardsSide: boolean,
   ): PartitionAct | undefined {
     const { history } = this;
     // A node that is pausing may still promote its mirror, but serves nobody with it.
@@ -150,7 +157,9 @@ export class PartitionTracer {
       const promotions = history
         .queue(name)
         .promotions.filter((each) => each.former !== each.node && follows(each) && !isPausing(each));
-      const promotion = promotions.find(isKnown) ?? promotions[0];
+      // While a cluster heals, further mirrors may take over for a moment. The sides date from the split-brain.
+      const splits = discardsSide ? promotions.filter((each) => this.isSplitBrain(name, each)) : [];
+      const promotion = splits.find(isKnown) ?? splits[0] ?? promotions.find(isKnown) ?? promotions[0];
       const [record] = findRecords(history, promotion?.number);
       if (promotion && record)
         return { record, role: 'failover', ...this.describeFailover(name, promotion, losses) };
