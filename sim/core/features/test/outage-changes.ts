@@ -72,7 +72,7 @@ export function wasMilderOnPods(fault: AddedFaultKind): boolean {
   return fault === 'power_off' || fault === 'rolling_restart';
 }
 
-/** Only the outage that grew most, because the clients behind a publisher wait with it. */
+/** Only the longest of those that grew: the clients behind a publisher wait with it, and a cell explains no other. */
 export function listLongerOutages(
   before: Resilience,
   survival: SurvivalReport,
@@ -80,7 +80,7 @@ export function listLongerOutages(
 ): readonly BaselineShortfall[] {
   const compare = before.outages === undefined ? compareGaps : compareOutages;
   return compare(before, survival, rename)
-    .toSorted((a, b) => b.is - b.was - (a.is - a.was))
+    .toSorted((a, b) => b.is - a.is)
     .slice(0, 1)
     .map(({ name, kind, was, is, isOwn }) => {
       const cell = survival.cells.find(({ fault, outages }) => fault === kind && outages?.[name] === is);
