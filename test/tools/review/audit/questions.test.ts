@@ -347,3 +347,10 @@ test('definitions in a code fence are refused as such', async () => {
   const root = repository({ 'export.json': `\`\`\`json\n${JSON.stringify(EXPORT)}\n\`\`\`` });
   await expect(init(path.join(root, 'export.json'))).rejects.toThrow(/code fence/);
 });
+
+test('no queue is invented for a type that a named queue has', async () => {
+  const files = { ...deploy(), ...UNREAD, [FACTS_FILE]: 'queues: { rye: classic, "*": classic }' };
+  const text = JSON.stringify((await examine(files)).findings);
+  expect(text).toContain('rye');
+  expect(text).not.toContain('your-queue');
+});

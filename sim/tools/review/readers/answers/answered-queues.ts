@@ -32,8 +32,11 @@ export function addAnsweredQueues(
     application.unread.length > 0 &&
     defined.size + untyped.size === 0 &&
     used.every((queue) => (guessArguments(queue)['x-queue-type'] ?? 'classic') !== type);
+  const hasQueueOfType = (type: string): boolean =>
+    (known.size > 0 && !isOnlyInUnreadCode(type)) ||
+    [...answers].some(([name, { value }]) => name !== '*' && !known.has(name) && value === type);
   const added = [...answers].flatMap(([key, { value, location }]): readonly AppQueue[] => {
-    if (key === '*' ? known.size > 0 && !isOnlyInUnreadCode(value) : known.has(key)) return [];
+    if (key === '*' ? hasQueueOfType(value) : known.has(key)) return [];
     const name = { text: key === '*' ? UNNAMED_QUEUE : key, isLiteral: true };
     return [{ name, location, durable: null, autoDelete: null, arguments: null }];
   });
