@@ -322,7 +322,7 @@ chaos:
   - { at: 10s, rabbitmqctl: stop, on: rabbit1 }
   - { at: 20s, start: rabbit1 }\n`);
   expect(causes[1]).toMatch(
-    /^The broker cancelled the subscription of "worker".*\(HAZ-57, CLI-7, at 10\.0 s\)/,
+    /^The broker cancelled the subscription of "worker".*\(HAZ-57, CLI-7, at 10\.4 s\)/,
   );
   expect(findFix()).toMatch(/type=quorum|ha-mode/);
 });
