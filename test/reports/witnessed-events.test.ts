@@ -63,3 +63,11 @@ chaos: [{ at: 2s, kill: a, for: 2s }, { at: 10s, restart_client: reader, downtim
     { what: 'drops it' },
   ]);
 });
+
+test('stops that follow from successive steps are separate key events', () => {
+  const { story: events } = simulateWitnessed(
+    'chaos: [{ at: 1s, rabbitmqctl: stop_app, on: a }, { at: 3s, rabbitmqctl: stop_app, on: b }]',
+  );
+  const stops = events.filter(({ sentence }) => / stops?$/.test(sentence));
+  expect(stops.map(({ follows }) => events[follows!]!.timeUs)).toEqual([1_000_000, 3_000_000]);
+});

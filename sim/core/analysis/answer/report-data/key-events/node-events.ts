@@ -64,8 +64,11 @@ function watchLives(history: History, board: TimelineBoard): void {
   });
   board.on(records.nodeStopped, 'node_stopped', 3, ({ node, number }) => {
     // A stop by a partition handling strategy is shown as the pause, or as autoheal's decision.
-    const how = history.node(text(node)).outage?.how;
-    return how === 'paused' || how === 'autoheal' ? null : outage(node, number, 'stops', 'stop');
+    const present = history.node(text(node)).outage;
+    if (present?.how === 'paused' || present?.how === 'autoheal') return null;
+    // A shared line would date the later stop before its own step.
+    const about = history.behind(present?.number ?? 0, 'step')?.fromUs ?? '';
+    return { ...outage(node, number, 'stops', 'stop'), about };
   });
   board.on(records.nodeStarted, 'node_started', 1, ({ node }) =>
     history.node(text(node)).outages.all.length === 0
