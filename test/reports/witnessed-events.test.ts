@@ -71,3 +71,13 @@ test('stops that follow from successive steps are separate key events', () => {
   const stops = events.filter(({ sentence }) => / stops?$/.test(sentence));
   expect(stops.map(({ follows }) => events[follows!]!.timeUs)).toEqual([1_000_000, 3_000_000]);
 });
+
+test('skipped messages of a stream are dated by the subscription that skipped them', () => {
+  const { story: events } = simulateWitnessed(`queues: [{ name: bills, type: stream }]
+workloads:
+  - { name: till, publish: { routing_key: bills, via: a, rate: 2/s, stop: 25s, confirms: true } }
+  - { name: biller, consume: { queue: bills, via: b, prefetch: 5 } }
+chaos: [{ at: 3s, restart_client: biller, downtime: 2s }, { at: 15s, restart_client: biller, downtime: 5s }]`);
+  const skips = events.filter(({ sentence }) => sentence.includes('skipped'));
+  expect(skips.map(({ timeUs }) => Math.floor(timeUs / 1_000_000))).toEqual([5, 20]);
+});

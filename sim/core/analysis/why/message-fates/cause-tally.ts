@@ -7,7 +7,7 @@ import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { CauseIndex, IdRange } from './cause-index.ts';
 import type { CauseSummary } from '../../result/result.ts';
 
-/** Consecutive messages that were lost or duplicated within one bin of time, as `MessageSeries` dates them. */
+/** Consecutive messages that were lost or duplicated within one bin of `MessageSeries`, or skipped at once. */
 export interface DatedRange {
   readonly publisher: IdRange['publisher'];
   readonly from: number;
@@ -34,7 +34,7 @@ export interface CauseGroup {
   unread: number;
   /** The time of the earliest message, which says nothing about the others: see `listGroupBursts`. */
   timeUs: number;
-  /** Empty for messages that were only reordered, skipped or held back. */
+  /** Empty for messages that were only reordered or held back. */
   readonly dated: DatedRange[];
   readonly first: string;
   /** The first ranges of the group, at most `RANGES_MAX`. */

@@ -294,14 +294,20 @@ export class Outcomes {
     const own = this.accounts.workload(client).counts;
     const jump = this.accounts.decisions.at(decision)!;
     const cause = findGapCause(jump, queue.name, this.history);
+    const atJump = { publisher, cause, atUs: cause.timeUs, untilUs: cause.timeUs, isNacked: false };
     for (let sequence = from; sequence < to; sequence += 1) {
       const word = copies.flags.get(sequence);
       const wasThere = copies.holders(sequence, word) !== 0 || (word & CopyFlag.ended) !== 0;
       if (!wasThere || isRead(sequence)) continue;
       own.missed += 1;
       queue.counts.missed += 1;
-      const confirmed = (publisher.ids.get(sequence) & IdFlag.confirmed) !== 0;
-      this.groups.add(cause, queue.name, { publisher, from: sequence, to: sequence + 1 }, confirmed);
+      const isConfirmed = (publisher.ids.get(sequence) & IdFlag.confirmed) !== 0;
+      const range = { publisher, from: sequence, to: sequence + 1 };
+      const { dated } = this.groups.add(cause, queue.name, range, isConfirmed);
+      const last = dated.at(-1);
+      if (last?.cause === cause && last.isConfirmed === isConfirmed && last.from + last.count === sequence)
+        dated[dated.length - 1] = { ...last, count: last.count + 1 };
+      else dated.push({ ...atJump, from: sequence, count: 1, isConfirmed });
     }
   }
 
