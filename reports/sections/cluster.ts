@@ -55,9 +55,19 @@ export function renderClusterSection(report: RunReport): Html {
       ]),
       true,
     )}
-    ${renderFinalQueues(Object.entries(result.queues), nodes)}
+    ${renderFinalQueues(listFinalQueues(report), nodes)}
     ${views.length > 0 && renderDataTable('Conflicting views', ['node', 'queue', 'reported leader'], views, true)}
   </section>`;
+}
+
+/** The result has the first node's view, which can still name a former leader of a quorum queue. */
+function listFinalQueues({ result, queueLanes, endUs }: RunReport): readonly [string, QueueAtEnd][] {
+  const spans = new Map(queueLanes.map(({ queue, leaders }) => [queue, leaders]));
+  return Object.entries(result.queues).map(([name, queue]) => {
+    const leaders = spans.get(name)?.filter(({ toUs }) => toUs >= endUs) ?? [];
+    const isLed = queue.type === 'quorum' && queue.state === 'running' && leaders.length === 1;
+    return [name, isLed ? { ...queue, leader: leaders[0]!.node } : queue];
+  });
 }
 
 /**

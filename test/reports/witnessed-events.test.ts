@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { listAffectedMessages } from '../../reports/replay/affected.ts';
 import { listNodeConditions } from '../../reports/replay/node-conditions.ts';
+import { renderClusterSection } from '../../reports/sections/cluster.ts';
 import { AnswerTrial } from '../laws/trial.ts';
 import { checkWitnessed } from '../laws/witnessed.ts';
 
@@ -80,4 +81,11 @@ workloads:
 chaos: [{ at: 3s, restart_client: biller, downtime: 2s }, { at: 15s, restart_client: biller, downtime: 5s }]`);
   const skips = events.filter(({ sentence }) => sentence.includes('skipped'));
   expect(skips.map(({ timeUs }) => Math.floor(timeUs / 1_000_000))).toEqual([5, 20]);
+});
+
+test('the final state names the leader of a quorum queue, whichever the first node reports', () => {
+  const report = simulateWitnessed('queues: [{ name: bills, type: quorum, declare_on: b }]');
+  const queues = { bills: { ...report.result.queues['bills']!, leader: 'a' } };
+  const stale = { ...report, result: { ...report.result, queues } };
+  expect(renderClusterSection(stale)).toEqual(renderClusterSection(report));
 });
