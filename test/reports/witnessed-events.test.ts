@@ -89,3 +89,12 @@ test('the final state names the leader of a quorum queue, whichever the first no
   const stale = { ...report, result: { ...report.result, queues } };
   expect(renderClusterSection(stale)).toEqual(renderClusterSection(report));
 });
+
+test('a wait on a dead connection is not put down to a queue that was back long before', () => {
+  const { result } = simulateWitnessed(`queues: [{ name: bills, type: quorum, declare_on: a }]
+workloads:
+  - { name: till, publish: { routing_key: bills, via: a, rate: 1/s, stop: 3m, confirms: true } }
+  - { name: biller, consume: { queue: bills, via: [c, a], prefetch: 5 } }
+chaos: [{ at: 2s, kill: b }, { at: 5s, power_off: c }, { at: 90s, start: b }]`);
+  expect(result.answer.what_happened).toMatch(/^Consumer "biller" received no new messages for/);
+});

@@ -174,7 +174,9 @@ export const stallTexts = {
     const groups = [...groupBy(waits.toSorted(compareByLength), ({ wants }) => wants).values()].map(
       toWaitingGroup,
     );
-    if (how === 'stalled' && unavailable !== undefined) return [describeUnavailable(unavailable, groups)];
+    // One outage does not account for waits of very different lengths.
+    if (how === 'stalled' && unavailable !== undefined && areAlike(waits))
+      return [describeUnavailable(unavailable, groups)];
     if (how === 'stalled' && groups.length > 1 && areAlike(waits)) {
       const clients = groups.map(({ noun, names }) => formatNounWithNames(noun, names));
       return [
