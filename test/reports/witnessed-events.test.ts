@@ -98,3 +98,15 @@ workloads:
 chaos: [{ at: 2s, kill: b }, { at: 5s, power_off: c }, { at: 90s, start: b }]`);
   expect(result.answer.what_happened).toMatch(/^Consumer "biller" received no new messages for/);
 });
+
+test('a leader is not said to be partitioned from a node that was killed', () => {
+  const { result } = new AnswerTrial(`name: shop
+rabbitmq: "4.3"
+nodes: [r1, r2, r3]
+queues: [{ name: orders, type: quorum }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, via: r1, rate: 2/s, stop: 130s, confirms: true } }
+  - { name: worker, consume: { queue: orders, via: r2, prefetch: 5 } }
+chaos: [{ at: 20s, cut: [r1, r2], for: 100s }, { at: 50s, kill: r3, for: 30s }]`).report;
+  expect(result.answer.why).toContain('r1, which lost contact with r2 and r3');
+});

@@ -3,7 +3,7 @@ import type { QueueTypeName } from '../../../../model/world/records/queue-types.
 import { statements } from './statements.ts';
 import { nameLink, nameQueue } from '../../words/names.ts';
 import { type AfterOutages, type NodeOutage, describeOutage } from '../../words/outages.ts';
-import { capitalise, formatCounted, list, formatSubject, chooseVerb } from '../../words/phrases.ts';
+import { capitalise, formatCounted, list, listFew, formatSubject, chooseVerb } from '../../words/phrases.ts';
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
 
 /** A text with the hazard and the rule of the registry; both are empty if there are none. */
@@ -356,11 +356,11 @@ const reasons = {
       'QQ-17',
       `Deliveries or acknowledgements of queue "${queue}" were lost with the connection between ${leader} and ${node}. Nothing resends them, so the consumer's prefetch stays used up`,
     ),
-  leaderCutOff: (node: string, queue: QueueRoles, wasSilent: boolean) =>
+  leaderCutOff: (node: string, peers: readonly string[], queue: QueueRoles, wasSilent: boolean) =>
     cited(
       wasSilent ? 'HAZ-45' : '',
       wasSilent ? 'NET-8' : '',
-      `${capitalise(nameQueue(queue.name, queue.type))} ${queue.isReplicated ? 'had its leader' : 'exists only'} on ${node}, which was partitioned from the other nodes`,
+      `${capitalise(nameQueue(queue.name, queue.type))} ${queue.isReplicated ? 'had its leader' : 'exists only'} on ${node}, which lost contact with ${listFew(peers, 'nodes')}`,
     ),
   noLeader: (queue: string, type: QueueTypeName) =>
     unavailable(

@@ -521,8 +521,9 @@ export class ClusterObstacles {
     const sinceUs = Math.max(period.fromUs, origin.timeUs);
     const roles = this.findRoles(period.queue, sinceUs);
     const wasSilent = last.reason === 'net_tick_timeout';
+    const peers = [...new Set(losses.map(({ peer }) => peer))].toSorted();
     const ofLeader =
-      roles?.leader === node ? reasonTexts.leaderCutOff(node, roles, wasSilent) : describeLoss(last);
+      roles?.leader === node ? reasonTexts.leaderCutOff(node, peers, roles, wasSilent) : describeLoss(last);
     // A classic queue needs no other node for the publishers on its own.
     const isWithheld =
       period.wants === 'confirm' &&
