@@ -110,3 +110,10 @@ workloads:
 chaos: [{ at: 20s, cut: [r1, r2], for: 100s }, { at: 50s, kill: r3, for: 30s }]`).report;
   expect(result.answer.why).toContain('r1, which lost contact with r2 and r3');
 });
+
+test('redeliveries after a graceful stop are not put down to unwritten acknowledgements', () => {
+  const { flow } = simulateWitnessed(`queues: [{ name: bills, declare_on: a, backlog: 10 }]
+workloads: [{ name: biller, consume: { queue: bills, via: b, prefetch: 5, processing_time: 1s } }]
+chaos: [{ at: 2s, rabbitmqctl: stop_app, on: a }, { at: 9s, rabbitmqctl: start_app, on: a }]`);
+  expect(JSON.stringify(flow.fates)).toContain('a went down before it could receive or store');
+});

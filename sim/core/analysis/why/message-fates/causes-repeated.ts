@@ -274,7 +274,7 @@ const ofClassic: DuplicateCauses = [
     hazard: 'HAZ-33',
     rule: 'BRK-26',
     text: ({ node, queue }) =>
-      `${node} had not yet written the latest acknowledgements for ${queue} to disk, so it redelivered those messages after restarting`,
+      `${node} went down before it could receive or store the latest acknowledgements for ${queue}, so it redelivered those messages after restarting`,
   },
   {
     ...words.took_over,
