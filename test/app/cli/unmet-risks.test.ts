@@ -29,6 +29,8 @@ test('a cell that passes names the risks of its own fault', async () => {
   const passed = survival!.cells.filter(({ state }) => state === 'passed');
   expect(passed.length).toBeGreaterThan(1);
   expect(passed.filter((cell) => cell.open_risks)).toMatchObject([
+    { fault: 'freeze', open_risks: ['single_node'] },
+    { fault: 'rolling_restart', open_risks: ['single_node'] },
     { fault: 'consumer_crash', open_risks: ['unlimited_prefetch'] },
   ]);
   expect(Object.keys(survival!.resilience.latencies)).toEqual(['tally']);
