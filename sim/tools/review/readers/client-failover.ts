@@ -1,10 +1,7 @@
 /** Whether clients can fail over: which addresses they have, and whether they reconnect. */
-import path from 'node:path';
-import type { DataMap } from '../../../core/public/parsing.ts';
 import { formatNounWithNames, quote } from '../../../core/public/wording.ts';
 import type { Application, AppPublisher } from './application-facts.ts';
 import {
-  type ADDRESSES,
   type ClientService,
   type ClusterAnswers,
   type DecidingFact,
@@ -12,19 +9,8 @@ import {
   toGuessedFact,
 } from './cluster-answers.ts';
 import { findHostRoute, isRouteKnown, joinRoutes } from './broker-hosts.ts';
+import { type ClientFailover, findService, hasCode } from './failover-keys.ts';
 import type { ProjectCluster } from './project/project.ts';
-
-export interface ClientFailover {
-  /** Those of the client that has the fewest. */
-  readonly addresses: DecidingFact<(typeof ADDRESSES)[number] | 'some'>;
-  readonly reconnect: DecidingFact<boolean>;
-  /** The services that show the addresses, those with the fewest first. Empty unless the addresses were read. */
-  readonly services: readonly ClientService[];
-  /** True if some client code belongs to none of them, and so is taken to know every node. */
-  readonly hasOtherClients: boolean;
-  /** The clients whose library reconnects, while others may not. */
-  readonly recovering: readonly string[];
-}
 
 export function findClientFailover(
   answers: ClusterAnswers,
@@ -73,24 +59,6 @@ function listServices(
   return [...clientServices, ...configured.filter(isRouteKnown)];
 }
 
-function hasCode({ codePath }: ClientService, file: string): boolean {
-  return codePath !== null && !path.relative(codePath, file).startsWith('..');
-}
-
-/** The nearest service that is built from the file, or else one with a ready image that is named after its folder. */
-function findService(services: readonly ClientService[], file: string): ClientService | undefined {
-  const [nearest] = services
-    .filter((each) => hasCode(each, file))
-    .toSorted((a, b) => b.codePath!.length - a.codePath!.length);
-  return (
-    nearest ??
-    services.find(
-      ({ name, codePath, location }) =>
-        codePath === null && path.relative(path.dirname(location.file), file).split(path.sep).includes(name),
-    )
-  );
-}
-
 function readAddresses(
   services: readonly ClientService[],
   nodeCount: number,
@@ -127,20 +95,4 @@ function readReconnect(
     );
   if (clients[0] === undefined) return toGuessedFact(true, 'No client code was read.');
   return { value: true, origin: 'read', location: clients[0].location };
-}
-
-/** The keys in which a workload differs from one that reconnects to any node. `code` is null if none was read. */
-export function toFailoverKeys(
-  { addresses, reconnect, services, recovering }: ClientFailover,
-  nodes: readonly string[],
-  code: Pick<AppPublisher, 'name' | 'location'> | null,
-): DataMap {
-  const service = code === null ? services[0] : findService(services, code.location.file);
-  const positions =
-    addresses.origin === 'answered' && addresses.value === 'one' ? [0] : (service?.nodes ?? []);
-  const via = positions.flatMap((nth) => nodes[nth] ?? []);
-  return {
-    ...(via.length > 0 && via.length < nodes.length && { via }),
-    ...(!reconnect.value && !recovering.includes(code?.name ?? '') && { reconnect: 'never' }),
-  };
 }

@@ -1,6 +1,7 @@
 /** Where each of the four facts that decide most verdicts comes from. `audit` and `init` ask about the guessed ones. */
 import { formatNounWithNames } from '../../../core/public/wording.ts';
-import { type ClientFailover, findClientFailover } from '../readers/client-failover.ts';
+import { findClientFailover } from '../readers/client-failover.ts';
+import type { ClientFailover } from '../readers/failover-keys.ts';
 import { type DecidingFact, toAnsweredFact, toGuessedFact } from '../readers/cluster-answers.ts';
 import { findNodeDoubt } from '../readers/project/node-count.ts';
 import { locate } from '../readers/value-origin.ts';

@@ -5,7 +5,7 @@ import type { AuditFinding } from '../audit-finding.ts';
 import { type AcceptedRisk, isCovered, findConcernedRisks } from './accepted-risks.ts';
 import { isKnown, type KnownFinding } from './baseline.ts';
 import { failsByDefault, RULE_SET } from '../../rules/index.ts';
-import { findFirstRuleSet } from './former-sweep.ts';
+import { findFirstRuleSet } from '../sweep/former-sweep.ts';
 import { type InferredQueues, omitInferred } from './inferred-queues.ts';
 
 export const THRESHOLDS = ['critical', 'warning', 'never'] as const;

@@ -19,7 +19,7 @@ import {
   temper,
 } from '../../rules/index.ts';
 import type { ClusterAudit } from '../cluster-audit.ts';
-import { GRID_RULE_SET, showedInCopy } from '../gate/former-sweep.ts';
+import { GRID_RULE_SET, showedInCopy } from './former-sweep.ts';
 import { investigate } from './investigate.ts';
 import { restsOnAssumedClients, type Unforeseen } from './unexplained.ts';
 

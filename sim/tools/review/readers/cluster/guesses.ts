@@ -8,7 +8,7 @@ import type { ClientOrigin } from './traffic.ts';
 import type { ConfSetting } from './conf-file.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { findBootRefusals } from '../../../../core/public/versions.ts';
-import type { ClientFailover } from '../client-failover.ts';
+import type { ClientFailover } from '../failover-keys.ts';
 import { isNodeSetting } from './yaml-settings.ts';
 
 const NAMES_MAX = 3;

@@ -8,7 +8,7 @@ import type { Guess } from './guess.ts';
 import type { FirstScenario } from './write-scenario.ts';
 import type { Application } from '../application-facts.ts';
 import type { DefinitionFields } from './definitions.ts';
-import type { ClientFailover } from '../client-failover.ts';
+import type { ClientFailover } from '../failover-keys.ts';
 
 export interface ScenarioOfCluster extends FirstScenario {
   /** The files that were read. */

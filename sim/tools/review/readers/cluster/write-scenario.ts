@@ -22,7 +22,7 @@ import type { CodeClients } from './code-clients.ts';
 import { citeLine } from './guess.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { listRefusedParts } from './refused-parts.ts';
-import { type ClientFailover, toFailoverKeys } from '../client-failover.ts';
+import { type ClientFailover, toFailoverKeys } from '../failover-keys.ts';
 
 const nodesMax = 24;
 const nodePattern = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,99}$/;

@@ -22,7 +22,8 @@ import { type ManagementSnapshot, readText } from './snapshot.ts';
 import { buildTopologyRows } from './topology-rows.ts';
 import type { DerivedScenario, DerivedData, DerivedList } from './derived-data.ts';
 import { buildWorkloads } from './workloads.ts';
-import { type ClientFailover, findClientFailover, toFailoverKeys } from '../client-failover.ts';
+import { findClientFailover } from '../client-failover.ts';
+import { type ClientFailover, toFailoverKeys } from '../failover-keys.ts';
 import type { ClusterAnswers } from '../cluster-answers.ts';
 
 const NODES_MAX = 24;

@@ -7,8 +7,7 @@ import { toScenarioData } from '../../../../core/public/fixes.ts';
 import { toList, toMap } from '../../../../core/public/parsing.ts';
 import { type Cluster, findRule } from '../../rules/index.ts';
 import type { AuditFinding } from '../audit-finding.ts';
-import type { Unforeseen } from '../sweep/unexplained.ts';
-import type { KnownFinding } from './baseline.ts';
+import type { Unforeseen } from './unexplained.ts';
 
 /** The first rule set that ran the setup itself. */
 export const GRID_RULE_SET = 3;
@@ -48,7 +47,7 @@ export function showedInCopy(
 /** The first rule set that would record the finding as it is. The copy could show it on other queues, or less severely. */
 export function findFirstRuleSet(
   { since = 1, feature, kind, cluster }: AuditFinding,
-  baseline: readonly KnownFinding[],
+  baseline: readonly Pick<AuditFinding, 'kind' | 'cluster'>[],
 ): number {
   const isSimulated = feature === 'audit' && findRule(kind) === undefined;
   const hasNamesake = baseline.some((each) => each.kind === kind && each.cluster === cluster);
