@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- agreement SEED COUNT [FAULTS]` draws setups, and compares the damage and the outage that `audit` and
- * `survives` report for the same fault. `FAULTS` limits the faults of each setup. Exits with 1 if any differ.
+ * `npm run bench -- agreement SEED COUNT [FAULTS]` draws setups, and compares the damage and the outage that `audit`
+ * and `survives` report for the same fault. `FAULTS` limits the faults of each setup. Exits with 1 if any differ.
  */
 import process, { argv, stderr, stdout } from 'node:process';
 import { isDeepStrictEqual } from 'node:util';

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- maps SEED COUNT` maps drawn matrices as written, reversed, and with another written length. It exits
- * with 1 if a recommendation changes, or if more than one in ten clean stretches loses a message in further runs.
+ * `npm run bench -- maps SEED COUNT` maps drawn matrices as written, reversed, and with another written length. It
+ * exits with 1 if a recommendation changes, or if more than one in ten clean stretches loses a message in further runs.
  */
 import process, { argv, stdout } from 'node:process';
 import { parse as parseYaml, stringify } from 'yaml';

@@ -23,7 +23,9 @@ export interface RehearsedPlan {
   /** The arguments of `--set` that add the steps to the scenario. */
   readonly set: readonly string[];
   readonly command: string;
-  /** The most messages that a run lost or dropped beyond those of the run as written. Null if the traffic is assumed. */
+  /**
+   * The most messages that a run lost or dropped beyond those of the run as written. Null if the traffic is assumed.
+   */
   readonly lost: number | null;
 }
 

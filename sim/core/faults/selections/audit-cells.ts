@@ -72,7 +72,9 @@ export function selectAuditCells(
   ];
 }
 
-/** Consumers that are only behind have prefetched what a power loss takes, and catch up before a second node restarts. */
+/**
+ * Consumers that are only behind have prefetched what a power loss takes, and catch up before a second node restarts.
+ */
 function whileStalled(consumers: readonly string[], then: Fault): Fault {
   const words = `${then.words}, while consumers are stalled`;
   const lagUs = LAG_S * SECOND_US;

@@ -37,7 +37,9 @@ export class GridCell {
   readonly failures: CellFailure[] = [];
   /** The longest outage of each workload, in seconds. */
   readonly outages = new Map<string, number>();
-  /** The part of it that was a gap in the confirms or deliveries of a single client. Earlier baselines know no other. */
+  /**
+   * The part of it that was a gap in the confirms or deliveries of a single client. Earlier baselines know no other.
+   */
   readonly gaps = new Map<string, number>();
   /** The queues for which the broker nacked a message. */
   readonly nackingQueues = new Set<string>();

@@ -18,7 +18,9 @@ export function reread(scenario: Scenario, changes: readonly Change[]): Scenario
   return createReader(scenario)(toRereadOptions(scenario, changes))[0]!;
 }
 
-/** The scenario with only these steps, and no expectations. An axis of the matrix into the former steps goes with them. */
+/**
+ * The scenario with only these steps, and no expectations. An axis of the matrix into the former steps goes with them.
+ */
 export function replaceSteps(scenario: Scenario, steps: readonly Data[]): Scenario {
   const stale = Object.keys(scenario.matrix).filter((axis) => axis.startsWith('chaos.'));
   const kept = Object.entries(scenario.matrix).filter(([axis]) => !stale.includes(axis));

@@ -1,6 +1,6 @@
 /**
- * Bounds the cost of simulating any setup, by removing queues, clients and traffic. Whatever stays keeps its other keys.
- * Unlike `groupQueues`, it ignores placement and total load, so its results are approximate.
+ * Bounds the cost of simulating any setup, by removing queues, clients and traffic. Whatever stays keeps its other
+ * keys. Unlike `groupQueues`, it ignores placement and total load, so its results are approximate.
  */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { toDisplayName, toPlainName, toResourceName } from '../../../model/world/records/resource-name.ts';

@@ -83,9 +83,13 @@ export interface TriedFailure {
   readonly failure: string;
   /** False if it was tried with a backlog, on every node that leads a queue, and nothing was lost or stuck. */
   readonly harmful: boolean;
-  /** The longest time in seconds for which a publisher got no confirm; 0 if none had to wait. Absent if not measured. */
+  /**
+   * The longest time in seconds for which a publisher got no confirm; 0 if none had to wait. Absent if not measured.
+   */
   readonly outage_s?: number;
-  /** The longest wait of any client, as `test` measures it. Absent, like `damage`, if only a proof tried this failure. */
+  /**
+   * The longest wait of any client, as `test` measures it. Absent, like `damage`, if only a proof tried this failure.
+   */
   readonly outage?: Scorecard['outage'];
   /** The columns of the scorecard in which `survives` fails, unless a scenario allows them. */
   readonly damage?: readonly ScorecardColumn[];

@@ -37,7 +37,9 @@ export interface SourceOptions {
   readonly conf?: readonly string[] | undefined;
   /** The deployment to examine, by its name, file or folder. */
   readonly deployment?: string | undefined;
-  /** The file with the answers to the questions of `audit` and `init`; by default `watership-facts.yaml` in a source. */
+  /**
+   * The file with the answers to the questions of `audit` and `init`; by default `watership-facts.yaml` in a source.
+   */
   readonly facts?: string | undefined;
   /** Renders charts and kustomizations with the installed `helm` and `kustomize`. */
   readonly render?: boolean | undefined;

@@ -54,9 +54,9 @@ export function describeCommonLoss(
   if ([...worst].some((each) => each !== 'lost' && each !== 'partitioned')) return null;
   const fix = map.rows.find(({ isFix }) => isFix);
   const isCured = fix?.cells.every((each) => each?.scorecard.lost === 0 && !each.scorecard.isIncomplete);
-  const harm = worst.has('partitioned') ? 'lose messages or stay partitioned' : 'lose messages';
+  const impact = worst.has('partitioned') ? 'lose messages or stay partitioned' : 'lose messages';
   const choice = losers.length > 0 ? `The least bad is ${best.name}` : `With ${best.name}`;
-  return `Every configuration can ${harm}${isCured ? '; the fix below lost none' : ''}. ${choice}: ${describeMapRow(map, best)}.`;
+  return `Every configuration can ${impact}${isCured ? '; the fix below lost none' : ''}. ${choice}: ${describeMapRow(map, best)}.`;
 }
 
 /** The written fault does not rank, but it may be the only one that reaches a TTL or a limit. */

@@ -231,7 +231,9 @@ class PublisherSettlement {
     return mark === null ? (copy & CopyFlag.stored) !== 0 : mark.reason !== 'purged';
   }
 
-  /** The jobs of subscribers whose queues a failure deleted, unbound or took down. They still want what the others get. */
+  /**
+   * The jobs of subscribers whose queues a failure deleted, unbound or took down. They still want what the others get.
+   */
   private followAudience(roots: readonly CopyAccount[], to: number): readonly TracedJob[] {
     const { context, publisher } = this;
     if (roots === this.audience) return [];

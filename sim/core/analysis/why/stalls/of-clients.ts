@@ -123,8 +123,8 @@ export function findClientWaits(
 }
 
 /**
- * True if a wait of consumers may have the same reason as the wait of a publisher: both wait for their queue at the same
- * time, and the consumers wait until the publisher goes on.
+ * True if a wait of consumers may have the same reason as the wait of a publisher: both wait for their queue at the
+ * same time, and the consumers wait until the publisher goes on.
  */
 function holdsUp(publisher: ClientWait, consumer: ClientWait): boolean {
   const lengthUs =

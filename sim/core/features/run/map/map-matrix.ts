@@ -139,7 +139,10 @@ function sortColumns(sampled: readonly SampledColumn[]): readonly SampledColumn[
   return sampled.toSorted((a, b) => a.column.seconds! - b.column.seconds!);
 }
 
-/** The user's own run if it ends like the longest fault. A fix for one lost race may only be luckier, so that comes last. */
+/**
+ * The user's own run if it ends like the longest fault. A fix for one lost race may only be luckier, so that comes
+ * last.
+ */
 function chooseRunToFix(
   set: SeedSet,
   map: LengthMap | undefined,

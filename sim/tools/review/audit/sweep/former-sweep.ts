@@ -44,7 +44,9 @@ export function showedInCopy(
   );
 }
 
-/** The first rule set that would record the finding as it is. The copy could show it on other queues, or less severely. */
+/**
+ * The first rule set that would record the finding as it is. The copy could show it on other queues, or less severely.
+ */
 export function findFirstRuleSet(
   { since = 1, feature, kind, cluster }: AuditFinding,
   baseline: readonly Pick<AuditFinding, 'kind' | 'cluster'>[],

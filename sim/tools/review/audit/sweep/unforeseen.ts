@@ -77,7 +77,9 @@ export function* reportUnforeseen(
   }
 }
 
-/** The hazards that `survives` can accept. Those that lose messages stay risks, because another topology avoids them. */
+/**
+ * The hazards that `survives` can accept. Those that lose messages stay risks, because another topology avoids them.
+ */
 function adviseOnUnavoidable({ version }: Cluster, { column, unavoidable }: CellDamage): string {
   return column === 'lost' ? '' : unavoidable.map((name) => adviseOnHazard(name, version.name)).join(' ');
 }

@@ -169,7 +169,9 @@ export class Obstacles {
     return mergeWindows(clients.flatMap((name) => subtractSpans([period], this.clients.listWaits(name))));
   }
 
-  /** What lies further along the path of the messages: the network between the nodes, other queues and their clients. */
+  /**
+   * What lies further along the path of the messages: the network between the nodes, other queues and their clients.
+   */
   private listIndirect(period: HeldPeriod): readonly WaitObstacle[] {
     const { clients, queues, cluster, history } = this;
     const { likely, remote } = cluster.list(period);
