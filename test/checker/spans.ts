@@ -14,6 +14,8 @@ import { findLastTurnUs } from '../../sim/core/scenario/queries/planned-size.ts'
 export type WaitKind = 'confirm' | 'publish' | 'blocked' | 'delivery' | 'request';
 export type SpanKind = WaitKind | 'fault' | 'outage' | 'failover';
 
+const OUTAGE_MIN_US = OUTAGE_MIN_SECONDS * 1_000_000;
+
 export const waitKinds: readonly SpanKind[] = ['confirm', 'publish', 'blocked', 'delivery', 'request'];
 
 /**
@@ -63,11 +65,13 @@ export const spansOf = perRecording((recording): readonly UncertainSpan[] => [
 /** The longest time that any client waited. */
 export function longestWait(spans: readonly UncertainSpan[]): AllowedRange {
   const waits = spans.filter(({ kind }) => waitKinds.includes(kind));
+  // A slow publisher's pause is then the longest gap, and hides the ordinary confirm latency of the others.
+  const confirmLatencyUs = waits.some(isBetweenTurns) ? OUTAGE_MIN_US : 0;
   return {
     // A publisher that skips its turns is not waiting for an answer.
     min: largest(
       waits
-        .filter((span) => span.kind !== 'publish' && !isBetweenTurns(span) && !isLatency(span))
+        .filter((span) => span.kind !== 'publish' && !isLatency(span, confirmLatencyUs))
         .map(({ certainUs }) => certainUs),
     ),
     max: largest(waits.map((span) => measureSpan(span).max)),
@@ -75,14 +79,13 @@ export function longestWait(spans: readonly UncertainSpan[]): AllowedRange {
 }
 
 /** The manual counts a delivery that is less than a second late as latency, and not as a wait. */
-function isLatency({ kind, certainUs }: UncertainSpan): boolean {
-  return kind === 'delivery' && certainUs < 1_000_000;
+function isLatency({ kind, certainUs }: UncertainSpan, confirmLatencyUs: number): boolean {
+  return kind === 'confirm' ? certainUs < confirmLatencyUs : kind === 'delivery' && certainUs < 1_000_000;
 }
 
 /** The pause between two messages of a slow publisher is no outage, even if the second confirm is slightly late. */
 function isBetweenTurns(span: UncertainSpan): boolean {
-  const outageMinUs = OUTAGE_MIN_SECONDS * 1_000_000;
-  return span.kind === 'confirm' && span.certainUs < outageMinUs && measureSpan(span).max >= outageMinUs;
+  return span.kind === 'confirm' && span.certainUs < OUTAGE_MIN_US && measureSpan(span).max >= OUTAGE_MIN_US;
 }
 
 function exact(
