@@ -2,6 +2,7 @@
  * Errors with which a broker refuses a request. The texts are RabbitMQ's, because applications compare them. The name
  * of the reply code is put in front when the error is sent.
  */
+import type { CitedSettings } from '../../records/reasons.ts';
 import { toPlainName, getVhost } from '../../records/resource-name.ts';
 import type { QueueRecord } from './queue-record.ts';
 
@@ -15,6 +16,8 @@ export interface ChannelError {
   readonly queue?: string;
   /** Likewise, the exchange that is missing. */
   readonly exchange?: string;
+  /** The node's settings that led to it. The channel cites them. */
+  readonly settings?: CitedSettings;
   /** The method that the client is told has failed. Absent: whatever the channel is handling. */
   readonly during?: string;
   /** The `max_message_size` that a publish has exceeded. The text names it too. */

@@ -110,7 +110,8 @@ export function checkQueueLimit(context: NodeContext, queue: string): ChannelErr
     );
   };
   if (isFull(ofVhost, (name) => getVhost(name) === vhost)) return refuse(`vhost '${vhost}'`, ofVhost);
-  return isFull(ofCluster, () => true) ? refuse('cluster', ofCluster) : null;
+  if (!isFull(ofCluster, () => true)) return null;
+  return { ...refuse('cluster', ofCluster), settings: { cluster_queue_limit: ofCluster } };
 }
 
 /**
@@ -128,7 +129,6 @@ export function checkExchangeLimit(
   const count = [...database.entries(rabbitExchange)].length + listVhosts(database).length;
   if (count < limit) return null;
   vm.markRule(C4_26);
-  return preconditionFailed(
-    `cannot declare ${formatExchange(exchange)}: exchange limit of ${limit} is reached`,
-  );
+  const text = `cannot declare ${formatExchange(exchange)}: exchange limit of ${limit} is reached`;
+  return { ...preconditionFailed(text), settings: { cluster_exchange_limit: limit } };
 }

@@ -42,6 +42,7 @@ import { DirectReplies } from './direct-reply.ts';
 import { isDenied } from '../declarations/deprecated-features.ts';
 import { explainMissingExchange } from '../removal-records.ts';
 import { requestRefused } from '../../../records/cluster.ts';
+import { cite } from '../../../records/reasons.ts';
 
 const { B4_8, BRK_36, BRK_37, BRK_79 } = rulesByName;
 
@@ -325,15 +326,16 @@ export class Channel extends QueueClientProcess<ChannelMailbox> implements Opera
     });
   }
 
-  private noteRefusal({ code, queue, exchange = '' }: ChannelError): number {
+  private noteRefusal({ code, queue, exchange = '', settings = {} }: ChannelError): number {
     const { simulation, why } = this.vm;
     const queueId = queue === undefined ? '' : this.context.queueId(queue);
-    return simulation.journal.record(requestRefused, {
+    const refusal = simulation.journal.record(requestRefused, {
       node: this.node.nodeId,
       queue: queueId,
       code,
       because: why.ended(this) || explainMissingExchange(this.context, exchange),
     });
+    return cite(simulation.journal, refusal, 'node', this.vm.node, settings);
   }
 
   private closeForClient(): void {
