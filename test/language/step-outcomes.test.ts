@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { createCluster } from '../../sim/core/engine/run/create-cluster.ts';
 import { runExperiment } from '../../sim/core/engine/run/experiment.ts';
 import type { ChaosVerb } from '../../sim/core/scenario/chaos/actions.ts';
+import { clientVerbs } from '../../sim/core/scenario/chaos/clients.ts';
 import { verbs } from '../../sim/core/scenario/chaos/verbs.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { renderRecord } from '../../sim/model/kernel/journal-text.ts';
@@ -26,7 +27,10 @@ interface Example {
   /** Steps that also run in the control. */
   readonly beside?: string;
   readonly setup?: string;
-  /** A step that hits nothing or fails, once `c` has been killed if the nodes are no pods. Null if none can. */
+  /**
+   * A step that hits nothing or fails, once `c` has been killed if the nodes are no pods. Null if the fault stays with
+   * its host or link, so that it also affects a node that starts later.
+   */
   readonly miss: readonly [step: string, outcome: string] | null;
 }
 
@@ -107,7 +111,11 @@ function runSteps(setup: string, ...rows: readonly (string | undefined)[]) {
   };
 }
 
-describe.each(Object.keys(verbs) as ChaosVerb[])('%s', (verb) => {
+test('every verb has a row in the examples above', () => {
+  expect(Object.keys(verbs).filter((verb) => !(verb in examples))).toEqual([]);
+});
+
+describe.each(Object.keys(examples) as ChaosVerb[])('%s', (verb) => {
   const { step, beside, setup = HOSTS, miss } = examples[verb];
 
   test('changes the journal beyond its own records', () => {
@@ -125,6 +133,17 @@ describe.each(Object.keys(verbs) as ChaosVerb[])('%s', (verb) => {
     const { report } = runSteps(setup, beside, kill, `{ at: 2s, ${verb}: ${missing} }`);
     expect(report).toMatchObject({ outcome, reason: expect.stringMatching(/\w/) });
   });
+
+  test.each(miss === null ? [step] : [])('needs no miss, because %s affects nodes that start later', () => {
+    const down = '{ at: 500ms, kill: [a, b, c] }, { at: 3s, start: [a, b, c] }';
+    const { records } = runSteps(setup, down, `{ at: 2s, ${verb}: ${step} }`);
+    expect(records).not.toEqual(runSteps(setup, down).records);
+  });
+});
+
+test('every fault of a client has a miss, because the client may have stopped', () => {
+  const names = (Object.keys(examples) as ChaosVerb[]).filter((verb) => verb in clientVerbs);
+  expect(names.filter((verb) => examples[verb].miss === null)).toEqual([]);
 });
 
 test('a step without effect leaves the records as they are, so the comparison above can fail', () => {

@@ -92,6 +92,7 @@ export const amqp = defineVerb('amqp', {
   takes: ['via', 'vhost'],
   kind: 'harmless',
   purpose: ({ call }: ChaosAction<'amqp'>) => ('passive' in call && call.passive ? 'query' : 'change'),
+  notOnRealCluster: null,
   check(written, { row, at, beside, firstNode }) {
     const { via = firstNode, vhost } = beside;
     row.in('via').known(via, 'node');

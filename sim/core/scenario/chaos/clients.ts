@@ -46,6 +46,7 @@ const killClient = defineVerb('kill_client', {
   schema: names.describe(
     'drops the connections of a workload, or of one of its clients; it comes back unless it has `reconnect: never` and no `supervisor`',
   ),
+  notOnRealCluster: null,
   check,
   describe: ({ workloads }) => ({
     began: `kill client ${joinWithCommas(workloads)}`,
@@ -63,6 +64,7 @@ const killHandler = defineVerb('kill_handler', {
   schema: names.describe(
     'kills the pool process of the handler that has run longest, as the OOM killer does to a Celery task; without a pool, the whole client',
   ),
+  notOnRealCluster: null,
   check,
   describe: ({ workloads }) => ({
     began: `kill a handler of ${joinWithCommas(workloads)}`,
@@ -85,6 +87,7 @@ const restartClient = defineVerb('restart_client', {
     'sends SIGTERM to a workload or one of its clients, kills it after `grace`, and starts it again `downtime` after it has ended',
   ),
   takes: ['grace', 'downtime'],
+  notOnRealCluster: null,
   check: (workloads, place) => ({
     ...check(workloads, place),
     graceUs: place.beside.grace ?? GRACE_US,
@@ -184,6 +187,7 @@ const moveClients = defineVerb('move_clients', {
     })
     .describe('restarts applications with the addresses of another cluster'),
   kind: 'planned',
+  notOnRealCluster: null,
   check({ to, clients }, { at }) {
     const { clusters, workload, node, proxy, service } = at.file.names;
     if (clients !== undefined) at.in('clients').eachKnown(clients, 'workload', 'client');

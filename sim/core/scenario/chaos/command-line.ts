@@ -48,6 +48,7 @@ function defineToolVerb<Name extends ToolName>(
     takes: tool === 'rabbitmqctl' ? ['on', 'tool'] : ['on'],
     kind: tool === 'rabbitmqctl' ? 'planned' : 'harmless',
     purpose: ({ words }: Omit<CommandLine, 'verb'>) => findCommandPurpose(tool, words[0]!) ?? 'change',
+    notOnRealCluster: null,
     check(command, place) {
       const { tool: other = tool } = place.beside;
       if (isCliTool(other))

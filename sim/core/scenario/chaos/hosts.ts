@@ -66,6 +66,7 @@ const kill = defineVerb('kill', {
   example: { value: 'NODE', words: 'crash oom sigkill' },
   ...down,
   ...restarted,
+  notOnRealCluster: null,
   schema: stepNodes.describe('kills the process (`kill -9`); peers see its connections close immediately'),
   describe: ({ nodes }) => ({
     began: `kill ${joinWithCommas(nodes)}`,
@@ -87,6 +88,7 @@ const powerOff = defineVerb('power_off', {
   schema: hostsOrZone.describe(
     'powers off the host, or `{ zone: a }` with its nodes, proxies and clients; connections are not closed, so peers have to time out',
   ),
+  notOnRealCluster: null,
   check(written, place) {
     const hosts = checkHostsOrZone(written, place);
     const { machine, node } = place.at.file.names;
@@ -139,6 +141,7 @@ const start = defineVerb('start', {
   takes: ['to'],
   kind: 'harmless',
   purpose: () => 'repair',
+  notOnRealCluster: null,
   check(written, place) {
     const { to } = place.beside;
     const hosts = checkHostsOrZone(written, place);
@@ -187,6 +190,7 @@ const freeze = defineVerb('freeze', {
     words: (node) => `${node} stands still`,
     label: (node) => `${node} freezes`,
   },
+  notOnRealCluster: null,
   check: down.check,
   breaks: ({ nodes }) => toProcessKeys(nodes),
   describe: ({ nodes }) => ({
@@ -211,6 +215,7 @@ const unfreeze = defineVerb('unfreeze', {
   schema: stepNodes.describe('resumes a frozen process (`SIGCONT`)'),
   kind: 'harmless',
   purpose: () => 'repair',
+  notOnRealCluster: null,
   check: down.check,
   repairs: ({ nodes }) => toProcessKeys(nodes),
   misses: ({ nodes }, broken) =>

@@ -38,6 +38,7 @@ const cut = defineVerb('cut', {
     words: (pair) => `the link ${formatBetween(pair)} is cut`,
     label: (pair) => `the link ${formatBetween(pair)} goes down`,
   },
+  notOnRealCluster: null,
   check(pair: NodePair, { at }) {
     at.hosts(...pair);
     return { between: pair };
@@ -61,6 +62,7 @@ const cutOneWay = defineVerb('cut_one_way', {
     'drops traffic from the first node to the second, but not the reverse (an asymmetric partition)',
   ),
   takesFor: true,
+  notOnRealCluster: null,
   check([from, to], { at }) {
     at.hosts(from, to);
     return { from, to };
@@ -84,6 +86,7 @@ const cutClients = defineVerb('cut_clients', {
   example: { value: 'NODE', words: 'firewall block' },
   schema: stepNodes.describe('makes these nodes unreachable for clients; inter-node traffic is unaffected'),
   takesFor: true,
+  notOnRealCluster: null,
   check: (nodes, place) => ({ nodes: checkNodes(nodes, place) }),
   breaks: () => [LINKS_OF_CLIENTS],
   describe({ nodes }) {
@@ -169,6 +172,7 @@ const drop = defineVerb('drop', {
     .describe(
       'adds packet loss between two nodes, in each direction or in one; TCP retransmits the lost packets',
     ),
+  notOnRealCluster: null,
   check(written, { at }) {
     const link = checkLinkEnds(at, written);
     return link && { ...link, loss: written.loss };
@@ -193,6 +197,7 @@ const throttle = defineVerb('throttle', {
   schema: z
     .strictObject({ ...ends, bandwidth: bandwidth.describe('the bandwidth limit') })
     .describe('limits the bandwidth between two nodes, in each direction or in one'),
+  notOnRealCluster: null,
   check(written, { at }) {
     const link = checkLinkEnds(at, written);
     return link && { ...link, bandwidthBitsPerSecond: written.bandwidth };
@@ -215,6 +220,7 @@ const heal = defineVerb('heal', {
     ),
   kind: 'harmless',
   purpose: () => 'repair',
+  notOnRealCluster: null,
   check(written, { at }): { readonly pairs: readonly NodePair[] | null } {
     if (written === 'all') return { pairs: null };
     written.forEach((pair, index) => at.in(index).hosts(...pair));
@@ -243,6 +249,7 @@ const reset = defineVerb('reset', {
   schema: stepNodePair.describe(
     'resets the TCP connection between two nodes, as a firewall might; they can reconnect immediately',
   ),
+  notOnRealCluster: null,
   check(pair: NodePair, { at }) {
     at.eachKnown(pair, 'node');
     return { between: pair };

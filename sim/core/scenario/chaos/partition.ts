@@ -28,6 +28,7 @@ export const partition = defineVerb('partition', {
       'creates a network partition. `[a]` isolates these nodes from the others, and `[[a], [b, c]]` separates groups. A cluster stands for its nodes. Name clients or proxies beside nodes to cut off a whole site',
   }),
   takesFor: true,
+  notOnRealCluster: null,
   check(written: readonly string[] | PartitionGroups, { at }): Sides | undefined {
     const { names } = at.file;
     const isFlat = typeof written[0] === 'string';

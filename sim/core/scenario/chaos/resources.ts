@@ -42,6 +42,7 @@ const fillDisk = defineVerb('fill_disk', {
     'fills the disks of these nodes, which raises a disk alarm and blocks publishers',
   ),
   takesFor: true,
+  notOnRealCluster: null,
   check: (nodes, place) => ({ nodes: checkNodes(nodes, place) }),
   describe: ({ nodes }) => ({
     began: `fill the disk of ${joinWithCommas(nodes)}`,

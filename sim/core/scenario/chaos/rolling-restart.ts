@@ -34,6 +34,7 @@ export const rollingRestart = defineVerb('rolling_restart', {
     ),
   takes: ['downtime', 'pause', 'give_up'],
   kind: 'planned',
+  notOnRealCluster: null,
   check(nodes: readonly string[], { at, beside: { downtime, pause, give_up: giveUpUs } }) {
     nodes.forEach((name, index) => at.in(index).known(name, 'node'));
     return {

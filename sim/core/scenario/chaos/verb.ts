@@ -162,7 +162,6 @@ const usual = {
   takesFor: false,
   kind: 'fault',
   purpose: (): StepPurpose => 'fault',
-  notOnRealCluster: null,
   breaks: () => [],
 } as const;
 
