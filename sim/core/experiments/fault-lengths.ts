@@ -3,6 +3,7 @@
  * list of `--set` overrides, so anybody can repeat it.
  */
 import type { ChaosAction } from '../scenario/chaos/actions.ts';
+import { isStaging } from '../scenario/chaos/clients.ts';
 import { findEndings } from '../scenario/chaos/endings.ts';
 import { listOccurrences, listWrittenRows } from '../scenario/chaos/repeats.ts';
 import { getVerb } from '../scenario/chaos/verbs.ts';
@@ -59,9 +60,11 @@ export interface FaultWithLength {
   readonly isSilent: boolean;
 }
 
-/** The written steps that disturb nodes or clients. */
+/** The written steps that disturb nodes or clients, apart from a pause that only stages a backlog. */
 export function listFaults({ chaos }: Scenario): readonly ChaosRow[] {
-  return listWrittenRows(chaos).filter(({ action }) => getVerb(action).kind !== 'harmless');
+  return listWrittenRows(chaos).filter(
+    ({ action }) => getVerb(action).kind !== 'harmless' && !isStaging(action),
+  );
 }
 
 /** Races with failure detectors depend most on a length, so a silent fault comes first. */
