@@ -1,5 +1,10 @@
 # For each task, the differences that it is known to find, by reason and case. See "Known differences" in README.md.
-answers: []
+answers:
+  - reason: >-
+      The replay draws a replica of a stream as growing, although a one-way partition drops all that its leader sends
+      to it. The cause was not traced.
+    cases:
+      textbook-90467-43: ["[false picture] frame: the backlog of mq5 grows"]
 
 conformance:
   - reason: >-
