@@ -5,7 +5,16 @@ import { sortNotes } from '../../sim/core/analysis/verdict/index.ts';
 import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
 import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
 import { describeRunbook } from '../../sim/core/document/recovery.ts';
-import { describeLines } from '../../sim/core/document/answer.ts';
+import { describeLines } from '../../sim/core/document/tried-changes.ts';
+import {
+  describeChange,
+  describeClaimedRuns,
+  describeEvidence,
+  describeMigrations,
+  describeOtherTrials,
+  describeSecondChoice,
+  pointToClientCode,
+} from '../../sim/core/document/advice.ts';
 import {
   type Blocks,
   command,
@@ -17,22 +26,13 @@ import {
 } from '../../sim/core/document/blocks.ts';
 import { describeDiff } from '../../sim/core/document/diff.ts';
 import type { Block } from '../../sim/core/document/document.ts';
-import {
-  describeChange,
-  describeClaimedRuns,
-  describeEvidence,
-  describeOtherLengths,
-  describeSecondChoice,
-} from '../../sim/core/document/first-screen.ts';
+import { describeOtherLengths } from '../../sim/core/document/first-screen.ts';
 import { describeExposedQueues, describeQueuesAtRisk } from '../../sim/core/document/queue-risks.ts';
 import {
   citeNote,
-  describeMigrations,
-  describeOtherTrials,
   describeOutcome,
   describeSidelights,
   describeVariations,
-  pointToClientCode,
 } from '../../sim/core/document/run-answer.ts';
 import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { describeQueueSection } from './queue-table.ts';

@@ -4,13 +4,9 @@
  */
 import { describeFailure } from '../../sim/core/analysis/words/outcome-words.ts';
 import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
-import {
-  describeAdvice,
-  describeLines,
-  describeVerdict,
-  describeWhy,
-  splitCoverage,
-} from '../../sim/core/document/answer.ts';
+import { describeAdvice, describeOtherTrials, splitCoverage } from '../../sim/core/document/advice.ts';
+import { describeLines } from '../../sim/core/document/tried-changes.ts';
+import { describeVerdict, describeWhy } from '../../sim/core/document/answer.ts';
 import {
   type Blocks,
   bullets,
@@ -20,11 +16,7 @@ import {
   paragraph,
   tint,
 } from '../../sim/core/document/blocks.ts';
-import {
-  describeOtherTrials,
-  describeSidelights,
-  describeVariations,
-} from '../../sim/core/document/run-answer.ts';
+import { describeSidelights, describeVariations } from '../../sim/core/document/run-answer.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderHtml, renderInline } from '../page/render-html.ts';
 import { describeFailedExpectations, describeTypos } from './answer.ts';

@@ -1,6 +1,7 @@
 /** A ready-made command for a feature whose output is just its answer. Such a feature needs no file in this folder. */
 import type { Answer } from '../../core/analysis/result/answer.ts';
-import { describeAnswer, describeChoice, describeTried } from '../../core/document/answer.ts';
+import { describeChoice, describeTried } from '../../core/document/tried-changes.ts';
+import { describeAnswer } from '../../core/document/answer.ts';
 import { command, firstScreen, only, TERMINAL } from '../../core/document/blocks.ts';
 import { formatCommandLine } from '../../core/engine/replay.ts';
 import type { FeatureOptions } from '../../core/experiments/runner.ts';

@@ -1,6 +1,6 @@
 /** Configurations side by side, for `run` and `compare`. */
 import type { Answer } from '../analysis/result/answer.ts';
-import { describeTable } from './answer.ts';
+import { describeTable } from './tried-changes.ts';
 import { type Blocks, countRest } from './blocks.ts';
 import type { MapOutcome } from '../analysis/verdict/index.ts';
 import type { TextTone } from './document.ts';

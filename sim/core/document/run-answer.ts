@@ -1,5 +1,5 @@
 /** The answer of one run, which the terminal, Markdown, its report, the playground and `verify` share. */
-import type { Advice, Answer } from '../analysis/result/answer.ts';
+import type { Answer } from '../analysis/result/answer.ts';
 import type { NoteSummary, RunResult } from '../analysis/result/result.ts';
 import {
   compareRunsByImpact,
@@ -14,8 +14,8 @@ import {
   sortNotes,
   summariseWorst,
 } from '../analysis/verdict/index.ts';
-import { capitalise, formatCounted, formatShortList, list, quote } from '../analysis/words/phrases.ts';
-import { describeAnswer, describeLines, describeTable, splitCoverage } from './answer.ts';
+import { capitalise, formatCounted } from '../analysis/words/phrases.ts';
+import { describeAnswer } from './answer.ts';
 import { type Blocks, command, details, field, IN_FULL, only, paragraph } from './blocks.ts';
 import type { Inline } from './document.ts';
 import { chooseTone } from './tone.ts';
@@ -71,59 +71,6 @@ export function describeVariations(
     ranges.length > 0 && only('full', field('Lengths', describeAllRanges(ranges))),
     isNews && only(IN_FULL, command('Worst', worst.command)),
   ];
-}
-
-const MIGRATIONS_MAX = 20;
-
-export function describeMigrations({ migrations = [], migration_guide: guide }: Advice): Blocks {
-  const quoted = migrations.map(quote);
-  const names =
-    quoted.length > MIGRATIONS_MAX
-      ? `${formatShortList(quoted, MIGRATIONS_MAX)} (--json lists all)`
-      : list(quoted);
-  return (
-    migrations.length > 0 &&
-    field(
-      'Migrate',
-      `A broker refuses a changed declaration, so drain, delete and redeclare ${names}.${guide === undefined ? '' : ` The steps: ${guide}`}`,
-    )
-  );
-}
-
-const CLIENT_GUIDE = 'docs/guides/write-resilient-clients.md';
-/** The settings that the guide shows as code. */
-const CLIENT_CHANGE =
-  /^workloads\.[^=]+\.(?:via|confirms|watchdog|buffer|republish_unconfirmed|reconnect|resubscribe)=/;
-
-export function pointToClientCode({ set = [] }: Advice): Blocks {
-  return (
-    set.some((change) => CLIENT_CHANGE.test(change)) &&
-    field(
-      'Code',
-      `Watership's ${CLIENT_GUIDE} has examples for amqplib, pika, the Java client and amqp091-go.`,
-    )
-  );
-}
-
-/** The evidence for the advice, which a terminal shows only with `--details`. */
-export function describeTrials(answer: Answer): Blocks {
-  return [
-    only(
-      'markdown',
-      answer.smaller_harms.map((effect) => field('Also', effect)),
-    ),
-    only(['markdown', 'page'], describeLines(answer.do_this?.lines)),
-    only(['full', 'markdown'], field('Coverage', splitCoverage(answer.do_this).coverage)),
-  ];
-}
-
-/** For pages. */
-export function describeOtherTrials({ trials, do_this: advice }: Answer): Blocks {
-  return details(
-    { title: 'What else was tested', summary: 'other changes, and other failures' },
-    trials && describeTable(trials),
-    paragraph(splitCoverage(advice).coverage),
-  );
 }
 
 /** For pages: the lesser effects, and notes on the setup. */

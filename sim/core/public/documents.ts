@@ -48,17 +48,15 @@ export {
 export { chooseTone, SEVERITY_TONES } from '../document/tone.ts';
 
 // The blocks of an answer
+export { describeAdvice, describeAdviceInWords } from '../document/advice.ts';
 export {
-  describeAdvice,
-  describeAdviceInWords,
-  describeAnswer,
   describeChoice,
   describeIneffective,
   describeLines,
   describeTable,
   describeTried,
-  describeVerdict,
-} from '../document/answer.ts';
+} from '../document/tried-changes.ts';
+export { describeAnswer, describeVerdict } from '../document/answer.ts';
 export { describeDiff } from '../document/diff.ts';
 export { describeResources } from '../document/resources.ts';
 

@@ -6,10 +6,10 @@ import type { Advice, Answer, AnswerRow } from '../../../sim/core/analysis/resul
 import { createAnswer } from '../../../sim/core/analysis/result/create-answer.ts';
 import type { Scorecard } from '../../../sim/core/analysis/result/measured-run.ts';
 import { buildScorecardTable } from '../../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
-import { describeTable } from '../../../sim/core/document/answer.ts';
+import { describeTable } from '../../../sim/core/document/tried-changes.ts';
+import { describeChange, describeChangeInFull } from '../../../sim/core/document/advice.ts';
 import { flatten } from '../../../sim/core/document/blocks.ts';
 import { formatSteps } from '../../../sim/core/document/advice-steps.ts';
-import { describeChange, describeChangeInFull } from '../../../sim/core/document/first-screen.ts';
 import { renderMarkdown } from '../../../sim/core/document/render-markdown.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
 import { simulate } from '../../../sim/core/engine/simulate.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { load, parse, simulate, withRemedies } from '../../../sim/app/api/index.ts';
-import { describeChange } from '../../../sim/core/document/first-screen.ts';
+import { describeChange } from '../../../sim/core/document/advice.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
 
 test.each([

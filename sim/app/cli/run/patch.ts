@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Advice } from '../../../core/analysis/result/answer.ts';
 import { quoteShellWord } from '../../../core/scenario/text/shell-words.ts';
 import { type Blocks, command, field, only } from '../../../core/document/blocks.ts';
-import { describeMigrations } from '../../../core/document/run-answer.ts';
+import { describeMigrations } from '../../../core/document/advice.ts';
 import type { Scenario } from '../../../core/scenario/model.ts';
 import { isStream } from '../../../core/scenario/files/named-file.ts';
 import type { OutputFile } from '../../shared/output-file.ts';

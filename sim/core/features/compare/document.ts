@@ -2,7 +2,8 @@
 import type { HeadlineKind, Scalar, TimelineEvent } from '../../analysis/result/result.ts';
 import { formatCounted, formatNumber, formatShortList } from '../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../analysis/words/printable.ts';
-import { describeAnswer, describeChoice, describeTried, describeVerdict } from '../../document/answer.ts';
+import { describeChoice, describeTried } from '../../document/tried-changes.ts';
+import { describeAnswer, describeVerdict } from '../../document/answer.ts';
 import {
   aside,
   type Blocks,

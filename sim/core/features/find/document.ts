@@ -9,7 +9,8 @@ import {
   formatShortList,
 } from '../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../analysis/words/printable.ts';
-import { describeAnswer, describeChoice, describeTable } from '../../document/answer.ts';
+import { describeChoice, describeTable } from '../../document/tried-changes.ts';
+import { describeAnswer } from '../../document/answer.ts';
 import {
   aside,
   type Blocks,

@@ -2,7 +2,8 @@
 import { formatCounted } from '../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../analysis/words/printable.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { chooseTone, labelAdvice } from '../../document/answer.ts';
+import { labelAdvice } from '../../document/advice.ts';
+import { chooseTone } from '../../document/answer.ts';
 import {
   type Blocks,
   column,

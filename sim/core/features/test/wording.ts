@@ -19,7 +19,7 @@ import type {
   TestReport,
   VariedRunReport,
 } from './report.ts';
-import { labelAdvice } from '../../document/answer.ts';
+import { labelAdvice } from '../../document/advice.ts';
 
 export function formatCaseTitle(report: CaseReport): string {
   const cell = formatCellName(report);

@@ -5,7 +5,7 @@ import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
 import { toPrintable } from '../../analysis/words/printable.ts';
 import { describeAnswer } from '../../document/answer.ts';
 import { type Blocks, command, group, keepFirst, paragraph, pointToFile } from '../../document/blocks.ts';
-import { describeChange, describeHowToApply } from '../../document/first-screen.ts';
+import { describeChange, describeHowToApply } from '../../document/advice.ts';
 import { formatCell } from '../../experiments/plan.ts';
 import { parseOverride } from '../../scenario/settings/overrides.ts';
 import {

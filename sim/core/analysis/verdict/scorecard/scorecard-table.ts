@@ -149,7 +149,7 @@ export function listShownColumns(runs: readonly Scorecard[]): readonly Scorecard
   return shown.length > 0 ? shown : ['lost'];
 }
 
-/** A row for each set of runs. `describeTable` of `document/answer.ts` makes a block of it. */
+/** A row for each set of runs. `describeTable` of `document/tried-changes.ts` makes a block of it. */
 export function buildScorecardTable(rows: readonly ScorecardRow[], title = formatTitle(rows)): AnswerTable {
   const columns = listShownColumns(rows.flatMap(({ runs }) => runs));
   return {

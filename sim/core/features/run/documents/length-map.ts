@@ -30,7 +30,7 @@ import {
 } from '../../../document/blocks.ts';
 import { tabulateConfigurations, CONFIGURATIONS_MAX, MAP_TONES } from '../../../document/configurations.ts';
 import { capitalise } from '../../../analysis/words/phrases.ts';
-import { describeTable } from '../../../document/answer.ts';
+import { describeTable } from '../../../document/tried-changes.ts';
 
 /** So many fit into 80 columns. */
 const HEADINGS_MAX = 9;

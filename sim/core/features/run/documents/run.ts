@@ -1,7 +1,13 @@
 /** One run: what failed, the answer, how to repeat the run, and its details. */
 import { shortenTexts } from '../../../../../reports/data/short-names.ts';
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
-import { describeLines, describeTried } from '../../../document/answer.ts';
+import { describeLines, describeTried } from '../../../document/tried-changes.ts';
+import {
+  describeChange,
+  describeChangeInFull,
+  describeClaimedRuns,
+  describeTrials,
+} from '../../../document/advice.ts';
 import {
   type Blocks,
   command,
@@ -14,15 +20,9 @@ import {
 } from '../../../document/blocks.ts';
 import type { Document } from '../../../document/document.ts';
 import { describeExposedQueues, describeQueuesAtRisk } from '../../../document/queue-risks.ts';
-import {
-  describeChange,
-  describeChangeInFull,
-  describeClaimedRuns,
-  describeOtherLengths,
-  pointToNext,
-} from '../../../document/first-screen.ts';
+import { describeOtherLengths, pointToNext } from '../../../document/first-screen.ts';
 import { describeRunbook } from '../../../document/recovery.ts';
-import { describeOutcome, describeTrials } from '../../../document/run-answer.ts';
+import { describeOutcome } from '../../../document/run-answer.ts';
 import type { ScenarioRun } from '../../../experiments/engine-types.ts';
 import { announceFailure, describeNotJudged, FAILURES_MAX, listRunFailures } from './failures.ts';
 import { describeRunDetails, type RunSetting } from './run-details.ts';

@@ -19,16 +19,14 @@ import {
 import type { Failure } from '../../../analysis/result/result.ts';
 import { formatCounted, formatNumber } from '../../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../../analysis/words/printable.ts';
+import { describeChoice, describeLines, describeTried } from '../../../document/tried-changes.ts';
 import {
-  describeAnswer,
-  describeLimits,
-  describeChoice,
-  describeLines,
-  describeTried,
-  describeVerdict,
-  describeWhy,
   describeAdviceInWords,
-} from '../../../document/answer.ts';
+  describeChange,
+  describeChangeInFull,
+  describeClaimedRuns,
+} from '../../../document/advice.ts';
+import { describeAnswer, describeLimits, describeVerdict, describeWhy } from '../../../document/answer.ts';
 import {
   aside,
   BEYOND_BRIEF,
@@ -49,7 +47,6 @@ import {
 } from '../../../document/blocks.ts';
 import { tabulateConfigurations } from '../../../document/configurations.ts';
 import type { Document, Medium } from '../../../document/document.ts';
-import { describeChange, describeChangeInFull, describeClaimedRuns } from '../../../document/first-screen.ts';
 import { parseOverride } from '../../../scenario/settings/overrides.ts';
 import type { SeedSet } from '../seed-set.ts';
 import { setNames } from '../set-names.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { buildScorecardTable } from '../../../../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
 import { describeOtherRuns } from '../../../../../sim/core/analysis/verdict/scorecard/scorecard-words.ts';
 import type { TriedVariation } from '../../../../../sim/core/analysis/result/measured-run.ts';
-import { describeTable } from '../../../../../sim/core/document/answer.ts';
+import { describeTable } from '../../../../../sim/core/document/tried-changes.ts';
 import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
 import { createRuns } from './create-runs.ts';
 
