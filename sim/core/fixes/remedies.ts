@@ -9,6 +9,7 @@ import {
   isSerious,
   measureScorecard,
 } from '../analysis/verdict/index.ts';
+import type { RecoveryPlan } from '../analysis/result/recovery.ts';
 import type { CauseRemedies } from '../analysis/result/result.ts';
 import { isResized, markMoreTraffic } from '../experiments/fault-lengths.ts';
 import type { Scenario } from '../scenario/model.ts';
@@ -60,6 +61,8 @@ export type ProposedFix = Pick<Edit, 'label' | 'instruction' | 'changes'> & Part
 export interface FixSearchOptions extends AdviceOptions {
   /** If true, what only ends this outage, such as starting a node, is not tried. */
   readonly onlyPrevention?: boolean | undefined;
+  /** Gets the way out of a bad ending, before the search for a fix begins. */
+  readonly onRecovery?: ((plan: RecoveryPlan) => void) | undefined;
   /** Tried before everything else, and judged, shrunk and checked like everything else. */
   readonly proposed?: readonly ProposedFix[] | undefined;
   /** The share of the usual budget of trials; 1 if absent. */
@@ -100,10 +103,12 @@ export function* searchWithRecovery(
   const { effort = 1, madeTrials } = options;
   const isAssumed = hasOwnGuesses(scenario);
   const trials = new Trials(scenario, run, runner.read, null, RECOVERY_EFFORT * effort, madeTrials);
-  const recovery = yield* performSteps(planRecovery(trials, runner.command, isAssumed), trials, {
+  const planned = yield* performSteps(planRecovery(trials, runner.command, isAssumed), trials, {
     ...runner,
     onRunsLeft: undefined,
   });
+  const recovery = fitToRelease(planned, run.result.release);
+  if (recovery.repair !== null) options.onRecovery?.(recovery.repair.first_step);
   const sought = fitToScenario(
     yield* search({ ...options, hasRecovery: recovery.repair !== null }),
     scenario,
@@ -113,7 +118,7 @@ export function* searchWithRecovery(
     ...sought,
     answer: {
       ...sought.answer,
-      do_this: addRecovery(sought.answer.do_this, fitToRelease(recovery, run.result.release)),
+      do_this: addRecovery(sought.answer.do_this, recovery),
     },
   };
 }

@@ -7,7 +7,11 @@ import { describeOtherLengths } from '../../../core/document/first-screen.ts';
 import type { ScenarioRun } from '../../../core/experiments/engine-types.ts';
 import type { BrokenRun } from '../../../core/experiments/runner.ts';
 import { describeAcceptingLines, formatFailure } from '../../../core/features/run/documents/failures.ts';
-import { describeRun, describeRunHead } from '../../../core/features/run/documents/run.ts';
+import {
+  describeRun,
+  describeRunHead,
+  describeRunRecovery,
+} from '../../../core/features/run/documents/run.ts';
 import { describeRunbook } from '../../../core/features/run/documents/runbook.ts';
 import {
   describeRunInShort,
@@ -45,6 +49,7 @@ export class RunPrinter {
   };
   private names: readonly string[] = [];
   private isHeadPrinted = false;
+  private isRecoveryPrinted = false;
   private isSummaryPrinted = false;
   private isTablePrinted = false;
 
@@ -61,6 +66,11 @@ export class RunPrinter {
       return plan.seeds > 1 ? !json && !quiet : !quiet || json || report !== null || verdict !== 'passed';
     },
     onSearchForFix: (set, run) => this.printHead(set, run),
+    onRecovery: (plan, { result }) => {
+      if (!this.isHeadPrinted) return;
+      printOut(this.terminal, describeRunRecovery(plan, result));
+      this.isRecoveryPrinted = true;
+    },
     onVaryFaults: (sweep) => this.printEarly(sweep),
     onMap: (sweep) => this.printWrittenTable(sweep),
     onRefused: (error) => this.printError(error),
@@ -206,6 +216,7 @@ export class RunPrinter {
       hasReport: this.options.report !== null,
       hasPatch: this.options.patch !== null,
       omitsHead: this.isHeadPrinted,
+      omitsRecovery: this.isRecoveryPrinted,
       acceptance: this.plan.total === 1 && !this.options.quiet && describeAcceptingLines([set]),
     });
     const sheet = { about, answer, failures: [...failures, ...set.setFailures()].map(formatFailure) };

@@ -2,6 +2,7 @@
 import type { Answer } from '../../analysis/result/answer.ts';
 import { getRating } from '../../analysis/result/headlines.ts';
 import { SURVEYED_QUEUES_MIN } from '../../analysis/result/queue-risks.ts';
+import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
 import type { SweepReport } from '../../analysis/verdict/index.ts';
 import { ENGINE } from '../../experiments/engine-key.ts';
@@ -9,6 +10,7 @@ import type { SeededRunOptions, ScenarioRun } from '../../experiments/engine-typ
 import type { RunJob, JobEnd } from '../../experiments/job.ts';
 import { type AsyncFeature, runEach } from '../../experiments/rounds.ts';
 import type { BrokenRun, Session } from '../../experiments/runner.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import type { ScenarioError } from '../../scenario/problem.ts';
 import { type AnswerStage, type KnownAnswers, replaceResult } from './known-answers.ts';
 import type { RunPlan, RunRequest } from './plan.ts';
@@ -33,6 +35,8 @@ export interface RunListener {
   showsFix?(set: SeedSet, verdict: Verdict): boolean;
   /** The only run has ended, and the search for its fix is about to start. It waits for the listener. */
   onSearchForFix?(set: SeedSet, run: ScenarioRun, isFixKnown: boolean): void | Promise<void>;
+  /** A run that ends badly has its plan. Not called if the whole answer is in the cache. */
+  onRecovery?(plan: RecoveryPlan, run: ScenarioRun): void;
   /** The seeds of the only set have their answer, and other fault lengths are about to be tried. */
   onVaryFaults?(sweep: SweepReport): Promise<void>;
   /** A matrix has run as written, and its map is about to be made. */
@@ -60,6 +64,7 @@ export class SetRunner {
   /** The first set that did not pass, or else the first. Only it keeps its run. */
   shown: SeedSet | null = null;
   private failed = 0;
+  private brokenTrial: Scenario | null = null;
 
   constructor(
     private readonly plan: RunPlan,
@@ -164,7 +169,12 @@ export class SetRunner {
   private async searchFix(run: ScenarioRun, plan: SeedSet['plan']): Promise<ScenarioRun> {
     const { omitsDetails } = this.listener;
     const madeTrials = this.answers.recallTrials(plan, run.result.seed);
-    const fixed = await addFix(run, plan, this.session, { omitsDetails, madeTrials });
+    const fixed = await addFix(run, plan, this.session, {
+      omitsDetails,
+      madeTrials,
+      onRecovery: (recovery) => this.listener.onRecovery?.(recovery, run),
+      onBrokenTrial: (trial) => void (this.brokenTrial = trial),
+    });
     if (omitsDetails) this.answers.keepTrials(plan, run.result.seed, madeTrials);
     return this.answers.keep(this.fixStage, plan, fixed);
   }
@@ -192,7 +202,12 @@ export class SetRunner {
       return await extend();
     } catch (error) {
       session.signal.throwIfAborted();
-      const rerun = (file?: string): string => this.plan.rerun(set, seed, file);
+      const { brokenTrial: trial } = this;
+      this.brokenTrial = null;
+      const { formatTrialCommand } = await import('./trial-command.ts');
+      const rerun = (file?: string): string =>
+        (trial && formatTrialCommand(trial, set.plan.scenario, file ?? set.plan.file)) ??
+        this.plan.rerun(set, seed, file);
       const broken = { error, rerun, text: set.plan.scenario.source.text };
       this.brokenSearches.push(broken);
       listener.onBroken?.(broken);

@@ -7,6 +7,8 @@ import type { Session } from '../../experiments/runner.ts';
 import { hasMoreToTry } from '../../fixes/acceptance/needs-fix.ts';
 import type { FixSearchOptions } from '../../fixes/remedies.ts';
 import type { BatchRuns, TrialBatch } from '../../fixes/trials/trials.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { ScenarioError } from '../../scenario/problem.ts';
 import { computePlannedEndUs } from '../../scenario/queries/planned-size.ts';
 import { selectCritical } from '../../experiments/setup-risks.ts';
 
@@ -15,7 +17,10 @@ export async function addFix(
   run: ScenarioRun,
   { file, scenario }: Pick<PlannedSet, 'file' | 'scenario'>,
   session: Session,
-  options: Pick<FixSearchOptions, 'effort' | 'omitsDetails' | 'madeTrials'> = {},
+  options: Pick<FixSearchOptions, 'effort' | 'omitsDetails' | 'madeTrials' | 'onRecovery'> & {
+    /** Gets the scenario of a trial that throws, before the error is passed on. */
+    readonly onBrokenTrial?: (trial: Scenario) => void;
+  } = {},
 ): Promise<ScenarioRun> {
   const { [ENGINE]: engine, loadRules, interruptibly, trackProgress, phaseProgress } = session;
   const simulate = await engine.load();
@@ -40,7 +45,12 @@ export async function addFix(
         const done = trials - 1 + Math.min(1, timeUs / endUs);
         if (runsLeft === null || !onPhase(name, done, trials + runsLeft)) ofRun(timeUs);
       };
-      return simulate(changed, { seed: own, onProgress });
+      try {
+        return simulate(changed, { seed: own, onProgress });
+      } catch (error) {
+        if (!(error instanceof ScenarioError)) options.onBrokenTrial?.({ ...changed, seed: own });
+        throw error;
+      }
     },
     command: (changes, own = seed) => formatReplayCommand({ file, seed: own, ...changes, allowUnmodelled }),
   });

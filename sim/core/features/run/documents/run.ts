@@ -1,6 +1,8 @@
 /** One run: what failed, the answer, how to repeat the run, and its details. */
 import { shortenTexts } from '../../../../../reports/data/short-names.ts';
+import type { FirstStep } from '../../../analysis/result/recovery.ts';
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
+import { omitRecovery } from '../../../document/advice-steps.ts';
 import { describeLines, describeTried } from '../../../document/tried-changes.ts';
 import {
   describeChange,
@@ -21,7 +23,7 @@ import {
 import type { Document } from '../../../document/document.ts';
 import { describeExposedQueues, describeQueuesAtRisk } from '../../../document/queue-risks.ts';
 import { describeOtherLengths, pointToNext } from '../../../document/first-screen.ts';
-import { describeRunbook } from '../../../document/recovery.ts';
+import { describeRecovery, describeRunbook } from '../../../document/recovery.ts';
 import { describeOutcome } from '../../../document/run-answer.ts';
 import type { ScenarioRun } from '../../../experiments/engine-types.ts';
 import { announceFailure, describeNotJudged, FAILURES_MAX, listRunFailures } from './failures.ts';
@@ -34,6 +36,8 @@ export interface RunDocumentOptions extends RunSetting {
   readonly hasPatch?: boolean;
   /** True if `describeRunHead` was printed before the search for a fix. */
   readonly omitsHead?: boolean;
+  /** The same for `describeRunRecovery`. */
+  readonly omitsRecovery?: boolean;
   /** The line that would accept a failed strict check. */
   readonly acceptance?: Blocks;
 }
@@ -43,6 +47,11 @@ export function describeRunHead(result: RunResult, file: string, setFailures: re
   const failures = [...listRunFailures(result), ...setFailures].map((each) => announceFailure(each, file));
   const answer = shortenTexts(result.answer, Object.keys(result.nodes));
   return [keepFirst(failures, FAILURES_MAX), describeOutcome({ ...result, answer })];
+}
+
+/** Follows the head directly, because it is known long before the fix. */
+export function describeRunRecovery(plan: FirstStep | undefined, { nodes }: RunResult): Blocks {
+  return plan && describeRecovery(shortenTexts(plan, Object.keys(nodes)));
 }
 
 export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Document {
@@ -56,9 +65,10 @@ export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Docu
     blocks: flatten(
       firstScreen(
         !omitsHead && describeRunHead(result, file, setFailures),
+        !options.omitsRecovery && describeRunRecovery(result.answer.do_this?.first_step, result),
         describeOtherLengths(result.answer),
         describeQueuesAtRisk(result),
-        describeChange(answer),
+        describeChange({ do_this: answer.do_this && omitRecovery(answer.do_this) }),
         describeChangeInFull(result.answer.do_this, answer.do_this),
         describeExposedQueues(result),
         only(TERMINAL, describeNotJudged(notJudged, file), options.acceptance),
