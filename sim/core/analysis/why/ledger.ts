@@ -49,6 +49,7 @@ import { watchPublishing } from '../facts/messages/publishing.ts';
 import { type QueueEnd, readQueueEnd } from '../facts/messages/queue-end.ts';
 import { type PriorityWait, Urgency } from '../facts/messages/urgency.ts';
 import { StreamReaders } from '../facts/messages/stream-readers.ts';
+import { Traffic } from '../facts/messages/traffic.ts';
 import { Stays } from '../facts/messages/stays.ts';
 import { watchReplicas } from '../facts/messages/replicas.ts';
 import { listEntryRecords } from './clauses/explanation.ts';
@@ -157,6 +158,7 @@ export class Ledger {
   private readonly accounts: Accounts;
   /** The cluster over time. */
   readonly history: History;
+  readonly traffic: Traffic;
   private readonly blocks: BlockedPeriods;
   private readonly availability: Availability;
   private readonly disorder: Disorder;
@@ -196,7 +198,11 @@ export class Ledger {
           listPublishers: () => this.accounts.publishers,
         })
       : null;
-    this.accounts = new Accounts(journal, this.history);
+    const owners = scenario.workloads.flatMap((each) =>
+      listClientNames(each).map((name) => [name, each.name] as const),
+    );
+    this.traffic = new Traffic(journal, new Map(owners));
+    this.accounts = new Accounts(journal, this.history, this.traffic);
     this.jobs = new JobLedger(journal, this.accounts, this.history, scenario);
     this.queueWaits = new QueueWaits(journal, this.jobs.jobs, this.stays, this.jobs.roles, scenario);
     this.series = new MessageSeries(

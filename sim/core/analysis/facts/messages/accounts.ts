@@ -8,6 +8,7 @@ import { fail } from '../../../../model/kernel/invariant.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import type { History } from '../cluster/history.ts';
 import { Decisions } from './decisions.ts';
+import type { Traffic } from './traffic.ts';
 import { addCounts, type Counts, createZeroCounts } from '../../result/counts.ts';
 import { FurtherNodes } from './further-nodes.ts';
 import {
@@ -414,6 +415,7 @@ export class Accounts {
   constructor(
     readonly journal: Journal,
     history: History,
+    readonly traffic: Traffic,
   ) {
     this.decisions = new Decisions(journal, history);
   }

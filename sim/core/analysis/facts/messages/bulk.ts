@@ -42,6 +42,7 @@ export function watchBulk(
     publisher.workload.counts.published += messages;
     publisher.workload.counts.publishes += messages;
     publisher.workload.lastPublishUs = timeUs;
+    accounts.traffic.addBulk(workload, 'published', timeUs, messages);
     availability.publishedInBulk(timeUs, workload, messages);
   });
 
@@ -50,6 +51,7 @@ export function watchBulk(
     publisher.hasConfirms = true;
     publisher.ids.addBits({ sequence, messages, stride: 1 }, IdFlag.confirmed);
     publisher.workload.counts.confirmed += messages;
+    accounts.traffic.addBulk(publisher.workload.nameId, 'confirmed', timeUs, messages);
     if (latencyUs >= 0) availability.confirmedInBulk(timeUs, publisher, messages, latencyUs);
   });
 
@@ -86,6 +88,7 @@ export function watchBulk(
     }
     if (late > 0) disorder.lateInBulk(copies, sequence, late);
     copies.queue.deliverInBulk(timeUs, messages);
+    accounts.traffic.addBulk(workload, 'received', timeUs, isStream ? messages : unique);
     availability.deliveredInBulk(timeUs, workload, messages);
     const handled = (us: number, count: number): void => {
       copies.queue.endToEnd.add(us, count);

@@ -132,6 +132,7 @@ class Deliveries {
   /** Counts a delivery from a stream. Deliveries to other consumers do not make it a repeat. */
   private read(timeUs: number, client: number, copies: CopyAccount, sequence: number, word: number): void {
     const { isRepeat, isAfterAck, isLate, decision } = this.readers.delivered(client, copies, sequence);
+    if (!isRepeat) this.accounts.traffic.getClient(client).received.add(timeUs, 1);
     if (isAfterAck) this.count(client, copies, 'delivered_after_ack');
     if (isLate) {
       this.count(client, copies, 'out_of_order');
@@ -150,6 +151,7 @@ class Deliveries {
   private first(timeUs: number, client: number, copies: CopyAccount, sequence: number, word: number): void {
     this.accounts.workload(client).counts.delivered_unique += 1;
     copies.queue.counts.delivered_unique += 1;
+    this.accounts.traffic.getClient(client).received.add(timeUs, 1);
     this.hand(copies.publisher, sequence);
     // With automatic acknowledgement the leader finished the copy before the delivery. The copy has now arrived, so
     // `finished` is not its end.

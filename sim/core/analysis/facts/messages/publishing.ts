@@ -65,6 +65,7 @@ function watchAttempts(journal: Journal, accounts: Accounts, history: History): 
     if (word === 0) {
       publisher.sendTimes.note(sequence, timeUs);
       own.published += 1;
+      accounts.traffic.getClient(workload).published.add(timeUs, 1);
       publisher.publishedIds += 1;
       publisher.ids.set(sequence, IdFlag.published | (attempt > 1 ? IdFlag.republished : 0));
       if (sequence > publisher.highestPublished) publisher.highestPublished = sequence;
@@ -121,6 +122,7 @@ function watchAnswers(
     if ((word & IdFlag.confirmed) !== 0) return;
     publisher.ids.set(sequence, word | IdFlag.confirmed);
     publisher.workload.counts.confirmed += 1;
+    accounts.traffic.getClient(publisher.workload.nameId).confirmed.add(timeUs, 1);
   });
 
   journal.on(nacked, ({ timeUs, publisher: name, sequence, node, because }) => {
