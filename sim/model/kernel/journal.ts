@@ -11,6 +11,7 @@ import { type Heard, showRecord } from './heard-record.ts';
 import { fail } from './invariant.ts';
 import type { RecordType } from './record-type.ts';
 import type { RecordedMessage, RecordNumber, TextId, WrittenValue } from './record-values.ts';
+import { getOrInsert } from './get-or-insert.ts';
 
 export { recordType, RecordType } from './record-type.ts';
 
@@ -25,6 +26,9 @@ export class Journal {
   private readonly digest = new Digest();
   private readonly ids = new Map<string, number>();
   private readonly texts: string[] = [];
+  /** Texts that only announcements have used. The hash does not cover them, and their numbers are negative. */
+  private readonly announcedIds = new Map<string, number>();
+  private readonly announcedTexts: string[] = [];
   private readonly listeners: ((record: Heard) => void)[][] = [];
   private readonly anyListeners: AnyRecordListener[] = [];
   private readonly masks = new Map<RecordType, (text: string) => string>();
@@ -77,7 +81,7 @@ export class Journal {
   }
 
   text(id: number): string {
-    return this.texts[id] ?? fail(`no text was interned as ${id}`);
+    return (id < 0 ? this.announcedTexts[-id - 1] : this.texts[id]) ?? fail(`no text was interned as ${id}`);
   }
 
   /**
@@ -115,15 +119,19 @@ export class Journal {
 
   /**
    * Passes a fact to the listeners of its type without writing a record. The hash and the numbers of later records stay
-   * as they are, so stored baselines still match. Texts are given by their numbers.
+   * as they are, so stored baselines still match.
    */
   announce<Written>(
     type: RecordType<Heard, Written>,
-    fields: NoInfer<Written> & Readonly<Record<string, number | RecordedMessage>>,
+    fields: NoInfer<Written> & Readonly<Record<string, number | string | RecordedMessage>>,
   ): void {
     const timeUs = this.originUs === null ? 0 : this.clock.nowUs - this.originUs;
     const [f0 = 0, f1 = 0, f2 = 0, f3 = 0, f4 = 0, f5 = 0, f6 = 0, f7 = 0] = type.keys.flatMap((key) => {
-      const value: number | RecordedMessage | undefined = fields[key];
+      const value: number | string | RecordedMessage | undefined = fields[key];
+      if (typeof value === 'string')
+        return (
+          this.ids.get(value) ?? getOrInsert(this.announcedIds, value, () => -this.announcedTexts.push(value))
+        );
       return typeof value === 'object' ? [value.publisher, value.sequence] : [value];
     });
     for (const listener of this.listeners[type.id] ?? []) {

@@ -41,7 +41,7 @@ import { TimingDraws } from './timings.ts';
 import { createLinkLookup } from './topology.ts';
 import { makeClients, makeProxies } from './workloads.ts';
 import type { CreateCluster, World } from './world.ts';
-import { teardownBegan } from '../../../model/world/records/announcements.ts';
+import { nodesRejoined, nodesSeparated, teardownBegan } from '../../../model/world/records/announcements.ts';
 import { listZones } from '../../scenario/zones.ts';
 import type { PerformedStep } from '../../scenario/chaos/row-model.ts';
 
@@ -227,9 +227,12 @@ export class OpenExperiment {
     this.resources = new ResourceWatch(simulation, world, alarms, options.keepsResourceSeries === true);
     const findLink = createLinkLookup(scenario);
     network.setDefaults(findLink);
-    const links = new LinkFaults(network, findLink, (...change) =>
-      options.linkChanged?.(this.nowUs, ...change),
-    );
+    const links = new LinkFaults(network, findLink, (between, isCut, isOfAllClients) => {
+      const [node, peer] = between;
+      if (world.nodes.has(node) && world.nodes.has(peer))
+        simulation.journal.announce(isCut ? nodesSeparated : nodesRejoined, { node, peer });
+      options.linkChanged?.(this.nowUs, between, isCut, isOfAllClients);
+    });
     this.links = links;
     this.kubernetes = startKubernetes(scenario, {
       simulation,

@@ -174,6 +174,7 @@ export class Leading extends MemberPart<
       state.takeMembers(entry);
       state.isChangePermitted = false;
       this.replicating.membersChanged();
+      this.member.stateMachine.membersChanged();
     }
     if (replyTo?.mode === 'appended') {
       member.reply(replyTo.from, { ok: entry.index, leader: state.node });

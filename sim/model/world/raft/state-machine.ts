@@ -55,6 +55,9 @@ export abstract class StateMachine {
   /** Called when this member has become leader and has told the other members. */
   elected(_isFirstLeader: boolean): void {}
 
+  /** Called when this leader has changed the members. */
+  membersChanged(): void {}
+
   /** Called when this leader has applied all entries that can be committed now. */
   settled(): void {}
 

@@ -5,3 +5,16 @@ import { record } from './record.ts';
 export const leaderElected = record('leader_elected', 'queue node term');
 /** The scenario is over after this time. The simulator now closes clients and links, and drains the queues. */
 export const teardownBegan = record('teardown_began', 'elapsed');
+/**
+ * The leader of a quorum queue or stream has begun with these members, or has changed them. `members` and `voters` are
+ * space-separated lists. `term` is 0 when the first leader of a new queue begins.
+ */
+export const membersChanged = record('members_changed', 'queue node term members voters');
+/** The process of a member of a quorum queue or stream has started, or ended. */
+export const memberStarted = record('member_started', 'queue node');
+export const memberEnded = record('member_ended', 'queue node');
+/** The metadata on `node` now names `leader` as the leader of a classic queue. */
+export const leaderListed = record('leader_listed', 'queue node leader');
+/** The link between two nodes is cut in one direction at least, or works again in both. */
+export const nodesSeparated = record('nodes_separated', 'node peer');
+export const nodesRejoined = record('nodes_rejoined', 'node peer');

@@ -27,6 +27,7 @@ import type { QueueHistory } from './queue-history.ts';
 import { ProtocolHistory } from './protocol-history.ts';
 import { Recipients } from './recipients.ts';
 import { Removals } from './removals.ts';
+import { Separations } from './separations.ts';
 import { ShortageHistory } from './shortages.ts';
 import { type Span, Spans } from './spans.ts';
 import { StoppedMembers } from './stopped-members.ts';
@@ -63,6 +64,7 @@ export class History extends FactLog {
   readonly pods: PodHistories;
   /** Losses of connections between nodes. */
   readonly peers: LostPeers;
+  readonly separations: Separations;
   /** The steps of the scenario, those of a nemesis included. */
   readonly steps = new Spans<StepFact>(STEPS_MAX);
   readonly alarms: AlarmHistory;
@@ -90,6 +92,7 @@ export class History extends FactLog {
     super(journal);
     this.waits = new WaitHistory(journal, this.records);
     this.peers = new LostPeers(journal, this);
+    this.separations = new Separations(journal);
     this.nodes = new NodeHistories(journal, this);
     this.queues = new QueueHistories(journal, this, this.peers, this.nodes, this.waits);
     this.partitions = new PartitionHistory(journal, this, this.nodes, this.peers, this.waits);

@@ -12,6 +12,14 @@ const { K_19 } = rulesByName;
 /** Outages of which the other nodes are not notified. */
 export const SILENT_OUTAGES: readonly records.OutageKind[] = ['powered_off', 'frozen'];
 
+/** Outages that begin with an orderly stop of the application, which takes time. */
+const ORDERLY_OUTAGES: ReadonlySet<records.OutageKind> = new Set([
+  'stopped',
+  'app_stopped',
+  'paused',
+  'autoheal',
+]);
+
 /** Maximum number of outages that are kept for each node. */
 const OUTAGES_MAX = 1_000;
 
@@ -30,6 +38,8 @@ export interface BootFailure {
 export class NodeHistory {
   readonly states = new StateSpans<NodeStateSpan>();
   readonly outages = new Spans<OutageFact>(OUTAGES_MAX);
+  /** The periods in which the application was shutting down. */
+  readonly stops = new StateSpans<Span & { readonly state: 'stopping' | 'pausing' }>();
   /** The last outage of which the other nodes were not notified; null if there was none. */
   silentOutage: OutageFact | null = null;
   /** The last partition that the node detected; null if there was none. */
@@ -149,6 +159,12 @@ export class NodeHistories {
       });
       const history = getNode(node);
       history.outages.begin(outage);
+      if (ORDERLY_OUTAGES.has(how))
+        history.stops.enter({
+          state: how === 'paused' ? 'pausing' : 'stopping',
+          fromUs: timeUs,
+          untilUs: Infinity,
+        });
       if (SILENT_OUTAGES.includes(how)) history.silentOutage = outage;
       if (how === 'disk_lost') history.diskLoss = outage;
       if (how === 'reset' || how === 'joined') history.wasMovedByCommand = true;
@@ -159,6 +175,7 @@ export class NodeHistories {
       history.states.enter({ state: now, why: journal.text(why), fromUs: timeUs, untilUs: Infinity });
       // A node that was stopping or stopped still is when a freeze ends, and for the same reason.
       const hasThawed = journal.text(why) === 'unfreeze';
+      if (!hasThawed && now !== 'frozen') history.stops.leave(timeUs);
       for (const outage of history.outages.lasting())
         if (hasThawed ? outage.how === 'frozen' : now === 'running') outage.untilUs = timeUs;
     });

@@ -14,6 +14,13 @@ import type { NodeHistories } from './node-history.ts';
 import { type OnQueueChange, QueueHistory } from './queue-history.ts';
 import type { Replicas } from './replicas.ts';
 import type { Span } from './spans.ts';
+import { QueueMembers } from './members.ts';
+import {
+  leaderListed,
+  memberEnded,
+  membersChanged,
+  memberStarted,
+} from '../../../../model/world/records/announcements.ts';
 
 /** Reasons for which a queue ends when nobody uses it anymore. */
 const NOT_WANTED = new Set(['auto_delete', 'expired', 'exclusive_owner_down']);
@@ -28,7 +35,8 @@ const CAUSE_CHANGES_MAX = 1_000;
 export class QueueHistories {
   private readonly byName = new Map<string, QueueHistory>();
   private readonly listeners: OnQueueChange[] = [];
-  /** The outages of all queues. Built on demand, and dropped when one begins or ends. */
+  /** Members start before their queue is declared, which must not change the order of `all`. */
+  private readonly members = new Map<string, QueueMembers>();
 
   constructor(
     private readonly journal: Journal,
@@ -38,6 +46,7 @@ export class QueueHistories {
     private readonly waits: WaitHistory,
   ) {
     this.watchReplicas();
+    this.watchMembers();
     this.watchSynchronisations();
     this.watchLeaders();
     this.watchEndsOfReplicas();
@@ -47,7 +56,11 @@ export class QueueHistories {
   }
 
   get(name: string): QueueHistory {
-    return getOrInsert(this.byName, name, () => new QueueHistory(name, this.changed));
+    return getOrInsert(this.byName, name, () => new QueueHistory(name, this.changed, this.getMembers(name)));
+  }
+
+  private getMembers(name: string): QueueMembers {
+    return getOrInsert(this.members, name, () => new QueueMembers());
   }
 
   /** All queues that were ever declared, in the order of their declaration. */
@@ -362,6 +375,28 @@ export class QueueHistories {
       if (leading.length === 0 || leading.includes(text(node))) getReplicas(queue).leave(timeUs, text(node));
     });
     journal.on(records.queueUp, ({ timeUs, queue }) => getReplicas(queue).enter(timeUs, 'running'));
+  }
+
+  private watchMembers(): void {
+    const { journal } = this;
+    const text = (name: number): string => journal.text(name);
+    const getMembers = (queue: number): QueueMembers => this.getMembers(text(queue));
+    journal.on(membersChanged, ({ timeUs, queue, node, term, members, voters }) =>
+      getMembers(queue).change(timeUs, {
+        leader: text(node),
+        term,
+        members: parseNodes(text(members)).toSorted(),
+        voters: parseNodes(text(voters)).toSorted(),
+      }),
+    );
+    journal.on(memberStarted, ({ timeUs, queue, node }) => getMembers(queue).start(timeUs, text(node)));
+    journal.on(memberEnded, ({ timeUs, queue, node }) => getMembers(queue).end(timeUs, text(node)));
+    journal.on(records.queueDeclared, ({ timeUs, queue, type }) => {
+      if (text(type) === 'classic') getMembers(queue).dissolve(timeUs);
+    });
+    journal.on(leaderListed, ({ timeUs, queue, node, leader }) =>
+      this.byName.get(text(queue))?.replicas.noteListing(timeUs, text(node), text(leader)),
+    );
   }
 
   private watchHeldDeliveries(): void {

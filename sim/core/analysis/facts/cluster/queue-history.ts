@@ -1,6 +1,7 @@
 /** The history of one queue: its state during the run, and the records that explain it. */
 import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
 import type { Leadership, DecisionMoment, OtherFact, QueueGone, ReplicaEnded } from './fact.ts';
+import { QueueMembers } from './members.ts';
 import { Replicas } from './replicas.ts';
 import { type Span, Spans } from './spans.ts';
 import { SECOND_US } from '../../../../model/time.ts';
@@ -121,6 +122,7 @@ export class QueueHistory {
   constructor(
     readonly name: string,
     onChange: OnQueueChange,
+    readonly members = new QueueMembers(),
   ) {
     this.replicas = new Replicas((timeUs) => onChange(timeUs, this));
   }

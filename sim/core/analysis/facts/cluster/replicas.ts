@@ -39,6 +39,8 @@ export class Replicas {
   type: QueueTypeName = 'classic';
   readonly leaders = new Spans<LeaderSpan>();
   readonly mirrors = new Spans<MirrorSpan>();
+  /** Leaders of a classic queue that ran on although the metadata on their own node named another (CLU-10). */
+  readonly forgotten = new Spans<Span & { readonly node: string }>();
   /** The states of the queue as clients see them. There is none before the declaration and after the deletion. */
   readonly states = new StateSpans<QueueStateSpan>();
   /** The nodes that lead the queue now, in the order in which they began. */
@@ -155,6 +157,14 @@ export class Replicas {
     if (this.state === null) this.onChange(timeUs);
   }
 
+  /** The metadata on `node` names this leader from now on. */
+  noteListing(timeUs: number, node: string, leader: string): void {
+    const open = this.forgotten.lasting().find((span) => span.node === node);
+    if (open !== undefined && leader === node) open.untilUs = timeUs;
+    if (open === undefined && leader !== node && this.led.includes(node))
+      this.forgotten.begin({ node, fromUs: timeUs, untilUs: Infinity });
+  }
+
   private open(timeUs: number, node: string): void {
     this.leaders.begin({ node, fromUs: timeUs, untilUs: Infinity, view: null });
     this.led = [...this.led, node];
@@ -165,7 +175,8 @@ export class Replicas {
     this.following.delete(node);
     if (this.led.includes(node)) {
       this.led = this.led.filter((name) => name !== node);
-      for (const span of this.leaders.lasting()) if (span.node === node) span.untilUs = timeUs;
+      for (const span of [...this.leaders.lasting(), ...this.forgotten.lasting()])
+        if (span.node === node) span.untilUs = timeUs;
     }
     if (this.led.length === 0) return;
     for (const [mirror, { leader }] of [...this.following]) {

@@ -83,3 +83,50 @@ export function extendSpans(spans: Span[], span: Span, bridgeUs = 0): void {
     spans.push(span);
   else last.untilUs = Math.max(last.untilUs, span.untilUs);
 }
+
+/** Returns a function that gives the spans that last at a time. It must be called with rising times. */
+function sweepSpans<S extends Span>(spans: readonly S[]): (timeUs: number) => readonly S[] {
+  const coming = spans.toSorted((a, b) => a.fromUs - b.fromUs);
+  let next = 0;
+  let lasting: S[] = [];
+  return (timeUs) => {
+    const first = next;
+    while (next < coming.length && coming[next]!.fromUs <= timeUs) next += 1;
+    lasting = lasting.concat(coming.slice(first, next)).filter(({ untilUs }) => untilUs > timeUs);
+    return lasting;
+  };
+}
+
+/**
+ * The spans of a state that only changes where one of the `sources` begins or ends. `read` gets those that last, and
+ * returns null for a time without a state. Equal neighbours are joined.
+ */
+export function deriveSpans<Sources extends Record<string, readonly Span[]>, State extends object>(
+  sources: Sources,
+  read: (lasting: { readonly [Key in keyof Sources]: readonly Sources[Key][number][] }) => State | null,
+): (Span & State)[] {
+  const edges = new Set<number>();
+  for (const spans of Object.values(sources))
+    for (const { fromUs, untilUs } of spans) edges.add(fromUs).add(untilUs);
+  edges.delete(Infinity);
+  const times = [...edges].toSorted((a, b) => a - b);
+  const sweeps = Object.entries(sources).map(([key, spans]) => [key, sweepSpans(spans)] as const);
+  const derived: (Span & State)[] = [];
+  const lasting: Record<string, readonly Span[]> = {};
+  let before = '';
+  for (const [nth, fromUs] of times.entries()) {
+    for (const [key, sweep] of sweeps) lasting[key] = sweep(fromUs);
+    const state = read(lasting as Sources);
+    const untilUs = times[nth + 1] ?? Infinity;
+    const text = JSON.stringify(state);
+    if (state !== null && text === before) derived.at(-1)!.untilUs = untilUs;
+    else if (state !== null) derived.push({ fromUs, untilUs, ...state });
+    before = text;
+  }
+  return derived;
+}
+
+/** The first of the spans that lasts at this time. */
+export function findSpanAt<S extends Span>(spans: readonly S[], timeUs: number): S | undefined {
+  return spans.find(({ fromUs, untilUs }) => fromUs <= timeUs && timeUs < untilUs);
+}

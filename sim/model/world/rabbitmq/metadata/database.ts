@@ -76,6 +76,9 @@ export interface MetadataGroup {
   askMembers(caller: ErlangProcess, done: (members: readonly MemberStatus[]) => void): void;
 }
 
+/** Gets the keys of the records that were written or deleted. */
+export type OnTableChange = (keys: readonly string[]) => void;
+
 export interface Database {
   /** All nodes of the schema, this one included, in schema order. */
   members(): string[];
@@ -93,7 +96,7 @@ export interface Database {
    * Calls `changed` after each change of this node's copy of a table, on whatever node the change began
    * (`mnesia:subscribe`). `changed` may only send messages. The returned function ends the subscription.
    */
-  subscribe(table: Table<unknown>, changed: () => void): () => void;
+  subscribe(table: Table<unknown>, changed: OnTableChange): () => void;
   /** The records of a table, in the insertion order of the local copy. */
   entries<T>(table: Table<T>): IterableIterator<[string, T]>;
   /**

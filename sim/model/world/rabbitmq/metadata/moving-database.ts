@@ -1,10 +1,10 @@
 /** The metadata of a node that can move from Mnesia to Khepri while it runs (U-26), in one of the two stores. */
 import type { ErlangProcess } from '../../erlang/erlang-process.ts';
-import type { Database, Table, Transaction, TransactionOptions } from './database.ts';
+import type { Database, OnTableChange, Table, Transaction, TransactionOptions } from './database.ts';
 
 interface TableSubscription {
   readonly table: Table<unknown>;
-  readonly changed: () => void;
+  readonly changed: OnTableChange;
   end: () => void;
 }
 
@@ -35,7 +35,7 @@ export class MovingDatabase implements Database {
     for (const one of this.subscriptions) {
       one.end();
       one.end = store.subscribe(one.table, one.changed);
-      one.changed();
+      one.changed([]);
     }
   }
 
@@ -67,7 +67,7 @@ export class MovingDatabase implements Database {
     return this.store.entries(table);
   }
 
-  subscribe(table: Table<unknown>, changed: () => void): () => void {
+  subscribe(table: Table<unknown>, changed: OnTableChange): () => void {
     const one: TableSubscription = { table, changed, end: this.store.subscribe(table, changed) };
     this.subscriptions.add(one);
     return () => {

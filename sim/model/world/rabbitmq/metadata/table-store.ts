@@ -1,5 +1,5 @@
 /** The copy of the metadata tables on one node. All nodes share the record objects, which are never modified. */
-import type { Table, Transaction } from './database.ts';
+import type { OnTableChange, Table, Transaction } from './database.ts';
 
 /** A change of one record. An undefined `value` deletes the record. */
 export interface TableWrite {
@@ -13,7 +13,7 @@ export class TableStore {
   private readonly versions = new Map<string, number>();
   /** Counts the changes of all tables. */
   changes = 0;
-  private readonly subscribers = new Map<string, Set<() => void>>();
+  private readonly subscribers = new Map<string, Set<OnTableChange>>();
 
   /** The disc tables belong to the node's disk and outlive this object. */
   constructor(private readonly discTables: Tables) {}
@@ -40,15 +40,16 @@ export class TableStore {
   }
 
   /** Calls `changed` after each change of a table. The returned function ends the subscription. */
-  subscribe(table: Table<unknown>, changed: () => void): () => void {
+  subscribe(table: Table<unknown>, changed: OnTableChange): () => void {
     const subscribers = this.subscribers.get(table.name) ?? new Set();
     this.subscribers.set(table.name, subscribers.add(changed));
     return () => void subscribers.delete(changed);
   }
 
-  private tell(tables: Iterable<string>): void {
+  private tell(tables: Iterable<string>, listKeys: (table: string) => string[]): void {
     if (this.subscribers.size === 0) return;
-    for (const name of new Set(tables)) for (const changed of this.subscribers.get(name) ?? []) changed();
+    for (const name of new Set(tables))
+      for (const changed of this.subscribers.get(name) ?? []) changed(listKeys(name));
   }
 
   apply(writes: readonly TableWrite[]): void {
@@ -59,7 +60,10 @@ export class TableStore {
       else rows.set(key, value);
       this.versions.set(table.name, this.version(table) + 1);
     }
-    this.tell(writes.map(({ table }) => table.name));
+    this.tell(
+      writes.map(({ table }) => table.name),
+      (name) => writes.filter(({ table }) => table.name === name).map(({ key }) => key),
+    );
   }
 
   /** A copy of all tables, for a peer that loads its tables from this node (CLU-11). */
@@ -75,7 +79,8 @@ export class TableStore {
     for (const name of [...this.discTables.keys(), ...this.ramTables.keys()]) {
       this.versions.set(name, (this.versions.get(name) ?? 0) + 1);
     }
-    this.tell([...this.discTables.keys(), ...this.ramTables.keys()]);
+    const tables = new Map([...this.discTables, ...this.ramTables]);
+    this.tell(tables.keys(), (name) => [...tables.get(name)!.keys()]);
   }
 }
 

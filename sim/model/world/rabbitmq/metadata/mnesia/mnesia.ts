@@ -21,7 +21,7 @@ import { allAtOnce } from '../../../../kernel/callbacks.ts';
 import { Priority } from '../../../../kernel/simulation.ts';
 import { perform, wait, type Task } from '../../../../kernel/task.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
-import type { Database, Table, Transaction, TransactionOptions } from '../database.ts';
+import type { Database, OnTableChange, Table, Transaction, TransactionOptions } from '../database.ts';
 import { estimateSnapshotBytes, TableStore } from '../table-store.ts';
 import { CommitDecisions, type DecisionQuestion } from './decisions.ts';
 import { DownLog } from './down-log.ts';
@@ -125,7 +125,7 @@ export class Mnesia extends ErlangProcess<MnesiaMailbox, MnesiaCall> implements 
     return this.store.version(table);
   }
 
-  subscribe(table: Table<unknown>, changed: () => void): () => void {
+  subscribe(table: Table<unknown>, changed: OnTableChange): () => void {
     return this.store.subscribe(table, changed);
   }
 

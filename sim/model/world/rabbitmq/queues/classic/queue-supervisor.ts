@@ -18,6 +18,7 @@ import { QueueProcess, type QueueBehaviour } from './queue-process.ts';
 import { SUPERVISOR_NAME, type QueueSupervisorCall } from './calls.ts';
 import type { StorageTraits } from './storage.ts';
 import { VariableQueue } from './variable-queue.ts';
+import { leaderListed } from '../../../records/announcements.ts';
 
 const { MIR_50 } = rulesByName;
 
@@ -37,8 +38,11 @@ interface SupervisedQueue {
 
 export class QueueSupervisor extends ErlangProcess<ExitMessage, QueueSupervisorCall> {
   private readonly children = new Map<Pid, SupervisedQueue>();
+  /** The queues that have had a replica on this node. */
+  private readonly hosted = new Set<string>();
   private readonly crashes = new Map<string, number[]>();
   private stopping: CallFrom<QueueSupervisorCall> | undefined;
+  private readonly unsubscribe: () => void;
 
   private constructor(
     private readonly context: NodeContext,
@@ -48,6 +52,22 @@ export class QueueSupervisor extends ErlangProcess<ExitMessage, QueueSupervisorC
     super(context.vm, SUPERVISOR_NAME);
     this.trapExit = true;
     context.vm.register(SUPERVISOR_NAME, this);
+    this.unsubscribe = context.database.subscribe(rabbitQueue, (queues) => this.announceLeaders(queues));
+  }
+
+  /** After a split-brain, one side's record can replace the other's, whose leader then runs on unknown (CLU-10). */
+  private announceLeaders(queues: readonly string[]): void {
+    const { context } = this;
+    for (const name of queues) {
+      const record = this.hosted.has(name) ? context.database.read(rabbitQueue, name) : undefined;
+      if (record?.type !== 'classic' || record.pid === null) continue;
+      const listing = { queue: context.queueId(name), node: context.node, leader: record.pid.node };
+      this.vm.simulation.journal.announce(leaderListed, listing);
+    }
+  }
+
+  protected override onExit(): void {
+    this.unsubscribe();
   }
 
   /** The node's running supervisor. Starts one if there is none. */
@@ -72,6 +92,7 @@ export class QueueSupervisor extends ErlangProcess<ExitMessage, QueueSupervisorC
   adopt(queue: string, process: QueueProcess): void {
     if (this.children.has(process.pid)) return;
     this.children.set(process.pid, { queue, process });
+    this.hosted.add(queue);
     this.link(process.pid);
   }
 

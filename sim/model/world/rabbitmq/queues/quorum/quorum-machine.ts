@@ -83,6 +83,7 @@ export class QuorumMachine extends StateMachine {
     this.depth = new DepthRecorder(member, this.records.queue, this.records.node);
     this.space = WalSpace.open(context.vm, member.log, this.queue);
     this.upgrades = context.featureFlags === undefined ? null : new MachineVersions(this);
+    this.records.memberStarted();
   }
 
   /** The number of the version that this member can run. */
@@ -189,6 +190,7 @@ export class QuorumMachine extends StateMachine {
   override elected(isFirstLeader: boolean): void {
     const { leading } = this.member;
     this.links.forget();
+    this.records.membersChanged(isFirstLeader);
     if (!isFirstLeader) this.records.elected();
     for (const pid of this.state.pids()) {
       leading.monitor(pid);
@@ -197,6 +199,10 @@ export class QuorumMachine extends StateMachine {
     }
     this.repairRecord();
     this.upgrades?.elected();
+  }
+
+  override membersChanged(): void {
+    this.records.membersChanged(false);
   }
 
   override settled(): void {
@@ -397,6 +403,7 @@ export class QuorumMachine extends StateMachine {
     if (workerPid !== null) DeadLetterWorker.end(member.vm, workerPid);
     if (member.log.hasDiverged) records.destroyed('uncommitted', QQ_29);
     const because = member.vm.why.acts(member);
+    records.memberEnded();
     if (member.state.isLeader) records.leaderEnded(reason);
     else if (reason === 'shutdown' && because !== 0) {
       // If the member ends with its node, `because` is 0, and the record of the outage says so.
@@ -406,6 +413,7 @@ export class QuorumMachine extends StateMachine {
 
   override perish(unsynced: readonly LogEntry[]): void {
     this.stopTimers();
+    this.records.memberEnded();
     if (this.member.state.isLeader) this.records.leaderEnded('vm_died');
     if (this.member.log.hasDiverged) this.records.destroyed('uncommitted', QQ_29);
     else this.records.unsyncedLost(unsynced);

@@ -32,7 +32,7 @@ import type { QuorumMachine } from './quorum-machine.ts';
 import { HIGHEST_PRIORITY } from './waiting-messages.ts';
 import { LimitCitations } from '../../broker/policies/limit-citations.ts';
 import { recordRecipient } from '../shared/recipients.ts';
-import { leaderElected } from '../../../records/announcements.ts';
+import { leaderElected, memberEnded, membersChanged, memberStarted } from '../../../records/announcements.ts';
 
 const { BRK_23, BRK_52, QQ_7, QQ_31, Q4_30, U_35, Q4_31 } = rulesByName;
 
@@ -273,6 +273,25 @@ export class QuorumRecords {
   }
 
   // --- leaders and followers ---------------------------------------------------------------------------------
+
+  memberStarted(): void {
+    this.journal.announce(memberStarted, { queue: this.queue, node: this.node });
+  }
+
+  memberEnded(): void {
+    this.journal.announce(memberEnded, { queue: this.queue, node: this.node });
+  }
+
+  membersChanged(isFirstLeader: boolean): void {
+    const { state } = this.replica.member;
+    this.journal.announce(membersChanged, {
+      queue: this.queue,
+      node: this.node,
+      term: isFirstLeader ? 0 : state.term,
+      members: state.members.join(' '),
+      voters: state.members.filter((node) => state.isVoter(node)).join(' '),
+    });
+  }
 
   /** Records the election of a new leader as a promotion. */
   elected(): void {

@@ -2,7 +2,7 @@
 import type { NodeContext } from '../../broker/node-context.ts';
 import type { ReplicaMetrics } from '../../broker/queue-type.ts';
 import { ErlangProcess } from '../../../erlang/erlang-process.ts';
-import type { CallFrom, Message, Pid } from '../../../erlang/message.ts';
+import type { CallFrom, ExitReason, Message, Pid } from '../../../erlang/message.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { type Chunk, StreamLog } from './stream-log.ts';
 import type { Listen, LogMemberCall, LogSpec, StreamOffset } from './log-messages.ts';
@@ -44,6 +44,16 @@ export abstract class LogMember<in Own extends Message = never> extends ErlangPr
     this.log = StreamLog.open(context.vm.disk, stream, queue);
     StreamSpace.watch(context.vm, this.log);
     this.records = new StreamRecords(context, queue, role === 'writer' ? '' : 'replicate');
+    this.records.memberStarted();
+  }
+
+  protected override onExit(_reason: ExitReason): void {
+    this.records.memberEnded();
+  }
+
+  override perish(): void {
+    this.records.memberEnded();
+    super.perish();
   }
 
   /** Adds a channel to the readers that `metrics` counts. */

@@ -136,6 +136,7 @@ export class Replica extends LogMember<ReplicaMailbox> {
   }
 
   protected override onExit(reason: ExitReason): void {
+    super.onExit(reason);
     this.vm.machine.stopListening(this.port);
     this.socket?.close('fin');
     this.started?.(reason);

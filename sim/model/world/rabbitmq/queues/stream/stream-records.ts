@@ -20,7 +20,7 @@ import { recordCopyStored } from '../../../records/message-path.ts';
 import type { TextId, RecordNumber } from '../../../../kernel/record-values.ts';
 import type { Rule } from '../../../../catalog/rules/registry.ts';
 import { StreamLog, type Chunk } from './stream-log.ts';
-import { leaderElected } from '../../../records/announcements.ts';
+import { leaderElected, memberEnded, membersChanged, memberStarted } from '../../../records/announcements.ts';
 
 export class StreamRecords {
   private readonly journal: Journal;
@@ -80,6 +80,21 @@ export class StreamRecords {
       rule: decidedBy,
       because: 0,
     });
+  }
+
+  memberStarted(): void {
+    this.journal.announce(memberStarted, { queue: this.queue, node: this.node });
+  }
+
+  memberEnded(): void {
+    this.journal.announce(memberEnded, { queue: this.queue, node: this.node });
+  }
+
+  /** Each change of the members starts a new writer. */
+  writerStarted(replicas: readonly string[], epoch: number): void {
+    const { journal, queue, node, context } = this;
+    const members = [context.node, ...replicas].join(' ');
+    journal.announce(membersChanged, { queue, node, term: epoch > 1 ? epoch : 0, members, voters: members });
   }
 
   /** Records a new writer as a promotion. Not called for the first writer. */

@@ -61,6 +61,7 @@ export class Writer extends LogMember<WriterMailbox> {
     // A writer with replicas learns from them which chunks a majority has.
     if (replicas.length === 0) this.committed = this.log.lastChunk?.id ?? -1;
     this.depth = new DepthRecorder(this, this.records.queue, this.records.node);
+    this.records.writerStarted(replicas, spec.epoch);
     if (spec.epoch > 1) this.records.promoted(this.log, replicas, spec.epoch);
   }
 
@@ -189,6 +190,7 @@ export class Writer extends LogMember<WriterMailbox> {
 
   protected override onExit(reason: ExitReason): void {
     this.end(reason);
+    super.onExit(reason);
   }
 
   override perish(): void {
