@@ -107,6 +107,8 @@ function renderBlock(block: ContentBlock, scope: HtmlScope): HtmlContent {
       return html`<p><code class="command">${block.text}</code></p>`;
     case 'problems':
       return block.problems.map(({ file, line, message }) => html`<p>${file}:${line}: ${message}</p>`);
+    case 'lanes':
+      return false;
     case 'figure':
       return scope.figures?.[block.name];
   }

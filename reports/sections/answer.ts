@@ -26,7 +26,7 @@ import {
 } from '../../sim/core/document/blocks.ts';
 import { describeDiff } from '../../sim/core/document/diff.ts';
 import type { Block } from '../../sim/core/document/document.ts';
-import { describeOtherLengths } from '../../sim/core/document/first-screen.ts';
+import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
 import { describeExposedQueues, describeQueuesAtRisk } from '../../sim/core/document/queue-risks.ts';
 import {
   citeNote,
@@ -92,7 +92,7 @@ export function renderExplanation(report: RunReport): Html {
   const { answer } = report.result;
   const reasons = render(
     listOutcome(report).filter((block) => !isHeadline(block)),
-    selectBlocks(flatten(describeOtherLengths(answer)), 'brief'),
+    selectBlocks(flatten(describeWorseRun(answer)), 'brief'),
     describeQueuesAtRisk(report.result),
   );
   const change = render(describeChange(answer), describeExposedQueues(report.result));

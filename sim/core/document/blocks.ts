@@ -66,6 +66,10 @@ export function caveat(text: string): Block {
   return { ...field('Caveat', text), tone: 'unsure', isCaveat: true };
 }
 
+export function note(text: string): Block {
+  return { ...field('Note', text), tone: 'unsure' };
+}
+
 export function paragraph(text: Inline): Block {
   return { kind: 'paragraph', text };
 }
@@ -106,7 +110,7 @@ export function figure(name: string): Block {
 /** Where a terminal's reader finds more. `report` is the file of the page; null if none was written. */
 export function pointToMore(report: string | null, about = ''): Block {
   const text = `${report ?? '--report FILE'}, or --details ${about}`.trimEnd();
-  return only('brief', field('More', '', paragraph([tint('muted', text)])));
+  return only('brief', field('Next', '', paragraph([tint('muted', text)])));
 }
 
 /** Names a file that the command wrote; nothing for null. */
@@ -165,6 +169,7 @@ function hasContent(block: ContentBlock, medium: Medium): boolean {
   if (block.kind === 'figure') return medium === 'page';
   if (block.kind === 'section') return hasBlocks || isEntry(block);
   if (block.kind === 'verdict') return true;
+  if (block.kind === 'lanes') return medium !== 'page';
   if ('text' in block) return hasBlocks || stripStyles(block.text) !== '';
   if ('items' in block) return block.items.length > 0;
   if ('rows' in block) return block.rows.length > 0;

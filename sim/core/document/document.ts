@@ -3,6 +3,7 @@
  * renderers for the terminal, Markdown and HTML. Types only.
  */
 import type { BrokerVersion } from '../../model/catalog/versions/versions.ts';
+import type { RunLanes } from '../analysis/result/lanes.ts';
 import type { Problem } from '../scenario/problem.ts';
 
 export interface Document {
@@ -63,6 +64,7 @@ export type ContentBlock =
   | TableBlock
   | MetricsBlock
   | TimelineBlock
+  | LanesBlock
   | ChangesBlock
   | CodeBlock
   | CommandBlock
@@ -213,6 +215,12 @@ export interface TimelineBlockEvent {
   /** Where it is recorded: `mq1.log:12`. */
   readonly source?: string;
   readonly remark?: string;
+}
+
+/** The timeline of a run in characters. A page has a figure instead. */
+export interface LanesBlock {
+  readonly kind: 'lanes';
+  readonly lanes: RunLanes;
 }
 
 /** Lines to copy, each into its own place. */

@@ -1,24 +1,25 @@
-/** What follows "Why" in a terminal and in Markdown: a worse variation, the change, its table, and what remains. */
+/** The lines of a first screen that follow a search: a worse variation, and what to do next. */
 import type { Advice, Answer } from '../analysis/result/answer.ts';
 import type { Claim } from '../analysis/result/claim.ts';
 import { findWorseClaim } from '../analysis/verdict/index.ts';
-import { type Blocks, command, field, IN_FULL, only, paragraph, pointToMore, tint } from './blocks.ts';
-import { findComparison } from './comparison.ts';
+import { list } from '../analysis/words/phrases.ts';
+import { quoteShellWord } from '../scenario/text/shell-words.ts';
+import { type Blocks, code, command, field, only, paragraph, TERMINAL, tint } from './blocks.ts';
 import { describeVariations } from './run-answer.ts';
 
 const COMMAND_CHARACTERS_MAX = 300;
 
-/** A variation with a worse outcome. The others are summed up only where there is no change to compare. */
-export function describeOtherLengths(
-  answer: Pick<Answer, 'variations' | 'do_this' | 'claims'>,
-  opening = '',
-): Blocks {
-  const all = describeVariations(answer, opening);
-  const claim =
-    answer.claims?.find(({ kind }) => kind === 'worse') ?? findWorseClaim(answer.variations ?? [], opening);
-  const worse = claim && describeWorse(claim);
-  const summary = findComparison(answer.do_this) === undefined && all;
-  return [only(['brief', 'markdown'], worse ?? summary), only('full', worse), only(IN_FULL, all)];
+type VariedAnswer = Pick<Answer, 'variations' | 'do_this' | 'claims'>;
+
+/** Nothing unless a variation has a worse outcome. */
+export function describeWorseRun({ claims, variations = [] }: VariedAnswer, opening = ''): Blocks {
+  const claim = claims?.find(({ kind }) => kind === 'worse') ?? findWorseClaim(variations, opening);
+  return claim && describeWorse(claim);
+}
+
+/** For a user who has asked for variations, so that they get an answer even if none is worse. */
+export function describeOtherLengths(answer: VariedAnswer, opening = ''): Blocks {
+  return describeWorseRun(answer, opening) ?? describeVariations(answer, opening);
 }
 
 function describeWorse({ text, runs }: Claim): Blocks {
@@ -32,16 +33,27 @@ function describeWorse({ text, runs }: Claim): Blocks {
   ];
 }
 
-/** The last line of the short answer. `report` is the file of the page; null if none was written. */
-export function pointToNext(advice: Advice | null, report: string | null): Blocks {
-  if (!advice?.set?.length) return pointToMore(report);
-  const page = report ?? '--report FILE';
-  const text =
-    advice.diff === undefined
-      ? [
-          `--details prints the ${advice.kind === 'repair' ? 'commands' : 'fix'}. `,
-          tint('muted', `More: ${page}`),
-        ]
-      : ['--patch fix.diff writes the fix. ', tint('muted', `More: ${page}, --details`)];
-  return only('brief', field('Next', '', paragraph(text)));
+export type WrittenFiles = Partial<Record<'report' | 'picture' | 'trace' | 'patch', string>>;
+
+/** The files that were written, the next command, and the options that show more. */
+export function pointToNext(
+  advice: Advice | null,
+  { patch, ...others }: WrittenFiles = {},
+  nextCommand = '',
+): Blocks {
+  const files = Object.values(others);
+  const options = [
+    ...(patch === undefined && advice?.diff !== undefined ? ['--patch fix.diff'] : []),
+    ...(others.report === undefined ? ['--report FILE'] : []),
+    '--details',
+  ];
+  const lines = [
+    ...(nextCommand === '' ? [] : [nextCommand]),
+    ...(patch === undefined ? [] : [`git apply ${quoteShellWord(patch)}`]),
+    ...(files.length === 0 ? [] : [`Open ${list(files)}`]),
+  ];
+  return only(
+    TERMINAL,
+    field('Next', '', code(lines), only('brief', paragraph([tint('muted', options.join(', '))]))),
+  );
 }

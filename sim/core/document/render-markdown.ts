@@ -2,6 +2,7 @@
 import { toExcerpt, toPrintable } from '../analysis/words/printable.ts';
 import { listSpans, selectBlocks, stripStyles } from './blocks.ts';
 import type { Block, ContentBlock, Document, Inline, SectionBlock, TableBlock } from './document.ts';
+import { drawLanes } from './terminal/draw-lanes.ts';
 
 const CHARACTERS_MAX = 500;
 
@@ -40,6 +41,8 @@ function renderBlock(block: ContentBlock, level: number): string | readonly stri
       return renderList(block.items.map(({ name, value }) => escapeText(`${name}: ${value}`)));
     case 'timeline':
       return renderList(block.events.map(({ time, text }) => `${escapeText(time)} ${renderInline(text)}`));
+    case 'lanes':
+      return renderFence(drawLanes(block.lanes).map(stripStyles), 'text');
     case 'changes':
       return block.items.map(({ place, text }) => `${escapeText(place)}: <code>${escapeText(text)}</code>`);
     case 'code':

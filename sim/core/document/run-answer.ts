@@ -4,38 +4,45 @@ import type { NoteSummary, RunResult } from '../analysis/result/result.ts';
 import {
   compareRunsByImpact,
   compareScorecards,
-  describeAllRanges,
   describeOtherRuns,
   describeWorstRange,
   findWorstVariation,
   formatColumn,
   isSerious,
-  listRiskRanges,
-  sortNotes,
   summariseWorst,
 } from '../analysis/verdict/index.ts';
 import { capitalise, formatCounted } from '../analysis/words/phrases.ts';
-import { describeAnswer } from './answer.ts';
+import { describeVerdict, describeWhy } from './answer.ts';
 import { type Blocks, command, details, field, IN_FULL, only, paragraph } from './blocks.ts';
-import type { Inline } from './document.ts';
+import type { Inline, VerdictBlock } from './document.ts';
 import { chooseTone } from './tone.ts';
-import { describeStages } from './stages.ts';
+import { describeRunNotes, listLimits } from './run-notes.ts';
 
 const WORST_COLUMNS_MAX = 2;
 
-/** What no search for a fix changes: the verdict, its caveats, and why. */
-export function describeOutcome({
-  answer,
-  headline,
-  rabbitmq,
-  release,
-  work,
-}: Pick<RunResult, 'answer' | 'headline' | 'rabbitmq' | 'release' | 'work'>): Blocks {
-  const tone = answer.lost > 0 ? 'lost' : chooseTone(headline.kind);
-  return describeAnswer(
-    { ...answer, do_this: null },
-    { tone, version: rabbitmq, release, stages: describeStages(work) },
+/** What no search for a fix changes: the headline, the timeline, why, the final state and the notes. */
+export function describeOutcome(result: RunResult): Blocks {
+  const { answer, lanes, rabbitmq, release } = result;
+  return [
+    describeHeadline(result),
+    lanes && { kind: 'lanes', lanes },
+    describeWhy(answer, rabbitmq, release),
+    describeFinalState(answer),
+    describeRunNotes(result),
+  ];
+}
+
+export function describeHeadline({ answer, headline }: Pick<RunResult, 'answer' | 'headline'>): VerdictBlock {
+  const effect = answer.statements?.[0]?.effect ?? 0;
+  const isLoss = effect === 0 && answer.lost > 0;
+  return describeVerdict(
+    answer,
+    isLoss ? 'lost' : chooseTone(answer.effects?.[effect]?.kind ?? headline.kind),
   );
+}
+
+function describeFinalState({ at_end: conditions = [] }: Answer): Blocks {
+  return field('At end', conditions.map(({ text }) => text).join(' '));
 }
 
 /**
@@ -62,32 +69,26 @@ export function describeVariations(
       ? `${window === null ? '; worst' : '. Worst run'}: ${summary}`
       : '';
   const isWarning = isSerious(scorecard) && !isSerious(own.scorecard);
-  const ranges = listRiskRanges(variations);
   return [
     {
       ...field('Varied', capitalise(`${opening}${outcome}${ofWorst}.`)),
       ...(isWarning && { tone: 'unsure' }),
     },
-    ranges.length > 0 && only('full', field('Lengths', describeAllRanges(ranges))),
     isNews && only(IN_FULL, command('Worst', worst.command)),
   ];
 }
 
-/** For pages: the lesser effects, and notes on the setup. */
+/** For pages: the notes on the setup, and the limits of the model. */
 export function describeSidelights({ answer, notes }: Pick<RunResult, 'answer' | 'notes'>): Blocks {
-  const { smaller_harms: effects } = answer;
-  const { others } = sortNotes(notes);
-  return only(
-    'page',
-    details(
-      { title: formatCounted(effects.length, 'other effect'), summary: effects[0] },
-      effects.map(paragraph),
-    ),
-    details(
-      { title: `${formatCounted(others.length, 'note')} on the setup`, summary: others[0]?.sentence },
-      others.map((note) => paragraph(citeNote(note))),
-    ),
-  );
+  const all = [
+    ...notes.filter(({ sentence }) => !answer.caveats.includes(sentence)).map(citeNote),
+    ...listLimits(answer),
+  ];
+  const head = {
+    title: formatCounted(all.length, 'note'),
+    summary: 'on the setup, and on what was not checked',
+  };
+  return only('page', details(head, all.map(paragraph)));
 }
 
 /** A note with a link to its line in the page's copy of the scenario. */

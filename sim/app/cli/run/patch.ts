@@ -2,9 +2,6 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import type { Advice } from '../../../core/analysis/result/answer.ts';
-import { quoteShellWord } from '../../../core/scenario/text/shell-words.ts';
-import { type Blocks, command, field, only } from '../../../core/document/blocks.ts';
-import { describeMigrations } from '../../../core/document/advice.ts';
 import type { Scenario } from '../../../core/scenario/model.ts';
 import { isStream } from '../../../core/scenario/files/named-file.ts';
 import type { OutputFile } from '../../shared/output-file.ts';
@@ -12,18 +9,6 @@ import { hasPasswords } from '../../../core/scenario/redaction/passwords.ts';
 import { appendChecksum } from '../../shared/checksum.ts';
 
 const BYTE_ORDER_MARK = '\uFEFF';
-
-/** How to apply the patch, and what is left to do for the real cluster. */
-export function describePatch(output: OutputFile, advice: Advice): Blocks {
-  return [
-    only('brief', describeMigrations(advice)),
-    field(
-      'Note',
-      'The patch changes only the scenario. For your configuration and definitions, use "watership audit FOLDER --patch FILE".',
-    ),
-    command('Patch', `git apply ${quoteShellWord(output.path)}`),
-  ];
-}
 
 /** Returns why there is no patch, or null if it was written. Its paths start in the working directory. */
 export async function writePatch(

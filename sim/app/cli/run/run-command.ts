@@ -1,8 +1,7 @@
 /** The command `watership run`. */
 import path from 'node:path';
 import { formatCounted, formatNumber, formatSeconds } from '../../../core/analysis/words/phrases.ts';
-import { type Blocks, pointToFile } from '../../../core/document/blocks.ts';
-import { pointToNext } from '../../../core/document/first-screen.ts';
+import { pointToNext, type WrittenFiles } from '../../../core/document/first-screen.ts';
 import type { RunPlan } from '../../../core/features/run/plan.ts';
 import type { RunListener } from '../../../core/features/run/run-sets.ts';
 import { runScenarios, type RunsResult } from '../../../core/features/run/run.ts';
@@ -16,7 +15,7 @@ import { ExitCode, Interrupted, pickWorse } from '../../shared/errors.ts';
 import { OutputError, type OutputFile, guardOutputs } from '../../shared/output-file.ts';
 import { printOut } from '../print-blocks.ts';
 import { writeReport } from '../write-report.ts';
-import { describePatch, writePatch } from './patch.ts';
+import { writePatch } from './patch.ts';
 import { writePicture } from './picture.ts';
 import { type RunCommandOptions, readRunOptions } from './run-options.ts';
 import { RunPrinter } from './run-printer.ts';
@@ -141,34 +140,37 @@ async function writeFiles(
   const { terminal } = context;
   const { shown } = result.internal;
   const flags = { jobs: 1, showsProgress: !quiet };
-  const print = (blocks: Blocks): void => {
-    if (!json && !quiet && form === null) printOut(terminal, blocks);
-  };
+  const written: WrittenFiles = {};
   if (trace && shown !== null) {
     trace.commit();
-    print(pointToFile('Trace', trace.path));
+    written.trace = trace.path;
   }
   if (patch && shown !== null) {
     const advice = result.answer?.do_this;
     const obstacle = await writePatch(patch, shown.scenario, advice ?? {}, (text) => terminal.err(text));
-    if (obstacle === null) print(describePatch(patch, advice!));
+    if (obstacle === null) written.patch = patch.path;
     else terminal.err(`No patch was written: ${obstacle}.\n`);
   }
   const svg = picture && (await callFeature(result.internal.drawPicture, flags, context));
   if (picture && svg) {
     await writePicture(picture, svg);
-    print(pointToFile('Picture', picture.path));
+    written.picture = picture.path;
   }
-  if (!report) return ExitCode.held;
-  const unwritten = kind === 'run' && !patch ? (result.answer?.do_this ?? null) : null;
-  return writeReport(
-    report,
-    {
-      render: () => callFeature((run) => result.report({ ...run, form: reportForm }), flags, context),
-      rerun: kind === 'run' ? (shown?.command ?? null) : null,
-      onWritten: (file) => print(details ? pointToFile('Report', file) : pointToNext(unwritten, file)),
-      open,
-    },
-    context,
-  );
+  const code = report
+    ? await writeReport(
+        report,
+        {
+          render: () => callFeature((run) => result.report({ ...run, form: reportForm }), flags, context),
+          rerun: kind === 'run' ? (shown?.command ?? null) : null,
+          onWritten: (file) => void (written.report = file),
+          open,
+        },
+        context,
+      )
+    : ExitCode.held;
+  if (!json && !quiet && form === null && Object.keys(written).length > 0) {
+    const unwritten = kind === 'run' && !patch ? (result.answer?.do_this ?? null) : null;
+    printOut(terminal, pointToNext(unwritten, written), { details });
+  }
+  return code;
 }

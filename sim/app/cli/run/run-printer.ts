@@ -208,13 +208,13 @@ export class RunPrinter {
 
   private printRun(set: SeedSet, run: ScenarioRun): void {
     const { scenario: about, answer, failures, seed } = run.result;
+    const { report, patch, picture, trace } = this.options;
     const document = describeRun(run, {
       file: set.plan.file,
       rerun: this.plan.rerun(set, seed),
       setFailures: set.setFailures(),
       notJudged: set.notJudged(),
-      hasReport: this.options.report !== null,
-      hasPatch: this.options.patch !== null,
+      writesFiles: (report ?? patch ?? picture ?? trace) !== null,
       omitsHead: this.isHeadPrinted,
       omitsRecovery: this.isRecoveryPrinted,
       acceptance: this.plan.total === 1 && !this.options.quiet && describeAcceptingLines([set]),

@@ -8,6 +8,8 @@ import type { HandlerLogLine, RunResult } from '../result/result.ts';
 import type { MessageFlow, MessageLife, TimelineStep, RunReport } from './report-data/format/run-report.ts';
 import type { RunReportBuilder } from './report-data/run-report-builder.ts';
 import { buildRunResult, stripInternals } from './single-run/run-result.ts';
+import { listFinalConditions } from './single-run/at-end.ts';
+import { buildRunLanes } from './timeline/build-lanes.ts';
 import { classifyGroup } from '../result/job-outcomes.ts';
 import { StepLog } from './report-data/steps/step-log.ts';
 import { describeOpenPartitions, type TimelineBuilder } from './report-data/key-events/timeline-builder.ts';
@@ -115,12 +117,12 @@ export function* answerRun(
   };
 }
 
-/** The result, with a cause for each column of its scorecard. */
+/** The result, with its timeline, its final state, and a cause for each column of its scorecard. */
 function buildExplainedResult(
   facts: RunFacts,
   why: RunCauses,
   verdict: RunVerdict,
-  { timeline, handlerLog }: AnswerListeners,
+  { timeline, handlerLog, ledger }: AnswerListeners,
   isChanged: boolean,
 ): ReturnType<typeof buildRunResult> {
   const { scenario } = facts;
@@ -143,8 +145,14 @@ function buildExplainedResult(
     explainer,
     describeUnboundKey: () => describeUnboundKey(scenario),
   });
+  const atEnd = listFinalConditions(result, facts);
+  const drawn = {
+    ...explained,
+    answer: { ...explained.answer, ...(atEnd.length > 0 && { at_end: atEnd }) },
+    lanes: buildRunLanes(facts, metrics, result, ledger.traffic),
+  };
   return {
-    result: scenario.expect?.strictness ? addColumnCauses(explained, verdict.judgement.checked) : explained,
+    result: scenario.expect?.strictness ? addColumnCauses(drawn, verdict.judgement.checked) : drawn,
     impacts,
   };
 }

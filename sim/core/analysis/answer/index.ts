@@ -73,6 +73,7 @@ export {
   listStuckGroups,
   nameLane,
   type ResultLane,
+  toTimelineKind,
 } from './report-data/result-lanes.ts';
 export { RunReportBuilder } from './report-data/run-report-builder.ts';
 export { logBeginnings, logSteps } from './report-data/steps/lives.ts';

@@ -25,7 +25,7 @@ export interface Answer {
   readonly what_happened: string;
   /** The text that follows the label in the terminal. It avoids repeating the label. */
   readonly in_short: string;
-  /** For one run: `in_short` in parts. The first is one sentence, with which the headline opens. */
+  /** For one run: `in_short` in parts. The first is the headline. */
   readonly statements?: readonly AnswerStatement[];
   /** The number of lost messages in `what_happened`, to mark it there; 0 if no message was lost. */
   readonly lost: number;
@@ -42,6 +42,10 @@ export interface Answer {
   readonly service_effects?: readonly ServiceEffect[];
   /** Why it happened; empty if there is nothing to explain. */
   readonly why: string;
+  /** Present if nothing in the run needs a cause, so that `why` only lists its faults. People do not see it then. */
+  readonly is_uneventful?: true;
+  /** For one run: what is still wrong when it ends. Absent if nothing is. */
+  readonly at_end?: readonly FinalCondition[];
   /** The causal chain that `why` shortens. Absent if there is no impact, and from answers about several runs. */
   readonly chain?: Chain;
   /** For one run: each column of its scorecard that is not zero, with its main cause. */
@@ -68,10 +72,35 @@ export interface Answer {
   readonly smaller_harms: readonly string[];
   /** The entries under `assumed` in the scenarios behind the verdict. Absent if there are none. */
   readonly assumed?: readonly string[];
-  /** What was guessed or not checked, in a sentence each. Every format shows these with the answer. */
+  /** What was guessed or not checked, in a sentence each. */
   readonly caveats: readonly string[];
+  /** For one run: those of `caveats` and `assumed` that are limits of the model. Absent if there are none. */
+  readonly limits?: readonly ModelLimit[];
   /** What a clean result does not prove. Absent from other answers. */
   readonly not_covered?: string;
+}
+
+export interface FinalCondition {
+  readonly kind:
+    | 'partitioned'
+    | 'node'
+    | 'cut_off'
+    | 'alarm'
+    | 'queue'
+    | 'not_recovered'
+    | 'stuck'
+    | 'unroutable';
+  /** The nodes, queues or clients. The text holds for each of them. */
+  readonly subjects: readonly string[];
+  /** The messages that are stuck or were unroutable. */
+  readonly count?: number;
+  readonly text: string;
+}
+
+export interface ModelLimit {
+  /** What was not checked, in a few words: `known bugs of 3.8.9`. */
+  readonly topic: string;
+  readonly text: string;
 }
 
 export interface AnswerStatement {

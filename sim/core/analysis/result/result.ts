@@ -23,6 +23,7 @@ import type {
 } from '../../scenario/results.ts';
 import type { DamageLevel } from './damage.ts';
 import type { MessagesAtStake, Scorecard } from './measured-run.ts';
+import type { RunLanes } from './lanes.ts';
 import type { RunProof } from './proof.ts';
 import type { QueueRisks } from './queue-risks.ts';
 import type { Work } from './work.ts';
@@ -320,6 +321,8 @@ export interface RunResult {
   readonly work: Work;
   readonly messages: MessageFigures;
   readonly series: RunSeries;
+  /** The timeline of the first screen. Absent from results of real clusters and of earlier releases. */
+  readonly lanes?: RunLanes;
   /** Absent unless the run was made with `fast_forward`. */
   readonly fast_forward?: FastForwardFigures;
   /** Absent unless a split-brain ended in favour of a side that alone had some messages. */

@@ -90,6 +90,7 @@ export {
   countColumns,
   findEnding,
   findGroupColumn,
+  isGrave,
   measureScorecard,
   type Scorecard,
   type ScorecardColumn,

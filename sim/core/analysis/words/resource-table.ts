@@ -68,6 +68,15 @@ export function isNearLimit(node: NodeResources, resource: 'memory' | 'disk'): b
   return risks.some((risk) => risk !== 'unlikely');
 }
 
+/** Less is what an idle node uses. */
+const GROWN_BYTES = { memory: 300_000_000, disk: 100_000_000 };
+
+export function hasGrown(node: NodeResources): boolean {
+  return (['memory', 'disk'] as const).some(
+    (resource) => isNearLimit(node, resource) || node[`peak_${resource}_bytes`] > GROWN_BYTES[resource],
+  );
+}
+
 const OWNERS_NAMED_MAX = 3;
 
 function describeOwners(owners: readonly OwnedBytes[]): string {

@@ -4,6 +4,7 @@ import { printScenarioError, ScenarioError } from '../../scenario/problem.ts';
 import { type Blocks, flatten, isEntry, listSpans, selectBlocks, stripStyles, tint } from '../blocks.ts';
 import type { Block, ContentBlock, FieldBlock, Inline, SectionBlock, TextSpan } from '../document.ts';
 import { layOutMetrics, layOutTable, layOutTimeline } from './columns.ts';
+import { drawLanes } from './draw-lanes.ts';
 import {
   hang,
   measureText,
@@ -112,6 +113,8 @@ function renderBlock(block: ContentBlock, scope: TerminalScope): readonly Termin
       return layOutMetrics(block, paint);
     case 'timeline':
       return [...layOutTimeline(block.events.slice(0, limit), scope), ...countHidden(block.events)];
+    case 'lanes':
+      return [BREAK, ...drawLanes(block.lanes, columns).map((line) => paintText(line, paint)), BREAK];
     case 'changes':
       return [
         ...block.items

@@ -3,7 +3,7 @@ import type { Answer } from '../../analysis/result/answer.ts';
 import type { Failure } from '../../analysis/result/result.ts';
 import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
 import { toPrintable } from '../../analysis/words/printable.ts';
-import { describeAnswer } from '../../document/answer.ts';
+import { describeOutcome } from '../../document/run-answer.ts';
 import { type Blocks, command, group, keepFirst, paragraph, pointToFile } from '../../document/blocks.ts';
 import { describeChange, describeHowToApply } from '../../document/advice.ts';
 import { formatCell } from '../../experiments/plan.ts';
@@ -46,7 +46,7 @@ export function describeVerification(
     group(describeGrid((set.seeds.survival?.cells ?? []).map(({ outcome }) => outcome))),
     group(
       keepFirst(failures, LINES_MAX),
-      describeAnswer({ ...shown, do_this: null }),
+      describeOutcome({ ...set.shown!, answer: shown }),
       describeChange(shown),
       shown.do_this && describeHowToApply(shown.do_this),
       shown.do_this?.choice && command('Compare', shown.do_this.choice.command),

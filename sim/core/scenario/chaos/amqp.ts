@@ -107,6 +107,7 @@ export const amqp = defineVerb('amqp', {
   },
   describe: ({ call, via }) => ({
     began: `${callText(call)} via ${via}`,
+    lane: call.method,
     past: `A client sent ${callText(call)} to ${via}`,
   }),
   begin({ call, via, vhost }, target, step) {

@@ -65,6 +65,7 @@ function defineToolVerb<Name extends ToolName>(
       const attempt = `An operator ran ${tool} ${shown.length > QUOTED_CHARACTERS_MAX ? name : shown} on ${on}`;
       return {
         began: `${tool} ${command} on ${on}`,
+        lane: `${name} on ${on}`,
         shown: { began: `${tool} ${shown.replaceAll(/\s\\\s/g, ' ')} on ${on}`, ended: '' },
         past: describeEffect(name, on) ?? attempt,
         attempt,

@@ -64,6 +64,7 @@ const kubectl = defineVerb('kubectl', {
         : `An operator ran ${shown}`;
     return {
       began: `kubectl ${command.replace(/^kubectl /, '')}`,
+      lane: shown.slice('kubectl '.length),
       ended,
       shown: { began: shown, ended },
       past: task.kind === 'none' ? attempt : describeInPastTense(task),
@@ -163,6 +164,7 @@ const apply = defineVerb('apply', {
   },
   describe: ({ change }) => ({
     began: `apply a changed manifest (${joinWithCommas(Object.keys(change))})`,
+    lane: 'apply manifest',
     past: `The manifest was changed (${joinWithCommas(Object.keys(change))})`,
   }),
   begin: ({ change }, { kubernetes }, step) => step.report(kubernetes!.apply(change)),

@@ -48,6 +48,7 @@ const cut = defineVerb('cut', {
     const link = formatBetween(pair);
     return {
       began: `cut the link ${link}`,
+      lane: `cut ${pair.join('–')}`,
       ended: `the link ${link} is back`,
       past: `The link ${link} was down`,
     };
@@ -72,6 +73,7 @@ const cutOneWay = defineVerb('cut_one_way', {
     const way = `from ${from} to ${to}`;
     return {
       began: `cut the way ${way}`,
+      lane: `cut ${from}→${to}`,
       ended: `the way ${way} is back`,
       shown: { began: `block traffic ${way}`, ended: `traffic ${way} flows again` },
       past: `An asymmetric partition dropped all traffic ${way}`,
@@ -123,6 +125,7 @@ function describeDegradation(
   const link = isOneWay ? `from ${between[0]} to ${between[1]}` : formatBetween(between);
   return {
     began: `${what} of ${amount} ${link}`,
+    lane: `${what} ${between.join(isOneWay ? '→' : '–')}`,
     ended: `the ${what} ${link} ends`,
     past: `The link ${link} ${past}`,
     now: `The link ${link} ${now}`,
@@ -256,6 +259,7 @@ const reset = defineVerb('reset', {
   },
   describe: ({ between: pair }) => ({
     began: `reset the connection ${formatBetween(pair)}`,
+    lane: `reset link ${pair.join('–')}`,
     past: `The connection ${formatBetween(pair)} was reset`,
   }),
   begin({ between: [a, b] }, target, step) {

@@ -62,6 +62,11 @@ export const partition = defineVerb('partition', {
       .join(' | ');
     return {
       began: `partition: ${sides}`,
+      lane: `partition ${listSides(action)
+        .toSorted((a, b) => a.length - b.length)
+        .slice(0, -1)
+        .map((side) => side.join(', '))
+        .join(' | ')}`,
       ended: `the partition ${sides} ends`,
       ...describePartition(action),
     };

@@ -23,6 +23,7 @@ const crashQueue = defineVerb('crash_queue', {
   check: checkReplica,
   describe: ({ queue, on }) => ({
     began: `crash the process of ${queue} on ${on}`,
+    lane: `crash queue ${queue}`,
     past: `The process of queue "${queue}" on ${on} crashed`,
   }),
   begin({ queue, on }, target, step) {
@@ -50,6 +51,7 @@ const suspend = defineVerb('suspend', {
   },
   describe: ({ process, on }) => ({
     began: `suspend the process ${process} on ${on}`,
+    lane: `suspend ${process}`,
     ended: `the process ${process} on ${on} goes on`,
     shown: { ended: `the suspension of ${process} on ${on} ends` },
     past: `The ${process} process on ${on} was suspended`,
@@ -72,6 +74,7 @@ const stopMember = defineVerb('stop_member', {
   check: checkReplica,
   describe: ({ queue, on }) => ({
     began: `stop the member of ${queue} on ${on}`,
+    lane: `stop member on ${on}`,
     ended: `the member of ${queue} on ${on} starts again`,
     past: `The replica of "${queue}" on ${on} was stopped`,
   }),

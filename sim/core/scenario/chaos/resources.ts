@@ -24,6 +24,7 @@ const slowDisk = defineVerb('slow_disk', {
   },
   describe: ({ node, fsync }) => ({
     began: `slow disk on ${node}, ${spreadText(fsync)} for an fsync`,
+    lane: `slow disk ${node}`,
     ended: `the disk of ${node} is as fast as before`,
     past: `The disk on ${node} was slow`,
     now: `The disk on ${node} is slow`,

@@ -48,6 +48,7 @@ export const rollingRestart = defineVerb('rolling_restart', {
   durationUs: ({ nodes, downtimeUs, pauseUs }) => nodes.length * (downtimeUs + pauseUs),
   describe: ({ nodes, downtimeUs }) => ({
     began: `rolling restart of ${joinWithCommas(nodes)}, each down for ${formatDuration(downtimeUs)}`,
+    lane: 'rolling restart',
     ended: 'the rolling restart is done',
     shown: { ended: 'the rolling restart starts its last node' },
     past: `${were(nodes)} restarted${nodes.length === 1 ? '' : ' one at a time'}`,

@@ -73,6 +73,7 @@ export const upgrade = defineVerb('upgrade', {
     const verb = isDowngrade ? 'downgrade' : 'upgrade';
     const describeAs = (word: string) => ({
       began: `${word} ${joinWithCommas(nodes)} to ${to}`,
+      lane: `${word} to ${to}`,
       ended: `the ${word} to ${to} is over`,
     });
     return {

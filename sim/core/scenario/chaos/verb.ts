@@ -83,6 +83,8 @@ export interface StepText {
   readonly ended?: string;
   /** What timelines show in place of `began` and `ended`, where their fixed wording reads badly or says too much. */
   readonly shown?: { readonly began?: string; readonly ended: string };
+  /** The name of the step's lane, where `began` is too long for that: `stop_app rabbit1`. */
+  readonly lane?: string;
   /** The step as a sentence in the past tense, without its duration: `rabbit1 was frozen`. */
   readonly past: string;
   /** What `past` becomes if the step did not succeed: `An operator ran kubectl drain a`. Absent if `past` fits. */

@@ -36,8 +36,9 @@ import {
 import { type OutputFile, guardOutputs } from '../../../shared/output-file.ts';
 import { type PlannedSet, planRuns } from '../../../../core/experiments/plan.ts';
 import { listInputFiles, loadFiles } from '../../../../core/inputs/scenario-files.ts';
-import { field, group, paragraph, pointToMore } from '../../../../core/document/blocks.ts';
+import { field, group, paragraph } from '../../../../core/document/blocks.ts';
 import { formatFailure } from '../../../../core/features/run/documents/failures.ts';
+import { pointToNext } from '../../../../core/document/first-screen.ts';
 import { describeRun } from '../../../../core/features/run/documents/run.ts';
 import { describeSet, formatTotals } from '../../../../core/features/run/documents/sets.ts';
 import { SeedSet } from '../../../../core/features/run/seed-set.ts';
@@ -135,7 +136,7 @@ export async function serve(given: ParsedArguments, { terminal }: CommandContext
     const { run, code, again } = served;
     const { scenario: about, answer, failures } = run.result;
     const setting = { file: served.file, rerun: again, setFailures: [], notJudged: [] };
-    const document = describeRun(run, { ...setting, hasReport: report !== null });
+    const document = describeRun(run, { ...setting, writesFiles: report !== null, nextCommand: again });
     const note = code !== 0 && field('Note', `Your command exited with code ${code}.`);
     const sheet = { about, answer, failures: failures.map(formatFailure) };
     print({ data: run.result, document, sheet, rest: group(note, document.blocks) }, request, terminal);
@@ -143,7 +144,10 @@ export async function serve(given: ParsedArguments, { terminal }: CommandContext
       const { renderHtmlReport } = await import('../../../../core/engine/html-report.ts');
       report.write(await renderHtmlReport(run, again, request.reportForm));
       report.commit();
-      (request.json || request.form !== null ? printErr : printOut)(terminal, pointToMore(report.path));
+      (request.json || request.form !== null ? printErr : printOut)(
+        terminal,
+        pointToNext(null, { report: report.path }, again),
+      );
       if (request.open) await (await import('../../open-page.ts')).openPage(report.path, terminal);
     }
     return code === 0 ? chooseExitCode(run) : code;

@@ -8,6 +8,7 @@ import type { MessageMetrics } from '../../result/result.ts';
 import { list, formatCounted, formatNounWithNames, formatSubject, chooseVerb } from '../../words/phrases.ts';
 import { findVocabulary } from '../../words/vocabulary.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { markAsLimits, type RunCaveat } from './run-caveat.ts';
 
 export interface LuckFacts {
   readonly scenario: Pick<Scenario, 'workloads' | 'chaos'>;
@@ -17,9 +18,14 @@ export interface LuckFacts {
   readonly hasUnconfirmedDeadLetters: boolean;
 }
 
-export function listLuckCaveats(facts: LuckFacts): readonly string[] {
+export function listLuckCaveats(facts: LuckFacts): readonly RunCaveat[] {
   const hasFault = facts.scenario.chaos.some(({ action }) => getVerb(action).kind !== 'harmless');
-  return hasFault ? [...describeStakes(facts.atStake ?? []), ...listUnprotected(facts)] : [];
+  return hasFault
+    ? [
+        ...describeStakes(facts.atStake ?? []),
+        ...markAsLimits('a fault while unprotected messages are in flight', listUnprotected(facts)),
+      ]
+    : [];
 }
 
 export function describeStakes(stakes: readonly MessagesAtStake[]): readonly string[] {

@@ -21,17 +21,20 @@ import {
 } from '../../../../model/catalog/versions/old-releases/releases.ts';
 import { findRelease } from '../../../scenario/series.ts';
 import type { RunResult } from '../../result/result.ts';
+import { markAsLimits, type RunCaveat } from './run-caveat.ts';
 
 export type VersionFacts = Pick<
   Scenario,
   'rabbitmq' | 'patchRelease' | 'isVersionAssumed' | 'nodes' | 'chaos' | 'statefulSet'
 >;
 
+export const UNVERIFIED_RELEASE = 'whether the real release behaves as modelled';
+
 /** `rules`: the ids of the rules that the run used. */
 export function listScenarioVersionCaveats(
   scenario: VersionFacts,
   rules: readonly string[],
-): readonly string[] {
+): readonly RunCaveat[] {
   return [...listVersionCaveats(scenario, rules), ...describePatchBugs(scenario, rules)];
 }
 
@@ -151,7 +154,7 @@ export function listKnownBugCaveats(
 function describePatchBugs(
   { rabbitmq, patchRelease }: VersionFacts,
   rules: readonly string[],
-): readonly string[] {
+): readonly RunCaveat[] {
   const met = PATCH_BUGS.filter(({ rule, series }) => series === rabbitmq && rules.includes(rule));
   return met.map((bug) => {
     const releases = `RabbitMQ ${bug.series}.0 to ${bug.series}.${bug.fixedIn - 1}`;
@@ -159,7 +162,10 @@ function describePatchBugs(
       KNOWN_BUGS.find(({ rule }) => rule === bug.rule)?.symptom ?? `see "watership explain ${bug.rule}"`;
     return findPatchBugs(patchRelease).includes(bug)
       ? `This run hits a bug in ${releases}: ${symptom}. It is fixed in ${bug.series}.${bug.fixedIn}.`
-      : `${releases} have a bug (${bug.rule}) that can change this run. If you use one, name it in "rabbitmq:".`;
+      : {
+          topic: `a bug in ${releases}`,
+          text: `${releases} have a bug (${bug.rule}) that can change this run. If you use one, name it in "rabbitmq:".`,
+        };
   });
 }
 
@@ -171,21 +177,23 @@ function describeAssumedVersion({ statefulSet }: VersionFacts): string {
 }
 
 /** At most one sentence for each version that nodes start with. */
-function listVersionCaveats(scenario: VersionFacts, rules: readonly string[]): readonly string[] {
+function listVersionCaveats(scenario: VersionFacts, rules: readonly string[]): readonly RunCaveat[] {
   const { nodes, chaos } = scenario;
   const hasStep = (verb: string): boolean => chaos.some(({ action }) => action.verb === verb);
   const hasFault = chaos.some(({ action }) => getVerb(action).kind !== 'harmless');
   const asked = new Set(nodes.map(({ rabbitmq }) => rabbitmq ?? scenario.rabbitmq));
   // With several versions in one run, the rules do not show which version used them.
   const ownRules = asked.size > 1 || hasStep('upgrade') ? [] : rules;
-  return [...asked].flatMap((minor) => {
+  return [...asked].flatMap((minor): readonly RunCaveat[] => {
     if (minor === undefined && scenario.isVersionAssumed === true) return [describeAssumedVersion(scenario)];
     const { name } = getVersion(minor);
     if (minor !== undefined && minor !== name)
       // The scenario's assumptions name the series that were never compared.
       return isUncompared(minor)
         ? []
-        : [`RabbitMQ ${minor} was simulated as ${name}, with its own defaults.`];
+        : markAsLimits(UNVERIFIED_RELEASE, [
+            `RabbitMQ ${minor} was simulated as ${name}, with its own defaults.`,
+          ]);
     // The inherited series is named among the scenario's assumptions.
     if (!hasFault || name === INHERITED.series) return [];
     const borrowed = borrowedParts.filter(
@@ -202,14 +210,16 @@ function listVersionCaveats(scenario: VersionFacts, rules: readonly string[]): r
     if (borrowed.length > 0) {
       const parts = borrowed.map((part) => part.name);
       const sources = [...new Set(borrowed.map(({ from }) => from))];
-      return [
+      return markAsLimits(UNVERIFIED_RELEASE, [
         `Not verified on RabbitMQ ${name}: the model of ${list(parts)} is taken from ${list(sources)}.`,
-      ];
+      ]);
     }
     const neighbours = unrecorded[name];
     return neighbours === undefined
       ? []
-      : [`Not verified on RabbitMQ ${name}: failure handling, which is modelled on ${list(neighbours)}.`];
+      : markAsLimits(UNVERIFIED_RELEASE, [
+          `Not verified on RabbitMQ ${name}: failure handling, which is modelled on ${list(neighbours)}.`,
+        ]);
   });
 }
 

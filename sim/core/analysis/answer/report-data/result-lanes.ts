@@ -1,6 +1,7 @@
-/** The lanes that a result alone can fill, for the terminal and for saved results. */
+/** The lanes that a result alone can fill, for exports and saved results. */
 import type { RunResult, RunSeries, SeriesPoint, StoredResult } from '../../result/result.ts';
 import { classifyGroup, countJobOutcomes, REFUSALS } from '../../result/job-outcomes.ts';
+import type { DamageLane } from '../../result/lanes.ts';
 import type { JobGroup, JobReasons, WorkSeries } from '../../result/work.ts';
 import type { TimelineKind } from './format/run-report.ts';
 import { nameOutcome, type Vocabulary } from '../../words/vocabulary.ts';
@@ -30,6 +31,10 @@ export const LANE_TITLES: Readonly<Record<TimelineKind, string>> = {
 
 /** The lanes whose cells name a consumer. The others name the publisher. */
 export const CONSUMER_KINDS: readonly TimelineKind[] = ['duplicated', 'redelivered', 'parked', 'circling'];
+
+export function toTimelineKind(outcome: DamageLane['outcome']): TimelineKind {
+  return outcome === 'duplicates' ? 'duplicated' : outcome;
+}
 
 export function nameLane(kind: TimelineKind, words: Vocabulary): string {
   const name = nameOutcome(kind, words);

@@ -5,7 +5,6 @@ import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import { describeBlindSpots } from '../../verdict/setup-notes/blind-spots.ts';
 import { listSuspects } from '../../why/chain/attribution.ts';
 import { formatWhy, listWhyLines } from '../../words/why-lines.ts';
-import { stateAll } from '../../words/headline.ts';
 import { buildVerdictAndLabel } from '../released-json/verdicts.ts';
 import type { NoteSummary } from '../../result/result.ts';
 import { sortNotes } from '../../verdict/setup-notes/note-texts.ts';
@@ -17,14 +16,18 @@ import { stateEffects } from './create-headline.ts';
 import { findFailureSubject } from './failed-check.ts';
 import type { ShortageFacts } from '../../why/chain/explain-shortage.ts';
 import { addShortages } from './shortages.ts';
-import { isBlocked, summarise, type AnswerSummary, type SummaryFacts } from './what-happened.ts';
-import { describeNotCovered, describeSurvived } from './survival.ts';
+import { isBlocked, summarise, type SummaryFacts } from './what-happened.ts';
+import { describeNotCovered, listPerformedFaults } from './clean-run.ts';
 import { appendNote, isDisproved } from './append-note.ts';
-import { listAssumedCauseCaveats } from '../caveats/version-caveats.ts';
-import { type IdleClusterFacts, describeClusterEvents } from './without-traffic.ts';
+import { listAssumedCauseCaveats, UNVERIFIED_RELEASE } from '../caveats/version-caveats.ts';
+import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
+import { getCaveatText, markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
 import { collectAssumed } from '../../words/assumed.ts';
 
-export interface AnswerFacts extends SummaryFacts, IdleClusterFacts, TracingFacts {
+export interface AnswerFacts extends SummaryFacts, TracingFacts {
+  readonly steps: readonly PerformedStep[];
+  /** Those of `assumed` that are about the model of a release. */
+  readonly seriesAssumptions?: readonly string[];
   readonly checked?: readonly CheckedExpectation[];
   readonly hasClients: boolean;
   readonly rabbitmq?: string | undefined;
@@ -32,9 +35,11 @@ export interface AnswerFacts extends SummaryFacts, IdleClusterFacts, TracingFact
   readonly assumed?: Answer['assumed'];
   /** They come first, because the run is not the one that the scenario describes. */
   readonly stepCaveats?: Answer['caveats'];
-  readonly caveats?: Answer['caveats'];
+  readonly caveats?: readonly RunCaveat[];
   readonly ofShortages?: ShortageFacts | undefined;
 }
+
+const TYPOS_MAX = 2;
 
 /** What "Why" explains unless a failed expectation is about something else: the worst impact. */
 const HEADLINE = { kind: 'impact', rank: 0 } as const;
@@ -52,13 +57,30 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
     subject.kind === 'impact'
       ? traceImpact(facts, impact ?? {})
       : { cause: subject.cause, chain: explainer?.explainCause(subject.cause) };
-  const { label, statesCrash = false, minor = [], ...summary } = buildSummary(facts, impact);
+  const { label, statesCrash = false, minor = [], ...summary } = summarise(facts, impact);
   const note = isAboutHeadline ? findExplainingNote(facts, traced) : undefined;
   // The explanation of a shortage includes slow or absent consumers, but not what got past the alarm.
   const reason = cause?.shortage === undefined || note?.kind === 'link_passes_alarm' ? note : undefined;
   const noted = traced && reason ? appendNote(traced, reason) : traced;
   const chain = noted && listSuspects(noted, explainer?.listFaults() ?? []);
   const serviceEffects = chooseServiceEffects(facts, minor, chain, reason);
+  const why = chain ? formatWhy(chain) : (reason?.sentence ?? describeDisconnects(facts).join(' '));
+  const isUneventful = why === '' && headline.gravity === 'good';
+  const unstated = facts.notes.filter((each) => each !== reason && !isSettledByChain(each, chain, impact));
+  const rules = [cause, ...facts.causes].flatMap((link) => link?.rule ?? []);
+  const caveats = [
+    ...(facts.stepCaveats ?? []),
+    ...sortNotes(unstated)
+      .misspelt.slice(0, TYPOS_MAX)
+      .map(({ sentence }) => sentence),
+    ...describeBlindSpots(unstated),
+    ...markAsLimits(UNVERIFIED_RELEASE, listAssumedCauseCaveats(facts.rabbitmq, rules)),
+    ...(facts.caveats ?? []),
+  ];
+  const limits = [
+    ...markAsLimits(UNVERIFIED_RELEASE, facts.seriesAssumptions ?? []),
+    ...caveats.filter((caveat) => typeof caveat !== 'string'),
+  ];
   const answer: Answer = {
     ...buildVerdictAndLabel(headline.kind, label),
     gravity: headline.gravity,
@@ -66,10 +88,8 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
     effects: stateEffects(impacts, facts.stalls),
     ...(!isAboutHeadline && { explains: rank }),
     ...(serviceEffects.length > 0 && { service_effects: serviceEffects }),
-    why:
-      chain === undefined
-        ? (reason?.sentence ?? [describeSurvival(facts), ...describeDisconnects(facts)].join(' ').trim())
-        : formatWhy(chain),
+    why: isUneventful ? listPerformedFaults(facts) : why,
+    ...(isUneventful && { is_uneventful: true }),
     ...(chain && { chain }),
     hazard: reason === undefined ? (cause?.hazard ?? '') : '',
     rule: reason === undefined ? (cause?.rule ?? '') : '',
@@ -79,17 +99,8 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
     ),
     table: null,
     ...collectAssumed([facts]),
-    caveats: [
-      ...(facts.stepCaveats ?? []),
-      ...describeBlindSpots(
-        facts.notes.filter((each) => each !== reason && !isSettledByChain(each, chain, impact)),
-      ),
-      ...listAssumedCauseCaveats(
-        facts.rabbitmq,
-        [cause, ...facts.causes].flatMap((link) => link?.rule ?? []),
-      ),
-      ...(facts.caveats ?? []),
-    ],
+    caveats: caveats.map(getCaveatText),
+    ...(limits.length > 0 && { limits }),
     ...(headline.gravity === 'good' && { not_covered: describeNotCovered(facts.steps) }),
   };
   return facts.ofShortages === undefined
@@ -148,13 +159,6 @@ function isSettledByChain(
   return kind === 'strategy_not_triggered' && isUndetected;
 }
 
-function buildSummary(facts: AnswerFacts, explained: FoundImpact | undefined): AnswerSummary {
-  const summary = summarise(facts, explained);
-  if (facts.headline.kind !== 'nothing_published') return summary;
-  const events = describeClusterEvents(facts).map((text) => ({ text }));
-  return { ...summary, ...stateAll([...events, ...(summary.statements ?? [])]) };
-}
-
 /** The note that explains the run; undefined if there is none. Notes about wrong spelling come first. */
 function findExplainingNote({ notes }: AnswerFacts, chain: Chain | undefined): NoteSummary | undefined {
   const { misspelt, others } = sortNotes(notes);
@@ -166,18 +170,4 @@ const ADD_CLIENTS =
 
 function toAdvice(advice: string, coverage: string): Advice | null {
   return advice === '' ? null : { sentence: advice, gain: '', price: '', coverage, lines: [], command: '' };
-}
-
-function describeSurvival({
-  headline,
-  chaos,
-  steps,
-  timeline,
-  hasClients,
-  explainer,
-  notes,
-}: AnswerFacts): string {
-  if (headline.gravity !== 'good') return '';
-  const isUndetectedKnown = notes.some(({ kind }) => kind === 'strategy_not_triggered');
-  return `${describeSurvived({ chaos, steps }, timeline, explainer?.history, isUndetectedKnown)}${hasClients ? '' : ' The scenario has no clients.'}`.trimStart();
 }

@@ -66,7 +66,8 @@ import { measureLongestWait } from '../../result/waits.ts';
 import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
 import { listStepCaveats } from '../caveats/step-caveats.ts';
 import { fitAnswer, fitToRelease } from '../../../../model/catalog/versions/old-releases/fit-advice.ts';
-import { findRelease } from '../../../scenario/series.ts';
+import { findRelease, listSeries, listSeriesAssumptions } from '../../../scenario/series.ts';
+import { markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -193,18 +194,12 @@ export function buildRunResult(parts: ResultParts): {
             })
           : [],
         assumed: scenario.assumed,
+        seriesAssumptions: listSeriesAssumptions(listSeries(scenario)),
         chaos: scenario.chaos,
         steps: parts.steps ?? [],
         stepCaveats: listStepCaveats(scenario, parts.steps),
         rabbitmq: scenario.rabbitmq,
         hasClients: metrics.byWorkload.size > 0,
-        timeline,
-        nodes: observation.nodes,
-        queues: observation.queues,
-        longestDeclarationS: [...metrics.byWorkload.values()].reduce(
-          (longest, each) => Math.max(longest, each.longest_declaration ?? 0),
-          0,
-        ),
         notes,
         ofShortages: parts.resources && {
           scenario,
@@ -217,18 +212,24 @@ export function buildRunResult(parts: ResultParts): {
           ...describeUnsettled(parts.unsettled, parts.durationUs),
           ...(scenario.lacking ?? []),
           ...listScenarioVersionCaveats(scenario, usedRules),
-          ...listKnownBugCaveats(scenario, observation, parts.explainer?.history),
+          ...markAsLimits(
+            `known bugs of ${findRelease(scenario)}`,
+            listKnownBugCaveats(scenario, observation, parts.explainer?.history),
+          ),
           ...(scenario.bootCaveats ?? []),
           ...listPluginCaveats(scenario),
           ...listNewFeatureCaveats(scenario),
-          ...listIgnoredSettingsCaveats(scenario),
-          ...listFrameworkCaveats(scenario),
-          ...(parts.explainer ? listUnmodelledDefaults(scenario, parts.explainer) : []),
+          ...markAsLimits('settings that are not modelled', listIgnoredSettingsCaveats(scenario)),
+          ...markAsLimits('parts of the client framework', listFrameworkCaveats(scenario)),
+          ...markAsLimits(
+            'defaults that are not modelled',
+            parts.explainer ? listUnmodelledDefaults(scenario, parts.explainer) : [],
+          ),
           ...parts.unsent,
           ...listTimingCaveats(parts, outcome),
           ...describeHealedFailures(scenario.workloads, metrics.byWorkload),
           ...listResourceCaveats(scenario, parts.resources),
-          ...listFastForwardCaveats(parts.fastForward),
+          ...markAsLimits('single messages during fast-forward', listFastForwardCaveats(parts.fastForward)),
         ],
       }),
     ),
@@ -299,7 +300,7 @@ function listPublisherProtocols({ scenario, metrics, explainer }: ResultParts): 
 function listTimingCaveats(
   { scenario, metrics, observation }: ResultParts,
   { kind }: RunOutcome,
-): readonly string[] {
+): readonly RunCaveat[] {
   if (isLoss(kind) || kind === 'undecided') return [];
   const hasUnconfirmedDeadLetters = [...metrics.byQueue].some(
     ([name, counts]) => counts.dead_lettered > 0 && observation.queues[name]?.type === 'classic',

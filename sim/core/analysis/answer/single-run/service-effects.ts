@@ -54,8 +54,8 @@ export function listServiceEffects(facts: ServiceFacts): readonly ServiceEffect[
 }
 
 function formatLongest(spans: readonly Span[], endUs: number): string {
-  if (spans.some(({ untilUs }) => untilUs >= endUs)) return 'until the end of the run';
-  const longestUs = Math.max(...spans.map(({ fromUs, untilUs }) => untilUs - fromUs));
+  if (spans.every(({ untilUs }) => untilUs >= endUs)) return 'until the end of the run';
+  const longestUs = Math.max(...spans.map(({ fromUs, untilUs }) => Math.min(untilUs, endUs) - fromUs));
   return `for ${spans.length === 1 ? '' : 'up to '}${formatSeconds(longestUs / 1_000_000)}`;
 }
 
@@ -86,18 +86,16 @@ function listOutages({ history, endUs }: ServiceFacts, how: 'paused' | 'autoheal
     node.listOutages(how).filter(({ fromUs }) => fromUs < endUs),
   );
   if (outages.length === 0) return [];
+  const describe = (own: readonly Span[]): string =>
+    (own.length === 1 ? '' : ` ${formatTimes(own.length)}`) +
+    (how === 'paused' && own.length === 1 ? ` ${formatLongest(own, endUs)}` : '');
   const byNode = groupBy(outages, ({ node }) => node);
-  const names = listFew([...byNode.keys()].toSorted(), 'nodes');
-  const counts = [...byNode.values()].map(({ length }) => length);
-  const most = Math.max(...counts);
-  const times =
-    most === 1
-      ? ''
-      : ` ${counts.every((count) => count === most) ? `${formatTimes(most)}${byNode.size > 1 ? ' each' : ''}` : 'repeatedly'}`;
-  const sentence =
-    how === 'paused'
-      ? `${names} paused${times}${times === '' ? '' : ','} ${formatLongest(outages, endUs)}.`
-      : `Autoheal restarted ${names}${times}.`;
+  const sentence = [...groupBy([...byNode.keys()].toSorted(), (node) => describe(byNode.get(node)!))]
+    .map(([extent, nodes]) => {
+      const names = listFew(nodes, 'nodes');
+      return how === 'paused' ? `${names} paused${extent}.` : `Autoheal restarted ${names}${extent}.`;
+    })
+    .join(' ');
   return [{ kind: how, count: outages.length, sentence }];
 }
 

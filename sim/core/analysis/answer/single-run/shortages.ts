@@ -41,10 +41,11 @@ export function addShortages(
   }
   const { text, cited } = explainShortage(worst, facts);
   if (answer.gravity !== 'good') return { ...answer, smaller_harms: [text, ...answer.smaller_harms] };
+  const { is_uneventful: isUneventful, ...eventful } = answer;
   return {
-    ...answer,
+    ...eventful,
     ...describeWarning(answer, worst, facts),
-    why: joinSentences(text, answer.why),
+    why: isUneventful ? text : joinSentences(text, answer.why),
     ...cited,
   };
 }

@@ -42,7 +42,7 @@ export interface SummaryFacts extends ImpactFacts {
   readonly serviceEffects?: readonly ServiceEffect[];
 }
 
-export type AnswerSummary = Pick<
+type AnswerSummary = Pick<
   Answer,
   'what_happened' | 'in_short' | 'statements' | 'lost' | 'twice' | 'label' | 'smaller_harms'
 > & {
@@ -56,40 +56,42 @@ export type AnswerSummary = Pick<
 const SERIOUS_MAX = 2;
 const LATE_SECONDS = 60;
 
-/** `explained` is the impact that "Why" is about, which must be stated however small it is. */
+/** `explained` is the impact that "Why" is about, which is the headline however small it is. */
 export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerSummary {
-  const [worst, ...others] = facts.impacts;
-  if (worst === undefined) return summariseSuccess(facts);
-  const needed = new Set([explained, findLargerEffect(facts.impacts)]);
+  const lead = explained ?? facts.impacts[0];
+  if (lead === undefined) return summariseSuccess(facts);
+  const others = facts.impacts.filter((impact) => impact !== lead);
+  const needed = new Set([facts.impacts[0], findLargerEffect(facts.impacts)]);
   const serious = others
-    .filter((impact) => needed.has(impact) || isSerious(impact, worst))
+    .filter((impact) => needed.has(impact) || isSerious(impact, lead))
     .filter((impact, _, all) => needed.has(impact) || all.find(({ kind }) => kind === impact.kind) === impact)
     .filter((impact, index) => needed.has(impact) || index < SERIOUS_MAX);
   const minor = others.filter((impact) => !serious.includes(impact));
   const isUnroutableStated = facts.impacts.some(({ kind }) => kind === 'unroutable');
-  const ownReason = findOwnReason(serious[0]?.stall, worst);
+  const ownReason = findOwnReason(serious[0]?.stall, lead);
   const state = (impact: FoundImpact, texts: readonly (string | undefined)[]): readonly AnswerStatement[] =>
     texts.flatMap((text) => (text ? { text, effect: facts.impacts.indexOf(impact) } : []));
   const more = serious.flatMap((impact, index) => {
-    const consequence = describeAsConsequence(impact.stall, worst);
+    const consequence = describeAsConsequence(impact.stall, lead);
     if (consequence !== undefined) return state(impact, [consequence]);
     const cause =
       index === 0 && ownReason !== null ? [stateReason(ownReason, facts.impacts.indexOf(impact))] : [];
     return [...state(impact, [impact.sentence, impact.detail]), ...cause];
   });
-  const [label, ...opening] = describeCoping(worst, facts) ?? [
-    chooseLabel(worst, facts),
-    ...describeWorst(worst, facts),
+  const [label, ...opening] = (lead === facts.impacts[0] ? describeCoping(lead, facts) : undefined) ?? [
+    chooseLabel(lead, facts),
+    ...describeWorst(lead, facts),
   ];
+  const { level, column, count = 0 } = facts.impacts[0]!;
   return {
     label,
-    ...stateAll([...state(worst, opening), ...more, ...describeUnrecovered([worst, ...serious], facts)]),
+    ...stateAll([...state(lead, opening), ...more, ...describeUnrecovered([lead, ...serious], facts)]),
     statesCrash:
-      [worst, ...serious].some(({ stall }) => stall?.statesCrash === true) ||
+      [lead, ...serious].some(({ stall }) => stall?.statesCrash === true) ||
       (ownReason !== null && isCrash(ownReason.kind)),
     minor,
-    lost: worst.level === 'gone' && worst.column !== 'unroutable' ? (worst.count ?? 0) : 0,
-    twice: worst.level === 'repeated' ? (worst.count ?? 0) : 0,
+    lost: level === 'gone' && column !== 'unroutable' ? count : 0,
+    twice: level === 'repeated' ? count : 0,
     smaller_harms: [
       ...minor.map(formatImpact),
       ...describeDetails(facts),

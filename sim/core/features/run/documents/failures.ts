@@ -56,8 +56,9 @@ export function describeAcceptingLines(sets: readonly SeedSet[]): Blocks {
     if (line === null) return null;
     const warning = warnOfAcceptance({ strictRuns, checks });
     return [
-      command('Accept', files.length === 1 ? line : `${line} # ${toPrintable(file)}`),
-      warning !== null && field('Warning', warning),
+      field('Note', 'If this result is acceptable, write:'),
+      command('', files.length === 1 ? line : `${line} # ${toPrintable(file)}`),
+      warning !== null && field('', warning),
     ];
   });
 }

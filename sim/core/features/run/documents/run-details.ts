@@ -1,71 +1,34 @@
-/** The details of one run: all causes with their codes and fixes, the metrics, the expectations and the timeline. */
-import { describeExpectations } from '../../../analysis/words/outcome-words.ts';
-import type {
-  CauseRemedies,
-  ClientOutage,
-  Failure,
-  NoteSummary,
-  RunResult,
-} from '../../../analysis/result/result.ts';
-import { explainDeliveryCounts } from '../../../analysis/words/delivery-counts.ts';
+/** What `--details` adds to the first screen of a run: counts by consumer, causes, events, commands and notes. */
+import type { Failure, RunResult } from '../../../analysis/result/result.ts';
 import { createJobTable, FAN_OUT_REMARK, hasFanOut } from '../../../analysis/words/job-table.ts';
-import { sortNotes } from '../../../analysis/verdict/index.ts';
-import { formatCounted, formatNumber, quote, formatSeconds } from '../../../analysis/words/phrases.ts';
+import { describeExpectations } from '../../../analysis/words/outcome-words.ts';
+import { formatCounted, formatNumber, formatSeconds, quote } from '../../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../../analysis/words/printable.ts';
-import { listRemediedCauses } from '../../../analysis/words/remedied-causes.ts';
-import { DEFAULT_VERSION } from '../../../../model/catalog/versions/versions.ts';
+import { hasGrown } from '../../../analysis/words/resource-table.ts';
+import { describeChains } from '../../../analysis/words/stages.ts';
 import {
   type Blocks,
   bullets,
-  code,
   command,
   countRest,
   group,
-  keepFirst,
   numberTable,
   paragraph,
   section,
-  strong,
 } from '../../../document/blocks.ts';
-import type { TextTone } from '../../../document/document.ts';
+import { describeExposedQueues, describeQueuesAtRisk } from '../../../document/queue-risks.ts';
 import { describeResources } from '../../../document/resources.ts';
+import { listLimits } from '../../../document/run-notes.ts';
 import type { ScenarioRun } from '../../../experiments/engine-types.ts';
 import { formatCell } from '../../../experiments/plan.ts';
-import { messageMetrics } from '../../../scenario/results.ts';
-import { describeNotJudged, listRunFailures, tabulateFailures } from './failures.ts';
-import { drawSparklines } from './sparklines.ts';
-import { findPublisherWords } from '../../../analysis/words/vocabulary.ts';
-import { findConfirmWait, findDeliveryWait } from '../../../analysis/result/waits.ts';
 import { describeCommands } from './command-output.ts';
 
-const CAUSES_MAX = 3;
+const CAUSES_MAX = 6;
+const CHAINS_MAX = 3;
 const NOTES_MAX = 4;
 const EVENTS_MAX = 15;
 const NAME_CHARACTERS_MAX = 24;
-const SENTENCE_CHARACTERS_MAX = 240;
-/** The verdict has a sentence for the messages, and one for each of the worst stalls. */
-const VERDICT_CHARACTERS_MAX = 600;
-/** Shorter waits are not shown. */
-const WAIT_SECONDS_MIN = 0.5;
-
-/** Metrics that stand out, whatever was expected. */
-const METRIC_TONES: Readonly<Record<string, TextTone>> = {
-  confirmed_lost: 'lost',
-  unreachable: 'bad',
-  held_back: 'unsure',
-  unconfirmed_lost: 'unsure',
-  lost_from_queue: 'unsure',
-  duplicated: 'duplicated',
-  delivered_after_ack: 'duplicated',
-};
-
-const LATENCIES = [
-  'confirm_latency_p50',
-  'confirm_latency_p99',
-  'end_to_end_latency_p50',
-  'end_to_end_latency_p99',
-  'end_to_end_latency_max',
-] as const;
+const SENTENCE_CHARACTERS_MAX = 320;
 
 export interface RunSetting {
   readonly file: string;
@@ -75,78 +38,36 @@ export interface RunSetting {
   readonly notJudged: readonly Failure[];
 }
 
-export function describeRunDetails(
-  run: ScenarioRun,
-  { file, rerun, setFailures, notJudged }: RunSetting,
-): Blocks {
+export function describeRunDetails(run: ScenarioRun, { file, rerun }: RunSetting): Blocks {
   const { result } = run;
-  const {
-    scenario,
-    seed,
-    matrix,
-    answer,
-    expectations,
-    rabbitmq = DEFAULT_VERSION,
-    release = rabbitmq,
-  } = result;
-  const version = release === DEFAULT_VERSION ? '' : `RabbitMQ ${release}`;
-  const title = [scenario, version, `seed ${seed}`, formatCell(matrix)]
-    .filter((part) => part !== '')
+  const { scenario, seed, matrix, expectations, rabbitmq, release = rabbitmq, resources = {} } = result;
+  const subject = [scenario, `RabbitMQ ${release}`, `seed ${seed}`, formatCell(matrix)]
+    .filter(Boolean)
     .join(', ');
-  const held = {
-    text: describeExpectations(expectations),
-    tone: expectations.failed > 0 ? 'unsure' : undefined,
-  } as const;
-  const label = { text: (answer.label ?? answer.verdict).toUpperCase(), tone: answer.gravity };
-  const { misspelt, others } = sortNotes(result.notes);
-  const [bestFix] = (result.remedies ?? []).flatMap(({ remedies }) => remedies);
   return [
-    group(
-      paragraph([label, '  ', strong(title), '  ', held]),
-      paragraph(toExcerpt(run.verdictSentence, VERDICT_CHARACTERS_MAX)),
-      describeNotes(misspelt, file),
-      describeCauses(run),
-      describeNotes(others, file),
-    ),
     describeJobs(result),
-    describeMetrics(result),
-    section('Messages over time', code(drawSparklines(result))),
-    group(describeResources(result)),
-    group(tabulateFailures([...listRunFailures(result), ...setFailures], file)),
-    group(describeNotJudged(notJudged, file)),
+    section('Causes', listFirst(run.causeSentences, CAUSES_MAX)),
     describeKeyEvents(run),
     describeCommands(result),
-    group(command('Rerun', rerun), bestFix && command('Fix', bestFix.command)),
+    Object.values(resources).some(hasGrown) && group(describeResources(result)),
+    group(describeQueuesAtRisk(result), describeExposedQueues(result)),
+    section('Notes', listFirst(listSetupNotes(result, file), NOTES_MAX), bullets(listLimits(result.answer))),
+    group(paragraph(`${subject}: ${describeExpectations(expectations)}`), command('Rerun', rerun)),
   ];
 }
 
-function describeNotes(notes: readonly NoteSummary[], file: string): Blocks {
-  const paragraphs = notes.map(({ line, sentence }) =>
-    paragraph((line === undefined ? '' : `${file}:${line}  `) + toExcerpt(sentence, SENTENCE_CHARACTERS_MAX)),
-  );
-  return keepFirst(paragraphs, NOTES_MAX, '(see --json)');
+function listFirst(sentences: readonly string[], most: number): Blocks {
+  return [
+    bullets(sentences.slice(0, most).map((text) => toExcerpt(text, SENTENCE_CHARACTERS_MAX))),
+    countRest(sentences.length - most, '(see --json)'),
+  ];
 }
 
-/** Each change is listed only under the first cause that it fixes. */
-function describeCauses({ result, causeSentences }: ScenarioRun): Blocks {
-  const listed = new Set<string>();
-  const listFixes = ({ remedies, advice }: CauseRemedies): readonly string[] => {
-    const fresh = remedies.filter(({ change }) => !listed.has(change));
-    for (const { change } of fresh) listed.add(change);
-    const [known] = remedies;
-    if (known !== undefined && fresh.length === 0)
-      return [listed.size === 1 ? 'the same fix applies' : `also fixed by ${known.change}`];
-    return [
-      ...fresh.map(({ change, answer }) => `with ${change}: ${answer}`),
-      ...(advice === '' ? [] : [advice]),
-    ];
-  };
-  return listRemediedCauses(causeSentences, result.remedies, CAUSES_MAX, result.headline.kind).map(
-    ({ sentence, remedies }) => [
-      paragraph(toExcerpt(sentence, SENTENCE_CHARACTERS_MAX)),
-      remedies && bullets(listFixes(remedies).map((text) => toExcerpt(text, SENTENCE_CHARACTERS_MAX))),
-    ],
-  );
+/** Without those that the first screen has. */
+function listSetupNotes({ notes, answer }: RunResult, file: string): readonly string[] {
+  return notes
+    .filter(({ sentence }) => !answer.caveats.includes(sentence))
+    .map(({ line, sentence }) => (line === undefined ? sentence : `${file}:${line}  ${sentence}`));
 }
 
 function describeJobs(result: RunResult): Blocks {
@@ -162,7 +83,31 @@ function describeJobs(result: RunResult): Blocks {
     ),
     hasFanOut(result) && paragraph(FAN_OUT_REMARK),
     omittedConsumers > 0 && paragraph(`and ${formatCounted(omittedConsumers, 'more consumer')} (see --json)`),
+    describeChains(result.work)
+      .slice(0, CHAINS_MAX)
+      .map(({ text }) => paragraph(text)),
+    describeLatencies(result),
   );
+}
+
+function describeLatencies({ availability, outbox_waits: [outbox] = [] }: RunResult): Blocks {
+  const describe = (name: string, figures: Readonly<Record<string, number | null | undefined>>): Blocks => {
+    const known = Object.entries(figures).flatMap(([key, seconds]) =>
+      seconds ? `${key} ${formatSeconds(seconds)}` : [],
+    );
+    return known.length > 0 && paragraph(`${name}: ${known.join(', ')}`);
+  };
+  return [
+    describe('Time in an outbox', { max: outbox?.seconds }),
+    describe('Confirm latency', {
+      median: availability.confirm_latency_p50,
+      p99: availability.confirm_latency_p99,
+    }),
+    describe('End-to-end latency', {
+      median: availability.end_to_end_latency_p50,
+      max: availability.end_to_end_latency_max,
+    }),
+  ];
 }
 
 function describeKeyEvents({ story: keyEvents }: Pick<ScenarioRun, 'story'>): Blocks {
@@ -171,52 +116,10 @@ function describeKeyEvents({ story: keyEvents }: Pick<ScenarioRun, 'story'>): Bl
     text: toExcerpt(sentence, SENTENCE_CHARACTERS_MAX),
   }));
   return section(
-    'What happened',
+    'Events',
     { kind: 'timeline', events },
     countRest(keyEvents.length - EVENTS_MAX, 'in the report (--report FILE)'),
   );
-}
-
-/** The metrics that are not zero, and who waited longest. */
-function describeMetrics(result: RunResult): Blocks {
-  const { messages, availability, duration } = result;
-  const items = [
-    ...messageMetrics
-      .filter((name) => messages[name] !== 0 || name === 'published')
-      .map((name) => ({ name, value: formatNumber(messages[name]), tone: METRIC_TONES[name] })),
-    ...LATENCIES.filter((name) => (availability[name] ?? 0) > 0).map((name) => ({
-      name,
-      value: formatPreciseSeconds(availability[name]!),
-    })),
-    { name: 'duration', value: formatPreciseSeconds(duration) },
-  ];
-  const difference = explainDeliveryCounts(result);
-  return group(
-    { kind: 'metrics', items },
-    difference !== '' && paragraph(difference),
-    describeWait(findConfirmWait(result), 'Publisher', findPublisherWords(result).aSuccess),
-    describeWait(findDeliveryWait(result), 'Consumer', 'a new message'),
-    describeSlowestQueue(result),
-  );
-}
-
-function describeSlowestQueue({ by_queue: byQueue }: RunResult): Blocks {
-  const [slowest] = Object.entries(byQueue)
-    .map(([queue, metrics]) => ({ queue, longest: metrics['end_to_end_latency_max'] ?? 0, metrics }))
-    .toSorted((a, b) => b.longest - a.longest);
-  if (slowest === undefined || slowest.longest < WAIT_SECONDS_MIN) return null;
-  const median = formatSeconds(slowest.metrics['end_to_end_latency_p50'] ?? 0);
-  return paragraph(
-    `Queue ${quote(slowest.queue)} had a median end-to-end latency of ${median} (max ${formatSeconds(slowest.longest)}).`,
-  );
-}
-
-function describeWait(outage: ClientOutage | null, role: string, wanted: string): Blocks {
-  if (outage === null || outage.until - outage.from < WAIT_SECONDS_MIN) return null;
-  const { client, from, until, cut_short: isCutShort } = outage;
-  const span = `from ${from.toFixed(1)} s to ${until.toFixed(1)} s`;
-  const wait = `${role} ${quote(client)} waited ${formatSeconds(until - from)} for ${wanted}, ${span}`;
-  return paragraph(isCutShort === true ? `${wait}, and was still waiting when it stopped.` : `${wait}.`);
 }
 
 export function formatPreciseSeconds(seconds: number): string {

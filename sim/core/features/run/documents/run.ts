@@ -12,7 +12,6 @@ import {
 } from '../../../document/advice.ts';
 import {
   type Blocks,
-  command,
   firstScreen,
   flatten,
   group,
@@ -21,8 +20,7 @@ import {
   TERMINAL,
 } from '../../../document/blocks.ts';
 import type { Document } from '../../../document/document.ts';
-import { describeExposedQueues, describeQueuesAtRisk } from '../../../document/queue-risks.ts';
-import { describeOtherLengths, pointToNext } from '../../../document/first-screen.ts';
+import { describeWorseRun, pointToNext } from '../../../document/first-screen.ts';
 import { describeRecovery, describeRunbook } from '../../../document/recovery.ts';
 import { describeOutcome } from '../../../document/run-answer.ts';
 import type { ScenarioRun } from '../../../experiments/engine-types.ts';
@@ -30,10 +28,10 @@ import { announceFailure, describeNotJudged, FAILURES_MAX, listRunFailures } fro
 import { describeRunDetails, type RunSetting } from './run-details.ts';
 
 export interface RunDocumentOptions extends RunSetting {
-  /** The place of the report is printed once the report is written. */
-  readonly hasReport: boolean;
-  /** With `--patch`, there is no need to suggest it. */
-  readonly hasPatch?: boolean;
+  /** `Next` is printed later, once the files are written. */
+  readonly writesFiles: boolean;
+  /** A command for `Next`. */
+  readonly nextCommand?: string;
   /** True if `describeRunHead` was printed before the search for a fix. */
   readonly omitsHead?: boolean;
   /** The same for `describeRunRecovery`. */
@@ -42,11 +40,11 @@ export interface RunDocumentOptions extends RunSetting {
   readonly acceptance?: Blocks;
 }
 
-/** What no trial changes: failed expectations, the verdict, and why. */
+/** What no trial changes: failed expectations, the headline, the timeline and why. */
 export function describeRunHead(result: RunResult, file: string, setFailures: readonly Failure[]): Blocks {
   const failures = [...listRunFailures(result), ...setFailures].map((each) => announceFailure(each, file));
-  const answer = shortenTexts(result.answer, Object.keys(result.nodes));
-  return [keepFirst(failures, FAILURES_MAX), describeOutcome({ ...result, answer })];
+  const shown = shortenTexts({ answer: result.answer, lanes: result.lanes }, Object.keys(result.nodes));
+  return [keepFirst(failures, FAILURES_MAX), describeOutcome({ ...result, ...shown })];
 }
 
 /** Follows the head directly, because it is known long before the fix. */
@@ -55,10 +53,9 @@ export function describeRunRecovery(plan: FirstStep | undefined, { nodes }: RunR
 }
 
 export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Document {
-  const { file, rerun, setFailures, notJudged, hasReport, hasPatch = false, omitsHead = false } = options;
+  const { file, rerun, setFailures, notJudged, writesFiles, omitsHead = false } = options;
   const { result } = run;
   const answer = shortenTexts(result.answer, Object.keys(result.nodes));
-  const hasFailed = listRunFailures(result).length + setFailures.length > 0;
   return {
     title: result.scenario,
     rerun,
@@ -66,14 +63,11 @@ export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Docu
       firstScreen(
         !omitsHead && describeRunHead(result, file, setFailures),
         !options.omitsRecovery && describeRunRecovery(result.answer.do_this?.first_step, result),
-        describeOtherLengths(result.answer),
-        describeQueuesAtRisk(result),
+        describeWorseRun(result.answer),
         describeChange({ do_this: answer.do_this && omitRecovery(answer.do_this) }),
         describeChangeInFull(result.answer.do_this, answer.do_this),
-        describeExposedQueues(result),
         only(TERMINAL, describeNotJudged(notJudged, file), options.acceptance),
-        only(hasFailed || !answer.do_this?.set?.length ? TERMINAL : 'full', command('Rerun', rerun)),
-        !hasReport && pointToNext(hasPatch ? null : answer.do_this, null),
+        !writesFiles && pointToNext(answer.do_this, {}, options.nextCommand),
         describeTrials(answer),
       ),
       only(

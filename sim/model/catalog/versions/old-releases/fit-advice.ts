@@ -45,12 +45,21 @@ export function fitToRelease<Given>(advice: Given, release: string | undefined =
 }
 
 /** The parts of an answer that give advice. The others say what happened. */
-export function fitAnswer<Given extends Record<'do_this' | 'caveats', unknown>>(
-  release: string | undefined,
-  answer: Given,
-): Given {
+export function fitAnswer<
+  Given extends Record<'do_this' | 'caveats', unknown> & { readonly limits?: unknown },
+>(release: string | undefined, answer: Given): Given {
   return isOldRelease(release)
-    ? { ...answer, ...fitToRelease({ do_this: answer.do_this, caveats: answer.caveats }, release) }
+    ? {
+        ...answer,
+        ...fitToRelease(
+          {
+            do_this: answer.do_this,
+            caveats: answer.caveats,
+            ...(answer.limits !== undefined && { limits: answer.limits }),
+          },
+          release,
+        ),
+      }
     : answer;
 }
 

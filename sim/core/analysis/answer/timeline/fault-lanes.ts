@@ -1,0 +1,49 @@
+/** The lanes of the steps that disturbed or changed the cluster. */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../../../model/time.ts';
+import { hasHit } from '../../../../model/world/records/step-report.ts';
+import { isStaging } from '../../../scenario/chaos/clients.ts';
+import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
+import { describeStep } from '../../../scenario/chaos/step-text.ts';
+import { getVerb } from '../../../scenario/chaos/verbs.ts';
+import { maskPasswords } from '../../../scenario/redaction/passwords.ts';
+import type { RunFacts } from '../../facts/gather-facts.ts';
+import type { FaultLane } from '../../result/lanes.ts';
+import { formatCounted } from '../../words/phrases.ts';
+
+/** Faults come before the changes of an operator, so that they keep their lanes where room is scarce. */
+export function listFaultLanes({ steps, history, durationUs }: RunFacts): readonly FaultLane[] {
+  const endsUs = new Map(history.steps.all.map(({ number, untilUs }) => [number, untilUs]));
+  const isFault = ({ action }: PerformedStep): number => Number(getVerb(action).purpose(action) === 'fault');
+  const shown = steps.filter(isShown).toSorted((a, b) => isFault(b) - isFault(a));
+  return [...groupBy(shown, nameStep)].map(([name, own]) => ({
+    name,
+    periods: own.map(({ number, timeUs }) => ({
+      from: timeUs / SECOND_US,
+      until: Math.max(timeUs, Math.min(durationUs, endsUs.get(number) ?? timeUs)) / SECOND_US,
+    })),
+  }));
+}
+
+/** At most `rows` lanes, in the order of time. The last has all the steps that have no lane of their own. */
+export function fitFaultLanes(lanes: readonly FaultLane[], rows: number): readonly FaultLane[] {
+  const own = lanes.slice(0, lanes.length > rows ? rows - 1 : rows);
+  const periods = lanes.slice(own.length).flatMap((lane) => lane.periods);
+  const name = formatCounted(periods.length, own.length === 0 ? 'step' : 'other step');
+  return [
+    ...own.toSorted((a, b) => a.periods[0]!.from - b.periods[0]!.from),
+    ...(periods.length > 0 ? [{ name, periods }] : []),
+  ];
+}
+
+/** The end of a fault's bar, or a node's lane, shows a `heal` or a `start`. */
+function isShown({ action, report }: PerformedStep): boolean {
+  const verb = getVerb(action);
+  const purpose = verb.purpose(action);
+  if (purpose === 'query' || purpose === 'health_check') return false;
+  return hasHit(report) && !isStaging(action) && !(purpose === 'repair' && verb.kind === 'harmless');
+}
+
+function nameStep({ action, row }: PerformedStep): string {
+  return row.action.verb === 'nemesis' ? row.action.verb : maskPasswords(describeStep(action, null).lane);
+}
