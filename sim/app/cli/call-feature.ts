@@ -47,7 +47,7 @@ export async function callFeature<Result>(
     ...rulesHook,
     jobs,
     host: createHost(context),
-    signal: controller.signal,
+    signal: context.signal ? AbortSignal.any([controller.signal, context.signal]) : controller.signal,
     onProgress: (progress) => {
       // Before the first experiment there is nothing to clean up, and Ctrl-C must also end a read of standard input.
       running ??= {

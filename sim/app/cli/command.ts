@@ -18,6 +18,8 @@ export interface CommandContext {
   readonly loadEngine: () => Promise<Simulate>;
   readonly workers: Workers | null;
   readonly debug: boolean;
+  /** Cancels the command, whose features then reject with its reason. */
+  readonly signal?: AbortSignal;
 }
 
 /** Returns an exit code. Throws UsageError, OutputError and ScenarioError; any other error is a bug. */

@@ -6,10 +6,29 @@ import { formatShortList } from '../../core/analysis/words/phrases.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface ChangeSource {
-  /** Watches these folders from now on, and no others. */
-  watch(folders: readonly string[]): void;
+  /** Watches these folders from now on, and no others. `onChange` hears of each change at once, before `next` does. */
+  watch(folders: readonly string[], onChange?: (path: string) => void): void;
   /** Resolves with the absolute paths that changed since the last call; null: no more changes will come. */
   next(): Promise<readonly string[] | null>;
+}
+
+/** Does `work` while `folders` are watched. Null if a change of one of `inputs` cancelled it. */
+export async function runUntilChanged<Result>(
+  source: ChangeSource,
+  { folders, inputs }: Readonly<Record<'folders' | 'inputs', readonly string[]>>,
+  work: (signal: AbortSignal) => Promise<Result>,
+): Promise<Result | null> {
+  const controller = new AbortController();
+  const paths = new Set(inputs.map((file) => path.resolve(file)));
+  source.watch(folders, (changed) => {
+    if (paths.has(changed)) controller.abort();
+  });
+  try {
+    return await work(controller.signal);
+  } catch (error) {
+    if (controller.signal.aborted && error === controller.signal.reason) return null;
+    throw error;
+  }
 }
 
 const filesListed = 3;
@@ -80,8 +99,19 @@ export function watchFileChanges(): ChangeSource & { close(): void } {
     const timer = setTimeout(action, quietMs);
     return () => clearTimeout(timer);
   });
-  const watchFolders = createFolderWatcher((file) => changes.add(file));
-  return { watch: watchFolders, next: () => changes.next(), close: () => watchFolders([]) };
+  let listener: ((path: string) => void) | undefined;
+  const watchFolders = createFolderWatcher((file) => {
+    changes.add(file);
+    listener?.(file);
+  });
+  return {
+    watch: (folders, onChange) => {
+      listener = onChange;
+      watchFolders(folders);
+    },
+    next: () => changes.next(),
+    close: () => watchFolders([]),
+  };
 }
 
 /**

@@ -2,7 +2,7 @@
 import { formatNumber, formatSeconds } from '../../core/analysis/words/phrases.ts';
 import { toExcerpt, toPrintable } from '../../core/analysis/words/printable.ts';
 import type { Terminal } from './terminal.ts';
-import type { FeatureProgress, RunProgress, PhaseProgress } from '../../core/experiments/progress.ts';
+import type { FeatureProgress, RunProgress } from '../../core/experiments/progress.ts';
 
 /** Time until the line first appears. Shorter waits need no explanation. */
 const delayMs = 1_000;
@@ -34,7 +34,7 @@ export class ProgressDisplay {
 
   show({ done, total, status, remainingMs, running, phase, unconfirmed }: FeatureProgress): void {
     this.unconfirmed = unconfirmed;
-    if (phase !== undefined) this.latest = () => formatPhase(phase);
+    if (phase !== undefined) this.latest = () => `${phase.name}, ${formatTimeLeft(phase.remainingMs)}`;
     else if (running !== null && (total === 1 || done === total)) this.latest = () => runText(running);
     // A long run would leave the bar standing still.
     else if (running !== null && running.remainingMs !== null)
@@ -85,12 +85,6 @@ function formatBar(done: number, total: number | null, status: string, remaining
       ? `${formatNumber(done)} done`
       : `${bar} ${formatNumber(done)} of ${formatNumber(total)} done`;
   return [count, status, formatTimeLeft(remainingMs)].filter((part) => part !== '').join(', ');
-}
-
-/** A search ends as soon as it succeeds, so the rest of its budget says little about the time that is left. */
-function formatPhase({ name, remainingMs, isUpperBound }: PhaseProgress): string {
-  if (!isUpperBound) return `${name}, ${formatTimeLeft(remainingMs)}`;
-  return `${name} (gives up in about ${formatSeconds(Math.ceil(remainingMs / 1_000))})`;
 }
 
 function runText({ name, seed, timeUs, endUs, remainingMs }: RunProgress): string {

@@ -21,7 +21,7 @@ export interface PhaseProgress {
   /** What is being done, for people. */
   readonly name: string;
   readonly remainingMs: number;
-  /** True if the work may well end sooner. */
+  /** Always false: work that may end sooner, such as a search, has no estimate. */
   readonly isUpperBound: boolean;
 }
 

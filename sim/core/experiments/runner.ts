@@ -78,10 +78,6 @@ export interface Session {
   runRound(round: Round<unknown>): Promise<void>;
   /** Returns the `onProgress` for runs that the feature makes itself with the engine. */
   readonly trackProgress: (name: string, scenario: Scenario, seed: number) => (timeUs: number) => void;
-  /** Returns a function that reports how much of other long work is done. It returns false until the pace is known. */
-  readonly phaseProgress: (kind?: {
-    readonly isUpperBound: boolean;
-  }) => (name: string, done: number, total: number) => boolean;
   /** Does long synchronous work, which Ctrl-C abandons at once. Rejects if the feature is cancelled. */
   readonly interruptibly: <Result>(work: () => Result) => Promise<Result>;
   readonly brokenRuns: readonly BrokenRun[];
@@ -173,19 +169,17 @@ class Runner implements Session {
       this.report({ name, seed, timeUs, endUs, remainingMs: estimate(timeUs, endUs, this.nowMs()) });
   };
 
-  readonly phaseProgress: Session['phaseProgress'] = ({ isUpperBound } = { isUpperBound: false }) => {
-    const estimate = createPaceEstimator();
-    return (name, done, total) => {
-      const remainingMs = estimate(done, total, this.nowMs());
-      if (remainingMs !== null) this.report(null, { name, remainingMs, isUpperBound });
-      return remainingMs !== null;
-    };
-  };
-
   private trackPhases(name: string): NonNullable<SeededRunOptions['onPhase']> {
-    const phases = new Map<RunPhase, ReturnType<Session['phaseProgress']>>();
-    return (phase, done, total) =>
-      void getOrInsert(phases, phase, this.phaseProgress)(`${name}, ${PHASE_TEXTS[phase]}`, done, total);
+    const estimators = new Map<RunPhase, ReturnType<typeof createPaceEstimator>>();
+    return (phase, done, total) => {
+      const remainingMs = getOrInsert(estimators, phase, () => createPaceEstimator())(
+        done,
+        total,
+        this.nowMs(),
+      );
+      if (remainingMs !== null)
+        this.report(null, { name: `${name}, ${PHASE_TEXTS[phase]}`, remainingMs, isUpperBound: false });
+    };
   }
 
   async drive<Result>(feature: Feature<Result>): Promise<Result> {

@@ -126,14 +126,15 @@ test('the progress line estimates the time left while queues are declared and dr
   expect(err).toMatch(/wide, draining the queues, \d+ s left/);
 });
 
-test('the progress line says when a search gives up, and does not call that the time left', async () => {
+test('the progress line counts the trials of a search, and does not guess its end', async () => {
   const chaos = 'chaos: [{ at: 3s, power_off: rabbit1 }, { at: 4s, start: rabbit1 }]';
   let nowMs = 0;
   const { err } = await perform(['run', publishing('rate: 5/s, stop: 5s', chaos)], {
     errIsTerminal: true,
     nowMs: () => (nowMs += 1_000),
   });
-  expect(err).toMatch(/Testing fixes, trial \d+ \(gives up in about \d/);
+  expect(err).toMatch(/Testing fixes, trial \d+/);
+  expect(err).not.toContain('gives up');
 });
 
 /** Runs a command on a terminal whose parts can press Ctrl-C. Returns the exit code and all output in order. */

@@ -39,6 +39,35 @@ test('each valid change rewrites the report, and nothing else does', async () =>
   expect(err).toMatch(/watched\.yaml:3:1[^]*--trace takes one run/);
 });
 
+test('saving cancels the search for a fix', async () => {
+  const file = write(
+    'old',
+    `queues: [{ name: q, durable: false }]
+workloads: [{ name: p, publish: { routing_key: q, rate: 2/s, stop: 3s, confirms: true } }]
+chaos: [{ at: 4s, kill: a, for: 1s }]`,
+  );
+  const ran: string[] = [];
+  const changes: string[][] = [];
+  let notify: ((path: string) => void) | undefined;
+  let out = '';
+  const engine: typeof simulate = (scenario, options) => {
+    // The head of the answer is printed when the search begins.
+    if (out !== '' && ran.push(scenario.name) === 1) {
+      changes.push([write('new')]);
+      notify!(file);
+    }
+    return simulate(scenario, options);
+  };
+  const terminal = terminalTo({ out: (text) => void (out += text), err: () => undefined });
+  const context = { terminal, loadEngine: () => Promise.resolve(engine), workers: null, debug: false };
+  const options = readRunOptions({ operands: [file], options: { 'no-cache': true } });
+  await watchRuns(options, (own, signal) => runOnce(own, { ...context, signal }), terminal, {
+    watch: (_, onChange) => void (notify = onChange),
+    next: () => Promise.resolve(changes.shift() ?? null),
+  });
+  expect(ran).toEqual(['old', 'new']);
+});
+
 test('standard input cannot be watched', async () => {
   expect(await perform(['run', '-', '--watch'])).toMatchObject({
     code: 2,

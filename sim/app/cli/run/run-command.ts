@@ -32,7 +32,12 @@ export async function runCommand(given: ParsedArguments, context: CommandContext
   const { watchRuns } = await import('./watch-runs.ts');
   const changes = (await import('../file-changes.ts')).watchFileChanges();
   try {
-    return await watchRuns(options, (own) => runOnce(own, context), context.terminal, changes);
+    return await watchRuns(
+      options,
+      (own, signal) => runOnce(own, { ...context, signal }),
+      context.terminal,
+      changes,
+    );
   } finally {
     changes.close();
   }

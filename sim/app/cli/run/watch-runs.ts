@@ -1,7 +1,7 @@
 /** `run --watch`: answers again after each change, in a process that has compiled the simulator already. */
 import path from 'node:path';
 import { ExitCode } from '../../shared/errors.ts';
-import { type ChangeSource, announceWait, announceChange } from '../file-changes.ts';
+import { type ChangeSource, announceWait, announceChange, runUntilChanged } from '../file-changes.ts';
 import { printMistake } from '../print-mistake.ts';
 import type { RunCommandOptions } from './run-options.ts';
 import type { Terminal } from '../terminal.ts';
@@ -12,7 +12,7 @@ import { UsageError } from '../../../core/inputs/usage-error.ts';
 /** Returns the exit code of the last answer. Throws UsageError for an input that cannot change. */
 export async function watchRuns(
   options: RunCommandOptions,
-  answer: (options: RunCommandOptions) => Promise<ExitCode>,
+  answer: (options: RunCommandOptions, signal: AbortSignal) => Promise<ExitCode>,
   terminal: Terminal,
   source: ChangeSource,
 ): Promise<ExitCode> {
@@ -21,17 +21,19 @@ export async function watchRuns(
   if (named.some(isStream)) throw new UsageError('--watch needs files, not a pipe or standard input');
   for (let { open } = options; ;) {
     const inputs = [...new Set([...named, ...listInputFiles(files, set)])];
-    // Watching begins before the run, so that no change during it is missed.
-    source.watch(inputs.map((file) => path.dirname(file)));
-    const code = await answer({ ...options, open }).catch((error: unknown) => {
-      if (!printMistake(error, terminal)) throw error;
-      return ExitCode.wrongUse;
-    });
+    const folders = inputs.map((file) => path.dirname(file));
+    const own = { ...options, open };
+    const code = await runUntilChanged(source, { folders, inputs }, (signal) => answer(own, signal)).catch(
+      (error: unknown) => {
+        if (!printMistake(error, terminal)) throw error;
+        return ExitCode.wrongUse;
+      },
+    );
     // The first report opens a browser, where the later ones only need a reload.
-    open &&= code === ExitCode.wrongUse;
-    announceWait(terminal);
+    open &&= code === null || code === ExitCode.wrongUse;
+    if (code !== null) announceWait(terminal);
     const changed = await waitForChange(inputs, source);
-    if (changed === null) return code;
+    if (changed === null) return code ?? ExitCode.failed;
     announceChange(terminal, changed);
   }
 }

@@ -9,7 +9,6 @@ import type { FixSearchOptions } from '../../fixes/remedies.ts';
 import type { BatchRuns, TrialBatch } from '../../fixes/trials/trials.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
-import { computePlannedEndUs } from '../../scenario/queries/planned-size.ts';
 import { selectCritical } from '../../experiments/setup-risks.ts';
 
 /** Returns the run with its remedies, and with the best one as the advice of its answer. */
@@ -22,7 +21,7 @@ export async function addFix(
     readonly onBrokenTrial?: (trial: Scenario) => void;
   } = {},
 ): Promise<ScenarioRun> {
-  const { [ENGINE]: engine, loadRules, interruptibly, trackProgress, phaseProgress } = session;
+  const { [ENGINE]: engine, loadRules, interruptibly, trackProgress } = session;
   const simulate = await engine.load();
   // Loaded on demand, because sweeps and passing tests do not need it.
   const { addRemediesInSteps } = await import('../../fixes/with-remedies.ts');
@@ -30,21 +29,13 @@ export async function addFix(
   const findRisks = hasMoreToTry(scenario, run) ? await loadRules?.() : undefined;
   const { seed } = run.result;
   const { allowUnmodelled = false } = scenario.source;
-  const onPhase = phaseProgress({ isUpperBound: true });
   let trials = 0;
-  let runsLeft: number | null = null;
   const steps = addRemediesInSteps(scenario, run, {
     ...options,
     listFindings: findRisks && ((changed) => selectCritical(findRisks(changed))),
-    onRunsLeft: (runs) => void (runsLeft = runs),
     runScenario: (changed, { seed: own = seed }) => {
       trials += 1;
-      const name = `Testing fixes, trial ${trials}`;
-      const [ofRun, endUs] = [trackProgress(name, changed, own), computePlannedEndUs(changed)];
-      const onProgress = (timeUs: number): void => {
-        const done = trials - 1 + Math.min(1, timeUs / endUs);
-        if (runsLeft === null || !onPhase(name, done, trials + runsLeft)) ofRun(timeUs);
-      };
+      const onProgress = trackProgress(`Testing fixes, trial ${trials}`, changed, own);
       try {
         return simulate(changed, { seed: own, onProgress });
       } catch (error) {

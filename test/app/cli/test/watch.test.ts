@@ -115,6 +115,15 @@ describe('--watch after a change', () => {
     ]);
   });
 
+  test('a change during the tests cancels them, and none is left out afterwards', async () => {
+    const saves = [path.resolve(folder, 'two.yaml')];
+    const ran = await rounds({
+      ...scripted(() => ['two.yaml']),
+      watch: (_, onChange) => saves.splice(0).forEach((file) => onChange!(file)),
+    });
+    expect(ran).toEqual([['one', 'three', 'two']]);
+  });
+
   test('--watch keeps the selection of --grep', async () => {
     const both = (): readonly string[] => ['two.yaml', 'one.yaml'];
     expect(await rounds(scripted(both), 'two')).toEqual([['two'], ['two']]);

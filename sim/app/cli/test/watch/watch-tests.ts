@@ -2,11 +2,17 @@
 import path from 'node:path';
 import { listIncludedFiles } from '../../../../core/inputs/included-files.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
-import type { ExitCode } from '../../../shared/errors.ts';
+import { ExitCode } from '../../../shared/errors.ts';
 import { findFiles, listFolders } from '../../../../core/features/test/find-files.ts';
 import { testFiles } from '../test-files.ts';
 import { type TestCommandRequest, readTestRequest } from '../test-request.ts';
-import { type ChangeSource, watchFileChanges, announceWait, announceChange } from '../../file-changes.ts';
+import {
+  type ChangeSource,
+  watchFileChanges,
+  announceWait,
+  announceChange,
+  runUntilChanged,
+} from '../../file-changes.ts';
 
 export async function runTestCommand(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {
   const request = readTestRequest(given, context.terminal);
@@ -27,23 +33,32 @@ export async function watchTests(
 ): Promise<ExitCode> {
   const { terminal } = context;
   let files = findFiles(request.operands);
-  // Watching begins before the tests, so that no change during the tests is missed.
-  source.watch(listFoldersToWatch(request.operands, files));
-  let code = await testFiles(files, request, context);
-  announceWait(terminal);
+  let cancelled: readonly string[] = [];
+  const run = async (some: readonly string[], own: TestCommandRequest): Promise<ExitCode> => {
+    const folders = listFoldersToWatch(request.operands, files);
+    const inputs = some.flatMap((file) => [file, ...listIncludedFiles(file)]);
+    const ended = await runUntilChanged(source, { folders, inputs }, (signal) =>
+      testFiles(some, own, { ...context, signal }),
+    );
+    cancelled = ended === null ? some : [];
+    if (ended !== null) announceWait(terminal);
+    return ended ?? ExitCode.failed;
+  };
+  let code = await run(files, request);
   for (;;) {
     const changed = await source.next();
     if (changed === null) return code;
     const known = new Set(files);
-    // New folders are watched before their files are listed, for the same reason.
+    // New folders are watched before their files are listed, so that no change is missed.
     source.watch(listFoldersToWatch(request.operands, files));
     files = findFiles(request.operands, { mayBeNone: true });
     source.watch(listFoldersToWatch(request.operands, files));
     const affected = listAffectedFiles(changed, files, known);
-    if (affected.length === 0) continue;
-    announceChange(terminal, affected);
-    code = await testFiles(affected, { ...request, isPart: true }, context);
-    announceWait(terminal);
+    const due = new Set([...affected, ...cancelled]);
+    const next = files.filter((file) => due.has(file));
+    if (next.length === 0) continue;
+    if (affected.length > 0) announceChange(terminal, affected);
+    code = await run(next, { ...request, isPart: true });
   }
 }
 
