@@ -199,8 +199,8 @@ function renderEvent({ time, text, source = '', remark = '' }: TimelineBlockEven
   </li>`;
 }
 
-function renderTable({ columns, rows, isChoice }: TableBlock, { triesChanges }: HtmlScope): Html {
-  const stacks = columns.length > PHONE_COLUMNS_MAX;
+function renderTable({ columns, rows, isChoice, isMatrix }: TableBlock, { triesChanges }: HtmlScope): Html {
+  const stacks = !isMatrix && columns.length > PHONE_COLUMNS_MAX;
   const renderRow = ({ cells: [first = '', ...others], role, mark, set = [] }: TableRow): Html =>
     html`<tr class="${role}">
       <th scope="row" class="${hasLongWord(stripStyles(first)) && 'breaks'}">
@@ -224,7 +224,7 @@ function renderTable({ columns, rows, isChoice }: TableBlock, { triesChanges }: 
       ? html`<td></td>`
       : html`<th scope="col" class="${holds === 'number' && 'numbers'}">${heading}</th>`,
   );
-  const plainClass = stacks ? 'grid stacks' : 'grid';
+  const plainClass = stacks ? 'grid stacks' : ['grid', isMatrix && ' matrix'];
   const choiceClass = [
     'choices-tried',
     stacks && ' is-wide',

@@ -1,6 +1,6 @@
 /**
  * The script of a suite's page. With `?run=N`, the page replaces itself with the report of that run, and with
- * `?scenario=N&fault=F` it shows the run of that cell beside its grid.
+ * `?scenario=N&fault=F` it shows the run of that cell beside its grid. Without either, it shows the worst cell.
  */
 import type { OpenableGrid } from '../suite/openable-grid.ts';
 import { element, getById } from './dom.ts';
@@ -29,12 +29,15 @@ function readCell(search: string) {
 /** Follows the address. */
 async function showCell(): Promise<void> {
   shownSearch = location.search;
-  const { grid, fault } = readCell(shownSearch);
-  const link = links.find(({ search }) => readCell(search).grid === grid && readCell(search).fault === fault);
-  for (const each of links) each.setAttribute('aria-current', String(each === link));
+  const first = shownSearch === '' ? links.find((each) => each.closest('details') === null) : undefined;
+  const { grid, fault: asked } = readCell(first?.search ?? shownSearch);
+  for (const each of links) each.setAttribute('aria-current', 'false');
   if (document.getElementById(grid) === null) return panel.box.remove();
   if (!isModern()) return sayTooOld();
-  const { cells, files } = (await decompress(grid).json()) as OpenableGrid;
+  const { cells, worst, files } = (await decompress(grid).json()) as OpenableGrid;
+  const fault = first ? worst : asked;
+  const link = links.find(({ search }) => readCell(search).grid === grid && readCell(search).fault === fault);
+  for (const each of links) each.setAttribute('aria-current', String(each === link));
   const cell = cells.find((each) => each.fault === fault);
   if (cell === undefined) return;
   // An address with `#play=` holds this run with a reader's changes.
@@ -45,7 +48,7 @@ async function showCell(): Promise<void> {
   link?.closest('details')?.setAttribute('open', '');
   (link?.closest('.scroll') ?? document.querySelector('main > *')!).after(panel.box);
   panel.show(cell, { files });
-  panel.box.scrollIntoView({ block: 'nearest' });
+  if (first === undefined) panel.box.scrollIntoView({ block: 'nearest' });
 }
 
 for (const grid of document.querySelectorAll('.scroll:has(.opens)')) {

@@ -15,7 +15,7 @@ ${RUN_PANEL_STYLE}.entry>.grid-and-run{max-width:none}.run-panel{min-height:420p
 @media screen and (min-width:1280px){.grid-and-run{display:flex;flex-wrap:wrap;gap:0 20px;align-items:start}.grid-and-run>.scroll{flex:1 1 min-content}
 .grid-and-run>.run-panel{flex:0 0 648px}.grid-and-run:has(.run-panel) .grid{font-size:13px}.grid-and-run:has(.run-panel) .grid :is(td,th){padding-inline:4px;white-space:normal}
 .run-panel .when-desktop{display:none}.run-panel .when-tablet{display:block}}
-@media screen and (max-width:800px){.opens{display:inline-block;margin:2px 0}.stacks tr:has(.opens){align-items:baseline}}
+@media screen and (max-width:800px){.grid.matrix{min-width:0;font-size:11px;line-height:1.25}.grid.matrix :is(td,th){min-width:0;padding-inline:2px;font-size:inherit;white-space:normal}.grid.matrix .numbers{writing-mode:vertical-rl;text-align:end;vertical-align:top;white-space:nowrap}.opens{min-width:24px;padding:5px 2px;text-align:center}}
 #scenarios .grid tbody th{font-weight:600}#scenarios .remark td{padding-left:1.1em}
 `.replaceAll('\n', '');
 

@@ -3,6 +3,8 @@ import type { SelectableRun } from '../page/experiment.ts';
 
 export interface OpenableGrid {
   readonly cells: readonly OpenableCell[];
+  /** The fault of the cell that the page opens with. */
+  readonly worst: string;
   /** The imported files, which all cells share. */
   readonly files: Readonly<Record<string, string>> | undefined;
 }

@@ -55,9 +55,17 @@ test.skipIf(opener === null)('the grid comes first, and a cell opens a run with 
   expect(await barriers(page)).toEqual([]);
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
 
+  const readSelected = () => page.locator('[aria-current=true]').innerText();
+  const worst = await readSelected();
+  const losses = (await page.locator('table').innerText()).match(/\d+(?= lost)/g)!.map(Number);
+  expect(worst).toContain(`${Math.max(...losses)} lost`);
+  expect(await page.locator('thead').isVisible()).toBe(true);
+  expect((await page.locator('table').boundingBox())!.width).toBeLessThan(390);
+
   const cell = page.getByRole('link', { name: /^kill mq1/ });
   const [, lost] = /(\d+) lost/.exec(await cell.innerText())!;
   await cell.click();
+  await cell.and(page.locator('[aria-current=true]')).waitFor();
   const readPanel = () => page.locator('.run-panel:has(.stack)').innerText();
   expect(await readPanel()).toMatch(new RegExp(`${lost} of[^]*Why`, 'i'));
   expect(await cell.getAttribute('aria-current')).toBe('true');
@@ -69,6 +77,6 @@ test.skipIf(opener === null)('the grid comes first, and a cell opens a run with 
   await page.reload();
   expect(await readPanel()).toContain(`${lost} of`);
   await page.goBack();
-  await page.locator('.run-panel').waitFor({ state: 'detached' });
+  await page.locator('[aria-current=true]', { hasText: worst }).waitFor();
   expect(complaints.filter((each) => !each.startsWith('request: file:'))).toEqual([]);
 });

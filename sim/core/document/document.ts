@@ -175,6 +175,8 @@ export interface TableBlock extends Abridged {
   readonly isChoice?: boolean;
   /** The alternatives are the columns instead, and each row is a measure. A terminal never wraps such a row. */
   readonly isByMeasure?: boolean;
+  /** Its cells are read across and down, so a phone does not stack them. */
+  readonly isMatrix?: boolean;
   /** The same table by measure, for where this one is too wide. It has a column for each row, but no remarks. */
   readonly transposed?: TableBlock;
 }

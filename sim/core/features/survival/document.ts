@@ -68,14 +68,12 @@ function tabulateCells(cells: readonly CellOutcome[], toQuery?: CellQuery): Bloc
     });
     return [[addedFaultNames[kind], ...marks, ...worst]];
   });
-  return table(
-    [
-      column('text', 'Fault'),
-      ...nodes.map((node) => column('text', node ?? 'all')),
-      ...shown.map((each) => column('number', nameColumn(each, all))),
-    ],
-    rows,
-  );
+  const columns = [
+    column('text', 'Fault'),
+    ...nodes.map((node) => column('text', node ?? 'all')),
+    ...shown.map((each) => column('number', nameColumn(each, all))),
+  ];
+  return { ...table(columns, rows), isMatrix: true };
 }
 
 function listLegend(cells: readonly CellOutcome[]): readonly string[] {

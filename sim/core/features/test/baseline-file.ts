@@ -8,6 +8,7 @@ import { isTolerance } from './tolerance.ts';
 import path from 'node:path';
 import * as z from 'zod';
 import { concealCookie } from '../../scenario/redaction/cookies.ts';
+import { addedFaultKinds } from '../../scenario/results.ts';
 
 const run = z.strictObject({
   seed: z.int(),
@@ -37,6 +38,16 @@ const entry = z.strictObject({
   flows: storedFlows.optional(),
   /** Only under `survives`. */
   resilience: storedResilience.optional(),
+  /** The worst of each cell's seeds. Absent in baselines of 2.4.0 and earlier. */
+  cells: z
+    .array(
+      z.strictObject({
+        fault: z.enum(addedFaultKinds),
+        node: z.string().nullable(),
+        scorecard: storedScorecard,
+      }),
+    )
+    .optional(),
   /** These two only explain a failure. Absent in baselines of earlier versions. `risks` has their names in `allow`. */
   settings: storedSettings.optional(),
   risks: z.array(z.string()).optional(),
@@ -82,7 +93,7 @@ export function formatBaseline({ version, figures: metrics, tolerances, entries 
   ];
   entries.forEach(
     (
-      { file, cell, variant, fingerprint: hashes, revision, runs, flows, resilience, settings, risks },
+      { file, cell, variant, fingerprint: hashes, revision, runs, flows, resilience, cells, settings, risks },
       nth,
     ) => {
       const position = variant === undefined ? '' : `, "variant": ${variant}`;
@@ -95,6 +106,7 @@ export function formatBaseline({ version, figures: metrics, tolerances, entries 
       const rest = [
         ...(flows === undefined ? [] : [`, "flows": ${formatFlowLines(flows)}`]),
         ...(resilience === undefined ? [] : [`,\n  "resilience": ${JSON.stringify(resilience)}`]),
+        ...(cells === undefined ? [] : [`,\n  "cells": ${formatRows(cells)}`]),
         ...(settings === undefined
           ? []
           : [`,\n  "settings": ${JSON.stringify(settings, null, 1).replaceAll('\n', '\n  ')}`]),
@@ -108,10 +120,13 @@ export function formatBaseline({ version, figures: metrics, tolerances, entries 
   return `${[...lines, ' ]', '}'].join('\n')}\n`;
 }
 
-/** A line for each consumer. */
 function formatFlowLines({ published, consumers }: NonNullable<BaselineEntry['flows']>): string {
-  const lines = consumers.map((each) => `\n   ${JSON.stringify(each)}`);
-  return `{ "published": ${JSON.stringify(published)}, "consumers": [${lines.join(',')}\n  ] }`;
+  return `{ "published": ${JSON.stringify(published)}, "consumers": ${formatRows(consumers)} }`;
+}
+
+/** An array with a line for each row. */
+function formatRows(rows: readonly object[]): string {
+  return `[${rows.map((row) => `\n   ${JSON.stringify(row)}`).join(',')}\n  ]`;
 }
 
 /** Returns the name that a baseline has for a file. `file` is relative to the current folder. */

@@ -11,16 +11,11 @@ import {
   type ScorecardColumn,
   scorecardColumns,
 } from '../../analysis/verdict/index.ts';
-import {
-  capitalise,
-  formatCounted,
-  formatNumber,
-  formatSeconds,
-  list,
-} from '../../analysis/words/phrases.ts';
+import { capitalise, formatNumber, formatSeconds, list } from '../../analysis/words/phrases.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { isTimeMetric } from '../../scenario/results.ts';
-import type { BaselineComparison, BaselineShortfall, CaseReport, MovedMetric } from './report.ts';
+import type { BaselineComparison, BaselineShortfall, CaseReport, GridMove, MovedMetric } from './report.ts';
+import { formatGridMove, isRise } from './grid-moves.ts';
 import { listShortfalls } from './shortfalls.ts';
 import { listKnownColumns, readScorecard, type BaselinePair, type StoredRun } from './stored-scorecard.ts';
 
@@ -29,6 +24,10 @@ const GRAVE_COLUMNS: readonly ScorecardColumn[] = ['lost', 'dropped', 'stuck', '
 export interface SetupComparison {
   /** What got worse in the flows, and under the faults of `survives`. */
   readonly shortfalls: readonly BaselineShortfall[];
+  /** Another seed can move a cell as far as an edit does, so only `shortfalls` make the grid worse. */
+  readonly grid?: readonly GridMove[];
+  /** The columns whose gain pays for nothing. */
+  readonly doubtfulGains?: readonly ScorecardColumn[];
   /** True under `survives`, where the flows guard who gets what, so that other rates are no regression. */
   readonly allowsForRates: boolean;
   /** True if the routes guard where poison messages go, so that their number is only chance. */
@@ -71,20 +70,25 @@ export function compareWithBaseline(
     if (change === 'noise' && was.text === is.text) return [];
     return [{ column, change, was: was.value, is: is.value, text: formatChange(column, before, after) }];
   });
+  const { grid = [], doubtfulGains = [] } = setup;
+  const certain = columns.filter(
+    ({ column, change }) => change !== 'better' || !doubtfulGains.includes(column),
+  );
   const shortfalls = isChance
     ? []
     : [
         ...setup.shortfalls,
         ...listShortfalls(
           pairs,
-          columns.some(({ change }) => change === 'better'),
+          certain.some(({ change }) => change === 'better'),
           setup.allowsForRates,
         ),
       ];
   return {
-    verdict: shortfalls.length > 0 ? 'worse' : chooseVerdict(columns),
+    verdict: shortfalls.length > 0 ? 'worse' : chooseVerdict(certain, grid),
     seeds: pairs.length,
     columns,
+    ...(grid.length > 0 && { grid }),
     ...(shortfalls.length > 0 && { shortfalls }),
     ...(isRenamed && { renamed: true }),
     not_compared: scorecardColumns.filter((column) => !known.includes(column)),
@@ -143,7 +147,10 @@ function rankEnding({ ends: [worst], absentNodes }: Scorecard): number {
  * A gain in a lesser column makes up for nothing: a queue that is down delivers no duplicates either. A gain in a
  * graver column has its price, which the user must weigh, but discarding messages is never a fair one.
  */
-function chooseVerdict(columns: BaselineComparison['columns']): BaselineComparison['verdict'] {
+function chooseVerdict(
+  columns: BaselineComparison['columns'],
+  grid: readonly GridMove[],
+): BaselineComparison['verdict'] {
   const select = (change: ColumnTrend): readonly ScorecardColumn[] =>
     columns.filter((each) => each.change === change).map(({ column }) => column);
   const worse = select('worse');
@@ -151,7 +158,7 @@ function chooseVerdict(columns: BaselineComparison['columns']): BaselineComparis
   const decisive = findDecisiveColumn({ worse, better: select('better') });
   if (decisive === null) return 'changed';
   if (!decisive.isBetter) return 'worse';
-  return worse.length === 0 ? 'better' : 'changed';
+  return worse.length === 0 && !grid.some(isRise) ? 'better' : 'changed';
 }
 
 /** `212 messages nacked (was 0)`, `outage 43 s in 2 of 5 seeds (was none)`. */
@@ -189,6 +196,7 @@ export function describeColumns({
   columns,
   seeds,
   shortfalls = [],
+  grid = [],
   renamed,
 }: BaselineComparison): string {
   const describe = (change: string, lead: string): readonly string[] => {
@@ -205,7 +213,9 @@ export function describeColumns({
     ...(renamed ? ['Only names or their order changed.'] : []),
     ...sentences.map(capitalise),
     ...(sentences.length > 0 && seeds > 1 ? [`Worst of ${seeds} seeds.`] : []),
-    ...shortfalls.map(({ text }) => `${text}.`),
+    ...shortfalls
+      .filter(({ column }) => !grid.some((move) => move.column === column))
+      .map(({ text }) => `${text}.`),
   ].join(' ');
 }
 
@@ -214,6 +224,8 @@ export interface BaselineVerdict {
   /** `WORSE`, `BETTER` or `CHANGED`. */
   readonly label: string;
   readonly text: string;
+  /** For a reader who sees the moves of the grid as a table. It may be empty. */
+  readonly textBesideGrid: string;
   /** The cause of each column that got worse. */
   readonly why: readonly string[];
   /** The run behind the first of these causes; null if there is none. */
@@ -229,37 +241,65 @@ export function describeVerdict({
   moved,
   comparison,
   column_causes: causes = [],
-  findings,
 }: CaseReport): BaselineVerdict | null {
   if (moved === null || moved.length === 0) return null;
-  const { verdict = 'changed', columns = [] } = comparison ?? {};
+  const { verdict = 'changed', columns = [], grid = [] } = comparison ?? {};
   const worse = causes.filter(({ column }) =>
     columns.some((each) => each.column === column && each.change === 'worse'),
   );
-  const metrics = findings.filter(({ kind }) => kind === 'moved').map(({ message }) => message);
-  const rest = metrics.length - METRICS_NAMED_MAX;
-  const others =
-    metrics.length === 0
-      ? ''
-      : ` Other metrics: ${metrics.slice(0, METRICS_NAMED_MAX).join('; ')}${rest > 0 ? `; and ${formatCounted(rest, 'more metric')}` : ''}.`;
-  const isClear = verdict === 'worse' || columns.some(({ change }) => change !== 'noise');
+  const isClear = verdict === 'worse' || grid.length > 0 || columns.some(({ change }) => change !== 'noise');
   const isWhole = comparison?.not_compared.length === 0;
   const ofColumns = comparison === undefined ? '' : describeColumns(comparison);
   const alike = [...groupBy(worse, ({ text }) => text)];
   const why = alike.map(([text, own]) =>
     alike.length === 1 ? text : `${list(own.map(({ column }) => column))}: ${text}`,
   );
-  const cell = worse.length > 0 ? undefined : comparison?.shortfalls?.find((each) => each.cell)?.cell;
+  const cell: BaselineVerdict['cell'] =
+    worse.length > 0 ? undefined : (comparison?.shortfalls?.find((each) => each.cell) ?? grid[0])?.cell;
+  const textBesideGrid = isClear
+    ? ofColumns
+    : `${ofColumns || `No column ${isWhole ? '' : 'that the baseline has '}moved.`} ${describeOtherMetrics(moved)}`;
+  const ofGrid = grid.length === 0 ? '' : `Under faults: ${listFirst(grid.map(formatGridMove))}.`;
   return {
     verdict,
     label: verdict.toUpperCase(),
-    text: isClear
-      ? ofColumns
-      : `${ofColumns || `No column ${isWhole ? '' : 'that the baseline has '}moved.`}${others}`,
+    text: `${textBesideGrid} ${ofGrid}`.trim(),
+    textBesideGrid,
     why: cell?.why === undefined ? why : [cell.why],
     cell,
     seed: worse[0]?.seed ?? null,
   };
+}
+
+function listFirst(texts: readonly string[]): string {
+  const rest = texts.length - METRICS_NAMED_MAX;
+  return [...texts.slice(0, METRICS_NAMED_MAX), ...(rest > 0 ? [`and ${rest} more`] : [])].join('; ');
+}
+
+/** One more hop in a LAN shifts a time by less. */
+const NEGLIGIBLE_SECONDS = 0.01;
+
+function describeOtherMetrics(moved: readonly MovedMetric[]): string {
+  const telling = moved
+    .filter((each) => measureMove(each) > 0)
+    .toSorted((a, b) => measureMove(b) - measureMove(a));
+  const largest = [...groupBy(telling, ({ figure }) => figure).values()].map(([first]) =>
+    describeMoved(first!),
+  );
+  return largest.length === 0
+    ? `Some times shifted by less than ${NEGLIGIBLE_SECONDS * 1_000} ms.`
+    : `Other metrics: ${listFirst(largest)}.`;
+}
+
+/** The share by which a metric moved, from 0 for a negligible shift to 1. */
+export function measureMove({ figure, was, is }: MovedMetric): number {
+  if (typeof was !== 'number' || typeof is !== 'number' || was === is) return 1;
+  const difference = Math.abs(is - was);
+  return isTimeMetric(figure) && difference < NEGLIGIBLE_SECONDS ? 0 : difference / Math.max(was, is);
+}
+
+export function toMovedMetric({ name, column, was, is }: GridMove, seed: number): MovedMetric {
+  return { seed, figure: `${column} (${name})`, was: was ?? 'no end', is: is ?? 'no end', allowed: null };
 }
 
 /** Describes a deviation: `duplicated changed from 10 to 12 (allowed: 9 to 11)`. */

@@ -22,15 +22,23 @@ import {
   type MovedMetric,
   type RunMetrics,
 } from './report.ts';
-import { compareWithBaseline, describeColumns, describeMoved, describeVerdict } from './baseline-verdict.ts';
+import {
+  compareWithBaseline,
+  describeColumns,
+  describeMoved,
+  describeVerdict,
+  measureMove,
+  toMovedMetric,
+} from './baseline-verdict.ts';
 import { lacksBursts, findMovedBursts } from './bursts.ts';
 import { isOnlyRenamed } from './fingerprint.ts';
 import { listFlowShortfalls, matchConsumers } from './flow-changes.ts';
-import { listRegressions, listSetupRegressions } from './regressions.ts';
+import { isToleratedMove, listRegressions, listSetupRegressions } from './regressions.ts';
 import { listResilienceShortfalls } from './resilience-changes.ts';
 import { computeAllowedRange, baselineMetrics, hasWork, type Tolerances } from './tolerance.ts';
 import { describeUnmatchedCases } from './unmatched-cases.ts';
-import { correctEntry, METRICS_REVISION, omitUneditedGaps } from './corrections.ts';
+import { correctEntry, METRICS_REVISION, OVERSTATED_COLUMNS } from './corrections.ts';
+import { hasSameSeeds, listGridMoves, storeCells } from './grid-moves.ts';
 import { addChangesSince } from './failure-opening.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { type CaseIdentity, compareCases, findSameCase, toCaseName } from './case-identity.ts';
@@ -79,6 +87,9 @@ export class Baseline {
   private casesWithoutRoutes = 0;
   private casesWithoutOutages = 0;
   private casesWithoutResilience = 0;
+  private casesWithoutCells = 0;
+  private casesWithOtherSeeds = 0;
+  private outdatedCases = 0;
   private readonly columnsNotCompared = new Set<string>();
 
   /** Throws UsageError. */
@@ -120,10 +131,11 @@ export class Baseline {
   private compare(
     file: string,
     stored: BaselineEntry,
-    report: CaseReport,
+    { matches_baseline: _ofShard, ...report }: CaseReport,
     replay: ((seed: number) => string) | null,
   ): CaseReport {
-    const { entry, corrected } = correctEntry(omitUneditedGaps(stored, report), report);
+    const { entry, corrected, isOutdated } = correctEntry(stored, report);
+    if (isOutdated && stored.fingerprint !== undefined) this.outdatedCases += 1;
     const known = new Map(entry.runs.map((run) => [run.seed, run]));
     const moved: MovedMetric[] = [];
     const pairs: (readonly [BaselineRun, RunMetrics])[] = [];
@@ -146,14 +158,27 @@ export class Baseline {
       else if (metrics.length + bursts.length + corrected.length === 0) hashesMoved += 1;
     }
     if (pairs.length === 0) return { ...report, moved, not_in_baseline: true };
+    const gridMoves = listGridMoves(entry, report);
+    const grid = gridMoves.filter((move) => !isToleratedMove(move, this.tolerances));
+    moved.push(...grid.map((move) => toMovedMetric(move, pairs[0]![1].seed)));
     const comparison = compareWithBaseline(pairs, isOnlyRenamed(entry.fingerprint, report.fingerprint), {
       shortfalls: this.compareSetups(entry, report),
+      grid,
+      doubtfulGains: isOutdated ? OVERSTATED_COLUMNS : [],
       allowsForRates: entry.resilience !== undefined && report.survival !== undefined,
       excusesPoison: entry.resilience?.routes !== undefined && report.survival !== undefined,
     });
     for (const column of comparison.not_compared) this.columnsNotCompared.add(column);
+    const isMatch =
+      hasSameSeeds(entry, report) &&
+      entry.cells?.length === report.survival?.cells.length &&
+      [moved, gridMoves, corrected, comparison.columns, comparison.not_compared].every(
+        ({ length }) => length === 0,
+      ) &&
+      comparison.shortfalls === undefined;
     const compared = {
       ...report,
+      ...(isMatch && { matches_baseline: true as const }),
       notes: [...report.notes, ...describeCorrections(corrected)],
       moved,
       comparison,
@@ -163,17 +188,21 @@ export class Baseline {
     const regressions = failsOnChange
       ? listSetupRegressions(comparison)
       : listRegressions(comparison, pairs, this.tolerances);
-    if (regressions.length === 0 && hashesMoved > 0) {
+    if (regressions.length + gridMoves.length + comparison.columns.length === 0 && hashesMoved > 0) {
       this.hashesMoved += hashesMoved;
       this.casesWithMovedHash.push(file);
     }
     if (regressions.length === 0 && !(failsOnChange && moved.length > 0)) return passCase(compared);
     // No metric shows how the cluster ends, that a fault is idle, or who gets what.
-    if (moved.length === 0) moved.push(...regressions.map((each) => ({ seed: pairs[0]![1].seed, ...each })));
+    if (moved.length === grid.length)
+      moved.push(...regressions.map((each) => ({ seed: pairs[0]![1].seed, ...each })));
     return failCase(compared, replay);
   }
 
-  private compareSetups(entry: BaselineEntry, { flows, survival }: CaseReport): readonly BaselineShortfall[] {
+  private compareSetups(entry: BaselineEntry, report: CaseReport): readonly BaselineShortfall[] {
+    const { flows, survival } = report;
+    if (entry.resilience && survival && !hasSameSeeds(entry, report)) this.casesWithOtherSeeds += 1;
+    else if (entry.resilience?.outages && entry.cells === undefined) this.casesWithoutCells += 1;
     if (entry.flows === undefined && flows !== undefined) this.casesWithoutFlows += 1;
     if (entry.resilience === undefined && survival !== undefined) this.casesWithoutResilience += 1;
     if (entry.resilience && entry.resilience.routes === undefined) this.casesWithoutRoutes += 1;
@@ -205,8 +234,15 @@ export class Baseline {
         this.was.version === version
           ? ''
           : ` (${file} was written by Watership ${this.was.version}; this is ${version})`;
+      const isPartial =
+        this.casesWithoutCells +
+          this.casesWithOtherSeeds +
+          this.casesWithoutOutages +
+          this.casesWithoutResilience >
+        0;
+      const outcome = Object.keys(this.tolerances).length > 0 ? 'are within their tolerance' : 'match';
       notes.push(
-        `the trace hash of ${formatCounted(this.hashesMoved, 'run')} changed, but all metrics match${made}: ${where}`,
+        `the trace hash of ${formatCounted(this.hashesMoved, 'run')} changed, but ${isPartial ? 'the compared' : 'all'} metrics ${outcome}${made}: ${where}`,
       );
     }
     if (this.unknownRuns > 0)
@@ -242,6 +278,18 @@ export class Baseline {
     if (this.casesWithoutOutages > 0)
       notes.push(
         `the outages under the faults of "survives" were compared only in part in ${formatCounted(this.casesWithoutOutages, 'scenario')} recorded by an earlier version, which missed some, such as those of several instances: use --update`,
+      );
+    if (this.casesWithoutCells > 0)
+      notes.push(
+        `only the worst figures of the grid were compared in ${formatCounted(this.casesWithoutCells, 'scenario')} recorded by an earlier version: use --update`,
+      );
+    if (this.casesWithOtherSeeds > 0)
+      notes.push(
+        `the cells of the grid were not compared in ${formatCounted(this.casesWithOtherSeeds, 'scenario')} recorded with other seeds`,
+      );
+    if (this.outdatedCases > 0)
+      notes.push(
+        `Watership has corrected some counts and waits since it recorded ${formatCounted(this.outdatedCases, 'edited scenario')}: to see the effect of the edit alone, use --update without it`,
       );
     const gone = complete ? this.goneEntries(this.was, files).length : 0;
     if (gone > 0)
@@ -280,6 +328,7 @@ export class Baseline {
           revision: METRICS_REVISION,
           flows,
           resilience: survival?.resilience,
+          cells: survival && storeCells(survival),
           settings,
           risks: coverage?.risks?.flatMap(({ subjects = [] }) => subjects),
           runs: runs.map(({ seed, trace_hash, figures: metrics, bursts, scorecard, faults }) => ({
@@ -315,13 +364,11 @@ export class Baseline {
   }
 }
 
-const CORRECTIONS_SHOWN = 4;
-
 function describeCorrections(corrected: readonly string[]): readonly string[] {
   if (corrected.length === 0) return [];
-  const more = corrected.length - CORRECTIONS_SHOWN;
-  const shown = `${corrected.slice(0, CORRECTIONS_SHOWN).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
-  return [`not judged, because the baseline predates a correction in Watership: ${shown}. Use --update`];
+  return [
+    `not judged, because the baseline predates a correction in Watership: ${corrected.join(', ')}. Use --update`,
+  ];
 }
 
 type ComparedCase = CaseReport & {
@@ -340,7 +387,7 @@ function failCase(
     status: report.status === 'passed' ? 'failed' : report.status,
     // Following this note would make the changed flows the expected ones.
     notes: report.notes.filter((_, nth) => nth !== flowsNote),
-    findings: [...report.findings, ...toFindings(report.moved, replay)],
+    findings: [...report.findings, ...toFindings(report, replay)],
     comparison: { ...report.comparison, ...(rerun !== undefined && { replay: rerun }) },
   };
 }
@@ -349,7 +396,7 @@ function failCase(
 function passCase(compared: ComparedCase): CaseReport {
   const { comparison, ...report } = compared;
   const addNote = (note: string): CaseReport => ({ ...compared, notes: [...report.notes, note] });
-  const found = describeVerdict({ ...compared, findings: toFindings(report.moved, null) });
+  const found = describeVerdict(compared);
   if (found !== null && found.verdict !== 'worse')
     return report.status === 'passed'
       ? addNote(`${found.label}: ${found.text} --update accepts this.`)
@@ -375,15 +422,21 @@ const impacts = [
 
 /** Returns a finding for each metric, in line 1 of the file, because no line belongs to the baseline. */
 function toFindings(
-  moved: readonly MovedMetric[],
+  { moved, comparison: { grid = [] } }: ComparedCase,
   replay: ((seed: number) => string) | null,
 ): readonly TestFinding[] {
   const findings = new Map<string, TestFinding>();
   const rank = ({ figure: metric }: MovedMetric): number =>
     impacts.includes(metric) ? impacts.indexOf(metric) : impacts.length;
-  for (const each of moved.toSorted((a, b) => rank(a) - rank(b))) {
+  for (const each of moved.toSorted((a, b) => rank(a) - rank(b) || measureMove(b) - measureMove(a))) {
     const { figure: metric, seed } = each;
-    const details = { message: describeMoved(each), seed, seeds: 1, replay: replay?.(seed) ?? null };
+    const cell = grid.find((move) => toMovedMetric(move, seed).figure === metric)?.cell;
+    const details = {
+      message: describeMoved(each),
+      seed: cell ? null : seed,
+      seeds: 1,
+      replay: cell?.replay ?? replay?.(seed) ?? null,
+    };
     addFinding(findings, metric, { kind: 'moved', line: 1, column: 1, excerpt: '', ...details });
   }
   return [...findings.values()];

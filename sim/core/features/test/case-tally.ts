@@ -241,6 +241,7 @@ export class CaseTally {
       ...(settings && { settings }),
       ...this.explain(),
       notes: suggestion === null ? notes : [...notes, suggestion.note],
+      ...(suggestion && { suggestion: suggestion.note }),
       ...(suggestion?.declaresFlows && { flows_note: notes.length }),
       ...(causes.length > 0 && { column_causes: causes }),
       ...(isEmpty(expect) && this.worstRun && { headline: toHeadline(this.worstRun) }),

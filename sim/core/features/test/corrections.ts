@@ -4,7 +4,7 @@
  */
 import type { RunResult } from '../../analysis/result/result.ts';
 import { measureOutage, omitQueueWaits } from '../../analysis/result/waits.ts';
-import { formatOutage } from '../../analysis/words/key-metrics.ts';
+import { formatScorecardCell, type ScorecardColumn } from '../../analysis/verdict/index.ts';
 import type { ChaosVerb } from '../../scenario/chaos/actions.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -14,9 +14,20 @@ import type { CaseReport, RunMetrics } from './report.ts';
 import { computeFormerFingerprint } from './former-kubectl.ts';
 import type { ChaosRow } from '../../scenario/chaos/row-model.ts';
 import { computeFingerprintOnModel } from './former-defaults.ts';
+import { formatGridMove, hasSameFaults, hasSameSeeds, listGridMoves } from './grid-moves.ts';
+import { listKnownColumns, readScorecard } from './stored-scorecard.ts';
 
-/** Entries without it were written before 2.3.0, which wrote 2. */
-export const METRICS_REVISION = 3;
+/** Entries without it were written before 2.3.0, which wrote 2. 2.4.0 wrote 3. */
+export const METRICS_REVISION = 4;
+
+/** Earlier revisions could overstate these, so that a lower figure need not be the merit of an edit. */
+export const OVERSTATED_COLUMNS: readonly ScorecardColumn[] = [
+  'unroutable',
+  'stuck',
+  'parked',
+  'outage',
+  'not_recovered',
+];
 
 /** The verbs that 2.3.0 corrected. No later verb belongs here. */
 const CORRECTED_VERBS: ReadonlySet<ChaosVerb> = new Set(['rolling_restart', 'kubectl', 'amqp']);
@@ -59,56 +70,57 @@ export function buildCorrectionsField(
   return Object.keys(corrections).length === 0 ? {} : { corrections };
 }
 
-/** If nobody has edited the scenario, only the release can have moved the gaps that an earlier one stored. */
-export function omitUneditedGaps(entry: BaselineEntry, { fingerprint }: CaseReport): BaselineEntry {
-  const { resilience } = entry;
-  if (!resilience || resilience.outages || entry.fingerprint?.written !== fingerprint?.written) return entry;
-  const waits = Object.fromEntries(Object.keys(resilience.waits).map((kind) => [kind, {}]));
-  return { ...entry, resilience: { ...resilience, waits } };
+interface CorrectedEntry {
+  /** As this release would have recorded it, as far as that is known. */
+  readonly entry: BaselineEntry;
+  /** Each figure that differs from the stored one, in words. */
+  readonly corrected: readonly string[];
+  /** True if the scenario was edited since, so that a correction cannot be told from an effect of the edit. */
+  readonly isOutdated: boolean;
 }
 
-/** The entry as this release would have recorded it, and what differs, in words. */
-export function correctEntry(
-  entry: BaselineEntry,
-  report: CaseReport,
-): { readonly entry: BaselineEntry; readonly corrected: readonly string[] } {
-  const hadOtherDefaults =
-    (entry.revision ?? 0) < METRICS_REVISION &&
-    entry.fingerprint !== undefined &&
-    entry.fingerprint.written === report.runs[0]?.corrections?.fingerprint_on_model;
-  if (entry.revision !== undefined && !hadOtherDefaults) return { entry, corrected: [] };
-  const current = new Map(report.runs.map((run) => [run.seed, run]));
-  const fingerprints = [report.fingerprint?.written, report.runs[0]?.corrections?.former_fingerprint];
+export function correctEntry(entry: BaselineEntry, report: CaseReport): CorrectedEntry {
+  if ((entry.revision ?? 0) >= METRICS_REVISION) return { entry, corrected: [], isOutdated: false };
+  const { former_fingerprint: former, fingerprint_on_model: onModel } = report.runs[0]?.corrections ?? {};
+  // 2.4.0 had today's fingerprints, so there an earlier one means an edit.
+  const fingerprints = [report.fingerprint?.written, ...((entry.revision ?? 0) < 3 ? [former, onModel] : [])];
   // Only in a scenario that nobody has edited can a difference be put down to the release.
-  const isUnedited =
-    hadOtherDefaults ||
-    (entry.fingerprint !== undefined && fingerprints.includes(entry.fingerprint.written)) ||
-    entry.runs.some(({ seed, trace_hash: hash }) => current.get(seed)?.trace_hash === hash);
-  const corrected = new Map<string, string>();
+  const isUnedited = entry.fingerprint !== undefined && fingerprints.includes(entry.fingerprint.written);
+  if (!isUnedited && entry.revision !== undefined) return { entry, corrected: [], isOutdated: true };
+  const current = new Map(report.runs.map((run) => [run.seed, run]));
+  const runsAlike = entry.runs.some(({ seed, trace_hash: hash }) => current.get(seed)?.trace_hash === hash);
+  const changes = new Map<string, string>();
   const runs = entry.runs.map((stored) => {
     const now = current.get(stored.seed);
     if (now === undefined) return stored;
-    const run = hadOtherDefaults
-      ? { ...now, trace_hash: stored.trace_hash }
-      : correctRun(stored, now, isUnedited);
-    for (const [name, change] of listChanges(stored, run))
-      if (!corrected.has(name)) corrected.set(name, change);
+    const run = isUnedited ? { ...now, trace_hash: stored.trace_hash } : correctRun(stored, now, runsAlike);
+    for (const [name, change] of listChanges(stored, run)) if (!changes.has(name)) changes.set(name, change);
     return run;
   });
-  let { resilience } = entry;
-  // Every grid has freezes and partitions.
-  if (resilience && report.survival && isUnedited) {
-    const { scorecard, waits } = report.survival.resilience;
-    if (!areEqual(scorecard?.messages, resilience.scorecard?.messages))
-      corrected.set('the counts under faults', '');
-    resilience = { ...resilience, scorecard, waits };
-  }
+  const ofGrid = isUnedited || runsAlike ? correctGrid(entry, report) : null;
   return {
-    entry: { ...entry, runs, resilience },
-    corrected: [...corrected].map(([name, change]) => `${name} ${change}`.trimEnd()),
+    entry: { ...entry, runs, resilience: ofGrid?.resilience ?? entry.resilience },
+    corrected: [...[...changes].map((change) => change.join(' ').trimEnd()), ...(ofGrid?.corrected ?? [])],
+    isOutdated: !isUnedited,
   };
 }
 
+/** Null for a grid with other faults, which are no part of a fingerprint. */
+function correctGrid(entry: BaselineEntry, report: CaseReport) {
+  const [was, is] = [entry.resilience, report.survival?.resilience];
+  if (was === undefined || is === undefined || !hasSameFaults(was, is)) return null;
+  const { scorecard, waits, outages, latencies } = is;
+  const isItemised = was.outages !== undefined && hasSameSeeds(entry, report);
+  return {
+    resilience: { ...was, scorecard, waits, latencies, outages: was.outages && outages },
+    corrected:
+      isItemised || areEqual(scorecard?.messages, was.scorecard?.messages)
+        ? listGridMoves(entry, report).map(formatGridMove)
+        : ['the counts under faults'],
+  };
+}
+
+/** For a run from before 2.3.0 whose scenario has no fingerprint, or another one. */
 function correctRun(stored: BaselineRun, now: RunMetrics, isUnedited: boolean): BaselineRun {
   const { outage_seconds: addedSeconds = 0, jobs, steps, model, nemesis } = now.corrections ?? {};
   if (stored.trace_hash !== now.trace_hash && (nemesis || ((steps || model) && isUnedited)))
@@ -165,14 +177,16 @@ function listChanges(
   was: BaselineRun,
   is: BaselineRun,
 ): readonly (readonly [name: string, change: string])[] {
-  const read = ({
-    scorecard,
-    figures: metrics,
-    faults,
-  }: BaselineRun): Readonly<Record<string, string | number | null>> => ({
-    ...(was.scorecard && scorecard && { ...scorecard.messages, outage: formatOutage(scorecard.outage) }),
-    ...(was.faults && faults && { 'idle faults': faults.idle }),
-    ...metrics,
+  const read = (run: BaselineRun): Readonly<Record<string, string | number | null>> => ({
+    ...(was.scorecard &&
+      Object.fromEntries(
+        listKnownColumns(was).map((column) => [
+          column,
+          formatScorecardCell([readScorecard(run)], column).text,
+        ]),
+      )),
+    ...(was.faults && run.faults && { 'idle faults': run.faults.idle }),
+    ...run.figures,
   });
   const before = read(was);
   const after = read(is);

@@ -1,5 +1,4 @@
 /** A test run for a terminal: a line for each case as it ends, then everything that failed, then the sums. */
-import { formatCounted } from '../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../analysis/words/printable.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { labelAdvice } from '../../document/advice.ts';
@@ -21,11 +20,10 @@ import {
 import type { Inline, TextTone } from '../../document/document.ts';
 import type { Problem } from '../../scenario/problem.ts';
 import { describeMoved, describeVerdict } from './baseline-verdict.ts';
-import type { CaseReport, Durations, FileReport, RunSummary, TestReport } from './report.ts';
+import type { CaseReport, Durations, FileReport, RunSummary, TestFinding, TestReport } from './report.ts';
 import { describeSurvival } from './survival-report.ts';
 import {
   formatBaselineCounts,
-  formatCaseRemark,
   formatCellName,
   formatCounts,
   formatExplanationLines,
@@ -39,10 +37,12 @@ import {
   listReplays,
   listShownFindings,
   statuses,
+  summariseCase,
   sumReport,
 } from './wording.ts';
+import { listAssumedLines } from '../../analysis/words/assumed.ts';
 import { describeAssumed } from '../../document/assumed.ts';
-import { describeOpening, listFurtherFindings } from './failure-opening.ts';
+import { describeMoves, describeOpening, isAmongMoves, listFurtherFindings } from './failure-opening.ts';
 
 /** The rest are only counted. */
 const FINDINGS_MAX = 12;
@@ -57,16 +57,11 @@ export function describeInvalidFile({ file }: FileReport): Blocks {
 
 export function describeCase(file: string, report: CaseReport, durations: Durations): Blocks {
   const ms = durations.of(file, report);
-  const name = [file, formatCellName(report), formatCaseRemark(report)]
-    .filter((part) => part !== '')
-    .join('  ');
+  const name = [file, formatCellName(report), summariseCase(report)].filter((part) => part !== '').join('  ');
   const mark = tint(chooseCaseTone(report), statuses[findShownStatus(report)].mark);
-  return paragraph([
-    ' ',
-    mark,
-    ` ${name}`,
-    ...(ms === null ? [] : ['  ', tint('muted', formatDuration(ms))]),
-  ]);
+  const line = [' ', mark, ` ${name}`];
+  const duration = ms === null ? [] : ['  ', tint('muted', `(${formatDuration(ms)})`)];
+  return [only('brief', paragraph(line)), only('full', paragraph([...line, ...duration]))];
 }
 
 /** An unchecked case cannot fail, so its headline is all that it has to say. */
@@ -89,14 +84,8 @@ export function chooseCaseTone(report: CaseReport): TextTone {
 
 /** `bugNotice` follows a case with an internal error. */
 export function describeTestRun(report: TestReport, durations: Durations, bugNotice: string): Blocks {
-  const { files, notes } = report;
-  const describeNote = (...parts: readonly string[]): Blocks =>
-    group(
-      paragraph([
-        tint('unsure', 'note'),
-        ...parts.map((part) => `  ${toExcerpt(part, NOTE_CHARACTERS_MAX)}`),
-      ]),
-    );
+  const { files } = report;
+  const isAlone = files.flatMap(({ cases }) => cases).length === 1;
   return [
     files.map(({ file, cases }) => cases.map((own) => describeUnchecked(file, own))),
     files.map((each) => [
@@ -107,55 +96,50 @@ export function describeTestRun(report: TestReport, durations: Durations, bugNot
         ),
       each.cases
         .filter((own) => own.findings.length > 0 || !isGood(own))
-        .map((own) => describeFailure(each.file, own, bugNotice)),
+        .map((own) => describeFailure(each.file, own, isAlone, bugNotice)),
     ]),
-    describePasses(report),
-    listCaseNotes(report).map(({ names, note }) => describeNote(names, note)),
-    notes.map((note) => describeNote(note)),
+    files.map(({ file, cases }) => cases.map((own) => keepInDetails(!isAlone, describePass(file, own)))),
+    group(only('brief', describeNotes(report, !isAlone)), only('full', describeNotes(report, false))),
     describeSums(report, durations),
   ];
 }
 
-/** In a large suite, the grids that passed would bury the rest. */
-const PASSED_GRIDS_MAX = 3;
-
-/** A pass that rests on guesses is always shown. */
-function describePasses({ files }: TestReport): Blocks {
-  const passes = files.flatMap(({ file, cases }) => cases.filter(isGood).map((own) => ({ file, own })));
-  const hasRoom = passes.filter(({ own }) => own.survival !== undefined).length <= PASSED_GRIDS_MAX;
-  const abridge = (blocks: Blocks): Blocks => (hasRoom ? blocks : only('full', blocks));
-  return passes.map(({ file, own }) => {
-    const hasGrid = own.survival !== undefined;
-    const title = [tint('good', hasGrid ? ' SURVIVES ' : ' PASSED '), ` ${nameCase(file, own)}`];
-    if (own.assumed === undefined || isUnchecked(own))
-      return hasGrid && abridge(section({ title }, describeSurvival(own)));
-    return section({ title }, describeAssumed(own), abridge(describeSurvival(own)));
-  });
+function keepInDetails(isHidden: boolean, ...blocks: readonly Blocks[]): Blocks {
+  return isHidden ? only('full', blocks) : blocks;
 }
 
-/** A note that more cases share is shown once. */
-const SAME_NOTES_MAX = 3;
+function describePass(file: string, report: CaseReport): Blocks {
+  if (findShownStatus(report) !== 'passed') return null;
+  const title = [tint('good', report.survival ? ' SURVIVES ' : ' PASSED '), ` ${nameCase(file, report)}`];
+  return section({ title }, describeAssumed(report), describeSurvival(report));
+}
 
-function listCaseNotes({ files }: TestReport): readonly { readonly names: string; readonly note: string }[] {
+const NAMES_MAX = 2;
+
+/** Each note once, with the cases that have it. `isQuiet`: passes have no sections, which would state their guesses. */
+function describeNotes({ files, notes }: TestReport, isQuiet: boolean): Blocks {
+  const listNotes = (report: CaseReport): readonly string[] => [
+    ...(isQuiet && findShownStatus(report) === 'passed' ? listAssumedLines(report) : []),
+    ...report.notes.filter((note) => note !== report.suggestion || (isGood(report) && !isQuiet)),
+  ];
   const all = files.flatMap(({ file, cases }) =>
-    cases.flatMap((own) => own.notes.map((note) => ({ names: nameCase(file, own), note }))),
+    cases.flatMap((own) => listNotes(own).map((note) => ({ name: nameCase(file, own), note }))),
   );
-  const byNote = groupBy(all, ({ note }) => note);
-  return all.flatMap((each) => {
-    const same = byNote.get(each.note)!;
-    if (same.length <= SAME_NOTES_MAX) return each;
-    return each === same[0] ? { ...each, names: `${each.names} and ${same.length - 1} more` } : [];
+  const ofCases = [...groupBy(all, ({ note }) => note)].map(([note, own]) => {
+    const names = own.map(({ name }) => name);
+    return [names.length > NAMES_MAX ? `${names[0]} and ${names.length - 1} more` : names.join(', '), note];
   });
+  return [...ofCases, ...notes.map((note) => [note])].map((parts) =>
+    paragraph([tint('unsure', 'note'), ...parts.map((part) => `  ${toExcerpt(part, NOTE_CHARACTERS_MAX)}`)]),
+  );
 }
 
 function nameCase(file: string, report: CaseReport): string {
   return `${file} ${formatCellName(report)}`.trim();
 }
 
-/** The summary of a case, and its findings with their lines of the file. Findings look like errors of a file. */
-function describeFailure(file: string, report: CaseReport, bugNotice: string): Blocks {
-  const { story: summary, status } = report;
-  const own = listFurtherFindings(report);
+/** Findings look like errors of a file. */
+function describeFindings(file: string, report: CaseReport, own: readonly TestFinding[]): Blocks {
   const problems = own.slice(0, FINDINGS_MAX).map((finding, nth): Problem => {
     const message = toExcerpt(formatFinding(finding, report), 2 * SENTENCE_CHARACTERS_MAX);
     // The problems of a grid share one line, which is quoted below the last of them.
@@ -163,21 +147,40 @@ function describeFailure(file: string, report: CaseReport, bugNotice: string): B
     const { line, column, excerpt } = finding;
     return { kind: 'invalid', file, line, column, message, excerpt: isQuotedLater ? '' : excerpt };
   });
+  return [{ kind: 'problems', problems }, countRest(own.length - FINDINGS_MAX)];
+}
+
+/** The edit, the figures that moved or else the failed expectations, the cause, and the command. */
+function describeFailure(file: string, report: CaseReport, isAlone: boolean, bugNotice: string): Blocks {
+  const { story: summary, status, comparison } = report;
+  const findings = listFurtherFindings(report);
+  const isRegression = describeVerdict(report)?.verdict === 'worse';
+  const isStated =
+    summary?.fault !== undefined ||
+    (isRegression && comparison!.columns.some(({ change }) => change === 'worse'));
   const label = tint(chooseCaseTone(report), ` ${nameFailure(report).toUpperCase()} `);
-  const grid = group(describeSurvival(report));
-  const ofProblems: Blocks = [{ kind: 'problems', problems }, countRest(own.length - FINDINGS_MAX)];
   const cell = summary?.fault === undefined ? '' : `, worst with the fault ${summary.fault}`;
   return section(
     { title: [label, ` ${nameCase(file, report)}${cell}`] },
     describeOpening(report),
-    summary && describeRunSummary(summary),
     describeBaseline(report),
+    summary && describeRunSummary(summary, { omitsHeadline: isStated }),
     describeAssumed(report),
-    // Unless a cell is explained, the grid would hide what failed.
-    summary?.fault === undefined ? [ofProblems, grid] : [grid, ofProblems],
-    describeAcceptance(report),
+    only(
+      'brief',
+      describeFindings(
+        file,
+        report,
+        findings.filter((each) => !isAmongMoves(each, report)),
+      ),
+    ),
+    only('full', describeFindings(file, report, findings)),
+    // The way out of a regression is to undo the edit.
+    keepInDetails(isRegression, describeAcceptance(report)),
     only('full', listDeviations(report).map(paragraph)),
     listShownReplays(report).map((text) => command('Rerun', text)),
+    isAcceptable(report) && field('Next', '--update accepts this as the new baseline.'),
+    keepInDetails(!isAlone && comparison !== undefined, group(describeSurvival(report))),
     status === 'defect' && paragraph(bugNotice),
   );
 }
@@ -201,31 +204,37 @@ const VERDICT_TONES = { worse: 'bad', better: 'good', changed: 'unsure' } as con
 function describeBaseline(report: CaseReport): Blocks {
   const found = describeVerdict(report);
   if (found === null) return null;
-  const { verdict, label, text, why } = found;
-  const metrics = formatCounted(new Set(report.moved!.map(({ figure: metric }) => metric)).size, 'metric');
-  const isOnlySetup = report.moved!.every(({ figure }) => figure === 'flow' || figure === 'resilience');
-  // A new baseline would not fix a failed expectation.
-  const isAcceptable = verdict !== 'worse' && report.findings.every(({ kind }) => kind === 'moved');
-  const accept = isAcceptable ? '--update accepts this as the new baseline. ' : '';
+  const { verdict, label, textBesideGrid: text, why } = found;
   return [
-    { kind: 'verdict', label, text, tone: VERDICT_TONES[verdict] },
+    text !== '' && { kind: 'verdict', label, text, tone: VERDICT_TONES[verdict] },
+    describeMoves(report),
     report.story === null && field('Why', '', why.map(paragraph)),
-    !isOnlySetup &&
-      only('brief', field('More', [tint('muted', `${accept}--details lists the ${metrics} that moved.`)])),
   ];
 }
 
+/** A new baseline would not fix a failed expectation. */
+function isAcceptable(report: CaseReport): boolean {
+  const { verdict = 'worse' } = describeVerdict(report) ?? {};
+  return verdict !== 'worse' && report.findings.every(({ kind }) => kind === 'moved');
+}
+
 /** What happened, why, and what to do. Summaries of earlier versions have only sentences. */
-export function describeRunSummary(summary: RunSummary, { asFields = false } = {}): Blocks {
+export function describeRunSummary(
+  summary: RunSummary,
+  { asFields = false, omitsHeadline = false } = {},
+): Blocks {
   const { answer } = summary;
   if (answer === undefined)
     return formatExplanationLines(summary).map((text) => paragraph(toExcerpt(text, SENTENCE_CHARACTERS_MAX)));
   const { verdict, label = verdict, in_short: text, do_this: advice } = answer;
   return [
     // Under the heading of a failed expectation, a second verdict would draw the eye away.
-    asFields
-      ? field('Outcome', text)
-      : { kind: 'verdict', label, text, tone: chooseTone({ ...answer, gravity: 'good' }) },
+    keepInDetails(
+      omitsHeadline,
+      asFields
+        ? field('Outcome', text)
+        : { kind: 'verdict', label, text, tone: chooseTone({ ...answer, gravity: 'good' }) },
+    ),
     field('Why', answer.why),
     field(labelAdvice(answer.advice_kind), asFields ? stressFirstSentence(advice) : advice),
     listRemarks(summary).map(paragraph),

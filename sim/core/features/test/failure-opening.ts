@@ -1,8 +1,18 @@
 /** What every reporter says first about a failure: the risks behind it, and what changed since the baseline. */
-import { abridge, type Blocks, field, literal, only, paragraph, TERMINAL } from '../../document/blocks.ts';
-import { announceRisks, abridgeRisks } from '../survival/index.ts';
+import {
+  abridge,
+  type Blocks,
+  code,
+  countRest,
+  field,
+  literal,
+  only,
+  paragraph,
+  TERMINAL,
+} from '../../document/blocks.ts';
+import { announceRisks, abridgeRisks, formatFaultId } from '../survival/index.ts';
 import type { BaselineEntry } from './baseline-file.ts';
-import type { CaseReport } from './report.ts';
+import type { CaseReport, TestFinding } from './report.ts';
 import { formatChangedSetting, listChangedSettings } from './settings.ts';
 
 /** More would push the damage off the first screen. */
@@ -24,6 +34,27 @@ export function describeOpening({
     only('page', ofPage),
     field('Edited', '', abridge(lines, CHANGES_MAX)),
   ];
+}
+
+/** The figures of the grid that differ from the baseline. */
+export function describeMoves({ comparison }: CaseReport): Blocks {
+  const grid = comparison?.grid ?? [];
+  const width = Math.max(...grid.map(({ name }) => name.length));
+  const lines = grid.map(({ name, text }) => `${name.padEnd(width)}  ${text}`);
+  const first = [code(lines.slice(0, CHANGES_MAX)), countRest(lines.length - CHANGES_MAX)];
+  return field('Moved', '', only(['brief', 'page'], first), only('full', code(lines)));
+}
+
+/** True if `Moved` has all the damage of the finding's cell. An outage fails by a limit, which only the finding names. */
+export function isAmongMoves({ fault }: TestFinding, { comparison, survival }: CaseReport): boolean {
+  const shown = comparison?.grid?.slice(0, CHANGES_MAX).filter(({ cell }) => cell.fault === fault) ?? [];
+  const failed =
+    survival?.cells.find(({ fault: kind, node }) => formatFaultId({ kind, node }) === fault)
+      ?.failed_columns ?? [];
+  return (
+    failed.length > 0 &&
+    failed.every((each) => each !== 'outage' && shown.some(({ column }) => column === each))
+  );
 }
 
 function formatGuesses(guesses: readonly string[]): string {

@@ -6,10 +6,14 @@ import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { redactSource } from '../../scenario/redaction/scenario-text.ts';
 import { formatCellVerdict, formatFaultId, SurvivalCheck } from '../survival/index.ts';
 import type { CaseReport } from './report.ts';
+import { compareRunsByImpact } from '../../analysis/verdict/index.ts';
+import { describeVerdict } from './baseline-verdict.ts';
+import { readScorecard } from './stored-scorecard.ts';
 import { readCellOutcome } from './survival-report.ts';
 
 /** Null for a case without a grid. */
-export function describeOpenableGrid({ survival }: CaseReport, plan: PlannedSet): OpenableGrid | null {
+export function describeOpenableGrid(report: CaseReport, plan: PlannedSet): OpenableGrid | null {
+  const { survival } = report;
   const staged = survival === undefined ? [] : new SurvivalCheck(plan).cells;
   if (survival === undefined || staged.length === 0) return null;
   // A page runs no code of the user's.
@@ -26,5 +30,19 @@ export function describeOpenableGrid({ survival }: CaseReport, plan: PlannedSet)
       opened: isPlayable ? toExperiment(plan.file, source, seed, formatCellValues(scenario.matrix)) : null,
     };
   });
-  return { cells, files: isPlayable ? staged[0]!.scenario.source.files : undefined };
+  return {
+    cells,
+    worst: findWorstFault(report),
+    files: isPlayable ? staged[0]!.scenario.source.files : undefined,
+  };
+}
+
+/** The cell that a failure is about, or else the one with the most damage. */
+function findWorstFault(report: CaseReport): string {
+  const { fault: kind, node } = report.survival!.cells.toSorted(
+    (a, b) =>
+      Number(b.verdict === 'failed') - Number(a.verdict === 'failed') ||
+      compareRunsByImpact(readScorecard(b), readScorecard(a)),
+  )[0]!;
+  return report.story?.fault ?? describeVerdict(report)?.cell?.fault ?? formatFaultId({ kind, node });
 }

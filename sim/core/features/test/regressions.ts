@@ -1,6 +1,6 @@
 /** What fails a test under `--fail-on worse`. */
 import { formatScorecardCell, type ScorecardColumn } from '../../analysis/verdict/index.ts';
-import type { BaselineComparison, MovedMetric } from './report.ts';
+import type { BaselineComparison, GridMove, MovedMetric } from './report.ts';
 import { OLDER_COUNTS, readScorecard, type BaselinePair, type StoredRun } from './stored-scorecard.ts';
 import { computeAllowedRange, type Tolerances } from './tolerance.ts';
 
@@ -42,12 +42,23 @@ function isTolerated(
 ): boolean {
   if (column === 'ends') return false;
   const read = (run: StoredRun): number | null => formatScorecardCell([readScorecard(run)], column).value;
-  const metrics =
-    column === 'outage'
-      ? ['longest_without_confirm', 'longest_without_delivery']
-      : [OLDER_COUNTS[column] ?? column];
-  return metrics.some(
+  return listRelatedMetrics(column).some(
     (metric) =>
       (read(after) ?? Infinity) <= (computeAllowedRange(metric, read(before), tolerances)?.[1] ?? Infinity),
   );
+}
+
+/** True if the move is within the tolerance of the metric that measures the same, in either direction. */
+export function isToleratedMove({ column, was, is }: GridMove, tolerances: Tolerances): boolean {
+  if (column === 'ends' || was === null || is === null) return false;
+  return listRelatedMetrics(column).some((metric) => {
+    const [least, most] = computeAllowedRange(metric, was, tolerances)!;
+    return is >= least && is <= most;
+  });
+}
+
+function listRelatedMetrics(column: ScorecardColumn): readonly string[] {
+  return column === 'outage'
+    ? ['longest_without_confirm', 'longest_without_delivery']
+    : [OLDER_COUNTS[column] ?? column];
 }

@@ -120,8 +120,22 @@ const shortfall = z.strictObject({
   was: z.number(),
   is: z.number(),
   text: z.string(),
+  /** The column of the grid that it is about. */
+  column: column.optional(),
   /** The cell of `survives` that shows it, as for `--fault`, and the cause there. */
   cell: z.strictObject({ fault: z.string(), replay: z.string(), why: z.string().optional() }).optional(),
+});
+
+/** A figure of the grid that differs from the baseline. An outage without an end is null. */
+const gridMove = z.strictObject({
+  /** The cell, its row, or `worst fault`: the smallest part of the grid that both have. */
+  name: z.string(),
+  column,
+  was: z.number().nullable(),
+  is: z.number().nullable(),
+  text: z.string(),
+  /** The worst cell of that part, as for `--fault`. */
+  cell: z.strictObject({ fault: z.string(), replay: z.string() }),
 });
 
 /** The scorecards of a case beside those of its baseline. Only with `--fail-on worse` does it decide on failure. */
@@ -140,6 +154,8 @@ const comparison = z.strictObject({
       text: z.string(),
     }),
   ),
+  /** What moved under the faults of `survives`, the largest first. Absent if nothing did. */
+  grid: z.array(gridMove).optional(),
   /** Absent if there are none. Any of them makes the verdict `worse`. */
   shortfalls: z.array(shortfall).optional(),
   /** Present if only names or their order have changed. */
@@ -232,9 +248,13 @@ const caseReport = z.strictObject({
   moved: z.array(moved).nullable(),
   /** Only if the baseline has none of its runs, so that nothing was compared. */
   not_in_baseline: z.literal(true).optional(),
+  /** Only if the baseline has all of its runs and cells, and no figure differs. */
+  matches_baseline: z.literal(true).optional(),
   notes: z.array(z.string()),
   /** The index of the note that suggests expecting the flows of this run. */
   flows_note: z.int().min(0).optional(),
+  /** The note that suggests further expectations. */
+  suggestion: z.string().optional(),
   /** What the scenario guesses. Absent if nothing. */
   assumed: z.array(z.string()).optional(),
   /** Summary of the first seed that did not pass; null if all passed. */
@@ -333,6 +353,7 @@ export type Resilience = SurvivalReport['resilience'];
 export type ChangedSetting = ReadonlyDeep<z.infer<typeof changedSetting>>;
 export type MovedMetric = ReadonlyDeep<z.infer<typeof moved>>;
 export type BaselineComparison = ReadonlyDeep<z.infer<typeof comparison>>;
+export type GridMove = ReadonlyDeep<z.infer<typeof gridMove>>;
 export type BaselineShortfall = ReadonlyDeep<z.infer<typeof shortfall>>;
 export type ScenarioFingerprint = ReadonlyDeep<z.infer<typeof fingerprint>>;
 export type TestFinding = ReadonlyDeep<z.infer<typeof finding>>;

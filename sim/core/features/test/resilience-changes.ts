@@ -128,12 +128,8 @@ function listNewImpacts(
   return countColumns.flatMap((column) => {
     if (known!.includes(column) || !damaged!.includes(column)) return [];
     const is = readScorecard(after)[column];
-    return toShortfall(
-      0,
-      is,
-      `${formatCounted(is, 'message')} ${column} under the added faults (was 0)`,
-      findTellingCell(cells, column),
-    );
+    const text = `${formatCounted(is, 'message')} ${column} under the added faults (was 0)`;
+    return { ...toShortfall(0, is, text, findTellingCell(cells, column)), column };
   });
 }
 

@@ -43,11 +43,12 @@ import {
   isInvalid,
   isUnchecked,
   statuses,
+  summariseCase,
   sumReport,
 } from './wording.ts';
 import { describeAssumed } from '../../document/assumed.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
-import { describeOpening, listFurtherFindings } from './failure-opening.ts';
+import { describeMoves, describeOpening, listFurtherFindings } from './failure-opening.ts';
 
 export interface SuiteCase {
   readonly file: string;
@@ -213,7 +214,8 @@ function findLeadingFinding(report: CaseReport): TestFinding | undefined {
 /** What a case failed on: an expectation that did not hold, or else its baseline. */
 function describeLead(report: CaseReport): string {
   const first = findLeadingFinding(report);
-  if (first === undefined) return describeVerdict(report)?.text ?? capitalise(formatCaseRemark(report));
+  if (first === undefined)
+    return describeVerdict(report)?.textBesideGrid || capitalise(formatCaseRemark(report));
   const isSentence = first.subject !== undefined || first.fault !== undefined;
   const isExpectation = first.kind === 'expectation' && report.status === 'failed' && !isSentence;
   return `${isExpectation ? 'Expected ' : ''}${formatFinding(first, report)}`;
@@ -245,12 +247,14 @@ function describeFailure(entry: SuiteEntry): Blocks {
       ' ',
       literal(first === undefined ? file : `${file}:${first.line}`),
     ]),
-    describeCells(entry),
     describeOpening(report),
-    report.story && describeRunSummary(report.story, { asFields: true }),
+    describeMoves(report),
+    describeCells(entry),
+    report.story &&
+      describeRunSummary(report.story, { asFields: true, omitsHeadline: report.story.fault !== undefined }),
     field('Also failed', '', bullets(others.map((each) => formatFinding(each, report)))),
     ofBaseline === null
-      ? field('Baseline', verdict === null ? '' : `${verdict.label}: ${verdict.text}`)
+      ? field('Baseline', verdict?.textBesideGrid ? `${verdict.label}: ${verdict.textBesideGrid}` : '')
       : field('Why', '', ofBaseline.why.map(paragraph)),
     describeRuns(entry),
     details(
@@ -266,14 +270,19 @@ function describeCells({ report, number, opensCells }: SuiteEntry): Blocks {
   if (!opensCells) return describeSurvival(report);
   return [
     describeSurvival(report, (cell) => `scenario=${number}&fault=${encodeURIComponent(formatFaultId(cell))}`),
-    paragraph([tint('muted', 'Select a cell to see the timelines of its run.')]),
+    paragraph([
+      tint(
+        'muted',
+        'Select a cell to see the timelines of its run. Consumers are frozen briefly before each fault, so that it meets a backlog.',
+      ),
+    ]),
   ];
 }
 
 function describeSurvivor(entry: SuiteEntry): Blocks {
   const { file, report, id } = entry;
   return section(
-    { id, title: capitalise(formatCaseRemark(report)), tag: { text: 'PASSED', tone: 'good' } },
+    { id, title: capitalise(summariseCase(report)), tag: { text: 'PASSED', tone: 'good' } },
     paragraph([strong(formatCaseTitle(report)), ' ', literal(file)]),
     describeCells(entry),
     describeRuns(entry),

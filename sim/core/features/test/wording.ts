@@ -7,6 +7,15 @@ import { formatCounted, formatSeconds } from '../../analysis/words/phrases.ts';
 import { toPrintable } from '../../analysis/words/printable.ts';
 import { formatCell } from '../../experiments/plan.ts';
 import { formatSurvived } from '../survival/index.ts';
+import {
+  formatColumn,
+  formatScorecardCell,
+  hasImpact,
+  impactOrder,
+  mergeScorecards,
+  seriousColumns,
+} from '../../analysis/verdict/index.ts';
+import { readScorecard } from './stored-scorecard.ts';
 import { readCellState } from './survival-report.ts';
 import { describeVerdict } from './baseline-verdict.ts';
 import type {
@@ -155,6 +164,34 @@ export function rateCase(report: CaseReport): Rating | null {
 export function formatCaseRemark(report: CaseReport): string {
   const damage = describeWorst(report.runs.map(findHeadlineKind), isLasting);
   return [remarkOnSeeds(report), damage].filter((part) => part !== '').join(', ');
+}
+
+/** The remark, and for a pass what it costs: `survives 14 faults, as in the baseline; longest outage 12 s`. */
+export function summariseCase(report: CaseReport): string {
+  const remark = formatCaseRemark(report);
+  const { runs, varied_runs: varied = [], survival: { cells = [] } = {} } = report;
+  const scorecards = [...runs, ...varied, ...cells].filter((each) => each.scorecard).map(readScorecard);
+  if (findShownStatus(report) !== 'passed' || scorecards.length === 0) return remark;
+  const worst = mergeScorecards(scorecards);
+  const accepted = new Set([
+    ...varied.flatMap((run) => run.accepted ?? []),
+    ...cells.flatMap((cell) => cell.accepted?.hazards ?? []),
+  ]);
+  const damage = impactOrder
+    .filter((column) => column !== 'outage' && hasImpact(worst, column))
+    .filter(
+      (column) =>
+        seriousColumns.includes(column) || cells.some((cell) => cell.accepted?.columns.includes(column)),
+    )
+    .map((column) => formatColumn([worst], column));
+  const allowed = [...accepted, ...damage].join(', ');
+  return [
+    [remark, report.matches_baseline && 'as in the baseline'].filter(Boolean).join(', '),
+    hasImpact(worst, 'outage') && `longest outage ${formatScorecardCell([worst], 'outage').text}`,
+    allowed && `accepts: ${allowed}`,
+  ]
+    .filter(Boolean)
+    .join('; ');
 }
 
 const BASELINE_REMARKS = {

@@ -1,6 +1,7 @@
 /** Figures that were corrected after 2.2.0 get a note against its baselines, and regressions still fail. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { METRICS_REVISION } from '../../../../sim/core/features/test/corrections.ts';
 import { fileWith, perform } from '../captured.ts';
 
 const read = (name: string): string => readFileSync(`test/app/cli/released/2.2.0/${name}`, 'utf8');
@@ -35,7 +36,10 @@ test('an edit that loses more messages still fails', async () => {
 });
 
 test('the same figures fail in a baseline of this release', async () => {
-  const baseline = read('baseline.json').replaceAll('"cell": ""', '"cell": "", "revision": 2');
+  const baseline = read('baseline.json').replaceAll(
+    '"cell": ""',
+    `"cell": "", "revision": ${METRICS_REVISION}`,
+  );
   const { code, out } = await check('silent-loss.yaml', 'worse', undefined, baseline);
   expect(out).not.toContain(NOTE);
   expect(code).toBe(1);
