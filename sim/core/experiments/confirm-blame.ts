@@ -139,7 +139,9 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   // The headline's column needs further steps than its chain has if, say, a restart discards what a partition stranded.
   const { chain, columns = [] } = result.answer;
   const main = claims.find(({ isOfHeadline }) => isOfHeadline);
-  const mainColumn = columns.find(({ column }) => column === findExplainedEffect(result.answer)?.column);
+  const mainColumn = columns.find(
+    ({ column }) => column === (chain?.column ?? findExplainedEffect(result.answer)?.column),
+  );
   if (main !== undefined && mainColumn !== undefined) {
     const shown = chain!.links.flatMap(({ key, fault }) => (key && fault?.line) || []);
     const known = needed.get(main)!;

@@ -44,7 +44,7 @@ export class Reruns {
   ) {
     this.results.set(formatVariant({ without: [], seed: original.result.seed }), toRerunResult(original));
     this.otherSeeds = Array.from({ length: OTHER_SEEDS }, (_, nth) => original.result.seed + 1 + nth);
-    this.runsLeft = Math.min(RERUNS_MAX, Math.floor(EVENTS_MAX / Math.max(1, original.events)));
+    this.runsLeft = countAffordableReruns(original);
   }
 
   getResult(variant: Variant): RerunResult | null {
@@ -140,7 +140,11 @@ export class Reruns {
   }
 }
 
-function toRerunResult({ result, deliveryWaits }: ScenarioRun): RerunResult {
+export function countAffordableReruns({ events }: ScenarioRun): number {
+  return Math.min(RERUNS_MAX, Math.floor(EVENTS_MAX / Math.max(1, events)));
+}
+
+export function toRerunResult({ result, deliveryWaits }: ScenarioRun): RerunResult {
   return { ...result, deliveryWaits };
 }
 

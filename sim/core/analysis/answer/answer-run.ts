@@ -27,6 +27,7 @@ import type { RunCauses } from '../why/explain-run.ts';
 import type { RunVerdict } from '../verdict/reach-verdict.ts';
 import type { Impact } from '../verdict/impacts/impact.ts';
 import type { ChainLink } from '../result/chain.ts';
+import { findUnstatedFailure } from './single-run/failed-check.ts';
 
 /** The listeners to the journal that an answer reads. The last two are null unless a report was asked for. */
 interface AnswerListeners {
@@ -139,18 +140,25 @@ function buildExplainedResult(
     handlerLog,
     isChanged,
   });
-  const explained = explainColumns(result, impacts, {
-    ...metrics,
-    causes,
-    explainer,
-    describeUnboundKey: () => describeUnboundKey(scenario),
-  });
+
+  const explained = explainColumns(
+    result,
+    impacts,
+    {
+      ...metrics,
+      causes,
+      explainer,
+      describeUnboundKey: () => describeUnboundKey(scenario),
+    },
+    findUnstatedFailure(verdict.judgement.checked, impacts, causes),
+  );
   const atEnd = listFinalConditions(result, facts);
   const drawn = {
     ...explained,
     answer: { ...explained.answer, ...(atEnd.length > 0 && { at_end: atEnd }) },
     lanes: buildRunLanes(facts, metrics, result, ledger.traffic),
   };
+
   return {
     result: scenario.expect?.strictness ? addColumnCauses(drawn, verdict.judgement.checked) : drawn,
     impacts,

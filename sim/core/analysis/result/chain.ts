@@ -1,4 +1,5 @@
 /** The causal chain behind the worst impact of a run, as `answer.chain` has it. Types only. */
+import type { ScorecardColumn } from './scorecard-columns.ts';
 
 export interface Chain {
   /** The whole chain in order of time, from its roots to the impact. */
@@ -9,8 +10,21 @@ export interface Chain {
   readonly confirmed: boolean;
   /** Present if the records omit a step that the impact needs, or lead to none and have no other explanation. */
   readonly attribution?: Attribution;
+  /** How many of the impact's messages have this cause. Absent if the records do not tell them apart. */
+  readonly share?: ChainShare;
+  /** For a wait that is over: when it ended, in seconds. */
+  readonly wait_ended?: number;
+  /** Present if the chain explains a column that failed an expectation, and that no effect states. */
+  readonly column?: ScorecardColumn;
   /** Present if a repeated fault lost or duplicated messages in several bursts, of which the links explain one. */
   readonly bursts?: readonly { readonly from: number; readonly until: number; readonly count: number }[];
+}
+
+export interface ChainShare {
+  readonly messages: number;
+  readonly of: number;
+  /** Present if the cause struck several times, of which the links show one. */
+  readonly recurred?: true;
 }
 
 export interface Attribution {
@@ -60,6 +74,8 @@ export interface ChainLink {
   readonly origin?: true;
   /** The settings that decided it, the decisive one first. */
   readonly settings: readonly ChainSetting[];
+  /** Timers that ran during a wait, but that no rerun has shown to change it. */
+  readonly timers?: readonly ChainSetting[];
   /** The indexes of the links that caused it. */
   readonly because: readonly number[];
   /** True for the links, at most five, that make up "Why". */

@@ -26,9 +26,11 @@ export interface ColumnCause {
   /** The steps of `chaos` that led to it, each with its sentence. */
   readonly faults: readonly { readonly line: number; readonly time: number; readonly text: string }[];
   readonly settings: readonly ChainSetting[];
+  /** As in a link. */
+  readonly timers?: readonly ChainSetting[];
   /** Empty if none is known. */
   readonly hazard: string;
   readonly rule: string;
-  /** True if the chain of "Why" states this cause, so that it gets no line of its own. */
+  /** True if the chain of "Why" states this cause. */
   readonly in_chain: boolean;
 }

@@ -1,23 +1,11 @@
 /** What the default answer in a terminal leaves to `--details`: minor figures, and whatever it would say twice. */
 import type { ChainLink } from '../result/chain.ts';
-import type { ExplainedColumn } from '../result/column-cause.ts';
-import type { StatedEffect } from '../result/stated-effect.ts';
 
-/** Any failover refuses or repeats a few messages. Up to this share and this number, they need no explanation. */
+/** Any failover refuses or repeats a few messages. Up to this share, they need no explanation. */
 export const FEW_SHARE = 0.05;
-const FEW_MAX = 100;
 
 /** One length describes waits of which the shorter has this share of the longer. */
 export const ALIKE_SHARE = 0.8;
-
-export function isFew({ column, count }: ExplainedColumn, effects: readonly StatedEffect[] = []): boolean {
-  const total = Math.max(0, ...effects.map(({ of = 0 }) => of));
-  const isMinor =
-    column === 'refused' ||
-    column === 'duplicates' ||
-    (column === 'unroutable' && effects[0]?.column === 'lost');
-  return isMinor && count <= Math.min(total * FEW_SHARE, FEW_MAX);
-}
 
 /** True for `mq1 was stopped`, between a fault and a consequence that say as much, and for a repeated error. */
 export function isImplied(link: ChainLink, nth: number, shown: readonly ChainLink[]): boolean {
@@ -25,5 +13,7 @@ export function isImplied(link: ChainLink, nth: number, shown: readonly ChainLin
   if (link.kind === 'channel_closed' && before?.kind === 'found_channel_closed')
     return link.actor === before.actor && link.time === before.time && link.settings.length === 0;
   const isPlain = link.kind === 'outage_began' && link.role === undefined && link.settings.length === 0;
-  return isPlain && before?.fault !== undefined && after?.actor === link.actor;
+  return (
+    isPlain && before?.fault !== undefined && after?.kind === 'connection_lost' && after.actor === link.actor
+  );
 }

@@ -11,12 +11,14 @@ import type { RunResult } from '../../analysis/result/result.ts';
 /** The nearest to the worst impact first. */
 function listLinks({
   answer: { chain, columns = [] },
-}: RunResult): readonly Pick<ChainLink, 'kind' | 'settings'>[] {
+}: RunResult): readonly Pick<ChainLink, 'kind' | 'settings' | 'timers'>[] {
   return [...(chain?.links ?? []).toReversed(), ...columns.flatMap(({ cause }) => cause ?? [])];
 }
 
 export function listCitedPaths(result: RunResult): readonly string[] {
-  return listLinks(result).flatMap(({ settings }) => settings.flatMap(({ path }) => path ?? []));
+  return listLinks(result).flatMap(({ settings, timers = [] }) =>
+    [...timers, ...settings].flatMap(({ path }) => path ?? []),
+  );
 }
 
 export function listLinkKinds(result: RunResult): readonly string[] {

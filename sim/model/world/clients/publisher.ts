@@ -25,6 +25,7 @@ import { DUE } from './job-headers.ts';
 import { beginTrace } from './trace.ts';
 import { Turns } from './turns.ts';
 import type { PublishOptions } from './workload-options.ts';
+import { confirmTimedOut } from '../records/reasons.ts';
 
 /** The messages written before a pause of `BURST_INTERVAL_US`. Encoding a message takes about 10 µs. */
 const BURST = 100;
@@ -503,7 +504,10 @@ export class Publisher extends Client {
       this.timeoutEvent = 0;
       const late = this.window.abandon(this.simulation.nowUs - timeoutUs);
       const because = this.connection?.heldUpEnd?.because ?? 0;
-      if (this.reliable) for (const sequence of late) this.publishAgain(sequence, because);
+      for (const sequence of this.reliable ? late : []) {
+        this.journal.announce(confirmTimedOut, { workload: this.workloadId });
+        this.publishAgain(sequence, because);
+      }
       if (this.timeoutEvent === 0) this.watchTimeouts(timeoutUs);
       if (this.turns.owed > 0 && this.pumpEvent === 0) this.pump();
     });

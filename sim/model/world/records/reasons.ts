@@ -50,6 +50,8 @@ export const causeAdded = record('cause_added', 'explains because');
 export const memberLeft = record('member_left', 'queue node');
 /** The `watchdog` of a client has ended the connection that the workload has just lost. Announced. */
 export const watchdogFired = record('watchdog_fired', 'workload');
+/** The next `publish_repeated` is due to the `confirm_timeout` of its publisher. Announced. */
+export const confirmTimedOut = record('confirm_timed_out', 'workload');
 /** What a subject waits for. With `no_`, it waits for good. */
 export type RecordedWaitKind =
   | 'process_restart'

@@ -27,7 +27,7 @@ export function isDisproved({ kind }: NoteSummary, chain: Chain | undefined): bo
   return !chain.links.some(({ settings }) => settings.some(({ key }) => key === predicted));
 }
 
-/** Ends a chain with the note that explains the run. Without a fault, the note stands for the last link. */
+/** Ends a chain with the note that explains the run. A note is no event, so "Why" shows it without a time. */
 export function appendNote(chain: Chain, { kind, sentence }: NoteSummary): Chain {
   const { links } = chain;
   const hasFault = links.some(({ fault }) => fault !== undefined);
@@ -35,10 +35,8 @@ export function appendNote(chain: Chain, { kind, sentence }: NoteSummary): Chain
   const last = findImpactLink(links);
   const isTraced = last?.kind === 'copy_ended' && last.because.length > 0;
   if (isTraced && !CONTINUING_NOTES.has(kind)) return chain;
-  // A note on a backlog says that the consumers are slow, and their wait says why.
-  const isDeeper = kind === 'slow_consumers' && last?.kind.startsWith('wait_') === true;
-  const hasCrash = links.some((link) => link.kind === 'resource_exhausted');
-  const isReplaced = !hasFault && !hasCrash && !isDeeper && last?.kind !== 'copy_ended';
+  // The headline has the size of a backlog.
+  const isNews = kind !== 'slow_consumers' || last === undefined;
   const note = {
     time: links.at(-1)?.time ?? 0,
     kind: `note_${kind}`,
@@ -49,8 +47,8 @@ export function appendNote(chain: Chain, { kind, sentence }: NoteSummary): Chain
     rule: '',
     settings: [],
     because: last === undefined ? [] : [links.indexOf(last)],
-    key: true,
+    key: isNews,
   };
-  const earlier = isReplaced ? links.map((link) => ({ ...link, key: false })) : links;
-  return { ...chain, links: shortenChain([...earlier, note]), complete: true };
+
+  return { ...chain, links: shortenChain([...links, note]), complete: true };
 }

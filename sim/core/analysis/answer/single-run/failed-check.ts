@@ -72,10 +72,10 @@ export function findFailureSubject(
   if (ofColumn >= 0) return { kind: 'impact', rank: ofColumn };
   const metrics = failed.flatMap(listMetrics);
   const states = metrics.flatMap((metric) => STATES[metric] ?? []);
-  const isAboutWaits = metrics.some((metric) => metric.startsWith('longest_'));
+  const isAboutWaits = metrics.some(isWaitMetric);
   const index = impacts.findIndex(({ groups, stall }) =>
     stall === undefined
-      ? groups?.some(({ state }) => states.includes(state)) === true
+      ? groups?.some(({ state, reason }) => states.includes(state) || metrics.includes(reason)) === true
       : isAboutWaits || (stall.until === null && stall.messages > 0 && states.includes('waiting')),
   );
   if (index >= 0) return { kind: 'impact', rank: index };
@@ -84,4 +84,23 @@ export function findFailureSubject(
   );
   const cause = causes.find(({ outcome }) => outcomes.includes(outcome));
   return cause === undefined ? null : { kind: 'cause', cause };
+}
+
+/** The column of a failed expectation if no effect is about any of them, as for a wait that is too short for a stall. */
+export function findUnstatedFailure(
+  checked: readonly CheckedExpectation[],
+  impacts: readonly FoundImpact[],
+  causes: readonly TracedCause[],
+): ScorecardColumn | undefined {
+  const stated = impacts.filter(({ isImplied }) => isImplied !== true);
+  if (findFailureSubject(checked, stated, causes) !== null) return undefined;
+  return checked
+    .filter(({ held }) => !held)
+    .flatMap(
+      (check) => findCheckedColumn(check) ?? (listMetrics(check).some(isWaitMetric) ? 'outage' : []),
+    )[0];
+}
+
+function isWaitMetric(metric: string): boolean {
+  return metric.startsWith('longest_');
 }

@@ -28,6 +28,7 @@ import { SECOND_US } from '../../../../model/time.ts';
 import type { History } from '../cluster/history.ts';
 import type { Accounts, PublisherAccount } from './accounts.ts';
 import { CopyFlag, IdFlag } from './message-flags.ts';
+import { confirmTimedOut } from '../../../../model/world/records/reasons.ts';
 
 const { K_6, K_32, B4_18, BRK_8, BRK_37 } = rulesByName;
 
@@ -78,7 +79,11 @@ function watchAttempts(journal: Journal, accounts: Accounts, history: History): 
   const lastNacks = new Map<number, number>();
   journal.on(nacked, ({ publisher, because }) => lastNacks.set(publisher, because));
 
+  let timedOutRecord = 0;
+  journal.on(confirmTimedOut, () => (timedOutRecord = journal.recordsWritten + 1));
+
   journal.on(publishRepeated, ({ timeUs, publisher: name, sequence, because }) => {
+    const state = Number(journal.recordsWritten === timedOutRecord);
     const publisher = accounts.publisher(name, sequence, 'publish_repeated');
     const { repeats, times, ids, copyAccounts } = publisher;
     const id = ids.get(sequence);
@@ -96,7 +101,7 @@ function watchAttempts(journal: Journal, accounts: Accounts, history: History): 
     const behind = cited || history.peers.since(node, times.of(sequence)) || apart;
     // Without a new cause, the cause of the previous repetition stays.
     if (behind !== 0 || repeats.get(sequence) === 0)
-      repeats.set(sequence, decisions.add('published_again', { timeUs, because: behind }));
+      repeats.set(sequence, decisions.add('published_again', { timeUs, because: behind, state }));
     if (isPartlyRefused || (id & IdFlag.delivered) !== 0) ids.set(sequence, id | IdFlag.repeatedNeedlessly);
   });
 
@@ -261,7 +266,10 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
     const refusal = rule === BRK_8.index ? history.records.get(refusals.get(node) ?? 0) : null;
     const closer = refusal !== null && timeUs - refusal.timeUs < SECOND_US ? refusal.causes[0] : undefined;
     const behind = because || ((history.node(journal.text(node)).outage ?? closer)?.number ?? 0);
-    publisher.ends.set(sequence, decisions.add('publish_dropped', { timeUs, node, rule, because: behind }));
+    publisher.ends.set(
+      sequence,
+      decisions.add('publish_dropped', { timeUs, node, rule, because: behind }),
+    );
   });
 
   journal.on(connectionLost, ({ timeUs, node, client, because }) => {

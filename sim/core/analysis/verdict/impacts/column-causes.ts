@@ -9,7 +9,7 @@ import { hasImpact } from '../scorecard/scorecard-table.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
 import { isNoticeable } from '../../words/key-metrics.ts';
-import { listShownSettings } from '../../words/why-lines.ts';
+import { formatWhy, listShownSettings } from '../../words/why-lines.ts';
 import { type TracedImpact, traceImpact, type TracingFacts } from '../../why/chain/impact-tracer.ts';
 import { findImpactLink } from '../../why/chain/shorten.ts';
 import type { FoundImpact } from './impact.ts';
@@ -21,16 +21,27 @@ type ColumnFacts = TracingFacts &
     readonly describeUnboundKey: () => string | undefined;
   };
 
+/** `failed` is a column that "Why" has to explain, although no effect states it. */
 export function explainColumns(
   result: RunResult,
   impacts: readonly FoundImpact[],
   facts: ColumnFacts,
+  failed?: ExplainedColumn['column'],
 ): RunResult {
-  const { answer, scorecard } = result;
+  const { scorecard } = result;
   const { outage, ends } = scorecard;
   const stalls = impacts.flatMap(({ stall }) => stall ?? []);
   const listGroups = (name: ExplainedColumn['column']) =>
     impacts.flatMap(({ column, groups = [] }) => (column === name ? groups : []));
+  const ofOutage = isNoticeable(outage) ? traceOutage(outage, result, facts) : undefined;
+  const answer =
+    failed === undefined
+      ? result.answer
+      : turnToColumn(
+          result.answer,
+          failed,
+          failed === 'outage' ? ofOutage : traceImpact(facts, { groups: listGroups(failed) }),
+        );
   const explain = (
     column: ExplainedColumn['column'],
     count: number,
@@ -55,13 +66,24 @@ export function explainColumns(
           ? { column, count: scorecard[column], cause: explainUnroutable(facts, result) }
           : explain(column, scorecard[column], traceImpact(facts, { groups: listGroups(column) })),
       ),
-    ...(isNoticeable(outage) ? [explain('outage', outage.seconds, traceOutage(outage, result, facts))] : []),
+    ...(isNoticeable(outage) ? [explain('outage', outage.seconds, ofOutage)] : []),
     ...(hasImpact(scorecard, 'not_recovered')
       ? [explain('not_recovered', scorecard.not_recovered, traceImpact(facts, { stall: detached }))]
       : []),
     ...(ending ? [explain('ends', ends.length, traceImpact(facts, { stall: ending }))] : []),
   ];
   return { ...result, answer: { ...answer, columns, ...explainUnroutableHeadline(answer, columns) } };
+}
+
+function turnToColumn(
+  answer: Answer,
+  column: ExplainedColumn['column'],
+  traced: TracedImpact | undefined,
+): Answer {
+  if (!traced?.chain?.links.length) return answer;
+  const chain = { ...traced.chain, column };
+  const { hazard = '', rule = '' } = traced.cause ?? {};
+  return { ...answer, explains: null, chain, why: formatWhy(chain), hazard, rule };
 }
 
 /** Without a chain or a note, the cause of its column is all that "Why" can say about unroutable messages. */
@@ -127,7 +149,8 @@ function traceOutage(
   );
   if (!wait) return undefined;
   const queue = wait === delivery ? null : (queuesByPublisher.get(wait.client)?.[0] ?? '');
-  return { cause: undefined, chain: explainer?.explainWait(wait, queue) };
+  const chain = explainer?.explainWait(wait, queue);
+  return { cause: undefined, chain: chain && { ...chain, wait_ended: wait.until } };
 }
 
 function summariseCause(
@@ -139,6 +162,10 @@ function summariseCause(
   const found = findImpactLink(links);
   const impact = found?.key === true ? found : (links.findLast(({ key, fault }) => key && !fault) ?? found);
   if (impact === undefined) return undefined;
+  const timers = listShownSettings(
+    { ...impact, settings: impact.timers ?? [] },
+    links.map((link) => ({ ...link, settings: link.timers ?? [] })),
+  );
   return {
     kind: impact.kind,
     actor: impact.actor,
@@ -147,18 +174,19 @@ function summariseCause(
     messages: messages === undefined ? null : Math.min(messages, count),
     faults: links.flatMap(({ key, fault, text }) => (key && fault ? { ...fault, text } : [])),
     settings: listShownSettings(impact, links),
+    ...(timers.length > 0 && { timers }),
     hazard: cause?.hazard ?? '',
     rule: cause?.rule ?? impact.rule,
   };
 }
 
-/** The chain may cite the same hazard and rule in other words. A note can stand for a link. */
+/** The chain may cite the same hazard and rule in other words. */
 function isStated(cause: Omit<ColumnCause, 'in_chain'>, { chain, hazard, rule }: Answer): boolean {
   const { kind, actor, faults } = cause;
   const links = chain?.links ?? [];
-  const hasNote = links.some((link) => link.kind.startsWith('note_'));
+
   return (
-    (links.some((link) => link.kind === kind && link.actor === actor && (link.key || hasNote)) ||
+    (links.some((link) => link.kind === kind && link.actor === actor && link.key) ||
       (links.length > 0 && hazard !== '' && cause.hazard === hazard && cause.rule === rule)) &&
     faults.every(({ line }) => links.some(({ fault }) => fault?.line === line))
   );

@@ -96,7 +96,8 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
     `${share} from ${publishers} ${were} neither confirmed nor processed.`,
   timed_out: ({ share, publishers }) => `${share} of ${publishers} timed out.`,
   call_failed: ({ share, publishers }) => `${share} of ${publishers} failed with the connection.`,
-  processed: ({ share, were, consumers }) => `${share} ${were} processed more than once by ${consumers}.`,
+  processed: ({ share, were, consumers, queues, isShared }) =>
+    `${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}.`,
 };
 
 function describePartialLoss({ share, were, queues, before }: Phrases): string {
@@ -241,6 +242,8 @@ function createPhrases(
       ({ queue, publishers }) =>
         queue === '' && publishers.every((name) => facts.publisher_protocols?.[name]?.startsWith('mqtt')),
     ),
+    // The accounts do not say which of the competing consumers of a queue repeated a job.
+    isShared: groups.some((group) => group.consumers.length > 1),
     isCutOff: groups.every((group) => group.cut_off),
     words: findPublisherWords(facts, listNames(groups, 'publishers')),
   };

@@ -161,9 +161,8 @@ const sentences: NoteFormatters = {
     (why === 'wildcard'
       ? 'RabbitMQ sends no retained messages for a topic filter with a wildcard'
       : 'only the node that received a retained message stores it, and the subscriber uses another node'),
-  calls_time_out: ({ workload, queue, calls, late, timeoutUs }) =>
-    `RPC client "${workload}" timed out on ${formatNumber(late)} of its ${formatCounted(calls, 'call')} (timeout ${formatDurationUs(timeoutUs)}). Requests still waiting ` +
-    `in queue "${queue}" are processed anyway, so the servers are working for callers that have given up`,
+  calls_time_out: ({ workload, calls, late, timeoutUs }) =>
+    `RPC client "${workload}" timed out on ${formatNumber(late)} of its ${formatCounted(calls, 'call')} (timeout ${formatDurationUs(timeoutUs)})`,
   declaration_is_no_use: ({ queue, expiresUs }) =>
     `Queue "${queue}" expired with its messages even though it was redeclared repeatedly. For a quorum queue, only consumers and basic.get count as use, and ` +
     `there was neither for ${formatDurationUs(expiresUs)} (x-expires)`,

@@ -54,7 +54,9 @@ function noteUrgentMessages(
     const least = others.at(-1);
     if (urgent === undefined || least === undefined) return [];
     const { priority, medianUs: waitedUs } = urgent;
-    if (waitedUs < URGENT_WAIT_US || waitedUs < least.medianUs * URGENT_SHARE) return [];
+    // The time of a message includes its own processing.
+    const workUs = Math.max(0, ...(consumers.get(queue) ?? []).map(computeLongestWorkUs));
+    if (waitedUs - workUs < URGENT_WAIT_US || waitedUs < least.medianUs * URGENT_SHARE) return [];
     const { priority: lowest, medianUs: lowestUs } = least;
     const note = { kind: 'urgent_waits', queue, priority, waitedUs, lowest, lowestUs } as const;
     const type = settings.getType(queue) ?? 'classic';
@@ -69,7 +71,9 @@ function noteUrgentMessages(
 }
 
 function getPrefetch(workload: Workload): number {
-  return 'prefetch' in workload ? workload.prefetch : 0;
+  const own = 'prefetch' in workload ? workload.prefetch : 0;
+  const ofChannel = ('globalPrefetch' in workload && workload.globalPrefetch) || 0;
+  return Math.min(own || ofChannel, ofChannel || own);
 }
 
 type ConsumersByQueue = ReadonlyMap<string, readonly Workload[]>;
@@ -182,8 +186,10 @@ function noteSlowWork(
   const firstPublishUs = Math.min(...workloads.flatMap((each) => (isPublisher(each) ? [each.startUs] : [])));
   return workloads.flatMap((workload): readonly Note[] => {
     // Messages that are older than their consumer did not wait for its work.
-    if (!isFinalConsumer(workload) || workload.prefetch === 1 || workload.startUs > firstPublishUs) return [];
-    const { name, line, prefetch, vhost = DEFAULT_VHOST } = workload;
+    if (!isFinalConsumer(workload) || getPrefetch(workload) === 1 || workload.startUs > firstPublishUs)
+      return [];
+    const { name, line, vhost = DEFAULT_VHOST } = workload;
+    const prefetch = getPrefetch(workload);
     const queue = formatDisplayName(vhost, workload.queue);
     const neededUs = computeLongestWorkUs(workload);
     if (neededUs < SECOND_US) return [];

@@ -49,7 +49,8 @@ export function listClaims(result: RunResult, workloads: readonly Workload[]): r
 export function findHeadlineEntry({ answer, causes, standstills: stalls }: RunResult): BlameClaim['entry'] {
   const { stall, reasons = [] } = findExplainedEffect(answer) ?? {};
   if (stall !== undefined) return stalls[stall]!;
-  if (!reasons.every((reason) => DECIDED_BY_LEDGER.has(reason))) return null;
+  if (answer.chain?.column !== undefined || !reasons.every((reason) => DECIDED_BY_LEDGER.has(reason)))
+    return null;
   return causes.find(({ hazard, rule }) => hazard === answer.hazard && rule === answer.rule) ?? null;
 }
 
@@ -59,6 +60,8 @@ function chooseMeasures(
   workloads: readonly Workload[],
 ): Pick<BlameClaim, 'measure' | 'measureAlike'> {
   const reasons = findExplainedEffect(original.answer)?.reasons ?? [];
+  const column = original.answer.chain?.column;
+  if (entry === null && column !== undefined) return measureColumn(column);
   if (entry === null) return measureJobs(({ reason }) => reasons.includes(reason));
   if ('outcome' in entry)
     return {
@@ -102,6 +105,14 @@ function findStop({ clients, from }: Stall, workloads: readonly Workload[]): num
 /** A message is no better off stuck for good than lost, nor the other way round. */
 function isAsBad(a: CauseSummary['outcome'], b: CauseSummary['outcome']): boolean {
   return a === b || [a, b].every((outcome) => outcome === 'stuck' || outcome === 'lost');
+}
+
+function measureColumn(column: ExplainedColumn['column']): Pick<BlameClaim, 'measure' | 'measureAlike'> {
+  const measure = ({ scorecard }: RunResult): number => {
+    if (column === 'ends') return scorecard.ends.length;
+    return column === 'outage' ? scorecard.outage.seconds : scorecard[column];
+  };
+  return { measure, measureAlike: measure };
 }
 
 function measureJobs(isMeant: (group: JobGroup) => boolean): Pick<BlameClaim, 'measure' | 'measureAlike'> {
@@ -245,7 +256,8 @@ function moveImpact(chain: Chain): Chain {
     if (link === impact) return { ...former, key: false };
     return link === next ? { ...link, role: 'impact' } : link;
   };
-  return { ...chain, links: links.map(move) };
+  const { share: _share, ...rest } = chain;
+  return { ...rest, links: links.map(move) };
 }
 
 /** The links from which this one follows, directly or not. */

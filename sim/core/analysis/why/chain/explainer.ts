@@ -25,6 +25,8 @@ import { type Explanation, getCauses, listEntryRecords, type Reason } from '../c
 import { findRecords, findStep, listAncestors } from '../clauses/trace.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { findRefusedSubscription } from './refused-subscriber.ts';
+import { withholdTimers } from './timers.ts';
+import { waitBegan } from '../../../../model/world/records/reasons.ts';
 
 /** The chain of an impact about which the journal has nothing. */
 const NO_CHAIN: Chain = { links: [], complete: false, confirmed: false };
@@ -103,19 +105,23 @@ export class Explainer {
       ...records.map(({ timeUs }) => timeUs),
     ];
     const untilUs = until === null ? Math.max(...setInUs) : until * SECOND_US;
-    return this.build(ends, {
+    const chain = this.build(ends, {
       queues: reason.queue ? [reason.queue] : [...queues, ...split],
       clients,
       untilUs,
       isLasting: until === null,
     });
+    return clients.length === 0 ? chain : withholdTimers(chain);
   }
 
   /** The chain behind messages that were lost, duplicated, skipped or held back. */
   explainCause({ explanation, queues, messages }: TracedCause, publishers: readonly string[] = []): Chain {
     if (explanation === undefined) return NO_CHAIN;
-    const written = explanation.chain?.dependsOn === 'via' && { written: listKeys(publishers, ['via']) };
-    const end = { ...this.linkToConsumers(this.linkToAlarm(explanation, publishers), queues[0]), ...written };
+    const end = citeDependency(
+      this.linkToConsumers(this.linkToAlarm(explanation, publishers), queues[0]),
+      publishers,
+      queues[0],
+    );
     return this.buildFrom(messages > 1 ? this.conditions.addPrefetch(end, queues) : end, queues);
   }
 
@@ -142,11 +148,17 @@ export class Explainer {
       ? explainLineageBreak(group, leads.lineageBreak, recorded ?? cause?.explanation)
       : recorded;
     if (end !== null)
-      return this.build([this.linkToSubscriber(end, group)], {
-        queues: [group.queue],
-        clients: group.consumers,
-        untilUs: end.record?.untilUs ?? end.timeUs,
-      });
+      return this.build(
+        [
+          this.linkToSubscriber(end, group),
+          ...(end.condition ? [{ ...end.condition, role: 'condition' as const }] : []),
+        ],
+        {
+          queues: [group.queue],
+          clients: group.consumers,
+          untilUs: end.record?.untilUs ?? end.timeUs,
+        },
+      );
     return cause === undefined ? NO_CHAIN : this.explainCause(cause, group.publishers);
   }
 
@@ -191,7 +203,7 @@ export class Explainer {
   /** The chain behind a wait that is too short for a stall. `queue` is that of a publisher, and null for a consumer. */
   explainWait(wait: ClientOutage, queue: string | null): Chain {
     const end = this.jobs.findWait(wait, queue);
-    return this.buildFrom(end, end?.queue ? [end.queue] : []);
+    return withholdTimers(this.buildFrom(end, end?.queue ? [end.queue] : []));
   }
 
   explainLag(queue: string): Chain {
@@ -240,7 +252,11 @@ export class Explainer {
   private linkToAlarm(end: Explanation, publishers: readonly string[]): Explanation {
     const block = publishers
       .flatMap((name) => (end.chain?.mayFollowAlarm ? this.history.client(name).blocks() : []))
-      .find(({ fromUs, untilUs }) => fromUs < end.timeUs && end.timeUs <= untilUs);
+      .find(({ fromUs, untilUs, because }) => {
+        // The broker only learns some time later that a blocked client has left.
+        const alarm = this.history.behind(because, 'alarm');
+        return fromUs < end.timeUs && end.timeUs <= Math.max(untilUs, alarm?.untilUs ?? 0);
+      });
     return block ? { ...end, causes: [...getCauses(end), ...findRecords(this.history, block.because)] } : end;
   }
 
@@ -273,7 +289,12 @@ export class Explainer {
     const ends = explanations.map((end) => omitLinkedOutages(end, this.history));
     for (const end of ends) this.backlogs?.extend(end);
     const { acts, findings } = this.partitions.trace(ends, impact);
-    return buildChain([...ends, ...findings, ...this.conditions.list(ends, impact)], acts, this.context);
+    const chain = buildChain(
+      [...ends, ...findings, ...this.conditions.list(ends, impact)],
+      acts,
+      this.context,
+    );
+    return ends[0]!.record?.type === waitBegan ? withholdTimers(chain) : chain;
   }
 }
 
@@ -289,4 +310,17 @@ function omitLinkedOutages(end: Explanation, history: History): Explanation {
     ),
   );
   return isLinked ? { ...end, sentence: end.afterOutages.rest, afterOutages: undefined } : end;
+}
+
+function citeDependency(end: Explanation, publishers: readonly string[], queue = ''): Explanation {
+  const key = end.chain?.dependsOn;
+  if (key === undefined || key === 'prefetch') return end;
+  if (key === 'via') return { ...end, written: listKeys(publishers, [key]) };
+  return {
+    ...end,
+    sizedBy:
+      key === 'confirm_timeout'
+        ? listKeys(publishers, [key])
+        : [{ scope: 'queue', subject: queue, key, value: '' }],
+  };
 }

@@ -11,10 +11,12 @@ import type { Explainer } from './explainer.ts';
 import { DECIDED_BY_LEDGER, type JobLeads } from './jobs.ts';
 import { isRooted } from './shorten.ts';
 import { cutBursts } from '../../result/bursts.ts';
+import { type CauseShare, countDistinct } from '../message-fates/cause-index.ts';
+import { withholdTimers } from './timers.ts';
 
 export interface TracingFacts
   extends
-    Pick<LedgerMetrics, 'stalls' | 'work'>,
+    Pick<LedgerMetrics, 'stalls' | 'work' | 'countMessages'>,
     Partial<Pick<LedgerMetrics, 'workSources' | 'workCells' | 'causeIndex' | 'queuesByPublisher'>> {
   /** The causes of all effects, the worst first. */
   readonly causes: readonly TracedCause[];
@@ -41,6 +43,8 @@ export interface TracedImpact {
 interface ImpactPart {
   readonly group: JobGroup;
   readonly cause?: TracedCause;
+  /** The shares with the same cause, whichever step is behind them. */
+  readonly alike: readonly CauseShare[];
   readonly messages: number;
 }
 
@@ -49,13 +53,30 @@ export function traceImpact(facts: TracingFacts, subject: ImpactSubject): Traced
   const { kind, groups = [], stall, laggingQueue } = subject;
   if (stall !== undefined) return traceStall(facts, stall);
   if (laggingQueue !== undefined) return { cause: undefined, chain: explainer?.explainLag(laggingQueue) };
-  if (groups.length > 0) {
-    const traced = traceJobs(facts, findLargestPart(facts, groups));
-    return { ...traced, chain: traced.chain && addBursts(traced.chain, facts, groups) };
-  }
+  if (groups.length > 0) return traceGroups(facts, groups);
   const cause = facts.causes.find(({ effect }) => kind === 'undecided' || effect === kind);
   if (cause !== undefined) return { cause, chain: explainer?.explainCause(cause) };
   return { cause, chain: kind === 'duplicated' ? explainer?.explainRepublishing() : undefined };
+}
+
+/** The chain behind the largest part of these jobs, with the number of messages that it explains. */
+function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedImpact {
+  const part = findLargestPart(facts, groups);
+  const traced = traceJobs(facts, part);
+  if (traced.chain === undefined) return traced;
+  const chain = addBursts(traced.chain, facts, groups);
+  const lines = [part.cause?.fault?.line, ...chain.links.flatMap((link) => link.repeated_at ?? [])];
+  const shares = part.alike.filter(({ cause }) => lines.includes(cause.fault?.line));
+  const of = facts.countMessages(groups);
+  // Without a count of its own, the chain is still only about the messages of its part.
+  const messages =
+    shares.length > 0
+      ? countDistinct(shares.flatMap(({ ranges }) => ranges))
+      : (traced.messages ?? (part.messages < of ? part.messages : undefined));
+  if (!messages || of === 0 || chain.links.length === 0) return { ...traced, chain };
+  const hasRecurred = shares.some((each) => each.hasRecurred || each.cause.fault?.line !== lines[0]);
+  const share = { messages: Math.min(messages, of), of, ...(hasRecurred && { recurred: true as const }) };
+  return { ...traced, messages, chain: { ...chain, share } };
 }
 
 /** The links follow one round of a repeated fault, and alone would put the whole impact at that time. */
@@ -81,7 +102,10 @@ function addBursts(
   return bursts.length > 1 ? { ...chain, bursts } : chain;
 }
 
-function findLargestPart({ workSources, causeIndex }: TracingFacts, groups: readonly JobGroup[]): ImpactPart {
+function findLargestPart(
+  { workSources, causeIndex, countMessages }: TracingFacts,
+  groups: readonly JobGroup[],
+): ImpactPart {
   const sum = (parts: readonly { readonly messages: number }[]): number =>
     parts.reduce((total, { messages }) => total + messages, 0);
   const shares = groups.flatMap((group) =>
@@ -95,14 +119,29 @@ function findLargestPart({ workSources, causeIndex }: TracingFacts, groups: read
     group,
     messages: Math.max(0, group.messages - sum(byGroup.get(group) ?? [])),
   }));
+  const identify = ({ cause }: CauseShare): string => `${cause.outcome} ${cause.ofAnyQueue}`;
   const [largest] = [
-    ...groupBy(shares, ({ cause }) => `${cause.outcome} ${cause.ofAnyQueue} ${cause.fault?.line}`).values(),
+    ...groupBy(shares, (share) => `${identify(share)} ${share.cause.fault?.line}`).values(),
     ...groupBy(rests, ({ group }) => group.reason).values(),
   ].toSorted((a, b) => sum(b) - sum(a));
   const parts = largest!.toSorted((a, b) => b.messages - a.messages);
   const { group } = parts[0]!;
   const known = parts.filter((part): part is (typeof shares)[number] => 'cause' in part);
-  return { group, messages: sum(parts), ...(known.length > 0 && { cause: describeShares(known, group) }) };
+  if (known.length > 0)
+    return {
+      group,
+      messages: sum(known),
+      cause: describeShares(known, group),
+      alike: shares.filter((each) => identify(each) === identify(known[0]!)),
+    };
+  // Such a chain follows the records of one queue.
+  const own = parts.filter((part) => part.group.queue === group.queue);
+  const isWhole = own.every((part) => !byGroup.has(part.group));
+  return {
+    group,
+    alike: [],
+    messages: isWhole ? countMessages(own.map((part) => part.group)) : sum(own),
+  };
 }
 
 function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
@@ -128,7 +167,8 @@ function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
     ? describeReason(publisherStall)
     : (part.cause ?? findHoldingCause(facts, group));
   // Messages that wait or are refused for different reasons can still share a cause, but parked ones cannot.
-  const isCounted = part.cause !== undefined || (group.state === 'parked' && part.messages > 0);
+  const isCounted =
+    part.cause !== undefined || (part.messages > 0 && (group.state === 'parked' || isOneBurst(facts, group)));
   const messages = isCounted ? part.messages : leads.episode?.messages;
   if (publisherStall?.kind === 'not_published' && group.reason === 'unsent')
     return { cause, chain: explainer?.explainStall(publisherStall), messages };
@@ -155,6 +195,11 @@ function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
   );
   const isRepeating = repetition !== undefined && chain.links.length === 0;
   return { cause, chain: isRepeating ? explainer.explainCause(repetition) : chain, messages };
+}
+
+/** Messages that were lost at different times may have different faults behind them. */
+function isOneBurst({ workCells = [] }: TracingFacts, group: JobGroup): boolean {
+  return cutBursts(workCells.filter((cell) => cell.kind === 'gone' && cell.group === group)).length === 1;
 }
 
 /** True if an earlier step was already holding up the confirms when the first step of the chain came. */
@@ -184,7 +229,10 @@ function describeReason(stall: FoundStall): TracedCause | undefined {
 function traceStall(facts: TracingFacts, stall: FoundStall): TracedImpact {
   const cause = describeReason(stall);
   const chain = facts.explainer?.explainStall(stall, findStuckHomes(facts, stall));
-  if (chain === undefined || chain.links.length > 0) return { cause, chain };
+  if (chain === undefined) return { cause, chain };
+  const { until, clients } = stall;
+  if (chain.links.length > 0)
+    return { cause, chain: until === null || clients.length === 0 ? chain : { ...chain, wait_ended: until } };
   const hasClient = (names: readonly string[]): boolean => names.some((name) => stall.clients.includes(name));
   const groups = facts.work.groups.filter(
     (group) =>
@@ -192,7 +240,13 @@ function traceStall(facts: TracingFacts, stall: FoundStall): TracedImpact {
       ((group.state === 'refused' && hasClient(group.publishers)) ||
         (group.state === 'waiting' && hasClient(group.consumers))),
   );
-  return { cause, chain: groups.length === 0 ? chain : traceImpact(facts, { groups }).chain };
+  return {
+    cause,
+    chain:
+      groups.length === 0
+        ? chain
+        : withholdTimers(traceJobs(facts, findLargestPart(facts, groups)).chain ?? chain),
+  };
 }
 
 /** The nodes of an unavailable queue that a hazard of their own keeps from returning. */

@@ -207,7 +207,7 @@ export class JobTracer {
       (each) => clients.includes(each.name) && getWorkloadQueues(each).length > 1,
     );
     if (consumer === undefined) return null;
-    const text = `Consumer "${consumer.name}" consumes from several queues on one channel, where they compete for its prefetch`;
+    const text = `Consumer "${consumer.name}" consumes from several queues on one channel`;
     return this.createOrigin(
       { reason: 'stalled', queue: consumer.name, from },
       text,
@@ -224,7 +224,7 @@ export class JobTracer {
       'republishUnconfirmed' in each && each.republishUnconfirmed ? each.name : [],
     );
     const who = names.length === 1 ? formatSubject('publisher', names) : 'A publisher';
-    const text = `${who} republished unconfirmed messages that the queue already had`;
+    const text = `${who} republished unconfirmed messages`;
     const subject = {
       reason: 'unconfirmed',
       queue: names[0] ?? '',
@@ -365,6 +365,7 @@ export class JobTracer {
     const end = {
       ...this.endWith(record)!,
       causes: listEntryRecords(holdUp),
+      ...(holdUp?.unavailable !== undefined && { condition: holdUp }),
       written: listKeys(callers, ['timeout']),
     };
     const unrouted = holdUp ? null : explainLostReplies(this.history, this.findWorkloads(callers), record);

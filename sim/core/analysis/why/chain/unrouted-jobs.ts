@@ -64,7 +64,7 @@ function explainMissedSubscriber(history: History, { queue, consumers, from }: J
     return { ...NO_SETTINGS, text, causes: [unbinding.record] };
   }
   if (deletion === undefined) {
-    const text = `Messages were unroutable until ${ofConsumers} had declared and bound queue "${queue}"`;
+    const text = `Messages for ${ofConsumers} found no route to queue "${queue}"`;
     return { text, causes: [], workloads: consumers, keys: ['start'] };
   }
   const subject = consumers.length === 0 ? 'Messages' : `Messages for ${ofConsumers}`;

@@ -11,8 +11,8 @@ export interface PlaceInChain {
   readonly follows?: 'rejections' | 'channel_loss' | 'absence';
   /** A state that it presupposes, and that `chain/conditions.ts` looks for. */
   readonly condition?: 'lost_quorum' | 'empty_mirror' | 'lost_leader' | 'bottleneck';
-  /** A setting that no record cites: the consumers' `prefetch` sizes a burst, the publishers' `via` picks the node. */
-  readonly dependsOn?: 'prefetch' | 'via';
+  /** A setting that no record cites. The consumers' `prefetch` only sizes a burst. */
+  readonly dependsOn?: 'prefetch' | 'via' | 'confirm_timeout' | 'ha-promote-on-shutdown';
   /** True if a connection that an alarm had blocked leaves these messages unread. */
   readonly mayFollowAlarm?: true;
   /** Present if it says so little that the chain prefers what lies behind it. */
@@ -48,6 +48,8 @@ export interface Explanation {
   readonly sizedBy?: readonly SettingCitation[];
   /** The key of a setting that the record cites, but that had no part in this impact. */
   readonly despite?: string;
+  /** A state that it presupposes, and that the clauses of its causes leave out. */
+  readonly condition?: Explanation;
   readonly role?: LinkRole;
   readonly chain?: PlaceInChain;
   /**

@@ -121,21 +121,6 @@ export function describeDismissal(
   };
 }
 
-/** The clause for a client that waits for a silent node, if its protocol has a keep-alive; otherwise undefined. */
-export function describeKeepaliveSilence(client: string, peer: string, { cited }: ClauseContext) {
-  const keepalive = cited('keepalive');
-  if (keepalive === undefined) return undefined;
-  const detection =
-    keepalive === '0s'
-      ? 'cannot detect a dead connection because its keep-alive is disabled'
-      : 'detects a dead connection only through its keep-alive';
-  return {
-    text: `Client "${client}" got no response from ${peer}, and ${detection}`,
-    identity: `${peer} ${keepalive}`,
-    rule: 'MJ-1',
-  };
-}
-
 export const PROTOCOL_WAIT_CLAUSES: Readonly<
   Record<string, (client: string, on: string, context: ClauseContext) => OwnClause>
 > = {

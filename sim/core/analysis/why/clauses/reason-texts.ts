@@ -231,11 +231,7 @@ const reasons = {
       `${node} clears its record of a partition only if all of the peers in it are down at the same time`,
     ),
   healsForEver: (node: string) =>
-    cited(
-      'HAZ-78',
-      'PAR-2',
-      `Autoheal restarted two nodes in turn, and the first one reconnected both sides, so ${node} never cleared its record of the partition`,
-    ),
+    cited('HAZ-78', 'PAR-2', `${node} kept its record of the partition through the restarts by autoheal`),
   refusesPublishes: (node: string, refuses: string) =>
     cited(
       'HAZ-62',
@@ -289,20 +285,16 @@ const reasons = {
     cited(
       'HAZ-50',
       'QQ-13',
-      `The connection to the leader of queue "${queue}" dropped briefly, along with the messages in flight. The ${channel} does not know that it must resend them`,
+      `A publish was lost on its way to the leader of queue "${queue}". The ${channel} does not know that it must resend it`,
     ),
   waitsForOldLeader: (queue: string, client: string, channel: string) =>
     cited(
       'HAZ-77',
       'QQ-30',
-      `Client "${client}" was on the same side of the network partition as the old leader of queue "${queue}". Its ${channel} is still waiting for that leader and does not look for the new one`,
+      `Client "${client}" has a ${channel} that still waits for the old leader of queue "${queue}", and does not look for the new one`,
     ),
   recordWithoutProcess: (queue: string) =>
-    cited(
-      'HAZ4-11',
-      'C4-14',
-      `Queue "${queue}" exists in the metadata but has no running process, because it was declared or deleted on a node that could not reach a majority`,
-    ),
+    cited('HAZ4-11', 'C4-14', `Queue "${queue}" exists in the metadata but has no running process`),
   lostSight: (nodes: readonly string[], home: string) =>
     cited(
       'HAZ-48',
@@ -337,7 +329,7 @@ const reasons = {
     cited(
       'HAZ-59',
       type === 'classic' ? 'PAR-33' : 'QQ-3',
-      `Client "${client}" stayed connected to ${node}, which could not reach ${describeNeededNodes(node, queue)}`,
+      `Client "${client}" was connected to ${node}, which could not reach ${describeNeededNodes(node, queue)}`,
     ),
   bindingRemoved: (queue: string, exchange: string) =>
     cited('HAZ-1', 'BRK-10', missingRouteTexts.unbound(nameQueue(queue), exchange)),
@@ -366,11 +358,7 @@ const reasons = {
       `${capitalise(nameQueue(queue.name, queue.type))} ${queue.isReplicated ? 'had its leader' : 'exists only'} on ${node}, which lost contact with ${listFew(peers, 'nodes')}`,
     ),
   noLeader: (queue: string, type: QueueTypeName) =>
-    unavailable(
-      nameQueue(queue, type),
-      [NO_LEADER[type].hazard, NO_LEADER[type].rule],
-      type === 'classic' ? 'had no leader' : 'lost quorum',
-    ),
+    unavailable(nameQueue(queue, type), [NO_LEADER[type].hazard, NO_LEADER[type].rule], 'had no leader'),
   unbound: (exchange: string, queue: string) =>
     cited(
       'HAZ-1',

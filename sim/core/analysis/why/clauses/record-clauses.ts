@@ -102,7 +102,7 @@ function describeDiscard(queue: string, how: string, reason: string, history: Hi
   const subject = nameQueue(queue, history.queue(queue).type);
   if (how === 'purged') return { actor: queue, text: `Messages were purged from ${subject}` };
   const action = how === 'dead_lettered' ? 'dead-lettered' : 'dropped';
-  const lack = how === 'rejected' ? ', because it has no dead-letter exchange' : '';
+  const lack = how === 'rejected' ? ', without dead-lettering them' : '';
   const text = `${capitalise(subject)} ${action} messages ${DISCARDS[reason] ?? ''}`.trimEnd() + lack;
   return { actor: queue, text, identity: `${how} ${reason}`, isOrigin: true };
 }
@@ -122,7 +122,7 @@ const RECORD_CLAUSES = new Map([
       actor: node,
       text:
         reason === 'net_tick_timeout'
-          ? `${node} declared ${peer} down after net_ticktime`
+          ? `${node} declared ${peer} down`
           : `${node} lost its connection to ${peer}`,
       isDetail: true,
       ...(lost && { timeUs: history.partitions.findNoticedUs(lost) }),
@@ -221,11 +221,12 @@ const RECORD_CLAUSES = new Map([
       identity: statements.noPromotion(nameQueue(queue)),
       isDetail: false,
     }),
-    ...(!history.queue(queue).durable && {
-      text: `Queue "${queue}" is not durable, so it ended with ${node}`,
-      identity: node,
-      hazard: 'HAZ-25',
-    }),
+    ...(!history.queue(queue).durable &&
+      !history.queue(queue).mirrored && {
+        text: `Queue "${queue}" is not durable, so it ended with ${node}`,
+        identity: node,
+        hazard: 'HAZ-25',
+      }),
   })),
   row(cluster.queueDeleted, ({ queue, why }, { history }) =>
     !history.queue(queue).durable && GONE_WITH_NODE.has(why)

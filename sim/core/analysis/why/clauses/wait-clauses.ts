@@ -6,7 +6,7 @@ import { nameLink } from '../../words/names.ts';
 import { capitalise, formatSeconds } from '../../words/phrases.ts';
 import { findClientWords } from './client-words.ts';
 import type { Clause, ClauseContext } from './clause.ts';
-import { describeKeepaliveSilence, PROTOCOL_WAIT_CLAUSES } from './protocol-clauses.ts';
+import { PROTOCOL_WAIT_CLAUSES } from './protocol-clauses.ts';
 
 const REFUSAL_CODE_MIN = 400;
 
@@ -51,7 +51,7 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
         identity: 'refused',
       };
     if (!isDelayOver(context) || isFollowedByFailure(context, client, 'server'))
-      return { text: `Client "${client}" waited for its reconnect delay` };
+      return { text: `Client "${client}" waited to reconnect` };
     return {
       text: `Client "${client}" was offline for ${formatDelay(context)} before it reconnected`,
       identity: formatDelay(context),
@@ -62,13 +62,13 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
   server: (client, node, { cited, history }) => {
     // A proxy stands for several nodes. So does a Service, although the wait names the pod that it chose.
     const hasOthers = cited('via') !== `[${node}]` || history.node(node).states.latest === undefined;
+    const address = /^\[([^,]+)\]$/.exec(cited('via') ?? '')?.[1] ?? node;
     const rest = hasOthers ? '' : ', its only address';
     const isFinal = cited('reconnect') === 'never';
     const end = isFinal ? ' and never tries again' : rest;
-    const hang =
-      cited('connection_timeout') === 'never' ? ', and waited because it has no connection timeout' : '';
+    const hang = cited('connection_timeout') === 'never' ? ', and has no connection timeout' : '';
     return {
-      text: `Client "${client}" could not connect to ${node}${end}${hang}`,
+      text: `Client "${client}" could not connect to ${address}${end}${hang}`,
       identity: `${node} ${isFinal ? 'final' : hasOthers}${hang}`,
     };
   },
@@ -79,7 +79,7 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
           text: `Client "${client}" kept opening new ${channel}s, and the broker kept closing them`,
           identity: 'refused',
         }
-      : { text: `Client "${client}" waited for its reconnect delay before it opened a new ${channel}` };
+      : { text: `Client "${client}" waited to open a new ${channel}` };
   },
   no_reopen: (client) => ({ text: `Client "${client}" does not open another channel` }),
   no_resubscribe: (client) => ({
@@ -92,8 +92,8 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
     rule: 'CLI-5',
   }),
   stopped: (client) => ({ text: `Client "${client}" never starts again`, isDetail: true }),
-  frozen: (client, _, { cited, history }) => ({
-    text: `The broker notices that "${client}" is unresponsive only through missed ${findClientWords(history, client).heartbeats}${(cited('heartbeat') ?? cited('keepalive')) === '0s' ? ', which are disabled' : ''}. Until then, it keeps what was delivered to that client`,
+  frozen: (client) => ({
+    text: `Client "${client}" stopped responding without closing its connection`,
     hazard: 'HAZ-56',
     rule: 'BRK-48',
   }),
@@ -111,7 +111,7 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
     identity: context.record.untilUs === Infinity ? 'lasting' : formatDelay(context),
   }),
   retry: (client) => ({
-    text: `Consumer "${client}" processed nothing else while it waited to retry failed messages`,
+    text: `Consumer "${client}" held failed messages while it waited to retry them`,
     isOrigin: true,
   }),
   batch: (client) => ({
@@ -125,9 +125,7 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
   }),
   silence: (client, peer, context) => {
     const { cited, history, record } = context;
-    const ofKeepalive = describeKeepaliveSilence(client, peer, context);
-    if (ofKeepalive !== undefined) return ofKeepalive;
-    const heartbeat = cited('heartbeat');
+    const heartbeat = cited('heartbeat') ?? cited('keepalive');
     if (heartbeat === undefined)
       return {
         text: `${client} waited for ${peer}, which did not respond`,
@@ -135,20 +133,18 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
         hazard: 'HAZ-45',
         rule: 'NET-8',
       };
-    const detection =
-      heartbeat === '0s'
-        ? 'cannot detect a dead connection because heartbeats are disabled'
-        : 'detects a dead connection only through missed heartbeats';
+    const text = `Client "${client}" got no response from ${peer}`;
+    if (cited('keepalive') !== undefined) return { text, identity: peer, rule: 'MJ-1' };
     const isDown = history.behind(record.number, 'outage') !== null;
     return {
-      text: `Client "${client}" got no response from ${peer}, and ${detection}`,
-      identity: `${peer} ${heartbeat}`,
+      text,
+      identity: peer,
       ...(isDown ? { rule: 'CLI-3' } : { hazard: 'HAZ-45', rule: 'NET-8' }),
     };
   },
   slow_link: (from, to) => ({ text: `Traffic from ${from} to ${to} was held up`, identity: to }),
   restart: (link) => ({
-    text: `${capitalise(nameLink(link))} waited for its reconnect delay`,
+    text: `${capitalise(nameLink(link))} waited to reconnect`,
     rule: 'BRK-53',
   }),
   no_restart: (link) => ({ text: `${capitalise(nameLink(link))} is never restarted`, rule: 'BRK-53' }),

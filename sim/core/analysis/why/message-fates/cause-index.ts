@@ -21,11 +21,18 @@ export interface CauseShare {
   readonly cause: Cause;
   readonly queue: string;
   readonly messages: number;
+  readonly ranges: readonly IdRange[];
+  /** True if separate events had this effect, such as each restart of a rolling one. */
+  readonly hasRecurred: boolean;
 }
 
 type Ids = { readonly from: number; to: number }[];
 
+/** The records of one event follow each other within this time. */
+const EVENT_US = 5_000_000;
+
 interface IndexedCause {
+  hasRecurred: boolean;
   cause: Cause;
   readonly queue: string;
   readonly ids: Map<PublisherAccount, Ids>;
@@ -38,7 +45,15 @@ export class CauseIndex {
 
   add(cause: Cause, queue: string, { publisher, from, to }: IdRange): void {
     const key = `${cause.outcome} ${cause.rule} ${queue} ${cause.key} ${cause.fault?.line}`;
-    const entry = getOrInsert(this.byKey, key, () => ({ cause, queue, ids: new Map() }));
+    const entry = getOrInsert(this.byKey, key, (): IndexedCause => ({
+      cause,
+      queue,
+      ids: new Map(),
+      hasRecurred: false,
+    }));
+    entry.hasRecurred ||=
+      cause.decision.because !== entry.cause.decision.because &&
+      Math.abs(cause.timeUs - entry.cause.timeUs) > EVENT_US;
     if (!entry.ids.has(publisher)) getOrInsert(this.byPublisher, publisher, () => []).push(entry);
     const ids = getOrInsert(entry.ids, publisher, (): Ids => []);
     const last = ids.at(-1);
@@ -74,15 +89,20 @@ export class CauseIndex {
 
   private countShares(group: JobGroup, ranges: readonly IdRange[]): readonly CauseShare[] {
     const outcomes = listOutcomes(group);
-    const counts = new Map<IndexedCause, number>();
+    const found = new Map<IndexedCause, IdRange[]>();
     for (const [publisher, own] of groupBy(ranges, (range) => range.publisher))
       for (const entry of this.byPublisher.get(publisher) ?? []) {
-        const common = outcomes.includes(entry.cause.outcome)
-          ? countCommon(own, entry.ids.get(publisher)!)
-          : 0;
-        if (common > 0) counts.set(entry, (counts.get(entry) ?? 0) + common);
+        if (!outcomes.includes(entry.cause.outcome)) continue;
+        for (const ids of intersect(own, entry.ids.get(publisher)!))
+          getOrInsert(found, entry, () => []).push({ publisher, ...ids });
       }
-    const shares = [...counts].map(([{ cause, queue }, messages]) => ({ cause, queue, messages }));
+    const shares = [...found].map(([{ cause, queue, hasRecurred }, common]) => ({
+      cause,
+      queue,
+      hasRecurred,
+      ranges: common,
+      messages: countDistinct(common),
+    }));
     const ofQueue = shares.filter(({ queue }) => queue === group.queue);
     return ofQueue.length > 0 ? ofQueue : shares;
   }
@@ -93,11 +113,25 @@ export function listOutcomes({ state, reason }: JobGroup): readonly MessageOutco
   return reason === 'skipped' ? ['missed'] : ['lost', 'stuck'];
 }
 
-function countCommon(one: Readonly<Ids>, other: Readonly<Ids>): number {
+/** A message that several queues lost counts once. */
+export function countDistinct(ranges: readonly IdRange[]): number {
+  let count = 0;
+  for (const own of groupBy(ranges, ({ publisher }) => publisher).values()) {
+    let end = 0;
+    for (const { from, to } of own.toSorted((a, b) => a.from - b.from)) {
+      count += Math.max(0, to - Math.max(from, end));
+      end = Math.max(end, to);
+    }
+  }
+  return count;
+}
+
+function intersect(one: Readonly<Ids>, other: Readonly<Ids>): Ids {
   const [a, b] = [one, other].map((ids) => ids.toSorted((x, y) => x.from - y.from)) as [Ids, Ids];
-  let common = 0;
+  const common: Ids = [];
   for (let i = 0, j = 0; i < a.length && j < b.length;) {
-    common += Math.max(0, Math.min(a[i]!.to, b[j]!.to) - Math.max(a[i]!.from, b[j]!.from));
+    const [from, to] = [Math.max(a[i]!.from, b[j]!.from), Math.min(a[i]!.to, b[j]!.to)];
+    if (from < to) common.push({ from, to });
     if (a[i]!.to < b[j]!.to) i += 1;
     else j += 1;
   }

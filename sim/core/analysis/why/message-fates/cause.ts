@@ -89,6 +89,8 @@ export interface CauseWords {
    * sentence of the first, so `text` must use no other name.
    */
   readonly identity: readonly Exclude<keyof CauseNames, 'words' | 'consumerWords'>[];
+  /** Keeps apart the rows of one kind that say different things. */
+  readonly variant?: number;
   readonly chain?: PlaceInChain | undefined;
   readonly hazard: CitedHazard;
   /** Absent if the record behind the cause cites the rule. */
@@ -173,7 +175,8 @@ export function lookUpCause<Case>(table: readonly CauseRow<Case>[], about: CaseO
   const row = table.find(({ when }) => when(message));
   if (row === undefined) return createCause(history, outcome, otherwise, names, moment);
   const { rule, at } = row;
-  const words = { ...row, rule: typeof rule === 'function' ? rule(message) : rule };
+  const variant = table.filter(({ kind }) => kind === row.kind).findIndex(({ text }) => text === row.text);
+  const words = { ...row, variant, rule: typeof rule === 'function' ? rule(message) : rule };
   return createCause(
     history,
     outcome,
@@ -189,7 +192,7 @@ export function lookUpCause<Case>(table: readonly CauseRow<Case>[], about: CaseO
 export function createCause(
   history: History,
   outcome: MessageOutcome,
-  { kind, identity, chain, hazard, rule, after, text, rest: describeRest, restates }: CauseWords,
+  { kind, variant, identity, chain, hazard, rule, after, text, rest: describeRest, restates }: CauseWords,
   about: Partial<CauseNames>,
   { timeUs, because, rule: cited, record = 0, recordedBecause, provokedBy = 0 }: CitingMoment,
 ): Cause {
@@ -206,7 +209,7 @@ export function createCause(
   // The outage names its node, whatever the kind.
   const keyNames = [...identity, ...(outage ? (['node'] as const) : [])];
   const join = (values: CauseNames): string =>
-    [kind + names.words.name, ...keyNames.map((name) => values[name])].join(' ');
+    [kind + (variant || '') + names.words.name, ...keyNames.map((name) => values[name])].join(' ');
   const causes = findRecords(history, because);
   const step =
     history.behind(because, 'step') ?? history.behind(provokedBy, 'step') ?? findStep(causes, history);

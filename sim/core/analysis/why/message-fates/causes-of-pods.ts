@@ -58,8 +58,7 @@ const words = indexByKind({
     identity: ['node'],
     hazard: 'KB-HAZ-6',
     rule: 'KB-44',
-    text: ({ node }) =>
-      `The startup probe of ${node} never succeeds, so the kubelet keeps restarting its container`,
+    text: ({ node }) => `The startup probe of ${node} failed, so the kubelet restarted its container`,
   },
   no_room_for_pod: {
     identity: ['node'],
@@ -83,14 +82,14 @@ const words = indexByKind({
     identity: ['node'],
     hazard: 'KB-HAZ-5',
     rule: 'KB-20',
-    text: ({ node }) => `The liveness probe keeps killing ${node} before it finishes booting`,
+    text: ({ node }) => `The liveness probe of ${node} failed, so the kubelet restarted its container`,
   },
   alarm_closes_service: {
     identity: ['node'],
     hazard: 'KB-HAZ-10',
     rule: 'KB-20',
     text: ({ node }) =>
-      `${node} has a resource alarm, which fails its readiness probe, so no consumer can connect to drain the backlog and clear the alarm`,
+      `${node} has a resource alarm and fails its readiness probe, so the Service routes no clients to it`,
   },
   readiness_probe_in_vain: {
     identity: ['node'],
@@ -99,6 +98,12 @@ const words = indexByKind({
     text: ({ node }) => `The readiness probe of ${node} is failing, so the Service routes no clients to it`,
   },
 });
+
+/** A pod whose broker no longer runs is past its hook. */
+const stillTerminating: CauseWords = {
+  ...words.hook_awaits_others,
+  text: ({ node }) => `${node} is stuck in Terminating`,
+};
 
 /** A pod that starts or stops for less than this is no problem yet. */
 const USUAL_US = 60_000_000;
@@ -144,7 +149,8 @@ export function findPodCause(history: History, untilUs: number, only?: readonly 
       return causeFor(words.machine_not_given_up, pod, '', outage.number);
   }
   const leaving = unreadyPods.find(({ state }) => state === 'terminating');
-  if (leaving !== undefined) return causeFor(words.hook_awaits_others, leaving);
+  if (leaving !== undefined)
+    return causeFor(history.node(leaving.name).runs ? words.hook_awaits_others : stillTerminating, leaving);
   const homeless = unreadyPods.find(({ state }) => state === 'waiting');
   const holder = history.pods.all.find(({ name }) => name === awaited);
   const missing = unreadyPods.find(({ state, name }) => state === 'gone' && name !== holder?.name);

@@ -74,14 +74,13 @@ const shared = indexByKind({
     identity: ['queue'],
     hazard: 'HAZ-40',
     rule: 'BRK-50',
-    text: ({ queue }) => `${capitalise(queue)} has competing consumers, and one was faster than another`,
+    text: ({ queue }) => `${capitalise(queue)} has competing consumers, between which it keeps no order`,
   },
   earlier_channel: {
     identity: ['queue'],
     hazard: 'HAZ-40',
     rule: 'QQ-12',
-    text: ({ queue, words }) =>
-      `A publisher opened a new ${words.channel}, and the last messages from its old ${words.channel} reached ${queue} after the new ones`,
+    text: ({ queue }) => `These messages reached ${queue} after newer ones of their publisher`,
   },
 });
 
@@ -146,7 +145,7 @@ const ofClassic: ReorderingCauses = [
     hazard: 'HAZ-12',
     rule: 'MIR-48',
     text: ({ other, node, queue }) =>
-      `During a network partition, ${other} and ${node} both led ${queue}, each with its own message order`,
+      `${other} and ${node} both led ${queue}, each with its own message order`,
   },
   {
     kind: 'late_dead_letter',

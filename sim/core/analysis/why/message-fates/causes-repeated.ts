@@ -3,7 +3,14 @@
  * copy was handed out again.
  */
 import type { CitingMoment } from './cause.ts';
-import { createCause, type Cause, type CauseRow, lookUpCause, indexByKind } from './cause.ts';
+import {
+  createCause,
+  type Cause,
+  type CauseRow,
+  type CauseWords,
+  lookUpCause,
+  indexByKind,
+} from './cause.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import { Again, type Decision } from '../../facts/messages/decisions.ts';
 import type { History } from '../../facts/cluster/history.ts';
@@ -64,7 +71,7 @@ const words = indexByKind({
     hazard: 'HAZ-32',
     rule: 'CLI-19',
     text: ({ queue, words }) =>
-      `A publisher republished messages for which it had no ${words.confirm}, but ${queue} already had them`,
+      `${capitalise(queue)} delivered further copies of messages that a publisher had republished for lack of ${words.aConfirm}`,
   },
   refused_with_requeue: {
     identity: ['queue'],
@@ -86,10 +93,17 @@ const words = indexByKind({
     hazard: 'HAZ-31',
     rule: 'MIR-33',
     text: ({ node, queue }) =>
-      `${node} became the leader of ${queue} and redelivered all messages it had seen no acknowledgement for, prefetched ones included`,
+      `${node} became the leader of ${queue} and redelivered messages for which it had no acknowledgement`,
     restates: ({ node, queue }) => statements.promotion(node, queue),
   },
 });
+
+const publishedAfterTimeout: CauseWords = {
+  ...words.published_again,
+  chain: { dependsOn: 'confirm_timeout' },
+  text: ({ queue }) =>
+    `${capitalise(queue)} delivered further copies of messages that a publisher had republished after its confirm timeout`,
+};
 
 type DuplicateCauses = readonly CauseRow<RepeatedCase>[];
 
@@ -103,6 +117,7 @@ const otherLeader = ({ again }: RepeatedCase): boolean =>
   again !== null && again.earlierNode !== '' && again.earlierNode !== again.node;
 const hadState = ({ again }: RepeatedCase, state: number): boolean =>
   again !== null && (again.state & state) !== 0;
+const timedOut = (message: RepeatedCase): boolean => message.republished?.state === 1;
 const isDeadLetter = ({ copy }: RepeatedCase): boolean => (copy & CopyFlag.deadLetter) !== 0;
 const republished = ({ id }: RepeatedCase): boolean => (id & IdFlag.republished) !== 0;
 /** True if the copy came to the queue a second time: the same leader handed the copy out, and nothing was put back. */
@@ -174,7 +189,7 @@ const forwardedAgain: DuplicateCauses = [
     at: ({ forwarded }) => forwarded!,
     hazard: 'HAZ-36',
     text: ({ link, source, queue }) =>
-      `${capitalise(link)} lost its connection before it acknowledged messages to ${source}, so it forwarded them to ${queue} again`,
+      `${capitalise(link)} got messages from ${source} again, and forwarded them to ${queue} again`,
   },
 ];
 const refusedElsewhere: DuplicateCauses = [
@@ -186,7 +201,7 @@ const refusedElsewhere: DuplicateCauses = [
     hazard: 'HAZ-69',
     rule: 'MIR-30',
     text: ({ queue }) =>
-      `The publisher republished these messages because another queue rejected them, but ${queue} already had them`,
+      `${capitalise(queue)} delivered further copies of messages that had gone to several queues, and were republished after a nack`,
   },
 ];
 /** Rows for consumers whose channel or connection the broker ended, because it timed out. */
@@ -209,10 +224,11 @@ const givenUpByBroker: DuplicateCauses = [
     hazard: 'HAZ-38',
     rule: (message) => findGivenUp(message)!.rule,
     text: ({ other, queue }) =>
-      `${other} considered a consumer of ${queue} dead and redelivered its unacknowledged messages`,
+      `${other} considered a consumer of ${queue} dead, so its unacknowledged messages were requeued`,
   },
 ];
 const publishedAgain: DuplicateCauses = [
+  { ...publishedAfterTimeout, when: timedOut, at: dateRepublish },
   {
     ...words.published_again,
     when: republished,
@@ -250,6 +266,11 @@ const ofClassic: DuplicateCauses = [
     restates: ({ node, queue }) => statements.promotion(node, queue),
   },
   {
+    ...publishedAfterTimeout,
+    when: (message) => timedOut(message) && arrivedAgain(message),
+    at: dateRepublish,
+  },
+  {
     ...words.published_again,
     when: (message) => republished(message) && arrivedAgain(message),
     at: dateRepublish,
@@ -262,7 +283,7 @@ const ofClassic: DuplicateCauses = [
     hazard: 'HAZ-12',
     rule: 'MIR-48',
     text: ({ other, node, queue }) =>
-      `During a network partition, ${other} and ${node} both led ${queue}, and each delivered the messages enqueued before the partition`,
+      `${other} and ${node} both led ${queue}, and each delivered these messages`,
   },
   {
     kind: 'acked_on_paused',
@@ -272,7 +293,7 @@ const ofClassic: DuplicateCauses = [
     hazard: 'HAZ-14',
     rule: 'MIR-41',
     text: ({ other, node, queue }) =>
-      `Consumers acknowledged messages from ${queue} to ${other} while it was partitioned. ${node} never saw those acknowledgements and redelivered the messages`,
+      `${node} had no acknowledgement for messages of ${queue} that ${other} had delivered before it paused, and redelivered them`,
   },
   {
     ...words.took_over,
@@ -296,7 +317,7 @@ const ofClassic: DuplicateCauses = [
     hazard: 'HAZ-33',
     rule: 'BRK-26',
     text: ({ node, queue }) =>
-      `${node} went down before it could receive or store the latest acknowledgements for ${queue}, so it redelivered those messages after restarting`,
+      `${node} had recovered ${queue} from disk without acknowledgements for these messages, and redelivered them`,
   },
   {
     ...words.took_over,
@@ -321,7 +342,7 @@ const ofQuorum: DuplicateCauses = [
     when: putBackBy('QQ-20', 'Q4-32'),
     hazard: 'HAZ-35',
     text: ({ queue }) =>
-      `${capitalise(queue)} lost contact with a consumer's node and redelivered that consumer's unacknowledged messages to others`,
+      `${capitalise(queue)} lost contact with a consumer's node and requeued that consumer's unacknowledged messages`,
   },
   {
     kind: 'held_too_long',

@@ -16,7 +16,6 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { capitalise } from '../../words/phrases.ts';
 import { findClientWords } from '../clauses/client-words.ts';
-import { statements } from '../clauses/statements.ts';
 
 const words = indexByKind({
   overtaken_by_retention: {
@@ -59,16 +58,14 @@ const words = indexByKind({
     hazard: 'HAZ-48',
     rule: 'MIR-20',
     text: ({ queue, node }) =>
-      `${capitalise(queue)} had no synchronised mirror, so none was promoted. Its last leader's node, ${node}, is running, but has not restarted the queue`,
-    restates: ({ queue }) => statements.noPromotion(queue),
+      `${capitalise(queue)} has no mirror that it can promote. Its last leader's node, ${node}, is running, but has not restarted the queue`,
   },
   waits_for_old_leader: {
     identity: ['node', 'queue'],
     hazard: 'HAZ-48',
     rule: 'MIR-20',
     text: ({ queue, node }) =>
-      `${capitalise(queue)} had no synchronised mirror, so none was promoted. The queue is unavailable until its last leader, on ${node}, returns`,
-    restates: ({ queue }) => statements.noPromotion(queue),
+      `${capitalise(queue)} has no mirror that it can promote, and its last leader, on ${node}, is unavailable`,
   },
   home_away: {
     identity: ['node', 'queue'],
@@ -94,7 +91,7 @@ const words = indexByKind({
     identity: ['node', 'queue'],
     hazard: 'HAZ4-Q-40',
     text: ({ queue, node }) =>
-      `${capitalise(queue)} elected a new leader while ${node} was unreachable, and no longer delivers to the consumers on that node, even though they are back`,
+      `${capitalise(queue)} elected a new leader while ${node} was unreachable, and no longer delivers to the consumers on that node`,
   },
   never_handed_over: {
     identity: ['queue'],

@@ -1,7 +1,16 @@
 /** Causes of losses in queues of all types: lost disks, and commands with which operators delete what a node had. */
 import type { Leadership, QueueGone } from '../../facts/cluster/fact.ts';
 import { list, chooseVerb } from '../../words/phrases.ts';
-import { all, atEnd, cites, destroyed, type LostCase, type LossCauseRows, wasStored } from './lost-case.ts';
+import {
+  all,
+  atEnd,
+  cites,
+  destroyed,
+  gone,
+  type LostCase,
+  type LossCauseRows,
+  wasStored,
+} from './lost-case.ts';
 import { statements } from '../clauses/statements.ts';
 
 /** The deletion of the queue with its forgotten node, unless the messages were gone before. */
@@ -40,9 +49,8 @@ export const inAnyQueue: LossCauseRows = [
     when: all(destroyed, ({ outage }) => outage?.how === 'disk_lost'),
     hazard: 'HAZ-17',
     after: 'disk_lost',
-    text: ({ node, queue }) =>
-      `${node} lost its disk, and no other node had a copy of these messages in ${queue}`,
-    rest: ({ queue }) => `The last copy of these messages in ${queue} was in a data directory that was lost`,
+    text: ({ node, queue }) => `${node} lost its disk, and with it these messages in ${queue}`,
+    rest: ({ queue }) => `These messages in ${queue} were in a data directory that was lost`,
   },
   {
     kind: 'node_reset',
@@ -63,14 +71,11 @@ export const inAnyQueue: LossCauseRows = [
     kind: 'home_forgotten',
     identity: ['queue'],
     when: (message) => wasStored(message) && findForgottenHome(message) !== undefined,
-    at: (message) => {
-      const forgotten = message.history.forgetting([message.queue?.leader ?? '']);
-      return { timeUs: findForgottenHome(message)!.timeUs, because: forgotten?.number ?? 0 };
-    },
+    at: (message) => gone(findForgottenHome(message)!)!,
+    restates: ({ queue }) => statements.deletion(queue),
     hazard: 'HAZ-18',
     rule: 'CLU-19',
-    text: ({ queue }) =>
-      `The only node that hosted ${queue} was removed from the cluster, which deleted the queue and its messages`,
+    text: ({ queue }) => `Removing its node from the cluster deleted ${queue} and its messages`,
   },
   {
     kind: 'holder_forgotten',
@@ -79,7 +84,7 @@ export const inAnyQueue: LossCauseRows = [
     at: ({ history, heldBy }) => history.forgetting(heldBy)!,
     hazard: 'HAZ-18',
     text: ({ holders, queue }) =>
-      `${list(holders)} ${chooseVerb(holders, 'was', 'were')} removed from the cluster while holding the only copy of some messages in ${queue}`,
+      `${list(holders)} ${chooseVerb(holders, 'was', 'were')} removed from the cluster while holding these messages of ${queue}`,
   },
   {
     kind: 'erased_after_forced_boot',

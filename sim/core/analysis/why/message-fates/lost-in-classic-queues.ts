@@ -43,6 +43,7 @@ const wasSplit: Test = ({ successor, replica, history, decision }) => {
   return erasure !== null && findSplit(history, replica, erasure.leadership) !== undefined;
 };
 const followsMirrorCrash: Test = ({ successor }) => successor !== null && successor.crashedMirror !== '';
+const wasNotDurable = cites('BRK-13', 'BRK-19', 'BRK-21');
 const wasReplaced = lostBy('mirror_ended', 'erased', 'mirror_stopped');
 /** A leader that stops on a running node gives up what is no longer on disk, whether or not it was persistent. */
 const steppedDown = all(lostBy('transient'), ({ outage }) => outage === null);
@@ -77,6 +78,13 @@ const yieldedToRival = all(steppedDown, ({ queue, decision }) =>
   queue!.replicas.leaders.at(decision!.timeUs).some(({ node }) => node !== decision!.node),
 );
 const atSuccession = (message: LostCase): DecisionMoment => message.successor ?? atEnd(message);
+
+/** A mirrored queue only ends with its leader if no mirror takes over, and its outage says why none did. */
+function atRefusedPromotion(message: LostCase): DecisionMoment {
+  const { queue, replica } = message;
+  const outage = queue?.outages.find((each) => queue.mirrored && each.gone.because === replica?.number);
+  return gone(outage?.gone ?? null) ?? atEnd(message);
+}
 
 /** Words for causes that several rows have, here or in other tables. */
 export const classicWords = indexByKind({
@@ -199,23 +207,29 @@ export const inClassicQueues: LossCauseRows = [
   {
     kind: 'autoheal',
     identity: ['node', 'queue'],
+    when: all(inOutage('autoheal'), wasNotDurable),
+    hazard: 'HAZ-8',
+    rule: 'PAR-26',
+    after: 'autoheal',
+    text: describeNotDurable,
+  },
+  {
+    kind: 'autoheal',
+    identity: ['node', 'queue'],
     when: inOutage('autoheal'),
     hazard: 'HAZ-8',
     rule: 'PAR-26',
-    text: ({ node, queue }) =>
-      `Autoheal restarted ${node}, which discarded the messages in ${queue} that existed only on its side of the partition`,
     after: 'autoheal',
-    rest: describeDiscardedSide,
+    text: ({ node, queue }) => `${node} discarded its copy of these messages in ${queue}`,
   },
   {
     kind: 'paused_transient',
     identity: ['node', 'queue'],
-    when: all(inOutage('paused'), cites('BRK-13', 'BRK-19', 'BRK-21')),
+    when: all(inOutage('paused'), wasNotDurable),
     hazard: 'HAZ-13',
     rule: 'PAR-9',
-    text: ({ node, queue }) => `${node} paused, which discarded the transient messages it held for ${queue}`,
     after: 'paused',
-    rest: ({ node, queue }) => `Pausing discarded the transient messages that ${node} held for ${queue}`,
+    text: describeNotDurable,
   },
   {
     kind: 'paused_unconfirmed',
@@ -225,7 +239,7 @@ export const inClassicQueues: LossCauseRows = [
     rule: 'PAR-10',
     after: 'paused',
     text: ({ node, queue, words }) =>
-      `On resuming, ${node} discarded the ${words.unconfirmed} messages in ${queue} that had reached no other node`,
+      `${node} discarded its copy of ${queue}, which held these ${words.unconfirmed} messages`,
   },
   {
     kind: 'paused_after_releasing',
@@ -233,10 +247,8 @@ export const inClassicQueues: LossCauseRows = [
     when: all(inOutage('paused'), not(promotedUnsynchronised), wasCalledAnew),
     hazard: 'HAZ-70',
     rule: 'NET-11',
-    text: ({ node, queue, words }) =>
-      `${node} considered its mirrors down and ${words.confirmed} messages for ${queue} on its own. It then paused, and discarded those messages on resuming`,
     after: 'paused',
-    rest: describeConfirmedAlone,
+    text: describeDiscardedConfirmed,
   },
   {
     kind: 'paused_after_links_returned',
@@ -244,11 +256,9 @@ export const inClassicQueues: LossCauseRows = [
     when: all(inOutage('paused'), not(promotedUnsynchronised), confirmedBeforePause('confirmsReleasedUs')),
     hazard: 'HAZ-89',
     rule: 'PAR-40',
-    text: ({ node, queue, words }) =>
-      `The links returned before ${node} had stopped, so it sent the ${words.confirms} for ${queue} that it had withheld. It paused all the same, and discarded those messages on resuming`,
     after: 'paused',
-    rest: ({ node, words }) =>
-      `The links returned before ${node} had stopped, so it sent the ${words.confirms} that it had withheld. On resuming, it discarded those messages`,
+    text: ({ node, queue, words }) =>
+      `${node} discarded its copy of ${queue}, although it had sent withheld ${words.confirms} when the links returned`,
   },
   {
     kind: 'paused_after_new_channel',
@@ -256,22 +266,18 @@ export const inClassicQueues: LossCauseRows = [
     when: all(inOutage('paused'), not(promotedUnsynchronised), confirmedBeforePause('confirmsUnguardedUs')),
     hazard: 'HAZ-90',
     rule: 'PAR-41',
-    text: ({ node, queue, words }) =>
-      `${node} had lost all its peers but not paused yet, and confirmed messages for ${queue} on a new ${words.channel}. It discarded those messages on resuming`,
     after: 'paused',
-    rest: ({ node, words }) =>
-      `On resuming, ${node} discarded the messages that it had confirmed on a new ${words.channel}, between losing its peers and pausing`,
+    text: ({ node, queue, words }) =>
+      `${node} discarded its copy of ${queue}, although it had confirmed messages on a new ${words.channel} after losing its peers`,
   },
   {
     kind: 'paused_after_confirming_alone',
-    identity: ['node'],
+    identity: ['node', 'queue'],
     when: all(inOutage('paused'), not(promotedUnsynchronised)),
     hazard: 'HAZ-15',
     rule: 'PAR-12',
-    text: ({ node, words }) =>
-      `${node} lost its peers one at a time, and in between ${words.confirmed} messages that no mirror had. It then paused, and discarded those messages on resuming`,
     after: 'paused',
-    rest: describeConfirmedAlone,
+    text: describeDiscardedConfirmed,
   },
   {
     kind: 'restarted_after_split',
@@ -294,7 +300,7 @@ export const inClassicQueues: LossCauseRows = [
     hazard: 'HAZ-64',
     rule: 'NET-21',
     text: ({ node, queue }) =>
-      `The cluster carried on while ${node} was unresponsive. When the node resumed, it discarded the messages in ${queue} that had reached no other node`,
+      `After it had been unresponsive, ${node} discarded its copy of these messages in ${queue}`,
   },
   // Mirrors that take over.
   {
@@ -324,19 +330,19 @@ export const inClassicQueues: LossCauseRows = [
     hazard: 'HAZ-6',
     rule: 'MIR-29',
     text: ({ queue, leader }) =>
-      `${leader} became the leader of ${queue} while its mirror was being resynchronised and was still empty`,
+      `${leader} became the leader of ${queue} before its mirror had finished resynchronising`,
     restates: ({ leader, queue }) => statements.promotion(leader, queue),
   },
   {
     kind: 'promoted_on_shutdown',
     identity: ['leader', 'queue', 'synchronised'],
-    chain: { condition: 'empty_mirror' },
+    chain: { condition: 'empty_mirror', dependsOn: 'ha-promote-on-shutdown' },
     when: all(promotedUnsynchronised, ({ successor }) => successor!.why === 'shutdown'),
     at: atSuccession,
     hazard: 'HAZ-5',
     rule: 'MIR-21',
     text: ({ queue, leader, synchronised }) =>
-      `${leader} became the leader of ${queue} with an unsynchronised mirror${describeDespite(synchronised) || ' (ha-promote-on-shutdown: always)'}`,
+      `${leader} became the leader of ${queue} with an unsynchronised mirror${describeDespite(synchronised)}`,
     restates: ({ leader, queue }) => statements.promotion(leader, queue),
   },
   {
@@ -407,7 +413,7 @@ export const inClassicQueues: LossCauseRows = [
     hazard: 'HAZ-2',
     rule: 'MIR-17',
     text: ({ node, queue }) =>
-      `The leader of ${queue} was lost along with its data. The mirror on ${node} was not eligible for promotion and was discarded`,
+      `The mirror of ${queue} on ${node} was not eligible for promotion and was discarded`,
   },
   {
     kind: 'other_side',
@@ -418,7 +424,7 @@ export const inClassicQueues: LossCauseRows = [
     hazard: 'HAZ-10',
     rule: 'MIR-48',
     text: ({ holders, queue }) =>
-      `Since the partition, ${list(holders)} ${chooseVerb(holders, 'has', 'have')} held a separate copy of ${queue}, which clients can no longer reach`,
+      `${list(holders)} ${chooseVerb(holders, 'holds', 'hold')} a separate copy of ${queue}, which clients can no longer reach`,
   },
   // The state of the message or the queue: transient, not flushed, deleted.
   {
@@ -443,10 +449,10 @@ export const inClassicQueues: LossCauseRows = [
     kind: 'transient_queue_deleted',
     identity: ['queue'],
     when: all(destroyed, cites('BRK-13', 'BRK-15')),
+    at: atRefusedPromotion,
     hazard: 'HAZ-25',
     rule: 'BRK-15',
-    text: ({ queue }) =>
-      `${capitalise(queue)} is not durable, so it lost its messages when its node was considered down`,
+    text: ({ queue }) => `${capitalise(queue)} is not durable, so its messages ended with it`,
   },
   {
     kind: 'exclusive_queue_deleted',
@@ -473,7 +479,7 @@ export const inClassicQueues: LossCauseRows = [
     at: atDeletion,
     hazard: 'HAZ-29',
     rule: citedOr('BRK-52'),
-    text: ({ queue }) => `${capitalise(queue)} was deleted or purged while messages were in flight to it`,
+    text: ({ queue }) => `${capitalise(queue)} was deleted or purged before these messages were processed`,
     restates: ({ queue }) => statements.deletion(queue),
   },
   {
@@ -486,15 +492,14 @@ export const inClassicQueues: LossCauseRows = [
     ),
     hazard: 'HAZ-2',
     text: ({ node, queue }) =>
-      `Transient messages in ${queue} were held only in memory, and did not survive the end of its process on ${node}`,
+      `Transient messages in ${queue} did not survive the end of its process on ${node}`,
   },
   {
     kind: 'transient',
     identity: ['node', 'queue'],
     when: all(destroyed, cites('BRK-19', 'BRK-21')),
     hazard: 'HAZ-2',
-    text: ({ node, queue }) =>
-      `Transient messages in ${queue} were held only in memory on ${node}, and did not survive the node going down`,
+    text: ({ node, queue }) => `Transient messages in ${queue} did not survive ${node} going down`,
   },
   {
     kind: 'unflushed',
@@ -519,8 +524,7 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, confirmed, UNFLUSHED),
     hazard: 'HAZ-2',
     rule: 'BRK-19',
-    text: ({ node, queue }) =>
-      `${capitalise(queue)} held these messages only in memory, and ${node} was the last node that had them`,
+    text: ({ node, queue }) => `${node} had not written these messages in ${queue} to disk`,
   },
   {
     kind: 'gone_before_mirrors_knew',
@@ -529,7 +533,7 @@ export const inClassicQueues: LossCauseRows = [
     hazard: 'HAZ-21',
     rule: 'MIR-53',
     text: ({ node, queue, leader }) =>
-      `${node} went down before the latest messages in ${queue} were replicated to its mirrors. ${leader} then became the leader`,
+      `${node} lost its copy of these messages, and ${leader} led ${queue} without them`,
   },
   {
     kind: 'unconfirmed',
@@ -537,19 +541,24 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, not(confirmed)),
     hazard: 'HAZ-21',
     rule: citedOr('BRK-42'),
-    text: ({ node, queue, words }) => `${node} had not yet ${words.confirmed} these messages for ${queue}`,
+    text: ({ node, queue, words }) =>
+      `${node} lost these messages of ${queue} before they were ${words.confirmed}`,
   },
 ];
 
 function describeDiscardedSide({ node, queue }: CauseNames): string {
-  return `On rejoining, ${node} discarded the messages that only its side of ${queue} had`;
+  return `${node} discarded the messages that only its side of ${queue} had`;
 }
 
-function describeConfirmedAlone({ node }: CauseNames): string {
-  return `On resuming, ${node} discarded the messages that it had confirmed without its mirrors, between losing them and pausing`;
+function describeDiscardedConfirmed({ node, queue, words }: CauseNames): string {
+  return `${node} discarded its copy of ${queue}, although these messages had been ${words.confirmed}`;
 }
 
 function describeDespite(nodes: readonly string[]): string {
   if (nodes.length === 0) return '';
   return `, although ${list(nodes)} ${chooseVerb(nodes, 'was', 'were')} listed as synchronised`;
+}
+
+function describeNotDurable({ node, queue }: CauseNames): string {
+  return `${node} discarded messages of ${queue}: only persistent messages in a durable queue survive a stop`;
 }

@@ -103,7 +103,7 @@ const ofPublishers: LossCauseRows = [
     when: all(speaks('mqtt5'), not(hasQos0), endedAs('refused')),
     hazard: 'HAZ-66',
     rule: 'MQ-6',
-    text: ({ queue }) => `${capitalise(queue)} reached its length limit, so each PUBACK had an error code`,
+    text: ({ queue }) => `${capitalise(queue)} reached its length limit, so their PUBACKs had an error code`,
     restates: ({ queue }) => statements.lengthLimit(queue),
   },
   {
@@ -113,7 +113,7 @@ const ofPublishers: LossCauseRows = [
     hazard: 'P-HAZ-4',
     rule: 'MQ-6',
     text: ({ queue, node }) =>
-      `${capitalise(queue)} was unavailable. MQTT 3.1.1 cannot refuse a message, so ${node} dropped new ones and sent no PUBACK`,
+      `${capitalise(queue)} was unavailable. MQTT 3.1.1 cannot refuse a message, so ${node} dropped these and sent no PUBACK`,
   },
   {
     kind: 'puback_with_error',
@@ -121,8 +121,7 @@ const ofPublishers: LossCauseRows = [
     when: all(speaks('mqtt5'), refused, not(confirmed)),
     hazard: 'P-HAZ-4',
     rule: 'MQ-6',
-    text: ({ queue, node }) =>
-      `${capitalise(queue)} was unavailable, so ${node} refused new messages with an error code in PUBACK`,
+    text: ({ queue, node }) => `${node} refused messages for ${queue} with an error code in PUBACK`,
   },
 ];
 
@@ -137,7 +136,7 @@ const ofSubscribers: LossCauseRows = [
     hazard: 'P-HAZ-1',
     rule: 'MQ-14',
     text: ({ client }) =>
-      `Subscriber "${client}" has a clean session with QoS 0, so nothing stores its messages. Publishers got a successful PUBACK although it was unreachable. ${ALLOWED}`,
+      `Subscriber "${client}" has a clean session with QoS 0, so nothing stores its messages. Publishers got a successful PUBACK all the same. ${ALLOWED}`,
   },
   {
     kind: 'qos_0_subscriber_away',
@@ -147,7 +146,7 @@ const ofSubscribers: LossCauseRows = [
     hazard: 'P-HAZ-1',
     rule: 'MQ-14',
     text: ({ client }) =>
-      `Subscriber "${client}" has a clean session with QoS 0, so nothing stored its messages while it was unreachable. ${ALLOWED}`,
+      `Subscriber "${client}" has a clean session with QoS 0, so nothing stores its messages. ${ALLOWED}`,
   },
   {
     kind: 'qos_0_delivery',
@@ -182,7 +181,7 @@ const ofSubscribers: LossCauseRows = [
     hazard: 'P-HAZ-6',
     rule: 'MQ-3',
     text: ({ client }) =>
-      `The session of subscriber "${client}" ends with its connection. Nothing kept its messages until it subscribed again, as MQTT allows`,
+      `The session of subscriber "${client}" ends with its connection, so nothing kept its messages, as MQTT allows`,
   },
 ];
 

@@ -40,7 +40,7 @@ export const quorumWords = indexByKind({
     identity: ['queue'],
     hazard: 'HAZ-29',
     rule: 'BRK-52',
-    text: ({ queue }) => `${capitalise(queue)} was deleted while messages were in flight to it`,
+    text: ({ queue }) => `${capitalise(queue)} was deleted before these messages were processed`,
     restates: ({ queue }) => statements.deletion(queue),
   },
   last_member_removed: {
@@ -54,14 +54,14 @@ export const quorumWords = indexByKind({
     identity: ['queue'],
     hazard: 'HAZ-21',
     rule: 'QQ-4',
-    text: ({ queue }) => `Messages in flight to the leader of ${queue} were never committed`,
+    text: ({ queue }) => `Messages that were routed to ${queue} were never committed`,
   },
   no_majority: {
     identity: ['queue'],
     hazard: 'HAZ-62',
     rule: 'QQ-7',
-    text: ({ queue }) =>
-      `A leader of ${queue} accepted messages after it had lost quorum, so they were never committed`,
+    text: ({ queue }) => `No quorum of ${queue} committed these messages`,
+    chain: { condition: 'lost_quorum' },
   },
   not_on_majority: {
     identity: ['node', 'queue'],
@@ -82,7 +82,7 @@ export const quorumWords = indexByKind({
     hazard: 'HAZ-50',
     rule: 'QQ-13',
     text: ({ queue, words }) =>
-      `The connection to the leader of ${queue} dropped briefly, along with the messages in flight. The ${words.channel} never filled that gap, so the queue ignored its later messages too`,
+      `A publish was lost on its way to the leader of ${queue}. The ${words.channel} never filled that gap, so the queue ignored its later messages too`,
   },
 });
 
@@ -121,7 +121,7 @@ export const inQuorumQueues: LossCauseRows = [
     when: foundNoLeader,
     hazard: 'HAZ-62',
     rule: 'QQ-10',
-    text: ({ node, words }) => `${node} could not find the queue's leader and ${words.nacked} the messages`,
+    text: ({ node }) => `${node} could not find the queue's leader and refused the messages`,
   },
   {
     kind: 'over_limit',
@@ -186,6 +186,8 @@ export const inQuorumQueues: LossCauseRows = [
   {
     ...quorumWords.deleted_while_published,
     when: all(isQuorum, confirmed, not(isDeadLetter), not(wasStored)),
+    text: ({ queue }) => `${capitalise(queue)} never stored these confirmed messages`,
+    restates: undefined,
     at: atDeletionIfHeldUp,
   },
   {
@@ -206,7 +208,7 @@ export const inQuorumQueues: LossCauseRows = [
     hazard: 'HAZ-77',
     rule: 'QQ-30',
     text: ({ queue, words }) =>
-      `A ${words.channel} was on the same side of the partition as the old leader of ${queue}. It published only to that leader, so its messages were never committed`,
+      `A ${words.channel} kept publishing to the old leader of ${queue}, so its messages were never committed`,
   },
   {
     ...quorumWords.no_majority,
@@ -222,6 +224,7 @@ export const inQuorumQueues: LossCauseRows = [
   {
     ...quorumWords.command_lost,
     when: neverCommitted,
+    text: quorumWords.never_committed.text,
   },
   {
     ...quorumWords.not_on_majority,

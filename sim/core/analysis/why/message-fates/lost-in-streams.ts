@@ -98,7 +98,7 @@ export const inStreams: LossCauseRows = [
     hazard: 'HAZ4-Q-52',
     rule: 'S4-3',
     text: ({ queue }) =>
-      `After a leader change, messages reached ${queue} out of order. The new leader treated the late ones as duplicates and confirmed them without storing them`,
+      `The leader of ${queue} treated these messages as duplicates and confirmed them without storing them`,
   },
   {
     ...quorumWords.last_member_removed,
@@ -136,7 +136,7 @@ export const inStreams: LossCauseRows = [
     hazard: 'HAZ4-Q-5',
     rule: 'S4-7',
     text: ({ queue }) =>
-      `A leader of ${queue} was partitioned from its replicas and stored messages on its own. The new leader carried on without them`,
+      `A former leader of ${queue} had not committed these messages, and the new leader carried on without them`,
   },
   {
     kind: 'not_sent_again',
@@ -146,7 +146,7 @@ export const inStreams: LossCauseRows = [
     hazard: 'HAZ4-Q-5',
     rule: 'S4-3',
     text: ({ queue }) =>
-      `The old leader of ${queue} lost messages, and they are not resent unless the publisher uses confirms`,
+      `${capitalise(queue)} never committed these messages, and they are not resent unless the publisher uses confirms`,
   },
   {
     ...quorumWords.never_committed,
@@ -172,7 +172,7 @@ export const inStreams: LossCauseRows = [
     at: atWriterLost,
     hazard: 'HAZ4-Q-41',
     rule: 'S4-8',
-    text: ({ queue }) => `A channel missed a leader change in ${queue} and kept publishing to the old leader`,
+    text: ({ queue }) => `The current leader of ${queue} never stored these messages`,
   },
   {
     ...quorumWords.not_on_majority,

@@ -162,8 +162,7 @@ export const beforeQueues: LossCauseRows = [
     when: ({ queue }) => queue?.name === DIRECT_REPLY_TO,
     hazard: 'HAZ4-Q-10',
     rule: 'B4-12',
-    text: () =>
-      'Replies were addressed to the channel of a client that had disconnected, and Direct Reply-To does not queue them',
+    text: () => 'These replies never reached their caller, and Direct Reply-To does not queue them',
   },
   {
     kind: 'routed_nowhere_by_link',
@@ -190,7 +189,7 @@ export const beforeQueues: LossCauseRows = [
     hazard: 'HAZ-67',
     rule: citedOr(''),
     text: ({ link, ackMode }) =>
-      `${capitalise(link)} acknowledged messages as soon as it had sent them (${ackMode}), but they never reached the destination`,
+      `${capitalise(link)} acknowledged messages to their source (${ackMode}), but they never reached the destination`,
   },
   {
     kind: 'unsafe_behind_link',
@@ -262,8 +261,7 @@ export const onTheWay: LossCauseRows = [
     at: whenUnreachable,
     hazard: 'HAZ-27',
     rule: 'BRK-40',
-    text: ({ queue, node, home }) =>
-      `${node} could not reach ${queue} on ${home}, so the messages it dead-lettered never arrived`,
+    text: ({ queue, node, home }) => `Messages that ${node} dead-lettered never reached ${queue} on ${home}`,
   },
   {
     kind: 'dead_letter_never_arrived',
@@ -300,7 +298,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-20',
     rule: citedOr('MIR-42'),
     text: ({ queue }) =>
-      `A consumer of ${queue} acknowledges each message before it processes it, so the broker could not redeliver the interrupted ones`,
+      `A consumer of ${queue} acknowledged messages before it had processed them, so the broker could not redeliver the interrupted ones`,
   },
   {
     kind: 'auto_acked',
@@ -319,8 +317,7 @@ export const onTheWay: LossCauseRows = [
     at: underLeader,
     hazard: 'HAZ-39',
     rule: 'CLI-20',
-    text: ({ queue }) =>
-      `A consumer of ${queue} skips messages flagged as redelivered, but it had never processed these`,
+    text: ({ queue }) => `A consumer of ${queue} acknowledged these messages without processing them`,
   },
   {
     kind: 'acked_by_mistake',
@@ -330,7 +327,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-65',
     rule: 'MIR-39',
     text: ({ queue, node }) =>
-      `Deliveries from ${queue} on ${node} had been renumbered, so late acknowledgements for earlier ones removed other messages`,
+      `Acknowledgements of other deliveries removed these messages from ${queue} on ${node}`,
   },
   ...asUnroutable,
   {
@@ -442,7 +439,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-24',
     rule: 'BRK-16',
     text: ({ queue, node, words }) =>
-      `${capitalise(queue)} was deleted when its only client left, and ${node} ${words.nacked} the messages in flight to it`,
+      `${capitalise(queue)} was deleted, and ${node} ${words.nacked} the messages in flight to it`,
     restates: ({ queue }) => statements.deletion(queue),
   },
   {
@@ -452,7 +449,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-25',
     rule: 'MIR-30',
     text: ({ queue, node, words }) =>
-      `${capitalise(queue)} was deleted when its node went down, and ${node} ${words.nacked} the messages in flight to it`,
+      `${capitalise(queue)} went down with its node, and ${node} ${words.nacked} the messages in flight to it`,
     restates: ({ queue }) => statements.deletion(queue),
   },
   {
@@ -462,8 +459,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-48',
     rule: 'MIR-21',
     text: ({ queue, node, words }) =>
-      `${capitalise(queue)} had no synchronised mirror left when its last leader went down, so ${node} ${words.nacked} new messages`,
-    restates: ({ queue }) => statements.noPromotion(queue),
+      `A replica of mirrored ${queue} went down, and ${node} ${words.nacked} these messages`,
   },
   {
     kind: 'no_mirror_after_death',
@@ -472,8 +468,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-48',
     rule: 'MIR-20',
     text: ({ queue, node, words }) =>
-      `${capitalise(queue)} had no synchronised mirror left when its last leader went down, so ${node} ${words.nacked} new messages`,
-    restates: ({ queue }) => statements.noPromotion(queue),
+      `A replica of mirrored ${queue} went down, and ${node} ${words.nacked} these messages`,
   },
   {
     kind: 'home_refused',
@@ -492,7 +487,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-48',
     rule: 'MIR-30',
     text: ({ queue, node, home, words }) =>
-      `${capitalise(queue)} exists only on ${home}. While that node was down, ${node} ${words.nacked} new messages`,
+      `${capitalise(queue)} exists only on ${home}, which went down, so ${node} ${words.nacked} these messages`,
   },
   {
     kind: 'home_out_of_reach',
@@ -505,7 +500,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-48',
     rule: 'MIR-30',
     text: ({ queue, node, home, words }) =>
-      `${capitalise(queue)} exists only on ${home}. ${node} could not reach that node and ${words.nacked} new messages`,
+      `${capitalise(queue)} exists only on ${home}. ${node} could not reach that node and ${words.nacked} these messages`,
   },
   {
     kind: 'process_ended',
@@ -514,7 +509,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-48',
     rule: 'MIR-30',
     text: ({ queue, node, words }) =>
-      `The process of ${queue} exited, and ${node} ${words.nacked} the messages in flight to it`,
+      `${node} lost contact with ${queue}, and ${words.nacked} the messages in flight to it`,
   },
   {
     kind: 'cut_off_from_replicas',
@@ -535,8 +530,7 @@ export const onTheWay: LossCauseRows = [
     at: whileHomeWasDown,
     hazard: 'HAZ-21',
     rule: 'MIR-8',
-    text: ({ queue }) =>
-      `Messages that were routed to ${queue} never reached its node, and the publisher was not notified`,
+    text: ({ queue }) => `Messages that were routed to ${queue} never reached it`,
   },
   {
     kind: 'never_reached_replicas',

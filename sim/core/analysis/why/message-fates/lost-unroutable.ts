@@ -75,7 +75,7 @@ export const asUnroutable: LossCauseRows = [
     hazard: 'HAZ4-26',
     rule: 'V40-6',
     text: ({ queue }) =>
-      `The majority deleted the non-durable ${queue} and its bindings while its node was unreachable. Its consumers were not notified, and new messages reached no queue`,
+      `The majority deleted the non-durable ${queue} and its bindings while its node was unreachable, so new messages reached no queue`,
   },
   {
     kind: 'namesake_deleted',
@@ -104,7 +104,7 @@ export const asUnroutable: LossCauseRows = [
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
     text: ({ node, queue, link }) =>
-      `${capitalise(link)} lost its connection, and with it its temporary ${queue}, so ${node} dropped new messages as unroutable`,
+      `${capitalise(link)} lost its temporary ${queue}, so ${node} dropped new messages as unroutable`,
   },
   {
     kind: 'queue_deleted_by_link',
@@ -133,7 +133,7 @@ export const asUnroutable: LossCauseRows = [
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
     text: ({ node, queue }) =>
-      `After a full cluster shutdown, ${queue} was missing from the metadata until it had a leader again, so ${node} dropped new messages as unroutable`,
+      `${capitalise(queue)} had gone down and was missing from the metadata, so ${node} dropped new messages as unroutable`,
   },
   {
     kind: 'queue_down_unroutable',
@@ -233,8 +233,7 @@ export const asUnroutable: LossCauseRows = [
     at: (message) => ({ timeUs: message.decision!.timeUs, because: lastOutage(message)!.number }),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue }) =>
-      `After its restart, ${node} had no route to ${queue}, so it dropped new messages as unroutable`,
+    text: ({ node, queue }) => `${node} had no route to ${queue}, so it dropped new messages as unroutable`,
   },
   {
     kind: 'unroutable',

@@ -25,7 +25,7 @@ function reword(row: RepeatRow): readonly RepeatRow[] {
         when: (message) => isMqtt(message.publisherProtocol) && row.when(message),
         rule: 'MQ-7',
         text: ({ queue }) =>
-          `An MQTT publisher resent messages for which it had no PUBACK, but ${queue} already had them. QoS 1 allows duplicates`,
+          `An MQTT publisher had resent messages for which it had no PUBACK, and ${queue} delivered each copy. QoS 1 allows duplicates`,
       },
     ];
   return [];

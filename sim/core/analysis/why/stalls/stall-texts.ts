@@ -151,7 +151,9 @@ export const stallTexts = {
     const lasting = hasStopped
       ? `from ${formatMomentUs(longest.fromUs)} until ${chooseVerb(names, 'it', 'they')} stopped publishing`
       : formatUntilTheEnd(longest.fromUs);
-    const period = longest.isLasting ? lasting : `for ${formatLength(longest)}`;
+    const period = longest.isLasting
+      ? lasting
+      : `for ${names.length > 1 ? 'up to ' : ''}${formatLength(longest)}`;
     if (unsent === undefined)
       return `${how === 'stalled' ? `${formatSubject('publisher', names)} got no ${words.confirms}` : describeHeldUp(names, how, words)} ${period}.`;
     return `${describeHeldUp(names, how, words)} ${period}, and could not send ${unsent}.`;

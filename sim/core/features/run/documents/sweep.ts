@@ -1,6 +1,6 @@
 /** Many runs: the expectations that failed, the answer of all runs, and the configurations side by side. */
 import { formatSteps, omitRecovery } from '../../../document/advice-steps.ts';
-import { listColumnLines } from '../../../analysis/words/why-lines.ts';
+
 import { selectCompared } from '../../../../../reports/sweep/answer.ts';
 import { formatCellLabel, formatCellName } from '../../../../../reports/sweep/label.ts';
 import {
@@ -29,7 +29,6 @@ import {
 import { describeAnswer, describeLimits, describeVerdict, describeWhy } from '../../../document/answer.ts';
 import {
   aside,
-  BEYOND_BRIEF,
   type Blocks,
   caveat,
   command,
@@ -227,21 +226,10 @@ function explainLoser(
   if (loser === undefined) return null;
   const { name, worstAnswer, worstSeed } = cells[loser]!;
   if (worstAnswer === null) return null;
-  const { why, hazard, rule, columns = [] } = worstAnswer;
-  // The worst of the other impacts that the choice does not remove. Refusals and duplicates follow any failover.
-  const left = (taken === null ? [] : (cells[taken]!.worstAnswer?.columns ?? []))
-    .filter(({ column }) => column !== 'refused' && column !== 'duplicates')
-    .map(({ column }) => column);
-  const shared = { ...worstAnswer, columns: columns.filter(({ column }) => left.includes(column)) };
-  const describe = (brief: boolean): Blocks => {
-    const lines = [
-      `With ${name}, seed ${worstSeed}:`,
-      why,
-      ...listColumnLines(shared, { brief }).slice(0, 1),
-    ];
-    return { ...field('Why', lines.join(' ')), cites: { hazard, rule } };
-  };
-  return why !== '' && [only('brief', describe(true)), only(BEYOND_BRIEF, describe(false))];
+  const { why, hazard, rule } = worstAnswer;
+  return (
+    why !== '' && { ...field('Why', `With ${name}, seed ${worstSeed}: ${why}`), cites: { hazard, rule } }
+  );
 }
 
 /** The seeds of a single configuration. `rerun` is the command that follows anyway, for a failed expectation. */

@@ -5,7 +5,7 @@ import type { History } from '../../../facts/cluster/history.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
-import { findPodCause } from '../../message-fates/causes-of-pods.ts';
+import { findPodCause, listUnreadyPods } from '../../message-fates/causes-of-pods.ts';
 import { explainRecord, extendSentence, type StallScenario } from '../../clauses/create-reason.ts';
 import type { Reason } from '../../clauses/explanation.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
@@ -92,7 +92,7 @@ export class ClientObstacles {
     if (kind === 'prefetch' && this.isHungForGood(workload))
       return { ...explainRecord(history, record), hazard: 'HAZ4-22' };
     // A Service without ready pods refuses connections, and does not know why they are not ready.
-    const hasPods = kind === 'server' && record.causes.length === 0 && history.pods.all.length > 0;
+    const hasPods = kind === 'server' && history.behind(record.number, 'outage') === null && (record.causes.length === 0 || listUnreadyPods(history, period.untilUs).length === history.pods.all.length) && history.pods.all.length > 0;
     const ofPods = hasPods && untilUs >= period.untilUs ? findPodCause(history, period.untilUs) : null;
     if (ofPods !== null) return ofPods;
     const reason = explainRecord(history, record);

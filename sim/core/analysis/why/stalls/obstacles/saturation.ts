@@ -22,7 +22,7 @@ export function explainSaturation(
   );
   const sentence =
     loss === undefined
-      ? `${sync === undefined ? 'Traffic' : `The synchronisation of queue "${sync.name}"`} saturated the ${formatBitRate(bandwidthBps)} ${link}, and everything else queued behind it`
+      ? `${sync === undefined ? 'Traffic' : `The synchronisation of queue "${sync.name}"`} saturated the ${formatBitRate(bandwidthBps)} ${link}`
       : `The ${link} had ${Number((loss * 100).toPrecision(6))}% packet loss, so ${effectOfLoss}`;
   const key = JSON.stringify(['saturated', from, to, bandwidthBps, sync?.name]);
   return {
