@@ -94,6 +94,9 @@ export function duplicated({ copies, recording }: Scope): AllowedRange {
  * its first publish, while it connected.
  */
 function planned(workload: Workload, endUs: number, firstUs = workload.startUs): AllowedRange {
+  // A caller without a rate has no schedule.
+  if (workload.kind === 'rpc' && workload.ratePerSecond === null)
+    return { min: 0, max: workload.messages ?? 0 };
   if (workload.kind !== 'publish') return exactly(0);
   const { ratePerSecond, messages, startUs, stopUs } = workload;
   if (ratePerSecond === null) return exactly(messages ?? 0);

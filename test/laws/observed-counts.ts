@@ -15,6 +15,7 @@ import { checkJobEffects, checkWork } from '../checker/check-work.ts';
 import { jobsOf } from '../checker/jobs.ts';
 import type { RunRecording } from '../checker/recording.ts';
 import type { Violation } from '../checker/violation.ts';
+import { checkMissedMessages } from './missed-messages.ts';
 import type { AnswerTrial } from './trial.ts';
 import { checkParts } from '../checker/page.ts';
 
@@ -25,25 +26,36 @@ export function checkObservedCounts({
   report,
 }: Pick<AnswerTrial, 'recording' | 'report'>): readonly Violation[] {
   const { result } = report;
-  const counts = [
-    ...compareMetrics(result, recording),
-    ...compareHeadline(result),
-    ...compareSurfaces(report),
-  ];
   return [
-    ...checkWork(result.work, recording),
-    ...checkSum(recording, result),
-    ...checkJobEffects(result.answer, recording),
+    ...checkClientCounts(recording, result),
     // Key events have their counts only in sentences.
     ...checkBursts(recording, { ...report, story: [] }),
     ...checkParts(report),
     ...checkLossSplit(result, recording),
-    ...counts.flatMap(([name, stated, observed]) =>
-      stated === observed
-        ? []
-        : { kind: `two numbers: ${name}`, claim: `${stated}`, problem: `it is ${observed}` },
-    ),
+    ...listDifferences([...compareHeadline(result), ...compareSurfaces(report)]),
   ];
+}
+
+/** The part of the law that needs no report, and holds for any scenario. */
+export function checkClientCounts(
+  recording: RunRecording,
+  result = recording.run.result,
+): readonly Violation[] {
+  return [
+    ...checkWork(result.work, recording),
+    ...checkSum(recording, result),
+    ...checkJobEffects(result.answer, recording),
+    ...checkMissedMessages(recording),
+    ...listDifferences(compareMetrics(result, recording)),
+  ];
+}
+
+function listDifferences(counts: readonly ComparedCount[]): readonly Violation[] {
+  return counts.flatMap(([name, stated, observed]) =>
+    stated === observed
+      ? []
+      : { kind: `two numbers: ${name}`, claim: `${stated}`, problem: `it is ${observed}` },
+  );
 }
 
 function compareMetrics(

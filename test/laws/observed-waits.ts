@@ -34,7 +34,10 @@ const checkClientHistories: AnswerLaw = ({ recording }) => {
   if (result.scorecard.outage.end === 'never') return ofClients;
   const silences = [
     ...publishers.map(({ spec, silence: { min, max } }) => ({
-      min: spec.confirms ? min - 1 / (spec.ratePerSecond ?? Infinity) : 0,
+      // A slow publisher can be idle both before and after its wait.
+      min: spec.confirms
+        ? min - ((spec.ratePerSecond ?? 1) < 1 ? 2 : 1) / (spec.ratePerSecond ?? Infinity)
+        : 0,
       max,
     })),
     ...listQueueSilences(recording),

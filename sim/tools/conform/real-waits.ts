@@ -39,7 +39,9 @@ export function measureWaits({ workloads }: Scenario, tally: MessageTally, endUs
   const outagesUs = [
     ...publishers.map(({ confirms, confirmsUs, awaiting, publishesUs, publishing, turnUs }) => {
       const gapUs = confirms ? measureGapUs(confirmsUs, [awaiting]) : measureGapUs(publishesUs, [publishing]);
-      return gapUs < turnUs + (confirms ? SHORT_WAIT_US : LONG_WAIT_US) ? 0 : gapUs;
+      if (gapUs < turnUs + (confirms ? SHORT_WAIT_US : LONG_WAIT_US)) return 0;
+      // The gap of a slow publisher includes idle time, of which a tally does not show the length.
+      return turnUs > SHORT_WAIT_US ? Infinity : gapUs;
     }),
     ...queues.flatMap(({ longestWaitUs, unservedUs }) => [longestWaitUs, unservedUs]),
   ];
@@ -55,7 +57,7 @@ export function measureWaits({ workloads }: Scenario, tally: MessageTally, endUs
     ((outageUs > 0 && outageUs < LONG_WAIT_US) ||
       queues.some(({ possibleWaitUs }) => possibleWaitUs > outageUs + SHORT_WAIT_US));
   return {
-    ...(!isUncertain && { outage: toRoundedSeconds(outageUs) }),
+    ...(!isUncertain && outageUs !== Infinity && { outage: toRoundedSeconds(outageUs) }),
     ...(confirming.length > 0 && { longest_without_confirm: toRoundedSeconds(withoutConfirmUs) }),
     ...(consuming.length > 0 && {
       longest_without_delivery: toRoundedSeconds(measureGapUs(deliveriesUs, consuming)),

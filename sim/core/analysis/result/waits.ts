@@ -71,6 +71,11 @@ export function findConfirmWait({
   return wait?.between_turns === true ? null : wait;
 }
 
+/** The longest wait of one client for a confirm, from its metrics. */
+export function getConfirmWaitSeconds(metrics: Readonly<Record<string, number | null>> = {}): number {
+  return metrics['longest_confirm_wait'] ?? metrics['longest_without_confirm'] ?? 0;
+}
+
 /** A gap between deliveries is no wait unless messages were queued or overdue. */
 export function findDeliveryWait({
   worst_clients: worst,

@@ -3,7 +3,7 @@ import type { Workload } from '../../scenario/model.ts';
 import type { ClientOutage, RunResult } from './result.ts';
 import type { LongestOutage } from './measured-run.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
-import { measureOutage, type WaitedResult, findConfirmWait } from './waits.ts';
+import { measureOutage, type WaitedResult, findConfirmWait, getConfirmWaitSeconds } from './waits.ts';
 
 /** The outage of some workloads, with all their instances. That of the run is the longest of all its workloads. */
 export function measureWorkloadOutage(
@@ -40,7 +40,7 @@ function findOwnConfirmWait(
   const longest = findConfirmWait(result);
   if (longest === null || names.has(longest.client)) return longest;
   const until = [...names].reduce(
-    (most, name) => Math.max(most, result.by_workload[name]?.['longest_without_confirm'] ?? 0),
+    (most, name) => Math.max(most, getConfirmWaitSeconds(result.by_workload[name])),
     0,
   );
   return { client: '', from: 0, until };

@@ -73,6 +73,7 @@ import type {
 } from '../result/result.ts';
 import { resolveRuleId } from '../../../model/catalog/rules/registry.ts';
 import type { BrokerVersion } from '../../../model/catalog/versions/versions.ts';
+import { getConfirmWaitSeconds } from '../result/waits.ts';
 import { QueueWaits } from '../facts/waits/queue-waits.ts';
 import { describeQueueWaits } from './stalls/overdue.ts';
 import type { OutboxWait, QueueWait } from '../result/outage.ts';
@@ -277,6 +278,7 @@ export class Ledger {
       brokenOff,
       stays: this.stays,
       queue: this.queueEnds(observation),
+      estimatePublishUs: (publisher, sequence) => this.jobs.estimatePublishUs(publisher, sequence),
       isLastMoment: (publisher, sequence) => this.jobs.isLastMoment(publisher, sequence, endUs),
     });
     fates.settle(this.readers.gaps);
@@ -433,7 +435,7 @@ export class Ledger {
     if (reasons === null || !isWhole(scenario)) return undefined;
     const stalled = stalls.filter((stall) => outlastsClients(stall, stall.until === null));
     const hasWaited = (client: string): boolean =>
-      (byClient.get(client)?.longest_without_confirm ?? 0) * 1_000_000 >= LONG_WAIT_US;
+      getConfirmWaitSeconds(byClient.get(client)) * 1_000_000 >= LONG_WAIT_US;
     const workloads = new Set(stalled.flatMap(({ clients }) => clients));
     return accountForClients({ scenario, reasons, endUs }, workloads, hasWaited);
   }

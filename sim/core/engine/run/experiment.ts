@@ -270,7 +270,7 @@ export class OpenExperiment {
       });
     this.enter('workload');
     const { schedule, chaos } = this;
-    const quiet = new QuietWatch(scenario, world, clients, simulation.journal, this.originUs);
+    const quiet = new QuietWatch(scenario, world, clients, network, this.originUs);
     this.settling = new Settling(scenario, schedule, quiet);
     this.fastForward =
       options.fastForward === undefined || backlogs === null

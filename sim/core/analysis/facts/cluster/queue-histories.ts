@@ -1,6 +1,7 @@
 /** Keeps the history of each queue from the records of the journal, and answers questions about all queues. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
+import { teardownBegan } from '../../../../model/world/records/announcements.ts';
 import { answeredStale, handlerFailed } from '../../../../model/world/records/applications.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
 import { linkRouted, linkRunning, linkTerminated } from '../../../../model/world/records/links.ts';
@@ -35,6 +36,7 @@ const CAUSE_CHANGES_MAX = 1_000;
 export class QueueHistories {
   private readonly byName = new Map<string, QueueHistory>();
   private readonly listeners: OnQueueChange[] = [];
+  private isTearingDown = false;
   /** Members start before their queue is declared, which must not change the order of `all`. */
   private readonly members = new Map<string, QueueMembers>();
 
@@ -45,6 +47,7 @@ export class QueueHistories {
     private readonly nodes: NodeHistories,
     private readonly waits: WaitHistory,
   ) {
+    journal.on(teardownBegan, () => void (this.isTearingDown = true));
     this.watchReplicas();
     this.watchMembers();
     this.watchSynchronisations();
@@ -125,11 +128,9 @@ export class QueueHistories {
     return leadership === undefined || leadership.how === 'declared' ? 0 : leadership.number;
   }
 
-  /** True if every deletion was intended: by a command, or because the queue's only user did not need it anymore. */
-  wasGivenUp({ deletions }: QueueHistory): boolean {
-    return (
-      deletions.length > 0 && deletions.every((gone) => gone.why === 'deleted' || this.endedByWill(gone))
-    );
+  /** True if the deletion was intended: by a command, or because the queue's only user did not need it anymore. */
+  wasGivenUp({ why, because }: QueueGone): boolean {
+    return why === 'deleted' || (NOT_WANTED.has(why) && this.log.at(because)?.because === 0);
   }
 
   /**
@@ -140,10 +141,6 @@ export class QueueHistories {
     const isByUser = gone.why === 'deleted' || (NOT_WANTED.has(gone.why) && gone.why !== 'expired');
     const cause = this.log.at(gone.because);
     return isByUser && (gone.because === 0 || (cause?.because === 0 && cause.kind !== 'step'));
-  }
-
-  private endedByWill({ why, because }: QueueGone): boolean {
-    return NOT_WANTED.has(why) && this.log.at(because)?.because === 0;
   }
 
   /**
@@ -291,7 +288,10 @@ export class QueueHistories {
         leadership,
         ...this.log.named(timeUs, because, node),
       });
-      const { ends, runningOn, droppedMirrors } = this.get(text(queue));
+      const history = this.get(text(queue));
+      history.endedInTeardown ||= this.isTearingDown && NOT_WANTED.has(end.how);
+      if (history.endedInTeardown) return;
+      const { ends, runningOn, droppedMirrors } = history;
       droppedMirrors.delete(end.node);
       ends.set(end.node, end);
       runningOn.delete(end.node);
@@ -525,14 +525,16 @@ export class QueueHistories {
     };
     journal.on(records.queueDeleted, ({ timeUs, queue, node, why, because }) => {
       const history = getQueue(queue);
+      history.exists = false;
       const end = history.ends.get(history.leader ?? '');
+      history.endedInTeardown ||= this.isTearingDown && end === undefined;
+      if (history.endedInTeardown) return;
       // A queue that ended by itself keeps its reason, even if a node removes the records of the queue later.
       const deletion =
         end !== undefined && NOT_WANTED.has(end.how)
           ? gone(timeUs, queue, node, end.how, end.number)
           : gone(timeUs, queue, node, journal.text(why), because);
       history.gone = deletion;
-      history.exists = false;
       if (history.deletions.length < DELETIONS_MAX) history.deletions.push(deletion);
     });
     journal.on(records.queueNotImported, ({ timeUs, queue, node, rule, because }) => {

@@ -64,6 +64,8 @@ export class QueueHistory {
   readonly runningOn = new Set<string>();
   /** Nodes that got a mirror while an earlier replica still ran there. Since then, nobody finds that replica. */
   readonly abandonedOn = new Set<string>();
+  /** The queue ended because the run closed its clients. That is no deletion, and explains nothing. */
+  endedInTeardown = false;
   /** The first `DELETIONS_MAX` deletions of the queue. */
   readonly deletions: QueueGone[] = [];
   /** The record by which the queue is gone; null while the queue is there. */

@@ -15,6 +15,7 @@ import type { QueueEnd } from '../messages/queue-end.ts';
 import type { Stays } from '../messages/stays.ts';
 import type { SeriesPoint } from '../../result/result.ts';
 import { judgeBacklogs, judgeRetries } from './backlogs.ts';
+import { Demand } from './demand.ts';
 import { JobAccounts } from './job-accounts.ts';
 import type { JobSources } from './job-sources.ts';
 import {
@@ -136,6 +137,7 @@ export class JobLedger {
       {
         jobs,
         subscribers,
+        demand: new Demand(subscribers, roles, stays, history),
         roles,
         history,
         endUs,

@@ -90,7 +90,7 @@ export class JobTally {
   readonly missed = new Map<string, MissedJobs>();
   /** Jobs that were counted, apart from their groups. */
   counted = 0;
-  /** Messages without a job, because nobody had subscribed or the only subscriber had left. */
+  /** Messages without a job, because nobody had subscribed. What a subscriber left behind is `intended`. */
   readonly forNobody = { unroutable: 0, intended: 0 };
   /** Confirmed copies for retries and error queues, which are no messages of their own. */
   confirmedCopies = 0;
@@ -101,7 +101,7 @@ export class JobTally {
     private readonly lossClock: LossClock,
     private readonly findDuplicateUs: DuplicateClock,
     private readonly stages: StageTally,
-    readonly isIntended: (job: TracedJob) => boolean,
+    private readonly isIntended: (job: TracedJob) => boolean,
   ) {}
 
   /** Counters for the jobs of one message, which also serve all messages with the same history. */

@@ -22,6 +22,12 @@ interface PublishSpan {
   untilUs: number;
 }
 
+function findFirstIn({ from, to, fromUs, untilUs }: PublishSpan, timeUs: number): number {
+  return timeUs <= fromUs
+    ? from
+    : from + Math.ceil(((timeUs - fromUs) * (to - 1 - from)) / (untilUs - fromUs));
+}
+
 export class PublishClock {
   private readonly spans: PublishSpan[] = [];
   private last: PublishSpan = { from: 0, to: 0, fromUs: 0, untilUs: 0 };
@@ -46,6 +52,12 @@ export class PublishClock {
     return fromUs + Math.floor(share * (untilUs - fromUs));
   }
 
+  /** The first message that was published at this time or later; Infinity if there is none. */
+  findFirstSince(timeUs: number): number {
+    const span = this.spans.find(({ untilUs }) => untilUs >= timeUs);
+    return span === undefined ? Infinity : findFirstIn(span, timeUs);
+  }
+
   isLastMoment(sequence: number, endUs: number): boolean {
     return this.estimateUs(sequence) > endUs - IN_FLIGHT_US;
   }
@@ -68,9 +80,7 @@ export class PublishClock {
   private findNextSecond(index: number, timeUs: number): number {
     const nextUs = timeUs - (timeUs % SECOND_US) + SECOND_US;
     const span = this.spans[index];
-    if (span === undefined || span.untilUs < nextUs) return Infinity;
-    const { from, to, fromUs, untilUs } = span;
-    return from + Math.ceil(((nextUs - fromUs) * (to - 1 - from)) / (untilUs - fromUs));
+    return span === undefined || span.untilUs < nextUs ? Infinity : findFirstIn(span, nextUs);
   }
 
   private findSpan(sequence: number): number {

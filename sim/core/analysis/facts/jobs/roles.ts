@@ -22,8 +22,10 @@ export interface ClientRole {
   readonly retriesOutputs: boolean;
   /** A service that publishes one output each time it processes an input, so that a later one replaces a lost one. */
   readonly repeatsOutputs: boolean;
-  /** All its messages are routed alike. */
-  readonly hasOneRoute: boolean;
+  /** The number of routing keys that it uses in rotation; null if the route of a message is not known. */
+  readonly routes: number | null;
+  /** It publishes to whoever has subscribed, rather than to a queue by name. */
+  readonly usesExchange: boolean;
 }
 
 export class Roles {
@@ -61,10 +63,17 @@ export class Roles {
       awaitsConfirms,
       retriesOutputs: awaitsConfirms && hasHandler && !isAutoAck,
       repeatsOutputs: isForwarder(spec) && spec.handlerModule === undefined,
-      hasOneRoute:
-        isCaller || (publishes?.routingKeys.length === 1 && !('headers' in spec && spec.headers.length > 1)),
+      routes: isCaller ? 1 : countRoutes(spec),
+      usesExchange: publishes !== null && publishes.exchange !== '',
     };
   }
+}
+
+function countRoutes(spec: Workload): number | null {
+  const { publishes, originates } = describeRole(spec);
+  if (publishes === null || ('headers' in spec && spec.headers.length > 1)) return null;
+  const { length } = publishes.routingKeys;
+  return originates || length === 1 ? length : null;
 }
 
 const UNKNOWN_ROLE = {
@@ -75,5 +84,6 @@ const UNKNOWN_ROLE = {
   awaitsConfirms: false,
   retriesOutputs: false,
   repeatsOutputs: false,
-  hasOneRoute: false,
+  routes: null,
+  usesExchange: false,
 } as const;

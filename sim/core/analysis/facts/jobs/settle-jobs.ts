@@ -4,23 +4,25 @@
  */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { fail } from '../../../../model/kernel/invariant.ts';
-import { declaresLastingQueue } from '../../../scenario/workload-roles.ts';
 import type { Decision } from '../messages/decisions.ts';
 import { type CopyAccount, type PublisherAccount, walkCopies } from '../messages/accounts.ts';
 import { hasFailedSession, isDirectReply, wasForNobody } from '../messages/for-nobody.ts';
 import { CopyFlag, IdFlag } from '../messages/message-flags.ts';
 import { StateTable } from '../messages/state-table.ts';
-import { CallFlag, type Continuation, type MessageKey } from './job-accounts.ts';
+import type { Demand } from './demand.ts';
+import { CallFlag, type Continuation } from './job-accounts.ts';
 import type { TracedJob } from './job-state.ts';
 import type { JobCounter, JobTally } from './job-tally.ts';
 import { listRoots, type TraceContext } from './lineage.ts';
 import { hasArrived, type ServiceInput } from './open-outputs.ts';
+import type { PublishClock } from './publish-clock.ts';
 import type { ClientRole } from './roles.ts';
 import { traceInput, traceMessage } from './trace-message.ts';
 import type { UnsentBatch } from './unsent.ts';
 import type { JobReasons } from '../../result/work.ts';
 
 export interface SettleContext extends Omit<TraceContext, 'listContinuations'> {
+  readonly demand: Demand;
   readonly endUs: number;
   /** A limit ended the run while messages were still under way. */
   readonly brokenOff: boolean;
@@ -109,20 +111,22 @@ interface TracedHistory {
   readonly words: Int32Array;
   readonly roots: readonly CopyAccount[];
   readonly jobs: readonly TracedJob[];
-  readonly counters: readonly JobCounter[];
-  /** If all its subscribers have left: what would have been their jobs. */
-  readonly unwanted: readonly TracedJob[];
+  counters?: readonly JobCounter[];
 }
 
 class PublisherSettlement {
   /** The queues that the publisher's latest message was meant for, if that says anything about its next one. */
   audience: readonly CopyAccount[] = [];
-  private firstAudience: readonly CopyAccount[] | undefined;
+  /** The same for each of its routing keys, and the queues that each key reached first. */
+  private readonly audiences: (readonly CopyAccount[])[];
+  private readonly firstAudiences: (readonly CopyAccount[])[] = [];
+  private missed: readonly CopyAccount[] = [];
   private readonly remembered: TracedHistory[] = [];
   /** Ranges that reached no queue before any message showed the audience. */
-  private readonly postponed: (readonly [from: number, to: number])[] = [];
+  private postponed: (readonly [from: number, to: number])[] | null = [];
   private readonly blockedFrom: number;
-  private readonly hasOneAudience: boolean;
+  private readonly knowsAudience: boolean;
+  private readonly clock: PublishClock;
 
   constructor(
     private readonly context: SettleContext,
@@ -133,7 +137,9 @@ class PublisherSettlement {
     private readonly chains: Chains,
   ) {
     this.blockedFrom = this.findFirstBlocked();
-    this.hasOneAudience = role.hasOneRoute || publisher.copyAccounts.length === 1;
+    this.knowsAudience = role.routes !== null || publisher.copyAccounts.length === 1;
+    this.audiences = Array.from({ length: role.routes ?? 1 }, () => this.audience);
+    this.clock = context.jobs.getPublisherJobs(publisher).clock;
   }
 
   settle(): void {
@@ -149,25 +155,49 @@ class PublisherSettlement {
         return;
       }
       const known = canRemember ? this.remembered.find((each) => areEqual(each.words, words)) : undefined;
-      const { roots, jobs, counters, unwanted } = known ?? this.traceHistory(from, words);
-      if (roots.length === 0 && this.audience.length === 0) this.postponed.push([from, to]);
-      else if (roots.length === 0) this.settleUnrouted(from, to);
-      const missing = roots.length > 0 && this.hasOneAudience ? this.followAudience(roots, to) : [];
-      // All jobs of a message are counted together, so that the message counts once.
-      const all = missing.length === 0 ? counters : this.createCounters([...jobs, ...missing], from);
-      for (const counter of all) counter.add(publisher, from, to);
-      if (all.length === 0 && unwanted.some(({ queue }) => !isDirectReply(queue)))
-        this.countForNobody(to - from, unwanted.every(this.tally.isIntended));
+      this.settleRange(known ?? this.traceHistory(from, words), from, to);
     });
-    for (const [from, to] of this.postponed) this.settleUnrouted(from, to);
+    const postponed = this.postponed!;
+    this.postponed = null;
+    for (const [from, to] of postponed) this.settleRange(null, from, to);
     if (settled !== publishedIds)
       fail(`conservation: ${name} published ${publishedIds} ids, the jobs of ${settled} have a state`);
+  }
+
+  /** Messages with equal histories are settled together, unless their routing keys have different audiences. */
+  private settleRange(history: TracedHistory | null, from: number, to: number): void {
+    const { audiences } = this;
+    for (let start = from, end = from; start < to; start = end) {
+      const route = start % audiences.length;
+      const audience = audiences[route]!;
+      const isUniform = to - start >= audiences.length && audiences.every((each) => areEqual(each, audience));
+      end = isUniform ? to : start + 1;
+      if (history !== null && history.roots.length > 0) {
+        this.settleRouted(history, start, end);
+        if (isUniform) audiences.fill(this.audience);
+        else audiences[route] = this.audience;
+      } else if (audience.length === 0 && this.postponed !== null) this.postponed.push([start, end]);
+      else this.settleUnrouted(audience, start, end);
+    }
+  }
+
+  private settleRouted(history: TracedHistory, from: number, to: number): void {
+    const { roots, jobs } = history;
+    const missing = this.knowsAudience ? this.followAudience(roots, from, to) : [];
+    // Whether a message that is gone was wanted depends on its time. All its jobs are counted together.
+    const counters =
+      missing.length === 0 && jobs.every(({ state }) => state !== 'gone')
+        ? (history.counters ??= this.createCounters(jobs, from))
+        : this.createCounters([...jobs.filter((job) => this.isWanted(job, from)), ...missing], from);
+    for (const counter of counters) counter.add(this.publisher, from, to);
+    if (counters.length === 0 && jobs.some((job) => !isDirectReply(job.queue) && !this.isWanted(job, from)))
+      this.countForNobody(to - from, true);
   }
 
   /** Every table on which the state of a job depends, beginning with the one that has all ids. */
   private listTables(): readonly StateTable[] {
     const { publisher } = this;
-    const { jobs } = this.context;
+    const { jobs, demand } = this.context;
     const copies = publisher.copyAccounts.map((account) => jobs.getCopyJobs(account));
     const readers = copies.flatMap(({ readers: byClient }) => [...byClient.values()]);
     // A word of its own takes a message out of its range.
@@ -182,6 +212,9 @@ class PublisherSettlement {
         ...resumptions.map(({ highestReceived }) => highestReceived),
       ]),
       this.blockedFrom,
+      ...publisher.copyAccounts
+        .flatMap(({ queue }) => demand.listDeparturesUs(queue.name))
+        .map((timeUs) => this.clock.findFirstSince(timeUs)),
     ])
       if (sequence >= 0 && sequence <= publisher.highestPublished) singles.set(sequence, sequence + 1);
     const others = [
@@ -199,27 +232,23 @@ class PublisherSettlement {
   private traceHistory(sequence: number, words: Int32Array): TracedHistory {
     const message = { publisher: this.publisher, sequence };
     const roots = listRoots(this.context.jobs, message);
-    const traced = traceMessage(this.trace, message);
-    const jobs = traced.filter((job) => this.isWanted(job, message));
-    const unwanted = jobs.length === 0 ? traced : [];
-    const history = {
-      words: words.slice(),
-      roots,
-      jobs,
-      unwanted,
-      counters: this.createCounters(jobs, sequence),
-    };
+    const history = { words: words.slice(), roots, jobs: traceMessage(this.trace, message) };
     if (this.remembered.unshift(history) > REMEMBERED_MAX) this.remembered.pop();
     return history;
   }
 
   /** False for a message that ended with a subscriber that had left of its own accord. */
-  private isWanted({ state, queue, mark }: TracedJob, { sequence }: MessageKey): boolean {
+  private isWanted({ state, queue, mark }: TracedJob, sequence: number): boolean {
     if (state !== 'gone') return true;
     if (isDirectReply(queue)) return false;
+    if (this.isAbandoned(queue, sequence)) return false;
     const { queues } = this.context.history;
-    const deletion = queues.get(queue).deletions.at(-1);
-    if (deletion === undefined || deletion.why === 'deleted' || !queues.wasLeft(deletion)) return true;
+    const deletion = queues.get(queue).findDeletionAt(mark?.timeUs ?? this.clock.estimateUs(sequence));
+    if (deletion === undefined || deletion.why === 'deleted') return true;
+    const { demand } = this.context;
+    if (deletion.why === 'expired')
+      return !this.role.usesExchange || !demand.isAbandoned(queue, deletion.timeUs);
+    if (!demand.endedWith(queue, deletion, deletion.timeUs)) return true;
     const account = this.publisher.copyAccounts.find((each) => each.queue.name === queue);
     const ends = [this.publisher.ends, account?.endDecisions].map((numbers) =>
       this.context.jobs.accounts.decisions.at(numbers?.get(sequence) ?? 0),
@@ -231,51 +260,68 @@ class PublisherSettlement {
     return mark === null ? (copy & CopyFlag.stored) !== 0 : mark.reason !== 'purged';
   }
 
+  private isAbandoned(queue: string, sequence: number): boolean {
+    return this.role.usesExchange && this.context.demand.isAbandoned(queue, this.clock.estimateUs(sequence));
+  }
+
+  /** True if the message was still on its way when closing the clients took its queue away. */
+  private metTeardown(queue: string, sequence: number): boolean {
+    const { history, endUs } = this.context;
+    return queue !== '' && history.queue(queue).endedInTeardown && this.clock.isLastMoment(sequence, endUs);
+  }
+
   /**
    * The jobs of subscribers whose queues a failure deleted, unbound or took down. They still want what the others get.
    */
-  private followAudience(roots: readonly CopyAccount[], to: number): readonly TracedJob[] {
-    const { context, publisher } = this;
-    if (roots === this.audience) return [];
-    this.firstAudience ??= roots;
-    const { subscribers, history, jobs } = context;
+  private followAudience(roots: readonly CopyAccount[], from: number, to: number): readonly TracedJob[] {
+    const { context, publisher, audiences } = this;
+    const route = from % audiences.length;
+    const known = audiences[route]!;
+    const first = (this.firstAudiences[route] ??= known.length > 0 ? known : roots);
+    this.audience = roots;
+    if (areEqual(roots, known)) {
+      this.missed = [];
+      return [];
+    }
+    const { subscribers, history, jobs, demand } = context;
     // A publisher that starts during a failure shows its whole audience only later.
-    const audience =
-      this.audience.length > 0
-        ? this.audience
-        : listRoots(jobs, { publisher, sequence: publisher.highestPublished });
-    const publishedUs = jobs.getPublisherJobs(publisher).clock.estimateUs(to - 1);
+    const last = publisher.highestPublished - ((publisher.highestPublished - from) % audiences.length);
+    const audience = known.length > 0 ? known : listRoots(jobs, { publisher, sequence: last });
+    const publishedUs = this.clock.estimateUs(to - 1);
     const present = new Set(
       roots
         .flatMap(({ queue }) => subscribers.listDestinations(queue.name))
         .flatMap((queue) => subscribers.get(queue).clients),
     );
+    const isMigrated = roots.some((root) => !first.includes(root));
     const isMissed = (copies: CopyAccount): boolean => {
       const { name } = copies.queue;
-      if (roots.includes(copies)) return false;
+      if (roots.includes(copies) || this.isAbandoned(name, from) || this.metTeardown(name, from))
+        return false;
       const clients = subscribers.listDestinations(name).flatMap((each) => subscribers.get(each).clients);
       if (clients.length > 0 && clients.every((client) => present.has(client))) return false;
       const queue = history.queue(name);
-      const deletion = queue.findDeletion(publishedUs + ROUTING_US);
+      // Only the first message that misses a queue can have crossed its deletion.
+      const routedUs = this.clock.estimateUs(from) + (this.missed.includes(copies) ? 0 : ROUTING_US);
+      const deletion = queue.findDeletion(routedUs) ?? queue.findDeletion(publishedUs + ROUTING_US);
       return deletion === undefined
         ? queue.findAbsence(publishedUs, ROUTING_US) !== undefined ||
-            this.wasUnbound(name, roots, publishedUs)
-        : !history.queues.wasLeft(deletion);
+            (this.wasUnbound(name, publishedUs) && !isMigrated)
+        : !demand.endedWith(name, deletion, Math.max(this.clock.estimateUs(from), deletion.timeUs));
     };
     const missed = roots.some((root) => audience.includes(root)) ? audience.filter(isMissed) : [];
-    this.audience = missed.length === 0 ? roots : [...roots, ...missed];
+    this.missed = missed;
+    if (missed.length > 0) this.audience = [...roots, ...missed];
     return this.listMissedJobs(missed);
   }
 
-  /** True if a step unbound the queue of a consumer that stays. If another queue has been added, it is a migration. */
-  private wasUnbound(queue: string, roots: readonly CopyAccount[], publishedUs: number): boolean {
+  /** True if a step unbound the queue of a consumer that stays. */
+  private wasUnbound(queue: string, publishedUs: number): boolean {
     const { history, subscribers, roles } = this.context;
     return (
       history.removals.unbindings.some(
         (each) => each.queue === queue && each.record.timeUs <= publishedUs + ROUTING_US,
-      ) &&
-      subscribers.get(queue).clients.some((client) => roles.find(client).spec?.stopUs === null) &&
-      roots.every((root) => this.firstAudience!.includes(root))
+      ) && subscribers.get(queue).clients.some((client) => roles.find(client).spec?.stopUs === null)
     );
   }
 
@@ -288,19 +334,23 @@ class PublisherSettlement {
     );
   }
 
-  private settleUnrouted(from: number, to: number): void {
-    const { context, publisher, audience } = this;
+  private settleUnrouted(former: readonly CopyAccount[], from: number, to: number): void {
+    const { context, publisher } = this;
+    const audience = former.filter(({ queue }) => !this.isAbandoned(queue.name, from));
     const id = publisher.ids.get(from);
     const end = context.jobs.accounts.decisions.at(publisher.ends.get(from));
     const isRolledBack = (id & IdFlag.ended) !== 0;
-    const isForNobody = wasForNobody(end, context.history);
+    const isDeserted = end?.kind === 'unroutable' && former.length > 0 && audience.length === 0;
+    const isForNobody = isDeserted || wasForNobody(end, context.history);
     const isIntended = isForNobody && context.mayBeUnroutable(end!.exchange);
     const isUnwanted = (id & IdFlag.returned) === 0 && isForNobody && (isIntended || !this.isMisrouted(end!));
     if (isRolledBack) return;
     if (isUnwanted && !this.isCall(from)) {
-      const missed = this.role.hasOneRoute
-        ? audience.filter((copies) => this.wasDue(copies, end!.timeUs))
-        : [];
+      const timeUs = Math.max(end!.timeUs, this.clock.estimateUs(from));
+      const missed =
+        this.role.routes !== null
+          ? audience.filter(({ queue }) => context.demand.wasDue(queue.name, timeUs))
+          : [];
       if (missed.length === 0) return this.countForNobody(to - from, isIntended);
       for (const counter of this.createCounters(this.listMissedJobs(missed), from))
         counter.add(publisher, from, to);
@@ -326,23 +376,6 @@ class PublisherSettlement {
 
   private countForNobody(messages: number, isIntended: boolean): void {
     this.tally.forNobody[isIntended ? 'intended' : 'unroutable'] += messages;
-  }
-
-  /**
-   * True if a queue that was missing at this time should have been there. A durable queue is
-   * meant to collect messages while its consumers are away, and a consumer that only reconnects has not unsubscribed.
-   */
-  private wasDue({ queue }: CopyAccount, timeUs: number): boolean {
-    const { history, subscribers, roles } = this.context;
-    const specs = subscribers.get(queue.name).clients.flatMap((client) => roles.find(client).spec ?? []);
-    const { deletions, durable, gone } = history.queue(queue.name);
-    const deletion = deletions.findLast((each) => each.timeUs <= timeUs);
-    if (deletion === undefined) return durable && specs.some(declaresLastingQueue);
-    const cameBack = gone?.number !== deletion.number;
-    return (
-      cameBack &&
-      specs.some(({ startUs, stopUs }) => startUs < deletion.timeUs && (stopUs ?? Infinity) > timeUs)
-    );
   }
 
   /**
@@ -416,12 +449,15 @@ class PublisherSettlement {
   }
 
   /** Closing the clients can overtake their last publishes, which is the end of the run and no failure. */
-  private wasInFlightAtEnd({ reason, mark }: TracedJob, sequence: number, id: number): boolean {
-    const { context, publisher } = this;
-    const { jobs, endUs } = context;
-    if (reason !== 'lost' || (id & (IdFlag.confirmed | IdFlag.nacked | IdFlag.returned)) !== 0) return false;
-    const endedUs = mark?.timeUs ?? this.findLastDecision(sequence)?.timeUs ?? -1;
-    return endedUs >= endUs && jobs.getPublisherJobs(publisher).clock.isLastMoment(sequence, endUs);
+  private wasInFlightAtEnd({ reason, mark, queue }: TracedJob, sequence: number, id: number): boolean {
+    const { endUs } = this.context;
+    const isAnswered = (id & (IdFlag.confirmed | IdFlag.nacked | IdFlag.returned)) !== 0;
+    if ((reason !== 'lost' && reason !== 'unroutable') || isAnswered) return false;
+    const end = this.findLastDecision(sequence);
+    const endedUs = mark?.timeUs ?? end?.timeUs;
+    if (endedUs === undefined) return this.metTeardown(queue, sequence);
+    if (reason === 'unroutable') return endedUs >= endUs && this.metTeardown(end!.queue, sequence);
+    return endedUs >= endUs && this.clock.isLastMoment(sequence, endUs);
   }
 
   private findLastDecision(sequence: number): Decision | null {
@@ -461,7 +497,8 @@ class PublisherSettlement {
 /** Allows for the time from a publish to its routing, and for the precision of the publisher's clock. */
 const ROUTING_US = 1_000_000;
 
-function areEqual(a: Int32Array, b: Int32Array): boolean {
+function areEqual<Item>(a: ArrayLike<Item>, b: ArrayLike<Item>): boolean {
+  if (a.length !== b.length) return false;
   for (let index = 0; index < a.length; index += 1) if (a[index] !== b[index]) return false;
   return true;
 }

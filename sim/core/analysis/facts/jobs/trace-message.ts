@@ -51,7 +51,13 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
     const hasMovedOn = job.state === 'gone' && isMove(job.mark, own);
     traced.push(hasMovedOn ? judge(context, home, [...stops], successes) : job);
   }
-  return traced;
+  // The queue that a subscriber has replaced may stay bound for a while.
+  const isReplaced = ({ state, queue }: TracedJob, index: number): boolean =>
+    state === 'gone' &&
+    traced.some(
+      (other, nth) => (other.state !== 'gone' || nth < index) && haveOneOwner(context, queue, other.queue),
+    );
+  return traced.filter((job, index) => !isServerNamed(job.queue) || !isReplaced(job, index));
 }
 
 /** What a stream lacks is not lost while a queue on the way still has it, and may send it again. */
@@ -114,11 +120,17 @@ function findHomes(
 }
 
 /** True if two attempts to publish a message reached the same subscriber through different queues. */
-function serveAlike({ subscribers }: TraceContext, a: Stop, b: Stop): boolean {
-  const { clients } = subscribers.get(a.queue);
-  const isPrivate = (stop: Stop): boolean => stop.queue.includes('amq.gen-');
+function serveAlike(context: TraceContext, a: Stop, b: Stop): boolean {
+  return omitCluster(a.queue) === omitCluster(b.queue) || haveOneOwner(context, a.queue, b.queue);
+}
+
+function haveOneOwner({ subscribers }: TraceContext, a: string, b: string): boolean {
+  const { clients } = subscribers.get(a);
   return (
-    omitCluster(a.queue) === omitCluster(b.queue) ||
-    (isPrivate(a) && isPrivate(b) && subscribers.get(b.queue).clients.some((each) => clients.includes(each)))
+    isServerNamed(a) && isServerNamed(b) && subscribers.get(b).clients.some((each) => clients.includes(each))
   );
+}
+
+function isServerNamed(queue: string): boolean {
+  return queue.includes('amq.gen-');
 }

@@ -3,11 +3,11 @@ import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
-import { isOriginator } from '../../../scenario/workload-roles.ts';
+import { computeLongestWorkUs, isCaller, isOriginator } from '../../../scenario/workload-roles.ts';
 import { publishSkipped } from '../../../../model/world/records/messages.ts';
 import type { History } from '../cluster/history.ts';
 import type { Span } from '../cluster/spans.ts';
-import type { Accounts } from '../messages/accounts.ts';
+import { type Accounts, LONG_WAIT_US } from '../messages/accounts.ts';
 import { findBinEndUs } from './publish-clock.ts';
 import type { Roles } from './roles.ts';
 
@@ -63,9 +63,9 @@ export class Unsent {
       const skipped = this.skipped.get(name) ?? [];
       const excused = published === 0 ? 0 : (this.whileConnecting.get(name) ?? 0);
       const taken = skipped.reduce((sum, { messages }) => sum + messages, published + excused);
-      const owed = countPlanned(spec, endUs) - taken;
       const fromUs = Math.max(spec.startUs, account?.lastPublishUs ?? 0);
       const idle = { fromUs, untilUs: Math.min(spec.stopUs ?? endUs, endUs) };
+      const owed = isBetweenCalls(spec, idle, workloads) ? 0 : countPlanned(spec, endUs) - taken;
       const batches =
         owed > 0
           ? [...skipped, ...dateMissedTurns(owed, spec, idle, history.client(name).blocks())]
@@ -103,11 +103,20 @@ function dateMissedTurns(
   return left === 0 ? batches : [...batches, { timeUs: idle.fromUs, messages: left }];
 }
 
+/** Without a rate, a caller has no schedule. It owes its remaining calls only if it has ceased to make any. */
+function isBetweenCalls(workload: Workload, { fromUs, untilUs }: Span, all: readonly Workload[]): boolean {
+  if (!isCaller(workload) || workload.ratePerSecond !== null) return false;
+  // A server may first have to answer all other callers.
+  const callers = all.filter(isCaller).reduce((sum, { count }) => sum + count, 0);
+  const replyUs = workload.timeoutUs ?? callers * Math.max(...all.map(computeLongestWorkUs));
+  return untilUs - fromUs < LONG_WAIT_US + replyUs;
+}
+
 /** The number of messages that one client of a workload should have sent by the end. */
 function countPlanned(workload: Workload, endUs: number): number {
   if (!isOriginator(workload)) return 0;
   const { ratePerSecond, messages, startUs, stopUs } = workload;
-  if (ratePerSecond === null) return startUs < endUs && !('role' in workload) ? (messages ?? 0) : 0;
+  if (ratePerSecond === null) return startUs < endUs ? (messages ?? 0) : 0;
   // Turns are rounded to microseconds, and none is due at the very end.
   const activeUs = Math.min(stopUs ?? endUs, endUs) - startUs - 0.5;
   const due = Math.ceil((activeUs * ratePerSecond) / 1_000_000);

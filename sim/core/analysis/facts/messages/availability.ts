@@ -9,10 +9,13 @@
  * consumers together also counts the time in which messages wait because the next consumer is late.
  */
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
-import { delivered, published } from '../../../../model/world/records/messages.ts';
+import { connectionLost, connectionOpened } from '../../../../model/world/records/cluster.ts';
+import { delivered, nacked, published, publishSkipped } from '../../../../model/world/records/messages.ts';
 import type { Workload } from '../../../scenario/model.ts';
-import type { PublisherAccount } from './accounts.ts';
+import { SlowPublisher } from '../waits/slow-publisher.ts';
+import { type PublisherAccount, SHORT_WAIT_US } from './accounts.ts';
 import { GapMeter, type GapSpan } from './gap-meter.ts';
 import { measureEndToEnd, LatencyHistogram } from './latency-histogram.ts';
 import type { AvailabilityMetrics, ClientOutage, WorstClients } from '../../result/result.ts';
@@ -36,7 +39,7 @@ const LATE_US = 3 * SECOND_US;
 /** Time that a consumer needs from its start to its first message, including the connection. */
 const STARTING_US = SECOND_US;
 
-/** A publisher is stalled if it gets no confirm for this time plus the planned time between two publishes. */
+/** A publisher is stalled if it gets no confirm for this time plus its slack. */
 const STALL_MIN_US = SECOND_US;
 /** Number of gaps between confirms that are kept for each client. */
 const CONFIRM_GAPS_MAX = 100;
@@ -179,6 +182,9 @@ class ClientAvailability {
   published = 0;
   readonly confirmGaps: WaitSpan[] = [];
   readonly stopUs: number;
+  /** Null unless the client is idle between its messages, so that a gap between two of them is no wait. */
+  readonly slow: SlowPublisher | null;
+  private confirmWait: GapSpan = { fromUs: 0, untilUs: 0 };
   private lastConfirmUs: number;
   private readonly patienceUs: number;
   private publishGap: GapSpan = { fromUs: 0, untilUs: 0 };
@@ -191,7 +197,8 @@ class ClientAvailability {
     this.stopUs = workload.stopUs ?? FOREVER_US;
     this.lastConfirmUs = workload.startUs;
     this.lastPublishUs = workload.startUs;
-    this.patienceUs = STALL_MIN_US + computeTurnUs(workload);
+    this.patienceUs = STALL_MIN_US + computeSlackUs(workload);
+    this.slow = isSlowPublisher(workload) ? new SlowPublisher(workload, computeTurnUs(workload)) : null;
     this.meters = new Meters(
       wantsConfirms(workload) ? [findActiveWindow(workload)] : [],
       isReceiver(workload) ? [findActiveWindow(workload, firstPublishUs)] : [],
@@ -199,8 +206,13 @@ class ClientAvailability {
   }
 
   publish(timeUs: number, attempt: number): void {
+    const wait = this.slow?.publish(timeUs, attempt);
+    const untilUs = wait?.untilUs ?? timeUs;
     // A publisher that has stopped only republishes, and misses no turn.
-    this.noPublishUntil(storesUnsent(this.workload) ? timeUs : Math.min(timeUs, this.stopUs));
+    this.awaitPublish(
+      wait?.fromUs ?? this.lastPublishUs,
+      storesUnsent(this.workload) ? untilUs : Math.min(untilUs, this.stopUs),
+    );
     this.lastPublishUs = timeUs;
     if (attempt === 1) this.published += 1;
   }
@@ -208,6 +220,7 @@ class ClientAvailability {
   publishInBulk(timeUs: number, messages: number): void {
     this.lastPublishUs = timeUs;
     this.published += messages;
+    this.slow?.steadyUntil(timeUs);
   }
 
   confirmInBulk(timeUs: number, messages: number, latencyUs: number): void {
@@ -215,21 +228,21 @@ class ClientAvailability {
     this.lastConfirmUs = timeUs;
   }
 
-  private noPublishUntil(timeUs: number): void {
-    const { fromUs, untilUs } = this.publishGap;
-    if (timeUs - this.lastPublishUs > untilUs - fromUs)
-      this.publishGap = { fromUs: this.lastPublishUs, untilUs: timeUs };
+  private awaitPublish(fromUs: number, untilUs: number): void {
+    if (untilUs - fromUs > measureSpan(this.publishGap)!) this.publishGap = { fromUs, untilUs };
   }
 
   /** The longest waits of the client, which was to publish until `untilUs`. */
   waits(untilUs: number, endUs: number): ClientWaits {
     const { name, workload, meters, published } = this;
-    if (publishes(workload)) this.noPublishUntil(untilUs);
+    const last = this.slow?.findLastWait('publish', untilUs) ?? { fromUs: this.lastPublishUs, untilUs };
+    if (publishes(workload)) this.awaitPublish(last.fromUs, last.untilUs);
+    const gap = meters.outages(untilUs, endUs).confirm;
     return {
       name,
       workload,
       published,
-      confirm: meters.outages(untilUs, endUs).confirm,
+      confirm: gap !== null && this.slow !== null ? this.confirmWait : gap,
       openConfirm: this.confirmGaps.findLast((stall) => stall.isLast && stall.untilUs === endUs) ?? null,
       publish: publishes(workload) ? this.publishGap : null,
     };
@@ -238,21 +251,29 @@ class ClientAvailability {
   confirm(timeUs: number, latencyUs: number): void {
     if (timeUs > this.stopUs) this.meters.awaitConfirm({ fromUs: this.stopUs, untilUs: timeUs });
     this.meters.confirm(timeUs, latencyUs);
-    if (timeUs - this.lastConfirmUs >= this.patienceUs) this.stall(timeUs, false);
+    const wait = this.slow?.confirm(timeUs, latencyUs);
+    this.awaitConfirm(wait?.fromUs ?? this.lastConfirmUs, wait?.untilUs ?? timeUs, false);
     this.lastConfirmUs = timeUs;
   }
 
   /** Notes the last stall, if there is one. The client wanted confirms until `untilUs`. */
   end(untilUs: number): void {
-    if (wantsConfirms(this.workload) && untilUs - this.lastConfirmUs >= this.patienceUs)
-      this.stall(untilUs, true);
+    if (!wantsConfirms(this.workload)) return;
+    const last = this.slow?.findLastWait('confirm', untilUs) ?? { fromUs: this.lastConfirmUs, untilUs };
+    this.awaitConfirm(last.fromUs, last.untilUs, last.untilUs === untilUs);
   }
 
-  private stall(untilUs: number, isLast: boolean): void {
-    if (this.confirmGaps.length >= CONFIRM_GAPS_MAX) return;
-    const { name: client, lastConfirmUs: fromUs } = this;
+  private awaitConfirm(fromUs: number, untilUs: number, isLast: boolean): void {
+    if (untilUs - fromUs > measureSpan(this.confirmWait)!) this.confirmWait = { fromUs, untilUs };
+    if (untilUs - fromUs < this.patienceUs || this.confirmGaps.length >= CONFIRM_GAPS_MAX) return;
     const isAfterStop = this.stopUs - fromUs < this.patienceUs;
-    this.confirmGaps.push({ client, fromUs, untilUs, isLast, ...(isAfterStop && { isAfterStop }) });
+    this.confirmGaps.push({
+      client: this.name,
+      fromUs,
+      untilUs,
+      isLast,
+      ...(isAfterStop && { isAfterStop }),
+    });
   }
 }
 
@@ -283,6 +304,19 @@ export class Availability {
       this.total.delivery(timeUs);
       this.client(workload)?.meters.delivery(timeUs);
     });
+    if (workloads.some(isSlowPublisher)) this.watchSlowPublishers();
+  }
+
+  private watchSlowPublishers(): void {
+    const { journal } = this;
+    const byWorkload = groupBy([...this.clients.values()], ({ workload }) => workload.name);
+    journal.on(connectionLost, ({ client }) => this.client(client)?.slow?.disconnect());
+    // The record names no single client, so each counts as back when the last of its workload is.
+    journal.on(connectionOpened, ({ timeUs, workload }) => {
+      for (const { slow } of byWorkload.get(journal.text(workload)) ?? []) slow?.connect(timeUs);
+    });
+    journal.on(nacked, ({ timeUs, publisher }) => this.client(publisher)?.slow?.fail(timeUs));
+    journal.on(publishSkipped, ({ timeUs, workload }) => this.client(workload)?.slow?.fail(timeUs));
   }
 
   confirm(timeUs: number, { workload }: PublisherAccount, latencyUs: number): void {
@@ -363,24 +397,36 @@ export class Availability {
           pickLonger(worst, client.name, client.meters.outages(untilUs(client), endUs)[wanted]),
         null,
       );
-    const withoutConfirm = this.markCutShort(findWorstOutage('confirm'));
+    const waits = clients.map((client) => client.waits(untilUs(client), endUs));
+    const gap = findWorstOutage('confirm');
+    const wait = waits.reduce<ClientOutage | null>(
+      (worst, { name, confirm }) => pickLonger(worst, name, confirm),
+      null,
+    );
     const isBetweenTurns =
-      withoutConfirm !== null &&
-      withoutConfirm.until - withoutConfirm.from >= OUTAGE_MIN_SECONDS &&
-      clients.every((client) => {
-        const gapUs = measureSpan(client.meters.outages(untilUs(client), endUs).confirm) ?? 0;
-        return gapUs < computeTurnUs(client.workload) + OUTAGE_MIN_SECONDS * SECOND_US;
-      });
+      gap !== null &&
+      gap.until - gap.from >= OUTAGE_MIN_SECONDS &&
+      waits.every(
+        ({ workload, confirm }) =>
+          (measureSpan(confirm) ?? 0) < computeSlackUs(workload) + OUTAGE_MIN_SECONDS * SECOND_US,
+      );
     return {
       availability: this.total.summarise(publishingUntilUs, endUs, latestUs(wantsConfirms)),
       byClient: new Map(
-        clients.map((client) => [client.name, client.meters.summarise(untilUs(client), endUs)]),
+        clients.map((client, index) => {
+          const metrics = client.meters.summarise(untilUs(client), endUs);
+          const own = client.slow && waits[index]!.confirm;
+          return [
+            client.name,
+            own ? { ...metrics, longest_confirm_wait: toSeconds(measureSpan(own)) } : metrics,
+          ];
+        }),
       ),
       worstClients: {
-        without_confirm: isBetweenTurns ? { ...withoutConfirm, between_turns: true } : withoutConfirm,
+        without_confirm: isBetweenTurns ? { ...gap, between_turns: true } : this.markCutShort(wait),
         without_delivery: findWorstOutage('delivery'),
       },
-      waits: clients.map((client) => client.waits(untilUs(client), endUs)),
+      waits,
       confirmGaps: clients.flatMap(({ confirmGaps }) => confirmGaps),
       unattended: this.findUnattended(publishingUntilUs, endUs),
       idleConsumers: new Set(
@@ -450,6 +496,16 @@ export function storesUnsent(workload: Workload): boolean {
 export function computeTurnUs(workload: Workload): number {
   const rate = 'ratePerSecond' in workload ? workload.ratePerSecond : null;
   return rate === null ? 0 : SECOND_US / rate;
+}
+
+/** True if the time between two messages is longer than a latency, and could be taken for a wait. */
+function isSlowPublisher(workload: Workload): boolean {
+  return publishes(workload) && computeTurnUs(workload) > SHORT_WAIT_US;
+}
+
+/** The idle time that a wait may include. That of a fast publisher runs from one success to the next. */
+export function computeSlackUs(workload: Workload): number {
+  return isSlowPublisher(workload) ? 0 : computeTurnUs(workload);
 }
 
 /** The time in which a workload wants to work, but not before `fromUs`. */

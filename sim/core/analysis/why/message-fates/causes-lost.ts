@@ -6,7 +6,7 @@
 import type { Fact, Leadership, ReplicaEnded } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
-import type { CopyAccount } from '../../facts/messages/accounts.ts';
+import type { CopyAccount, PublisherAccount } from '../../facts/messages/accounts.ts';
 import { listHolders } from '../../facts/messages/copy-fate.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
 import type { QueueEnd } from '../../facts/messages/queue-end.ts';
@@ -91,6 +91,7 @@ export class LossCauses {
     private readonly history: History,
     private readonly queueEnds: ReadonlyMap<CopyAccount, QueueEnd | null>,
     private readonly endUs: number,
+    private readonly estimatePublishUs: (publisher: PublisherAccount, sequence: number) => number,
   ) {}
 
   /**
@@ -136,12 +137,14 @@ export class LossCauses {
       endDecision === 0 && publishedUs !== -1
         ? this.history.queue(queue).deletions.find(({ timeUs }) => timeUs >= publishedUs)
         : undefined;
-    const key = `copy ${nextDeletion?.number} ${outageFromUs} ${queue} ${words.name} ${range.flags} ${copy.flags} ${endDecision} ${forwarded}`;
+    const separation = endDecision === 0 ? this.findSeparation(copy, range) : undefined;
+    const key = `copy ${separation?.number} ${nextDeletion?.number} ${outageFromUs} ${queue} ${words.name} ${range.flags} ${copy.flags} ${endDecision} ${forwarded}`;
     const cause = getOrInsert(this.causes, key, () =>
       findLossCause({
         ...this.plainCase(range, endDecision),
         outageFromUs,
         nextDeletion,
+        separation,
         copyFlags: copy.flags,
         forwarded: decisions.at(forwarded),
         queue: this.history.queue(queue),
@@ -153,6 +156,24 @@ export class LossCauses {
     const isStoredElsewhere = range.copies.some((other) => other !== copy && isStored(other));
     const hasGoneOn = kind === 'dead_lettered' || (kind === 'forwarded' && isStoredElsewhere);
     return { cause, queue, endDecision, hasGoneOn };
+  }
+
+  /** What kept a copy from a queue that was deleted at another time: its node was down, or out of reach. */
+  private findSeparation(
+    copy: RangeCopies,
+    { publisher, from, isConfirmed }: MessageRange,
+  ): Fact | undefined {
+    const { history } = this;
+    const queue = history.queue(copy.account.queue.name);
+    if (isStored(copy) || isConfirmed || queue.deletions.length === 0) return undefined;
+    const sentUs = this.estimatePublishUs(publisher, from);
+    if (queue.findDeletionAt(sentUs) !== undefined) return undefined;
+    const home = queue.replicas.leaders.at(sentUs)[0]?.node;
+    if (home === undefined) return queue.findAbsence(sentUs, 0)?.gone;
+    const entry = history.workloadOf(publisher.name).nodeAt(sentUs) ?? '';
+    return (
+      history.peers.behindSend(home, history.findServer(entry, publisher.name, sentUs), sentUs) ?? undefined
+    );
   }
 
   /**

@@ -6,6 +6,7 @@ import { CopyFlag } from '../../facts/messages/message-flags.ts';
 import type { CopyLoss } from '../../../../model/world/records/messages.ts';
 import type { CauseRow } from './cause.ts';
 import type {
+  Fact,
   Leadership,
   DecisionMoment,
   OutageFact,
@@ -21,6 +22,8 @@ export interface LostCase {
   readonly outageFromUs?: number | undefined;
   /** For a copy whose end has no record: the first deletion of its queue since its publish. */
   readonly nextDeletion?: QueueHistory['deletions'][number] | undefined;
+  /** For a copy that never arrived: the outage or the lost peer that it met, which no later deletion explains. */
+  readonly separation?: Fact | undefined;
   /** The bits of `IdFlag` that the message has. */
   readonly idFlags: number;
   /** The bits of `CopyFlag` that the copy has; 0 if there is no copy. */
@@ -85,7 +88,8 @@ export const lostBy =
 export const confirmed: Test = (message) => message.confirmed;
 export const isDeadLetter: Test = ({ copyFlags }) => (copyFlags & CopyFlag.deadLetter) !== 0;
 export const isQuorum: Test = ({ queue }) => queue?.type === 'quorum';
-export const wasDeleted: Test = ({ queue }) => queue !== null && queue.deletions.length > 0;
+export const wasDeleted: Test = ({ queue, separation }) =>
+  queue !== null && queue.deletions.length > 0 && separation === undefined;
 /** True if a replica stored the message. */
 export const wasStored: Test = ({ copyFlags }) => (copyFlags & CopyFlag.stored) !== 0;
 /** True if a channel had routed the message, and no replica stored it. */

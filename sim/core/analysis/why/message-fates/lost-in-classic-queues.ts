@@ -26,13 +26,13 @@ import {
 import { statements } from '../clauses/statements.ts';
 
 const atDeletion = (message: LostCase): DecisionMoment =>
-  message.decision ?? gone(message.queue?.deletions[0] ?? null) ?? atEnd(message);
+  message.decision ?? gone(message.nextDeletion ?? message.queue?.deletions[0] ?? null) ?? atEnd(message);
 const inOutage =
   (...kinds: readonly OutageKind[]): Test =>
   (message) =>
     destroyed(message) && message.outage !== null && kinds.includes(message.outage.how);
-const deletedWhileAway = ({ queue }: LostCase): QueueGone | undefined =>
-  queue?.deletions.find(({ why }) => why === 'home_away');
+const deletedWhileAway = (message: LostCase): QueueGone | undefined =>
+  wasDeleted(message) ? message.queue!.deletions.find(({ why }) => why === 'home_away') : undefined;
 /** True if the leader that went on was a promoted mirror that was not synchronised. */
 const promotedUnsynchronised: Test = ({ successor }) =>
   successor?.how === 'promoted' && !successor.synchronised;

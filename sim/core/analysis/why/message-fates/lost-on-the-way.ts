@@ -49,7 +49,8 @@ const underLeader = ({ decision, queue }: LostCase): DecisionMoment => {
  * leader had ended, had come back after an end, or was unreachable.
  */
 const whileAway = (message: LostCase): DecisionMoment => {
-  const { decision, queue } = message;
+  const { decision, queue, separation } = message;
+  if (separation !== undefined) return { timeUs: separation.timeUs, because: separation.number };
   if (queue === null || (decision !== null && decision.because !== 0)) return atEnd(message);
   const leader = queue.leader ?? '';
   const leadership = queue.leaderships.get(leader);

@@ -2,6 +2,7 @@
  * Closes the accounts: each message and each copy gets its fate, each affected message gets its cause, and the sums are
  * checked. Messages are settled in ranges with equal histories.
  */
+import type { QueueGone } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { fail } from '../../../../model/kernel/invariant.ts';
@@ -44,6 +45,7 @@ export interface EndOfRun {
   readonly stays: Stays;
   /** The state of a queue at the end; null if the queue does not exist. */
   readonly queue: (name: string) => QueueEnd | null;
+  readonly estimatePublishUs: (publisher: PublisherAccount, sequence: number) => number;
   /** True if the message was published so shortly before the end that it may still have been in flight. */
   readonly isLastMoment: (publisher: PublisherAccount, sequence: number) => boolean;
 }
@@ -88,7 +90,13 @@ export class Outcomes {
     private readonly series: MessageSeries,
     private readonly end: EndOfRun,
   ) {
-    this.losses = new LossCauses(accounts.decisions, history, this.queueEnds, end.endUs);
+    this.losses = new LossCauses(
+      accounts.decisions,
+      history,
+      this.queueEnds,
+      end.endUs,
+      end.estimatePublishUs,
+    );
   }
 
   /** The messages that no queue was meant to take, by exchange and client. Most messages come first. */
@@ -144,6 +152,7 @@ export class Outcomes {
     if ((flags & SAFE) !== 0 || fates.includes('waiting')) return this.countLostFromQueues(stretch, fates);
     if (this.end.brokenOff && this.isUnderWay(stretch)) return;
     if (this.wasForNobody(stretch)) return this.countForNobody(stretch);
+    if (copies.length > 0 && copies.every((copy) => this.cameAfterLastUser(copy, stretch))) return;
     const metric = isConfirmed ? 'confirmed_lost' : 'unconfirmed_lost';
     const unreachable = copies.find((_, index) => fates[index] === 'unreachable');
     if (unreachable !== undefined) {
@@ -221,10 +230,8 @@ export class Outcomes {
 
   /** True if no queue was meant to take the messages. */
   private wasForNobody({ copies, publishEnd }: MessageRange): boolean {
-    const end = this.accounts.decisions.at(publishEnd);
-    if (copies.length === 0) return wasForNobody(end, this.history);
-    if (copies.some(({ account }) => hasFailedSession(account.queue.name, [end], this.history))) return false;
-    return copies.every((copy) => isDirectReply(copy.account.queue.name) || this.cameAfterLastUser(copy));
+    if (copies.length === 0) return wasForNobody(this.accounts.decisions.at(publishEnd), this.history);
+    return copies.every(({ account }) => isDirectReply(account.queue.name));
   }
 
   private countForNobody(stretch: MessageRange): void {
@@ -247,7 +254,7 @@ export class Outcomes {
   private countLostFromQueues(range: MessageRange, fates: readonly CopyFate[]): void {
     if (this.end.brokenOff || !fates.includes('lost')) return;
     const { publisher, count, copies, isConfirmed } = range;
-    const lost = copies.filter((copy, index) => fates[index] === 'lost' && !this.cameTooLate(copy));
+    const lost = copies.filter((copy, index) => fates[index] === 'lost' && !this.cameTooLate(copy, range));
     if (lost.length > 0) publisher.workload.counts.lost_from_queue += count;
     for (const copy of lost) {
       copy.account.queue.counts.lost_from_queue += count;
@@ -396,20 +403,29 @@ export class Outcomes {
   }
 
   /** True if the copy was on its way when its queue went, because the last user of the queue had left in order. */
-  private cameAfterLastUser(copy: RangeCopies): boolean {
-    const { queues } = this.history;
-    const gone = queues.get(copy.account.queue.name).deletions.at(-1);
-    return gone !== undefined && gone.why !== 'deleted' && queues.wasLeft(gone) && this.cameTooLate(copy);
+  private cameAfterLastUser(copy: RangeCopies, range: MessageRange): boolean {
+    const { history } = this;
+    const end = this.accounts.decisions.at(range.publishEnd);
+    return (
+      !hasFailedSession(copy.account.queue.name, [end], history) &&
+      this.cameTooLate(copy, range, (gone) => gone.why !== 'deleted' && history.queues.wasLeft(gone))
+    );
   }
 
   /**
    * True if the copy was on its way when its queue was given up (`QueueHistories.wasGivenUp`). The queue did not lose
    * such a copy, just as it did not lose messages that were published a moment later.
    */
-  private cameTooLate({ account, flags, endDecision }: RangeCopies): boolean {
-    const { queues } = this.history;
-    const isInFlight = (flags & CopyFlag.stored) === 0 && endDecision === 0;
-    return isInFlight && queues.wasGivenUp(queues.get(account.queue.name));
+  private cameTooLate(
+    { account, flags, endDecision }: RangeCopies,
+    { publisher, from }: MessageRange,
+    isIntended = (gone: QueueGone) => this.history.queues.wasGivenUp(gone),
+  ): boolean {
+    if ((flags & CopyFlag.stored) !== 0 || endDecision !== 0) return false;
+    const queue = this.history.queue(account.queue.name);
+    if (queue.endedInTeardown && this.end.isLastMoment(publisher, from)) return true;
+    const gone = queue.findDeletionAt(this.end.estimatePublishUs(publisher, from));
+    return gone !== undefined && isIntended(gone);
   }
 }
 

@@ -10,7 +10,7 @@ import { computeLongestWorkUs, describeRole } from '../../../scenario/workload-r
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
 import type { QueueAccount } from '../../facts/messages/accounts.ts';
-import { type ClientWaits, computeTurnUs, storesUnsent } from '../../facts/messages/availability.ts';
+import { type ClientWaits, computeSlackUs, storesUnsent } from '../../facts/messages/availability.ts';
 import { compareByLength, type GapSpan } from '../../facts/messages/gap-meter.ts';
 import type { PossibleConsumer, Stays } from '../../facts/messages/stays.ts';
 import type { CauseGroup } from '../message-fates/cause-tally.ts';
@@ -282,7 +282,7 @@ export function listPublisherWaits(
   const workloads = new Map<Workload, ClientWaits[]>();
   for (const client of clients) getOrInsert(workloads, client.workload, () => []).push(client);
   return [...workloads].flatMap(([workload, own]): readonly ClientWait[] => {
-    const leastUs = LONG_WAIT_US + computeTurnUs(workload);
+    const leastUs = LONG_WAIT_US + computeSlackUs(workload);
     const listLong = (what: 'confirm' | 'openConfirm' | 'publish'): readonly GapSpan[] =>
       own
         .flatMap((client) => client[what] ?? [])

@@ -2,10 +2,10 @@
  * Decides whether a run has become quiet: nothing is under way that could still change its outcome. A lasting state,
  * such as a node that nobody starts or a partition that nothing heals, is quiet. Looking does not change the run.
  */
-import type { Journal } from '../../../../model/kernel/journal.ts';
+import type { Network } from '../../../../model/world/network/network.ts';
 import type { RecordType } from '../../../../model/kernel/record-type.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
-import { findLastTurnUs } from '../../../scenario/queries/planned-size.ts';
+import { findLastTurnUs, SETTLE_CAP_US } from '../../../scenario/queries/planned-size.ts';
 import type { Client } from '../../../../model/world/clients/client.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
 import type { Observation } from '../../../../model/world/records/observation.ts';
@@ -17,6 +17,7 @@ import { observe } from '../observe.ts';
 import type { World } from '../world.ts';
 import { type AwaitedChange, BacklogWatch } from './backlog-watch.ts';
 import { RetryWatch } from './retry-watch.ts';
+import { SyncWatch } from './sync-watch.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 
 /** The time between two looks. It is also how long the cluster must go without a change. */
@@ -46,6 +47,9 @@ const CHANGES: readonly RecordType[] = [
 ];
 
 export class QuietWatch {
+  /** When a synchronisation was last seen to make progress. */
+  synchronisingUs = 0;
+  private readonly syncs: SyncWatch;
   private readonly backlogs: BacklogWatch;
   private readonly retries: RetryWatch;
   private changedUs = 0;
@@ -64,9 +68,11 @@ export class QuietWatch {
     private readonly scenario: Scenario,
     private readonly world: World,
     private readonly clients: readonly Client[],
-    journal: Journal,
+    network: Network,
     private readonly originUs: number,
   ) {
+    const { journal } = network.simulation;
+    this.syncs = new SyncWatch(journal, network);
     this.backlogs = new BacklogWatch(scenario, world, clients, journal);
     this.retries = new RetryWatch(scenario.workloads, world, journal);
     this.detectionUs = scenario.workloads.reduce(
@@ -108,6 +114,9 @@ export class QuietWatch {
       Math.max(this.changedUs, busyUntilUs),
     );
     const observation = observe(this.world, {}, nowUs);
+    const syncs = this.syncs.listProgressing(observation, LOOK_INTERVAL_US);
+    // One that keeps starting over must not keep the run going for ever.
+    if (syncs.some(({ fromUs }) => fromUs < busyUntilUs + SETTLE_CAP_US)) this.synchronisingUs = nowUs;
     const retriedUs = this.backlogs.hasEndlessTraffic ? 0 : this.retries.retriedUs;
     const awaited: readonly AwaitedChange[] = [
       ...workloads.map((workload) => awaitWorkload(workload, nowUs)),
@@ -122,7 +131,8 @@ export class QuietWatch {
       ...Object.values(observation.seenBy)
         .flatMap((queues) => Object.entries(queues).filter(([, { state }]) => state === 'syncing'))
         .map(([name]) => ({ kind: 'synchronisation', subject: name, untilUs: nowUs + 1 }) as const),
-      ...this.backlogs.sample(observation, nowUs, Math.max(changedUs, retriedUs)),
+      ...syncs.map(({ queue }) => ({ kind: 'synchronisation', subject: queue, untilUs: nowUs + 1 }) as const),
+      ...this.backlogs.sample(observation, nowUs, Math.max(changedUs, retriedUs, this.synchronisingUs)),
       { kind: 'cluster', subject: '', untilUs: changedUs + LOOK_INTERVAL_US },
     ];
     return awaited.filter(({ untilUs }) => untilUs > nowUs);

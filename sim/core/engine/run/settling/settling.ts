@@ -54,6 +54,7 @@ export class Settling {
       schedule.settlingFromUs,
       computePlannedBusyUs(scenario),
       this.watch.countedRetryUs,
+      this.watch.synchronisingUs,
     );
     const capUs = busyUs + SETTLE_CAP_US + (this.watch.hasEndlessTraffic ? 0 : findLongTaskUs(scenario));
     const isOpen = scenario.settlesUntilQuiet === true;

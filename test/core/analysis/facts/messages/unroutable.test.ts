@@ -61,7 +61,8 @@ workloads:
 settle: 1s
 `);
   expect(headline.kind).toBe('nothing_lost');
-  expect(messages.unroutable).toBe(20);
+  // One more was routed while the subscriber was leaving.
+  expect(messages).toMatchObject({ unroutable: 19, confirmed_lost: 0, unconfirmed_lost: 0 });
 });
 
 test('messages for a deleted queue or with a misspelt routing key are lost', () => {

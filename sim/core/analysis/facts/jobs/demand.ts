@@ -1,0 +1,67 @@
+/**
+ * Whether anybody wanted the messages of a queue at a given time. That depends on what the scenario meant its
+ * subscribers to do then, and on how the queue of that time ended: a later queue of the same name says nothing.
+ */
+import { isMqtt } from '../../../../model/world/records/protocols.ts';
+import type { Workload } from '../../../scenario/model.ts';
+import { declaresLastingQueue, isSubscriber } from '../../../scenario/workload-roles.ts';
+import type { QueueGone } from '../cluster/fact.ts';
+import type { History } from '../cluster/history.ts';
+import type { Stays } from '../messages/stays.ts';
+import type { Roles } from './roles.ts';
+import type { Subscribers } from './subscribers.ts';
+
+export class Demand {
+  constructor(
+    private readonly subscribers: Subscribers,
+    private readonly roles: Roles,
+    private readonly stays: Stays,
+    private readonly history: History,
+  ) {}
+
+  /** The times at which subscribers of the queue leave. */
+  listDeparturesUs(queue: string): readonly number[] {
+    return this.listSubscribers(queue).flatMap(({ stopUs }) => stopUs ?? []);
+  }
+
+  /** True if the queue was meant to end with its subscribers, and all of them have stopped for good. */
+  isAbandoned(queue: string, timeUs: number): boolean {
+    const { hasLink, isConsumed, clients } = this.subscribers.get(queue);
+    const hasLeft = (client: string): boolean => {
+      const { spec } = this.roles.find(client);
+      return spec !== null && (spec.stopUs ?? Infinity) <= timeUs && declaresTemporaryQueue(spec);
+    };
+    return isConsumed && !hasLink && clients.every(hasLeft);
+  }
+
+  /** True if this deletion ended the demand. A subscriber that only reconnects or restarts has not unsubscribed. */
+  endedWith(queue: string, deletion: QueueGone, timeUs: number): boolean {
+    const isWaiting = (client: string): boolean => {
+      const { spec } = this.roles.find(client);
+      if (spec === null || spec.startUs >= deletion.timeUs || (spec.stopUs ?? Infinity) <= timeUs)
+        return false;
+      const stay = this.stays.at(client, timeUs);
+      return !stay?.move || stay.queues.includes(queue);
+    };
+    return this.history.queues.wasLeft(deletion) && !this.subscribers.get(queue).clients.some(isWaiting);
+  }
+
+  /** True if a queue that was missing should have been there. A durable one collects messages for absent consumers. */
+  wasDue(queue: string, timeUs: number): boolean {
+    const { deletions, durable } = this.history.queue(queue);
+    const deletion = deletions.findLast((each) => each.timeUs <= timeUs);
+    if (deletion === undefined) return durable && this.listSubscribers(queue).some(declaresLastingQueue);
+    return this.subscribers.get(queue).isConsumed && !this.endedWith(queue, deletion, timeUs);
+  }
+
+  private listSubscribers(queue: string): readonly Workload[] {
+    return this.subscribers.get(queue).clients.flatMap((client) => this.roles.find(client).spec ?? []);
+  }
+}
+
+/** An MQTT session that expires is meant to keep messages for a client that has left. */
+function declaresTemporaryQueue(spec: Workload): boolean {
+  if (!isSubscriber(spec) || !spec.declare) return false;
+  const { exclusive, autoDelete, arguments: table } = spec.declare;
+  return exclusive || autoDelete || ('x-expires' in table && !isMqtt(spec.protocol?.name));
+}

@@ -1,0 +1,74 @@
+import { describe, expect, test } from 'vitest';
+import { run } from '../jobs/run-jobs.ts';
+
+describe('a publisher with a message every 20 s', () => {
+  const publish = (step: string, keys = 'confirms: true') =>
+    run(`nodes: [oak]
+queues: [{ name: mails }]
+proxies: [{ name: lb }]
+workloads: [{ name: web, publish: { routing_key: mails, via: lb, rate: 3/min, stop: 130s, ${keys} } }]
+chaos: [{ ${step} }]`);
+
+  test.each([
+    ['does not wait between its turns', 'at: 45s, kill: lb, for: 5s', undefined, 0],
+    ['waits from its turn until the confirm', 'at: 45s, freeze: oak, for: 22s', undefined, 7],
+    ['waits from a skipped turn until it is back', 'at: 55s, kill: lb, for: 10s', undefined, 5],
+    ['waits through several skipped turns', 'at: 55s, kill: lb, for: 50s', undefined, 45],
+    ['does so without confirms, too', 'at: 55s, kill: lb, for: 50s', 'confirms: false', 45],
+    ['waits for what is in its outbox', 'at: 55s, kill: lb, for: 10s', 'confirms: true, buffer: outbox', 5],
+    ['is back after its last turn', 'at: 118s, kill: lb, for: 5s', undefined, 3],
+  ])('%s', (_, step, keys, seconds) => {
+    const { outage } = publish(step, keys).scorecard;
+    expect(outage).toEqual({ seconds: expect.closeTo(seconds, 0), end: 'recovered' });
+  });
+
+  test('waits for ever from its first missed turn', () => {
+    const { scorecard, worst_clients: worst } = publish('at: 45s, kill: lb');
+    expect(scorecard.outage.end).toBe('never');
+    expect(worst.without_confirm).toMatchObject({ from: 60, cut_short: true });
+  });
+
+  test('keeps the gap between its confirms as a metric', () => {
+    const { availability } = publish('at: 55s, kill: lb, for: 10s');
+    expect(availability.longest_without_confirm).toBeCloseTo(40, 1);
+  });
+});
+
+describe('a caller without a rate', () => {
+  const call = (rest: string) =>
+    run(`nodes: [oak]
+queues: [{ name: prices }]
+workloads:
+  - { name: till, rpc: { queue: prices, messages: 7 } }
+${rest}`).scorecard;
+
+  test('never makes its other calls if nobody answers the first', () => {
+    expect(call('')).toMatchObject({ parked: 1, refused: 6, outage: { end: 'never' } });
+  });
+
+  test('owes no call while a slow server is at work', () => {
+    const server = '  - { name: desk, rpc: { role: server, queue: prices, processing_time: 30s } }';
+    expect(call(`${server}\nsettle: 50s`)).toMatchObject({ refused: 0, outage: { end: 'recovered' } });
+  });
+});
+
+test.each([
+  ['after the leader has sent its last batch', 60],
+  ['for longer than a run waits for anything else', 1_300],
+])('a run goes on while a mirror synchronises %s', (_, messages) => {
+  const { work, unsettled } = run(
+    `nodes: [oak, ash]
+net_ticktime: 1h
+links: [{ between: [oak, ash], bandwidth: 1Mbit }]
+queues: [{ name: scans, declare_on: oak }]
+workloads:
+  - { name: scanner, publish: { routing_key: scans, via: oak, messages: ${messages}, body: 100kB, confirms: true } }
+  - { name: ocr, consume: { queue: scans, via: oak, start: 12s, prefetch: 50 } }
+chaos:
+  - at: 10s
+    rabbitmqctl: set_policy ha scans '{"ha-mode":"all","ha-sync-mode":"automatic"}'`,
+    '3.13',
+  );
+  expect(work.processed_once).toBe(messages);
+  expect(unsettled).toBeUndefined();
+});
