@@ -289,7 +289,7 @@ export class QueueHistories {
         ...this.log.named(timeUs, because, node),
       });
       const history = this.get(text(queue));
-      history.endedInTeardown ||= this.isTearingDown && NOT_WANTED.has(end.how);
+      history.endedInTeardown ||= this.isTearingDown && (NOT_WANTED.has(end.how) || end.how === 'deleted');
       if (history.endedInTeardown) return;
       const { ends, runningOn, droppedMirrors } = history;
       droppedMirrors.delete(end.node);

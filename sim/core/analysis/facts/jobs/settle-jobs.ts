@@ -244,10 +244,12 @@ class PublisherSettlement {
     if (this.isAbandoned(queue, sequence)) return false;
     const { queues } = this.context.history;
     const deletion = queues.get(queue).findDeletionAt(mark?.timeUs ?? this.clock.estimateUs(sequence));
-    if (deletion === undefined || deletion.why === 'deleted') return true;
+    if (deletion === undefined) return true;
     const { demand } = this.context;
-    if (deletion.why === 'expired')
-      return !this.role.usesExchange || !demand.isAbandoned(queue, deletion.timeUs);
+    const isLeftBehind = this.role.usesExchange && demand.isAbandoned(queue, deletion.timeUs);
+    if (deletion.why === 'expired') return !isLeftBehind;
+    // A connection that closes in order deletes its exclusive queues as any client would.
+    if (deletion.why === 'deleted' && !isLeftBehind) return true;
     if (!demand.endedWith(queue, deletion, deletion.timeUs)) return true;
     const account = this.publisher.copyAccounts.find((each) => each.queue.name === queue);
     const ends = [this.publisher.ends, account?.endDecisions].map((numbers) =>
@@ -257,7 +259,8 @@ class PublisherSettlement {
     const copy = account?.flags.get(sequence) ?? 0;
     // A link takes messages for others, who still want them when it has left.
     if (queues.get(queue).link !== null && (copy & CopyFlag.autoAck) !== 0) return true;
-    return mark === null ? (copy & CopyFlag.stored) !== 0 : mark.reason !== 'purged';
+    if (mark === null) return (copy & CopyFlag.stored) !== 0;
+    return mark.reason !== 'purged' && !(isLeftBehind && mark.reason === 'lost');
   }
 
   private isAbandoned(queue: string, sequence: number): boolean {

@@ -406,9 +406,14 @@ export class Outcomes {
   private cameAfterLastUser(copy: RangeCopies, range: MessageRange): boolean {
     const { history } = this;
     const end = this.accounts.decisions.at(range.publishEnd);
+    const { name, durable } = history.queue(copy.account.queue.name);
     return (
-      !hasFailedSession(copy.account.queue.name, [end], history) &&
-      this.cameTooLate(copy, range, (gone) => gone.why !== 'deleted' && history.queues.wasLeft(gone))
+      !hasFailedSession(name, [end], history) &&
+      this.cameTooLate(
+        copy,
+        range,
+        (gone) => (gone.why !== 'deleted' || !durable) && history.queues.wasLeft(gone),
+      )
     );
   }
 
