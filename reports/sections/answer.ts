@@ -2,19 +2,10 @@
 import { describeExpectations, describeFailure } from '../../sim/core/analysis/words/outcome-words.ts';
 import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
 import { sortNotes } from '../../sim/core/analysis/verdict/index.ts';
-import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
 import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
 import { describeRunbook } from '../../sim/core/document/recovery.ts';
 import { describeLines } from '../../sim/core/document/tried-changes.ts';
-import {
-  describeChange,
-  describeClaimedRuns,
-  describeEvidence,
-  describeMigrations,
-  describeOtherTrials,
-  describeSecondChoice,
-  pointToClientCode,
-} from '../../sim/core/document/advice.ts';
+import { describeChange, describeChangeInFull } from '../../sim/core/document/advice.ts';
 import {
   type Blocks,
   command,
@@ -24,7 +15,6 @@ import {
   section,
   selectBlocks,
 } from '../../sim/core/document/blocks.ts';
-import { describeDiff } from '../../sim/core/document/diff.ts';
 import type { Block } from '../../sim/core/document/document.ts';
 import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
 import { describeExposedQueues, describeQueuesAtRisk } from '../../sim/core/document/queue-risks.ts';
@@ -66,7 +56,6 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
   // "Do this" has already said whatever is no code.
   const toCopy = render(
     section('Lines to copy', { ...lines, items: lines.items.filter(({ isProse }) => !isProse) }),
-    advice && [pointToClientCode(advice), describeMigrations(advice)],
   );
   return html`<div class="opening say">${headline}</div>
     ${figures?.['timelines']}
@@ -76,7 +65,7 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
       </div>
       <div>${toCopy}</div>
     </div>
-    ${renderHtml(flatten(figure('risk'), advice && [describeRunbook(advice.first_step), describeHowToApply(omitRecovery(advice))], describeRest(report, isScripted)), { figures })}`;
+    ${renderHtml(flatten(figure('risk'), advice && [describeRunbook(advice.first_step), describeChangeInFull(advice)], describeRest(report, isScripted)), { figures })}`;
 }
 
 function render(...blocks: readonly Blocks[]): Html {
@@ -102,32 +91,6 @@ export function renderExplanation(report: RunReport): Html {
   </div>`;
 }
 
-function describeHowToApply(advice: Advice): Blocks {
-  const { diff, set = [] } = advice;
-  return details(
-    { title: 'Apply the change', summary: diff ? 'as a diff, and as a command' : 'as a command' },
-    diff && describeDiff(diff),
-    set.length > 0 && command('Try it', advice.command),
-    describeSecondChoice(advice),
-  );
-}
-
-/** All evidence from other runs in one fold, with a heading for each part. */
-function describeOtherRuns(answer: Answer): Blocks {
-  const parts = flatten(
-    section('Other seeds and fault lengths', describeVariations(answer)),
-    answer.do_this && describeEvidence(answer.do_this),
-    describeOtherTrials(answer),
-    describeClaimedRuns(answer),
-  );
-  return details(
-    { title: 'Other runs', summary: 'other seeds, faults and changes, and the commands that repeat them' },
-    parts.map((part) =>
-      part.kind === 'details' ? section(`${part.title}: ${part.summary}`, part.blocks) : part,
-    ),
-  );
-}
-
 function describeRest(report: RunReport, isScripted: boolean): Blocks {
   const { result } = report;
   const { messages, expectations } = result;
@@ -137,7 +100,10 @@ function describeRest(report: RunReport, isScripted: boolean): Blocks {
   const counts = `${formatNumber(messages.published)} published, ${formatNumber(messages.delivered_unique)} delivered`;
   return flatten(
     describeQueueSection(result),
-    describeOtherRuns(result.answer),
+    details(
+      { title: 'Other runs', summary: 'other seeds and fault lengths' },
+      describeVariations(result.answer),
+    ),
     describeSidelights(result),
     details({ title: 'All metrics', summary: `${counts}, ${expected}` }, figure('metrics')),
     details(

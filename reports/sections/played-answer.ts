@@ -4,7 +4,7 @@
  */
 import { describeFailure } from '../../sim/core/analysis/words/outcome-words.ts';
 import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
-import { describeAdvice, describeOtherTrials, splitCoverage } from '../../sim/core/document/advice.ts';
+import { describeAdvice, splitCoverage } from '../../sim/core/document/advice.ts';
 import { describeLines } from '../../sim/core/document/tried-changes.ts';
 import { describeVerdict, describeWhy } from '../../sim/core/document/answer.ts';
 import {
@@ -47,7 +47,7 @@ export function renderPlayedReasons({ report, isChanged, isTried }: PlayedAnswer
       ${isTried && html`<div data-tried>${render(describeVariations(answer), describeAdvice(advice))}</div>`}
     </div>
     <div class="also">
-      ${render(isTried && describeLines(advice?.lines), describeOtherTrials(answer), describeSidelights({ answer, notes }))}
+      ${render(isTried && describeLines(advice?.lines), describeSidelights({ answer, notes }))}
       ${
         report.expectations.length > 0 &&
         html`<div class="expected">

@@ -4,8 +4,7 @@ import type { LengthMap } from '../analysis/result/length-map.ts';
 import { describeMapRow, listUnclaimedOutcomes } from '../analysis/verdict/index.ts';
 import { formatNumber } from '../analysis/words/phrases.ts';
 import { type Blocks, field } from './blocks.ts';
-import type { TableBlock } from './document.ts';
-import { listMeasureRows, type MeasureRow, tabulateMeasures } from './measures.ts';
+import { listMeasureRows, type MeasureRow } from './measures.ts';
 
 /** One run as written and with the change; undefined without a change. */
 export function findComparison(advice: Advice | null): AnswerTable | undefined {
@@ -13,20 +12,6 @@ export function findComparison(advice: Advice | null): AnswerTable | undefined {
   return table && table.rows.length > 1
     ? { ...table, rows: [table.rows[0]!, table.rows.at(-1)!] }
     : undefined;
-}
-
-/** That table with a row for each measure. */
-export function tabulateComparison(advice: Advice): TableBlock | null {
-  const table = findComparison(advice);
-  return table === undefined ? null : tabulate(table, advice);
-}
-
-/** The worst figures of all variations; null if no other run was made. */
-export function tabulateWorst(advice: Advice): TableBlock | null {
-  const { comparison, one_run: oneRun } = advice;
-  return oneRun && comparison && countSeveralRuns(comparison) !== undefined
-    ? tabulate(comparison, advice)
-    : null;
 }
 
 /** The comparison as a sentence, for answers about several runs. Empty without a change. */
@@ -38,11 +23,6 @@ export function formatComparison(
   if (table === undefined) return '';
   const title = (advice.compared_runs?.[0] && table.seed_title) ?? table.title;
   return `${title}: ${listMeasures(table).filter(isShown).map(formatMeasure).join('; ')}.`;
-}
-
-function tabulate(table: AnswerTable, { kind }: Advice): TableBlock {
-  const headings = ['as written', kind === 'mitigation' ? 'mitigated' : 'fixed'];
-  return tabulateMeasures(table.title, headings, listMeasures(table));
 }
 
 /** The number of runs in each row; undefined if there is only one. */
@@ -72,13 +52,17 @@ function listOtherMeasures(rows: readonly AnswerRow[]): readonly MeasureRow[] {
 /** What other runs show of the change, what is left to the user, and what was not tested. */
 export function describeRemains(advice: Advice, remains = listRemains(advice)): Blocks {
   const { claims = [], options = [], caveats = [], set = [] } = advice;
-  const further = options.map((text) => field('Option', text));
+  const choice = describeOpenChoice(advice);
+  const further = [
+    ...(set.length === 0 ? options : []),
+    choice && `Your choice, not in the patch: ${choice}`,
+  ];
+  const isAlone = advice.sentence === '' || advice.kind === 'no_change';
+  const checked = claims.flatMap(({ kind, text }) => (kind === 'checked' ? text : []));
   return [
-    field('Checked', claims.find(({ kind }) => kind === 'checked')?.text ?? ''),
+    field(isAlone ? 'Do this' : '', further.join(' ').trim()),
+    field('Checked', [...checked, ...caveats].join(' ')),
     field('Remains', remains.join(' ')),
-    field('Decide', describeOpenChoice(advice)),
-    set.length === 0 && further,
-    field('Note', caveats.join(' ')),
   ];
 }
 

@@ -21,6 +21,7 @@ import {
   type Sought,
 } from './remedies.ts';
 import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials/trials.ts';
+import type { PlannedFix } from './steps/step-planner.ts';
 
 const SEARCH = {
   /** One aimed length, another seed and a longer fault. */
@@ -57,7 +58,7 @@ export function* searchOnRepresentatives(
   });
   const { do_this: found, table, trials: tried } = sought.answer;
   const isWorseWhole = !isShown(real) || real.down + real.expectations > shown.down;
-  if (found === null || (sought.edits === undefined && isWorseWhole)) return null;
+  if (found === null || (sought.fix === undefined && isWorseWhole)) return null;
   const scope = `${listNamedQueues(reduced).length} of ${formatCounted(listNamedQueues(scenario).length, 'queue')}`;
   const label = (each: AnswerTable): AnswerTable => ({ ...each, title: `${each.title}, on ${scope}` });
   const {
@@ -83,11 +84,15 @@ export function* searchOnRepresentatives(
   };
   // However large the scenario, it gets this one run.
   const trials = new Trials(scenario, run, ofWhole.read, null, Infinity, options.madeTrials);
-  const advice = sought.edits
-    ? yield* performSteps(confirm(trials, extend(sought.edits), labelled, ofWhole, isShown), trials, {
-        ...ofWhole,
-        onRunsLeft: () => ofWhole.onRunsLeft?.(0),
-      })
+  const advice = sought.fix
+    ? yield* performSteps(
+        confirm(trials, extendFix(sought.fix, extend), labelled, ofWhole, isShown),
+        trials,
+        {
+          ...ofWhole,
+          onRunsLeft: () => ofWhole.onRunsLeft?.(0),
+        },
+      )
     : labelled;
   return (
     advice && {
@@ -107,23 +112,32 @@ export function* searchOnRepresentatives(
   );
 }
 
+/** Only the last step gets a run of the whole scenario. */
+function extendFix({ edits, steps }: PlannedFix, extend: (edits: Edits) => Edits): PlannedFix {
+  return {
+    edits: extend(edits),
+    steps: steps.map((step) => ({ ...step, edits: extend(step.edits), trial: null })),
+  };
+}
+
 /**
  * The advice with the figures of the whole scenario. Null if it is not valid there, makes the run worse, or leaves an
  * impact that the representatives did not show.
  */
 function* confirm(
   trials: Trials,
-  edits: Edits,
+  fix: PlannedFix,
   advice: Advice,
   runner: ScenarioRunner,
   isShown: (penalty: Penalty) => boolean,
 ): Steps<Advice | null> {
+  const { edits } = fix;
   const judge = new Judge(trials);
   const [before, after] = [yield* judge.measure([], trials.own), yield* judge.measure(edits, trials.own)];
   if (after === null || failsWorse(before!.penalty, after.penalty) || !isShown(after.penalty)) return null;
   if ((yield* judge.findObjection(edits)) !== null) return null;
   const { result } = after.trial.run;
-  const change = yield* describeChange(judge, edits, runner);
+  const change = yield* describeChange(judge, fix, runner);
   const { set, command } = change;
   const {
     comparison,

@@ -17,7 +17,7 @@ import { type AdviceOptions, Advisor } from './advice/advisor.ts';
 import { Alternatives } from './advice/alternatives.ts';
 import { listCandidates } from './candidates/candidates.ts';
 import { toRereadOptions, tryIfValid } from './edits/change.ts';
-import { createEdit, type Edit, type Edits, findIntent, formatInstruction, listLines } from './edits/edit.ts';
+import { createEdit, type Edit, findIntent, formatInstruction, listLines } from './edits/edit.ts';
 import { type AssessedFix, Judge } from './acceptance/judge.ts';
 import { hasMoreToTry, isWorthSearching } from './acceptance/needs-fix.ts';
 import { needsRecovery } from './recovery/end-state.ts';
@@ -37,7 +37,8 @@ import {
 } from './trials/trials.ts';
 import { fitAnswer, fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
-import { addUpgrade } from './advice/upgrade-advice.ts';
+import type { PlannedFix } from './steps/step-planner.ts';
+import { isQuotable } from '../analysis/result/skipped-steps.ts';
 
 /** `answer` and `remedies` replace those of the run's result, and so reach the terminal and the report. */
 export interface Sought {
@@ -45,8 +46,8 @@ export interface Sought {
   readonly answer: Answer;
   /** The remedies of each of the worst causes, for `--details` and the charts of a report. */
   readonly remedies: readonly CauseRemedies[];
-  /** Those of the advice, if it is a change. */
-  readonly edits?: Edits | undefined;
+  /** The steps of the advice, if it is a change. */
+  readonly fix?: PlannedFix | undefined;
 }
 
 /**
@@ -99,7 +100,7 @@ export function* searchWithRecovery(
   search = (given: FixSearchOptions) => searchRemedies(scenario, run, runner, given),
 ): Pausing<Sought> {
   if (options.onlyPrevention === true || !needsRecovery(run.result))
-    return fitToScenario(yield* search(options), scenario, run);
+    return fitToScenario(yield* search(options), run);
   const { effort = 1, madeTrials } = options;
   const isAssumed = hasOwnGuesses(scenario);
   const trials = new Trials(scenario, run, runner.read, null, RECOVERY_EFFORT * effort, madeTrials);
@@ -109,11 +110,7 @@ export function* searchWithRecovery(
   });
   const recovery = fitToRelease(planned, run.result.release);
   if (recovery.repair !== null) options.onRecovery?.(recovery.repair.first_step);
-  const sought = fitToScenario(
-    yield* search({ ...options, hasRecovery: recovery.repair !== null }),
-    scenario,
-    run,
-  );
+  const sought = fitToScenario(yield* search({ ...options, hasRecovery: recovery.repair !== null }), run);
   return {
     ...sought,
     answer: {
@@ -123,11 +120,14 @@ export function* searchWithRecovery(
   };
 }
 
-function fitToScenario(sought: Sought, scenario: Scenario, run: TriedRun): Sought {
+function fitToScenario(sought: Sought, run: TriedRun): Sought {
   const { release } = run.result;
   if (release === undefined) return sought;
-  const answer = { ...sought.answer, do_this: addUpgrade(sought.answer.do_this, scenario, run) };
-  return { ...sought, answer: fitAnswer(release, answer), remedies: fitToRelease(sought.remedies, release) };
+  return {
+    ...sought,
+    answer: fitAnswer(release, sought.answer),
+    remedies: fitToRelease(sought.remedies, release),
+  };
 }
 
 export function* performSteps<Result>(
@@ -186,7 +186,7 @@ function* advise(
   return {
     remedies,
     answer: { ...answer, ...alternatives.tabulate(), do_this: advised.advice },
-    edits: advised.trial?.edits,
+    fix: advised.fix,
   };
 }
 
@@ -205,6 +205,7 @@ function describeVariations(
     isResized: isResized(variation),
     ...(variation.delaySeconds !== undefined && { delaySeconds: variation.delaySeconds }),
     ...markMoreTraffic(variation),
+    ...(!isQuotable(trial.run.result) && { isUnsettled: true as const }),
     scorecard: measureScorecard(trial.run.result),
     command: runner.command(toRereadOptions(judge.trials.scenario, changes), variation.seed),
   }));

@@ -53,7 +53,7 @@ export function runOnce(options: RunCommandOptions, context: CommandContext): Pr
     const listener: RunListener = {
       ...printer.listener,
       needsVerdict: true,
-      omitsDetails: !options.details && !options.json && (options.report ?? options.form) === null,
+      omitsDetails: !options.json,
       showsComparison:
         (options.report ?? options.picture) !== null ||
         (!options.json && !options.quiet && options.form === null),

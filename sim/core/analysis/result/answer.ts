@@ -13,6 +13,7 @@ import type { Damage } from './damage.ts';
 import type { Gravity, HeadlineKind } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
+import type { StepTable } from './advice-steps.ts';
 
 /** What happened, why, and what to do. Its fields are part of the output of `--json`. */
 export interface Answer {
@@ -159,6 +160,8 @@ export interface Advice {
   readonly compared_runs?: readonly BeforeAndAfter[];
   /** One run as written and with the change: the user's, or else the variation that is the reason for it. */
   readonly one_run?: AnswerTable;
+  /** That run after each step. Absent if no change was tested, and from results of earlier releases. */
+  readonly step_table?: StepTable;
   /** `sentence` as steps, in a sentence each. */
   readonly instructions?: readonly string[];
   /** Why each of the tested `instructions` is advised. */

@@ -49,6 +49,8 @@ export interface TriedVariation {
   readonly faultSeconds: number | null;
   /** False if the fault has its length from the scenario. */
   readonly isResized: boolean;
+  /** Present if the run ended before it was quiet, or before its steps had finished. No answer quotes it. */
+  readonly isUnsettled?: true;
   /** Present if publishers go on for longer than the scenario says, so that they outlast the longer fault. */
   readonly hasMoreTraffic?: true;
   /** Present if the fault comes so much later than the scenario says, so that it falls on a publish. */

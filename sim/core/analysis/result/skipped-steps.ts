@@ -17,3 +17,8 @@ export function disablesStep(other: Pick<RunResult, 'steps'>, original: Pick<Run
   const [effective, idle] = [list(original, 'took_effect'), list(original, 'no_effect')];
   return list(other, 'no_effect').some((step) => effective.includes(step) && !idle.includes(step));
 }
+
+/** False if the run ended before it was quiet, or before a step had finished. Its figures could still change. */
+export function isQuotable({ steps = [], unsettled }: Pick<RunResult, 'steps' | 'unsettled'>): boolean {
+  return unsettled === undefined && steps.every(({ outcome }) => outcome !== 'unfinished');
+}

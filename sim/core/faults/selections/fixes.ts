@@ -10,19 +10,30 @@ import {
   freezeNode,
   restartInTurn,
   wipeDisk,
+  crashConsumers,
+  hangConsumers,
+  isolateNode,
+  killNode,
+  powerOffNode,
 } from '../catalog.ts';
 import { findShortestTicktimeUs } from '../../scenario/ticktimes.ts';
 import type { Fault } from '../fault.ts';
 import { describeOmittedFaults } from '../omitted.ts';
+import { isSubscriber } from '../../scenario/workload-roles.ts';
 
-export interface OtherFailure {
-  readonly kind: AdviceSafetyCheck['kind'];
+export interface StagedFailure {
   /** A noun phrase: `a lost disk`. */
   readonly name: string;
   readonly listSteps: (scenario: Scenario) => readonly Data[];
   readonly publishUntilS: number;
   /** Consumers start only then, so that the failure meets a backlog. */
   readonly overS: number;
+  /** Absent if it has no length. */
+  readonly lastsS?: number;
+}
+
+export interface OtherFailure extends StagedFailure {
+  readonly kind: AdviceSafetyCheck['kind'];
   /** True for a freeze that the other nodes notice. How it ends is a race. */
   readonly isRace?: boolean;
   readonly isPartial?: true;
@@ -56,6 +67,7 @@ export function selectFixFaults(original: Scenario, fixed: Scenario, node: strin
   const cutOff = (name: string, lastsS: number): OtherFailure => ({
     kind: 'partition',
     name,
+    lastsS,
     listSteps: (scenario) =>
       listPeers(scenario).flatMap((peer) => writeSteps(cutLink(node, peer, lastsS * SECOND_US))),
     publishUntilS: BEGIN_S + lastsS,
@@ -108,6 +120,38 @@ export function selectFixFaults(original: Scenario, fixed: Scenario, node: strin
       freeze(`a long freeze of ${peer}`, noticedS + RESTART_S, peer),
     ),
     ...(peers.length > 1 && changesStrategy ? [partial] : []),
+  ];
+}
+
+/** The faults that the standard setup is meant for. They hit each of `nodes`, while consumers are at work. */
+export function selectStepFaults(scenario: Scenario, nodes: readonly string[]): readonly StagedFailure[] {
+  const forUs = computeDetectionUs(scenario);
+  const lastsS = forUs / SECOND_US;
+  const all = scenario.nodes.map(({ name }) => name);
+  const consumers = scenario.workloads.filter(isSubscriber).map(({ name }) => name);
+  const stage = (name: string, fault: Fault): StagedFailure => ({
+    name,
+    lastsS,
+    listSteps: () => writeSteps(fault),
+    publishUntilS: BEGIN_S + lastsS,
+    overS: 1,
+  });
+  const crash: StagedFailure = {
+    name: 'a crash of busy consumers',
+    listSteps: () => [
+      ...writeSteps(hangConsumers(consumers, PAUSE_US), 2),
+      ...writeSteps(crashConsumers(consumers)),
+    ],
+    publishUntilS: RESTART_S,
+    overS: 1,
+  };
+  return [
+    ...nodes.flatMap((node) => [
+      stage(`${node} without power`, powerOffNode(node, forUs)),
+      stage(`${node} down`, killNode(node, forUs)),
+      ...(all.length > 1 ? [stage(`${node} isolated`, isolateNode(node, all, forUs))] : []),
+    ]),
+    ...(consumers.length > 0 ? [crash] : []),
   ];
 }
 

@@ -38,7 +38,7 @@ export interface FixAcceptance {
 }
 
 /** Messages that only luck has saved come right after those that are gone. */
-const MEASURES = impactOrder.flatMap((column): readonly ClaimedMeasure[] =>
+export const MEASURES = impactOrder.flatMap((column): readonly ClaimedMeasure[] =>
   column === 'dropped' ? [column, 'at_stake'] : [column],
 );
 
@@ -192,7 +192,8 @@ function compareEndings(pairs: readonly ScorecardPair[]): number {
   return [changes.reduce((sum, change) => sum + change), ...changes].find((change) => change !== 0) ?? 0;
 }
 
-function compareBeyondNoise(pair: ScorecardPair, measure: ClaimedMeasure): number {
+/** Negative if the measure improves. */
+export function compareBeyondNoise(pair: ScorecardPair, measure: ClaimedMeasure): number {
   if (measure === 'ends') return compareEndings([pair]);
   const [from, to] = [readMeasure(pair.before, measure), readMeasure(pair.after, measure)];
   if (from === to) return 0;

@@ -19,6 +19,8 @@ export interface OtherMetric {
   /** Without and with the change; both are empty if there is no such figure. */
   readonly remarks: readonly [before: MetricRemark, after: MetricRemark];
   readonly isBetter: boolean;
+  /** The same figure of any run; absent if there is none. */
+  readonly read?: (run: RunResult) => MetricRemark;
 }
 
 const LONG_DELAY_S = LONG_DELAY_US / SECOND_US;
@@ -30,10 +32,15 @@ export function findOtherMetric(before: RunResult, after: RunResult, isTie: bool
   const [had, has] = [countShortages(before), countShortages(after)];
   const change = has.map((count, nth) => count - had[nth]!).find((each) => each !== 0);
   if (change !== undefined)
-    return { remarks: [remarkOnShortages(had), remarkOnShortages(has)], isBetter: change < 0 };
+    return {
+      remarks: [remarkOnShortages(had), remarkOnShortages(has)],
+      isBetter: change < 0,
+      read: (run) => remarkOnShortages(countShortages(run)),
+    };
   const state = (name: string, read: (run: RunResult) => number, format: (value: number) => string) => ({
     remarks: [remarkOnMetric(name, read(before), format), remarkOnMetric(name, read(after), format)] as const,
     isBetter: read(after) < read(before),
+    read: (run: RunResult) => remarkOnMetric(name, read(run), format),
   });
   const breaksTie = (read: (run: RunResult) => number): boolean =>
     isTie &&

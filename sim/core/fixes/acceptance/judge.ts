@@ -1,7 +1,7 @@
 /** Judges a setup, not a run: on the user's own run, and on other seeds and lengths of its fault. */
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { disablesStep } from '../../analysis/result/skipped-steps.ts';
+import { disablesStep, isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { measureScorecard, type ScorecardColumn } from '../../analysis/verdict/index.ts';
 import { aimVariations, RUN_BUDGET } from '../../experiments/aim-variations.ts';
 import { describeOwnRun, type FaultVariation } from '../../experiments/fault-lengths.ts';
@@ -21,6 +21,8 @@ import {
   type Trials,
 } from '../trials/trials.ts';
 import { alignWithPublish, findBlamedLine, listVariations, moveToOtherNodes } from '../trials/variations.ts';
+import { relabelsLoss } from './moved-messages.ts';
+import { findStepGain } from '../steps/step-gain.ts';
 
 const CASES = {
   variationsMax: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,
@@ -136,7 +138,8 @@ export class Judge {
     const made = yield* joinSteps(variations.map((variation) => this.trials.test([], variation)));
     for (const [nth, trial] of made.entries()) {
       const variation = variations[nth]!;
-      if (trial === null) this.undecided += 1;
+      if (trial === null || (isQuotable(this.trials.baseline.run.result) && !isQuotable(trial.run.result)))
+        this.undecided += 1;
       else if (trial.run !== this.trials.baseline.run && this.keepsSteps(trial))
         this.variations.set(variation, { variation, trial });
     }
@@ -219,6 +222,8 @@ export class Judge {
     if (after === null) return 'could not be run to the end';
     const [from, to] = [before!.run.result, after.run.result];
     if (fallsBehind(to) && !fallsBehind(from)) return 'only keeps up because publishing stops';
+    if (to.scorecard.lost < from.scorecard.lost && relabelsLoss(from, to) && findStepGain(from, to) === null)
+      return 'only turns lost messages into unconfirmed ones';
     // A failed expectation says what the user wants fixed.
     const isWanted = to.failures.length < from.failures.length;
     return (yield* this.assess(edits, isWanted ? { ...offer, impact: undefined } : offer)).objection;

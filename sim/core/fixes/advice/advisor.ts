@@ -20,7 +20,14 @@ import { checkFix, completeChecks, type FixCheck, isMitigation, planChecks, spar
 import { describeChoices } from './choices.ts';
 import { listCitedMoves, tryCitedSettings } from './cited-settings.ts';
 import { describeChange } from './describe-change.ts';
-import { type Edits, findIntent, formatInstruction, formatName, isCorrection } from '../edits/edit.ts';
+import {
+  type Edits,
+  findIntent,
+  formatInstruction,
+  formatName,
+  isCorrection,
+  formatLabel,
+} from '../edits/edit.ts';
 import { EvidenceCollector, type FixEvidence } from './evidence.ts';
 import { LONG_OUTAGE_S } from '../acceptance/acceptance.ts';
 import { findFurtherChanges, type FurtherChanges, type SecondChoice, toClause } from './further-changes.ts';
@@ -37,7 +44,11 @@ import {
   prefersProcedure,
 } from './untested-advice.ts';
 import { isSilentFault } from '../../scenario/chaos/traits.ts';
+import { type PlannedFix, StepPlanner } from '../steps/step-planner.ts';
+import { movesMessages } from '../acceptance/moved-messages.ts';
 
+const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.';
+const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
 const NOT_AUDITED = 'Not checked for new audit findings.';
 
 interface Advised {
@@ -46,12 +57,13 @@ interface Advised {
   readonly trial: Trial | null;
   /** The same with the values that are left to the user; null if there are none. */
   readonly chosen: Trial | null;
+  readonly fix: PlannedFix | undefined;
 }
 
 export interface AdviceOptions {
   /** For Watership's own search: true if a tested plan ends the outage, so that no untested one is given. */
   readonly hasRecovery?: boolean | undefined;
-  /** If true, runs that only `--details`, a report or JSON would show are not made. The first screen is the same. */
+  /** If true, runs that only JSON would show are not made. What people read is the same. */
   readonly omitsDetails?: boolean | undefined;
 }
 
@@ -59,6 +71,7 @@ interface AdviceParts {
   readonly described: Advice;
   readonly evidence: FixEvidence;
   readonly further: FurtherChanges;
+  readonly fix?: PlannedFix;
   readonly trial: Trial | null;
 }
 
@@ -85,15 +98,22 @@ export class Advisor {
     const isSound = [...judge.variations.values()].every(
       ({ trial }) => !isSerious(measureScorecard(trial.run.result)),
     );
-    const tested = yield* describeChoices(judge, found, this.runner);
-    if (found.plan.length === 0 && tested === null && isGreen && isSound) return null;
     const edits = found.completer.complete(found.plan);
-    const { described, evidence, further, trial } =
-      edits.length === 0 ? yield* this.adviseWithoutFix(tested?.choice) : yield* this.describeFix(edits);
+    const fix = edits.length === 0 ? null : yield* this.planSteps(edits);
+    const tested = yield* describeChoices(judge, found, fix?.edits ?? [], this.runner);
+    if (found.plan.length === 0 && tested === null && isGreen && isSound) return null;
+    const {
+      described,
+      evidence,
+      further,
+      trial,
+      fix: advised,
+    } = fix === null ? yield* this.adviseWithoutFix(tested?.choice) : yield* this.describeFix(fix);
     const { claims } = evidence;
-    const caveats = [...evidence.caveats, trial === null ? '' : this.describeUntested()].filter(
-      (sentence) => sentence !== '',
-    );
+    const caveats = [
+      ...evidence.caveats,
+      trial === null ? this.describeRefusal() : this.describeUntested(),
+    ].filter((sentence) => sentence !== '');
     const second = further.secondChoice ?? (yield* this.offerRefused());
     const remaining = claims.flatMap(({ kind, text }) => (kind === 'remains' ? text : []));
     // No command repeats a run of a reduced scenario, so what remains there is a caveat instead of a claim.
@@ -120,7 +140,7 @@ export class Advisor {
         },
       }),
     };
-    return { advice, trial, chosen: tested?.trial ?? null };
+    return { advice, trial, fix: advised, chosen: tested?.trial ?? null };
   }
 
   /** Without a change of configuration, a stopgap may be the advice. */
@@ -135,11 +155,11 @@ export class Advisor {
       needsFix(this.run.result) &&
       (yield* judge.findObjection(step.edits)) === null &&
       (yield* this.gate.examine(step.edits)).objection === null;
-    if (isAdvised) return yield* this.describeFix(step.edits, step.kind);
+    if (isAdvised) return yield* this.describeFix(yield* this.planSteps(step.edits), step.kind);
     const described = yield* this.describeNoFix(further, choice);
     const relief = described.sentence === '' ? yield* this.findCitedRelief() : null;
     return relief
-      ? yield* this.describeFix(relief, 'stopgap')
+      ? yield* this.describeFix(yield* this.planSteps(relief), 'stopgap')
       : { described, evidence, further, trial: null };
   }
 
@@ -171,6 +191,12 @@ export class Advisor {
     return (yield* judge.assess(edits)).helpsOwnRun ? { edits, instruction } : null;
   }
 
+  /** Empty unless the search has refused a change. */
+  private describeRefusal(): string {
+    const [refusal] = this.found.refused;
+    return refusal ? `A tested change (${formatLabel(refusal.edits)}) ${refusal.objection}.` : '';
+  }
+
   /** Empty if the search tested all of its candidates. */
   private describeUntested(): string {
     const { untested, isSettled } = this.found;
@@ -179,10 +205,15 @@ export class Advisor {
     return isSettled ? '' : 'The search ran out of its budget, so further changes may help.';
   }
 
-  private *describeFix(edits: Edits, makeshift?: SecondChoice['kind']): Steps<AdviceParts> {
+  private planSteps(edits: Edits): Steps<PlannedFix> {
+    return new StepPlanner(this.judge, this.gate, this.found, edits).plan();
+  }
+
+  private *describeFix(fix: PlannedFix, makeshift?: SecondChoice['kind']): Steps<AdviceParts> {
     const { scenario, judge, hazard, runner } = this;
     const { hasRecovery = false, omitsDetails = false } = this.options;
-    const { plan, earlier, completer } = this.found;
+    const { edits, steps } = fix;
+    const { completer } = this.found;
     const { trials } = judge;
     const { shortcut, baseline } = trials;
     const trial = (yield* trials.test(edits))!;
@@ -206,20 +237,12 @@ export class Advisor {
     const checks = omitsDetails ? needed : yield* completeChecks(judge, trial, planned, needed);
     const further = omitsDetails
       ? { sentences: [], secondChoice: null }
-      : yield* findFurtherChanges(
-          judge,
-          makeshift ? { ...this.found, plan: [edits] } : this.found,
-          edits,
-          evidence.lostRace,
-        );
-    const between = (omitsDetails ? [] : earlier)
-      .filter((moves) => moves.length > 0 && moves.every((move) => plan.includes(move)))
-      // A withdrawn move leads back to an earlier plan.
-      .filter(({ length }, nth, all) =>
-        [...all.slice(nth + 1), plan].every((later) => length < later.length),
-      );
+      : yield* findFurtherChanges(judge, { ...this.found, plan: [edits] }, edits, evidence.lostRace);
+    const between = (omitsDetails ? [] : steps.slice(0, -1)).flatMap((step) =>
+      step.trial ? [step.trial.edits] : [],
+    );
     const tables = yield* tabulateFix(judge, {
-      steps: [[], ...between.map((moves) => completer.complete(moves)), edits],
+      steps: [[], ...between, edits],
       checks,
       tradeOffs,
       formatSet: this.formatSet,
@@ -236,13 +259,21 @@ export class Advisor {
     const isUrgent = leaks || (needsProcedure && this.found.races === null && !hasRecovery);
     const isDown = measureScorecard(baseline.run.result).ends.length > 0;
     const tried = this.listChecks(trial, checks);
-    const change = yield* describeChange(judge, edits, runner);
+    const change = yield* describeChange(judge, fix, runner);
     if (!omitsDetails) yield* tryCitedSettings(trials);
     const staysDown = measureScorecard(trial.run.result).outage.end === 'never';
-    const kind = mitigates || staysDown ? 'mitigation' : 'fix';
+    const onlyMoves = movesMessages(baseline.run.result, trial.run.result);
+    const remarks = [
+      onlyMoves ? ONLY_MOVES : '',
+      mitigates && !onlyMoves ? ONLY_MITIGATES : '',
+      ...change.step_table.remarks,
+      isUrgent ? procedures : '',
+    ].filter((text) => text !== '');
+    const kind = mitigates || staysDown || onlyMoves ? 'mitigation' : 'fix';
     const described: Advice = {
       ...change,
       ...tables,
+      step_table: { ...change.step_table, remarks },
       // What brings the cluster back comes before any change to it.
       ...(isUrgent &&
         isDown && {
@@ -263,7 +294,7 @@ export class Advisor {
       preventions,
       safety: safety.checks,
     };
-    return { described, evidence, further, trial };
+    return { described, evidence, further, trial, fix };
   }
 
   private *describeNoFix(further: FurtherChanges, choice: Advice['choice']): Steps<Advice> {

@@ -5,7 +5,7 @@ import type { Advice } from '../../analysis/result/answer.ts';
 import { compareScorecards, contrastScorecards, measureScorecard } from '../../analysis/verdict/index.ts';
 import { list } from '../../analysis/words/phrases.ts';
 import { formatChanges } from './alternatives.ts';
-import { findIntent, formatInstruction } from '../edits/edit.ts';
+import { findIntent, formatInstruction, type Edits } from '../edits/edit.ts';
 import type { Judge } from '../acceptance/judge.ts';
 import { measureSaving } from '../acceptance/penalty.ts';
 import { toClause } from './further-changes.ts';
@@ -21,11 +21,12 @@ export interface TestedChoice {
 /** The figures are those of the user's own run, unless only a variation shows the difference. */
 export function* describeChoices(
   judge: Judge,
-  { plan, choices, completer }: FoundFix,
+  { choices, completer }: FoundFix,
+  fix: Edits,
   runner: ScenarioRunner,
 ): Steps<TestedChoice | null> {
   const { trials } = judge;
-  const [fix, whole] = [completer.complete(plan), completer.complete([...plan, ...choices])];
+  const whole = completer.complete([fix, ...choices]);
   const intents = list([...new Set(choices.flatMap((move) => findIntent(move) ?? []))]);
   for (const each of choices.length === 0 ? [] : judge.cases) {
     const [before, after] = [yield* judge.measure(fix, each), yield* judge.measure(whole, each)];

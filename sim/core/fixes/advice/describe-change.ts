@@ -4,20 +4,27 @@ import type { Advice } from '../../analysis/result/answer.ts';
 import { describeTradeOffs } from './advice-tables.ts';
 import { formatChanges } from './alternatives.ts';
 import { listAssumedLines } from './assumed-settings.ts';
-import { type Edits, formatInstruction, isOfClients, listChanges, listLines } from '../edits/edit.ts';
+import { formatInstruction, isOfClients, listChanges, listLines } from '../edits/edit.ts';
 import { recordTrial } from './evidence.ts';
 import { expandInstruction, expandLines, expandQueues } from '../edits/representatives.ts';
 import type { Judge } from '../acceptance/judge.ts';
 import { findMigrationGuide, listMigrations } from './migrations.ts';
-import { explainSteps, listCosts } from './step-reasons.ts';
+import { listCosts } from './step-reasons.ts';
 import { createPatch } from '../patch-file/patch.ts';
 import { showPatch } from '../patch-file/show-patch.ts';
 import { describeUnconvertible } from '../candidates/to-quorum.ts';
 import type { ScenarioRunner, Steps } from '../trials/trials.ts';
+import type { PlannedFix } from '../steps/step-planner.ts';
+import { tabulateSteps } from './step-table.ts';
 
-type DescribedChange = Omit<Advice, 'gain'> & Required<Pick<Advice, 'instructions' | 'set'>>;
+type DescribedChange = Omit<Advice, 'gain'> & Required<Pick<Advice, 'instructions' | 'set' | 'step_table'>>;
 
-export function* describeChange(judge: Judge, edits: Edits, runner: ScenarioRunner): Steps<DescribedChange> {
+export function* describeChange(
+  judge: Judge,
+  planned: PlannedFix,
+  runner: ScenarioRunner,
+): Steps<DescribedChange> {
+  const { edits, steps } = planned;
   const { scenario } = judge.trials;
   const { representatives, whole } = runner;
   const assessed = yield* judge.assess(edits);
@@ -30,25 +37,31 @@ export function* describeChange(judge: Judge, edits: Edits, runner: ScenarioRunn
   const guide = findMigrationGuide(scenario, fixed);
   const isReduced = (representatives ?? whole) !== undefined;
   const patch = isReduced ? null : createPatch(scenario, set);
-  const drawbacks = [...new Set([describeTradeOffs(assessed), ...listCosts(edits)])].filter(
-    (text) => text !== '',
-  );
+  const [ofOwnRun, costs] = [describeTradeOffs(assessed), listCosts(edits)];
+  const unconvertible = describeUnconvertible(fixed, edits, expand);
+  const table = tabulateSteps(judge, runner, planned, assessed);
+  // The table shows what gets worse, unless its run is another than the user's.
+  const unshown = formatTradeOff([assessed.reason === null ? '' : ofOwnRun, ...costs]);
+  const hardening = new Set(steps.flatMap((step) => (step.isForOtherFault ? step.edits : [])));
   // Operators and developers each get a sentence for the cure, and one for the hardening.
-  const parts = groupBy(edits, (edit) => `${edit.isHardening === true} ${isOfClients(edit)}`);
+  const parts = groupBy(
+    steps.flatMap((step) => step.edits),
+    (edit) => `${hardening.has(edit)} ${isOfClients(edit)}`,
+  );
   const instruction = [...parts.values()].map(formatInstruction).join('. ');
   const isExpanded = set.length > changes.length;
   const sentence = `${isExpanded ? expandInstruction(instruction) : instruction}.`;
-  const reasons = explainSteps(edits).map((step, nth, { length }) =>
-    isExpanded && nth === length - 1
-      ? { ...step, instruction: `${expandInstruction(step.instruction.slice(0, -1))}.` }
-      : step,
-  );
-  const tradeOff = drawbacks.length === 0 ? '' : `Trade-off: ${drawbacks.join('; ')}.`;
+  const reasons = table.rows.map((row) => ({
+    instruction: row.instruction,
+    reason: row.reason,
+    is_hardening: row.other_gain !== undefined,
+  }));
   return {
     sentence,
     instructions: reasons.map((step) => step.instruction),
     reasons,
-    price: `${tradeOff} ${describeUnconvertible(fixed, edits, expand)}`.trim(),
+    step_table: { ...table, remarks: [unshown, unconvertible].filter((text) => text !== '') },
+    price: `${formatTradeOff([ofOwnRun, ...costs])} ${unconvertible}`.trim(),
     lines: [
       ...(representatives ? expandLines(representatives, changes, listLines(edits)) : listLines(edits)),
       ...listAssumedLines(assessed.pairs.map(({ after }) => after.run.result)),
@@ -65,4 +78,9 @@ export function* describeChange(judge: Judge, edits: Edits, runner: ScenarioRunn
       })),
     }),
   };
+}
+
+function formatTradeOff(clauses: readonly string[]): string {
+  const distinct = [...new Set(clauses)].filter((text) => text !== '');
+  return distinct.length === 0 ? '' : `Trade-off: ${distinct.join('; ')}.`;
 }

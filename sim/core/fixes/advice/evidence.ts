@@ -1,7 +1,6 @@
 /** Collects the runs of exactly the advised change, each with its command, and makes the claims that they support. */
 import type { Claim, RunWithScorecard } from '../../analysis/result/claim.ts';
 import {
-  describeFaultLengths,
   findGroupColumn,
   findWorseKind,
   isSerious,
@@ -9,10 +8,10 @@ import {
   type Scorecard,
 } from '../../analysis/verdict/index.ts';
 import { formatCounted } from '../../analysis/words/phrases.ts';
-import { type FaultVariation, markMoreTraffic } from '../../experiments/fault-lengths.ts';
+import { markMoreTraffic } from '../../experiments/fault-lengths.ts';
 import { formatChanges } from './alternatives.ts';
 import type { FixCheck } from './checks.ts';
-import { type Edits, listChanges } from '../edits/edit.ts';
+import { type Edits, listChanges, sparesNodes } from '../edits/edit.ts';
 import {
   claimChecked,
   claimRemains,
@@ -35,6 +34,8 @@ import {
   type Trial,
   type TrialCase,
 } from '../trials/trials.ts';
+import { isQuotable } from '../../analysis/result/skipped-steps.ts';
+import { nameFailure, nameVariedFault, specifyFault } from '../trials/fault-names.ts';
 
 export interface FixEvidence {
   readonly claims: readonly Claim[];
@@ -45,6 +46,7 @@ export interface FixEvidence {
 }
 
 interface CaseRun extends FixedRun {
+  readonly isQuotable: boolean;
   readonly each: TrialCase;
 }
 
@@ -60,7 +62,7 @@ export class EvidenceCollector {
     const { judge, edits } = this;
     const { pairs, reason, decisive, gain } = yield* judge.assess(edits);
     const varied = pairs.map(({ each, after }) =>
-      this.record(after, each, nameFault(judge.variations.get(each)!.variation)),
+      this.record(after, each, nameVariedFault(judge.variations.get(each)!.variation)),
     );
     const shown = varied[reason?.index ?? 0]!;
     const others = [
@@ -83,18 +85,27 @@ export class EvidenceCollector {
     const distinct = [
       ...new Map([...others, ...races, ...setbacks].map((run) => [run.command || run, run])).values(),
     ];
+    const quotable = distinct.filter((run) => run.isQuotable);
+    const unsettled = distinct.filter((run) => !run.isQuotable && !cutOff.includes(run));
     // The answer only mentions messages at stake if the run of the table has some.
     const cured = decisive === 'at_stake' ? gain : decisive;
     const untouched = this.findUntouchedRace(left);
     const claims = [
       cured === null || (cured === 'ends' && untouched)
         ? null
-        : claimChecked(distinct, shown.scorecard, cured),
-      claimRemains(left, shown.scorecard, stated) ?? (left.includes(shown) ? claimShownHazard(shown) : null),
+        : claimChecked(quotable, shown.scorecard, cured),
+      claimRemains(
+        left.filter((run) => run.isQuotable),
+        shown.scorecard,
+        stated,
+      ) ?? (left.includes(shown) ? claimShownHazard(shown) : null),
       untouched && claimUntouched(untouched),
     ];
     const limit = judge.trials.scenario.settlesUntilQuiet ? 'limits' : 'settle';
-    const untested = judge.undecided + judge.countUnfinished(edits, pairs.length);
+    const untested =
+      judge.undecided +
+      judge.countUnfinished(edits, pairs.length) +
+      (edits.length === 0 ? 0 : unsettled.length);
     return {
       claims: claims.filter((claim) => claim !== null),
       caveats: [
@@ -112,18 +123,14 @@ export class EvidenceCollector {
    * reshuffles that race, so its own runs may all miss it.
    */
   private findUntouchedRace(left: readonly CaseRun[]): CaseRun | null {
-    const changes = listChanges(this.edits);
-    const sparesNodes = changes.every(({ path }) =>
-      /^(?:queues|policies|exchanges|bindings|workloads)\b/.test(path),
-    );
-    if (this.found.races === null || changes.length === 0 || !sparesNodes) return null;
+    if (this.found.races === null || this.edits.length === 0 || !sparesNodes(this.edits)) return null;
     for (const [each, { variation, trial }] of this.judge.variations) {
       const { result } = trial.run;
       const [ending] = result.scorecard.ends;
       const isRace =
         (ending === 'node_down' || ending === 'partitioned') && listShortages(result).length === 0;
-      if (isRace && !left.some(({ scorecard }) => scorecard.ends.includes(ending)))
-        return this.record(trial, each, nameFault(variation));
+      if (isRace && isQuotable(result) && !left.some(({ scorecard }) => scorecard.ends.includes(ending)))
+        return this.record(trial, each, nameVariedFault(variation));
     }
     return null;
   }
@@ -132,7 +139,7 @@ export class EvidenceCollector {
     const { judge, edits } = this;
     if (edits.length === 0) return [];
     const runs = yield* joinSteps([
-      ...[...judge.spare].map(([variation, light]) => this.run(light, nameFault(variation))),
+      ...[...judge.spare].map(([variation, light]) => this.run(light, nameVariedFault(variation))),
       ...judge
         .listOtherNodes(edits)
         .map(({ fault, real, light }) => this.run(judge.cases.includes(real) ? real : light, fault)),
@@ -185,7 +192,7 @@ export class EvidenceCollector {
       });
       const asWritten = yield* trials.test([], stage([]));
       if (asWritten === null) continue;
-      for (const run of yield* this.run(stage(this.edits), failure.name))
+      for (const run of yield* this.run(stage(this.edits), nameFailure(failure)))
         if (isSerious(run.scorecard)) runs.push({ ...run, asWritten: score(asWritten) });
     }
     return runs;
@@ -215,8 +222,9 @@ export class EvidenceCollector {
     return {
       ...recordTrial(this.judge, this.runner, trial),
       each,
-      subject,
+      subject: specifyFault(subject, this.judge.trials.scenario),
       traffic,
+      isQuotable: isQuotable(trial.run.result),
       isUnfinished: isUnfinished(trial),
       waysOut: listWaysOut(trial.run),
     };
@@ -237,11 +245,4 @@ function isUnfinished({ run }: Trial): boolean {
   const { work, messages } = run.result;
   const stuck = work.groups.filter((group) => findGroupColumn(group, messages) === 'stuck');
   return stuck.length > 0 && stuck.every((group) => group.cut_off);
-}
-
-function nameFault({ fault, faultSeconds, delaySeconds, changes, seed }: FaultVariation): string {
-  if (delaySeconds !== undefined) return 'the same fault during a publish';
-  return changes.length === 0
-    ? `the same fault with seed ${seed}`
-    : describeFaultLengths(fault, [faultSeconds!]);
 }

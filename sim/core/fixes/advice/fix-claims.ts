@@ -48,10 +48,8 @@ export function claimChecked(
   if (held.length === 0 || (measure !== 'outage' && measure !== 'ends' && readMeasure(shown, measure) > 0))
     return null;
   const share = held.length < runs.length ? `${formatNumber(held.length)} of ` : '';
-  const light = held.filter(({ traffic }) => traffic === 'light').length;
-  const remark = light === 0 ? '' : ` (${formatNumber(light)} with light traffic)`;
   const outcome = describeAbsence(mergeScorecards(held.map(({ scorecard }) => scorecard)), measure);
-  const text = `${share}${formatCounted(runs.length, 'other run')} of the fix ${outcome}${remark}.`;
+  const text = `${share}${formatCounted(runs.length, 'other run')} of the fix ${outcome}.`;
   return createClaim('checked', text, measure, held);
 }
 
@@ -88,7 +86,7 @@ export function claimShownHazard(shown: FixedRun): Claim | null {
   const { scorecard, waysOut = {} } = shown;
   const measure = impactOrder.find((column) => waysOut[column] !== undefined);
   if (measure === undefined) return null;
-  const text = `This fault can still ${describeRemainder(scorecard, measure, false)}. ${waysOut[measure]}`;
+  const text = `${capitalise(shown.subject)} can still ${describeRemainder(scorecard, measure, false)}. ${waysOut[measure]}`;
   return createClaim('remains', text, measure, [shown]);
 }
 

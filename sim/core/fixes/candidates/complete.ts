@@ -72,10 +72,7 @@ export class Completer {
     return this.partsByTarget.get(target);
   }
 
-  /**
-   * Of two edits of one setting, the later one counts. Moves that precede the standard setup have cured the run, so all
-   * that follows them is hardening.
-   */
+  /** Of two edits of one setting, the later one counts. */
   complete(plan: Plan): Edits {
     const own = mergeEdits(plan.flat().toReversed()).toReversed();
     const parts = this.listNeeded(own);
@@ -88,12 +85,14 @@ export class Completer {
         converts ? this.preventions.filter(isEssential) : [],
       ]),
     );
-    const place = plan.findIndex((move) => this.isStandard(move));
-    const marked = place > 0 ? markHardening(edits, plan.slice(0, place).flat()) : edits;
-    // A quorum queue has no mirrors, so their settings only matter as a cure until it is migrated.
-    const isMoot = ({ key, isHardening }: Edit): boolean =>
-      parts.includes('quorum_queues') && isMirroringKey(key) && (place <= 0 || isHardening === true);
-    return this.restoreAlarm(marked.filter((edit) => !isMoot(edit)));
+    const impatient = edits
+      .filter((edit) => this.findPart(edit) === 'publisher_timeout')
+      .map(({ entryName }) => entryName);
+    // A quorum queue has no mirrors, and a publisher that reconnects without a confirm never waits longer for one.
+    const isMoot = ({ key, direction, entryName }: Edit): boolean =>
+      (parts.includes('quorum_queues') && isMirroringKey(key)) ||
+      (key === 'confirm_timeout' && direction === 'higher' && impatient.includes(entryName));
+    return this.restoreAlarm(edits.filter((edit) => !isMoot(edit)));
   }
 
   /** Not every queue can be a quorum queue, and not every client has every setting. */
@@ -165,20 +164,4 @@ export class Completer {
 
 function isOfCluster(part: SetupPart | undefined): boolean {
   return clusterParts.some((each) => each === part);
-}
-
-/** The cure comes first, or the edit that includes it. An outbox republishes by itself, so that is part of it. */
-function markHardening(edits: Edits, cure: Edits): Edits {
-  const isCure = (edit: Edit): boolean =>
-    cure.some(
-      ({ target, key, entryName }) =>
-        target === edit.target ||
-        edit.changes.some(({ path }) => path === target) ||
-        (key === 'buffer' && edit.key === 'republish_unconfirmed' && entryName === edit.entryName),
-    );
-  if (!edits.some(isCure)) return edits;
-  return [
-    ...edits.filter(isCure),
-    ...edits.filter((edit) => !isCure(edit)).map((edit) => ({ ...edit, isHardening: true })),
-  ];
 }

@@ -33,8 +33,7 @@ import { findRelease } from '../../scenario/series.ts';
 
 /** The boldest step is tried first, because it shows whether the setting matters at all. */
 const STEPS_UP = {
-  usual: [10, 100],
-  sound: [2, 10, 100],
+  usual: [2, 5, 10, 100],
   deadline: [2, 4, 10, 100],
   costly: [2, 4, 10],
   instances: [2, 3, 4, 5, 7, 10],
@@ -61,10 +60,10 @@ export function listEdits(site: SettingSite): SiteEdits {
   const direction = setting.scale ?? (declared === undefined && isWritten ? 'both' : undefined);
   const entersRange = present !== undefined && clamp(present, setting) !== present;
   const isSound = setting.recommended !== undefined && !entersRange;
-  const needsHeadroom = isDeadline([site.path, ...(setting.standsFor ?? [])]);
+  const needsHeadroom = setting.cost !== 'high';
   const ofCostly = present === 1 ? 'instances' : 'costly';
-  const ofRange = isSound ? 'sound' : 'usual';
-  const ofCheap = needsHeadroom ? 'deadline' : ofRange;
+
+  const ofCheap = isDeadline([site.path, ...(setting.standsFor ?? [])]) ? 'deadline' : 'usual';
   const steps =
     direction === 'up' || direction === 'both' ? STEPS_UP[setting.cost === 'high' ? ofCostly : ofCheap] : [];
   // Zero has no magnitude, so its steps begin at one.

@@ -48,6 +48,14 @@ export function listMissingParts(scenario: Scenario, run: TriedRun): MissingPart
       .filter(({ isWritten, direction, entersRange }) => !isWritten || entersRange || direction === 'lower')
       .map((edit) => ({ ...edit, companions: [] }));
   const isOfPublisher = ({ target }: Edit): boolean => target.endsWith('.publish.watchdog');
+  const republishing = pick('republish_unconfirmed');
+  // A framework may retry by itself, but only learns from a confirm that it has to.
+  const confirms = pick('confirms').filter(
+    ({ frameworkKey, entryName, target }) =>
+      frameworkKey !== undefined &&
+      !target.includes('.consume.') &&
+      !republishing.some((edit) => edit.entryName === entryName),
+  );
   const { length } = listAffectedCluster(scenario, run);
   const quorum = pickQuorum({ scenario, run, affected, edits });
   const pods = edits.filter(({ target }) => target === 'nodes.replicas' && (length < 3 || length % 2 === 0));
@@ -58,7 +66,7 @@ export function listMissingParts(scenario: Scenario, run: TriedRun): MissingPart
     scenario.workloads.flatMap(({ name, via }) => (2 * via.length > length ? name : [])),
   );
   return {
-    republishing: pick('republish_unconfirmed'),
+    republishing: [...republishing, ...confirms],
     manual_acks: pick('ack').filter(
       ({ isWritten, standsFor }) => isWritten === true || standsFor !== undefined,
     ),

@@ -38,8 +38,6 @@ export interface Edit {
   readonly drawback?: string | undefined;
   /** True if the edit only keeps this fault from being noticed, so that any other fix is preferred. */
   readonly isStopgap?: boolean;
-  /** True if the edits before it cure the run by themselves, and this one prepares for other failures. */
-  readonly isHardening?: boolean;
   /** True if the edit changes what the scenario sets, rather than adding to it. */
   readonly isWritten?: boolean;
   /** True if a link of a causal chain cites the setting. */
@@ -59,7 +57,7 @@ export interface Edit {
   readonly recipe?: RecipeName;
   /** Smaller steps in the same direction, the smallest first. */
   readonly milder?: readonly Edit[];
-  /** For such a step of a deadline: a shorter one, which has to suffice too. */
+  /** For such a step: a somewhat smaller one, which has to suffice too. */
   readonly withoutHeadroom?: Edit;
 }
 
@@ -237,4 +235,11 @@ export function identifyEdits(edits: Edits): string {
 
 export function isOfClients({ target }: Edit): boolean {
   return target.startsWith('workloads.');
+}
+
+/** True if only queues and clients change, which have no say in how nodes rejoin. */
+export function sparesNodes(edits: Edits): boolean {
+  return listChanges(edits).every(({ path }) =>
+    /^(?:queues|policies|exchanges|bindings|workloads)\b/.test(path),
+  );
 }

@@ -60,13 +60,18 @@ export class SafetyGate {
 
   /** The edits have to be valid. */
   *examine(edits: Edits): Steps<Safety> {
+    const inspected = this.inspect(edits);
+    if (inspected.objection !== null) return inspected;
+    return { ...inspected, ...(yield* this.runOtherFailures(this.trials.apply(listChanges(edits))!, edits)) };
+  }
+
+  /** The part of `examine` that takes no run. */
+  inspect(edits: Edits): Safety {
     const fixed = this.trials.apply(listChanges(edits))!;
     const findings = this.listNewFindings(fixed);
     const ofAudit = findings?.[0] === undefined ? null : `brings a critical audit finding (${findings[0]})`;
     const objection = findDeactivatedPolicy(this.trials.scenario, fixed, edits) ?? ofAudit;
-    const verdict =
-      objection === null ? yield* this.runOtherFailures(fixed, edits) : { objection, checks: [] };
-    return { ...verdict, isAudited: findings !== null };
+    return { objection, checks: [], isAudited: findings !== null };
   }
 
   /** The fewest of these settings with which a fix brings no new finding, as `Parallel` pods need a preStop hook. */

@@ -37,8 +37,6 @@ export interface FoundFix {
   readonly choices: Plan;
   /** The first candidate whose test the budget ended; empty if there is none. */
   readonly untested: Edits;
-  /** The plans on the way to it. */
-  readonly earlier: readonly Plan[];
   /** False if the budget ran out. */
   readonly isSettled: boolean;
   readonly refused: readonly RefusedFix[];
@@ -134,7 +132,7 @@ class FixSearch {
       plan: dropChoices(plan),
       choices: listChoices(plan),
       untested: this.untested,
-      earlier: plans,
+
       isSettled: !this.isCutShort && !this.judge.trials.hasSkippedRuns,
       refused: this.refused,
     };

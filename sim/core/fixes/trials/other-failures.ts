@@ -10,13 +10,13 @@ import { isOriginator, listOwnObjects } from '../../scenario/workload-roles.ts';
 import { type Change, tryIfValid } from '../edits/change.ts';
 import { changeClients, type Draft, readRows, setKeys } from '../edits/draft.ts';
 import { createCopyReader, toWrittenForm } from '../edits/sites.ts';
-import type { OtherFailure } from '../../faults/selections/fixes.ts';
+import type { StagedFailure } from '../../faults/selections/fixes.ts';
 
 const MESSAGES_PER_PUBLISHER = 30;
 const BACKLOG_MAX = 10;
 
 /** Null if the cluster cannot have this failure. */
-export function stageFailure(scenario: Scenario, failure: OtherFailure): Scenario | null {
+export function stageFailure(scenario: Scenario, failure: StagedFailure): Scenario | null {
   const written = toWrittenForm(scenario);
   const draft = setKeys(
     changeClients(written, (settings, _, nth) => setKeys(settings, scheduleClient(scenario, nth, failure))),
@@ -32,7 +32,7 @@ export function stageFailure(scenario: Scenario, failure: OtherFailure): Scenari
 }
 
 /** The same steps and traffic as overrides, which a command can repeat. Backlogs stay as they are. */
-export function listFailureChanges(scenario: Scenario, failure: OtherFailure): readonly Change[] {
+export function listFailureChanges(scenario: Scenario, failure: StagedFailure): readonly Change[] {
   const written = toWrittenForm(scenario);
   const ofClients = scenario.workloads.flatMap(({ name, kind }, nth) => {
     const settings = toMap(toMap(readRows(written, 'workloads')[nth])[kind]);
@@ -61,7 +61,7 @@ export function loadDraft(scenario: Scenario, draft: Draft): Scenario | null {
 function scheduleClient(
   { workloads }: Scenario,
   nth: number,
-  failure: OtherFailure,
+  failure: StagedFailure,
 ): Readonly<Record<string, string | undefined>> {
   const workload = workloads[nth]!;
   // Without its client, the queue that it declares would not exist.

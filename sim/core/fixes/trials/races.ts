@@ -2,7 +2,7 @@
  * Under `pause_minority` and `autoheal`, a cluster can lose a race and stay split. These cases look for that with
  * little or no traffic, and with fixed seeds.
  */
-import { measureScorecard } from '../../analysis/verdict/index.ts';
+import { measureScorecard, describeFaultLengths } from '../../analysis/verdict/index.ts';
 import { thinTraffic } from '../../experiments/aim-variations.ts';
 import { findMainFault, resizeFault } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -49,22 +49,19 @@ export function listRaces({ scenario }: Trials): Races {
   const toUs = ([ticktimes, plusSeconds]: RaceLength): number =>
     Math.round(ticktimes * scenario.netTicktimeUs) + plusSeconds * SECOND_US;
   let seed = CASE_SEED;
-  const resize = (
-    fault: string,
-    lengths: readonly RaceLength[],
-    stage: typeof stageRace,
-  ): readonly RaceCase[] =>
+  const name = (us: number): string => describeFaultLengths(noun, [us / SECOND_US]);
+  const resize = (lengths: readonly RaceLength[], stage: typeof stageRace): readonly RaceCase[] =>
     lengths.map(toUs).flatMap((us) => {
       if (main?.isSilent !== true) return [];
       const resized = us === main.lastsUs ? { changes: [] } : resizeFault(scenario, main, us);
-      return resized === null ? [] : { fault, changes: resized.changes, seed: seed++, stage };
+      return resized === null ? [] : { fault: name(us), changes: resized.changes, seed: seed++, stage };
     });
   return {
     endsInReaction: main !== null && main.lastsUs <= toUs(RACES.reacting.at(-1)!),
-    reacting: resize(`a ${noun} that ends as it is detected`, RACES.reacting, stageRace),
-    long: resize(`a long ${noun}`, RACES.long, dropClients),
+    reacting: resize(RACES.reacting, stageRace),
+    long: resize(RACES.long, dropClients),
     written: Array.from({ length: RACES.asWritten }, () => ({
-      fault: `this ${noun}`,
+      fault: main === null ? `this ${noun}` : name(main.lastsUs),
       changes: [],
       seed: seed++,
       stage: stageRace,

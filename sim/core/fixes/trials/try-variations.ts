@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { toRereadOptions, tryIfValid } from '../edits/change.ts';
 import { reread } from '../edits/reread.ts';
+import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 
 /** `aimVariations` for a scenario that can be read again from its file. */
 export function planVariations(
@@ -36,6 +37,7 @@ export function recordVariation(
     faultSeconds,
     isResized: changes.length > 0,
     ...markMoreTraffic({ changes }),
+    ...(!isQuotable(result) && { isUnsettled: true }),
     seed,
     scorecard: measureScorecard(result),
     command: formatReplayCommand({ file, seed, ...toRereadOptions(scenario, changes), allowUnmodelled }),

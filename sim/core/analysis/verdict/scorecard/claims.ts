@@ -46,7 +46,9 @@ export function findWorseKind(run: Scorecard, own: Scorecard): ScorecardColumn |
 /** The worst variation with a worse kind of outcome than the first; null if there is none. */
 export function findWorseClaim([own, ...others]: readonly TriedVariation[], opening = ''): Claim | null {
   if (own === undefined) return null;
-  const worst = findWorstVariation(others.filter(({ scorecard }) => findWorseKind(scorecard, own.scorecard)));
+  const worst = findWorstVariation(
+    others.filter(({ scorecard, isUnsettled }) => !isUnsettled && findWorseKind(scorecard, own.scorecard)),
+  );
   return worst ? claimWorse(worst, findWorseKind(worst.scorecard, own.scorecard)!, opening) : null;
 }
 

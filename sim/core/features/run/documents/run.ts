@@ -3,18 +3,12 @@ import { shortenTexts } from '../../../../../reports/data/short-names.ts';
 import type { FirstStep } from '../../../analysis/result/recovery.ts';
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
 import { omitRecovery } from '../../../document/advice-steps.ts';
-import { describeLines, describeTried } from '../../../document/tried-changes.ts';
-import {
-  describeChange,
-  describeChangeInFull,
-  describeClaimedRuns,
-  describeTrials,
-} from '../../../document/advice.ts';
+import { describeLines } from '../../../document/tried-changes.ts';
+import { describeChange, describeChangeInFull } from '../../../document/advice.ts';
 import {
   type Blocks,
   firstScreen,
   flatten,
-  group,
   keepFirst,
   only,
   TERMINAL,
@@ -68,15 +62,13 @@ export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Docu
         describeChangeInFull(result.answer.do_this, answer.do_this),
         only(TERMINAL, describeNotJudged(notJudged, file), options.acceptance),
         !writesFiles && pointToNext(answer.do_this, {}, options.nextCommand),
-        describeTrials(answer),
+        only('markdown', describeLines(answer.do_this?.lines)),
       ),
       only(
         'full',
         describeRunbook(result.answer.do_this?.first_step),
-        describeTried(answer.trials ?? null),
-        answer.do_this?.kind !== 'repair' && group(describeLines(answer.do_this?.lines)),
+
         describeRunDetails(run, options),
-        describeClaimedRuns(result.answer),
       ),
     ),
   };

@@ -20,12 +20,7 @@ import type { Failure } from '../../../analysis/result/result.ts';
 import { formatCounted, formatNumber } from '../../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../../analysis/words/printable.ts';
 import { describeChoice, describeLines, describeTried } from '../../../document/tried-changes.ts';
-import {
-  describeAdviceInWords,
-  describeChange,
-  describeChangeInFull,
-  describeClaimedRuns,
-} from '../../../document/advice.ts';
+import { describeAdviceInWords, describeChange, describeChangeInFull } from '../../../document/advice.ts';
 import { describeAnswer, describeLimits, describeVerdict, describeWhy } from '../../../document/answer.ts';
 import {
   aside,
@@ -201,9 +196,8 @@ function describeFix({ cells, winnerAnswer, answer, recommendations: [choice] }:
             listMapRemains(map, whole),
           ),
         ]
-      : describeChange({ do_this: whole }, { followsTable: true }),
+      : describeChange({ do_this: advice }, { followsTable: true, opening: `Start from ${name}.` }),
     describeChangeInFull(whole),
-    describeClaimedRuns({ do_this: whole }),
   ];
 }
 
@@ -246,7 +240,7 @@ function describeSpread({ answer, cells: [cell] }: SweepReport, rerun: string | 
     describeTried(trials),
     describeChange({ do_this: advice }, { followsTable: true }),
     describeChangeInFull(advice),
-    describeClaimedRuns({ do_this: advice }),
+
     aside(figure('worst run')),
     figure('risk'),
     describeChoice(answer),

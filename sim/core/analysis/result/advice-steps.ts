@@ -1,0 +1,41 @@
+/** The table of "Do this": each step with the runs that show what it gains. Types only. */
+import type { BeforeAndAfter, ClaimedMeasure, RunWithScorecard } from './claim.ts';
+
+/** `expectations` counts the failed ones. `other_metric` is a figure without a column, such as latency. */
+export type StepMeasure = ClaimedMeasure | 'expectations' | 'other_metric';
+
+export interface StepTable {
+  /** Names the run of the rows. Empty if it is the user's own. */
+  readonly title: string;
+  readonly as_written: StepRun;
+  readonly rows: readonly AdviceStep[];
+  /** What no row shows, in a sentence each: a cost, or a procedure that cannot be simulated. */
+  readonly remarks: readonly string[];
+}
+
+export interface AdviceStep {
+  /** A sentence. Changes that only work together are one step. */
+  readonly instruction: string;
+  /** A clause that can follow it. */
+  readonly reason: string;
+  /** This step alone, as arguments of `--set`. */
+  readonly changes: readonly string[];
+  /** All steps so far, as arguments of `--set`. */
+  readonly set: readonly string[];
+  /** The run with `set`. In a very large scenario, only the last step has one. */
+  readonly run?: StepRun;
+  /**
+   * A run that is worse with only the other steps (`before`) than with all (`after`). Absent if the scenario is too
+   * large for such runs, or if later steps hide the mistake that this one corrects.
+   */
+  readonly needed_in?: BeforeAndAfter<StepRun> & { readonly fault: string; readonly measure: StepMeasure };
+  /** Present if the step only helps under another fault: `needed_in` in words. */
+  readonly other_gain?: string;
+}
+
+export interface StepRun extends RunWithScorecard {
+  /** `value` is null if the figure is not one number. */
+  readonly other_metric?: { readonly name: string; readonly value: number | null; readonly text: string };
+  /** Present if the run ended before it was quiet, or before its steps had finished. */
+  readonly is_unsettled?: true;
+}

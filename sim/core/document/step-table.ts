@@ -1,0 +1,94 @@
+/** The table of "Do this": a row for each step, with the figures of the run with all steps so far. */
+import type { StepRun, StepTable } from '../analysis/result/advice-steps.ts';
+import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
+import {
+  compareScorecards,
+  findTier,
+  formatScorecardCell,
+  hasImpact,
+  listShownColumns,
+  nameColumn,
+  readMeasure,
+  type Scorecard,
+} from '../analysis/verdict/index.ts';
+import { type Blocks, column, only, table, TERMINAL, tint } from './blocks.ts';
+import type { TableBlock, TextSpan } from './document.ts';
+
+/** Wider figures leave too little of 80 columns for the steps, which then get lines of their own. */
+const FIGURE_COLUMNS_MAX = 44;
+
+export function describeSteps(steps: StepTable, title = steps.title): Blocks {
+  const { as_written: asWritten, rows } = steps;
+  // The last run is the only evidence for the advice, so it is marked instead.
+  const runs = [
+    asWritten,
+    ...rows.map(({ run }, nth) => (run?.is_unsettled && nth < rows.length - 1 ? undefined : run)),
+  ];
+  const cards = runs.flatMap((run) => run?.scorecard ?? []);
+  const keys = chooseColumns(cards, steps);
+  const metric = asWritten.other_metric?.name;
+  const headings = [...keys.map((key) => nameColumn(key, cards)), ...(metric === undefined ? [] : [metric])];
+  const figures = runs.map((run) => (run ? listFigures(run, keys) : headings.map(() => ({ text: '-' }))));
+  const names = [
+    ['as written'],
+    ...rows.map(({ instruction, other_gain: gain, run }) => [
+      instruction.slice(0, -1),
+      ...(gain === undefined ? [] : [tint('muted', ` (with ${gain})`)]),
+      ...(run?.is_unsettled ? [tint('muted', ' (this run had not settled)')] : []),
+    ]),
+  ];
+  const columns = [column('prose', title), ...headings.map((heading) => column('number', heading))];
+  const cells = figures.map((row) => row.map((span) => [span]));
+  const numbered = table(
+    [column('number'), ...columns],
+    names.map((name, nth) => [nth === 0 ? '' : `${nth}.`, name, ...cells[nth]!]),
+  );
+  const stacked: TableBlock = {
+    kind: 'table',
+    isChoice: true,
+    columns,
+    rows: names.map((name, nth) => ({
+      cells: [[nth === 0 ? '' : `${nth}. `, ...name], ...cells[nth]!],
+      set: rows[nth - 1]?.set,
+    })),
+  };
+  const width = headings.reduce((sum, heading, nth) => {
+    const texts = [...heading.split(' '), ...figures.map((row) => row[nth]!.text)];
+    return sum + 2 + Math.max(...texts.map(({ length }) => length));
+  }, 0);
+  return [
+    only(TERMINAL, width > FIGURE_COLUMNS_MAX ? stacked : numbered),
+    only(['markdown', 'page'], stacked),
+  ];
+}
+
+/** Refusals and duplicates follow any failover, so they are left out if they vanish without being a step's purpose. */
+function chooseColumns(cards: readonly Scorecard[], { rows }: StepTable): readonly ScorecardColumn[] {
+  const [first, last] = [cards[0]!, cards.at(-1)!];
+  const changes = cards.slice(1).map((card, nth) => compareScorecards([cards[nth]!], [card]));
+  const all = listShownColumns(cards);
+  const telling = all.filter(
+    (key) =>
+      (key !== 'refused' && key !== 'duplicates') ||
+      hasImpact(last, key) ||
+      cards.some((card) => readMeasure(card, key) > readMeasure(first, key)) ||
+      rows.some(({ needed_in: need }) => need?.measure === key) ||
+      changes.some(
+        ({ better, worse }) =>
+          worse.includes(key) ||
+          (better.includes(key) && better.every((other) => other === key || findTier(other) > findTier(key))),
+      ),
+  );
+  return telling.length > 0 ? telling : all;
+}
+
+function listFigures(
+  { scorecard, other_metric: metric }: StepRun,
+  keys: readonly ScorecardColumn[],
+): readonly TextSpan[] {
+  const cells = keys.map((key) => formatScorecardCell([scorecard], key));
+  return [
+    ...cells.map(({ text, mark }) => (mark === 'lost' ? tint('lost', text) : { text })),
+    ...(metric ? [{ text: metric.text }] : []),
+  ];
+}

@@ -1,0 +1,25 @@
+/** Changes after which the same messages fail under another name. */
+import { measureDamage } from '../../analysis/result/ordering.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import type { CountColumn } from '../../analysis/result/scorecard-columns.ts';
+
+/** Of the messages that leave one column, this share may be missing from the other because of timing. */
+const NOISE_SHARE = 0.1;
+
+/** True if messages that were lost without a confirm are only counted as unconfirmed now. */
+export function relabelsLoss(before: RunResult, after: RunResult): boolean {
+  return (
+    measureDamage(before).confirmedLost === undefined && movesWithin(before, after, ['lost', 'unconfirmed'])
+  );
+}
+
+/** True if as many messages go unprocessed as before, but in other columns. */
+export function movesMessages(before: RunResult, after: RunResult): boolean {
+  return movesWithin(before, after, ['lost', 'unconfirmed', 'dropped', 'unroutable', 'stuck', 'refused']);
+}
+
+function movesWithin(before: RunResult, after: RunResult, columns: readonly CountColumn[]): boolean {
+  const changes = columns.map((column) => after.scorecard[column] - before.scorecard[column]);
+  const sum = (sign: number): number => changes.reduce((all, change) => all + Math.max(0, sign * change), 0);
+  return sum(-1) > 0 && sum(1) >= (1 - NOISE_SHARE) * sum(-1);
+}

@@ -1,0 +1,24 @@
+/** Names the fault of a rerun, with its length if it has one. */
+import { describeFaultLengths, formatLength } from '../../analysis/verdict/index.ts';
+import type { StagedFailure } from '../../faults/selections/fixes.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { describeOwnRun, type FaultVariation } from '../../experiments/fault-lengths.ts';
+
+export function nameVariedFault(variation: FaultVariation): string {
+  const { delaySeconds, changes, seed } = variation;
+  if (delaySeconds !== undefined) return `${nameLength(variation)} during a publish`;
+  return nameLength(variation) + (changes.length === 0 ? ` with seed ${seed}` : '');
+}
+
+/** `the same fault on mq2` becomes `a freeze of 20 s on mq2`. */
+export function specifyFault(phrase: string, scenario: Scenario): string {
+  return phrase.replace(/^the same fault/, nameLength(describeOwnRun(scenario)));
+}
+
+export function nameFailure({ name, lastsS }: StagedFailure): string {
+  return lastsS === undefined ? name : `${name} for ${formatLength(lastsS)}`;
+}
+
+function nameLength({ fault, faultSeconds }: FaultVariation): string {
+  return faultSeconds === null ? 'the same fault' : describeFaultLengths(fault, [faultSeconds]);
+}
