@@ -2,6 +2,8 @@
 import type { Chain, ChainLink } from '../../sim/core/analysis/result/chain.ts';
 import type { JournalEvent, RunRecording } from './recording.ts';
 import type { Violation } from './violation.ts';
+import type { Answer } from '../../sim/core/analysis/result/answer.ts';
+import { findExplainedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
 
 const KEY_LINKS_MAX = 5;
 
@@ -27,6 +29,17 @@ export function checkChain({ links }: Chain, recording: RunRecording): readonly 
         problem === null ? [] : { kind: `false link: ${link.kind}`, claim: link.text, problem },
       ),
     ),
+  ];
+}
+
+/** The last line of "Why" counts a part of the very messages that its effect counts. */
+export function checkShare(answer: Answer): readonly Violation[] {
+  const share = answer.chain?.share;
+  const count = findExplainedEffect(answer)?.count;
+  if (share === undefined || count === undefined || (share.of === count && share.messages <= count))
+    return [];
+  return [
+    { kind: 'false share', claim: `${share.messages} of ${share.of}`, problem: `the effect has ${count}` },
   ];
 }
 
@@ -91,10 +104,13 @@ function hasActor({ fields }: JournalEvent, actor: string, recording: RunRecordi
   return isBrokerReply && isProxy ? false : Object.values(fields).includes(actor) || isBehindProxy();
 }
 
-function findSettingProblem({ settings }: ChainLink, { scenario: { source } }: RunRecording): string | null {
+function findSettingProblem(
+  { settings, timers = [] }: ChainLink,
+  { scenario: { source } }: RunRecording,
+): string | null {
   const lines = source.text.split('\n');
   // In a block, the key of a list or a map is on the line before its value.
-  const wrong = settings.find(({ key, line }) => {
+  const wrong = [...settings, ...timers].find(({ key, line }) => {
     const written = line === null ? null : lines.slice(Math.max(0, line - 2), line).join();
     return written?.includes(key.split('.').at(-1)!) === false;
   });

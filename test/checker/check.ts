@@ -20,7 +20,7 @@ import { checkPictures } from './pictures.ts';
 import type { RunRecording } from './recording.ts';
 import { splitSentences } from './sentences.ts';
 import type { Violation } from './violation.ts';
-import { checkChain, isRecorded } from './check-chain.ts';
+import { checkChain, checkShare, isRecorded } from './check-chain.ts';
 
 /** The checks that need further runs. */
 export interface Depth {
@@ -91,6 +91,7 @@ export function checkAnswer(answer: Answer, recording: RunRecording): readonly V
   return [
     ...distinct.values(),
     ...(chain ? checkChain(chain, recording) : []),
+    ...checkShare(answer),
     ...checkJobEffects(answer, recording),
     ...checkFlow(answer, recording),
     ...checkImpact(answer, recording),

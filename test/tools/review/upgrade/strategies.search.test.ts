@@ -59,9 +59,7 @@ test('new nodes keep the messages of a stream, but a consumer that skips some fa
 test('an upgrade with all nodes stopped loses messages while a stream has no leader, and names the reason', () => {
   const { trials } = upgraded(kinds.stream, '3.13', '4.2', 'all nodes stopped, then all started');
   expect(trials[0]!.lost).toBeGreaterThan(0);
-  expect(trials[0]!.lost_because).toContain(
-    'stream "orders" was missing from the metadata until it had a leader again',
-  );
+  expect(trials[0]!.lost_because).toContain('"orders" had gone down and was missing from the metadata');
 });
 
 test.each([

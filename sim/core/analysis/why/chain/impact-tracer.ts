@@ -74,7 +74,9 @@ function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedIm
       ? countDistinct(shares.flatMap(({ ranges }) => ranges))
       : (traced.messages ?? (part.messages < of ? part.messages : undefined));
   if (!messages || of === 0 || chain.links.length === 0) return { ...traced, chain };
-  const hasRecurred = shares.some((each) => each.hasRecurred || each.cause.fault?.line !== lines[0]);
+  const hasRecurred =
+    countBursts(facts, part.group) > 1 &&
+    shares.some((each) => each.hasRecurred || each.cause.fault?.line !== lines[0]);
   const share = { messages: Math.min(messages, of), of, ...(hasRecurred && { recurred: true as const }) };
   return { ...traced, messages, chain: { ...chain, share } };
 }
@@ -168,7 +170,9 @@ function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
     : (part.cause ?? findHoldingCause(facts, group));
   // Messages that wait or are refused for different reasons can still share a cause, but parked ones cannot.
   const isCounted =
-    part.cause !== undefined || (part.messages > 0 && (group.state === 'parked' || isOneBurst(facts, group)));
+    part.cause !== undefined ||
+    (part.messages > 0 &&
+      (group.state === 'parked' || (group.state === 'gone' && countBursts(facts, group) === 1)));
   const messages = isCounted ? part.messages : leads.episode?.messages;
   if (publisherStall?.kind === 'not_published' && group.reason === 'unsent')
     return { cause, chain: explainer?.explainStall(publisherStall), messages };
@@ -197,9 +201,9 @@ function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
   return { cause, chain: isRepeating ? explainer.explainCause(repetition) : chain, messages };
 }
 
-/** Messages that were lost at different times may have different faults behind them. */
-function isOneBurst({ workCells = [] }: TracingFacts, group: JobGroup): boolean {
-  return cutBursts(workCells.filter((cell) => cell.kind === 'gone' && cell.group === group)).length === 1;
+/** Separate bursts may have different events behind them. */
+function countBursts({ workCells = [] }: TracingFacts, group: JobGroup): number {
+  return cutBursts(workCells.filter((cell) => cell.group === group && cell.kind !== 'gone_published')).length;
 }
 
 /** True if an earlier step was already holding up the confirms when the first step of the chain came. */

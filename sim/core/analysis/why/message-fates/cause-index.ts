@@ -22,7 +22,7 @@ export interface CauseShare {
   readonly queue: string;
   readonly messages: number;
   readonly ranges: readonly IdRange[];
-  /** True if separate events had this effect, such as each restart of a rolling one. */
+  /** True if it was decided at different times, as in each round of a rolling restart. */
   readonly hasRecurred: boolean;
 }
 
@@ -51,9 +51,7 @@ export class CauseIndex {
       ids: new Map(),
       hasRecurred: false,
     }));
-    entry.hasRecurred ||=
-      cause.decision.because !== entry.cause.decision.because &&
-      Math.abs(cause.timeUs - entry.cause.timeUs) > EVENT_US;
+    entry.hasRecurred ||= Math.abs(cause.timeUs - entry.cause.timeUs) > EVENT_US;
     if (!entry.ids.has(publisher)) getOrInsert(this.byPublisher, publisher, () => []).push(entry);
     const ids = getOrInsert(entry.ids, publisher, (): Ids => []);
     const last = ids.at(-1);

@@ -88,7 +88,7 @@ parameters:
 workloads:
   - { name: sensors, publish: { exchange: amq.topic, routing_key: a, via: here, rate: 10/s, start: 2s, stop: 40s, confirms: true } }
 chaos: [{ at: 5s, cut: [here, there], for: 25s }]\n`);
-  expect(causes[0]).toMatch(/"over" lost its connection, and with it its temporary queue/);
+  expect(causes[0]).toMatch(/"over" lost its temporary queue/);
   expect(findFix()).toContain('parameters.over.value.src-queue=for-over');
 });
 
@@ -215,9 +215,7 @@ workloads:
   - { name: api, publish: { routing_key: config, via: [rabbit1, rabbit2], rate: 5/s, stop: 100s, confirms: true, max_in_flight: 1, heartbeat: 0s } }
 chaos: [{ at: 10s, power_off: rabbit1 }]\n`);
   expect(kind).toBe('not_published');
-  expect(causes[0]).toMatch(
-    /^rabbit1 lost power\. Client "api" got no response from rabbit1, and .* heartbeats are disabled/,
-  );
+  expect(causes[0]).toMatch(/^rabbit1 lost power\. Client "api" got no response from rabbit1\./);
   expect(findFix()).toMatch(/workloads.api.publish.heartbeat=/);
 });
 

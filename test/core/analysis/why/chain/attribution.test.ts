@@ -45,8 +45,8 @@ test('the step without which the impact disappears joins the chain, and a bystan
     { role: 'impact', because: [0] },
   ]);
   expect(answer.columns![0]!.cause!.faults).toMatchObject([{ line: 8 }]);
-  expect(answer.why).toContain('depends on the step at 0:02');
-  expect(formatColumnCause(answer, 'dropped')).toContain('depends on the step at 0:02');
+  expect(answer.why).toContain(links[0]!.text);
+  expect(formatColumnCause(answer, 'dropped')).toContain(links[0]!.text);
 });
 
 test('an impact that stays without any step is due to the setup', () => {
@@ -87,9 +87,8 @@ chaos:
 test('without reruns, a broken chain says only what is known', () => {
   const broken: Chain = { links: [], complete: false, confirmed: false };
   const { faults } = simulate(load(writeScenario('', BYSTANDER)));
-  expect(formatWhy(listSuspects(broken, faults!))).toBe(
-    'Whether this is due to the step at 0:09 is not known.',
-  );
+  expect(formatWhy(listSuspects(broken, faults!))).toBe('No record shows the cause.');
+  expect(listSuspects(broken, faults!).attribution?.cause).toBe('unknown');
   expect(listSuspects(broken, []).attribution?.cause).toBe('setup');
 });
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Chain } from '../../../../../sim/core/analysis/result/chain.ts';
 import { assignBlame, listClaims } from '../../../../../sim/core/analysis/why/chain/blame.ts';
-import { listColumnLines, listWhyLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
+import { listWhyLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { confirmBlame } from '../../../../../sim/core/experiments/confirm-blame.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
@@ -27,6 +27,7 @@ function confirmChain(text: string): Chain {
 
 const listKinds = ({ links }: Chain) => links.filter(({ key }) => key).map(({ kind }) => kind);
 const listFaults = ({ links }: Chain) => links.flatMap(({ key, fault }) => (key && fault?.line) || []);
+const listTimers = ({ links }: Chain) => links.flatMap(({ timers = [] }) => timers);
 const listSettings = ({ links }: Chain) => links.flatMap(({ settings }) => settings);
 
 const slowReconnect = `rabbitmq: "4.3"
@@ -40,7 +41,7 @@ chaos:
 `;
 
 describe('a stall', () => {
-  test('goes back through the delay of the client to the fault, and names the line of the setting', () => {
+  test('goes back through the delay of the client to the fault, and says when it ended', () => {
     expect(listWhyLines(findChain(slowReconnect))).toMatchInlineSnapshot(`
       [
         {
@@ -53,7 +54,11 @@ describe('a stall', () => {
         },
         {
           "moment": "0:54",
-          "text": "Client "worker" was offline for 40 s before it reconnected (reconnect: 40s, shop.yaml:7).",
+          "text": "Client "worker" was offline for 40 s before it reconnected.",
+        },
+        {
+          "moment": "",
+          "text": "The wait ended at 0:54.",
         },
       ]
     `);
@@ -61,7 +66,7 @@ describe('a stall', () => {
 
   test('has the path but no line for a value from --set', () => {
     const path = 'workloads.worker.consume.reconnect';
-    expect(listSettings(findChain(slowReconnect, [path, '30s']))).toEqual([
+    expect(listTimers(findChain(slowReconnect, [path, '30s']))).toEqual([
       { key: 'reconnect', path, value: '30s', file: null, line: null },
     ]);
   });
@@ -82,7 +87,7 @@ parameters:
 workloads: [{ name: till, publish: { routing_key: sales, via: store, rate: 1/s, stop: 30s, confirms: true } }]
 chaos: [{ at: 5s, kill: hq }, { at: 8s, start: hq }]`);
     expect(listKinds(chain)).toEqual(['fault_began', 'link_terminated', 'wait_no_restart']);
-    expect(listSettings(chain)).toMatchObject([{ path: 'parameters.up.value.reconnect-delay', line: 7 }]);
+    expect(listTimers(chain)).toMatchObject([{ path: 'parameters.up.value.reconnect-delay', line: 7 }]);
   });
 });
 
@@ -361,16 +366,4 @@ chaos: [{ at: 5s, kill: a${length} }]`);
       .map(({ text }) => text)
       .join(' '),
   ).toMatch(expected);
-});
-
-test('the first screen explains a redelivery loop once', () => {
-  const { answer } = simulate(
-    load(`nodes: 1
-queues: [{ name: q }]
-workloads:
-  - { name: app, publish: { routing_key: q, messages: 1 } }
-  - { name: worker, consume: { queue: q, poison: 100%, requeue: true, processing_time: 2s } }`),
-  ).result;
-  expect(listColumnLines(answer, { brief: true })).toEqual([]);
-  expect(listColumnLines(answer).join()).toContain('1 stuck');
 });

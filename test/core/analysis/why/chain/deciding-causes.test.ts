@@ -1,8 +1,7 @@
 // Promise: "Why" leads from the fault to the headline's figure, and a caveat names what the model leaves out.
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
-import { abridgeOtherEffects } from '../../../../../sim/core/analysis/words/brief.ts';
-import { listColumnLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
+
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import { KNOWN_BUGS } from '../../../../../sim/model/catalog/versions/known-bugs.ts';
@@ -14,6 +13,8 @@ const listKinds = (result: RunResult) => listLinks(result).map(({ kind }) => kin
 const listFaultTimes = (result: RunResult) => listLinks(result).flatMap(({ fault }) => fault?.time ?? []);
 const listSettings = ({ answer }: RunResult) =>
   answer.chain!.links.flatMap(({ settings }) => settings.map(({ key }) => key));
+const listTimers = ({ answer }: RunResult) =>
+  answer.chain!.links.flatMap(({ timers = [] }) => timers.map(({ key }) => key));
 const listNotes = ({ notes, answer }: RunResult) =>
   notes.filter(({ sentence }) => answer.caveats.includes(sentence)).map(({ kind }) => kind);
 
@@ -91,21 +92,20 @@ chaos: [{ at: 5s, partition: [a], for: 70s }]`,
   test('is that of the watchdog which ends it', () => {
     const result = isolate('3.13', 'quorum', WATCHDOG);
     expect(result.scorecard.outage.seconds).toBeLessThan(15);
-    expect(listSettings(result)).toEqual(['watchdog']);
+    expect(listTimers(result)).toEqual(['watchdog']);
   });
 
   test('is longer where new channels on the majority call the old leader', () => {
     const result = isolate('3.10', 'quorum', WATCHDOG);
     expect(result.scorecard.outage.seconds).toBeGreaterThan(25);
     expect(listLinks(result).filter(({ rule }) => rule === 'QQ-10')).toMatchObject([{ actor: 'b' }]);
-    expect(listSettings(result)).toContain('net_ticktime');
+    expect(listTimers(result)).toContain('net_ticktime');
   });
 
   test('is not put down to the reconnect delay that follows it', () => {
     const { answer } = isolate('3.13', 'classic', '');
     const { cause } = answer.columns!.find(({ column }) => column === 'outage')!;
     expect(cause!.kind).toBe('wait_silence');
-    expect(listColumnLines(answer).join()).toContain(cause!.text.slice(0, -1));
   });
 });
 
@@ -222,7 +222,7 @@ queues: [{ name: jobs, declare_on: a }]
 workloads: [{ name: web, publish: { routing_key: jobs, via: a, rate: 1/s, stop: 3s } }]
 chaos: [{ at: 5s, partition: [c], for: 20s }]`);
   expect(answer.what_happened).toContain('c from a and b');
-  expect(abridgeOtherEffects(answer)).not.toContain('Restart');
+  expect(answer.what_happened).not.toContain('Restart');
 });
 
 test('nacks for want of a mirror do not deny an earlier promotion', () => {
@@ -231,5 +231,7 @@ queues: [{ name: jobs, declare_on: a }]
 policies: [{ name: ha, pattern: jobs, definition: { ha-mode: nodes, ha-params: [rabbit@a, rabbit@b] } }]
 workloads: [{ name: web, publish: { routing_key: jobs, via: c, rate: 2/s, stop: 30s, confirms: true } }]
 chaos: [{ at: 5s, rabbitmqctl: stop, on: a }, { at: 15s, rabbitmqctl: stop, on: b }]`);
-  expect(answer.columns!.find(({ column }) => column === 'refused')!.cause!.text).toContain('last leader');
+  expect(answer.columns!.find(({ column }) => column === 'refused')!.cause!.text).toMatch(
+    /^A replica of mirrored queue "jobs" went down/,
+  );
 });

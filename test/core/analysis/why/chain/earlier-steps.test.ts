@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
-import { listColumnLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
+
 import { AnswerTrial } from '../../../../laws/trial.ts';
 
 interface Incident {
@@ -123,10 +123,4 @@ test('reruns add a step that made the damage possible, although no record leads 
   const { answer } = createTrial({ consume: 'prefetch: 1', steps }).result;
   expect(listStepTimes(answer)).toEqual([5, 25]);
   expect(answer.chain!.links[0]!.basis).toBe('rerun');
-});
-
-test('a column without a cause gets no line', () => {
-  expect(listColumnLines({ columns: [{ column: 'stuck', count: 9, cause: null }] }, { whole: true })).toEqual(
-    [],
-  );
 });

@@ -158,7 +158,7 @@ workloads: [{ name: map, publish: { routing_key: tiles, via: ${via}, rate: 1/s, 
 chaos: [{ at: 2s, freeze: mq-0, for: 25s }]
 `);
   const text = answer.chain!.links.map((link) => link.text).join();
-  expect(text).toContain('could not connect to mq-0');
+  expect(text).toContain(`could not connect to ${via},`);
   expect(text.includes('its only address')).toBe(isOnly);
 });
 

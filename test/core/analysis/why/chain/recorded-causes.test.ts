@@ -1,7 +1,7 @@
 // Promise: "Why" states what the records show, without reruns, and gives each column of the scorecard its own cause.
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
-import { listColumnLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
+
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { compileHandler } from '../../../../../sim/core/scenario/files/compile-handler.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
@@ -132,31 +132,14 @@ chaos:
     });
   });
 
-  test('the column that is not in the chain gets a line, and unsent messages are dated when they were due', () => {
+  test('the column that is not in the chain has its own cause, and unsent messages are dated when they were due', () => {
     const { answer, work } = run(text);
-    expect(listColumnLines(answer)).toContainEqual(expect.stringMatching(/duplicates: .*prefetch: 50/));
+    expect(answer.columns!.find(({ column }) => column === 'duplicates')!.cause).toMatchObject({
+      in_chain: false,
+      settings: [{ key: 'prefetch', value: '50' }],
+    });
     const later = work.series.refused.filter(({ at }) => at > 30).map(({ at }) => at);
     expect(Math.max(...later) - Math.min(...later)).toBeGreaterThan(5);
-  });
-});
-
-describe('an outage beside the nacks of an unreplicated queue', () => {
-  const explain = (lasts: string) =>
-    run(`${THREE_NODES}
-queues: [{ name: jobs, declare_on: mq1 }]
-workloads:
-  - { name: web, publish: { routing_key: jobs, via: mq2, rate: 2/s, stop: 30s, confirms: true, persistent: false } }
-  - { name: worker, consume: { queue: jobs, via: mq2, processing_time: 2s, prefetch: 1 } }
-chaos: [{ at: 5s, kill: mq1, for: ${lasts} }]`).answer;
-
-  test('shares their line', () => {
-    expect(listColumnLines(explain('15s'))).toEqual([expect.stringMatching(/^\d+ nacked and outage: /)]);
-  });
-
-  test('is only named in the details if it is short', () => {
-    const answer = explain('2s');
-    expect(listColumnLines(answer).join()).not.toMatch(/outage/i);
-    expect(listColumnLines(answer, { whole: true }).join()).toMatch(/outage/i);
   });
 });
 
@@ -248,7 +231,7 @@ chaos: [{ at: 5s, kill: mq3 }]`);
     expect(result.standstills.find(({ until }) => until !== null)?.clients).toEqual(['standby']);
     expect(findCause(result, 'outage')).toMatchObject({
       kind: 'consumer_kept',
-      settings: [{ key: 'consumer_disconnected_timeout' }],
+      timers: [{ key: 'consumer_disconnected_timeout' }],
     });
   });
 

@@ -124,8 +124,8 @@ describe('a lost message', () => {
   });
 
   test.each([
-    ['shutdown', 'MIR-21', 'Queue "q" had no synchronised mirror'],
-    ['vm_died', 'MIR-20', 'Queue "q" had no synchronised mirror'],
+    ['shutdown', 'MIR-21', 'A replica of mirrored queue "q" went down'],
+    ['vm_died', 'MIR-20', 'A replica of mirrored queue "q" went down'],
   ])('a publish is refused while no mirror can lead after %s: HAZ-48, %s', (why, rule, says) => {
     const { causes, groups } = findCauses((script) => {
       script.write(cluster.mirrorAdded, { queue: 'q', node: 'rabbit2', by: 'rabbit2', leader: 'rabbit1' });

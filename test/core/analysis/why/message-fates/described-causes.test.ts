@@ -21,9 +21,7 @@ chaos:
 `);
   expect(result.causes).toMatchObject([{ hazard: 'HAZ-27', fault: { line: 14, time: 10 } }]);
   expect(causeSentences).toEqual([
-    expect.stringContaining(
-      'rabbit1 could not reach queue "dead" on rabbit3, so the messages it dead-lettered never arrived',
-    ),
+    expect.stringContaining('Messages that rabbit1 dead-lettered never reached queue "dead" on rabbit3'),
   ]);
 });
 

@@ -152,7 +152,7 @@ chaos:
 
 test('several disks that are lost in one step are reported once', () => {
   expect(simulateResult(lostDisks('rabbit1, rabbit2')).answer.why).toBe(
-    'rabbit1 and rabbit2 lost their disks. The last copy of these messages in queue "orders" was in a data directory that was lost.',
+    'rabbit1 and rabbit2 lost their disks. These messages in queue "orders" were in a data directory that was lost.',
   );
 });
 

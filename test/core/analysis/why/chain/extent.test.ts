@@ -1,0 +1,143 @@
+// Promise: "Why" explains what failed, says how much of it, and blames a timer only if a rerun does.
+import { describe, expect, test } from 'vitest';
+import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
+import { listWhyLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { checkBlame } from '../../../../../sim/core/features/run/check-blame.ts';
+import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { checkShare } from '../../../../checker/check-chain.ts';
+
+function load({
+  version = '4.2',
+  queue = 'type: quorum',
+  publish = '',
+  consume = '',
+  chaos = '',
+  rest = '',
+}) {
+  const text = `name: post
+rabbitmq: "${version}"
+nodes: [a, b, c]
+queues: [{ name: mails, declare_on: a, ${queue} }]
+workloads:
+  - { name: web, publish: { routing_key: mails, via: [a, b], rate: 1/s, stop: 60s, confirms: true, ${publish} } }
+  - { name: mailer, consume: { queue: mails, via: [a, b], ${consume} } }
+chaos: [${chaos}]
+${rest}`;
+  return loadText('post.yaml', text)[0]!;
+}
+
+type PostSetup = Parameters<typeof load>[0];
+
+const explain = (setup: PostSetup): Answer => simulate(load(setup)).result.answer;
+
+async function confirm(setup: PostSetup): Promise<Answer> {
+  const scenario = load(setup);
+  const rounds = checkBlame(scenario, simulate(scenario));
+  for (let step = await rounds.next(); ; step = await rounds.next()) {
+    if (step.done === true) return step.value.result.answer;
+    for (const [nth, rerun] of step.value.scenarios.entries()) step.value.onRun(nth, simulate(rerun));
+  }
+}
+
+const listBlamed = ({ chain, columns = [] }: Answer) =>
+  [...chain!.links, ...columns.flatMap(({ cause }) => cause ?? [])].flatMap(({ settings }) =>
+    settings.map(({ key }) => key),
+  );
+const listKinds = ({ chain }: Answer) => chain!.links.flatMap(({ key, kind }) => (key ? kind : []));
+
+const OUTBOX = 'republish_unconfirmed: true, buffer: outbox';
+const SLOW = 'prefetch: 1, processing_time: 1500ms';
+const MIRRORS = 'policies: [{ name: ha, pattern: mails, definition: { ha-mode: all } }]';
+
+describe('a timer', () => {
+  const beating = { publish: `${OUTBOX}, heartbeat: 10s`, consume: 'heartbeat: 10s' };
+
+  test.each([
+    ['heartbeat', true, { ...beating, chaos: '{ at: 5s, power_off: a }' }],
+    ['heartbeat', false, { ...beating, queue: '', chaos: '{ at: 5s, freeze: a, for: 20s }' }],
+    ['reconnect', true, { publish: OUTBOX, consume: 'reconnect: 30s', chaos: '{ at: 5s, kill: a }' }],
+    [
+      'net_ticktime',
+      true,
+      {
+        version: '3.13',
+        queue: '',
+        chaos: '{ at: 5s, power_off: c }',
+        rest: `net_ticktime: 20s\n${MIRRORS}`,
+      },
+    ],
+    [
+      'net_ticktime',
+      false,
+      { version: '3.13', queue: '', chaos: '{ at: 5s, freeze: c, for: 15s }', rest: MIRRORS },
+    ],
+  ])('%s is blamed only after a rerun: %s', async (key, isBlamed, setup) => {
+    const untested = explain(setup);
+    expect(untested.chain!.links.flatMap(({ timers = [] }) => timers)).toContainEqual(
+      expect.objectContaining({ key }),
+    );
+    expect(listBlamed(untested)).not.toContain(key);
+    expect(listBlamed(await confirm(setup)).includes(key)).toBe(isBlamed);
+  });
+
+  test('that made a publisher republish is the cause of its duplicates', () => {
+    const setup = { publish: `${OUTBOX}, confirm_timeout: 4s`, rest: 'expect: { duplicates: 0 }' };
+    expect(listBlamed(explain({ ...setup, chaos: '{ at: 5s, freeze: a, for: 15s }' }))).toContain(
+      'confirm_timeout',
+    );
+  });
+});
+
+describe('the last line', () => {
+  test('counts only the messages with this cause', () => {
+    const answer = explain({
+      version: '3.10',
+      queue: 'backlog: 100',
+      consume: SLOW,
+      chaos: '{ at: 5s, kill: a }, { at: 30s, rabbitmqctl: forget_cluster_node rabbit@a, on: b }',
+    });
+    const { messages, of } = answer.chain!.share!;
+    // The backlog and the first publishes, less what was processed by then.
+    expect(messages).toBe(101);
+    expect(listWhyLines(answer.chain!).at(-1)!.text).toBe(`This explains 101 of the ${of}.`);
+    expect(checkShare(answer)).toEqual([]);
+    expect(
+      checkShare({ ...answer, chain: { ...answer.chain!, share: { messages, of: messages } } }),
+    ).toHaveLength(1);
+  });
+
+  test.each([
+    ['{ at: 10s, rolling_restart: [a] }', undefined],
+    ['{ at: 10s, rolling_restart: [a, b] }', true],
+    ['{ at: 10s, restart_client: mailer }, { at: 40s, restart_client: mailer }', true],
+  ])('says whether the cause recurred after %s', (chaos, recurred) => {
+    const consume = chaos.includes('client') ? 'ack: auto, processing_time: 2s' : SLOW;
+    const { share } = explain({ publish: OUTBOX, consume, chaos }).chain!;
+    expect(share).toEqual({ messages: share!.of, of: share!.of, recurred });
+  });
+});
+
+test('a wait that is too short for a stall is explained if it fails an expectation', async () => {
+  const setup = { publish: OUTBOX, consume: 'reconnect: 5s', chaos: '{ at: 5s, kill: a }' };
+  expect(explain(setup).chain).toBeUndefined();
+  const answer = await confirm({ ...setup, rest: 'expect: { outage: "<= 2s" }' });
+  expect(answer.chain!.column).toBe('outage');
+  expect(listKinds(answer)).toEqual(['fault_began', 'connection_lost', 'wait_reconnect']);
+});
+
+test('a transient mirrored queue ends for lack of a synchronised mirror', () => {
+  const answer = explain({
+    version: '3.13',
+    queue: 'durable: false, backlog: 200',
+    consume: SLOW,
+    rest: MIRRORS,
+    chaos: '{ at: 5s, rolling_restart: [c, b, a] }',
+  });
+  expect(listKinds(answer)).toEqual([
+    'fault_began',
+    'outage_began',
+    'queue_down',
+    'found_transient_queue_deleted',
+  ]);
+});
