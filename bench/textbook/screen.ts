@@ -18,7 +18,7 @@ export interface MeasuredScreen {
 /** The commands of the run's variations take room too, so they should be real ones. */
 export function measureScreen(run: ScenarioRun, file = 'textbook.yaml'): MeasuredScreen {
   const rerun = `npx watership run ${file} --seed ${run.result.seed}`;
-  const { blocks } = describeRun(run, { file, rerun, setFailures: [], notJudged: [], hasReport: false });
+  const { blocks } = describeRun(run, { file, rerun, setFailures: [], notJudged: [], writesFiles: false });
   const text = renderTerminal(blocks, { columns: USUAL_COLUMNS });
   const lines = text.trimEnd().split('\n');
   const heights = lines.map((line) => Math.ceil(measureText(line) / USUAL_COLUMNS) || 1);

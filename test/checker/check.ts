@@ -10,6 +10,7 @@ import { checkCounts } from './check-counts.ts';
 import { checkFlow } from './check-flow.ts';
 import { checkImpact } from './check-impact.ts';
 import { checkNames } from './check-names.ts';
+import { listScreenFaults } from './check-screen.ts';
 import { checkSizes } from './check-sizes.ts';
 import { checkSum } from './check-sum.ts';
 import { checkTimes } from './check-times.ts';
@@ -47,6 +48,7 @@ export function checkRun(
   return [
     ...checkWork(run.result.work, recording),
     ...checkSum(recording),
+    ...listScreenFaults(run.result).map((problem) => ({ kind: 'false timeline', claim: 'lanes', problem })),
     ...checkAnswer(run.result.answer, recording),
     ...checkBursts(recording, report),
     ...(report ? checkPage(report) : []),

@@ -145,7 +145,6 @@ function fakeRun(
     steps: [],
     hasClients: true,
     byQueue: new Map(),
-    timeline: [],
     notes: [],
   });
   // A failed expectation belongs to the metric at its beginning.

@@ -103,7 +103,7 @@ function createRun(fields: Partial<Answer> = {}) {
 }
 
 const show = (fields?: Partial<Answer>): string => measureScreen(createRun(fields), 'a.yaml').text;
-const options = { file: 'a.yaml', rerun: 'again', setFailures: [], notJudged: [], hasReport: false };
+const options = { file: 'a.yaml', rerun: 'again', setFailures: [], notJudged: [], writesFiles: false };
 
 test('an answer with a fix', () => {
   expect(`\n${show()}`).toMatchInlineSnapshot(`

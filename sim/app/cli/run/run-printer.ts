@@ -217,7 +217,8 @@ export class RunPrinter {
       writesFiles: (report ?? patch ?? picture ?? trace) !== null,
       omitsHead: this.isHeadPrinted,
       omitsRecovery: this.isRecoveryPrinted,
-      acceptance: this.plan.total === 1 && !this.options.quiet && describeAcceptingLines([set]),
+      acceptance:
+        this.plan.total === 1 && !this.options.quiet && describeAcceptingLines([set], { asNote: true }),
     });
     const sheet = { about, answer, failures: [...failures, ...set.setFailures()].map(formatFailure) };
     print({ data: [], document, sheet }, this.options, this.terminal);

@@ -90,10 +90,11 @@ export interface FinalCondition {
     | 'queue'
     | 'not_recovered'
     | 'stuck'
+    | 'parked'
     | 'unroutable';
   /** The nodes, queues or clients. The text holds for each of them. */
   readonly subjects: readonly string[];
-  /** The messages that are stuck or were unroutable. */
+  /** The messages that are stuck or parked, or were unroutable. */
   readonly count?: number;
   readonly text: string;
 }

@@ -2,6 +2,8 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { RunFacts } from '../../facts/gather-facts.ts';
 import type { FinalCondition } from '../../result/answer.ts';
+import { classifyGroup } from '../../result/job-outcomes.ts';
+import type { JobGroup } from '../../result/work.ts';
 import type { RunResult } from '../../result/result.ts';
 import {
   chooseVerb,
@@ -21,23 +23,47 @@ export function listFinalConditions(result: RunResult, facts: RunFacts): readonl
 const be = (subjects: readonly string[]): string => chooseVerb(subjects, 'is', 'are');
 
 /** Nothing if it holds for no subject. */
-function state(kind: FinalCondition['kind'], subjects: readonly string[], text: string): readonly FinalCondition[] {
+function state(
+  kind: FinalCondition['kind'],
+  subjects: readonly string[],
+  text: string,
+): readonly FinalCondition[] {
   return subjects.length === 0 ? [] : [{ kind, subjects, text }];
 }
 
-function listNodes({ nodes, scorecard }: RunResult, { history, durationUs }: RunFacts): readonly FinalCondition[] {
+function listNodes(
+  { nodes, scorecard }: RunResult,
+  { history, durationUs }: RunFacts,
+): readonly FinalCondition[] {
   const names = Object.keys(nodes);
   const isRunning = (name: string): boolean => nodes[name]?.state === 'running';
-  const away = groupBy(names.filter((name) => !isRunning(name)), (name) => nodes[name]!.state);
+  const away = groupBy(
+    names.filter((name) => !isRunning(name)),
+    (name) => nodes[name]!.state,
+  );
   const cutOff = (scorecard.absentNodes ?? []).filter(isRunning);
-  const alarms = history.alarms.all.filter(({ fromUs, untilUs }) => fromUs < durationUs && untilUs >= durationUs);
+  const alarms = history.alarms.all.filter(
+    ({ fromUs, untilUs }) => fromUs < durationUs && untilUs >= durationUs,
+  );
   return [
-    ...state('partitioned', scorecard.ends.includes('partitioned') ? names : [], 'The cluster is partitioned.'),
+    ...state(
+      'partitioned',
+      scorecard.ends.includes('partitioned') ? names : [],
+      'The cluster is partitioned.',
+    ),
     ...[...away].flatMap(([how, own]) => state('node', own, `${listFew(own, 'nodes')} ${be(own)} ${how}.`)),
-    ...state('cut_off', cutOff, `${listFew(cutOff, 'nodes')} ${be(cutOff)} running, but considered down by a peer.`),
+    ...state(
+      'cut_off',
+      cutOff,
+      `${listFew(cutOff, 'nodes')} ${be(cutOff)} running, but considered down by a peer.`,
+    ),
     ...[...groupBy(alarms, ({ resource }) => resource)].flatMap(([resource, raised]) => {
       const own = raised.map(({ node }) => node);
-      return state('alarm', own, `${listFew(own, 'nodes')} ${chooseVerb(own, 'has', 'have')} a ${resource} alarm.`);
+      return state(
+        'alarm',
+        own,
+        `${listFew(own, 'nodes')} ${chooseVerb(own, 'has', 'have')} a ${resource} alarm.`,
+      );
     }),
   ];
 }
@@ -46,26 +72,49 @@ function listQueues({ standstills: stalls }: RunResult): readonly FinalCondition
   const down = stalls.filter(({ kind, until }) => kind === 'queue_down' && until === null);
   return [...groupBy(down, ({ nodes }) => listFew(nodes, 'nodes'))].flatMap(([where, own]) => {
     const queues = [...new Set(own.flatMap((stall) => stall.queues))];
-    return state('queue', queues, `${formatSubject('queue', queues)} ${be(queues)} unavailable${where && ` on ${where}`}.`);
+    return state(
+      'queue',
+      queues,
+      `${formatSubject('queue', queues)} ${be(queues)} unavailable${where && ` on ${where}`}.`,
+    );
   });
 }
 
 function listClients({ clients = {} }: RunResult): readonly FinalCondition[] {
   const names = Object.keys(clients).filter((name) => clients[name] === 'not_recovered');
-  return state('not_recovered', names, `${formatSubject('client', names)} ${chooseVerb(names, 'has', 'have')} not recovered.`);
+  return state(
+    'not_recovered',
+    names,
+    `${formatSubject('client', names)} ${chooseVerb(names, 'has', 'have')} not recovered.`,
+  );
 }
 
+/** The messages of the scorecard that have no moment at which a lane could draw them. */
 function listMessages(result: RunResult): readonly FinalCondition[] {
-  const groups = listStuckGroups(result);
-  const stuck = groups.reduce((sum, { messages }) => sum + messages, 0);
-  const queues = [...new Set(groups.map(({ queue }) => queue))];
-  const ofQueues = queues.includes('') ? '' : ` for ${formatNounWithNames('queue', queues)}`;
-  const { unroutable } = result.scorecard;
-  const conditions = [
-    { kind: 'stuck', count: stuck, text: `${ofQueues} ${stuck === 1 ? 'is' : 'are'} stuck.` },
-    { kind: 'unroutable', count: unroutable, text: ` ${unroutable === 1 ? 'was' : 'were'} unroutable.` },
-  ] as const;
-  return conditions
-    .filter(({ count }) => count > 0)
-    .map(({ kind, count, text }) => ({ kind, subjects: [], count, text: formatCounted(count, 'message') + text }));
+  const {
+    work,
+    messages,
+    scorecard: { unroutable },
+  } = result;
+  const describe = (kind: 'stuck' | 'parked', groups: readonly JobGroup[], fate: string): FinalCondition => {
+    const count = groups.reduce((sum, group) => sum + group.messages, 0);
+    const queues = [...new Set(groups.map(({ queue }) => queue))];
+    const ofQueues = queues.includes('') ? '' : ` for ${formatNounWithNames('queue', queues)}`;
+    const text = `${formatCounted(count, 'message')}${ofQueues} ${count === 1 ? 'is' : 'are'} ${fate}.`;
+    return { kind, subjects: [], count, text };
+  };
+  const unconsumed = work.groups.filter(
+    (group) => group.reason === 'no_consumer' && classifyGroup(group, messages) === 'parked',
+  );
+  const conditions: readonly FinalCondition[] = [
+    describe('stuck', listStuckGroups(result), 'stuck'),
+    describe('parked', unconsumed, 'parked without a consumer'),
+    {
+      kind: 'unroutable',
+      subjects: [],
+      count: unroutable,
+      text: `${formatCounted(unroutable, 'message was', 'messages were')} unroutable.`,
+    },
+  ];
+  return conditions.filter(({ count }) => count !== 0);
 }

@@ -19,7 +19,12 @@ const TAIL_SHARE = 0.12;
 const GROUPS = ['faults', 'traffic', 'nodes', 'leaders'] as const;
 type RowCounts = Record<(typeof GROUPS)[number], number>;
 
-export function buildRunLanes(facts: RunFacts, metrics: LedgerMetrics, result: RunResult, ofWorkloads: Traffic): RunLanes {
+export function buildRunLanes(
+  facts: RunFacts,
+  metrics: LedgerMetrics,
+  result: RunResult,
+  ofWorkloads: Traffic,
+): RunLanes {
   const damage = listDamage(metrics, result);
   const all = {
     faults: listFaultLanes(facts),
@@ -27,9 +32,7 @@ export function buildRunLanes(facts: RunFacts, metrics: LedgerMetrics, result: R
     nodes: listNodeLanes(facts),
     leaders: listLeaderLanes(facts, result),
   };
-  const fits = GROUPS.reduce((sum, group) => sum + all[group].length, damage.length) <= ROWS_MAX;
-  // One row counts what is left out.
-  const rows = shareRows(all, ROWS_MAX - damage.length - (fits ? 0 : 1));
+  const rows = shareRows(all, ROWS_MAX - damage.length);
   const faults = fitFaultLanes(all.faults, rows.faults);
   const leaders = all.leaders.slice(0, rows.leaders);
   const nodeOrder = facts.scenario.nodes.map(({ name }) => name);
@@ -45,10 +48,16 @@ export function buildRunLanes(facts: RunFacts, metrics: LedgerMetrics, result: R
     .concat(traffic.flatMap(({ wait }) => wait ?? []))
     .reduce((last, { from, until }) => Math.max(last, until < result.duration ? until : from), 0);
   const lastCountUs = Math.max(...[...traffic, ...damage].map(({ series }) => series.lastUs));
-  const lastUs = Math.max(lastCountUs, Math.min(facts.durationUs, Math.round(lastChange * (1 + TAIL_SHARE) * SECOND_US)));
+  const lastUs = Math.max(
+    lastCountUs,
+    Math.min(facts.durationUs, Math.round(lastChange * (1 + TAIL_SHARE) * SECOND_US)),
+  );
   const untilUs = lastUs > 0 ? lastUs : facts.durationUs;
   const binUs = chooseBinUs(untilUs);
-  const toCounts = (series: CountsOverTime): CountLane => ({ total: series.total, counts: series.list(binUs) });
+  const toCounts = (series: CountsOverTime): CountLane => ({
+    total: series.total,
+    counts: series.list(binUs),
+  });
   return {
     until: untilUs / SECOND_US,
     bin_seconds: binUs / SECOND_US,
@@ -67,7 +76,13 @@ export function buildRunLanes(facts: RunFacts, metrics: LedgerMetrics, result: R
 
 function shareRows(lanes: Record<keyof RowCounts, readonly unknown[]>, available: number): RowCounts {
   const rows: RowCounts = { faults: 0, traffic: 0, nodes: 0, leaders: 0 };
-  const turns = Array.from({ length: available }, (_, round) => GROUPS.filter((group) => lanes[group].length > round));
-  for (const group of turns.flat().slice(0, available)) rows[group] += 1;
+  const turns = Array.from({ length: available }, (_, round) =>
+    GROUPS.filter((group) => lanes[group].length > round),
+  );
+  for (const group of turns.flat().slice(0, available - 1)) rows[group] += 1;
+  // The last row counts what is left out, unless it can show that instead. Steps can always share a lane.
+  const short = GROUPS.filter((group) => group !== 'faults' && lanes[group].length > rows[group]);
+  const missing = short.reduce((sum, group) => sum + lanes[group].length - rows[group], 0);
+  if (missing <= 1) rows[short[0] ?? 'faults'] += 1;
   return rows;
 }

@@ -1,12 +1,14 @@
-/** The lane of each workload: its messages over time, and its longest wait. Those that waited longest come first. */
+/** The lane of each workload: its messages over time, and its longest wait. The most affected come first. */
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { isFireAndForget, isPublisher, isReceiver } from '../../../scenario/workload-roles.ts';
 import type { RunFacts } from '../../facts/gather-facts.ts';
 import type { CountsOverTime, Traffic, WorkloadTraffic } from '../../facts/messages/traffic.ts';
+import { listClientNames } from '../../facts/messages/availability.ts';
+import { classifyGroup } from '../../result/job-outcomes.ts';
 import type { LaneWait, TrafficLane, TrafficMeasure } from '../../result/lanes.ts';
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
-import { findConfirmWait, isEndlessOutage, measureWait } from '../../result/waits.ts';
+import { findConfirmWait, findDeliveryWait, isEndlessOutage, measureWait } from '../../result/waits.ts';
 import type { RunResult } from '../../result/result.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 
@@ -27,7 +29,7 @@ export function listTraffic(
     const wait = { from, until, end };
     if (compareWaits(wait, longest.get(workload) ?? null) < 0) longest.set(workload, wait);
   }
-  return [...byWorkload]
+  const lanes = [...byWorkload]
     .flatMap(([workload, traffic]) =>
       chooseMeasures(written.get(workload), traffic).map((measure) => ({
         workload,
@@ -37,6 +39,15 @@ export function listTraffic(
       })),
     )
     .toSorted((a, b) => compareWaits(a.wait, b.wait));
+  const damaged = new Set(
+    result.work.groups
+      .filter((group) => classifyGroup(group, result.messages) !== null)
+      .flatMap(({ publishers, consumers }) => [...publishers, ...consumers]),
+  );
+  // The longest wait of all is the outage of the run, which must have its lane.
+  const rank = (lane: MeasuredTraffic): number =>
+    lane === lanes[0] && lane.wait !== null ? 2 : Number(damaged.has(lane.workload));
+  return lanes.toSorted((a, b) => rank(b) - rank(a));
 }
 
 function chooseMeasures(workload: Workload | undefined, traffic: WorkloadTraffic): readonly TrafficMeasure[] {
@@ -51,12 +62,15 @@ function chooseMeasures(workload: Workload | undefined, traffic: WorkloadTraffic
 
 /** The longer wait comes first, and one without end before all others. */
 function compareWaits(a: LaneWait | null, b: LaneWait | null): number {
-  return Number(b?.end === 'never') - Number(a?.end === 'never') || Math.round((measureWait(b) - measureWait(a)) * SECOND_US);
+  return (
+    Number(b?.end === 'never') - Number(a?.end === 'never') ||
+    Math.round((measureWait(b) - measureWait(a)) * SECOND_US)
+  );
 }
 
 /** The waits from which the scorecard takes its outage, for every client. */
 function listWaits(
-  { history, durationUs }: RunFacts,
+  { scenario, history, durationUs }: RunFacts,
   { confirmGaps, deliveryWaits = [], queueWaits, stalls }: LedgerMetrics,
   result: RunResult,
 ): readonly (LaneWait & { readonly client: string })[] {
@@ -64,26 +78,43 @@ function listWaits(
   const toWait = (client: string, from: number, until: number, isCutShort = until >= duration) =>
     ({ client, from, until, end: isCutShort ? 'cut_short' : 'recovered' }) as const;
   const confirm = findConfirmWait(result);
+  const delivery = findDeliveryWait(result);
+  // A service has no pace of its own, so a pause in its confirms may only be one in its input.
+  const paced = new Set(scenario.workloads.filter(isPublisher).flatMap(listClientNames));
+  // A consumer that is away at the end need not have missed anything.
+  const ofConsumers = [
+    ...deliveryWaits.filter(({ until }) => until < duration),
+    ...(delivery ? [delivery] : []),
+  ];
   const measured = [
     ...(confirm ? [toWait(confirm.client, confirm.from, confirm.until, confirm.cut_short === true)] : []),
-    ...confirmGaps.map((gap) => toWait(gap.client, gap.fromUs / SECOND_US, gap.untilUs / SECOND_US, gap.isLast)),
-    ...deliveryWaits.map(({ client, from, until }) => toWait(client, from, until)),
+    ...confirmGaps
+      .filter(({ client }) => paced.has(client))
+      .map((gap) => toWait(gap.client, gap.fromUs / SECOND_US, gap.untilUs / SECOND_US, gap.isLast)),
+    ...ofConsumers.map(({ client, from, until }) => toWait(client, from, until)),
     ...history.clients.connected().flatMap((client) =>
       history
         .client(client)
         .blocks()
-        .map(({ fromUs, untilUs }) => toWait(client, fromUs / SECOND_US, Math.min(untilUs, durationUs) / SECOND_US)),
+        .map(({ fromUs, untilUs }) =>
+          toWait(client, fromUs / SECOND_US, Math.min(untilUs, durationUs) / SECOND_US),
+        ),
     ),
   ];
   // Only a stall has the wait of a publisher without confirms, or of a caller.
-  const stalled = stalls.flatMap(({ kind, clients, from, until, client_waits: own, longest_wait: longest }) =>
-    until === null || (kind !== 'long_wait' && kind !== 'not_published')
-      ? []
-      : clients.map((client) => toWait(client, from, from + (own?.[client] ?? longest ?? until - from))),
+  const stalled = stalls.flatMap(
+    ({ kind, clients, from, until, client_waits: own, longest_wait: longest }) =>
+      until === null || (kind !== 'long_wait' && kind !== 'not_published')
+        ? []
+        : clients.map((client) => toWait(client, from, from + (own?.[client] ?? longest ?? until - from))),
   );
   const endless = [
     ...stalls.filter(isEndlessOutage),
-    ...queueWaits.filter(({ ongoing }) => ongoing).map(({ consumers, from }) => ({ clients: consumers, from })),
-  ].flatMap(({ clients, from }) => clients.map((client) => ({ client, from, until: duration, end: 'never' }) as const));
+    ...queueWaits
+      .filter(({ ongoing }) => ongoing)
+      .map(({ consumers, from }) => ({ clients: consumers, from })),
+  ].flatMap(({ clients, from }) =>
+    clients.map((client) => ({ client, from, until: duration, end: 'never' }) as const),
+  );
   return [...[...measured, ...stalled].filter((wait) => measureWait(wait) >= OUTAGE_MIN_SECONDS), ...endless];
 }

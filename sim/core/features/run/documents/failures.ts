@@ -39,7 +39,7 @@ export function formatFailureCause(cause: Failure['cause']): string {
 }
 
 /** For each file whose strict check has failed, the line that would accept all its runs. */
-export function describeAcceptingLines(sets: readonly SeedSet[]): Blocks {
+export function describeAcceptingLines(sets: readonly SeedSet[], { asNote = false } = {}): Blocks {
   const files = [
     ...groupBy(
       sets.filter((set) => set.hasOwnExpectations),
@@ -56,9 +56,9 @@ export function describeAcceptingLines(sets: readonly SeedSet[]): Blocks {
     if (line === null) return null;
     const warning = warnOfAcceptance({ strictRuns, checks });
     return [
-      field('Note', 'If this result is acceptable, write:'),
-      command('', files.length === 1 ? line : `${line} # ${toPrintable(file)}`),
-      warning !== null && field('', warning),
+      asNote && field('Note', 'If this result is acceptable, write:'),
+      command(asNote ? '' : 'Accept', files.length === 1 ? line : `${line} # ${toPrintable(file)}`),
+      warning !== null && field(asNote ? '' : 'Warning', warning),
     ];
   });
 }

@@ -1,0 +1,152 @@
+// The first screen draws the run, and says little besides.
+import { describe, expect, test } from 'vitest';
+import { renderMarkdown } from '../../../../../sim/core/document/render-markdown.ts';
+import { drawLanes } from '../../../../../sim/core/document/terminal/draw-lanes.ts';
+import { measureText } from '../../../../../sim/core/document/terminal/lines.ts';
+import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { describeRun } from '../../../../../sim/core/features/run/documents/run.ts';
+import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { listScreenFaults } from '../../../../checker/check-screen.ts';
+
+const publisher = { routing_key: 'mail', via: ['a', 'b'], rate: '2/s', stop: '40s', confirms: true };
+const consumer = { queue: 'mail', via: ['a', 'b'], prefetch: 5, processing_time: '400ms' };
+
+function answer(changes: object) {
+  const scenario = {
+    name: 'post',
+    rabbitmq: '3.13',
+    nodes: ['a', 'b', 'c'],
+    queues: [{ name: 'mail', declare_on: 'c' }],
+    workloads: [
+      { name: 'desk', publish: publisher },
+      { name: 'van', consume: consumer },
+    ],
+    ...changes,
+  };
+  const run = simulate(loadText('post.yaml', JSON.stringify(scenario, null, 1))[0]!);
+  const options = { file: 'post.yaml', rerun: 'again', setFailures: [], notJudged: [], writesFiles: false };
+  const document = describeRun(run, options);
+  expect(listScreenFaults(run.result)).toEqual([]);
+  return {
+    result: run.result,
+    lanes: run.result.lanes!,
+    document,
+    screen: renderTerminal(document.blocks),
+    details: renderTerminal(document.blocks, { details: true }).replaceAll(/\s+/g, ' '),
+  };
+}
+
+const outage = { chaos: [{ at: '10s', kill: 'c', for: '15s' }] };
+
+describe('the timeline', () => {
+  test('follows the headline, also in Markdown', () => {
+    const { screen, document } = answer(outage);
+    const timeline = screen.split('\n\n')[1]!;
+    expect(`\n${timeline}`).toMatchInlineSnapshot(`
+      "
+                          0:00      0:10      0:20      0:30      0:40
+      kill c                        ━━━━━━━━━━━━━━━
+      c                   ──────────░ down ░░░░░░░░░░░────────────
+      mail: leader        c ────────░ none ░░░░░░░░░░ c ──────────
+      desk: confirmed 44  ▂▄▄▄▄▄▄▄▄▄·· waited 18 s ··▂▄▄▄▄▄▄▄▄▄▄▄▄
+      van: received   44  ▂▄▄▄▄▄▄▄▄▄·· waited 18 s ··▂▄▄▄▄▄▄▄▄▄▄▄▄
+      lost             0  ········································
+      nacked          35  ··········█████████████████▄············
+      duplicates       1  ···························▄············
+      redelivered      1  ···························▄············"
+    `);
+    expect(renderMarkdown(document)).toContain(`\`\`\`text\n${timeline}\n\`\`\``);
+  });
+
+  test('has no lane for what did not change, but always the three kinds of damage', () => {
+    const { lanes, screen } = answer({});
+    expect([...lanes.faults, ...lanes.nodes, ...lanes.leaders]).toEqual([]);
+    expect(lanes.damage.map(({ name }) => name)).toEqual(['lost', 'duplicates', 'redelivered']);
+    expect(screen).not.toMatch(/^Why/m);
+  });
+
+  test('shows redeliveries that did no damage', () => {
+    const { result, screen } = answer({ chaos: [{ at: '10200ms', kill_client: 'van' }] });
+    expect(result.scorecard.duplicates).toBe(0);
+    expect(screen).toMatch(/^redelivered +1 +·+█·+$/m);
+  });
+
+  test('shows the most affected of many queues and clients, and counts the rest', () => {
+    const names = Array.from({ length: 30 }, (_, nth) => `q${nth}`);
+    const { lanes } = answer({
+      queues: names.map((name) => ({ name, declare_on: 'c' })),
+      workloads: names.map((name) => ({
+        name: `to-${name}`,
+        publish: { ...publisher, routing_key: name, stop: name === 'q17' ? '40s' : '2s' },
+      })),
+      ...outage,
+    });
+    expect(lanes.leaders[0]!.subject).toBe('q17');
+    expect(lanes.traffic.map(({ workload }) => workload)).toContain('to-q17');
+    expect(lanes.leaders.length + lanes.omitted.queues).toBe(30);
+    expect(lanes.traffic.length + lanes.omitted.workloads).toBe(30);
+  });
+
+  test('has every step, also where they outnumber the rows', () => {
+    const chaos = ['kill', 'freeze', 'power_off', 'fill_disk'].flatMap((verb, round) =>
+      ['a', 'b', 'c'].map((node, nth) => ({ at: `${1 + 9 * round + 3 * nth}s`, [verb]: node, for: '1s' })),
+    );
+    const { faults } = answer({ chaos }).lanes;
+    expect(faults.length).toBeLessThan(chaos.length);
+    expect(faults.flatMap(({ periods }) => periods)).toHaveLength(chaos.length);
+  });
+
+  test('keeps a short outage of a long run in sight', () => {
+    const { screen } = answer({
+      nodes: ['c'],
+      workloads: [{ name: 'desk', publish: { ...publisher, via: 'c', rate: '1/m', stop: '6h' } }],
+      limits: { virtual_time: '7h' },
+      chaos: [{ at: '2h', freeze: 'c', for: '40s' }],
+    });
+    expect(screen).toMatch(/^c +─+░←frozen ─+$/m);
+    expect(screen).toMatch(/^desk.* waited \d+ s$/m);
+  });
+
+  test.each([50, 64, 80])('fits %i columns, whatever the names are', (columns) => {
+    const { lanes } = answer(outage);
+    const leaders = lanes.leaders.map((lane) => ({ ...lane, subject: '注文\u001b[31m\n'.repeat(20) }));
+    const lines = drawLanes({ ...lanes, leaders }, columns);
+    expect(Math.max(...lines.map(measureText))).toBeLessThanOrEqual(columns);
+    expect(renderTerminal({ kind: 'lanes', lanes: { ...lanes, leaders } })).not.toContain('\u001b');
+  });
+});
+
+test('"At end" has only what still holds, with a clause for each state', () => {
+  const chaos = [
+    { at: '5s', freeze: 'a', for: '2s' },
+    { at: '10s', kill: 'c' },
+    { at: '20s', rabbitmqctl: 'stop_app', on: 'b' },
+  ];
+  expect(answer({ chaos }).result.answer.at_end!.filter(({ kind }) => kind === 'node')).toEqual([
+    { kind: 'node', subjects: ['b'], text: 'b is stopped.' },
+    { kind: 'node', subjects: ['c'], text: 'c is down.' },
+  ]);
+});
+
+test('a failed expectation opens the screen, and its damage is the headline', () => {
+  const { result, screen } = answer({ ...outage, expect: { outage: '< 5s' } });
+  expect(result.answer.effects![0]!.column).toBe('refused');
+  expect(screen).toMatch(/^FAILED .*\nSTALLED /);
+});
+
+describe('notes', () => {
+  const old = { rabbitmq: '3.6.6', assumed: ['the rate'] };
+
+  test('a guess always shows, but limits of the model are left to --details beside a loss', () => {
+    const { result, screen, details } = answer({ ...old, ...outage });
+    expect(screen.match(/^Note.*/gm)).toEqual(['Note    Assumed: The rate.']);
+    expect(result.answer.limits!.length).toBeGreaterThan(0);
+    for (const { text } of result.answer.limits!) expect(details).toContain(text);
+  });
+
+  test('beside a clean result, the limits take two lines', () => {
+    const { screen } = answer({ ...old, chaos: [{ at: '10s', freeze: 'c', for: '1s' }] });
+    expect(screen).toMatch(/^Note {4}Not checked: .*\n(?: {8}.*\n)?Next/m);
+  });
+});
