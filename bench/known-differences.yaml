@@ -1,11 +1,4 @@
 # For each task, the differences that it is known to find, by reason and case. See "Known differences" in README.md.
-answers:
-  - reason: >-
-      The replay draws a replica of a stream as growing, although a one-way partition drops all that its leader sends
-      to it. The cause was not traced.
-    cases:
-      textbook-90467-43: ["[false picture] frame: the backlog of mq5 grows"]
-
 conformance:
   - reason: >-
       In one or two seeds, two nodes lose each other once more than in the three real runs. In seed 9 of v54, their

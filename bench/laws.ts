@@ -3,6 +3,7 @@
  * `laws FILE...` those to scenario files. It prints each violation and how often each law applied, and exits with 1 if
  * there is a violation.
  *
+ *   --bundled        draws variants of the bundled scenarios instead
  *   --from N         begins with the Nth incident, so that processes can share a seed
  *   --law NAME       applies only this law; can be repeated
  *   --no-reruns      judges the answer that rests on records alone, as that of `--json` does
@@ -19,10 +20,12 @@ import { drawIncident } from '../test/laws/incidents/draw.ts';
 import { listUndrawnKeys } from '../test/laws/incidents/further-keys.ts';
 import { answerLaws, applyLaws, type LawFindings } from '../test/laws/laws.ts';
 import { AnswerTrial } from '../test/laws/trial.ts';
+import { drawVariant } from '../test/laws/incidents/variant.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
+    bundled: { type: 'boolean' },
     from: { type: 'string', default: '0' },
     law: { type: 'string', multiple: true },
     'no-reruns': { type: 'boolean' },
@@ -37,6 +40,7 @@ if (!(hasFiles || isDrawn) || values.law?.some((name) => !Object.hasOwn(answerLa
   stderr.write(`Give SEED COUNT or FILE... The laws are: ${Object.keys(answerLaws).join(', ')}.\n`);
   process.exit(2);
 }
+const draw = values.bundled === true ? drawVariant : drawIncident;
 const indexes = Array.from({ length: isDrawn ? count : 0 }, (_, nth) => Number(values.from) + nth);
 
 function tryLaws(text: string): LawFindings {
@@ -66,7 +70,7 @@ function judgeAll(): boolean {
   prepareForManyRuns();
   const outcomes = hasFiles
     ? positionals.map((file) => judge({ name: basename(file, '.yaml'), text: readFileSync(file, 'utf8') }))
-    : indexes.map((index) => judge(drawIncident(seed, index)));
+    : indexes.map((index) => judge(draw(seed, index)));
   for (const [name, { length }] of groupBy(
     outcomes.flatMap(({ applied }) => applied),
     (law) => law,
@@ -80,5 +84,5 @@ function judgeAll(): boolean {
 }
 
 if (values.keys === true)
-  stdout.write(`${listUndrawnKeys(indexes.map((index) => drawIncident(seed, index).data)).join('\n')}\n`);
+  stdout.write(`${listUndrawnKeys(indexes.map((index) => draw(seed, index).data)).join('\n')}\n`);
 else if (!judgeAll()) process.exitCode = 1;

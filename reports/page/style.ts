@@ -132,7 +132,6 @@ const VIEWS = `
 .chain time{color:var(--muted);font-variant-numeric:tabular-nums;text-align:right}.chain span{min-width:0;overflow-wrap:anywhere}
 [data-views=overview] .say>.fields>dd>.chain{counter-reset:why;grid-template-columns:max-content 1fr}
 [data-views=overview] .say>.fields>dd>.chain time:not(:empty)::before{counter-increment:why;content:counter(why,upper-alpha);float:left;width:18px;margin:3px 8px 0 0;border-radius:9px;text-align:center;font-size:11px;font-weight:700;line-height:18px;background:var(--ink);color:var(--surface)}
-.follows{font-size:.82rem;white-space:nowrap;margin-left:.5em;text-decoration:none}
 .because{display:block;line-height:1.4;margin-top:.1rem}.because span{margin-left:.6em;white-space:nowrap}
 .mermaid{margin-top:.6rem}.mermaid pre,#commands pre{overflow-x:auto;background:var(--sunken);border-radius:4px;padding:.6rem .82rem;font-size:.82rem}
 .copy{float:right}

@@ -16,8 +16,6 @@ export interface Affected {
   readonly messages: number;
   /** The messages were not in a replica when they were lost. `node` is the one to which they were sent. */
   readonly isInFlight: boolean;
-  /** The nodes that still had any of the messages when they were lost; empty if none of them was traced. */
-  readonly holders: readonly string[];
   /** The cells of the lane that a loss stands for; empty for duplicates. */
   readonly cells: readonly TimelineCell[];
   /** The times at which a share of the messages came to the node, and left it, in order. */
@@ -71,13 +69,7 @@ function describeLoss(cells: readonly TimelineCell[], traces: readonly TracedSte
     if (came === undefined) return [];
     // A message is lost within its burst, even if a stale replica erases it later.
     const wentUs = Math.min(cells.at(-1)!.atUs, Math.max(firstUs, (own.at(-1) ?? came).timeUs));
-    const discards = own.filter(
-      (step) => step.record === 'copy_destroyed' && step.node !== node && step.timeUs < wentUs - SAME_LOSS_US,
-    );
-    const held = stored.filter(
-      (step) => !discards.some((end) => end.node === step.node && own.indexOf(end) > own.indexOf(step)),
-    );
-    return { cameUs: Math.min(Math.max(0, came.timeUs), wentUs), wentUs, held };
+    return { cameUs: Math.min(Math.max(0, came.timeUs), wentUs), wentUs };
   });
   return {
     outcome: 'lost',
@@ -86,7 +78,6 @@ function describeLoss(cells: readonly TimelineCell[], traces: readonly TracedSte
     isInFlight,
     cells,
     messages: cells.reduce((sum, { count }) => sum + count, 0),
-    holders: [...new Set(stays.flatMap(({ held }) => held.map((step) => step.node)))],
     ...sortStays(stays.length > 0 ? stays : cells.map(({ atUs }) => ({ cameUs: atUs, wentUs: atUs }))),
   };
 }
@@ -111,7 +102,6 @@ function describeDuplicates(
       node,
       messages,
       isInFlight: false,
-      holders: [],
       cells: [],
       ...sortStays(stays),
     },

@@ -11,7 +11,8 @@ import { getClusterAt, drawFrame } from './frame.ts';
 import { drawText } from './svg.ts';
 
 const WIDTH = 760;
-const FOOT = 52;
+const FOOT = 72;
+const CAPTION_COLUMNS = 84;
 /** Frames in a second. Equal frames that follow each other are one. */
 const RATE = 10;
 /** The last picture stays for so long before the replay begins again. */
@@ -81,5 +82,9 @@ function drawShot(replay: Replay, { top, bottom }: Edges, us: number, fromS: num
     formatMoment(Math.floor(us / 1_000_000)),
     'font-size="16" fill="var(--muted)"',
   );
-  return { fromS, drawing: `${cluster}${time}${drawText(66, bottom + 32, words, 'font-size="16"')}` };
+  const [first = '', second = '', more] = wrapLines(words, CAPTION_COLUMNS);
+  const caption = [first, more === undefined ? second : `${second} …`].map((line, nth) =>
+    drawText(66, bottom + 32 + 20 * nth, line, 'font-size="16"'),
+  );
+  return { fromS, drawing: `${cluster}${time}${caption.join('')}` };
 }

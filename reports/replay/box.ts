@@ -7,7 +7,7 @@ import { renderClusterFigure, PICTURE_WIDTH } from './cluster-picture.ts';
 import { getClusterAt, drawFrame } from './frame.ts';
 import { findEntryAt, type Replay } from './replay.ts';
 
-/** The time, what is true at that time, and the queues that the picture shows. */
+/** The time, the last key event before it, and the queues that the picture shows. */
 export function renderCaption(replay: Replay, us: number): Html {
   const [, words = ''] = findEntryAt(replay.captions, us) ?? [];
   return html`<time>${formatMoment(Math.floor(toSeconds(us)))}</time> ${markUpNames(words)}

@@ -1,13 +1,12 @@
 /** Makes the replay of a run from the data of its report. */
 import type { NodeState } from '../../sim/core/analysis/result/result.ts';
 import type { LinkCut, QueueLane, RunReport } from '../../sim/core/analysis/answer/index.ts';
-import { capitalise, formatNounWithNames, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatMoment, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { listNodeConditions } from './node-conditions.ts';
 import { REPLICA_WORDS } from '../data/replica-words.ts';
 import { buildClients } from './clients.ts';
 import { type NodeBox, arrangeBoxes, haveSameQueue, findNetworkParts } from './boxes.ts';
-import { buildCaptions } from './captions.ts';
-import type { Replay, ReplayLoss, ReplayNode, ReplaySpan, ReplayWait, PileEntry } from './replay.ts';
+import type { Replay, ReplayLoss, ReplayNode, ReplaySpan, PileEntry } from './replay.ts';
 import { type Affected, listAffectedMessages } from './affected.ts';
 import { planParts, chooseStills } from './moments.ts';
 import { NodePiles } from './piles.ts';
@@ -16,6 +15,7 @@ import { traceRoles } from './roles.ts';
 import { findSplits } from './splits.ts';
 import { covers, joinSpans, findPeriods } from './periods.ts';
 import { cutBursts, isInstant } from '../../sim/core/analysis/result/bursts.ts';
+import { stripCodes } from '../../sim/core/analysis/words/without-codes.ts';
 
 /** The picture adds up the messages of at most this many queues: the affected ones, and then the longest. */
 const QUEUES_MAX = 60;
@@ -23,6 +23,12 @@ const QUEUES_MAX = 60;
 const GRID = 160;
 /** The longest time that lost messages take to fall, if nothing else happens on their node. */
 const FALL_US = 1_000_000;
+/** Within this time, only damage replaces a step as the caption. */
+const STEP_SHOWN_US = 1_000_000;
+
+interface ReplayStall extends ReplaySpan {
+  readonly clients: readonly string[];
+}
 
 export function buildReplay(whole: RunReport): Replay {
   // The drain at the end of a run says nothing about the cluster, and may take minutes.
@@ -53,11 +59,29 @@ export function buildReplay(whole: RunReport): Replay {
     proxies: buildProxies(report),
     waits: splitWaits(stalls, report),
   };
-  const captions = buildCaptions(replay, report, lanes, boxes, splits);
+  const captions = listCaptions(report);
   const areRivals = (a: number, b: number): boolean => haveSameQueue(boxes[a]!, boxes[b]!, lanes);
   const { stills, worstUs } = chooseStills(replay, report.faults, stalls, areRivals);
   const parts = planParts(replay, captions, stills);
   return { ...replay, captions, stills, worstUs, parts };
+}
+
+/** A caption stays until the next key event, so it has the time of its own. */
+function listCaptions({ story: events, faults }: RunReport): Replay['captions'] {
+  const hidesStep = (us: number): boolean =>
+    faults.every(({ fromUs }) => fromUs !== us) &&
+    faults.some(({ fromUs }) => fromUs < us && us < fromUs + STEP_SHOWN_US);
+  const captions = events
+    .filter(
+      ({ timeUs, because }, nth) =>
+        because !== undefined || (timeUs !== events[nth - 1]?.timeUs && !hidesStep(timeUs)),
+    )
+    .map(({ timeUs, sentence, because }) => {
+      const steps = faults.filter(({ fromUs }) => fromUs === timeUs && !because).map(({ now }) => now);
+      const words = steps.join('. ') || stripCodes(sentence);
+      return [timeUs, `Key event at ${formatMoment(timeUs / 1_000_000)}: ${words}`] as const;
+    });
+  return [[0, 'No key event yet'], ...captions];
 }
 
 function describeSubject(queues: readonly string[], queueCount: number): string {
@@ -188,21 +212,12 @@ function collectLosses(
   report: RunReport,
 ): Omit<ReplayLoss, 'fallsUs'>[] {
   const own = affected.filter(({ outcome, node }) => outcome === 'lost' && nodes.includes(node));
-  const all = own.flatMap(({ cells, isInFlight, holders }) =>
-    cells.map((cell) => ({ ...cell, isInFlight, holders })),
-  );
-  return cutBursts(all, { faultsUs: report.faults.map(({ fromUs }) => fromUs) }).map((burst) => {
-    const holders = report.nodes.filter((node) => burst.cells.some((cell) => cell.holders.includes(node)));
-    const inFlight = burst.cells.filter(({ isInFlight }) => isInFlight).length;
-    return {
-      atUs: burst.toUs,
-      messages: burst.count,
-      isInFlight: inFlight === burst.cells.length,
-      ...(inFlight > 0 && inFlight < burst.cells.length && { isPartlyInFlight: true }),
-      ...(!isInstant(burst) && { steps: burst.cells.map(({ atUs, count }) => [atUs, count] as const) }),
-      ...((holders.length === 0 || holders.some((node) => !nodes.includes(node))) && { holders }),
-    };
-  });
+  const cells = own.flatMap((each) => each.cells);
+  return cutBursts(cells, { faultsUs: report.faults.map(({ fromUs }) => fromUs) }).map((burst) => ({
+    atUs: burst.toUs,
+    messages: burst.count,
+    ...(!isInstant(burst) && { steps: burst.cells.map(({ atUs, count }) => [atUs, count] as const) }),
+  }));
 }
 
 /** The messages have fallen before new ones come to the node. */
@@ -264,7 +279,7 @@ function keepCorners(pile: readonly PileEntry[]): PileEntry[] {
 }
 
 /** The stalls of the result that begin within the replay. */
-function selectStalls({ result, endUs }: RunReport): readonly Omit<ReplayWait, 'label'>[] {
+function selectStalls({ result, endUs }: RunReport): readonly ReplayStall[] {
   return result.standstills
     .map(({ from, until, clients }) => ({
       clients,
@@ -276,24 +291,15 @@ function selectStalls({ result, endUs }: RunReport): readonly Omit<ReplayWait, '
 
 /** The times within stalls at which their clients wait. A new range begins whenever the set of clients changes. */
 function splitWaits(
-  stalls: readonly Omit<ReplayWait, 'label'>[],
+  stalls: readonly ReplayStall[],
   { clientLanes, endUs }: RunReport,
-): readonly ReplayWait[] {
+): readonly ReplaySpan[] {
   const lanes = clientLanes.filter(({ name }) => stalls.some(({ clients }) => clients.includes(name)));
   return findPeriods([...stalls, ...lanes.flatMap(({ waits }) => waits)], endUs, (us) => {
     const stalled = new Set(stalls.flatMap((stall) => (covers(stall, us) ? stall.clients : [])));
-    const waiting = lanes.flatMap(({ name, kind, waits }) =>
-      waits
-        .filter((wait) => stalled.has(name) && covers(wait, us))
-        .map((wait) => ({ name, kind, wait: wait.kind })),
+    const waiting = lanes.filter(
+      ({ name, waits }) => stalled.has(name) && waits.some((wait) => covers(wait, us)),
     );
-    return waiting.length > 0 ? waiting : null;
-  }).map(({ fromUs, toUs, value }) => {
-    const clients = value.map(({ name }) => name);
-    const [noun = 'client', otherNoun] = new Set(value.map(({ kind }) => kind));
-    const [state = 'stalled', otherState] = new Set(value.map(({ wait }) => wait));
-    const who = capitalise(formatNounWithNames(otherNoun === undefined ? noun : 'client', clients));
-    const label = `${who} ${clients.length === 1 ? 'is' : 'are'} ${otherState === undefined ? state : 'stalled'}`;
-    return { fromUs, toUs, clients, label };
-  });
+    return waiting.length > 0 ? waiting.map(({ name }) => name) : null;
+  }).map(({ fromUs, toUs }) => ({ fromUs, toUs }));
 }

@@ -18,17 +18,11 @@ export function listNodeConditions(report: RunReport): readonly NodeCondition[] 
     return findPeriods(own, endUs, (us) => listPartitioned(members, own, us));
   });
   const findQuorumLosses = (node: string): readonly ReportSpan[] =>
-    queueLanes.flatMap(({ majorities = [], states }) =>
-      majorities
-        .filter(({ members, withMajority }) => members.includes(node) && !withMajority.includes(node))
-        .filter(({ stopped = [] }) => !stopped.includes(node))
-        .flatMap(({ fromUs, toUs }) =>
-          states.map((state) => ({
-            fromUs: Math.max(fromUs, state.fromUs),
-            toUs: Math.min(toUs, state.toUs),
-          })),
-        )
-        .filter(({ fromUs, toUs }) => fromUs < toUs),
+    queueLanes.flatMap(({ majorities = [] }) =>
+      majorities.filter(
+        ({ members, withMajority, stopped = [] }) =>
+          members.includes(node) && ![...withMajority, ...stopped].includes(node),
+      ),
     );
   return [
     ...stops,

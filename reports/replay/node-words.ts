@@ -20,6 +20,7 @@ export function formatRole(
   return {
     // With several queues, "leader" on two nodes would read as a split-brain.
     leader: queues.length > 1 ? 'has leaders' : 'leader',
+    stale_leader: 'stale leader',
     replica: replicaWord,
     voter: 'in election',
     no_leader: 'no leader',

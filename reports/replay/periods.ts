@@ -6,7 +6,7 @@ export function covers({ fromUs, toUs }: ReplaySpan, us: number): boolean {
 }
 
 /** The times before `endUs` at which one of the ranges begins or ends, in order, beginning with 0. */
-export function listChangeTimes(ranges: readonly ReplaySpan[], endUs: number): readonly number[] {
+function listChangeTimes(ranges: readonly ReplaySpan[], endUs: number): readonly number[] {
   const times = new Set([0, ...ranges.flatMap(({ fromUs, toUs }) => [fromUs, toUs])]);
   return [...times].filter((us) => us < endUs).toSorted((a, b) => a - b);
 }

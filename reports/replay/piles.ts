@@ -2,7 +2,7 @@
 import type { Pile, QueueLane, RunReport } from '../../sim/core/analysis/answer/index.ts';
 import { findEntryAt } from './replay.ts';
 import { type Affected, countHeld } from './affected.ts';
-import { listLeadersAt } from './roles.ts';
+import { existsAt, listLeadersAt } from './roles.ts';
 
 export class NodePiles {
   private readonly piles: ReadonlyMap<string, Pile>;
@@ -35,11 +35,10 @@ export class NodePiles {
   }
 
   private on(lane: QueueLane, node: string, us: number): number {
-    const exists = lane.states.some(({ fromUs, toUs }) => fromUs <= us && us < toUs);
-    if (!exists) return 0;
+    if (!existsAt(lane, us)) return 0;
     if (leadsAt(lane, node, us)) return this.atLeader(lane.queue, node, us);
     const mirror = lane.mirrors.find((span) => span.node === node && span.fromUs <= us && us < span.toUs);
-    if (mirror === undefined) return this.inStream(lane, node, us) ?? this.leftOn(lane, node, us);
+    if (mirror === undefined) return this.leftOn(lane, node, us);
     if (!mirror.synchronised) return 0;
     const leaders = listLeadersAt(lane, us);
     const leader = mirror.leader ?? leaders.at(-1);
@@ -52,14 +51,6 @@ export class NodePiles {
     );
     const sinceUs = mirror.isUnreachable === true ? mirror.fromUs : Math.max(mirror.fromUs, leaderGoneUs);
     return this.before(lane, node, sinceUs);
-  }
-
-  /** No record says when a stream's replica follows its leader again. It does once both are in the majority. */
-  private inStream(lane: QueueLane, node: string, us: number): number | undefined {
-    if (lane.type !== 'stream') return undefined;
-    const side = lane.majorities?.find(({ fromUs, toUs }) => fromUs <= us && us < toUs)?.withMajority ?? [];
-    const leader = listLeadersAt(lane, us).findLast((each) => side.includes(each));
-    return leader !== undefined && side.includes(node) ? this.atLeader(lane.queue, leader, us) : undefined;
   }
 
   /** The messages of a replica just before this time. */

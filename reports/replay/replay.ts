@@ -10,7 +10,6 @@ import type {
 } from '../../sim/core/analysis/answer/index.ts';
 import type { NodeState } from '../../sim/core/analysis/result/result.ts';
 import type { NodeCondition } from './node-conditions.ts';
-import type { CaptionClaim } from './claims.ts';
 import type { StoredVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
 
 export interface ReplaySpan {
@@ -28,18 +27,20 @@ export interface ReplayLoss {
   readonly fallsUs: number;
   /** For a burst that takes time: how many of the messages went at each moment. */
   readonly steps?: readonly (readonly [atUs: number, messages: number])[];
-  /** The nodes that had stored the messages, if any of them is outside this box. Empty if they are not known. */
-  readonly holders?: readonly string[];
-  /** All or some of the messages only passed through the node, and were never stored. */
-  readonly isInFlight?: boolean;
-  readonly isPartlyInFlight?: boolean;
 }
 
 /**
  * The role of a node in the queues. `none`: the node has no replica. `voter`: its quorum queue has a majority,
  * but no leader yet. `no_majority`: the node cannot reach a majority. `no_leader`: its queue has no leader.
  */
-export type ShownRole = 'leader' | 'replica' | 'voter' | 'no_majority' | 'no_leader' | 'none';
+export type ShownRole =
+  | 'leader'
+  | 'stale_leader'
+  | 'replica'
+  | 'voter'
+  | 'no_majority'
+  | 'no_leader'
+  | 'none';
 
 /** A node, or several nodes with the same fate, which are one box of the picture. */
 export interface ReplayNode {
@@ -82,12 +83,6 @@ export interface ReplayProxy {
   readonly states: readonly (readonly [fromUs: number, problem: string])[];
 }
 
-/** Clients that all wait throughout the range. Only long waits are shown. */
-export interface ReplayWait extends ReplaySpan {
-  readonly clients: readonly string[];
-  readonly label: string;
-}
-
 export interface ReplayStill {
   readonly atUs: number;
   /** The name of the picture on its button, such as `Before`. */
@@ -111,9 +106,10 @@ export interface Replay {
   readonly links: readonly ReplayLink[];
   readonly clients: readonly ReplayClient[];
   readonly proxies: readonly ReplayProxy[];
-  readonly waits: readonly ReplayWait[];
-  /** Each caption is true up to the next one. */
-  readonly captions: readonly (readonly [fromUs: number, words: string, claim: CaptionClaim])[];
+  /** The times within stalls at which their clients wait. */
+  readonly waits: readonly ReplaySpan[];
+  /** The key events. */
+  readonly captions: readonly (readonly [fromUs: number, words: string])[];
   /** Up to three pictures that summarise the run. */
   readonly stills: readonly ReplayStill[];
   /** The moment with which the page begins: that of one of the stills. */

@@ -4,7 +4,14 @@ import type { ReplayNode, ReplaySpan, ShownRole } from './replay.ts';
 import { covers, findPeriods } from './periods.ts';
 
 /** A box with several roles shows the first of these. */
-const ROLES: readonly ShownRole[] = ['leader', 'no_majority', 'no_leader', 'voter', 'replica'];
+const ROLES: readonly ShownRole[] = [
+  'leader',
+  'stale_leader',
+  'no_majority',
+  'no_leader',
+  'voter',
+  'replica',
+];
 
 export function traceRoles(
   nodes: readonly string[],
@@ -18,7 +25,7 @@ export function traceRoles(
   return findPeriods(lanes.flatMap(listSpans), endUs, roleAt).map(({ fromUs, value }) => [fromUs, value]);
 }
 
-export function listSpans({ leaders, mirrors, states, majorities = [] }: QueueLane): readonly ReplaySpan[] {
+function listSpans({ leaders, mirrors, states, majorities = [] }: QueueLane): readonly ReplaySpan[] {
   return [...leaders, ...mirrors, ...states, ...majorities];
 }
 
@@ -27,7 +34,7 @@ export function existsAt({ states }: QueueLane, us: number): boolean {
 }
 
 export function listLeadersAt({ leaders }: QueueLane, us: number): readonly string[] {
-  return [...new Set(leaders.filter((span) => covers(span, us)).map(({ node }) => node))];
+  return leaders.filter((span) => !span.isStale && covers(span, us)).map(({ node }) => node);
 }
 
 function findRole(lane: QueueLane, nodes: readonly string[], us: number): ShownRole {
@@ -35,6 +42,7 @@ function findRole(lane: QueueLane, nodes: readonly string[], us: number): ShownR
   const isOwn = (node: string): boolean => nodes.includes(node);
   const leaders = listLeadersAt(lane, us);
   if (leaders.some(isOwn)) return 'leader';
+  if (lane.leaders.some((span) => isOwn(span.node) && covers(span, us))) return 'stale_leader';
   const follows = lane.mirrors.filter((span) => isOwn(span.node) && covers(span, us));
   const majority = lane.majorities?.find((span) => covers(span, us));
   if (majority?.members.some((node) => isOwn(node) && !majority.stopped?.includes(node)) === true) {

@@ -34,16 +34,11 @@ export function renderKeyEvents(report: RunReport, links: PageLinks): Html {
 }
 
 function renderKeyEvent(step: TimelineStep, index: number, links: PageLinks, words: GlossaryExplainer): Html {
-  const { timeUs, sentence, follows, because } = step;
+  const { timeUs, sentence, because } = step;
   return html`<li id="step-${index + 1}">
     <span class="pin" aria-hidden="true">${index + 1}</span>${renderMomentLink(links, timeUs)}
     <span
       >${words.in(sentence)}${
-        follows !== null &&
-        html` <a class="follows" href="#step-${follows + 1}" title="caused by event ${follows + 1}"
-          ><span class="unseen">caused by event</span><span aria-hidden="true">←</span>${follows + 1}</a
-        >`
-      }${
         because !== undefined &&
         html`<small class="because"
           >${markUpNames(because.sentence, linkCitations)}

@@ -1,5 +1,5 @@
 /**
- * Writes the timeline as a Mermaid flowchart, with a box for each step and arrows from causes to effects. Mermaid has
+ * Writes the timeline as a Mermaid flowchart, with a box for each step, in order of time. Mermaid has
  * no escape character, only entities such as `#quot;` or `#59;`. It also finds comments, directives and ends of
  * statements inside quoted labels. So all characters except the plainest are written as entities. A label that begins
  * like a list or a numbered item would be read as Markdown; the time at the beginning prevents this.
@@ -10,8 +10,6 @@ import { toPrintableLabel } from '../page/markup.ts';
 export interface DiagramStep {
   readonly timeUs: number;
   readonly sentence: string;
-  /** The index of the step that caused this one; null if there is none. */
-  readonly follows: number | null;
   readonly because?: { readonly rule: string };
 }
 
@@ -21,10 +19,9 @@ export function formatMermaidTimeline(steps: readonly DiagramStep[]): string {
     const [open, close] = because === undefined ? ['["', '"]'] : ['(["', '"])'];
     return `  s${index + 1}${open}${formatTime(timeUs)}: ${escapeMermaid(sentence + why)}${close}`;
   });
-  const arrows = steps.flatMap(({ follows }, index) =>
-    follows === null ? [] : [`  s${follows + 1} --> s${index + 1}`],
-  );
-  return ['flowchart TD', ...boxes, ...arrows].join('\n');
+  // A plain line, because an arrow would claim a cause.
+  const lines = steps.slice(1).map((_, index) => `  s${index + 1} --- s${index + 2}`);
+  return ['flowchart TD', ...boxes, ...lines].join('\n');
 }
 
 /** A colon needs an entity unless a space follows, because `fa:fa-car` would become a picture. */

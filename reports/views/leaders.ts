@@ -22,14 +22,11 @@ export function listLeaderships(
   const lanes = queueLanes.slice(0, LED_QUEUES_MAX);
   const changes = lanes.flatMap(({ leaders }) => leaders);
   return findPeriods(changes, endUs, (us) => {
-    const led = lanes.flatMap(({ queue, type, leaders }) => {
-      const now = leaders.filter((span) => covers(span, us));
-      const own = now.find((span) => span.node === node);
-      if (own === undefined) return [];
-      const rivals = now.filter((span) => span.node !== node);
-      // A replaced Raft or stream leader commits nothing, although it may not know yet.
-      const isStale = type !== 'classic' && rivals.some(({ fromUs }) => fromUs > own.fromUs);
-      return [{ queue, isStale, isSplitBrain: type === 'classic' && rivals.length > 0 }];
+    const led = lanes.flatMap(({ queue, leaders }) => {
+      const own = leaders.find((span) => span.node === node && covers(span, us));
+      return own === undefined
+        ? []
+        : { queue, isStale: own.isStale, isSplitBrain: (own.view?.length ?? 0) > 0 };
     });
     if (led.length === 0) return null;
     const split = led.filter(({ isSplitBrain }) => isSplitBrain);

@@ -76,7 +76,7 @@ function describeNodes({ nodeLanes }: ChartData, us: number): MomentValues {
 /** The leaders of each queue. In a split cluster, a queue has one for each side. */
 function describeLeaders({ queueLanes }: ChartData, us: number): MomentValues {
   return queueLanes.map(({ queue, leaders, states }) => {
-    const now = leaders.filter(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
+    const now = leaders.filter(({ fromUs, toUs, isStale }) => !isStale && fromUs <= us && us <= toUs);
     const names = [...new Set(now.map(({ node }) => node))];
     const state = findSpanAt(states, us)?.state ?? 'running';
     const led = names.length === 0 ? 'none' : names.join(' and ');

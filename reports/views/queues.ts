@@ -89,11 +89,7 @@ function renderQueuesTable({ queueLanes }: RunReport): Html {
     'Leaders, replicas and states of queues',
     ['Queue', 'Role or state', 'Node', 'From', 'To'],
     queueLanes.flatMap((lane) => [
-      ...lane.leaders.map((span) => {
-        const leader =
-          span.view === undefined ? 'leader' : `leader according to ${span.view.join(', ') || 'no node'}`;
-        return row(lane, leader, span.node, span);
-      }),
+      ...lane.leaders.map((span) => row(lane, describeLeadership(span)[0]!, span.node, span)),
       ...lane.mirrors.map((span) => row(lane, describeReplica(lane, span), span.node, span)),
       ...lane.states.map((span) => row(lane, span.state, '', span)),
     ]),
@@ -118,7 +114,6 @@ function listReplicaSpans(lane: QueueLane, node: string, scene: ChartScene, topP
   const leading = lane.leaders.filter((span) => span.node === node);
   const mirrors = lane.mirrors
     .filter((span) => span.node === node)
-    .flatMap((span) => subtractSpans(span, leading))
     .map((span) => {
       const words = [describeReplica(lane, span), `${word}, ${syncWord(span)}`];
       const short = isInSync(span) ? [word] : [syncWord(span)];
@@ -129,28 +124,9 @@ function listReplicaSpans(lane: QueueLane, node: string, scene: ChartScene, topP
     ...span,
     ...box,
     fill: span.view?.length === 0 ? UNREADABLE_FILL : LEADER_FILL,
-    label: chooseLabel(scene, span, [...describeLeadership(span), 'leader']),
+    label: chooseLabel(scene, span, describeLeadership(span)),
   }));
   return [...mirrors, ...leaders];
-}
-
-/**
- * The parts of `span` that no span in `covers` covers. A partitioned node may still regard itself as leader of a
- * quorum queue, while the other nodes regard it as a follower. The line of the node then shows the leader.
- */
-function subtractSpans<Span extends TimeRange>(span: Span, covers: readonly TimeRange[]): Span[] {
-  return covers.reduce<Span[]>(
-    (parts, cover) =>
-      parts.flatMap((part) =>
-        cover.toUs <= part.fromUs || cover.fromUs >= part.toUs
-          ? [part]
-          : [
-              { ...part, toUs: cover.fromUs },
-              { ...part, fromUs: cover.toUs },
-            ].filter(({ fromUs, toUs }) => toUs > fromUs),
-      ),
-    [span],
-  );
 }
 
 /** True if the replica has the leader's messages, and receives new ones. */
@@ -163,11 +139,12 @@ function syncWord({ synchronised, isUnreachable }: MirrorLaneSpan): string {
   return synchronised ? 'synchronised' : 'not synchronised';
 }
 
-function describeLeadership({ view }: LeaderLaneSpan): readonly string[] {
-  if (view === undefined) return [];
+/** The longest form first. */
+function describeLeadership({ view, isStale }: LeaderLaneSpan): readonly string[] {
+  if (view === undefined) return isStale ? ['stale leader', 'stale'] : ['leader'];
   return view.length === 0
-    ? ['leader, but unknown to every node', 'orphaned']
-    : [`leader according to ${list(view)}`];
+    ? ['leader, but no longer in the metadata', 'orphaned']
+    : [`leader according to ${list(view)}`, 'leader'];
 }
 
 function listStateSpans(scene: ChartScene, lane: QueueLane, topPx: number): LaneSpan[] {

@@ -102,12 +102,3 @@ chaos: [{ at: 2s, kill: a }]`);
     { claim: 'lane: duplicated' },
   ]);
 });
-
-test('the replay names every node that held the lost messages', () => {
-  const { report } = record(`
-policies: [{ name: ha, pattern: mail, definition: { ha-mode: nodes, ha-params: [rabbit@a, rabbit@c] } }]
-queues: [{ name: mail, declare_on: a }]
-workloads: [{ name: web, publish: { routing_key: mail, via: b, messages: 3, confirms: true, persistent: false } }]
-chaos: [{ at: 5s, kill: [a, c], for: 1s }]`);
-  expect(JSON.stringify(buildReplay(report).captions)).toContain('3 messages held by a and c are lost');
-});

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { chartStalls } from '../../reports/views/stall-data.ts';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
-import { findEntryAt, type Replay, type ReplayNode } from '../../reports/replay/replay.ts';
+import { findEntryAt, isWithin, type Replay, type ReplayNode } from '../../reports/replay/replay.ts';
 import { getRoleAt } from '../../reports/replay/node-words.ts';
 import type { QueueLane } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import { loadFile, loadText } from '../../sim/core/scenario/load.ts';
@@ -10,6 +10,7 @@ import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { openTrace } from './page.ts';
 import { checkPictures } from './pictures.ts';
+import { listAffectedMessages } from '../../reports/replay/affected.ts';
 
 const S = 1_000_000;
 
@@ -55,8 +56,6 @@ describe('the leader of a quorum queue loses power', () => {
   );
   const lane = report.queueLanes[0]!;
   const electedUs = lane.leaders[1]!.fromUs;
-  const checkCaption = (caption: Replay['captions'][number]) =>
-    withReplay({ captions: [...replay.captions.filter(([us]) => us < caption[0]), caption] });
 
   test('the pictures are true', () => {
     expect(withReplay({})).toEqual([]);
@@ -73,21 +72,17 @@ describe('the leader of a quorum queue loses power', () => {
         ],
       }),
     ).toContain('frame: north has the role no_majority');
-    expect(checkCaption([20 * S, 'Too few members.', { kind: 'no_majority', queues: ['invoices'] }])).toEqual(
-      ['caption: Too few members.'],
-    );
   });
 
-  test('the worst moment lies within the wait that its caption names', () => {
-    expect(captionAt(replay.worstUs)).toBe('Clients "till" and "books" are stalled.');
+  test('the worst moment lies within the wait', () => {
+    for (const { waits } of replay.clients) expect(isWithin(waits, replay.worstUs)).toBe(true);
     expect(withReplay({ worstUs: 45 * S })).toEqual(['the worst moment is 45 s']);
   });
 
-  test('a caption ends with its fact', () => {
-    expect(captionAt(60 * S)).not.toContain('stalled');
-    expect(checkCaption([30 * S, 'till waits.', { kind: 'wait', clients: ['till'] }])).toEqual([
-      'caption: till waits.',
-    ]);
+  test('the caption is the last key event, with its own time', () => {
+    expect(captionAt(10 * S)).toBe('No key event yet');
+    expect(captionAt(21 * S)).toMatch(/^Key event at 0:20: east .*power/);
+    expect(captionAt(electedUs)).toContain(report.story.find(({ timeUs }) => timeUs === electedUs)!.sentence);
   });
 
   test('a dead node does not get the backlog of the new leader', () => {
@@ -120,20 +115,14 @@ describe('the leader of a quorum queue loses power', () => {
 });
 
 describe('the leader of a quorum queue is partitioned from the majority', () => {
-  const { report, replay, withReplay, checkLane, captionAt } = drawPictures(
+  const { report, replay, withReplay, checkLane } = drawPictures(
     loadFile('scenarios/partitions/quorum-leader-in-minority.yaml')[0]!,
   );
 
-  test('only the new leader can confirm', () => {
+  test('the old leader is drawn as stale', () => {
     expect(withReplay({})).toEqual([]);
-    expect(captionAt(30 * S)).toMatch(/both claim to lead "orders", but rabbit1 cannot confirm/);
-    const captions = replay.captions.map(([us, words, claim]): Replay['captions'][number] =>
-      claim.kind === 'several_leaders'
-        ? [us, 'Neither side confirms.', { ...claim, unable: claim.nodes }]
-        : [us, words, claim],
-    );
-    expect(withReplay({ captions })).toEqual(['caption: Neither side confirms.']);
-    expect(checkLane({ cannotConfirm: [] })).toEqual(['chart of orders: rabbit1 can confirm']);
+    const roles = replay.nodes.map((node) => getRoleAt(node, 30 * S));
+    expect(roles.toSorted()).toEqual(['leader', 'replica', 'stale_leader']);
   });
 
   test('a follower that hears no leader is not charted as synchronised', () => {
@@ -149,7 +138,9 @@ test.each(['quorum', 'stream'])(
       '[{ at: 20s, kill: north }, { at: 20s, kill: west }]',
       `type: ${type}`,
     );
-    expect(findEntryAt(replay.captions, 21 * S)![2]).toEqual({ kind: 'no_majority', queues: ['invoices'] });
+    expect(replay.nodes.find(({ name }) => name === 'east')!.conditions).toMatchObject([
+      { kind: 'no quorum', fromUs: 20 * S },
+    ]);
     expect(withReplay({})).toEqual([]);
   },
 );
@@ -165,14 +156,16 @@ test('a removed member is no follower, and no longer counts for the majority', (
 });
 
 test('stopped members are no followers, and cost the majority until they start again', () => {
-  const { report, replay, withReplay } = picturesWith(
+  const { report, withReplay } = picturesWith(
     '[{ at: 10s, stop_member: { queue: invoices, on: west }, for: 20s }, { at: 20s, kill: north }]',
   );
   const { mirrors } = report.queueLanes[0]!;
   expect(
     mirrors.filter(({ node, fromUs, toUs }) => node === 'west' && fromUs < 25 * S && toUs > 11 * S),
   ).toEqual([]);
-  expect(findEntryAt(replay.captions, 21 * S)![2].kind).toBe('no_majority');
+  expect(report.queueLanes[0]!.majorities).toContainEqual(
+    expect.objectContaining({ fromUs: 20 * S, withMajority: [] }),
+  );
   expect(report.queueLanes[0]!.majorities!.at(-1)!.withMajority).toEqual(['east', 'west']);
   expect(withReplay({})).toEqual([]);
 });
@@ -231,7 +224,8 @@ describe('a rolling restart takes down the node of a classic queue, and then tha
     ];
     expect(times.length).toBeGreaterThan(10);
     expect(times.filter((us) => us < down.fromUs - S || us > down.toUs)).toEqual([]);
-    expect(replay.nodes.flatMap(({ losses }) => losses)).toMatchObject([{ isInFlight: true }]);
+    expect(replay.nodes.flatMap(({ losses }) => losses)).toHaveLength(1);
+    expect(listAffectedMessages(report)).toMatchObject([{ isInFlight: true }]);
     expect(claims({})).toEqual([]);
   });
 });
@@ -288,7 +282,7 @@ workloads:
   expect(times.length - during.length).toBeLessThanOrEqual(1);
 });
 
-test('a superseded writer that is elected again before it has stepped down can confirm from then on', () => {
+test('a superseded writer that is elected again before it has stepped down leads from then on', () => {
   const text = `name: pictures
 rabbitmq: "4.0"
 seed: 45
@@ -302,13 +296,14 @@ workloads:
 chaos: [{ at: 15s, partition: [[mq1], [mq2, mq3]], for: 90s }]
 `;
   const { report, claims } = drawPictures(loadText('pictures.yaml', text)[0]!);
-  const { leaders, cannotConfirm = [] } = report.queueLanes[0]!;
-  const listAt = (spans: typeof cannotConfirm, us: number) =>
+  const { leaders } = report.queueLanes[0]!;
+  const stale = leaders.filter(({ isStale }) => isStale);
+  const listAt = (spans: typeof leaders, us: number) =>
     spans
       .filter(({ fromUs, toUs }) => fromUs <= us && us < toUs)
       .map(({ node }) => node)
       .toSorted();
-  expect([60 * S, 120 * S].map((us) => [listAt(leaders, us), listAt(cannotConfirm, us)])).toEqual([
+  expect([60 * S, 120 * S].map((us) => [listAt(leaders, us), listAt(stale, us)])).toEqual([
     [['mq1', 'mq2'], ['mq1']],
     [['mq1'], []],
   ]);

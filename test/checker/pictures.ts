@@ -11,7 +11,6 @@ import type {
 } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import type { simulate } from '../../sim/core/engine/simulate.ts';
-import { captionViolations } from './pictures/captions.ts';
 import { fateViolations, frameViolations, worstMomentViolations } from './pictures/frames.ts';
 import { type ReportLanes, laneViolations } from './pictures/lanes.ts';
 import { Truth, type PictureViolation } from './pictures/truth.ts';
@@ -39,9 +38,7 @@ export function checkPictures(
   const { replay = buildReplay(report), lanes = report, timelines = report.timelines } = drawn;
   const violations = [
     ...laneViolations(lanes, truth),
-    ...(truth.isDrawnInFull(replay.queues)
-      ? [...captionViolations(replay, truth), ...frameViolations(replay, truth)]
-      : []),
+    ...(truth.isDrawnInFull(replay.queues) ? frameViolations(replay, truth) : []),
     ...worstMomentViolations(replay, truth),
     ...fateViolations(replay, timelines, truth),
     ...checkSides(drawn.moments ?? report.clusterMoments, truth),

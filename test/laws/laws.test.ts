@@ -82,6 +82,9 @@ chaos:
   - { at: 3s, kill: oak, for: 15s }
   - { at: 8s, rabbitmqctl: forget_cluster_node rabbit@oak, on: ash }
 `);
-  expect(trial.recording.run.history.queue('mails').leavers).toHaveLength(1);
-  expect(applyLaws(trial, ['witnessed']).violations).toEqual([]);
+  expect(trial.report.queueLanes[0]!.majorities!.at(-1)).toMatchObject({
+    members: ['ash'],
+    withMajority: ['ash'],
+  });
+  expect(applyLaws(trial, ['witnessed', 'live']).violations).toEqual([]);
 });

@@ -10,12 +10,14 @@ import { checkSound } from './sound.ts';
 import type { AnswerTrial } from './trial.ts';
 import { checkObservedCounts } from './observed-counts.ts';
 import { checkWitnessed } from './witnessed.ts';
+import { checkLiveStates } from './live/live.ts';
 
 export const answerLaws: Readonly<Record<string, AnswerLaw>> = {
   complete: checkComplete,
   sound: checkSound,
   observed: joinLaws(checkObservedWaits, checkObservedCounts, checkDrawnWaits),
   witnessed: checkWitnessed,
+  live: checkLiveStates,
   settled: checkSettled,
   equivalent: checkEquivalent,
 };

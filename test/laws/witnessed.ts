@@ -13,9 +13,6 @@ import { checkKeyEventCauses } from './key-event-causes.ts';
 import type { AnswerLaw } from './law.ts';
 import type { AnswerTrial } from './trial.ts';
 
-/** Replicas that one fault takes down lose their copies within this time. */
-const SAME_FAULT_US = 3_000_000;
-
 export const checkWitnessed: AnswerLaw = (trial) => {
   const { scenario, recording, report } = trial;
   const { chain } = recording.run.result.answer;
@@ -28,7 +25,6 @@ export const checkWitnessed: AnswerLaw = (trial) => {
     ...checkFollowers(trial),
     ...checkLosses(trial),
     ...checkPlaces(trial),
-    ...checkHolders(trial),
     ...checkQuorumBadges(trial),
     ...checkKeyEventCauses(trial),
     ...checkLostQuorum(trial),
@@ -113,29 +109,6 @@ function* checkPlaces({ recording, report }: AnswerTrial): Generator<Violation> 
         claim: `replay: ${count} lost on ${node}`,
         problem: `the ${stray.count} from ${stray.example} on were not all there`,
       };
-  }
-}
-
-/** A further holder of lost messages still had one of them when they were lost. */
-function* checkHolders({ recording, report }: AnswerTrial): Generator<Violation> {
-  for (const { queue, node, holders, cells } of listAffectedMessages(report)) {
-    const examples = new Set(cells.map(({ example }) => example));
-    const unhandled = recording.copies.filter(
-      (copy) =>
-        copy.queue === queue &&
-        ((copy.handledUs === null && copy.drains === 0) || examples.has(formatId(copy.message))),
-    );
-    for (const holder of holders.filter((each) => each !== node)) {
-      const lostUs = cells[0]!.atUs;
-      const wasHeld = ({ storedOn, destroyedOn }: TrackedCopy): boolean =>
-        storedOn.includes(holder) && (destroyedOn.get(holder) ?? Infinity) >= lostUs - SAME_FAULT_US;
-      if (!unhandled.some(wasHeld))
-        yield {
-          kind: 'former holder',
-          claim: `replay: ${holder} held lost messages of ${queue}`,
-          problem: `it had none at ${seconds(lostUs)}`,
-        };
-    }
   }
 }
 

@@ -115,18 +115,6 @@ chaos: [{ at: 2s, partition: [a], for: 40s }, { at: 30s, rabbitmqctl: stop_app, 
   expect(result.causes.map(({ hazard }) => hazard)).toEqual(['HAZ-10']);
 });
 
-test('a caption gives a group of nodes a state only while all of them have it', () => {
-  const report = simulateLawful(`nodes: [a, b, c, d, e, f, g]
-chaos: [{ at: 1s, rolling_restart: [a, b, c, d, e, f, g], downtime: 2s, pause: 3s }]`);
-  const claims = buildReplay(report).captions.flatMap(([us, , claim]) =>
-    claim.kind === 'node_state' ? { us, ...claim } : [],
-  );
-  expect(claims.some(({ nodes }) => nodes.length > 1)).toBe(true);
-  for (const { us, nodes, state } of claims)
-    for (const { spans } of report.nodeLanes.filter(({ node }) => nodes.includes(node)))
-      expect(spans.findLast(({ fromUs }) => fromUs <= us)!.state).toBe(state);
-});
-
 test('parked messages are shown on the consumer that parked them', () => {
   const { timelines } = simulateLawful(`nodes: [a]
 queues: [{ name: bills }]

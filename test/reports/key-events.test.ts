@@ -1,30 +1,28 @@
-/** Promise: the timeline leads from causes to effects. Its Mermaid text stays valid with any names in it. */
+/** Promise: the Mermaid text of the key events stays valid with any names in it. */
 import { describe, expect, test } from 'vitest';
 import { formatMermaidTimeline } from '../../reports/sections/mermaid-timeline.ts';
 import { type PageLocation, formatMomentFragment, parsePlace } from '../../reports/trace/place.ts';
 import { HOSTILE } from './variants.ts';
 
 describe('the story as a Mermaid diagram', () => {
-  test('the Mermaid diagram has a box for each line of the story, and an arrow from its cause', () => {
+  test('the Mermaid diagram has a box for each line of the story, in order of time', () => {
     const because = { hazard: 'HAZ-8', rule: 'PAR-26', sentence: '', message: 'shop-1' };
     expect(
       formatMermaidTimeline([
-        { timeUs: 1_000_000, sentence: 'kill: rabbit1', follows: null },
-        { timeUs: 2_000_000, sentence: 'lost', follows: 0, because },
+        { timeUs: 1_000_000, sentence: 'kill: rabbit1' },
+        { timeUs: 2_000_000, sentence: 'lost', because },
       ]),
-    ).toBe('flowchart TD\n  s1["0:01.000: kill: rabbit1"]\n  s2(["0:02.000: lost (PAR-26)"])\n  s1 --> s2');
+    ).toBe('flowchart TD\n  s1["0:01.000: kill: rabbit1"]\n  s2(["0:02.000: lost (PAR-26)"])\n  s1 --- s2');
   });
 
   test('hostile text cannot leave its box of the Mermaid diagram', () => {
-    const [, box] = formatMermaidTimeline([
-      { timeUs: 0, sentence: `${HOSTILE}\n"]; click s1`, follows: null },
-    ]).split('\n');
+    const [, box] = formatMermaidTimeline([{ timeUs: 0, sentence: `${HOSTILE}\n"]; click s1` }]).split('\n');
     expect(box).toMatch(/^ {2}s1\["[^"<>`]*"\]$/);
   });
 
   test('the Mermaid diagram escapes all characters with a meaning in Mermaid', () => {
     const sentence = 'x; y %%{init:{}}%% fa:fa-car -->|z| & $$a$$ @{b}';
-    const [, box = ''] = formatMermaidTimeline([{ timeUs: 0, sentence, follows: null }]).split('\n');
+    const [, box = ''] = formatMermaidTimeline([{ timeUs: 0, sentence }]).split('\n');
     expect(box.replaceAll(/#\d+;/g, '').slice('  s1["0:00.000: '.length, -2)).not.toMatch(/[;%{}:>|&$@#]/);
   });
 });

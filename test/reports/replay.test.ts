@@ -57,9 +57,7 @@ describe('pictures of a split brain with autoheal', () => {
     expect(split!.match(/>leader</g)).toHaveLength(2);
     expect(split).toContain('>partition<');
     expect(after).toContain(`>${lost} lost<`);
-    expect(replay.captions.map(([, words]) => words)).toContain(
-      `${lost} messages held only by rabbit1 are lost.`,
-    );
+    expect(replay.captions.map(([, words]) => words).join()).toMatch(new RegExp(`${lost} [^:]*are lost`));
   });
 
   test('a frame of the replay is the same for the same moment, and the loss has more than a second', () => {
@@ -94,7 +92,7 @@ settle: 5s
   expect(now).toContain('>no quorum<');
   expect(now).not.toContain('>leader<');
   expect(now).not.toContain(' lost<');
-  expect(replay.waits.map(({ label }) => label)).toEqual(['Publisher "shop" is stalled']);
+  expect(now).toContain('>stalled<');
 });
 
 test('nodes with the same fate share one box of the picture', () => {

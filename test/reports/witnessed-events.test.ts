@@ -16,7 +16,7 @@ function simulateWitnessed(text: string) {
 const MIRRORED = `queues: [{ name: bills, declare_on: a }]
 policies: [{ name: ha, pattern: bills, definition: { ha-mode: all } }]`;
 
-test('a wait between two periods with a full queue follows from its own cause', () => {
+test('a wait between two periods with a full queue is dated by its own beginning', () => {
   const { story: events, alarms } = simulateWitnessed(`
 queues: [{ name: bills, arguments: { x-max-length: 2, x-overflow: reject-publish } }]
 workloads:
@@ -27,14 +27,14 @@ chaos:
   - { at: 25s, rabbitmqctl: set_vm_memory_high_watermark 0, on: c }
   - { at: 40s, rabbitmqctl: set_vm_memory_high_watermark 0.6, on: c }`);
   const wait = events.findLast(({ sentence }) => sentence.includes('no confirms'))!;
-  expect(events[wait.follows!]!.timeUs).toBeGreaterThanOrEqual(alarms[0]!.fromUs);
+  expect(Math.abs(wait.timeUs - alarms[0]!.fromUs)).toBeLessThan(1_000_000);
 });
 
 test('mirrors that discarded their copies earlier do not hold lost messages', () => {
   const report = simulateWitnessed(`${MIRRORED}
 workloads: [{ name: till, publish: { routing_key: bills, via: a, messages: 3, confirms: true } }]
 chaos: [{ at: 2s, rolling_restart: [b, c], pause: 5s }, { at: 30s, kill: a, for: 2s }]`);
-  expect(listAffectedMessages(report)).toMatchObject([{ holders: ['a'] }]);
+  expect(listAffectedMessages(report)).toMatchObject([{ node: 'a' }]);
   expect(report.events.names).toContain('the rolling restart starts its last node');
 });
 

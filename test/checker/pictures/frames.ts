@@ -1,7 +1,6 @@
-/** Checks the frames of a replay and its time axis: nodes, roles, backlogs, links, waits and the worst moment. */
+/** Checks the frames of a replay and its time axis: nodes, roles, backlogs, links and the worst moment. */
 import type { Replay, ReplayNode, ShownRole } from '../../../reports/replay/replay.ts';
 import type { MessageTimelines } from '../../../sim/core/analysis/answer/report-data/format/run-report.ts';
-import { waitProblem } from './captions.ts';
 import { seconds, type Truth, type PictureViolation, within } from './truth.ts';
 
 export function* frameViolations(replay: Replay, truth: Truth): Generator<PictureViolation> {
@@ -10,12 +9,6 @@ export function* frameViolations(replay: Replay, truth: Truth): Generator<Pictur
     yield* checkBacklog(box, replay, truth);
   }
   yield* checkLinks(replay, truth);
-  for (const wait of replay.waits)
-    for (const us of truth.moments([], [wait.fromUs], replay.endUs).filter((each) => within(wait, each))) {
-      const problem = waitProblem(wait.clients, us, truth);
-      if (problem !== null)
-        yield { claim: `time axis: ${wait.label}`, problem: `at ${seconds(us)}, ${problem}` };
-    }
 }
 
 function* checkBox(box: ReplayNode, { queues, endUs }: Replay, truth: Truth): Generator<PictureViolation> {
@@ -39,7 +32,10 @@ function* checkBox(box: ReplayNode, { queues, endUs }: Replay, truth: Truth): Ge
     if (state !== 'running') continue;
     const role = box.roles.findLast(([fromUs]) => fromUs <= us)?.[1] ?? 'none';
     const fits = (queue: string): boolean => box.nodes.some((node) => hasRole(role, queue, node, us, truth));
-    if (leads ? role !== 'leader' : role !== 'none' && !queues.some(fits))
+    const acts = queues.some((queue) =>
+      truth.listReplicas(queue, us, 'leader').some((node) => box.nodes.includes(node)),
+    );
+    if (leads ? role !== (acts ? 'leader' : 'stale_leader') : role !== 'none' && !queues.some(fits))
       yield {
         claim: `frame: ${box.name} has the role ${role}`,
         problem: `${at}, no queue gives it that role`,
@@ -50,7 +46,7 @@ function* checkBox(box: ReplayNode, { queues, endUs }: Replay, truth: Truth): Ge
 function hasRole(role: ShownRole, queue: string, node: string, us: number, truth: Truth): boolean {
   if (!truth.exists(queue, us)) return false;
   const type = truth.findType(queue, us);
-  const isLeaderless = truth.leaders(queue, us).length === 0;
+  const isLeaderless = truth.listReplicas(queue, us, 'leader').length === 0;
   if (role === 'replica') return truth.follows(queue, node, us);
   if (role === 'no_leader') return isLeaderless;
   if (role === 'voter')

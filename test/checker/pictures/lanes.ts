@@ -1,4 +1,4 @@
-/** Checks the lanes of the charts: states of nodes, leaders, replicas, majorities, and who can confirm. */
+/** Checks the lanes of the charts: states of nodes, leaders, replicas and majorities. */
 import type {
   QueueLane,
   RunReport,
@@ -7,12 +7,6 @@ import { sameNames, seconds, type Truth, type PictureViolation, within } from '.
 
 /** Acknowledgements that were in flight when a leader lost its majority may still commit messages for this long. */
 const IN_FLIGHT_US = 5_000_000;
-
-/** A member starts this long before the boot of its node is over, at most. No record says when. */
-const BEFORE_BOOTED_US = 1_000_000;
-
-/** Nor does one say when a member has caught up after a freeze. The change watch sees that within this time. */
-const UNTIL_OBSERVED_US = 100_000;
 
 export type ReportLanes = Pick<RunReport, 'nodeLanes' | 'queueLanes'>;
 
@@ -30,8 +24,8 @@ export function* laneViolations(
     }
   const lanes = queueLanes.filter(({ queue }) => truth.isDrawnInFull([queue]));
   for (const lane of lanes) {
-    const { queue, leaders, mirrors, states, majorities = [], cannotConfirm = [] } = lane;
-    const edges = listEdges([...leaders, ...mirrors, ...states, ...majorities, ...cannotConfirm]);
+    const { queue, leaders, mirrors, states, majorities = [] } = lane;
+    const edges = listEdges([...leaders, ...mirrors, ...states, ...majorities]);
     for (const us of truth.moments([queue], edges, endUs))
       for (const [claim, problem] of problemsAt(lane, us, truth))
         yield { claim: `chart of ${queue}: ${claim}`, problem: `at ${seconds(us)}, ${problem}` };
@@ -51,9 +45,6 @@ function* problemsAt(lane: QueueLane, us: number, truth: Truth): Generator<reado
     yield [`led by [${drawn.join(', ')}]`, `it is led by [${leaders.join(', ')}]`];
   for (const node of drawn) {
     if (!truth.isUp(node, us)) yield [`${node} leads`, `the node is ${truth.state(node, us)}`];
-    const isUnable = lane.cannotConfirm?.some((span) => span.node === node && within(span, us)) === true;
-    if (truth.canConfirm(queue, node, us) === isUnable)
-      yield [`${node} ${isUnable ? 'cannot' : 'can'} confirm`, 'the opposite is true'];
   }
   const state = lane.states.find((span) => within(span, us))?.state;
   const known = truth.history.queue(queue).replicas.states.at(us)[0]?.state;
@@ -63,7 +54,11 @@ function* problemsAt(lane: QueueLane, us: number, truth: Truth): Generator<reado
     const claim = `${node} has a ${isLive ? 'synchronised ' : ''}replica`;
     if (!truth.isUp(node, us)) yield [claim, `the node is ${truth.state(node, us)}`];
     else if (!truth.follows(queue, node, us)) yield [claim, 'it has none'];
-    else if (isLive && leaders.length > 0 && !leaders.some((leader) => truth.mayTalk(leader, node, us)))
+    else if (
+      isLive &&
+      truth.listReplicas(queue, us, 'leader').length > 0 &&
+      !leaders.some((leader) => truth.mayTalk(leader, node, us))
+    )
       yield [claim, 'it reaches no leader'];
   }
   const majority = lane.majorities?.find((span) => within(span, us));
@@ -86,13 +81,11 @@ function* checkCommits(lanes: readonly QueueLane[], truth: Truth): Generator<Pic
   if (outages.length === 0) return;
   const copies = truth.storedCopies();
   for (const { queue, leaders, span } of outages) {
-    const endsWithBoot = truth.report.nodes.some((node) => truth.state(node, span.toUs - 1) === 'booting');
-    const toUs = span.toUs - (endsWithBoot ? BEFORE_BOOTED_US : UNTIL_OBSERVED_US);
     // A member that restarts applies its log again, so only a leader's records count.
     const commit = copies.find(
       (copy) =>
         copy.queue === queue &&
-        within({ fromUs: span.fromUs + IN_FLIGHT_US, toUs }, copy.timeUs) &&
+        within({ fromUs: span.fromUs + IN_FLIGHT_US, toUs: span.toUs }, copy.timeUs) &&
         leaders.some((leader) => leader.node === copy.node && within(leader, copy.timeUs)),
     );
     if (commit !== undefined)

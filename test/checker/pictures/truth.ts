@@ -6,6 +6,15 @@ import {
   type RunReport,
 } from '../../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
+import {
+  listQuorumStates,
+  listReplicaStates,
+  type QuorumPeriod,
+  type ReplicaPeriod,
+  type ReplicaState,
+} from '../../../sim/core/analysis/facts/cluster/states.ts';
+import { findSpanAt } from '../../../sim/core/analysis/facts/cluster/spans.ts';
+import { getOrInsert } from '../../../sim/model/kernel/get-or-insert.ts';
 
 export interface PictureViolation {
   readonly claim: string;
@@ -28,6 +37,8 @@ export const sameNames = (a: readonly string[], b: readonly string[]): boolean =
   a.every((name) => b.includes(name)) && b.every((name) => a.includes(name));
 
 export class Truth {
+  private readonly replicas = new Map<string, readonly ReplicaPeriod[]>();
+  private readonly quorums = new Map<string, readonly QuorumPeriod[]>();
   /** The times at which a node or a link changed, or a stall began or ended. */
   private readonly changes: readonly number[];
   readonly stalls: readonly (Period & { readonly clients: readonly string[] })[];
@@ -74,7 +85,7 @@ export class Truth {
 
   private listSpans(queue: string): readonly (readonly { fromUs: number; untilUs: number }[])[] {
     const { leaders, mirrors, states } = this.history.queue(queue).replicas;
-    return [leaders.all, mirrors.all, states.all];
+    return [leaders.all, mirrors.all, states.all, this.history.queue(queue).members.processes.all];
   }
 
   state(node: string, us: number): string {
@@ -123,20 +134,6 @@ export class Truth {
       .map(({ nodes }) => nodes);
   }
 
-  /** The different lists of members that the nodes have around this time. */
-  private listsAround(queue: string, us: number): readonly (readonly string[])[] {
-    const seen = this.viewsAround(us).flatMap((views) =>
-      Object.values(views).flatMap(({ queues }) => queues[queue] ?? []),
-    );
-    // The metadata may still list a member that the Raft group has let go.
-    const leavers = this.history.queue(queue).leavers.filter(({ timeUs }) => timeUs <= us);
-    const lists = seen.flatMap(({ replicas }) => [
-      replicas,
-      replicas.filter((member) => leavers.every(({ node }) => node !== member)),
-    ]);
-    return [...new Map(lists.map((members) => [members.join(), members])).values()];
-  }
-
   /** A deleted queue can be declared again with another type. Null around such a change. */
   findType(queue: string, us: number): string | null {
     const [type = this.history.queue(queue).type, other] = new Set(
@@ -151,65 +148,31 @@ export class Truth {
     return this.history.queue(queue).replicas.states.at(us).length > 0;
   }
 
+  /** The law "Live" compares these states with the running model. */
+  listReplicas(queue: string, us: number, ...roles: readonly ReplicaState['role'][]): readonly string[] {
+    const periods = getOrInsert(this.replicas, queue, () =>
+      listReplicaStates(this.history, this.history.queue(queue)),
+    );
+    return (
+      findSpanAt(periods, us)?.replicas.flatMap(({ node, role }) => (roles.includes(role) ? node : [])) ?? []
+    );
+  }
+
+  /** Stale ones included. */
   leaders(queue: string, us: number): readonly string[] {
-    return [
-      ...new Set(
-        this.history
-          .queue(queue)
-          .replicas.leaders.at(us)
-          .map(({ node }) => node),
-      ),
-    ];
+    return this.listReplicas(queue, us, 'leader', 'superseded', 'forgotten');
   }
 
-  /** True if the node is up, and has a mirror or follower of the queue. */
   follows(queue: string, node: string, us: number): boolean {
-    const { mirrors } = this.history.queue(queue).replicas;
-    return this.isUp(node, us) && mirrors.at(us).some((span) => span.node === node);
+    return this.isUp(node, us) && this.listReplicas(queue, us, 'follower').includes(node);
   }
 
-  /**
-   * Whether the node reaches a majority of the members of a quorum queue or stream. Null if that depends on which of
-   * the nodes' lists of members is right, or on whether a booting node has started its member.
-   */
+  /** Null for a classic queue. */
   hasMajority(queue: string, node: string, us: number): boolean | null {
-    if (!this.mayServe(node, us)) return false;
-    const runsMember = (views: Views, peer: string): boolean => {
-      const own = views[peer]?.queues[queue];
-      return own?.type !== 'quorum' || own.inSync.includes(peer);
-    };
-    const answers = new Set<boolean>();
-    for (const views of this.viewsAround(us))
-      for (const members of this.listsAround(queue, us))
-        for (const talk of ['talk', 'mayTalk'] as const) {
-          const reached = members.filter((peer) => runsMember(views, peer) && this[talk](node, peer, us));
-          answers.add(reached.includes(node) && reached.length * 2 > members.length);
-        }
-    return answers.size === 1 ? answers.has(true) : null;
-  }
-
-  /** Whether this leader can confirm a message; null if the history cannot tell. */
-  canConfirm(queue: string, node: string, us: number): boolean | null {
-    const { replicas, promotions } = this.history.queue(queue);
-    const type = this.findType(queue, us);
-    if (type === null) return null;
-    if (type === 'classic' && replicas.mirrors.all.length === 0) return null;
-    if (this.state(node, us) !== 'running') return this.mayServe(node, us) ? null : false;
-    if (type !== 'classic') {
-      const elected = promotions.findLast(({ timeUs }) => timeUs <= us);
-      const isSuperseded =
-        elected !== undefined && elected.node !== node && this.leaders(queue, elected.timeUs).includes(node);
-      // A leader that has been removed from the members supersedes nobody.
-      if (isSuperseded)
-        return this.listsAround(queue, us).every((list) => list.includes(elected.node)) ? false : null;
-      return this.hasMajority(queue, node, us);
-    }
-    const silent = replicas.mirrors
-      .at(us)
-      .filter((mirror) => ['', node].includes(mirror.leader) && !this.talk(node, mirror.node, us));
-    // No record says when the mirror of a booting node begins to answer.
-    if (silent.some((mirror) => this.mayTalk(node, mirror.node, us))) return null;
-    return silent.every((mirror) => this.history.peers.of(node, us).some(({ peer }) => peer === mirror.node));
+    const periods = getOrInsert(this.quorums, queue, () =>
+      listQuorumStates(this.history, this.history.queue(queue)),
+    );
+    return findSpanAt(periods, us)?.withMajority.includes(node) ?? null;
   }
 
   /** The journal's `copy_stored` records of the messages that the report has kept. A quorum queue stores on commit. */

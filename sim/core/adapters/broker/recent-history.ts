@@ -53,7 +53,11 @@ export function readRecentHistory(
       .map((outage): Downtime => ({ ...clip(outage), subject: 'queue', name, state: 'unavailable' })),
   );
   return {
-    nodeLanes: buildNodeLanes(history, nodes, nowUs),
+    nodeLanes: buildNodeLanes(
+      history,
+      nodes.map(({ name }) => name),
+      nowUs,
+    ),
     faults: steps.all
       .filter(({ untilUs }) => untilUs >= sinceUs)
       .map((step) => ({ ...clip(step), label: step.label })),

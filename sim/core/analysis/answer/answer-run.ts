@@ -169,7 +169,7 @@ function buildExplainedResult(
 function buildTimeline(
   facts: RunFacts,
   { confirmGaps, queueWaits, unattended, groups }: LedgerMetrics,
-  { keyEvents, ledger }: AnswerListeners,
+  { keyEvents }: AnswerListeners,
 ): readonly TimelineStep[] {
   const { endUs, durationUs, atEnd } = facts;
   keyEvents.close(endUs, facts);
@@ -179,18 +179,13 @@ function buildTimeline(
     (gap) => paced.has(gap.client) || gap.untilUs - gap.fromUs >= LONG_WAIT_US,
   );
   // Stalls that begin together make one line, so they come in the order of time and not of clients.
-  for (const stall of stalls.toSorted((a, b) => a.fromUs - b.fromUs))
-    keyEvents.addStall(stall, () => ledger.traceConfirmWait(stall));
-  for (const wait of queueWaits.toSorted((a, b) => a.from - b.from))
-    keyEvents.addQueueWait(wait, () => ledger.traceQueueWait(wait));
+  for (const stall of stalls.toSorted((a, b) => a.fromUs - b.fromUs)) keyEvents.addStall(stall);
+  for (const wait of queueWaits.toSorted((a, b) => a.from - b.from)) keyEvents.addQueueWait(wait);
   if (unattended !== null) keyEvents.addUnattended(unattended);
   const partitions = Object.entries(atEnd?.nodes ?? {}).map(
     ([name, node]) => [name, node.partitions] as const,
   );
-  return keyEvents.lines(
-    groups,
-    describeOpenPartitions(durationUs, Object.fromEntries(partitions), ledger.history),
-  );
+  return keyEvents.lines(groups, describeOpenPartitions(durationUs, Object.fromEntries(partitions)));
 }
 
 interface MessageTexts {

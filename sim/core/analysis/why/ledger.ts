@@ -18,12 +18,7 @@ import { isFinalConsumer } from '../../scenario/workload-roles.ts';
 import { Accounts, LONG_WAIT_US, SHORT_WAIT_US } from '../facts/messages/accounts.ts';
 import { watchAges } from '../facts/messages/ages.ts';
 import { Applications } from '../facts/messages/applications.ts';
-import {
-  Availability,
-  listClientNames,
-  type AvailabilitySummary,
-  type WaitSpan,
-} from '../facts/messages/availability.ts';
+import { Availability, listClientNames, type AvailabilitySummary } from '../facts/messages/availability.ts';
 import type { CauseIndex, IdRange } from './message-fates/cause-index.ts';
 import { type CauseGroup, CauseTally, compareByImpact } from './message-fates/cause-tally.ts';
 import { watchDeliveries } from '../facts/messages/deliveries.ts';
@@ -33,7 +28,6 @@ import type { DistinctCounts } from '../result/counts.ts';
 import { Outcomes } from './message-fates/outcomes.ts';
 import { addCounts, type Counts, createZeroCounts } from '../result/counts.ts';
 import { History } from '../facts/cluster/history.ts';
-import type { LoggedRecord } from '../facts/cluster/record-log.ts';
 import { BlockedPeriods } from '../facts/messages/blocked-periods.ts';
 import { watchBulk } from '../facts/messages/bulk.ts';
 import { watchKeptLetters } from '../facts/messages/kept-dead-letters.ts';
@@ -52,7 +46,6 @@ import { StreamReaders } from '../facts/messages/stream-readers.ts';
 import { Traffic } from '../facts/messages/traffic.ts';
 import { Stays } from '../facts/messages/stays.ts';
 import { watchReplicas } from '../facts/messages/replicas.ts';
-import { listEntryRecords } from './clauses/explanation.ts';
 import type { StallScenario } from './clauses/create-reason.ts';
 import { Reasons } from './stalls/reasons.ts';
 import type { StallFacts } from './stalls/facts.ts';
@@ -443,25 +436,6 @@ export class Ledger {
   private listAbsences(endUs: number): readonly ClientOutage[] {
     const { scenario, reasons } = this;
     return reasons !== null && isWhole(scenario) ? listAbsences({ scenario, reasons, endUs }) : [];
-  }
-
-  /** The records behind the wait of a publisher. */
-  traceConfirmWait({ fromUs, untilUs, client }: WaitSpan): readonly LoggedRecord[] {
-    const queue =
-      this.accounts.publishers.find(({ name }) => name === client)?.copyAccounts[0]?.queue.name ?? '';
-    const workloads = this.scenario.workloads.filter((workload) =>
-      listClientNames(workload).includes(client),
-    );
-    const period = { fromUs, untilUs, workloads, queue, wants: 'confirm', isLasting: false } as const;
-    return listEntryRecords(this.reasons?.obstacles.explain(period));
-  }
-
-  /** The records behind the wait of a queue's consumers. */
-  traceQueueWait({ from, until, queue, consumers }: QueueWait): readonly LoggedRecord[] {
-    const span = { fromUs: from * 1_000_000, untilUs: until * 1_000_000 };
-    const workloads = this.scenario.workloads.filter(({ name }) => consumers.includes(name));
-    const period = { ...span, workloads, queue, wants: 'delivery', isLasting: false } as const;
-    return listEntryRecords(this.reasons?.obstacles.explain(period));
   }
 
   /** The messages of all clients, counted up to now. */

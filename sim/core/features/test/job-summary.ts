@@ -120,10 +120,9 @@ function listRows(file: string, report: CaseReport, details: boolean): readonly 
 
 function describeCaseSummary(report: CaseReport, summary: RunSummary): Blocks {
   // Nobody can look up the code of a rule in the summary of a job.
-  const events = summary.lines.map(({ time, sentence, follows }) => ({
+  const events = summary.lines.map(({ time, sentence }) => ({
     timeUs: time * 1_000_000,
     sentence: toExcerpt(stripCodes(sentence), LABEL_CHARACTERS_MAX),
-    follows,
   }));
   return section(
     `${formatCaseTitle(report)}, seed ${summary.seed}`,

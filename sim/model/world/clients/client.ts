@@ -17,6 +17,7 @@ import { rulesByName } from '../../catalog/rules/registry.ts';
 import { connect } from './amqp-connection.ts';
 import { resolveQueueId, type ClientContext, type ConnectionOwner } from './connection.ts';
 import { type ClientOptions, ClientProcess } from './client-process.ts';
+import { connectionChanged, type ConnectionPhase } from '../records/announcements.ts';
 
 const { CLI_1, CLI_4, CLI_6, CLI_8 } = rulesByName;
 
@@ -135,6 +136,12 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   protected override closeConnection(): void {
     this.loseChannels();
     this.connection?.close();
+    this.announceConnection('closed');
+  }
+
+  private announceConnection(state: ConnectionPhase): void {
+    if (this.isLive || state === 'closed')
+      this.journal.announce(connectionChanged, { client: this.nameId, node: this.nodeId, state });
   }
 
   protected override dropConnection(how: 'close' | 'abort', text: string, because: RecordNumber): void {
@@ -371,6 +378,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
       for (const channel of this.channels) channel.isDead &&= !this.isRestorable(channel);
     if (this.channels.some(({ isDead }) => isDead)) this.awaitForGood(this.channelError);
     else this.recovery.end();
+    this.announceConnection('connected');
     this.journal.record(records.connectionOpened, { workload: this.workloadId, node: this.nodeId });
     for (const channel of this.channels) {
       channel.number = channel.index + 1;
@@ -418,6 +426,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   }
 
   connectionLost(code: number, text: string, because: RecordNumber): void {
+    this.announceConnection('disconnected');
     this.channelLoss.because = because;
     this.loseChannels();
     if (this.isLive) {
@@ -439,11 +448,13 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   blocked(_reason: string, because = 0): void {
     this.markRule(CLI_8);
     this.isBlocked = true;
+    this.announceConnection('blocked');
     this.journal.record(records.connectionBlocked, { workload: this.workloadId, node: this.nodeId, because });
   }
 
   unblocked(): void {
     this.isBlocked = false;
+    this.announceConnection('connected');
     this.journal.record(records.connectionUnblocked, { workload: this.workloadId, node: this.nodeId });
   }
 

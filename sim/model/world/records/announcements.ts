@@ -1,5 +1,5 @@
 /** What `Journal.announce` passes to listeners. All of it follows from the records, so the hash need not cover it. */
-import { record } from './record.ts';
+import { record, takes } from './record.ts';
 
 /** Follows the `queue_promoted` record of an election. The `term` of a stream is its epoch. */
 export const leaderElected = record('leader_elected', 'queue node term');
@@ -9,7 +9,7 @@ export const teardownBegan = record('teardown_began', 'elapsed');
  * The leader of a quorum queue or stream has begun with these members, or has changed them. `members` and `voters` are
  * space-separated lists. `term` is 0 when the first leader of a new queue begins.
  */
-export const membersChanged = record('members_changed', 'queue node term members voters');
+export const membersChanged = record('members_changed', 'queue node type term members voters');
 /** The process of a member of a quorum queue or stream has started, or ended. */
 export const memberStarted = record('member_started', 'queue node');
 export const memberEnded = record('member_ended', 'queue node');
@@ -18,3 +18,13 @@ export const leaderListed = record('leader_listed', 'queue node leader');
 /** The link between two nodes is cut in one direction at least, or works again in both. */
 export const nodesSeparated = record('nodes_separated', 'node peer');
 export const nodesRejoined = record('nodes_rejoined', 'node peer');
+/** `closed`: in order and for good. A silent connection counts as `connected` until the client gives it up. */
+export type ConnectionPhase = 'connected' | 'blocked' | 'disconnected' | 'closed';
+/** The records about connections name only the workload. `node` can be a proxy. */
+export const connectionChanged = record(
+  'connection_changed',
+  'client node state',
+  takes<{ state: ConnectionPhase }>(),
+);
+/** A mirror has all messages of its leader. `mirror_synchronised` follows once the metadata says so. */
+export const mirrorCaughtUp = record('mirror_caught_up', 'queue node');

@@ -46,8 +46,6 @@ export const settingRead = record(
 );
 /** The record `explains` has another cause besides its own `because`. */
 export const causeAdded = record('cause_added', 'explains because');
-/** The Raft group of a queue has let the member on `node` go. The metadata may list it for much longer. Announced. */
-export const memberLeft = record('member_left', 'queue node');
 /** The `watchdog` of a client has ended the connection that the workload has just lost. Announced. */
 export const watchdogFired = record('watchdog_fired', 'workload');
 /** The next `publish_repeated` is due to the `confirm_timeout` of its publisher. Announced. */

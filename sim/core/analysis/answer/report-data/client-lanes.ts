@@ -1,21 +1,17 @@
 /** The lanes of clients, shovels and federation links: where they were connected, and when they could not work. */
-import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
-import type { Journal } from '../../../../model/kernel/journal.ts';
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { isFinalConsumer, isPublisher } from '../../../scenario/workload-roles.ts';
-import { connectionLost, connectionOpened } from '../../../../model/world/records/cluster.ts';
-import { linkRunning, linkTerminated } from '../../../../model/world/records/links.ts';
-import { proxySession } from '../../../../model/world/records/proxies.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { listClientNames } from '../../facts/messages/availability.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
-import { boundSpans } from './lanes/spans.ts';
+import { boundSpans, selectSpans } from './lanes/spans.ts';
 import type { ClientLane, ClientWaitSpan, ReportSpan } from './format/run-report.ts';
+import { listClientStates, listLinkStates } from '../../facts/cluster/states.ts';
 
 /** Shorter waits are ordinary reconnects. */
 const WAIT_MIN_US = 500_000;
-const SPANS_MAX = 2_000;
 
 interface OpenSpan {
   readonly fromUs: number;
@@ -24,36 +20,6 @@ interface OpenSpan {
 
 type StallSpan = ReportSpan & Partial<Pick<ClientWaitSpan, 'kind'>>;
 
-class ConnectionSpans {
-  /** `client` is known only behind a proxy. */
-  readonly all: (OpenSpan & {
-    readonly node: string;
-    readonly client: string | null;
-    readonly proxy: string | undefined;
-  })[] = [];
-  readonly gaps: OpenSpan[] = [];
-  /** The node that a proxy has just chosen for each client, until its connection is open. */
-  readonly proxied = new Map<string, { readonly server: string; readonly proxy: string }>();
-
-  open(timeUs: number, node: string, client: string | null, proxy?: string): void {
-    if (this.all.length >= SPANS_MAX) return;
-    this.all.push({ fromUs: timeUs, toUs: Infinity, node, client, proxy });
-    const gap = this.gaps.find(isOpen);
-    if (gap !== undefined) gap.toUs = timeUs;
-  }
-
-  /** No gap follows if the owner `hasFinished` its work. */
-  close(timeUs: number, node: string, client: string | null, hasFinished = false): void {
-    if (this.all.length >= SPANS_MAX) return;
-    const connection = this.all.find(
-      (each) => isOpen(each) && (each.client === null ? each.node === node : each.client === client),
-    );
-    if (connection !== undefined) connection.toUs = timeUs;
-    if (!hasFinished && (connection !== undefined || !this.gaps.some(isOpen)))
-      this.gaps.push({ fromUs: timeUs, toUs: Infinity });
-  }
-}
-
 function isOpen({ toUs }: ReportSpan): boolean {
   return toUs === Infinity;
 }
@@ -61,51 +27,14 @@ function isOpen({ toUs }: ReportSpan): boolean {
 export class ClientLanes {
   /** The name of each client's workload. */
   readonly workloadOf: ReadonlyMap<string, string>;
-  private readonly ofWorkloads = new Map<string, ConnectionSpans>();
-  private readonly ofLinks = new Map<
-    string,
-    { readonly type: string; readonly connections: ConnectionSpans }
-  >();
 
   constructor(
-    journal: Journal,
     private readonly history: History,
     private readonly workloads: readonly Workload[],
   ) {
     this.workloadOf = new Map(
       workloads.flatMap((each) => listClientNames(each).map((name) => [name, each.name])),
     );
-    const text = (name: number): string => journal.text(name);
-    const getWorkloadConnections = (name: string): ConnectionSpans =>
-      getOrInsert(this.ofWorkloads, name, () => new ConnectionSpans());
-    const getLinkConnections = (link: number, type: number): ConnectionSpans =>
-      getOrInsert(this.ofLinks, text(link), () => ({ type: text(type), connections: new ConnectionSpans() }))
-        .connections;
-    journal.on(proxySession, ({ proxy, server, client: host }) => {
-      const client = text(host).replace(/^client-/, '');
-      const workload = this.workloadOf.get(client);
-      if (workload !== undefined)
-        getWorkloadConnections(workload).proxied.set(client, { server: text(server), proxy: text(proxy) });
-    });
-    journal.on(connectionOpened, ({ timeUs, workload, node }) => {
-      const connections = getWorkloadConnections(text(workload));
-      const [[client, session] = [null, null]] = connections.proxied;
-      if (client !== null) connections.proxied.delete(client);
-      connections.open(timeUs, session?.server ?? text(node), client, session?.proxy);
-    });
-    journal.on(connectionLost, ({ timeUs, workload, node, client }) =>
-      getWorkloadConnections(text(workload)).close(timeUs, text(node), text(client)),
-    );
-    journal.on(linkRunning, ({ timeUs, link, type, node }) => {
-      const connections = getLinkConnections(link, type);
-      // A link whose node died writes no record of its end.
-      for (const connection of connections.all.filter(isOpen)) connection.toUs = timeUs;
-      connections.open(timeUs, text(node), null);
-    });
-    journal.on(linkTerminated, ({ timeUs, link, type, node, reason }) => {
-      if (text(reason) !== 'end_of_experiment')
-        getLinkConnections(link, type).close(timeUs, text(node), null, text(reason) === 'autodelete');
-    });
   }
 
   /** `endUs` is the time at which the workloads ended. */
@@ -113,17 +42,25 @@ export class ClientLanes {
     const stallsOf = this.stallsByWorkload(metrics);
     const ofWorkloads = this.workloads.map((workload): ClientLane => {
       const { name, startUs, stopUs } = workload;
-      const { all, gaps } = this.ofWorkloads.get(name) ?? new ConnectionSpans();
-      const untilUs = Math.min(endUs, stopUs ?? Infinity);
-      const unconnected = { fromUs: startUs, toUs: all[0]?.fromUs ?? Infinity };
-      const blocks = this.history.client(name).blocks();
+      const clients = listClientNames(workload).map((client) => listClientStates(this.history, client));
+      const all = clients.flatMap((states) =>
+        selectSpans(states, endUs, ({ state, node, proxy }) =>
+          state === 'disconnected' ? null : { node, ...(proxy !== undefined && { proxy }) },
+        ),
+      );
+      const select = (kind: 'disconnected' | 'blocked'): readonly ClientWaitSpan[] =>
+        clients.flatMap((states) =>
+          selectSpans(states, endUs, ({ state }) => (state === kind ? { kind } : null)),
+        );
+      const unconnected = clients.map(([first]): ClientWaitSpan => ({
+        fromUs: startUs,
+        toUs: first?.fromUs ?? Infinity,
+        kind: 'disconnected',
+      }));
       const waits = mergeWaits(
         [
-          ...clipSpans([unconnected, ...gaps], untilUs).map((span) => ({
-            ...span,
-            kind: 'disconnected' as const,
-          })),
-          ...clipSpans(blocks.map(toSpan), endUs).map((span) => ({ ...span, kind: 'blocked' as const })),
+          ...clipSpans([...unconnected, ...select('disconnected')], Math.min(endUs, stopUs ?? Infinity)),
+          ...select('blocked'),
           ...clipSpans(stallsOf(workload), endUs).map((span) => ({
             kind: 'stalled' as const,
             ...span,
@@ -133,19 +70,17 @@ export class ClientLanes {
       );
       return buildLane(name, classifyWorkload(workload), all, waits, endUs);
     });
-    const ofLinks = [...this.ofLinks].map(([name, { type, connections }]) => {
-      const onDeadNodes = connections.all.flatMap(({ node, fromUs, toUs }) => {
-        const { states } = this.history.node(node);
-        const outage = states.all.find((span) => span.state !== 'running' && span.fromUs > fromUs);
-        return outage === undefined ? [] : [{ fromUs: outage.fromUs, toUs }];
-      });
-      const down = clipSpans([...connections.gaps, ...onDeadNodes], endUs);
-      const waits = mergeWaits(down.map((span) => ({ ...span, kind: 'down' })));
+    const ofLinks = [...this.history.links.workers].map(([name, { type }]) => {
+      const states = listLinkStates(this.history, name);
+      const connections = [...new Set(states.flatMap(({ nodes }) => nodes))].flatMap((node) =>
+        selectSpans(states, endUs, ({ nodes }) => (nodes.includes(node) ? { node } : null)),
+      );
+      const down = selectSpans(states, endUs, ({ nodes }) => (nodes.length === 0 ? { kind: 'down' } : null));
       return buildLane(
         name,
         type.includes('shovel') ? 'shovel' : 'federation link',
-        connections.all,
-        waits,
+        connections,
+        mergeWaits(down),
         endUs,
       );
     });
@@ -205,16 +140,11 @@ function toSpanOfSeconds({
 function buildLane(
   name: string,
   kind: ClientLane['kind'],
-  connections: ConnectionSpans['all'],
+  connections: ClientLane['connections'],
   waits: readonly ClientWaitSpan[],
   endUs: number,
 ): ClientLane {
-  const spans = connections.map(({ fromUs, toUs, node, proxy }) => ({
-    fromUs,
-    toUs,
-    node,
-    ...(proxy !== undefined && { proxy }),
-  }));
+  const spans = connections.toSorted((a, b) => a.fromUs - b.fromUs);
   return {
     name,
     kind,

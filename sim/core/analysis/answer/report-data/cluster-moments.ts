@@ -5,7 +5,6 @@
  */
 import type { Observation, ObservedQueue } from '../../../../model/world/records/observation.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
-import { QueueMembers } from './lanes/queue-members.ts';
 import type { ClusterMoment, NodeLane, NodeSnapshot, QueueSnapshot } from './format/run-report.ts';
 
 /** Limits on the number of moments. With many queues there are fewer, because each node's view has a row per queue. */
@@ -14,8 +13,6 @@ const MOMENTS_MIN = 40;
 const ROWS_MAX = 60_000;
 
 export class ClusterMoments {
-  /** Unlike the moments, memberships are never dropped. */
-  readonly members = new QueueMembers();
   /** The version of each node from a moment on, in order of time. Null: all nodes have the scenario's version. */
   private readonly versions = new Map<
     string,
@@ -32,7 +29,6 @@ export class ClusterMoments {
     const text = JSON.stringify(nodes);
     if (text === this.latest) return;
     this.latest = text;
-    this.members.add(timeUs, observation);
     for (const [node, { version = null }] of Object.entries(nodes)) {
       const known = getOrInsert(this.versions, node, () => []);
       if (known.at(-1)?.version !== version) known.push({ sinceUs: timeUs, version });

@@ -1,17 +1,14 @@
-/** The times during which links between nodes were down, and during which clients could not reach a node. */
+/** The times during which clients could not reach a node. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
 import { listClientNames } from '../../facts/messages/availability.ts';
-import type { LinkCut, NodeSpan, RunReport, WorkloadCut } from './format/run-report.ts';
-
-/** A run with more cuts than this shows the first ones. */
-const CUTS_MAX = 1_000;
+import type { NodeSpan, RunReport, WorkloadCut } from './format/run-report.ts';
+import { CUTS_MAX } from './lanes/spans.ts';
 
 type Open<S> = { -readonly [Key in keyof S]: S[Key] };
 
 export class LinkCuts {
-  private readonly cuts: Open<LinkCut>[] = [];
   private readonly clientCuts: Open<NodeSpan>[] = [];
   private readonly workloadCuts: Open<WorkloadCut>[] = [];
   /** By node and workload, the hosts of the clients that cannot reach the node. */
@@ -32,10 +29,6 @@ export class LinkCuts {
     const [node, peer] = this.nodes.includes(a) ? [a, b] : [b, a];
     if (!this.nodes.includes(node)) return;
     const span = { fromUs: timeUs, toUs: Infinity };
-    if (this.nodes.includes(peer)) {
-      const isSame = ({ between }: LinkCut): boolean => between.includes(a) && between.includes(b);
-      return update(this.cuts, isSame, isCut, { between: [a, b], ...span });
-    }
     if (isOfAllClients) update(this.clientCuts, (cut) => cut.node === node, isCut, { node, ...span });
     const workload = this.workloadOf.get(peer);
     if (workload === undefined || (isCut && isOfAllClients)) return;
@@ -47,9 +40,8 @@ export class LinkCuts {
     update(this.workloadCuts, isSame, hosts.size === count, { workload: name, node, ...span });
   }
 
-  take(endUs: number): Pick<RunReport, 'linkCuts' | 'clientCuts' | 'workloadCuts'> {
+  take(endUs: number): Pick<RunReport, 'clientCuts' | 'workloadCuts'> {
     return {
-      linkCuts: closeCuts(this.cuts, endUs),
       clientCuts: closeCuts(this.clientCuts, endUs),
       workloadCuts: closeCuts(this.workloadCuts, endUs),
     };

@@ -3,10 +3,8 @@
  * returns the data at the end.
  */
 import { createStepWording, type PerformedChaos } from '../../why/chain/steps.ts';
-import { markForgottenLeaders } from './lanes/forgotten-leaders.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { Journal, RecordType } from '../../../../model/kernel/journal.ts';
-import { memberLeft } from '../../../../model/world/records/reasons.ts';
 import * as cluster from '../../../../model/world/records/cluster.ts';
 import type { PartitionHandling, Scenario } from '../../../scenario/model.ts';
 import { ClientLanes } from './client-lanes.ts';
@@ -17,13 +15,12 @@ import type { Judgement } from '../../verdict/expectations/expectations.ts';
 import {
   buildAlarmSpans,
   buildFaultSpans,
+  buildLinkCuts,
   buildNodeLanes,
   buildQueueLanes,
   labelNodePlaces,
   buildStopSpans,
 } from './lanes/lanes.ts';
-import { reachOverTime } from './lanes/reach.ts';
-import { addReplication } from './lanes/replication.ts';
 import { LinkCuts } from './link-cuts.ts';
 import { buildMessageTimelines } from './message-timelines.ts';
 import { Piles } from './piles.ts';
@@ -69,7 +66,7 @@ export interface ReportParts {
 export class RunReportBuilder {
   /** The views that the nodes have of the cluster. The run adds an observation whenever a view may have changed. */
   readonly clusterMoments = new ClusterMoments();
-  /** The links between nodes. The run adds each cut and each repair. */
+  /** The links between clients and nodes. The run adds each cut and each repair. */
   readonly links: LinkCuts;
   private readonly series: Series;
   private readonly depths: Depths;
@@ -85,15 +82,12 @@ export class RunReportBuilder {
     this.series = new Series(journal);
     this.depths = new Depths(journal, history);
     this.piles = new Piles(journal);
-    this.clients = new ClientLanes(journal, history, scenario.workloads);
+    this.clients = new ClientLanes(history, scenario.workloads);
     this.links = new LinkCuts(
       scenario.nodes.map(({ name }) => name),
       scenario.workloads,
     );
     this.eventLog = new EventLog(journal);
-    journal.on(memberLeft, ({ timeUs, queue, node }) =>
-      this.clusterMoments.members.remove(timeUs, journal.text(queue), journal.text(node)),
-    );
   }
 
   build(parts: ReportParts): RunReport {
@@ -101,8 +95,7 @@ export class RunReportBuilder {
     const { result, metrics, judgement, endUs } = parts;
     const { moments, total } = this.clusterMoments.take();
     const nodes = scenario.nodes.map(({ name }) => name);
-    const { linkCuts, clientCuts, workloadCuts } = this.links.take(endUs);
-    const reaches = reachOverTime(history, nodes, linkCuts, endUs);
+    const { clientCuts, workloadCuts } = this.links.take(endUs);
     const drainFromUs = history.phaseFromUs('drain');
     const version = getVersion(scenario.rabbitmq).name;
     const source = redactSource(scenario.source);
@@ -128,16 +121,8 @@ export class RunReportBuilder {
       endUs,
       settleFromUs: history.phaseFromUs('settle'),
       drainFromUs,
-      nodeLanes: this.clusterMoments.addVersions(buildNodeLanes(history, scenario.nodes, endUs), version),
-      queueLanes: buildQueueLanes(history, endUs).map((lane) =>
-        addReplication(
-          markForgottenLeaders(lane, moments),
-          reaches,
-          this.clusterMoments.members.of(lane.queue),
-          history.queue(lane.queue).promotions,
-          endUs,
-        ),
-      ),
+      nodeLanes: this.clusterMoments.addVersions(buildNodeLanes(history, nodes, endUs), version),
+      queueLanes: buildQueueLanes(history, endUs),
       faults,
       ...(parts.resourceSeries && { resourceSeries: parts.resourceSeries }),
       commandLines: parts.commandLines.map(({ verb, command, on }) => ({
@@ -151,7 +136,7 @@ export class RunReportBuilder {
       ),
       depth: this.depths.series(endUs),
       piles: this.piles.take(),
-      linkCuts,
+      linkCuts: buildLinkCuts(history, endUs),
       clientCuts,
       workloadCuts,
       alarms: buildAlarmSpans(history, endUs),

@@ -12,8 +12,14 @@ import {
 import * as records from '../../../../model/world/records/cluster.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { DecisionMoment } from './fact.ts';
-import { type Span, Spans } from './spans.ts';
+import { type Span, Spans, StateSpans } from './spans.ts';
 import { watchdogFired } from '../../../../model/world/records/reasons.ts';
+import {
+  connectionChanged,
+  type ConnectionPhase,
+  teardownBegan,
+} from '../../../../model/world/records/announcements.ts';
+import type { ProxySessions } from './proxy-sessions.ts';
 
 export type DisruptionKind =
   | 'disconnected'
@@ -46,6 +52,14 @@ export interface ConnectionSpan extends Span {
   readonly node: string;
 }
 
+export interface ClientPeriod extends Span {
+  readonly state: Exclude<ConnectionPhase, 'closed'>;
+  /** The node that serves the client, or last did. */
+  readonly node: string;
+  /** The proxy in between, if any. */
+  readonly proxy?: string;
+}
+
 /** A step gave the client other hosts. `node` is the first of them. */
 export interface ClientMove extends DecisionMoment {
   readonly node: string;
@@ -53,6 +67,7 @@ export interface ClientMove extends DecisionMoment {
 
 /** Maximum number of disruptions, and of connections, that are kept for each client. */
 const KEPT_MAX = 200;
+const STATES_MAX = 4_000;
 
 export class ClientHistory {
   readonly troubles = new Spans<ClientDisruption>(KEPT_MAX);
@@ -107,9 +122,15 @@ export class ClientHistory {
 }
 
 export class ClientHistories {
+  /** By single client, whereas a `ClientHistory` covers a whole workload. */
+  readonly states = new Map<string, StateSpans<ClientPeriod>>();
   private readonly byName = new Map<string, ClientHistory>();
 
-  constructor(private readonly journal: Journal) {
+  constructor(
+    private readonly journal: Journal,
+    sessions: ProxySessions,
+  ) {
+    this.watchStates(sessions);
     this.watchConnections();
     this.watchChannels();
   }
@@ -123,6 +144,23 @@ export class ClientHistories {
     return [...this.byName]
       .filter(([, { connections }]) => connections.latest !== undefined)
       .map(([name]) => name);
+  }
+
+  private watchStates(sessions: ProxySessions): void {
+    const { journal } = this;
+    // How the simulator shuts a run down is no state of its clients.
+    let isOver = false;
+    journal.on(teardownBegan, () => void (isOver = true));
+    journal.on(connectionChanged, ({ timeUs, client, node, state: phase }) => {
+      if (isOver) return;
+      const name = journal.text(client);
+      const own = getOrInsert(this.states, name, () => new StateSpans<ClientPeriod>(STATES_MAX));
+      const state = journal.text(phase) as ConnectionPhase;
+      if (state === 'closed') return own.leave(timeUs);
+      const server = sessions.latest(node, `client-${name}`);
+      const proxy = server !== node && { proxy: journal.text(node) };
+      own.enter({ state, node: journal.text(server), ...proxy, fromUs: timeUs, untilUs: Infinity });
+    });
   }
 
   private watchConnections(): void {
@@ -141,7 +179,7 @@ export class ClientHistories {
           count: (client.disconnections.get(own)?.count ?? 0) + 1,
           lastUs: timeUs,
         });
-        const connection = client.connections.all.findLast((each) => each.node === text(node));
+        const connection = client.connections.lasting().findLast((each) => each.node === text(node));
         if (connection !== undefined) connection.untilUs = timeUs;
         end(client, timeUs, ['blocked']);
         begin(client, 'disconnected', timeUs, { node: text(node), code, text: text(said), because });

@@ -98,10 +98,10 @@ export class History extends FactLog {
     this.partitions = new PartitionHistory(journal, this, this.nodes, this.peers, this.waits);
     this.shortages = new ShortageHistory(journal, this, this.nodes);
     this.alarms = new AlarmHistory(journal, this, this.peers);
-    this.clients = new ClientHistories(journal);
+    this.sessions = new ProxySessions(journal);
+    this.clients = new ClientHistories(journal, this.sessions);
     this.links = new LinkHistories(journal, this, this.nodes, this.waits);
     this.pods = new PodHistories(journal);
-    this.sessions = new ProxySessions(journal);
     this.protocols = new ProtocolHistory(journal);
     this.recipients = new Recipients(journal, this.waits);
     this.removals = new Removals(journal, this.records);

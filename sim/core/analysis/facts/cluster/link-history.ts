@@ -1,4 +1,4 @@
-/** The ends of shovels and federation links. */
+/** Where shovels and federation links ran, and how they ended. */
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import {
   linkRefused,
@@ -11,6 +11,8 @@ import type { FactLog, OtherFact } from './fact.ts';
 import type { NodeHistories } from './node-history.ts';
 import { type Span, Spans } from './spans.ts';
 import type { WaitHistory } from './wait-history.ts';
+import { nodeState } from '../../../../model/world/records/cluster.ts';
+import type { HeardRecord } from '../../../../model/world/records/record.ts';
 
 /** Maximum number of ends that are kept for each link. Beyond it, the oldest are forgotten. */
 const ENDS_MAX = 1_000;
@@ -20,7 +22,16 @@ export interface LinkOutage extends Span {
   readonly end: OtherFact;
 }
 
+interface LinkWorkers {
+  readonly type: string;
+  /** The periods in which the link should run. */
+  readonly lives: Spans<Span>;
+  /** During a partition, each side can run one. */
+  readonly workers: Spans<Span & { readonly node: string }>;
+}
+
 export class LinkHistories {
+  readonly workers = new Map<string, LinkWorkers>();
   private readonly ends = new Map<string, OtherFact[]>();
   private readonly outages = new Map<string, Spans<LinkOutage>>();
   /** When each link first ran. */
@@ -33,6 +44,7 @@ export class LinkHistories {
   private readonly rivals = new Map<number, string>();
 
   constructor(journal: Journal, log: FactLog, nodes: NodeHistories, waits: WaitHistory) {
+    this.watchWorkers(journal, nodes);
     this.watchRivals(journal, log, nodes, waits);
     const refusals = new Map<number, number>();
     journal.on(linkRefused, ({ number, link }) => void refusals.set(link, number));
@@ -90,18 +102,44 @@ export class LinkHistories {
     return this.ends.get(link)?.find((end) => end.timeUs >= sinceUs) ?? null;
   }
 
-  private watchRivals(journal: Journal, log: FactLog, nodes: NodeHistories, waits: WaitHistory): void {
-    /** By link and node: since when it has been running there. */
-    const running = new Map<number, Map<number, number>>();
-    journal.on(linkRunning, ({ timeUs, link, node }) => {
-      getOrInsert(running, link, () => new Map<number, number>()).set(node, timeUs);
+  private watchWorkers(journal: Journal, nodes: NodeHistories): void {
+    const endWorker = ({ workers }: LinkWorkers, node: number, timeUs: number): void => {
+      for (const worker of workers.lasting()) if (worker.node === journal.text(node)) worker.untilUs = timeUs;
+    };
+    const noteChange = ({ timeUs, link, type, node }: HeardRecord<'link type node'>): LinkWorkers => {
+      const own = getOrInsert(this.workers, journal.text(link), (): LinkWorkers => ({
+        type: journal.text(type),
+        lives: new Spans(ENDS_MAX),
+        workers: new Spans(ENDS_MAX),
+      }));
+      if (own.lives.latest?.untilUs !== Infinity) own.lives.begin({ fromUs: timeUs, untilUs: Infinity });
+      endWorker(own, node, timeUs);
+      return own;
+    };
+    journal.on(linkRunning, (record) => {
+      noteChange(record).workers.begin({
+        node: journal.text(record.node),
+        fromUs: record.timeUs,
+        untilUs: Infinity,
+      });
     });
-    journal.on(linkTerminated, ({ link, node }) => void running.get(link)?.delete(node));
+    journal.on(linkTerminated, (record) => {
+      const reason = journal.text(record.reason);
+      if (reason === 'end_of_experiment') return;
+      const { lives } = noteChange(record);
+      if (reason === 'autodelete') lives.latest!.untilUs = record.timeUs;
+    });
+    // A link that dies with its node leaves no record.
+    journal.on(nodeState, ({ timeUs, node }) => {
+      if (!nodes.get(journal.text(node)).isUp)
+        for (const own of this.workers.values()) endWorker(own, node, timeUs);
+    });
+  }
+
+  private watchRivals(journal: Journal, log: FactLog, nodes: NodeHistories, waits: WaitHistory): void {
     journal.on(linkUnbinding, ({ number, link, node, because }) => {
-      for (const [other, sinceUs] of running.get(link) ?? []) {
-        // A link that dies with its node leaves no record.
-        const { name, runs, startedUs } = nodes.get(journal.text(other));
-        if (other === node || !runs || startedUs > sinceUs) continue;
+      for (const { node: name } of this.workers.get(journal.text(link))?.workers.lasting() ?? []) {
+        if (name === journal.text(node) || !nodes.get(name).runs) continue;
         if (this.rivals.size < ENDS_MAX) this.rivals.set(number, name);
         // The second link can start before the node monitor has logged the loss of the first one's node.
         const silence = waits

@@ -2,6 +2,8 @@
 import { type Span, Spans } from './spans.ts';
 
 export interface MemberList {
+  /** A deleted queue can be declared again with another type. */
+  readonly type: string;
   /** The leader of the newest term, who set this list. */
   readonly leader: string;
   readonly term: number;

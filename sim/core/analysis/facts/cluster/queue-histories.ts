@@ -6,7 +6,6 @@ import { answeredStale, handlerFailed } from '../../../../model/world/records/ap
 import * as records from '../../../../model/world/records/cluster.ts';
 import { linkRouted, linkRunning, linkTerminated } from '../../../../model/world/records/links.ts';
 import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
-import { memberLeft } from '../../../../model/world/records/reasons.ts';
 import { rules } from '../../../../model/catalog/rules/registry.ts';
 import type { Fact, FactBase, FactLog, Leadership, DecisionMoment, QueueGone } from './fact.ts';
 import type { WaitHistory } from './wait-history.ts';
@@ -21,6 +20,7 @@ import {
   memberEnded,
   membersChanged,
   memberStarted,
+mirrorCaughtUp,
 } from '../../../../model/world/records/announcements.ts';
 
 /** Reasons for which a queue ends when nobody uses it anymore. */
@@ -337,9 +337,12 @@ export class QueueHistories {
         if (!isUp && (type === records.followerOnline || states.latest?.state !== 'booting')) return;
         getReplicas(queue).mirror(timeUs, text(node), text(leader), type !== records.mirrorAdded);
       });
-    journal.on(memberLeft, ({ timeUs, queue, node }) =>
-      this.get(text(queue)).leavers.push({ node: text(node), timeUs }),
-    );
+journal.on(mirrorCaughtUp, ({ timeUs, queue, node }) => getReplicas(queue).catchUp(timeUs, text(node)));
+    // A writer that the coordinator stops for a new epoch leaves no record.
+    journal.on(memberEnded, ({ timeUs, queue, node }) => {
+      const history = this.byName.get(text(queue));
+      if (history?.type === 'stream' && history.isLedBy(text(node))) history.replicas.leave(timeUs, text(node));
+    });
     journal.on(records.memberRemoved, ({ queue, node }) => getReplicas(queue).forget(text(node)));
     journal.on(records.mirrorRemoved, ({ timeUs, queue, node, why, by, leader }) => {
       // The mirror is unreachable if its node is up and the mirror did not report its own end.
@@ -381,8 +384,9 @@ export class QueueHistories {
     const { journal } = this;
     const text = (name: number): string => journal.text(name);
     const getMembers = (queue: number): QueueMembers => this.getMembers(text(queue));
-    journal.on(membersChanged, ({ timeUs, queue, node, term, members, voters }) =>
+    journal.on(membersChanged, ({ timeUs, queue, node, type, term, members, voters }) =>
       getMembers(queue).change(timeUs, {
+        type: text(type),
         leader: text(node),
         term,
         members: parseNodes(text(members)).toSorted(),

@@ -80,8 +80,6 @@ export class QueueHistory {
   readonly outages: QueueOutage[] = [];
   /** The first `OUTAGES_MAX` periods in which other nodes took the queue for down although it had a leader. */
   readonly sightLosses: QueueOutage[] = [];
-  /** The members that its Raft group has let go. */
-  readonly leavers: { readonly node: string; readonly timeUs: number }[] = [];
   readonly promotions: Leadership[] = [];
   readonly leaderships = new Map<string, Leadership>();
   /** The last replica that ended on each node. The entry is removed when the node leads the queue again. */

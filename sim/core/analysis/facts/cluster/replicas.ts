@@ -48,8 +48,6 @@ export class Replicas {
   private readonly following = new Map<string, MirrorStatus>();
   /** The members of a quorum queue whose nodes are down. */
   private readonly away = new Set<string>();
-  /** The time since which at most half of the members of a quorum queue are up; null if more are. */
-  minoritySinceUs: number | null = null;
 
   /** `onChange` is called when other nodes lead the queue than before, and when the state of the queue changes. */
   constructor(private readonly onChange: (timeUs: number) => void) {}
@@ -107,6 +105,11 @@ export class Replicas {
 
   mirror(timeUs: number, node: string, leader: string, synchronised: boolean): void {
     this.change(timeUs, () => this.following.set(node, { leader, synchronised }));
+  }
+
+  catchUp(timeUs: number, node: string): void {
+    const known = this.following.get(node);
+    if (known !== undefined) this.mirror(timeUs, node, known.leader, true);
   }
 
   /**
@@ -194,9 +197,6 @@ export class Replicas {
     const shown = this.mirrors.lasting().map(({ node }) => node);
     for (const node of new Set([...shown, ...this.following.keys()]))
       this.updateMirror(timeUs, node, isSplit);
-    const up = this.led.length + this.following.size;
-    if (up > this.away.size) this.minoritySinceUs = null;
-    else this.minoritySinceUs ??= timeUs;
     if (this.led !== before) this.onChange(timeUs);
   }
 

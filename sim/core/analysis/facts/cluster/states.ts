@@ -1,8 +1,9 @@
 /**
- * The states of nodes and queues over time. Lanes, key events, stalls and causes select from these, and derive none of
- * their own. Each list is in order of time, without overlaps or equal neighbours.
+ * The states of nodes, queues and clients over time. Lanes, key events, stalls and causes select from these, and derive
+ * none of their own. Each list is in order of time, without overlaps or equal neighbours.
  */
-import type { ObservedNodeState } from '../../../../model/world/records/observation.ts';
+import type { ObservedNodeState, ObservedQueue } from '../../../../model/world/records/observation.ts';
+import type { ClientPeriod } from './client-history.ts';
 import type { History } from './history.ts';
 import type { QueueHistory } from './queue-history.ts';
 import { separates } from './separations.ts';
@@ -28,6 +29,28 @@ export interface LeadershipPeriod extends Span {
   readonly hasMajority: boolean | null;
 }
 
+export interface ReplicaState {
+  readonly node: string;
+  /** `superseded`: it does not know of a later election yet. `forgotten`: the metadata names another leader. */
+  readonly role: 'leader' | 'superseded' | 'forgotten' | 'follower';
+  /** False for a mirror that lacks older messages. */
+  readonly synchronised: boolean;
+  /** The leader of a mirror, during a split-brain. */
+  readonly leader?: string;
+  /** Nothing arrives at a follower from its leader: their link is cut, or one of them is frozen. */
+  readonly isUnreachable?: true;
+}
+
+export interface ReplicaPeriod extends Span {
+  /** One for each node that runs a replica, leaders first. */
+  readonly replicas: readonly ReplicaState[];
+}
+
+export interface LinkPeriod extends Span {
+  /** The nodes on which it runs, unless they are frozen. */
+  readonly nodes: readonly string[];
+}
+
 const ALWAYS: readonly Span[] = [{ fromUs: 0, untilUs: Infinity }];
 
 /** Covers the whole run. */
@@ -43,21 +66,23 @@ export function listNodeStates(history: History, node: string): readonly NodePer
 export function listQuorumStates(history: History, queue: QueueHistory): readonly QuorumPeriod[] {
   const lists = queue.members.lists.all;
   if (lists.length === 0) return [];
-  const nodes = new Set(lists.flatMap(({ members }) => members));
   const sources = {
     lists,
     states: queue.replicas.states.all,
     processes: queue.members.processes.all,
     cuts: history.separations.all,
-    nodes: [...nodes].flatMap((node) => history.node(node).states.all.map((span) => ({ ...span, node }))),
+    nodes: listStatesOfNodes(
+      history,
+      lists.flatMap(({ members }) => members),
+    ),
   };
   return deriveSpans(sources, (now) => {
     if (now.lists.length === 0 || now.states.length === 0) return null;
-    const { members, voters } = now.lists[0]!;
+    const { type, members, voters } = now.lists[0]!;
     const online = members.filter((member) => {
       const state = now.nodes.find(({ node }) => node === member)?.state;
       // An election stops all members of a stream, and their nodes vote for them.
-      if (queue.type === 'stream' && state === 'running') return true;
+      if (type === 'stream' && state === 'running') return true;
       return state !== 'frozen' && now.processes.some(({ node }) => node === member);
     });
     const voting = online.filter((member) => voters.includes(member));
@@ -66,6 +91,24 @@ export function listQuorumStates(history: History, queue: QueueHistory): readonl
     const withMajority = online.filter((node) => countReached(node) >= countMajority(voters.length));
     return { members, online, withMajority };
   });
+}
+
+/** The time since which the queue has had no majority; null if it has one now, or needs none. */
+export function findQuorumLossUs(history: History, queue: QueueHistory): number | null {
+  const last = listQuorumLosses(history, queue).at(-1);
+  return last?.untilUs === Infinity ? last.fromUs : null;
+}
+
+/** The periods in which no member reaches a majority. */
+export function listQuorumLosses(history: History, queue: QueueHistory): readonly Span[] {
+  return deriveSpans({ quorums: listQuorumStates(history, queue) }, ({ quorums }) =>
+    quorums[0]?.withMajority.length === 0 ? {} : null,
+  );
+}
+
+/** Whether the node that made this observation sees enough members online. A classic queue needs none. */
+export function seesMajority(queue: ObservedQueue): boolean {
+  return queue.type === 'classic' || queue.online.length >= countMajority(queue.members.length);
 }
 
 /** The smallest majority of this many members. */
@@ -94,4 +137,81 @@ export function listLeadership(history: History, queue: QueueHistory): readonly 
       hasMajority: quorum === undefined ? null : quorum.withMajority.length > 0,
     };
   });
+}
+
+/** Covers the time in which the queue exists. */
+export function listReplicaStates(history: History, queue: QueueHistory): readonly ReplicaPeriod[] {
+  const { leaders, mirrors } = queue.replicas;
+  const { lists, processes } = queue.members;
+  const hosts = [...leaders.all, ...mirrors.all, ...processes.all].map(({ node }) => node);
+  const sources = {
+    leadership: listLeadership(history, queue),
+    claimants: leaders.all,
+    mirrors: mirrors.all,
+    lists: lists.all,
+    processes: processes.all,
+    cuts: history.separations.all,
+    frozen: listStatesOfNodes(history, hosts).filter(({ state }) => state === 'frozen'),
+  };
+  return deriveSpans(sources, (now) => {
+    const acting = now.leadership[0]?.leaders;
+    if (acting === undefined) return null;
+    const members = now.lists[0]?.members;
+    const reaches = (node: string, peer: string): boolean =>
+      !now.cuts.some((cut) => separates(cut, node, peer)) &&
+      !now.frozen.some((each) => each.node === node || each.node === peer);
+    const toFollower = (node: string, synchronised = true, leader = ''): ReplicaState => {
+      const followed = acting.includes(leader) ? [leader] : acting;
+      return {
+        node,
+        role: 'follower',
+        synchronised,
+        ...(acting.length > 1 && acting.includes(leader) && { leader }),
+        ...(followed.length > 0 && !followed.some((each) => reaches(each, node)) && { isUnreachable: true }),
+      };
+    };
+    const listClaimants = (role: ReplicaState['role']): readonly ReplicaState[] =>
+      now.claimants.map(({ node }) => ({ node, role, synchronised: true }));
+    // A node can start a mirror beside its forgotten leader. The first role of a node counts.
+    const all = [
+      ...listClaimants('leader').filter(({ node }) => acting.includes(node)),
+      ...(members === undefined
+        ? [
+            ...now.mirrors.map((each) => toFollower(each.node, each.synchronised, each.leader)),
+            ...listClaimants('forgotten'),
+          ]
+        : [
+            ...listClaimants('superseded'),
+            ...now.processes.flatMap(({ node }) => (members.includes(node) ? toFollower(node) : [])),
+          ]),
+    ];
+    return { replicas: all.filter((each) => each === all.find(({ node }) => node === each.node)) };
+  });
+}
+
+/** Covers the time from the client's first connection until it closes for good. */
+export function listClientStates(history: History, client: string): readonly ClientPeriod[] {
+  return history.clients.states.get(client)?.all ?? [];
+}
+
+/** Covers the time from the first attempt of a shovel or federation link until it has finished. */
+export function listLinkStates(history: History, link: string): readonly LinkPeriod[] {
+  const { lives, workers } = history.links.workers.get(link)!;
+  const hosts = workers.all.map(({ node }) => node);
+  const frozen = listStatesOfNodes(history, hosts).filter(({ state }) => state === 'frozen');
+  return deriveSpans({ lives: lives.all, workers: workers.all, frozen }, (now) => {
+    const nodes = now.workers.map(({ node }) => node);
+    return now.lives.length === 0
+      ? null
+      : { nodes: nodes.filter((node) => !now.frozen.some((each) => each.node === node)) };
+  });
+}
+
+function listStatesOfNodes(
+  history: History,
+  nodes: readonly string[],
+): readonly (NodePeriod & { readonly node: string })[] {
+  return [...new Set(nodes)].flatMap((node) =>
+    history.node(node).states.all.map(({ fromUs, untilUs, state }) => ({ fromUs, untilUs, state, node })),
+  );
 }

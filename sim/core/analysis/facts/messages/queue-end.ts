@@ -1,5 +1,6 @@
 /** The state of a queue at the end of the run, as far as the fate of its messages depends on it. */
 import type { Observation, ObservedQueue } from '../../../../model/world/records/observation.ts';
+import { seesMajority } from '../cluster/states.ts';
 
 export interface QueueEnd {
   /** A client could have read the queue from some node. */
@@ -34,10 +35,10 @@ export function readQueueEnd(
     // never had.
     const isEnded = queue.type === 'classic' && queue.state !== 'running' && queue.state !== 'syncing';
     // Messages of a stream writer without a majority never reach a consumer.
-    const hasNoReaders = queue.type === 'stream' && !hasMajority(queue);
+    const hasNoReaders = queue.type === 'stream' && !seesMajority(queue);
     if (leader !== null && !isEnded && !hasNoReaders) leaders.add(leader);
   }
-  const isRunning = known.some((queue) => queue.state === 'running' && hasMajority(queue));
+  const isRunning = known.some((queue) => queue.state === 'running' && seesMajority(queue));
   const isSyncing = known.some(({ state }) => state === 'syncing');
   return {
     readable: isRunning || (isSyncing && !drained),
@@ -45,11 +46,6 @@ export function readQueueEnd(
     leaders: [...leaders],
     empty: known.every((queue) => measureDepth(queue) === 0),
   };
-}
-
-/** True if the queue can hand out messages. Quorum queues and streams need a majority of members online. */
-function hasMajority(queue: ObservedQueue): boolean {
-  return queue.type === 'classic' || queue.online.length > queue.members.length / 2;
 }
 
 /** The number of messages in the queue, including delayed ones and the dead letters that it keeps. */

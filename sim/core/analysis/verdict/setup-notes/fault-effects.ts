@@ -2,8 +2,9 @@
 import type { PerformedChaos } from '../../why/chain/steps.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
-import type { Span } from '../../facts/cluster/spans.ts';
+import { findSpanAt, type Span } from '../../facts/cluster/spans.ts';
 import type { FaultEffect, RunFlows } from '../../result/flows.ts';
+import { countMajority, listLeadership, listQuorumStates } from '../../facts/cluster/states.ts';
 
 export function listFaultEffects(
   history: History,
@@ -37,20 +38,20 @@ function listOutages(history: History, { consumers }: RunFlows): readonly FaultE
 
 /** True if the queue lacks a leader or a majority at the end of the period, not counting the nodes in `without`. */
 export function staysUnavailable(
-  { type, replicas }: QueueHistory,
-  { fromUs, untilUs }: Span,
+  queue: QueueHistory,
+  { untilUs }: Span,
   history: History,
   without: readonly string[] = [],
 ): boolean {
-  const [beforeUs, lastUs] = [fromUs - 1, untilUs - 1];
-  if (replicas.states.at(lastUs).length === 0) return false;
-  const runs = ({ node }: { readonly node: string }): boolean =>
+  const lastUs = untilUs - 1;
+  const leadership = findSpanAt(listLeadership(history, queue), lastUs);
+  if (leadership === undefined) return false;
+  const runs = (node: string): boolean =>
     !without.includes(node) && history.node(node).at(lastUs) === 'running';
-  const members = [...replicas.leaders.at(beforeUs), ...replicas.mirrors.at(beforeUs)];
-  // The history has no replicas of a stream before its first election. A lone member is judged as the leader.
+  const quorum = findSpanAt(listQuorumStates(history, queue), lastUs);
   const lacksMajority =
-    type !== 'classic' && members.length > 1 && 2 * members.filter(runs).length <= members.length;
-  return lacksMajority || !replicas.leaders.at(lastUs).some(runs);
+    quorum !== undefined && quorum.online.filter(runs).length < countMajority(quorum.members.length);
+  return lacksMajority || !leadership.leaders.some(runs);
 }
 
 /** These steps stop no node. They have an effect if they meet a running node, or a connected client. */

@@ -32,6 +32,7 @@ import { isFinalConsumer, isPublisher } from '../../../scenario/workload-roles.t
 import { getVersion } from '../../../../model/catalog/versions/versions.ts';
 import { noteStepOutcomes } from './step-outcomes.ts';
 import { listStepPolicies } from '../../../scenario/queries/step-policies.ts';
+import { countMajority } from '../../facts/cluster/states.ts';
 
 /** The notes of a run. `atEnd` is null if a limit ended the run early. */
 export function listRunNotes(
@@ -231,7 +232,7 @@ function noteLostMajorities({ queues }: Observation): readonly Note[] {
   for (const [name, queue] of Object.entries(queues)) {
     if (queue.type !== 'quorum') continue;
     const members = queue.members.length;
-    const needed = Math.floor(members / 2) + 1 - queue.online.length;
+    const needed = countMajority(members) - queue.online.length;
     if (needed <= 0) continue;
     const away = queue.members.filter((member) => !queue.online.includes(member));
     const key = `${members} ${away.join(' ')}`;

@@ -322,12 +322,10 @@ export class Conditions {
     const isOffline = kind === 'wait_server';
     if (queue === undefined || history.queue(queue).type !== 'quorum') return [];
     if (!isOffline && !lacksLeader(impact!)) return [];
-    const { leaders, mirrors } = history.queue(queue).replicas;
-    const members = [...new Set([...leaders.all, ...mirrors.all].map(({ node }) => node))].toSorted();
     const moment = { fromUs: impact!.timeUs - 1, untilUs: impact!.timeUs };
     const period = { ...moment, queue, workloads: [], wants: 'confirm', isLasting: false } as const;
     return new QueueObstacles(history)
-      .listLostQuorum(period, members)
+      .listLostQuorum(period)
       .map(({ explain }): Explanation => ({ ...explain(), role: 'condition' }))
       .filter((loss) => !isOffline || combinesFaults(loss, known));
   }

@@ -9,7 +9,6 @@ import { getVerb } from '../../../scenario/chaos/verbs.ts';
 import type { ChaosRow } from '../../../scenario/model.ts';
 import type { OutageFact, StepFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
-import type { Span } from '../../facts/cluster/spans.ts';
 import type { PerformedChaos } from '../../facts/ended-run.ts';
 import { describePerformed } from '../../words/step-outcomes.ts';
 import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
@@ -38,11 +37,6 @@ export function createStepWording({ chaos, drawnSteps }: PerformedChaos): (recor
     ]),
   );
   return (recorded) => shownTexts.get(recorded) ?? recorded;
-}
-
-/** A step, until it has ended and the nodes that it took down are back. */
-export interface FaultPeriod extends Span {
-  readonly onlyAffectsClients: boolean;
 }
 
 interface StepDescription {
@@ -108,30 +102,6 @@ export class StepDescriber {
 
   hasFaultBefore(timeUs: number): boolean {
     return this.history.steps.all.some((step) => step.timeUs <= timeUs && this.isFault(step));
-  }
-
-  /** The steps that can do damage. */
-  listFaults(): readonly FaultPeriod[] {
-    const { history } = this;
-    const outages = groupBy(
-      [...history.nodes.all].flatMap((node) => node.outages.all),
-      ({ number }) => history.behind(number, 'step'),
-    );
-    return history.steps.all
-      .filter((step) => this.isFault(step) || this.isChange(step))
-      .map((step) => {
-        const { actsOn, noun } = getVerb(this.find(step)!.action);
-        return {
-          fromUs: step.fromUs,
-          untilUs: Math.max(step.untilUs, ...(outages.get(step) ?? []).map(({ untilUs }) => untilUs)),
-          onlyAffectsClients: actsOn === 'clients' || noun === 'alarm',
-        };
-      });
-  }
-
-  private isChange(step: StepFact): boolean {
-    const action = this.find(step)?.action;
-    return action !== undefined && getVerb(action).purpose(action) === 'change';
   }
 
   private isFault(step: StepFact): boolean {

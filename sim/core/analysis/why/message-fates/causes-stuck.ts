@@ -16,6 +16,8 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { capitalise } from '../../words/phrases.ts';
 import { findClientWords } from '../clauses/client-words.ts';
+import { findQuorumLossUs } from '../../facts/cluster/states.ts';
+import { listLostQuorums } from '../../facts/cluster/lost-quorum.ts';
 
 const words = indexByKind({
   overtaken_by_retention: {
@@ -213,7 +215,12 @@ function attributeToCrash(moment: DecisionMoment, history: History): DecisionMom
 function dateQueueLoss(queue: QueueHistory, history: History, endUs: number): DecisionMoment {
   const ended =
     queue.wedged ?? queue.ends.get(queue.leader ?? '') ?? queue.gone ?? history.queues.lastMemberLost(queue);
-  return { timeUs: queue.awaySinceUs ?? endUs, because: ended?.number ?? 0 };
+  const timeUs = queue.awaySinceUs ?? endUs;
+  // A leader can outlast its majority.
+  const lostUs = findQuorumLossUs(history, queue);
+  const loss = listLostQuorums(history, queue).find(({ at }) => at.timeUs === lostUs);
+  if (loss !== undefined && loss.at.timeUs < timeUs) return loss.at;
+  return { timeUs, because: ended?.number ?? 0 };
 }
 
 /**

@@ -60,11 +60,3 @@ export type StallDraft = Pick<Stall, 'kind' | 'sentence'> & {
       | 'unused'
     >
   >;
-
-/** The members of each quorum queue and stream at the end; none for other queues. */
-export function createMemberLookup(observation: Observation | null): (queue: string) => readonly string[] {
-  return (name) => {
-    const queue = observation?.queues[name];
-    return queue === undefined || queue.type === 'classic' ? [] : queue.members;
-  };
-}

@@ -6,7 +6,7 @@ import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts'
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { compareByLength } from '../../facts/messages/gap-meter.ts';
 import { type HeldUp, type StallText, stallTexts as texts } from './stall-texts.ts';
-import { createMemberLookup, type StallDraft, type StallFacts } from './facts.ts';
+import type { StallDraft, StallFacts } from './facts.ts';
 import { listRecords, type Reason } from '../clauses/explanation.ts';
 import { findStep } from '../clauses/trace.ts';
 import { type ClientWait, isAfterStop } from './waits.ts';
@@ -17,7 +17,7 @@ import { findLastTurnUs } from '../../../scenario/queries/planned-size.ts';
 const FULL_QUEUE = 'HAZ-66';
 
 export function findClientWaits(
-  { waits, reasons, observation, scenario, endUs }: StallFacts,
+  { waits, reasons, scenario, endUs }: StallFacts,
   atEnd: readonly StallDraft[],
 ): readonly StallDraft[] {
   const isUnsent = ({ unsent, isLasting, wants }: ClientWait): boolean =>
@@ -35,11 +35,7 @@ export function findClientWaits(
     consumers = [workload],
     queue = '',
     ...wait
-  }: ClientWait): Reason | null =>
-    reasons.obstacles.explain(
-      { ...wait, workloads: consumers, queue },
-      createMemberLookup(observation)(queue),
-    );
+  }: ClientWait): Reason | null => reasons.obstacles.explain({ ...wait, workloads: consumers, queue });
   const courses = new Map<ClientWait, string>();
   const listOwnCauses = (
     together: readonly ClientWait[],

@@ -7,8 +7,9 @@ import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { stallTexts as texts } from './stall-texts.ts';
-import { createMemberLookup, type StallDraft, type StallFacts } from './facts.ts';
+import type { StallDraft, StallFacts } from './facts.ts';
 import type { Reason } from '../clauses/explanation.ts';
+import { seesMajority } from '../../facts/cluster/states.ts';
 
 /** Queues that clients cannot use at the end although nodes run. Queues with the same reason are reported together. */
 export function findQueueStalls(
@@ -123,7 +124,7 @@ function findQueueCluster(nodes: readonly NodeSpec[], queue: string): ScenarioCl
 }
 
 function isUsable(queue: ObservedQueue): boolean {
-  if (queue.type !== 'classic' && queue.online.length * 2 <= queue.members.length) return false;
+  if (!seesMajority(queue)) return false;
   return queue.state === 'running' || queue.state === 'syncing';
 }
 
@@ -138,7 +139,7 @@ export function isDownFor(
 }
 
 export function findUnservedQueues(
-  { unserved, reasons, endUs, getCounts, observation }: StallFacts,
+  { unserved, reasons, endUs, getCounts }: StallFacts,
   atEnd: readonly StallDraft[],
 ): readonly StallDraft[] {
   const downFor = (queue: string, consumers: readonly Workload[]): Reason | null =>
@@ -150,9 +151,7 @@ export function findUnservedQueues(
       const isRequeued = consumers.every(({ name }) => !reasons.clients.consumes(name));
       const messages = undelivered + (isRequeued ? returned : 0);
       const period = { workloads: consumers, queue, fromUs: sinceUs, untilUs: endUs, isLasting: true };
-      const reason =
-        downFor(queue, consumers) ??
-        reasons.obstacles.explain({ ...period, wants: 'delivery' }, createMemberLookup(observation)(queue));
+      const reason = downFor(queue, consumers) ?? reasons.obstacles.explain({ ...period, wants: 'delivery' });
       const clients = consumers.map(({ name }) => name);
       // The other consumers may be idle only because they have handled their whole share.
       const isHeld =

@@ -17,6 +17,7 @@ import { type ReasonMoment, createReason, type StallScenario } from '../clauses/
 import { findRecords } from '../clauses/trace.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import type { QueueUsers } from './obstacles/identity.ts';
+import { findQuorumLossUs } from '../../facts/cluster/states.ts';
 
 const CHANNEL_ERROR_MIN = 400;
 
@@ -61,7 +62,7 @@ export class ReasonsOfClients {
     // A leader without a majority still leads, so its queue has no record of an end.
     const memberLost = this.history.queues.lastMemberLost(queue);
     const outage = this.findReplicaOutage(queue);
-    const sinceUs = queue.replicas.minoritySinceUs ?? (memberLost ?? outage)?.timeUs ?? knownUs;
+    const sinceUs = findQuorumLossUs(this.history, queue) ?? (memberLost ?? outage)?.timeUs ?? knownUs;
     const cause = findWaitingCause(queue, null, this.history, sinceUs);
     return getCauses(cause).length > 0
       ? cause

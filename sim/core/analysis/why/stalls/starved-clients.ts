@@ -9,7 +9,7 @@ import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { listDetachedClients } from './client-endings.ts';
 import { stallTexts as texts } from './stall-texts.ts';
 import type { ClientOutage } from '../../result/result.ts';
-import { createMemberLookup, type StallDraft, type StallFacts } from './facts.ts';
+import type { StallDraft, StallFacts } from './facts.ts';
 
 /** Minimum time for a stall of a client that has never consumed anything. */
 const FIRST_WAIT_US = 3_000_000;
@@ -170,7 +170,7 @@ function listBoundExchanges(
 
 /** RPC clients whose calls timed out. */
 export function findUnansweredCallers(facts: StallFacts): readonly StallDraft[] {
-  const { scenario, unansweredCalls, reasons, observation } = facts;
+  const { scenario, unansweredCalls, reasons } = facts;
   return scenario.workloads.flatMap((workload): readonly StallDraft[] => {
     if (!isCaller(workload)) return [];
     const unanswered = unansweredCalls(workload);
@@ -189,7 +189,7 @@ export function findUnansweredCallers(facts: StallFacts): readonly StallDraft[] 
       {
         kind: 'long_wait',
         sentence: texts.unanswered(name, unanswered.timedOut, unanswered.calls),
-        reason: reasons.obstacles.explain(period, createMemberLookup(observation)(requests)),
+        reason: reasons.obstacles.explain(period),
         clients: [name],
         ...span,
       },

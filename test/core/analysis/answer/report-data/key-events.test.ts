@@ -97,7 +97,7 @@ describe('the story', () => {
   test('the timeline shows how long a queue had no leader', () => {
     const lines = timeline((script) => {
       script.at(5).write(cluster.queueDown, { queue: 'q', node: 'rabbit1', why: 'vm_died' });
-      script.at(12).write(cluster.queueUp, { queue: 'q', node: 'rabbit1' });
+      script.at(12).write(cluster.queueRecovered, { queue: 'q', node: 'rabbit1' });
       script.at(30).write(cluster.queueDown, { queue: 'q', node: 'rabbit1', why: 'vm_died' });
     });
     expect(lines).toMatchInlineSnapshot(`

@@ -43,8 +43,8 @@ describe('a split brain', () => {
     ]);
     expect(lane?.leaders).toEqual([
       { node: 'rabbit1', fromUs: 0, toUs: 10 * S },
-      { node: 'rabbit3', fromUs: 10 * S, toUs: 20 * S, view: ['rabbit3', 'rabbit2'] },
       { node: 'rabbit1', fromUs: 10 * S, toUs: 20 * S, view: ['rabbit1'] },
+      { node: 'rabbit3', fromUs: 10 * S, toUs: 20 * S, view: ['rabbit3', 'rabbit2'] },
     ]);
   });
 
@@ -114,26 +114,5 @@ describe('a dead leader', () => {
     script.at(11).write(cluster.mirrorRemoved, refused);
     const open = buildQueueLanes(history, 20 * S)[0]?.mirrors.filter(({ toUs }) => toUs === 20 * S);
     expect(open?.map(({ node }) => node)).toEqual(['rabbit3']);
-  });
-});
-
-describe('a quorum queue', () => {
-  test('a follower of a quorum queue is back as soon as its node runs again, without an election', () => {
-    const script = new Script();
-    const history = new History(script.journal);
-    script.write(cluster.queueDeclared, { queue: 'q', node: 'rabbit1', type: 'quorum', durable: true });
-    for (const node of ['rabbit2', 'rabbit3'])
-      script.write(cluster.followerOnline, { queue: 'q', node, leader: 'rabbit1' });
-    for (const node of ['rabbit2', 'rabbit3'])
-      script.at(5).write(cluster.nodeState, { node, state: 'down', why: 'kill' });
-    script.at(6).write(cluster.memberRemoved, { queue: 'q', node: 'rabbit3' });
-    for (const node of ['rabbit2', 'rabbit3'])
-      script.at(9).write(cluster.nodeState, { node, state: 'running', why: '' });
-    const [lane] = buildQueueLanes(history, 20 * S);
-    expect(lane?.mirrors.map(({ node, fromUs, toUs }) => [node, fromUs / S, toUs / S])).toEqual([
-      ['rabbit2', 0, 5],
-      ['rabbit3', 0, 5],
-      ['rabbit2', 9, 20],
-    ]);
   });
 });

@@ -145,12 +145,13 @@ describe('the story', () => {
   });
 });
 
-const running = ['rabbit1', 'rabbit2'].map((name) => ({ name, running: true }));
+const running = ['rabbit1', 'rabbit2'];
 
 describe('lanes', () => {
   test('lanes show the states of a node without gaps, and two leaders exactly while both sides lead', () => {
     const script = new Script();
     const history = new History(script.journal);
+    script.state('rabbit1', 'running');
     autoheal(script);
     expect(buildNodeLanes(history, running, 40 * S)[0]?.spans).toEqual([
       { fromUs: 0, toUs: 30.5 * S, state: 'running' },
@@ -161,8 +162,8 @@ describe('lanes', () => {
     const [lane] = buildQueueLanes(history, 40 * S);
     expect(lane?.leaders).toEqual([
       { node: 'rabbit1', fromUs: 0, toUs: 13.1 * S },
-      { node: 'rabbit2', fromUs: 13.1 * S, toUs: 30.5 * S, view: ['rabbit2'] },
       { node: 'rabbit1', fromUs: 13.1 * S, toUs: 30.5 * S, view: ['rabbit1'] },
+      { node: 'rabbit2', fromUs: 13.1 * S, toUs: 30.5 * S, view: ['rabbit2'] },
       { node: 'rabbit2', fromUs: 30.5 * S, toUs: 40 * S },
     ]);
     expect(lane?.mirrors).toContainEqual({ node: 'rabbit2', fromUs: 0, toUs: 13.1 * S, synchronised: true });

@@ -3,6 +3,11 @@ import type { History } from '../../../../../sim/core/analysis/facts/cluster/his
 import type { RunReport } from '../../../../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import type { Scenario } from '../../../../../sim/core/scenario/model.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import {
+  type LeadershipPeriod,
+  listLeadership,
+} from '../../../../../sim/core/analysis/facts/cluster/states.ts';
+import { findSpanAt } from '../../../../../sim/core/analysis/facts/cluster/spans.ts';
 
 const SECOND_US = 1_000_000;
 /** Longer lanes leave out what is too short for a picture. */
@@ -12,9 +17,12 @@ const SPANS_COMPARED_MAX = 200;
 export function differences(scenario: Scenario): readonly string[] {
   const run = simulate(scenario, { seed: scenario.seed, forReport: true });
   const report = run.report!('');
+  const leadership = new Map(
+    run.history.queues.all.map((queue) => [queue.name, listLeadership(run.history, queue)]),
+  );
   const found = new Set<string>();
   for (let timeUs = 0; timeUs < report.endUs; timeUs += SECOND_US)
-    for (const about of differencesAt(report, run.history, timeUs)) found.add(about);
+    for (const about of differencesAt(report, run.history, leadership, timeUs)) found.add(about);
   for (const [name, { state }] of Object.entries(run.result.nodes)) {
     const known = run.history.node(name).states.latest?.state;
     if (known !== undefined && known !== state) found.add(`${name} is ${state} at the end, not ${known}`);
@@ -22,7 +30,12 @@ export function differences(scenario: Scenario): readonly string[] {
   return [...found];
 }
 
-function* differencesAt(report: RunReport, history: History, timeUs: number): Generator<string> {
+function* differencesAt(
+  report: RunReport,
+  history: History,
+  leadership: ReadonlyMap<string, readonly LeadershipPeriod[]>,
+  timeUs: number,
+): Generator<string> {
   const lastsNow = ({ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): boolean =>
     fromUs <= timeUs && timeUs < toUs;
   for (const { node, spans } of report.nodeLanes) {
@@ -32,8 +45,8 @@ function* differencesAt(report: RunReport, history: History, timeUs: number): Ge
       yield `${node} is drawn as ${drawn}, not ${known}`;
   }
   for (const { queue, leaders } of report.queueLanes) {
-    const drawn = namesIn(leaders.filter(lastsNow));
-    const known = namesIn(history.queue(queue).replicas.leaders.at(timeUs));
+    const drawn = namesIn(leaders.filter((span) => lastsNow(span) && !span.isStale));
+    const known = findSpanAt(leadership.get(queue)!, timeUs)?.leaders.toSorted().join(' ') ?? '';
     if (leaders.length < SPANS_COMPARED_MAX && drawn !== known)
       yield `${queue} is led by ${known}, not ${drawn}`;
   }

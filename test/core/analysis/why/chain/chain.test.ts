@@ -174,24 +174,6 @@ test('what followed from a cleared fault stays in "Why" only if it recurs withou
   expect(listKept(chain.links.filter(({ kind }) => kind !== closed))).toEqual([reconnected]);
 });
 
-test('an arrow of the timeline leads to the recorded cause, and not to the latest fault', () => {
-  const { story: keyEvents } = simulate(
-    load(`nodes: [mq1, mq2, mq3]
-net_ticktime: 4s
-queues: [{ name: jobs, type: quorum, declare_on: mq1 }]
-chaos:
-  - { at: 2s, power_off: mq1 }
-  - { at: 3s, fill_memory: mq3, for: 1s }
-settle: 20s`),
-  );
-  const findRoot = (index: number): number => {
-    const { follows } = keyEvents[index]!;
-    return follows === null ? index : findRoot(follows);
-  };
-  const contact = keyEvents.findIndex(({ sentence }) => sentence.includes('contact with mq1'));
-  expect(keyEvents[findRoot(contact)]?.sentence).toBe('power off mq1');
-});
-
 describe('jobs', () => {
   const createScenario = (queues: string, consume: string) => `rabbitmq: "4.3"
 nodes: [mq1]

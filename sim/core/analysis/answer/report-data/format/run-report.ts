@@ -60,6 +60,8 @@ export interface LeaderLaneSpan extends ReportSpan {
    * brain). Empty if no node takes `node` for the leader any more; its messages are then unreachable.
    */
   readonly view?: readonly string[];
+  /** Another leader has replaced it, although its process does not know. */
+  readonly isStale?: true;
 }
 
 /** `node` held a mirror (classic) or was an online follower (quorum, always synchronised). */
@@ -76,7 +78,7 @@ export interface MajoritySpan extends ReportSpan {
   readonly members: readonly string[];
   /** The running members that reach a majority of the members, themselves included. Empty: quorum is lost. */
   readonly withMajority: readonly string[];
-  /** The members that are stopped on a running node, as by a drain, while others have a majority. Absent if none is. */
+  /** The members that do not run, while others have a majority. Absent if there are none. */
   readonly stopped?: readonly string[];
 }
 
@@ -91,13 +93,8 @@ export interface QueueLane {
   readonly mirrors: readonly MirrorLaneSpan[];
   /** States of the queue as a client sees them. There is no span before the declaration or after the deletion. */
   readonly states: readonly QueueLaneSpan[];
-  /** Covers the run, except while the queue is a classic one. Absent if it always is. */
+  /** Covers the time in which the queue exists, unless it is a classic one. Absent if it always is. */
   readonly majorities?: readonly MajoritySpan[];
-  /**
-   * The times at which a leader of a replicated queue could not confirm: it was frozen or superseded, had no majority,
-   * or waited for a mirror that did not answer. Absent if there are none.
-   */
-  readonly cannotConfirm?: readonly (ReportSpan & { readonly node: string })[];
 }
 
 /** A fault of the scenario's chaos, from its beginning to its end; `fromUs === toUs` for a kill or a command. */
@@ -377,7 +374,7 @@ export interface MessageFlow {
 
 /** A line of the timeline, with the line from which it follows. */
 export interface StoryStep extends StoryLine {
-  /** The index of the step that led to this one; null if there is none. */
+  /** The index of the step that this one's records name as their cause; null if none, or if another may be. */
   readonly follows: number | null;
   /** The cause of the fate that the sentence reports, and the id of the first message. */
   readonly because?: {

@@ -1,8 +1,6 @@
 /** The key events about lost, stuck, skipped and duplicated messages: a line for each burst. */
-import type { History } from '../../../facts/cluster/history.ts';
 import { isInstant } from '../../../result/bursts.ts';
 import { joinHazardsAcrossQueues } from '../../../why/chain/cause-list.ts';
-import { findRecords } from '../../../why/clauses/trace.ts';
 import type { CauseGroup } from '../../../why/message-fates/cause-tally.ts';
 import { UNEXPLAINED } from '../../../why/message-fates/cause.ts';
 import { type GroupBurst, listGroupBursts } from '../../../why/message-fates/group-bursts.ts';
@@ -15,7 +13,7 @@ const FATES_MAX = 4;
 const LATER_BURSTS_MAX = 4;
 
 /** The worst fate first. Messages that were only reordered get no line. */
-export function describeFates(groups: readonly CauseGroup[], history: History): WeighedLine[] {
+export function describeFates(groups: readonly CauseGroup[]): WeighedLine[] {
   const affected = groups.filter(({ cause }) => cause.outcome !== 'reordered');
   let linesLeft = LATER_BURSTS_MAX;
   return joinHazardsAcrossQueues(affected)
@@ -29,14 +27,13 @@ export function describeFates(groups: readonly CauseGroup[], history: History): 
       const total = `${formatNumber(messages)} in total${shown === bursts ? '' : ` by ${formatEnd(bursts.at(-1)!)}`}`;
       return shown.map((burst, nth) => {
         const { cause, first } = bursts.length === 1 ? group : burst;
-        const { hazard, rule, sentence, decision } = cause;
+        const { hazard, rule, sentence } = cause;
         const place = bursts.length === 1 ? '' : `: burst ${nth + 1} of ${bursts.length}, ${total}`;
         return {
           timeUs: burst.fromUs,
           weight: -2,
           sentence: describeBurst({ ...burst, cause }, owner) + place,
           records: [],
-          findCauses: () => findRecords(history, decision.because),
           because: { hazard, rule, sentence, message: first },
         };
       });

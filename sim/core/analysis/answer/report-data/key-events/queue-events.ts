@@ -1,7 +1,7 @@
-/** Timeline events about queues: promotions, split-brains, downtime and long synchronisations. */
+/** Timeline events about queues: promotions, split-brains, downtime, lost quorums and long synchronisations. */
 import type { History } from '../../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../../facts/cluster/queue-history.ts';
-import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
+import { deriveSpans, measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import * as records from '../../../../../model/world/records/cluster.ts';
 import type { TimelineBoard, KeyEvent } from './timeline-board.ts';
 import {
@@ -13,6 +13,7 @@ import {
   formatSubject,
   chooseVerb,
 } from '../../../words/phrases.ts';
+import { listLeadership, listQuorumLosses } from '../../../facts/cluster/states.ts';
 
 /** Minimum length of an outage or synchronisation with a line of its own. The cause of shorter ones says enough. */
 const NOTABLE_US = 1_000_000;
@@ -26,10 +27,9 @@ const SYNC_ENDS: Readonly<Record<string, string>> = {
 export function watchQueues(history: History, board: TimelineBoard): void {
   const { text } = board;
   board.on(records.queuePromoted, 'promoted', 0, ({ queue, node, synchronised, why }) => {
-    const others = history
-      .queue(text(queue))
-      .replicas.leading()
-      .filter((name) => name !== text(node));
+    const { replicas } = history.queue(text(queue));
+    const forgotten = new Set(replicas.forgotten.lasting().map((span) => span.node));
+    const others = replicas.leading().filter((name) => name !== text(node) && !forgotten.has(name));
     return describePromotion({
       queue: text(queue),
       node: text(node),
@@ -132,24 +132,36 @@ function describeOtherLeaders({ others, isElected, isOtherFrozen }: LeaderPromot
   if (others.length === 0) return '';
   const names = `${list(others)} ${chooseVerb(others, 'is', 'are')}`;
   if (isOtherFrozen) return ` while the previous leader on ${list(others)} is frozen`;
-  return isElected
-    ? `; ${names} partitioned and unaware of the election`
-    : ` while ${names} still leader (split-brain)`;
+  return isElected ? `; ${names} unaware of the election` : ` while ${names} still leader (split-brain)`;
 }
 
 /** Adds the lines about outages and synchronisations, after the run. */
 export function addQueuePeriods(history: History, board: TimelineBoard, endUs: number): void {
   const queues = history.queues.all;
-  for (const outage of selectNotable(queues.flatMap(listOutages), endUs)) addOutage(board, outage);
+  const losses = queues.flatMap((queue) => listLostQuorums(history, queue));
+  for (const loss of selectNotable(losses, endUs)) addOutage(board, loss, 'loses quorum', 'lose quorum');
+  const outages = queues.flatMap((queue) => listOutages(history, queue));
+  for (const outage of selectNotable(outages, endUs))
+    addOutage(board, outage, 'is unavailable', 'are unavailable');
   for (const each of selectNotable(queues.flatMap(listSynchronisations), endUs))
     addSynchronisation(board, each);
 }
 
-function listOutages({ name, replicas, deletions, outages }: QueueHistory): readonly PeriodOfQueue[] {
+/** Where all members go at once, the line about the outage says enough. */
+function listLostQuorums(history: History, queue: QueueHistory): readonly PeriodOfQueue[] {
+  return listQuorumLosses(history, queue)
+    .filter(({ fromUs }) => queue.members.processes.at(fromUs).length > 0)
+    .map((span) => toPeriod(queue.name, span));
+}
+
+function listOutages(history: History, queue: QueueHistory): readonly PeriodOfQueue[] {
+  const { name, deletions, outages } = queue;
   // The deletion of a queue says more than the outage before it.
   const deletedUs = new Set(deletions.map(({ timeUs }) => timeUs));
-  return replicas.states.all
-    .filter(({ state, untilUs }) => state !== 'running' && state !== 'syncing' && !deletedUs.has(untilUs))
+  return deriveSpans({ led: listLeadership(history, queue) }, ({ led }) =>
+    led[0]?.leaders.length === 0 ? {} : null,
+  )
+    .filter(({ untilUs }) => !deletedUs.has(untilUs))
     .map((span) =>
       toPeriod(name, span, outages.find((outage) => measureOverlapUs(outage, span) > 0)?.gone.number),
     );
@@ -181,16 +193,24 @@ function selectNotable(periods: readonly PeriodOfQueue[], endUs: number): readon
     .toSorted((a, b) => a.fromUs - b.fromUs);
 }
 
-function addOutage(board: TimelineBoard, { name, fromUs, untilUs, record }: PeriodOfQueue): void {
+function addOutage(
+  board: TimelineBoard,
+  { name, fromUs, untilUs, record }: PeriodOfQueue,
+  one: string,
+  many: string,
+): void {
   board.add(fromUs, {
-    kind: 'down',
+    kind: one,
     about: untilUs === null ? 'for good' : 'for a while',
     weight: 1,
     name,
     untilUs,
+    lastedUs: (untilUs ?? fromUs) - fromUs,
     listRecords: () => [record],
-    sentence: (which, from, until) =>
-      `${formatSubject('queue', which)} ${chooseVerb(which, 'is', 'are')} unavailable ${until === null ? 'until the end of the run' : `for ${formatSeconds((until - from) / 1_000_000)}`}`,
+    sentence: (which, _from, until, lastedUs) => {
+      const length = `for ${which.length > 1 ? 'up to ' : ''}${formatSeconds(lastedUs / 1_000_000)}`;
+      return `${formatSubject('queue', which)} ${chooseVerb(which, one, many)} ${until === null ? 'until the end of the run' : length}`;
+    },
   });
 }
 

@@ -3,14 +3,16 @@
  * a line, and a recurring line is shown once, with a count. Events that explain a loss take precedence.
  */
 import type { History } from '../../../facts/cluster/history.ts';
-import type { FaultPeriod } from '../../../why/chain/steps.ts';
 import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
 import type { Heard } from '../../../../../model/kernel/heard-record.ts';
 import type { Journal, RecordType } from '../../../../../model/kernel/journal.ts';
 import { formatCounted, formatMoment } from '../../../words/phrases.ts';
 import type { TimelineStep } from '../format/run-report.ts';
-import { JUST_BEFORE_US, toTimelineSteps, type KeyedLine } from './timeline-steps.ts';
+import { toTimelineSteps, type KeyedLine } from './timeline-steps.ts';
+import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 
+/** A wait begins with the last confirm or delivery, which may come this long before the step that holds up the next. */
+const JUST_BEFORE_US = SHORT_WAIT_US;
 const TIMELINE_LINES_MAX = 15;
 /** The same for a large cluster, where many things of one kind happen at once. */
 const LARGE_TIMELINE_LINES_MAX = 10;
@@ -56,7 +58,6 @@ export interface KeyEvent {
   readonly name: string;
   /** The numbers of the records that the event stands for. It is called after the run. */
   readonly listRecords?: () => readonly number[];
-  readonly findCauses?: KeyedLine['findCauses'];
   /** The end of the event, if the sentence mentions it; null if the event did not end. */
   readonly untilUs?: number | null;
   /** The duration for `name`, if the sentence mentions it. */
@@ -161,7 +162,7 @@ export class TimelineBoard {
   }
 
   /** The most important lines, chosen from the events and from `more`, in order of time. */
-  lines(more: readonly WeighedLine[], faults: readonly FaultPeriod[] = []): TimelineStep[] {
+  lines(more: readonly WeighedLine[]): TimelineStep[] {
     const steps = this.candidates.filter(({ event }) => event.kind === 'step').map((step) => step.timeUs);
     const shownAt = (timeUs: number, { isWait }: KeyEvent): number =>
       (isWait === true && steps.find((us) => us >= timeUs && us - timeUs <= JUST_BEFORE_US)) || timeUs;
@@ -173,7 +174,6 @@ export class TimelineBoard {
       first: event.first === true,
       sentence: event.sentence([...names], timeUs, untilUs, lastedUs),
       records: events.flatMap(({ listRecords }) => listRecords?.() ?? []),
-      findCauses: event.findCauses,
     }));
     // The sort is stable, so that a line about an event stays after the event.
     const all = [...mergeRepeats(own), ...more].toSorted(
@@ -185,7 +185,6 @@ export class TimelineBoard {
     return toTimelineSteps(
       all.filter((line) => shown.has(line)),
       this.history,
-      faults,
     );
   }
 }

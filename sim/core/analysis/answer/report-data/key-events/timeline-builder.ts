@@ -8,7 +8,7 @@ import * as records from '../../../../../model/world/records/cluster.ts';
 import type { CauseGroup } from '../../../why/message-fates/cause-tally.ts';
 import { describeFates } from './fate-events.ts';
 import type { TimelineStep } from '../format/run-report.ts';
-import { TimelineBoard, type KeyEvent, type WeighedLine } from './timeline-board.ts';
+import { TimelineBoard, type WeighedLine } from './timeline-board.ts';
 import { addLostPeers, watchNodes } from './node-events.ts';
 import { addQueuePeriods, watchQueues } from './queue-events.ts';
 import type { WaitSpan } from '../../../facts/messages/availability.ts';
@@ -25,13 +25,7 @@ import {
 import { clientRefused, clientStopped } from '../../../../../model/world/records/applications.ts';
 import { linkRunning, linkTerminated } from '../../../../../model/world/records/links.ts';
 import { proxyRefused, proxyServerDown, proxyServerUp } from '../../../../../model/world/records/proxies.ts';
-import {
-  createStepWording,
-  type FaultPeriod,
-  type PerformedChaos,
-  StepDescriber,
-} from '../../../why/chain/steps.ts';
-import { findRecords } from '../../../why/clauses/trace.ts';
+import { createStepWording, type PerformedChaos } from '../../../why/chain/steps.ts';
 import { findClientWords } from '../../../why/clauses/client-words.ts';
 import type { GapSpan } from '../../../facts/messages/gap-meter.ts';
 import type { QueueWait } from '../../../result/outage.ts';
@@ -46,7 +40,6 @@ const OUTPUT_CHARACTERS_MAX = 150;
 export class TimelineBuilder {
   private readonly board: TimelineBoard;
   private readonly multiClientWorkloads = new Set<string>();
-  private faults: readonly FaultPeriod[] = [];
   private wordStep = (recorded: string): string => recorded;
 
   /** Subscribes to the journal, after the history and before the first record. */
@@ -67,24 +60,18 @@ export class TimelineBuilder {
 
   /** Adds the lines about what lasted for a while. Call once, after the run. */
   close(endUs: number, performed?: PerformedChaos): void {
-    if (performed !== undefined) {
-      this.wordStep = createStepWording(performed);
-      this.faults = new StepDescriber(this.history, performed).listFaults();
-    }
+    if (performed !== undefined) this.wordStep = createStepWording(performed);
     addLostPeers(this.history, this.board);
     addQueuePeriods(this.history, this.board, endUs);
   }
 
   /** At most fifteen lines in order of time, from events, the impact on messages and `more`. Call once, at the end. */
   lines(groups: readonly CauseGroup[], more: readonly WeighedLine[] = []): TimelineStep[] {
-    return this.board.lines([...describeFates(groups, this.history), ...more], this.faults);
+    return this.board.lines([...describeFates(groups), ...more]);
   }
 
   /** Adds a line about a publisher that got no confirm for a while. */
-  addStall(
-    { client, fromUs, untilUs, isLast, isAfterStop }: WaitSpan,
-    findCauses?: KeyEvent['findCauses'],
-  ): void {
+  addStall({ client, fromUs, untilUs, isLast, isAfterStop }: WaitSpan): void {
     const workload = findWorkload(client);
     if (workload !== client) this.multiClientWorkloads.add(workload);
     this.board.add(fromUs, {
@@ -92,7 +79,6 @@ export class TimelineBuilder {
       about: `${isLast} ${isAfterStop}`,
       weight: 1,
       isWait: true,
-      findCauses,
       name: workload,
       untilUs,
       lastedUs: untilUs - fromUs,
@@ -112,14 +98,13 @@ export class TimelineBuilder {
   }
 
   /** Adds a line about a time in which the consumers of a queue got no new message. */
-  addQueueWait({ queue, from, until, ongoing }: QueueWait, findCauses?: KeyEvent['findCauses']): void {
+  addQueueWait({ queue, from, until, ongoing }: QueueWait): void {
     if (until - from < QUEUE_WAIT_MIN_SECONDS) return;
     this.board.add(Math.round(from * 1_000_000), {
       kind: 'silence',
       about: `${ongoing}`,
       weight: 1,
       isWait: true,
-      findCauses,
       name: queue,
       lastedUs: (until - from) * 1_000_000,
       sentence: (queues, _from, _until, lastedUs) => {
@@ -144,18 +129,11 @@ export class TimelineBuilder {
 export function describeOpenPartitions(
   timeUs: number,
   partitions: Readonly<Record<string, readonly string[]>>,
-  history?: History,
 ): readonly WeighedLine[] {
   const pairs = listPartitionedPairs(new Map(Object.entries(partitions)));
   if (pairs.length === 0) return [];
   const parts = pairs.map(([node, peers]) => `${node} is still partitioned from ${list(peers)}`);
-  const findCauses = () =>
-    history === undefined
-      ? []
-      : findRecords(history, ...pairs.map(([node]) => history.node(node).partition?.number));
-  return [
-    { timeUs, weight: -2, sentence: `${parts.join('; ')} at the end of the run`, records: [], findCauses },
-  ];
+  return [{ timeUs, weight: -2, sentence: `${parts.join('; ')} at the end of the run`, records: [] }];
 }
 
 /** Adds the scenario's steps, and the operator commands and AMQP requests that failed. */

@@ -7,66 +7,89 @@ import type {
   AlarmSpan,
   FaultSpan,
   NodeLane,
-  NodeLaneSpan,
+  LeaderLaneSpan,
+  LinkCut,
   QueueLane,
   RunReport,
   ReportSpan,
   StopSpan,
 } from '../format/run-report.ts';
-import { boundSpans, boundStates } from './spans.ts';
+import { boundSpans, boundStates, CUTS_MAX, selectSpans } from './spans.ts';
 import { computeDurationUs } from '../../../../scenario/chaos/endings.ts';
 import { createStepWording, type PerformedChaos } from '../../../why/chain/steps.ts';
 import { describeStep } from '../../../../scenario/chaos/step-text.ts';
 import { listZones } from '../../../../scenario/zones.ts';
 import { describePerformed } from '../../../words/step-outcomes.ts';
-import type { LeaderSpan } from '../../../facts/cluster/replicas.ts';
+import {
+  listNodeStates,
+  listQuorumStates,
+  listReplicaStates,
+  type ReplicaState,
+} from '../../../facts/cluster/states.ts';
 
 /** One lane for each node, in the scenario's order. */
-export function buildNodeLanes(
-  history: History,
-  nodes: readonly Pick<Scenario['nodes'][number], 'name' | 'running'>[],
-  endUs: number,
-): NodeLane[] {
-  return nodes.map(({ name, running }) => {
-    const { states } = history.node(name);
-    const spans = toLaneSpans(states.all, endUs, ({ state }) => ({ state }));
-    const firstUs = spans[0]?.fromUs ?? endUs;
-    const before: NodeLaneSpan = { fromUs: 0, toUs: firstUs, state: running ? 'running' : 'down' };
-    return { node: name, spans: boundStates(firstUs > 0 ? [before, ...spans] : spans, endUs) };
+export function buildNodeLanes(history: History, nodes: readonly string[], endUs: number): NodeLane[] {
+  return nodes.map((node) => {
+    // `buildStopSpans` has the shutdowns.
+    const spans = selectSpans(listNodeStates(history, node), endUs, ({ state }) => ({
+      state: state === 'stopping' || state === 'pausing' ? 'running' : state,
+    }));
+    return { node, spans: boundStates(spans, endUs) };
   });
 }
 
 /** One lane for each queue that ever existed. */
 export function buildQueueLanes(history: History, endUs: number): QueueLane[] {
-  return history.queues.all.map((queue) => buildQueueLane(queue, endUs));
+  return history.queues.all.map((queue) => buildQueueLane(history, queue, endUs));
 }
 
-function buildQueueLane({ name, type, replicas }: QueueHistory, endUs: number): QueueLane {
-  // The history collects all who followed a leader at any time of its span. The lane names those who had no other.
-  const hasOtherLeader = (node: string, { node: leader, fromUs, untilUs }: LeaderSpan): boolean =>
-    [
-      ...replicas.leaders.all,
-      ...replicas.mirrors.all.filter((span) => span.leader !== '' && span.leader !== leader),
-    ].some((span) => span.node === node && Math.max(fromUs, span.fromUs) < Math.min(untilUs, span.untilUs));
-  const leaders = toLaneSpans(replicas.leaders.all, endUs, (span) => ({
-    node: span.node,
-    ...(span.view && {
-      view: [...new Set(span.view)].filter((node) => node === span.node || !hasOtherLeader(node, span)),
-    }),
-  }));
-  const mirrors = toLaneSpans(replicas.mirrors.all, endUs, ({ node, synchronised, leader }) => ({
-    node,
-    synchronised,
-    ...(leader !== '' && { leader }),
-  }));
-  const states = toLaneSpans(replicas.states.all, endUs, ({ state }) => ({ state }));
+function buildQueueLane(history: History, queue: QueueHistory, endUs: number): QueueLane {
+  const periods = listReplicaStates(history, queue);
+  const nodes = [...new Set(periods.flatMap(({ replicas }) => replicas.map(({ node }) => node)))];
+  const selectByNode = <Fields extends object>(
+    read: (own: ReplicaState, all: readonly ReplicaState[]) => Fields | null,
+  ) =>
+    nodes
+      .flatMap((node) =>
+        selectSpans(periods, endUs, ({ replicas }) => {
+          const own = replicas.find((each) => each.node === node);
+          return own === undefined ? null : read(own, replicas);
+        }),
+      )
+      .toSorted((a, b) => a.fromUs - b.fromUs);
+  const mirrors = selectByNode(({ role, ...fields }) => (role === 'follower' ? fields : null));
+  const majorities = selectSpans(
+    listQuorumStates(history, queue),
+    endUs,
+    ({ members, online, withMajority }) => {
+      const stopped = members.filter((node) => !online.includes(node));
+      return { members, withMajority, ...(stopped.length > 0 && withMajority.length > 0 && { stopped }) };
+    },
+  );
+  const states = toLaneSpans(queue.replicas.states.all, endUs, ({ state }) => ({ state }));
   return {
-    queue: name,
-    type,
-    leaders: boundSpans(leaders, endUs),
+    queue: queue.name,
+    type: queue.type,
+    leaders: boundSpans(selectByNode(describeLeader), endUs),
     mirrors: boundSpans(mirrors, endUs),
     states: boundStates(states, endUs),
+    ...(majorities.length > 0 && { majorities: boundStates(majorities, endUs) }),
   };
+}
+
+function describeLeader(
+  { node, role }: ReplicaState,
+  all: readonly ReplicaState[],
+): Omit<LeaderLaneSpan, keyof ReportSpan> | null {
+  if (role === 'follower') return null;
+  if (role !== 'leader') return { node, isStale: true, ...(role === 'forgotten' && { view: [] }) };
+  if (all.filter((each) => each.role === 'leader').length === 1) return { node };
+  return { node, view: [node, ...all.flatMap((each) => (each.leader === node ? each.node : []))] };
+}
+
+export function buildLinkCuts(history: History, endUs: number): LinkCut[] {
+  const cuts = history.separations.all.filter(({ fromUs, untilUs }) => fromUs < Math.min(untilUs, endUs));
+  return toLaneSpans(cuts.slice(0, CUTS_MAX), endUs, ({ between }) => ({ between }));
 }
 
 export function buildAlarmSpans(history: History, endUs: number): AlarmSpan[] {
@@ -78,22 +101,13 @@ export function buildAlarmSpans(history: History, endUs: number): AlarmSpan[] {
 
 /** From the moment at which a node stops serving until its state shows it. */
 export function buildStopSpans(history: History, nodes: readonly string[], endUs: number): StopSpan[] {
-  const stops = nodes.flatMap((node) => {
-    const { outages, states } = history.node(node);
-    return outages.all.flatMap(({ how, fromUs }) => {
-      const end = states.all.find(
-        ({ state, untilUs }) =>
-          untilUs >= fromUs && state !== 'running' && state !== 'frozen' && state !== 'booting',
-      );
-      const untilUs = end?.fromUs ?? Infinity;
-      return how === 'frozen' || untilUs <= fromUs ? [] : { node, how, fromUs, untilUs };
-    });
-  });
+  const stops = nodes.flatMap((node) =>
+    selectSpans(listNodeStates(history, node), endUs, ({ state }) =>
+      state === 'stopping' || state === 'pausing' ? { node, kind: state } : null,
+    ),
+  );
   return boundSpans(
-    toLaneSpans(stops, endUs, ({ node, how }) => ({
-      node,
-      kind: how === 'paused' ? ('pausing' as const) : ('stopping' as const),
-    })),
+    stops.toSorted((a, b) => a.fromUs - b.fromUs),
     endUs,
   );
 }

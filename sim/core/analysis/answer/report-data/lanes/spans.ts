@@ -1,8 +1,25 @@
-/** Shortens lanes with too many spans to those that can be seen: spans shorter than a pixel are merged or left out. */
+/** Turns states into the spans of a lane. In a lane with too many, those shorter than a pixel are merged or left out. */
 import { LANE_SPANS_MAX, type ReportSpan } from '../format/run-report.ts';
+import { deriveSpans, type Span } from '../../../facts/cluster/spans.ts';
 
 /** Width of a lane in pixels. The time of a pixel is doubled until the lane is short enough. */
 const PIXELS = 1_000;
+/** A run with more cut links than this shows the first ones. */
+export const CUTS_MAX = 1_000;
+
+/** The spans in which `read` gives equal fields, without those in which it gives null. Those that last end at `endUs`. */
+export function selectSpans<State extends Span, const Fields extends object>(
+  states: readonly State[],
+  endUs: number,
+  read: (state: State) => Fields | null,
+): (ReportSpan & Fields)[] {
+  return deriveSpans({ states }, ({ states: [state] }) => {
+    const fields = state && read(state);
+    return fields ? { fields } : null;
+  })
+    .filter(({ fromUs }) => fromUs <= endUs)
+    .map(({ fromUs, untilUs, fields }) => ({ fromUs, toUs: Math.min(untilUs, endUs), ...fields }));
+}
 
 /** Shortens a lane whose spans follow each other without a gap. A short span becomes part of the previous span. */
 export function boundStates<S extends ReportSpan>(spans: readonly S[], endUs: number): S[] {

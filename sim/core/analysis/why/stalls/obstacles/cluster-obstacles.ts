@@ -18,6 +18,7 @@ import { getVersion } from '../../../../../model/catalog/versions/versions.ts';
 import { listQueueClients } from './queue-clients.ts';
 import { areClusterPeers } from '../../../../scenario/clusters.ts';
 import type { MessagePaths } from './message-paths.ts';
+import { countMajority, listLeadership } from '../../../facts/cluster/states.ts';
 
 /** Nodes that are connected again need this long to resume their work. */
 const REJOINING_US = 2_000_000;
@@ -257,9 +258,12 @@ export class ClusterObstacles {
   /** The periods in which a consumer's node followed one leader while another led as well. */
   listSplitBrains(period: HeldPeriod): readonly WaitObstacle[] {
     const { history } = this;
-    const { type, replicas, promotions } = history.queue(period.queue);
+    const queue = history.queue(period.queue);
+    const { type, promotions } = queue;
     if (type !== 'classic' || (period.wants !== 'delivery' && period.wants !== 'relief')) return [];
-    const spans = replicas.leaders.between(period.fromUs, period.untilUs).filter(({ view }) => view !== null);
+    const spans = listLeadership(history, queue).filter(
+      (span) => span.leaders.length > 1 && measureOverlapUs(span, period) > 0,
+    );
     const promotion = promotions.findLast(({ timeUs }) => timeUs <= (spans[0]?.fromUs ?? -1));
     if (promotion === undefined) return [];
     // The consumers have waited since the fault, and the split-brain is why they went on waiting.
@@ -394,7 +398,8 @@ export class ClusterObstacles {
     const publishers = period.wants === 'delivery' ? this.findPublishers(period) : new Map<string, string>();
     const roles = known && {
       ...known,
-      lacksQuorum: known.replicas.filter((each) => waitsFor(node, each)).length * 2 >= known.replicas.length,
+      lacksQuorum:
+        known.replicas.filter((each) => !waitsFor(node, each)).length < countMajority(known.replicas.length),
       lacksPublishers: [...publishers.keys()].every((each) => waitsFor(known.leader ?? '', each)),
       publisher: publishers.get(peer),
     };
@@ -415,9 +420,11 @@ export class ClusterObstacles {
 
   /** Null if the queue is not known. */
   private findRoles(name: string, timeUs: number): QueueRoles | null {
-    const { type, mirrored, replicas } = this.history.queue(name);
+    const { type, mirrored, replicas, members } = this.history.queue(name);
     const [leader] = replicas.leaders.at(timeUs).map(({ node }) => node);
-    const others = replicas.mirrors.at(timeUs).map(({ node }) => node);
+    const others =
+      members.lists.at(timeUs)[0]?.members.filter((node) => node !== leader) ??
+      replicas.mirrors.at(timeUs).map(({ node }) => node);
     if (leader === undefined && others.length === 0) return null;
     const isReplicated = type !== 'classic' || mirrored;
     return {
@@ -458,8 +465,8 @@ export class ClusterObstacles {
       if (
         !step ||
         steps.size > 1 ||
-        missing.length * 2 <= replicas.length ||
-        silences.length * 2 > nodes.length
+        missing.length < countMajority(replicas.length) ||
+        silences.length >= countMajority(nodes.length)
       )
         return [];
       const members = missing.map(({ on }) => on);
@@ -490,7 +497,9 @@ export class ClusterObstacles {
         )
         .map(({ peer }) => peer),
     ]);
-    return unreachable.size * 2 >= members.length ? reasonTexts.outvoted(name, node) : null;
+    return members.length - unreachable.size < countMajority(members.length)
+      ? reasonTexts.outvoted(name, node)
+      : null;
   }
 
   private citeSilence({ wants, queue }: HeldPeriod): Citation {

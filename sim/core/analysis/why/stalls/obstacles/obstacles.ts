@@ -43,9 +43,9 @@ export class Obstacles {
     return (this.madePaths ??= new MessagePaths(this.scenario.workloads, this.users));
   }
 
-  /** The reason for a period; null if no record shows it. `members`: those of the queue at the end. */
-  explain(period: HeldPeriod, members: readonly string[] = []): Reason | null {
-    const direct = this.listDirect(period, members).filter(({ spans }) =>
+  /** The reason for a period; null if no record shows it. */
+  explain(period: HeldPeriod): Reason | null {
+    const direct = this.listDirect(period).filter(({ spans }) =>
       spans.some((span) => measureOverlapUs(span, period) > 0),
     );
     const isExplained =
@@ -61,7 +61,7 @@ export class Obstacles {
       return holds.length > 0 && accountsFor(holds, period) ? holds : null;
     };
     const holds = divide(indirect.filter((each) => !isBackground(each, period))) ?? divide(indirect);
-    if (holds === null) return this.explainUnanswered(period, members);
+    if (holds === null) return this.explainUnanswered(period);
     const main = holds.find(({ obstacle }) => obstacle === lasting) ?? holds[0]!;
     const further = holds.filter((hold) => hold !== main && isWorthNaming(hold, main, period));
     const phases = [main, ...further].toSorted((a, b) => findBeginningUs(a) - findBeginningUs(b));
@@ -119,16 +119,16 @@ export class Obstacles {
   }
 
   /** A confirm that never comes is that of a message which was held up when it was published. */
-  private explainUnanswered(period: HeldPeriod, members: readonly string[]): Reason | null {
+  private explainUnanswered(period: HeldPeriod): Reason | null {
     if (period.wants !== 'confirm' || !period.isLasting) return null;
     const [sent] = this.paths.listAccounts(period.workloads).flatMap(({ unanswered }) => unanswered ?? []);
     if (sent === undefined) return null;
     const span = { fromUs: sent.fromUs, untilUs: sent.untilUs + SHORT_WAIT_US };
-    return this.explain({ ...period, ...span, wants: 'episode', isLasting: false, unsent: 0 }, members);
+    return this.explain({ ...period, ...span, wants: 'episode', isLasting: false, unsent: 0 });
   }
 
   /** What the clients themselves and their queue have recorded, the deepest first. */
-  private listDirect(period: HeldPeriod, members: readonly string[]): readonly WaitObstacle[] {
+  private listDirect(period: HeldPeriod): readonly WaitObstacle[] {
     const { clients, queues } = this;
     const ready = this.listReady(period);
     const own = period.workloads
@@ -143,7 +143,7 @@ export class Obstacles {
     return [
       ...queues.listStuck(period),
       ...own.filter(({ kind }) => kind === 'frozen'),
-      ...queues.listLostQuorum(period, members).map(whileConnected),
+      ...queues.listLostQuorum(period).map(whileConnected),
       ...own.filter(({ kind }) => kind === 'silence'),
       ...queues.listDeclaredTargets(period),
       ...queues.listOutages(period.queue).map(whileConnected),

@@ -20,17 +20,23 @@ import type { QueueHistory, QueueOutage } from '../../../facts/cluster/queue-his
 import type { LoggedRecord, SettingCitation } from '../../../facts/cluster/record-log.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { explainHeldLetters } from './held-letters.ts';
-import { listLostQuorums } from './lost-quorum.ts';
+import { listLostQuorums, type LostQuorum } from '../../../facts/cluster/lost-quorum.ts';
 import { explainRecord, createReason } from '../../clauses/create-reason.ts';
 import type { Reason } from '../../clauses/explanation.ts';
 import { type ReasonText, reasonTexts } from '../../clauses/reason-texts.ts';
 import { type HeldPeriod, type WaitObstacle, since, subtractSpans } from './obstacle.ts';
 import { findRecords } from '../../clauses/trace.ts';
 import { findVocabulary } from '../../../words/vocabulary.ts';
+import { listQuorumLosses } from '../../../facts/cluster/states.ts';
+import { findSpanAt, measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
+import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
 
 const { QQ_10, QQ_15 } = rulesByName;
 
 export class QueueObstacles {
+  private readonly lostQuorums = new Map<QueueHistory, readonly LostQuorum[]>();
+  private readonly quorumLosses = new Map<QueueHistory, readonly Span[]>();
+
   constructor(private readonly history: History) {}
 
   /** States from which a queue or a channel does not recover by itself. */
@@ -73,20 +79,23 @@ export class QueueObstacles {
     return obstacles;
   }
 
-  listLostQuorum(period: HeldPeriod, members: readonly string[]): readonly WaitObstacle[] {
+  listLostQuorum(period: HeldPeriod): readonly WaitObstacle[] {
     const { history } = this;
     const queue = history.queue(period.queue);
-    return listLostQuorums(history, queue, members, period).map((lost) => {
-      const place = lost.zone === null ? null : { zone: lost.zone };
-      const text = reasonTexts.lostQuorum(queue.name, queue.type, lost.members, lost.missing, place);
-      const explain = (): Reason => {
-        const reason = createReason(history, text, lost.at, lost.causes);
-        // A queue that one failure takes down has too few replicas.
-        const written = lost.missing.length === 1 ? listSizeSettings(queue.name, members) : [];
-        return { ...reason, written };
-      };
-      return { spans: [lost.span], explain };
-    });
+    const losses = getOrInsert(this.lostQuorums, queue, () => listLostQuorums(history, queue));
+    return losses
+      .filter(({ span }) => measureOverlapUs(span, period) > 0)
+      .map((lost) => {
+        const place = lost.zone === null ? null : { zone: lost.zone };
+        const text = reasonTexts.lostQuorum(queue.name, queue.type, lost.members.length, lost.missing, place);
+        const explain = (): Reason => {
+          const reason = createReason(history, text, lost.at, lost.causes);
+          // A queue that one failure takes down has too few replicas.
+          const written = lost.missing.length === 1 ? listSizeSettings(queue.name, lost.members) : [];
+          return { ...reason, written };
+        };
+        return { spans: [lost.span], explain };
+      });
   }
 
   /** The periods without a leader, except those in which a successor only waited for a silent node. */
@@ -265,11 +274,10 @@ export class QueueObstacles {
   }
 
   /** True if another replica of the queue could lead at this time: a mirror, or a majority of the members. */
-  private hasSuccessor({ type, mirrored, replicas }: QueueHistory, timeUs: number): boolean {
-    if (type === 'classic') return mirrored;
-    const members = new Set([...replicas.leaders.all, ...replicas.mirrors.all].map(({ node }) => node));
-    const running = [...members].filter((node) => this.history.node(node).at(timeUs) === 'running');
-    return running.length * 2 > members.size;
+  private hasSuccessor(queue: QueueHistory, timeUs: number): boolean {
+    if (queue.type === 'classic') return queue.mirrored;
+    const losses = getOrInsert(this.quorumLosses, queue, () => listQuorumLosses(this.history, queue));
+    return findSpanAt(losses, timeUs) === undefined;
   }
 }
 

@@ -45,6 +45,7 @@ import { listQueueLocks } from '../shared/queue-store.ts';
 import { listMirror, storeUpdatedMirrors, type Listing } from './queue-store.ts';
 import { recordRemoved } from './removal.ts';
 import { isListedMirror, getMirrors, copyWithMirrors } from '../classic/mirror-lists.ts';
+import { mirrorCaughtUp } from '../../../records/announcements.ts';
 
 const { BRK_23, MIR_8, MIR_11, MIR_22, MIR_23, MIR_26, MIR_27, MIR_50 } = rulesByName;
 
@@ -366,7 +367,8 @@ export class Mirror implements QueueBehaviour {
   }
 
   recordSynchronised(then: () => void): void {
-    const { context, process } = this;
+    const { context, process, records } = this;
+records.journal.announce(mirrorCaughtUp, { queue: records.queue, node: records.node });
     context.database.transaction<QueueRecord | undefined>(
       process,
       { locks: listQueueLocks(this.queue) },

@@ -22,7 +22,6 @@ import {
 import type { MemberEnd, RaftSupervisorCall } from '../../../raft/member-supervisor.ts';
 import { Member } from '../../../raft/member.ts';
 import { forcedToOneMember } from '../../../records/cluster.ts';
-import { memberLeft } from '../../../records/reasons.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { listQueueLocks, storeQueue } from '../shared/queue-store.ts';
 import type { FifoConfig } from './fifo-config.ts';
@@ -96,8 +95,6 @@ function* removeMember(
 ): Task<string | null> {
   const refusal = yield* changeMember(caller, record, 'leave', node);
   if (refusal !== null) return refusal;
-  const leaver = { queue: context.queueId(record.name), node: context.intern(node) };
-  context.vm.simulation.journal.announce(memberLeft, leaver);
   const left = record.quorum!.nodes.filter((name) => name !== node);
   yield* wait((written) => writeMembers(context, caller, record, left, written));
   yield* wait((deleted) => deleteMember(caller, record, node, 'removed', deleted));

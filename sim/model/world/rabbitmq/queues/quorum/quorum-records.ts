@@ -287,6 +287,7 @@ export class QuorumRecords {
     this.journal.announce(membersChanged, {
       queue: this.queue,
       node: this.node,
+      type: 'quorum',
       term: isFirstLeader ? 0 : state.term,
       members: state.members.join(' '),
       voters: state.members.filter((node) => state.isVoter(node)).join(' '),

@@ -94,7 +94,14 @@ export class StreamRecords {
   writerStarted(replicas: readonly string[], epoch: number): void {
     const { journal, queue, node, context } = this;
     const members = [context.node, ...replicas].join(' ');
-    journal.announce(membersChanged, { queue, node, term: epoch > 1 ? epoch : 0, members, voters: members });
+    journal.announce(membersChanged, {
+      queue,
+      node,
+      type: 'stream',
+      term: epoch > 1 ? epoch : 0,
+      members,
+      voters: members,
+    });
   }
 
   /** Records a new writer as a promotion. Not called for the first writer. */

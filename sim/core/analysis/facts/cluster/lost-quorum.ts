@@ -1,0 +1,76 @@
+/** Finds the members without which a quorum queue or a stream had no majority that clients could reach. */
+import type { DecisionMoment } from './fact.ts';
+import type { History } from './history.ts';
+import type { QueueHistory } from './queue-history.ts';
+import { deriveSpans, type Span } from './spans.ts';
+import { countMajority, listQuorumStates } from './states.ts';
+
+export interface LostQuorum {
+  readonly members: readonly string[];
+  /** The members that were down, stopped or in a partitioned zone, in the order in which they went. */
+  readonly missing: readonly string[];
+  /** The partitioned zone of all missing members; null if any of them was down instead. */
+  readonly zone: string | null;
+  /** The loss that took the majority. */
+  readonly at: DecisionMoment;
+  /** The records of all losses, and the period in which they took the majority. */
+  readonly causes: readonly number[];
+  readonly span: Span;
+}
+
+/** Each time at which the majority of the members that the queue had then was missing. */
+export function listLostQuorums(history: History, queue: QueueHistory): readonly LostQuorum[] {
+  const quorums = listQuorumStates(history, queue);
+  const absences = [...new Set(quorums.flatMap(({ members }) => members))].flatMap((node) =>
+    listAbsences(history, queue.name, node),
+  );
+  const periods = deriveSpans({ quorums, absences }, (now) => {
+    const { members = [], online = [] } = now.quorums[0] ?? {};
+    // A member goes on voting while its node shuts down.
+    const away = members
+      .flatMap(
+        (member) =>
+          now.absences.find(
+            ({ node, zone }) => node === member && (zone !== null || !online.includes(node)),
+          ) ?? [],
+      )
+      .toSorted((a, b) => a.fromUs - b.fromUs);
+    const deciding = away[members.length - countMajority(members.length)];
+    if (deciding === undefined) return null;
+    // A new member that is still catching up has no vote.
+    if (now.quorums[0]!.withMajority.length > 0 && away.every(({ zone }) => zone === null)) return null;
+    // Members that went later only joined in. Among those that went at once, none was the last.
+    return { members, deciding, needed: away.filter(({ fromUs }) => fromUs <= deciding.fromUs) };
+  });
+  let sinceUs = 0;
+  return periods.map(({ fromUs, untilUs, members, deciding, needed }, nth) => {
+    if (periods[nth - 1]?.untilUs !== fromUs) sinceUs = fromUs;
+    const timeUs = Math.max(sinceUs, deciding.fromUs);
+    return {
+      members,
+      missing: needed.map(({ node }) => node),
+      zone: needed.every(({ zone }) => zone === deciding.zone) ? deciding.zone : null,
+      at: { timeUs, because: deciding.number },
+      causes: needed.map(({ number }) => number),
+      span: { fromUs: timeUs, untilUs },
+    };
+  });
+}
+
+interface MemberAbsence extends Span {
+  readonly node: string;
+  readonly zone: string | null;
+  /** The record with which it began. */
+  readonly number: number;
+}
+
+function listAbsences(history: History, queue: string, node: string): readonly MemberAbsence[] {
+  const partitions = history.pods.zonePartitions.flatMap((each) => {
+    const span = each.node === node ? history.behind(each.because, 'step') : null;
+    return span === null ? [] : { span, zone: each.zone };
+  });
+  const outages = [...history.node(node).outages.all, ...history.stoppedMembers.list(queue, node)];
+  return [...partitions, ...outages.map((span) => ({ span, zone: null }))].map(
+    ({ span: { fromUs, untilUs, number }, zone }) => ({ node, zone, number, fromUs, untilUs }),
+  );
+}

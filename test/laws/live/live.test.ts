@@ -1,0 +1,43 @@
+import { describe, expect, test } from 'vitest';
+import type { QueueLane, RunReport } from '../../../sim/core/analysis/answer/index.ts';
+import { drawVariant } from '../incidents/variant.ts';
+import { applyLaws } from '../laws.ts';
+import { AnswerTrial } from '../trial.ts';
+import { checkLiveStates } from './live.ts';
+
+test.each([0, 1, 2, 3, 4, 5, 6, 7])('variant %i of a bundled scenario has true lanes and counts', (index) => {
+  const laws = ['live'];
+  expect(applyLaws(new AnswerTrial(drawVariant(1, index).text), laws)).toEqual({
+    applied: laws,
+    violations: [],
+  });
+});
+
+describe('the running model refutes', () => {
+  const { scenario, recording, report } = new AnswerTrial(`name: judged
+rabbitmq: "4.2"
+nodes: [a, b, c]
+queues: [{ name: mails, type: quorum, declare_on: a }]
+workloads: [{ name: mailer, consume: { queue: mails, via: b } }]
+chaos: [{ at: 2s, partition: [a], for: 20s }]
+settle: 5s`);
+  const lane = report.queueLanes[0]!;
+  const changeLane = (change: Partial<QueueLane>): Partial<RunReport> => ({
+    queueLanes: [{ ...lane, ...change }],
+  });
+  const whole = { fromUs: 0, toUs: report.endUs };
+
+  test.each<[string, Partial<RunReport>]>([
+    ['state of c', { stops: [{ node: 'c', kind: 'stopping', fromUs: 1_000_000, toUs: 1_100_000 }] }],
+    ['cut links of a', { linkCuts: report.linkCuts.slice(1) }],
+    ['leaders of mails', changeLane({ leaders: [{ node: 'a', ...whole }] })],
+    ['followers of mails', changeLane({ mirrors: lane.mirrors.slice(1) })],
+    ['majority of mails', changeLane({ majorities: [{ ...lane.majorities![0]!, ...whole }] })],
+    ['connections of mailer', { clientLanes: [] }],
+  ])('a false %s', (subject, change) => {
+    const judge = (drawn: RunReport) =>
+      checkLiveStates({ scenario, recording, report: drawn })!.map(({ kind }) => kind);
+    expect(judge(report)).toEqual([]);
+    expect(judge({ ...report, ...change })).toContain(`false lane: ${subject}`);
+  });
+});
