@@ -48,7 +48,8 @@ export function listScreenFaults(result: RunResult): readonly string[] {
   for (const column of countColumns) compare(column, count(SHOWN_AS[column]), scorecard[column]);
   compare('redelivered', count(['redelivered']), messages.redelivered);
   for (const { workload, measure, total } of lanes.traffic)
-    if (measure !== 'received') compare(workload, total, result.by_workload[workload]![measure]!);
+    if (measure === 'published' || measure === 'confirmed')
+      compare(workload, total, result.by_workload[workload]![measure]!);
   const unrecovered = conditions.find(({ kind }) => kind === 'not_recovered');
   compare('not recovered', unrecovered?.subjects.length ?? 0, scorecard.not_recovered);
   for (const ending of scorecard.ends)

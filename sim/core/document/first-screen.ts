@@ -48,12 +48,16 @@ export function pointToNext(
     '--details',
   ];
   const lines = [
-    ...(nextCommand === '' ? [] : [nextCommand]),
     ...(patch === undefined ? [] : [`git apply ${quoteShellWord(patch)}`]),
     ...(files.length === 0 ? [] : [`Open ${list(files)}`]),
   ];
   return only(
     TERMINAL,
-    field('Next', '', code(lines), only('brief', paragraph([tint('muted', options.join(', '))]))),
+    field(
+      'Next',
+      '',
+      code(lines),
+      only('brief', code(nextCommand), paragraph([tint('muted', options.join(', '))])),
+    ),
   );
 }

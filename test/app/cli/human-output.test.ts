@@ -28,8 +28,8 @@ describe('the output for a single run', () => {
     expect(out.replaceAll(quiet, 'quiet.yaml')).toMatchInlineSnapshot(`
       "FAILED  quiet.yaml:2  expected confirmed_lost = 0, observed 6
       LOST    6 of 906 confirmed messages were lost.
-      Rerun   npx watership run quiet.yaml --seed 6
-      More    --report FILE, or --details
+      Next    npx watership run quiet.yaml --seed 6
+              --report FILE, --details
       "
     `);
     expect(out.split('\n').length).toBeLessThanOrEqual(40);
@@ -39,46 +39,32 @@ describe('the output for a single run', () => {
     const runner = engine(() => ({ messages: { published: 9, confirmed: 9, duplicated: 2 } }));
     const { out } = await perform(['run', quiet], { runner });
     expect(out.replaceAll(quiet, 'quiet.yaml')).toMatchInlineSnapshot(`
-      "DUPLICATES  2 of 9 messages were processed more than once by a consumer; this
-              run lost no message.
+      "DUPLICATES  2 of 9 messages were processed more than once by a consumer.
       Do this Make handlers idempotent: a message must be safe to process twice, even
               concurrently (not tested).
-      Rerun   npx watership run quiet.yaml --seed 1
-      More    --report FILE, or --details
+      Next    --report FILE, --details
       "
     `);
     const { out: details } = await perform(['run', quiet, '--details'], { runner });
-    expect(details).toContain(out.slice(0, out.indexOf('More')));
-    expect(details).toMatch(/^duplicated +2\b/m);
+    expect(details).toContain(out.slice(0, out.indexOf('Next')));
+    expect(details).toMatch(/duplicates\nall .* 2$/m);
   });
 
-  test('--details prints the verdict, causes, figures, failure, story and command of earlier releases', async () => {
+  test('--details adds the counts, causes, events and the command', async () => {
     const { out } = await perform(['run', quiet, '--seed', '6', '--details'], { runner: lossy });
-    const own = out.slice(out.indexOf('LOST  quiet'));
-    expect(own.replaceAll(quiet, 'quiet.yaml')).toMatchInlineSnapshot(`
-      "LOST  quiet-cluster, seed 6  ✗ the only expectation failed
-      Confirmed messages are gone.
-      Autoheal threw them away (HAZ-8).
-      A second cause.
-
+    expect(out.replaceAll(quiet, 'quiet.yaml')).toMatchInlineSnapshot(`
+      "FAILED  quiet.yaml:2  expected confirmed_lost = 0, observed 6
+      LOST    6 of 906 confirmed messages were lost.
       Messages  total  processed once  lost
       all       1,000             994     6
+      Confirm latency: median 2 ms, p99 5.5 s
+      End-to-end latency: median 21 ms, max 5.7 s
 
-      published              1,000     end_to_end_latency_p50   0.021 s
-      confirmed                906     end_to_end_latency_p99   5.610 s
-      confirmed_lost             6     end_to_end_latency_max   5.730 s
-      confirm_latency_p50  0.002 s     duration                46.000 s
-      confirm_latency_p99  5.546 s
-      Publisher "pub2" waited 13 s for a confirm, from 8.0 s to 20.5 s.
-      Consumer "con3" waited 5.3 s for a new message, from 10.0 s to 15.3 s.
+      Causes
+        - Autoheal threw them away (HAZ-8).
+        - A second cause.
 
-      Messages over time
-      lost  6  ··········█···································
-               0:00      0:10      0:20      0:30      0:40
-
-      quiet.yaml:2  expected confirmed_lost = 0, observed 6
-
-      What happened
+      Events
        0.000 s  event 0
        1.000 s  event 1
        2.000 s  event 2
@@ -96,35 +82,10 @@ describe('the output for a single run', () => {
       14.000 s  event 14
       and 25 more in the report (--report FILE)
 
+      quiet-cluster, RabbitMQ undefined, seed 6: ✗ the only expectation failed
       Rerun   npx watership run quiet.yaml --seed 6
       "
     `);
-  });
-
-  test('--details draws each series on one time axis, within 80 columns', async () => {
-    const series = {
-      redelivered: [
-        { at: 2, count: 1_000 },
-        { at: 30, count: 250 },
-      ],
-    };
-    const messages = { published: 9, confirmed: 9, confirmed_lost: 3, redelivered: 1_250 };
-    const runner = engine(() => ({ messages, series }));
-    const { out } = await perform(['run', quiet, '--details'], { runner, outColumns: 80 });
-    expect(out).toContain(
-      [
-        'Messages over time',
-        'lost             3  ··········█···································',
-        'redelivered  1,250  ··█···························▂···············',
-        '                    0:00      0:10      0:20      0:30      0:40',
-      ].join('\n'),
-    );
-  });
-
-  test('figures that are zero are not printed', async () => {
-    const { out } = await perform(['run', quiet, '--seed', '6', '--details'], { runner: lossy });
-    expect(out).toMatch(/confirmed_lost +6\b/);
-    expect(out).not.toContain('dead_lettered');
   });
 
   test('the output has colours only if the terminal wants them', async () => {

@@ -201,7 +201,7 @@ export class RunPrinter {
     if (form === null && plan.seeds > 1)
       printOut(this.terminal, isAlone && !quiet ? describeSeeds(set, rerun) : describeSet(set, sets, rerun));
     else if (form === null && (quiet || (!isAlone && !details)))
-      printOut(this.terminal, describeRunInShort(set, this.names[sets.indexOf(set)]!, rerun));
+      printOut(this.terminal, describeRunInShort(set, this.names[sets.indexOf(set)]!, rerun, quiet));
     else if (form === null || !this.plan.isComparison) this.printRun(set, run);
     else this.printRun(set, { ...run, result: addWrittenFaultCaveat(run.result, set.plan.scenario) });
   }
@@ -215,6 +215,7 @@ export class RunPrinter {
       setFailures: set.setFailures(),
       notJudged: set.notJudged(),
       writesFiles: (report ?? patch ?? picture ?? trace) !== null,
+      nextCommand: set.verdict() === 'passed' ? '' : this.plan.rerun(set, seed),
       omitsHead: this.isHeadPrinted,
       omitsRecovery: this.isRecoveryPrinted,
       acceptance:

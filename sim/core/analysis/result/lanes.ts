@@ -31,8 +31,8 @@ export interface CountLane {
   readonly counts: readonly number[];
 }
 
-/** Each counts a message once, however often it is sent or delivered. */
-export type TrafficMeasure = 'published' | 'confirmed' | 'received';
+/** Each counts a message once, however often it is sent or delivered. `declared` counts answered requests. */
+export type TrafficMeasure = 'published' | 'confirmed' | 'received' | 'declared';
 
 export interface LaneWait extends LanePeriod, Pick<LongestOutage, 'end'> {}
 

@@ -57,7 +57,7 @@ function chooseMeasures(workload: Workload | undefined, traffic: WorkloadTraffic
     return ([sent, 'received'] as const).filter((measure) => traffic[measure].lastUs > 0);
   }
   if (isPublisher(workload)) return [isFireAndForget(workload) ? 'published' : 'confirmed'];
-  return isReceiver(workload) ? ['received'] : [];
+  return [isReceiver(workload) ? 'received' : 'declared'];
 }
 
 /** The longer wait comes first, and one without end before all others. */

@@ -78,8 +78,8 @@ export function describeSet(set: SeedSet, sets: readonly SeedSet[], rerun: Rerun
   return [table(columns, [row]), listProblems(set, rerun)];
 }
 
-/** One of several runs: its outcome in a line, and what failed. */
-export function describeRunInShort(set: SeedSet, name: string, rerun: RerunSeed): Blocks {
+/** One of several runs: its outcome, and what failed. */
+export function describeRunInShort(set: SeedSet, name: string, rerun: RerunSeed, isQuiet: boolean): Blocks {
   const { plan, shownRun, failing } = set;
   if (shownRun === null) return null;
   const { result } = shownRun;
@@ -88,7 +88,7 @@ export function describeRunInShort(set: SeedSet, name: string, rerun: RerunSeed)
   const answer = { ...result.answer, statements, why: '', not_covered: '' };
   const failures = [...listRunFailures(result), ...set.setFailures()];
   return [
-    describeOutcome({ ...result, answer }),
+    describeOutcome({ ...result, answer, lanes: isQuiet ? undefined : result.lanes }),
     failures.slice(0, FAILURES_MAX).map((failure) => announceFailure(failure, plan.file)),
     describeNotJudged(set.notJudged(), plan.file),
     failing.length > 0 && command('Rerun', rerun(result.seed)),

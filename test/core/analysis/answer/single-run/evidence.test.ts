@@ -1,7 +1,5 @@
 // A line of the answer states only what the run has shown, and states it once.
 import { expect, test } from 'vitest';
-import { abridgeOtherEffects } from '../../../../../sim/core/analysis/words/brief.ts';
-import { splitHeadline } from '../../../../../sim/core/analysis/words/headline.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 
 interface Case {
@@ -169,8 +167,8 @@ test.each(cases)('$what', ({ setup = QUEUE, nodes = 1, clients, says, omits }) =
   );
   const { why, caveats, do_this: advice } = answer;
   const screen = [
-    splitHeadline(answer).headline,
-    abridgeOtherEffects(answer),
+    answer.in_short,
+    ...(answer.service_effects ?? []).map(({ sentence }) => sentence),
     ...caveats,
     why,
     advice?.sentence,

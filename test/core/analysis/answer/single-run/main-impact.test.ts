@@ -1,7 +1,5 @@
 // The headline names the impact that matters most, with the figures of the scorecard.
 import { expect, test } from 'vitest';
-import { abridgeOtherEffects } from '../../../../../sim/core/analysis/words/brief.ts';
-import { joinStatements, splitHeadline } from '../../../../../sim/core/analysis/words/headline.ts';
 import { listWhyLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import { checkAnswer } from '../../../../checker/check.ts';
@@ -26,15 +24,19 @@ chaos: [${chaos}]`;
     checkAnswer({ ...answer, what_happened: answer.what_happened.replace(truth, lie) }, recording).map(
       ({ kind }) => kind,
     );
-  const { headline, further } = splitHeadline(answer);
-  return { answer, scorecard, falsify, headline, further: joinStatements(further) };
+  return {
+    answer,
+    scorecard,
+    falsify,
+    headline: answer.statements![0]!.text,
+    lanes: recording.run.result.lanes!,
+  };
 }
 
 test('unsent messages come before a consumer for which nothing waits', () => {
   const { answer, headline, scorecard } = run(QUORUM, 'confirms: true', '', '{ at: 8.1s, kill: oak }');
   expect(answer.effects![0]).toMatchObject({ kind: 'not_published', count: scorecard.refused });
   expect(headline).toMatch(new RegExp(`"site" and "clerk" .*reconnect.* ${scorecard.refused} of`));
-  expect(abridgeOtherEffects(answer)).toBe('');
   expect(JSON.stringify(listWhyLines(answer.chain!))).not.toContain('via');
 });
 
@@ -101,28 +103,26 @@ test.each([
 });
 
 test('a small loss does not hide many unsent messages', () => {
-  const { answer, headline, scorecard } = run(SINGLE, '', '', '{ at: 5s, kill: oak, for: 25s }');
+  const { answer, headline, scorecard, lanes } = run(SINGLE, '', '', '{ at: 5s, kill: oak, for: 25s }');
   expect(answer.label).toBe('Lost');
-  expect(headline).toMatch(new RegExp(`^${scorecard.lost} of .* ${scorecard.refused} of`));
-  expect(abridgeOtherEffects(answer)).toBe('');
+  expect(headline).toMatch(new RegExp(`^${scorecard.lost} of `));
+  expect(lanes.damage).toContainEqual(
+    expect.objectContaining({ name: 'never sent', total: scorecard.refused }),
+  );
 });
 
-test('a quick failover is a success, unless a variation loses messages', () => {
-  const { answer, headline, scorecard, falsify } = run(
+test('a quick failover is a success', () => {
+  const { answer, lanes, scorecard, falsify } = run(
     QUORUM,
     `confirms: true, ${BOTH}`,
     BOTH,
     '{ at: 8.1s, kill: oak }',
   );
   expect(answer).toMatchObject({ label: 'Recovered', verdict: 'Refused', gravity: 'unsure' });
-  expect(headline).toContain('this run lost no');
-  expect(abridgeOtherEffects(answer)).toContain(`${scorecard.refused} of`);
+  expect(lanes.damage).toContainEqual(
+    expect.objectContaining({ name: 'never sent', total: scorecard.refused }),
+  );
   expect(falsify(/within [\d.]+/, 'within 99')).toEqual(['wrong duration: recovery']);
-  const tried = { configuration: '', fault: '', faultSeconds: null, isResized: false, seed: 1, command: '' };
-  const variations = [0, 7, 0].map((lost) => ({ ...tried, scorecard: { ...scorecard, lost } }));
-  const final = splitHeadline({ ...answer, variations }).headline;
-  expect(final).toContain('1 of 3 runs lost');
-  expect(final).not.toContain('lost no');
 });
 
 test('a publisher that never reconnects has not recovered, however few messages it had left', () => {

@@ -24,7 +24,7 @@ chaos: [${chaos}]`);
     );
     expect(blocks).toContainEqual(
       expect.objectContaining({
-        isCaveat: true,
+        label: 'Note',
         text: expect.stringMatching(/Other faults.*RabbitMQ itself/),
       }),
     );
