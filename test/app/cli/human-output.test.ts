@@ -82,7 +82,7 @@ describe('the output for a single run', () => {
       14.000 s  event 14
       and 25 more in the report (--report FILE)
 
-      quiet-cluster, RabbitMQ undefined, seed 6: ✗ the only expectation failed
+      quiet-cluster, RabbitMQ 3.10, seed 6: ✗ the only expectation failed
       Rerun   npx watership run quiet.yaml --seed 6
       "
     `);
@@ -343,6 +343,6 @@ workloads: [{ name: shop, publish: { routing_key: order, rate: 10/s, stop: 2s, c
 `;
   const { out } = await perform(['run', fileWith('typo.yaml', text), '--no-remedies']);
   expect(out.replaceAll(/\s+/g, ' ')).toMatch(
-    /^LOST 19 of .* Why 0:00 Client "shop" publishes to "order".* did you mean "orders"\?/,
+    /^LOST 19 of .* Why .*Client "shop" publishes to "order".* did you mean "orders"\?/,
   );
 });

@@ -21,6 +21,7 @@ import { describeResources } from '../../../document/resources.ts';
 import { listLimits } from '../../../document/run-notes.ts';
 import type { ScenarioRun } from '../../../experiments/engine-types.ts';
 import { formatCell } from '../../../experiments/plan.ts';
+import { DEFAULT_VERSION } from '../../../../model/catalog/versions/versions.ts';
 import { describeCommands } from './command-output.ts';
 
 const CAUSES_MAX = 6;
@@ -40,7 +41,15 @@ export interface RunSetting {
 
 export function describeRunDetails(run: ScenarioRun, { file, rerun }: RunSetting): Blocks {
   const { result } = run;
-  const { scenario, seed, matrix, expectations, rabbitmq, release = rabbitmq, resources = {} } = result;
+  const {
+    scenario,
+    seed,
+    matrix,
+    expectations,
+    rabbitmq = DEFAULT_VERSION,
+    release = rabbitmq,
+    resources = {},
+  } = result;
   const subject = [scenario, `RabbitMQ ${release}`, `seed ${seed}`, formatCell(matrix)]
     .filter(Boolean)
     .join(', ');
