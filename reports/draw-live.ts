@@ -2,7 +2,6 @@
 import type { RunReport } from '../sim/core/analysis/answer/index.ts';
 import { html } from './page/markup.ts';
 import { chooseTextColour } from './page/palette.ts';
-import { chooseTone } from '../sim/core/document/tone.ts';
 import { shortenNames } from './data/short-names.ts';
 import type { Replay } from './replay/replay.ts';
 import { buildReplay } from './replay/build-replay.ts';
@@ -13,6 +12,7 @@ import { renderKeyEvents } from './sections/key-events.ts';
 import { type PlayedAnswer, renderPlayedHeadline, renderPlayedReasons } from './sections/played-answer.ts';
 import { type ChartData, buildChartData } from './views/chart-data.ts';
 import { frameWholeRun } from './views/scene.ts';
+import { describeHeadline } from '../sim/core/document/run-answer.ts';
 
 export interface LiveOutcome {
   /** The headline of the answer. */
@@ -39,14 +39,9 @@ export function drawLive(run: RunReport, before: RunReport | null, isChanged: bo
   const { report } = shortenNames(run);
   const data = buildChartData(report, before && shortenNames(before).report);
   const scene = frameWholeRun(data);
-  const { answer, headline } = report.result;
+  const { label, tone } = describeHeadline(report.result);
   return {
-    headline: html`<p
-        class="severity"
-        style="background:var(--${chooseTextColour(chooseTone(headline.kind))})"
-      >
-        ${answer.label ?? answer.verdict}
-      </p>
+    headline: html`<p class="severity" style="background:var(--${chooseTextColour(tone)})">${label}</p>
       ${renderPlayedHeadline(report)}`.text,
     reasons: renderPlayedReasons({ report, isChanged, isTried: false }).text,
     charts: renderLiveStack(scene).text,

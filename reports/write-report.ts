@@ -12,7 +12,6 @@ import { buildPageData } from './page-data.ts';
 import { describePicture } from './picture/picture-of-report.ts';
 import { buildReplay } from './replay/build-replay.ts';
 import { renderInline } from './page/render-html.ts';
-import { renderReplayBox } from './replay/box.ts';
 import { renderRiskMap, RISK_MAP_STYLE } from './risk/risk-map.ts';
 import { OVERVIEW_STYLE, renderExplanation, renderOverview } from './sections/answer.ts';
 import { renderReportBar } from './sections/bar.ts';
@@ -31,6 +30,9 @@ import { DEFAULT_VERSION } from '../sim/model/catalog/versions/versions.ts';
 import { formatVersions } from './data/versions.ts';
 import { type PageLinks, renderMomentLink } from './page/links.ts';
 import { REPORT_STYLE } from './page/style.ts';
+import { formatAnswer } from './sections/answer-as-text.ts';
+import { renderReplaySection, REPLAY_STYLE } from './sections/replay.ts';
+import { describeHeadline } from '../sim/core/document/run-answer.ts';
 
 /** The views that repeat the headline in a line above them. */
 const OTHER_VIEWS = 'charts life explorer scenario';
@@ -59,7 +61,6 @@ export async function renderReport(
   const omission = typeof fixed === 'string' ? fixed : null;
   const { scenario, seed, matrix, answer } = report.result;
   const figures = {
-    replay: renderReplayBox(replay, links.scripted),
     timelines: renderRunTimelines(
       [{ report, data }, ...fixedRuns],
       omission,
@@ -77,14 +78,18 @@ export async function renderReport(
     `${answer.label ?? answer.verdict}: ${scenario}, seed ${seed}, Watership`,
     REPORT_STYLE +
       OVERVIEW_STYLE +
+      REPLAY_STYLE +
       RUN_TIMELINES_STYLE +
       (figures.risk === false ? '' : RISK_MAP_STYLE) +
       (figures.queues === false ? '' : buildQueueTableStyle()),
     html`${renderPatternDefinitions()} ${renderReportBar(report, links, domain)}
       <main>
-        <h1 class="in-short" data-views="${OTHER_VIEWS}">${renderInline(answer.what_happened)}</h1>
+        <h1 class="in-short" data-views="${OTHER_VIEWS}">
+          ${renderInline(describeHeadline(report.result).headline ?? '')}
+        </h1>
         <section data-views="overview">${renderOverview(report, links.scripted, figures)}</section>
-        ${renderStackSection(report, data)} ${renderKeyEvents(report, links)}
+        ${renderReplaySection(replay, links.scripted)} ${renderStackSection(report, data)}
+        ${renderKeyEvents(report, links)}
         ${links.scripted && [renderEmptyView('cluster-views', 'charts'), renderEmptyView('life', 'life')]}
         ${renderMessagesSection(report, links)} ${links.scripted && renderEmptyView('explorer', 'explorer')}
         ${renderScenarioSection(report)} ${renderRulesSection(report, links)} ${renderGlossary()}
@@ -93,17 +98,11 @@ export async function renderReport(
       ${
         links.scripted && [
           renderJsonBlock('run-data', buildPageData(report)),
+          renderJsonBlock('replay-data', packRows(replay)),
+          renderJsonBlock('answer-text', formatAnswer(report)),
           renderJsonBlock(
-            'replay-data',
-            packRows({
-              replay,
-              answer,
-              picture: describePicture(
-                report,
-                domain,
-                fixedRuns.find(({ title }) => title === fixTitle)?.report,
-              ),
-            }),
+            'picture-data',
+            describePicture(report, domain, fixedRuns.find(({ title }) => title === fixTitle)?.report),
           ),
           renderJsonBlock('chart-data', packRows(data)),
           fixedRuns.map((each) => renderJsonBlock(each.id, packRows(each.data))),

@@ -23,7 +23,7 @@ export const FIRST_SCREEN = `
 .say{grid-area:say}.tried{grid-area:tried}.picture{grid-area:picture;min-width:0}.time{grid-area:time;min-width:0}
 .first-screen h1{display:block;font-size:clamp(26px,2.1vw,30px);line-height:1.16;letter-spacing:-.02em;margin:0;text-wrap:balance;overflow-wrap:anywhere}
 .first-screen h1.long{font-size:clamp(20px,1.7vw,23px);line-height:1.24;letter-spacing:-.012em;text-wrap:pretty}
-.opening{margin-bottom:14px}.opening>.as-picture{float:right;width:7.5rem;margin:2px 0 0 16px;padding-inline:0;font-size:14px}@media print{.opening>.as-picture{display:none}}
+.opening{margin-bottom:14px}.opening>button{float:right;min-width:7.5rem;margin:2px 0 4px 8px;font-size:14px}.opening+*{clear:both}@media print{.opening>button{display:none}}
 .opening>.severity{float:left;margin:5px 12px 0 0}
 .opening>h1{display:block;font-size:24px;line-height:1.3;margin:0;overflow-wrap:anywhere}.opening>h1.long{font-size:20px;line-height:1.4;padding-top:2px}
 .say.opening>.prose{font-size:16px;margin:4px 0 0;max-width:none}.say.opening>.fields{max-width:none;margin:6px 0}.say.opening>.fields>dd{margin-bottom:3px}
@@ -48,7 +48,7 @@ export const FIRST_SCREEN = `
 [popover]{margin:auto;max-width:min(540px,calc(100vw - 32px));border:1px solid var(--hairline);border-radius:8px;padding:18px 22px;background:var(--page);color:var(--ink);font-size:16px;line-height:1.5;box-shadow:0 12px 40px #0004}
 [popover]>*{display:block}[popover]>*+*{margin-top:8px}.rule-card p{margin:8px 0 0}.rule-card h4{margin:0}.rule-card .source-of{font-size:13px}
 .in-short{display:none;font-size:1.1rem;margin:2px 0 18px}html[data-view]:not([data-view=overview]) .in-short{display:block}
-.alert{font-size:15px;margin:0 0 10px;padding:6px 12px;border-left:3px solid var(--ink);background:var(--sunken)}.alert>b:not(:empty){margin-right:.4em}
+.alert{font-size:15px;margin:0 0 10px;padding:6px 12px;border-left:3px solid var(--bad);background:var(--badGround)}.alert>b:not(:empty){margin-right:.4em}
 .choices-tried{width:100%;font-size:15px;line-height:1.35;margin-top:18px}
 .choices-tried th,.choices-tried td{text-align:right;font-weight:400;padding:7px 0 7px 12px;border:0;border-top:1px solid var(--hairline);font-size:inherit;color:inherit}
 .choices-tried th:first-child{text-align:left;padding-left:0;overflow-wrap:anywhere;min-width:7.5rem}
@@ -74,7 +74,6 @@ ${listChoices('.is-wide', 500)}${listChoices('.is-widest', 860)}
 .replay-stills{display:flex}.replay-stills button{border-radius:0;margin-left:-1px}
 .replay-stills button:first-child{border-radius:6px 0 0 6px;margin-left:0}.replay-stills button:last-child{border-radius:0 6px 6px 0}
 .replay-stills [aria-pressed=true]{background:var(--sunken);font-weight:600}
-.copies{font-size:14px;color:var(--muted);white-space:nowrap}.replay-controls .copies button{padding:3px 8px}
 .keys{margin:auto;border:1px solid var(--hairline);border-radius:8px;padding:18px 22px;background:var(--page);color:var(--ink)}.keys dl{display:grid;grid-template-columns:auto 1fr;gap:8px 18px;margin:0}.keys dd{margin:0}
 .time{margin-top:12px}
 .more{margin-bottom:48px}.severity{print-color-adjust:exact}
@@ -90,10 +89,9 @@ ${listChoices('.is-wide', 500)}${listChoices('.is-widest', 860)}
 .first-screen,.first-screen.has-time{display:flex;flex-direction:column}
 .tried{order:1}.say>.to-copy,.say>.scroll:last-child{margin-bottom:14px}
 .first-screen h1{font-size:23px}.opening>.severity{margin:3px 8px 0 0;padding:0 7px}.opening>h1{font-size:18px;line-height:1.4}.opening>h1.long{font-size:17px;padding-top:1px}
-.opening>.as-picture{width:5.6rem;min-height:24px;margin:0 0 0 8px;padding:0;font-size:12px;line-height:22px}
+.opening>button{min-width:0;min-height:24px;margin-top:0;padding-block:0;font-size:12px}.opening>button~h1{clear:both}
 .say>.fields{margin:8px 0 12px}.say>.fields>dd{font-size:16px;line-height:1.4}
 .caption{min-height:66px}.fields{display:block}.fields>dd{margin-bottom:6px}
-.copies{display:none}
 .fold>summary small{flex-basis:100%;padding-left:24px}
 .fold>div{padding-left:0}
 }

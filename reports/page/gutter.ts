@@ -6,6 +6,9 @@ import type { Tone } from '../../sim/core/document/document.ts';
 
 export interface LaneName {
   readonly text: string;
+  /** What the lane shows of its subject, such as `confirmed`. */
+  readonly measure?: string;
+  readonly total?: string;
   readonly topPx: number;
   readonly heightPx: number;
   /** True for a heading over the lanes below it, absent for the name of a lane. */
@@ -13,14 +16,20 @@ export interface LaneName {
 }
 
 export function renderLaneNames(names: readonly LaneName[]): Html {
-  return html`${names.map(
-    ({ text, topPx, heightPx, heading }) =>
-      html`<span
-        class="${heading === true ? 'lane lane-heading' : 'lane'}"
-        style="top:${topPx}px;height:${heightPx}px;line-height:${heightPx}px"
-        title="${text}"
-        ><bdi>${text}</bdi></span
-      >`,
+  return html`${names.map(({ text, topPx, heightPx, heading, measure, total }) =>
+    measure !== undefined
+      ? html`<span
+          class="lane lane-measure"
+          style="top:${topPx}px;height:${heightPx}px"
+          title="${text}: ${measure}"
+          ><bdi>${text}:</bdi> <span><i>${measure}</i> <b>${total}</b></span></span
+        >`
+      : html`<span
+          class="${heading === true ? 'lane lane-heading' : 'lane'}"
+          style="top:${topPx}px;height:${heightPx}px;line-height:${heightPx}px"
+          title="${text}"
+          ><bdi>${text}</bdi></span
+        >`,
   )}`;
 }
 

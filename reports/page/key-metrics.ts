@@ -1,11 +1,11 @@
-/** The four large numbers that answer "how bad was it?" at a glance. */
+/** The large numbers that answer "how bad was it?" at a glance. */
 import { formatOutage, isNoticeable, type LongestOutage } from '../../sim/core/analysis/words/key-metrics.ts';
 import type { Tone } from '../../sim/core/document/document.ts';
 import { type Html, html } from './markup.ts';
 import { chooseTextColour } from './palette.ts';
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 
-export type KeyMetricName = 'lost' | 'duplicated' | 'redelivered' | 'outage';
+type KeyMetricName = 'lost' | 'duplicated' | 'redelivered' | 'outage';
 
 export interface KeyMetricValues {
   readonly lost: number;
@@ -15,17 +15,17 @@ export interface KeyMetricValues {
 }
 
 export const KEY_METRICS_STYLE = `
-.key-figures{display:grid;grid-template-columns:repeat(4,minmax(0,1fr));gap:12px;margin:0 0 18px}
+.key-figures{display:grid;grid-auto-flow:column;grid-auto-columns:1fr;gap:12px;margin:0 0 18px}
 .key-figures>div{border:1px solid var(--hairline);border-radius:8px;padding:9px 16px 10px;background:var(--surface)}
 .key-figures dt{font-size:14px;color:var(--muted)}.key-figures dd{margin:0;font-size:13px;line-height:1.35;color:var(--muted)}
 .key-figures .value{font-size:36px;line-height:1.15;font-weight:700;letter-spacing:-.02em;font-variant-numeric:tabular-nums;white-space:nowrap;color:var(--tone)}
 .key-figures .is-zero .value{font-weight:400;color:var(--muted)}
 .key-figures>.figure-lost:not(.is-zero){background:var(--lost);border-color:var(--lost);print-color-adjust:exact}.key-figures>.figure-lost:not(.is-zero)>*{color:var(--page)}
-@media (max-width:729px){.key-figures{grid-template-columns:repeat(2,minmax(0,1fr));gap:8px;margin-bottom:14px}.key-figures>div{padding:6px 12px 8px}.key-figures .value{font-size:26px}}
+@media (max-width:729px){.key-figures>:first-child:nth-last-child(odd){grid-column:1/-1}.key-figures{grid-auto-flow:row;grid-template-columns:repeat(2,minmax(0,1fr));gap:8px;margin-bottom:14px}.key-figures>div{padding:6px 12px 8px}.key-figures .value{font-size:26px}}
 `.replaceAll('\n', '');
 
 export interface KeyFigure {
-  readonly name: KeyMetricName;
+  readonly name: string;
   readonly label: string;
   readonly tone: Tone;
   readonly value: string;

@@ -144,12 +144,11 @@ function renderColumns(blocks: readonly ContentBlock[], scope: HtmlScope): Html 
 }
 
 function renderVerdict(verdict: VerdictBlock, { level = 2 }: HtmlScope): Html {
-  const { label, tone, text, headline = text, further = '' } = verdict;
+  const { label, tone, text, headline = text } = verdict;
   const badge = renderBadge(label, tone);
   if (level > 1) return html`<h${level} class="entry-title">${badge} ${renderInline(headline)}</h${level}>`;
   const isLong = headline.length > HEADLINE_CHARACTERS_MAX;
-  return html`${badge}<h1${isLong && html` class="long"`}>${renderHeadline(headline)}</h1>
-    ${further !== '' && html`<p class="prose">${renderInline(further)}</p>`}`;
+  return html`${badge}<h1${isLong && html` class="long"`}>${renderHeadline(headline)}</h1>`;
 }
 
 /** A phone has room for two bold lines, so it shows what follows the first clause in plain type. */

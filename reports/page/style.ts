@@ -78,11 +78,11 @@ const STACK = `
 .pins a{position:absolute;top:0;height:24px;border:3px solid transparent;text-align:center;text-decoration:none;white-space:nowrap;font-size:11px;font-weight:700;line-height:18px;font-variant-numeric:tabular-nums;border-radius:12px;background:var(--ink) padding-box;color:var(--surface)}.pins a:hover{background-color:var(--accent)}
 .spot,.spot:hover{position:absolute;padding:0;border:0;background:none;border-radius:4px}.spot:hover{outline:2px solid var(--accent);outline-offset:-2px}
 .spot-card{width:min(600px,calc(100vw - 32px));border:1px solid var(--hairline);border-radius:8px;padding:18px 22px;background:var(--page);color:var(--ink);box-shadow:0 12px 40px #0004}.spot-card h2{font-size:1.1rem}.spot-card h3{margin:.8rem 0 .2rem;color:var(--muted);font-weight:500}.spot-card ul{list-style:none;margin:0;padding:0}.spot-card li+li{margin-top:.5rem}.spot-card small{display:block}.spot-card .close{float:right;margin-left:1rem}.ids{display:flex;flex-wrap:wrap;gap:.15rem .8rem;margin:0}
-.row-title{display:flex;flex-wrap:wrap;align-content:center;align-items:center;justify-content:space-between;gap:0 8px;height:100%;padding:0 10px 0 8px;border-left:4px solid var(--tone);font-size:.82rem;line-height:1.25;font-weight:650;white-space:nowrap}.row-title i{font-style:normal}.row-title b{font-size:1rem;font-variant-numeric:tabular-nums}.row-title.is-empty{font-weight:400;color:var(--muted)}
+.row-title{display:flex;flex-wrap:wrap;align-content:center;align-items:center;justify-content:space-between;gap:0 8px;height:100%;padding:0 10px 0 8px;border-left:4px solid var(--tone);font-size:.82rem;line-height:1.25;font-weight:650;white-space:nowrap}.row-title i{font-style:normal}.row-title b{font-size:1rem;font-variant-numeric:tabular-nums}.row-title.is-empty{font-weight:400;color:var(--muted)}.row-title.is-empty b{font:inherit}
 .below-stack{display:flex;flex-wrap:wrap;align-items:center;justify-content:space-between;gap:0 1rem}.filters{display:flex;gap:8px;margin:4px 0;min-width:0;max-width:100%}.filters select{min-width:0;max-width:14rem;padding:2px 6px;border-color:var(--faultLine)}
 .moment-panel{position:fixed;left:50%;transform:translateX(-50%);width:min(1232px,100vw - 28px);pointer-events:none;bottom:0;z-index:5;max-height:42vh;overflow-y:auto;margin:0 0 .6rem;padding:.4rem .8rem .5rem;background:var(--surface);border:1px solid var(--muted);border-radius:6px;font-size:.86rem;line-height:1.4;font-variant-numeric:tabular-nums}
 .moment-panel.is-pinned,.moment-panel.is-empty{position:sticky;left:auto;transform:none;width:auto;pointer-events:auto}.moment-panel.is-empty{position:static;padding:0;border:0;background:none;color:var(--muted)}.moment-panel.is-empty b{font-weight:400}.moment-panel:not(.is-pinned) button{display:none}
-.row-faults .mark-text[font-weight="600"] text,.plot .mark-text[font-weight="700"] text,.row-faults .mark-text[font-style] text,.plot .role-axis-label text{paint-order:stroke;stroke:var(--surface);stroke-width:3px;stroke-linejoin:round}
+:is(.row-faults,.row-workloads) .mark-text[font-weight="600"] text,.plot .mark-text[font-weight="700"] text,.row-faults .mark-text[font-style] text,.plot .role-axis-label text{paint-order:stroke;stroke:var(--surface);stroke-width:3px;stroke-linejoin:round}
 .when-tablet,.when-phone{display:none}
 .row{display:flex;margin:0;border-top:1px solid var(--hairline)}
 .row:first-child{border-top:0}
@@ -99,6 +99,7 @@ const STACK = `
 .lane{position:absolute;left:12px;right:8px;font-size:.82rem;white-space:nowrap;overflow:hidden;text-overflow:ellipsis}
 .row-queues .lane:not(.lane-heading){left:22px;color:var(--muted)}
 .row-nodes .lane,.row-queues .lane:not(.lane-heading){direction:rtl;text-align:left}
+.lane-measure{display:flex;flex-wrap:wrap;align-content:center;gap:0 4px;right:10px;font-size:12px;line-height:13px}.lane-measure>span{display:flex;flex:auto;justify-content:space-between;gap:3px;min-width:0}.lane-measure :is(bdi,i){font-style:normal;min-width:0;overflow-x:clip;text-overflow:ellipsis}
 .lane-heading{font-weight:650}.row-queues .gutter{overflow:visible}.row-queues .lane-heading{right:auto;max-width:70rem;background:var(--surface);padding-right:.4em}
 .key{padding:7px 8px 0 12px;font-size:.82rem;line-height:1.3}
 .key strong{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;font-weight:600;line-height:1.2;overflow:hidden;overflow-wrap:anywhere}
@@ -143,7 +144,6 @@ section.meant{outline:0}
 #configuration{margin-top:1rem}#configuration th{font-weight:400;padding-right:1.4rem}
 .cursor{position:absolute;top:0;bottom:0;width:0;border-left:2px solid var(--accent);z-index:2;pointer-events:none}
 .cursor.hover{border-left:1px dashed var(--muted)}
-.summary .plot{z-index:1}.summary .cursor:not(.hover){z-index:0}.summary .cursor:not(.hover) span{display:none}
 .cursor span{position:absolute;top:2px;left:3px;background:var(--surface);border:1px solid var(--hairline);border-radius:3px;padding:0 .3em;font-size:.82rem;white-space:nowrap}
 .cursor.late span{left:auto;right:3px}
 .rows{position:relative}
@@ -174,7 +174,7 @@ const NARROW = `
 @media screen and (max-width:729px){
 :root{--gutter:100px}
 .when-tablet,.when-wide{display:none}.when-phone{display:block}
-.row-title{flex-flow:column nowrap;align-items:start;justify-content:center;padding:0 0 0 4px;font-size:12.5px}.row-title i{display:none}
+.row-title{flex-flow:column nowrap;align-items:start;justify-content:center;padding:0 0 0 4px;font-size:12.5px}.row-title i,.row-title.is-empty b{display:none}
 .key{padding:5px 2px 0 8px;font-size:12px}.key svg{width:12px}
 }
 @media screen and (max-width:800px){
@@ -200,7 +200,7 @@ main,footer{padding:0 14px}
 .story li{grid-template-columns:1.7rem 1fr}.story li span:last-child{grid-column:2}
 .fate>summary{grid-template-columns:auto 1fr}.why{grid-column:1/-1;grid-row:2}.fate>summary .rules{grid-column:1/-1;justify-self:end}
 .life li{grid-template-columns:4.6rem 1fr;gap:0 1.5rem}.life .step{grid-column:2}.life time{grid-row:span 2}.key svg{margin-right:3px}
-.lane{left:8px;right:4px}.expectations td:first-child{white-space:nowrap}
+.lane{left:8px;right:4px}.lane-measure{right:2px;font-size:11px;letter-spacing:-.03em}.lane-measure b{font-weight:400}.expectations td:first-child{white-space:nowrap}
 .life li::before{left:5.22rem}.life li::after{left:5.48rem}
 }
 `;
@@ -215,7 +215,7 @@ html:not([data-view=life]) #life,#cluster-views,html:not([data-view=life]) #mess
 .gutter{position:relative}
 h2,h3,summary{break-after:avoid}.stack,.fate,.row,.tile,.legend,tr{break-inside:avoid}
 .block:not([open]),#rules .block>:not(summary):not(.relevant){display:none}
-.in-print{display:block}
+.in-print,#rules .block{display:block}#rules .block::details-content{content-visibility:visible}
 .source tr:nth-child(n+151){display:none}
 .rule{break-inside:avoid}.explorer-box{overflow:visible}.explorer-chart{max-width:100%}
 *{print-color-adjust:exact;-webkit-print-color-adjust:exact}

@@ -1,6 +1,5 @@
 /** Takes the picture of a run from its report. */
 import type { FixedRunReport, RunReport } from '../../sim/core/analysis/answer/index.ts';
-import { describeVerdict } from '../../sim/core/document/answer.ts';
 import { listRemains } from '../../sim/core/document/comparison.ts';
 import { shortenNames } from '../data/short-names.ts';
 import { describeSetup } from '../sections/bar.ts';
@@ -10,16 +9,18 @@ import { buildChartData } from '../views/chart-data.ts';
 import { frameOpening } from '../views/scene.ts';
 import { inlineColours } from './colours.ts';
 import { drawRunPicture, type RunPictureWords } from './run-picture.ts';
-import { listAssumedLines } from '../../sim/core/analysis/words/assumed.ts';
 import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
 import { chartFixedRun } from '../sections/run-timelines.ts';
+import { describeHeadline } from '../../sim/core/document/run-answer.ts';
+import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
+import { flatten, selectBlocks, stripStyles } from '../../sim/core/document/blocks.ts';
+import { describeReasons } from '../sections/answer.ts';
 
 /** `domain` is the part that was removed from the names of nodes. */
 export function describePicture(report: RunReport, domain: string, fixed?: RunReport): RunPictureWords {
   const { answer, scenario } = report.result;
-  const { label, tone, text, headline = text } = describeVerdict(answer);
-  const { chain, why, caveats, do_this: advice } = answer;
-  const hasSteps = chain?.links.some(({ key }) => key) === true;
+  const { label, tone, text, headline = text } = describeHeadline(report.result);
+  const { do_this: advice } = answer;
   const remains = listRemains(advice).join(' ');
   const ofAdvice = [
     advice?.sentence
@@ -33,21 +34,27 @@ export function describePicture(report: RunReport, domain: string, fixed?: RunRe
     tone,
     headline,
     figures: listRunFigures(report),
-    remarks: [
-      ...listAssumedLines(answer),
-      hasSteps ? '' : why,
-      ...caveats,
-      ...(fixed ? [] : ofAdvice),
-    ].filter((remark) => remark !== ''),
+    remarks: [...listRemarks(report), ...(fixed ? [] : ofAdvice)],
     ...(fixed && {
       fixed: {
         title: advice?.kind === 'mitigation' ? 'Mitigated' : 'Fixed',
-        figures: listRunFigures(fixed),
+        figures: listRunFigures(fixed, report),
         remarks: ofAdvice,
       },
     }),
     provenance: `Simulated with Watership ${report.version}: ${scenario}, ${describeSetup(report, domain)}`,
   };
+}
+
+/** The labelled lines of the first screen. The dated steps of "Why" are drawn with their pins instead. */
+function listRemarks({ result }: RunReport): readonly string[] {
+  const blocks = flatten(describeReasons(result), describeWorseRun(result.answer));
+  return selectBlocks(blocks, 'brief').flatMap((block) => {
+    if (block.kind !== 'field') return [];
+    const events = block.blocks.flatMap((each) => (each.kind === 'timeline' ? each.events : []));
+    if (events.length === 0) return `${block.label}: ${stripStyles(block.text)}`;
+    return events.filter(({ time }) => time === '').map(({ text }) => stripStyles(text));
+  });
 }
 
 /** An SVG file with written colours. */

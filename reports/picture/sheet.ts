@@ -6,6 +6,7 @@ import { renderPatternDefinitions } from '../page/patterns.ts';
 import { drawRect, drawText, escapeText } from '../replay/svg.ts';
 import type { LegendEntry } from '../sections/legend.ts';
 import { AXIS_SHARE, type ChartView } from '../views/time-row.ts';
+import type { LaneName } from '../page/gutter.ts';
 
 export const PICTURE_SIZE = { width: 1600, height: 900 } as const;
 
@@ -15,7 +16,8 @@ const WIDTH_STEP = 48;
 const MARGIN = 28;
 const FOOT_HEIGHT = 48;
 const HEADLINE_PX = 23;
-export const GUTTER_PX = 132;
+export const GUTTER_PX = 190;
+const GUTTER_CHARACTERS = 26;
 const FONT = "system-ui, 'Segoe UI', Roboto, 'Liberation Sans', sans-serif";
 
 /** A part of a picture, drawn from its own upper left corner. */
@@ -63,15 +65,16 @@ export function measurePlot(widthPx: number): number {
 /** The rows of the page's own charts, with their names as SVG. */
 export function drawLanes(rows: readonly ChartView[], widthPx: number): SheetPart {
   const parts = rows.map(({ chart, heightPx, heading, names }, nth) => {
-    const titles = names ?? [{ text: heading, topPx: 0, heightPx, heading: true }];
-    const words = titles.map(({ text, topPx, heightPx: linePx, heading: isBold }) =>
-      drawText(
+    const titles: readonly LaneName[] = names ?? [{ text: heading, topPx: 0, heightPx, heading: true }];
+    const words = titles.map(({ text, topPx, heightPx: linePx, heading: isBold, measure, total = '' }) => {
+      const rest = measure === undefined ? '' : `: ${measure} ${total}`.trimEnd();
+      return drawText(
         0,
         topPx + linePx / 2 + 4,
-        truncateMiddle(text, 18),
+        truncateMiddle(text, Math.max(5, GUTTER_CHARACTERS - rest.length)) + rest,
         `font-size="12"${isBold ? ' font-weight="650"' : ''}`,
-      ),
-    );
+      );
+    });
     const line =
       nth === 0 ? '' : drawRect({ x: 0, y: 0, width: widthPx, height: 1 }, `fill="${colour('hairline')}"`);
     return { svg: line + words.join('') + place(GUTTER_PX, 0, chart.text), heightPx };

@@ -36,7 +36,6 @@ export function renderReplayBox(replay: Replay, scripted: boolean): Html {
         step="any"
         value="${toSeconds(us)}"
       />
-      <span class="copies"><button type="button" class="as-text">Copy the answer</button></span>
     </div>
     <div class="replay">${trusted(drawFrame(replay, us, PICTURE_WIDTH))}</div>
     ${caption}`;

@@ -35,7 +35,7 @@ async function copyPicture(svg: string): Promise<boolean> {
 }
 
 /** The button says whether it has copied something until the reader leaves it. */
-export function copyOnClick(copy: HTMLElement, act: () => Promise<boolean>): void {
+function copyOnClick(copy: HTMLElement, act: () => Promise<boolean>): void {
   const label = copy.textContent;
   const rest = (): void => {
     copy.textContent = label;
@@ -49,8 +49,16 @@ export function copyOnClick(copy: HTMLElement, act: () => Promise<boolean>): voi
 
 /** Adds a button beside the headline that copies the SVG of `draw`. */
 export function addPictureButton(draw: () => string): void {
-  const copy = element('button', { type: 'button', id: 'copy-image', class: 'as-picture' }, 'Copy picture');
-  copyOnClick(copy, () => copyPicture(draw()));
+  addHeadlineButton('copy-image', 'Copy picture', () => copyPicture(draw()));
+}
+
+export function addAnswerButton(answer: string): void {
+  addHeadlineButton('copy-answer', 'Copy the answer', () => copyText(answer));
+}
+
+function addHeadlineButton(id: string, label: string, act: () => Promise<boolean>): void {
+  const copy = element('button', { type: 'button', id }, label);
+  copyOnClick(copy, act);
   document.querySelector('.opening > h1')!.before(copy);
 }
 

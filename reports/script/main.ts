@@ -8,11 +8,10 @@ import type { PageData } from '../page-data.ts';
 import { alignRuns } from '../views/align-runs.ts';
 import type { ChartData, TimeRange } from '../views/chart-data.ts';
 import { NO_FILTER } from '../views/filter.ts';
-import type { ChartScene } from '../views/scene.ts';
 import { listBurstMessages } from './burst-messages.ts';
 import { ChartStack, type ChartStackActions } from './chart-stack.ts';
 import { ClusterView } from './cluster-view.ts';
-import { addCopyButton } from './copying.ts';
+import { addAnswerButton, addCopyButton, addPictureButton } from './copying.ts';
 import { getById } from './dom.ts';
 import { ExplorerView } from './explorer-view.ts';
 import { FilterControls } from './filter-controls.ts';
@@ -30,11 +29,13 @@ import {
   type PageView,
 } from '../trace/place.ts';
 import type { Tab } from '../page/tab-names.ts';
-import { type ReplayData, ReplayView } from './replay-view.ts';
+import { ReplayView } from './replay-view.ts';
 import { addQueueTableControls } from './queue-table.ts';
 import { openRuleCards } from './rule-card.ts';
 import { isModern, sayTooOld, startPlay } from './start-play.ts';
 import { covers } from '../replay/periods.ts';
+import type { Replay } from '../replay/replay.ts';
+import { drawRunPicture, type RunPictureWords } from '../picture/run-picture.ts';
 
 type ChartTab = 'overview' | 'charts';
 
@@ -54,10 +55,9 @@ class ReportPage {
   ]);
   private readonly incident = this.runs[0]!.incident ?? null;
   private readonly clusterView = new ClusterView(this.data);
-  private readonly replay = new ReplayView(unpackRows(readJson('replay-data')) as ReplayData, {
-    shown: (us) => this.charts.overview.stacks.forEach((stack) => stack.showMoment(us)),
-    pinned: (us) => this.goToCharts('overview', { pinnedUs: us }),
-    getScenes: (): readonly ChartScene[] => this.charts.overview.stacks.map(({ scene }) => scene),
+  private readonly replay = new ReplayView(unpackRows(readJson('replay-data')) as Replay, {
+    shown: (us) => this.charts.charts.stacks[0]!.showMoment(us),
+    pinned: (us) => this.goToCharts('charts', { pinnedUs: us }),
   });
   private readonly panel = new MomentPanel(
     () => this.chartData,
@@ -65,8 +65,14 @@ class ReportPage {
     () => this.goToCharts('charts', { pinnedUs: null }),
   );
   private readonly charts = {
-    overview: this.chartsIn('overview', '.run-timelines', this.runs, (us) => this.replay.preview(us)),
-    charts: this.chartsIn('charts', '#timeline', [this.chartData], (us) => this.panel.point(us)),
+    overview: this.chartsIn('overview', '.run-timelines', this.runs),
+    charts: this.chartsIn('charts', '#timeline', [this.chartData], {
+      point: (us) => {
+        this.panel.point(us);
+        this.replay.preview(us);
+      },
+      choose: (us) => this.goToCharts('charts', { pinnedUs: us }),
+    }),
   };
   private lifeView: LifeView | null = null;
   private explorerView: ExplorerView | null = null;
@@ -82,6 +88,13 @@ class ReportPage {
     getById('timeline').querySelector('.below-stack')!.after(this.panel.element);
     for (const source of document.querySelectorAll<HTMLElement>('.mermaid pre, .to-copy dd > code, .command'))
       addCopyButton(source);
+    addPictureButton(() =>
+      drawRunPicture(
+        this.charts.overview.stacks.map(({ scene }) => scene),
+        readJson('picture-data') as RunPictureWords,
+      ),
+    );
+    addAnswerButton(readJson('answer-text') as string);
     openRuleCards();
     addQueueTableControls();
     listenForKeys(() => !this.isPlayed);
@@ -95,12 +108,12 @@ class ReportPage {
     tab: ChartTab,
     selector: string,
     runs: readonly ChartData[],
-    point: NonNullable<ChartStackActions['point']>,
+    actions: ChartStackActions = {},
   ) {
     const section = document.querySelector(selector)!;
     const boxes = section.querySelectorAll<HTMLElement>('.stack');
     const ofWrittenRun: ChartStackActions = {
-      point,
+      ...actions,
       listMessages: (burst) => listBurstMessages(this.readFlow(), this.chartData.timelines, burst),
     };
     // An address without a range opens on the incident, so the whole run needs one.
@@ -109,7 +122,6 @@ class ReportPage {
     const stacks = runs.map(
       (run, nth) =>
         new ChartStack(boxes[nth]!, () => run, {
-          choose: (us) => this.goToCharts(tab, { pinnedUs: us }),
           zoomed: (zoom) => this.goToCharts(tab, { zoom: zoom ?? wholeRun }),
           ...(nth === 0 && ofWrittenRun),
         }),
@@ -132,10 +144,9 @@ class ReportPage {
     showTab(this.tab);
     this.fill(place);
     const section = view === null ? undefined : SECTIONS[view];
+    if (view === 'rules') getById('rules').querySelector('details')!.open = true;
     if (view === null && anchor !== null) reveal(anchor);
     else if (section !== undefined && !isSameView) getById(section).scrollIntoView();
-    else if (this.tab === 'overview' && place.timeUs !== null)
-      document.querySelector('.caption')!.scrollIntoView({ block: 'nearest' });
     else if (this.tab === 'overview' && place.more.size > 0)
       document.querySelector('.run-timelines')!.scrollIntoView();
     else if (section === undefined && place.view === null) scrollTo(0, 0);
@@ -176,8 +187,8 @@ class ReportPage {
       stack.showFilter(filter);
       stack.showZoom(zoom ?? (isElsewhere ? null : incident));
     }
-    if (tab === 'overview') return this.replay.show(pinnedUs);
-    stacks[0]!.showMoment(pinnedUs);
+    if (tab === 'overview') return stacks[0]!.showMoment(pinnedUs);
+    this.replay.show(pinnedUs);
     markKeyEvents(this.chartData, zoom);
     this.panel.pin(pinnedUs);
     this.clusterView.show(pinnedUs ?? this.clusterView.worthALookUs);

@@ -2,35 +2,20 @@
  * Plays the replay of a report. The picture, its caption and the line on the time axis always show the same moment. A
  * moment that the reader chooses gets an address, so that Back undoes the choice and a link opens it.
  */
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { formatAnswer } from '../page/answer-as-text.ts';
 import { toSeconds } from '../page/format.ts';
 import { trusted } from '../page/markup.ts';
-import { drawRunPicture, type RunPictureWords } from '../picture/run-picture.ts';
 import { renderCaption } from '../replay/box.ts';
 import { drawFrame } from '../replay/frame.ts';
 import type { Replay } from '../replay/replay.ts';
-import type { ChartScene } from '../views/scene.ts';
-import { copyOnClick, copyText, addPictureButton } from './copying.ts';
 import { fill } from './dom.ts';
-
-/** The replay, and the words that the buttons beside it copy. */
-export interface ReplayData {
-  readonly replay: Replay;
-  readonly answer: Answer;
-  readonly picture: RunPictureWords;
-}
 
 export interface ReplayActions {
   readonly shown: (us: number) => void;
   /** Called with each moment that the reader chooses. */
   readonly pinned: (us: number) => void;
-  /** The timelines as they are on the screen: as written, recovered and fixed. */
-  readonly getScenes: () => readonly ChartScene[];
 }
 
 export class ReplayView {
-  private readonly replay: Replay;
   private readonly box = selectOne('.replay');
   private readonly slider = selectOne('.replay-controls input') as HTMLInputElement;
   private readonly caption = selectOne('.caption');
@@ -43,18 +28,13 @@ export class ReplayView {
   private lastMs: number | null = null;
 
   constructor(
-    data: ReplayData,
+    private readonly replay: Replay,
     private readonly actions: ReplayActions,
   ) {
-    this.replay = data.replay;
     this.us = this.replay.worstUs;
     this.playButton.addEventListener('click', () => (this.isPlaying ? this.pause() : this.play()));
     for (const button of this.stillButtons)
       button.addEventListener('click', () => actions.pinned(Number(button.dataset['at'])));
-    addPictureButton(() => drawRunPicture(actions.getScenes(), data.picture));
-    copyOnClick(selectOne('.copies .as-text'), () =>
-      copyText(formatAnswer(data.answer, document.querySelector('#replay .command')?.textContent ?? '')),
-    );
     const sliderUs = (): number => Math.round(this.slider.valueAsNumber * 1_000) * 1_000;
     this.slider.addEventListener('input', () => this.show(sliderUs()));
     this.slider.addEventListener('change', () => actions.pinned(sliderUs()));

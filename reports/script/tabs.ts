@@ -7,7 +7,7 @@ import { type Tab, TABS } from '../page/tab-names.ts';
 const VIEW_OF_ANCHOR: ReadonlyMap<string, PageView> = new Map([
   ['timeline', 'charts'],
   ['events', 'explorer'],
-  ['pictures', 'overview'],
+  ['pictures', 'charts'],
 ]);
 
 /** The links of the bar, each with the tab that the program wrote into it. */
@@ -32,10 +32,12 @@ export function showTab(tab: Tab): void {
   }
 }
 
-/** The view that an address names; null if it names only an element, a moment or nothing. */
-export function findView({ view, message, anchor }: PageLocation): PageView | null {
+/** The view that an address names; null if it names only an element, a range or nothing. */
+export function findView({ view, message, anchor, timeUs, line }: PageLocation): PageView | null {
   if (view !== null) return view;
-  return message === null ? (VIEW_OF_ANCHOR.get(anchor ?? '') ?? parseView(anchor)) : 'life';
+  if (message !== null) return 'life';
+  if (timeUs !== null && line === null) return 'charts';
+  return VIEW_OF_ANCHOR.get(anchor ?? '') ?? parseView(anchor);
 }
 
 /** The tab that contains an element, preferably the present one. Null if the page has no such element. */

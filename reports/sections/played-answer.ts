@@ -4,24 +4,24 @@
  */
 import { describeFailure } from '../../sim/core/analysis/words/outcome-words.ts';
 import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
-import { describeAdvice, splitCoverage } from '../../sim/core/document/advice.ts';
+import { describeChange } from '../../sim/core/document/advice.ts';
 import { describeLines } from '../../sim/core/document/tried-changes.ts';
-import { describeVerdict, describeWhy } from '../../sim/core/document/answer.ts';
+import { describeVerdict } from '../../sim/core/document/answer.ts';
 import {
   type Blocks,
   bullets,
-  caveat,
   details,
   flatten,
   paragraph,
+  selectBlocks,
   tint,
 } from '../../sim/core/document/blocks.ts';
-import { describeSidelights, describeVariations } from '../../sim/core/document/run-answer.ts';
+import { describeSidelights } from '../../sim/core/document/run-answer.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderHtml, renderInline } from '../page/render-html.ts';
-import { describeFailedExpectations, describeTypos } from './answer.ts';
+import { describeFailedExpectations, describeReasons } from './answer.ts';
 import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
-import { describeAssumed } from '../../sim/core/document/assumed.ts';
+import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
 
 export interface PlayedAnswer {
   readonly report: RunReport;
@@ -37,17 +37,20 @@ export function renderPlayedHeadline({ result: { answer } }: RunReport): Html {
   return html`<h1><span class="sentence">${renderInline(headline)}</span></h1>`;
 }
 
-/** Why it happened, what to do, and what was tried. */
+/** Why it happened, and what to do. */
 export function renderPlayedReasons({ report, isChanged, isTried }: PlayedAnswer): Html {
-  const { answer, rabbitmq, notes } = report.result;
-  const { advice } = splitCoverage(answer.do_this);
+  const { answer, notes } = report.result;
+  // The command of a worse run would not have the reader's changes.
+  const worse = selectBlocks(flatten(describeWorseRun(answer)), 'full').filter(
+    ({ kind }) => kind === 'field',
+  );
   const render = (...blocks: readonly Blocks[]): Html => renderHtml(flatten(blocks), { triesChanges: true });
   return html`<div class="say">
-      ${render(paragraph(describeVerdict(answer).further ?? ''), describeAssumed(answer), describeTypos(report), answer.caveats.map(caveat), describeWhy(answer, rabbitmq), !isTried && describeAdvice(advice))}
-      ${isTried && html`<div data-tried>${render(describeVariations(answer), describeAdvice(advice))}</div>`}
+      ${render(describeReasons(report.result), !isTried && describeChange(answer))}
+      ${isTried && html`<div data-tried>${render(worse, describeChange(answer))}</div>`}
     </div>
     <div class="also">
-      ${render(isTried && describeLines(advice?.lines), describeSidelights({ answer, notes }))}
+      ${render(isTried && describeLines(answer.do_this?.lines), describeSidelights({ answer, notes }))}
       ${
         report.expectations.length > 0 &&
         html`<div class="expected">

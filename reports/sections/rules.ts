@@ -1,7 +1,4 @@
-/**
- * Explains the rules that the run exercised and the hazards that follow from them. Hazards that occurred come
- * first.
- */
+/** Explains the rules that the run exercised, and the hazards that occurred or that the page links to. */
 import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
 import {
   type Hazard,
@@ -57,8 +54,17 @@ export function renderRulesSection(report: RunReport, links: PageLinks): Html {
   const unknown = report.result.rules.filter((id) => !shown.some((rule) => rule.id === id));
   const ids = new Set(shown.map(({ id }) => id));
   const showed = new Set(report.result.causes.map(({ hazard }) => hazard));
+  const { answer, standstills: stalls } = report.result;
+  const cited = new Set(
+    [
+      answer,
+      ...stalls,
+      ...report.timelines.causes,
+      ...report.story.flatMap(({ because }) => because ?? []),
+    ].map(({ hazard }) => hazard),
+  );
   const near = hazards
-    .filter((hazard) => showed.has(hazard.id) || hazard.rules.some((id) => ids.has(id)))
+    .filter(({ id }) => showed.has(id) || cited.has(id))
     .filter((hazard) => hazard.toldAs === null)
     .flatMap(({ id }) => findVersionHazard(report.result.rabbitmq ?? DEFAULT_VERSION, id) ?? []);
   const ordered = [...near.filter(({ id }) => showed.has(id)), ...near.filter(({ id }) => !showed.has(id))];
@@ -67,13 +73,10 @@ export function renderRulesSection(report: RunReport, links: PageLinks): Html {
     rules: shown.filter((rule) => rule.chapter === chapter),
   }));
   return html`<section id="rules" data-views="scenario">
-    <details class="block" open>
+    <details class="block">
       <summary>
         <h2>Rules</h2>
-        <small
-          >${formatCounted(shown.length, 'broker rule')} applied in this run, with
-          ${formatCounted(near.length, 'related hazard')}</small
-        >
+        <small>${formatCounted(shown.length, 'broker rule')} applied in this run</small>
       </summary>
       <p class="relevant in-print">Only the rules behind this run's impact are printed.</p>
       ${chapters.map(

@@ -15,7 +15,7 @@ export const RUN_TIMELINES_STYLE = `
 .run-timelines{margin-bottom:22px}.run-timelines>.halves{margin-top:14px}@media print{.zoom-hint{display:none}}
 .charted-run{margin-top:10px;border:1px solid var(--hairline);border-radius:8px;background:var(--surface);break-inside:avoid}
 .charted-run .stack{border-width:1px 0 0;border-radius:0 0 8px 8px}
-.run-head{display:grid;grid-template-columns:minmax(0,3fr) minmax(0,5fr);gap:6px 24px;align-items:center;padding:6px 6px 6px 12px}
+.run-head{display:grid;grid-template-columns:minmax(0,1fr) minmax(0,2.4fr);gap:6px 24px;align-items:center;padding:6px 6px 6px 12px}
 .run-head h2{margin:0}.run-head h2 small{margin-left:6px;font-weight:400;letter-spacing:0}
 .run-head p{margin:2px 0 0;font-size:14px;line-height:1.35;color:var(--muted);overflow-wrap:anywhere}
 .run-head .key-figures{gap:4px;margin:0}.run-head .key-figures>div{border:0;border-radius:6px;padding:3px 10px 5px}.run-head .key-figures .value{font-size:24px}
@@ -74,7 +74,7 @@ export function renderRunTimelines(
               ${nth === 0 && isScripted && html`<p class="zoom-hint">Drag to zoom, or select a burst for its cause.</p>`}
               ${nth > 0 && html`<p>${renderInline(describeVerdict(answer).headline ?? '')}</p>`}
             </div>
-            ${renderKeyFigures(listRunFigures(report))}
+            ${renderKeyFigures(listRunFigures(report, runs[0]!.report))}
           </div>
           ${renderSummaryStacks(aligned[nth]!, isScripted, `${titles[nth]}: faults and their impact over time`)}
         </div>

@@ -3,7 +3,7 @@ import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
 import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { renderClusterFigure } from '../replay/cluster-picture.ts';
-import { listClusterEntries, renderLegend } from '../sections/legend.ts';
+import { listNodeEntries, renderLegend } from '../sections/legend.ts';
 import { SIZES, renderStack } from '../sections/timelines.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { buildSummaryViews } from '../views/rows.ts';
@@ -81,7 +81,7 @@ export function renderSketchTimelines(
     ),
   );
   return html`${stacks}
-    <div class="below-stack">${renderLegend(listClusterEntries(scene))}</div>`;
+    <div class="below-stack">${renderLegend(listNodeEntries([scene]))}</div>`;
 }
 
 export interface TitledTimeline {

@@ -6,10 +6,12 @@ import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
 import { type RunSketch, drawSketch } from './sketch.ts';
 import { renderSketchTimelines } from './draw-sketch.ts';
 import { renderHtml } from '../page/render-html.ts';
-import { flatten, paragraph, caveat } from '../../sim/core/document/blocks.ts';
-import { describeVerdict, describeWhy } from '../../sim/core/document/answer.ts';
+import { flatten, paragraph } from '../../sim/core/document/blocks.ts';
+import { describeVerdict } from '../../sim/core/document/answer.ts';
 import { shortenNames } from '../data/short-names.ts';
 import { html } from '../page/markup.ts';
+import { describeReasons } from '../sections/answer.ts';
+import { describeSidelights } from '../../sim/core/document/run-answer.ts';
 
 export interface RunView {
   readonly sketch: RunSketch;
@@ -20,16 +22,17 @@ export interface RunView {
 /** The card of a rule links to its text, which a page has only for the run that it opens with. */
 export function drawRunView(run: RunReport, { hasCard = false } = {}): RunView {
   const sketch = drawSketch(run);
-  const { answer, rabbitmq } = shortenNames(run).report.result;
+  const { result } = shortenNames(run).report;
+  const { answer, lanes } = result;
   const { text, headline = text } = describeVerdict(answer);
-  const why = flatten(
-    describeWhy(hasCard ? answer : { ...answer, hazard: '', rule: '' }, rabbitmq),
-    answer.caveats.map(caveat),
+  const reasons = describeReasons(
+    hasCard ? result : { ...result, answer: { ...answer, hazard: '', rule: '' } },
   );
+  const timeline = { ...sketch.timeline, lanes };
   const markup = html`${renderHtml([paragraph([{ text: headline, style: 'strong' }])])}
-    ${renderSketchTimelines(sketch.timeline)}
-    <div class="say">${renderHtml(why, { isNested: true })}</div>`;
-  return { sketch, markup: markup.text };
+    ${renderSketchTimelines(timeline)}
+    <div class="say">${renderHtml(flatten(reasons, describeSidelights(result)), { isNested: true })}</div>`;
+  return { sketch: { ...sketch, timeline }, markup: markup.text };
 }
 
 export const RUN_PANEL_STYLE = `

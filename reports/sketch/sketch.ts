@@ -17,7 +17,7 @@ type LaneCount = Pick<TimelineCell, 'kind' | 'atUs' | 'count'>;
 /** What the timelines of a first screen show. */
 export interface TimelineSketch extends Pick<
   ChartData,
-  'endUs' | 'faults' | 'nodeLanes' | 'stalls' | 'vocabulary'
+  'endUs' | 'faults' | 'nodeLanes' | 'stalls' | 'lanes' | 'vocabulary'
 > {
   /** The start of the axis; 0 by default. */
   readonly fromUs?: number;

@@ -19,6 +19,7 @@ import {
   storeVocabulary,
   type StoredVocabulary,
 } from '../../sim/core/analysis/words/vocabulary.ts';
+import type { RunLanes } from '../../sim/core/analysis/result/lanes.ts';
 
 export interface TimeRange {
   readonly fromUs: number;
@@ -67,6 +68,8 @@ export interface ChartData extends Pick<RunReport, ChartedParts>, StoredVocabula
   /** The steps of "Why". */
   readonly why: readonly TimelineLine[];
   readonly stalls: readonly ChartedStall[];
+  /** The timeline of the terminal. Absent from the sketches that compare runs. */
+  readonly lanes?: RunLanes | undefined;
   readonly usage: readonly ChartedUsage[];
   /** The periods whose traffic was computed in bulk. */
   readonly fastForwarded: readonly TimeRange[];
@@ -115,6 +118,7 @@ export function buildChartData(report: RunReport, before: RunReport | null = nul
     timelines,
     ...storeVocabulary(findPublisherWords(report.result)),
     stalls,
+    lanes: report.result.lanes,
     faults: report.faults.map(({ fromUs, toUs, past, line }) => ({ fromUs, toUs, label: past, line })),
     nodeLanes: buildNodeLanes(report),
     queueLanes: buildQueueLanes(report.queueLanes, affected),

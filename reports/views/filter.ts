@@ -1,6 +1,7 @@
 /** Narrows the charts to one queue or one client. */
 import type { ChartData } from './chart-data.ts';
 import { CONSUMER_KINDS } from '../../sim/core/analysis/answer/index.ts';
+import type { RunLanes } from '../../sim/core/analysis/result/lanes.ts';
 
 /** An empty name stands for all. */
 export interface ChartFilter {
@@ -40,9 +41,20 @@ export function filterChartData(data: ChartData, { queue, client }: ChartFilter)
         (queues.length === 0 || queues.some(isQueue)) && (clients.length === 0 || clients.some(isClient)),
     ),
     queueLanes,
+    lanes: data.lanes && filterLanes(data.lanes, { queue, client }),
     isFiltered: queue !== '' || client !== '',
     queues: data.queues.filter(isQueue),
     depth: data.depth.filter((series) => isQueue(series.queue)),
+  };
+}
+
+/** Traffic is counted by workload, whichever queues it uses. Its clients are `NAME`, or `NAME.1` and so on. */
+function filterLanes(lanes: RunLanes, { queue, client }: ChartFilter): RunLanes {
+  const workloads = [client, client.replace(/\.\d+$/, '')];
+  return {
+    ...lanes,
+    leaders: lanes.leaders.filter(({ subject }) => queue === '' || subject === queue),
+    traffic: lanes.traffic.filter(({ workload }) => client === '' || workloads.includes(workload)),
   };
 }
 

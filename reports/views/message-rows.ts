@@ -76,7 +76,10 @@ function nameRow(scene: ChartScene, kind: TimelineKind): RowTitle {
 /** A brief scene stands below metrics of its own, so its rows repeat no totals. */
 function renderTitle(scene: ChartScene, kind: TimelineKind, cells: readonly TimelineCell[]): Html {
   const total = scene.isBrief === true ? '' : formatNumber(sumCells(cells));
-  return renderRowTitle(nameRow(scene, kind), chooseTimelineTone(kind), { total });
+  return renderRowTitle(nameRow(scene, kind), chooseTimelineTone(kind), {
+    total,
+    isEmpty: cells.length === 0,
+  });
 }
 
 function selectCells(
@@ -104,7 +107,11 @@ function buildMessageView(scene: ChartScene, kind: TimelineKind): ChartView {
   const hasUnconfirmed = kind === 'lost' && selectCells(scene, scene.timelines, 'unconfirmed').length > 0;
   const none = hasUnconfirmed ? 'no confirmed message' : 'none';
   if (cells.length === 0)
-    return { ...view, ...buildEmptyRow(scene, nameRow(scene, kind), chooseTimelineTone(kind), none) };
+    return {
+      ...view,
+      ...buildEmptyRow(scene, nameRow(scene, kind), chooseTimelineTone(kind), none),
+      gutter: renderTitle(scene, kind, cells),
+    };
   if (kind === 'stuck') return { ...view, ...drawStuck(scene, cells) };
   const { marks, heightPx, note = '' } = (GONE.includes(kind) ? drawGone : drawBursts)(scene, cells, bursts);
   const spots = bursts.map((burst) => {

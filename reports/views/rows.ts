@@ -12,16 +12,27 @@ import { buildStallsView } from './stalls.ts';
 import type { ChartRow, ChartView } from './time-row.ts';
 import { buildTrafficView } from './traffic.ts';
 import { buildUsageView } from './usage.ts';
+import { buildLeadersView, buildWorkloadsView, listLaneFaults } from './run-lanes.ts';
 
 /** With more height above them, the lanes of messages would leave the first screen of a laptop. */
 const CONTEXT_HEIGHT_MAX = 200;
 
 /** The rows of the first screen: what failed, and what that did to messages and clients. */
 export function buildSummaryViews(scene: ChartScene): readonly ChartView[] {
+  const { lanes } = scene;
+  // Without the lanes of workloads, only the stalls show who waited.
+  if (lanes === undefined) return [...buildMainViews(scene), buildStallsView(scene)];
+  return buildMainViews({ ...scene, faults: listLaneFaults(scene, lanes) });
+}
+
+function buildMainViews(scene: ChartScene): readonly ChartView[] {
+  const { lanes } = scene;
   const context = [
-    buildNodesView(scene),
+    // Leaders are either lanes of their own, or frames in the lanes of nodes.
+    buildNodesView(lanes ? { ...scene, queueLanes: [] } : scene),
+    ...(lanes ? [buildLeadersView(scene, lanes), buildWorkloadsView(scene, lanes)] : []),
     ...buildUsageViews(scene, true),
-    buildTrafficView(scene),
+    lanes ? null : buildTrafficView(scene),
     ...buildDepthViews({
       ...scene,
       depth: scene.depth.filter(({ queue }) => queue === scene.backlog?.queue),
@@ -33,13 +44,7 @@ export function buildSummaryViews(scene: ChartScene): readonly ChartView[] {
     const heightPx = above.reduce((sum, each) => sum + each.heightPx, view.heightPx);
     (heightPx <= CONTEXT_HEIGHT_MAX ? above : below).push(view);
   }
-  return [
-    buildFaultsView(scene),
-    ...above,
-    ...buildMessageViews(scene),
-    buildStallsView(scene),
-    ...below,
-  ].filter((view) => view !== null);
+  return [buildFaultsView(scene), ...above, ...buildMessageViews(scene), ...below];
 }
 
 function buildUsageViews(scene: ChartScene, isProminent: boolean): readonly ChartView[] {
@@ -48,10 +53,11 @@ function buildUsageViews(scene: ChartScene, isProminent: boolean): readonly Char
     .map((each) => buildUsageView(scene, each));
 }
 
-/** All rows: the summary, and then the queues and their traffic. */
+/** All rows: the summary, and then the stalls, the queues and their traffic. */
 export function buildAllRows(scene: ChartScene): readonly (ChartRow | ChartView)[] {
   return [
-    ...buildSummaryViews(scene),
+    ...buildMainViews(scene),
+    buildStallsView(scene),
     buildBeforeRow(scene),
     buildQueuesView(scene),
     buildRatesView(scene),

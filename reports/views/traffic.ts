@@ -43,7 +43,7 @@ interface TrafficColumn {
 }
 
 /** Cells cover ten seconds or more in runs of over 1,000 s, and no column may be narrower than a cell. */
-function chooseColumnUs({ fromUs, endUs }: ChartScene): number {
+export function chooseColumnUs({ fromUs, endUs }: ChartScene): number {
   const lengthS = toSeconds(endUs - fromUs);
   const leastS = lengthS / (lengthS > 1_000 ? 100 : 250);
   return (COLUMN_STEPS_S.find((step) => step >= leastS) ?? Math.ceil(leastS)) * 1_000_000;

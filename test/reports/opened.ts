@@ -114,7 +114,7 @@ export async function copyPicture(page: Page): Promise<string> {
     'void (Image = class extends Image { constructor() { super(); globalThis.drawn = this; } })',
   );
   await page.getByRole('button', { name: 'Copy picture' }).click();
-  await page.locator('.as-picture', { hasNotText: 'Copy picture' }).waitFor();
+  await page.locator('#copy-image', { hasNotText: 'Copy picture' }).waitFor();
   await page.evaluate(`navigator.clipboard.read().then(([item]) => item.getType('image/png'))`);
   return decodeURIComponent(await page.evaluate('drawn.src'));
 }

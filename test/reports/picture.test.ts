@@ -46,7 +46,7 @@ test('the picture of a run is 16:9, and has both leaders, the lettered steps, th
   expect(Number(width) / Number(height)).toBeCloseTo(16 / 9, 5);
   const texts = listTexts(svg);
   expect(texts.filter((text) => text.startsWith('leader (split-brain)')).length).toBeGreaterThanOrEqual(2);
-  expect(texts).toContain('Published/s');
+  expect(texts).toContainEqual(expect.stringMatching(/: confirmed [\d,]+$/));
   // The first step has a pin on the axis, and another before its sentence.
   expect(texts.filter((text) => text === 'A').length).toBeGreaterThanOrEqual(2);
   expect(texts.at(-1)).toBe(

@@ -15,6 +15,7 @@ import { CLIPPED_TABLES, HEADINGS, OVERLAPPING, SIDEWAYS } from './laid-out.ts';
 import { sampleReport } from './sample.ts';
 import { UNREADABLE } from './unreadable.ts';
 import { HARMLESS, HOSTILE, largestReport, reportWithText } from './variants.ts';
+import { formatAnswer } from '../../reports/sections/answer-as-text.ts';
 
 const OPEN_ALL = `document.querySelectorAll('details').forEach((details) => { details.open = true; })`;
 const PLOT_WIDTH = 1000;
@@ -73,6 +74,21 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
       expect(own.complaints).toEqual([]);
       await own.page.context().close();
     }
+  });
+
+  test('the answer can be copied from the Overview, and the replay moves the line in the charts', async () => {
+    const { page, complaints } = await opener!.open(await drawn());
+    await page.evaluate('void (navigator.clipboard.writeText = async (text) => { window.copied = text; })');
+    await page.getByRole('button', { name: 'Copy the answer' }).click();
+    expect(await page.evaluate('window.copied')).toBe(formatAnswer(sampleReport()));
+    expect(await page.locator('.replay:visible, .cursor:visible, #rules [open]').count()).toBe(0);
+    await follow(page, 'charts');
+    await page.locator('.replay-controls input').fill('20');
+    expect(await readFragment(page)).toBe('#view=charts&t=20');
+    expect(await page.locator('#timeline .cursor:not(.hover)').innerText()).toBe('0:20.000');
+    expect(await page.locator('.caption time').first().innerText()).toBe('0:20');
+    expect(complaints).toEqual([]);
+    await page.context().close();
   });
 
   test('the charts show the values under the pointer, and a drag zooms in', async () => {
@@ -134,11 +150,12 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     expect(y + height).toBeLessThanOrEqual(768);
     const titles = async () =>
       (await time.locator('.row-title').allInnerTexts()).map((text) => text.replace('\n', ' '));
-    const all = ['Lost 37', 'Unconfirmed 526', 'Duplicates 2', 'Redelivered 309', 'Stalled or blocked'];
+    const all = ['Lost 37', 'Unconfirmed 526', 'Duplicates 2', 'Redelivered 309'];
     expect(await titles()).toEqual(all);
     await time.getByLabel('Filter by client').selectOption('con3');
     expect(await readFragment(page)).toBe('#client=con3');
-    expect(await titles()).toEqual(['Lost', 'Duplicates 2', 'Redelivered 309', 'Stalled or blocked']);
+    expect(await titles()).toEqual(['Lost 0', 'Duplicates 2', 'Redelivered 309']);
+    expect(await time.locator('.row-workloads .lane').allTextContents()).toEqual(['con3: received 1,250']);
     await answered(page, async () => page.goBack());
     expect(await titles()).toEqual(all);
     await time.getByRole('button', { name: '37 messages lost at 0:31' }).click();
@@ -159,7 +176,10 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     ['t=20.5', '.replay'],
     ['from=13&to=15', '.run-timelines'],
     ['figures', '#figures'],
-    ['rules', '#rules'],
+    ['pictures', '.replay'],
+    ['t=14&from=13&to=15', '.replay'],
+    ['replay', '#replay'],
+    ['rules', '#rules .rule >> nth=0'],
   ])('the released link #%s still shows its content', async (fragment, selector) => {
     await at(fragment);
     const { y } = (await page.locator(selector).boundingBox())!;
@@ -177,7 +197,7 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     for (let presses = 0; presses < 20 && !(await tab.evaluate((a) => a.matches(':focus'))); presses += 1)
       await page.keyboard.press('Tab');
     await answered(page, async () => page.keyboard.press('Enter'));
-    expect(await shown()).toEqual(['timeline', 'story', 'cluster-views']);
+    expect(await shown()).toEqual(['pictures', 'timeline', 'story', 'cluster-views']);
     expect(await tab.getAttribute('aria-current')).toBe('page');
     await answered(page, async () => page.goBack());
     expect(await shown()).toEqual(answer);
@@ -185,7 +205,7 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
     await page.keyboard.press('Escape');
     await answered(page, async () => page.keyboard.press('2'));
-    expect(await shown()).toEqual(['timeline', 'story', 'cluster-views']);
+    expect(await shown()).toEqual(['pictures', 'timeline', 'story', 'cluster-views']);
     await page.emulateMedia({ media: 'print' });
     expect(await shown()).toEqual(expect.arrayContaining(['timeline', 'story', 'scenario', 'rules']));
     expect(complaints).toEqual([]);

@@ -153,6 +153,33 @@ export function sampleReport(): RunReport {
       ],
       headline: { kind: 'confirmed_lost', gravity: 'bad', sentence: '37 messages are lost.' },
       answer: ANSWER,
+      lanes: {
+        until: 46,
+        bin_seconds: 10,
+        faults: [{ name: 'partition rabbit1', periods: [{ from: 8, until: 28 }] }],
+        nodes: [],
+        leaders: [
+          {
+            subject: 'ha.q',
+            periods: [
+              { from: 0, until: 14, state: 'rabbit1', is_healthy: true },
+              { from: 14, until: 30, state: '2 leaders', is_healthy: false },
+            ],
+          },
+        ],
+        traffic: [
+          { workload: 'pub1', measure: 'confirmed', total: 1_500, counts: [500, 500, 500], wait: null },
+          {
+            workload: 'con3',
+            measure: 'received',
+            total: 1_250,
+            counts: [500, 250, 500],
+            wait: { from: 10, until: 15.25, end: 'recovered' },
+          },
+        ],
+        damage: [],
+        omitted: { nodes: 0, queues: 0, workloads: 0 },
+      },
       standstills: [],
       outcome: {
         kind: 'confirmed_lost',

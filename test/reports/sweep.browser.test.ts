@@ -81,7 +81,7 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
     for (const width of [390, 1440]) {
       await page.setViewportSize({ width, height: 800 });
       expect(await page.evaluate(CLIPPED_TABLES)).toEqual([]);
-      expect(await page.locator('.as-picture').isVisible()).toBe(true);
+      expect(await page.locator('#copy-image').isVisible()).toBe(true);
     }
     await page.getByRole('button', { name: 'Change it in the playground' }).click();
     await page.locator('.choices [aria-pressed=true]', { hasText: 'autoheal' }).waitFor();

@@ -62,11 +62,10 @@ settle: 20s
     expect(Object.keys(heights)).toEqual([
       'faults',
       'nodes',
-      'traffic',
+      'workloads',
       'lost',
       'duplicated',
       'redelivered',
-      'stalls',
     ]);
     expect([heights['lost'], heights['redelivered']]).toEqual([20, 34]);
   });

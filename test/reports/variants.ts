@@ -28,6 +28,7 @@ const OURS: ReadonlySet<string> = new Set([
   'outcome',
   'type',
   'figure',
+  'measure',
   'direction',
 ]);
 

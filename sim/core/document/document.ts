@@ -124,8 +124,6 @@ export interface VerdictBlock {
   readonly text: string;
   /** Replaces `text` where it stands alone, as a heading. */
   readonly headline?: string;
-  /** Follows the headline in smaller type. */
-  readonly further?: string;
 }
 
 /** Something to know before the verdict, such as a failed expectation. */

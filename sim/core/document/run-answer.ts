@@ -92,6 +92,6 @@ export function describeSidelights({ answer, notes }: Pick<RunResult, 'answer' |
 }
 
 /** A note with a link to its line in the page's copy of the scenario. */
-export function citeNote({ line, sentence }: NoteSummary): Inline {
+function citeNote({ line, sentence }: NoteSummary): Inline {
   return line === undefined ? sentence : [{ text: `Line ${line}`, link: `L${line}` }, `: ${sentence}`];
 }

@@ -76,8 +76,8 @@ export function describeComparison(
                 {
                   ...describeVerdict(answer),
                   headline: stateWinner(comparison),
-                  further: answer.what_happened,
                 },
+                paragraph(answer.what_happened),
                 flatten(describeAnswer({ ...answer, caveats })).filter(({ kind }) => kind !== 'verdict'),
               ]
             : [describeSeedsAnswer(verdict), paragraph(scope)],

@@ -1,0 +1,178 @@
+/** The rows that draw `result.lanes`, as the terminal does: the leaders of queues, and each workload's traffic. */
+import type { LanePeriod, LaneWait, RunLanes, TrafficLane } from '../../sim/core/analysis/result/lanes.ts';
+import {
+  describeOmittedLanes,
+  formatLaneWait,
+  LEADER_LANE,
+} from '../../sim/core/analysis/words/lane-names.ts';
+import { formatNumber, formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
+import { formatSpan, formatTime, toSeconds } from '../page/format.ts';
+import { type LaneName, renderLaneNames } from '../page/gutter.ts';
+import { colour } from '../page/palette.ts';
+import { SYNCHRONISED_FILL } from '../page/patterns.ts';
+import { renderDataTable } from '../page/table.ts';
+import { packBars } from './bars.ts';
+import type { TimeRange } from './chart-data.ts';
+import { drawArea, drawTexts } from './draw.ts';
+import type { ChartScene } from './scene.ts';
+import {
+  type ChartedFault,
+  type ChartView,
+  chooseLabel,
+  drawLaneMarks,
+  renderTimeRow,
+  toPixel,
+} from './time-row.ts';
+import { chooseColumnUs } from './traffic.ts';
+
+const LANE_HEIGHT = 26;
+const STATE_HEIGHT = 18;
+const BAR_HEIGHT_MAX = 23;
+const BAR_HEIGHT_MIN = 2;
+const NOTE_HEIGHT = 18;
+/** With fewer bars in sight, a wait may leave no gap, so the row states their width. */
+const BARS_MIN = 20;
+const DESCRIBED_MAX = 12;
+export const TROUBLE_FILL = { fill: colour('stalled'), ink: colour('page') };
+
+function toRange({ from, until }: LanePeriod): TimeRange {
+  return { fromUs: Math.round(from * 1_000_000), toUs: Math.round(until * 1_000_000) };
+}
+
+/** Empty if the period is outside the scene. */
+function clipPeriod(scene: ChartScene, period: LanePeriod): readonly TimeRange[] {
+  const { fromUs, toUs } = toRange(period);
+  if (fromUs > scene.endUs || toUs < scene.fromUs) return [];
+  return [{ fromUs: Math.max(fromUs, scene.fromUs), toUs: Math.min(toUs, scene.endUs) }];
+}
+
+/** The faults under the names of their lanes. A page has room to name the different steps that share a lane. */
+export function listLaneFaults(scene: ChartScene, { faults }: RunLanes): readonly ChartedFault[] {
+  const named = faults.flatMap(({ name, periods }) => {
+    const startsUs = new Set(periods.map((period) => toRange(period).fromUs));
+    const steps = scene.faults.filter(({ fromUs }) => startsUs.has(fromUs));
+    if (periods.length > 1 && steps.some(({ label }) => label !== steps[0]!.label)) return steps;
+    return periods.flatMap((period) =>
+      clipPeriod(scene, period).map(({ toUs }) => ({ ...toRange(period), toUs, label: name, line: null })),
+    );
+  });
+  return [...new Set(named)].toSorted((a, b) => a.fromUs - b.fromUs);
+}
+
+interface NamedMarks extends Pick<LaneName, 'text' | 'measure' | 'total'> {
+  readonly marks: string;
+}
+
+function stackLanes(
+  scene: ChartScene,
+  lanes: readonly NamedMarks[],
+  note: string,
+): Pick<ChartView, 'chart' | 'heightPx' | 'names' | 'gutter'> {
+  const names = lanes.map((lane, nth) => ({ ...lane, topPx: nth * LANE_HEIGHT, heightPx: LANE_HEIGHT }));
+  const heightPx = lanes.length * LANE_HEIGHT + (note === '' ? 0 : NOTE_HEIGHT);
+  const chart = renderTimeRow(scene, heightPx, [
+    ...names.map(({ marks, topPx }) => `<g transform="translate(0,${topPx})">${marks}</g>`),
+    note && drawTexts([{ x: 6, y: heightPx - NOTE_HEIGHT / 2, text: note }], { fill: colour('muted') }),
+  ]);
+  return { chart, heightPx, names, gutter: renderLaneNames(names) };
+}
+
+export function buildLeadersView(scene: ChartScene, { leaders, omitted }: RunLanes): ChartView | null {
+  const note = describeOmittedLanes({ ...omitted, nodes: 0, workloads: 0 });
+  if (leaders.length === 0 && note === '') return null;
+  const drawn = leaders.map(({ subject, periods }) => {
+    // Trouble is drawn last, so that it stays visible however short it is.
+    const spans = periods
+      .toSorted((a, b) => Number(b.is_healthy) - Number(a.is_healthy))
+      .flatMap((period) =>
+        clipPeriod(scene, period).map((range) => ({
+          ...range,
+          topPx: (LANE_HEIGHT - STATE_HEIGHT) / 2,
+          heightPx: STATE_HEIGHT,
+          fill: period.is_healthy ? SYNCHRONISED_FILL : TROUBLE_FILL,
+          label: chooseLabel(scene, range, [period.state]),
+        })),
+      );
+    return { text: subject, measure: LEADER_LANE, marks: drawLaneMarks(scene, spans) };
+  });
+  const rows = leaders.flatMap(({ subject, periods }) =>
+    periods.map((period) => [subject, period.state, formatSpan(toRange(period))]),
+  );
+  return {
+    ...stackLanes(scene, drawn, note),
+    name: 'leaders',
+    heading: 'Leaders',
+    description: `Leaders: ${formatRows(rows)}.`,
+    table: () => renderDataTable('Leaders', ['Queue', 'Leader', 'Time'], rows),
+  };
+}
+
+export function buildWorkloadsView(scene: ChartScene, lanes: RunLanes): ChartView | null {
+  const { traffic, omitted } = lanes;
+  if (traffic.length === 0) return null;
+  const binUs = Math.round(lanes.bin_seconds * 1_000_000);
+  const binsPerBar = Math.ceil(chooseColumnUs(scene) / binUs);
+  const barUs = binsPerBar * binUs;
+  const notes = [
+    describeOmittedLanes({ ...omitted, nodes: 0, queues: 0 }),
+    scene.endUs - scene.fromUs < BARS_MIN * binUs && `averages over ${formatSeconds(toSeconds(barUs))}`,
+  ];
+  const drawn = traffic.map((lane) => ({
+    text: lane.workload,
+    measure: lane.measure,
+    total: formatNumber(lane.total),
+    marks: drawBars(scene, sumBins(lane.counts, binsPerBar), barUs) + drawWait(scene, lane),
+  }));
+  const rows = traffic.map(({ workload, measure, total, wait }) => [
+    workload,
+    `${formatNumber(total)} ${measure}`,
+    wait === null ? 'no wait' : `${nameWait(wait)} from ${formatTime(toRange(wait).fromUs)}`,
+  ]);
+  return {
+    ...stackLanes(scene, drawn, notes.filter(Boolean).join('; ')),
+    name: 'workloads',
+    heading: 'Workloads',
+    description: `Workloads: ${formatRows(rows)}.`,
+    table: () => renderDataTable('Workloads', ['Workload', 'Messages', 'Longest wait'], rows),
+  };
+}
+
+function formatRows(rows: readonly (readonly string[])[]): string {
+  return rows
+    .slice(0, DESCRIBED_MAX)
+    .map((row) => row.join(', '))
+    .join('; ');
+}
+
+function sumBins(counts: readonly number[], binsPerBar: number): readonly number[] {
+  return Array.from({ length: Math.ceil(counts.length / binsPerBar) }, (_, nth) =>
+    counts.slice(nth * binsPerBar, (nth + 1) * binsPerBar).reduce((sum, count) => sum + count),
+  );
+}
+
+/** The usual rate has half the height, so that both a dip and a burst show. */
+function drawBars(scene: ChartScene, sums: readonly number[], barUs: number): string {
+  const busy = sums.filter((sum) => sum > 0).toSorted((a, b) => a - b);
+  const full = 2 * (busy[busy.length >> 1] ?? 0);
+  const baseY = LANE_HEIGHT - 2;
+  const steps = [...sums, 0]
+    .map((sum, nth) => ({
+      x: Math.min(scene.plotPx, Math.max(0, toPixel(scene, nth * barUs))),
+      y: baseY - (sum && Math.max(BAR_HEIGHT_MIN, Math.min(1, sum / full) * BAR_HEIGHT_MAX)),
+    }))
+    .filter(({ y }, nth, all) => y !== all[nth - 1]?.y);
+  return drawArea(steps, baseY, { fill: colour('mirrorLine') }, true);
+}
+
+function nameWait(wait: LaneWait): string {
+  return wait.end === 'never' ? 'still waiting' : `waited ${formatLaneWait(wait)}`;
+}
+
+function drawWait(scene: ChartScene, { wait }: TrafficLane): string {
+  if (wait === null) return '';
+  const labels = [nameWait(wait), formatLaneWait(wait)];
+  return packBars(
+    scene,
+    clipPeriod(scene, wait).map((range) => ({ ...range, labels, tone: 'stalled' })),
+  ).marks;
+}
