@@ -12,6 +12,7 @@ import {
   details,
   figure,
   flatten,
+  paragraph,
   selectBlocks,
 } from '../../sim/core/document/blocks.ts';
 import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
@@ -26,6 +27,9 @@ import { describeQueueSection } from './queue-table.ts';
 import { type Html, html } from '../page/markup.ts';
 import { type HtmlScope, renderHtml } from '../page/render-html.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { describeChains } from '../../sim/core/analysis/words/stages.ts';
+
+const CHAINS_MAX = 5;
 
 export const OVERVIEW_STYLE = `
 .halves{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));gap:0 48px;margin-bottom:16px}
@@ -99,7 +103,13 @@ function describeRest(report: RunReport, isScripted: boolean): Blocks {
   return flatten(
     describeQueueSection(result),
     describeSidelights(result),
-    details({ title: 'All metrics', summary: `${counts}, ${expected}` }, figure('metrics')),
+    details(
+      { title: 'All metrics', summary: `${counts}, ${expected}` },
+      describeChains(result.work)
+        .slice(0, CHAINS_MAX)
+        .map(({ text }) => paragraph(text)),
+      figure('metrics'),
+    ),
     details(
       { title: 'Final cluster state', summary: 'nodes and queues at the end of the run' },
       figure('cluster'),

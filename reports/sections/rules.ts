@@ -50,19 +50,18 @@ const KNOWN: Readonly<Record<Rule['confidence'], string>> = {
 export function renderRulesSection(report: RunReport, links: PageLinks): Html {
   const exercised = new Set(report.result.rules);
   const decided = new Set(report.result.causes.map(({ rule }) => rule));
-  const shown = rules.filter(({ id }) => exercised.has(id) || decided.has(id));
+  const { answer, standstills: stalls } = report.result;
+  const ofEvents = report.story.flatMap(({ because }) => because ?? []);
+  const cited = new Set(
+    [answer, ...stalls, ...report.timelines.causes, ...ofEvents].flatMap(({ hazard, rule }) => [
+      hazard,
+      rule,
+    ]),
+  );
+  const shown = rules.filter(({ id }) => exercised.has(id) || decided.has(id) || cited.has(id));
   const unknown = report.result.rules.filter((id) => !shown.some((rule) => rule.id === id));
   const ids = new Set(shown.map(({ id }) => id));
   const showed = new Set(report.result.causes.map(({ hazard }) => hazard));
-  const { answer, standstills: stalls } = report.result;
-  const cited = new Set(
-    [
-      answer,
-      ...stalls,
-      ...report.timelines.causes,
-      ...report.story.flatMap(({ because }) => because ?? []),
-    ].map(({ hazard }) => hazard),
-  );
   const near = hazards
     .filter(({ id }) => showed.has(id) || cited.has(id))
     .filter((hazard) => hazard.toldAs === null)

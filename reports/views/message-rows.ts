@@ -59,8 +59,8 @@ export function buildMessageViews(scene: ChartScene): readonly ChartView[] {
 }
 
 /** Only the rows that matter. Redeliveries alone have no impact, and any reconnect leaves a few messages unsent. */
-function listBriefKinds({ timelines, perSecond }: ChartScene): readonly TimelineKind[] {
-  const hasTraffic = perSecond.points.some(({ published }) => published > 0);
+function listBriefKinds({ timelines, perSecond, lanes }: ChartScene): readonly TimelineKind[] {
+  const hasTraffic = lanes === undefined && perSecond.points.some(({ published }) => published > 0);
   const cells = timelines.cells.filter(({ kind }) => kind !== 'redelivered');
   return KINDS.filter((kind) => {
     const count = sumCells(cells.filter((cell) => cell.kind === kind));

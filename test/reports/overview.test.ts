@@ -46,14 +46,14 @@ ${expects && `expect: { ${expects} }`}
 /** By the label of their first figure. */
 const RUNS = {
   Lost: simulateReport({ strategy: 'autoheal', chaos: SPLIT }),
-  Unconfirmed: simulateReport({ strategy: 'pause_minority', chaos: SPLIT }),
+  Unconfirmed: simulateReport({ strategy: 'pause_minority', chaos: SPLIT.replace('20s', '12s') }),
   Stuck: simulateReport({
     policy: 'max-length: 999',
     consume: 'processing_time: 5s',
     chaos: '{ at: 31s, kill: mq1 }',
   }),
   Dropped: simulateReport({ policy: 'max-length: 2', consume: 'processing_time: 2s' }),
-  Unroutable: simulateReport({ key: 'nowhere' }),
+  Unroutable: simulateReport({ key: 'nowhere, exchange: amq.direct' }),
   Outage: simulateReport({ chaos: '{ at: 2s, fill_memory: mq1, for: 20s }' }),
   Backlog: simulateReport({ consume: 'processing_time: 20s' }),
   'At end': simulateReport({ chaos: '{ at: 40s, partition: [[mq3], [mq1, mq2]], for: 20s }' }),
