@@ -31,7 +31,7 @@ function listMissingParts(result: RunResult): readonly string[] {
     timeline.some((event) => event.time >= fromS && event.time <= untilS && isMeant(event));
   const has = (isMeant: (link: ChainLink) => boolean): boolean => links.some(isMeant);
   const parts: readonly (readonly [part: string, isMissing: boolean])[] = [
-    ['a setting', all.every(({ settings }) => settings.length === 0)],
+    ['a setting', all.every(({ settings, timers = [] }) => settings.length + timers.length === 0)],
     [
       'who declared whom down',
       hasHappened(({ event, reason }) => event === 'nodedown' && reason === 'net_tick_timeout') &&

@@ -6,7 +6,7 @@ import { describeChange } from '../../../sim/core/document/advice.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
 
 test.each([
-  ['batch-never-fills', ['wait_batch', 'note_slow_consumers']],
+  ['batch-never-fills', ['wait_batch']],
   ['poller-quits-on-maintenance', ['fault_began', 'connection_lost', 'wait_no_reconnect']],
   ['retry-after-reconnect', ['fault_began', 'channel_closed', 'found_channel_lost']],
   ['unknown-type-loops', ['handler_failed', 'found_refused_with_requeue']],

@@ -112,10 +112,10 @@ const sentences: NoteFormatters = {
   never_starts: ({ workload, startUs, endUs }) =>
     `Client "${workload}" never runs: it would start at ${formatMomentUs(startUs)}, but the run ends at ${formatMomentUs(endUs)}`,
   disk_alarm_from_start: ({ node, freeBytes, limitBytes }) =>
-    `${node} has a disk alarm from the start, which blocks publishers on every node: it has ${formatSize(freeBytes)} free, but ` +
+    `${node} has a disk alarm from the start: it has ${formatSize(freeBytes)} free, but ` +
     `disk_free_limit requires ${formatSize(limitBytes)}`,
   memory_alarm_from_start: ({ node, usedBytes, limitBytes }) =>
-    `${node} has a memory alarm from the start, which blocks publishers on every node: an idle broker uses ` +
+    `${node} has a memory alarm from the start: an idle broker uses ` +
     `${formatSize(usedBytes)}, but vm_memory_high_watermark allows only ${formatSize(limitBytes)}`,
   priority_without_effect: ({ workload, queue, type }) =>
     `The message priorities that "${workload}" sets have no effect: ` +

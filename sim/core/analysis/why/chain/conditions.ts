@@ -345,7 +345,10 @@ export class Conditions {
       (each) =>
         isSubscriber(each) &&
         getWorkloadQueues(each).includes(queue) &&
-        history.client(each.name).connections.at(failure.timeUs).length > 0,
+        history
+          .client(each.name)
+          .connections.at(failure.timeUs)
+          .some(({ untilUs }) => untilUs >= failure.untilUs),
     );
     const isSound = ({ name }: Workload): boolean => failures.every(({ workload }) => workload !== name);
     const isExclusive =
@@ -360,7 +363,7 @@ export class Conditions {
         timeUs: Math.max(
           ...names.map((name) => history.client(name).connections.at(failure.timeUs)[0]!.fromUs),
         ),
-        sentence: `${formatSubject('consumer', names)} share queue "${queue}", which deals its messages out to them in turn`,
+        sentence: `${formatSubject('consumer', names)} share queue "${queue}"`,
         actor: queue,
         rule: '',
         record: null,

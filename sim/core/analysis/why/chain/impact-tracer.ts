@@ -171,8 +171,7 @@ function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
   // Messages that wait or are refused for different reasons can still share a cause, but parked ones cannot.
   const isCounted =
     part.cause !== undefined ||
-    (part.messages > 0 &&
-      (group.state === 'parked' || (group.state === 'gone' && countBursts(facts, group) === 1)));
+    (part.messages > 0 && (group.state === 'parked' || hasOneOrigin(facts, group)));
   const messages = isCounted ? part.messages : leads.episode?.messages;
   if (publisherStall?.kind === 'not_published' && group.reason === 'unsent')
     return { cause, chain: explainer?.explainStall(publisherStall), messages };
@@ -199,6 +198,13 @@ function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
   );
   const isRepeating = repetition !== undefined && chain.links.length === 0;
   return { cause, chain: isRepeating ? explainer.explainCause(repetition) : chain, messages };
+}
+
+function hasOneOrigin(facts: TracingFacts, group: JobGroup): boolean {
+  return (
+    group.state === 'gone' &&
+    (facts.explainer?.history.steps.all.length === 0 || countBursts(facts, group) === 1)
+  );
 }
 
 /** Separate bursts may have different events behind them. */

@@ -366,7 +366,10 @@ export class JobTracer {
       ...this.endWith(record)!,
       causes: listEntryRecords(holdUp),
       ...(holdUp?.unavailable !== undefined && { condition: holdUp }),
-      written: listKeys(callers, ['timeout']),
+      written: listKeys(
+        callers.filter((name) => matchWorkloads([name])(this.history.records.read(record))),
+        ['timeout'],
+      ),
     };
     const unrouted = holdUp ? null : explainLostReplies(this.history, this.findWorkloads(callers), record);
     return this.blameServers(callers, record.timeUs, (holdUp ?? unrouted) !== null) ?? unrouted ?? end;

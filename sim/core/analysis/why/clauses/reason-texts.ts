@@ -6,6 +6,7 @@ import { nameLink, nameQueue } from '../../words/names.ts';
 import { type AfterOutages, type NodeOutage, describeOutage } from '../../words/outages.ts';
 import { capitalise, formatCounted, list, listFew, formatSubject, chooseVerb } from '../../words/phrases.ts';
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
+import { nameNeededPeers } from './strategy-clauses.ts';
 
 /** A text with the hazard and the rule of the registry; both are empty if there are none. */
 export interface CitedText {
@@ -127,13 +128,13 @@ const reasons = {
       'CLU-29',
       `${node} hangs during boot in global:sync. Its global name server has been out of step with ${peer} since their connection dropped and came back`,
     ),
-  paused: (nodes: readonly string[], isPartial: boolean) =>
+  paused: (nodes: readonly string[], isPartial: boolean, strategy: string) =>
     cited(
       isPartial || nodes.length === 1 ? 'HAZ-53' : 'HAZ-52',
       isPartial || nodes.length === 1 ? 'PAR-15' : 'PAR-8',
       isPartial
         ? `${list(nodes)} detected a partial partition, and ${chooseVerb(nodes, 'stays', 'stay')} paused until ${chooseVerb(nodes, 'it', 'they')} can reach every node`
-        : `${list(nodes)} cannot see a majority of the cluster, and ${chooseVerb(nodes, 'stays', 'stay')} paused until ${chooseVerb(nodes, 'it', 'they')} can`,
+        : `${list(nodes)} cannot see ${nameNeededPeers(strategy)}, and ${chooseVerb(nodes, 'stays', 'stay')} paused until ${chooseVerb(nodes, 'it', 'they')} can`,
     ),
   notStarted: (outages: readonly NodeOutage[]): CitedText => {
     // A paused or frozen node needs no restart.

@@ -10,7 +10,7 @@ export function describeStrategyOutage(
   strategy: string | undefined,
 ): { readonly text: string; readonly identity: string } | null {
   if (outage?.how === 'paused') {
-    const lack = strategy === 'pause_if_all_down' ? 'any of the listed nodes' : 'a majority of the cluster';
+    const lack = nameNeededPeers(strategy);
     return partitions.isPartialPause(outage)
       ? {
           text: `${outage.node} paused because it detected a partial partition`,
@@ -40,4 +40,8 @@ export function describeAutohealObstacle(logged: string, timeUs: number, history
   return named.has('disconnected:')
     ? `${subject} not yet connected to every other node`
     : `${subject} unreachable`;
+}
+
+export function nameNeededPeers(strategy: string | undefined): string {
+  return strategy === 'pause_if_all_down' ? 'any of the listed nodes' : 'a majority of the cluster';
 }

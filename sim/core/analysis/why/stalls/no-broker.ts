@@ -3,7 +3,7 @@ import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import { ALIKE_SHARE } from '../../words/brief.ts';
-import { formatMoment, formatSeconds, formatSubject, joinClauses, listFew } from '../../words/phrases.ts';
+import { formatMoment, formatSeconds, formatSubject, listFew } from '../../words/phrases.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
 
 export function stateMissingBroker(drafts: readonly StallDraft[], facts: StallFacts): readonly StallDraft[] {
@@ -61,8 +61,11 @@ function describeBlackout(own: StallDraft, { scenario, reasons, endUs }: StallFa
   const opening =
     nodes.length === 1 ? `The broker ${outage}.` : `The whole cluster ${outage} (${states.join(', ')}).`;
   const impact = own.unsent && `${formatSubject('publisher', clients)} could not send ${own.unsent}.`;
-  const sentence = joinClauses(opening, ', and', impact ?? own.sentence);
-  return { sentence, ...(impact && { detail: '' }), withoutBroker: clients };
+  return {
+    sentence: opening,
+    detail: impact ?? `${own.sentence} ${own.detail ?? ''}`.trimEnd(),
+    withoutBroker: clients,
+  };
 }
 
 function intersect(a: Span, b: Span): readonly Span[] {

@@ -115,7 +115,11 @@ export class ReasonsOfNodes {
       const isPartial = histories.every(
         ({ partialPartitionUs, outage }) => partialPartitionUs >= (outage?.timeUs ?? 0),
       );
-      return this.reason(reasonTexts.paused(paused, isPartial), latest, outages);
+      return this.reason(
+        reasonTexts.paused(paused, isPartial, this.scenario.partitionHandling.kind),
+        latest,
+        outages,
+      );
     }
     const misfit = histories.find((each) => each.misfit !== null)?.misfit ?? null;
     if (misfit !== null) {

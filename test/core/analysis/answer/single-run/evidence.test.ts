@@ -140,11 +140,11 @@ const cases: readonly Case[] = [
     omits: /could not connect/,
   },
   {
-    what: 'an alarm from the start is stated once',
+    what: 'the effect of an alarm from the start is stated once',
     setup: `${QUEUE}\ndisk: { size: 60GB, free: 1GB }\nconfig: { disk_free_limit.absolute: 2GB }`,
     clients: [publish()],
     says: /alarm from the start/,
-    omits: /raised/,
+    omits: /blocks publishers.*blocks publishers/s,
   },
   {
     what: 'a long task meets the default consumer timeout',

@@ -183,7 +183,7 @@ settle: 20s`);
     );
     expect(answer.chain?.links.at(-1)).toMatchObject({
       kind: 'wait_frozen',
-      settings: [{ key: 'heartbeat', value: '580s' }],
+      timers: [{ key: 'heartbeat', value: '580s' }],
     });
     expect(stalls[0]!.from).toBe(5);
   });

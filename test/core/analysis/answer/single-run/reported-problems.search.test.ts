@@ -24,7 +24,9 @@ function describedRun(text: string): DescribedRun {
     kind: result.headline.kind,
     headline: result.headline.sentence,
     causes: causeSentences,
-    settings: (result.answer.chain?.links ?? []).flatMap(({ settings }) => settings.map(({ path }) => path)),
+    settings: (result.answer.chain?.links ?? []).flatMap(({ settings, timers = [] }) =>
+      [...settings, ...timers].map(({ path }) => path),
+    ),
     findFix: () => {
       const { set, choice, sentence, coverage } = withRemedies(scenario!, run).result.answer.do_this!;
       return (choice?.set ?? set)?.join(' ') ?? `${sentence} ${coverage}`;
