@@ -51,6 +51,7 @@ export const fatesOf = perRecording((recording): Fates => {
     if (copy.endings.length > 0 || (copy.isForwarded && copy.isFinished)) return 'moved';
     if (copy.queue.startsWith('amq.rabbitmq.reply-to')) return 'unwanted';
     if (copy.storedUs === null) return deleted.has(copy.queue) ? 'unwanted' : 'gone';
+    if (!copy.isFinished && copy.destroyedUs > recording.endUs && deleted.has(copy.queue)) return 'waiting';
     if (copy.isFinished || copy.holders.length === 0) return 'gone';
     return fateOfHeld(copy, recording, deleted.has(copy.queue));
   };

@@ -240,8 +240,11 @@ function watchEndsBySettings(journal: Journal, accounts: Accounts, history: Hist
     const metric =
       ENDED_AS.get(journal.text(how)) ??
       fail(`copy_ended of ${copies.formatName(sequence)} as ${journal.text(how)}`);
-    copies.queue.counts[metric] += 1;
-    copies.publisher.workload.counts[metric] += 1;
+    // Only closing its clients purges a queue after the end.
+    if (metric !== 'purged' || !accounts.isAfterEnd) {
+      copies.queue.counts[metric] += 1;
+      copies.publisher.workload.counts[metric] += 1;
+    }
     if ((word & CopyFlag.deliveries) === 0) copies.queue.drop(timeUs);
     const ended = metric === 'dead_lettered' ? CopyFlag.passedOn : CopyFlag.ended;
     copies.flags.set(sequence, copies.removedByLeader(sequence, word, copies.queue.getSlot(node)) | ended);

@@ -323,7 +323,15 @@ export class Outcomes {
   /** Counts the copies in one queue, and returns their fate. */
   private settleCopy(copy: RangeCopies, range: MessageRange): CopyFate {
     const { account, flags } = copy;
-    const own = decideFate(flags, account, range.from, range.to, this.queueEnds.get(account)!, this.history);
+    const found = decideFate(
+      flags,
+      account,
+      range.from,
+      range.to,
+      this.queueEnds.get(account)!,
+      this.history,
+    );
+    const own = found === 'lost' && this.wasQueuedAtEnd(copy) ? 'waiting' : found;
     // A dead letter is not lost while its source queue keeps it to send it again.
     const isKept = (range.flags & IdFlag.letterKept) !== 0 && (flags & CopyFlag.deadLetter) !== 0;
     const fate = own === 'lost' && isKept ? 'passed_on' : own;
@@ -334,6 +342,13 @@ export class Outcomes {
     if (isUnanswered && this.accounts.decisions.at(copy.endDecision)?.kind === 'finished')
       this.index.add(this.losses.judgeCopy(copy, range, range.publishEnd).cause, account.queue.name, range);
     return fate;
+  }
+
+  /** True if the copy went with a temporary queue only because the run closed its clients. */
+  private wasQueuedAtEnd({ account, endDecision }: RangeCopies): boolean {
+    const end = this.accounts.decisions.at(endDecision);
+    const isAfterEnd = end?.kind === 'destroyed' && end.timeUs >= this.end.endUs;
+    return isAfterEnd && this.history.queue(account.queue.name).endedInTeardown;
   }
 
   private countRepeat(copy: RangeCopies, range: MessageRange): void {

@@ -39,10 +39,11 @@ test.each(select(/^4.2, (exclusive|auto-delete), none, . subscribed$/))(
   (name) => {
     const { scorecard, messages, causes } = runCell(lifetimeCells.get(name)!, {
       publish: { stop: undefined, rate: '50/s' },
+      consume: { prefetch: 1, processing_time: '25ms' },
       top: { settle: '3s', links: [{ between: ['mq1', 'mq2'], latency: '50ms' }] },
     });
     expect(scorecard).toMatchObject({ lost: 0, dropped: 0, unroutable: 0, stuck: 0 });
-    expect(messages).toMatchObject({ unconfirmed_lost: 0, lost_from_queue: 0, unroutable: 0 });
+    expect(messages).toMatchObject({ unconfirmed_lost: 0, lost_from_queue: 0, purged: 0, unroutable: 0 });
     expect(causes).toEqual([]);
   },
 );
