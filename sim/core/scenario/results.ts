@@ -99,7 +99,8 @@ const ofWork = {
   unfinished:
     'the part of `waiting` that a longer run would not process, because its backlog is not draining',
   parked_healthy: 'the part of `parked` that is not poison. It is 0 in a scenario without any consumer',
-  intended: 'messages that ended as `intended_loss` allows. They are not part of `total`',
+  intended:
+    'messages that ended as `intended_loss` allows, or that a subscriber left behind in its temporary queue. They are not part of `total`',
 };
 export type WorkMetric = keyof typeof ofWork;
 export const workMetrics = Object.keys(ofWork) as readonly WorkMetric[];

@@ -1459,7 +1459,7 @@ interface DefinedExpectWorkByConsumer {
   readonly unfinished?: number | string | DefinedExpectLost;
   /** the part of `parked` that is not poison. It is 0 in a scenario without any consumer */
   readonly parked_healthy?: number | string | DefinedExpectLost;
-  /** messages that ended as `intended_loss` allows. They are not part of `total` */
+  /** messages that ended as `intended_loss` allows, or that a subscriber left behind in its temporary queue. They are not part of `total` */
   readonly intended?: number | string | DefinedExpectLost;
 }
 
@@ -1482,7 +1482,7 @@ interface DefinedExpectWork {
   readonly unfinished?: number | string | DefinedExpectLost;
   /** the part of `parked` that is not poison. It is 0 in a scenario without any consumer */
   readonly parked_healthy?: number | string | DefinedExpectLost;
-  /** messages that ended as `intended_loss` allows. They are not part of `total` */
+  /** messages that ended as `intended_loss` allows, or that a subscriber left behind in its temporary queue. They are not part of `total` */
   readonly intended?: number | string | DefinedExpectLost;
   /** the same counts per consuming workload */
   readonly by_consumer?: { readonly [key: string]: DefinedExpectWorkByConsumer };
