@@ -8,7 +8,7 @@ import { checkObservedWaits } from './observed-waits.ts';
 import { checkSettled } from './settled.ts';
 import { checkSound } from './sound.ts';
 import type { AnswerTrial } from './trial.ts';
-import { checkObservedCounts } from './observed-counts.ts';
+import { checkClientCounts, checkObservedCounts } from './observed-counts.ts';
 import { checkWitnessed } from './witnessed.ts';
 import { checkLiveStates } from './live/live.ts';
 
@@ -16,6 +16,7 @@ export const answerLaws: Readonly<Record<string, AnswerLaw>> = {
   complete: checkComplete,
   sound: checkSound,
   observed: joinLaws(checkObservedWaits, checkObservedCounts, checkDrawnWaits),
+  counted: ({ recording }) => checkClientCounts(recording),
   witnessed: checkWitnessed,
   live: checkLiveStates,
   settled: checkSettled,

@@ -6,7 +6,7 @@ import { AnswerTrial } from '../trial.ts';
 import { checkLiveStates } from './live.ts';
 
 test.each([0, 1, 2, 3, 4, 5, 6, 7])('variant %i of a bundled scenario has true lanes and counts', (index) => {
-  const laws = ['live'];
+  const laws = ['live', 'counted'];
   expect(applyLaws(new AnswerTrial(drawVariant(1, index).text), laws)).toEqual({
     applied: laws,
     violations: [],
@@ -33,6 +33,15 @@ settle: 5s`);
     ['leaders of mails', changeLane({ leaders: [{ node: 'a', ...whole }] })],
     ['followers of mails', changeLane({ mirrors: lane.mirrors.slice(1) })],
     ['majority of mails', changeLane({ majorities: [{ ...lane.majorities![0]!, ...whole }] })],
+    [
+      'timeline of queue mails',
+      {
+        result: {
+          ...report.result,
+          lanes: { ...report.result.lanes!, leaders: [{ subject: 'mails', periods: [] }] },
+        },
+      },
+    ],
     ['connections of mailer', { clientLanes: [] }],
   ])('a false %s', (subject, change) => {
     const judge = (drawn: RunReport) =>

@@ -10,6 +10,7 @@ import { seconds, Truth, within } from '../../checker/pictures/truth.ts';
 import type { Violation } from '../../checker/violation.ts';
 import type { AnswerTrial } from '../trial.ts';
 import { ModelReader, StateSheet } from './read-model.ts';
+import type { RunLanes, StateLane } from '../../../sim/core/analysis/result/lanes.ts';
 
 const REGULAR_LOOKS = 200;
 /** A queue is declared or deleted in steps on several nodes, so no one instant is right. A difference must last. */
@@ -30,7 +31,8 @@ export function checkLiveStates({
   let differsSinceUs = new Map<string, number>();
   for (const us of chooseMoments(report, recording.endUs)) {
     while (experiment.nowUs < us && experiment.settleOn(us));
-    const sheets = [readLanes(report, history, us), reader.read()];
+    const sheets = [readLanes(report, history, us), reader.read()] as const;
+    addTimeline(report.result.lanes!, us, ...sheets);
     const before = differsSinceUs;
     differsSinceUs = new Map();
     for (const subject of new Set(sheets.flatMap((sheet) => [...sheet.keys()]))) {
@@ -51,11 +53,12 @@ export function checkLiveStates({
 
 /** Regular moments, and those on both sides of each drawn change. Each has a twin that tells if a difference lasts. */
 function chooseMoments(
-  { nodeLanes, queueLanes, clientLanes, linkCuts, stops = [] }: RunReport,
+  { nodeLanes, queueLanes, clientLanes, linkCuts, alarms, stops = [] }: RunReport,
   endUs: number,
 ): readonly number[] {
   const edges = [
     ...linkCuts,
+    ...alarms,
     ...stops,
     ...nodeLanes.flatMap(({ spans }) => spans),
     ...queueLanes.flatMap(({ leaders, mirrors, majorities = [] }) => [...leaders, ...mirrors, ...majorities]),
@@ -79,6 +82,7 @@ function readLanes(report: RunReport, history: History, us: number): StateSheet 
     const isStopping = select(report.stops).some((stop) => stop.node === node);
     sheet.add(`state of ${node}`, ...select(spans).map(({ state }) => (isStopping ? 'stopping' : state)));
   }
+  for (const { node, resource } of select(report.alarms)) sheet.add(`alarms of ${node}`, resource);
   for (const { between } of select(report.linkCuts)) {
     sheet.add(`cut links of ${between[0]}`, between[1]);
     sheet.add(`cut links of ${between[1]}`, between[0]);
@@ -100,4 +104,29 @@ function readLanes(report: RunReport, history: History, us: number): StateSheet 
   for (const [client, states] of history.clients.states)
     if (states.at(us)[0]?.state === 'blocked') sheet.add('blocked clients', client);
   return sheet;
+}
+
+/** Adds what the timeline of the first screen shows, and what it should show by the model. */
+function addTimeline({ nodes, leaders }: RunLanes, us: number, drawn: StateSheet, live: StateSheet): void {
+  const compare = (kind: string, { subject, periods }: StateLane, right: readonly string[]): void => {
+    const shown =
+      periods.find(({ from, until }) => from <= us / 1_000_000 && us / 1_000_000 < until)?.state ?? 'absent';
+    drawn.add(`timeline of ${kind} ${subject}`, shown);
+    live.add(`timeline of ${kind} ${subject}`, right.includes(shown) ? shown : right[0]!);
+  };
+  for (const lane of nodes) {
+    const state = live.get(`state of ${lane.subject}`)![0]!;
+    const alarms = live.get(`alarms of ${lane.subject}`)?.map((resource) => `${resource} alarm`);
+    if (state === 'running') compare('node', lane, alarms ?? ['']);
+    else compare('node', lane, state === 'stopping' ? [state, 'pausing'] : [state]);
+  }
+  for (const lane of leaders) {
+    const leading = live.get(`leaders of ${lane.subject}`) ?? [];
+    const isGroup = live.groups.has(lane.subject);
+    if (isGroup && !live.has(`majority of ${lane.subject}`)) compare('queue', lane, ['no quorum']);
+    else if (leading.length > 0)
+      compare('queue', lane, leading.length > 1 ? [`${leading.length} leaders`] : leading);
+    // Without a process, the model does not tell a queue that is down from one that is gone.
+    else compare('queue', lane, isGroup ? ['none'] : ['none', 'no quorum', 'absent']);
+  }
 }

@@ -17,6 +17,9 @@ import { toQueueKey } from '../../../sim/model/world/records/queue-key.ts';
 
 /** The values of each subject, such as `leaders of orders`. A subject without values is absent. */
 export class StateSheet extends Map<string, string[]> {
+  /** The queues that need a majority. */
+  readonly groups = new Set<string>();
+
   add(subject: string, ...values: readonly string[]): void {
     if (values.length > 0) getOrInsert(this, subject, () => []).push(...values);
   }
@@ -80,7 +83,9 @@ export class ModelReader {
     return this.sheet;
   }
 
-  private readNode({ name, state, isStopping }: RabbitNode): void {
+  private readNode({ name, state, isStopping, application }: RabbitNode): void {
+    for (const resource of ['memory', 'disk'] as const)
+      if (application?.broker.alarms.isSet(resource)) this.sheet.add(`alarms of ${name}`, resource);
     this.sheet.add(`state of ${name}`, isStopping && state !== 'frozen' ? 'stopping' : state);
     for (const peer of this.hosts)
       if (this.isCut(name, peer.name)) this.sheet.add(`cut links of ${name}`, peer.name);
@@ -150,6 +155,7 @@ export class ModelReader {
     { processes, claimants, leader, members, voters, standIns }: LiveGroup,
   ): void {
     if (!this.isListedAsGroup(queue)) return;
+    this.sheet.groups.add(queue);
     const leaders = leader === undefined ? [] : [leader];
     this.sheet.add(`leaders of ${queue}`, ...listNodes(leaders));
     this.sheet.add(

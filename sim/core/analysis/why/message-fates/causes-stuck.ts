@@ -17,7 +17,7 @@ import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { capitalise } from '../../words/phrases.ts';
 import { findClientWords } from '../clauses/client-words.ts';
 import { findQuorumLossUs } from '../../facts/cluster/states.ts';
-import { listLostQuorums } from '../../facts/cluster/lost-quorum.ts';
+import { listLostQuorums, type LostQuorum } from '../../facts/cluster/lost-quorum.ts';
 
 const words = indexByKind({
   overtaken_by_retention: {
@@ -179,12 +179,15 @@ export function findWaitingCause(
   if (queue.wedged !== null) return stuck(streamWords.writer_never_chosen, queue.wedged);
   if (queue.brokenSinceUs !== null) return stuck(quorumWords.ignored_by_old_machine, moment);
   if (queue.outdated.size > 1) return stuck(words.members_too_old, moment);
-  if (queue.type === 'quorum')
-    return stuck(
-      queue.replicas.mirrors.all.length === 0 ? onlyReplicaAway : words.no_majority_at_end,
-      moment,
-    );
-  if (queue.type === 'stream') return stuck({ ...words.no_majority_at_end, rule: 'S4-18' }, moment);
+  if (queue.type === 'quorum' && queue.members.lists.latest?.members.length === 1)
+    return stuck(onlyReplicaAway, moment);
+  if (queue.type !== 'classic') {
+    const why = { ...words.no_majority_at_end, ...(queue.type === 'stream' && { rule: 'S4-18' }) };
+    const loss = findLastingLoss(queue, history);
+    if (loss === null) return stuck(why, moment);
+    const cause = stuck(why, attributeToCrash(loss.at, history));
+    return { ...cause, causes: [...new Set([...getCauses(cause), ...findRecords(history, ...loss.causes)])] };
+  }
   if (erased?.why === 'leader_away') {
     const cause = stuck(words.erased_and_leader_gone, erased, { node: erased.node });
     return { ...cause, causes: [...getCauses(cause), ...findRecords(history, moment.because)] };
@@ -215,12 +218,13 @@ function attributeToCrash(moment: DecisionMoment, history: History): DecisionMom
 function dateQueueLoss(queue: QueueHistory, history: History, endUs: number): DecisionMoment {
   const ended =
     queue.wedged ?? queue.ends.get(queue.leader ?? '') ?? queue.gone ?? history.queues.lastMemberLost(queue);
-  const timeUs = queue.awaySinceUs ?? endUs;
-  // A leader can outlast its majority.
-  const lostUs = findQuorumLossUs(history, queue);
-  const loss = listLostQuorums(history, queue).find(({ at }) => at.timeUs === lostUs);
-  if (loss !== undefined && loss.at.timeUs < timeUs) return loss.at;
-  return { timeUs, because: ended?.number ?? 0 };
+  return { timeUs: queue.awaySinceUs ?? endUs, because: ended?.number ?? 0 };
+}
+
+/** The loss of the majority, if none of the members that took it has returned. A leader can outlast it. */
+function findLastingLoss(queue: QueueHistory, history: History): LostQuorum | null {
+  const loss = listLostQuorums(history, queue).at(-1);
+  return loss?.span.untilUs === Infinity && loss.at.timeUs === findQuorumLossUs(history, queue) ? loss : null;
 }
 
 /**
