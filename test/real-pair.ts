@@ -1,4 +1,4 @@
-/** Two nodes of a RabbitMQ release from conda-forge, on free loopback ports. `.ci/run` installs the releases. */
+/** Nodes of a RabbitMQ release from conda-forge, on free loopback ports. `.ci/run` installs the releases. */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -17,7 +17,7 @@ export function noteMissing(release: string): string {
     : ` (skipped: no RabbitMQ in $WATERSHIP_BROKERS/${release})`;
 }
 
-/** Both nodes share a host, so a scenario's `rabbit@a` is `a@localhost`. */
+/** The nodes share a host, so a scenario's `rabbit@a` is `a@localhost`. */
 const renameNodes = (text: string): string => text.replaceAll(/rabbit@(\w+)/g, '$1@localhost');
 
 export async function preparePair(release: string) {
@@ -52,33 +52,39 @@ export async function preparePair(release: string) {
     await Promise.all(children.map((child) => child.waitForExit()));
     rmSync(folder, { recursive: true, maxRetries: 3 });
   });
+  /** Does not wait for the boot. */
+  const launch = async (node: string, conf: readonly string[], plugins: readonly string[] = []) => {
+    const env = {
+      ...shared,
+      RABBITMQ_NODENAME: `${node}@localhost`,
+      RABBITMQ_DIST_PORT: String(await freePort()),
+      RABBITMQ_CONFIG_FILE: write(`${node}.conf`, renameNodes(conf.join('\n'))),
+      RABBITMQ_ENABLED_PLUGINS_FILE: write(`${node}.plugins`, `[${plugins.join()}].`),
+      // Keeps the Erlang VM in the process group of its script.
+      RABBITMQ_ALLOW_INPUT: 'true',
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: '-noinput',
+    };
+    const broker = new WatchedProcess(['rabbitmq-server'], { env, cwd: folder, detached: true });
+    children.push(broker);
+    return broker;
+  };
   return {
+    folder,
+    launch,
     /** Node `a` serves the HTTP API. */
     async start(node: string, conf: readonly string[]): Promise<void> {
       const http = node === 'a' ? ['management.tcp.ip = 127.0.0.1', `management.tcp.port = ${httpPort}`] : [];
+      const plugins = ['rabbitmq_shovel', `rabbitmq_management${node === 'a' ? '' : '_agent'}`];
+      const broker = await launch(node, ['listeners.tcp = none', ...http, ...conf], plugins);
+      await broker.waitUntil(`the start of ${node}`, () => broker.stdout.includes('completed with'));
+    },
+    async type(node: string, line: string, program = 'sh'): Promise<string> {
       const env = {
         ...shared,
         RABBITMQ_NODENAME: `${node}@localhost`,
-        RABBITMQ_DIST_PORT: String(await freePort()),
-        RABBITMQ_CONFIG_FILE: write(
-          `${node}.conf`,
-          renameNodes(['listeners.tcp = none', ...http, ...conf].join('\n')),
-        ),
-        RABBITMQ_ENABLED_PLUGINS_FILE: write(
-          `${node}.plugins`,
-          `[rabbitmq_shovel,rabbitmq_management${node === 'a' ? '' : '_agent'}].`,
-        ),
-        // Keeps the Erlang VM in the process group of its script.
-        RABBITMQ_ALLOW_INPUT: 'true',
-        RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: '-noinput',
+        RABBITMQ_ENABLED_PLUGINS_FILE: path.join(folder, `${node}.plugins`),
       };
-      const broker = new WatchedProcess(['rabbitmq-server'], { env, cwd: folder, detached: true });
-      children.push(broker);
-      await broker.waitUntil(`the start of ${node}`, () => broker.stdout.includes('completed with'));
-    },
-    async type(node: string, line: string): Promise<string> {
-      const env = { ...shared, RABBITMQ_NODENAME: `${node}@localhost` };
-      const shell = new WatchedProcess(['sh', '-c', renameNodes(line)], { env, detached: true });
+      const shell = new WatchedProcess([program, '-c', renameNodes(line)], { env, detached: true });
       if ((await shell.waitForExit()) !== 0) throw new Error(shell.describe());
       return shell.stdout;
     },

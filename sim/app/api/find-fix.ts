@@ -27,6 +27,7 @@ export function findFix(scenario: Scenario, run: ScenarioRun, options: RemedyOpt
     listFindings: true,
     onlyPrevention: true,
     hasRecovery: true,
+    onRecovery: true,
     omitsDetails: true,
   });
   const listFindings = (changed: Scenario) => selectCritical(findSetupRisks(changed));

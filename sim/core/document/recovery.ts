@@ -1,14 +1,12 @@
 /** `Recover` and `Avoid`: the way out of a bad ending. */
-import type { FirstStep, RecoveryStep } from '../analysis/result/recovery.ts';
+import type { FirstStep, RecoveryCommand } from '../analysis/result/recovery.ts';
+import { formatDefinition } from '../analysis/words/definitions.ts';
 import { type Blocks, code, command, details, field, paragraph } from './blocks.ts';
-
-/** A longer command would be wrapped, and then could not be copied. */
-const INLINE_COMMAND_MAX = 50;
 
 export function describeRecovery(plan: FirstStep | undefined): Blocks {
   if (plan === undefined) return null;
   const { sentence, steps, outcome = '', avoid } = plan;
-  const items = steps?.map(formatStep) ?? [sentence];
+  const items = steps?.map((step) => step.sentence) ?? [sentence];
   return [
     items.length === 1
       ? field('Recover', items[0]!)
@@ -18,13 +16,8 @@ export function describeRecovery(plan: FirstStep | undefined): Blocks {
   ];
 }
 
-function formatStep({
-  sentence,
-  commands: [first, second],
-  is_irreversible: isIrreversible,
-}: RecoveryStep): string {
-  const isShort = first !== undefined && second === undefined && first.text.length <= INLINE_COMMAND_MAX;
-  return isShort && !isIrreversible ? `${sentence.slice(0, -1)}: ${first.text}` : sentence;
+function describeCommands(commands: readonly RecoveryCommand[]): Blocks {
+  return code(commands.map(({ node, text }) => `${text} # on ${node}`));
 }
 
 /** For `--details` and pages. The plan must have the full names of its nodes. */
@@ -33,14 +26,17 @@ export function describeRunbook(plan: FirstStep | undefined): Blocks {
     plan?.steps &&
     details(
       { title: 'Recovery, step by step', summary: 'the commands, and how to see that each has finished' },
-      plan.steps.map(({ sentence, commands, done_when: doneWhen }, nth) =>
-        field(
-          `Step ${nth + 1}`,
-          sentence,
-          code(commands.map(({ node, text }) => `${text} # on ${node}`)),
-          paragraph(`Done when ${doneWhen}.`),
-        ),
+      plan.steps.map(
+        ({ sentence, notes = [], commands, done_when: doneWhen, check_commands: checks = [] }, nth) =>
+          field(
+            `Step ${nth + 1}`,
+            [sentence, ...notes].join(' '),
+            describeCommands(commands),
+            paragraph(`Done when ${doneWhen}${checks.length > 0 ? ':' : '.'}`),
+            describeCommands(checks),
+          ),
       ),
+      field('Discards', plan.discards?.map(formatDefinition).join(', ') ?? ''),
       command('Rehearse', plan.command ?? ''),
       command('Mistake', plan.avoid?.command ?? ''),
     )

@@ -123,6 +123,7 @@ export class OpenRun {
       seed,
       createCluster,
       fastForward: plan,
+      onStage: options.onStage,
       countsMetrics: options.countsMetrics === true,
       keepsResourceSeries: options.forReport === true || options.keepsResourceSeries === true,
       prepare: (simulation) => {
@@ -188,6 +189,7 @@ export class OpenRun {
       events,
       history,
       judgement,
+      ...(this.experiment.rehearsal && { rehearsal: this.experiment.rehearsal }),
       ...(coverage && { coverage }),
       ...(resourceSeries && { resourceSeries }),
     };

@@ -2,6 +2,7 @@
 import type { ChainLink } from '../analysis/result/chain.ts';
 import type { RunFlows, SetupCoverage } from '../analysis/result/flows.ts';
 import type { History } from '../analysis/facts/index.ts';
+import type { RehearsalOutcome } from '../scenario/rehearsal.ts';
 import type { Journal } from '../../model/kernel/journal.ts';
 import type { ResourceSeries } from '../../model/world/records/resource-metrics.ts';
 import type { Impact, Judgement } from '../analysis/verdict/index.ts';
@@ -45,6 +46,8 @@ export interface RunOptions extends SimulateOptions {
   readonly isChanged?: boolean;
   /** Called now and then in the phases that `onProgress` does not cover, with the work that is done and planned. */
   readonly onPhase?: (phase: RunPhase, done: number, total: number) => void;
+  /** Called when a stage of a rehearsal begins. */
+  readonly onStage?: (timeUs: number) => void;
   /** For a run in slices: called once when it is interrupted, before the analysis, which can take seconds. */
   readonly onInterrupted?: (timeUs: number, messages: MessageFigures) => void;
   /** For a run in slices: does synchronous work that Ctrl-C abandons by throwing. */
@@ -75,6 +78,8 @@ export interface ScenarioRun {
   readonly flows?: RunFlows;
   /** What the run left untested in the setup. Absent without expectations, and if a limit ended the run. */
   readonly coverage?: SetupCoverage;
+  /** Only of Watership's own rehearsals of a recovery. */
+  readonly rehearsal?: RehearsalOutcome;
   /** Number of events that the engine executed. This measure of work is the same on every machine. */
   readonly events: number;
   /** The key events of the run in at most fifteen lines. Each line names the line that caused it. */

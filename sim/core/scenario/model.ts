@@ -1,4 +1,5 @@
 /** The normalised scenario, which the engine runs: defaults filled in, units converted, node names short. */
+import type { RehearsalStage } from './rehearsal.ts';
 import type { IntendedLoss } from './results.ts';
 import type { CheckSpec } from '../../model/world/clients/haproxy.ts';
 import type { FieldValue } from '../../model/world/rabbitmq/broker/amqp/basic-message.ts';
@@ -91,6 +92,8 @@ export interface Scenario {
   readonly proxies: readonly Proxy[];
   readonly workloads: readonly Workload[];
   readonly chaos: readonly ChaosRow[];
+  /** Only in Watership's own rehearsals of a recovery. */
+  readonly rehearsal?: readonly RehearsalStage[];
   /** How the jobs of queues may end without counting as a loss; absent if the file does not say. */
   readonly intendedLoss?: readonly { readonly queue: string; readonly endings: readonly IntendedLoss[] }[];
   /** The time for which the run continues after its last step. With `settlesUntilQuiet`, the least such time. */

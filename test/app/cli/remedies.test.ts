@@ -178,9 +178,7 @@ chaos: [{ at: 3s, kill: rabbit1 }]
 `,
   );
   const { out } = await perform(['run', down, '--details']);
-  expect(out.replaceAll(/\s+/g, ' ')).toMatch(
-    /Recover Start rabbit1: systemctl start.* \d\. Make "orders" a quorum queue/,
-  );
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/Recover Start rabbit1\..* \d\. Make "orders" a quorum queue/);
 });
 
 describe('--patch', () => {

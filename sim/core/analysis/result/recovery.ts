@@ -1,4 +1,5 @@
 /** The way out of a bad ending, as `answer.do_this.first_step` has it. Types only. */
+import type { DefinitionKind } from '../../../model/world/records/inventory.ts';
 
 export interface RecoveryCommand {
   /** The node on which to type it. */
@@ -10,10 +11,14 @@ export interface RecoveryStep {
   /** The name of the move in the catalog, such as `shovel`. */
   readonly move: string;
   readonly sentence: string;
+  /** What the commands need, such as a plugin, a login or a variable. Absent from results of earlier releases. */
+  readonly notes?: readonly string[];
   /** Empty if no command of RabbitMQ does it, as for a step in an application or the network. */
   readonly commands: readonly RecoveryCommand[];
   /** How to see that the step has finished. It completes "Done when". */
   readonly done_when: string;
+  /** The commands that show it. Results of earlier releases have them within `done_when`. */
+  readonly check_commands?: readonly RecoveryCommand[];
   readonly is_irreversible: boolean;
 }
 
@@ -29,12 +34,27 @@ export interface RehearsedPlan {
   readonly lost: number | null;
 }
 
+export interface DiscardedDefinition {
+  readonly kind: DefinitionKind;
+  readonly name: string;
+  /** True if one with the same name and other content is kept. */
+  readonly has_other_version: boolean;
+}
+
 export interface RecoveryPlan extends RehearsedPlan {
   readonly steps: readonly RecoveryStep[];
   /** What the runs showed, as text. */
   readonly outcome: string;
   /** The number of runs, each with other pauses between the steps. */
   readonly timings: number;
+  /** What a node had before the plan, and none has after it, in any of the runs. */
+  readonly discards?: readonly DiscardedDefinition[];
+  /** The queues and streams that a run has left with too few replicas that are online, or mirrors that are in sync. */
+  readonly missing_replicas?: readonly {
+    readonly queue: string;
+    readonly replicas: number;
+    readonly wanted: number;
+  }[];
   /** The most tempting plan that does worse. */
   readonly avoid?: RehearsedPlan;
 }

@@ -483,7 +483,13 @@ export class Ledger {
     if (observation !== null)
       return (name) => readQueueEnd(name, observation, !this.history.queue(name).exists, this.hasDrained);
     const nodes = new Map(this.accounts.queues.map((queue) => [queue.name, queue.nodes]));
-    return (name) => ({ readable: true, heldUp: false, leaders: nodes.get(name) ?? [], empty: false });
+    return (name) => ({
+      readable: true,
+      heldUp: false,
+      strandedOn: [],
+      leaders: nodes.get(name) ?? [],
+      empty: false,
+    });
   }
 
   private byWorkload(availability: ReadonlyMap<string, AvailabilityMetrics>): Map<string, WorkloadMetrics> {

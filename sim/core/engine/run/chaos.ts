@@ -67,6 +67,7 @@ export class Chaos {
     private readonly target: ChaosTarget,
     { nodes, chaos: rows, seedsNemesisByLine }: Pick<Scenario, 'nodes' | 'chaos' | 'seedsNemesisByLine'>,
     private readonly listener: ChaosListener,
+    private readonly operator?: { postpone(timeUs: number, action: () => void): boolean },
   ) {
     this.journal = simulation.journal;
     for (const type of [records.faultBegan, records.operator]) this.journal.maskTexts(type, maskPasswords);
@@ -77,7 +78,7 @@ export class Chaos {
     this.seedsNemesisByLine = seedsNemesisByLine === true;
     for (const row of rows) {
       const { when } = row;
-      if (when.kind === 'at') this.simulation.after(when.atUs, Priority.world, () => this.atItsTurn(row));
+      if (when.kind === 'at') this.after(when.atUs, () => this.atItsTurn(row));
       else if (row.repetition === undefined) this.unmet.add(row);
     }
     this.arm(rows[0]);
@@ -115,6 +116,11 @@ export class Chaos {
 
   private get nowUs(): number {
     return this.simulation.nowUs - this.originUs;
+  }
+
+  private after(delayUs: number, action: () => void): void {
+    if (this.operator?.postpone(this.nowUs + delayUs, action) !== true)
+      this.simulation.after(delayUs, Priority.world, action);
   }
 
   /** Starts to wait for the event of a row with `after`. Other rows need no waiting. */
@@ -251,7 +257,7 @@ export class Chaos {
         }
       };
       if (lasting === null && ending === null) ended();
-      else if (forUs !== null) simulation.after(forUs, Priority.world, simulation.continued(end));
+      else if (forUs !== null) this.after(forUs, simulation.continued(end));
     });
     return because;
   }

@@ -31,6 +31,8 @@ import { LinkFaults } from './link-faults.ts';
 import { createClusterLookup } from './link-settings.ts';
 import { observe, observeClients } from './observe.ts';
 import { startKubernetes } from './pods.ts';
+import { RehearsalOperator } from './rehearsal/operator.ts';
+import type { RehearsalOutcome } from '../../scenario/rehearsal.ts';
 import { AlarmLog } from './resources/alarm-log.ts';
 import { ResourceWatch } from './resources/resource-watch.ts';
 import { looksBeforeDrain, listObservationTimes, Schedule, AFTER_CLOSING_US } from './schedule.ts';
@@ -65,6 +67,8 @@ export interface ExperimentOptions {
   readonly formsInSlices?: boolean;
   /** Called before the first event, so that the caller can subscribe to the journal. */
   prepare?(simulation: Simulation): void;
+  /** Called when a stage of a rehearsal begins. */
+  readonly onStage?: ((timeUs: number) => void) | undefined;
   /** Called when the workloads have ended, before their clients are closed. */
   closing?(): void;
   /** Called from time to time during the run. `timeUs` counts from the start of the scenario. */
@@ -152,6 +156,9 @@ export class OpenExperiment {
   fastForward!: FastForward | null;
   /** Memory and disk of the nodes, so far. */
   resources!: ResourceWatch;
+  /** Set when the workloads of a rehearsal have ended. */
+  rehearsal: RehearsalOutcome | undefined;
+  private operator: RehearsalOperator | undefined;
   /** Null if no queue can hold messages in run-length form. */
   private readonly backlogs: StartingBacklogs | null;
   private readonly coverage = new Coverage();
@@ -243,11 +250,19 @@ export class OpenExperiment {
     });
     const proxies = makeProxies(this.clientContext, scenario.proxies);
     for (const name of proxies.keys()) links.addClient(name);
-    const clients = this.blamingHandlers(() =>
-      makeClients(this.clientContext, scenario.workloads, this.originUs),
-    );
+    const operator = scenario.rehearsal && new RehearsalOperator(simulation, scenario, world, this.schedule);
+    this.operator = operator;
+    const clients: Client[] = [];
     this.clients = clients;
-    for (const client of clients) links.addClient(`client-${client.name}`);
+    const start = (workloads: Scenario['workloads']): readonly Client[] => {
+      const made = this.blamingHandlers(() => makeClients(this.clientContext, workloads, this.originUs));
+      for (const client of made) {
+        clients.push(client);
+        links.addClient(`client-${client.name}`);
+      }
+      return made;
+    };
+    start(scenario.workloads.filter((each) => !operator?.postponeWorkload(each, (timed) => start([timed]))));
     links.addClient('client-drain');
     const { clientContext, timings, kubernetes } = this;
     const parts = { simulation, world, links, timings, clientContext, clients, proxies, kubernetes };
@@ -256,7 +271,9 @@ export class OpenExperiment {
       new SimulatedTarget({ ...parts, zones: listZones(scenario) }),
       scenario,
       this.schedule,
+      operator,
     );
+    operator?.begin(this.chaos.steps, clients, options.onStage);
     for (const timeUs of listObservationTimes(scenario))
       simulation.after(timeUs, Priority.process, () => {
         this.observations.push(observe(world, this.clientStates(), timeUs));
@@ -506,6 +523,7 @@ export class OpenExperiment {
     this.durationUs = this.nowUs;
     this.simulation.journal.announce(teardownBegan, { elapsedUs: this.durationUs });
     this.chaos.end();
+    this.rehearsal = this.operator?.end();
     this.fastForward?.end();
     this.resources.close();
     this.options.closing?.();

@@ -5,6 +5,7 @@ import {
   RabbitNodeCommands,
   type NodeCommands,
 } from '../../../model/world/rabbitmq/node/rabbit-node-commands.ts';
+import { readHoldings } from '../../../model/world/rabbitmq/node/holdings.ts';
 import { listKnownQueues, type KnownQueue } from '../../../model/world/rabbitmq/node/queue-info.ts';
 import type { RabbitNode } from '../../../model/world/rabbitmq/node/rabbit-node.ts';
 import { RABBIT } from '../../../model/world/rabbitmq/metadata/partitions/port.ts';
@@ -121,6 +122,18 @@ export class RabbitWorldNode implements WorldNode {
         streams.set(toQueueKey(this.host.settings.cluster, record.name), new StreamHolder(process));
     }
     return streams;
+  }
+
+  openHoldings(): ReturnType<WorldNode['openHoldings']> {
+    const { application, host } = this;
+    return (
+      application &&
+      (() => readHoldings(application, host.settings.cluster, application !== this.application))
+    );
+  }
+
+  get hasMetadataMember(): boolean {
+    return this.host.vm?.whereis(METADATA_GROUP) !== undefined;
   }
 
   get leadsMetadata(): boolean {

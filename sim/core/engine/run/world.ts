@@ -6,6 +6,7 @@ import type { HostResources } from '../../../model/world/erlang/resources.ts';
 import type { ResourceGuard } from '../../../model/world/rabbitmq/node/resource-guard.ts';
 import type { Internet } from '../../../model/world/network/dial.ts';
 import type { NodeCommands } from '../../../model/world/rabbitmq/node/rabbit-node-commands.ts';
+import type { NodeHoldings } from '../../../model/world/records/inventory.ts';
 import type { ObservedNodeState, ObservedQueue } from '../../../model/world/records/observation.ts';
 import type { TargetHost, SimulatedTargetNode } from '../../scenario/chaos/target.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -48,6 +49,10 @@ export interface WorldNode {
   leaders(): ReadonlyMap<string, BacklogHolder>;
   /** The streams whose writer runs on this node, with the same keys. */
   streams(): ReadonlyMap<string, StreamHolder>;
+  /** A reader of the running application's metadata, which still works when that has ended. Null if none runs. */
+  openHoldings(): (() => NodeHoldings) | null;
+  /** True once Khepri has started on the node, with or without a leader. */
+  readonly hasMetadataMember: boolean;
   /** True if the node leads Khepri in the scenario's first cluster. */
   readonly leadsMetadata: boolean;
   /** True if a fault holds up one of the node's connections, which the node has not given up yet. */

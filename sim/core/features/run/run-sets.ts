@@ -10,7 +10,7 @@ import type { SeededRunOptions, ScenarioRun } from '../../experiments/engine-typ
 import type { RunJob, JobEnd } from '../../experiments/job.ts';
 import { type AsyncFeature, runEach } from '../../experiments/rounds.ts';
 import type { BrokenRun, Session } from '../../experiments/runner.ts';
-import type { Scenario } from '../../scenario/model.ts';
+import type { BrokenTrial } from './trial-command.ts';
 import type { ScenarioError } from '../../scenario/problem.ts';
 import { type AnswerStage, type KnownAnswers, replaceResult } from './known-answers.ts';
 import type { RunPlan, RunRequest } from './plan.ts';
@@ -64,7 +64,7 @@ export class SetRunner {
   /** The first set that did not pass, or else the first. Only it keeps its run. */
   shown: SeedSet | null = null;
   private failed = 0;
-  private brokenTrial: Scenario | null = null;
+  private brokenTrial: BrokenTrial | null = null;
 
   constructor(
     private readonly plan: RunPlan,

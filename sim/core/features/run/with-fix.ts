@@ -7,7 +7,7 @@ import type { Session } from '../../experiments/runner.ts';
 import { hasMoreToTry } from '../../fixes/acceptance/needs-fix.ts';
 import type { FixSearchOptions } from '../../fixes/remedies.ts';
 import type { BatchRuns, TrialBatch } from '../../fixes/trials/trials.ts';
-import type { Scenario } from '../../scenario/model.ts';
+import type { BrokenTrial } from './trial-command.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { selectCritical } from '../../experiments/setup-risks.ts';
 
@@ -17,8 +17,8 @@ export async function addFix(
   { file, scenario }: Pick<PlannedSet, 'file' | 'scenario'>,
   session: Session,
   options: Pick<FixSearchOptions, 'effort' | 'omitsDetails' | 'madeTrials' | 'onRecovery'> & {
-    /** Gets the scenario of a trial that throws, before the error is passed on. */
-    readonly onBrokenTrial?: (trial: Scenario) => void;
+    /** Gets a trial that throws, before the error is passed on. */
+    readonly onBrokenTrial?: (trial: BrokenTrial) => void;
   } = {},
 ): Promise<ScenarioRun> {
   const { [ENGINE]: engine, loadRules, interruptibly, trackProgress } = session;
@@ -36,10 +36,12 @@ export async function addFix(
     runScenario: (changed, { seed: own = seed }) => {
       trials += 1;
       const onProgress = trackProgress(`Testing fixes, trial ${trials}`, changed, own);
+      const stagesUs: number[] = [];
       try {
-        return simulate(changed, { seed: own, onProgress });
+        return simulate(changed, { seed: own, onProgress, onStage: (timeUs) => void stagesUs.push(timeUs) });
       } catch (error) {
-        if (!(error instanceof ScenarioError)) options.onBrokenTrial?.({ ...changed, seed: own });
+        if (!(error instanceof ScenarioError))
+          options.onBrokenTrial?.({ scenario: { ...changed, seed: own }, stagesUs });
         throw error;
       }
     },

@@ -1,6 +1,6 @@
 /** Everything that an operator can do, in the order in which it is tried. A row offers nothing unless it applies. */
-import { type EndState, listOtherSides } from './end-state.ts';
-import type { RecoveryMove, RecoveryOffer } from './move.ts';
+import { type EndState, listNodesApart, listOtherSides } from './end-state.ts';
+import { identifyMoves, type RecoveryOffer } from './move.ts';
 import {
   endShortages,
   healLinks,
@@ -9,19 +9,18 @@ import {
   reverseCommands,
   wait,
 } from './moves/faults.ts';
+import { forceBoot, forceStandalone, rejoinNode } from './moves/membership.ts';
 import {
-  forceBoot,
-  forceStandalone,
   killHungNodes,
   powerZones,
-  rejoinNode,
   restartCluster,
   restartQueueNodes,
   restartSide,
   restartSideInTurn,
   startHosts,
 } from './moves/nodes.ts';
-import { addStreamReplicas, declareAgain, replaceQueues, restartClients } from './moves/queues.ts';
+import { declareAgain, replaceQueues, restartClients } from './moves/queues.ts';
+import { addReadersReplicas, shrinkToSurvivor } from './moves/replicas.ts';
 
 /** Nothing else can succeed while these faults last. */
 const PREREQUISITES = [endShortages, healLinks, powerZones];
@@ -36,12 +35,13 @@ const CLUSTER_ROWS = [
   restartSideInTurn,
   restartCluster,
   rejoinNode,
+  shrinkToSurvivor,
   forceBoot,
   forceStandalone,
 ];
 
 /** These wait for a whole cluster, because what they repair could break again on the way there. */
-const QUEUE_ROWS = [addStreamReplicas, declareAgain, restartClients, restartQueueNodes, replaceQueues];
+const QUEUE_ROWS = [addReadersReplicas, declareAgain, restartClients, restartQueueNodes, replaceQueues];
 
 export function listPrerequisites(state: EndState): readonly RecoveryOffer[] {
   return PREREQUISITES.flatMap((row) => row(state));
@@ -49,16 +49,10 @@ export function listPrerequisites(state: EndState): readonly RecoveryOffer[] {
 
 export function listRecoveryOffers(state: EndState): readonly RecoveryOffer[] {
   const [first] = listPrerequisites(state);
-  const isWhole = !mayRejoinAlone(state) && listOtherSides(state).length + startHosts(state).length === 0;
+  const isWhole =
+    !mayRejoinAlone(state) &&
+    [listOtherSides, listNodesApart, startHosts].every((find) => find(state).length === 0);
   const rows = [...CLUSTER_ROWS, ...(isWhole ? QUEUE_ROWS : [])];
   const offers = first === undefined ? rows.flatMap((row) => row(state)) : [first];
-  return [...new Map(offers.map((offer) => [formatMoves(offer.moves), offer])).values()];
-}
-
-export function formatMoves(moves: readonly RecoveryMove[]): string {
-  return moves.map(formatMove).join(' ');
-}
-
-export function formatMove({ instruction, isIrreversible }: RecoveryMove): string {
-  return `${instruction}.${isIrreversible ? ' This cannot be undone.' : ''}`;
+  return [...new Map(offers.map((offer) => [identifyMoves(offer.moves), offer])).values()];
 }

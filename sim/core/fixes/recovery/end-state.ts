@@ -1,26 +1,33 @@
 /** What an operator finds at the end of a run. */
-import { omitCluster } from '../../../model/world/records/queue-key.ts';
-import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
+import type { ClusterInventory } from '../../../model/world/records/inventory.ts';
+import { formatNounWithNames } from '../../analysis/words/phrases.ts';
 import type { NodeState, RunResult, Stall, StallKind } from '../../analysis/result/result.ts';
 import { EVERY_LINK, isLink } from '../../scenario/chaos/verb.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { findClusterKey } from '../../scenario/clusters.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { listNamedQueues, type NamedQueue } from '../edits/declarations.ts';
 import type { ClientCopies } from './client-copies.ts';
 
 export interface EndState {
   /** With the moves so far. */
   readonly scenario: Scenario;
   readonly result: RunResult;
+  readonly inventory: ClusterInventory;
+  readonly replicaGaps: readonly ReplicaGap[];
   readonly clients: ClientCopies;
   /** The user's clients that do not work. */
   readonly stalledClients: readonly string[];
 }
 
-export interface KeyedQueue extends NamedQueue {
-  /** Its name in results. */
-  readonly key: string;
+export type InventoryQueue = ClusterInventory['queues'][number];
+export type KeyedQueue = Pick<InventoryQueue, 'key' | 'vhost' | 'name'>;
+
+export interface ReplicaGap {
+  readonly queue: InventoryQueue;
+  readonly replicas: number;
+  readonly wanted: number;
+  /** Where a member is missing, or a mirror is not synchronised. */
+  readonly nodes: readonly string[];
 }
 
 export function needsRecovery({ verdict, scorecard }: RunResult): boolean {
@@ -32,11 +39,21 @@ export function listNodes({ result: { nodes } }: EndState, ...states: NodeState[
   return Object.keys(nodes).filter((name) => states.includes(nodes[name]!.state));
 }
 
-/** The other running nodes that the scenario puts in the same cluster. */
+/** The other nodes that the scenario puts in the same cluster. */
+export function listPeers({ scenario: { nodes } }: EndState, node: string): readonly string[] {
+  return nodes
+    .map(({ name }) => name)
+    .filter((peer) => peer !== node && findClusterKey(nodes, peer) === findClusterKey(nodes, node));
+}
+
 export function listRunningPeers(state: EndState, node: string): readonly string[] {
-  const { nodes } = state.scenario;
-  return listNodes(state, 'running').filter(
-    (peer) => peer !== node && findClusterKey(nodes, peer) === findClusterKey(nodes, node),
+  return listPeers(state, node).filter((peer) => state.result.nodes[peer]?.state === 'running');
+}
+
+/** The running nodes that do not count every running peer as a member. */
+export function listNodesApart(state: EndState): readonly string[] {
+  return listNodes(state, 'running').filter((node) =>
+    listRunningPeers(state, node).some((peer) => !state.result.members[node]?.includes(peer)),
   );
 }
 
@@ -69,15 +86,11 @@ export function listForgottenNodes({ members }: RunResult): readonly string[] {
   );
 }
 
-/** The queues that exist, without those that the broker has named. */
-export function listQueues({ scenario, result }: EndState): readonly KeyedQueue[] {
-  const named = new Map(
-    listNamedQueues(scenario).map((queue) => [formatDisplayName(queue.vhost, queue.name), queue]),
+export function nameQueues(queues: readonly Pick<KeyedQueue, 'key'>[], noun = 'queue'): string {
+  return formatNounWithNames(
+    noun,
+    queues.map(({ key }) => key),
   );
-  return Object.keys(result.queues).flatMap((key) => {
-    const queue = named.get(key) ?? named.get(omitCluster(key));
-    return queue === undefined ? [] : { ...queue, key };
-  });
 }
 
 /** The running nodes that take themselves for the leader of a queue. A split-brain has several. */

@@ -1,24 +1,69 @@
 /** What a move of an operator consists of, and the parts that several moves share. */
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { RecoveryCommand } from '../../analysis/result/recovery.ts';
 import type { FieldTable, FieldValue } from '../../scenario/model.ts';
-import { formatShellCommand } from '../../scenario/settings/shell-commands.ts';
+import type { DoneWhen } from '../../scenario/rehearsal.ts';
 import { formatTime } from '../../scenario/units.ts';
 import type { Change } from '../edits/change.ts';
+import { formatPrintedLine, formatSimulatedLine, QUEUE } from './shell.ts';
 
-/** One thing that the operator does, and then waits for. */
+export const MOVE_NAMES = [
+  'wait',
+  'heal',
+  'resume',
+  'restore_dependency',
+  'resume_client',
+  'free',
+  'set_vm_memory_high_watermark',
+  'set_disk_free_limit',
+  'revive',
+  'resume_listeners',
+  'export_definitions',
+  'copy_data_directory',
+  'start',
+  'kill_and_start',
+  'restart',
+  'restart_in_turn',
+  'force_boot',
+  'force_standalone',
+  'forget_cluster_node',
+  'empty_data_directory',
+  'join_cluster',
+  'grow',
+  'add_member',
+  'add_replica',
+  'sync_queue',
+  'force_shrink',
+  'declare',
+  'delete_queue',
+  'restart_client',
+  'move_publishers',
+  'consume',
+  'consume_rest',
+  'shovel',
+] as const;
+
+/** One thing that the operator does. The next one follows when it has returned. */
 export interface OperatorAct {
-  readonly toChanges: (atUs: number) => readonly Change[];
-  readonly seconds: number;
-  readonly commands?: readonly RecoveryCommand[];
+  /** `nextUs` is the time of the next act. */
+  readonly toChanges: (atUs: number, nextUs: number) => readonly Change[];
+  readonly commands: readonly RecoveryCommand[];
+  /** It is on the same command line as the act before, so no pause lies between them. */
+  readonly isChained?: boolean;
+  /** The next act does not wait for it. */
+  readonly isInBackground?: boolean;
 }
 
 export interface RecoveryMove {
-  readonly name: string;
+  readonly name: (typeof MOVE_NAMES)[number];
   /** An imperative sentence without its full stop. */
   readonly instruction: string;
   readonly acts: readonly OperatorAct[];
-  /** Completes "Done when". */
-  readonly doneWhen: string;
+  readonly doneWhen: DoneWhen;
+  /** The steps that always come before it, for what a real cluster holds beyond its scenario. */
+  readonly precautions?: readonly RecoveryMove[];
+  /** What to know before typing its commands, as sentences. */
+  readonly notes?: readonly string[];
   readonly isIrreversible?: true;
   readonly restartedClients?: readonly string[];
 }
@@ -34,37 +79,66 @@ export interface RecoveryOffer {
   readonly temptation?: string;
 }
 
-/** How long a rehearsal waits for each kind of act. */
-export const WAIT_SECONDS = { command: 5, stop: 15, boot: 30, reconnect: 60 };
+type CommandWords = readonly [tool: string, ...FieldValue[]];
 
-export const COMMAND_RETURNS = 'the command returns';
-export const NODES_RUN = '"rabbitmq-diagnostics check_running" passes there';
+export const SUCCEEDED: DoneWhen = { kind: 'succeeded' };
+const LOOP_QUEUES_MIN = 4;
 
-export function addStep(row: FieldTable, seconds: number, ...commands: RecoveryCommand[]): OperatorAct {
-  return {
-    toChanges: (atUs) => [{ path: 'chaos.+', value: { at: formatTime(atUs), ...row } }],
-    seconds,
-    commands,
-  };
+/** The steps of a plan, as they are rehearsed and printed. */
+export function listPlanSteps(moves: readonly RecoveryMove[]): readonly RecoveryMove[] {
+  return moves.flatMap((move) => [...(move.precautions ?? []), move]);
+}
+
+/** Equal for plans that do the same, however they are worded. That of a plan begins with that of its first moves. */
+export function identifyMoves(moves: readonly RecoveryMove[]): string {
+  return listPlanSteps(moves)
+    .map(({ name, acts }) => JSON.stringify([name, acts.map((act) => [act.toChanges(0, 0), act.commands])]))
+    .join('');
+}
+
+export function addStep(row: FieldTable, ...commands: RecoveryCommand[]): OperatorAct {
+  return { toChanges: (atUs) => [{ path: 'chaos.+', value: { at: formatTime(atUs), ...row } }], commands };
+}
+
+/** For commands that change nothing in the cluster. */
+export function printOnly(...commands: RecoveryCommand[]): OperatorAct {
+  return { toChanges: () => [], commands };
 }
 
 /** The printed command and the simulated one come from the same words. */
-export function typeCommand(
-  node: string,
-  [tool, ...words]: readonly [string, ...FieldValue[]],
-  seconds = WAIT_SECONDS.command,
-): OperatorAct {
-  const line = formatShellCommand(...words);
-  return addStep({ [tool]: line, on: node }, seconds, { node, text: `${tool} ${line}` });
+export function typeCommand(node: string, [tool, ...words]: CommandWords): OperatorAct {
+  return addStep(
+    { [tool]: formatSimulatedLine(...words), on: node },
+    { node, text: formatPrintedLine(tool, ...words) },
+  );
 }
 
-/** One act of several that need no pause between them. */
-export function joinActs(acts: readonly OperatorAct[]): OperatorAct {
-  return {
-    toChanges: (atUs) => acts.flatMap((act) => act.toChanges(atUs)),
-    seconds: Math.max(...acts.map(({ seconds }) => seconds)),
-    commands: acts.flatMap(({ commands = [] }) => commands),
-  };
+function printAsOne(acts: readonly OperatorAct[], line: RecoveryCommand): readonly OperatorAct[] {
+  return acts.map((act, nth) => ({ ...act, isChained: nth > 0, commands: nth === 0 ? [line] : [] }));
+}
+
+/** One command line, which ends at the first failure. */
+export function chainActs(node: string, ...acts: OperatorAct[]): readonly OperatorAct[] {
+  const text = acts.flatMap(({ commands }) => commands.map((each) => each.text)).join(' && ');
+  return printAsOne(acts, { node, text });
+}
+
+/** A command for each queue. Many that only differ in the queue's name are printed as a loop. */
+export function typeForQueues<Named extends { readonly name: string }>(
+  node: string,
+  queues: readonly Named[],
+  toWords: (queue: Named) => CommandWords,
+): readonly OperatorAct[] {
+  // A shell would not escape a name for the JSON around it.
+  const toBody = (queue: Named): string =>
+    formatPrintedLine(
+      ...toWords(JSON.stringify(queue.name).includes('\\') ? queue : { ...queue, name: QUEUE }),
+    );
+  return [...groupBy(queues, toBody)].flatMap(([body, own]) => {
+    const acts = own.map((queue) => typeCommand(node, toWords(queue)));
+    const text = `for QUEUE in ${formatPrintedLine(...own.map(({ name }) => name))}; do ${body}; done`;
+    return own.length < LOOP_QUEUES_MIN ? acts : printAsOne(acts, { node, text });
+  });
 }
 
 /** Empty if the move has nothing to do. */

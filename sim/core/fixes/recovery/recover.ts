@@ -1,15 +1,15 @@
 /** The way out of a run that ends badly, as a part of its advice. */
 import { recordChecks } from '../../analysis/answer/index.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
-import type { RecoveryPlan, RehearsedPlan } from '../../analysis/result/recovery.ts';
-import { formatCounted, formatNumber, formatNounWithNames } from '../../analysis/words/phrases.ts';
-import { isOriginator } from '../../scenario/workload-roles.ts';
+import type { RecoveryPlan, RecoveryStep, RehearsedPlan } from '../../analysis/result/recovery.ts';
 import { formatChange, toRereadOptions } from '../edits/change.ts';
-import { listChanges } from '../edits/edit.ts';
 import type { ScenarioRunner, Steps, Trials } from '../trials/trials.ts';
-import { formatMove, formatMoves } from './catalog.ts';
-import { type PlanRun, Rehearsals } from './rehearsal.ts';
-import { type FoundRecovery, hasRecovered, RecoverySearch, type TemptingMistake } from './search.ts';
+import { describeDoneWhen } from './done-when.ts';
+import type { EndState } from './end-state.ts';
+import { listPlanSteps, type RecoveryMove } from './move.ts';
+import { describeMistake, describePlanOutcome } from './outcome.ts';
+import { type PlanRun, prepareRehearsals } from './rehearsal.ts';
+import { hasRecovered, RecoverySearch } from './search.ts';
 
 export interface RecoveryOutcome {
   /** The plan as advice of its own; null if none recovers. */
@@ -29,38 +29,38 @@ export function* planRecovery(
   isAssumed: boolean,
 ): Steps<RecoveryOutcome> {
   const { result } = trials.baseline.run;
-  const rehearsals = new Rehearsals(trials);
-  const search = new RecoverySearch(rehearsals, isAssumed);
-  const found = yield* search.findPlan();
-  if (found === null) {
-    const reason = trials.hasSkippedRuns ? 'within the budget' : `in ${formatCounted(search.tried, 'run')}`;
-    const isNews = result.scorecard.ends.length > 0 && (search.tried > 0 || trials.hasSkippedRuns);
-    return { repair: null, caveats: isNews ? [`No way to recover the cluster was found ${reason}.`] : [] };
+  const rehearsals = yield* prepareRehearsals(trials);
+  const search = rehearsals && new RecoverySearch(rehearsals, isAssumed);
+  const found = search && (yield* search.findPlan());
+  const most = found && (yield* rehearsals!.replay(found.worst));
+  // Without a further message, a publisher that had stalled does not show that it works again.
+  const shown =
+    most === null || hasRecovered(most) ? most : yield* rehearsals!.replay(most, { hasProbeMessages: true });
+  if (found === null || most === null || shown === null || !hasRecovered(shown)) {
+    const caveat = `No safe way to recover the cluster was found${trials.countRunsLeft() === 0 ? ' within the budget' : ''}.`;
+    return { repair: null, caveats: result.scorecard.ends.length > 0 ? [caveat] : [] };
   }
-  const { worst, timings } = found;
-  const mistake = yield* search.findMistake(found);
-  const plain = yield* rehearsals.omitProbeMessages(worst);
-  const shown = plain !== null && hasRecovered(plain) && plain.lost === worst.lost ? plain : worst;
-  const record = (run: PlanRun, sentence: string): RehearsedPlan => ({
+  const { worst, runs } = found;
+  const mildest = runs.reduce((a, b) => (b.lost < a.lost ? b : a), worst);
+  const least = (yield* rehearsals!.replay(mildest)) ?? most;
+  const mistake = yield* search!.findMistake(found, most);
+  const record = (run: PlanRun, sentence: string, { lost } = run): RehearsedPlan => ({
     sentence,
-    set: listChanges(run.trial.edits).map(formatChange),
-    command: formatCommand(toRereadOptions(trials.scenario, listChanges(run.trial.edits))),
-    lost: isAssumed ? null : run.lost,
+    set: run.changes.map(formatChange),
+    command: formatCommand(toRereadOptions(trials.scenario, run.changes)),
+    lost: isAssumed ? null : lost,
   });
+  const steps = listPlanSteps(worst.moves).map((move) => toRecoveryStep(move, worst));
+  const sacrifices = listSacrifices(runs);
   const plan: RecoveryPlan = {
-    ...record(shown, formatMoves(worst.moves)),
-    steps: worst.moves.map((move) => ({
-      move: move.name,
-      sentence: formatMove(move),
-      commands: move.acts.flatMap(({ commands = [] }) => commands),
-      done_when: move.doneWhen,
-      is_irreversible: move.isIrreversible === true,
-    })),
-    outcome: describeOutcome(found, isAssumed),
-    timings,
-    ...(mistake && { avoid: record(mistake.run, describeMistake(mistake, worst, isAssumed)) }),
+    ...record(shown, steps.map((step) => step.sentence).join(' '), most),
+    steps,
+    outcome: describePlanOutcome(found, sacrifices, [least, most], isAssumed),
+    timings: runs.length,
+    ...sacrifices,
+    ...(mistake && { avoid: record(mistake.run, describeMistake(mistake, isAssumed)) }),
   };
-  const { sentence, set, command, outcome, steps } = plan;
+  const { sentence, set, command, outcome } = plan;
   const check = {
     kind: 'same_fault',
     fault: 'the same fault',
@@ -111,30 +111,27 @@ export function addRecovery(given: Advice | null, { repair, caveats }: RecoveryO
   };
 }
 
-function describeOutcome({ worst, leastLost, timings, path }: FoundRecovery, isAssumed: boolean): string {
-  const { lost, dropped } = path[0]!.result.scorecard;
-  const traffic = worst.clients.live.some(isOriginator) ? ', while publishing went on' : '';
-  const tested = `Tested ${timings === 1 ? 'once' : `with ${timings} timings`}${traffic}: the cluster is whole`;
-  if (isAssumed) return `${tested}. The traffic is assumed, so messages may still be lost.`;
-  const more = lost + dropped > 0 ? 'more ' : '';
-  const amount =
-    leastLost < worst.lost
-      ? `${formatNumber(leastLost)} to ${formatLoss(worst, more)}, and another timing may lose more`
-      : `up to ${formatLoss(worst, more)}`;
-  const loss =
-    worst.lost === 0
-      ? `and nothing ${more}is lost.`
-      : `but the plan loses ${amount}. No tested plan loses fewer.`;
-  return `${tested}, ${worst.clients.all.length > 0 ? 'clients work, ' : ''}${loss}`;
+export function toRecoveryStep(move: RecoveryMove, state: EndState): Required<RecoveryStep> {
+  const { name, instruction, acts, doneWhen, notes = [], isIrreversible = false } = move;
+  return {
+    move: name,
+    sentence: `${instruction}.${isIrreversible ? ' This cannot be undone.' : ''}`,
+    notes,
+    commands: acts.flatMap(({ commands }) => commands),
+    ...describeDoneWhen(doneWhen, state),
+    is_irreversible: isIrreversible,
+  };
 }
 
-function formatLoss({ lost, losingQueues }: PlanRun, more = ''): string {
-  const place = losingQueues.length === 0 ? '' : ` of ${formatNounWithNames('queue', losingQueues)}`;
-  return formatCounted(lost, `${more}message`) + place;
-}
-
-function describeMistake({ temptation, run }: TemptingMistake, plan: PlanRun, isAssumed: boolean): string {
-  if (run.lost <= plan.lost || run.losingQueues.length === 0)
-    return `${temptation} leaves the cluster partitioned.`;
-  return `${temptation} loses ${isAssumed ? 'the messages that only one side has' : formatLoss(run)}.`;
+/** What any of the runs has given up, besides messages. */
+function listSacrifices(runs: readonly PlanRun[]): Pick<RecoveryPlan, 'discards' | 'missing_replicas'> {
+  const discarded = runs.flatMap((run) => run.discarded);
+  const gaps = runs
+    .flatMap((run) => run.replicaGaps)
+    .map(({ queue, replicas, wanted }) => ({ queue: queue.key, replicas, wanted }))
+    .toSorted((a, b) => b.replicas - a.replicas);
+  return {
+    discards: [...new Map(discarded.map((each) => [`${each.kind} ${each.name}`, each])).values()],
+    missing_replicas: [...new Map(gaps.map((gap) => [gap.queue, gap])).values()],
+  };
 }

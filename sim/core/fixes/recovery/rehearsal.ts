@@ -2,26 +2,30 @@
 import { SECOND_US } from '../../../model/time.ts';
 import { LONG_WAIT_US } from '../../analysis/facts/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { formatTime } from '../../scenario/units.ts';
+import { completeTimes } from '../../engine/run/rehearsal/stages.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { RehearsalOutcome, RehearsalStage } from '../../scenario/rehearsal.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { isOriginator, isPublisher } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
-import { createEdit } from '../edits/edit.ts';
-import type { Steps, Trial, Trials } from '../trials/trials.ts';
+import type { Steps, Trials } from '../trials/trials.ts';
 import { ClientCopies } from './client-copies.ts';
-import { type EndState, listForgottenNodes } from './end-state.ts';
-import type { RecoveryMove } from './move.ts';
-import { UNSET } from '../../scenario/settings/setting.ts';
+import { type EndState, listForgottenNodes, listNodesApart } from './end-state.ts';
+import { measureLosses, type PlanLosses } from './losses.ts';
+import { addStep, identifyMoves, listPlanSteps, type RecoveryMove, SUCCEEDED } from './move.ts';
 
-export interface PlanRun extends EndState {
+interface PacedPlan extends RehearsalOutcome {
   readonly moves: readonly RecoveryMove[];
   /** The number of the pauses between its acts. Timing 0 has none. */
   readonly timing: number;
-  readonly trial: Trial;
-  /** The messages that are lost or dropped, beyond those of the run as written. */
-  readonly lost: number;
-  /** The queues that they were in. */
-  readonly losingQueues: readonly string[];
+  /** `typed`: the last step was never done. `abandoned`: an earlier one was not, or the last one is incomplete. */
+  readonly progress: 'done' | 'typed' | 'abandoned';
+}
+
+export interface PlanRun extends EndState, PacedPlan, PlanLosses {
+  /** What adds its acts to the scenario, at the times at which they were taken. */
+  readonly changes: readonly Change[];
   /** What keeps it from being a recovery, as keys to compare. Empty if nothing does. */
   readonly problems: readonly string[];
   readonly hasFailedStep: boolean;
@@ -32,48 +36,123 @@ type Probes = ClientCopies['probed'];
 const PAUSE_MAX_MS = 15_000;
 /** Near the golden section of the longest pause, so that its multiples spread evenly. */
 const PAUSE_STRIDE_MS = 9_271;
+/** Before the probes start, and before the last look. By then, a client that still fails counts as stalled. */
+const CLOSING_PAUSES_US = [0, LONG_WAIT_US];
+
+/** Repeats the run as written, for its inventory. Null if that is beyond the budget. */
+export function* prepareRehearsals(trials: Trials): Steps<Rehearsals | null> {
+  const scenario = { ...trials.scenario, seed: trials.own.seed, rehearsal: [] };
+  const outcome = trials.countRunsLeft() > 0 ? (yield* trials.run(scenario))?.rehearsal : undefined;
+  return outcome === undefined ? null : new Rehearsals(trials, outcome);
+}
 
 export class Rehearsals {
   /** The run as written. */
   readonly start: PlanRun;
   private readonly clients: ClientCopies;
+  /** Every run so far, by its timing and its moves. */
+  readonly made = new Map<string, PlanRun | null>();
 
-  constructor(readonly trials: Trials) {
-    this.clients = new ClientCopies(trials.scenario, trials.baseline.run.result);
-    this.start = this.measure([], 0, trials.baseline, new Map());
+  constructor(
+    readonly trials: Trials,
+    private readonly written: RehearsalOutcome,
+  ) {
+    const { scenario, run } = trials.baseline;
+    this.clients = new ClientCopies(scenario, run.result);
+    this.start = this.measure(
+      { ...written, moves: [], timing: 0, progress: 'done' },
+      scenario,
+      run.result,
+      new Map(),
+    );
   }
 
-  /** Null if the run is not valid, does not end, or is beyond the budget. */
-  *run(moves: readonly RecoveryMove[], timing: number, probes = this.clients.probed): Steps<PlanRun | null> {
-    const changes = this.schedule(moves, timing, probes);
-    const trial = yield* this.trials.test([createEdit({ label: '', instruction: '', changes })]);
-    return trial && this.measure(moves, timing, trial, probes);
+  /** Takes each step once the one before is done. Null if the run is not valid, does not end, or is beyond the budget. */
+  *run(moves: readonly RecoveryMove[], timing: number): Steps<PlanRun | null> {
+    const key = timing + identifyMoves(moves);
+    if (!this.made.has(key)) this.made.set(key, yield* this.pace(moves, timing));
+    const run = this.made.get(key) ?? null;
+    return run && { ...run, moves };
   }
 
-  /** The same run with only the user's messages, so that its totals match those of the run as written. */
-  *omitProbeMessages({ moves, timing }: PlanRun): Steps<PlanRun | null> {
-    const probes = [...this.clients.probed].filter(([, workload]) => !isOriginator(workload));
-    return yield* this.run(moves, timing, new Map(probes));
+  private *pace(moves: readonly RecoveryMove[], timing: number): Steps<PlanRun | null> {
+    const { trials, clients } = this;
+    const rehearsal = this.listStages(moves, timing);
+    const changes = this.schedule(
+      moves,
+      rehearsal.map(({ writtenUs }) => writtenUs),
+      clients.probed,
+    );
+    const changed = trials.countRunsLeft() > 0 ? trials.apply(changes) : null;
+    if (changed === null) return null;
+    const scenario = { ...changed, seed: trials.own.seed, rehearsal };
+    const run = yield* trials.run(scenario);
+    if (run?.rehearsal === undefined || run.result.verdict === 'unknown') return null;
+    const { inventory, timesUs } = run.rehearsal;
+    const stagesLeft = rehearsal.length - timesUs.length;
+    const unfinished = stagesLeft === CLOSING_PAUSES_US.length ? 'typed' : 'abandoned';
+    const progress = stagesLeft === 0 ? 'done' : unfinished;
+    const plan = { moves, timing, inventory, progress, timesUs: completeTimes(scenario, timesUs) } as const;
+    return this.measure(plan, scenario, run.result, clients.probed);
   }
 
-  private schedule(moves: readonly RecoveryMove[], timing: number, probes: Probes): readonly Change[] {
-    const changes: Change[] = this.trials.scenario.settlesUntilQuiet
-      ? []
-      : [{ path: 'settle', value: UNSET }];
-    let atUs = (Math.floor(this.start.result.duration) + 1) * SECOND_US;
-    for (const [nth, act] of moves.flatMap(({ acts }) => acts).entries()) {
-      atUs += ((timing * (nth + 1) * PAUSE_STRIDE_MS) % PAUSE_MAX_MS) * 1_000;
-      changes.push(...act.toChanges(atUs));
-      atUs += act.seconds * SECOND_US;
-    }
-    // The last look of the operator keeps the run going until a client that still fails counts as stalled.
-    const look = { at: formatTime(atUs + LONG_WAIT_US), rabbitmqctl: 'cluster_status' };
-    return [...changes, ...this.clients.addProbes(atUs, probes), { path: 'chaos.+', value: look }];
+  /**
+   * The same acts at the same times, as a scenario that users can run. Figures are quoted from it, because by default
+   * it only has the user's messages.
+   */
+  *replay(plan: PlanRun, { hasProbeMessages = false } = {}): Steps<PlanRun | null> {
+    const { trials, clients } = this;
+    const probes = new Map([...clients.probed].filter(([, each]) => hasProbeMessages || !isOriginator(each)));
+    const scenario = trials.apply(this.schedule(plan.moves, plan.timesUs, probes));
+    const run = scenario && (yield* trials.run({ ...scenario, seed: trials.own.seed }));
+    return run === null || run.result.verdict === 'unknown'
+      ? null
+      : this.measure(plan, scenario!, run.result, probes);
   }
 
-  private measure(moves: readonly RecoveryMove[], timing: number, trial: Trial, probes: Probes): PlanRun {
-    const { clients, trials } = this;
-    const [before, result] = [trials.baseline.run.result, trial.run.result];
+  private listStages(moves: readonly RecoveryMove[], timing: number): readonly RehearsalStage[] {
+    const ofActs = listPlanSteps(moves)
+      .flatMap(({ acts, doneWhen }) =>
+        acts.map((act) => ({ ...act, doneWhen: act === acts.at(-1) ? doneWhen : SUCCEEDED })),
+      )
+      .map(({ isChained, isInBackground = false, doneWhen }, nth) => ({
+        pauseUs: isChained ? 0 : ((timing * (nth + 1) * PAUSE_STRIDE_MS) % PAUSE_MAX_MS) * 1_000,
+        isInBackground,
+        doneWhen,
+      }));
+    const closing = CLOSING_PAUSES_US.map((pauseUs) => ({
+      pauseUs,
+      isInBackground: true,
+      doneWhen: SUCCEEDED,
+    }));
+    const firstSecond = Math.floor(this.start.result.duration) + 1;
+    return [...ofActs, ...closing].map((stage, nth) => ({
+      ...stage,
+      writtenUs: (firstSecond + nth) * SECOND_US,
+    }));
+  }
+
+  private schedule(
+    moves: readonly RecoveryMove[],
+    timesUs: readonly number[],
+    probes: Probes,
+  ): readonly Change[] {
+    if (timesUs.length === 0) return [];
+    const acts = [
+      ...listPlanSteps(moves).flatMap((move) => move.acts),
+      { toChanges: (atUs: number) => this.clients.addProbes(atUs, probes) },
+      addStep({ rabbitmqctl: 'cluster_status' }),
+    ];
+    return [
+      ...(this.trials.scenario.settlesUntilQuiet ? [] : [{ path: 'settle', value: UNSET }]),
+      ...acts.flatMap((act, nth) => act.toChanges(timesUs[nth]!, timesUs[nth + 1] ?? Infinity)),
+    ];
+  }
+
+  private measure(plan: PacedPlan, scenario: Scenario, result: RunResult, probes: Probes): PlanRun {
+    const { clients, trials, written } = this;
+    const { moves, inventory, timesUs } = plan;
+    const before = trials.baseline.run.result;
     const { scorecard, work, steps = [] } = result;
     const restarted = moves.flatMap(({ restartedClients = [] }) => restartedClients);
     // A client that the scenario has stopped stays as it ended. Its probe is the restarted instance.
@@ -91,26 +170,18 @@ export class Rehearsals {
         result.clients?.[name] === 'not_recovered' ||
         (isPublisher(workload) && (count(name, 'published') === 0 || countLost(name) > 0)),
     );
-    const goneBefore = countGone(before, clients);
-    const losses = [...countGone(result, clients)]
-      .map(([queue, jobs]) => ({ queue, jobs: jobs - (goneBefore.get(queue) ?? 0) }))
-      .filter(({ jobs }) => jobs > 0);
+    const losses = measureLosses({ ...written, result: before }, { inventory, result }, clients);
+    const state = { ...plan, ...losses, scenario, result, clients, stalledClients };
     const waiting = work.groups.filter(({ reason }) => reason === 'stalled' || reason === 'unreachable');
     const hasOtherOutage = scorecard.outage.end === 'never' && scorecard.not_recovered + waiting.length === 0;
     return {
-      scenario: trial.scenario,
-      result,
-      clients,
-      stalledClients,
-      moves,
-      timing,
-      trial,
-      lost: losses.reduce((sum, { jobs }) => sum + jobs, 0),
-      losingQueues: losses.flatMap(({ queue }) => queue || []),
+      ...state,
+      changes: this.schedule(moves, timesUs, probes),
       problems: [
         ...scorecard.ends,
         ...(scorecard.absentNodes ?? []).map((node) => `absent ${node}`),
         ...listForgottenNodes(result).map((node) => `forgotten ${node}`),
+        ...listNodesApart(state).map((node) => `apart ${node}`),
         ...stalledClients.map((name) => `client ${name}`),
         ...failedProbes.map(([name]) => `probe ${name}`),
         ...new Set(waiting.map(({ queue }) => `stuck ${queue}`)),
@@ -122,18 +193,4 @@ export class Rehearsals {
       ),
     };
   }
-}
-
-/**
- * By queue, because the scorecard does not count a message again that another queue has already lost. What handlers
- * turn down is not the doing of a plan.
- */
-function countGone({ work }: RunResult, { probed }: ClientCopies): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const { state, reason, queue, jobs, publishers } of work.groups) {
-    const isOfProbes = publishers.length > 0 && publishers.every((name) => probed.has(name));
-    if (state === 'gone' && reason !== 'rejected' && reason !== 'discarded' && !isOfProbes)
-      counts.set(queue, (counts.get(queue) ?? 0) + jobs);
-  }
-  return counts;
 }

@@ -1,24 +1,24 @@
 /**
  * Chooses a plan by running it. Each run shows what is still wrong, and the catalog offers the next moves for that.
- * Of the plans that recover with every timing, the one that loses the least wins, and then the simplest.
+ * Of the plans that recover with every timing, the one that keeps the most wins, and then the simplest.
  */
 import type { Steps } from '../trials/trials.ts';
-import { formatMoves, listPrerequisites, listRecoveryOffers } from './catalog.ts';
-import type { RecoveryMove, RecoveryOffer } from './move.ts';
+import { listPrerequisites, listRecoveryOffers } from './catalog.ts';
+import { identifyMoves, type RecoveryMove, type RecoveryOffer } from './move.ts';
 import { reverseCommands } from './moves/faults.ts';
+import { restoreReplicas } from './moves/replicas.ts';
 import { listRescues } from './moves/rescues.ts';
 import type { PlanRun, Rehearsals } from './rehearsal.ts';
 
 export const TIMINGS = 4;
 const PLANS_MAX = 40;
-const MOVES_MAX = 8;
+const MOVES_MAX = 12;
 
 export interface FoundRecovery {
   /** The run of the plan that lost the most. */
   readonly worst: PlanRun;
-  /** The smallest loss of its runs. If that differs, the loss depends on the timing, and no run bounds it. */
-  readonly leastLost: number;
-  readonly timings: number;
+  /** One for each timing. */
+  readonly runs: readonly PlanRun[];
   /** The runs after each of its stages, beginning with the run as written. */
   readonly path: readonly PlanRun[];
 }
@@ -26,7 +26,14 @@ export interface FoundRecovery {
 export interface TemptingMistake {
   readonly temptation: string;
   readonly run: PlanRun;
+  readonly cost: 'messages' | 'definitions' | 'partition';
 }
+
+const MISTAKES = new Map<TemptingMistake['cost'], (run: PlanRun, plan: PlanRun, before: PlanRun) => boolean>([
+  ['messages', (run, plan) => run.lost > plan.lost && run.losingQueues.length > 0],
+  ['definitions', (run, plan) => run.discarded.length > plan.discarded.length],
+  ['partition', (run, _, before) => [before, run].every(({ problems }) => problems.includes('partitioned'))],
+]);
 
 export class RecoverySearch {
   /** The number of plans that were run. */
@@ -47,20 +54,21 @@ export class RecoverySearch {
     return this.best;
   }
 
-  /** The first tempting move on the way that loses more, or else a restart that leaves the partition. */
-  *findMistake({ worst, path }: FoundRecovery): Steps<TemptingMistake | null> {
-    let futile: TemptingMistake | null = null;
-    for (const state of path)
-      for (const { moves, temptation } of listRecoveryOffers(state)) {
-        const plan = [...state.moves, ...moves];
-        if (temptation === undefined || formatMoves(worst.moves).startsWith(formatMoves(plan))) continue;
-        const run = yield* this.rehearsals.run(plan, 0);
-        if (run === null) continue;
-        if (run.lost > worst.lost && run.losingQueues.length > 0) return { temptation, run };
-        if ([state, run].every(({ problems }) => problems.includes('partitioned')))
-          futile ??= { temptation, run };
-      }
-    return futile;
+  /** The tempting move on the way that costs the most. Its commands must have finished, and its run settled. */
+  *findMistake({ path }: FoundRecovery, plan: PlanRun): Steps<TemptingMistake | null> {
+    for (const [cost, applies] of MISTAKES)
+      for (const state of path)
+        for (const { moves, temptation } of listRecoveryOffers(state)) {
+          const tempting = [...state.moves, ...moves];
+          if (temptation === undefined || identifyMoves(plan.moves).startsWith(identifyMoves(tempting)))
+            continue;
+          const isProof = (run: PlanRun | null): run is PlanRun =>
+            run !== null && run.progress !== 'abandoned' && !run.hasFailedStep && applies(run, plan, state);
+          const paced = yield* this.rehearsals.run(tempting, 0);
+          const run = isProof(paced) ? yield* this.rehearsals.replay(paced) : null;
+          if (isProof(run) && !run.result.unsettled) return { temptation, run, cost };
+        }
+    return null;
   }
 
   private *extend(path: readonly PlanRun[]): Steps<void> {
@@ -71,11 +79,21 @@ export class RecoverySearch {
     const open: PlanRun[] = [];
     for (const offer of listRecoveryOffers(state))
       for (const run of yield* this.tryOffer(state, offer)) {
-        const failure = hasRecovered(run) ? yield* this.confirm(run, path) : run;
-        if (failure !== null && !failure.hasFailedStep) open.push(failure);
+        const failure = hasRecovered(run) ? yield* this.confirm(yield* this.addReplicas(run), path) : run;
+        if (failure !== null && isDone(failure)) open.push(failure);
       }
     for (const run of open.toSorted((a, b) => a.lost - b.lost || a.problems.length - b.problems.length))
       yield* this.extend([...path, run]);
+  }
+
+  private *addReplicas(recovered: PlanRun): Steps<PlanRun> {
+    let best = recovered;
+    if (!this.mayWin({ ...recovered, replicaGaps: [] })) return best;
+    for (const { moves } of restoreReplicas(recovered)) {
+      const run = yield* this.rehearsals.run([...best.moves, ...moves], best.timing);
+      if (run !== null && hasRecovered(run) && isBetter(run, best)) best = run;
+    }
+    return best;
   }
 
   /** A later move can make an earlier one needless. The moves of one offer stay together, with their rescue. */
@@ -104,8 +122,8 @@ export class RecoverySearch {
       ...(bare === null ? [] : rescue((queue) => bare.losingQueues.includes(queue))),
       ...ofAll,
     ];
-    for (const first of new Map(rescues.map((each) => [formatMoves(each), each])).values()) {
-      if (runs.some(({ lost, hasFailedStep }) => lost <= state.lost && !hasFailedStep)) break;
+    for (const first of new Map(rescues.map((each) => [identifyMoves(each), each])).values()) {
+      if (runs.some((run) => run.lost <= state.lost && (run === bare || isDone(run)))) break;
       const run = yield* this.tryMoves(state, [...first, ...moves]);
       if (run !== null) runs.push(run);
     }
@@ -116,7 +134,12 @@ export class RecoverySearch {
     const moves = [...state.moves, ...added];
     // What only probes have lost, for want of a route, a further move can still save.
     const lost = state.losingQueues.length === 0 ? 0 : state.lost;
-    if (this.tried >= PLANS_MAX || moves.length > MOVES_MAX || !this.mayWin({ moves, lost })) return null;
+    if (
+      this.tried >= PLANS_MAX ||
+      moves.length > MOVES_MAX ||
+      !this.mayWin({ moves, lost, discarded: state.discarded, replicaGaps: [] })
+    )
+      return null;
     const run = yield* this.rehearsals.run(moves, state.timing);
     if (run !== null) this.tried += 1;
     return run;
@@ -128,31 +151,42 @@ export class RecoverySearch {
 
   /** Adopts the plan if it wins with every timing that the budget allows. Returns the run in which it fails. */
   private *confirm(first: PlanRun, path: readonly PlanRun[]): Steps<PlanRun | null> {
-    let [worst, leastLost, timings] = [first, first.lost, 1];
+    const runs = [first];
+    let worst = first;
     for (let timing = 0; timing < TIMINGS && this.mayWin(worst); timing += 1) {
       if (timing === first.timing || this.rehearsals.trials.countRunsLeft() === 0) continue;
       const run = yield* this.rehearsals.run(first.moves, timing);
       if (run === null || !hasRecovered(run)) return run;
-      if (run.lost > worst.lost) worst = run;
-      leastLost = Math.min(leastLost, run.lost);
-      timings += 1;
+      if (isBetter(worst, run)) worst = run;
+      runs.push(run);
     }
-    if (this.mayWin(worst)) this.best = { worst, leastLost, timings, path };
+    if (this.mayWin(worst)) this.best = { worst, runs, path };
     return null;
   }
 }
 
-export function hasRecovered({ problems, hasFailedStep }: PlanRun): boolean {
-  return problems.length === 0 && !hasFailedStep;
+function isDone({ progress, hasFailedStep }: PlanRun): boolean {
+  return progress === 'done' && !hasFailedStep;
 }
 
-type RankedPlan = Pick<PlanRun, 'moves' | 'lost'>;
+export function hasRecovered(run: PlanRun): boolean {
+  return run.problems.length === 0 && isDone(run);
+}
+
+type RankedPlan = Pick<PlanRun, 'moves' | 'lost' | 'discarded' | 'replicaGaps'>;
+
+/** The most important first. An export has the definitions, but nothing has the messages. */
+const COSTS: readonly ((plan: RankedPlan) => number)[] = [
+  ({ lost }) => lost,
+  ({ discarded }) => discarded.length,
+  ({ moves }) => Number(moves.some((move) => move.isIrreversible)),
+  ({ replicaGaps }) => replicaGaps.reduce((sum, { wanted, replicas }) => sum + wanted - replicas, 0),
+  ({ moves }) => moves.filter((move) => move.isIrreversible).length,
+  ({ moves }) => moves.flatMap(({ acts }) => acts).filter(({ isChained }) => !isChained).length,
+];
 
 function isBetter(a: RankedPlan, b: RankedPlan): boolean {
-  const countIrreversible = ({ moves }: RankedPlan): number =>
-    moves.filter((move) => move.isIrreversible).length;
-  const countActs = ({ moves }: RankedPlan): number => moves.flatMap(({ acts }) => acts).length;
-  return (a.lost - b.lost || countIrreversible(a) - countIrreversible(b) || countActs(a) - countActs(b)) < 0;
+  return (COSTS.map((cost) => cost(a) - cost(b)).find((difference) => difference !== 0) ?? 0) < 0;
 }
 
 /** Equal for runs between which a move has made no difference. The run as written has no probes to compare. */
@@ -160,8 +194,6 @@ function identifyState(run: PlanRun): string {
   const { nodes, members, queues } = run.result;
   const problems = run.problems.filter((problem) => !problem.startsWith('probe '));
   const states = Object.entries(queues).map(([name, { state }]) => `${name} ${state}`);
-  // Results do not show exchanges and bindings.
-  const hasDeclared = run.moves.some(({ name }) => name === 'declare');
   return JSON.stringify([
     problems,
     nodes,
@@ -169,6 +201,6 @@ function identifyState(run: PlanRun): string {
     states.toSorted(),
     listPrerequisites(run).length,
     reverseCommands(run).length,
-    hasDeclared,
+    run.inventory.definitions.length,
   ]);
 }

@@ -12,6 +12,7 @@ import type { Rounds } from '../../experiments/rounds.ts';
 import { hashText } from '../../../model/kernel/digest.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import type { RehearsalOutcome } from '../../scenario/rehearsal.ts';
 import { countPlannedMessages } from '../../scenario/queries/planned-size.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
 import {
@@ -30,11 +31,20 @@ export interface TriedRun {
   readonly causes: readonly DescribedCause[];
   readonly impacts: readonly Impact[];
   readonly events: number;
+  readonly rehearsal?: RehearsalOutcome;
 }
 
 /** Lets go of the rest of a run, such as its history. */
 export function toTriedRun(run: TriedRun | null): TriedRun | null {
-  return run && { result: run.result, causes: run.causes, impacts: run.impacts, events: run.events };
+  return (
+    run && {
+      result: run.result,
+      causes: run.causes,
+      impacts: run.impacts,
+      events: run.events,
+      ...(run.rehearsal && { rehearsal: run.rehearsal }),
+    }
+  );
 }
 
 export interface ScenarioRunner {

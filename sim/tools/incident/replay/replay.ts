@@ -254,7 +254,19 @@ export function suitsRealCluster(
 ): boolean {
   return (
     !steps.some((step) => step.is_irreversible) &&
-    steps.some(({ move }) => !['wait', 'restart_client', 'declare', 'add_replica'].includes(move))
+    steps.some(
+      ({ move }) =>
+        ![
+          'wait',
+          'restart_client',
+          'declare',
+          'add_replica',
+          'add_member',
+          'grow',
+          'sync_queue',
+          'export_definitions',
+        ].includes(move),
+    )
   );
 }
 

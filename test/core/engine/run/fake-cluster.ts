@@ -217,6 +217,8 @@ function fakeNode(
     faults: faults as SimulatedTargetNode,
     commands: () => commands,
     leadsMetadata: false,
+    hasMetadataMember: false,
+    openHoldings: () => null,
     leaders: () => new Map(),
     streams: () => new Map(),
     isHeldUp: false,

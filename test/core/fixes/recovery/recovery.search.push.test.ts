@@ -6,15 +6,19 @@ import { applyAdvice } from '../../../../sim/core/features/run/apply-advice.ts';
 import { offerFixedRun } from '../../../../sim/core/features/run/fixed-run.ts';
 import { replaceResult } from '../../../../sim/core/features/run/known-answers.ts';
 import { createReader } from '../../../../sim/core/fixes/edits/reread.ts';
-import { forceBoot, killHungNodes } from '../../../../sim/core/fixes/recovery/moves/nodes.ts';
+import { forceBoot, rejoinNode } from '../../../../sim/core/fixes/recovery/moves/membership.ts';
+import { killHungNodes, startHosts } from '../../../../sim/core/fixes/recovery/moves/nodes.ts';
 import { listRescues } from '../../../../sim/core/fixes/recovery/moves/rescues.ts';
-import type { RecoveryMove } from '../../../../sim/core/fixes/recovery/move.ts';
-import { type PlanRun, Rehearsals } from '../../../../sim/core/fixes/recovery/rehearsal.ts';
-import { Trials } from '../../../../sim/core/fixes/trials/trials.ts';
+import { identifyMoves, type RecoveryMove } from '../../../../sim/core/fixes/recovery/move.ts';
+import type { PlanRun } from '../../../../sim/core/fixes/recovery/rehearsal.ts';
 import { shortenTexts } from '../../../../reports/data/short-names.ts';
 import { searchWithRecovery } from '../../../../sim/core/fixes/remedies.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../sim/core/scenario/model.ts';
+import { auditPlan, plantDefinitions } from '../../../../bench/recovery-oracle.ts';
+import { planRecovery } from '../../../../sim/core/fixes/recovery/recover.ts';
+import { Trials } from '../../../../sim/core/fixes/trials/trials.ts';
+import { openRehearsals, performTrials } from './rehearse.ts';
 
 const read = (text: string, version = '3.13') =>
   loadText('a.yaml', `name: a\nrabbitmq: "${version}"\nnet_ticktime: 8s\n${text}`)[0]!;
@@ -44,6 +48,9 @@ function recover(text: string, version?: string) {
 }
 
 const listMoves = ({ steps }: RecoveryPlan) => steps.map(({ move }) => move);
+const listCommands = ({ steps }: RecoveryPlan) =>
+  steps.flatMap(({ commands }) => commands.map(({ text }) => text));
+const RESTART = ['export_definitions', 'restart'];
 const publish = (name: string, via: string, more = 'stop: 40s') =>
   `{ name: ${name}, publish: { routing_key: q, via: [${via}], rate: 1/s, confirms: true, ${more} } }`;
 const consume = (via: string, more = '') => `{ name: depot, consume: { queue: q, via: [${via}], ${more} } }`;
@@ -56,7 +63,7 @@ chaos: [{ at: 4s, partition: [n1], for: 26s }]`;
 test('a side is emptied before its restart, after a run that stays the same', async () => {
   const { scenario, run, plan } = recover(split(publish('shop', 'n1, n2'), consume('n2')));
   const { duration, scorecard, work } = run.result;
-  expect(listMoves(plan)).toEqual(['consume', 'restart']);
+  expect(listMoves(plan)).toEqual(['consume', ...RESTART]);
   expect(plan).toMatchObject({ lost: 0, timings: 4, avoid: { lost: scorecard.stuck } });
   expect(simulate(applyAdvice(scenario, plan.avoid!.set)).result.scorecard.lost).toBe(scorecard.stuck);
 
@@ -83,7 +90,7 @@ test('a side is emptied before its restart, after a run that stays the same', as
 
 test('publishers that go on are moved away, and messages without a consumer are shovelled', () => {
   const { scenario, plan } = recover(split(publish('shop', 'n1, n2', ''), publish('till', 'n3', '')));
-  expect(listMoves(plan)).toEqual(['move_publishers', 'shovel', 'restart']);
+  expect(listMoves(plan)).toEqual(['move_publishers', 'shovel', ...RESTART]);
   expect(plan.lost).toBe(0);
   expect(plan.outcome).toContain('while publishing went on');
   const { result, clientLanes } = simulate(applyAdvice(scenario, plan.set), { forReport: true }).report!('');
@@ -93,11 +100,11 @@ test('publishers that go on are moved away, and messages without a consumer are 
 
 test('with assumed traffic, even an empty side is rescued, and loss stays unknown', () => {
   const text = split(publish('shop', 'n2'), consume('n2'));
-  expect(listMoves(recover(text).plan)).toEqual(['restart']);
+  expect(listMoves(recover(text).plan)).toEqual(RESTART);
   const { plan } = recover(`assumed: [the clients]\n${text}`);
-  expect(listMoves(plan)).toEqual(['move_publishers', 'shovel', 'consume_rest', 'restart']);
+  expect(listMoves(plan)).toEqual(['move_publishers', 'shovel', 'consume_rest', ...RESTART]);
   expect(plan.lost).toBeNull();
-  expect(plan.outcome).not.toContain('nothing');
+  expect(plan.outcome).not.toContain('no message');
 });
 
 test('with assumed traffic, a side that leads no queue of the scenario is rescued too', () => {
@@ -105,7 +112,7 @@ test('with assumed traffic, a side that leads no queue of the scenario is rescue
   const { plan } = recover(
     `assumed: [the clients]\n${text.replace(MIRRORED, 'queues: [{ name: q, declare_on: n2 }]')}`,
   );
-  expect(listMoves(plan)).toEqual(['move_publishers', 'consume_rest', 'restart']);
+  expect(listMoves(plan)).toEqual(['move_publishers', 'consume_rest', ...RESTART]);
 });
 
 test('a message that one queue has lost is still rescued from another', () => {
@@ -135,7 +142,7 @@ test.each([
   [['resume'], single('freeze: n1')],
   [['resume_client'], single('freeze_client: depot', 'heartbeat: 0s')],
   [
-    ['restart'],
+    RESTART,
     `nodes: [n1, n2]\nqueues: [{ name: q, type: quorum, declare_on: n1 }]
 workloads: [${publish('shop', 'n2')}]\nchaos: [{ at: 3s, stop_member: { queue: q, on: n1 } }]`,
   ],
@@ -156,11 +163,16 @@ chaos: [{ at: 2s, kill_client: depot }, { at: 4s, partition: [n1], for: 26s }]\n
 });
 
 test('a node that was reset joins again, which cannot be undone', () => {
-  const { plan } = recover(`nodes: [n1, n2, n3]
+  const { scenario, plan } = recover(`nodes: [n1, n2, n3]
 queues: [{ name: q, type: quorum, declare_on: n2 }]
 workloads: [${publish('shop', 'n2')}, ${consume('n1')}]
 chaos: [{ at: 3s, rabbitmqctl: stop_app }, { at: 10s, rabbitmqctl: reset }, { at: 18s, rabbitmqctl: start_app }]`);
-  expect(plan.steps).toMatchObject([{ move: 'join_cluster', is_irreversible: true }, { move: 'grow' }]);
+  expect(plan.steps).toMatchObject([
+    { move: 'export_definitions' },
+    { move: 'copy_data_directory' },
+    { move: 'join_cluster', is_irreversible: true },
+  ]);
+  expect(simulate(applyAdvice(scenario, plan.set)).result.queues['q']).toHaveProperty('online.length', 3);
 });
 
 test('the last Khepri node with data boots alone, and its peer joins it again', () => {
@@ -168,7 +180,13 @@ test('the last Khepri node with data boots alone, and its peer joins it again', 
     'nodes: [n1, n2]\nchaos: [{ at: 3s, wipe_disk: n2 }, { at: 9s, kill: n1 }]',
     '4.2',
   );
-  expect(listMoves(plan)).toEqual(['force_standalone', 'empty_data_directory', 'join_cluster']);
+  expect(listMoves(plan)).toEqual([
+    'copy_data_directory',
+    'start',
+    'force_standalone',
+    'empty_data_directory',
+    'join_cluster',
+  ]);
 });
 
 test('a cluster is not whole while it has forgotten a running node', () => {
@@ -198,15 +216,10 @@ test('the copy of a client has no password', () => {
 
 /** The results before and after moves that a simpler plan usually beats. */
 function rehearse(text: string, choose: (state: PlanRun) => readonly RecoveryMove[]) {
-  const scenario = read(text);
-  const rehearsals = new Rehearsals(
-    new Trials(scenario, simulate(scenario), createReader(scenario), null, 1),
-  );
-  const steps = rehearsals.run(choose(rehearsals.start), 1);
-  let step = steps.next();
-  while (step.done !== true) step = steps.next(step.value.scenarios.map((each) => simulate(each)));
-  expect(step.value!.hasFailedStep).toBe(false);
-  return [rehearsals.start.result, step.value!.result];
+  const rehearsals = openRehearsals(read(text));
+  const run = performTrials(rehearsals.run(choose(rehearsals.start), 1))!;
+  expect(run).toMatchObject({ hasFailedStep: false, progress: 'done' });
+  return [rehearsals.start.result, run.result];
 }
 
 test.each([
@@ -239,4 +252,162 @@ chaos: [{ at: 10s, rabbitmqctl: stop_app, on: n1 }]`);
   const [, least, most] = /loses (\d+) to (\d+) .* another timing may lose more/.exec(plan.outcome) ?? [];
   expect(Number(most)).toBe(plan.lost);
   expect(Number(least)).toBeLessThan(Number(most));
+});
+
+const reset = (node: string) =>
+  ['stop_app', 'reset', 'start_app']
+    .map((command, nth) => `{ at: ${3 + 8 * nth}s, rabbitmqctl: ${command}, on: ${node} }`)
+    .join();
+
+test.each([
+  ['3.13', 'n1', reset('n1')],
+  ['4.2', 'n2', reset('n2')],
+  ['3.13', 'n2', '{ at: 3s, wipe_disk: n2 }, { at: 9s, start: n2 }'],
+])(
+  'on %s, only the emptied %s is erased, even if the scenario gives its peer nothing',
+  (version, node, chaos) => {
+    const { start } = openRehearsals(
+      read(
+        `nodes: [n1, n2]\nchaos: [${chaos}, { at: 40s, rabbitmqctl: add_vhost new, on: ${node} }]`,
+        version,
+      ),
+    );
+    expect(new Set(rejoinNode(start).flatMap(({ endangers }) => endangers))).toEqual(new Set([node]));
+  },
+);
+
+test('the side with definitions of its own is kept', () => {
+  const { plan } = recover(`nodes: [n1, n2, n3]
+chaos: [{ at: 4s, partition: [n1], for: 26s }, { at: 40s, rabbitmqctl: add_vhost new, on: n1 }]`);
+  expect(plan.discards).toEqual([]);
+  expect(plan.steps[0]!.commands.map(({ node }) => node)).toEqual(['n2', 'n2', 'n3', 'n3']);
+  expect(plan.avoid!.sentence).toContain('virtual host "new"');
+});
+
+test.each([false, true])(
+  'every kind of definition that is discarded is named (its node is down: %s)',
+  (isDown) => {
+    const written = read(split());
+    const scenario = plantDefinitions(written, simulate(written).result, isDown);
+    const run = simulate(scenario);
+    const trials = new Trials(scenario, run, createReader(scenario));
+    const plan = performTrials(planRecovery(trials, () => '', false)).repair!.first_step;
+    expect(auditPlan(scenario, run.result, plan)).toMatchObject({ unsaid: [], kept: [] });
+    expect(new Set(plan.discards!.map(({ kind }) => kind)).size).toBe(8);
+    expect(auditPlan(scenario, run.result, { ...plan, discards: [], lost: 0 }).unsaid).toHaveLength(9);
+  },
+);
+
+test('what was deleted while a node was down is not the loss of a plan', () => {
+  const { plan } =
+    recover(`nodes: [n1, n2]\nvhosts: [{ name: old }]\nqueues: [{ name: q, declare_on: n1, backlog: 1 }]
+chaos: [{ at: 3s, kill: n1 }, { at: 9s, rabbitmqctl: delete_vhost old, on: n2 }]`);
+  expect(plan).toMatchObject({ steps: [{ move: 'start' }], discards: [] });
+});
+
+test('queues and streams get their replicas back', () => {
+  const { scenario, plan } = recover(`nodes: [n1, n2, n3]
+queues: [{ name: q, type: quorum }, { name: s, type: stream }]
+workloads: [${consume('n3')}]\nchaos: [{ at: 3s, wipe_disk: n3 }, { at: 9s, start: n3 }]`);
+  const { queues } = simulate(applyAdvice(scenario, plan.set)).result;
+  expect(Object.values(queues).map((queue) => 'online' in queue && queue.online.length)).toEqual([3, 3]);
+  expect(plan.missing_replicas).toEqual([]);
+});
+
+const TWO_ERASED = `nodes: [n1, n2, n3]\nqueues: [{ name: q, type: quorum, declare_on: n1, backlog: 7 }]
+chaos:\n- { at: 3s, wipe_disk: [n2, n3] }\n- { at: 9s, start: [n2, n3] }`;
+
+test('the last replica keeps its messages when two emptied nodes join it', () => {
+  const { scenario, plan } = recover(TWO_ERASED);
+  const { scorecard, queues } = simulate(applyAdvice(scenario, plan.set)).result;
+  expect(scorecard).toMatchObject({ lost: 0, stuck: 0, ends: [] });
+  expect(queues['q']).toHaveProperty('online.length', 3);
+});
+
+test('a queue of the same name on an emptied node does not reach stranded messages', () => {
+  const declare = '{ queue.declare: { queue: q, durable: true, arguments: { x-queue-type: quorum } } }';
+  const { result } = simulate(read(`${TWO_ERASED}\n- { at: 50s, amqp: ${declare}, via: n2 }`));
+  expect(result.scorecard).toMatchObject({ lost: 0, stuck: 7 });
+});
+
+test('a step lasts until it is done', () => {
+  const [fast, slow] = ['1ms', '5s'].map((time) => {
+    const rehearsals = openRehearsals(
+      read(split(publish('shop', 'n1'), consume('n2', `processing_time: ${time}`))),
+    );
+    const [moves] = listRescues(rehearsals.start, { endangers: ['n1'] }, () => true, false);
+    const { timesUs, progress } = performTrials(rehearsals.run(moves!, 0))!;
+    expect(progress).toBe('done');
+    return (timesUs[1]! - timesUs[0]!) / 1_000_000;
+  });
+  expect(fast).toBeLessThan(10);
+  expect(slow).toBeGreaterThan(150);
+});
+
+test('a step that is never done ends the rehearsal, and wording does not identify a plan', () => {
+  const rehearsals = openRehearsals(read('nodes: [n1, n2]\nchaos: [{ at: 3s, kill: n1 }]'));
+  const start = startHosts(rehearsals.start)[0]!.moves[0]!;
+  const idle = { ...start, acts: [{ toChanges: () => [], commands: [] }] };
+  expect(performTrials(rehearsals.run([idle, start], 0))).toMatchObject({
+    progress: 'abandoned',
+    result: { nodes: { n1: { state: 'down' } } },
+  });
+  expect(identifyMoves([idle])).not.toBe(identifyMoves([start]));
+  expect(identifyMoves([{ ...start, instruction: 'Boot it' }])).toBe(identifyMoves([start]));
+});
+
+test('the cost of a mistake has no message of a probe', () => {
+  const relay = '{ name: relay, service: { queue: in, via: n2, publish: { routing_key: q } } }';
+  const text = split(
+    publish('shop', 'n1'),
+    publish('till', 'n2').replace('key: q', 'key: in'),
+    relay,
+    consume('n2'),
+  );
+  const { scenario, run, plan } = recover(text.replace('queues: [', '$&{ name: in, declare_on: n2 }, '));
+  const { messages, scorecard, unsettled } = simulate(applyAdvice(scenario, plan.avoid!.set)).result;
+  expect([messages.published, scorecard.lost]).toEqual([run.result.messages.published, plan.avoid!.lost]);
+  expect(unsettled).toBeFalsy();
+});
+
+test('a pod is only reset after its peer has answered to its full name', () => {
+  const { plan } = recover(`nodes: { kind: StatefulSet, name: mq, replicas: 3 }\nsettle: 1m
+chaos: [{ at: 4s, partition: [mq-1], for: 26s }, { at: 45s, rabbitmqctl: forget_cluster_node rabbit@mq-1 }]`);
+  expect(listCommands(plan).at(-1)).toMatch(
+    /^rabbitmqctl -n (rabbit@mq-0\."\$\{POD_DOMAIN:\?\}") list_vhosts && .*reset && .*join_cluster \1 /,
+  );
+});
+
+test.each([
+  ['vm_memory_high_watermark.relative: 0.55', 'set_vm_memory_high_watermark', '0', '0.55'],
+  ['vm_memory_high_watermark.absolute: 2GB', 'set_vm_memory_high_watermark', '0', 'absolute 2000000000'],
+  ['disk_free_limit.relative: 1.0', 'set_disk_free_limit', '9000GB', 'mem_relative 1.0'],
+  ['disk_free_limit.absolute: 3GB', 'set_disk_free_limit', '9000GB', '3000000000'],
+])('%s is restored', (config, command, wrong, right) => {
+  const { plan } = recover(`config: { ${config} }\n${single(`rabbitmqctl: ${command} ${wrong}`)}`);
+  expect(listCommands(plan)).toEqual([`rabbitmqctl ${command} ${right}`]);
+});
+
+test.each([
+  ['3.6.5', '"delete-after"', '" name messages pid <', true],
+  ['3.7.28', '"src-delete-after"', '--local name messages <', true],
+  ['3.8.9', '"src-delete-after"', '--local name type messages <', false],
+])('%s gets its own syntax', (release, key, columns, needsPlugin) => {
+  const { plan } = recover(split(publish('shop', 'n1'), publish('till', 'n3')), release);
+  for (const part of [key, columns]) expect(listCommands(plan).join()).toContain(part);
+  expect(
+    plan.steps
+      .flatMap(({ notes }) => notes)
+      .join()
+      .includes('management plugin'),
+  ).toBe(needsPlugin);
+});
+
+test('many queues share a loop', () => {
+  const queues = ['q1', 'q2', 'q3', 'q4'].map((name) => `{ name: ${name}, declare_on: n1 }, `).join('');
+  const { plan } = recover(`assumed: [the clients]\n${split().replace('queues: [', `$&${queues}`)}`);
+  expect(listCommands(plan).filter((text) => text.includes('set_parameter'))).toEqual([
+    expect.stringMatching(/^for QUEUE in (q\d? ?){5}; do /),
+  ]);
+  expect(plan.set.filter((change) => change.includes('set_parameter'))).toHaveLength(5);
 });

@@ -17,7 +17,9 @@ chaos: [{ at: 10s, partition: [n1], for: 30s }]`,
   const logs = join(dirname(file), 'split-logs');
   await perform(['export', file, '--format', 'logs', '--out', logs]);
   const out = (await perform(['incident', logs, '--jobs', '1'])).out.replaceAll(/\s+/g, ' ');
-  expect(out).toMatch(/Recover .*Shovel queue "orders" from n1 .*Restart n1.*messages may still be lost/);
+  expect(out).toMatch(
+    /Recover .*Shovel queue "orders" from n1 .*Restart RabbitMQ on n1.*messages may still be lost/,
+  );
 });
 
 test.each([

@@ -172,7 +172,8 @@ function findHeld(context: TraceContext, copies: CopyAccount, sequence: number, 
   const holders = listHolders(sequence, copy, copies);
   if (holders.length === 0) return null;
   if (!end.readable) return 'unreachable';
-  return !end.empty && end.leaders.some((leader) => holders.includes(leader)) ? 'queued' : null;
+  if (end.leaders.some((leader) => holders.includes(leader))) return end.empty ? null : 'queued';
+  return end.strandedOn.some((node) => holders.includes(node)) ? 'unreachable' : null;
 }
 
 /** `start` and the stops that follow from it, without those behind a stop that `mayEnter` refuses. */

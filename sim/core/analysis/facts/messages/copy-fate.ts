@@ -33,7 +33,8 @@ export function decideFate(
   if (!end.readable) return 'unreachable';
   const held = listHolders(from, word, copies);
   const leader = end.leaders.find((node) => held.includes(node));
-  if (leader === undefined) return 'lost';
+  if (leader === undefined)
+    return end.strandedOn.some((node) => held.includes(node)) ? 'unreachable' : 'lost';
   if (!end.empty) return 'waiting';
   const { abandonedOn, astray } = history.queue(copies.queue.name);
   // The copy is with an earlier replica of the queue, which was left behind on the same node. The present leader does

@@ -9,6 +9,8 @@ export interface QueueEnd {
   readonly heldUp: boolean;
   /** The nodes that lead the queue in the view of any node. After a partition there can be several. */
   readonly leaders: readonly string[];
+  /** The nodes with a replica of an unavailable queue whose name another cluster of these nodes uses too. */
+  readonly strandedOn: readonly string[];
   /** The queue has no message at all: none that is ready, unacknowledged or delayed, and no dead letter. */
   readonly empty: boolean;
 }
@@ -27,7 +29,7 @@ export function readQueueEnd(
   const views = Object.values(observation.seenBy).map((queues) => queues[name]);
   const known = [observation.queues[name], ...views].filter((queue) => queue !== undefined);
   if (known.length === 0)
-    return wasDeleted ? null : { readable: false, heldUp: false, leaders: [], empty: false };
+    return wasDeleted ? null : { readable: false, heldUp: false, leaders: [], strandedOn: [], empty: false };
   const leaders = new Set<string>();
   for (const queue of known) {
     const leader = getQueueLeader(queue);
@@ -38,12 +40,21 @@ export function readQueueEnd(
     const hasNoReaders = queue.type === 'stream' && !seesMajority(queue);
     if (leader !== null && !isEnded && !hasNoReaders) leaders.add(leader);
   }
-  const isRunning = known.some((queue) => queue.state === 'running' && seesMajority(queue));
+  const serving = known.filter((queue) => queue.state === 'running' && seesMajority(queue));
+  const isRunning = serving.length > 0;
   const isSyncing = known.some(({ state }) => state === 'syncing');
+  const groups = known.filter((queue) => queue.type !== 'classic');
+  const served = serving.flatMap((queue) =>
+    queue.type === 'classic' ? (queue.master ?? []) : queue.members,
+  );
+  const strandedOn = isRunning
+    ? groups.flatMap(({ online }) => online).filter((node) => !served.includes(node))
+    : [];
   return {
     readable: isRunning || (isSyncing && !drained),
     heldUp: isSyncing && !isRunning && drained,
-    leaders: [...leaders],
+    leaders: [...leaders].filter((node) => !strandedOn.includes(node)),
+    strandedOn,
     empty: known.every((queue) => measureDepth(queue) === 0),
   };
 }

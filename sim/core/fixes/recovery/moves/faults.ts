@@ -4,18 +4,35 @@ import type { ChaosAction } from '../../../scenario/chaos/actions.ts';
 import { isLink, toProcessKeys } from '../../../scenario/chaos/verb.ts';
 import { formatTime } from '../../../scenario/units.ts';
 import { SECOND_US } from '../../../../model/time.ts';
-import { type EndState, listBrokenParts, listNodes } from '../end-state.ts';
+import type { Limit } from '../../../../model/catalog/versions/defaults.ts';
+import type { NodeSpec } from '../../../scenario/model.ts';
+import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
+import type { DoneWhen } from '../../../scenario/rehearsal.ts';
+import { type EndState, listBrokenParts, listNodes, listOtherSides } from '../end-state.ts';
 import {
   addStep,
-  COMMAND_RETURNS,
   offerMove,
+  printOnly,
   type RecoveryMove,
   type RecoveryOffer,
+  SUCCEEDED,
   typeCommand,
-  WAIT_SECONDS,
 } from '../move.ts';
+import { exportDefinitions } from './precautions.ts';
 
-const NO_ALARM = '"rabbitmq-diagnostics check_alarms" passes';
+/** For a step after which the cluster may heal, or may stay partitioned. */
+export function awaitSteadyCluster({ result }: EndState): DoneWhen {
+  return { kind: 'steady', nodes: Object.keys(result.nodes), forSeconds: 60 };
+}
+
+/** Once the sides meet, the partition handling may restart any of them. */
+function exportAllSides(state: EndState): readonly RecoveryMove[] {
+  const { kind } = state.scenario.partitionHandling;
+  const mayRestart = kind !== 'ignore' && (kind !== 'pause_minority' || listOtherSides(state).length > 0);
+  return mayRestart && chooseMetadataStore(state.scenario) === 'mnesia'
+    ? exportDefinitions(state, listNodes(state, 'running'))
+    : [];
+}
 
 /** True if a fixed `settle` has ended the run while nodes were apart. `unsettled` need not show that. */
 export function mayRejoinAlone(state: EndState): boolean {
@@ -30,20 +47,20 @@ export function wait(state: EndState): readonly RecoveryOffer[] {
   return offerMove({
     name: 'wait',
     instruction: 'Wait: "settle" ended the run while it was still recovering',
-    acts: [{ toChanges: () => [], seconds: WAIT_SECONDS.reconnect }],
-    doneWhen: 'all nodes run, and clients have reconnected',
+    acts: [printOnly()],
+    doneWhen: awaitSteadyCluster(state),
   });
 }
 
-/** Once the sides meet, the partition handling may restart any of them. */
 export function healLinks(state: EndState): readonly RecoveryOffer[] {
   if (!listBrokenParts(state.scenario).some(isLink)) return [];
   return offerMove(
     {
       name: 'heal',
       instruction: 'Restore the network',
-      acts: [addStep({ heal: 'all' }, WAIT_SECONDS.reconnect)],
-      doneWhen: 'all hosts have been able to reach each other for a minute',
+      acts: [addStep({ heal: 'all' })],
+      precautions: exportAllSides(state),
+      doneWhen: awaitSteadyCluster(state),
     },
     {
       endangers: listNodes(state, 'running'),
@@ -62,8 +79,9 @@ export function resumeHosts(state: EndState): readonly RecoveryOffer[] {
     {
       name: 'resume',
       instruction: `Resume the frozen process or virtual machine of ${list(frozen)}`,
-      acts: [addStep({ unfreeze: frozen }, WAIT_SECONDS.reconnect)],
-      doneWhen: 'it has been responding for a minute',
+      acts: [addStep({ unfreeze: frozen })],
+      precautions: exportAllSides(state),
+      doneWhen: awaitSteadyCluster(state),
     },
     { endangers: listNodes(state, 'running'), onlyEndsFault: true },
   );
@@ -74,17 +92,21 @@ function describeEnding(action: ChaosAction): Omit<RecoveryMove, 'acts'> | null 
     return {
       name: 'restore_dependency',
       instruction: `Restore the dependency of ${quoteFew(action.workloads, 'clients')}`,
-      doneWhen: 'handlers succeed again',
+      doneWhen: { kind: 'external', text: 'it responds again' },
     };
   if (action.verb === 'freeze_client')
     return {
       name: 'resume_client',
       instruction: `Resume the frozen process of ${quoteFew(action.workloads, 'clients')}`,
-      doneWhen: 'it responds again',
+      doneWhen: { kind: 'external', text: 'it responds again' },
     };
   if (action.verb !== 'fill_disk' && action.verb !== 'fill_memory') return null;
-  const resource = action.verb === 'fill_disk' ? 'disk space' : 'memory';
-  return { name: 'free', instruction: `Free up ${resource} on ${list(action.nodes)}`, doneWhen: NO_ALARM };
+  const resource = action.verb === 'fill_disk' ? 'disk' : 'memory';
+  return {
+    name: 'free',
+    instruction: `Free up ${resource === 'disk' ? 'disk space' : resource} on ${list(action.nodes)}`,
+    doneWhen: { kind: 'no_alarm', nodes: action.nodes, resource },
+  };
 }
 
 /** No step ends these faults, so they get a length. */
@@ -94,41 +116,68 @@ export function endShortages({ scenario, result }: EndState): readonly RecoveryO
     const step = result.steps?.find((each) => each.line === line);
     if (ending === null || step === undefined) return [];
     const beganUs = when.kind === 'at' ? when.atUs : Math.round(step.time * SECOND_US);
-    const toChanges = (atUs: number) => [{ path: `chaos.${index}.for`, value: formatTime(atUs - beganUs) }];
-    return { ...ending, acts: [{ toChanges, seconds: WAIT_SECONDS.stop }] };
+    const toChanges = (atUs: number) => [
+      { path: `chaos.${index}.for`, value: formatTime(Math.max(0, atUs - beganUs)) },
+    ];
+    return { ...ending, acts: [{ toChanges, commands: [] }] };
   });
   return moves.length === 0 ? [] : [{ moves }];
 }
 
-/** By the command that each takes back. A limit gets a usual value. */
-const REVERSALS: Readonly<Record<string, { words: readonly string[]; aim: string; doneWhen: string }>> = {
+interface Reversal {
+  /** The command that takes the other one back. */
+  readonly name: RecoveryMove['name'];
+  readonly aim: string;
+  readonly listArguments?: (config: NodeSpec['config']) => readonly string[];
+  readonly resource?: 'memory' | 'disk';
+}
+
+function formatLimit(
+  limit: Limit,
+  prefixes: Partial<Record<Limit['kind'], readonly string[]>>,
+): readonly string[] {
+  if (limit.kind === 'absolute') return [...(prefixes.absolute ?? []), String(limit.bytes)];
+  // Old releases only read a share with a decimal point.
+  return [
+    ...(prefixes.relative ?? []),
+    Number.isInteger(limit.share) ? limit.share.toFixed(1) : String(limit.share),
+  ];
+}
+
+const REVERSALS: Readonly<Record<string, Reversal>> = {
   set_vm_memory_high_watermark: {
-    words: ['set_vm_memory_high_watermark', '0.4'],
-    aim: 'Set vm_memory_high_watermark to 0.4',
-    doneWhen: NO_ALARM,
+    name: 'set_vm_memory_high_watermark',
+    aim: 'Restore the configured vm_memory_high_watermark',
+    listArguments: (config) => formatLimit(config.vmMemoryHighWatermark, { absolute: ['absolute'] }),
+    resource: 'memory',
   },
   set_disk_free_limit: {
-    words: ['set_disk_free_limit', '2GB'],
-    aim: 'Set disk_free_limit to 2GB',
-    doneWhen: NO_ALARM,
+    name: 'set_disk_free_limit',
+    aim: 'Restore the configured disk_free_limit',
+    listArguments: (config) => formatLimit(config.diskFreeLimit, { relative: ['mem_relative'] }),
+    resource: 'disk',
   },
-  drain: { words: ['revive'], aim: 'End maintenance mode', doneWhen: COMMAND_RETURNS },
-  suspend_listeners: { words: ['resume_listeners'], aim: 'Resume the listeners', doneWhen: COMMAND_RETURNS },
+  drain: { name: 'revive', aim: 'End maintenance mode' },
+  suspend_listeners: { name: 'resume_listeners', aim: 'Resume the listeners' },
 };
 
 export function reverseCommands(state: EndState): readonly RecoveryOffer[] {
   const typed = state.scenario.chaos.flatMap(({ action }) => ('words' in action ? action : []));
-  const moves = Object.entries(REVERSALS).flatMap(([command, { words, aim, doneWhen }]) => {
-    const open = listNodes(state, 'running')
-      .flatMap(
-        (node) =>
-          typed.findLast((each) => each.on === node && [command, words[0]].includes(each.words[0])) ?? [],
-      )
-      .filter((last) => last.words.join() !== words.join());
-    const acts = open.map(({ on, verb }) => typeCommand(on, [verb, ...words], WAIT_SECONDS.stop));
-    const instruction = `${aim} on ${list(open.map(({ on }) => on))}`;
-    return acts.length === 0 ? [] : { name: words[0]!, instruction, acts, doneWhen };
-  });
+  const running = state.scenario.nodes.filter(({ name }) => listNodes(state, 'running').includes(name));
+  const moves = Object.entries(REVERSALS).flatMap(
+    ([command, { name, aim, listArguments, resource }]): RecoveryMove[] => {
+      const acts = running.flatMap(({ name: node, config }) => {
+        const last = typed.findLast((each) => each.on === node && [command, name].includes(each.words[0]!));
+        const words = [name, ...(listArguments?.(config) ?? [])];
+        return last === undefined || last.words.join() === words.join()
+          ? []
+          : typeCommand(node, [last.verb, ...words]);
+      });
+      const nodes = acts.map(({ commands }) => commands[0]!.node);
+      const doneWhen: DoneWhen = resource === undefined ? SUCCEEDED : { kind: 'no_alarm', nodes, resource };
+      return acts.length === 0 ? [] : [{ name, instruction: `${aim} on ${list(nodes)}`, acts, doneWhen }];
+    },
+  );
   // A limit that the operator has set may have nothing to do with the outage.
   return [...moves.flatMap((move) => offerMove(move)), ...(moves.length > 1 ? [{ moves }] : [])];
 }

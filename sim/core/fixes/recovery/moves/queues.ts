@@ -1,68 +1,44 @@
 /** Moves on queues, their routes and their clients. */
+import { formatBindingName } from '../../../../model/world/rabbitmq/node/holdings.ts';
+import type { DefinitionKind } from '../../../../model/world/records/inventory.ts';
 import { toQueueKey } from '../../../../model/world/records/queue-key.ts';
 import { formatDisplayName } from '../../../../model/world/records/resource-name.ts';
-import { formatNounWithNames, list, quoteFew } from '../../../analysis/words/phrases.ts';
+import { formatNounWithNames, quoteFew } from '../../../analysis/words/phrases.ts';
 import { findClusterKey } from '../../../scenario/clusters.ts';
 import type { Binding, Exchange, FieldTable, Queue } from '../../../scenario/model.ts';
-import {
-  formatShellCommand,
-  selectVhost,
-  toFullNodeName,
-} from '../../../scenario/settings/shell-commands.ts';
-import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
-import { type EndState, listLastingStalls, listNodes, listQueues } from '../end-state.ts';
+import { formatShellCommand, selectVhost } from '../../../scenario/settings/shell-commands.ts';
+import { type EndState, listLastingStalls, listNodes } from '../end-state.ts';
 import {
   addStep,
-  COMMAND_RETURNS,
-  joinActs,
   offerMove,
   type RecoveryMove,
   type RecoveryOffer,
-  typeCommand,
-  WAIT_SECONDS,
+  SUCCEEDED,
+  typeForQueues,
 } from '../move.ts';
+import { explainDefinitionsTool } from '../shell.ts';
+import { exportDefinitions } from './precautions.ts';
 
 const NOT_FOUND = 404;
 
-export function restartClients({ stalledClients: names }: EndState): readonly RecoveryOffer[] {
-  if (names.length === 0) return [];
+export function restartClients(state: EndState): readonly RecoveryOffer[] {
+  const { stalledClients: clients } = state;
+  const [node] = listNodes(state, 'running');
+  if (clients.length === 0 || node === undefined) return [];
   return offerMove({
     name: 'restart_client',
-    instruction: `Restart ${quoteFew(names, 'clients')}`,
-    acts: [addStep({ restart_client: names }, WAIT_SECONDS.boot)],
-    doneWhen: '"rabbitmqctl list_channels" shows the new channels',
-    restartedClients: names,
+    instruction: `Restart ${quoteFew(clients, 'clients')}`,
+    acts: [addStep({ restart_client: clients })],
+    doneWhen: { kind: 'connected', node, clients, forSeconds: 10 },
+    restartedClients: clients,
   });
 }
 
-/** A stream gets no replica on a node that joins later, and consumers on that node are refused. */
-export function addStreamReplicas(state: EndState): readonly RecoveryOffer[] {
-  return listQueues(state).flatMap(({ key, name, vhost }) => {
-    const queue = state.result.queues[key]!;
-    if (queue.type !== 'stream') return [];
-    const readers = state.clients.all.filter((workload) => getWorkloadQueues(workload).includes(name));
-    const nodes = listNodes(state, 'running').filter(
-      (node) =>
-        !queue.members.includes(node) && readers.some(({ via }) => via.some((each) => each.name === node)),
-    );
-    return offerMove({
-      name: 'add_replica',
-      instruction: `Add a replica of stream "${key}" on ${list(nodes)}`,
-      acts: nodes.map((node) =>
-        typeCommand(node, [
-          'rabbitmq-streams',
-          'add_replica',
-          ...selectVhost(vhost),
-          name,
-          toFullNodeName(node),
-        ]),
-      ),
-      doneWhen: COMMAND_RETURNS,
-    });
-  });
-}
+type NamedResource = Pick<Queue, 'cluster' | 'vhost' | 'name'>;
 
-function toKey({ cluster = '', vhost, name }: Queue): string {
+const toEntry = (kind: DefinitionKind, row: NamedResource) => ({ kind, vhost: row.vhost, name: toKey(row) });
+
+function toKey({ cluster = '', vhost, name }: NamedResource): string {
   return toQueueKey(cluster, formatDisplayName(vhost, name));
 }
 
@@ -73,16 +49,19 @@ function chooseNodes(state: EndState): readonly (readonly [string, string])[] {
 }
 
 /** The queues with their bindings, or without queues, all exchanges and bindings. */
-function declare({ scenario }: EndState, node: string, queues: readonly Queue[]): RecoveryMove {
-  const { topology, nodes } = scenario;
+function declare(state: EndState, node: string, queues: readonly Queue[]): RecoveryMove {
+  const { topology, nodes } = state.scenario;
   const isLocal = ({ cluster = '' }: Binding | Exchange): boolean => cluster === findClusterKey(nodes, node);
   const isAll = queues.length === 0;
-  const lister = isAll ? 'list_exchanges' : 'list_queues';
   const bindings = topology.bindings.filter(
-    (each) => isLocal(each) && (isAll || queues.some(({ name }) => name === each.destination)),
+    (each) =>
+      isLocal(each) &&
+      (isAll || queues.some(({ vhost, name }) => vhost === each.vhost && name === each.destination)),
   );
   const exchanges = topology.exchanges.filter(
-    (each) => isLocal(each) && (isAll || bindings.some(({ source }) => source === each.name)),
+    (each) =>
+      isLocal(each) &&
+      (isAll || bindings.some(({ vhost, source }) => vhost === each.vhost && source === each.name)),
   );
   const describe = ({ vhost, name, durable, autoDelete, arguments: table }: Queue | Exchange) => ({
     vhost,
@@ -105,7 +84,7 @@ function declare({ scenario }: EndState, node: string, queues: readonly Queue[])
       }),
     ),
   };
-  const send = (vhost: string, amqp: FieldTable) => addStep({ amqp, via: node, vhost }, WAIT_SECONDS.command);
+  const send = (vhost: string, amqp: FieldTable) => addStep({ amqp, via: node, vhost });
   const declarations = [
     ...definitions.exchanges.map(({ vhost, name, ...rest }) =>
       send(vhost, { 'exchange.declare': { exchange: name, ...rest } }),
@@ -138,8 +117,23 @@ function declare({ scenario }: EndState, node: string, queues: readonly Queue[])
     instruction: `Declare ${names} again${bindings.length > 0 ? ', and restore the bindings' : ''}`,
     acts: [declarations, binds]
       .filter(({ length }) => length > 0)
-      .map((acts, nth) => ({ ...joinActs(acts), commands: nth === 0 ? commands : [] })),
-    doneWhen: `"rabbitmqctl ${bindings.length > 0 ? 'list_bindings' : lister}" has the new entries`,
+      .map((acts, nth) => ({
+        toChanges: (...times) => acts.flatMap((act) => act.toChanges(...times)),
+        commands: nth === 0 ? commands : [],
+        isChained: nth > 0,
+      })),
+    doneWhen: {
+      kind: 'declared',
+      node,
+      definitions: [
+        ...exchanges.filter(({ name }) => !name.startsWith('amq.')).map((each) => toEntry('exchange', each)),
+        ...queues.map((each) => toEntry('queue', each)),
+        ...bindings.map((each) =>
+          toEntry('binding', { ...each, name: formatBindingName(each.source, each.destination) }),
+        ),
+      ],
+    },
+    notes: explainDefinitionsTool(state),
   };
 }
 
@@ -171,11 +165,15 @@ export function replaceQueues(state: EndState): readonly RecoveryOffer[] {
     const names = formatNounWithNames('queue', queues.map(toKey));
     const remove: RecoveryMove = {
       name: 'delete_queue',
-      instruction: `Delete ${names}`,
-      acts: queues.map(({ vhost, name }) =>
-        typeCommand(node, ['rabbitmqctl', 'delete_queue', ...selectVhost(vhost), name], WAIT_SECONDS.boot),
-      ),
-      doneWhen: COMMAND_RETURNS,
+      instruction: `Delete ${names}, with any messages`,
+      precautions: exportDefinitions(state, [node]),
+      acts: typeForQueues(node, queues, ({ vhost, name }) => [
+        'rabbitmqctl',
+        'delete_queue',
+        ...selectVhost(vhost),
+        name,
+      ]),
+      doneWhen: SUCCEEDED,
       isIrreversible: true,
     };
     return { moves: [remove, declare(state, node, queues)], temptation: `Deleting ${names}` };

@@ -5,6 +5,7 @@
 import { names } from '../names.ts';
 import { settingRows } from '../settings/rows.ts';
 import { compareVersions } from '../versions.ts';
+import { CLI_SYNTAX } from './cli-syntax.ts';
 import { findArrival } from './releases.ts';
 
 export interface Addition {
@@ -223,7 +224,6 @@ const PLAIN_COMMANDS = {
 const commands: readonly Addition[] = [
   command('rabbitmqctl purge_queue', '3.5.4', { instead: 'use "rabbitmqadmin purge queue"' }),
   command('rabbitmqctl set_disk_free_limit', '3.6.0'),
-  { name: 'list_queues --local', since: '3.6.6', terms: / --local\b/, equivalent: ' name messages pid' },
   // A scenario reads it as `stop`.
   command('rabbitmqctl shutdown', '3.6.10', { parts: [], equivalent: 'rabbitmqctl stop' }),
   command('rabbitmqctl close_all_connections', '3.7.0', { instead: 'use close_connection' }),
@@ -251,7 +251,7 @@ const commands: readonly Addition[] = [
   },
   command('rabbitmq-queues rebalance', '3.8.1'),
   ...['import', 'export'].map((verb) =>
-    command(`rabbitmqctl ${verb}_definitions`, '3.8.2', {
+    command(`rabbitmqctl ${verb}_definitions`, CLI_SYNTAX.definitions.since, {
       terms: new RegExp(`rabbitmqctl ${verb}_definitions`),
       equivalent: `rabbitmqadmin ${verb}`,
     }),

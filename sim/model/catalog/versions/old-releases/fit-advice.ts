@@ -25,7 +25,7 @@ const PROSE_FIELDS: ReadonlySet<string> = new Set(
   `sentence instruction instructions next_time price coverage options remains text done_when advice summary fix
   prevention doThis do_this caveats`.split(/\s+/),
 );
-const LINE_FIELDS: ReadonlySet<string> = new Set(['lines', 'commands']);
+const LINE_FIELDS: ReadonlySet<string> = new Set(['lines', 'commands', 'check_commands']);
 /** These quote the user's own files. */
 const QUOTED_FIELDS: ReadonlySet<string> = new Set(['diff', 'diffs']);
 

@@ -1,0 +1,73 @@
+/** A "Done when" for people: the commands that show it, and what to look for. */
+import type { RecoveryStep } from '../../analysis/result/recovery.ts';
+import { list, quoteFew } from '../../analysis/words/phrases.ts';
+import type { DoneWhen } from '../../scenario/rehearsal.ts';
+import { selectVhost } from '../../scenario/settings/shell-commands.ts';
+import { type EndState, nameQueues } from './end-state.ts';
+import { formatPrintedLine, hasSyntax, selectLocalQueues } from './shell.ts';
+
+export function describeDoneWhen(
+  condition: DoneWhen,
+  state: EndState,
+): Required<Pick<RecoveryStep, 'done_when' | 'check_commands'>> {
+  const nodes = 'nodes' in condition ? condition.nodes : [];
+  const show = (sight: string, ...lines: string[]) => ({
+    done_when: sight + ('forSeconds' in condition ? ` for ${condition.forSeconds} s` : ''),
+    check_commands: ('node' in condition ? [condition.node] : nodes).flatMap((node) =>
+      [...new Set(lines)].map((text) => ({ node, text })),
+    ),
+  });
+  const listQueues = (...words: string[]): string[] =>
+    ('queues' in condition ? condition.queues : []).map(({ vhost }) =>
+      formatPrintedLine('rabbitmqctl', 'list_queues', ...selectVhost(vhost), ...words),
+    );
+  switch (condition.kind) {
+    case 'succeeded':
+      return show('each command has succeeded');
+    case 'external':
+      return show(condition.text);
+    case 'running':
+      return show('the check succeeds', 'rabbitmq-diagnostics check_running');
+    case 'store_started':
+      return show('the check prints true', "rabbitmqctl eval 'is_pid(whereis(rabbitmq_metadata)).'");
+    case 'joined':
+      return show(
+        `the status has ${list([condition.node, ...condition.peers].toSorted())} running, and no partition`,
+        'rabbitmqctl cluster_status',
+      );
+    case 'steady':
+      return show('running nodes and partitions stay the same', 'rabbitmqctl cluster_status');
+    case 'no_alarm':
+      return show(
+        `no ${condition.resource} alarm is left on ${list(nodes)}`,
+        hasSyntax(state, 'alarms') ? 'rabbitmq-diagnostics alarms' : 'rabbitmqctl status',
+      );
+    case 'connected':
+      return show(
+        `the new connections of ${quoteFew(condition.clients, 'clients')} stay open`,
+        'rabbitmqctl list_connections user peer_host state',
+      );
+    case 'empty':
+      return show(
+        `the list shows 0 messages in ${nameQueues(condition.queues)}`,
+        ...listQueues(...selectLocalQueues(state)),
+      );
+    case 'replicated':
+      return show(
+        `${condition.node} is online for ${nameQueues(condition.queues)}`,
+        ...listQueues('name', 'online'),
+      );
+    case 'synchronised':
+      return show(
+        `both columns have the same mirrors for ${nameQueues(condition.queues)}`,
+        ...listQueues('name', 'slave_pids', 'synchronised_slave_pids'),
+      );
+    case 'declared':
+      return show(
+        'the new entries are listed',
+        ...condition.definitions.map(({ kind, vhost }) =>
+          formatPrintedLine('rabbitmqctl', `list_${kind}s`, ...selectVhost(vhost)),
+        ),
+      );
+  }
+}

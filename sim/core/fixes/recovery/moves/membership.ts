@@ -1,0 +1,192 @@
+/** Moves that overrule a node's peers, or erase a node. None can be undone. */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { chooseVerb, list } from '../../../analysis/words/phrases.ts';
+import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
+import {
+  type EndState,
+  listForgottenNodes,
+  listNodes,
+  listNodesApart,
+  listPeers,
+  listRunningPeers,
+} from '../end-state.ts';
+import {
+  addStep,
+  chainActs,
+  offerMove,
+  type RecoveryMove,
+  type RecoveryOffer,
+  SUCCEEDED,
+  typeCommand,
+} from '../move.ts';
+import { explainNames, formatPrintedLine, nameNode } from '../shell.ts';
+import { killVm, startApp, startHost, stopApp } from './nodes.ts';
+import { copyDataDirectories, DATA_AND_BACKUP, DATA_DIR_NOTE, exportDefinitions } from './precautions.ts';
+
+/** True if all of `kept` were emptied later than `node`. It may then have the only copy of what no scenario shows. */
+function hasOlderData(
+  { inventory: { erasedNodes } }: EndState,
+  node: string,
+  kept: readonly string[],
+): boolean {
+  return kept.every((peer) => erasedNodes.indexOf(peer) > erasedNodes.indexOf(node));
+}
+
+/** Nobody can type a command in a pod that is down. */
+export function forceBoot(state: EndState): readonly RecoveryOffer[] {
+  const { scenario, result, inventory } = state;
+  if (chooseMetadataStore(scenario) !== 'mnesia' || scenario.statefulSet !== undefined) return [];
+  return listNodes(state, 'down').flatMap((node) => {
+    const peers = listPeers(state, node);
+    if (peers.some((peer) => result.members[peer]?.includes(node) || hasOlderData(state, peer, [node])))
+      return [];
+    const overruled = listNodes(state, 'down', 'stopped').filter(
+      (peer) => peers.includes(peer) && !inventory.erasedNodes.includes(peer),
+    );
+    return offerMove(
+      {
+        name: 'force_boot',
+        instruction: `Force ${node} to boot, which discards what its peers did after it stopped`,
+        precautions: copyDataDirectories(state, overruled),
+        acts: [typeCommand(node, ['rabbitmqctl', 'force_boot']), startHost(state, node)],
+        doneWhen: { kind: 'running', nodes: [node] },
+        isIrreversible: true,
+      },
+      { temptation: `Starting ${node} with force_boot` },
+    );
+  });
+}
+
+/** Khepri's way to boot without a majority. Only for the last node with data, as a peer's would override it (K-19). */
+export function forceStandalone(state: EndState): readonly RecoveryOffer[] {
+  const { scenario } = state;
+  if (chooseMetadataStore(scenario) === 'mnesia' || scenario.statefulSet !== undefined) return [];
+  const { erasedNodes: erased } = state.inventory;
+  const [node, ...others] = scenario.nodes.map(({ name }) => name).filter((name) => !erased.includes(name));
+  if (node === undefined || others.length > 0 || erased.length === 0) return [];
+  const { members } = state.result;
+  if (members[node]?.length === 1 || erased.some((peer) => members[peer]?.includes(node))) return [];
+  const start: RecoveryMove = {
+    name: 'start',
+    instruction: `Start ${node}, and wait until its metadata store runs`,
+    precautions: copyDataDirectories(state, [node]),
+    acts: [...(listNodes(state, 'stopped').includes(node) ? [killVm(node)] : []), startHost(state, node)],
+    doneWhen: { kind: 'store_started', node },
+  };
+  const force: RecoveryMove = {
+    name: 'force_standalone',
+    instruction: `Force ${node} to run without its former peers`,
+    precautions: exportDefinitions(state, [node]),
+    acts: [typeCommand(node, ['rabbitmqctl', 'force_standalone_khepri_boot'])],
+    doneWhen: { kind: 'running', nodes: [node] },
+    isIrreversible: true,
+  };
+  const joins = eraseAndJoin(state, erased, node, []);
+  const isOff = listNodes(state, 'stopped', 'down').includes(node);
+  return [{ moves: [...(isOff ? [start] : []), force, ...joins], endangers: erased }];
+}
+
+/** A node does not start while its cluster has a member that denies it, so all are forgotten before the first joins. */
+function eraseAndJoin(
+  state: EndState,
+  nodes: readonly string[],
+  peer: string,
+  stale: readonly string[],
+): readonly RecoveryMove[] {
+  const forget: RecoveryMove = {
+    name: 'forget_cluster_node',
+    instruction: `Remove ${list(stale)} from the cluster, with ${chooseVerb(stale, 'its', 'their')} queues and replicas`,
+    acts: stale.map((node) =>
+      typeCommand(peer, ['rabbitmqctl', 'forget_cluster_node', nameNode(state, node)]),
+    ),
+    doneWhen: SUCCEEDED,
+    notes: explainNames(state),
+    isIrreversible: true,
+  };
+  const [first, ...rest] = [
+    ...(stale.length > 0 ? [forget] : []),
+    ...nodes.flatMap((node) => joinEmpty(state, node, peer)),
+  ];
+  const precautions = [
+    ...exportDefinitions(state, stale.length > 0 ? [...nodes, peer] : nodes),
+    ...copyDataDirectories(
+      state,
+      nodes.filter((node) => !listNodes(state, 'down').includes(node)),
+    ),
+  ];
+  return [{ ...first!, precautions }, ...rest];
+}
+
+function joinEmpty(state: EndState, node: string, peer: string): readonly RecoveryMove[] {
+  const isDown = listNodes(state, 'down').includes(node);
+  // Typed on the node that will join, this also tries the name, the network and the cookie.
+  const checkPeer = addStep(
+    { rabbitmqctl: 'list_vhosts', on: peer },
+    { node, text: formatPrintedLine('rabbitmqctl', '-n', nameNode(state, peer), 'list_vhosts') },
+  );
+  const empty: RecoveryMove = {
+    name: 'empty_data_directory',
+    instruction: `Move the data directory of ${node} aside, and start it empty`,
+    acts: chainActs(
+      node,
+      checkPeer,
+      addStep({ wipe_disk: [node] }, { node, text: `mv ${DATA_AND_BACKUP}` }),
+      startHost(state, node),
+    ),
+    doneWhen: { kind: 'running', nodes: [node] },
+    notes: [DATA_DIR_NOTE],
+  };
+  const join: RecoveryMove = {
+    name: 'join_cluster',
+    instruction: `Reset ${node}, which erases its data, and join it to ${peer}`,
+    acts: chainActs(
+      node,
+      checkPeer,
+      ...(isDown ? [stopApp(node)] : []),
+      typeCommand(node, [
+        'rabbitmqctl',
+        listForgottenNodes(state.result).includes(node) ? 'force_reset' : 'reset',
+      ]),
+      typeCommand(node, ['rabbitmqctl', 'join_cluster', nameNode(state, peer)]),
+      startApp(node),
+    ),
+    doneWhen: { kind: 'joined', node, peers: [peer] },
+    notes: explainNames(state),
+    isIrreversible: true,
+  };
+  return isDown ? [empty, join] : [join];
+}
+
+/** For a node that has left its cluster, or that fails to boot. It joins the nodes with the oldest data. */
+export function rejoinNode(state: EndState): readonly RecoveryOffer[] {
+  const { scenario, result } = state;
+  const { members } = result;
+  const listSide = (node: string): readonly string[] =>
+    (members[node] ?? []).filter((peer) => members[peer]?.includes(node));
+  const failed = scenario.statefulSet === undefined ? listNodes(state, 'down', 'stopped') : [];
+  const joins = [...listForgottenNodes(result), ...listNodesApart(state), ...failed].flatMap((node) => {
+    const [peer] = listRunningPeers(state, node)
+      .filter((each) => !listSide(node).includes(each))
+      .filter(
+        (each) =>
+          ![node, ...listPeers(state, node)].some((other) => hasOlderData(state, other, listSide(each))),
+      )
+      .toSorted((a, b) => listSide(b).length - listSide(a).length);
+    if (peer === undefined) return [];
+    const isOutnumbered =
+      listSide(node).length <= listSide(peer).length || hasOlderData(state, peer, listSide(node));
+    return isOutnumbered ? { node, peer } : [];
+  });
+  return [...groupBy(joins, ({ peer }) => peer)].flatMap(([peer, own]) => {
+    const all = [...new Set(own.map(({ node }) => node))];
+    return [all, ...all.map((node) => [node])].map((nodes) => ({
+      moves: eraseAndJoin(
+        state,
+        nodes,
+        peer,
+        nodes.filter((node) => members[peer]!.includes(node)),
+      ),
+      endangers: nodes,
+    }));
+  });
+}

@@ -1,0 +1,57 @@
+/** Steps that keep what a real cluster holds beyond its scenario, before another step discards it. */
+import { list } from '../../../analysis/words/phrases.ts';
+import { type EndState, listNodes } from '../end-state.ts';
+import { chainActs, printOnly, type RecoveryMove, SUCCEEDED, typeCommand } from '../move.ts';
+import { explainDefinitionsTool, formatQueueListing, hasSyntax } from '../shell.ts';
+
+/** The arguments of `cp` and `mv`. With the time in its name, a second attempt does not overwrite the first. */
+export const DATA_AND_BACKUP = '"${DATA_DIR:?}" "${DATA_DIR%/}.$(date +%s)"';
+export const DATA_DIR_NOTE =
+  'Set DATA_DIR first, to the data directory of the node: usually /var/lib/rabbitmq/mnesia/NODE_NAME.';
+
+/** Only running nodes can be asked. */
+export function exportDefinitions(state: EndState, endangered: readonly string[]): readonly RecoveryMove[] {
+  const nodes = listNodes(state, 'running').filter((node) => endangered.includes(node));
+  if (nodes.length === 0) return [];
+  // Packages run rabbitmqctl as another user, so the shell writes the file. It has the hashes of passwords.
+  const tool = hasSyntax(state, 'definitions')
+    ? 'rabbitmqctl -q export_definitions - >'
+    : 'rabbitmqadmin export';
+  const lines = [`(umask 077 && ${tool} ~/definitions-$(date +%s).json)`, formatQueueListing(state)];
+  return [
+    {
+      name: 'export_definitions',
+      instruction: `Export the definitions on ${list(nodes)}, and check all queues there for messages`,
+      acts: [printOnly(...nodes.flatMap((node) => lines.map((text) => ({ node, text }))))],
+      doneWhen: SUCCEEDED,
+      notes: [
+        ...explainDefinitionsTool(state),
+        'If the list has a classic queue that the scenario lacks, empty it before you go on.',
+      ],
+    },
+  ];
+}
+
+/** The files of a running node would change during the copy, so it is stopped, and stays so. */
+export function copyDataDirectories(state: EndState, nodes: readonly string[]): readonly RecoveryMove[] {
+  const running = listNodes(state, 'running').filter((node) => nodes.includes(node));
+  if (nodes.length === 0) return [];
+  return [
+    {
+      name: 'copy_data_directory',
+      instruction:
+        running.length === 0
+          ? `Copy the data directory of ${list(nodes)}`
+          : `Stop RabbitMQ on ${list(nodes)}, and copy the data directory there`,
+      acts: nodes.flatMap((node) =>
+        chainActs(
+          node,
+          ...(running.includes(node) ? [typeCommand(node, ['rabbitmqctl', 'stop_app'])] : []),
+          printOnly({ node, text: `cp -a ${DATA_AND_BACKUP}` }),
+        ),
+      ),
+      doneWhen: SUCCEEDED,
+      notes: [DATA_DIR_NOTE, 'Its volume needs room for the copy.'],
+    },
+  ];
+}

@@ -1,0 +1,55 @@
+/** What the runs of a plan and of a mistake have shown, in words. */
+import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
+import { formatDefinitions } from '../../analysis/words/definitions.ts';
+import { formatCounted, formatNounWithNames, formatNumber, list } from '../../analysis/words/phrases.ts';
+import { isOriginator } from '../../scenario/workload-roles.ts';
+import type { PlanRun } from './rehearsal.ts';
+import type { FoundRecovery, TemptingMistake } from './search.ts';
+
+/** `least` and `most` are the runs without probes that lost the fewest and the most messages. */
+export function describePlanOutcome(
+  { runs, path }: FoundRecovery,
+  { discards = [], missing_replicas: gaps = [] }: Pick<RecoveryPlan, 'discards' | 'missing_replicas'>,
+  [least, most]: readonly [PlanRun, PlanRun],
+  isAssumed: boolean,
+): string {
+  const { lost, dropped } = path[0]!.result.scorecard;
+  const more = lost + dropped > 0 ? 'more ' : '';
+  const traffic = most.clients.live.some(isOriginator) ? ', while publishing went on' : '';
+  const gains = [
+    gaps.length === 0 ? 'the cluster is whole' : 'the cluster runs',
+    most.clients.all.length > 0 && !isAssumed ? 'clients work' : '',
+    most.lost === 0 && !isAssumed ? `no ${more && 'further '}message is lost` : '',
+  ];
+  const amount =
+    least.lost < most.lost
+      ? `${formatNumber(least.lost)} to ${formatLoss(most, more)}, and another timing may lose more`
+      : `up to ${formatLoss(most, more)}`;
+  const [gap] = gaps;
+  const replicas = gaps.length === 1 ? `${gap!.replicas} of ${gap!.wanted}` : 'too few';
+  return [
+    `Tested ${runs.length === 1 ? 'once' : `with ${runs.length} timings`}${traffic}: ${list(gains)}.`,
+    isAssumed
+      ? 'The traffic is assumed, so messages may still be lost.'
+      : most.lost > 0 && `The plan loses ${amount}.`,
+    discards.length > 0 && `The plan discards ${formatDefinitions(discards)}.`,
+    gap &&
+      `The plan leaves ${formatNounWithNames(
+        'queue',
+        gaps.map(({ queue }) => queue),
+      )} with ${replicas} replicas.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function formatLoss({ lost, losingQueues }: PlanRun, more = ''): string {
+  const place = losingQueues.length === 0 ? '' : ` of ${formatNounWithNames('queue', losingQueues)}`;
+  return formatCounted(lost, `${more}message`) + place;
+}
+
+export function describeMistake({ temptation, run, cost }: TemptingMistake, isAssumed: boolean): string {
+  if (cost === 'partition') return `${temptation} leaves the cluster partitioned.`;
+  if (cost === 'definitions') return `${temptation} discards ${formatDefinitions(run.discarded)}.`;
+  return `${temptation} loses ${isAssumed ? 'the messages that only one side has' : formatLoss(run)}.`;
+}
