@@ -46,7 +46,7 @@ const TASKS = {
   },
   maps: {
     entry: 'maps/main.ts',
-    usage: 'SEED COUNT',
+    usage: 'SEED COUNT [names]',
     purpose: 'Check that the map of a matrix is fair, and that its clean stretches lose no message.',
   },
   planted: {

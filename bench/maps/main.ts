@@ -1,6 +1,7 @@
 /**
  * `npm run bench -- maps SEED COUNT` maps drawn matrices as written, reversed, and with another written length. It
  * exits with 1 if a recommendation changes, or if more than one in ten clean stretches loses a message in further runs.
+ * With `names` as a third argument, it only reverses the order in which the names of the nodes sort.
  */
 import process, { argv, stdout } from 'node:process';
 import { parse as parseYaml, stringify } from 'yaml';
@@ -15,7 +16,7 @@ import { buildSweepReport } from '../../sim/core/features/run/sweep-report.ts';
 import { WorstRuns } from '../../sim/core/features/run/worst-runs.ts';
 import { mapMatrix } from '../../sim/core/features/run/map/map-matrix.ts';
 import type { SweepReport } from '../../sim/core/analysis/verdict/sweep/sweep.ts';
-import { classifyMapCell, MAP_OUTCOMES } from '../../sim/core/analysis/verdict/sweep/map-outcomes.ts';
+import { classifyMapCell, formatMapCell } from '../../sim/core/analysis/verdict/sweep/map-outcomes.ts';
 
 const FURTHER_RUNS = 4;
 /** Beyond those of any column. */
@@ -24,11 +25,12 @@ const LOSING_SHARE_MAX = 0.1;
 
 type MatrixAxes = readonly (readonly [path: string, values: readonly unknown[]])[];
 
-function drawAxes(dice: SetupDice): MatrixAxes {
+function drawAxes(dice: SetupDice, isSmall: boolean): MatrixAxes {
   const draw = (path: string, values: unknown[]) => [path, dice.shuffle(values).slice(0, 2)] as const;
   const strategy = draw('cluster_partition_handling', ['ignore', 'pause_minority', 'autoheal']);
   const tick = draw('net_ticktime', ['10s', '20s', '30s', '60s', '120s']);
   const type = draw('queues.jobs.type', ['classic', 'quorum']);
+  if (isSmall) return dice.pick([[strategy], [strategy], [strategy], [tick], [type]]);
   return dice.pick([[strategy], [tick], [tick], [type], [strategy, tick], [strategy, tick]]);
 }
 
@@ -64,36 +66,51 @@ function describeChoice({ cells, recommendations: [choice], answer }: SweepRepor
   return `${answer.verdict}: ${Object.values(cells[choice!.cell]!.values).map(String).toSorted().join(', ')}`;
 }
 
+/** Each node keeps its role. */
+function reverseNames(text: string): string {
+  const { nodes } = parseYaml(text) as { nodes: string[] };
+  return text.replaceAll(/rabbit\d/g, (name) => nodes.at(-1 - nodes.indexOf(name))!);
+}
+
+const isOfNames = argv[4] === 'names';
 const [seed = 1, count = 30] = argv.slice(2).map(Number);
 const totals = { changed: 0, stretches: 0, losing: 0 };
 for (let index = 0; index < count; index++) {
-  const drawn = drawLengthsCase(seed, index);
+  // Names break a tie only between sides of equal size.
+  const drawn = drawLengthsCase(seed, index, isOfNames ? [2, 2, 3] : undefined);
   const dice = new SetupDice(`maps/${seed}/${index}`);
-  const axes = drawAxes(dice);
+  const axes = drawAxes(dice, isOfNames);
   const firstSeed = dice.between(1, 90);
-  const load = (lengthS: number, own = axes): readonly Scenario[] =>
+  const load = (lengthS: number, own = axes, write = drawn.write): readonly Scenario[] =>
     parse(
       stringify({
-        ...(parseYaml(drawn.write(lengthS)) as object),
+        ...(parseYaml(write(lengthS)) as object),
         seed: firstSeed,
         matrix: Object.fromEntries(own),
       }),
     );
   made.clear();
   const sweep = await mapScenarios(load(drawn.writtenS));
-  const reversed = await mapScenarios(
-    load(drawn.writtenS, axes.map(([path, values]) => [path, values.toReversed()] as const).toReversed()),
-  );
-  const resized = await mapScenarios(load(dice.between(3, 240)));
-  const choices = [...new Set([sweep, reversed, resized].map(describeChoice))];
+  const variants = isOfNames
+    ? [load(drawn.writtenS, axes, (lengthS) => reverseNames(drawn.write(lengthS)))]
+    : [
+        load(drawn.writtenS, axes.map(([path, values]) => [path, values.toReversed()] as const).toReversed()),
+        load(dice.between(3, 240)),
+      ];
+  const sweeps = [sweep];
+  for (const variant of variants) sweeps.push(await mapScenarios(variant));
+  const choices = [...new Set(sweeps.map(describeChoice))];
   totals.changed += Number(choices.length > 1);
   const { columns, rows } = sweep.answer.length_map!;
   stdout.write(
     `${drawn.name}, ${columns.map(({ seconds }) => seconds).join(' ')} s, ${made.size} runs. ${choices.join(' BUT ')}\n`,
   );
+  for (const { answer } of choices.length > 1 ? sweeps : [sweep])
+    for (const { name, cells } of answer.length_map!.rows)
+      stdout.write(`  ${name}: ${cells.map((cell) => formatMapCell(cell)).join(', ')}\n`);
+  if (isOfNames) continue;
   for (const [row, { name, cells }] of rows.entries()) {
     const outcomes = cells.map(classifyMapCell);
-    stdout.write(`  ${name}: ${outcomes.map((each) => MAP_OUTCOMES[each].word).join(' ')}\n`);
     for (let nth = 1; nth < columns.length; nth++) {
       const [fromS, toS] = [columns[nth - 1]!.seconds!, columns[nth]!.seconds!];
       if (fromS === toS || outcomes[nth - 1] !== 'clean' || outcomes[nth] !== 'clean') continue;
@@ -104,7 +121,7 @@ for (let index = 0; index < count; index++) {
       }).some((lost) => lost > 0);
       totals.stretches += 1;
       totals.losing += Number(isLosing);
-      if (isLosing) stdout.write(`    loses between ${fromS} and ${toS} s\n`);
+      if (isLosing) stdout.write(`  ${name} loses between ${fromS} and ${toS} s\n`);
     }
   }
 }

@@ -5,6 +5,7 @@ import { type Room, layOutBands, encodeColumns } from './chart-style.ts';
 import {
   classifyMapCell,
   formatColumnHeading,
+  formatMapCell,
   formatRowOutage,
   impactOrder,
   listMapOutcomes,
@@ -17,6 +18,14 @@ import { MAP_TONES } from '../../sim/core/document/configurations.ts';
 import { colour, chooseTextColour, type ColourName } from '../page/palette.ts';
 
 const COUNTED = impactOrder.filter((column) => column !== 'outage');
+const CHARACTER_EM = 0.62;
+/** Puts a count above its word. */
+const STACKED = {
+  fontSize: 10,
+  lineBreak: ' ',
+  lineHeight: 11,
+  dy: { expr: "indexof(datum.text, ' ') < 0 ? 0 : -5" },
+};
 
 function chooseColours(outcome: MapOutcome): Record<'ground' | 'text', ColourName> {
   if (outcome === 'clean') return { ground: 'running', text: 'ink' };
@@ -34,9 +43,13 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
   const values = rows.flatMap(({ name, cells }, row) =>
     cells.map((cell, column) => {
       const outcome = classifyMapCell(cell);
-      const { word, meaning } = MAP_OUTCOMES[outcome];
+      const { meaning } = MAP_OUTCOMES[outcome];
       const figures = cell && summariseWorst(cell.scorecard, room.isNarrow ? 1 : 2, COUNTED);
-      const text = hasLengths ? word : figures || meaning;
+      const text = hasLengths
+        ? formatMapCell(cell)
+        : outcome === 'at_stake'
+          ? formatMapCell(cell, 'meaning')
+          : figures || meaning;
       return { row, column, configuration: name, seconds: columns[column]!.seconds, outcome, text };
     }),
   );
@@ -49,6 +62,8 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
       scale: { domain, range: domain.map((each) => colour(chooseColours(each)[part])) },
     }) as const;
   const fontSize = room.isNarrow && hasLengths ? 10 : 12;
+  const longest = Math.max(...values.map(({ text }) => text.length));
+  const isTight = hasLengths && longest * fontSize * CHARACTER_EM > frame.width / columns.length;
   const x = encodeColumns(columns.map(formatColumnHeading), {
     title: hasLengths ? `Length of the ${fault}` : null,
     labelFontSize: fontSize,
@@ -67,7 +82,7 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
         encoding: { x, y: named, color: paint('ground') },
       },
       {
-        mark: { type: 'text', fontSize },
+        mark: { type: 'text', fontSize, ...(isTight && STACKED) },
         encoding: { x, y: named, text: { field: 'text' }, color: paint('text') },
       },
       {

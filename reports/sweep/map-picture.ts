@@ -27,7 +27,7 @@ export async function drawMapPicture(report: SweepReport): Promise<string> {
   const { label, tone, text, headline = text } = describeVerdict(answer);
   const fix = map.rows.at(-1)!.isFix ? winnerAnswer!.do_this : null;
   const remarks = [
-    `${formatMapLegend(map)} ${describeMapMethod(map)}`,
+    `${describeMapMethod(map)} ${formatMapLegend(map)}`,
     ...answer.smaller_harms.slice(0, 2),
     ...(fix ? [[`The fix: ${fix.sentence}`, ...listMapRemains(map, fix)].join(' ')] : []),
     ...[...listAssumedLines(answer), ...answer.caveats].slice(0, 2),

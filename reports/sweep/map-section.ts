@@ -5,11 +5,10 @@ import { chartMap } from './map-chart.ts';
 import { drawSvg } from './vega.ts';
 import { NARROW } from './chart-style.ts';
 import {
-  classifyMapCell,
   describeMapMethod,
   formatColumnHeading,
+  formatMapCell,
   formatMapLegend,
-  MAP_OUTCOMES,
 } from '../../sim/core/analysis/verdict/index.ts';
 import { type RunView, RUN_PANEL_STYLE } from '../sketch/run-view.ts';
 import type { SelectableRun } from '../page/experiment.ts';
@@ -18,6 +17,7 @@ export const MAP_STYLE = `
 ${RUN_PANEL_STYLE}
 .map-and-run{display:grid;grid-template:"map run" auto "say run" 1fr/minmax(0,1fr) minmax(0,1fr);gap:0 24px;align-items:start;margin-top:10px}
 .map-and-run>.run-panel{grid-area:run}.map-and-run>.say>.fields>dd{font-size:15px;line-height:22px}
+.say .scroll{clear:both}.say .choices-tried :is(.n,.numbers){overflow-wrap:normal}.say .choices-tried .n{white-space:nowrap}
 .length-map{grid-area:map;margin:0;max-width:720px}.length-map svg{display:block;width:100%;height:auto}.length-map .narrow{display:none}
 .length-map figcaption{margin-top:4px;font-size:13px;line-height:1.35;color:var(--muted)}.length-map text{pointer-events:none}
 .length-map [role=button]{cursor:pointer}.length-map :focus:not(:focus-visible){outline:0}.length-map :is([role=button]:hover,[aria-pressed=true]){stroke:var(--accent);stroke-width:3px}
@@ -34,7 +34,7 @@ export async function renderMap({ map, marks }: ShownMap, isScripted: boolean): 
   const description = map.rows
     .map(
       ({ name, cells }) =>
-        `${name}: ${cells.map((cell, nth) => `${headings[nth]} ${MAP_OUTCOMES[classifyMapCell(cell)].meaning}`).join(', ')}.`,
+        `${name}: ${cells.map((cell, nth) => `${headings[nth]} ${formatMapCell(cell, 'meaning')}`).join(', ')}.`,
     )
     .join(' ');
   const wide = await drawSvg(chartMap(map, marks, WIDE));
@@ -43,7 +43,7 @@ export async function renderMap({ map, marks }: ShownMap, isScripted: boolean): 
     <div class="wide" role="img" aria-label="${description}">${trusted(wide)}</div>
     <div class="narrow" role="img" aria-label="${description}">${trusted(narrow)}</div>
     <figcaption>
-      ${headings.length > 1 && formatMapLegend(map)} ${describeMapMethod(map)}
+      ${describeMapMethod(map)} ${headings.length > 1 && formatMapLegend(map)}
       ${isScripted && 'Select a cell for its run.'}
     </figcaption>
   </figure>`;

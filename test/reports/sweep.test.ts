@@ -41,7 +41,7 @@ describe('the page of a sweep', () => {
     const page = await renderSweep(report);
     expect(page).toMatch(/<h1>\s*Use pause_minority, net_ticktime 8\.\s*<\/h1>/);
     expect(page).toMatch(
-      /Benefit<\/dt>\s*<dd>\s*pause_minority, net_ticktime 8 \(nothing lost, outage 13\ss\) beats autoheal, net_ticktime 8 \(1,300 lost\)\./,
+      /id="recommended"[^]*?pause_minority, net_ticktime 8 \(nothing lost, outage 13\ss\) beats \d\. autoheal, net_ticktime 8 \(1,300 lost\)\./,
     );
     expect(page).toContain('An expectation failed in 11 runs.');
   });

@@ -20,10 +20,17 @@ const CLIENT_GUIDE = 'docs/guides/write-resilient-clients.md';
 const CLIENT_CHANGE =
   /^workloads\.[^=]+\.(?:via|confirms|watchdog|buffer|republish_unconfirmed|reconnect|resubscribe)=/;
 
+interface ChangeOptions {
+  readonly followsTable?: boolean;
+  /** The name of the run without the steps. */
+  readonly start?: string;
+  readonly remains?: readonly string[] | undefined;
+}
+
 /** The recovery, the steps with their figures, and what remains. Below another table, the steps name their run. */
 export function describeChange(
   answer: Pick<Answer, 'do_this'>,
-  { followsTable = false, opening = '' } = {},
+  { followsTable = false, start, remains }: ChangeOptions = {},
 ): Blocks {
   const { advice: whole } = splitCoverage(answer.do_this);
   if (whole === null) return null;
@@ -35,20 +42,17 @@ export function describeChange(
   );
   const below = only('brief', describeLines(toCopy, CHANGED_LINES_MAX));
   const gain = (advice.comparison ?? advice.steps) === undefined ? advice.gain : formatComparison(advice);
-  const inWords = describeAdviceInWords(
-    { ...advice, sentence: `${opening} ${advice.sentence}`.trim(), gain },
-    below,
-  );
+  const inWords = describeAdviceInWords({ ...advice, gain }, below);
   const title = followsTable ? advice.one_run?.seed_title : undefined;
   return [
     whole.first_step && describeRecovery(whole.first_step),
     steps && [
-      field('Do this', opening, describeSteps(steps, title), below),
+      field('Do this', '', describeSteps(steps, title, start), below),
       field('', steps.remarks.join(' ')),
     ],
     // Runs cannot tell whether their waits and duplicates are acceptable to the user.
     !steps && (kind === 'no_change' ? only(BEYOND_BRIEF, inWords) : inWords),
-    describeRemains(advice),
+    describeRemains(advice, remains),
     describeMigrations(advice),
   ];
 }

@@ -1,8 +1,8 @@
 /** What the advice achieves: the scenario as written beside the fixed one, and what remains. */
 import type { Advice, AnswerRow, AnswerTable } from '../analysis/result/answer.ts';
 import type { LengthMap } from '../analysis/result/length-map.ts';
-import { describeMapRow, listUnclaimedOutcomes } from '../analysis/verdict/index.ts';
-import { formatNumber } from '../analysis/words/phrases.ts';
+import { describeMapRisk, findMeasure, listMapOutcomes } from '../analysis/verdict/index.ts';
+import { capitalise, formatNumber } from '../analysis/words/phrases.ts';
 import { type Blocks, field } from './blocks.ts';
 import { listMeasureRows, type MeasureRow } from './measures.ts';
 
@@ -77,14 +77,16 @@ export function listRemains(advice: Advice | null): readonly string[] {
   return advice?.remains ?? [];
 }
 
-/** The last row of `map` has other runs of the fix than its search, so it may show more. */
-export function listMapRemains(map: LengthMap, advice: Advice): readonly string[] {
+/** The last row of `map` has more lengths than the search for the fix, so it states what both have found. */
+export function listMapRemains(map: LengthMap, { claims = [] }: Pick<Advice, 'claims'>): readonly string[] {
   const row = map.rows.at(-1)!;
-  const measures = (advice.claims ?? []).flatMap(({ kind, measure }) => (kind === 'remains' ? measure : []));
-  const unclaimed = listUnclaimedOutcomes(row, measures);
+  const outcomes = listMapOutcomes([row]).filter((each) => each !== 'clean');
+  const measures = outcomes.map(findMeasure);
   return [
-    ...(unclaimed.length > 0 ? [`With the fix: ${describeMapRow(map, row, unclaimed)}.`] : []),
-    ...listRemains(advice),
+    ...outcomes.map((outcome) => `${capitalise(describeMapRisk(map, row, outcome))}.`),
+    ...claims
+      .filter(({ kind }) => kind === 'remains')
+      .map(({ measure, text, way_out: wayOut = text }) => (measures.includes(measure) ? wayOut : text)),
   ];
 }
 

@@ -22,7 +22,7 @@ export const MAP_TONES: Readonly<Record<MapOutcome, TextTone>> = {
   down: 'fault',
   stuck: 'stalled',
   stalled: 'stalled',
-  at_stake: 'unsure',
+  at_stake: 'lost',
   unconfirmed: 'unconfirmed',
   unknown: 'muted',
   parked: 'unsure',

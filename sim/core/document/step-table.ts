@@ -17,7 +17,7 @@ import type { TableBlock, TextSpan } from './document.ts';
 /** Wider figures leave too little of 80 columns for the steps, which then get lines of their own. */
 const FIGURE_COLUMNS_MAX = 44;
 
-export function describeSteps(steps: StepTable, title = steps.title): Blocks {
+export function describeSteps(steps: StepTable, title = steps.title, start = 'as written'): Blocks {
   const { as_written: asWritten, rows } = steps;
   // The last run is the only evidence for the advice, so it is marked instead.
   const runs = [
@@ -30,7 +30,7 @@ export function describeSteps(steps: StepTable, title = steps.title): Blocks {
   const headings = [...keys.map((key) => nameColumn(key, cards)), ...(metric === undefined ? [] : [metric])];
   const figures = runs.map((run) => (run ? listFigures(run, keys) : headings.map(() => ({ text: '-' }))));
   const names = [
-    ['as written'],
+    [start],
     ...rows.map(({ instruction, other_gain: gain, run }) => [
       instruction.slice(0, -1),
       ...(gain === undefined ? [] : [tint('muted', ` (with ${gain})`)]),

@@ -51,7 +51,6 @@ export class RunPrinter {
   private isHeadPrinted = false;
   private isRecoveryPrinted = false;
   private isSummaryPrinted = false;
-  private isTablePrinted = false;
 
   constructor(
     private readonly options: RunCommandOptions,
@@ -72,7 +71,6 @@ export class RunPrinter {
       this.isRecoveryPrinted = true;
     },
     onVaryFaults: (sweep) => this.printEarly(sweep),
-    onMap: (sweep) => this.printWrittenTable(sweep),
     onRefused: (error) => this.printError(error),
     onSet: (set) => this.printSet(set),
   };
@@ -140,16 +138,6 @@ export class RunPrinter {
     if (json || quiet || form !== null || sweep.cells[0]!.runs === 0) return;
     this.isSummaryPrinted = true;
     await this.printSummary(this.plan.sets, sweep);
-  }
-
-  /** The user can read it while the map is made. */
-  private async printWrittenTable(sweep: SweepReport): Promise<void> {
-    const { json, quiet, form } = this.options;
-    if (json || quiet || form !== null) return;
-    const { tabulateWritten } = await import('../../../core/features/run/documents/length-map.ts');
-    printOut(this.terminal, tabulateWritten(sweep));
-    this.terminal.out('\n');
-    this.isTablePrinted = true;
   }
 
   /** True if the runs are answered together. `--answer` gives programs an answer for each run of one seed. */
@@ -237,7 +225,6 @@ export class RunPrinter {
       sets,
       rerun: formatCommand(this.options),
       rerunSeed: this.plan.rerun,
-      omitsTable: this.isTablePrinted,
       defersMore: report !== null || this.isSummaryPrinted,
     });
     const failures = sets.flatMap((set) => [

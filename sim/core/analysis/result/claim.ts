@@ -30,6 +30,8 @@ export interface Claim {
   /** The highest in `runs`. An outage is in seconds, or null if it never ends. `ends` is 1 for a bad ending. */
   readonly value: number | null;
   readonly runs: readonly RepeatableRun[];
+  /** The end of `text`, for a known hazard that the change has not brought about: what to do about it. */
+  readonly way_out?: string | undefined;
   /** Present if something remains that the change cannot affect, and only runs without it have shown that. */
   readonly as_written?: true;
 }

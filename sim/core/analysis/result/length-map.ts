@@ -4,6 +4,8 @@ import type { Scorecard } from './measured-run.ts';
 export interface LengthMap {
   /** `partition`, `freeze`, `outage`. */
   readonly fault: string;
+  /** Of every publisher in every cell. Absent unless they share one whole number. */
+  readonly ratePerSecond?: number;
   /** The shortest fault first. */
   readonly columns: readonly LengthColumn[];
   /** The configurations in the order of the matrix, and then the tested fix. */

@@ -39,8 +39,6 @@ export interface RunListener {
   onRecovery?(plan: RecoveryPlan, run: ScenarioRun): void;
   /** The seeds of the only set have their answer, and other fault lengths are about to be tried. */
   onVaryFaults?(sweep: SweepReport): Promise<void>;
-  /** A matrix has run as written, and its map is about to be made. */
-  onMap?(sweep: SweepReport): Promise<void>;
   /** The only run was interrupted. Its answer follows after the analysis. */
   readonly onInterrupted?: SeededRunOptions['onInterrupted'];
   /** The cluster of a set cannot form. Called once for each such set. */

@@ -118,9 +118,8 @@ export function runScenarios(
       sweep = yield* varyLengths(compared, plan, request.seeds);
     } else if (compared !== null && isRead && plan.isComparison) {
       const { mapMatrix } = await import('./map/map-matrix.ts');
-      const onStart = () => listener.onMap?.(compared);
       const known = session.brokenRuns.length;
-      sweep = yield* mapMatrix(compared, plan.sets, { seeds: request.seeds, onStart, adviser: runner });
+      sweep = yield* mapMatrix(compared, plan.sets, { seeds: request.seeds, adviser: runner });
       brokenInMap = session.brokenRuns.slice(known);
       // Further runs of the map would mostly repeat the same error.
       if (brokenInMap.length > 0) listener.onBroken?.(brokenInMap[0]!);

@@ -6,6 +6,7 @@ import {
   computeRange,
   computeShare,
   computeStatistics,
+  dependsOnLength,
   type Interval,
   type MetricSpread,
   recommend,
@@ -56,10 +57,10 @@ export function buildSweepReport(
 
 /** The report with the recommendations that follow from the map. */
 export function addMap(sweep: SweepReport, sets: readonly SeedSet[], mapped: MappedFacts): SweepReport {
-  const { map, contenders } = mapped;
-  const recommendations = recommend(contenders);
+  const { map, ...ranked } = mapped;
+  const recommendations = recommend(ranked.contenders);
   const answer = { ...answerSweep(sets, sweep.cells, recommendations, mapped), length_map: map };
-  return { ...sweep, answer, recommendations, contenders };
+  return { ...sweep, answer, recommendations, ...ranked };
 }
 
 /** The answer of all runs together. The sets may have released their runs. */
@@ -82,7 +83,12 @@ function answerSweep(
     mapped,
     worst: set?.worstAnswer ?? null,
   });
-  const ofRuns = listRunCaveats(cells);
+  // The map says enough about the configurations that lost.
+  const beaten = mapped && dependsOnLength(mapped.map) ? recommendations.flatMap(({ losers }) => losers) : [];
+  const ofRuns = listRunCaveats(
+    cells,
+    beaten.map((nth) => cells[nth]!.name),
+  );
   return {
     ...answer,
     ...collectAssumed(sets.map(({ plan }) => plan.scenario)),
@@ -91,12 +97,13 @@ function answerSweep(
 }
 
 /** The caveats of each worst run. One that not all configurations have names its own. */
-function listRunCaveats(cells: readonly SweepCell[]): readonly string[] {
+function listRunCaveats(cells: readonly SweepCell[], omitted: readonly string[]): readonly string[] {
   const all = cells.flatMap(({ name, worstAnswer }) =>
     (worstAnswer?.caveats ?? []).map((caveat) => ({ name, caveat })),
   );
-  return [...groupBy(all, ({ caveat }) => caveat)].map(([caveat, own]) => {
+  return [...groupBy(all, ({ caveat }) => caveat)].flatMap(([caveat, own]) => {
     const names = own.map(({ name }) => name);
+    if (names.every((name) => omitted.includes(name))) return [];
     return names.length >= cells.length ? caveat : `With ${listFew(names, 'configurations')}: ${caveat}`;
   });
 }

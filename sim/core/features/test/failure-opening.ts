@@ -45,7 +45,7 @@ export function describeMoves({ comparison }: CaseReport): Blocks {
   return field('Moved', '', only(['brief', 'page'], first), only('full', code(lines)));
 }
 
-/** True if `Moved` has all the damage of the finding's cell. An outage fails by a limit, which only the finding names. */
+/** True if `Moved` has all the damage of the finding's cell. Only the finding names the limit of an outage. */
 export function isAmongMoves({ fault }: TestFinding, { comparison, survival }: CaseReport): boolean {
   const shown = comparison?.grid?.slice(0, CHANGES_MAX).filter(({ cell }) => cell.fault === fault) ?? [];
   const failed =

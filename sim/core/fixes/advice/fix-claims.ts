@@ -87,7 +87,7 @@ export function claimShownHazard(shown: FixedRun): Claim | null {
   const measure = impactOrder.find((column) => waysOut[column] !== undefined);
   if (measure === undefined) return null;
   const text = `${capitalise(shown.subject)} can still ${describeRemainder(scorecard, measure, false)}. ${waysOut[measure]}`;
-  return createClaim('remains', text, measure, [shown]);
+  return { ...createClaim('remains', text, measure, [shown]), way_out: waysOut[measure] };
 }
 
 /** For a run as written whose ending the change cannot affect. */
@@ -95,6 +95,7 @@ export function claimUntouched(run: FixedRun): Claim {
   const text = `The change does not affect how nodes rejoin, so ${run.subject} can still ${describeRemainder(run.scorecard, 'ends', false)}.`;
   return {
     ...createClaim('remains', `${text} ${run.waysOut?.ends ?? ''}`.trim(), 'ends', [run]),
+    ...(run.waysOut?.ends !== undefined && { way_out: run.waysOut.ends }),
     as_written: true,
   };
 }
@@ -125,11 +126,13 @@ export function claimRemains(
     measure === 'stuck' && worst.isUnfinished
       ? 'end before consumers have finished their messages'
       : describeRemainder(scorecard, measure, hasNumber);
-  const text =
-    asWritten !== undefined && readMeasure(asWritten, measure) === 0
-      ? `With this change, ${subject} can ${outcome}. The same run without it does not.`
-      : `${capitalise(subject)} can still ${outcome}.`;
-  return createClaim('remains', `${text} ${worst.waysOut?.[measure] ?? ''}`.trim(), measure, [worst]);
+  const isNew = asWritten !== undefined && readMeasure(asWritten, measure) === 0;
+  const text = isNew
+    ? `With this change, ${subject} can ${outcome}. The same run without it does not.`
+    : `${capitalise(subject)} can still ${outcome}.`;
+  const wayOut = worst.waysOut?.[measure];
+  const claim = createClaim('remains', `${text} ${wayOut ?? ''}`.trim(), measure, [worst]);
+  return isNew || wayOut === undefined ? claim : { ...claim, way_out: wayOut };
 }
 
 /** What a run has that is more serious than anything in `shown`. */

@@ -43,7 +43,9 @@ test('a failed cell follows the risks and the edits', async () => {
     'to: exchanges',
   );
   const { top, out, report, junit } = await check(edited, ...baseline);
-  expect(top).toMatch(/opening.yaml:6 +Policy "cap"[^]*no_confirms[^]*apply-to: queues → exchanges[^]*LOST/);
+  expect(top).toMatch(
+    /opening.yaml:6 +Policy "cap"[^]*no_confirms[^]*apply-to: queues → exchanges[^]*lost 0 → \d/,
+  );
   const certain = report.survival!.cells.filter(({ seeds }) => seeds?.failed === 5);
   expect(report.story!.answer!.lost).toBe(
     Math.max(...certain.map(({ scorecard }) => scorecard!.messages.lost ?? 0)),

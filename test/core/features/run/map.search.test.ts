@@ -51,6 +51,14 @@ test('a written fault that alone outlasts a TTL does not rank, but gets a caveat
   expect(caveats).toContainEqual(expect.stringContaining('x-message-ttl 900000 did better'));
 });
 
+test('all cells have one rate, and a caveat has what only the written traffic does', async () => {
+  const file = writeScenario('6m', 'x-max-length: [500, 900]');
+  const longer = fileWith('longer.yaml', readFileSync(file, 'utf8').replace('stop: 20s', 'stop: 6m'));
+  const { columns, ratePerSecond, caveats } = await mapFile(longer);
+  expect([ratePerSecond, columns.every(({ hasLightTraffic }) => hasLightTraffic)]).toEqual([1, true]);
+  expect(caveats).toContainEqual(expect.stringMatching(/own traffic.*500" at 360 s \(\d+ dropped/));
+});
+
 test('an internal error in a run of the map is reported, but does not fail the check', async () => {
   const error = new Error('a bug');
   const engine: Simulate = (scenario, options) => {
@@ -90,5 +98,5 @@ test('export writes the map as a specification that Vega can draw', async () => 
   expect(text).not.toContain('var(--');
   expect(isResult(Buffer.from(text))).toBe(true);
   const svg = await drawSvg(JSON.parse(text) as Parameters<typeof drawSvg>[0]);
-  for (const words of ['>drop<', '>best: x-max-length 900<', '>8 s*<']) expect(svg).toContain(words);
+  for (const words of [' drop<', '>best: x-max-length 900<', '>8 s*<']) expect(svg).toContain(words);
 });

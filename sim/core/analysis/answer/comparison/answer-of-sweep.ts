@@ -28,13 +28,12 @@ import { buildComparisonTable, spreadTable, tabulateCells, tabulateSpread } from
 import {
   type MappedFacts,
   describeMapLead,
-  describeMapDraw,
+  describeMapChoice,
   describeCommonLoss,
   explainPassedOver,
   listUnrankedCaveats,
 } from './map-headline.ts';
-import { isCleanRow, dependsOnLength } from '../../verdict/sweep/map-outcomes.ts';
-import type { LengthRow } from '../../result/length-map.ts';
+import { classifyMapCell, isCleanRow, dependsOnLength } from '../../verdict/sweep/map-outcomes.ts';
 
 /** The runs of a sweep, as far as its answer needs them. */
 export interface SweepFacts {
@@ -55,7 +54,8 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
   const verdict = describeChoice(choice, facts);
   const pick = (indices: readonly number[]) => indices.map((nth) => cells[nth]!);
   const isTaken = verdict.do_this !== null;
-  const passedOver = mapped && dependsOnLength(mapped.map) ? explainPassedOver(mapped, choice) : [];
+  const isMapShown = mapped !== undefined && dependsOnLength(mapped.map);
+  const passedOver = isMapShown ? explainPassedOver(mapped, choice) : [];
   const tied = choice.equals.filter((nth) => !isTaken || !passedOver.some(({ rows }) => rows.includes(nth)));
   return {
     ...verdict,
@@ -78,7 +78,7 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
     ],
     ...(facts.worst?.not_covered !== undefined && { not_covered: facts.worst.not_covered }),
     smaller_harms: [
-      ...describeTie(cells[choice.cell]!, pick(tied), isTaken),
+      ...describeTie(cells[choice.cell]!, pick(tied), isTaken, isMapShown),
       ...passedOver.map(({ sentence }) => sentence),
       ...others.map((other) => describeChoice(other, facts).in_short),
     ],
@@ -87,7 +87,8 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
 
 type SweepConclusion = Pick<Answer, 'verdict' | 'label' | 'what_happened' | 'in_short' | 'why' | 'do_this'>;
 
-function describeChoice(choice: Recommendation, { cells, mapped }: SweepFacts): SweepConclusion {
+function describeChoice(choice: Recommendation, facts: SweepFacts): SweepConclusion {
+  const { cells, mapped } = facts;
   const { evaders, losers, compared } = choice;
   const cell = cells[choice.cell]!;
   const when = describeCircumstances(choice);
@@ -106,7 +107,7 @@ function describeChoice(choice: Recommendation, { cells, mapped }: SweepFacts): 
       (some) => listDifferences(some).length === 0,
     );
     if (mapped && (commonLoss || !isAlike || dependsOnLength(mapped.map)))
-      return concludeDraw('No clear winner', commonLoss ?? describeMapDraw(mapped, choice));
+      return concludeDraw('No clear winner', describeMapChoice(mapped.map, choice));
     return concludeDraw(
       isAlike ? 'No difference' : 'No clear winner',
       describeDraw(all, `the ${all.length} configurations`),
@@ -115,14 +116,16 @@ function describeChoice(choice: Recommendation, { cells, mapped }: SweepFacts): 
   const gain = mapped
     ? describeMapLead(mapped, cells, choice.cell, loser)
     : describeLead(cell, cells[loser]!, countUnfinishedRuns(cells[loser]!) > 0);
+  const ofMap =
+    mapped && (commonLoss || dependsOnLength(mapped.map)) ? describeMapChoice(mapped.map, choice) : null;
   return {
     verdict: 'Take',
     label:
       mapped && listUnrankedCaveats(mapped.map, choice).length > 0
         ? 'Inconclusive'
-        : labelWinner(cell, mapped?.map.rows[choice.cell]),
-    what_happened: commonLoss ?? `Use ${cell.name}.`,
-    in_short: when + (commonLoss ?? gain),
+        : labelWinner(choice.cell, facts),
+    what_happened: ofMap ?? `Use ${cell.name}.`,
+    in_short: when + (ofMap ?? gain),
     why: '',
     do_this: {
       sentence: `Use ${cell.name}.`,
@@ -146,21 +149,36 @@ export function listChoiceLines(
   );
 }
 
-function labelWinner(cell: SweepCell, row: LengthRow | undefined): string {
-  if (row === undefined && missesDetection(cell)) return 'Inconclusive';
-  return cell.damage.gone.max + cell.damage.unfinished.max > 0 || mayDoWorse(cell, row)
+function labelWinner(nth: number, facts: SweepFacts): string {
+  const cell = facts.cells[nth]!;
+  if (facts.mapped === undefined && missesDetection(cell)) return 'Inconclusive';
+  return cell.damage.gone.max + cell.damage.unfinished.max > 0 || mayDoWorse(nth, facts)
     ? 'Least bad'
     : 'Recommended';
 }
 
 /** With another length of the fault, or another winner of a split-brain. */
-function mayDoWorse(cell: SweepCell, row: LengthRow | undefined): boolean {
-  return countAtStake(cell) > 0 || (row === undefined ? missesDetection(cell) : !isCleanRow(row));
+function mayDoWorse(nth: number, { cells, mapped }: Pick<SweepFacts, 'cells' | 'mapped'>): boolean {
+  const cell = cells[nth]!;
+  if (mapped === undefined) return countAtStake(cell) > 0 || missesDetection(cell);
+  // The row may have lighter traffic than these runs.
+  const others = [cell, mapped.contenders[nth]!].flatMap(({ scorecards }) => scorecards);
+  return (
+    !isCleanRow(mapped.map.rows[nth]!) ||
+    others.some((scorecard) => classifyMapCell({ scorecard }) !== 'clean')
+  );
 }
 
-function describeTie(own: SweepCell, equals: readonly SweepCell[], isTaken: boolean): readonly string[] {
+function describeTie(
+  own: SweepCell,
+  equals: readonly SweepCell[],
+  isTaken: boolean,
+  isMapShown: boolean,
+): readonly string[] {
   const reason = describePreference(own, equals);
   if (!isTaken) return reason === '' ? [] : [`Prefer ${own.name}, which ${reason}.`];
+  // Rows that rank alike can look quite different.
+  if (isMapShown && reason !== '') return [`It ranks above ${listNames(equals)} only because it ${reason}.`];
   return equals.length === 0 ? [] : [`It ties with ${listNames(equals)}${reason && `, but ${reason}`}.`];
 }
 
@@ -172,9 +190,7 @@ function rateChoices({ recommendations, cells, mapped }: SweepFacts): Rating {
   const isInDoubt = cells.some(
     (cell) => cell.goneShare === null || countUnfinishedRuns(cell) + countRunsWith(cell, 'stalled') > 0,
   );
-  return ratings.has('unsure') ||
-    isInDoubt ||
-    chosen.some((nth) => mayDoWorse(cells[nth]!, mapped?.map.rows[nth]))
+  return ratings.has('unsure') || isInDoubt || chosen.some((nth) => mayDoWorse(nth, { cells, mapped }))
     ? 'unsure'
     : 'good';
 }

@@ -11,13 +11,15 @@ import {
 import { describeLead, listNames } from '../../verdict/sweep/recommendation-words.ts';
 import {
   dependsOnLength,
+  describeMapRisk,
   describeMapRow,
+  rankMapOutcome,
   describeMapLengths,
   listMapOutcomes,
   selectRanked,
+  isCleanRow,
   isWorseRow,
   findOwnOutcome,
-  MAP_OUTCOMES,
 } from '../../verdict/sweep/map-outcomes.ts';
 import { describeFaultLengths } from '../../verdict/scorecard/scorecard-words.ts';
 import { listFew } from '../../words/phrases.ts';
@@ -27,11 +29,12 @@ export interface MappedFacts {
   readonly map: LengthMap;
   /** The configurations with the figures by which they were ranked. */
   readonly contenders: readonly SweepCell[];
+  readonly ranksByLightTraffic?: boolean;
 }
 
 /** Why the configuration at `winner` beats that at `loser`. `cells` have the figures as written. */
 export function describeMapLead(
-  { map, contenders }: MappedFacts,
+  { map, contenders, ranksByLightTraffic = false }: MappedFacts,
   cells: readonly SweepCell[],
   winner: number,
   loser: number,
@@ -44,59 +47,61 @@ export function describeMapLead(
   const [ours, theirs] = [winner, loser].map((nth) => describeMapRow(map, map.rows[nth]!));
   if (findExposureGap(own, rival) !== null && ours !== theirs)
     return `In ${describeMapLengths(map)}, ${own.name} (${ours}) beats ${rival.name} (${theirs}).`;
-  return `In ${describeLongest(map)}, ${describeLead(own, rival, isUnfinished)}${describeRisks(map, winner)}`;
+  return `In ${describeLongest(map, ranksByLightTraffic)}, ${describeLead(own, rival, isUnfinished)}${describeRisks(map, winner)}`;
 }
 
-export function describeMapDraw({ map, contenders }: MappedFacts, { cell }: Recommendation): string {
-  const sentence = `No configuration is clearly better in ${describeMapLengths(selectRanked(map))}.`;
-  return `${sentence} With ${contenders[cell]!.name}: ${describeMapRow(map, map.rows[cell]!)}.`;
+/** The one sentence above a map. */
+export function describeMapChoice(map: LengthMap, choice: Recommendation): string {
+  const best = map.rows[choice.cell]!;
+  const loss = describeCommonLoss(map, choice);
+  if (choice.losers.length === 0)
+    return `No configuration is clearly better${loss ? `, and each can ${loss}` : ` in ${describeMapLengths(selectRanked(map))}`}.`;
+  const traffic = map.columns[0]!.hasLightTraffic ? ', with light traffic' : '';
+  if (isCleanRow(best))
+    return `Use ${best.name}: nothing was lost or stuck in ${describeMapLengths(map)}${traffic}.`;
+  return `Use ${best.name}, but ${loss ? `every configuration can ${loss}` : describeMapRisk(map, best)}.`;
 }
 
 /** Null unless the best one loses messages, and each other one does too, or has its loss ahead in a partition. */
-export function describeCommonLoss(
-  map: LengthMap,
-  { cell, compared, losers }: Recommendation,
-): string | null {
-  const worst = new Set(compared.map((nth) => listMapOutcomes([map.rows[nth]!])[0]!));
-  const best = map.rows[cell]!;
-  if (listMapOutcomes([best])[0] !== 'lost') return null;
-  if ([...worst].some((each) => each !== 'lost' && each !== 'partitioned')) return null;
-  const fix = map.rows.find(({ isFix }) => isFix);
-  const isCured = fix?.cells.every((each) => each?.scorecard.lost === 0 && !each.scorecard.isIncomplete);
-  const impact = worst.has('partitioned') ? 'lose messages or stay partitioned' : 'lose messages';
-  const choice =
-    losers.length > 0 ? `The least bad is ${best.name}` : `None is clearly better. With ${best.name}`;
-  return `Every configuration can ${impact}${isCured ? '; the fix below lost none' : ''}. ${choice}: ${describeMapRow(map, best)}.`;
+export function describeCommonLoss(map: LengthMap, { cell, compared }: Recommendation): string | null {
+  const findWorst = (nth: number) => listMapOutcomes([map.rows[nth]!])[0]!;
+  const lossless = compared.filter((nth) => rankMapOutcome(findWorst(nth)) > rankMapOutcome('lost'));
+  if (lossless.includes(cell) || lossless.some((nth) => findWorst(nth) !== 'partitioned')) return null;
+  return lossless.length > 0 ? 'lose messages or stay partitioned' : 'lose messages';
 }
 
 const OBJECTIONS = {
-  lower: 'that may be luck: a lower net_ticktime only moves the race to briefer, more common faults',
-  higher: 'that may be luck: a higher net_ticktime only moves the race to longer faults',
-  partitioned: 'the split lasts until you end it, which can discard messages',
+  lower: 'a lower net_ticktime only moves the race to briefer, more common faults',
+  higher: 'a higher net_ticktime only moves the race to longer faults',
+  partitioned: 'ending a split can discard messages',
   unfinished: 'some runs did not finish',
 } as const;
 
 /** The rows that look better than the chosen one, grouped by the sentence that says why they are not. */
 export function explainPassedOver(
   { map, contenders }: MappedFacts,
-  { cell, compared }: Recommendation,
+  choice: Recommendation,
 ): readonly { readonly rows: readonly number[]; readonly sentence: string }[] {
+  const { cell, compared } = choice;
   const eligible = selectEligible(compared.map((nth) => contenders[nth]!));
   const findObjection = (rival: SweepCell): keyof typeof OBJECTIONS | null => {
     if (eligible.includes(rival)) return findMovedRace(rival, contenders[cell]!);
-    return countUnfinishedRuns(rival) > 0 ? 'unfinished' : 'partitioned';
+    if (countUnfinishedRuns(rival) > 0) return 'unfinished';
+    // The headline may have said it already.
+    return describeCommonLoss(map, choice) === null ? 'partitioned' : null;
   };
   const own = selectRanked(map).rows[cell]!;
   const rivals = compared.flatMap((row) => {
     const [outcome, objection] = [findOwnOutcome(own, map.rows[row]!), findObjection(contenders[row]!)];
-    return outcome && objection
-      ? { row, text: `no ${MAP_OUTCOMES[outcome].word}, but ${OBJECTIONS[objection]}` }
-      : [];
+    return outcome && objection ? { row, text: OBJECTIONS[objection] } : [];
   });
   return [...groupBy(rivals, ({ text }) => text)].map(([text, group]) => {
     const rows = group.map(({ row }) => row);
     const names = listNames(rows.map((row) => ({ name: map.rows[row]!.label })));
-    return { rows, sentence: `For ${names}, the map shows ${text}.` };
+    return {
+      rows,
+      sentence: `${rows.length > 1 ? `Rows ${names} look` : `Row ${names} looks`} better, but ${text}.`,
+    };
   });
 }
 
@@ -115,9 +120,11 @@ export function listUnrankedCaveats(map: LengthMap, { cell, compared }: Recommen
   ];
 }
 
-function describeLongest({ fault, columns }: LengthMap): string {
-  const { seconds, hasLightTraffic } = columns.findLast(({ isRanked }) => isRanked)!;
-  return describeFaultLengths(fault, [seconds!]) + (hasLightTraffic ? ' with light traffic' : '');
+function describeLongest({ fault, columns }: LengthMap, hasLightTraffic: boolean): string {
+  const { seconds } = columns.findLast(({ isRanked }) => isRanked)!;
+  return (
+    describeFaultLengths(fault, [seconds!]) + (hasLightTraffic ? ' with light traffic' : ' with your traffic')
+  );
 }
 
 function describeRisks(map: LengthMap, nth: number): string {

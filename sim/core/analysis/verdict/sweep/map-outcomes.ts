@@ -2,47 +2,107 @@
 import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../result/length-map.ts';
 import type { Scorecard } from '../../result/measured-run.ts';
 import { formatLength, formatLengths, describeFaultLengths } from '../scorecard/scorecard-words.ts';
-import { list, formatCounted } from '../../words/phrases.ts';
+import { list, formatCounted, formatNumber } from '../../words/phrases.ts';
 import { formatOutage } from '../../words/key-metrics.ts';
 import { compareRunsByImpact } from '../scorecard/impact-order.ts';
+import { weighStake } from './measures.ts';
+
+interface OutcomeEntry {
+  readonly word: string;
+  readonly meaning: string;
+  /** Follows "A partition of 60 s can". */
+  readonly effect: string;
+  /** A number of messages, which the cell shows, or else whether it applies. */
+  readonly read: (run: Scorecard) => number | boolean;
+}
 
 /** The worst first. A cell has the first that applies. */
 export const MAP_OUTCOMES = {
-  lost: { word: 'LOST', meaning: 'messages lost', applies: ({ lost }) => lost > 0 },
-  dropped: { word: 'drop', meaning: 'messages dropped', applies: ({ dropped }) => dropped > 0 },
-  partitioned: {
-    word: 'split',
-    meaning: 'stays partitioned',
-    applies: ({ ends }) => ends.includes('partitioned'),
-  },
-  down: { word: 'down', meaning: 'a node or queue stays down', applies: ({ ends }) => ends.length > 0 },
-  stuck: { word: 'stuck', meaning: 'messages stuck', applies: ({ stuck }) => stuck > 0 },
-  stalled: {
-    word: 'stall',
-    meaning: 'clients do not recover',
-    applies: (run) => run.not_recovered > 0 || run.outage.end === 'never',
+  lost: {
+    word: 'lost',
+    meaning: 'messages lost',
+    effect: 'lose messages',
+    read: ({ lost, atStake = 0 }) => lost >= atStake && lost,
   },
   at_stake: {
     word: 'risk',
-    meaning: 'a loss if the other side of a split-brain wins',
-    applies: ({ atStake = 0 }) => atStake > 0,
+    meaning: 'lost if the other side of a split-brain wins',
+    effect: 'lose messages',
+    read: ({ atStake = 0 }) => atStake,
+  },
+  dropped: {
+    word: 'drop',
+    meaning: 'messages dropped',
+    effect: 'get messages dropped',
+    read: ({ dropped }) => dropped,
+  },
+  partitioned: {
+    word: 'split',
+    meaning: 'stays partitioned',
+    effect: 'leave the cluster partitioned',
+    read: ({ ends }) => ends.includes('partitioned'),
+  },
+  down: {
+    word: 'down',
+    meaning: 'a node or queue stays down',
+    effect: 'leave a node or queue down',
+    read: ({ ends }) => ends.length > 0,
+  },
+  stuck: {
+    word: 'stuck',
+    meaning: 'messages stuck',
+    effect: 'leave messages stuck',
+    read: ({ stuck }) => stuck,
+  },
+  stalled: {
+    word: 'stall',
+    meaning: 'clients do not recover',
+    effect: 'stall clients for good',
+    read: (run) => run.not_recovered > 0 || run.outage.end === 'never',
   },
   unconfirmed: {
-    word: 'unconf',
+    word: 'uncf',
     meaning: 'messages unconfirmed',
-    applies: ({ unconfirmed }) => unconfirmed > 0,
+    effect: 'leave messages unconfirmed',
+    read: ({ unconfirmed }) => unconfirmed,
   },
-  unknown: { word: '?', meaning: 'a run did not finish', applies: ({ isIncomplete }) => isIncomplete },
-  parked: { word: 'parked', meaning: 'messages parked', applies: ({ parked }) => parked > 0 },
-  clean: { word: '·', meaning: 'nothing lost or stuck', applies: () => true },
-} as const satisfies Record<string, { word: string; meaning: string; applies: (run: Scorecard) => boolean }>;
+  unknown: {
+    word: '?',
+    meaning: 'a run did not finish',
+    effect: 'have an unknown outcome',
+    read: ({ isIncomplete }) => isIncomplete,
+  },
+  parked: {
+    word: 'parked',
+    meaning: 'messages parked',
+    effect: 'park messages',
+    read: ({ parked }) => parked,
+  },
+  clean: { word: '·', meaning: 'nothing lost or stuck', effect: 'pass without damage', read: () => true },
+} as const satisfies Record<string, OutcomeEntry>;
 
 export type MapOutcome = keyof typeof MAP_OUTCOMES;
 
 const outcomes = Object.keys(MAP_OUTCOMES) as readonly MapOutcome[];
 
-export function classifyMapCell(cell: LengthCell | null): MapOutcome {
-  return cell === null ? 'unknown' : outcomes.find((each) => MAP_OUTCOMES[each].applies(cell.scorecard))!;
+type ScoredCell = Pick<LengthCell, 'scorecard'> | null;
+
+/** 0 for the worst. Messages at stake weigh as lost. */
+export function rankMapOutcome(outcome: MapOutcome): number {
+  return outcomes.indexOf(outcome === 'at_stake' ? 'lost' : outcome);
+}
+
+/** `59 lost`, `split`. */
+export function formatMapCell(cell: ScoredCell, form: 'word' | 'meaning' = 'word'): string {
+  const entry: OutcomeEntry = MAP_OUTCOMES[classifyMapCell(cell)];
+  const count = cell && entry.read(cell.scorecard);
+  return typeof count === 'number'
+    ? `${formatNumber(count)} ${entry[form].replace(/^messages /, '')}`
+    : entry[form];
+}
+
+export function classifyMapCell(cell: ScoredCell): MapOutcome {
+  return cell === null ? 'unknown' : outcomes.find((each) => MAP_OUTCOMES[each].read(cell.scorecard))!;
 }
 
 /** The outcomes that these rows show, the worst first. */
@@ -51,16 +111,14 @@ export function listMapOutcomes(rows: readonly LengthRow[]): readonly MapOutcome
   return outcomes.filter((each) => shown.has(each));
 }
 
-/** The outcomes of a row that none of these columns of a scorecard accounts for. */
-export function listUnclaimedOutcomes(row: LengthRow, claimed: readonly string[]): readonly MapOutcome[] {
+/** The measure of a claim about this outcome. */
+export function findMeasure(outcome: MapOutcome): string {
   const columns: Partial<Record<MapOutcome, string>> = {
     partitioned: 'ends',
     down: 'ends',
     stalled: 'not_recovered',
   };
-  return listMapOutcomes([row]).filter(
-    (each) => each !== 'clean' && !claimed.includes(columns[each] ?? each),
-  );
+  return columns[outcome] ?? outcome;
 }
 
 export function isCleanRow(row: LengthRow): boolean {
@@ -83,23 +141,27 @@ export function selectRanked({ fault, columns, rows }: LengthMap): LengthMap {
 
 /** True if `row` has a worse outcome than any of `other`. */
 export function isWorseRow(row: LengthRow, other: LengthRow): boolean {
-  return listMapOutcomes([row, other])[0] !== listMapOutcomes([other])[0];
+  return rankMapOutcome(listMapOutcomes([row])[0]!) < rankMapOutcome(listMapOutcomes([other])[0]!);
 }
 
 /** The worst outcome that only one of the two rows shows, if that is `row`. */
 export function findOwnOutcome(row: LengthRow, other: LengthRow): MapOutcome | null {
-  const [own, others] = [listMapOutcomes([row]), listMapOutcomes([other])];
+  const listWeighed = (each: LengthRow) =>
+    listMapOutcomes([each]).map((outcome) => outcomes[rankMapOutcome(outcome)]);
+  const [own, others] = [listWeighed(row), listWeighed(other)];
   const first = outcomes.find((each) => own.includes(each) !== others.includes(each)) ?? 'clean';
   return first !== 'clean' && own.includes(first) ? first : null;
 }
 
 /** The column of the row's worst cell; undefined if it has no run. */
 export function findWorstColumn({ cells }: LengthRow): number | undefined {
-  const rank = (nth: number): number => outcomes.indexOf(classifyMapCell(cells[nth]!));
+  const rank = (nth: number): number => rankMapOutcome(classifyMapCell(cells[nth]!));
   return [...cells.keys()]
     .filter((nth) => cells[nth] !== null)
     .toSorted(
-      (a, b) => rank(a) - rank(b) || compareRunsByImpact(cells[b]!.scorecard, cells[a]!.scorecard),
+      (a, b) =>
+        rank(a) - rank(b) ||
+        compareRunsByImpact(weighStake(cells[b]!.scorecard), weighStake(cells[a]!.scorecard)),
     )[0];
 }
 
@@ -107,24 +169,31 @@ export function findWorstColumn({ cells }: LengthRow): number | undefined {
 const OUTCOMES_MAX = 2;
 
 /** `messages lost at 60 s, stays partitioned at 75 to 85 s`. */
-export function describeMapRow(
-  { columns }: LengthMap,
-  row: LengthRow,
-  shown = listMapOutcomes([row]),
-): string {
+export function describeMapRow(map: LengthMap, row: LengthRow): string {
   if (isCleanRow(row)) return MAP_OUTCOMES.clean.meaning;
-  return shown
+  return listMapOutcomes([row])
     .filter((outcome) => outcome !== 'clean')
     .slice(0, OUTCOMES_MAX)
-    .map((outcome) => {
-      const stretches: number[][] = [[]];
-      for (const [nth, cell] of row.cells.entries())
-        if (classifyMapCell(cell) === outcome) stretches.at(-1)!.push(columns[nth]!.seconds!);
-        else stretches.push([]);
-      const lengths = stretches.filter(({ length }) => length > 0).map(formatLengths);
-      return `${MAP_OUTCOMES[outcome].meaning} at ${list(lengths)}`;
-    })
+    .map((outcome) => `${MAP_OUTCOMES[outcome].meaning} at ${list(listStretches(map, row, outcome))}`)
     .join(', ');
+}
+
+/** `a partition of 60 to 68 s can still lose messages`. By default, the worst outcome of the row. */
+export function describeMapRisk(
+  map: LengthMap,
+  row: LengthRow,
+  outcome = listMapOutcomes([row])[0]!,
+): string {
+  const lengths = listStretches(map, row, outcome).join(' or ');
+  return `${/^[aeiou]/.test(map.fault) ? 'an' : 'a'} ${map.fault} of ${lengths} can still ${MAP_OUTCOMES[outcome].effect}`;
+}
+
+function listStretches({ columns }: LengthMap, { cells }: LengthRow, outcome: MapOutcome): readonly string[] {
+  const stretches: number[][] = [[]];
+  for (const [nth, cell] of cells.entries())
+    if (classifyMapCell(cell) === outcome) stretches.at(-1)!.push(columns[nth]!.seconds!);
+    else stretches.push([]);
+  return stretches.filter(({ length }) => length > 0).map(formatLengths);
 }
 
 /** `partitions of 22 to 150 s`. */
@@ -158,25 +227,32 @@ export function formatRowOutage({ outage, cells }: LengthRow): string {
   return outage.seconds >= 60 ? inSeconds : text;
 }
 
-/** `LOST (messages lost), · (nothing lost or stuck)`. */
+/** `split: stays partitioned.` A word that says it all is left out. */
 export function formatMapLegend({ rows }: LengthMap): string {
-  const entries = listMapOutcomes(rows).map(
-    (each) => `${MAP_OUTCOMES[each].word} (${MAP_OUTCOMES[each].meaning})`,
-  );
-  return `${entries.join(', ')}.`;
+  return listMapOutcomes(rows)
+    .map((each) => MAP_OUTCOMES[each])
+    .filter(({ word, meaning }) => meaning !== `messages ${word}`)
+    .map(({ word, meaning }) => `${word}${word.length > 1 ? ':' : ''} ${meaning}.`)
+    .join(' ');
 }
 
-export function describeMapMethod({ columns, rows }: LengthMap): string {
+function describeTraffic({ columns, ratePerSecond: rate }: LengthMap): string {
+  if (rate !== undefined) return `at ${formatCounted(rate, 'message')}/s per publisher`;
+  return columns[0]!.hasLightTraffic ? 'at up to 1 message/s per publisher' : 'with your traffic';
+}
+
+export function describeMapMethod(map: LengthMap): string {
+  const { columns, rows } = map;
   const counts = columns.map(({ seeds }) => seeds);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
-  const seeds = (least < most ? `${least} to ` : '') + formatCounted(most, 'seed');
+  const seeds = (least < most ? `${least} to ` : '') + formatCounted(most, 'run');
   const omitsOutage = rows.some(
     ({ outage, cells }) =>
       outage.end !== 'never' && cells.some((cell) => cell?.scorecard.outage.end === 'never'),
   );
   return [
-    `A cell shows what can happen (worst of ${seeds}), not how often.`,
-    `The outage is the longest that clients waited in any run of the row${omitsOutage ? ' in which they recovered' : ''}.`,
-    ...(columns.length > 1 ? ["*Your scenario's own length; only the others decide which row is best."] : []),
+    `Worst of ${seeds} ${describeTraffic(map)}.`,
+    ...(omitsOutage ? ['An outage is the longest that ended.'] : []),
+    ...(columns.length > 1 ? ['*Your length.'] : []),
   ].join(' ');
 }

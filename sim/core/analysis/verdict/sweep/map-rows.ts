@@ -5,6 +5,7 @@ import type { RankedRun } from './ranked-run.ts';
 import { mergeScorecards, hasImpact } from '../scorecard/scorecard-table.ts';
 import { seriousColumns } from '../scorecard/impact-order.ts';
 import { describePreference } from './recommendation-words.ts';
+import { weighStake } from './measures.ts';
 import { computeStatistics } from './statistics.ts';
 import { pickLongerOutage } from '../../words/key-metrics.ts';
 
@@ -72,7 +73,7 @@ export function toMapContender(
   const all = ranked.flatMap(({ runs }) => runs);
   const longest = ranked.at(-1)!.runs;
   const exposure = seriousColumns.map((column): Exposure => {
-    const shows = ({ scorecard }: RankedRun): boolean => hasImpact(scorecard, column);
+    const shows = ({ scorecard }: RankedRun): boolean => hasImpact(weighStake(scorecard), column);
     if (!all.some(shows)) return 'never';
     return longest.every(shows) ? 'always' : 'sometimes';
   });
@@ -85,10 +86,10 @@ export function toMapContender(
 export type RowMarks = readonly ('best' | 'prefer' | 'tied' | undefined)[];
 
 /** A draw has no best row, but may have one to prefer. */
-export function markRows({ recommendations, cells }: SweepReport): RowMarks {
+export function markRows({ recommendations, cells, isOverruled }: SweepReport): RowMarks {
   return cells.map((_, nth) => {
     const choice = recommendations.find(({ cell, equals }) => cell === nth || equals.includes(nth));
-    if (choice === undefined || choice.evaders.length > 0) return undefined;
+    if (choice === undefined || isOverruled || choice.evaders.length > 0) return undefined;
     const { cell, equals, losers } = choice;
     if (losers.length > 0) return cell === nth ? 'best' : undefined;
     if (

@@ -78,6 +78,11 @@ export function missesDetection({ fault, isUndisturbed = false }: Contender): bo
   return fault?.needsDetection === true && isUndisturbed;
 }
 
+/** Which side of a split-brain is kept can hang on a node's name, so the costlier choice counts. */
+export function weighStake(run: Scorecard): Scorecard {
+  return { ...run, lost: Math.max(run.lost, run.atStake ?? 0) };
+}
+
 /** The worst column in which the two differ, if `own` is better there. Latency decides between equal scorecards. */
 export function findLead(own: Contender, rival: Contender): ScorecardColumn | 'latency' | null {
   if (own.runs === 0 || rival.runs === 0) return null;
@@ -107,12 +112,17 @@ export function findMovedRace(own: Contender, rival: Contender): 'lower' | 'high
 /** A few seeds cannot tell which of two configurations loses a race more often, so their other runs are compared. */
 function omitLostRaces(side: Contender): Contender {
   const races = seriousColumns.filter((_, nth) => side.exposure![nth] === 'sometimes');
-  const scorecards = side.scorecards.filter((run) => !races.some((column) => hasImpact(run, column)));
+  const scorecards = side.scorecards.filter(
+    (run) => !races.some((column) => hasImpact(weighStake(run), column)),
+  );
   return scorecards.length === 0 ? side : { ...side, scorecards, outage: mergeScorecards(scorecards).outage };
 }
 
 function findLeadInAmounts(own: Contender, rival: Contender): ScorecardColumn | 'latency' | null {
-  const { verdict, better, worse } = compareScorecards(rival.scorecards, own.scorecards);
+  const { verdict, better, worse } = compareScorecards(
+    rival.scorecards.map(weighStake),
+    own.scorecards.map(weighStake),
+  );
   if (verdict === 'same') {
     const isExact = [...own.scorecards, ...rival.scorecards].every(({ isIncomplete }) => !isIncomplete);
     const isQuicker = isExact && compareMeans(own.latency, rival.latency, TIMING_SLACK_SECONDS) < 0;
@@ -142,7 +152,10 @@ export function isEvading(own: Contender, rival: Contender): boolean {
   };
   const evaded = countEvaded(toWork(own, rival), toWork(rival, own));
   if (evaded === 0 || lead === 'ends' || lead === 'outage' || lead === 'latency') return evaded > 0;
-  return averageRuns(own, (run) => run[lead]) + evaded >= averageRuns(rival, (run) => run[lead]);
+  return (
+    averageRuns(own, (run) => weighStake(run)[lead]) + evaded >=
+    averageRuns(rival, (run) => weighStake(run)[lead])
+  );
 }
 
 /** Negative if `a` is better, positive if `b` is, and 0 if neither is. */
@@ -170,6 +183,15 @@ export function selectEligible(cells: readonly SweepCell[]): readonly SweepCell[
     const share = measurePartitioned(cell);
     // At worst, ending the partition discards every message of such a run.
     const atRisk = cell.damage.gone.mean + share * cell.damage.jobs.mean;
-    return share > 0 && whole.some(({ damage }) => damage.gone.mean <= atRisk);
+    return (
+      share > 0 &&
+      whole.some(
+        (rival) =>
+          Math.max(
+            rival.damage.gone.mean,
+            averageRuns(rival, ({ atStake = 0 }) => atStake),
+          ) <= atRisk,
+      )
+    );
   });
 }

@@ -71,11 +71,13 @@ export function describeLead(own: Contender, rival: Contender, isUnfinished = fa
   // Where the worst runs alone would deny the lead, the averages state it.
   const isHidden = (column: Measured): boolean =>
     column === 'latency' || readWorst(own, column) >= readWorst(rival, column);
-  const averaged = lead !== null && lead !== 'ends' && isHidden(lead) ? lead : null;
+  const isByStake = lead === 'lost' && countAtStake(rival) > readWorst(rival, 'lost');
+  const averaged = lead !== null && !isByStake && lead !== 'ends' && isHidden(lead) ? lead : null;
   const visible = gains.filter((column) => column !== averaged);
   const addAverage = (side: Contender, metrics: readonly string[]): string =>
     nameWithMetrics(side, averaged === null ? metrics : [...metrics, formatAverage(side, averaged)]);
   const theirs = [
+    ...(isByStake ? [describeNoLoss([rival])] : []),
     ...visible.map((column) => formatColumn(rival.scorecards, column)),
     ...(isUnfinished ? ['some runs did not finish'] : []),
   ];

@@ -8,7 +8,7 @@ import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { Scalar } from '../../result/result.ts';
 import { compareRunsByImpact } from '../scorecard/impact-order.ts';
 import { mergeScorecards } from '../scorecard/scorecard-table.ts';
-import { compareCells, selectEligible, isEvading } from './measures.ts';
+import { compareCells, selectEligible, isEvading, weighStake } from './measures.ts';
 import type { Recommendation, SweepCell } from './sweep.ts';
 
 /** Keys of a scenario that describe what happens to a cluster, and not how the cluster is set up. */
@@ -83,7 +83,12 @@ function recommendBest(group: readonly number[], cells: readonly SweepCell[]): R
   const isBeaten = (cell: SweepCell): boolean => !candidates.includes(cell) || compareCells(first!, cell) < 0;
   const losers = all
     .filter((cell) => !finalists.includes(cell) && isBeaten(cell))
-    .toSorted((a, b) => compareRunsByImpact(mergeScorecards(b.scorecards), mergeScorecards(a.scorecards)));
+    .toSorted((a, b) =>
+      compareRunsByImpact(
+        weighStake(mergeScorecards(b.scorecards)),
+        weighStake(mergeScorecards(a.scorecards)),
+      ),
+    );
   return {
     cell: findIndex(first!),
     compared: group,

@@ -190,10 +190,15 @@ export interface SweepReport {
   readonly recommendations: readonly Recommendation[];
   /** `cells` with the figures by which a map has ranked them. Absent without a map. */
   readonly contenders?: readonly SweepCell[];
+  readonly ranksByLightTraffic?: boolean;
   /** For a single configuration: its runs, and those with other lengths of its fault. */
   readonly variations?: readonly TriedVariation[];
   /** The answer of the recommended configuration's worst run, with its remaining advice. Absent if none was sought. */
   readonly winnerAnswer?: Answer;
+  /** The name of that run, if it has another fault than the written one. */
+  readonly winnerRun?: string | undefined;
+  /** That advice changes a setting of the matrix, so no configuration is recommended as it is. */
+  readonly isOverruled?: true;
   /** The worst runs, at most ten. */
   readonly worst: readonly WorstRun[];
   /** Loss and unavailability of each run of the only configuration; empty if there are several configurations. */

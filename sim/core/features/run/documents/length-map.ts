@@ -1,5 +1,5 @@
 /** The map of a matrix as text: a row for each configuration, and a column for each length of the fault. */
-import type { LengthMap } from '../../../analysis/result/length-map.ts';
+import type { LengthMap, LengthRow } from '../../../analysis/result/length-map.ts';
 import {
   classifyMapCell,
   dependsOnLength,
@@ -7,17 +7,17 @@ import {
   describeMapMethod,
   findWorstColumn,
   formatColumnHeading,
+  formatLengths,
+  formatMapCell,
   formatMapLegend,
   formatRowOutage,
   isCleanRow,
-  MAP_OUTCOMES,
   mergeScorecards,
   nameMapRun,
-  summariseWorst,
-  type SweepCell,
   type SweepReport,
 } from '../../../analysis/verdict/index.ts';
 import {
+  BEYOND_BRIEF,
   type Blocks,
   column,
   group,
@@ -32,65 +32,91 @@ import { tabulateConfigurations, CONFIGURATIONS_MAX, MAP_TONES } from '../../../
 import { capitalise } from '../../../analysis/words/phrases.ts';
 import { describeTable } from '../../../document/tried-changes.ts';
 
-/** So many fit into 80 columns. */
+const LINE_COLUMNS = 80;
+/** More need a second table. */
 const HEADINGS_MAX = 9;
-/** The whole scorecards of more configurations would push the map off the screen. */
-const SIDE_BY_SIDE_MAX = 4;
 
 /** No row is marked, because the written fault does not rank. */
-export function tabulateWritten({ answer, cells }: SweepReport): Blocks {
+export function tabulateWritten({ answer }: SweepReport): Blocks {
   if (answer.trials === undefined) return null;
   const title = `As written, ${answer.trials.title.toLowerCase()}`;
   const rows = answer.trials.rows.map((row) => ({ ...row, role: 'other' as const }));
   const trials = { ...answer.trials, title, rows };
-  const isLong = cells.length > SIDE_BY_SIDE_MAX;
-  const summarise = ({ scorecards }: SweepCell): string =>
-    scorecards.length === 0 ? '-' : summariseWorst(mergeScorecards(scorecards), 2) || 'nothing lost';
   return [
     only('page', describeTable(trials)),
-    only(
-      isLong ? ['full', 'markdown'] : [...TERMINAL, 'markdown'],
-      tabulateConfigurations({ ...answer, trials }),
-    ),
-    isLong &&
-      only('brief', {
-        kind: 'table',
-        limit: CONFIGURATIONS_MAX,
-        columns: [column('text', title), column('prose', '')],
-        rows: cells.map((cell) => ({ cells: [cell.name, summarise(cell)] })),
-      }),
+    only([...TERMINAL, 'markdown'], tabulateConfigurations({ ...answer, trials })),
   ];
 }
 
 /** `taken` is the recommended row. */
 export function describeMap(map: LengthMap, taken: number | null): Blocks {
   if (!dependsOnLength(map))
-    return field('Varied', `Each configuration has the same kind of outcome in ${describeMapLengths(map)}.`);
-  return [
-    group(tabulateMap(map, taken)),
-    field('Legend', `${formatMapLegend(map)} ${describeMapMethod(map)}`),
-  ];
+    return field('Checked', `Each configuration has the same kind of outcome in ${describeMapLengths(map)}.`);
+  const spans = map.columns.map((_, nth) => [nth]);
+  return group(
+    only('brief', tabulateMap(map, joinToFit(map, spans), taken)),
+    only(BEYOND_BRIEF, tabulateMap(map, spans, taken)),
+    field('', [tint('muted', `${describeMapMethod(map)} ${formatMapLegend(map)}`)]),
+  );
 }
 
-function tabulateMap({ fault, columns, rows }: LengthMap, taken: number | null): Blocks {
+/** The places of neighbouring lengths that share a column. */
+type LengthSpan = readonly number[];
+
+function formatSpan({ columns }: LengthMap, span: LengthSpan): string {
+  if (span.length === 1) return formatColumnHeading(columns[span[0]!]!);
+  return formatLengths(span.map((nth) => columns[nth]!.seconds!)).replace(' to ', '-');
+}
+
+function mergeCells({ cells }: LengthRow, span: LengthSpan) {
+  const scorecards = span.flatMap((nth) => cells[nth]?.scorecard ?? []);
+  return scorecards.length === 0 ? null : { scorecard: mergeScorecards(scorecards) };
+}
+
+/** While the map is too wide, neighbours with the same outcomes share a column. The written length never does. */
+function joinToFit(map: LengthMap, spans: readonly LengthSpan[]): readonly LengthSpan[] {
+  const { columns, rows } = map;
+  const width = [
+    [formatCorner(map), ...rows.map(({ label }) => label)],
+    ...spans.map((span) => [
+      formatSpan(map, span),
+      ...rows.map((row) => formatMapCell(mergeCells(row, span))),
+    ]),
+    ['outage', ...rows.map(formatRowOutage)],
+  ].reduce((sum, texts) => sum + 2 + Math.max(...texts.map(({ length }) => length)), 0);
+  const kinds = spans.map((span) =>
+    columns[span[0]!]!.isWritten
+      ? 'written'
+      : rows.map((row) => classifyMapCell(mergeCells(row, span))).join(),
+  );
+  const nth = kinds.findIndex((kind, at) => kind === kinds[at + 1]);
+  if (width <= LINE_COLUMNS || nth === -1) return spans;
+  return joinToFit(map, spans.toSpliced(nth, 2, [...spans[nth]!, ...spans[nth + 1]!]));
+}
+
+function formatCorner({ fault }: LengthMap): string {
+  return `${capitalise(fault)} of`;
+}
+
+function tabulateMap(map: LengthMap, spans: readonly LengthSpan[], taken: number | null): Blocks {
+  const { rows } = map;
   const shown = [...rows.entries()].filter(
     ([nth, { isFix }]) => nth < CONFIGURATIONS_MAX || nth === taken || isFix,
   );
-  const headings = [...columns.map(formatColumnHeading), 'outage'];
+  const headings = [...spans.map((span) => formatSpan(map, span)), 'outage'];
   return [
     {
       kind: 'table',
       isChoice: true,
       // Long names then get a line of their own, but too many columns need a second table.
       isByMeasure: headings.length > HEADINGS_MAX,
-      columns: [
-        column('prose', `${capitalise(fault)} of`),
-        ...headings.map((each) => column('number', each)),
-      ],
+      columns: [column('prose', formatCorner(map)), ...headings.map((each) => column('number', each))],
       rows: shown.map(([nth, row]) => ({
         cells: [
           row.label,
-          ...row.cells.map(classifyMapCell).map((each) => [tint(MAP_TONES[each], MAP_OUTCOMES[each].word)]),
+          ...spans
+            .map((span) => mergeCells(row, span))
+            .map((cell) => [tint(MAP_TONES[classifyMapCell(cell)], formatMapCell(cell))]),
           formatRowOutage(row),
         ],
         ...(nth === taken && headings.length <= HEADINGS_MAX && { role: 'recommended' as const }),

@@ -1,5 +1,5 @@
 /** Many runs: the expectations that failed, the answer of all runs, and the configurations side by side. */
-import { formatSteps, omitRecovery } from '../../../document/advice-steps.ts';
+import { omitRecovery } from '../../../document/advice-steps.ts';
 
 import { selectCompared } from '../../../../../reports/sweep/answer.ts';
 import { formatCellLabel, formatCellName } from '../../../../../reports/sweep/label.ts';
@@ -20,12 +20,12 @@ import type { Failure } from '../../../analysis/result/result.ts';
 import { formatCounted, formatNumber } from '../../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../../analysis/words/printable.ts';
 import { describeChoice, describeLines, describeTried } from '../../../document/tried-changes.ts';
-import { describeAdviceInWords, describeChange, describeChangeInFull } from '../../../document/advice.ts';
+import { describeChange, describeChangeInFull } from '../../../document/advice.ts';
 import { describeAnswer, describeLimits, describeVerdict, describeWhy } from '../../../document/answer.ts';
 import {
   aside,
+  BEYOND_BRIEF,
   type Blocks,
-  caveat,
   command,
   details,
   field,
@@ -34,6 +34,7 @@ import {
   flatten,
   group,
   keepFirst,
+  note,
   only,
   paragraph,
   pointToMore,
@@ -57,10 +58,10 @@ import {
   describeMeans,
   describeWorstRuns,
 } from './sweep-tables.ts';
-import { describeAssumed } from '../../../document/assumed.ts';
+import { listAssumedLines } from '../../../analysis/words/assumed.ts';
 import { describeMap, explainMap, tabulateWritten } from './length-map.ts';
 import { describeMapLead, listChoiceLines } from '../../../analysis/answer/index.ts';
-import { describeRemains, listMapRemains, listRemains } from '../../../document/comparison.ts';
+import { listMapRemains, listRemains } from '../../../document/comparison.ts';
 
 const FAILURES_MAX = 6;
 const EXPECTED_CHARACTERS_MAX = 160;
@@ -74,8 +75,6 @@ export interface SweepDocumentOptions {
   readonly rerunSeed: (set: SeedSet, seed: number) => string;
   /** `More` is printed later, after the variations or once the page is written. */
   readonly defersMore: boolean;
-  /** The table of the runs as written was printed before the map was made. */
-  readonly omitsTable?: boolean;
 }
 
 export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions): Document {
@@ -88,17 +87,15 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
     rerun: options?.rerun,
     footer: `Watership ${sweep.version}. These results are simulated, and identical on every machine for the same files, seeds and version. Shares across seeds show how much an outcome depends on timing, not how often it happens in production.`,
     blocks: flatten(
-      isComparison &&
-        sweep.recommendations.length > 0 &&
-        only('full', describeMeans(cells), group(explainChoice(sweep, formatCellName))),
       firstScreen(
         only(AS_TEXT, options && describeFailures(options.sets)),
         only('page', countFailures(cells)),
-        isComparison
-          ? describeComparison(sweep, options?.omitsTable)
-          : describeSpread(sweep, options && findFailedRerun(options)),
+        isComparison ? describeComparison(sweep) : describeSpread(sweep, options && findFailedRerun(options)),
         only(TERMINAL, options && describeNextSteps(options)),
       ),
+      isComparison &&
+        sweep.recommendations.length > 0 &&
+        only('full', describeMeans(cells), group(explainChoice(sweep, formatCellName))),
       only(
         'page',
         isComparison && [group(tabulateWritten(sweep)), describeEachWorstRun(sweep)],
@@ -125,28 +122,31 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
   };
 }
 
-/** The verdict is the advice itself, so only its figures remain. */
-function describeComparison(sweep: SweepReport, omitsTable = false): Blocks {
+/** One sentence, and at once the map or the table that shows it. */
+function describeComparison(sweep: SweepReport): Blocks {
   const { answer } = sweep;
-  const { do_this: advice, length_map: map } = answer;
+  const { length_map: map } = answer;
   const { taken } = selectCompared(sweep);
-  const table = !omitsTable && group(map ? tabulateWritten(sweep) : tabulateConfigurations(answer));
+  const table = group(map ? tabulateWritten(sweep) : tabulateConfigurations(answer));
   return [
     describeVerdict(answer),
-    describeAssumed(answer),
-    only('page', advice?.sentence === answer.what_happened && field('Benefit', advice.gain)),
-    answer.smaller_harms.map((effect) => field('Also', effect)),
-    answer.caveats.map(caveat),
-    describeLimits(answer),
     figure('map'),
     only(
       AS_TEXT,
       map && dependsOnLength(map)
-        ? [table, describeMap(map, taken), explainMap(map, sweep)]
-        : [explainWinner(sweep, taken), explainLoser(sweep, taken), table, map && describeMap(map, taken)],
+        ? [describeMap(map, taken), only(BEYOND_BRIEF, table, explainMap(map, sweep))]
+        : [table, map && describeMap(map, taken), explainWinner(sweep, taken), explainLoser(sweep, taken)],
+      describeNotes(sweep),
       describeFix(sweep),
       only('markdown', describeSettings(sweep)),
     ),
+  ];
+}
+
+function describeNotes({ answer }: SweepReport): Blocks {
+  return [
+    [...answer.smaller_harms, ...listAssumedLines(answer), ...answer.caveats].map(note),
+    describeLimits(answer),
   ];
 }
 
@@ -155,6 +155,7 @@ export function describeBelowMap(sweep: SweepReport): Blocks {
   const { length_map: map } = sweep.answer;
   return [
     map && !dependsOnLength(map) && describeMap(map, null),
+    describeNotes(sweep),
     describeFix(sweep),
     describeSettings(sweep),
   ];
@@ -169,35 +170,36 @@ function describeSettings({ cells, winnerAnswer, answer, recommendations: [choic
 }
 
 /** What is left to change in the best configuration. */
-function describeFix({ cells, winnerAnswer, answer, recommendations: [choice] }: SweepReport): Blocks {
+function describeFix({
+  cells,
+  winnerAnswer,
+  winnerRun,
+  answer,
+  recommendations: [choice],
+}: SweepReport): Blocks {
   const advice = winnerAnswer?.do_this && omitRecovery(winnerAnswer.do_this);
   if (!winnerAnswer) return null;
-  const { name, values } = cells[choice!.cell]!;
+  const { name } = cells[choice!.cell]!;
   const { length_map: map } = answer;
   if (!advice?.set?.length) {
     const remains = [`No fix was found for ${name}.`, ...listRemains(advice ?? null)];
     return map && !isCleanRow(map.rows[choice!.cell]!) && field('Remains', remains.join(' '));
   }
-  const replacesChoice = advice.set.some((change) => parseOverride(change)[0] in values);
-  const steps = formatSteps(advice);
-  const whole = {
-    ...advice,
-    instructions: undefined,
-    sentence: `${replacesChoice || answer.do_this === null ? 'Start from' : 'Use'} ${name}. ${steps}`,
-  };
-  // The last row of the map has the figures of the fix, and its other runs.
+  // The last row of the map has the other runs of the fix.
   const isOnMap = map !== undefined && dependsOnLength(map) && map.rows.at(-1)!.isFix;
+  const shown = isOnMap
+    ? { ...advice, claims: advice.claims?.filter(({ kind }) => kind !== 'checked') }
+    : advice;
   return [
-    isOnMap
-      ? [
-          describeAdviceInWords({ ...whole, gain: '', coverage: '' }),
-          describeRemains(
-            { ...whole, claims: whole.claims?.filter(({ kind }) => kind !== 'checked') },
-            listMapRemains(map, whole),
-          ),
-        ]
-      : describeChange({ do_this: advice }, { followsTable: true, opening: `Start from ${name}.` }),
-    describeChangeInFull(whole),
+    describeChange(
+      { do_this: shown },
+      {
+        followsTable: winnerRun === undefined,
+        start: winnerRun ?? `as written, with ${name}`,
+        remains: isOnMap ? listMapRemains(map, advice) : undefined,
+      },
+    ),
+    describeChangeInFull(advice),
   ];
 }
 
@@ -248,7 +250,13 @@ function describeSpread({ answer, cells: [cell] }: SweepReport, rerun: string | 
 }
 
 function explainChoice(
-  { recommendations, cells, contenders = cells, answer: { length_map: map } }: SweepReport,
+  {
+    recommendations,
+    cells,
+    contenders = cells,
+    ranksByLightTraffic = false,
+    answer: { length_map: map },
+  }: SweepReport,
   name: (cell: SweepCell, nth: number) => string,
 ): Blocks {
   const pick = (nth: number): SweepCell => ({ ...cells[nth]!, name: name(cells[nth]!, nth) });
@@ -260,7 +268,7 @@ function explainChoice(
       const risk = isParted ? " Resolving its partition discards one side's messages." : '';
       return (
         (map
-          ? describeMapLead({ map, contenders }, cells, cell, nth)
+          ? describeMapLead({ map, contenders, ranksByLightTraffic }, cells, cell, nth)
           : describeLead(pick(cell), pick(nth), isUnfinished)) + risk
       );
     });

@@ -5,9 +5,14 @@ import {
   classifyMapCell,
   describeWrittenWorst,
   findWorstColumn,
+  formatLengths,
+  formatMapCell,
   hasImpact,
   isCleanRow,
   type LengthSample,
+  mergeScorecards,
+  nameMapRun,
+  rankMapOutcome,
   seriousColumns,
   type SweepCell,
   type SweepReport,
@@ -20,10 +25,12 @@ import type { LengthColumn, LengthMap } from '../../../analysis/result/length-ma
 import type { Rounds, AsyncFeature } from '../../../experiments/rounds.ts';
 import { planColumns, findUnmappedRace } from './plan-columns.ts';
 import { sampleLengths } from './sample-lengths.ts';
-import { lightenTraffic } from './stage-length.ts';
+import { lightenTraffic, listRates } from './stage-length.ts';
 import { describeOwnRun } from '../../../experiments/fault-lengths.ts';
 import { applyAdvice } from '../apply-advice.ts';
 import { tryIfValid } from '../../../fixes/edits/change.ts';
+import { listFew } from '../../../analysis/words/phrases.ts';
+import { addWinnerAnswer } from './winner-answer.ts';
 import { addMap } from '../sweep-report.ts';
 import { labelConfigurations } from '../set-names.ts';
 
@@ -31,13 +38,13 @@ import { labelConfigurations } from '../set-names.ts';
 interface SampledColumn {
   readonly column: LengthColumn;
   readonly samples: readonly LengthSample[];
+  /** The same with the written traffic, if the column is light. These rank, but the map has one rate throughout. */
+  readonly heavySamples?: readonly LengthSample[];
 }
 
 interface MapOptions {
   /** The option `--seeds`. */
   readonly seeds?: number | undefined;
-  /** Called if a map is about to be made. */
-  readonly onStart?: () => Promise<void> | undefined;
   /** Without it, no fix is searched for. */
   readonly adviser?: Pick<SetRunner, 'adviseOnWorstRun'>;
 }
@@ -49,24 +56,26 @@ export async function* mapMatrix(
 ): AsyncFeature<SweepReport> {
   const plans = sets.map(({ plan }) => plan);
   const ranked = sets.some(({ runs }) => runs.length === 0) ? null : yield* sampleRanked(sets, options);
-  const sampled = ranked && addWrittenColumn(ranked, written.cells, sets);
+  const sampled = ranked && (yield* addWrittenColumn(ranked, written.cells, sets));
   const sweep = sampled ? assemble(written, sets, sampled) : written;
 
   const [choice, other] = sweep.recommendations;
   if (choice === undefined || other !== undefined || options.adviser === undefined) return sweep;
   const row = sweep.answer.length_map?.rows[choice.cell];
-  if (sweep.answer.do_this === null && (row === undefined || isCleanRow(row))) return sweep;
   const best = sets[choice.cell]!;
-  const winnerAnswer = yield* options.adviser.adviseOnWorstRun(
-    chooseRunToFix(best, sweep.answer.length_map, choice.cell),
-  );
+  const isClean = row === undefined || (isCleanRow(row) && classifyMapCell(mergeRuns(best)) === 'clean');
+  if (sweep.answer.do_this === null && isClean) return sweep;
+  const toFix = chooseRunToFix(best, sweep.answer.length_map, choice.cell);
+  const winnerAnswer = yield* options.adviser.adviseOnWorstRun(toFix);
   if (winnerAnswer === null) return sweep;
 
+  const advise = (report: SweepReport): SweepReport =>
+    addWinnerAnswer({ ...report, winnerRun: toFix.name }, winnerAnswer, best.plan.scenario) ?? sweep;
   const { set = [] } = winnerAnswer.do_this ?? {};
   // An operator's step has its time, which suits only one length.
   const isOfSettings = set.length > 0 && set.every((change) => !change.startsWith('chaos.'));
   const scenario = isOfSettings ? tryIfValid(() => applyAdvice(best.plan.scenario, set)) : null;
-  if (sampled === null || scenario === null) return { ...sweep, winnerAnswer };
+  if (sampled === null || scenario === null) return advise(sweep);
   // A fix that changes the tick time must not look safe only because its own race is off the map.
   const race = findUnmappedRace(
     scenario,
@@ -83,25 +92,26 @@ export async function* mapMatrix(
     runs,
     worst: worst && { ...worst, set: [...set, ...worst.set] },
   }));
-  return { ...assemble(written, sets, all, fix), winnerAnswer };
+  return advise(assemble(written, sets, all, fix));
 }
 
 /**
  * Light traffic will do if it shows every impact of the written traffic. The longest fault tells that, and has the
  * amounts to compare. If it is too costly with the written traffic, the written fault tells.
  */
-async function* sampleRanked(
+function* sampleRanked(
   sets: readonly SeedSet[],
-  { seeds, onStart }: MapOptions,
-): AsyncFeature<readonly SampledColumn[] | null> {
+  { seeds }: MapOptions,
+): Rounds<readonly SampledColumn[] | null> {
   const plans = sets.map(({ plan }) => plan);
   const scenarios = plans.map(({ scenario }) => scenario);
-  const canLighten = scenarios.some((each) => lightenTraffic(each).length > 0);
+  const rates = scenarios.map((each) => listRates(each));
+  // A matrix that varies the rate asks about those rates.
+  const canLighten = new Set(rates.map(String)).size === 1 && lightenTraffic(scenarios[0]!).length > 0;
   const columns = canLighten
     ? (planColumns(scenarios, 'all_but_longest', seeds) ?? planColumns(scenarios, 'all', seeds))
     : planColumns(scenarios, 'none', seeds);
   if (columns === null) return null;
-  await onStart?.();
   if (!canLighten) return yield* sampleColumns(plans, columns);
   const last = columns.at(-1)!;
   if (last.hasLightTraffic) {
@@ -109,8 +119,10 @@ async function* sampleRanked(
     return showsMore(sets, sampled) ? null : sampled;
   }
   const [longest, light] = yield* sampleColumns(plans, [last, { ...last, hasLightTraffic: true }]);
-  const planned = showsMore(longest!.samples, [light!]) ? planColumns(scenarios, 'none', seeds) : columns;
-  return planned && [...(yield* sampleColumns(plans, planned.slice(0, -1))), longest!];
+  const needsTraffic = showsMore(longest!.samples, [light!]);
+  const planned = needsTraffic ? planColumns(scenarios, 'none', seeds) : columns;
+  const shown = needsTraffic ? longest! : { ...light!, heavySamples: longest!.samples };
+  return planned && [...(yield* sampleColumns(plans, planned.slice(0, -1))), shown];
 }
 
 function* sampleColumns(
@@ -137,16 +149,22 @@ function showsMore(
   );
 }
 
-function addWrittenColumn(
+function* addWrittenColumn(
   ranked: readonly SampledColumn[],
   cells: readonly SweepCell[],
   sets: readonly SeedSet[],
-): readonly SampledColumn[] {
+): Rounds<readonly SampledColumn[]> {
   const seconds = describeOwnRun(sets[0]!.plan.scenario).faultSeconds!;
   const seeds = Math.min(...sets.map(({ size }) => size));
   const column = { seconds, seeds, isWritten: true, isRanked: false, hasLightTraffic: false };
   const samples = sets.map(({ runs }, nth) => ({ runs, worst: describeWrittenWorst(cells[nth]!) }));
-  return sortColumns([...ranked, { column, samples }]);
+  if (!ranked[0]!.column.hasLightTraffic) return sortColumns([...ranked, { column, samples }]);
+  const lightSeeds = Math.min(seeds, Math.max(...ranked.map((each) => each.column.seeds)));
+  const [light] = yield* sampleColumns(
+    sets.map(({ plan }) => plan),
+    [{ ...column, seeds: lightSeeds, hasLightTraffic: true }],
+  );
+  return sortColumns([...ranked, { ...light!, heavySamples: samples }]);
 }
 
 function sortColumns(sampled: readonly SampledColumn[]): readonly SampledColumn[] {
@@ -154,24 +172,24 @@ function sortColumns(sampled: readonly SampledColumn[]): readonly SampledColumn[
 }
 
 /**
- * The user's own run if it ends like the longest fault. A fix for one lost race may only be luckier, so that comes
+ * The user's own run if it ends as badly as the longest fault. A fix for one lost race may only be luckier, so that comes
  * last.
  */
 function chooseRunToFix(
   set: SeedSet,
   map: LengthMap | undefined,
   nth: number,
-): Pick<SeedSet, 'plan' | 'worstSeed'> {
+): Pick<SeedSet, 'plan' | 'worstSeed'> & { readonly name?: string } {
   if (map === undefined) return set;
   const row = map.rows[nth]!;
-  const asWritten = row.cells[map.columns.findIndex(({ isWritten }) => isWritten)]!;
   const longest = row.cells[map.columns.findLastIndex(({ isRanked }) => isRanked)] ?? null;
   const isTelling = longest !== null && classifyMapCell(longest) !== 'clean';
   const worst = isTelling ? longest : row.cells[findWorstColumn(row)!]!;
-  if (classifyMapCell(asWritten) === classifyMapCell(worst)) return set;
+  if (rankMapOutcome(classifyMapCell(mergeRuns(set))) <= rankMapOutcome(classifyMapCell(worst))) return set;
   return {
     plan: { ...set.plan, scenario: applyAdvice(set.plan.scenario, worst.set) },
     worstSeed: worst.seed,
+    name: nameMapRun(map, nth, row.cells.indexOf(worst)),
   };
 }
 
@@ -193,11 +211,29 @@ function assemble(
     ),
     ...(fix ? [buildMapRow({ name: 'the fix', label: 'with the fix', isFix: true }, columns, fix)] : []),
   ];
-  const contenders = cells.map((cell, nth) => toMapContender(cell, columns, byRow[nth]!));
-  const sweep = addMap(written, sets, { map: { fault, columns, rows }, contenders });
-  const runs = sampled.flatMap(({ column: { seconds: faultSeconds }, samples }) =>
+  const contenders = cells.map((cell, nth) =>
+    toMapContender(
+      cell,
+      columns,
+      sampled.map(({ samples, heavySamples = samples }) => heavySamples[nth]!),
+    ),
+  );
+  const [rate, ...otherRates] = new Set(
+    sets.flatMap(({ plan }) => listRates(plan.scenario, columns[0]!.hasLightTraffic)),
+  );
+  const map = {
+    fault,
+    ...(Number.isInteger(rate) && otherRates.length === 0 && { ratePerSecond: rate! }),
+    columns,
+    rows,
+  };
+  const ranksByLightTraffic = sampled.every(
+    ({ column, heavySamples }) => column.isWritten || (column.hasLightTraffic && !heavySamples),
+  );
+  const sweep = addMap(written, sets, { map, contenders, ranksByLightTraffic });
+  const runs = sampled.flatMap(({ column: { seconds: faultSeconds }, samples, heavySamples = [] }) =>
     samples.flatMap((sample, row) =>
-      sample.runs.map(({ scorecard }) => ({
+      [...sample.runs, ...(heavySamples[row]?.runs ?? [])].map(({ scorecard }) => ({
         configuration: cells[row]!.name,
         fault,
         faultSeconds,
@@ -205,16 +241,42 @@ function assemble(
       })),
     ),
   );
-  const caveats = [...listGaps({ fault, columns, rows }, sets), ...sweep.answer.caveats];
+  const caveats = [
+    ...listHeavierOutcomes(map, sampled),
+    ...listGaps(map, sets, ranksByLightTraffic),
+    ...sweep.answer.caveats,
+  ];
   return { ...sweep, answer: { ...sweep.answer, ...buildRangesField(runs), caveats } };
 }
 
+function mergeRuns({ runs }: Pick<LengthSample, 'runs'>) {
+  return runs.length === 0 ? null : { scorecard: mergeScorecards(runs.map(({ scorecard }) => scorecard)) };
+}
+
+/** Where the written traffic does a worse kind of damage than its cell shows. */
+function listHeavierOutcomes({ rows }: LengthMap, sampled: readonly SampledColumn[]): readonly string[] {
+  const worse = sampled.flatMap(({ column, heavySamples = [] }, nth) =>
+    heavySamples.map(mergeRuns).flatMap((heavy, row) => {
+      const { label, cells } = rows[row]!;
+      const isWorse = rankMapOutcome(classifyMapCell(heavy)) < rankMapOutcome(classifyMapCell(cells[nth]!));
+      return isWorse
+        ? `"${label}" at ${formatLengths([column.seconds!])} (${formatMapCell(heavy, 'meaning')})`
+        : [];
+    }),
+  );
+  return worse.length === 0 ? [] : [`Worse with your own traffic: ${listFew(worse, 'cells')}.`];
+}
+
 /** What the map cannot show. */
-function listGaps({ fault, columns, rows }: LengthMap, sets: readonly SeedSet[]): readonly string[] {
+function listGaps(
+  { fault, columns, rows }: LengthMap,
+  sets: readonly SeedSet[],
+  ranksByLightTraffic: boolean,
+): readonly string[] {
   return [
     sets.some(({ plan }) => findUnmappedRace(plan.scenario, columns) !== null) &&
       `Not tried: a ${fault} that ends as it is detected, because later steps depend on it.`,
-    columns.every(({ isWritten, hasLightTraffic }) => isWritten || hasLightTraffic) &&
+    ranksByLightTraffic &&
       `Only the written ${fault} ran with your traffic, which is too heavy to repeat. With it, a longer one may also fill a queue or raise an alarm.`,
     rows.some(({ cells }) => cells.some((cell) => cell?.scorecard.isIncomplete !== false)) &&
       'Some runs of the map did not finish, so their cells may be worse than shown.',

@@ -1,9 +1,15 @@
 /** Makes the runs of a map. They decide no exit code. */
 import type { PlannedSet } from '../../../experiments/plan.ts';
 import type { LengthColumn } from '../../../analysis/result/length-map.ts';
-import { compareRuns, type LengthSample, type RankedRun, rankRun } from '../../../analysis/verdict/index.ts';
+import {
+  compareRuns,
+  type LengthSample,
+  type RankedRun,
+  rankRun,
+  weighStake,
+} from '../../../analysis/verdict/index.ts';
 import type { Rounds } from '../../../experiments/rounds.ts';
-import { stageLength } from './stage-length.ts';
+import { lightenTraffic, stageLength } from './stage-length.ts';
 import { reread } from '../../../fixes/edits/reread.ts';
 import { tryIfValid, toRereadOptions, formatChange } from '../../../fixes/edits/change.ts';
 import { formatReplayCommand } from '../../../engine/replay.ts';
@@ -32,7 +38,9 @@ export function* sampleLengths(
 function startSample({ scenario: written, file, firstSeed }: PlannedSet, column: LengthColumn) {
   const sample: { runs: RankedRun[]; worst: LengthSample['worst'] } = { runs: [], worst: null };
   const changes = column.isWritten
-    ? []
+    ? column.hasLightTraffic
+      ? lightenTraffic(written)
+      : []
     : stageLength(written, Math.round(column.seconds! * SECOND_US), column.hasLightTraffic);
   const scenario = changes && tryIfValid(() => reread(written, changes));
   if (changes === null || scenario === null) return { sample, jobs: [] };
@@ -43,11 +51,15 @@ function startSample({ scenario: written, file, firstSeed }: PlannedSet, column:
       formatReplayCommand({ file: own, seed, ...toRereadOptions(written, changes), allowUnmodelled });
     const add = (result: RunResult): void => {
       const run = rankRun(result);
-      if (sample.runs.every((other) => compareRuns(run, other) < 0))
+      if (sample.runs.every((other) => compareRuns(weigh(run), weigh(other)) < 0))
         sample.worst = { seed, set: changes.map(formatChange), command: rerun(), why: result.answer.why };
       sample.runs.push(run);
     };
     return { scenario, seed, rerun, add };
   });
   return { sample, jobs };
+}
+
+function weigh(run: RankedRun): RankedRun {
+  return { ...run, scorecard: weighStake(run.scorecard) };
 }

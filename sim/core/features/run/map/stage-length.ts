@@ -65,3 +65,12 @@ export function lightenTraffic({ workloads }: Scenario): readonly Change[] {
     ];
   });
 }
+
+/** The rate of each publisher; null for one without a limit. */
+export function listRates({ workloads }: Scenario, isLight = false): readonly (number | null)[] {
+  return workloads
+    .filter(isOriginator)
+    .map(({ ratePerSecond: rate }) =>
+      isLight && rate !== null ? Math.min(rate, LIGHT_RATE_PER_SECOND) : rate,
+    );
+}

@@ -1,14 +1,20 @@
 // A map ranks by what can happen at any length, and neither luck nor the order of a matrix picks a tick time.
 import { expect, test } from 'vitest';
-import { createCell, range } from '../../../../reports/sweep-sample.ts';
+import { createCell, range, sampleSweep } from '../../../../reports/sweep-sample.ts';
 import { recommend } from '../../../../../sim/core/analysis/verdict/sweep/recommendation.ts';
 import { seriousColumns } from '../../../../../sim/core/analysis/verdict/scorecard/impact-order.ts';
 import type { Exposure, SweepCell } from '../../../../../sim/core/analysis/verdict/sweep/sweep.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { readTraits } from '../../../../../sim/core/experiments/read-traits.ts';
 import { buildSweepAnswer } from '../../../../../sim/core/analysis/answer/comparison/answer-of-sweep.ts';
-import { mapWrittenRuns } from '../../../../../sim/core/analysis/verdict/sweep/map-rows.ts';
-import { listUnclaimedOutcomes } from '../../../../../sim/core/analysis/verdict/sweep/map-outcomes.ts';
+import { mapWrittenRuns, markRows } from '../../../../../sim/core/analysis/verdict/sweep/map-rows.ts';
+import { formatMapCell } from '../../../../../sim/core/analysis/verdict/sweep/map-outcomes.ts';
+import type { LengthMap } from '../../../../../sim/core/analysis/result/length-map.ts';
+import { flatten } from '../../../../../sim/core/document/blocks.ts';
+import { listMapRemains } from '../../../../../sim/core/document/comparison.ts';
+import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
+import { describeMap } from '../../../../../sim/core/features/run/documents/length-map.ts';
+import { addWinnerAnswer } from '../../../../../sim/core/features/run/map/winner-answer.ts';
 
 function expose(lost: Exposure, ticktimeS = 60): Partial<SweepCell> {
   const [scenario] = parse(`name: x\nnodes: [a, b, c]\nnet_ticktime: ${ticktimeS}s\n`);
@@ -78,11 +84,68 @@ test.each([
     worst: null,
     mapped: { map, contenders: cells },
   });
-  expect(answer.smaller_harms).toEqual([expect.stringMatching(`"lucky".*no LOST.*a ${word} net_ticktime`)]);
+  expect(answer.smaller_harms).toEqual([
+    expect.stringMatching(`"lucky" looks better.*a ${word} net_ticktime`),
+  ]);
 });
 
-test('what the row of a fix shows is left to say, unless a claim has it', () => {
-  const [row] = mapWrittenRuns([createCell('fix', { lost: 1 })]).rows;
-  expect(listUnclaimedOutcomes(row!, ['outage'])).toEqual(['lost']);
-  expect(listUnclaimedOutcomes(row!, ['lost'])).toEqual([]);
+test('messages that only the winner of a split-brain had weigh as lost', () => {
+  const lucky = createCell('lucky', {});
+  const cells = [
+    { ...lucky, scorecards: lucky.scorecards.map((run) => ({ ...run, atStake: 48 })) },
+    createCell('unlucky', { lost: 2 }),
+  ];
+  expect(recommend(cells)).toMatchObject([{ cell: 1, losers: [0] }]);
+  expect(mapWrittenRuns(cells).rows.map((row) => formatMapCell(row.cells[0]!))).toEqual([
+    '48 risk',
+    '2 lost',
+  ]);
+});
+
+/** One row, with these losses at 10 s, 20 s and so on. */
+function mapLosses(label: string, losses: readonly number[]): LengthMap {
+  const { columns, rows } = mapWrittenRuns(losses.map((lost) => createCell(label, { lost })));
+  return {
+    fault: 'partition',
+    columns: losses.map((_, nth) => ({ ...columns[0]!, isWritten: false, seconds: 10 * (nth + 1) })),
+    rows: [{ ...rows[0]!, cells: rows.flatMap(({ cells }) => cells) }],
+  };
+}
+
+test.each([
+  ['lost', 'Way out.'],
+  ['outage', 'Claim. Way out.'],
+] as const)('what remains has the lengths of the map, beside a claim about "%s"', (measure, rest) => {
+  const claims = [
+    { kind: 'remains', measure, text: 'Claim. Way out.', way_out: 'Way out.', value: 1, runs: [] } as const,
+  ];
+  expect(listMapRemains(mapLosses('fix', [0, 1, 1, 0]), { claims })).toEqual([
+    expect.stringContaining('partition of 20 to 30 s'),
+    rest,
+  ]);
+});
+
+test('a map that is too wide joins lengths with the same outcome, and keeps their worst count', () => {
+  const map = mapLosses('pause_minority, 60s', [0, 900, 100, 0, 300, 400, 0]);
+  expect(renderTerminal(flatten(describeMap(map, 0)), { proseColumns: 80 })).toMatch(
+    /20-30 s.*\n> pause_minority, 60s +· +900 lost +· +300 lost +400 lost/,
+  );
+});
+
+test.each([
+  ['cluster_partition_handling=pause_minority', 'Least bad', 'the fix'],
+  ['cluster_partition_handling=pause_minority', 'Recommended', 'the choice'],
+  ['cluster_partition_handling=autoheal', 'Least bad', 'both'],
+  ['net_ticktime=30s', 'Least bad', 'both'],
+])('with the fix %s for a choice that is %s, the answer advises %s', (change, label, advised) => {
+  const [winner] = parse(
+    'name: x\nnodes: [a, b, c]\nmatrix: { cluster_partition_handling: [autoheal, ignore] }',
+  );
+  const sweep = sampleSweep();
+  const answer = { ...sweep.answer, label };
+  const fix = { ...answer, do_this: { ...answer.do_this!, set: [change] } };
+  const joined = addWinnerAnswer({ ...sweep, answer }, fix, winner!) ?? sweep;
+  const hasChoice = advised !== 'the fix';
+  expect([joined.answer.do_this !== null, markRows(joined).includes('best')]).toEqual([hasChoice, hasChoice]);
+  expect(joined.winnerAnswer !== undefined).toBe(advised !== 'the choice');
 });
