@@ -47,7 +47,7 @@ function* problemsAt(lane: QueueLane, us: number, truth: Truth): Generator<reado
     if (!truth.isUp(node, us)) yield [`${node} leads`, `the node is ${truth.state(node, us)}`];
   }
   const state = lane.states.find((span) => within(span, us))?.state;
-  const known = truth.history.queue(queue).replicas.states.at(us)[0]?.state;
+  const known = truth.findQueueState(queue, us);
   if (state !== known) yield [`the queue is ${state}`, `it is ${known}`];
   for (const { node, synchronised, isUnreachable } of lane.mirrors.filter((span) => within(span, us))) {
     const isLive = synchronised && isUnreachable !== true;

@@ -7,6 +7,7 @@ import {
 } from '../../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import {
+  listQueueStates,
   listQuorumStates,
   listReplicaStates,
   type QuorumPeriod,
@@ -38,6 +39,7 @@ export const sameNames = (a: readonly string[], b: readonly string[]): boolean =
 
 export class Truth {
   private readonly replicas = new Map<string, readonly ReplicaPeriod[]>();
+  private readonly queueStates = new Map<string, ReturnType<typeof listQueueStates>>();
   private readonly quorums = new Map<string, readonly QuorumPeriod[]>();
   /** The times at which a node or a link changed, or a stall began or ended. */
   private readonly changes: readonly number[];
@@ -145,7 +147,14 @@ export class Truth {
   }
 
   exists(queue: string, us: number): boolean {
-    return this.history.queue(queue).replicas.states.at(us).length > 0;
+    return this.findQueueState(queue, us) !== undefined;
+  }
+
+  findQueueState(queue: string, us: number): string | undefined {
+    const states = getOrInsert(this.queueStates, queue, () =>
+      listQueueStates(this.history, this.history.queue(queue)),
+    );
+    return findSpanAt(states, us)?.state;
   }
 
   /** The law "Live" compares these states with the running model. */

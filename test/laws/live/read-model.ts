@@ -55,7 +55,11 @@ export class ModelReader {
       const toKey = (queue: string): string => toQueueKey(host.settings.cluster, queue);
       for (const process of host.vm?.['processes'] ?? []) {
         const behaviour = process instanceof QueueProcess ? process.behaviour : null;
-        if (behaviour instanceof Leader && holdsQueue(behaviour))
+        if (
+          behaviour instanceof Leader &&
+          behaviour.process.leadership !== 0 &&
+          behaviour.life['phase'] !== 'gone'
+        )
           getOrInsert(classic, toKey(behaviour.declared.name), () => []).push(behaviour);
         else if (behaviour instanceof Mirror && behaviour['isStarted'] && !behaviour['isContentAccountedFor'])
           getOrInsert(classic, toKey(behaviour.queue), () => []).push(behaviour);
@@ -102,7 +106,7 @@ export class ModelReader {
   private readClassicQueue(queue: string, replicas: readonly (Leader | Mirror)[]): void {
     const leaders = replicas
       .filter((each) => each instanceof Leader)
-      .filter((each) => (each.record()?.pid ?? each.process.pid) === each.process.pid)
+      .filter((each) => each.record()?.pid === each.process.pid)
       .map(({ process }) => process);
     this.sheet.add(`leaders of ${queue}`, ...listNodes(leaders));
     for (const mirror of replicas.filter((each) => each instanceof Mirror)) {
@@ -193,12 +197,6 @@ export class ModelReader {
   private isCut(a: string, b: string): boolean {
     return a !== b && this.experiment.links.isCut(a, b);
   }
-}
-
-/** A leader is still starting while it adds its mirrors, but the metadata already names it. */
-function holdsQueue(leader: Leader): boolean {
-  const phase = leader.life['phase'];
-  return phase === 'starting' ? leader.record()?.pid === leader.process.pid : phase !== 'gone';
 }
 
 function listNodes(processes: readonly ErlangProcess[]): readonly string[] {

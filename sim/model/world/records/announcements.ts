@@ -13,7 +13,7 @@ export const membersChanged = record('members_changed', 'queue node type term me
 /** The process of a member of a quorum queue or stream has started, or ended. */
 export const memberStarted = record('member_started', 'queue node');
 export const memberEnded = record('member_ended', 'queue node');
-/** The metadata on `node` now names `leader` as the leader of a classic queue. */
+/** The metadata on `node` now names `leader` as the leader of a classic queue. Empty if it names none. */
 export const leaderListed = record('leader_listed', 'queue node leader');
 /** The link between two nodes is cut in one direction at least, or works again in both. */
 export const nodesSeparated = record('nodes_separated', 'node peer');
@@ -28,3 +28,5 @@ export const connectionChanged = record(
 );
 /** A mirror has all messages of its leader. `mirror_synchronised` follows once the metadata says so. */
 export const mirrorCaughtUp = record('mirror_caught_up', 'queue node');
+/** A mirror has learnt who leads after the death of a replica. */
+export const mirrorRedirected = record('mirror_redirected', 'queue node leader');

@@ -20,7 +20,8 @@ import {
   memberEnded,
   membersChanged,
   memberStarted,
-mirrorCaughtUp,
+  mirrorCaughtUp,
+  mirrorRedirected,
 } from '../../../../model/world/records/announcements.ts';
 
 /** Reasons for which a queue ends when nobody uses it anymore. */
@@ -322,10 +323,11 @@ export class QueueHistories {
     );
     // Another leader may go on at its own side of a partition. The span of that leader ends with its own record or with
     // its node.
-    journal.on(records.queuePromoted, ({ timeUs, queue, node, listed, mirrors }) => {
+    journal.on(records.queuePromoted, ({ timeUs, queue, node, mirrors }) => {
+      if (getReplicas(queue).type === 'classic') return getReplicas(queue).lead(timeUs, text(node));
       // The new leader still counts on a node that lost its power, until the net tick times out.
       const alive = parseNodes(text(mirrors)).filter((mirror) => this.nodes.get(mirror).isUp);
-      getReplicas(queue).promote(timeUs, text(node), alive, parseNodes(text(listed)));
+      getReplicas(queue).elect(timeUs, text(node), alive);
     });
     journal.on(records.queueDeleted, ({ timeUs, queue, node }) =>
       getReplicas(queue).delete(timeUs, text(node)),
@@ -337,17 +339,22 @@ export class QueueHistories {
         if (!isUp && (type === records.followerOnline || states.latest?.state !== 'booting')) return;
         getReplicas(queue).mirror(timeUs, text(node), text(leader), type !== records.mirrorAdded);
       });
-journal.on(mirrorCaughtUp, ({ timeUs, queue, node }) => getReplicas(queue).catchUp(timeUs, text(node)));
+    journal.on(mirrorCaughtUp, ({ timeUs, queue, node }) =>
+      getReplicas(queue).changeMirror(timeUs, text(node), { synchronised: true }),
+    );
+    journal.on(mirrorRedirected, ({ timeUs, queue, node, leader }) =>
+      getReplicas(queue).changeMirror(timeUs, text(node), { leader: text(leader) }),
+    );
     // A writer that the coordinator stops for a new epoch leaves no record.
     journal.on(memberEnded, ({ timeUs, queue, node }) => {
       const history = this.byName.get(text(queue));
-      if (history?.type === 'stream' && history.isLedBy(text(node))) history.replicas.leave(timeUs, text(node));
+      if (history?.type === 'stream' && history.isLedBy(text(node)))
+        history.replicas.leave(timeUs, text(node));
     });
     journal.on(records.memberRemoved, ({ queue, node }) => getReplicas(queue).forget(text(node)));
-    journal.on(records.mirrorRemoved, ({ timeUs, queue, node, why, by, leader }) => {
+    journal.on(records.mirrorRemoved, ({ queue, node, why, by }) => {
       // The mirror is unreachable if its node is up and the mirror did not report its own end.
       const isCutOff = by !== node && text(why) === 'failure' && this.nodes.get(text(node)).isUp;
-      getReplicas(queue).remove(timeUs, text(node), text(by), text(leader), isCutOff);
       const { droppedMirrors } = this.get(text(queue));
       if (isCutOff && !droppedMirrors.has(text(node))) droppedMirrors.set(text(node), '');
     });
@@ -372,11 +379,9 @@ journal.on(mirrorCaughtUp, ({ timeUs, queue, node }) => getReplicas(queue).catch
       replicas.leave(timeUs, text(node));
       if (replicas.leading().length === 0) replicas.enter(timeUs, text(why) === 'crash' ? 'crashed' : 'down');
     });
-    journal.on(records.replicaEnded, ({ timeUs, queue, node }) => {
-      // The end of a mirror counts when its leader notices the end, or at once if there is no leader.
-      const leading = getReplicas(queue).leading();
-      if (leading.length === 0 || leading.includes(text(node))) getReplicas(queue).leave(timeUs, text(node));
-    });
+    journal.on(records.replicaEnded, ({ timeUs, queue, node }) =>
+      getReplicas(queue).leave(timeUs, text(node)),
+    );
     journal.on(records.queueUp, ({ timeUs, queue }) => getReplicas(queue).enter(timeUs, 'running'));
   }
 

@@ -32,15 +32,14 @@ interface MirrorStatus {
   readonly synchronised: boolean;
 }
 
-/** Stands for the leader of a mirror that is partitioned from its leader. */
-const NOBODY = '';
-
 export class Replicas {
   type: QueueTypeName = 'classic';
   readonly leaders = new Spans<LeaderSpan>();
   readonly mirrors = new Spans<MirrorSpan>();
   /** Leaders of a classic queue that ran on although the metadata on their own node named another (CLU-10). */
   readonly forgotten = new Spans<Span & { readonly node: string }>();
+  /** Leaders of a classic queue that went on serving their side after the other side had deleted the queue. */
+  readonly survivors = new Spans<Span & { readonly node: string }>();
   /** The states of the queue as clients see them. There is none before the declaration and after the deletion. */
   readonly states = new StateSpans<QueueStateSpan>();
   /** The nodes that lead the queue now, in the order in which they began. */
@@ -80,7 +79,7 @@ export class Replicas {
     if (state !== before) this.onChange(timeUs);
   }
 
-  /** Begins the span of a leader that has no mirrors yet. */
+  /** Begins the span of a leader. Mirrors say themselves when they follow it. */
   lead(timeUs: number, node: string): void {
     this.change(timeUs, () => {
       this.end(timeUs, node);
@@ -88,16 +87,16 @@ export class Replicas {
     });
   }
 
-  /** Makes a mirror the leader of `mirrors`. Mirrors of leaders that are gone end if they are not in this list. */
-  promote(timeUs: number, node: string, mirrors: readonly string[], synchronised: readonly string[]): void {
+  /** Begins the span of an elected leader. Followers of leaders that are gone end unless they are among `followers`. */
+  elect(timeUs: number, node: string, followers: readonly string[]): void {
     this.change(timeUs, () => {
       this.end(timeUs, node);
       const others = this.leading();
       for (const [mirror, { leader }] of [...this.following]) {
         if (!others.includes(leader)) this.following.delete(mirror);
       }
-      for (const mirror of mirrors) {
-        this.following.set(mirror, { leader: node, synchronised: synchronised.includes(mirror) });
+      for (const mirror of followers) {
+        this.following.set(mirror, { leader: node, synchronised: true });
       }
       this.open(timeUs, node);
     });
@@ -107,30 +106,16 @@ export class Replicas {
     this.change(timeUs, () => this.following.set(node, { leader, synchronised }));
   }
 
-  catchUp(timeUs: number, node: string): void {
+  changeMirror(timeUs: number, node: string, change: Partial<MirrorStatus>): void {
     const known = this.following.get(node);
-    if (known !== undefined) this.mirror(timeUs, node, known.leader, true);
+    if (known !== undefined) this.change(timeUs, () => this.following.set(node, { ...known, ...change }));
   }
 
   /**
-   * Removes a mirror that the node `by` no longer counts on. In the view of `by`, `leader` leads the queue. A mirror
-   * that is only `cutOff` keeps running, and will end or be promoted on its own side.
-   */
-  remove(timeUs: number, node: string, by: string, leader: string, cutOff: boolean): void {
-    const known = this.following.get(node);
-    if (known === undefined) return;
-    if (known.leader !== leader && by !== node && this.leading().includes(known.leader)) return;
-    this.change(timeUs, () => {
-      if (cutOff) this.following.set(node, { leader: NOBODY, synchronised: known.synchronised });
-      else this.following.delete(node);
-    });
-  }
-
-  /**
-   * Ends the replica on the node, leader or mirror. Mirrors of an ended leader wait for the next leader. They end if
-   * the queue has another leader already.
+   * Ends the replica on the node, leader or mirror. The mirrors of an ended leader stay.
    */
   leave(timeUs: number, node: string): void {
+    this.endSurvivor(timeUs, node);
     const isMember = this.following.has(node) || this.leading().includes(node);
     if (!isMember) return;
     if (this.type === 'quorum') this.away.add(node);
@@ -151,10 +136,13 @@ export class Replicas {
 
   /** Ends the leader on this node, which deletes the queue. The queue is gone if no other node leads it. */
   delete(timeUs: number, node: string): void {
+    const isListed = this.forgotten.lasting().every((span) => span.node !== node);
+    if (this.type === 'classic' && this.led.includes(node) && isListed)
+      this.survivors.begin({ node, fromUs: timeUs, untilUs: Infinity });
     this.change(timeUs, () => {
       this.end(timeUs, node);
       if (this.leading().length > 0) return;
-      this.following.clear();
+      if (this.type !== 'classic') this.following.clear();
       this.states.leave(timeUs);
     });
     if (this.state === null) this.onChange(timeUs);
@@ -162,13 +150,19 @@ export class Replicas {
 
   /** The metadata on `node` names this leader from now on. */
   noteListing(timeUs: number, node: string, leader: string): void {
+    if (leader !== node) this.endSurvivor(timeUs, node);
     const open = this.forgotten.lasting().find((span) => span.node === node);
     if (open !== undefined && leader === node) open.untilUs = timeUs;
     if (open === undefined && leader !== node && this.led.includes(node))
       this.forgotten.begin({ node, fromUs: timeUs, untilUs: Infinity });
   }
 
+  private endSurvivor(timeUs: number, node: string): void {
+    for (const span of this.survivors.lasting()) if (span.node === node) span.untilUs = timeUs;
+  }
+
   private open(timeUs: number, node: string): void {
+    this.endSurvivor(timeUs, node);
     this.leaders.begin({ node, fromUs: timeUs, untilUs: Infinity, view: null });
     this.led = [...this.led, node];
     this.enter(timeUs, 'running');
@@ -181,7 +175,7 @@ export class Replicas {
       for (const span of [...this.leaders.lasting(), ...this.forgotten.lasting()])
         if (span.node === node) span.untilUs = timeUs;
     }
-    if (this.led.length === 0) return;
+    if (this.type === 'classic' || this.led.length === 0) return;
     for (const [mirror, { leader }] of [...this.following]) {
       if (leader === node) this.following.delete(mirror);
     }

@@ -8,6 +8,7 @@ import type { History } from './history.ts';
 import type { QueueHistory } from './queue-history.ts';
 import { separates } from './separations.ts';
 import { deriveSpans, type Span } from './spans.ts';
+import type { QueueStateSpan } from './replicas.ts';
 
 export interface NodePeriod extends Span {
   /** `stopping` and `pausing`: the application is shutting down, and may wait long for an unreachable peer. */
@@ -23,7 +24,7 @@ export interface QuorumPeriod extends Span {
 }
 
 export interface LeadershipPeriod extends Span {
-  /** The oldest first. Several are a split-brain of a classic queue: superseded and forgotten leaders do not count. */
+  /** Several are a split-brain of a classic queue: superseded and forgotten leaders do not count. */
   readonly leaders: readonly string[];
   /** Whether any member reaches a majority. Null for a classic queue. */
   readonly hasMajority: boolean | null;
@@ -118,16 +119,16 @@ export function countMajority(members: number): number {
 
 /** Covers the time in which the queue exists. */
 export function listLeadership(history: History, queue: QueueHistory): readonly LeadershipPeriod[] {
-  const { states, leaders, forgotten } = queue.replicas;
+  const { states, leaders, forgotten, survivors } = queue.replicas;
   const sources = {
     states: states.all,
-    leaders: leaders.all,
+    leaders: [...survivors.all, ...leaders.all],
     forgotten: forgotten.all,
     lists: queue.members.lists.all,
     quorums: listQuorumStates(history, queue),
   };
   return deriveSpans(sources, (now) => {
-    if (now.states.length === 0) return null;
+    if (now.states.length === 0 && now.leaders.length === 0) return null;
     const newest = now.lists[0]?.leader;
     const [quorum] = now.quorums;
     return {
@@ -140,13 +141,27 @@ export function listLeadership(history: History, queue: QueueHistory): readonly 
 }
 
 /** Covers the time in which the queue exists. */
+export function listQueueStates(history: History, queue: QueueHistory): readonly QueueStateSpan[] {
+  return deriveSpans(
+    { led: listLeadership(history, queue), states: queue.replicas.states.all },
+    ({ led, states }) => {
+      if (led.length === 0) return null;
+      const recorded = states[0]?.state;
+      if (led[0]!.leaders.length > 0)
+        return { state: recorded === 'syncing' ? recorded : 'running' } as const;
+      return { state: recorded === 'crashed' ? recorded : 'down' } as const;
+    },
+  );
+}
+
+/** Covers the time in which the queue exists. */
 export function listReplicaStates(history: History, queue: QueueHistory): readonly ReplicaPeriod[] {
-  const { leaders, mirrors } = queue.replicas;
+  const { leaders, survivors, mirrors } = queue.replicas;
   const { lists, processes } = queue.members;
   const hosts = [...leaders.all, ...mirrors.all, ...processes.all].map(({ node }) => node);
   const sources = {
     leadership: listLeadership(history, queue),
-    claimants: leaders.all,
+    claimants: [...survivors.all, ...leaders.all],
     mirrors: mirrors.all,
     lists: lists.all,
     processes: processes.all,

@@ -7,6 +7,7 @@ import { History } from '../../../../../sim/core/analysis/facts/cluster/history.
 import { buildQueueLanes } from '../../../../../sim/core/analysis/answer/report-data/lanes/lanes.ts';
 import * as cluster from '../../../../../sim/model/world/records/cluster.ts';
 import { Script } from '../../script.ts';
+import { mirrorRedirected } from '../../../../../sim/model/world/records/announcements.ts';
 
 const S = 1_000_000;
 
@@ -26,6 +27,7 @@ function three(): { script: Script; history: History } {
 function split(script: Script): void {
   const listed = 'rabbit2 rabbit3';
   script.at(10).promote('q', 'rabbit3', true, 'failure', { listed, mirrors: 'rabbit2' });
+  script.write(mirrorRedirected, { queue: 'q', node: 'rabbit2', leader: 'rabbit3' });
   for (const node of ['rabbit2', 'rabbit3']) {
     script.at(11).write(cluster.mirrorRemoved, { queue: 'q', node, by: 'rabbit1', leader: 'rabbit1' });
   }
@@ -79,11 +81,12 @@ describe('a split brain', () => {
     ]);
   });
 
-  test('a mirror ends when its own leader removes it', () => {
+  test('a mirror ends with its process, and not when its leader drops it', () => {
     const { script, history } = three();
     split(script);
     const removal = { queue: 'q', node: 'rabbit2', by: 'rabbit3', leader: 'rabbit3' };
-    script.at(15).write(cluster.mirrorRemoved, removal);
+    script.at(14).write(cluster.mirrorRemoved, removal);
+    script.at(15).write(cluster.replicaEnded, { queue: 'q', node: 'rabbit2', kind: 'dropped' });
     expect(buildQueueLanes(history, 20 * S)[0]?.mirrors.at(-1)).toMatchObject({
       node: 'rabbit2',
       toUs: 15 * S,
@@ -92,13 +95,13 @@ describe('a split brain', () => {
 });
 
 describe('a dead leader', () => {
-  test('the mirrors of a dead leader stay until one of them is promoted', () => {
+  test('the mirrors of a dead leader stay, and one of them is promoted', () => {
     const { script, history } = three();
     script.at(10).state('rabbit1', 'down', 'killed');
     script.at(12).promote('q', 'rabbit3', true);
     const [lane] = buildQueueLanes(history, 20 * S);
     expect(lane?.mirrors.map(({ node, toUs }) => [node, toUs])).toEqual([
-      ['rabbit2', 12 * S],
+      ['rabbit2', 20 * S],
       ['rabbit3', 12 * S],
     ]);
     expect(lane?.leaders).toEqual([
@@ -110,8 +113,8 @@ describe('a dead leader', () => {
   test('a mirror of a dead leader ends if it may not be promoted, and the other mirror stays', () => {
     const { script, history } = three();
     script.at(10).state('rabbit1', 'down', 'killed');
-    const refused = { queue: 'q', node: 'rabbit2', why: 'not_synchronised', by: 'rabbit2', leader: '' };
-    script.at(11).write(cluster.mirrorRemoved, refused);
+    const refused = { queue: 'q', node: 'rabbit2', kind: 'not_synchronised' };
+    script.at(11).write(cluster.replicaEnded, refused);
     const open = buildQueueLanes(history, 20 * S)[0]?.mirrors.filter(({ toUs }) => toUs === 20 * S);
     expect(open?.map(({ node }) => node)).toEqual(['rabbit3']);
   });

@@ -100,3 +100,14 @@ chaos: [{ at: 5s, kill: b }]`);
   );
   expect(courses.toSorted()).toEqual(['connected a', 'connected b, disconnected b, connected a']);
 });
+
+test('a transient queue goes on at its own side after the other side has deleted it', () => {
+  const { history } = simulateJudged(`rabbitmq: "3.12"
+nodes: [a, b]
+net_ticktime: 4s
+queues: [{ name: mails, durable: false, declare_on: a }]
+chaos: [{ at: 1s, partition: [b], for: 20s }, { at: 30s, kill: a }]`);
+  const queue = history.queue('mails');
+  expect(queue.deletions[0]!.timeUs).toBeLessThan(21 * S);
+  expect(listLeadership(history, queue)[0]).toMatchObject({ fromUs: 0, untilUs: 30 * S, leaders: ['a'] });
+});

@@ -22,6 +22,7 @@ import { listZones } from '../../../../scenario/zones.ts';
 import { describePerformed } from '../../../words/step-outcomes.ts';
 import {
   listNodeStates,
+  listQueueStates,
   listQuorumStates,
   listReplicaStates,
   type ReplicaState,
@@ -66,7 +67,7 @@ function buildQueueLane(history: History, queue: QueueHistory, endUs: number): Q
       return { members, withMajority, ...(stopped.length > 0 && withMajority.length > 0 && { stopped }) };
     },
   );
-  const states = toLaneSpans(queue.replicas.states.all, endUs, ({ state }) => ({ state }));
+  const states = toLaneSpans(listQueueStates(history, queue), endUs, ({ state }) => ({ state }));
   return {
     queue: queue.name,
     type: queue.type,

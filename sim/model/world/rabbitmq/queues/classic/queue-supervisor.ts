@@ -58,10 +58,9 @@ export class QueueSupervisor extends ErlangProcess<ExitMessage, QueueSupervisorC
   /** After a split-brain, one side's record can replace the other's, whose leader then runs on unknown (CLU-10). */
   private announceLeaders(queues: readonly string[]): void {
     const { context } = this;
-    for (const name of queues) {
-      const record = this.hosted.has(name) ? context.database.read(rabbitQueue, name) : undefined;
-      if (record?.type !== 'classic' || record.pid === null) continue;
-      const listing = { queue: context.queueId(name), node: context.node, leader: record.pid.node };
+    for (const name of queues.filter((each) => this.hosted.has(each))) {
+      const leader = context.database.read(rabbitQueue, name)?.pid?.node ?? '';
+      const listing = { queue: context.queueId(name), node: context.node, leader };
       this.vm.simulation.journal.announce(leaderListed, listing);
     }
   }

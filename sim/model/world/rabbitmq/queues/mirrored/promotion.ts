@@ -17,6 +17,7 @@ import { addMirrors, maybeAutoSync } from './mirror-set.ts';
 import { promoteOnFailure, recordRemoved, type Removal, removeFromQueue, classifyReason } from './removal.ts';
 import { getMirrors } from '../classic/mirror-lists.ts';
 import { cite } from '../../../records/reasons.ts';
+import { mirrorRedirected } from '../../../records/announcements.ts';
 
 const { MIR_14, MIR_17, MIR_33 } = rulesByName;
 
@@ -52,6 +53,8 @@ export function handleDeaths(mirror: Mirror, request: GmDeathsCall, from: CallFr
       context.vm.markRule(MIR_14);
       process.send(mirror.gm.pid, PROCESS_DEATH);
       mirror.leader = removal.leader;
+      const { journal, queue: id, node } = mirror.records;
+      journal.announce(mirrorRedirected, { queue: id, node, leader: removal.leader?.node ?? '' });
     }
   });
 }
