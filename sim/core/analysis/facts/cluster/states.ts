@@ -154,7 +154,7 @@ export function listQueueStates(history: History, queue: QueueHistory): readonly
   );
 }
 
-/** Covers the time in which the queue exists. */
+/** Covers the time in which the queue exists, or has mirrors that a partition kept from its deletion. */
 export function listReplicaStates(history: History, queue: QueueHistory): readonly ReplicaPeriod[] {
   const { leaders, survivors, mirrors } = queue.replicas;
   const { lists, processes } = queue.members;
@@ -169,9 +169,9 @@ export function listReplicaStates(history: History, queue: QueueHistory): readon
     frozen: listStatesOfNodes(history, hosts).filter(({ state }) => state === 'frozen'),
   };
   return deriveSpans(sources, (now) => {
-    const acting = now.leadership[0]?.leaders;
-    if (acting === undefined) return null;
     const members = now.lists[0]?.members;
+    if (now.leadership.length === 0 && (members !== undefined || now.mirrors.length === 0)) return null;
+    const acting = now.leadership[0]?.leaders ?? [];
     const reaches = (node: string, peer: string): boolean =>
       !now.cuts.some((cut) => separates(cut, node, peer)) &&
       !now.frozen.some((each) => each.node === node || each.node === peer);
