@@ -5,7 +5,7 @@
 /** The most frequent tokens of minified code and of English count as words, too. */
 const WORD =
   /\.(?:map|filter|flatMap|some|push|get|includes)\(| (?:the|a|is|and|to|in|that) |this\.|\)?=>|[=!]==|\$\{|&&|\|\||\?\?|\.\.\.|\.length|\[0\]|if\(|(?:function|return|let|new| of) |[A-Z][a-z]{2,}|[a-z]{3,}/g;
-const USES_MIN = 3;
+const USES_MIN = 6;
 /** Codes use the 128 bytes above ASCII. The first 108 are whole codes; the others are followed by a second byte. */
 const BASE = 128;
 const SHORT_CODES = 108;

@@ -1,5 +1,5 @@
 /** The style sheet of the page. The fonts are system fonts, because the page may fetch nothing. */
-import { FIRST_SCREEN } from './first-screen-style.ts';
+import { ANSWER_STYLE, FIRST_SCREEN } from './first-screen-style.ts';
 import { KEY_METRICS_STYLE } from './key-metrics.ts';
 import { SECTION_STYLE } from './section-style.ts';
 import { TABS } from './tab-names.ts';
@@ -234,9 +234,10 @@ export const REPORT_STYLE = joinSheets(
   TRACE_STYLE,
   NARROW,
   PRINT,
+  ANSWER_STYLE,
   FIRST_SCREEN,
   KEY_METRICS_STYLE,
 );
 
-/** The playground has no sections, traces or key metrics. */
-export const PLAYGROUND_STYLE = joinSheets(BASE, HEAD, STACK, PARTS, VIEWS, NARROW, PRINT, FIRST_SCREEN);
+/** The playground has its own layout, and no sections, traces or key metrics. */
+export const PLAYGROUND_STYLE = joinSheets(BASE, HEAD, STACK, PARTS, VIEWS, NARROW, PRINT, ANSWER_STYLE);

@@ -34,11 +34,9 @@ const CHAINS_MAX = 5;
 export const OVERVIEW_STYLE = `
 .halves{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));gap:0 48px;margin-bottom:16px}
 .halves>div{grid-area:auto;min-width:0}.halves>div:empty{display:none}.halves .say>.fields:first-child{margin-top:0}
-.halves .choices-tried{margin-top:4px}.halves .choices-tried tbody :is(th,td){padding-block:4px}
-.halves dd>p.prose{margin:0}.halves dd>.scroll{clear:left}
+.halves .choices-tried tbody :is(th,td){padding-block:4px}
+.halves dd>p.prose{margin:0}
 @media (max-width:520px){.halves .chain{clear:left}}
-.fold .part{margin:0 0 16px}.fold .part>h2{font-size:1rem}
-.fold .choices-tried{margin:0 0 10px;width:auto;min-width:min(100%,40rem)}
 `.replaceAll('\n', '');
 
 /**

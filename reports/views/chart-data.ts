@@ -20,6 +20,7 @@ import {
   type StoredVocabulary,
 } from '../../sim/core/analysis/words/vocabulary.ts';
 import type { RunLanes } from '../../sim/core/analysis/result/lanes.ts';
+import { listDatedLinks } from '../../sim/core/analysis/words/why-lines.ts';
 
 export interface TimeRange {
   readonly fromUs: number;
@@ -102,7 +103,7 @@ const DEPTHS_MAX = 4;
 /** `before` is the run to compare with. */
 export function buildChartData(report: RunReport, before: RunReport | null = null): ChartData {
   const { nodes, endUs, settleFromUs, drainFromUs, perSecond, confirmLatency, timelines } = report;
-  const { effects = [], service_effects: ofService = [] } = report.result.answer;
+  const { chain, effects = [], service_effects: ofService = [] } = report.result.answer;
   const stalls = chartStalls(report);
   const affected = new Set([
     ...timelines.cells.map(({ queue }) => queue),
@@ -132,9 +133,10 @@ export function buildChartData(report: RunReport, before: RunReport | null = nul
       toUs: Math.round(until * 1_000_000),
     })),
     story: report.story.map(({ timeUs, sentence }) => ({ timeUs, sentence })),
-    why: (report.result.answer.chain?.links ?? [])
-      .filter(({ key }) => key)
-      .map(({ time, text }) => ({ timeUs: Math.round(time * 1_000_000), sentence: text })),
+    why: (chain ? listDatedLinks(chain) : []).map(({ time, text }) => ({
+      timeUs: Math.round(time * 1_000_000),
+      sentence: text,
+    })),
     timelinesBefore: before?.timelines ?? null,
   };
 }

@@ -161,7 +161,7 @@ function drawBars(scene: ChartScene, sums: readonly number[], barUs: number): st
       y: baseY - (sum && Math.max(BAR_HEIGHT_MIN, Math.min(1, sum / full) * BAR_HEIGHT_MAX)),
     }))
     .filter(({ y }, nth, all) => y !== all[nth - 1]?.y);
-  return drawArea(steps, baseY, { fill: colour('mirrorLine') }, true);
+  return drawArea(steps, baseY, { fill: colour('mirrorLine'), 'fill-opacity': 0.65 }, true);
 }
 
 function nameWait(wait: LaneWait): string {

@@ -1,10 +1,12 @@
 /** A run with given advice, so that tests of its page need no search. */
-import type { Advice, AnswerRow, AnswerTable } from '../../sim/core/analysis/result/answer.ts';
-import { columnHeadings } from '../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
+import type { Advice } from '../../sim/core/analysis/result/answer.ts';
 import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { offerFixedRun } from '../../sim/core/features/run/fixed-run.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
+import type { StepTable } from '../../sim/core/analysis/result/advice-steps.ts';
+import { countColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
+import { createRuns } from '../core/analysis/verdict/scorecard/create-runs.ts';
 
 export const TRANSIENT = `name: transient
 rabbitmq: "3.13"
@@ -15,22 +17,16 @@ chaos: [{ at: 5s, kill: rabbit1, for: 5s }]
 `;
 
 /** The widest table that advice can have: every column of the scorecard. */
-function buildWidestTable(...names: readonly string[]): AnswerTable {
-  const columns = Object.values(columnHeadings);
-  const rows = names.map((name, nth): AnswerRow => ({
-    name,
-    role: nth === 0 ? 'as_it_is' : 'advice',
-    remark: '',
-    set: [],
-    run_counts: { total: 40, incomplete: 0, endings: { queue_down: 12, partitioned: 12 } },
-    cells: columns.map((heading) => ({
-      value: 12_345,
-      text: heading === columnHeadings.ends ? 'queue down in 12, partitioned in 12' : '12,345',
-      mark: 'none',
-    })),
-  }));
-  const keys = Object.keys(columnHeadings) as (keyof typeof columnHeadings)[];
-  return { title: 'Worst of 40 runs', columns, column_keys: keys, rows };
+function buildWidestTable(...instructions: readonly string[]): StepTable {
+  const [scorecard] = createRuns({
+    ...Object.fromEntries(countColumns.map((column) => [column, 12_345])),
+    outage: { seconds: 1_234, end: 'cut_short' },
+    not_recovered: 12,
+    ends: ['cluster_down'],
+  });
+  const run = { seed: 7, command: '', scorecard: scorecard! };
+  const rows = instructions.map((instruction) => ({ instruction, reason: '', changes: [], set: [], run }));
+  return { title: '', as_written: run, rows, remarks: [] };
 }
 
 /** `events` replaces the size of the run. */
@@ -48,8 +44,7 @@ export function makeAdvisedRun({
     lines: [],
     command: 'npx watership run advised.yaml',
     set,
-    steps: buildWidestTable('as written', '+ a durable queue', '+ republishing'),
-    comparison: buildWidestTable('as written', 'fixed'),
+    step_table: buildWidestTable('Make "orders" durable.', 'Republish unconfirmed messages.'),
     remains: ['A lost disk still loses messages.'],
   };
   const result = { ...run.result, answer: { ...run.result.answer, do_this: advice } };

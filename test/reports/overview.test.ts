@@ -16,6 +16,7 @@ import { simulate } from '../../sim/core/engine/simulate.ts';
 import { idPattern } from '../../sim/model/catalog/rules/registry.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { makeAdvisedRun } from './advised-run.ts';
+import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
 
 const SPLIT = '{ at: 2s, partition: [[mq1], [mq2, mq3]], for: 20s }';
 
@@ -34,6 +35,7 @@ net_ticktime: 5s
 cluster_partition_handling: ${strategy}
 policies: [{ name: all, pattern: orders, definition: { ${policy} } }]
 queues: [{ name: orders, declare_on: mq1 }]
+bindings: [{ source: amq.direct, destination: orders, routing_key: orders }]
 workloads:
   - { name: till, publish: { routing_key: ${key}, via: mq1, rate: 2/s, stop: 30s, confirms: true } }
   - { name: packer, count: 2, consume: { queue: orders, prefetch: 1, ${consume} } }
@@ -46,7 +48,7 @@ ${expects && `expect: { ${expects} }`}
 /** By the label of their first figure. */
 const RUNS = {
   Lost: simulateReport({ strategy: 'autoheal', chaos: SPLIT }),
-  Unconfirmed: simulateReport({ strategy: 'pause_minority', chaos: SPLIT.replace('20s', '12s') }),
+  Unconfirmed: simulateReport({ strategy: 'pause_minority', chaos: SPLIT, expects: 'unconfirmed: 0' }),
   Stuck: simulateReport({
     policy: 'max-length: 999',
     consume: 'processing_time: 5s',
@@ -88,6 +90,13 @@ describe.each(Object.entries(RUNS))('a run that leads with %s', (label, report) 
       expect(heads.filter((head) => !text.includes(` ${head} `))).toEqual([]);
       expect(chart).not.toContain('row-stalls');
     }
+  });
+
+  test('has a pin for each dated line of Why', async () => {
+    const dated = [...(await rendered).matchAll(/<li>\s*<time>([^<]+)<\/time> <span>/g)].map(
+      ([, time]) => time,
+    );
+    expect(buildChartData(report).why.map(({ timeUs }) => formatMoment(timeUs / 1e6))).toEqual(dated);
   });
 
   test('explains each rule and hazard that it links to', async () => {

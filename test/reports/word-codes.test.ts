@@ -8,8 +8,8 @@ const manyWords = Array.from({ length: 5_000 }, (_, index) => generateWord(index
 test.each([
   ['no text', ''],
   ['no repeated word', '\n\nqueue\n'],
-  ['repeated words', 'const queueLength = queue.length;\n\n'.repeat(3)],
-  ['more words than codes', `${manyWords}\n`.repeat(3)],
+  ['repeated words', 'const queueLength = queue.length;\n\n'.repeat(6)],
+  ['more words than codes', `${manyWords}\n`.repeat(6)],
 ])('a text with %s is decoded as it was', (_, text) => {
   expect(decodeWords(encodeWords(text))).toBe(text);
 });

@@ -26,17 +26,23 @@ const identifySetting = ({ path, key }: ChainSetting): string => path ?? key;
 export function listWhyLines(chain: Chain): readonly WhyLine[] {
   const { links } = chain;
   const named = new Set<string>();
-  const lines = links
-    .filter(({ key }) => key)
-    .filter((link, nth, shown) => !isImplied(link, nth, shown))
-    .map((link) => {
-      const settings = listShownSettings(link, links).filter(
-        (setting) => !named.has(identifySetting(setting)) && named.add(identifySetting(setting)),
-      );
-      return { moment: isNote(link) ? '' : formatMoment(link.time), text: appendSettings(link, settings) };
-    });
+  const lines = listShownLinks(chain).map((link) => {
+    const settings = listShownSettings(link, links).filter(
+      (setting) => !named.has(identifySetting(setting)) && named.add(identifySetting(setting)),
+    );
+    return { moment: isNote(link) ? '' : formatMoment(link.time), text: appendSettings(link, settings) };
+  });
   const remarks = [...describeAttribution(chain), ...describeExtent(chain)];
   return [...lines, ...remarks.map((text) => ({ moment: '', text }))];
+}
+
+function listShownLinks({ links }: Chain): readonly ChainLink[] {
+  return links.filter(({ key }) => key).filter((link, nth, shown) => !isImplied(link, nth, shown));
+}
+
+/** The links whose lines have a moment. */
+export function listDatedLinks(chain: Chain): readonly ChainLink[] {
+  return listShownLinks(chain).filter((link) => !isNote(link));
 }
 
 /** How much the chain explains. */
