@@ -56,8 +56,10 @@ export function measureWaits({ workloads }: Scenario, tally: MessageTally, endUs
     confirming.length < publishers.length &&
     ((outageUs > 0 && outageUs < LONG_WAIT_US) ||
       queues.some(({ possibleWaitUs }) => possibleWaitUs > outageUs + SHORT_WAIT_US));
+  const isMeasured =
+    outageUs !== Infinity && queues.every(({ fanOutWaitUs }) => fanOutWaitUs < outageUs + LONG_WAIT_US);
   return {
-    ...(!isUncertain && outageUs !== Infinity && { outage: toRoundedSeconds(outageUs) }),
+    ...(!isUncertain && isMeasured && { outage: toRoundedSeconds(outageUs) }),
     ...(confirming.length > 0 && { longest_without_confirm: toRoundedSeconds(withoutConfirmUs) }),
     ...(consuming.length > 0 && {
       longest_without_delivery: toRoundedSeconds(measureGapUs(deliveriesUs, consuming)),
@@ -128,6 +130,10 @@ export function listConsumedQueues(workloads: readonly Workload[], tally: Messag
       });
       return findGreatest(waitsUs);
     };
+    // A message that only other queues delivered may or may not have been meant for this one.
+    const elsewhere = messages.filter(
+      ({ publisher, copies }) => senders.has(publisher) && copies.size > 0 && !copies.has(name),
+    );
     const left = messages.filter(({ drainedFrom, copies }) => drainedFrom === name && !copies.has(name));
     const sinceUs = Math.max(left[0]?.firstPublishedUs ?? endUs, deliveries.at(-1)?.timeUs ?? 0);
     return {
@@ -135,6 +141,7 @@ export function listConsumedQueues(workloads: readonly Workload[], tally: Messag
       deliveries,
       left: left.length,
       longestWaitUs: measureLongestWaitUs(missed.filter(({ confirmedUs }) => confirmedUs !== null)),
+      fanOutWaitUs: measureLongestWaitUs(elsewhere),
       possibleWaitUs: measureLongestWaitUs(missed),
       unservedUs: measureWaitUs(sinceUs, endUs),
     };

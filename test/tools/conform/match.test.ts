@@ -115,3 +115,22 @@ test('what clients cannot know is left out', () => {
   const down = measureTwice({ policy: 'queue-mode: lazy', fault: 'kill: rabbit1' }).seen;
   expect([down.queue_down, down.lost, down.stuck, down.outage]).toEqual([1, undefined, undefined, undefined]);
 });
+
+test.each([
+  ['a subscriber missed what another got', '1/s', 'restart_client: left, downtime: 20s'],
+  ['a slow publisher missed a turn', '3/min', 'kill: rabbit1, for: 20s'],
+])('the outage of real clients is not measured if %s', (_, rate, fault) => {
+  const own = 'declare: { exclusive: true }, bind: [{ exchange: news }]';
+  const scenario = scenarioWith(`exchanges: [{ name: news, type: fanout }]
+workloads:
+  - { name: shop, publish: { exchange: news, via: rabbit1, rate: ${rate}, stop: 65s, confirms: true } }
+  - { name: left, consume: { queue: left, via: rabbit2, ${own} } }
+  - { name: right, consume: { queue: right, via: rabbit2, ${own} } }
+chaos: [{ at: 25500ms, ${fault} }]`);
+  const tally = new MessageTally();
+  const { result } = simulate(scenario, {
+    onJournal: (journal) => watchWorkloads(journal, (event) => tally.add(event)),
+  });
+  expect(result.scorecard.outage.seconds).toBeGreaterThan(5);
+  expect(measureRealRun(scenario, tally, {}, result.duration * 1e6)).not.toHaveProperty('outage');
+});

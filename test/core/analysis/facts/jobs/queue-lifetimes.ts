@@ -36,7 +36,7 @@ const FAULTS = {
   freeze_client: [{ at, freeze_client: 'reader', for: '40s' }],
 };
 
-export interface LifetimeCell {
+interface LifetimeCell {
   readonly release: string;
   readonly lifetime: keyof typeof LIFETIMES;
   readonly fault: keyof typeof FAULTS;
@@ -70,7 +70,7 @@ interface CellVariation {
   readonly consume?: object;
 }
 
-export function formatCell(cell: LifetimeCell, { top, publish, consume }: CellVariation = {}): string {
+function formatCell(cell: LifetimeCell, { top, publish, consume }: CellVariation = {}): string {
   const { release, lifetime, fault, subscribers, confirms, leaves } = cell;
   const subscribe = (name: string, own: object) => ({
     name,
