@@ -1,5 +1,6 @@
 /** The causal chain behind the worst impact of a run, as `answer.chain` has it. Types only. */
 import type { ScorecardColumn } from './scorecard-columns.ts';
+import type { JobReason } from './work.ts';
 
 export interface Chain {
   /** The whole chain in order of time, from its roots to the impact. */
@@ -23,6 +24,8 @@ export interface Chain {
 export interface ChainShare {
   readonly messages: number;
   readonly of: number;
+  /** What became of them, as in `work.groups`. */
+  readonly reason: JobReason;
   /** Present if the cause struck several times, of which the links show one. */
   readonly recurred?: true;
 }

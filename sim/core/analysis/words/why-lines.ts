@@ -49,11 +49,12 @@ export function listDatedLinks(chain: Chain): readonly ChainLink[] {
 function describeExtent({ share, wait_ended: ended }: Chain): readonly string[] {
   if (ended !== undefined) return [`The wait ended at ${formatMoment(ended)}.`];
   if (share === undefined || share.of === 1) return [];
-  const { messages, of, recurred } = share;
-  const part = messages === of ? 'all' : `${formatNumber(messages)} of the`;
-  return [
-    `This ${recurred ? 'recurred, and ' : ''}explains ${messages === 2 && of === 2 ? 'both' : `${part} ${formatNumber(of)}`}.`,
-  ];
+  const { messages, of, reason, recurred } = share;
+  const all = of === 2 ? 'both' : `all ${formatNumber(of)}`;
+  const part = messages === of ? all : `${formatNumber(messages)} of the ${formatNumber(of)}`;
+  // The headline of a short outage has its length, and not these messages.
+  const noun = reason === 'unsent' ? ' unsent messages' : '';
+  return [`This ${recurred ? 'recurred, and ' : ''}explains ${part}${noun}.`];
 }
 
 /** The settings that "Why" may show beside a key link. */

@@ -9,10 +9,11 @@ import type { FoundStall } from '../stalls/stalls.ts';
 import { describeShares, describeStallCause, type TracedCause } from './cause-list.ts';
 import type { Explainer } from './explainer.ts';
 import { DECIDED_BY_LEDGER, type JobLeads } from './jobs.ts';
-import { isRooted } from './shorten.ts';
-import { cutBursts } from '../../result/bursts.ts';
+import { findImpactLink, isRooted } from './shorten.ts';
+import { BURST_GAP_US, cutBursts } from '../../result/bursts.ts';
 import { type CauseShare, countDistinct } from '../message-fates/cause-index.ts';
 import { withholdTimers } from './timers.ts';
+import { SECOND_US } from '../../../../model/time.ts';
 
 export interface TracingFacts
   extends
@@ -74,10 +75,18 @@ function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedIm
       ? countDistinct(shares.flatMap(({ ranges }) => ranges))
       : (traced.messages ?? (part.messages < of ? part.messages : undefined));
   if (!messages || of === 0 || chain.links.length === 0) return { ...traced, chain };
+  // Such a chain follows the largest series of records, which need not be the first.
+  const isLate = (findImpactLink(chain.links)!.time - part.group.from) * SECOND_US > BURST_GAP_US;
+  if (shares.length === 0 && part.group.state !== 'refused' && isLate) return { ...traced, messages, chain };
   const hasRecurred =
     countBursts(facts, part.group) > 1 &&
     shares.some((each) => each.hasRecurred || each.cause.fault?.line !== lines[0]);
-  const share = { messages: Math.min(messages, of), of, ...(hasRecurred && { recurred: true as const }) };
+  const share = {
+    messages: Math.min(messages, of),
+    of,
+    reason: part.group.reason,
+    ...(hasRecurred && { recurred: true as const }),
+  };
   return { ...traced, messages, chain: { ...chain, share } };
 }
 

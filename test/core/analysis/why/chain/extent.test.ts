@@ -98,12 +98,15 @@ describe('the last line', () => {
       chaos: '{ at: 5s, kill: a }, { at: 30s, rabbitmqctl: forget_cluster_node rabbit@a, on: b }',
     });
     const { messages, of } = answer.chain!.share!;
-    // The backlog and the first publishes, less what was processed by then.
-    expect(messages).toBe(101);
-    expect(listWhyLines(answer.chain!).at(-1)!.text).toBe(`This explains 101 of the ${of}.`);
+    // The backlog and four publishes, less the four that the consumer had received and went on to process.
+    expect(messages).toBe(100);
+    expect(listWhyLines(answer.chain!).at(-1)!.text).toBe(`This explains 100 of the ${of}.`);
     expect(checkShare(answer)).toEqual([]);
     expect(
-      checkShare({ ...answer, chain: { ...answer.chain!, share: { messages, of: messages } } }),
+      checkShare({
+        ...answer,
+        chain: { ...answer.chain!, share: { messages, of: messages, reason: 'lost' } },
+      }),
     ).toHaveLength(1);
   });
 
@@ -114,7 +117,7 @@ describe('the last line', () => {
   ])('says whether the cause recurred after %s', (chaos, recurred) => {
     const consume = chaos.includes('client') ? 'ack: auto, processing_time: 2s' : SLOW;
     const { share } = explain({ publish: OUTBOX, consume, chaos }).chain!;
-    expect(share).toEqual({ messages: share!.of, of: share!.of, recurred });
+    expect([share!.messages, share!.recurred]).toEqual([share!.of, recurred]);
   });
 });
 
@@ -140,4 +143,17 @@ test('a transient mirrored queue ends for lack of a synchronised mirror', () => 
     'queue_down',
     'found_transient_queue_deleted',
   ]);
+});
+
+test('competing consumers are not all said to have repeated a message', () => {
+  const rival = '{ name: spare, consume: { queue: mails, via: c, prefetch: 1, processing_time: 1500ms } }';
+  const { text } = load({
+    publish: OUTBOX,
+    queue: 'type: quorum, backlog: 30',
+    consume: SLOW,
+    chaos: '{ at: 10s, kill: a }',
+  }).source;
+  const [scenario] = loadText('post.yaml', text.replace('chaos:', `  - ${rival}\nchaos:`));
+  const { effects } = simulate(scenario!).result.answer;
+  expect(effects!.find(({ column }) => column === 'duplicates')!.sentence).not.toMatch(/"mailer"|"spare"/);
 });

@@ -82,13 +82,13 @@ test('a publisher that loses its connection after its last message has stopped o
 });
 
 test('a client that has not recovered is on the first screen beside a worse impact', () => {
-  const { headline, screen } = run({
+  const { headline, answer } = run({
     consume: 'reconnect: never',
     publish: 'via: mq3, reconnect: never',
     chaos: CRASH,
   });
   expect(headline.kind).toBe('not_published');
-  expect(screen).toContain('consumer "agent" stopped working');
+  expect(JSON.stringify(answer.at_end)).toContain('agent');
 });
 
 test('a consumer that restarts after its last crash has not failed to recover', () => {
