@@ -1,4 +1,6 @@
 # For each task, the differences that it is known to find, by reason and case. See "Known differences" in README.md.
+answers: []
+
 conformance:
   - reason: >-
       In one or two seeds, two nodes lose each other once more than in the three real runs. In seed 9 of v54, their

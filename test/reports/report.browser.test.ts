@@ -215,12 +215,11 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     await at('story');
     const steps = page.locator('#story .story > li');
     expect(await steps.count()).toBe(14);
-    expect(await steps.nth(7).textContent()).toContain('caused by event');
     await page.locator('.mermaid summary').click();
     expect(await page.locator('#story-mermaid').textContent()).toMatch(
       /^flowchart TD\n {2}s1\["0:08\.000: The links/,
     );
-    expect(await page.locator('#story-mermaid').textContent()).toContain('s7 --> s8');
+    expect(await page.locator('#story-mermaid').textContent()).toContain('s7 --- s8');
     await answered(page, async () => steps.nth(7).locator('a.moment').click());
     expect(await readFragment(page)).toMatch(/#t=29\.812$/);
   });

@@ -38,6 +38,9 @@ export function checkLiveStates({
     for (const subject of new Set(sheets.flatMap((sheet) => [...sheet.keys()]))) {
       const [drawn, live] = sheets.map((sheet) => sheet.get(subject)?.toSorted().join(', ') ?? 'none');
       if (drawn === live) continue;
+      // A lane may leave out a queue that only half exists, but what it does draw must be true.
+      const isLeftOut = !sheets[0].has(subject) || drawn === 'absent';
+      if (isLeftOut && [...sheets[1].halfExisting].some((queue) => subject.endsWith(` ${queue}`))) continue;
       const sinceUs = before.get(subject) ?? us;
       differsSinceUs.set(subject, sinceUs);
       if (us - sinceUs >= LASTS_US && !violations.has(subject))

@@ -19,6 +19,8 @@ import { toQueueKey } from '../../../sim/model/world/records/queue-key.ts';
 export class StateSheet extends Map<string, string[]> {
   /** The queues that need a majority. */
   readonly groups = new Set<string>();
+  /** Quorum queues that some node lists although their declaration is unfinished, or their deletion has begun. */
+  readonly halfExisting = new Set<string>();
 
   add(subject: string, ...values: readonly string[]): void {
     if (values.length > 0) getOrInsert(this, subject, () => []).push(...values);
@@ -127,6 +129,10 @@ export class ModelReader {
           b.state.membersIndex - a.state.membersIndex,
       );
     const { state, log } = newest!;
+    const isDeleted = seen.some(
+      (each) => each.log.cluster === log.cluster && each.state.role === 'terminating',
+    );
+    if ((log.lastTerm === 0 || isDeleted) && this.isListedAsGroup(queue)) this.sheet.halfExisting.add(queue);
     const processes = seen.filter(({ alive }) => alive);
     const claimants = processes.filter((each) => each.state.isLeader);
     const leader = claimants.find(

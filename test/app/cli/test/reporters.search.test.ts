@@ -327,7 +327,7 @@ describe('the reporter github', () => {
       flowchart TD
         s1["0:10.000: kill rabbit1"]
         s2["0:10.106: rabbit3 a#60;b#62;#38;#34;c' #93;#93;#62;#37;0A#58;#58;error#58;#58;#35;x#124;#96;y#96;#92;x1b#91;31m#92;x0a#64;team#92;u202e #35; SKIP, --#62;#92;ud800#92; is promoted"]
-        s1 --> s2
+        s1 --- s2
       \`\`\`
 
       <details><summary>Rerun</summary>
@@ -346,7 +346,7 @@ describe('the reporter github', () => {
       flowchart TD
         s1["0:10.000: kill rabbit1"]
         s2["0:10.106: rabbit3 a#60;b#62;#38;#34;c' #93;#93;#62;#37;0A#58;#58;error#58;#58;#35;x#124;#96;y#96;#92;x1b#91;31m#92;x0a#64;team#92;u202e #35; SKIP, --#62;#92;ud800#92; is promoted"]
-        s1 --> s2
+        s1 --- s2
       \`\`\`
 
       <details><summary>Rerun</summary>
@@ -365,7 +365,7 @@ describe('the reporter github', () => {
       flowchart TD
         s1["0:10.000: kill rabbit1"]
         s2["0:10.106: rabbit3 a#60;b#62;#38;#34;c' #93;#93;#62;#37;0A#58;#58;error#58;#58;#35;x#124;#96;y#96;#92;x1b#91;31m#92;x0a#64;team#92;u202e #35; SKIP, --#62;#92;ud800#92; is promoted"]
-        s1 --> s2
+        s1 --- s2
       \`\`\`
 
       <details><summary>Rerun</summary>
