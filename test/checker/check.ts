@@ -22,6 +22,7 @@ import type { RunRecording } from './recording.ts';
 import { splitSentences } from './sentences.ts';
 import type { Violation } from './violation.ts';
 import { checkChain, checkShare, isRecorded } from './check-chain.ts';
+import { checkSteps } from './check-steps.ts';
 
 /** The checks that need further runs. */
 export interface Depth {
@@ -65,6 +66,7 @@ export function checkAdvised(result: RunResult, recording: RunRecording): readon
     ...checkAdvice(result, recording),
     ...checkClaims(result.answer, runCommand),
     ...checkAcceptance(result.answer, runCommand),
+...checkSteps(result.answer, runCommand),
   ];
 }
 

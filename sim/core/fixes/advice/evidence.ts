@@ -98,7 +98,7 @@ export class EvidenceCollector {
         left.filter((run) => run.isQuotable),
         shown.scorecard,
         stated,
-      ) ?? (left.includes(shown) ? claimShownHazard(shown) : null),
+      ) ?? (left.includes(shown) && shown.isQuotable ? claimShownHazard(shown) : null),
       untouched && claimUntouched(untouched),
     ];
     const limit = judge.trials.scenario.settlesUntilQuiet ? 'limits' : 'settle';

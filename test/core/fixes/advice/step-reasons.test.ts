@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { z } from 'zod';
 import { parse } from '../../../../sim/app/api/index.ts';
-import { explainSteps, findReason, listCosts } from '../../../../sim/core/fixes/advice/step-reasons.ts';
+import { findReason, listCosts } from '../../../../sim/core/fixes/advice/step-reasons.ts';
 import { growCluster } from '../../../../sim/core/fixes/candidates/cluster-size.ts';
 import { switchStrategy } from '../../../../sim/core/fixes/candidates/recipes.ts';
 import { createSettingEdit } from '../../../../sim/core/fixes/candidates/setting-edits.ts';
@@ -122,14 +122,3 @@ test('each strategy and a watchdog on deliveries name what they give up', () => 
   ]);
 });
 
-test('a shared step has the reason of each change, and hardening shares no step with the cure', () => {
-  const steps = explainSteps([
-    change('depot.consume.heartbeat', '10s', { direction: 'higher' }),
-    change('depot.consume.via', ['a', 'b'], { isHardening: true }),
-    change('depot.consume.prefetch', 10, { isHardening: true }),
-  ]);
-  expect(steps).toMatchObject([
-    { is_hardening: false },
-    { is_hardening: true, reason: 'to fail over and to limit unacknowledged messages' },
-  ]);
-});

@@ -1,0 +1,15 @@
+import { expect } from 'vitest';
+import type { Advice } from '../../../../sim/core/analysis/result/answer.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { loadText } from '../../../../sim/core/scenario/load.ts';
+import { checkSteps } from '../../../checker/check-steps.ts';
+import { adviseWithCommands, createCommandRunner } from '../../../checker/commands.ts';
+
+/** The advice for a scenario, after fresh runs have confirmed each of its rows. */
+export function adviseInSteps(text: string): Advice {
+  const scenario = loadText('steps.yaml', `name: steps\n${text}`)[0]!;
+  const options = { omitsDetails: true, onlyPrevention: true, variationsMax: 2 };
+  const { answer } = adviseWithCommands(scenario, simulate(scenario), options).result;
+  expect(checkSteps(answer, createCommandRunner(scenario))).toEqual([]);
+  return answer.do_this!;
+}

@@ -1,0 +1,55 @@
+// Each step of the advice earns its row.
+import { expect, test } from 'vitest';
+import { adviseInSteps } from './advise.ts';
+
+const cluster = (publish: string, consume: string, rest: string): string => `rabbitmq: "4.2"
+nodes: [n1, n2, n3]
+queues: [{ name: q, type: quorum, declare_on: n1 }]
+workloads:
+  - { name: desk, publish: { routing_key: q, via: [n1, n2, n3], rate: 1/s, stop: 40s, ${publish} } }
+  - { name: depot, consume: { queue: q, ${consume} } }
+${rest}`;
+
+test('the cure of a failed expectation is the first step, and no step contradicts another', () => {
+  const { step_table: table, set } = adviseInSteps(
+    cluster(
+      'confirms: true, confirm_timeout: 4s, republish_unconfirmed: true',
+      'via: [n2, n3, n1], prefetch: 10',
+      'chaos: [{ at: 5s, freeze: n1, for: 25s }]\nexpect: { duplicates: 0 }',
+    ),
+  );
+  expect(table!.rows.filter(({ run }) => run!.scorecard.duplicates > 0)).toEqual([]);
+  expect(set!.filter((change) => /publish\.(?:confirm_timeout|watchdog)=/.test(change)).length).toBeLessThan(2);
+});
+
+test('a step for another fault comes last, with its gain there', () => {
+  const { step_table: table } = adviseInSteps(
+    cluster('confirms: true', 'via: [n2, n3, n1], ack: auto', 'chaos: [{ at: 5s, power_off: n1, for: 30s }]'),
+  );
+  expect(table!.rows[0]!.other_gain).toBeUndefined();
+  expect(table!.rows.at(-1)).toMatchObject({
+    changes: expect.arrayContaining(['workloads.depot.consume.ack=manual']),
+    needed_in: { measure: 'lost' },
+    other_gain: expect.stringMatching(/lost \d+ → 0/),
+  });
+});
+
+test('confirms that only rename a loss are not advised', () => {
+  const { set, caveats } = adviseInSteps(`nodes: [n1]
+queues: [{ name: q }]
+workloads:
+  - { name: desk, publish: { routing_key: q, rate: 2/s, stop: 30s } }
+  - { name: depot, consume: { queue: q } }
+chaos: [{ at: 2s, fill_disk: n1, for: 40s }, { at: 31s, kill_client: desk }, { at: 32s, kill: n1, for: 2s }]`);
+  expect(set).toBeUndefined();
+  expect(caveats!.join()).toContain('only turns lost messages into unconfirmed ones');
+});
+
+test('a number is raised no further than the run needs, with some headroom', () => {
+  const { set } = adviseInSteps(`nodes: [n1]
+queues: [{ name: q }]
+workloads:
+  - { name: desk, publish: { routing_key: q, rate: 5/s, stop: 90s, confirms: true } }
+  - { name: depot, consume: { queue: q, prefetch: 30, concurrency: 4, processing_time: 1100ms } }`);
+  expect(set).toEqual(['workloads.depot.consume.concurrency=8']);
+});
