@@ -25,11 +25,11 @@ const TASKS = {
     purpose: 'Plan the recovery of drawn incidents, and run each plan with fresh timings.',
   },
   steps: {
-entry: 'steps.ts',
-usage: 'SEED COUNT [--from N] [--results FILE]',
-purpose: 'Repeat each row of the advice for drawn incidents, and leave each step out.',
-},
-random: {
+    entry: 'steps.ts',
+    usage: 'SEED COUNT [--from N] [--results FILE]',
+    purpose: 'Repeat each row of the advice for drawn incidents, and leave each step out.',
+  },
+  random: {
     entry: 'random.ts',
     usage: '[--runs N] [--seed N] [--processes N] [--keep FOLDER] [--quick] [--protocols]',
     purpose: 'Check the answers to 10,000 random scenarios, and reduce each failure to a small scenario.',

@@ -62,5 +62,7 @@ const scores = stored.list();
 const advised = scores.filter(({ steps }) => steps > 0);
 const steps = advised.reduce((sum, score) => sum + score.steps, 0);
 const wrong = scores.filter(({ problems }) => problems.length > 0).length;
-stdout.write(`${scores.length} incidents, ${advised.length} with a change, ${steps} steps; ${wrong} with a problem\n`);
+stdout.write(
+  `${scores.length} incidents, ${advised.length} with a change, ${steps} steps; ${wrong} with a problem\n`,
+);
 if (wrong > 0) process.exitCode = 1;

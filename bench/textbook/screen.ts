@@ -10,7 +10,7 @@ export interface MeasuredScreen {
   readonly text: string;
   /** A line that overflows counts as often as the terminal breaks it. */
   readonly lines: number;
-  /** Some row of a table is not on one line. */
+  /** The figures of some row of a table are not on one line. */
   readonly wraps: boolean;
   readonly overflows: boolean;
 }
@@ -23,12 +23,15 @@ export function measureScreen(run: ScenarioRun, file = 'textbook.yaml'): Measure
   const lines = text.trimEnd().split('\n');
   const heights = lines.map((line) => Math.ceil(measureText(line) / USUAL_COLUMNS) || 1);
   const squeeze = (line: string): string => line.replaceAll(/^>|\s/g, '');
-  const intact = new Set(lines.filter((_, nth) => heights[nth] === 1).map(squeeze));
-  const rows = listTables(blocks).flatMap((table) => table.rows);
+  const intact = lines.filter((_, nth) => heights[nth] === 1).map(squeeze);
+  const figures = listTables(blocks).flatMap(({ columns, rows }) => {
+    const first = columns.findIndex(({ holds }) => holds === 'prose') + 1;
+    return rows.map(({ cells }) => squeeze(cells.slice(first).map(stripStyles).join('')));
+  });
   return {
     text,
     lines: heights.reduce((sum, height) => sum + height, 0),
-    wraps: rows.some(({ cells }) => !intact.has(squeeze(cells.map(stripStyles).join('')))),
+    wraps: figures.some((row) => !intact.some((line) => line.endsWith(row))),
     overflows: heights.some((height) => height > 1),
   };
 }

@@ -77,7 +77,7 @@ function renderBlock(block: ContentBlock, scope: HtmlScope): HtmlContent {
     case 'list': {
       const items = block.items.map((item) => html`<li>${renderInline(item)}</li>`);
       return block.isNumbered
-        ? html`<ol class="prose" start="${block.start ?? 1}">
+        ? html`<ol class="prose">
             ${items}
           </ol>`
         : html`<ul class="prose">

@@ -59,10 +59,11 @@ function checkMetric(claim: Claim, runCommand: CommandRunner): readonly ClaimPro
   const { kind, text, measure, value, runs } = claim;
   const commands = [...new Set(runs.map(({ command }) => command))].filter((command) => command !== '');
   if (commands.length === 0) return [['no run', 'it has no command']];
-  const isOpen = ({ unsettled, steps = [] }: RunResult): boolean => unsettled !== undefined || steps.some(({ outcome }) => outcome === 'unfinished');
-const open = kind === 'could_lose' ? undefined : commands.find((each) => isOpen(runCommand(each)));
-if (open !== undefined) return [['unsettled run', open]];
-const metric = largest(commands.map((each) => readMetric(measureScorecard(runCommand(each)), measure)));
+  const isOpen = ({ unsettled, steps = [] }: RunResult): boolean =>
+    unsettled !== undefined || steps.some(({ outcome }) => outcome === 'unfinished');
+  const open = kind === 'could_lose' ? undefined : commands.find((each) => isOpen(runCommand(each)));
+  if (open !== undefined) return [['unsettled run', open]];
+  const metric = largest(commands.map((each) => readMetric(measureScorecard(runCommand(each)), measure)));
   if (metric !== (value ?? Infinity)) return [['wrong figure', `its commands show ${measure} ${metric}`]];
   const isPresent = metric > 0;
   if (measure !== 'outage' && isPresent === (kind === 'checked'))

@@ -51,12 +51,16 @@ function adds(before: StepRun, after: StepRun, changes: readonly string[]): bool
 
 function leavesOut({ needed_in: need, changes }: AdviceStep, rows: readonly AdviceStep[]): boolean {
   const given = listPaths(readFlag(need!.after.command, '--set'));
-  return adds(need!.before, need!.after, changes) && listPaths(rows.at(-1)!.set).every((path) => given.includes(path));
+  return (
+    adds(need!.before, need!.after, changes) &&
+    listPaths(rows.at(-1)!.set).every((path) => given.includes(path))
+  );
 }
 
 function isBetter(before: RunResult, after: RunResult, measure: StepMeasure): boolean {
   if (measure === 'expectations') return after.failures.length < before.failures.length;
   if (measure === 'ends') return before.scorecard.ends.some((end) => !after.scorecard.ends.includes(end));
-  if (measure !== 'other_metric') return readMetric(after.scorecard, measure) < readMetric(before.scorecard, measure);
+  if (measure !== 'other_metric')
+    return readMetric(after.scorecard, measure) < readMetric(before.scorecard, measure);
   return listOtherMetrics(after).some((metric, nth) => metric < listOtherMetrics(before)[nth]!);
 }

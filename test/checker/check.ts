@@ -66,7 +66,7 @@ export function checkAdvised(result: RunResult, recording: RunRecording): readon
     ...checkAdvice(result, recording),
     ...checkClaims(result.answer, runCommand),
     ...checkAcceptance(result.answer, runCommand),
-...checkSteps(result.answer, runCommand),
+    ...checkSteps(result.answer, runCommand),
   ];
 }
 

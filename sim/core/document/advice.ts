@@ -1,6 +1,6 @@
 /** The advice of an answer: the change, its figures, and what remains. */
 import type { Advice, Answer } from '../analysis/result/answer.ts';
-import { formatShortList, quote } from '../analysis/words/phrases.ts';
+import { formatShortList, quote, list } from '../analysis/words/phrases.ts';
 import { quoteShellWord } from '../scenario/text/shell-words.ts';
 import { omitRecovery } from './advice-steps.ts';
 import { BEYOND_BRIEF, type Blocks, command, details, field, only, TERMINAL, code } from './blocks.ts';
@@ -145,7 +145,11 @@ export function splitCoverage(advice: Advice | null): {
 }
 
 function describeMigrations({ migrations = [] }: Advice): Blocks {
-  const names = formatShortList(migrations.map(quote), MIGRATIONS_MAX);
+  const quoted = migrations.map(quote);
+  const names =
+    quoted.length > MIGRATIONS_MAX
+      ? `${formatShortList(quoted, MIGRATIONS_MAX)} (--json lists all)`
+      : list(quoted);
   return migrations.length > 0 && field('Note', `On a real broker, drain, delete and redeclare ${names}.`);
 }
 

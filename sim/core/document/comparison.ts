@@ -55,7 +55,7 @@ export function describeRemains(advice: Advice, remains = listRemains(advice)): 
   const choice = describeOpenChoice(advice);
   const further = [
     ...(set.length === 0 ? options : []),
-    choice && `Your choice, not in the patch: ${choice}`,
+    choice && `${choice} That is your choice, and not in the patch.`,
   ];
   const isAlone = advice.sentence === '' || advice.kind === 'no_change';
   const checked = claims.flatMap(({ kind, text }) => (kind === 'checked' ? text : []));

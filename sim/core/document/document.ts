@@ -160,8 +160,6 @@ export interface ParagraphBlock {
 export interface ListBlock extends Abridged {
   readonly kind: 'list';
   readonly isNumbered?: boolean;
-  /** The number of the first item, if the list continues another. */
-  readonly start?: number;
   readonly items: readonly Inline[];
 }
 

@@ -34,7 +34,7 @@ function renderBlock(block: ContentBlock, level: number): string | readonly stri
     case 'paragraph':
       return renderInline(block.text);
     case 'list':
-      return renderList(block.items.map(renderInline), block.isNumbered, block.start);
+      return renderList(block.items.map(renderInline), block.isNumbered);
     case 'table':
       return renderTable(block);
     case 'metrics':
@@ -78,8 +78,8 @@ function renderLabelled(label: string, text: Inline): string {
   return `${label === '' ? '' : `**${escapeText(label)}:**`} ${renderInline(text)}`.trim();
 }
 
-function renderList(items: readonly string[], isNumbered = false, start = 1): string {
-  return items.map((item, nth) => `${isNumbered ? `${nth + start}.` : '-'} ${item}`).join('\n');
+function renderList(items: readonly string[], isNumbered = false): string {
+  return items.map((item, nth) => `${isNumbered ? `${nth + 1}.` : '-'} ${item}`).join('\n');
 }
 
 function renderTable({ columns, rows }: TableBlock): string {

@@ -33,7 +33,7 @@ export function describeSteps(steps: StepTable, title = steps.title, start = 'as
     [start],
     ...rows.map(({ instruction, other_gain: gain, run }) => [
       instruction.slice(0, -1),
-      ...(gain === undefined ? [] : [tint('muted', ` (with ${gain})`)]),
+      ...(gain === undefined ? [] : [tint('muted', `. With ${gain}`)]),
       ...(run?.is_unsettled ? [tint('muted', ' (this run had not settled)')] : []),
     ]),
   ];

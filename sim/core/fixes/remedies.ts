@@ -212,7 +212,8 @@ function describeVariations(
   const { reason = null, pairs = [] } = assessed ?? {};
   const cases = [...judge.variations.keys()];
   const worse =
-    reason === null || !isQuotable(pairs[reason.index]!.before.run.result) ? findWorseClaim(variations)
+    reason === null || !isQuotable(pairs[reason.index]!.before.run.result)
+      ? findWorseClaim(variations)
       : claimWorse(variations[cases.indexOf(pairs[reason.index]!.each)]!, reason.measure);
   const own = { ...variations[0]!, scorecard: measureScorecard(result) };
   const claims = [

@@ -44,19 +44,16 @@ function losing(): { readonly runner: Simulate; readonly runs: string[] } {
 }
 
 describe('when remedies are tried', () => {
-  test('`run` tries a remedy after a loss, and prints it under the cause', async () => {
+  test('`run` tries a remedy after a loss, and prints its step', async () => {
     const { runner, runs } = losing();
     const { out } = await perform(['run', file, '--details'], { runner });
     // The run and its trial, and then both against each of eight other failures.
     expect(runs).toEqual(Array.from({ length: 9 }, () => ['autoheal', 'pause_minority']).flat());
     expect(out).toMatch(
-      /^Do this Switch to pause_minority, so that .*\n +Trade-off: .*\n\n.*\n.* lost +10 +0$/m,
+      /^Do this +lost\n +as written +10\n +1\. +Switch to pause_minority +0\n +Trade-off: /m,
     );
-    expect(out).toMatch(
-      /^Change +- cluster_partition_handling: autoheal\n +\+ cluster_partition_handling: pause_minority\nTry it {2}npx /m,
-    );
-    expect(out).toMatch(/\(HAZ-8\)\.\n {2}- with cluster_partition_handling: pause_minority: /);
-    expect(out).toMatch(/^Fix {5}npx watership run .* --set cluster_partition_handling=pause_minority$/m);
+    expect(out).toMatch(/^Step 1 .*, so that .*\n +cluster_partition_handling: pause_minority$/m);
+    expect(out).toMatch(/^Try it {2}npx watership run .* --set cluster_partition_handling=pause_minority$/m);
   });
 
   test('`run --report` tries a remedy for the run in the report of several files', async () => {
@@ -65,7 +62,7 @@ describe('when remedies are tried', () => {
     const other = fileWith('other.yaml', readFileSync(file, 'utf8'));
     await perform(['run', file, other, '--report', report], { runner });
     expect(runs).toContain('pause_minority');
-    expect(readFileSync(report, 'utf8')).toContain('<b>Switch to pause_minority, so that');
+    expect(readFileSync(report, 'utf8')).toContain('1. Switch to pause_minority');
   });
 
   test('the report is written before the first trial, and again with the fix', async () => {
@@ -94,9 +91,7 @@ describe('when remedies are tried', () => {
     const { runner, runs } = losing();
     const { out } = await perform([command, file, '--seeds', '2'], { runner });
     expect(runs.filter((kind) => kind === 'pause_minority')).toHaveLength(9);
-    expect(out).toMatch(
-      /^Worst +npx watership run .* --seed 1$.*^Do this Switch to pause_minority, so that/ms,
-    );
+    expect(out).toMatch(/^Worst +npx watership run .* --seed 1$.*^Do this .*1\. +Switch to pause_minority/ms);
   });
 
   test.each([
@@ -109,7 +104,7 @@ describe('when remedies are tried', () => {
     const { runner, runs } = losing();
     const { out } = await perform(args, { runner });
     expect(new Set(runs).size).toBe(1);
-    expect(out).not.toMatch(/^Fix /m);
+    expect(out).not.toMatch(/as written/);
   });
 });
 
@@ -267,5 +262,5 @@ test('the verdict and its cause are printed before the first trial, and only onc
   const terminal = terminalTo({ out: (text) => void (out += text), err: () => undefined });
   await watership(['run', file], terminal, { load: () => Promise.resolve(watched), workers: null });
   expect(printedBefore[1]).toMatch(/^LOST .*\nWhy {5}Autoheal threw them away\.\n$/s);
-  expect(out.slice(printedBefore[1]!.length)).toMatch(/^Do this Switch to pause_minority, so that/);
+  expect(out.slice(printedBefore[1]!.length)).toMatch(/^\n?Do this .*1\. +Switch to pause_minority/s);
 });

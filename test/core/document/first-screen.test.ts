@@ -1,15 +1,11 @@
 // The default answer is short, but hides nothing that the advice leaves broken or makes worse.
 import { describe, expect, test } from 'vitest';
 import { measureScreen } from '../../../bench/textbook/screen.ts';
-import { renderHtml } from '../../../reports/page/render-html.ts';
-import type { Advice, Answer, AnswerRow } from '../../../sim/core/analysis/result/answer.ts';
+import type { Advice, Answer } from '../../../sim/core/analysis/result/answer.ts';
 import { createAnswer } from '../../../sim/core/analysis/result/create-answer.ts';
 import type { Scorecard } from '../../../sim/core/analysis/result/measured-run.ts';
 import { buildScorecardTable } from '../../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
 import { describeTable } from '../../../sim/core/document/tried-changes.ts';
-import { describeChange, describeChangeInFull } from '../../../sim/core/document/advice.ts';
-import { flatten } from '../../../sim/core/document/blocks.ts';
-import { formatSteps } from '../../../sim/core/document/advice-steps.ts';
 import { renderMarkdown } from '../../../sim/core/document/render-markdown.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
 import { simulate } from '../../../sim/core/engine/simulate.ts';
@@ -17,6 +13,8 @@ import { describeRun } from '../../../sim/core/features/run/documents/run.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
 import { createRuns } from '../analysis/verdict/scorecard/create-runs.ts';
 import { formatComparison } from '../../../sim/core/document/comparison.ts';
+import { createSteps } from './create-steps.ts';
+import { countColumns } from '../../../sim/core/analysis/result/scorecard-columns.ts';
 
 const idle = simulate(loadText('a.yaml', 'name: a\nnodes: [mq]\n')[0]!);
 const wait = (seconds: number) => ({ outage: { seconds, end: 'recovered' } }) as const;
@@ -40,19 +38,18 @@ function vary(runs: readonly Scorecard[], options = ''): Answer['variations'] {
   }));
 }
 
-function compare(
-  from: readonly Scorecard[],
-  to: readonly Scorecard[],
-  metrics: readonly AnswerRow['other_metric'][] = [],
-) {
+function compare(from: readonly Scorecard[], to: readonly Scorecard[]) {
   return buildScorecardTable([
-    { name: 'as written', role: 'as_it_is', runs: from, other_metric: metrics[0] },
-    { name: 'fixed', role: 'advice', runs: to, other_metric: metrics[1] },
+    { name: 'as written', role: 'as_it_is', runs: from },
+    { name: 'fixed', role: 'advice', runs: to },
   ]);
 }
 
 const REMAINS = 'A partition of 80 s can leave the cluster split.';
+const STEPS = ['Make "orders" a quorum queue.', 'Switch to pause_minority.'];
+const STEP_RUNS = createRuns({ lost: 120, ...wait(60) }, { unconfirmed: 120, ...wait(60) }, wait(11));
 const advice: Advice = {
+  step_table: { ...createSteps(STEPS, STEP_RUNS), remarks: ['Trade-off: more disk writes.'] },
   sentence: 'Make "orders" a quorum queue.',
   gain: 'All figures.',
   price: 'Trade-off: more disk writes.',
@@ -80,12 +77,6 @@ const advice: Advice = {
     },
   ],
   remains: [REMAINS],
-  second_choice: { sentence: 'Upgrade to RabbitMQ 4.2.', set: ['rabbitmq="4.2"'] },
-  worse_in: buildScorecardTable([
-    { name: 'a freeze, as written', role: 'as_it_is', runs: createRuns({ lost: 9, ...wait(10) }) },
-    { name: 'a freeze, changed', runs: createRuns(wait(40)) },
-    { name: 'a lost disk, changed', runs: createRuns({ stuck: 7 }) },
-  ]),
 };
 
 function createRun(fields: Partial<Answer> = {}) {
@@ -144,7 +135,7 @@ test('an answer without advice has its seed, and one command for a worse run', (
 
 test('a repair is not numbered among the steps that the table shows', () => {
   const screen = show({ do_this: { ...advice, first_step: { sentence: 'Start mq1.', set: [] } } });
-  expect(screen).toMatch(/Recover Start mq1\.\nDo this 1\. Make/);
+  expect(screen).toMatch(/Recover Start mq1\.\n+Do this .*\n.*\n +1\. +Make/);
 });
 
 test('only --details says that no change is needed', () => {
@@ -160,15 +151,7 @@ test('only --details says that no change is needed', () => {
 
 test('--details has what the screen leaves out', () => {
   const details = renderTerminal(describeRun(createRun(), options).blocks, { details: true });
-  for (const part of [
-    /unconfirmed +28 +0/,
-    /\+ type: quorum/,
-    /type=quorum/,
-    /rabbitmq="4.2"/,
-    /--seed 2/,
-    /first proof/,
-    /second proof/,
-  ]) {
+  for (const part of [/for reason 1/, /key1: value/, /type=quorum/, /second proof/]) {
     expect(details).toMatch(part);
     expect(show()).not.toMatch(part);
   }
@@ -176,34 +159,57 @@ test('--details has what the screen leaves out', () => {
 
 test('Markdown has the same table, and what remains', () => {
   const text = renderMarkdown(describeRun(createRun(), options));
-  expect(text).toContain('| longest outage | 60 s | 11 s |');
+  expect(text).toContain('| 2. Switch to pause_minority | 0 | 0 | 11 s |');
   expect(text).toContain(advice.remains![0]);
 });
 
-test('a stored result with steps alone keeps its table, and what remains', () => {
+test('a stored result with steps alone keeps its figures, and what remains', () => {
   const steps = buildScorecardTable([before, before.slice(1), after].map((runs) => ({ name: 'step', runs })));
   const text = show({
-    do_this: { ...advice, comparison: undefined, one_run: undefined, claims: undefined, steps },
+    do_this: {
+      ...advice,
+      comparison: undefined,
+      one_run: undefined,
+      step_table: undefined,
+      claims: undefined,
+      steps,
+    },
   });
-  expect(text).toMatch(/Worst of 3 runs.*\n.*lost +900 +0\n/);
+  expect(text).toMatch(/Worst of 3 runs: messages lost\s+900\s+→\s+0/);
   expect(text).toContain(REMAINS);
 });
 
 test('there is no table without a change', () => {
   const comparison = buildScorecardTable([{ name: 'as written', runs: before }]);
-  expect(show({ do_this: { ...advice, comparison, one_run: undefined } })).not.toContain('as written');
+  expect(
+    show({ do_this: { ...advice, comparison, one_run: undefined, step_table: undefined } }),
+  ).not.toContain('as written');
 });
 
+function showMetric(name: string, texts: readonly string[]) {
+  const fields = texts.map((text) => ({ other_metric: { name, value: null, text } }));
+  const steps = { ...createSteps(STEPS, STEP_RUNS, fields), title: 'With fast-forward' };
+  return measureScreen(createRun({ do_this: { ...advice, step_table: steps } }));
+}
+
 test.each([
-  ['latency', ['4 min', '2 s'], /latency +4 min +2 s/],
-  ['other effects', ['2 alarms', 'no alarm'], /2 alarms +no alarm/],
-])('%s is a row, and a qualifier stays in the title', (name, texts, row) => {
-  const metrics = texts.map((text) => ({ name, value: null, text }));
-  const comparison = { ...compare(before, after, metrics), title: 'This run, with fast-forward' };
-  const { text, ...size } = measureScreen(createRun({ do_this: { ...advice, one_run: comparison } }));
-  expect(text).toMatch(row);
-  expect(text).toContain('with fast-forward');
+  ['latency', ['4 min', '3 min', '2 s']],
+  ['effects', ['1 OOM kill and 2 alarms', '1 alarm', 'no alarm']],
+])('%s is a column, and a qualifier stays in the title', (name, texts) => {
+  const { text, ...size } = showMetric(name, texts);
+  for (const part of [name, ...texts]) expect(text).toContain(`${part}\n`);
+  expect(text).toContain('With fast-forward');
   expect(size).toMatchObject({ wraps: false, overflows: false });
+});
+
+test.each(countColumns)('%s is shown if only a step in between makes it worse', (column) => {
+  const steps = createSteps(STEPS, createRuns(wait(60), { [column]: 77 }, {}));
+  expect(show({ do_this: { ...advice, step_table: steps } })).toMatch(/quorum queue +77/);
+});
+
+test('a step whose run had not settled has no figures', () => {
+  const steps = createSteps(STEPS, STEP_RUNS, [{}, { is_unsettled: true }]);
+  expect(show({ do_this: { ...advice, step_table: steps } })).not.toContain('unconfirmed');
 });
 
 test('the comparison does not depend on the wording of titles, headings or endings', () => {
@@ -228,16 +234,8 @@ test('lines to copy keep the full names of nodes', () => {
   expect(measureScreen({ ...run, result }).text).toContain(text);
 });
 
-test('the page of a matrix keeps the table of other failures', () => {
-  expect(renderHtml(flatten(describeChangeInFull(advice))).text).toContain('a freeze, changed');
-});
-
 test('the measurement notices a row that does not fit', () => {
-  const metrics = ['x'.repeat(70), 'y'].map((text) => ({ name: 'other effects', value: null, text }));
-  const comparison = compare(before, after, metrics);
-  expect(measureScreen(createRun({ do_this: { ...advice, one_run: comparison } }))).toMatchObject({
-    wraps: true,
-  });
+  expect(showMetric('effects', ['x'.repeat(70), 'y', 'z'])).toMatchObject({ wraps: true });
 });
 
 describe('a variation', () => {
@@ -277,30 +275,7 @@ test.each([
   expect(text.match(/note\d+\./g)).toEqual(rows.map(({ remark }) => remark));
 });
 
-describe('reasons', () => {
-  const reasons = advice.instructions!.map((instruction, nth) => ({
-    instruction,
-    reason: `for reason ${nth}`,
-    is_hardening: nth > 0,
-  }));
-
-  test('follow their steps, and hardening continues the numbers under its own label', () => {
-    const run = createRun({ do_this: { ...advice, reasons } });
-    expect(measureScreen(run).text).toContain(
-      'Do this 1. Make "orders" a quorum queue, for reason 0.\nHarden  2. Switch to pause_minority, for reason 1.\n',
-    );
-    expect(renderMarkdown(describeRun(run, options))).toMatch(/Harden[^]*\n2\. Switch.*reason 1/);
-    expect(renderHtml(flatten(describeChange(run.result.answer))).text).toMatch(/Harden[^]*start="2"/);
-  });
-
-  test('follow a single step too', () => {
-    const single = { ...advice, instructions: [advice.sentence], reasons: reasons.slice(0, 1) };
-    expect(show({ do_this: single })).toContain('Do this Make "orders" a quorum queue, for reason 0.');
-  });
-
-  test('are part of the advice as one paragraph', () => {
-    expect(formatSteps({ ...advice, reasons })).toBe(
-      'Make "orders" a quorum queue, for reason 0. To harden the setup: Switch to pause_minority, for reason 1.',
-    );
-  });
+test('a variation that had not settled is not quoted', () => {
+  const [own, other] = vary(createRuns({}, { stuck: 361 }))!;
+  expect(show({ variations: [own!, { ...other!, isUnsettled: true }] })).not.toContain('361');
 });

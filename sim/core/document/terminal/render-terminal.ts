@@ -102,7 +102,7 @@ function renderBlock(block: ContentBlock, scope: TerminalScope): readonly Termin
     case 'list':
       return [
         ...block.items.slice(0, limit).flatMap((item, nth) => {
-          const mark = block.isNumbered ? `${nth + (block.start ?? 1)}. ` : '  - ';
+          const mark = block.isNumbered ? `${nth + 1}. ` : '  - ';
           return hang(mark, mark.length, wrapText(item, paint, proseColumns - mark.length));
         }),
         ...countHidden(block.items),

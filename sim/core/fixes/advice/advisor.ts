@@ -232,6 +232,7 @@ export class Advisor {
     const evidence = yield* new EvidenceCollector(judge, runner, this.found, edits).collect(
       needed,
       tradeOffs,
+      steps[0]!.need?.measure,
     );
     // The runs for details come last, so that their share of the budget cannot change the first screen.
     const checks = omitsDetails ? needed : yield* completeChecks(judge, trial, planned, needed);

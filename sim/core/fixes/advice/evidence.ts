@@ -6,6 +6,8 @@ import {
   isSerious,
   measureScorecard,
   type Scorecard,
+  hasImpact,
+  seriousColumns,
 } from '../../analysis/verdict/index.ts';
 import { formatCounted } from '../../analysis/words/phrases.ts';
 import { markMoreTraffic } from '../../experiments/fault-lengths.ts';
@@ -36,6 +38,7 @@ import {
 } from '../trials/trials.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { nameFailure, nameVariedFault, specifyFault } from '../trials/fault-names.ts';
+import type { StepMeasure } from '../../analysis/result/advice-steps.ts';
 
 export interface FixEvidence {
   readonly claims: readonly Claim[];
@@ -58,7 +61,12 @@ export class EvidenceCollector {
     private readonly edits: Edits,
   ) {}
 
-  *collect(checks: readonly FixCheck[], tradeOffs: readonly TradeOff[]): Steps<FixEvidence> {
+  /** `goal` is what the first step gains in. */
+  *collect(
+    checks: readonly FixCheck[],
+    tradeOffs: readonly TradeOff[],
+    goal?: StepMeasure,
+  ): Steps<FixEvidence> {
     const { judge, edits } = this;
     const { pairs, reason, decisive, gain } = yield* judge.assess(edits);
     const varied = pairs.map(({ each, after }) =>
@@ -88,7 +96,11 @@ export class EvidenceCollector {
     const quotable = distinct.filter((run) => run.isQuotable);
     const unsettled = distinct.filter((run) => !run.isQuotable && !cutOff.includes(run));
     // The answer only mentions messages at stake if the run of the table has some.
-    const cured = decisive === 'at_stake' ? gain : decisive;
+    const gravest = decisive === 'at_stake' ? gain : decisive;
+    const cured =
+      [...seriousColumns, 'duplicates' as const].find(
+        (column) => column === goal && !hasImpact(shown.scorecard, column),
+      ) ?? gravest;
     const untouched = this.findUntouchedRace(left);
     const claims = [
       cured === null || (cured === 'ends' && untouched)

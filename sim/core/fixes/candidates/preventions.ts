@@ -42,7 +42,7 @@ export function listPreventions(scenario: Scenario, id: string): readonly Preven
 }
 
 /** The preventions of the causes that belong to no hazard. */
-export function listLinkPreventions({ result }: TriedRun): readonly PreventionKind[] {
+function listLinkPreventions({ result }: TriedRun): readonly PreventionKind[] {
   const ofLinks = listLinkKinds(result).flatMap((kind) => linkPreventions[kind] ?? []);
   const ofMessages = listOutcomes(result).flatMap((outcome) => outcomePreventions[outcome] ?? []);
   return [...new Set([...ofLinks, ...ofMessages])];

@@ -143,18 +143,13 @@ export function formatName(edits: Edits): string {
 }
 
 export function formatInstruction(edits: Edits): string {
-  const clauses = listFixSteps(edits).map(({ clause }) => clause);
+  const clauses = listClauses(edits);
   const last = clauses.at(-1) ?? '';
   return capitalise(clauses.length < 2 ? last : `${clauses.slice(0, -1).join(', ')}, and ${last}`);
 }
 
-export interface FixStep {
-  /** In lower case. */
-  readonly clause: string;
-  readonly edits: Edits;
-}
-
-export function listFixSteps(edits: Edits): readonly FixStep[] {
+/** In lower case. */
+function listClauses(edits: Edits): readonly string[] {
   const all = groupAlike(omitImplied(edits)).map((group) => {
     const names = listEntryNames(group);
     const companions = [...new Set(group.flatMap((edit) => edit.companions ?? []))];
@@ -167,14 +162,12 @@ export function listFixSteps(edits: Edits): readonly FixStep[] {
       opening: rest === undefined ? verb! : verb + nameEntries(group),
       rest: (rest ?? '') + (companions.length === 0 ? '' : ` (with ${list(companions)})`),
       key: JSON.stringify([verb, names]),
-      group,
     };
   });
   // The things that one client should do share their clause.
-  return [...groupBy(all, ({ key }) => key).values()].map((own) => ({
-    clause: own[0]!.opening + joinActions(own.map(({ rest }, nth) => (nth === 0 ? rest : rest.trimStart()))),
-    edits: own.flatMap(({ group }) => group),
-  }));
+  return [...groupBy(all, ({ key }) => key).values()].map(
+    (own) => own[0]!.opening + joinActions(own.map(({ rest }, nth) => (nth === 0 ? rest : rest.trimStart()))),
+  );
 }
 
 /** Without a comma, the last action would read as part of a condition or list in the one before it. */

@@ -12,10 +12,18 @@ const RESHUFFLED = 3;
 /** Beside the main damage, a step has to leave at most this share of a wait or a lesser count. */
 const LEFT_SHARE_MAX = 0.75;
 
-/** The most serious measure that improves, unless a graver one gets worse. In `goal`, any gain beyond noise counts. */
-export function findStepGain(before: RunResult, after: RunResult, goal?: StepMeasure): StepMeasure | null {
+/**
+ * The most serious measure that improves, unless a graver one gets worse. In `goal`, any gain beyond noise counts.
+ * `isLuck` is true if the change has no say in how the cluster ends.
+ */
+export function findStepGain(
+  before: RunResult,
+  after: RunResult,
+  goal?: StepMeasure,
+  isLuck = false,
+): StepMeasure | null {
   const meetsMore = goal === 'expectations' && after.failures.length < before.failures.length;
-  for (const measure of MEASURES) {
+  for (const measure of MEASURES.filter((each) => !isLuck || each !== 'ends')) {
     const change = compareBeyondNoise({ before: before.scorecard, after: after.scorecard }, measure);
     if (change === 0 || (['lost', 'unconfirmed'].includes(measure) && relabelsLoss(before, after))) continue;
     if (isSeriousMeasure(measure)) return change < 0 ? measure : null;
@@ -32,7 +40,9 @@ export function findClearGain(before: RunResult, after: RunResult): ClaimedMeasu
   const measure = findStepGain(before, after);
   if (measure === null || measure === 'expectations' || measure === 'other_metric') return null;
   const [from, to] = readBoth(before, after, measure);
-  return isClearDamage(before, measure) && 2 * to <= from ? measure : null;
+  // In a cluster that stays broken, a smaller count only says where the clients happened to be.
+  const most = after.scorecard.ends.length > 0 && measure !== 'outage' ? 0 : from / 2;
+  return isClearDamage(before, measure) && to <= most ? measure : null;
 }
 
 export function hasClearDamage(run: RunResult): boolean {

@@ -64,8 +64,11 @@ export class StepPlanner {
         edits: this.whole,
         steps: parts.map((edits) => ({ edits, trial: null, need: null, isForOtherFault: false })),
       };
+    let pruned = yield* this.prune(parts, false);
+    // A variation that fails in a new way with the smaller fix may show what a removed part was for.
+    while (pruned.flat().length < this.whole.length && (yield* this.judge.widen(this.join(pruned))))
+      pruned = yield* this.prune(parts, false);
     // Most smaller fixes are safe, so single removals only meet the whole gate once the result has failed there.
-    const pruned = yield* this.prune(parts, false);
     const kept = (yield* this.isAllowed(pruned, true)) ? pruned : yield* this.prune(parts, true);
     return { edits: this.join(kept), steps: yield* this.arrange(kept) };
   }
@@ -163,10 +166,9 @@ export class StepPlanner {
       if (after === null) continue;
       const [from, to] = [before.run.result, after.run.result];
 
-      // Queues and clients only reshuffle the race in which nodes rejoin.
-      const isLuck = sparesNodes(step) && isSplit(before) !== isSplit(after);
+      const isLuck = reshufflesRace(step, before, after);
       if (isOther && (isLuck || !isQuotable(from) || !isQuotable(to) || !judge.keepsSteps(after))) continue;
-      const measure = isOther ? findClearGain(from, to) : findStepGain(from, to, shown.goal);
+      const measure = isOther ? findClearGain(from, to) : findStepGain(from, to, shown.goal, isLuck);
       if (measure === null) continue;
       this.lastNeeded.set(step, { each, fault });
       return { each, fault, before, after, measure };
@@ -220,7 +222,14 @@ export class StepPlanner {
     function* gains(some: Plan): Steps<boolean> {
       const [before, after] = [yield* run(rows.flat()), yield* run([...rows.flat(), ...some])];
       return (
-        before !== null && after !== null && findStepGain(before.run.result, after.run.result, goal) !== null
+        before !== null &&
+        after !== null &&
+        findStepGain(
+          before.run.result,
+          after.run.result,
+          goal,
+          reshufflesRace(some.flat(), before, after),
+        ) !== null
       );
     }
     for (const pool of [cure, needed])
@@ -243,6 +252,8 @@ function omit(parts: Plan, omitted: Plan): Plan {
   return parts.filter((part) => !omitted.includes(part));
 }
 
-function isSplit({ run }: Trial): boolean {
-  return run.result.scorecard.ends.includes('partitioned');
+/** Queues and clients have no say in whether nodes rejoin, but any change of timing can decide that race. */
+function reshufflesRace(step: Edits, before: Trial, after: Trial): boolean {
+  const isSplit = ({ run }: Trial): boolean => run.result.scorecard.ends.includes('partitioned');
+  return sparesNodes(step) && isSplit(before) !== isSplit(after);
 }

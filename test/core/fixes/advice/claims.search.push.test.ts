@@ -27,7 +27,7 @@ function advise(text: string, omitsDetails = true, madeTrials?: MadeTrials) {
   const check = (answer: Answer) => [
     ...checkClaims(answer, runCommand),
     ...checkAcceptance(answer, runCommand),
-...checkSteps(answer, runCommand),
+    ...checkSteps(answer, runCommand),
   ];
   const { answer } = run.result;
   expect(check(answer)).toEqual([]);
@@ -110,9 +110,11 @@ describe('the fix of a classic queue beside an idle one', () => {
   const made: MadeTrials = new Map();
   const { answer, advice, check, screen, trials } = advise(text, true, made);
   const [checked] = advice.claims!;
-const table = advice.step_table!;
-const { run: first, needed_in: need } = table.rows[0]!;
-const forgeStep = (fields: Partial<AdviceStep>): Partial<Advice> => ({ step_table: { ...table, rows: table.rows.with(0, { ...table.rows[0]!, ...fields }) } });
+  const table = advice.step_table!;
+  const { run: first, needed_in: need } = table.rows[0]!;
+  const forgeStep = (fields: Partial<AdviceStep>): Partial<Advice> => ({
+    step_table: { ...table, rows: table.rows.with(0, { ...table.rows[0]!, ...fields }) },
+  });
   const forge = (fields: Partial<Claim>): Partial<Advice> => ({ claims: [{ ...checked!, ...fields }] });
 
   test('converts only that queue, without the guide for mirrored queues', () => {
@@ -131,11 +133,11 @@ const forgeStep = (fields: Partial<AdviceStep>): Partial<Advice> => ({ step_tabl
     ['claim: wrong figure', forge({ value: 77 })],
     ['claim: wrong text', forge({ text: '99 other runs held.' })],
     ['step: not the patch', { set: ['net_ticktime=5s'] }],
-['step: wrong figure', forgeStep({ run: { ...first!, scorecard: table.as_written.scorecard } })],
-['step: another run', forgeStep({ run: table.as_written })],
-['step: not left out', forgeStep({ changes: ['net_ticktime=5s'] })],
-['step: gains nothing', forgeStep({ needed_in: { ...need!, measure: 'parked' } })],
-['claim: no run', forge({ runs: [] })],
+    ['step: wrong figure', forgeStep({ run: { ...first!, scorecard: table.as_written.scorecard } })],
+    ['step: another run', forgeStep({ run: table.as_written })],
+    ['step: not left out', forgeStep({ changes: ['net_ticktime=5s'] })],
+    ['step: gains nothing', forgeStep({ needed_in: { ...need!, measure: 'parked' } })],
+    ['claim: no run', forge({ runs: [] })],
     ['claim: another setup', forge({ runs: [advice.compared_runs![0]!.before] })],
     ['advice: wrong table', { one_run: { ...advice.comparison!, title: 'This run' } }],
     ...['advice: does not win', 'advice: unnamed trade-off'].map((kind): [string, Partial<Advice>] => [

@@ -121,4 +121,3 @@ test('each strategy and a watchdog on deliveries name what they give up', () => 
     [],
   ]);
 });
-

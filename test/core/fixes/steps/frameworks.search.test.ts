@@ -4,7 +4,11 @@ import { frameworkNames } from '../../../../sim/core/scenario/frameworks/framewo
 import { adviseInSteps } from './advise.ts';
 
 test.each(frameworkNames)('a split-brain with %s is cured', (client) => {
-  const { step_table: table, set, coverage } = adviseInSteps(`rabbitmq: "3.13"
+  const {
+    step_table: table,
+    set,
+    coverage,
+  } = adviseInSteps(`rabbitmq: "3.13"
 nodes: [n1, n2, n3]
 net_ticktime: 8s
 queues: [{ name: q, declare_on: n1 }]

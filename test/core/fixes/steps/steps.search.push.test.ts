@@ -19,7 +19,9 @@ test('the cure of a failed expectation is the first step, and no step contradict
     ),
   );
   expect(table!.rows.filter(({ run }) => run!.scorecard.duplicates > 0)).toEqual([]);
-  expect(set!.filter((change) => /publish\.(?:confirm_timeout|watchdog)=/.test(change)).length).toBeLessThan(2);
+  expect(set!.filter((change) => /publish\.(?:confirm_timeout|watchdog)=/.test(change)).length).toBeLessThan(
+    2,
+  );
 });
 
 test('a step for another fault comes last, with its gain there', () => {

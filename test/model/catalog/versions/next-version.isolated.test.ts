@@ -102,7 +102,7 @@ test('the remedy for a new version is that of 4.3', async () => {
 workloads: [{ name: till, publish: { routing_key: orders, via: rabbit2, rate: 100/s, messages: 100, confirms: true } }]\n`,
     );
     const { out } = await perform(['run', file]);
-    return /^Decide .*$/m.exec(out)?.[0];
+    return /Unless you need .*$/m.exec(out)?.[0];
   };
   expect(await told('9.9')).toBeDefined();
   expect(await told('9.9')).toBe(await told('4.3'));

@@ -25,8 +25,7 @@ export interface Addition {
   readonly instead?: string;
   /** Advice mentions it only for releases that have this one. */
   readonly extends?: Addition;
-  /** The prevention of the catalog that needs it. */
-  readonly prevention?: string;
+
   /** The rules that describe it, for `explain`. */
   readonly rules?: readonly string[];
 }
@@ -89,7 +88,6 @@ export const QUORUM_QUEUES: Addition = {
   ],
   terms: /quorum queue|type"?[:=] ?"?quorum/i,
   instead: 'only mirroring replicates a queue',
-  prevention: 'quorum_queue',
   rules: ['QQ'],
 };
 export const PROMETHEUS: Addition = {
@@ -102,12 +100,11 @@ const features: readonly Addition[] = [
   policyKey('ha-sync-batch-size', '3.6.0'),
   queueKey('queue-mode', '3.6.0', { words: /\blazy\b/, rules: ['BRK-51'] }),
   queueKey('queue-master-locator', '3.6.0'),
-  policyKey('ha-promote-on-failure', '3.6.16 3.7.5', { prevention: 'promote_when_synced' }),
+  policyKey('ha-promote-on-failure', '3.6.16 3.7.5'),
   CONF_FILE,
   queueKey('overflow', '3.7.0', {
     name: 'overflow modes such as reject-publish',
     terms: /x-overflow|overflow"?:|reject-publish/,
-    prevention: 'reject_publish',
     rules: ['BRK-41'],
   }),
   {
@@ -133,7 +130,7 @@ const features: readonly Addition[] = [
   ROLLING_UPGRADES,
   QUORUM_QUEUES,
   PROMETHEUS,
-  queueKey('delivery-limit', '3.8.0', { terms: /delivery[ -]limit/, prevention: 'delivery_limit' }),
+  queueKey('delivery-limit', '3.8.0', { terms: /delivery[ -]limit/ }),
   {
     name: 'single active consumer',
     since: '3.8.0',
@@ -174,7 +171,6 @@ const features: readonly Addition[] = [
   quorumKey('queue-leader-locator', '3.10.0', { terms: /queue-leader-locator/ }),
   queueKey('dead-letter-strategy', '3.10.0', {
     terms: /dead-letter-strategy|at-least-once dead/,
-    prevention: 'at_least_once',
     rules: ['QQ-25', 'HAZ-27'],
   }),
   queueKey('queue-version', '3.10.0', { rules: ['BRK-51'] }),

@@ -1,0 +1,25 @@
+import type { StepRun, StepTable } from '../../../sim/core/analysis/result/advice-steps.ts';
+import type { Scorecard } from '../../../sim/core/analysis/result/measured-run.ts';
+
+/** `runs` begins with the one as written, and so does `fields`. */
+export function createSteps(
+  instructions: readonly string[],
+  runs: readonly Scorecard[],
+  fields: readonly Partial<StepRun>[] = [],
+): StepTable {
+  const [asWritten, ...others] = runs.map((scorecard, nth) => ({
+    seed: 1,
+    command: '',
+    scorecard,
+    ...fields[nth],
+  }));
+  const changes = instructions.map((_, nth) => `key${nth}=value`);
+  const rows = instructions.map((instruction, nth) => ({
+    instruction,
+    reason: `for reason ${nth}`,
+    changes: [changes[nth]!],
+    set: changes.slice(0, nth + 1),
+    run: others[nth]!,
+  }));
+  return { title: '', as_written: asWritten!, rows, remarks: [] };
+}
