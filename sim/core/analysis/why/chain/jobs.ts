@@ -139,7 +139,8 @@ export class JobTracer {
       case 'unsent':
         return (
           this.findUnsent(group, leads) ??
-          explainConfirmWindow(group, this.workloads, this.findConfirmSeconds)
+          explainConfirmWindow(group, this.workloads, this.findConfirmSeconds) ??
+          this.blameServers(publishers, fromUs + 1, true)
         );
       case 'call_failed':
         return (

@@ -157,3 +157,14 @@ test('competing consumers are not all said to have repeated a message', () => {
   const { effects } = simulate(scenario!).result.answer;
   expect(effects!.find(({ column }) => column === 'duplicates')!.sentence).not.toMatch(/"mailer"|"spare"/);
 });
+
+test('a caller that waits for a reply before its next call stalls for lack of a server', () => {
+  const [scenario] = loadText(
+    'calls.yaml',
+    `name: calls
+nodes: [a]
+queues: [{ name: rates }]
+workloads: [{ name: desk, rpc: { queue: rates, messages: 3 } }]`,
+  );
+  expect(simulate(scenario!).result.answer.chain!.links).toMatchObject([{ actor: 'rates', role: 'impact' }]);
+});
