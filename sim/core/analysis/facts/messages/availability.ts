@@ -14,7 +14,7 @@ import type { Journal } from '../../../../model/kernel/journal.ts';
 import { connectionLost, connectionOpened } from '../../../../model/world/records/cluster.ts';
 import { delivered, nacked, published, publishSkipped } from '../../../../model/world/records/messages.ts';
 import type { Workload } from '../../../scenario/model.ts';
-import { SlowPublisher } from '../waits/slow-publisher.ts';
+import { SlowPublisher } from './slow-publisher.ts';
 import { type PublisherAccount, SHORT_WAIT_US } from './accounts.ts';
 import { GapMeter, type GapSpan } from './gap-meter.ts';
 import { measureEndToEnd, LatencyHistogram } from './latency-histogram.ts';

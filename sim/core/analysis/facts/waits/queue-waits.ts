@@ -49,7 +49,7 @@ export interface MeasuredQueueWait extends GapSpan {
   readonly isLast: boolean;
 }
 
-interface AwaitedQueue {
+interface WatchedQueue {
   readonly name: string;
   readonly consumers: readonly Workload[];
   readonly gaps: DeliveryGaps;
@@ -64,7 +64,7 @@ interface WaitSources {
   readonly endUs: number;
   /** Shovels and federation links can need a few seconds to start with their cluster, which is no outage. */
   readonly linksUpUs: number;
-  readonly queues: ReadonlyMap<string, AwaitedQueue>;
+  readonly queues: ReadonlyMap<string, WatchedQueue>;
   /** By queue: the copies that it gets as planned, at once or after a delay. */
   readonly feeds: ReadonlyMap<string, readonly CopyAccount[]>;
   readonly missed: ReadonlyMap<PublisherAccount, readonly MissedJobs[]>;
@@ -73,7 +73,7 @@ interface WaitSources {
 
 export class QueueWaits {
   /** By interned name; null for a queue without consumers. */
-  private readonly queues = new Map<number, AwaitedQueue | null>();
+  private readonly queues = new Map<number, WatchedQueue | null>();
   private readonly accounts: Accounts;
   private readonly dueTimes: DueTimes;
   private readonly pace: PublisherPace;
@@ -192,7 +192,7 @@ export class QueueWaits {
     return { queueWaits, outboxWaits };
   }
 
-  private listWaits(queue: AwaitedQueue, sources: WaitSources): readonly MeasuredQueueWait[] {
+  private listWaits(queue: WatchedQueue, sources: WaitSources): readonly MeasuredQueueWait[] {
     if (queue.waits !== undefined) return queue.waits;
     // Services can feed each other in a circle.
     queue.waits = [];
@@ -251,7 +251,7 @@ export class QueueWaits {
   }
 
   /** When messages of one publisher were due that were lost on their way, or that it could not publish. */
-  private listMissing(copies: CopyAccount, queue: AwaitedQueue, sources: WaitSources): readonly GapSpan[] {
+  private listMissing(copies: CopyAccount, queue: WatchedQueue, sources: WaitSources): readonly GapSpan[] {
     const { publisher } = copies;
     const { spec } = this.roles.get(publisher.workload.nameId);
     const lost = (sources.missed.get(publisher) ?? [])
@@ -278,7 +278,7 @@ export class QueueWaits {
   }
 
   /** The queues whose messages a service turns into these copies. Its copies for an error queue have none. */
-  private listInputs({ publisher, queue }: CopyAccount, { queues }: WaitSources): readonly AwaitedQueue[] {
+  private listInputs({ publisher, queue }: CopyAccount, { queues }: WaitSources): readonly WatchedQueue[] {
     const { spec, repeatsOutputs } = this.roles.get(publisher.workload.nameId);
     if (!repeatsOutputs || (spec?.kind === 'service' && spec.errorTarget?.routingKey === queue.name))
       return [];
@@ -316,7 +316,7 @@ export class QueueWaits {
     return mergeWindows(spans);
   }
 
-  private getQueue(nameId: number): AwaitedQueue | null {
+  private getQueue(nameId: number): WatchedQueue | null {
     const known = this.queues.get(nameId);
     if (known !== undefined) return known;
     return getOrInsert(this.queues, nameId, () => {
@@ -338,7 +338,7 @@ export class QueueWaits {
 /** A message that was lost before it was routed may have been meant for any queue of its publisher. */
 function isMeantFor(
   job: MissedJobs['job'],
-  { name, consumers }: AwaitedQueue,
+  { name, consumers }: WatchedQueue,
   { queues }: WaitSources,
 ): boolean {
   if (job.queue === name) return true;

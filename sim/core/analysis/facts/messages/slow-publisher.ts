@@ -3,8 +3,8 @@
  * success, or earlier if the publisher has nothing outstanding and its next message goes through at once.
  */
 import type { Workload } from '../../../scenario/model.ts';
-import { SHORT_WAIT_US } from '../messages/accounts.ts';
-import type { GapSpan } from '../messages/gap-meter.ts';
+import { SHORT_WAIT_US } from './accounts.ts';
+import type { GapSpan } from './gap-meter.ts';
 
 export class SlowPublisher {
   private publishDueUs: number;
