@@ -24,6 +24,10 @@ export class Demand {
     return this.listSubscribers(queue).flatMap(({ stopUs }) => stopUs ?? []);
   }
 
+  hasLastingSubscriber(queue: string): boolean {
+    return this.listSubscribers(queue).some(({ stopUs }) => stopUs === null);
+  }
+
   /** True if the queue was meant to end with its subscribers, and all of them have stopped for good. */
   isAbandoned(queue: string, timeUs: number): boolean {
     const { hasLink, isConsumed, clients } = this.subscribers.get(queue);

@@ -297,44 +297,44 @@ class PublisherSettlement {
         .flatMap((queue) => subscribers.get(queue).clients),
     );
     const isMigrated = roots.some((root) => !first.includes(root));
-    const isMissed = (copies: CopyAccount): boolean => {
-      const { name } = copies.queue;
-      if (roots.includes(copies) || this.isAbandoned(name, from) || this.metTeardown(name, from))
-        return false;
-      const clients = subscribers.listDestinations(name).flatMap((each) => subscribers.get(each).clients);
-      if (clients.length > 0 && clients.every((client) => present.has(client))) return false;
+    const hasFailed = (name: string, root: CopyAccount): boolean => {
+      if (this.isAbandoned(name, from) || this.metTeardown(name, from)) return false;
       const queue = history.queue(name);
+      const fromUs = this.clock.estimateUs(from);
       // Only the first message that misses a queue can have crossed its deletion.
-      const routedUs = this.clock.estimateUs(from) + (this.missed.includes(copies) ? 0 : ROUTING_US);
+      const routedUs = fromUs + (this.missed.includes(root) ? 0 : ROUTING_US);
       const deletion = queue.findDeletion(routedUs) ?? queue.findDeletion(publishedUs + ROUTING_US);
-      return deletion === undefined
-        ? queue.findAbsence(publishedUs, ROUTING_US) !== undefined ||
-            (this.wasUnbound(name, publishedUs) && !isMigrated)
-        : !demand.endedWith(name, deletion, Math.max(this.clock.estimateUs(from), deletion.timeUs));
+      if (deletion !== undefined) return !demand.endedWith(name, deletion, Math.max(fromUs, deletion.timeUs));
+      if (queue.findAbsence(publishedUs, ROUTING_US) !== undefined) return true;
+      if (isMigrated) return false;
+      if (this.wasUnbound(name, publishedUs)) return demand.hasLastingSubscriber(name);
+      // The bindings of a queue can come back later than the queue, or not at all.
+      return first.includes(root) && queue.outages.some((outage) => outage.fromUs <= publishedUs);
     };
-    const missed = roots.some((root) => audience.includes(root)) ? audience.filter(isMissed) : [];
-    this.missed = missed;
-    if (missed.length > 0) this.audience = [...roots, ...missed];
-    return this.listMissedJobs(missed);
+    const absent = roots.some((root) => audience.includes(root))
+      ? audience.filter((each) => !roots.includes(each))
+      : [];
+    const failures = absent.flatMap((root) => {
+      const destinations = subscribers.listDestinations(root.queue.name);
+      const clients = destinations.flatMap((each) => subscribers.get(each).clients);
+      if (clients.length > 0 && clients.every((client) => present.has(client))) return [];
+      // Federation unbinds its own queue when the one behind it has gone.
+      const queue = [root.queue.name, ...destinations].find((name) => hasFailed(name, root));
+      return queue === undefined ? [] : { root, queue };
+    });
+    this.missed = failures.map(({ root }) => root);
+    if (failures.length > 0) this.audience = [...roots, ...this.missed];
+    return failures.flatMap(({ root, queue }) => this.listMissedJobs(root, queue));
   }
 
-  /** True if a step unbound the queue of a consumer that stays. */
   private wasUnbound(queue: string, publishedUs: number): boolean {
-    const { history, subscribers, roles } = this.context;
-    return (
-      history.removals.unbindings.some(
-        (each) => each.queue === queue && each.record.timeUs <= publishedUs + ROUTING_US,
-      ) && subscribers.get(queue).clients.some((client) => roles.find(client).spec?.stopUs === null)
+    return this.context.history.removals.unbindings.some(
+      (each) => each.queue === queue && each.record.timeUs <= publishedUs + ROUTING_US,
     );
   }
 
-  private listMissedJobs(queues: readonly CopyAccount[]): readonly TracedJob[] {
-    return queues.flatMap((copies) =>
-      listUnroutedJobs(this.context, [copies], 'gone', 'unroutable').map((job) => ({
-        ...job,
-        queue: copies.queue.name,
-      })),
-    );
+  private listMissedJobs(root: CopyAccount, queue = root.queue.name): readonly TracedJob[] {
+    return listUnroutedJobs(this.context, [root], 'gone', 'unroutable').map((job) => ({ ...job, queue }));
   }
 
   private settleUnrouted(former: readonly CopyAccount[], from: number, to: number): void {
@@ -355,7 +355,10 @@ class PublisherSettlement {
           ? audience.filter(({ queue }) => context.demand.wasDue(queue.name, timeUs))
           : [];
       if (missed.length === 0) return this.countForNobody(to - from, isIntended);
-      for (const counter of this.createCounters(this.listMissedJobs(missed), from))
+      for (const counter of this.createCounters(
+        missed.flatMap((root) => this.listMissedJobs(root)),
+        from,
+      ))
         counter.add(publisher, from, to);
       return;
     }

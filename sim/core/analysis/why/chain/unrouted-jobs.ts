@@ -63,6 +63,11 @@ function explainMissedSubscriber(history: History, { queue, consumers, from }: J
     const text = `${missingRouteTexts.unbound(`queue "${queue}"`, unbinding.exchange)}, ${outcome}`;
     return { ...NO_SETTINGS, text, causes: [unbinding.record] };
   }
+  const earlier = history.queue(queue).outages.findLast(({ fromUs }) => fromUs <= untilUs);
+  if (deletion === undefined && earlier !== undefined) {
+    const text = `Queue "${queue}" had no binding after it had been down, ${outcome}`;
+    return { ...NO_SETTINGS, text, causes: findRecords(history, earlier.gone.number) };
+  }
   if (deletion === undefined) {
     const text = `Messages for ${ofConsumers} found no route to queue "${queue}"`;
     return { text, causes: [], workloads: consumers, keys: ['start'] };

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { RunRecording } from '../../../../checker/recording.ts';
+import { checkClientCounts } from '../../../../laws/observed-counts.ts';
+
+test.each([
+  [
+    'a shovel declares its lost queue again, without the binding',
+    `queues: [{ name: local, cluster: east }, { name: relay, cluster: east, durable: false }, { name: remote, cluster: west }]
+bindings: [{ source: news, destination: local, cluster: east }, { source: news, destination: relay, cluster: east }]
+parameters:
+  - { component: shovel, name: out, cluster: east, value: { src-uri: amqp://, src-queue: relay, dest-uri: amqp://ash, dest-queue: remote } }
+chaos: [{ at: 12500ms, kill: oak, for: 2s }]`,
+  ],
+  [
+    'federation unbinds because the queue behind it is gone',
+    `queues: [{ name: local, cluster: east }, { name: remote, cluster: west, auto_delete: true }]
+bindings: [{ source: news, destination: local, cluster: east }, { source: news, destination: remote, cluster: west }]
+parameters: [{ component: federation-upstream, name: up, cluster: west, value: { uri: amqp://oak } }]
+policies: [{ name: fed, pattern: news, apply-to: exchanges, definition: { federation-upstream: up }, cluster: west }]
+chaos: [{ at: 12500ms, kill_client: far }]`,
+  ],
+])('a subscriber in another cluster loses what it misses if %s', (_, rest) => {
+  const text = `name: sites
+rabbitmq: "3.10"
+nodes: { oak: { cluster: east }, ash: { cluster: west } }
+exchanges: [{ name: news, type: fanout, cluster: [east, west] }]
+workloads:
+  - { name: editor, publish: { exchange: news, via: oak, start: 5s, rate: 1/s, stop: 40s } }
+  - { name: near, consume: { queue: local, via: oak } }
+  - { name: far, consume: { queue: remote, via: ash } }
+${rest}`;
+  const recording = new RunRecording(loadText('sites.yaml', text)[0]!);
+  const { result } = recording.run;
+  const missed =
+    recording.messages.length - recording.deliveries.filter(({ client }) => client === 'far').length;
+  expect(missed).toBeGreaterThan(15);
+  expect(result.scorecard.lost).toBe(missed);
+  expect(checkClientCounts(recording)).toEqual([]);
+});
