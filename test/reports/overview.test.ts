@@ -55,7 +55,7 @@ const RUNS = {
     chaos: '{ at: 31s, kill: mq1 }',
   }),
   Dropped: simulateReport({ policy: 'max-length: 2', consume: 'processing_time: 2s' }),
-  Unroutable: simulateReport({ key: 'nowhere, exchange: amq.direct' }),
+  Unroutable: simulateReport({ key: '[orders, nowhere], exchange: amq.direct' }),
   Outage: simulateReport({ chaos: '{ at: 2s, fill_memory: mq1, for: 20s }' }),
   Backlog: simulateReport({ consume: 'processing_time: 20s' }),
   'At end': simulateReport({ chaos: '{ at: 40s, partition: [[mq3], [mq1, mq2]], for: 20s }' }),

@@ -434,10 +434,6 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     const queueLanes = sample.queueLanes.map((lane) => ({
       ...lane,
       type: 'quorum' as const,
-      mirrors: [
-        ...lane.mirrors,
-        ...lane.leaders.map((span) => ({ ...span, synchronised: true, leader: 'rabbit2' })),
-      ],
     }));
     for (const html of [await renderReport({ ...sample, queueLanes }), await drawn('long')]) {
       const { page } = await opener!.open(html, { fragment: 'charts' });

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Zstd } from '@hpcc-js/wasm-zstd';
-import { rolldown } from 'rolldown';
+import { type Plugin, rolldown } from 'rolldown';
 import { toBase91 } from '../../../reports/data/base91.ts';
 import { encodeWords } from '../../../reports/data/word-codes.ts';
 import { escapeNonAscii } from './bundling.ts';
@@ -16,6 +16,27 @@ const TOP = fileURLToPath(
 
 const ZSTD_LEVEL = 19;
 
+/** The playground calls none of this code, but these libraries attach it to objects, where tree shaking keeps it. */
+const WITHOUT_UNUSED_CODE: readonly Plugin[] = [
+  {
+    name: 'with one generator of seedrandom',
+    load: {
+      filter: { id: /seedrandom[\\/]index\.js$/ },
+      handler: () => "exports.alea = require('./lib/alea');",
+    },
+  },
+  {
+    name: "without Zod's conversion to JSON Schema",
+    transform: {
+      filter: { id: /zod[\\/]v4[\\/]core[\\/](?:to-json-schema|json-schema-processors)\.js$/ },
+      handler: (code) =>
+        [...code.matchAll(/^export (?:const|function) (\w+)/gm)]
+          .map(([, name]) => `export function ${name}() {}`)
+          .join('\n'),
+    },
+  },
+];
+
 /** Writes the packed program as `play-page.txt`, and `play-page.sha256`. Returns the names of the bundled files. */
 export async function bundlePlayPage(): Promise<readonly string[]> {
   const { version } = JSON.parse(readFileSync(join(TOP, 'package.json'), 'utf8')) as { version: string };
@@ -25,6 +46,7 @@ export async function bundlePlayPage(): Promise<readonly string[]> {
     input: 'sim/tools/live/play/page/main.ts',
     platform: 'browser',
     plugins: [
+      ...WITHOUT_UNUSED_CODE,
       {
         name: 'with direct imports',
         load: {
