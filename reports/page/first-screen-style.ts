@@ -1,7 +1,7 @@
 /** Without room for its columns, a table of choices lists the figures of each row below its name. */
 function listChoices(table: string, roomPx: number): string {
   return `@container (max-width:${roomPx}px){
-${table},${table} :is(thead,tbody){display:block}${table} thead th+*,${table} td:empty{display:none}
+${table},${table} :is(thead,tbody){display:block}${table} thead tr>*+*,${table} td:empty{display:none}
 ${table} tr{display:flex;flex-wrap:wrap;gap:0 14px}${table} tbody tr{padding-bottom:7px}
 ${table} tr th{width:100%;padding-bottom:2px}${table} tr td{border:0;padding:0;text-align:left}
 ${table} [data-head]::before{content:attr(data-head) " ";color:var(--muted);font-weight:400}
@@ -28,7 +28,7 @@ export const ANSWER_STYLE = `
 [popover]{margin:auto;max-width:min(540px,calc(100vw - 32px));border:1px solid var(--hairline);border-radius:8px;padding:18px 22px;background:var(--page);color:var(--ink);font-size:16px;line-height:1.5;box-shadow:0 12px 40px #0004}
 [popover]>*{display:block}[popover]>*+*{margin-top:8px}.rule-card p{margin:8px 0 0}.rule-card h4{margin:0}.rule-card .source-of{font-size:13px}
 .alert{font-size:15px;margin:0 0 10px;padding:6px 12px;border-left:3px solid var(--bad);background:var(--badGround)}.alert>b:not(:empty){margin-right:.4em}
-.choices-tried{width:100%;font-size:15px;line-height:1.35;margin-top:18px}
+.choices-tried{width:100%;overflow-wrap:normal;font-size:15px;line-height:1.35;margin-top:18px}
 .choices-tried th,.choices-tried td{text-align:right;font-weight:400;padding:7px 0 7px 12px;border:0;border-top:1px solid var(--hairline);font-size:inherit;color:inherit}
 .choices-tried th:first-child{text-align:left;padding-left:0;overflow-wrap:anywhere;min-width:7.5rem}
 .choices-tried thead :is(th,td){color:var(--muted);font-size:13px;border:0;padding-top:0;padding-bottom:4px}
