@@ -107,6 +107,20 @@ export function listQuorumLosses(history: History, queue: QueueHistory): readonl
   );
 }
 
+/** Whether a majority of the voters runs at this time, not counting some. A classic queue needs none. */
+export function hasMajorityWithout(
+  { members }: QueueHistory,
+  timeUs: number,
+  isLeftOut: (node: string) => boolean,
+): boolean {
+  const voters = members.lists.at(timeUs)[0]?.voters;
+  if (voters === undefined) return true;
+  const running = members.processes
+    .at(timeUs)
+    .filter(({ node }) => voters.includes(node) && !isLeftOut(node));
+  return running.length >= countMajority(voters.length);
+}
+
 /** Whether the node that made this observation sees enough members online. A classic queue needs none. */
 export function seesMajority(queue: ObservedQueue): boolean {
   return queue.type === 'classic' || queue.online.length >= countMajority(queue.members.length);

@@ -4,7 +4,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { findSpanAt, type Span } from '../../facts/cluster/spans.ts';
 import type { FaultEffect, RunFlows } from '../../result/flows.ts';
-import { countMajority, listLeadership, listQuorumStates } from '../../facts/cluster/states.ts';
+import { hasMajorityWithout, listLeadership } from '../../facts/cluster/states.ts';
 
 export function listFaultEffects(
   history: History,
@@ -48,10 +48,7 @@ export function staysUnavailable(
   if (leadership === undefined) return false;
   const runs = (node: string): boolean =>
     !without.includes(node) && history.node(node).at(lastUs) === 'running';
-  const quorum = findSpanAt(listQuorumStates(history, queue), lastUs);
-  const lacksMajority =
-    quorum !== undefined && quorum.online.filter(runs).length < countMajority(quorum.members.length);
-  return lacksMajority || !leadership.leaders.some(runs);
+  return !hasMajorityWithout(queue, lastUs, (node) => !runs(node)) || !leadership.leaders.some(runs);
 }
 
 /** These steps stop no node. They have an effect if they meet a running node, or a connected client. */

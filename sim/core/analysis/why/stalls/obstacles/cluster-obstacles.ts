@@ -18,7 +18,7 @@ import { getVersion } from '../../../../../model/catalog/versions/versions.ts';
 import { listQueueClients } from './queue-clients.ts';
 import { areClusterPeers } from '../../../../scenario/clusters.ts';
 import type { MessagePaths } from './message-paths.ts';
-import { countMajority, listLeadership } from '../../../facts/cluster/states.ts';
+import { countMajority, hasMajorityWithout, listLeadership } from '../../../facts/cluster/states.ts';
 
 /** Nodes that are connected again need this long to resume their work. */
 const REJOINING_US = 2_000_000;
@@ -398,8 +398,9 @@ export class ClusterObstacles {
     const publishers = period.wants === 'delivery' ? this.findPublishers(period) : new Map<string, string>();
     const roles = known && {
       ...known,
-      lacksQuorum:
-        known.replicas.filter((each) => !waitsFor(node, each)).length < countMajority(known.replicas.length),
+      lacksQuorum: !hasMajorityWithout(history.queue(period.queue), wait.fromUs, (each) =>
+        waitsFor(node, each),
+      ),
       lacksPublishers: [...publishers.keys()].every((each) => waitsFor(known.leader ?? '', each)),
       publisher: publishers.get(peer),
     };
@@ -497,9 +498,9 @@ export class ClusterObstacles {
         )
         .map(({ peer }) => peer),
     ]);
-    return members.length - unreachable.size < countMajority(members.length)
-      ? reasonTexts.outvoted(name, node)
-      : null;
+    return hasMajorityWithout(this.history.queue(name), fromUs, (each) => unreachable.has(each))
+      ? null
+      : reasonTexts.outvoted(name, node);
   }
 
   private citeSilence({ wants, queue }: HeldPeriod): Citation {
