@@ -50,8 +50,8 @@ describe('a failure', () => {
       .catch((thrown: unknown) => thrown);
     const { message } = error as Error;
     expect(message).toMatch(/^\S*expiring\.yaml failed with 2 of 2 seeds, first with seed 7\./);
-    const labels = message.match(/^(?:[A-Z]{4,}|Why|Decide|Compare|Rerun|Report)(?= )/gm);
-    expect(labels).toEqual(['FAILED', 'DROPPED', 'Why', 'Decide', 'Compare', 'Rerun', 'Report']);
+    const labels = message.match(/^(?:[A-Z]{4,}|Why|Do this|Compare|Rerun|Report)(?= )/gm);
+    expect(labels).toEqual(['FAILED', 'DROPPED', 'Why', 'Do this', 'Compare', 'Rerun', 'Report']);
     expect((await rerun(/^Compare +(.*)$/m.exec(message)![1]!)).verdict).toBe('passed');
     expect(readFileSync(report, 'utf8')).toContain('--seed 7');
   });

@@ -9,13 +9,14 @@ import { watership } from '../../../sim/app/cli/watership.ts';
 import { engine, fileWith, inFolder, perform, scenarioText, terminalTo } from './captured.ts';
 import { spawnSync } from '../../processes.ts';
 import { isDisposable } from '../../../sim/app/shared/output-file.ts';
+import { measureScorecard } from '../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 
 const file = fileWith('healing.yaml', `${scenarioText}cluster_partition_handling: autoheal\n`);
 
 /** An engine that loses ten messages unless the cluster pauses. `runs` has the partition handling of each run. */
 function losing(): { readonly runner: Simulate; readonly runs: string[] } {
   const runs: string[] = [];
-  const runner = engine(({ partitionHandling: { kind } }) => {
+  const prepared = engine(({ partitionHandling: { kind } }) => {
     runs.push(kind);
     const lost = kind === 'pause_minority' ? 0 : 10;
     const sentence = 'Autoheal threw them away (HAZ-8).';
@@ -40,6 +41,10 @@ function losing(): { readonly runner: Simulate; readonly runs: string[] } {
       run: { causeSentences: lost > 0 ? [sentence] : [], causes: lost > 0 ? [cause] : [] },
     };
   });
+  const runner: Simulate = (scenario, options) => {
+    const run = prepared(scenario, options);
+    return { ...run, result: { ...run.result, scorecard: measureScorecard(run.result) } };
+  };
   return { runner, runs };
 }
 
@@ -156,7 +161,7 @@ describe('the command of a remedy', () => {
     const page = inFolder('remedy.html');
     await perform(['run', lossy, '--report', `static=${page}`]);
     const text = readFileSync(page, 'utf8');
-    expect(text).toMatch(/>Let [^<]* publish persistent messages, to [^<]*</);
+    expect(text).toMatch(/>\s*Let [^<]* publish persistent messages, to [^<]*</);
     expect(text).not.toContain('<i>b</i>');
   });
 });

@@ -100,19 +100,22 @@ test('an answer with a fix', () => {
   expect(`\n${show()}`).toMatchInlineSnapshot(`
     "
     LOST    120 of 1,000 confirmed messages were lost.
-    Caveat  The rate is a guess.
+
+                   0:00        0:05         0:10        0:15         0:20
+    lost        0  ···················································
+    duplicates  0  ···················································
+    redelivered 0  ···················································
+
     Why     Autoheal restarted mq1.
-    Do this 1. Make "orders" a quorum queue.
-            2. Switch to pause_minority.
+    Note    The rate is a guess.
+    Do this                                   lost  unconfirmed  outage
+                as written                     120            0    60 s
+            1.  Make "orders" a quorum queue     0          120    60 s
+            2.  Switch to pause_minority         0            0    11 s
             Trade-off: more disk writes.
-
-            This run        as written  fixed
-            messages lost          120      0
-            longest outage        60 s   11 s
-
     Checked 2 other runs lost no message.
     Remains A partition of 80 s can leave the cluster split.
-    Next    --patch fix.diff writes the fix. More: --report FILE, --details
+    Next    --patch fix.diff, --report FILE, --details
     "
   `);
 });
@@ -122,13 +125,18 @@ test('an answer without advice has its seed, and one command for a worse run', (
   const headline = { verdict: 'Stalled', effects: [], in_short: 'Clients waited 9 s.' };
   expect(`\n${show({ ...headline, variations, do_this: null })}`).toMatchInlineSnapshot(`
     "
-    STALLED Clients waited 9 s; with other timings, 1 of 3 runs lost messages.
-    Caveat  The rate is a guess.
+    STALLED Clients waited 9 s.
+
+                   0:00        0:05         0:10        0:15         0:20
+    lost        0  ···················································
+    duplicates  0  ···················································
+    redelivered 0  ···················································
+
     Why     Autoheal restarted mq1.
+    Note    The rate is a guess.
     Worse   A partition of 80 s, seed 3: 2 messages lost.
             npx watership run a.yaml --seed 3
-    Rerun   npx watership run a.yaml --seed 1
-    More    --report FILE, or --details
+    Next    --report FILE, --details
     "
   `);
 });

@@ -15,6 +15,7 @@ import type { Edit, Edits } from '../edits/edit.ts';
 import { listCausesToRemedy } from './causes-to-remedy.ts';
 import { applyRecipe, type Ingredients } from './recipes.ts';
 import type { TriedRun } from '../trials/trials.ts';
+import { isPublisher } from '../../scenario/workload-roles.ts';
 
 /** Lesser hazards get their turn in a later step, if the fix of the worst ones leaves them. */
 const HAZARDS_MAX = 3;
@@ -54,12 +55,17 @@ export function realisePreventions(ingredients: Ingredients, offers: readonly Ed
   const [ofHeadline = [], ...ofOthers] = listHazards(scenario, run).map((id) =>
     listPreventions(scenario, id).flatMap(({ kind }) => kind ?? []),
   );
+  // What stays unconfirmed although it is republished went with the publisher's memory.
+  const needsOutbox =
+    run.result.scorecard.unconfirmed > 0 &&
+    scenario.workloads.some((each) => isPublisher(each) && each.republishUnconfirmed);
   // A simulated bug, or the unreplicated queue of a link, can be behind any hazard.
   const main: readonly PreventionKind[] = [
     'patch_release',
     'upstream_replicas',
     ...ofHeadline,
     ...listLinkPreventions(run),
+    ...(needsOutbox ? ['keep_unsent' as const] : []),
   ];
   // A lesser hazard is no reason for a migration.
   const isInProportion = ([edit]: Edits): boolean =>

@@ -36,15 +36,16 @@ test('a step for another fault comes last, with its gain there', () => {
   });
 });
 
-test('confirms that only rename a loss are not advised', () => {
-  const { set, caveats } = adviseInSteps(`nodes: [n1]
+test('confirms that would only rename a loss come with the outbox that cures it', () => {
+  const { set, step_table: table } = adviseInSteps(`nodes: [n1]
 queues: [{ name: q }]
 workloads:
   - { name: desk, publish: { routing_key: q, rate: 2/s, stop: 30s } }
   - { name: depot, consume: { queue: q } }
-chaos: [{ at: 2s, fill_disk: n1, for: 40s }, { at: 31s, kill_client: desk }, { at: 32s, kill: n1, for: 2s }]`);
-  expect(set).toBeUndefined();
-  expect(caveats!.join()).toContain('only turns lost messages into unconfirmed ones');
+chaos: [{ at: 2s, fill_disk: n1, for: 40s }, { at: 22s, restart_client: desk }]`);
+  expect(set).toContain('workloads.desk.publish.buffer=outbox');
+  expect(table!.as_written.scorecard.lost).toBeGreaterThan(0);
+  expect(table!.rows[0]!.run!.scorecard).toMatchObject({ lost: 0, unconfirmed: 0 });
 });
 
 test('a number is raised no further than the run needs, with some headroom', () => {
