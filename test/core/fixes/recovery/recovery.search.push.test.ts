@@ -187,6 +187,7 @@ test('the last Khepri node with data boots alone, and its peer joins it again', 
     'empty_data_directory',
     'join_cluster',
   ]);
+  expect(listCommands(plan).join()).not.toContain('reset');
 });
 
 test('a cluster is not whole while it has forgotten a running node', () => {

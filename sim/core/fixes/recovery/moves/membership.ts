@@ -14,6 +14,7 @@ import {
   addStep,
   chainActs,
   offerMove,
+  type OperatorAct,
   type RecoveryMove,
   type RecoveryOffer,
   SUCCEEDED,
@@ -117,6 +118,15 @@ function eraseAndJoin(
   return [{ ...first!, precautions }, ...rest];
 }
 
+/**
+ * `join_cluster` resets the node too. With Khepri, a second reset deletes files that the store needs, and the node is
+ * alone again after a later restart (rabbitmq-server#14768).
+ */
+function resetBeforeJoin({ scenario, result }: EndState, node: string): readonly OperatorAct[] {
+  if (listForgottenNodes(result).includes(node)) return [typeCommand(node, ['rabbitmqctl', 'force_reset'])];
+  return chooseMetadataStore(scenario) === 'mnesia' ? [typeCommand(node, ['rabbitmqctl', 'reset'])] : [];
+}
+
 function joinEmpty(state: EndState, node: string, peer: string): readonly RecoveryMove[] {
   const isDown = listNodes(state, 'down').includes(node);
   // Typed on the node that will join, this also tries the name, the network and the cookie.
@@ -138,15 +148,12 @@ function joinEmpty(state: EndState, node: string, peer: string): readonly Recove
   };
   const join: RecoveryMove = {
     name: 'join_cluster',
-    instruction: `Reset ${node}, which erases its data, and join it to ${peer}`,
+    instruction: `Join ${node} to ${peer}, which erases the data of ${node}`,
     acts: chainActs(
       node,
       checkPeer,
       ...(isDown ? [stopApp(node)] : []),
-      typeCommand(node, [
-        'rabbitmqctl',
-        listForgottenNodes(state.result).includes(node) ? 'force_reset' : 'reset',
-      ]),
+      ...resetBeforeJoin(state, node),
       typeCommand(node, ['rabbitmqctl', 'join_cluster', nameNode(state, peer)]),
       startApp(node),
     ),

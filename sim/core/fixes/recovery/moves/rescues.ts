@@ -126,7 +126,7 @@ function consume(
       );
     const who = isAssumed
       ? 'a consumer'
-      : `an instance of ${quoteFew(
+      : `an instance of ${consumers.length > 1 ? 'each of ' : ''}${quoteFew(
           consumers.map(({ name }) => name),
           'consumers',
         )}`;
