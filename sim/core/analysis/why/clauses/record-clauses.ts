@@ -218,7 +218,7 @@ const RECORD_CLAUSES = new Map([
     isDetail: history.queue(queue).durable,
     ...(record.settings.some(({ key }) => key === 'ha-promote-on-shutdown') && {
       text: `Queue "${queue}" had no synchronised mirror, so none was promoted`,
-      identity: statements.noPromotion(nameQueue(queue)),
+      identity: 'no_promotion',
       isDetail: false,
     }),
     ...(!history.queue(queue).durable &&

@@ -8,7 +8,6 @@ export const statements = {
   /** To a reader, it is all the same whether the node or only its application was stopped. */
   outage: ({ node, how }: NodeOutage) => `outage ${node} ${how === 'app_stopped' ? 'stopped' : how}`,
   promotion: (node: string, queue: string) => `promotion ${node} ${queue}`,
-  noPromotion: (queue: string) => `no_promotion ${queue}`,
   deletion: (queue: string) => `deletion ${queue}`,
   deletionWithNode: (queue: string) => `deletion_with_node ${queue}`,
   expiry: (queue: string) => `expiry ${queue}`,

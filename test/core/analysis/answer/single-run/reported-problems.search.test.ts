@@ -217,7 +217,7 @@ workloads:
   - { name: api, publish: { routing_key: config, via: [rabbit1, rabbit2], rate: 5/s, stop: 100s, confirms: true, max_in_flight: 1, heartbeat: 0s } }
 chaos: [{ at: 10s, power_off: rabbit1 }]\n`);
   expect(kind).toBe('not_published');
-  expect(causes[0]).toMatch(/^rabbit1 lost power\. Client "api" got no response from rabbit1\./);
+  expect(causes[0]).toMatch(/^rabbit1 lost power\. Client "api" got no response from rabbit1 \(CLI-3/);
   expect(findFix()).toMatch(/workloads.api.publish.heartbeat=/);
 });
 

@@ -55,6 +55,11 @@ describe('a timer', () => {
 
   test.each([
     ['heartbeat', true, { ...beating, chaos: '{ at: 5s, power_off: a }' }],
+    [
+      'heartbeat',
+      true,
+      { publish: `${OUTBOX}, heartbeat: 0s`, consume: 'heartbeat: 0s', chaos: '{ at: 5s, power_off: a }' },
+    ],
     ['heartbeat', false, { ...beating, queue: '', chaos: '{ at: 5s, freeze: a, for: 20s }' }],
     ['reconnect', true, { publish: OUTBOX, consume: 'reconnect: 30s', chaos: '{ at: 5s, kill: a }' }],
     [
