@@ -1,4 +1,4 @@
-// Against the failure of a node or a link, the standard setup comes whole, after a setting that cures the run alone.
+// Against the failure of a node or a link, the advice has the parts of the standard setup that some run needs.
 import { expect, test } from 'vitest';
 import { findFix } from '../../../../sim/app/api/find-fix.ts';
 import { parse, simulate } from '../../../../sim/app/api/index.ts';
@@ -34,15 +34,15 @@ chaos: [{ at: 5s, ${fault} }]`);
   },
 );
 
-test('a setting that cures the run is step 1, and the patch also has the hardening', () => {
+test('no step edits a policy that the patch deletes, and hardening follows the cure', () => {
   const advice = advise(`nodes: [n1, n2, n3]
 ${MIRRORED}
 workloads:
   - { name: desk, publish: { routing_key: q, via: n1, messages: 5, confirms: true } }
   - { name: depot, consume: { queue: q, via: n3, start: 40s } }
 chaos: [{ at: 5s, rolling_restart: [n2, n3], downtime: 2s, pause: 5s }, { at: 35s, kill: n1 }]`);
-  expect(advice.set![0]).toBe('policies.ha.definition.ha-sync-mode=automatic');
-  expect(advice.set).toContain('queues.q.type=quorum');
+  expect(advice.set!.join()).not.toContain('ha-sync-mode');
+  expect(advice.step_table!.rows[0]!.changes).toContain('queues.q.type=quorum');
   const [first, ...others] = advice.reasons!.map((step) => step.is_hardening);
   expect([first, new Set(others)]).toEqual([false, new Set([true])]);
   expect(advice.diff).toBeDefined();
