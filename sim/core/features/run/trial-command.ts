@@ -1,5 +1,4 @@
 /** The command that repeats one trial of a search, without the search. */
-import { isDeepStrictEqual } from 'node:util';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import { completeTimes, findStage } from '../../engine/run/rehearsal/stages.ts';
 import { type Change, toRereadOptions, tryIfValid } from '../../fixes/edits/change.ts';
@@ -18,7 +17,7 @@ export function formatTrialCommand(trial: BrokenTrial, written: Scenario, file: 
   const { rehearsal: _, ...scenario } = trial.scenario;
   const { seed, limits, source } = scenario;
   const [again] = tryIfValid(() => createReader(written)(toRereadOptions(scenario, []))) ?? [];
-  if (!isDeepStrictEqual({ ...again, seed, limits, source }, scenario)) return null;
+  if (JSON.stringify({ ...again, seed, limits, source }) !== JSON.stringify(scenario)) return null;
   const { allowUnmodelled = false } = source;
   const reading = toRereadOptions(scenario, listPostponements(trial));
   return `${formatReplayCommand({ file, seed, ...reading, allowUnmodelled })} --no-remedies`;

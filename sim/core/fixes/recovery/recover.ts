@@ -32,7 +32,7 @@ export function* planRecovery(
   const rehearsals = yield* prepareRehearsals(trials);
   const search = rehearsals && new RecoverySearch(rehearsals, isAssumed);
   const found = search && (yield* search.findPlan());
-  const most = found && (yield* rehearsals!.replay(found.worst));
+  const most = found && (yield* rehearsals.replay(found.worst));
   // Without a further message, a publisher that had stalled does not show that it works again.
   const shown =
     most === null || hasRecovered(most) ? most : yield* rehearsals!.replay(most, { hasProbeMessages: true });

@@ -104,7 +104,11 @@ export async function prepareOperator(release: string) {
       await kill(node);
       rmSync(findDataDirectory(node), { recursive: true });
     },
-    async watch(checks: readonly RecoveryCommand[], isDone: (output: string) => boolean): Promise<void> {
+    async watch(
+      this: void,
+      checks: readonly RecoveryCommand[],
+      isDone: (output: string) => boolean,
+    ): Promise<void> {
       let output = '';
       const look = async (): Promise<boolean> => {
         output = '';
@@ -124,6 +128,7 @@ export async function prepareOperator(release: string) {
         });
     },
     async useChannel<Result>(
+      this: void,
       node: string,
       use: (channel: ConfirmChannel) => Promise<Result>,
     ): Promise<Result> {
