@@ -91,14 +91,14 @@ export function auditPlan(scenario: Scenario, written: RunResult, plan: Recovery
   const { result } = simulate(recovered);
   const clears = scenario.nodes.map(({ name }) => ({
     rabbitmqctl: `clear_parameter federation-upstream planted-${name}`,
-    on: listRunning(result)[0],
+    on: listRunning(result).includes(name) ? name : listRunning(result)[0],
   }));
   const listed = simulate(
     append(recovered, result, [listRunning(result).flatMap(listEverything), clears]),
   ).result;
   const [before, after] = [readListings(written, 0), readListings(listed, result.duration)];
   const gone = [...before].filter((entry) => !after.has(entry));
-  const named = plan.discards!.map(({ kind, name }) => `${kind} ${name.split(' ')[0]}`);
+  const named = plan.discards!.map(({ kind, name }) => `${kind} ${name.split(/[ @]/)[0]}`);
   const messages = gone.filter((entry) => entry.startsWith('message '));
   return {
     planted: before.size,
