@@ -22,6 +22,7 @@ export const METRICS_REVISION = 4;
 
 /** Earlier revisions could overstate these, so that a lower figure need not be the merit of an edit. */
 export const OVERSTATED_COLUMNS: readonly ScorecardColumn[] = [
+  'dropped',
   'unroutable',
   'stuck',
   'parked',

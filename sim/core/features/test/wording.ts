@@ -187,7 +187,10 @@ export function summariseCase(report: CaseReport): string {
   const allowed = [...accepted, ...damage].join(', ');
   return [
     [remark, report.matches_baseline && 'as in the baseline'].filter(Boolean).join(', '),
-    hasImpact(worst, 'outage') && `longest outage ${formatScorecardCell([worst], 'outage').text}`,
+    hasImpact(worst, 'outage') &&
+      (worst.outage.end === 'never'
+        ? 'an outage does not end'
+        : `longest outage ${formatScorecardCell([worst], 'outage').text}`),
     allowed && `accepts: ${allowed}`,
   ]
     .filter(Boolean)

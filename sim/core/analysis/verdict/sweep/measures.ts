@@ -3,6 +3,7 @@ import { type Liability, SHORT_TICK } from '../../../../model/catalog/rules/liab
 import { countEvaded } from '../../result/damage.ts';
 import { LONG_DELAY_US } from '../../result/ordering.ts';
 import { compareMeans, compareScorecards, TIMING_SLACK_SECONDS } from '../scorecard/compare-scorecards.ts';
+import { readMeasure } from '../scorecard/claims.ts';
 import { findDecisiveColumn, seriousColumns } from '../scorecard/impact-order.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import type { RankedRun } from './ranked-run.ts';
@@ -118,6 +119,13 @@ function omitLostRaces(side: Contender): Contender {
   return scorecards.length === 0 ? side : { ...side, scorecards, outage: mergeScorecards(scorecards).outage };
 }
 
+/** A map has few seeds for its amounts, so in a lesser column every run of `own` must beat every run of `rival`. */
+function isBeyondChance(column: ScorecardColumn, own: Contender, rival: Contender): boolean {
+  if (own.exposure === undefined || seriousColumns.includes(column)) return true;
+  const measure = ({ scorecards }: Contender) => scorecards.map((run) => readMeasure(run, column));
+  return Math.max(...measure(own)) < Math.min(...measure(rival));
+}
+
 function findLeadInAmounts(own: Contender, rival: Contender): ScorecardColumn | 'latency' | null {
   const { verdict, better, worse } = compareScorecards(
     rival.scorecards.map(weighStake),
@@ -131,8 +139,12 @@ function findLeadInAmounts(own: Contender, rival: Contender): ScorecardColumn | 
       : null;
   }
   const decisive = findDecisiveColumn({
-    better: better.filter((column) => column !== 'outage' || countsOutage(own, rival, worse.length > 0)),
-    worse: worse.filter((column) => column !== 'outage' || countsOutage(rival, own, better.length > 0)),
+    better: better
+      .filter((column) => isBeyondChance(column, own, rival))
+      .filter((column) => column !== 'outage' || countsOutage(own, rival, worse.length > 0)),
+    worse: worse
+      .filter((column) => isBeyondChance(column, rival, own))
+      .filter((column) => column !== 'outage' || countsOutage(rival, own, better.length > 0)),
   });
   return decisive?.isBetter === true ? decisive.column : null;
 }

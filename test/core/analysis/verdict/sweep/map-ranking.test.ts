@@ -89,6 +89,17 @@ test.each([
   ]);
 });
 
+test.each([
+  [[6, 18, 16], []],
+  [[14, 18, 16], [1]],
+])('on a map, 4 to 8 refusals against %j have the losers %j', (counts, losers) => {
+  const cells = [[4, 8, 4], counts].map((own) => {
+    const cell = createCell(String(own), {}, expose('never'));
+    return { ...cell, scorecards: own.map((refused) => ({ ...cell.scorecards[0]!, refused })) };
+  });
+  expect(recommend(cells)[0]!.losers).toEqual(losers);
+});
+
 test('messages that only the winner of a split-brain had weigh as lost', () => {
   const lucky = createCell('lucky', {});
   const cells = [
