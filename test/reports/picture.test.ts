@@ -40,12 +40,12 @@ function readFlow({ flow: { bytes, ...head } }: RunReport) {
   return unpackFlow(head, bytes);
 }
 
-test('the picture of a run is 16:9, and has both leaders, the lettered steps, the version and the seed', () => {
+test('the picture of a run is 16:9, and has the split-brain, the lettered steps, the version and the seed', () => {
   const svg = drawPictureFile(split);
   const [, width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(svg)!;
   expect(Number(width) / Number(height)).toBeCloseTo(16 / 9, 5);
   const texts = listTexts(svg);
-  expect(texts.filter((text) => text.startsWith('leader (split-brain)')).length).toBeGreaterThanOrEqual(2);
+  expect(texts).toEqual(expect.arrayContaining(['q: leader', '2 leaders']));
   expect(texts).toContainEqual(expect.stringMatching(/: confirmed [\d,]+$/));
   // The first step has a pin on the axis, and another before its sentence.
   expect(texts.filter((text) => text === 'A').length).toBeGreaterThanOrEqual(2);

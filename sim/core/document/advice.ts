@@ -136,7 +136,7 @@ export function describeAdviceInWords(advice: Advice | null, ...below: readonly 
 }
 
 /** Where room is scarce, remarks about the search are stated apart from the advice, or not at all. */
-export function splitCoverage(advice: Advice | null): {
+function splitCoverage(advice: Advice | null): {
   readonly advice: Advice | null;
   readonly coverage: string;
 } {

@@ -19,6 +19,7 @@ import {
   firstScreen,
   flatten,
   literal,
+  only,
   paragraph,
   section,
   strong,
@@ -110,9 +111,10 @@ function describeOutcome(suite: TestReport): Blocks {
     ...(ofBaseline === '' ? [] : [`Against the baseline: ${ofBaseline}.`]),
   ].join(' ');
   const text = (bad > 0 ? `${formatShare(bad)} failed.` : `${formatShare(cases.passed)} passed.`) + invalid;
-  if (bad + invalidFiles > 0) return { kind: 'verdict', label: 'FAILED', tone: 'bad', text, further };
+  const below = only('page', paragraph(further));
+  if (bad + invalidFiles > 0) return [{ kind: 'verdict', label: 'FAILED', tone: 'bad', text }, below];
   const label = cases.passed === 0 ? 'UNCHECKED' : 'PASSED';
-  return { kind: 'verdict', label, tone: hasOthers ? 'unsure' : 'good', text, further };
+  return [{ kind: 'verdict', label, tone: hasOthers ? 'unsure' : 'good', text }, below];
 }
 
 type SuiteEntry = SuiteCase & { readonly number: number; readonly id: string };
