@@ -55,7 +55,7 @@ describe('when remedies are tried', () => {
     // The run and its trial, and then both against each of eight other failures.
     expect(runs).toEqual(Array.from({ length: 9 }, () => ['autoheal', 'pause_minority']).flat());
     expect(out).toMatch(
-      /^Do this +lost\n +as written +10\n +1\. +Switch to pause_minority +0\n +Trade-off: /m,
+      /^Do this +lost .*\n +as written +10 .*\n +1\. +Switch to pause_minority +0 .*\n +Trade-off: /m,
     );
     expect(out).toMatch(/^Step 1 .*, so that .*\n +cluster_partition_handling: pause_minority$/m);
     expect(out).toMatch(/^Try it {2}npx watership run .* --set cluster_partition_handling=pause_minority$/m);
