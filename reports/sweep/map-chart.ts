@@ -45,11 +45,8 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
       const outcome = classifyMapCell(cell);
       const { meaning } = MAP_OUTCOMES[outcome];
       const figures = cell && summariseWorst(cell.scorecard, room.isNarrow ? 1 : 2, COUNTED);
-      const text = hasLengths
-        ? formatMapCell(cell)
-        : outcome === 'at_stake'
-          ? formatMapCell(cell, 'meaning')
-          : figures || meaning;
+      const inWords = outcome === 'at_stake' ? formatMapCell(cell, 'meaning') : figures || meaning;
+      const text = hasLengths ? formatMapCell(cell) : inWords;
       return { row, column, configuration: name, seconds: columns[column]!.seconds, outcome, text };
     }),
   );

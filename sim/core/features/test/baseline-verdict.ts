@@ -283,7 +283,7 @@ function describeOtherMetrics(moved: readonly MovedMetric[]): string {
   const telling = moved
     .filter((each) => measureMove(each) > 0)
     .toSorted((a, b) => measureMove(b) - measureMove(a));
-  const largest = [...groupBy(telling, ({ figure }) => figure).values()].map(([first]) =>
+  const largest = [...groupBy(telling, ({ figure: metric }) => metric).values()].map(([first]) =>
     describeMoved(first!),
   );
   return largest.length === 0
@@ -292,10 +292,10 @@ function describeOtherMetrics(moved: readonly MovedMetric[]): string {
 }
 
 /** The share by which a metric moved, from 0 for a negligible shift to 1. */
-export function measureMove({ figure, was, is }: MovedMetric): number {
+export function measureMove({ figure: metric, was, is }: MovedMetric): number {
   if (typeof was !== 'number' || typeof is !== 'number' || was === is) return 1;
   const difference = Math.abs(is - was);
-  return isTimeMetric(figure) && difference < NEGLIGIBLE_SECONDS ? 0 : difference / Math.max(was, is);
+  return isTimeMetric(metric) && difference < NEGLIGIBLE_SECONDS ? 0 : difference / Math.max(was, is);
 }
 
 export function toMovedMetric({ name, column, was, is }: GridMove, seed: number): MovedMetric {

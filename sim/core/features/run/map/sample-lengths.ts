@@ -37,10 +37,9 @@ export function* sampleLengths(
 
 function startSample({ scenario: written, file, firstSeed }: PlannedSet, column: LengthColumn) {
   const sample: { runs: RankedRun[]; worst: LengthSample['worst'] } = { runs: [], worst: null };
+  const ofTraffic = column.hasLightTraffic ? lightenTraffic(written) : [];
   const changes = column.isWritten
-    ? column.hasLightTraffic
-      ? lightenTraffic(written)
-      : []
+    ? ofTraffic
     : stageLength(written, Math.round(column.seconds! * SECOND_US), column.hasLightTraffic);
   const scenario = changes && tryIfValid(() => reread(written, changes));
   if (changes === null || scenario === null) return { sample, jobs: [] };
