@@ -13,7 +13,7 @@ export const membersChanged = record('members_changed', 'queue node type term me
 /** The process of a member of a quorum queue or stream has started, or ended. */
 export const memberStarted = record('member_started', 'queue node');
 export const memberEnded = record('member_ended', 'queue node');
-/** The metadata on `node` now names `leader` as the leader of a classic queue. Empty if it names none. */
+/** The metadata on `node` now names `leader` as the leader of a classic queue. Empty if it names none that leads. */
 export const leaderListed = record('leader_listed', 'queue node leader');
 /** The link between two nodes is cut in one direction at least, or works again in both. */
 export const nodesSeparated = record('nodes_separated', 'node peer');

@@ -59,7 +59,10 @@ export class QueueSupervisor extends ErlangProcess<ExitMessage, QueueSupervisorC
   private announceLeaders(queues: readonly string[]): void {
     const { context } = this;
     for (const name of queues.filter((each) => this.hosted.has(each))) {
-      const leader = context.database.read(rabbitQueue, name)?.pid?.node ?? '';
+      const process = context.database.read(rabbitQueue, name)?.pid?.process;
+      // A mirror is listed before it takes over, and can share its node with a forgotten leader.
+      const leader =
+        process instanceof QueueProcess && process.behaviour instanceof Leader ? process.vm.node : '';
       const listing = { queue: context.queueId(name), node: context.node, leader };
       this.vm.simulation.journal.announce(leaderListed, listing);
     }
