@@ -11,7 +11,7 @@ import { isInSync } from '../views/queues.ts';
 import type { ChartScene } from '../views/scene.ts';
 import { listPhases, type TimeAxis } from '../views/time-row.ts';
 import { findDrawnState } from '../views/nodes.ts';
-import { TROUBLE_FILL } from '../views/run-lanes.ts';
+import { DISRUPTED_FILL } from '../views/run-lanes.ts';
 
 /** A fill with its meaning, or false for an entry that does not apply. */
 export type LegendEntry = readonly [fill: string, label: string, frame?: string] | false;
@@ -73,10 +73,10 @@ function listLeaderEntries(scenes: readonly ChartScene[]): readonly LegendEntry[
 }
 
 /** A short period in the lane of a leader has no room for its name. */
-function toTroubleEntry(scenes: readonly ChartScene[]): LegendEntry {
+function toDisruptionEntry(scenes: readonly ChartScene[]): LegendEntry {
   const periods = scenes.flatMap(({ lanes }) => lanes?.leaders ?? []).flatMap((lane) => lane.periods);
   const states = new Set(periods.filter((period) => !period.is_healthy).map(({ state }) => state));
-  return states.size > 0 && [TROUBLE_FILL.fill, `leader: ${[...states].join(' / ')}`];
+  return states.size > 0 && [DISRUPTED_FILL.fill, `leader: ${[...states].join(' / ')}`];
 }
 
 /** The entries for several runs on one axis. */
@@ -95,7 +95,7 @@ export function listNodeEntries(scenes: readonly ChartScene[]): readonly LegendE
       fastForwarded: scenes.flatMap(({ fastForwarded }) => fastForwarded),
     }),
     ...listLeaderEntries(scenes.filter(({ lanes }) => lanes === undefined)),
-    toTroubleEntry(scenes),
+    toDisruptionEntry(scenes),
   ];
 }
 
@@ -114,7 +114,7 @@ export function listQueueEntries(scene: ChartScene): readonly LegendEntry[] {
   return [
     queueLanes.length > 0 && [fills.LEADER_FILL.fill, 'leader'],
     splitBrain,
-    toTroubleEntry([scene]),
+    toDisruptionEntry([scene]),
     replicas(true) !== '' && [fills.SYNCHRONISED_FILL.fill, `${replicas(true)}, synchronised`],
     replicas(false) !== '' && [fills.UNSYNCHRONISED_FILL.fill, `${replicas(false)}, not synchronised`],
     isUnavailable && [fills.UNREADABLE_FILL.fill, 'queue unavailable'],

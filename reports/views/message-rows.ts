@@ -132,7 +132,7 @@ function buildMessageView(scene: ChartScene, kind: TimelineKind): ChartView {
   };
 }
 
-interface DrawnLane {
+interface MessageLaneMarks {
   readonly marks: string;
   readonly heightPx: number;
   /** What the marks add to the description of the bursts. */
@@ -143,7 +143,7 @@ function drawGone(
   scene: ChartScene,
   gone: readonly TimelineCell[],
   bursts: readonly ImpactBurst[],
-): DrawnLane {
+): MessageLaneMarks {
   const { kind } = gone[0]!;
   const published = selectCells(scene, { cells: scene.timelines.published }, kind);
   const periods = groupBursts(scene, published);
@@ -170,7 +170,7 @@ function drawBursts(
   scene: ChartScene,
   cells: readonly TimelineCell[],
   bursts: readonly ImpactBurst[],
-): DrawnLane {
+): MessageLaneMarks {
   const isBrief = scene.isBrief === true;
   const heightPx = isBrief ? BRIEF_HEIGHT : HEIGHT;
   const marks =

@@ -33,7 +33,7 @@ const NOTE_HEIGHT = 18;
 /** With fewer bars in sight, a wait may leave no gap, so the row states their width. */
 const BARS_MIN = 20;
 const DESCRIBED_MAX = 12;
-export const TROUBLE_FILL = { fill: colour('stalled'), ink: colour('page') };
+export const DISRUPTED_FILL = { fill: colour('stalled'), ink: colour('page') };
 
 function toRange({ from, until }: LanePeriod): TimeRange {
   return { fromUs: Math.round(from * 1_000_000), toUs: Math.round(until * 1_000_000) };
@@ -81,7 +81,7 @@ export function buildLeadersView(scene: ChartScene, { leaders, omitted }: RunLan
   const note = describeOmittedLanes({ ...omitted, nodes: 0, workloads: 0 });
   if (leaders.length === 0 && note === '') return null;
   const drawn = leaders.map(({ subject, periods }) => {
-    // Trouble is drawn last, so that it stays visible however short it is.
+    // A disruption is drawn last, so that it stays visible however short it is.
     const spans = periods
       .toSorted((a, b) => Number(b.is_healthy) - Number(a.is_healthy))
       .flatMap((period) =>
@@ -89,7 +89,7 @@ export function buildLeadersView(scene: ChartScene, { leaders, omitted }: RunLan
           ...range,
           topPx: (LANE_HEIGHT - STATE_HEIGHT) / 2,
           heightPx: STATE_HEIGHT,
-          fill: period.is_healthy ? SYNCHRONISED_FILL : TROUBLE_FILL,
+          fill: period.is_healthy ? SYNCHRONISED_FILL : DISRUPTED_FILL,
           label: chooseLabel(scene, range, [period.state]),
         })),
       );

@@ -75,7 +75,7 @@ describe.each(Object.entries(RUNS))('a run that leads with %s', (label, report) 
   const rendered = renderReport(report, 'static');
 
   test('has that figure first', () => {
-    expect(listRunFigures(report)[0], report.result.answer.what_happened).toMatchObject({
+    expect(listRunFigures(report)[0]).toMatchObject({
       label,
       isZero: false,
     });
