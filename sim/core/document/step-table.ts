@@ -27,7 +27,12 @@ export function describeSteps(steps: StepTable, title = steps.title, start = 'as
   const cards = runs.flatMap((run) => run?.scorecard ?? []);
   const keys = chooseColumns(cards, steps);
   const metric = asWritten.other_metric?.name;
-  const headings = [...keys.map((key) => nameColumn(key, cards)), ...(metric === undefined ? [] : [metric])];
+  // Several kinds of refusal would make a heading of many lines.
+  const isMixed = new Set(cards.flatMap(({ refusals = [] }) => refusals)).size > 1;
+  const headings = [
+    ...keys.map((key) => nameColumn(key, isMixed ? [] : cards)),
+    ...(metric === undefined ? [] : [metric]),
+  ];
   const figures = runs.map((run) => (run ? listFigures(run, keys) : headings.map(() => ({ text: '-' }))));
   const names = [
     [start],

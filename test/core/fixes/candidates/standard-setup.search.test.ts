@@ -115,11 +115,13 @@ chaos: [{ at: 30s, kubectl: delete pod rabbitmq-1 }]
   expect(set.join()).toMatch(/preStop.*podDisruptionBudget/s);
 });
 
-test('an even split gets an odd number of nodes first, although other runs end worse', () => {
+test('an even split of the replicas gets an odd number of nodes first', () => {
   const text = cluster(
     `cluster_partition_handling: pause_minority\n${QUORUM}`,
     '{ at: 5s, partition: [[n1, n2], [n3, n4]], for: 30s }',
-  ).replace('nodes: [n1, n2, n3]', 'nodes: [n1, n2, n3, n4]');
+  )
+    .replace('nodes: [n1, n2, n3]', 'nodes: [n1, n2, n3, n4]')
+    .replace('type: quorum', 'type: quorum, arguments: { x-quorum-initial-group-size: 4 }');
   expect(advise(text).do_this?.steps?.rows[1]?.name).toContain('5 nodes');
 });
 

@@ -248,7 +248,7 @@ test('retries in the consumer avoid the default delivery limit, and slow ones ar
   const [scenario] = parse(`name: x\n${requeues(30)}`);
   const { set, remains } = withRemedies(scenario!, simulate(scenario!)).result.answer.do_this!;
   expect(set).toEqual([expect.stringContaining('endpoint.consume.retry=')]);
-  expect(remains).toEqual([expect.stringContaining('end before consumers have finished')]);
+  expect(remains).toEqual([expect.stringContaining('could not be run to the end')]);
 });
 
 test('the default delivery limit of 4.0 drops messages after too many returns, and a higher limit helps', () => {
