@@ -17,7 +17,7 @@ import { type ReasonMoment, createReason, type StallScenario } from '../clauses/
 import { findRecords } from '../clauses/trace.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import type { QueueUsers } from './obstacles/identity.ts';
-import { findQuorumLossUs } from '../../facts/cluster/states.ts';
+import { findQuorumLossUs, listLeadership } from '../../facts/cluster/states.ts';
 
 const CHANNEL_ERROR_MIN = 400;
 
@@ -62,7 +62,10 @@ export class ReasonsOfClients {
     // A leader without a majority still leads, so its queue has no record of an end.
     const memberLost = this.history.queues.lastMemberLost(queue);
     const outage = this.findReplicaOutage(queue);
-    const sinceUs = findQuorumLossUs(this.history, queue) ?? (memberLost ?? outage)?.timeUs ?? knownUs;
+    const last = listLeadership(this.history, queue).at(-1);
+    const leaderlessUs = last?.leaders.length === 0 ? last.fromUs : null;
+    const sinceUs =
+      findQuorumLossUs(this.history, queue) ?? leaderlessUs ?? (memberLost ?? outage)?.timeUs ?? knownUs;
     const cause = findWaitingCause(queue, null, this.history, sinceUs);
     return getCauses(cause).length > 0
       ? cause

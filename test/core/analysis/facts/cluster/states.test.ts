@@ -9,6 +9,9 @@ import {
 } from '../../../../../sim/core/analysis/facts/cluster/states.ts';
 import { checkLiveStates } from '../../../../laws/live/live.ts';
 import { AnswerTrial } from '../../../../laws/trial.ts';
+import { loadFile } from '../../../../../sim/core/scenario/load.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { bundledPaths } from '../../../../bundled/bundled-file.ts';
 
 const S = 1_000_000;
 const WEB = '{ name: web, publish: { routing_key: mails, via: a, rate: 1/s, stop: 60s, confirms: true } }';
@@ -110,4 +113,9 @@ chaos: [{ at: 1s, partition: [b], for: 20s }, { at: 30s, kill: a }]`);
   const queue = history.queue('mails');
   expect(queue.deletions[0]!.timeUs).toBeLessThan(21 * S);
   expect(listLeadership(history, queue)[0]).toMatchObject({ fromUs: 0, untilUs: 30 * S, leaders: ['a'] });
+});
+
+test('a classic queue that its record outlives is unavailable from the end of its process', () => {
+  const [scenario] = loadFile(bundledPaths.find((path) => path.includes('HAZ4-11-'))!);
+  expect(simulate(scenario!).result.scorecard.outage!.seconds).toBeGreaterThan(100);
 });
