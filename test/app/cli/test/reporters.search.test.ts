@@ -47,7 +47,7 @@ describe.each(['default', 'dot', 'junit', 'tap', 'github'])('the reporter %s', (
 describe('the reporter default', () => {
   test('the default reporter has a line for each case, each failure with its place, and totals', async () => {
     expect(await told('default', [good, flaky, wrong])).toMatchInlineSnapshot(`
-      " ✓ good.yaml
+      " ✓ good.yaml  longest outage 13 s
        ✗ flaky.yaml  [net_ticktime=8s]  2 of 4 seeds failed, 2 of 4 seeds lost confirmed messages
        ✗ flaky.yaml  [net_ticktime=12s]  2 of 4 seeds failed, 2 of 4 seeds lost confirmed messages
        ! wrong.yaml  cannot run
