@@ -19,7 +19,7 @@ export interface HeldDefinition {
   readonly id: string;
 }
 
-export interface HeldQueue {
+interface HeldQueue {
   /** Its name in results. */
   readonly key: string;
   readonly vhost: string;
