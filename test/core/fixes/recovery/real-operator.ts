@@ -81,9 +81,11 @@ export async function prepareOperator(release: string) {
   };
   /** The test stands in for systemd, for the names of hosts, and for the answer to the prompt. */
   const type = async (node: string, text: string): Promise<string> => {
-    const line = text.replace(/(?<='@)[abc](?=\/)/, (peer) => `127.0.0.1:${ports.get(peer)}`);
-    const setUp = `systemctl() { echo "systemd: $1"; }; DATA_DIR='${findDataDirectory(node)}'; LOGIN=guest:guest`;
-    const output = await host.type(node, `${setUp}\n{ ${line}\n} <<< "$LOGIN"`, 'bash');
+    const line = text
+      .replace(' LOGIN &&', ' LOGIN <<< guest:guest &&')
+      .replace(/(?<='@)[abc](?=\/)/, (peer) => `127.0.0.1:${ports.get(peer)}`);
+    const setUp = `systemctl() { echo "systemd: $1"; }; DATA_DIR='${findDataDirectory(node)}'`;
+    const output = await host.type(node, `${setUp}\n${line}`, 'bash');
     if (output.includes('systemd: kill')) await kill(node);
     if (output.includes('systemd: start')) await launch(node);
     return output;
