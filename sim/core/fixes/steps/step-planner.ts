@@ -22,7 +22,7 @@ export interface StepNeed extends NamedCase, BeforeAndAfter<Trial> {
   readonly measure: StepMeasure;
 }
 
-export interface PlannedStep {
+export interface FixStep {
   readonly edits: Edits;
   /** The run of the table with the steps so far; null if it was not made. */
   readonly trial: Trial | null;
@@ -34,7 +34,7 @@ export interface PlannedStep {
 export interface PlannedFix {
   /** Those of all steps, in the order in which they are applied. */
   readonly edits: Edits;
-  readonly steps: readonly PlannedStep[];
+  readonly steps: readonly FixStep[];
 }
 
 /** The run of the table, and what the fix is to cure there. */
@@ -176,7 +176,7 @@ export class StepPlanner {
     return null;
   }
 
-  private *arrange(parts: Plan): Steps<readonly PlannedStep[]> {
+  private *arrange(parts: Plan): Steps<readonly FixStep[]> {
     const { trials } = this.judge;
     const shown = yield* this.findShown(parts);
     const elsewhere: Edits[] = [];
@@ -193,7 +193,7 @@ export class StepPlanner {
     const makingUp = omit(parts, [...curing.flat(), ...elsewhere]).flat();
     // These gain nothing over the rows above, but undo what a step for another fault costs in this run.
     if (makingUp.length > 0) rows.push([...(rows.pop() ?? []), ...makingUp]);
-    const steps: PlannedStep[] = [];
+    const steps: FixStep[] = [];
     for (const [nth, row] of rows.entries()) {
       const need = yield* this.findNeed(row, rows, shown);
       steps.push({
