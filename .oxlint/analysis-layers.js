@@ -43,6 +43,7 @@ const LAYERS = [
   'answer/single-run', // the headline and the whole result of one run
   'answer/comparison', // the answer for two runs, a matrix or many seeds
   'answer/report-data', // what pages draw
+  'answer/timeline', // the lanes and the final state of the first screen
   'answer/answer-run.ts',
 
   // Only for code outside the analysis, so that they cause no cycle within it

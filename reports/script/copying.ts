@@ -6,7 +6,7 @@ import { inlineColours } from '../picture/colours.ts';
 import { button, element } from './dom.ts';
 
 /** Copies the text. Resolves to true if the text is in the clipboard. */
-export async function copyText(text: string): Promise<boolean> {
+async function copyText(text: string): Promise<boolean> {
   try {
     // The clipboard is undefined on pages that came by plain http.
     const clipboard = navigator.clipboard as Clipboard | undefined;

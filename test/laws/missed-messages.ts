@@ -16,6 +16,9 @@ export function checkMissedMessages(recording: RunRecording): readonly Violation
   if (scenario.topology.exchanges.some(({ type }) => type.startsWith('x-'))) return [];
   const calmUntilUs = (recording.events('fault_began')[0]?.timeUs ?? endUs) - SECOND_US;
   const flows = listFlows(recording);
+  const isFederated = scenario.topology.parameters.some(
+    ({ component }) => component === 'federation-upstream',
+  );
   return scenario.workloads.filter(isSubscriber).flatMap(({ name, stopUs }) => {
     const own = deliveries.filter(({ client }) => clients.get(client)?.name === name);
     const queues = new Set(own.map(({ copy }) => omitCluster(copy.queue)));
@@ -34,9 +37,14 @@ export function checkMissedMessages(recording: RunRecording): readonly Violation
       const isSubscribed = early.length >= EVIDENCE_MIN && early.every((each) => isReceived(each, false));
       return isSubscribed ? wanted.filter((each) => !isReceived(each, true)) : [];
     }).length;
+    // Those that stand in for it also share its count, as the consumers of a federated queue do.
+    const sharing = scenario.workloads
+      .filter(isSubscriber)
+      .filter((other) => other.name === name || (isFederated && queues.has(other.queue)))
+      .map((other) => other.name);
     const counted = work.groups
       .filter(({ reason }) => reason !== 'processed' && reason !== 'unsent')
-      .filter(({ consumers }) => consumers.length === 0 || consumers.includes(name))
+      .filter(({ consumers }) => consumers.length === 0 || consumers.some((each) => sharing.includes(each)))
       .reduce((sum, { jobs }) => sum + jobs, work.intended);
     return counted >= missed
       ? []

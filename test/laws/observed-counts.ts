@@ -1,9 +1,5 @@
 /** Observed: the counts of the result are those of the clients' own histories, and every surface repeats them. */
 import { tallyResult } from '../../sim/core/analysis/answer/released-json/tally.ts';
-import {
-  listResultLanes,
-  countLaneMessages,
-} from '../../sim/core/analysis/answer/report-data/result-lanes.ts';
 import { countJobOutcomes, jobOutcomes, countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { splitLoss } from '../../sim/core/analysis/words/delivery-counts.ts';
@@ -101,7 +97,6 @@ function compareHeadline(result: RunResult): readonly ComparedCount[] {
 function* compareSurfaces({ result, timelines }: AnswerTrial['report']): Generator<ComparedCount> {
   const { messages } = measureKeyMetrics(result);
   const jobs = countJobOutcomes(result);
-  const lanes = listResultLanes(result.series, result);
   for (const outcome of jobOutcomes) {
     const isOwn = ({ kind }: { readonly kind: string }): boolean =>
       kind === (outcome === 'duplicates' ? 'duplicated' : outcome);
@@ -112,8 +107,8 @@ function* compareSurfaces({ result, timelines }: AnswerTrial['report']): Generat
     if (!hasFanOut(result)) yield [`${outcome} in the table of consumers`, jobs[outcome], count];
     if (!isTimed) continue;
     yield [`${outcome} in the lanes of the page`, sum(timelines.cells.filter(isOwn)), count];
-    for (const { kind } of lanes.filter(isOwn))
-      yield [`${outcome} in the lanes of the terminal`, countLaneMessages(kind, result), count];
+    for (const { total } of result.lanes!.damage.filter((lane) => lane.outcome === outcome))
+      yield [`${outcome} in the lanes of the terminal`, total, count];
   }
 }
 

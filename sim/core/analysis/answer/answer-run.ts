@@ -8,7 +8,7 @@ import type { HandlerLogLine, RunResult } from '../result/result.ts';
 import type { MessageFlow, MessageLife, TimelineStep, RunReport } from './report-data/format/run-report.ts';
 import type { RunReportBuilder } from './report-data/run-report-builder.ts';
 import { buildRunResult, stripInternals } from './single-run/run-result.ts';
-import { listFinalConditions } from './single-run/at-end.ts';
+import { listFinalConditions } from './timeline/at-end.ts';
 import { buildRunLanes } from './timeline/build-lanes.ts';
 import { classifyGroup } from '../result/job-outcomes.ts';
 import { StepLog } from './report-data/steps/step-log.ts';

@@ -66,7 +66,6 @@ export { TimelineBuilder } from './report-data/key-events/timeline-builder.ts';
 export { buildNodeLanes } from './report-data/lanes/lanes.ts';
 export {
   CONSUMER_KINDS,
-  countLaneMessages,
   GONE_TITLE,
   LANE_TITLES,
   listResultLanes,

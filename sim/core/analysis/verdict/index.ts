@@ -52,7 +52,6 @@ export {
 } from './scorecard/impact-order.ts';
 export {
   buildRangesField,
-  describeAllRanges,
   describeRange,
   describeWorstRange,
   listRiskRanges,
@@ -100,7 +99,7 @@ export { describeBlindSpots } from './setup-notes/blind-spots.ts';
 export { findLostDeadLetters } from './setup-notes/dead-letters.ts';
 export { NoteMoments } from './setup-notes/moments.ts';
 export { isEvident } from './setup-notes/no-effect.ts';
-export { sortNotes, summariseNote } from './setup-notes/note-texts.ts';
+export { summariseNote } from './setup-notes/note-texts.ts';
 export { collectWarnings, disturbs, listFileNotes } from './setup-notes/of-file.ts';
 export { StepRemarks } from './setup-notes/step-outcomes.ts';
 export {

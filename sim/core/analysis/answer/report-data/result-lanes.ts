@@ -71,19 +71,6 @@ export function listResultLanes(
   ];
 }
 
-/** As in the headline, a message counts once. The points count it for each subscriber. */
-export function countLaneMessages(
-  kind: TimelineKind,
-  { work, messages }: Pick<RunResult, 'work' | 'messages'>,
-): number {
-  if (kind === 'redelivered') return messages.redelivered;
-  const outcomes: readonly unknown[] =
-    kind === 'gone' ? ['lost', 'dropped'] : [kind === 'duplicated' ? 'duplicates' : kind];
-  return work.groups
-    .filter((group) => group.reason !== 'no_consumer' && outcomes.includes(classifyGroup(group, messages)))
-    .reduce((sum, group) => sum + group.messages, 0);
-}
-
 function listRefusalLanes({ refused, refused_by_reason: byReason }: WorkSeries): readonly ResultLane[] {
   if (byReason === undefined) return [{ kind: 'refused', points: refused }];
   return (Object.keys(REFUSALS) as JobReasons['refused'][]).map((reason) => ({

@@ -96,9 +96,3 @@ export function describeWorstRange(tried: readonly MappedRun[]): string | null {
   const impacts = countImpacts(others.map(({ scorecard }) => scorecard));
   return `${window}. ${formatCounted(others.length, 'other')}, ${lengths}: ${impacts.slice(0, 2).join(', ') || 'nothing lost'}`;
 }
-
-/** Every tried range of one configuration. */
-export function describeAllRanges(ranges: readonly RiskRange[]): string {
-  const tried = ranges.filter(({ outcome }) => outcome !== 'untried');
-  return `${tried.map(describeRange).join('; ')}. Other lengths were not tried.`;
-}
