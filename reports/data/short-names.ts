@@ -12,7 +12,15 @@ const WRITTEN: readonly (keyof RunReport)[] = [
 ];
 
 /** Keys inside of other fields that keep the full names, because people copy them into a command or a file. */
-const TO_COPY: readonly string[] = ['command', 'commands', 'check_commands', 'set', 'diff', 'lines'];
+const TO_COPY: readonly string[] = [
+  'command',
+  'commands',
+  'check_commands',
+  'set',
+  'diff',
+  'changes',
+  'lines',
+];
 
 export interface ShortNames {
   readonly report: RunReport;

@@ -17,7 +17,7 @@ interface ReportTask {
 export async function writeReport(
   output: OutputFile,
   { render, rerun, onWritten, open }: ReportTask,
-  { terminal, debug }: CommandContext,
+  { terminal, debug, signal }: CommandContext,
 ): Promise<ExitCode> {
   try {
     const page = await render();
@@ -25,6 +25,7 @@ export async function writeReport(
     output.write(page);
   } catch (error) {
     if (error instanceof OutputError || error instanceof Interrupted) throw error;
+    signal?.throwIfAborted();
     terminal.err(describeDefect(error, rerun, debug, terminal.paintErr));
     return ExitCode.defect;
   }

@@ -61,8 +61,9 @@ export function describeRemains(advice: Advice, remains = listRemains(advice)): 
   const checked = claims.flatMap(({ kind, text }) => (kind === 'checked' ? text : []));
   return [
     field(isAlone ? 'Do this' : '', further.join(' ').trim()),
-    field('Checked', [...checked, ...caveats].join(' ')),
+    field('Checked', checked.join(' ')),
     field('Remains', remains.join(' ')),
+    field('Note', caveats.join(' ')),
   ];
 }
 

@@ -152,6 +152,8 @@ function* confirm(
   return {
     ...advice,
     ...change,
+    // The search has also said whether the change is a cure.
+    step_table: { ...change.step_table, remarks: advice.step_table?.remarks ?? change.step_table.remarks },
     one_run: oneRun!,
     comparison: comparison!,
     gain: `${gain} ${advice.gain}`,

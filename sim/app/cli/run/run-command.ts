@@ -53,7 +53,7 @@ export function runOnce(options: RunCommandOptions, context: CommandContext): Pr
     const listener: RunListener = {
       ...printer.listener,
       needsVerdict: true,
-      omitsDetails: !options.json,
+      omitsDetails: !options.json && options.form !== 'json',
       showsComparison:
         (options.report ?? options.picture) !== null ||
         (!options.json && !options.quiet && options.form === null),
@@ -91,6 +91,8 @@ export function runOnce(options: RunCommandOptions, context: CommandContext): Pr
         files.report = open(report.path, 'result');
       },
       onInterrupted: (timeUs, { published, confirmed, delivered }) => {
+        // A saved file has cancelled the run, so nobody wants its analysis.
+        context.signal?.throwIfAborted();
         if (options.quiet) return;
         const counts = `${formatCounted(published, 'message')} published, ${formatNumber(confirmed)} confirmed and ${formatNumber(delivered)} delivered`;
         progress.terminal.err(

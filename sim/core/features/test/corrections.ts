@@ -102,7 +102,8 @@ export function correctEntry(entry: BaselineEntry, report: CaseReport): Correcte
   return {
     entry: { ...entry, runs, resilience: ofGrid?.resilience ?? entry.resilience },
     corrected: [...[...changes].map((change) => change.join(' ').trimEnd()), ...(ofGrid?.corrected ?? [])],
-    isOutdated: !isUnedited,
+    isOutdated:
+      !isUnedited || (ofGrid === null && entry.resilience !== undefined && report.survival !== undefined),
   };
 }
 

@@ -48,8 +48,9 @@ export function listGridMoves(entry: BaselineEntry, report: CaseReport): readonl
   return parts.flatMap(listMoves).toSorted((a, b) => isSerious(b) - isSerious(a) || measure(b) - measure(a));
 }
 
-export function isRise({ was, is }: GridMove): boolean {
-  return toAmount(is) > toAmount(was);
+/** An ending that changes its kind has no amount by which it could be called a gain. */
+export function isRise({ column, was, is }: GridMove): boolean {
+  return toAmount(is) > toAmount(was) || (column === 'ends' && is === was);
 }
 
 /** Null is an outage without an end. */

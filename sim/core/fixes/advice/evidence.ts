@@ -83,7 +83,7 @@ export class EvidenceCollector {
     const isBad = ({ scorecard }: CaseRun): boolean => scorecard.ends.length > 0;
     const cutOff = yield* this.listCutOff([shown, ...others].filter(isBad));
     const ended = [shown, ...others].filter((run) => !cutOff.includes(run));
-    const races = ended.some(isBad) ? [] : yield* this.runRaces();
+    const races = ended.some((run) => run.isQuotable && isBad(run)) ? [] : yield* this.runRaces();
     // Without a change, `Worse` speaks for the variations.
     const left = [...(edits.length === 0 ? [] : ended), ...races];
     const known = [...ended, ...races].map(({ scorecard }) => scorecard);
@@ -113,6 +113,8 @@ export class EvidenceCollector {
       ) ?? (left.includes(shown) && shown.isQuotable ? claimShownHazard(shown) : null),
       untouched && claimUntouched(untouched),
     ];
+    // Its figures cannot be quoted, but the clean runs alone would be an all-clear.
+    const doubtful = unsettled.find((run) => edits.length > 0 && (isBad(run) || run.scorecard.lost > 0));
     const limit = judge.trials.scenario.settlesUntilQuiet ? 'limits' : 'settle';
     const untested =
       judge.undecided +
@@ -125,6 +127,7 @@ export class EvidenceCollector {
           ? ''
           : `In ${formatCounted(cutOff.length, 'run')}, the cluster would have recovered, but "${limit}" ended the run first.`,
         untested === 0 ? '' : `${formatCounted(untested, 'variation')} could not be run to the end.`,
+        doubtful === undefined ? '' : `The fix is not proven for ${doubtful.subject}.`,
       ].filter((sentence) => sentence !== ''),
       lostRace: (this.mayLoseRace() && [...ended, ...left].find(isBad)?.each) || null,
     };

@@ -48,8 +48,10 @@ export function claimChecked(
   if (held.length === 0 || (measure !== 'outage' && measure !== 'ends' && readMeasure(shown, measure) > 0))
     return null;
   const share = held.length < runs.length ? `${formatNumber(held.length)} of ` : '';
+  const light = held.filter(({ traffic }) => traffic === 'light').length;
+  const remark = light === 0 ? '' : ` (${formatNumber(light)} with light traffic)`;
   const outcome = describeAbsence(mergeScorecards(held.map(({ scorecard }) => scorecard)), measure);
-  const text = `${share}${formatCounted(runs.length, 'other run')} of the fix ${outcome}.`;
+  const text = `${share}${formatCounted(runs.length, 'other run')} of the fix ${outcome}${remark}.`;
   return createClaim('checked', text, measure, held);
 }
 

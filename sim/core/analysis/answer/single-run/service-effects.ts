@@ -56,7 +56,8 @@ export function listServiceEffects(facts: ServiceFacts): readonly ServiceEffect[
 function formatLongest(spans: readonly Span[], endUs: number): string {
   if (spans.every(({ untilUs }) => untilUs >= endUs)) return 'until the end of the run';
   const longestUs = Math.max(...spans.map(({ fromUs, untilUs }) => Math.min(untilUs, endUs) - fromUs));
-  return `for ${spans.length === 1 ? '' : 'up to '}${formatSeconds(longestUs / 1_000_000)}`;
+  const rest = spans.some(({ untilUs }) => untilUs >= endUs) ? ', and a block remains at the end' : '';
+  return `for ${spans.length === 1 ? '' : 'up to '}${formatSeconds(longestUs / 1_000_000)}${rest}`;
 }
 
 function listAlarms({ history, endUs }: ServiceFacts): readonly ServiceEffect[] {

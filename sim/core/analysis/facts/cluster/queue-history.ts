@@ -149,7 +149,10 @@ export class QueueHistory {
 
   /** A queue drops its messages and records its deletion a moment apart. */
   findDeletionAt(timeUs: number): QueueGone | undefined {
-    return this.deletions.find((each) => Math.abs(each.timeUs - timeUs) < SECOND_US);
+    const isNear = (each: QueueGone): boolean => Math.abs(each.timeUs - timeUs) < SECOND_US;
+    // Only the first of very many deletions are kept, besides the current one.
+    const latest = this.exists ? null : this.gone;
+    return this.deletions.find(isNear) ?? (latest !== null && isNear(latest) ? latest : undefined);
   }
 
   /** The latest period around this time in which the queue was down, at least for some nodes. */

@@ -83,7 +83,8 @@ function turnToColumn(
   if (!traced?.chain?.links.length) return answer;
   const chain = { ...traced.chain, column };
   const { hazard = '', rule = '' } = traced.cause ?? {};
-  return { ...answer, explains: null, chain, why: formatWhy(chain), hazard, rule };
+  const { is_uneventful: _isUneventful, ...eventful } = answer;
+  return { ...eventful, explains: null, chain, why: formatWhy(chain), hazard, rule };
 }
 
 /** Without a chain or a note, the cause of its column is all that "Why" can say about unroutable messages. */
@@ -150,7 +151,8 @@ function traceOutage(
   if (!wait) return undefined;
   const queue = wait === delivery ? null : (queuesByPublisher.get(wait.client)?.[0] ?? '');
   const chain = explainer?.explainWait(wait, queue);
-  return { cause: undefined, chain: chain && { ...chain, wait_ended: wait.until } };
+  const hasEnded = end === 'recovered' && !wait.cut_short && wait.until < result.duration;
+  return { cause: undefined, chain: chain && { ...chain, ...(hasEnded && { wait_ended: wait.until }) } };
 }
 
 function summariseCause(

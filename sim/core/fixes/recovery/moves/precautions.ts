@@ -47,7 +47,8 @@ export function copyDataDirectories(state: EndState, nodes: readonly string[]): 
         chainActs(
           node,
           ...(running.includes(node) ? [typeCommand(node, ['rabbitmqctl', 'stop_app'])] : []),
-          printOnly({ node, text: `cp -a ${DATA_AND_BACKUP}` }),
+          // Without -H, the copy of a directory that is a symbolic link would be another link.
+          printOnly({ node, text: `cp -aH ${DATA_AND_BACKUP}` }),
         ),
       ),
       doneWhen: SUCCEEDED,
