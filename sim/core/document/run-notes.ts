@@ -13,10 +13,11 @@ export function describeRunNotes({ answer, scorecard }: Pick<RunResult, 'answer'
   const { caveats, assumed = [], limits = [] } = answer;
   const isOwn = (text: string): boolean => !limits.some((limit) => limit.text === text);
   const guesses = formatAssumed({ assumed: assumed.filter(isOwn) });
+  const looksSafe = !isGrave(scorecard) && scorecard.dropped === 0;
   return [
     guesses !== '' && note(`Assumed: ${guesses}`),
     caveats.filter(isOwn).map(note),
-    !isGrave(scorecard) && [
+    looksSafe && [
       only(['brief', 'markdown'], note(summariseLimits(answer, '--details'))),
       only('page', note(summariseLimits(answer, 'the notes below'))),
     ],
