@@ -50,3 +50,22 @@ settle: 5s`);
     expect(judge({ ...report, ...change })).toContain(`false lane: ${subject}`);
   });
 });
+
+describe.each(['3.13', '4.2'])('on %s, the lanes follow a queue', (version) => {
+  const types = ['classic', 'quorum', 'stream'];
+  test.each(types.flatMap((from) => types.map((to) => [from, to])))(
+    'redeclared from %s to %s',
+    (from, to) => {
+      const trial = new AnswerTrial(`name: redeclared
+rabbitmq: "${version}"
+nodes: [a, b, c]
+queues: [{ name: mails, type: ${from} }]
+workloads: [{ name: web, publish: { routing_key: mails, rate: 1/s, stop: 8s } }]
+chaos:
+  - { at: 1s, rabbitmqctl: delete_queue mails }
+  - { at: 5s, amqp: { queue.declare: { queue: mails, durable: true, arguments: { x-queue-type: ${to} } } } }
+settle: 2s`);
+      expect(checkLiveStates(trial)).toEqual([]);
+    },
+  );
+});

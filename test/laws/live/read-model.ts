@@ -119,6 +119,7 @@ export class ModelReader {
   }
 
   private readQuorumQueue(queue: string, seen: readonly Member[]): void {
+    if (!this.isListedAs(queue, 'quorum')) return;
     const [newest] = seen
       .toReversed()
       .toSorted(
@@ -132,7 +133,7 @@ export class ModelReader {
     const isDeleted = seen.some(
       (each) => each.log.cluster === log.cluster && each.state.role === 'terminating',
     );
-    if ((log.lastTerm === 0 || isDeleted) && this.isListedAsGroup(queue)) this.sheet.halfExisting.add(queue);
+    if (log.lastTerm === 0 || isDeleted) this.sheet.halfExisting.add(queue);
     const processes = seen.filter(({ alive }) => alive);
     const claimants = processes.filter((each) => each.state.isLeader);
     const leader = claimants.find(
@@ -148,7 +149,7 @@ export class ModelReader {
       .filter(({ stream }) => stream === writers.at(-1)!.stream)
       .toSorted((a, b) => a.epoch - b.epoch)
       .at(-1);
-    if (newest === undefined) return;
+    if (newest === undefined || !this.isListedAs(queue, 'stream')) return;
     const members = [newest.vm.node, ...newest['acked'].keys()];
     this.readGroup(queue, {
       processes: seen.filter(({ alive }) => alive),
@@ -164,7 +165,6 @@ export class ModelReader {
     queue: string,
     { processes, claimants, leader, members, voters, standIns }: LiveGroup,
   ): void {
-    if (!this.isListedAsGroup(queue)) return;
     this.sheet.groups.add(queue);
     const leaders = leader === undefined ? [] : [leader];
     this.sheet.add(`leaders of ${queue}`, ...listNodes(leaders));
@@ -184,11 +184,11 @@ export class ModelReader {
   }
 
   /** Members can outlive their deleted queue. */
-  private isListedAsGroup(queue: string): boolean {
+  private isListedAs(queue: string, wanted: 'quorum' | 'stream'): boolean {
     return this.hosts.some(({ application, settings }) =>
       [rabbitQueue, rabbitDurableQueue]
         .flatMap((table) => [...(application?.context.database.entries(table) ?? [])])
-        .some(([name, { type }]) => type !== 'classic' && toQueueKey(settings.cluster, name) === queue),
+        .some(([name, { type }]) => type === wanted && toQueueKey(settings.cluster, name) === queue),
     );
   }
 

@@ -153,7 +153,8 @@ export class Replicas {
     if (leader !== node) this.endSurvivor(timeUs, node);
     const open = this.forgotten.lasting().find((span) => span.node === node);
     if (open !== undefined && leader === node) open.untilUs = timeUs;
-    if (open === undefined && leader !== node && this.led.includes(node))
+    // The former host of a classic queue also reports on a successor of another type, and finds no classic leader.
+    if (this.type === 'classic' && open === undefined && leader !== node && this.led.includes(node))
       this.forgotten.begin({ node, fromUs: timeUs, untilUs: Infinity });
   }
 
