@@ -74,7 +74,7 @@ function explainMissedSubscriber(history: History, { queue, consumers, from }: J
   }
   const subject = consumers.length === 0 ? 'Messages' : `Messages for ${ofConsumers}`;
   return {
-    text: `${subject} were unroutable while queue "${queue}" did not exist`,
+    text: `${subject} missed queue "${queue}" while it did not exist`,
     causes: findRecords(history, deletion.number),
     workloads: consumers,
     keys: ['declare.exclusive', 'declare.auto_delete'],

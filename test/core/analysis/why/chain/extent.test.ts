@@ -173,3 +173,18 @@ workloads: [{ name: desk, rpc: { queue: rates, messages: 3 } }]`,
   );
   expect(simulate(scenario!).result.answer.chain!.links).toMatchObject([{ actor: 'rates', role: 'impact' }]);
 });
+
+test('messages that reached another queue are not called unroutable', () => {
+  const text = `name: news
+rabbitmq: "4.2"
+nodes: [a]
+exchanges: [{ name: news, type: fanout }]
+queues: [{ name: archive }]
+bindings: [{ source: news, destination: archive }]
+workloads:
+  - { name: desk, publish: { exchange: news, rate: 1/s, start: 1s, stop: 15s, confirms: true } }
+  - { name: screen, consume: { queue: ticker, declare: { exclusive: true }, bind: [{ exchange: news }] } }
+chaos: [{ at: 4s, restart_client: screen, downtime: 6s }]`;
+  const { chain } = simulate(loadText('news.yaml', text)[0]!).result.answer;
+  expect(chain!.links.at(-1)!.text).toContain('missed queue "ticker"');
+});
