@@ -144,6 +144,6 @@ function describeLoss(result: RunResult, { messages }: KeyMetrics): string {
 
 function describeOutage({ duration }: RunResult, { outage }: KeyMetrics): string {
   if (outage.end === 'never') return `from ${formatMoment(duration - outage.seconds)} to the end of the run`;
-  if (!isNoticeable(outage)) return 'no client had to wait';
+  if (!isNoticeable(outage)) return '';
   return outage.end === 'cut_short' ? 'the client stopped while it waited' : 'the longest wait';
 }

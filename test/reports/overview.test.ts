@@ -187,3 +187,7 @@ test('the copied answer is the first screen, with what was guessed or not tested
     /^LOST .*shop: confirmed.*\nWhy .*Assumed: The rate.*\nDo this .*1 variation.*\nRemains .*run a\.yaml$/s,
   );
 });
+
+test('no outage makes no claim about single clients', () => {
+  expect(listRunFigures(simulateReport({})).find(({ name }) => name === 'outage')!.note).toBe('');
+});

@@ -43,8 +43,11 @@ export function contrastScorecards(
   after: readonly Scorecard[],
   columns: readonly ScorecardColumn[] = [],
 ): string {
-  return listShownColumns([...before, ...after])
-    .filter((column) => columns.length === 0 || columns.includes(column))
+  const shown = listShownColumns([...before, ...after]).filter(
+    (column) => columns.length === 0 || columns.includes(column),
+  );
+  // A table may hide the very column that is asked for.
+  return (shown.length > 0 ? shown : columns)
     .map((column) => {
       const [from, to] = [before, after].map((runs) => formatScorecardCell(runs, column).text);
       return `${nameColumn(column, [...before, ...after])} ${from === to ? `still ${to}` : `${from} → ${to}`}`;

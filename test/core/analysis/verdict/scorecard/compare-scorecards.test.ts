@@ -1,6 +1,7 @@
 // Two sets of runs are compared column by column. Timing is noise; a rare loss is not.
 import { expect, test } from 'vitest';
 import { compareScorecards } from '../../../../../sim/core/analysis/verdict/scorecard/compare-scorecards.ts';
+import { contrastScorecards } from '../../../../../sim/core/analysis/verdict/scorecard/scorecard-words.ts';
 import { createRuns } from './create-runs.ts';
 
 test('one lost message in one of many runs is worse than none', () => {
@@ -41,4 +42,9 @@ test('an outage that ends is better than a shorter one that does not', () => {
 
 test('a run that a limit ended is never better', () => {
   expect(compareScorecards(createRuns({ lost: 5 }), createRuns({ isIncomplete: true })).verdict).toBe('same');
+});
+
+test('a gain is named even if an outage without end hides its column', () => {
+  const before = createRuns({ not_recovered: 1, outage: { seconds: 80, end: 'never' } });
+  expect(contrastScorecards(before, createRuns({}), ['not_recovered'])).toBe('not recovered 1 → 0');
 });
