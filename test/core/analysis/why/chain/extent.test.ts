@@ -105,7 +105,7 @@ describe('the last line', () => {
     const { messages, of } = answer.chain!.share!;
     // The backlog and four publishes, less the four that the consumer had received and went on to process.
     expect(messages).toBe(100);
-    expect(listWhyLines(answer.chain!).at(-1)!.text).toBe(`This explains 100 of the ${of}.`);
+    expect(listWhyLines(answer.chain!).at(-1)!.text).toBe(`This explains at least 100 of the ${of}.`);
     expect(checkShare(answer)).toEqual([]);
     expect(
       checkShare({
