@@ -412,3 +412,15 @@ test('many queues share a loop', () => {
   ]);
   expect(plan.set.filter((change) => change.includes('set_parameter'))).toHaveLength(5);
 });
+
+test('a lost binding is not taken for a deleted exchange', () => {
+  const { plan } = recover(`nodes: [n1]
+exchanges: [{ name: sales, type: fanout }]
+queues: [{ name: q }]
+bindings: [{ source: sales, destination: q }]
+workloads: [${publish('shop', 'n1', 'exchange: sales, stop: 20s')}, ${consume('n1', 'resubscribe: false')}]
+chaos:
+  - { at: 3s, rabbitmqctl: delete_queue q }
+  - { at: 6s, amqp: { queue.declare: { queue: q, durable: true } } }`);
+  expect(plan.steps.find(({ move }) => move === 'declare')!.sentence).toMatch(/^Restore the bindings/);
+});

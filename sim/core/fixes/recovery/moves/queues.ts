@@ -114,7 +114,11 @@ function declare(state: EndState, node: string, queues: readonly Queue[]): Recov
     : formatNounWithNames('queue', queues.map(toKey));
   return {
     name: 'declare',
-    instruction: `Declare ${names} again${bindings.length > 0 ? ', and restore the bindings' : ''}`,
+    // A lost route does not tell whether its exchange is gone too.
+    instruction:
+      isAll && bindings.length > 0
+        ? `Restore the bindings of ${names}, and any missing exchange`
+        : `Declare ${names} again${bindings.length > 0 ? ', and restore the bindings' : ''}`,
     acts: [declarations, binds]
       .filter(({ length }) => length > 0)
       .map((acts, nth) => ({
