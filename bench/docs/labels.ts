@@ -34,7 +34,7 @@ const KIND_MEANINGS: Readonly<Record<HeadlineKind, string>> = {
   duplicated: 'Messages were processed more than once, or are queued more than once.',
   out_of_order: 'None of the above, but messages arrived out of order.',
   nothing_lost: 'None of the above.',
-  nothing_published: 'Nothing was published, so the headline describes the cluster.',
+  nothing_published: 'Nothing was published.',
 };
 
 type SpecificLabel = keyof typeof SPECIFIC_LABELS;

@@ -235,7 +235,7 @@ test('tx.commit and tx.rollback succeed only after a tx.select via the same node
 });
 
 test.each([
-  ['set_vm_memory_high_watermark 0.8', 'a step changed one'],
+  ['set_vm_memory_high_watermark 0.001', 'a step changed one'],
   ['status', 'The rest of the output is not modelled'],
   ['eval node().', 'this expression is not modelled'],
 ])('--details says what it does not show of %s', async (command, remark) => {

@@ -156,6 +156,8 @@ function fakeRun(
   return {
     result: {
       ...sample.result,
+      // The sample's lanes would contradict the invented counts.
+      lanes: undefined,
       scenario: scenario.name,
       seed,
       matrix: scenario.matrix as RunResult['matrix'],

@@ -52,7 +52,7 @@ function parseResults(out: string): readonly RunResult[] {
 describe('a scenario with a killed leader', () => {
   test('a killed leader loses no confirmed message, and the story has the time of the scenario', async () => {
     const { code, out } = await run([killed, '--details']);
-    expect(out).toMatch(/killed-leader, seed 1 {2}✓ .* held$/m);
+    expect(out).toMatch(/killed-leader, .*seed 1: ✓ .* held$/m);
     expect(out).toMatch(/^ *10\.\d{3} s {2}kill rabbit1$/m);
     expect(code).toBe(0);
   });
@@ -70,7 +70,7 @@ describe('a scenario in which autoheal drops confirmed messages', () => {
     const report = inFolder('healed.html');
     const { code, out } = await run([healed, '--report', report, '--details']);
     expect(code).toBe(1);
-    const lost = /(?<!un)confirmed_lost +(\d+)/.exec(out)?.[1];
+    const lost = /^lost +(\d+)/m.exec(out)?.[1];
     expect(Number(lost)).toBeGreaterThan(0);
     expect(out).toContain(`FAILED  ${healed}:17  expected confirmed_lost = 0, observed ${lost}`);
     expect(out).toMatch(/Autoheal\s+kept\s+\S+\s+side\s+and\s+restarted\s+rabbit1/);

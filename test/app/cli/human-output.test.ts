@@ -312,7 +312,7 @@ describe('the progress line', () => {
     expect(err).toContain('quiet-cluster, seed 1, 5 min simulated');
     expect(err).not.toContain(' 2 min simulated');
     expect(err.endsWith('\r\u001b[2K')).toBe(true);
-    expect(out).toContain('Rerun');
+    expect(out).toContain('Next');
   });
 
   test('the progress line of many runs counts finished and failed runs, and estimates the rest', async () => {

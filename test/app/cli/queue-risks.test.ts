@@ -32,7 +32,7 @@ const groupByKind = ({ risks }: QueueSurvey) =>
 const render = (blocks: Blocks, details = false) => renderTerminal(blocks, { details, columns: 80 });
 
 test('a run without advice lists the queues that lost messages, those at risk and the untested', async () => {
-  const { out } = await perform(['run', fileWith('mixed.yaml', SCENARIO), '--no-remedies'], {
+  const { out } = await perform(['run', fileWith('mixed.yaml', SCENARIO), '--no-remedies', '--details'], {
     runner: simulate,
   });
   expect(out).toMatch(/\(2\): "eu\/many", "few"\n.*\(3\): .*"urgent".*\n.*\(1\): "idle"\n/);

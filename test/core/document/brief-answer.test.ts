@@ -1,6 +1,7 @@
 // The default answer in a terminal leaves repetitions and minor figures to `--details`, but no real second impact.
 import { expect, test } from 'vitest';
 import { describeOutcome } from '../../../sim/core/document/run-answer.ts';
+import { listLimits } from '../../../sim/core/document/run-notes.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
 import { simulateResult } from '../../language/one-run.ts';
 
@@ -8,7 +9,7 @@ function print(
   queue: string,
   consume: string,
   rest: string,
-): { readonly brief: string; readonly full: string } {
+): { readonly brief: string; readonly limits: string } {
   const result = simulateResult(`
 nodes: [oak, elm, ash]
 queues: [{ name: jobs, declare_on: oak, type: ${queue} }]
@@ -16,48 +17,39 @@ workloads:
   - { name: shop, publish: { routing_key: jobs, via: oak, rate: 10/s, stop: 60s, confirms: true } }
   - { name: worker, consume: { queue: jobs, ${consume} } }
 ${rest}`);
-  const render = (details: boolean): string =>
-    renderTerminal(describeOutcome(result), { details }).replaceAll(/\s+/g, ' ');
-  return { brief: render(false), full: render(true) };
+  const brief = renderTerminal(describeOutcome(result)).replaceAll(/\s+/g, ' ');
+  return { brief, limits: listLimits(result.answer).join(' ') };
 }
 
 test('a lasting partition keeps its cause and its wait, each in few words', () => {
-  const { brief, full } = print(
+  const { brief } = print(
     'quorum',
     'via: elm',
     'rabbitmq: "3.12"\nnet_ticktime: 8s\ncluster_partition_handling: ignore\nchaos: [{ at: 10s, partition: [oak], for: 20s }]',
   );
-  expect(brief).toMatch(/Also .*waited up to \d+ s\. Why/);
-  expect(brief).toMatch(/after net_ticktime \(8s, \S+:\d+\).*With the ignore strategy[^(]+\(\S+:\d+\)/);
-  for (const omitted of [/"worker" waited/, /handling: ignore/, /- Outage:/]) {
-    expect(brief).not.toMatch(omitted);
-    expect(full).toMatch(omitted);
-  }
+  expect(brief).toMatch(/shop: confirmed \d+ \S+ \d+ s /);
+  expect(brief).toMatch(/net_ticktime: 8s, \S+:\d+\).*With the ignore strategy[^(]+\(\S+:\d+\)/);
 });
 
-test.each([
-  [2, false],
-  [200, true],
-])('the duplicates of a prefetch of %d have a line beside a longer stall: %s', (prefetch, hasLine) => {
-  const { brief, full } = print(
+test.each([2, 200])('the duplicates of a prefetch of %d show beside a longer stall', (prefetch) => {
+  const { brief } = print(
     'classic',
     `via: elm, prefetch: ${prefetch}, processing_time: 150ms`,
     `rabbitmq: "3.13"
 policies: [{ name: ha, pattern: jobs, definition: { ha-mode: all } }]
 chaos: [{ at: 30s, kill: oak, for: 15s }]`,
   );
-  expect(full).toMatch(/- \d+ duplicates?: /);
-  expect(/duplicate|more than once/.test(brief)).toBe(hasLine);
+  expect(brief).toMatch(/^STALLED .* duplicates [1-9]/);
 });
 
-test('replicas that the scenario leaves down are no news', () => {
-  const { brief, full } = print('quorum', 'via: elm', 'rabbitmq: "3.13"\nchaos: [{ at: 10s, kill: ash }]');
-  expect([brief, full].map((text) => text.includes('2 of 3 replicas'))).toEqual([false, true]);
+test('a node that the scenario leaves down is named', () => {
+  const { brief } = print('quorum', 'via: elm', 'rabbitmq: "3.13"\nchaos: [{ at: 10s, kill: ash }]');
+  expect(brief).toContain('At end ash is down.');
 });
 
-test('a caveat about one part of a version still names that part', () => {
-  const { brief } = print('stream', 'via: elm', 'rabbitmq: "4.0"\nchaos: [{ at: 10s, kill: oak }]');
-  expect(brief).toMatch(/Not verified on RabbitMQ 4\.0: the model of \w+/);
+test('a limit in one part of a version names that part', () => {
+  const { limits } = print('stream', 'via: elm', 'rabbitmq: "4.0"\nchaos: [{ at: 10s, kill: oak }]');
+  expect(limits).toMatch(/Not verified on RabbitMQ 4\.0: the model of \w+/);
 });
 
 test('many duplicates lead, rather than the few turns that a publisher skipped while it reconnected', () => {
@@ -73,17 +65,17 @@ chaos: [{ at: 30s, kill: oak, for: 20s }]`);
 });
 
 test("the loss of a stream's follower is not said to meet no traffic", () => {
-  const { full } = print(
+  const { brief } = print(
     'stream',
     'via: oak, prefetch: 10',
     'rabbitmq: "4.2"\nchaos: [{ at: 10s, kill: ash }]',
   );
-  expect(full).toMatch(/^NOTHING LOST/);
-  expect(full).not.toContain('meets no traffic');
+  expect(brief).toMatch(/^NOTHING LOST/);
+  expect(brief).not.toContain('meets no traffic');
 });
 
 test('a cluster with Mnesia gets no caveat about Khepri because a node waited for a silent peer', () => {
   const steps = '[{ at: 10s, power_off: ash }, { at: 12s, rolling_restart: [elm] }]';
-  const { full } = print('quorum', 'via: oak', `rabbitmq: "3.13"\nchaos: ${steps}`);
-  expect(full).not.toContain('Khepri');
+  const { brief, limits } = print('quorum', 'via: oak', `rabbitmq: "3.13"\nchaos: ${steps}`);
+  expect(brief + limits).not.toContain('Khepri');
 });

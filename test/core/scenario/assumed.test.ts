@@ -30,7 +30,7 @@ test.each([
 ])('%s repeats the guesses', async (command) => {
   const file = fileWith('kiln.yaml', MARKED);
   const { out } = await perform(command.split(' ').map((word) => (word === 'FILE' ? file : word)));
-  expect(out).toMatch(/Assumed\W+The oven; its heat\./);
+  expect(out).toMatch(/Assumed(?:&#58;)?\W+The oven; its heat\./);
 });
 
 test('the mark changes neither the run nor its fingerprint', async () => {

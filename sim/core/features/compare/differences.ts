@@ -65,6 +65,7 @@ const noMetrics = new Set([
   'trace_hash',
   'timeline',
   'series',
+  'lanes',
   'work',
   'causes',
   'rules',

@@ -22,7 +22,7 @@ import {
 } from '../trials/trials.ts';
 import { alignWithPublish, findBlamedLine, listVariations, moveToOtherNodes } from '../trials/variations.ts';
 import { relabelsLoss } from './moved-messages.ts';
-import { findStepGain } from '../steps/step-gain.ts';
+import { findStepGain } from './step-gain.ts';
 
 const CASES = {
   variationsMax: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,

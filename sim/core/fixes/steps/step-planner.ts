@@ -15,7 +15,7 @@ import type { FoundFix } from '../search/search.ts';
 import { nameVariedFault } from '../trials/fault-names.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
 import { type NamedCase, OtherFaults } from './other-faults.ts';
-import { findClearGain, findStepGain, reachesGoal, hasClearDamage } from './step-gain.ts';
+import { findClearGain, findStepGain, reachesGoal, hasClearDamage } from '../acceptance/step-gain.ts';
 
 /** A run with all other steps, and the same run with this one too. */
 export interface StepNeed extends NamedCase, BeforeAndAfter<Trial> {

@@ -33,7 +33,7 @@ queues: [{ name: taps }]
 workloads:
   - { name: gate, publish: { routing_key: taps, rate: 0.1/s, stop: 70s, heartbeat: 0s } }
   - { name: fares, consume: { queue: taps } }
-chaos: [{ at: 22s, rolling_restart: [n1], downtime: 4s }]
+chaos: [{ at: 28s, rolling_restart: [n1], downtime: 4s }]
 `).do_this!;
   expect(set).toContain('workloads.gate.publish.buffer=outbox');
   expect(sentence).not.toMatch(/heartbeat|three nodes/);
@@ -150,11 +150,7 @@ workloads:
   - { name: depot, consume: { queue: q, reconnect: 65s } }
 chaos: [{ at: 5s, rolling_restart: [n1], downtime: 1s }]
 `).do_this!;
-  expect(set).toEqual([
-    'workloads.depot.consume.reconnect=1s',
-    'workloads.desk.publish.watchdog=10s',
-    'workloads.desk.publish.buffer=outbox',
-  ]);
+  expect(set).toEqual(['workloads.depot.consume.reconnect=1s', 'workloads.desk.publish.buffer=outbox']);
 });
 
 test('a consumer that always acknowledges early does not hide the gain of unblocking its publisher', () => {

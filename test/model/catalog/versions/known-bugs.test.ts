@@ -49,7 +49,7 @@ async function findLine(...command: string[]): Promise<string | undefined> {
 }
 
 test.each([
-  ['run', '--no-remedies'],
+  ['run', '--no-remedies', '--details'],
   ['audit', '--budget=1'],
   ['upgrade', '--to=4.2', '--no-rehearsal'],
 ])('`%s` names the bugs of the features in use', async (name, ...options) => {

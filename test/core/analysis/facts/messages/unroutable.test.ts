@@ -47,7 +47,7 @@ describe('events without a subscriber', () => {
     const { headline, answer } = simulateResult(events.replace(/  - \{ name: shop.*\n/, ''));
     expect(headline.kind).toBe('unroutable');
     expect(answer.why).toMatchInlineSnapshot(
-      `"Client "worker" publishes to exchange "celeryev", which has no bindings."`,
+      `"The broker found no queue for messages of publisher "worker". Client "worker" publishes to exchange "celeryev", which has no bindings."`,
     );
   });
 });

@@ -9,9 +9,9 @@ async function run(name: string, lines: string): Promise<string> {
 }
 
 test.each([
-  ['mqtt5', 'topic: jobs', /were refused.*waited \S+ s for a successful PUBACK/],
-  ['amqp10', 'address: /queues/jobs', /were rejected.*waited \S+ s for an accepted outcome/],
-  ['stomp', 'destination: /amq/queue/jobs, receipts: true', /waited \S+ s for a receipt/],
+  ['mqtt5', 'topic: jobs', /were refused.*no successful PUBACKs/],
+  ['amqp10', 'address: /queues/jobs', /were rejected.*no accepted outcomes/],
+  ['stomp', 'destination: /amq/queue/jobs, receipts: true', /no receipts/],
 ])('a refusal in %s is no nack', async (protocol, keys, words) => {
   const out = await run(
     protocol,

@@ -3,9 +3,9 @@ import type { StepMeasure } from '../../analysis/result/advice-steps.ts';
 import type { ClaimedMeasure } from '../../analysis/result/claim.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { readMeasure } from '../../analysis/verdict/index.ts';
-import { compareBeyondNoise, isSeriousMeasure, LONG_OUTAGE_S, MEASURES } from '../acceptance/acceptance.ts';
-import { findOtherMetric } from '../acceptance/beyond-scorecard.ts';
-import { relabelsLoss } from '../acceptance/moved-messages.ts';
+import { compareBeyondNoise, isSeriousMeasure, LONG_OUTAGE_S, MEASURES } from './acceptance.ts';
+import { findOtherMetric } from './beyond-scorecard.ts';
+import { relabelsLoss } from './moved-messages.ts';
 
 /** Any change reshuffles the timing of a failover by about so many seconds, refusals or duplicates. */
 const RESHUFFLED = 3;
