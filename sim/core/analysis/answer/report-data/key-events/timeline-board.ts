@@ -52,7 +52,7 @@ export interface KeyEvent {
   readonly weight: LinePriority;
   /** The line precedes all others of the same moment, which follow from it. */
   readonly first?: boolean;
-  /** The line describes a wait. If the wait began just before a step, it is listed after the step. */
+  /** The line describes a wait. If that began just before a step or a disconnection, it is listed after it. */
   readonly isWait?: boolean;
   /** The name of the node, queue or client that took part. */
   readonly name: string;
@@ -163,9 +163,11 @@ export class TimelineBoard {
 
   /** The most important lines, chosen from the events and from `more`, in order of time. */
   lines(more: readonly WeighedLine[]): TimelineStep[] {
-    const steps = this.candidates.filter(({ event }) => event.kind === 'step').map((step) => step.timeUs);
+    const starts = this.candidates
+      .filter(({ event }) => event.kind === 'step' || event.kind === 'connection')
+      .map(({ timeUs }) => timeUs);
     const shownAt = (timeUs: number, { isWait }: KeyEvent): number =>
-      (isWait === true && steps.find((us) => us >= timeUs && us - timeUs <= JUST_BEFORE_US)) || timeUs;
+      (isWait === true && starts.find((us) => us >= timeUs && us - timeUs <= JUST_BEFORE_US)) || timeUs;
     const candidates =
       this.candidates.length > WHOLE_LINES_MAX ? condenseEvents(this.candidates) : this.candidates;
     const own = candidates.map(({ timeUs, untilUs, lastedUs, names, event, events }) => ({
