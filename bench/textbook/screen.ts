@@ -24,14 +24,14 @@ export function measureScreen(run: ScenarioRun, file = 'textbook.yaml'): Measure
   const heights = lines.map((line) => Math.ceil(measureText(line) / USUAL_COLUMNS) || 1);
   const squeeze = (line: string): string => line.replaceAll(/^>|\s/g, '');
   const intact = lines.filter((_, nth) => heights[nth] === 1).map(squeeze);
-  const figures = listTables(blocks).flatMap(({ columns, rows }) => {
+  const metrics = listTables(blocks).flatMap(({ columns, rows }) => {
     const first = columns.findIndex(({ holds }) => holds === 'prose') + 1;
     return rows.map(({ cells }) => squeeze(cells.slice(first).map(stripStyles).join('')));
   });
   return {
     text,
     lines: heights.reduce((sum, height) => sum + height, 0),
-    wraps: figures.some((row) => !intact.some((line) => line.endsWith(row))),
+    wraps: metrics.some((row) => !intact.some((line) => line.endsWith(row))),
     overflows: heights.some((height) => height > 1),
   };
 }

@@ -4,7 +4,9 @@ import type { LanePeriod } from '../../analysis/result/lanes.ts';
 import { formatMoment } from '../../analysis/words/phrases.ts';
 
 const HOUR_SECONDS = 3_600;
-const TICK_SECONDS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200];
+const TICK_SECONDS = [
+  1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200,
+];
 const TICK_GAP_COLUMNS = 4;
 
 export class ColumnScale {
@@ -26,7 +28,10 @@ export class ColumnScale {
   /** The first column of a period, and the one after its last. It has at least one. */
   cover({ from, until }: LanePeriod): [from: number, until: number] {
     const first = Math.min(this.columns - 1, this.locate(from));
-    return [first, Math.max(first + 1, Math.min(this.columns, Math.round((until * SECOND_US) / this.columnUs)))];
+    return [
+      first,
+      Math.max(first + 1, Math.min(this.columns, Math.round((until * SECOND_US) / this.columnUs))),
+    ];
   }
 
   /** Turns counts by bin into counts by column. */

@@ -21,8 +21,11 @@ import { measureWidth } from './width.ts';
 const BARS = '▁▂▃▄▅▆▇█';
 const NOTHING = tint('muted', '·');
 const HEALTHY = tint('muted', '─');
-const TROUBLE = tint('stalled', '░');
-const BLANK: TextSpan = { text: ' ' };
+const DISRUPTED = tint('stalled', '░');
+const FAULT = tint('fault', '━');
+const BLANK = tint('fault', ' ');
+/** A column into which a label reaches. */
+const COVERED = tint('muted', '');
 /** A narrower terminal has to wrap the lines. */
 const COLUMNS_MIN = 50;
 const HEAD_SHARE_MAX = 0.38;
@@ -108,18 +111,21 @@ function shorten(name: string, columns: number): string {
 
 function drawFault({ periods }: FaultLane, scale: ColumnScale): readonly TextSpan[] {
   const cells = Array.from({ length: scale.columns }, () => BLANK);
-  for (const period of periods) cells.fill({ text: '━' }, ...scale.cover(period));
+  for (const period of periods) cells.fill(FAULT, ...scale.cover(period));
   return cells;
 }
 
 function drawStates({ periods }: StateLane, scale: ColumnScale): readonly TextSpan[] {
-  // Trouble stays visible however short it is. Of two troubles in a column, the longer one shows.
+  // A disruption stays visible however short it is. Of two in a column, the longer one shows.
   const layered = periods.toSorted(
     (a, b) => Number(b.is_healthy) - Number(a.is_healthy) || a.until - a.from - (b.until - b.from),
   );
   const owners = Array.from<StatePeriod | undefined>({ length: scale.columns });
   for (const period of layered) owners.fill(period, ...scale.cover(period));
-  const cells = owners.map((owner) => (owner ? (owner.is_healthy ? HEALTHY : TROUBLE) : BLANK));
+  const cells = owners.map((owner) => {
+    if (owner === undefined) return BLANK;
+    return owner.is_healthy ? HEALTHY : DISRUPTED;
+  });
   const isNamed = new Set<string>();
   for (const period of new Set(owners)) {
     if (period === undefined || period.state === '') continue;
@@ -134,16 +140,16 @@ function drawStates({ periods }: StateLane, scale: ColumnScale): readonly TextSp
     writeOver(cells, from, { text: label, tone: period.is_healthy ? undefined : 'stalled' });
     isNamed.add(period.state);
   }
-  const troubles = layered.filter((period) => !period.is_healthy);
-  const main = troubles.findLast(({ state }) => !TRANSITIONS.has(state)) ?? troubles.at(-1);
+  const disruptions = layered.filter((period) => !period.is_healthy);
+  const main = disruptions.findLast(({ state }) => !TRANSITIONS.has(state)) ?? disruptions.at(-1);
   if (main !== undefined && !isNamed.has(main.state)) pointAtState(cells, scale.cover(main)[0], main.state);
   return cells;
 }
 
 /** Names a state that is too short for its name, beside its mark, if the line has room there. */
 function pointAtState(cells: TextSpan[], column: number, state: string): void {
-  const after = cells.findIndex((cell, nth) => nth > column && cell !== TROUBLE);
-  const before = cells.findLastIndex((cell, nth) => nth < column && cell !== TROUBLE);
+  const after = cells.findIndex((cell, nth) => nth > column && cell !== DISRUPTED);
+  const before = cells.findLastIndex((cell, nth) => nth < column && cell !== DISRUPTED);
   const width = state.length + 2;
   const isFree = (from: number): boolean =>
     from >= 0 && cells.slice(from, from + width + 1).filter((cell) => cell === HEALTHY).length > width;
@@ -181,7 +187,7 @@ function drawBars(sums: readonly number[], full: number, tone?: TextTone): TextS
 }
 
 function writeOver(cells: TextSpan[], from: number, label: TextSpan): void {
-  cells.fill({ text: '' }, from, from + measureWidth(label.text));
+  cells.fill(COVERED, from, from + measureWidth(label.text));
   cells[from] = label;
 }
 

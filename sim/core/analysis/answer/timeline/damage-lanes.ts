@@ -28,12 +28,18 @@ export interface MeasuredDamage extends Pick<DamageLane, 'outcome' | 'name'> {
 /** Stuck messages have no lane, because only the end of a run shows that they are stuck. */
 export function listDamage({ workCells }: LedgerMetrics, result: RunResult): readonly MeasuredDamage[] {
   const { work, messages, series } = result;
-  const present = new Set([...ALWAYS, ...work.groups.flatMap((group) => classifyGroup(group, messages) ?? [])]);
+  const present = new Set([
+    ...ALWAYS,
+    ...work.groups.flatMap((group) => classifyGroup(group, messages) ?? []),
+  ]);
   const lanes = new Map(ALWAYS.map((outcome) => [outcome, new CountsOverTime()]));
   const add = (outcome: LaneOutcome | null, timeUs: number, count: number): void => {
     if (outcome === null || count === 0) return;
     const isJoined = present.size > LANES_MAX && isRefusal(outcome) && outcome !== 'unconfirmed';
-    getOrInsert(lanes, isJoined ? 'refused' : outcome, () => new CountsOverTime()).add(Math.max(0, timeUs), count);
+    getOrInsert(lanes, isJoined ? 'refused' : outcome, () => new CountsOverTime()).add(
+      Math.max(0, timeUs),
+      count,
+    );
   };
   for (const { kind, isFurther, group, atUs, count } of workCells)
     if (kind !== 'gone_published' && !isFurther) add(classifyGroup(group, messages), atUs, count);

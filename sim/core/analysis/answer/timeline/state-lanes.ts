@@ -23,7 +23,7 @@ export function listNodeLanes({ scenario, history, durationUs }: RunFacts): read
   });
   return lanes
     .filter(({ periods }) => periods.some((period) => !period.is_healthy))
-    .toSorted((a, b) => measureTrouble(b) - measureTrouble(a));
+    .toSorted((a, b) => measureDisruption(b) - measureDisruption(a));
 }
 
 function splitAtAlarms(
@@ -54,15 +54,15 @@ export function listLeaderLanes(
       const spans = listLeadership(history, queue).map((span) => ({ ...span, ...nameLeadership(span) }));
       const lane = { subject: queue.name, periods: toPeriods(spans, durationUs) };
       const jobs = (damaged.get(queue.name) ?? []).reduce((sum, group) => sum + group.jobs, 0);
-      return { lane, jobs, troubleSeconds: measureTrouble(lane) };
+      return { lane, jobs, disruptionSeconds: measureDisruption(lane) };
     })
-    .filter(({ lane: { periods }, jobs, troubleSeconds }) => {
+    .filter(({ lane: { periods }, jobs, disruptionSeconds }) => {
       // A new queue takes a moment to get its first leader, and a temporary one ends with its client.
       const isGone = periods.length > 0 && periods.at(-1)!.until < durationUs / SECOND_US;
       const terms = periods.filter((period) => period.is_healthy).length;
-      return terms > 1 || troubleSeconds >= OUTAGE_MIN_SECONDS || (isGone && jobs > 0);
+      return terms > 1 || disruptionSeconds >= OUTAGE_MIN_SECONDS || (isGone && jobs > 0);
     })
-    .toSorted((a, b) => b.jobs - a.jobs || b.troubleSeconds - a.troubleSeconds)
+    .toSorted((a, b) => b.jobs - a.jobs || b.disruptionSeconds - a.disruptionSeconds)
     .map(({ lane }) => lane);
 }
 
@@ -86,6 +86,6 @@ function toPeriods(spans: readonly (Span & LaneState)[], endUs: number): readonl
   return periods;
 }
 
-function measureTrouble({ periods }: StateLane): number {
+function measureDisruption({ periods }: StateLane): number {
   return periods.reduce((sum, period) => sum + (period.is_healthy ? 0 : period.until - period.from), 0);
 }

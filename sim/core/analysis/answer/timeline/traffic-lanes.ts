@@ -12,7 +12,7 @@ import { findConfirmWait, findDeliveryWait, isEndlessOutage, measureWait } from 
 import type { RunResult } from '../../result/result.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 
-export interface MeasuredTraffic extends Pick<TrafficLane, 'workload' | 'measure' | 'wait'> {
+export interface TrafficSeries extends Pick<TrafficLane, 'workload' | 'measure' | 'wait'> {
   readonly series: CountsOverTime;
 }
 
@@ -21,7 +21,7 @@ export function listTraffic(
   metrics: LedgerMetrics,
   result: RunResult,
   { byWorkload, workloadOf }: Traffic,
-): readonly MeasuredTraffic[] {
+): readonly TrafficSeries[] {
   const written = new Map(facts.scenario.workloads.map((each) => [each.name, each]));
   const longest = new Map<string, LaneWait>();
   for (const { client, from, until, end } of listWaits(facts, metrics, result)) {
@@ -45,7 +45,7 @@ export function listTraffic(
       .flatMap(({ publishers, consumers }) => [...publishers, ...consumers]),
   );
   // The longest wait of all is the outage of the run, which must have its lane.
-  const rank = (lane: MeasuredTraffic): number =>
+  const rank = (lane: TrafficSeries): number =>
     lane === lanes[0] && lane.wait !== null ? 2 : Number(damaged.has(lane.workload));
   return lanes.toSorted((a, b) => rank(b) - rank(a));
 }

@@ -266,10 +266,7 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
     const refusal = rule === BRK_8.index ? history.records.get(refusals.get(node) ?? 0) : null;
     const closer = refusal !== null && timeUs - refusal.timeUs < SECOND_US ? refusal.causes[0] : undefined;
     const behind = because || ((history.node(journal.text(node)).outage ?? closer)?.number ?? 0);
-    publisher.ends.set(
-      sequence,
-      decisions.add('publish_dropped', { timeUs, node, rule, because: behind }),
-    );
+    publisher.ends.set(sequence, decisions.add('publish_dropped', { timeUs, node, rule, because: behind }));
   });
 
   journal.on(connectionLost, ({ timeUs, node, client, because }) => {

@@ -5,14 +5,7 @@ import type { Failure, RunResult } from '../../../analysis/result/result.ts';
 import { omitRecovery } from '../../../document/advice-steps.ts';
 import { describeLines } from '../../../document/tried-changes.ts';
 import { describeChange, describeChangeInFull } from '../../../document/advice.ts';
-import {
-  type Blocks,
-  firstScreen,
-  flatten,
-  keepFirst,
-  only,
-  TERMINAL,
-} from '../../../document/blocks.ts';
+import { type Blocks, firstScreen, flatten, keepFirst, only, TERMINAL } from '../../../document/blocks.ts';
 import type { Document } from '../../../document/document.ts';
 import { describeWorseRun, pointToNext } from '../../../document/first-screen.ts';
 import { describeRecovery, describeRunbook } from '../../../document/recovery.ts';

@@ -117,5 +117,5 @@ chaos: [{ at: 1s, partition: [b], for: 20s }, { at: 30s, kill: a }]`);
 
 test('a classic queue that its record outlives is unavailable from the end of its process', () => {
   const [scenario] = loadFile(bundledPaths.find((path) => path.includes('HAZ4-11-'))!);
-  expect(simulate(scenario!).result.scorecard.outage!.seconds).toBeGreaterThan(100);
+  expect(simulate(scenario!).result.scorecard.outage.seconds).toBeGreaterThan(100);
 });

@@ -92,7 +92,12 @@ export class ClientObstacles {
     if (kind === 'prefetch' && this.isHungForGood(workload))
       return { ...explainRecord(history, record), hazard: 'HAZ4-22' };
     // A Service without ready pods refuses connections, and does not know why they are not ready.
-    const hasPods = kind === 'server' && history.behind(record.number, 'outage') === null && (record.causes.length === 0 || listUnreadyPods(history, period.untilUs).length === history.pods.all.length) && history.pods.all.length > 0;
+    const hasPods =
+      kind === 'server' &&
+      history.behind(record.number, 'outage') === null &&
+      (record.causes.length === 0 ||
+        listUnreadyPods(history, period.untilUs).length === history.pods.all.length) &&
+      history.pods.all.length > 0;
     const ofPods = hasPods && untilUs >= period.untilUs ? findPodCause(history, period.untilUs) : null;
     if (ofPods !== null) return ofPods;
     const reason = explainRecord(history, record);

@@ -368,7 +368,7 @@ export class Mirror implements QueueBehaviour {
 
   recordSynchronised(then: () => void): void {
     const { context, process, records } = this;
-records.journal.announce(mirrorCaughtUp, { queue: records.queue, node: records.node });
+    records.journal.announce(mirrorCaughtUp, { queue: records.queue, node: records.node });
     context.database.transaction<QueueRecord | undefined>(
       process,
       { locks: listQueueLocks(this.queue) },
