@@ -88,6 +88,7 @@ export interface FinalCondition {
     | 'cut_off'
     | 'alarm'
     | 'queue'
+    | 'stalled'
     | 'not_recovered'
     | 'stuck'
     | 'parked'

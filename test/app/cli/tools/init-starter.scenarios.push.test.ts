@@ -16,7 +16,7 @@ test('the starter meets its own expectations', async () => {
     '--jobs',
     '1',
   ]);
-  expect(run).toMatchObject({ code: 0, out: expect.stringContaining('lost no message') as string });
+  expect(run).toMatchObject({ code: 0, out: expect.stringMatching(/^lost +0 /m) as string });
 });
 
 test.each(STARTER_SCENARIO.match(/# (?:- |[a-z]+: )[[{].*/g)!)('%s', (comment) => {

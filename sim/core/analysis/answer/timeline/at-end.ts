@@ -3,6 +3,8 @@ import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { RunFacts } from '../../facts/gather-facts.ts';
 import type { FinalCondition } from '../../result/answer.ts';
 import { classifyGroup } from '../../result/job-outcomes.ts';
+import { isEndlessOutage } from '../../result/waits.ts';
+import { findEnding } from '../../verdict/scorecard/scorecard.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { RunResult } from '../../result/result.ts';
 import {
@@ -17,7 +19,7 @@ import { listStuckGroups } from '../report-data/result-lanes.ts';
 export function listFinalConditions(result: RunResult, facts: RunFacts): readonly FinalCondition[] {
   // A run that a limit ended has no final state.
   const ofCluster = facts.atEnd === null ? [] : [...listNodes(result, facts), ...listQueues(result)];
-  return [...ofCluster, ...listClients(result), ...listMessages(result)];
+  return [...ofCluster, ...listOtherStalls(result), ...listClients(result), ...listMessages(result)];
 }
 
 const be = (subjects: readonly string[]): string => chooseVerb(subjects, 'is', 'are');
@@ -78,6 +80,23 @@ function listQueues({ standstills: stalls }: RunResult): readonly FinalCondition
       `${formatSubject('queue', queues)} ${be(queues)} unavailable${where && ` on ${where}`}.`,
     );
   });
+}
+
+/** An idle link or undeliverable dead letters make no client wait, so no lane shows them. */
+function listOtherStalls({ standstills: stalls, scorecard }: RunResult): readonly FinalCondition[] {
+  // Their count says more.
+  if (scorecard.stuck > 0) return [];
+  const queues = stalls
+    .filter(
+      (stall) => isEndlessOutage(stall) && findEnding(stall) === undefined && stall.clients.length === 0,
+    )
+    .flatMap((stall) => stall.queues);
+  const names = [...new Set(queues)];
+  return state(
+    'stalled',
+    names,
+    `${formatSubject('queue', names)} still ${chooseVerb(names, 'holds', 'hold')} messages that cannot move on.`,
+  );
 }
 
 function listClients({ clients = {} }: RunResult): readonly FinalCondition[] {
