@@ -110,7 +110,7 @@ limits: { events: 10000000000, messages: 10000000, virtual_time: 20000s }
   running.child.kill('SIGINT');
   expect(await running.waitForExit()).toBe(130);
   expect(running.stdout).toMatch(
-    /interrupted at [\d.]+ s of virtual time, so the\s+result\s+is\s+inconclusive\.\s+Also\s+Up\s+to\s+that\s+point,/,
+    /interrupted at [\d.]+ s of virtual time, so the\s+result\s+is\s+inconclusive\.[^]*\nlost +\d/,
   );
   expect(running.stderr).toMatch(
     /^This run simulates about 10,000,000 messages[^]*\nwatership: interrupted\n$/,

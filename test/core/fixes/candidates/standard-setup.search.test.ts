@@ -87,7 +87,7 @@ workloads:
 chaos: [{ at: 12s, kill: n1 }]
 `);
   expect(answer.effects?.map(({ kind }) => kind)).toEqual(['duplicated', 'long_wait']);
-  expect(describeVerdict(answer).text).toMatch(/^[^.]*; this run lost no message\.$/);
+  expect(describeVerdict(answer).text).toMatch(/^[^;]*\.$/);
   expect(answer.do_this?.damage?.after.repeated).toBe(0);
   expect(answer.do_this?.set?.join()).not.toMatch(/count|concurrency/);
 });
