@@ -34,7 +34,7 @@ function state(
 }
 
 function listNodes(
-  { nodes, scorecard }: RunResult,
+  { nodes, scorecard, standstills: stalls }: RunResult,
   { history, durationUs }: RunFacts,
 ): readonly FinalCondition[] {
   const names = Object.keys(nodes);
@@ -42,6 +42,10 @@ function listNodes(
   const away = groupBy(
     names.filter((name) => !isRunning(name)),
     (name) => nodes[name]!.state,
+  );
+  // Such as a pod that runs, but is not ready.
+  const unserving = stalls.filter(
+    (stall) => findEnding(stall) === 'node_down' && stall.nodes.every(isRunning),
   );
   const cutOff = (scorecard.absentNodes ?? []).filter(isRunning);
   const alarms = history.alarms.all.filter(
@@ -53,6 +57,7 @@ function listNodes(
       scorecard.ends.includes('partitioned') ? names : [],
       'The cluster is partitioned.',
     ),
+    ...unserving.map(({ nodes: subjects, sentence: text }) => ({ kind: 'node', subjects, text }) as const),
     ...[...away].flatMap(([how, own]) => state('node', own, `${listFew(own, 'nodes')} ${be(own)} ${how}.`)),
     ...state(
       'cut_off',
