@@ -40,4 +40,6 @@ export interface ClusterInventory extends NodeHoldings {
   readonly queues: readonly (HeldQueue & { readonly viewer: string; readonly seen: ObservedQueue })[];
   /** The nodes whose disk was erased, in the order of their last erasure. */
   readonly erasedNodes: readonly string[];
+  /** The erasure, counted from 1, with which the data of each node began; 0 for the original data. */
+  readonly dataGenerations: Readonly<Record<string, number>>;
 }

@@ -277,6 +277,20 @@ test.each([
   },
 );
 
+test.each(['3.13', '4.2'])('on %s, a node that has rejoined holds the data of its cluster', (version) => {
+  const rejoin = ['stop_app', 'reset', 'join_cluster rabbit@n1', 'start_app'].map(
+    (command, nth) => `{ at: ${30 + 5 * nth}s, rabbitmqctl: ${command}, on: n3 }`,
+  );
+  const { start } = openRehearsals(
+    read(
+      `nodes: [n1, n2, n3]\nchaos: [${reset('n2')}, ${rejoin.join()}, { at: 70s, wipe_disk: n1 }]`,
+      version,
+    ),
+  );
+  expect(start.inventory.dataGenerations['n3']).toBe(0);
+  expect(rejoinNode(start).flatMap(({ endangers }) => endangers)).not.toContain('n3');
+});
+
 test('the side with definitions of its own is kept', () => {
   const { plan } = recover(`nodes: [n1, n2, n3]
 chaos: [{ at: 4s, partition: [n1], for: 26s }, { at: 40s, rabbitmqctl: add_vhost new, on: n1 }]`);

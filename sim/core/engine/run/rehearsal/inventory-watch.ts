@@ -18,17 +18,25 @@ export class InventoryWatch {
   private readonly readers = new Map<string, () => NodeHoldings>();
   private readonly stopped = new Map<string, StoppedNode>();
   private readonly erased = new Set<string>();
+  private readonly generations = new Map<string, number>();
+  /** Nodes that get the data of their new peers when they next run. */
+  private readonly joining = new Set<string>();
+  private erasures = 0;
   private readonly largestGroups = new Map<string, readonly string[]>();
 
   constructor(
     private readonly world: World,
     journal: Journal,
   ) {
-    for (const node of world.nodes.keys()) this.follow(node);
+    for (const node of world.nodes.keys()) {
+      this.generations.set(node, 0);
+      this.follow(node);
+    }
     for (const node of this.readers.keys()) this.read(node);
     journal.on(nodeState, ({ node }) => this.follow(journal.text(node)));
     journal.on(outageBegan, ({ node, kind }) => {
       if (['reset', 'joined', 'disk_lost'].includes(journal.text(kind))) this.erase(journal.text(node));
+      if (journal.text(kind) === 'joined') this.joining.add(journal.text(node));
     });
   }
 
@@ -50,6 +58,7 @@ export class InventoryWatch {
       definitions: [...new Map(definitions.map((each) => [each.id, each])).values()],
       queues: [...queues.values()],
       erasedNodes: [...this.erased],
+      dataGenerations: Object.fromEntries(this.generations),
     };
   }
 
@@ -58,6 +67,7 @@ export class InventoryWatch {
     if (reader) {
       this.readers.set(node, reader);
       this.stopped.delete(node);
+      if (this.joining.delete(node)) this.inheritGeneration(node);
     } else if (this.readers.has(node)) {
       const { definitions } = this.read(node);
       this.readers.delete(node);
@@ -67,7 +77,15 @@ export class InventoryWatch {
     }
   }
 
+  private inheritGeneration(node: string): void {
+    const cluster = [node, ...(this.world.nodes.get(node)!.running() ?? [])];
+    this.generations.set(node, Math.min(...cluster.map((each) => this.generations.get(each)!)));
+  }
+
   private erase(node: string): void {
+    this.erasures += 1;
+    this.generations.set(node, this.erasures);
+    this.joining.delete(node);
     this.erased.delete(node);
     this.erased.add(node);
     this.stopped.delete(node);

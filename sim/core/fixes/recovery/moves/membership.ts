@@ -26,23 +26,23 @@ import { copyDataDirectories, DATA_AND_BACKUP, DATA_DIR_NOTE, exportDefinitions 
 
 /** True if all of `kept` were emptied later than `node`. It may then have the only copy of what no scenario shows. */
 function hasOlderData(
-  { inventory: { erasedNodes } }: EndState,
+  { inventory: { dataGenerations } }: EndState,
   node: string,
   kept: readonly string[],
 ): boolean {
-  return kept.every((peer) => erasedNodes.indexOf(peer) > erasedNodes.indexOf(node));
+  return kept.every((peer) => dataGenerations[peer]! > dataGenerations[node]!);
 }
 
 /** Nobody can type a command in a pod that is down. */
 export function forceBoot(state: EndState): readonly RecoveryOffer[] {
-  const { scenario, result, inventory } = state;
+  const { scenario, result } = state;
   if (chooseMetadataStore(scenario) !== 'mnesia' || scenario.statefulSet !== undefined) return [];
   return listNodes(state, 'down').flatMap((node) => {
     const peers = listPeers(state, node);
     if (peers.some((peer) => result.members[peer]?.includes(node) || hasOlderData(state, peer, [node])))
       return [];
     const overruled = listNodes(state, 'down', 'stopped').filter(
-      (peer) => peers.includes(peer) && !inventory.erasedNodes.includes(peer),
+      (peer) => peers.includes(peer) && !hasOlderData(state, node, [peer]),
     );
     return offerMove(
       {
