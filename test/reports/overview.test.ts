@@ -184,7 +184,7 @@ test('the copied answer is the first screen, with what was guessed or not tested
   const advice = { ...result.answer.do_this!, caveats: ['1 variation did not end.'] };
   const answer = { ...result.answer, assumed: ['the rate'], do_this: advice };
   expect(formatAnswer({ ...report, result: { ...result, answer } })).toMatch(
-    /^LOST .*shop: confirmed.*\nWhy .*Assumed: The rate.*\nDo this .*1 variation.*\nRemains .*run a\.yaml$/s,
+    /^LOST .*shop: confirmed.*\nWhy .*Assumed: The rate.*\nDo this .*\nRemains .*\nNote +1 variation.*run a\.yaml$/s,
   );
 });
 
