@@ -1,4 +1,6 @@
-/** How an operator paces the steps of a recovery. No file can have this; Watership adds it to its own runs. Types only. */
+/**
+ * How an operator paces the steps of a recovery. No file can have this; Watership adds it to its own runs. Types only.
+ */
 import type { ClusterInventory, HeldDefinition } from '../../model/world/records/inventory.ts';
 
 /** A "Done when". `engine/run/rehearsal/conditions.ts` evaluates it, and `fixes/recovery/done-when.ts` prints it. */

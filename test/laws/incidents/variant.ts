@@ -74,7 +74,9 @@ const VARIATIONS: Readonly<Record<string, Variation>> = {
   },
 };
 
-/** With the same bundled files, a seed and an index always give the same valid scenario. The first trait is its file. */
+/**
+ * With the same bundled files, a seed and an index always give the same valid scenario. The first trait is its file.
+ */
 export function drawVariant(seed: number, index: number): DrawnIncident {
   const name = `variant-${seed}-${index}`;
   const dice = new SetupDice(name);

@@ -1,4 +1,6 @@
-/** The timeline of a run, as `result.lanes` has it. The terminal and the page draw it. Times are seconds. Types only. */
+/**
+ * The timeline of a run, as `result.lanes` has it. The terminal and the page draw it. Times are seconds. Types only.
+ */
 import type { JobOutcome } from './job-outcomes.ts';
 import type { LongestOutage } from './measured-run.ts';
 

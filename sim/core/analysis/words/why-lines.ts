@@ -51,7 +51,7 @@ function describeExtent({ share, wait_ended: ended }: Chain): readonly string[] 
   if (share === undefined || share.of === 1) return [];
   const { messages, of, reason, recurred } = share;
   const all = of === 2 ? 'both' : `all ${formatNumber(of)}`;
-  // The same events can harm further messages in another way, which the ledger counts under another cause.
+  // The same events can affect further messages in another way, which the ledger counts under another cause.
   const part = messages === of ? all : `at least ${formatNumber(messages)} of the ${formatNumber(of)}`;
   // The headline of a short outage has its length, and not these messages.
   const noun = reason === 'unsent' ? ' unsent messages' : '';

@@ -67,7 +67,9 @@ export class Rehearsals {
     );
   }
 
-  /** Takes each step once the one before is done. Null if the run is not valid, does not end, or is beyond the budget. */
+  /**
+   * Takes each step once the one before is done. Null if the run is not valid, does not end, or is beyond the budget.
+   */
   *run(moves: readonly RecoveryMove[], timing: number): Steps<PlanRun | null> {
     const key = timing + identifyMoves(moves);
     if (!this.made.has(key)) this.made.set(key, yield* this.pace(moves, timing));

@@ -86,7 +86,9 @@ export function findFailureSubject(
   return cause === undefined ? null : { kind: 'cause', cause };
 }
 
-/** The column of a failed expectation if no effect is about any of them, as for a wait that is too short for a stall. */
+/**
+ * The column of a failed expectation if no effect is about any of them, as for a wait that is too short for a stall.
+ */
 export function findUnstatedFailure(
   checked: readonly CheckedExpectation[],
   impacts: readonly FoundImpact[],

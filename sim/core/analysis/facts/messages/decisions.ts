@@ -78,8 +78,8 @@ export interface Decision extends DecisionDetails {
   readonly recordedBecause: number;
   /**
    * For `taken_again`, `basis` is the decision that put the copy back (null if there is none), and `state` has bits of
-   * `Again`. For `jumped`, `state` is 1 for a jump forward and 0 for a jump back. For `published_again`, it is 1 after a
-   * confirm timeout.
+   * `Again`. For `jumped`, `state` is 1 for a jump forward and 0 for a jump back. For `published_again`, it is 1 after
+   * a confirm timeout.
    */
   readonly basis: Decision | null;
   readonly state: number;

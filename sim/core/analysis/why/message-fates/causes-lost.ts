@@ -158,7 +158,7 @@ export class LossCauses {
     return { cause, queue, endDecision, hasGoneOn };
   }
 
-  /** What kept a copy from a queue that was deleted at another time: its node was down, or out of reach. */
+  /** What kept a copy from a queue that was deleted at another time: its node was down, or unreachable. */
   private findSeparation(
     copy: RangeCopies,
     { publisher, from, isConfirmed }: MessageRange,

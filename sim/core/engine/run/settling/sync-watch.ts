@@ -1,4 +1,6 @@
-/** Follows synchronisations of mirrors. One is over when the mirrors have the messages, not when the leader sent them. */
+/**
+ * Follows synchronisations of mirrors. One is over when the mirrors have the messages, not when the leader sent them.
+ */
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import type { Network } from '../../../../model/world/network/network.ts';
 import { syncCancelled, syncStarted } from '../../../../model/world/records/cluster.ts';

@@ -172,8 +172,8 @@ function sortColumns(sampled: readonly SampledColumn[]): readonly SampledColumn[
 }
 
 /**
- * The user's own run if it ends as badly as the longest fault. A fix for one lost race may only be luckier, so that comes
- * last.
+ * The user's own run if it ends as badly as the longest fault. A fix for one lost race may only be luckier, so that
+ * comes last.
  */
 function chooseRunToFix(
   set: SeedSet,

@@ -1,4 +1,6 @@
-/** Turns states into the spans of a lane. In a lane with too many, those shorter than a pixel are merged or left out. */
+/**
+ * Turns states into the spans of a lane. In a lane with too many, those shorter than a pixel are merged or left out.
+ */
 import { LANE_SPANS_MAX, type ReportSpan } from '../format/run-report.ts';
 import { deriveSpans, type Span } from '../../../facts/cluster/spans.ts';
 
@@ -7,7 +9,9 @@ const PIXELS = 1_000;
 /** A run with more cut links than this shows the first ones. */
 export const CUTS_MAX = 1_000;
 
-/** The spans in which `read` gives equal fields, without those in which it gives null. Those that last end at `endUs`. */
+/**
+ * The spans in which `read` gives equal fields, without those in which it gives null. Those that last end at `endUs`.
+ */
 export function selectSpans<State extends Span, const Fields extends object>(
   states: readonly State[],
   endUs: number,
