@@ -39,6 +39,7 @@ export {
   isFireAndForget,
   isOriginator,
   isPublisher,
+  isReceiver,
   isSubscriber,
   listOwnObjects,
 } from '../scenario/workload-roles.ts';

@@ -10,9 +10,11 @@ import type { WorkloadEvent } from '../../core/public/clients.ts';
 import type { Collection } from '../../core/public/measurements.ts';
 import type { TimelineEvent } from '../../core/public/results.ts';
 import { listClusters, type Scenario, findClusterKey } from '../../core/public/scenario.ts';
+import { measureTimelines } from './client-timelines.ts';
 import type { RealCluster } from './cluster.ts';
 import type { ComparedMetrics } from './conformance/match.ts';
 import { measureEnding } from './conformance/outcome.ts';
+import type { ClientTimelines } from './conformance/timelines.ts';
 import { buildHostingDefinitions, buildLinkDefinitions } from './definitions.ts';
 import type { RealNodeView } from './end-state.ts';
 import { LaboratoryError } from './laboratory-error.ts';
@@ -27,6 +29,7 @@ import { type ClientMetrics, type TalliedCounts, type QueueMetrics, MessageTally
 export interface Observations {
   readonly metrics: TalliedCounts;
   readonly compared: ComparedMetrics;
+  readonly timelines: ClientTimelines;
   readonly byQueue: ReadonlyMap<string, Readonly<QueueMetrics>>;
   readonly byClient: ReadonlyMap<string, Readonly<ClientMetrics>>;
   /** Latencies of confirms in seconds, ascending. */
@@ -94,6 +97,7 @@ export async function observeOnce(
         return {
           metrics,
           compared: measureRealRun(scenario, tally, ending, endUs),
+          timelines: measureTimelines(scenario, tally, ending),
           byQueue: tally.byQueue(),
           byClient: tally.byClient(),
           confirmLatencies: tally.confirmLatencies(),

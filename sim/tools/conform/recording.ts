@@ -15,6 +15,7 @@ import {
 import { getOrInsert } from '../../core/public/utilities.ts';
 import type { RealNodeView } from './end-state.ts';
 import type { Observations } from './experiment.ts';
+import { hashScenario } from './scenario-hash.ts';
 import { noQueueMetrics } from './tally.ts';
 import {
   ALL_CONFIRMED_KEY,
@@ -38,6 +39,7 @@ export function buildRecording(
     description: scenario.description,
     broker,
     machine: repeats.some(({ wasBusy }) => wasBusy) ? 'busy' : 'quiet',
+    scenario_hash: hashScenario(scenario),
     repeats: repeats.length,
     ...(showsOutcome(scenario) && { outcomes: observed.map(classifyRealRun) }),
     runs: observed.map(({ compared }) => compared),
@@ -52,6 +54,7 @@ export function buildRecording(
     times: collectTimes(repeats),
     command_seconds: repeats.flatMap(({ commandSeconds }) => commandSeconds.map(roundSeconds)),
     boot_seconds: repeats.flatMap(({ timeline }) => measureBoots(scenario, timeline)),
+    timelines: observed.map(({ timelines }) => timelines),
   };
 }
 

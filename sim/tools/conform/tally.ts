@@ -27,6 +27,10 @@ export interface TalliedDelivery {
   readonly timeUs: number;
   /** The time at which its message was first published. */
   readonly sentUs: number;
+  readonly client: string;
+  readonly isRedelivered: boolean;
+  /** Shared by all deliveries of one message from one queue. */
+  readonly copy: Readonly<CopyTally>;
 }
 
 interface CopyTally {
@@ -90,11 +94,14 @@ export class MessageTally {
       case 'delivered':
         this.takenBy(event.client).delivered += 1;
         if (event.isRedelivered) this.redelivered += 1;
+        this.deliver(message, event.message.sequence, event.queue);
         getOrInsert(this.deliveries, event.queue, () => []).push({
           timeUs: event.timeUs,
           sentUs: message.firstPublishedUs,
+          client: event.client,
+          isRedelivered: event.isRedelivered,
+          copy: message.copies.get(event.queue)!,
         });
-        this.deliver(message, event.message.sequence, event.queue);
         break;
       case 'acked':
         this.acknowledge(message.copies.get(event.queue), event.client);

@@ -18,6 +18,7 @@ function repeat(more: Partial<Observations>): Observations {
   return {
     metrics: { published: 10, confirmed: 10 },
     compared: { lost: 0, outage: 1.5 },
+    timelines: { lost: [[3, 2]], duplicated: [], redelivered: [], traffic: [] },
     byQueue: new Map(),
     byClient: new Map(),
     confirmLatencies: [0.001, 0.002, 0.0034],

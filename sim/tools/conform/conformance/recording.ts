@@ -6,6 +6,7 @@
 import * as z from 'zod';
 import { comparedMetricsShape } from './match.ts';
 import { CLUSTER_OUTCOMES } from './outcome.ts';
+import { clientTimelinesShape } from './timelines.ts';
 
 const perRepeat = z.array(z.number());
 const perRepeatText = z.array(z.string());
@@ -19,6 +20,8 @@ const recordingShape = z.strictObject({
    * hundred milliseconds.
    */
   machine: z.enum(['quiet', 'busy']),
+  /** Identifies the scenario that ran. Absent from older recordings. */
+  scenario_hash: z.string().optional(),
   repeats: z.int().positive(),
   /** The outcome of each repeat. Absent from older recordings, and where clients cannot tell that a message is lost. */
   outcomes: z.array(z.enum(CLUSTER_OUTCOMES)).optional(),
@@ -42,6 +45,8 @@ const recordingShape = z.strictObject({
   command_seconds: perRepeat,
   /** The time from each `start` step until RabbitMQ ran on the node, in seconds. Older recordings do not have it. */
   boot_seconds: perRepeat.optional(),
+  /** What the clients of each repeat saw, second by second. Absent from older recordings. */
+  timelines: z.array(clientTimelinesShape).nonempty().optional(),
   /**
    * The values of each metric at each scrape, one text for each repeat, in the notation of promtool. Only `conform
    * --rules` records them.

@@ -1,0 +1,87 @@
+/**
+ * Dates the messages of a run by what its clients saw. A real cluster does not show when it discards a message, so
+ * simulated runs are dated here too, and not by their results.
+ */
+import {
+  getWorkloadClients,
+  isFireAndForget,
+  isPublisher,
+  isReceiver,
+  type Scenario,
+  type Workload,
+} from '../../core/public/scenario.ts';
+import { groupBy, SECOND_US } from '../../core/public/utilities.ts';
+import type { ComparedMetrics } from './conformance/match.ts';
+import type { ClientTimelines, CountsBySecond } from './conformance/timelines.ts';
+import { showsOutcome } from './recording.ts';
+import { isSeen, type MessageTally, type TalliedDelivery } from './tally.ts';
+
+/** `ending` says whether a queue is down at the end. Such a queue may still hold what nobody has seen. */
+export function measureTimelines(
+  scenario: Scenario,
+  tally: MessageTally,
+  ending: Pick<ComparedMetrics, 'queue_down'>,
+): ClientTimelines {
+  const { workloads, topology } = scenario;
+  const unconfirming = new Set(workloads.filter(isFireAndForget).flatMap(listClientNames));
+  const accepted = tally.listMessages().flatMap((message) => {
+    const timeUs = unconfirming.has(message.publisher) ? message.firstPublishedUs : message.confirmedUs;
+    return timeUs === null ? [] : { timeUs, client: message.publisher, message };
+  });
+  const streams = new Set(
+    topology.queues.filter((queue) => queue.arguments['x-queue-type'] === 'stream').map(({ name }) => name),
+  );
+  // The drain does not read streams.
+  const showsLosses = showsOutcome(scenario) && ending.queue_down === 0 && streams.size === 0;
+  const histories = listDeliveryHistories(streams, tally);
+  const received = histories.map(([first]) => first!);
+  return {
+    ...(showsLosses && {
+      lost: countBySecond(
+        accepted
+          .filter(({ message }) => !message.isReturned && !isSeen(message))
+          .map(({ message }) => ({ timeUs: message.firstPublishedUs })),
+      ),
+    }),
+    duplicated: countBySecond(
+      histories.flatMap(([, second]) =>
+        second && second.copy.deliveries - second.copy.dropped > 1 ? second : [],
+      ),
+    ),
+    redelivered: countBySecond(histories.flat().filter(({ isRedelivered }) => isRedelivered)),
+    traffic: workloads.flatMap((workload) => {
+      const measure = chooseMeasure(workload);
+      if (measure === null) return [];
+      const clients = new Set(listClientNames(workload));
+      const own = (measure === 'received' ? received : accepted).filter(({ client }) => clients.has(client));
+      return { workload: workload.name, measure, series: countBySecond(own) };
+    }),
+  };
+}
+
+function chooseMeasure(workload: Workload): ClientTimelines['traffic'][number]['measure'] | null {
+  if (isPublisher(workload)) return isFireAndForget(workload) ? 'published' : 'confirmed';
+  return isReceiver(workload) ? 'received' : null;
+}
+
+/** The deliveries of each message from each queue. Every reader of a stream is meant to get every message. */
+function listDeliveryHistories(
+  streams: ReadonlySet<string>,
+  tally: MessageTally,
+): readonly (readonly TalliedDelivery[])[] {
+  return [...tally.byQueue().keys()]
+    .flatMap((queue) => [
+      ...groupBy(tally.listDeliveries(queue), ({ client }) => (streams.has(queue) ? client : '')).values(),
+    ])
+    .flatMap((deliveries) => [...groupBy(deliveries, ({ copy }) => copy).values()]);
+}
+
+function listClientNames(workload: Workload): readonly string[] {
+  return getWorkloadClients(workload).map(({ name }) => name);
+}
+
+function countBySecond(events: readonly { readonly timeUs: number }[]): CountsBySecond {
+  return [...groupBy(events, ({ timeUs }) => Math.floor(timeUs / SECOND_US))]
+    .toSorted(([a], [b]) => a - b)
+    .map(([second, own]) => [second, own.length]);
+}
