@@ -18,14 +18,19 @@ const importsFollowLayers = {
   create(context) {
     const from = relativePath(context);
     const place = locateModule(from);
-    if (place === undefined) return {};
-    if (place.module === undefined)
+    if (place === undefined && !from.startsWith('bench/')) return {};
+    if (place !== undefined && place.module === undefined)
       return { Program: (node) => context.report({ node, message: unknownFolder(from) }) };
 
     function check(node, source, typeOnly) {
       const specifier = source?.value;
       if (typeof specifier !== 'string' || !specifier.startsWith('.')) return;
       const to = path.posix.join(path.posix.dirname(from), specifier);
+      if (place === undefined) {
+        if (to.startsWith('test/'))
+          context.report({ node, message: 'bench/ may not import test/: move what both need to bench/' });
+        return;
+      }
       const index = findStageIndex(from, to);
       const message = index ? stageError(from, to, index, node) : importError(from, to, typeOnly);
       if (message !== undefined) context.report({ node, message });

@@ -9,28 +9,28 @@ import process, { argv, execPath, stderr, stdout } from 'node:process';
 /** `entry` is the task's file in this folder. Its first comment explains the options. */
 const TASKS = {
   answers: {
-    entry: 'answers.ts',
+    entry: 'answers/main.ts',
     usage:
       '[FILE... | --draw SEED [--count N]] [--results FILE] [--from N] [--sentences N] [--seed N] [--no-blame] [--no-advice] [--no-pictures]',
     purpose: 'Run the answer checker on the files, or on all bundled scenarios.',
   },
   laws: {
-    entry: 'laws.ts',
+    entry: 'laws/main.ts',
     usage: 'SEED COUNT | FILE... [--from N] [--law NAME]... [--no-reruns] [--keep FOLDER] [--keys]',
     purpose: 'Judge the answers to drawn incidents by running changed scenarios.',
   },
   recovery: {
-    entry: 'recovery.ts',
+    entry: 'recovery/main.ts',
     usage: 'SEED COUNT [--only N,N]',
     purpose: 'Plan the recovery of drawn incidents, and run each plan with fresh timings.',
   },
   steps: {
-    entry: 'steps.ts',
+    entry: 'answers/steps.ts',
     usage: 'SEED COUNT [--from N] [--results FILE]',
     purpose: 'Repeat each row of the advice for drawn incidents, and leave each step out.',
   },
   random: {
-    entry: 'random.ts',
+    entry: 'random/main.ts',
     usage: '[--runs N] [--seed N] [--processes N] [--keep FOLDER] [--quick] [--protocols]',
     purpose: 'Check the answers to 10,000 random scenarios, and reduce each failure to a small scenario.',
   },
@@ -67,17 +67,17 @@ const TASKS = {
       'Check on each repository that harmless edits change no finding of audit, and that its fixes work.',
   },
   'incident-cuts': {
-    entry: 'incident-cuts.ts',
+    entry: 'incident-cuts/main.ts',
     usage: '[--cuts N] [--seed N] [--scenarios N]',
     purpose: 'Check that incident states nothing about an excerpt that is not true of the whole log.',
   },
   'fast-forward': {
-    entry: 'fast-forward.ts',
+    entry: 'fast-forward/main.ts',
     usage: 'FILE... | random SEED COUNT',
     purpose: 'Compare fast-forward with exact runs.',
   },
   conformance: {
-    entry: 'conformance.ts',
+    entry: 'conformance/main.ts',
     usage: '[NAME...] [--seeds N]',
     purpose:
       'Compare the simulator with recordings of real clusters. Without a NAME, write the results page.',
@@ -109,18 +109,18 @@ const TASKS = {
     purpose: 'Record experiments with real Kubernetes controllers.',
   },
   charts: {
-    entry: 'charts.ts',
+    entry: 'kubernetes/charts.ts',
     usage: 'FOLDER',
     purpose:
       "Render each version of Bitnami's chart with helm, and write the table of its keys and defaults.",
   },
   rules: {
-    entry: 'rules.ts',
+    entry: 'rules/main.ts',
     usage: '[--new | --sources | NAME...]',
     purpose: 'Measure which rules each run exercises, and write the evidence that explain shows.',
   },
   mutants: {
-    entry: 'mutants.ts',
+    entry: 'mutants/main.ts',
     usage: '[PART...] [--jobs N] [--named]',
     purpose: 'Break one rule at a time in the code, and report which test catches it.',
   },
@@ -135,7 +135,7 @@ const TASKS = {
     purpose: 'Check sound setups for every pair of features, and plant one mistake in each.',
   },
   agreement: {
-    entry: 'agreement.ts',
+    entry: 'audit/agreement.ts',
     usage: 'SEED COUNT [FAULTS]',
     purpose: 'Compare what audit and survives report for the same fault, on drawn setups.',
   },
@@ -145,7 +145,7 @@ const TASKS = {
     purpose: 'Import clusters of 120 and 1,200 queues, and measure an audit, a run and its patch.',
   },
   performance: {
-    entry: 'main.ts',
+    entry: 'performance/main.ts',
     usage: '[--only PART]... [--previous FOLDER]',
     purpose: "Measure the simulator's speed and memory against their limits.",
   },
@@ -169,8 +169,7 @@ function main([name = '--help', ...args]) {
     stdout.write(`Usage: npm run bench -- ${name} ${usage}\n\n${purpose}\nSee bench/${entry} for details.\n`);
     return 0;
   }
-  // Not `build:changed`, which does not watch the parts of test/ that tasks import.
-  const build = spawnSync('npm run --silent build', { cwd: root, shell: true, stdio: 'inherit' });
+  const build = spawnSync('npm run --silent build:changed', { cwd: root, shell: true, stdio: 'inherit' });
   if (build.status !== 0) return build.status ?? 1;
   const script = path.join(root, 'dist/bench', entry.replace(/\.ts$/, '.js'));
   // A measurement must neither use nor fill the user's cache.

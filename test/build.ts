@@ -1,6 +1,6 @@
 /** Runs before the tests that start the built program: builds it, if the sources have changed. */
 import path from 'node:path';
-import { spawnSync } from './processes.ts';
+import { spawnSync } from '../bench/shared/processes.ts';
 
 export const program = path.resolve(import.meta.dirname, '../dist/program/main.cjs');
 

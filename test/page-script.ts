@@ -1,6 +1,6 @@
 /** Runs before the tests that write pages: bundles the scripts of the pages, if the sources have changed. */
 import { register } from 'node:module';
-import { spawnSync } from './processes.ts';
+import { spawnSync } from '../bench/shared/processes.ts';
 
 export default async function setup(): Promise<void> {
   if (spawnSync(process.execPath, ['sim/app/packaging/is-built.js', 'pages']).status === 0) return;

@@ -7,7 +7,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { onTestFinished } from 'vitest';
 import { listen } from '../sim/tools/live/serve/ports.ts';
-import { WatchedProcess } from './processes.ts';
+import { WatchedProcess } from '../bench/shared/processes.ts';
 
 async function run(command: readonly string[], env: NodeJS.ProcessEnv): Promise<string> {
   const tool = new WatchedProcess(command, { env });

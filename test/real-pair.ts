@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { onTestFinished } from 'vitest';
-import { WatchedProcess } from './processes.ts';
+import { WatchedProcess } from '../bench/shared/processes.ts';
 import { freePort } from './real-broker.ts';
 
 const releases = process.env['WATERSHIP_BROKERS'];

@@ -8,8 +8,8 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFi
 import path from 'node:path/posix';
 import { execPath } from 'node:process';
 import { parseArgs, promisify } from 'node:util';
-import { pageText, RULES_PAGE } from '../rules-page.ts';
-import { runProgram } from '../run-program.ts';
+import { pageText, RULES_PAGE } from '../rules/page.ts';
+import { runProgram } from '../shared/run-program.ts';
 import { CONTENTS_PAGE, type ManualSection, mapLinks, pages, sections } from './pages.ts';
 import { program } from './program.ts';
 

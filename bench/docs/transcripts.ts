@@ -5,7 +5,7 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { env, execPath } from 'node:process';
-import { WatchedProcess } from '../../test/processes.ts';
+import { WatchedProcess } from '../shared/processes.ts';
 import { CODE_BLOCK, pages, sections } from './pages.ts';
 
 /** Pages that share a working folder, in reading order: the whole tutorial, and every other page on its own. */

@@ -10,7 +10,7 @@ import path from 'node:path';
 import process, { stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import pMap from 'p-map';
-import { launchChromium } from '../../test/chromium.ts';
+import { launchChromium } from '../shared/chromium.ts';
 import { fillLists } from './lists.ts';
 import { manualPages } from './pages.ts';
 import { fillPartitionTable, PARTITION_GUIDE } from './partition-table.ts';

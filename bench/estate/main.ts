@@ -5,7 +5,7 @@
  */
 import process, { stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
-import { measure, program, programIn } from '../measure-command.ts';
+import { measure, program, programIn } from '../shared/measure-command.ts';
 import { importEstate } from './definitions.ts';
 
 /** The size for which the two limits hold. From one size to the next, no cost may grow faster than the queues. */

@@ -6,7 +6,7 @@ import { stdout } from 'node:process';
 import { readHazardDemoFiles } from '../../sim/core/features/gallery/hazard-demos.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { StoredScores } from '../stored-scores.ts';
+import { StoredScores } from '../shared/stored-scores.ts';
 import { drawTextbookCase } from '../textbook/draw.ts';
 import { type AdviceScore, scoreAdvice } from './advice-score.ts';
 import { SetupDice } from './dice.ts';

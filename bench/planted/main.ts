@@ -19,7 +19,7 @@ import { formatChange } from '../../sim/core/fixes/edits/change.ts';
 import { findFix } from '../../sim/app/api/find-fix.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
-import { StoredScores } from '../stored-scores.ts';
+import { StoredScores } from '../shared/stored-scores.ts';
 import { printAdviceBoard } from './advice-board.ts';
 import { drawCase, type PlantedCase } from './cases.ts';
 import { FAMILIES } from './setups.ts';

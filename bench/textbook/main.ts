@@ -7,7 +7,7 @@
  */
 import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
-import { StoredScores } from '../stored-scores.ts';
+import { StoredScores } from '../shared/stored-scores.ts';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
 import { drawTextbookCase } from './draw.ts';
 import { scoreTextbookAdvice, type TextbookAdviceScore } from './score-advice.ts';

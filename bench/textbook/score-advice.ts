@@ -11,7 +11,7 @@ import {
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { type Override, parseOverride } from '../../sim/core/scenario/settings/overrides.ts';
-import { RunRecording } from '../../test/checker/recording.ts';
+import { RunRecording } from '../checker/recording.ts';
 import type { TextbookCase } from './draw.ts';
 import { listWrongMetrics } from './wrong-metrics.ts';
 

@@ -11,8 +11,8 @@ import { stageFailure } from '../../sim/core/fixes/trials/other-failures.ts';
 import { CASE_SEED } from '../../sim/core/fixes/trials/trials.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { type Override, parseOverride } from '../../sim/core/scenario/settings/overrides.ts';
-import { checkAnswer } from '../../test/checker/check.ts';
-import type { RunRecording } from '../../test/checker/recording.ts';
+import { checkAnswer } from '../checker/check.ts';
+import type { RunRecording } from '../checker/recording.ts';
 import { selectFixFaults } from '../../sim/core/faults/selections/fixes.ts';
 
 /** The `command` of each variation must be its overrides as JSON. The figures in sentences meet the journal instead. */

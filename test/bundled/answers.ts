@@ -1,9 +1,9 @@
 // Promise: the blamed step is a cause, and the advice does what it says. Both checks need further runs, so each takes a
 // share of the files.
 import { expect, test } from 'vitest';
-import { checkRun, type Depth } from '../checker/check.ts';
+import { checkRun, type Depth } from '../../bench/checker/check.ts';
 import { share } from '../share.ts';
-import { type BundledFile, bundledPaths, isIncident } from './bundled-file.ts';
+import { type BundledFile, bundledPaths, isIncident } from '../../bench/shared/bundled-file.ts';
 
 const paths = bundledPaths.filter((path) => !isIncident(path));
 const blamePaths = share(paths, 10);

@@ -7,7 +7,7 @@ import type { CauseSummary } from '../../sim/core/analysis/result/result.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { share } from '../share.ts';
-import { type BundledFile, bundledPaths, isIncident } from './bundled-file.ts';
+import { type BundledFile, bundledPaths, isIncident } from '../../bench/shared/bundled-file.ts';
 import { putOff, addDecoys, replaceSteps } from './decoys.ts';
 
 /** The scenarios of hazards have the same causes as the incidents. */

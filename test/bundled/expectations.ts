@@ -3,11 +3,11 @@
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { claimsNotHeld } from '../model/catalog/rules/claims.ts';
-import { checkRun } from '../checker/check.ts';
+import { claimsNotHeld } from '../../bench/rules/claims.ts';
+import { checkRun } from '../../bench/checker/check.ts';
 import { expectCauses, expectSums } from '../random/accounting.ts';
 import { expectPlainAnswer } from '../core/analysis/answer/plain-answer.ts';
-import type { BundledFile } from './bundled-file.ts';
+import type { BundledFile } from '../../bench/shared/bundled-file.ts';
 import { expectFixRanksHigher } from './hazard-ranking.ts';
 
 export function testExpectations(file: BundledFile): void {

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { expect } from 'vitest';
 import { measureDamage } from '../../sim/core/analysis/result/ordering.ts';
 import { compareDamage } from '../../bench/planted/damage-order.ts';
-import type { RunRecording } from '../checker/recording.ts';
+import type { RunRecording } from '../../bench/checker/recording.ts';
 
 /** Hazards whose other cells are no fix for the work that gets done, by the reason. */
 const WITHOUT_FIX: Readonly<Record<string, readonly string[]>> = {

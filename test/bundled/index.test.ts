@@ -8,7 +8,7 @@ import { hazards } from '../../sim/model/catalog/rules/registry.ts';
 import { notShown } from '../../sim/model/catalog/rules/rule-status.ts';
 import { readHazardDemoFiles } from '../../sim/core/features/gallery/hazard-demos.ts';
 import { loadFile } from '../../sim/core/scenario/load.ts';
-import { bundledPaths } from './bundled-file.ts';
+import { bundledPaths } from '../../bench/shared/bundled-file.ts';
 import { SHARDS } from './shards.ts';
 
 const demos = readHazardDemoFiles();

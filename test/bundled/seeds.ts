@@ -6,7 +6,7 @@ import { listHazardScenarioPaths, isAboutHazard } from '../../sim/core/features/
 import { runHazardDemo } from '../../sim/core/features/gallery/run-hazard-demo.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { isWhole, share } from '../share.ts';
-import { type BundledFile, bundledPaths, isIncident } from './bundled-file.ts';
+import { type BundledFile, bundledPaths, isIncident } from '../../bench/shared/bundled-file.ts';
 
 const SEEDS_MIN = isWhole ? 5 : 3;
 /** For hazards that show only by chance. */

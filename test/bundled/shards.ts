@@ -1,7 +1,7 @@
 /** Splits the bundled scenarios among the test files of this folder, so that several workers can check them. */
 import { afterAll, describe } from 'vitest';
 import { testAdvice, testBlame } from './answers.ts';
-import { BundledFile, bundledPaths } from './bundled-file.ts';
+import { BundledFile, bundledPaths } from '../../bench/shared/bundled-file.ts';
 import { testCauses, testDecoys } from './causes.ts';
 import { testExpectations } from './expectations.ts';
 import { testHazard, testSeeds } from './seeds.ts';

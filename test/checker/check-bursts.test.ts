@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { getClusterAt } from '../../reports/replay/frame.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
-import { checkBursts } from './check-bursts.ts';
-import { RunRecording } from './recording.ts';
+import { checkBursts } from '../../bench/checker/check-bursts.ts';
+import { RunRecording } from '../../bench/checker/recording.ts';
 
 function record(lines: string) {
   const [scenario] = loadText('bursts.yaml', `name: bursts\nrabbitmq: "3.13"\nnodes: [a, b, c]\n${lines}`);

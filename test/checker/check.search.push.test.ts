@@ -5,16 +5,16 @@ import { createAnswer } from '../../sim/core/analysis/result/create-answer.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { measureDamage } from '../../sim/core/analysis/result/ordering.ts';
-import { applySettings } from './variants.ts';
-import { checkAdvice } from './check-advice.ts';
-import { checkBlame } from './check-blame.ts';
-import { checkImpact } from './check-impact.ts';
-import { checkJobEffects, checkWork } from './check-work.ts';
-import { checkAnswer, checkRun } from './check.ts';
-import { RunRecording } from './recording.ts';
-import { splitSentences } from './sentences.ts';
-import type { Violation } from './violation.ts';
-import { checkChain } from './check-chain.ts';
+import { applySettings } from '../../bench/checker/variants.ts';
+import { checkAdvice } from '../../bench/checker/check-advice.ts';
+import { checkBlame } from '../../bench/checker/check-blame.ts';
+import { checkImpact } from '../../bench/checker/check-impact.ts';
+import { checkJobEffects, checkWork } from '../../bench/checker/check-work.ts';
+import { checkAnswer, checkRun } from '../../bench/checker/check.ts';
+import { RunRecording } from '../../bench/checker/recording.ts';
+import { splitSentences } from '../../bench/checker/sentences.ts';
+import type { Violation } from '../../bench/checker/violation.ts';
+import { checkChain } from '../../bench/checker/check-chain.ts';
 
 /** Runs the scenario when a test first asks for it. */
 function lazily(text: string): () => RunRecording {

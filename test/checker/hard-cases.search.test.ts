@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { loadText } from '../../sim/core/scenario/load.ts';
-import { checkRun } from './check.ts';
-import { RunRecording } from './recording.ts';
+import { checkRun } from '../../bench/checker/check.ts';
+import { RunRecording } from '../../bench/checker/recording.ts';
 
 const folder = path.join(import.meta.dirname, 'hard-cases');
 

@@ -8,8 +8,8 @@ import type { QueueLane } from '../../sim/core/analysis/answer/report-data/forma
 import { loadFile, loadText } from '../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
-import { openTrace } from './page.ts';
-import { checkPictures } from './pictures.ts';
+import { openTrace } from '../../bench/checker/page.ts';
+import { checkPictures } from '../../bench/checker/pictures.ts';
 import { listAffectedMessages } from '../../reports/replay/affected.ts';
 
 const S = 1_000_000;

@@ -9,7 +9,7 @@ import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../sim/app/api/index.ts';
 import { program } from '../build.ts';
-import { WatchedProcess } from '../processes.ts';
+import { WatchedProcess } from '../../bench/shared/processes.ts';
 
 const folder = 'docs/examples/clients';
 

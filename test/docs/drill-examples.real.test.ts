@@ -9,7 +9,7 @@ import process from 'node:process';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { DrillResult } from '../../sim/app/api/index.ts';
 import { program } from '../build.ts';
-import { WatchedProcess } from '../processes.ts';
+import { WatchedProcess } from '../../bench/shared/processes.ts';
 
 const jars = ['/usr/share/java/amqp-client.jar', '/usr/share/java/slf4j-api.jar'];
 

@@ -8,7 +8,7 @@ import { WITHOUT_WORKERS } from '../../bench/docs/transcripts.ts';
 import { snapshotFolder } from '../tools/review/readers/management/snapshots.ts';
 import { program } from '../build.ts';
 import { inFolder, perform, scenarioText } from '../app/cli/captured.ts';
-import { spawnSync } from '../processes.ts';
+import { spawnSync } from '../../bench/shared/processes.ts';
 
 /** The fenced code blocks of a language in a page. */
 function listBlocks(page: string, language: string): readonly string[] {

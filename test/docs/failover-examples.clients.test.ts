@@ -9,7 +9,7 @@ import { connect, type ConsumeMessage } from 'amqplib';
 import { beforeAll, describe, expect, inject, test, type TestContext } from 'vitest';
 import { parse } from '../../sim/core/inputs/load.ts';
 import { ServedCluster } from '../../sim/tools/live/serve/served-cluster.ts';
-import { execFileSync, WatchedProcess } from '../processes.ts';
+import { execFileSync, WatchedProcess } from '../../bench/shared/processes.ts';
 import {
   buildExamples,
   EXAMPLE_NAMES,

@@ -7,7 +7,7 @@ import { loadText } from '../../sim/core/scenario/load.ts';
 import { assignAddresses } from '../../sim/tools/conform/addresses.ts';
 import { observeOnRealCluster } from '../../sim/tools/conform/laboratory.ts';
 import { program } from '../build.ts';
-import { WatchedProcess } from '../processes.ts';
+import { WatchedProcess } from '../../bench/shared/processes.ts';
 import { noteMissing } from '../real-pair.ts';
 import {
   buildExamples,

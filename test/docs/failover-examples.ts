@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } fro
 import path from 'node:path';
 import process from 'node:process';
 import { inject } from 'vitest';
-import { execFileSync } from '../processes.ts';
+import { execFileSync } from '../../bench/shared/processes.ts';
 
 export const EXAMPLE_FILES = {
   amqplib: 'amqplib.mjs',

@@ -6,7 +6,7 @@ import { REPLAY_IMAGE, replaySvg } from '../../bench/docs/replay.ts';
 import { walkthroughs, Workspace } from '../../bench/docs/transcripts.ts';
 import { inFolder } from '../app/cli/captured.ts';
 import { program } from '../build.ts';
-import { spawnSync } from '../processes.ts';
+import { spawnSync } from '../../bench/shared/processes.ts';
 
 const canRunAlerts = process.env['CI'] !== undefined || spawnSync('promtool', ['--version']).status === 0;
 

@@ -15,7 +15,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { perform } from '../app/cli/captured.ts';
 import { program } from '../build.ts';
-import { spawnSync } from '../processes.ts';
+import { spawnSync } from '../../bench/shared/processes.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const chapter = readFileSync(path.join(root, 'docs/guides/check-a-setup.md'), 'utf8');

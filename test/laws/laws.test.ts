@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { drawIncident } from './incidents/draw.ts';
-import { listUndrawnKeys } from './incidents/further-keys.ts';
-import { listSchemaValues } from './incidents/schema-keys.ts';
-import { answerLaws, applyLaws } from './laws.ts';
-import { AnswerTrial } from './trial.ts';
+import { drawIncident } from '../../bench/laws/incidents/draw.ts';
+import { listUndrawnKeys } from '../../bench/laws/incidents/further-keys.ts';
+import { listSchemaValues } from '../../bench/laws/incidents/schema-keys.ts';
+import { answerLaws, applyLaws } from '../../bench/laws/laws.ts';
+import { AnswerTrial } from '../../bench/laws/trial.ts';
 
 test('a seeded sample of incidents meets every law, and breaks none', () => {
   const findings = [0, 1, 2, 3, 4, 5, 6, 7].map((index) =>

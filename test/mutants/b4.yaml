@@ -1,4 +1,4 @@
-# Mutants of the rules of 4.3's channels and of what it is configured with; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of 4.3's channels and of what it is configured with; bench/mutants/table.ts says what the fields mean.
 
 - rule: B4-10
   breaks: 'closes channels of 4.3 whose consumers hold a message for long'

@@ -1,4 +1,4 @@
-# Mutants of the rules of the broker; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of the broker; bench/mutants/table.ts says what the fields mean.
 
 - rule: BRK-1
   breaks: 'knows no queue by the default exchange'

@@ -1,4 +1,4 @@
-# Mutants of the rules of classic queues of 4.3; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of classic queues of 4.3; bench/mutants/table.ts says what the fields mean.
 
 - rule: C4-4
   breaks: 'lets a confirm wait for the disk'

@@ -1,4 +1,4 @@
-# Mutants of the rules of clients; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of clients; bench/mutants/table.ts says what the fields mean.
 
 - rule: CLI-2
   breaks: 'agrees on the larger heartbeat'

@@ -1,4 +1,4 @@
-# Mutants of the rules of clusters; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of clusters; bench/mutants/table.ts says what the fields mean.
 
 - rule: CLU-2
   breaks: 'names the newest member last'

@@ -1,4 +1,4 @@
-# Mutants of the rules of the metadata store of 4.3; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of the metadata store of 4.3; bench/mutants/table.ts says what the fields mean.
 
 - rule: K-3
   breaks: 'gives a change up where the leader has gone'

@@ -1,4 +1,4 @@
-# Mutants of the rules of mirrored queues; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of mirrored queues; bench/mutants/table.ts says what the fields mean.
 
 - rule: MIR-1
   breaks: 'mirrors a queue whatever its policy says'

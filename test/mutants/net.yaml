@@ -1,4 +1,4 @@
-# Mutants of the rules of the distribution; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of the distribution; bench/mutants/table.ts says what the fields mean.
 
 - rule: NET-1
   breaks: 'looks at its links only twice in net_ticktime'

@@ -1,4 +1,4 @@
-# Mutants of the rules of partition handling; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of partition handling; bench/mutants/table.ts says what the fields mean.
 
 - rule: PAR-1
   breaks: 'keeps no list of whom it is partitioned from'

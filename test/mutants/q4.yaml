@@ -1,4 +1,4 @@
-# Mutants of the rules of 4.3's quorum queues; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of 4.3's quorum queues; bench/mutants/table.ts says what the fields mean.
 
 - rule: Q4-3
   breaks: 'replaces a member whose node is merely down'

@@ -1,4 +1,4 @@
-# Mutants of the rules of quorum queues; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of quorum queues; bench/mutants/table.ts says what the fields mean.
 
 - rule: QQ-2
   breaks: 'places a member on every node'

@@ -1,8 +1,8 @@
 // The tests notice the mutants in test/mutants that are marked as quick. `npm run bench -- mutants` tries all
 // mutants.
 import { expect, test } from 'vitest';
-import { runTests } from '../../bench/mutant-run.ts';
-import { readMutants, type Mutant } from '../../bench/mutant-table.ts';
+import { runTests } from '../../bench/mutants/run.ts';
+import { readMutants, type Mutant } from '../../bench/mutants/table.ts';
 
 const quick = readMutants().filter((mutant) => mutant.quick);
 

@@ -1,4 +1,4 @@
-# Mutants of the search for fixes, which has no rule of RabbitMQ's; bench/mutant-table.ts says what the fields mean.
+# Mutants of the search for fixes, which has no rule of RabbitMQ's; bench/mutants/table.ts says what the fields mean.
 
 - breaks: 'recommends what does not help'
   file: sim/core/fixes/acceptance/penalty.ts

@@ -1,4 +1,4 @@
-# Mutants of the rules of streams; bench/mutant-table.ts says what the fields mean.
+# Mutants of the rules of streams; bench/mutants/table.ts says what the fields mean.
 
 - rule: S4-2
   breaks: 'confirms what the writer alone has'

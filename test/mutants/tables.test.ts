@@ -1,7 +1,7 @@
 // The tables of mutants are complete. `npm run bench -- mutants` checks that each mutant finds its line and its test.
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readMutants } from '../../bench/mutant-table.ts';
+import { readMutants } from '../../bench/mutants/table.ts';
 import { rules } from '../../sim/model/catalog/rules/registry.ts';
 import { notModelled } from '../../sim/model/catalog/rules/rule-status.ts';
 

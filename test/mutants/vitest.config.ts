@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { defineConfig, mergeConfig } from 'vitest/config';
-import { mutated, readMutants } from '../../bench/mutant-table.ts';
+import { mutated, readMutants } from '../../bench/mutants/table.ts';
 import ours from '../../vitest.config.ts';
 
 // All tests run as one project, and nothing is built. Mutants run side by side, so one run could read files that

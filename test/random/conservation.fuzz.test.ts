@@ -6,8 +6,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
-import { checkSum } from '../checker/check-sum.ts';
-import { RunRecording } from '../checker/recording.ts';
+import { checkSum } from '../../bench/checker/check-sum.ts';
+import { RunRecording } from '../../bench/checker/recording.ts';
 import {
   expectAnswers,
   expectCalls,
@@ -16,8 +16,8 @@ import {
   keptDeadLetters,
   replayable,
 } from './accounting.ts';
-import { randomScenario43 } from './random-scenario-4.3.ts';
-import { randomScenario, type RandomScenario } from './random-scenario.ts';
+import { randomScenario43 } from '../../bench/random/random-scenario-4.3.ts';
+import { randomScenario, type RandomScenario } from '../../bench/random/random-scenario.ts';
 import { randomSurroundings } from './random-surroundings.ts';
 import { isWhole } from '../share.ts';
 

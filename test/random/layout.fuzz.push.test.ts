@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
-import { randomScenario } from './random-scenario.ts';
+import { randomScenario } from '../../bench/random/random-scenario.ts';
 
 /** Each scenario gets two, which share a line in JSON. */
 const NEMESES = [

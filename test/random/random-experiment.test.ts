@@ -2,9 +2,9 @@
 // losing its defect.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { shrinkData } from '../../bench/shrink-data.ts';
+import { shrinkData } from '../../bench/random/shrink-data.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
-import { randomExperiment } from './random-experiment.ts';
+import { randomExperiment } from '../../bench/random/random-experiment.ts';
 
 test('random experiments are valid scenarios', () => {
   for (const scenario of fc.sample(randomExperiment, { numRuns: 200, seed: 1 }))

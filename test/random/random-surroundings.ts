@@ -3,7 +3,7 @@
  * other libraries, and an operator's maintenance tools. They extend the experiments of `random-scenario.ts`.
  */
 import fc from 'fast-check';
-import { randomScenario, tenths, type RandomScenario } from './random-scenario.ts';
+import { randomScenario, tenths, type RandomScenario } from '../../bench/random/random-scenario.ts';
 
 const PROXY = 'lb';
 

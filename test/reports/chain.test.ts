@@ -8,7 +8,7 @@ import { MessageSteps } from '../../sim/core/analysis/answer/report-data/steps/m
 import { selectWithSuccessors } from '../../sim/core/analysis/answer/report-data/steps/step-log.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
-import { checkPage, openTrace } from '../checker/page.ts';
+import { checkPage, openTrace } from '../../bench/checker/page.ts';
 
 const [scenario] = loadText(
   'chain.yaml',

@@ -7,9 +7,9 @@ import { sumCells } from '../../reports/views/bursts.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { filterChartData } from '../../reports/views/filter.ts';
 import { splitLoss } from '../../sim/core/analysis/words/delivery-counts.ts';
-import { checkObservedCounts } from '../laws/observed-counts.ts';
-import { AnswerTrial } from '../laws/trial.ts';
-import { checkWitnessed } from '../laws/witnessed.ts';
+import { checkObservedCounts } from '../../bench/laws/observed-counts.ts';
+import { AnswerTrial } from '../../bench/laws/trial.ts';
+import { checkWitnessed } from '../../bench/laws/witnessed.ts';
 
 const createTrial = (text: string): AnswerTrial =>
   new AnswerTrial(`name: shop\nrabbitmq: "3.13"\nnet_ticktime: 4s\nsettle: 20s\n${text}`);

@@ -1,8 +1,8 @@
 /** Promise: each wait that an answer or its page states took place, and has its own cause. */
 import { expect, test } from 'vitest';
 import { chartStalls } from '../../reports/views/stall-data.ts';
-import { applyLaws } from '../laws/laws.ts';
-import { AnswerTrial } from '../laws/trial.ts';
+import { applyLaws } from '../../bench/laws/laws.ts';
+import { AnswerTrial } from '../../bench/laws/trial.ts';
 
 function simulateLawful(text: string) {
   const trial = new AnswerTrial(`name: shop\nrabbitmq: "4.2"\nnodes: [a, b, c]\n${text}`);

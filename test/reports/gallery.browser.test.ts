@@ -7,8 +7,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { drawSketch } from '../../reports/sketch/sketch.ts';
 import { sampleReport } from './sample.ts';
 import { renderGallery } from './pages.ts';
-import { NO_CHROMIUM, launchChromium } from '../chromium.ts';
-import { answered, type Opened, Opener } from './opened.ts';
+import { NO_CHROMIUM, launchChromium } from '../../bench/shared/chromium.ts';
+import { answered, type Opened, Opener } from '../../bench/shared/opened.ts';
 import { keepsStill } from './still-page.ts';
 import { sampleGallery } from './gallery-sample.ts';
 

@@ -1,9 +1,9 @@
 /** The report of a long run opens on its incident, and the rest stays within reach. */
 import { afterAll, expect, test } from 'vitest';
 import { renderReport } from '../../reports/write-report.ts';
-import { launchChromium } from '../chromium.ts';
+import { launchChromium } from '../../bench/shared/chromium.ts';
 import { makeLongReport } from './long-run.ts';
-import { answered, follow, Opener } from './opened.ts';
+import { answered, follow, Opener } from '../../bench/shared/opened.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);

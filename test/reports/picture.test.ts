@@ -14,7 +14,7 @@ import { findUsualPeak } from '../../reports/views/scale.ts';
 import { parse, simulate } from '../../sim/app/api/index.ts';
 import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import { measureScorecard } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
-import { openTrace } from '../checker/page.ts';
+import { openTrace } from '../../bench/checker/page.ts';
 import { sampleSweep } from './sweep-sample.ts';
 
 function report(rest: string): RunReport {

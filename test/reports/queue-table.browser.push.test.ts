@@ -1,9 +1,9 @@
 // Promise: the table of all queues can be sorted and filtered, has every queue of a large cluster, and fits a phone.
 import { afterAll, expect, test } from 'vitest';
 import { renderReport } from '../../reports/write-report.ts';
-import { launchChromium } from '../chromium.ts';
+import { launchChromium } from '../../bench/shared/chromium.ts';
 import { barriers } from './accessible.ts';
-import { Opener } from './opened.ts';
+import { Opener } from '../../bench/shared/opened.ts';
 import { sampleReport } from './sample.ts';
 
 const browser = await launchChromium();

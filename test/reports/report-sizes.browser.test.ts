@@ -4,9 +4,9 @@
  */
 import { afterAll, describe, expect, test } from 'vitest';
 import { renderReport } from '../../reports/write-report.ts';
-import { NO_CHROMIUM, launchChromium } from '../chromium.ts';
+import { NO_CHROMIUM, launchChromium } from '../../bench/shared/chromium.ts';
 import { generatedReport } from './generated.ts';
-import { readFragment, Opener, waitForLife } from './opened.ts';
+import { readFragment, Opener, waitForLife } from '../../bench/shared/opened.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);

@@ -7,10 +7,18 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { renderReport, type ReportForm } from '../../reports/write-report.ts';
 import { TABS } from '../../reports/page/tab-names.ts';
 import { renderHtmlReport } from '../../sim/core/engine/html-report.ts';
-import { NO_CHROMIUM, launchChromium } from '../chromium.ts';
+import { NO_CHROMIUM, launchChromium } from '../../bench/shared/chromium.ts';
 import { barriers } from './accessible.ts';
 import { makeAdvisedRun } from './advised-run.ts';
-import { answered, copyPicture, follow, readFragment, Opener, SKELETON, waitForLife } from './opened.ts';
+import {
+  answered,
+  copyPicture,
+  follow,
+  readFragment,
+  Opener,
+  SKELETON,
+  waitForLife,
+} from '../../bench/shared/opened.ts';
 import { CLIPPED_TABLES, HEADINGS, OVERLAPPING, SIDEWAYS } from './laid-out.ts';
 import { sampleReport } from './sample.ts';
 import { UNREADABLE } from './unreadable.ts';

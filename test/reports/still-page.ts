@@ -1,6 +1,6 @@
 /** Tests for pages that can be read without their script. A suite calls the function below to add these tests. */
 import { expect, test } from 'vitest';
-import { type Opened, type Opener, type Opening, SKELETON } from './opened.ts';
+import { type Opened, type Opener, type Opening, SKELETON } from '../../bench/shared/opened.ts';
 import { UNREADABLE } from './unreadable.ts';
 import { HARMLESS, HOSTILE } from './variants.ts';
 

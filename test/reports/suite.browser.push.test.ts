@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { fileWith, inFolder, perform } from '../app/cli/captured.ts';
 import { byName, hostile, scenario } from '../app/cli/test/setting.ts';
-import { launchChromium } from '../chromium.ts';
+import { launchChromium } from '../../bench/shared/chromium.ts';
 import { barriers } from './accessible.ts';
-import { Opener } from './opened.ts';
+import { Opener } from '../../bench/shared/opened.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 
 const browser = await launchChromium();

@@ -8,9 +8,9 @@ import { runScenarios } from '../../sim/core/features/run/run.ts';
 import { fileWith } from '../app/cli/captured.ts';
 import { barriers } from './accessible.ts';
 import { renderSweep } from './pages.ts';
-import { NO_CHROMIUM, launchChromium } from '../chromium.ts';
+import { NO_CHROMIUM, launchChromium } from '../../bench/shared/chromium.ts';
 import { CLIPPED_TABLES } from './laid-out.ts';
-import { copyPicture, Opener } from './opened.ts';
+import { copyPicture, Opener } from '../../bench/shared/opened.ts';
 import { keepsStill } from './still-page.ts';
 import { sampleSweep } from './sweep-sample.ts';
 

@@ -13,8 +13,8 @@ import type { RunReport } from '../../sim/core/analysis/answer/report-data/forma
 import { countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
-import { checkPage, openTrace } from '../checker/page.ts';
-import { checkViews } from '../checker/check-bursts.ts';
+import { checkPage, openTrace } from '../../bench/checker/page.ts';
+import { checkViews } from '../../bench/checker/check-bursts.ts';
 import { buildTrafficView } from '../../reports/views/traffic.ts';
 import { frameWholeRun } from '../../reports/views/scene.ts';
 

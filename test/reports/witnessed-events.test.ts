@@ -4,8 +4,8 @@ import { listAffectedMessages } from '../../reports/replay/affected.ts';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { listNodeConditions } from '../../reports/replay/node-conditions.ts';
 import { renderClusterSection } from '../../reports/sections/cluster.ts';
-import { AnswerTrial } from '../laws/trial.ts';
-import { checkWitnessed } from '../laws/witnessed.ts';
+import { AnswerTrial } from '../../bench/laws/trial.ts';
+import { checkWitnessed } from '../../bench/laws/witnessed.ts';
 
 function simulateWitnessed(text: string) {
   const trial = new AnswerTrial(`name: shop\nrabbitmq: "3.13"\nnodes: [a, b, c]\nsettle: 10s\n${text}`);

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { pages } from '../../bench/docs/pages.ts';
-import { spawnSync } from '../processes.ts';
+import { spawnSync } from '../../bench/shared/processes.ts';
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 const listMatches = (text: string, pattern: RegExp): string[] =>

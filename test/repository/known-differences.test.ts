@@ -1,7 +1,7 @@
 // Promise: a task of the bench fails on a new difference and on one that has gone, and on no other.
 import { expect, test } from 'vitest';
-import { experimentNames } from '../../bench/experiment-files.ts';
-import { listNews, readKnownDifferences } from '../../bench/known-differences.ts';
+import { experimentNames } from '../../bench/conformance/experiment-files.ts';
+import { listNews, readKnownDifferences } from '../../bench/shared/known-differences.ts';
 
 const known: Parameters<typeof listNews>[0] = [
   { reason: 'a race', cases: { a: ['x'], b: ['y'] } },

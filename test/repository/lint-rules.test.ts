@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { spawnSync } from '../processes.ts';
+import { spawnSync } from '../../bench/shared/processes.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 
@@ -97,6 +97,9 @@ const imports: readonly Fixture[] = [
   importing('sim/app/cli', 'sim/app/api'),
   importing('sim/core/engine', 'test', 'not shipped'),
   importing('test/model/kernel', 'sim/core/engine'),
+  importing('test/laws', 'bench/laws'),
+  importing('bench/laws', 'sim/core/features/test'),
+  importing('bench/laws', 'test/laws', 'may not import test/'),
   refused('sim/attic/unknown.ts', 'export const a = 1;', 'no known module'),
   refused('sim/model/world/attic/unknown.ts', 'export const a = 1;', 'no known module'),
 ];

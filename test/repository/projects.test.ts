@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { spawnSync } from '../processes.ts';
+import { spawnSync } from '../../bench/shared/processes.ts';
 
 const { stdout } = spawnSync(
   process.execPath,

@@ -1,7 +1,7 @@
 // Promise: a test never waits for a process in silence, and a new case does not change which others are sampled.
 import { expect, test } from 'vitest';
 import { isWhole, share } from '../share.ts';
-import { spawnSync, WatchedProcess } from '../processes.ts';
+import { spawnSync, WatchedProcess } from '../../bench/shared/processes.ts';
 
 test('a wait ends when its process dies, and shows the exit code and the output', async () => {
   const watched = new WatchedProcess(['sh', '-c', 'sleep 600 & echo broken >&2; exit 7'], { detached: true });

@@ -1,7 +1,7 @@
 // Promise: the built-in scenarios can be found.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { bundledPaths } from '../../bundled/bundled-file.ts';
+import { bundledPaths } from '../../../bench/shared/bundled-file.ts';
 import { perform } from './captured.ts';
 
 async function findFiles(...phrases: readonly string[]): Promise<readonly string[]> {

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { fileWith, inFolder, perform, scenarioText } from './captured.ts';
 import { program } from '../../build.ts';
-import { spawnSync, WatchedProcess } from '../../processes.ts';
+import { spawnSync, WatchedProcess } from '../../../bench/shared/processes.ts';
 
 const file = fileWith(
   'pooled.yaml',

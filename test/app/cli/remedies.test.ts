@@ -7,7 +7,7 @@ import type { Simulate } from '../../../sim/core/experiments/engine-types.ts';
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
 import { engine, fileWith, inFolder, perform, scenarioText, terminalTo } from './captured.ts';
-import { spawnSync } from '../../processes.ts';
+import { spawnSync } from '../../../bench/shared/processes.ts';
 import { isDisposable } from '../../../sim/app/shared/output-file.ts';
 import { measureScorecard } from '../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 

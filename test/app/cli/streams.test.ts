@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fileWith, inFolder, perform, scenarioText } from './captured.ts';
-import { DEADLINE_MS, execFileSync, WatchedProcess } from '../../processes.ts';
+import { DEADLINE_MS, execFileSync, WatchedProcess } from '../../../bench/shared/processes.ts';
 
 function pipeNamed(name: string): string {
   const pipe = inFolder(name);

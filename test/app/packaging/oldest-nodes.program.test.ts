@@ -9,7 +9,7 @@ import { commands } from '../../../sim/app/cli/commands.ts';
 import { completionCommand } from '../../../sim/app/cli/read-words.ts';
 import { PNG_SIGNATURE } from '../../../sim/app/shared/result-signatures.ts';
 import { program } from '../../build.ts';
-import { spawnSync } from '../../processes.ts';
+import { spawnSync } from '../../../bench/shared/processes.ts';
 
 /** `.ci/run --all` downloads these. */
 const RELEASES = /lowest=\((\d.*)\)/.exec(readFileSync('.ci/run', 'utf8'))![1]!.split(' ');

@@ -17,7 +17,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mapLinks } from '../../../bench/docs/pages.ts';
-import { spawnSync } from '../../processes.ts';
+import { spawnSync } from '../../../bench/shared/processes.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const modules = path.join(root, 'node_modules');

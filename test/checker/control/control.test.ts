@@ -3,9 +3,9 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
-import { checkAgainstControl } from './check-against-control.ts';
-import { RunRecording } from '../recording.ts';
-import { type ControlPair, recordControl } from './pair.ts';
+import { checkAgainstControl } from '../../../bench/checker/control/check-against-control.ts';
+import { RunRecording } from '../../../bench/checker/recording.ts';
+import { type ControlPair, recordControl } from '../../../bench/checker/control/pair.ts';
 
 const folder = path.join(import.meta.dirname, 'cases');
 

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { simulate } from '../../../sim/core/engine/simulate.ts';
 import { loadFile } from '../../../sim/core/scenario/load.ts';
 import type { Printed } from './hashes-of-runs.ts';
-import { execFileSync } from '../../processes.ts';
+import { execFileSync } from '../../../bench/shared/processes.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 

@@ -4,7 +4,7 @@ import { renderHtmlReport } from '../../../sim/core/engine/html-report.ts';
 import { simulate } from '../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
-import { deviations } from './against-exact.ts';
+import { deviations } from '../../../bench/fast-forward/against-exact.ts';
 
 const MIRRORED = {
   rabbitmq: '3.10',

@@ -15,7 +15,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { loadFile, type TextLoadOptions } from '../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import { printScenarioError, ScenarioError } from '../../../sim/core/scenario/problem.ts';
-import { execFileSync } from '../../processes.ts';
+import { execFileSync } from '../../../bench/shared/processes.ts';
 
 const root = mkdtempSync(path.join(tmpdir(), 'watership-definitions-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { QueueLane, RunReport } from '../../../sim/core/analysis/answer/index.ts';
-import { drawVariant } from '../incidents/variant.ts';
-import { applyLaws } from '../laws.ts';
-import { AnswerTrial } from '../trial.ts';
-import { checkLiveStates } from './live.ts';
+import { drawVariant } from '../../../bench/laws/incidents/variant.ts';
+import { applyLaws } from '../../../bench/laws/laws.ts';
+import { AnswerTrial } from '../../../bench/laws/trial.ts';
+import { checkLiveStates } from '../../../bench/laws/live/live.ts';
 
 test.each([0, 1, 2, 3, 4, 5, 6, 7])('variant %i of a bundled scenario has true lanes and counts', (index) => {
   const laws = ['live', 'counted'];

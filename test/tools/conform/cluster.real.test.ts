@@ -15,7 +15,7 @@ import { recordOnRealCluster } from '../../../sim/tools/conform/laboratory.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import { program } from '../../build.ts';
 import { scenarioWith } from './scenario.ts';
-import { execFileSync, spawnSync } from '../../processes.ts';
+import { execFileSync, spawnSync } from '../../../bench/shared/processes.ts';
 
 const isWanted = process.env['CI'] !== undefined || process.env['WATERSHIP_REAL'] === '1';
 const skipped = isWanted ? '' : ' (skipped: it starts real brokers; set WATERSHIP_REAL=1)';

@@ -10,7 +10,7 @@ import { exportClusterFiles } from '../../../sim/tools/conform/export/cluster-fi
 import { chooseDialect } from '../../../sim/tools/conform/dialects.ts';
 import { checkComputer, thisComputer } from '../../../sim/tools/conform/this-computer.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
-import { spawnSync } from '../../processes.ts';
+import { spawnSync } from '../../../bench/shared/processes.ts';
 
 const isWanted = process.env['CI'] !== undefined || process.env['WATERSHIP_REAL'] === '1';
 const skipped = isWanted ? '' : ' (skipped: it starts a real broker; set WATERSHIP_REAL=1)';

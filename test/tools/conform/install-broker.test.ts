@@ -5,7 +5,7 @@ import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { spawnSync } from '../../processes.ts';
+import { spawnSync } from '../../../bench/shared/processes.ts';
 
 const script = path.resolve(import.meta.dirname, '../../../docs/install-broker.sh');
 const place = mkdtempSync(path.join(tmpdir(), 'watership-install-'));

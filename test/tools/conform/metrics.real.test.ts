@@ -12,7 +12,7 @@ import { chooseDialect } from '../../../sim/tools/conform/dialects.ts';
 import { checkComputer, thisComputer } from '../../../sim/tools/conform/this-computer.ts';
 import { parseMinorVersion, getVersion } from '../../../sim/model/catalog/versions/versions.ts';
 import { listNames, simulatedSamples } from '../../core/engine/metrics/simulated-names.ts';
-import { spawnSync } from '../../processes.ts';
+import { spawnSync } from '../../../bench/shared/processes.ts';
 
 const isWanted = process.env['CI'] !== undefined || process.env['WATERSHIP_REAL'] === '1';
 const skipped = isWanted ? '' : ' (skipped: it starts a real broker; set WATERSHIP_REAL=1)';

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../sim/model/kernel/random.ts';
-import { prepareCuts, readRecordedLogs } from './cuts.ts';
+import { prepareCuts, readRecordedLogs } from '../../../bench/incident-cuts/cuts.ts';
 
 test('random cuts of recorded logs invent nothing', () => {
   const random = new RandomStream('cuts');

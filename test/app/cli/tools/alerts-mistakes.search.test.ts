@@ -2,7 +2,7 @@
 // impossible in this version.
 import { expect, test } from 'vitest';
 import { fileWith, perform } from '../captured.ts';
-import { spawnSync } from '../../../processes.ts';
+import { spawnSync } from '../../../../bench/shared/processes.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 

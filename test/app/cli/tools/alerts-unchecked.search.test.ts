@@ -4,7 +4,7 @@ import { chmodSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { watership } from '../../../../sim/app/cli/watership.ts';
 import { fileWith, inFolder, perform, terminalTo } from '../captured.ts';
-import { spawnSync } from '../../../processes.ts';
+import { spawnSync } from '../../../../bench/shared/processes.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 const withoutPromtool = { environment: { PATH: '/nowhere' } };

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fileWith, inFolder, perform } from '../captured.ts';
-import { spawnSync } from '../../../processes.ts';
+import { spawnSync } from '../../../../bench/shared/processes.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 if (!hasPromtool && process.env['CI'] !== undefined)

@@ -6,10 +6,10 @@ import type { Claim } from '../../../../sim/core/analysis/result/claim.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import type { MadeTrials } from '../../../../sim/core/fixes/trials/trials.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
-import { checkAcceptance } from '../../../checker/check-acceptance.ts';
-import { checkClaims } from '../../../checker/check-claims.ts';
-import { adviseWithCommands, createCommandRunner } from '../../../checker/commands.ts';
-import { checkSteps } from '../../../checker/check-steps.ts';
+import { checkAcceptance } from '../../../../bench/checker/check-acceptance.ts';
+import { checkClaims } from '../../../../bench/checker/check-claims.ts';
+import { adviseWithCommands, createCommandRunner } from '../../../../bench/checker/commands.ts';
+import { checkSteps } from '../../../../bench/checker/check-steps.ts';
 import type { AdviceStep } from '../../../../sim/core/analysis/result/advice-steps.ts';
 
 function advise(text: string, omitsDetails = true, madeTrials?: MadeTrials) {

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { diffLines, formatUnifiedDiff } from '../../../../sim/core/fixes/patch-file/diff.ts';
 import { createPatch } from '../../../../sim/core/fixes/patch-file/patch.ts';
 import { showPatch } from '../../../../sim/core/fixes/patch-file/show-patch.ts';
-import { execFileSync } from '../../../processes.ts';
+import { execFileSync } from '../../../../bench/shared/processes.ts';
 import { listMigrations } from '../../../../sim/core/fixes/advice/migrations.ts';
 import { rewriteYaml } from '../../../../sim/core/fixes/patch-file/rewrite-yaml.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';

@@ -37,7 +37,7 @@ import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { fitToRelease } from '../../../../sim/model/catalog/versions/old-releases/fit-advice.ts';
 import { noteMissing } from '../../../real-pair.ts';
 import { NODES, prepareOperator, shareShells, showsDone, VHOST } from './real-operator.ts';
-import { openRehearsals, performTrials } from './rehearse.ts';
+import { openRehearsals, performTrials } from '../../../../bench/recovery/rehearse.ts';
 
 /** By release, the moves that do not apply to it. */
 const RELEASES: Readonly<Record<string, readonly RecoveryMove['name'][]>> = {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { type ConfirmChannel, connect } from 'amqplib';
 import type { RecoveryCommand } from '../../../../sim/core/analysis/result/recovery.ts';
 import type { DoneWhen } from '../../../../sim/core/scenario/rehearsal.ts';
-import type { WatchedProcess } from '../../../processes.ts';
+import type { WatchedProcess } from '../../../../bench/shared/processes.ts';
 import { freePort } from '../../../real-broker.ts';
 import { preparePair } from '../../../real-pair.ts';
 

@@ -15,10 +15,10 @@ import { shortenTexts } from '../../../../reports/data/short-names.ts';
 import { searchWithRecovery } from '../../../../sim/core/fixes/remedies.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../sim/core/scenario/model.ts';
-import { auditPlan, plantDefinitions } from '../../../../bench/recovery-oracle.ts';
+import { auditPlan, plantDefinitions } from '../../../../bench/recovery/oracle.ts';
 import { planRecovery } from '../../../../sim/core/fixes/recovery/recover.ts';
 import { Trials } from '../../../../sim/core/fixes/trials/trials.ts';
-import { openRehearsals, performTrials } from './rehearse.ts';
+import { openRehearsals, performTrials } from '../../../../bench/recovery/rehearse.ts';
 
 const read = (text: string, version = '3.13') =>
   loadText('a.yaml', `name: a\nrabbitmq: "${version}"\nnet_ticktime: 8s\n${text}`)[0]!;

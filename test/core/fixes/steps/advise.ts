@@ -2,8 +2,8 @@ import { expect } from 'vitest';
 import type { Advice } from '../../../../sim/core/analysis/result/answer.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
-import { checkSteps } from '../../../checker/check-steps.ts';
-import { adviseWithCommands, createCommandRunner } from '../../../checker/commands.ts';
+import { checkSteps } from '../../../../bench/checker/check-steps.ts';
+import { adviseWithCommands, createCommandRunner } from '../../../../bench/checker/commands.ts';
 
 /** The advice for a scenario, after fresh runs have confirmed each of its rows. */
 export function adviseInSteps(text: string): Advice {

@@ -3,9 +3,9 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { citesByRule, titlesIn } from '../../../../bench/evidence-sources.ts';
-import { experimentNames } from '../../../../bench/experiment-files.ts';
-import { countEvidence, evidenceFor, idsIn, tables } from './evidence.ts';
+import { citesByRule, titlesIn } from '../../../../bench/rules/evidence-sources.ts';
+import { experimentNames } from '../../../../bench/conformance/experiment-files.ts';
+import { countEvidence, evidenceFor, idsIn, tables } from '../../../../bench/rules/evidence.ts';
 import { evidenceCounts } from '../../../../sim/model/catalog/rules/evidence-counts.ts';
 import { explain, explainEvidence } from '../../../core/features/explain/explained.ts';
 import { hazards, rules } from '../../../../sim/model/catalog/rules/registry.ts';

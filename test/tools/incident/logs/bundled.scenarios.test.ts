@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { load } from '../../../../sim/app/api/index.ts';
-import { readBack } from './read-back.ts';
+import { readBack } from '../../../../bench/incident-cuts/read-back.ts';
 import { share } from '../../../share.ts';
 
 const folder = path.join(import.meta.dirname, '../../../../scenarios');

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { load } from '../../../../sim/app/api/index.ts';
-import { readBack } from './read-back.ts';
+import { readBack } from '../../../../bench/incident-cuts/read-back.ts';
 
 test.each([
   ['failover/kill', ['kill rabbit1']],

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { listen } from '../../../../sim/tools/live/serve/ports.ts';
 import { inFolder } from '../../../file-folder.ts';
 import { program } from '../../../build.ts';
-import { DEADLINE_MS, WatchedProcess } from '../../../processes.ts';
+import { DEADLINE_MS, WatchedProcess } from '../../../../bench/shared/processes.ts';
 
 /** Starts Watership with a stand-in for `docker`. Its application holds a connection to the test while it lives. */
 async function started(name: string, words: (docker: string) => readonly string[]) {

@@ -9,7 +9,7 @@ import type { LiveState } from '../../../../sim/tools/live/serve/live/live-state
 import { inFolder } from '../../../file-folder.ts';
 import { runExperiment } from '../../../core/scenario/frameworks/experiments.ts';
 import { program } from '../../../build.ts';
-import { WatchedProcess } from '../../../processes.ts';
+import { WatchedProcess } from '../../../../bench/shared/processes.ts';
 
 const folder = 'test/tools/live/serve/frameworks';
 const JOBS = 40;

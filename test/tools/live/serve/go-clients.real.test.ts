@@ -4,7 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { parse, rehearse } from '../../../../sim/app/api/index.ts';
-import { WatchedProcess } from '../../../processes.ts';
+import { WatchedProcess } from '../../../../bench/shared/processes.ts';
 
 const sources = '/usr/share/gocode';
 const libraries = ['github.com/rabbitmq/amqp091-go', 'github.com/streadway/amqp'];

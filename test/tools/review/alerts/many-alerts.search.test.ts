@@ -4,7 +4,7 @@ import { listFirings } from '../../../../sim/tools/review/alerts/firing.ts';
 import { readRuleGroups } from '../../../../sim/tools/review/alerts/rule-file.ts';
 import { evaluate } from '../../../../sim/tools/review/alerts/evaluate.ts';
 import { Promtool } from '../../../../sim/tools/review/alerts/promtool.ts';
-import { spawnSync } from '../../../processes.ts';
+import { spawnSync } from '../../../../bench/shared/processes.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 

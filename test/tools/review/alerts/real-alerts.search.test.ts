@@ -7,7 +7,7 @@ import { renderTerminal } from '../../../../sim/core/document/terminal/render-te
 import { asRecording } from '../../../../sim/tools/conform/conformance/recording.ts';
 import { loadFile } from '../../../../sim/core/scenario/load.ts';
 import { AlertsOfBoth } from '../../../../sim/app/cli/tools/conform/conform-alerts.ts';
-import { spawnSync } from '../../../processes.ts';
+import { spawnSync } from '../../../../bench/shared/processes.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 const folder = 'test/tools/review/alerts/real';

@@ -7,7 +7,7 @@ import type { AuditExamination } from '../../../../sim/tools/review/audit/audit-
 import { examine } from '../../../../sim/tools/review/audit/examine.ts';
 import { inFolder } from '../../../file-folder.ts';
 import { examined, getOnlyFinding, provenIn, scenarioSource } from './examined.ts';
-import { spawnSync } from '../../../processes.ts';
+import { spawnSync } from '../../../../bench/shared/processes.ts';
 
 const twoMistakes = scenarioSource(`rabbitmq: "3.13"
 nodes: [mq]

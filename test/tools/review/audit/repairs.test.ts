@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { auditStatically } from '../readers/application/audited.ts';
 import { compose, repository } from '../readers/project/repository.ts';
-import { spawnSync } from '../../../processes.ts';
+import { spawnSync } from '../../../../bench/shared/processes.ts';
 
 const auditWithDiffs = (root: string) => auditStatically(root, { diffs: true });
 

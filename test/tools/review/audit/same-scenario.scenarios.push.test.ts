@@ -12,10 +12,10 @@ import { judge } from '../../../../sim/tools/review/audit/gate/gate.ts';
 import { createGrid } from '../../../../sim/tools/review/audit/sweep/setup.ts';
 import { readAuditSources } from '../../../../sim/tools/review/readers/audit-sources.ts';
 import { describeScenario } from '../../../../sim/tools/review/rules/index.ts';
-import { listSchemaKeys, listSchemaValues } from '../../../laws/incidents/schema-keys.ts';
+import { listSchemaKeys, listSchemaValues } from '../../../../bench/laws/incidents/schema-keys.ts';
 import { compose, repository } from '../readers/project/repository.ts';
 import { examined, getOnlyFinding, scenarioSource } from './examined.ts';
-import { compareFaults } from './same-fault.ts';
+import { compareFaults } from '../../../../bench/audit/same-fault.ts';
 
 const load = (data: object): Scenario =>
   loadText('mill.yaml', JSON.stringify({ name: 'mill', rabbitmq: '4.2', nodes: ['mq'], ...data }))[0]!;

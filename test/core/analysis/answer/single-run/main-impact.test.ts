@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { listWhyLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
-import { checkAnswer } from '../../../../checker/check.ts';
-import { RunRecording } from '../../../../checker/recording.ts';
+import { checkAnswer } from '../../../../../bench/checker/check.ts';
+import { RunRecording } from '../../../../../bench/checker/recording.ts';
 
 const QUORUM =
   'rabbitmq: "4.2"\nnodes: [oak, elm, ash]\nqueues: [{ name: jobs, type: quorum, declare_on: oak }]';

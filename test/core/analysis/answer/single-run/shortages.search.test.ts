@@ -4,8 +4,8 @@ import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { addRemedies } from '../../../../../sim/core/fixes/with-remedies.ts';
 import { loadFile, loadText } from '../../../../../sim/core/scenario/load.ts';
-import { checkAnswer, checkRun } from '../../../../checker/check.ts';
-import { RunRecording } from '../../../../checker/recording.ts';
+import { checkAnswer, checkRun } from '../../../../../bench/checker/check.ts';
+import { RunRecording } from '../../../../../bench/checker/recording.ts';
 import { fileWith, perform } from '../../../../app/cli/captured.ts';
 
 const quorum = { queues: [{ name: 'jobs', type: 'quorum' }] };

@@ -7,7 +7,7 @@ import { renderTerminal } from '../../../../../sim/core/document/terminal/render
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { describeRun } from '../../../../../sim/core/features/run/documents/run.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
-import { listScreenFaults } from '../../../../checker/check-screen.ts';
+import { listScreenFaults } from '../../../../../bench/checker/check-screen.ts';
 
 const publisher = { routing_key: 'mail', via: ['a', 'b'], rate: '2/s', stop: '40s', confirms: true };
 const consumer = { queue: 'mail', via: ['a', 'b'], prefetch: 5, processing_time: '400ms' };

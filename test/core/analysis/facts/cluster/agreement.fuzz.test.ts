@@ -7,7 +7,7 @@ import { loadFile, loadText } from '../../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../../sim/core/scenario/model.ts';
 import { ScenarioError } from '../../../../../sim/core/scenario/problem.ts';
 import { differences } from './readers.ts';
-import { randomExperiment } from '../../../../random/random-experiment.ts';
+import { randomExperiment } from '../../../../../bench/random/random-experiment.ts';
 import { isWhole, share } from '../../../../share.ts';
 
 const RANDOM_EXPERIMENTS = isWhole ? 1_000 : 50;

@@ -7,11 +7,11 @@ import {
   listLeadership,
   listNodeStates,
 } from '../../../../../sim/core/analysis/facts/cluster/states.ts';
-import { checkLiveStates } from '../../../../laws/live/live.ts';
-import { AnswerTrial } from '../../../../laws/trial.ts';
+import { checkLiveStates } from '../../../../../bench/laws/live/live.ts';
+import { AnswerTrial } from '../../../../../bench/laws/trial.ts';
 import { loadFile } from '../../../../../sim/core/scenario/load.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
-import { bundledPaths } from '../../../../bundled/bundled-file.ts';
+import { bundledPaths } from '../../../../../bench/shared/bundled-file.ts';
 
 const S = 1_000_000;
 const WEB = '{ name: web, publish: { routing_key: mails, via: a, rate: 1/s, stop: 60s, confirms: true } }';

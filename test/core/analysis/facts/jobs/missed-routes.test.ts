@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
-import { RunRecording } from '../../../../checker/recording.ts';
-import { checkClientCounts } from '../../../../laws/observed-counts.ts';
+import { RunRecording } from '../../../../../bench/checker/recording.ts';
+import { checkClientCounts } from '../../../../../bench/laws/observed-counts.ts';
 
 test.each([
   [

@@ -4,7 +4,7 @@ import type { RunResult } from '../../../../../sim/core/analysis/result/result.t
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../../sim/core/scenario/model.ts';
-import { RunRecording } from '../../../../checker/recording.ts';
+import { RunRecording } from '../../../../../bench/checker/recording.ts';
 
 const declaring = (declare: object) => (queue: string) => ({ queue, declare, bind: [{ exchange: 'news' }] });
 

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
-import { checkWork } from '../../../../checker/check-work.ts';
-import { RunRecording } from '../../../../checker/recording.ts';
+import { checkWork } from '../../../../../bench/checker/check-work.ts';
+import { RunRecording } from '../../../../../bench/checker/recording.ts';
 
 /** Runs a scenario, and has the independent checker recount its jobs. */
 export function run(text: string, release = '4.1'): RunResult {

@@ -10,8 +10,8 @@ import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { run } from '../../../../../sim/core/features/run/run.ts';
 import { test as runTests } from '../../../../../sim/core/features/test/test.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
-import { checkSum } from '../../../../checker/check-sum.ts';
-import { RunRecording } from '../../../../checker/recording.ts';
+import { checkSum } from '../../../../../bench/checker/check-sum.ts';
+import { RunRecording } from '../../../../../bench/checker/recording.ts';
 
 const SOUND = `
 name: depot

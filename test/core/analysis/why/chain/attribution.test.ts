@@ -7,8 +7,8 @@ import { formatColumnCause, formatWhy } from '../../../../../sim/core/analysis/w
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { confirmBlame } from '../../../../../sim/core/experiments/confirm-blame.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
-import { checkBlame } from '../../../../checker/check-blame.ts';
-import { RunRecording } from '../../../../checker/recording.ts';
+import { checkBlame } from '../../../../../bench/checker/check-blame.ts';
+import { RunRecording } from '../../../../../bench/checker/recording.ts';
 
 const load = (text: string) => loadText('shop.yaml', `name: shop\n${text}`)[0]!;
 

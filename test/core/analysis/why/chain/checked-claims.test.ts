@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { classifyHeadline } from '../../../../../sim/core/analysis/words/outcome-words.ts';
 import { loadFile, loadText } from '../../../../../sim/core/scenario/load.ts';
-import { checkBlame } from '../../../../checker/check-blame.ts';
-import { RunRecording } from '../../../../checker/recording.ts';
+import { checkBlame } from '../../../../../bench/checker/check-blame.ts';
+import { RunRecording } from '../../../../../bench/checker/recording.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 import { measureLongestWait } from '../../../../../sim/core/analysis/result/waits.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
 
-import { AnswerTrial } from '../../../../laws/trial.ts';
+import { AnswerTrial } from '../../../../../bench/laws/trial.ts';
 
 interface Incident {
   readonly nodes?: string;

@@ -5,7 +5,7 @@ import { listWhyLines } from '../../../../../sim/core/analysis/words/why-lines.t
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { checkBlame } from '../../../../../sim/core/features/run/check-blame.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
-import { checkShare } from '../../../../checker/check-chain.ts';
+import { checkShare } from '../../../../../bench/checker/check-chain.ts';
 
 function load({
   version = '4.2',

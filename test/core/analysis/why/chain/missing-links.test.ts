@@ -1,8 +1,8 @@
 // Promise: "Why" has the link that decided the impact: the missing route, the deletion, the quorum or the window.
 import { describe, expect, test } from 'vitest';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
-import { checkAnswer } from '../../../../checker/check.ts';
-import { RunRecording } from '../../../../checker/recording.ts';
+import { checkAnswer } from '../../../../../bench/checker/check.ts';
+import { RunRecording } from '../../../../../bench/checker/recording.ts';
 
 /** The answer, which the checker has verified, and the kinds of its key links. */
 function explain(text: string) {

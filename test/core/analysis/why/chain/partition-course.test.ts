@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { drawTextbookCase } from '../../../../../bench/textbook/draw.ts';
 import { checkWhy } from '../../../../../bench/textbook/score.ts';
-import { checkSettled } from '../../../../laws/settled.ts';
-import { AnswerTrial } from '../../../../laws/trial.ts';
+import { checkSettled } from '../../../../../bench/laws/settled.ts';
+import { AnswerTrial } from '../../../../../bench/laws/trial.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 

@@ -1,7 +1,7 @@
 // The tables of causes are private to their files, so this test reads their rows from the source.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { UNWITNESSED, WITNESSES } from './witness-table.ts';
+import { UNWITNESSED, WITNESSES } from '../../../../../bench/checker/witness-table.ts';
 
 const FOLDER = 'sim/core/analysis/why/message-fates';
 const source = readdirSync(FOLDER)

@@ -5,7 +5,7 @@ import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadFile } from '../../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../../sim/core/scenario/model.ts';
 import { getHazard, getRule, listValidVersions } from '../../../../../sim/model/catalog/rules/registry.ts';
-import { WITNESSES } from './witness-table.ts';
+import { WITNESSES } from '../../../../../bench/checker/witness-table.ts';
 
 /** Some causes need a race. Other seeds are only run if the scenario's own seed misses it. */
 const SEEDS_MAX = 30;

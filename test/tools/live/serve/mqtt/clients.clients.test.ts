@@ -6,7 +6,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { connect, connectAsync } from 'mqtt';
 import { describe, expect, test } from 'vitest';
-import { WatchedProcess } from '../../../../processes.ts';
+import { WatchedProcess } from '../../../../../bench/shared/processes.ts';
 import { openBroker } from './broker.ts';
 
 /** CI installs the clients, so a missing one is a failure there. */

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { auditStatically } from '../application/audited.ts';
 import { type Files, repository } from './repository.ts';
-import { spawnSync } from '../../../../processes.ts';
+import { spawnSync } from '../../../../../bench/shared/processes.ts';
 
 const lacks = (tool: string): boolean => spawnSync(tool, ['version']).status !== 0;
 

@@ -1,0 +1,88 @@
+/**
+ * `npm run bench -- laws SEED COUNT` judges the answers to COUNT drawn incidents by the laws of bench/laws/, and
+ * `laws FILE...` those to scenario files. It prints each violation and how often each law applied, and exits with 1 if
+ * there is a violation.
+ *
+ *   --bundled        draws variants of the bundled scenarios instead
+ *   --from N         begins with the Nth incident, so that processes can share a seed
+ *   --law NAME       applies only this law; can be repeated
+ *   --no-reruns      judges the answer that rests on records alone, as that of `--json` does
+ *   --keep FOLDER    saves the incidents that have a violation
+ *   --keys           runs nothing, and lists the keys of the schema that none of the incidents has
+ */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import process, { stderr, stdout } from 'node:process';
+import { parseArgs } from 'node:util';
+import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
+import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { drawIncident } from './incidents/draw.ts';
+import { listUndrawnKeys } from './incidents/further-keys.ts';
+import { answerLaws, applyLaws, type LawFindings } from './laws.ts';
+import { AnswerTrial } from './trial.ts';
+import { drawVariant } from './incidents/variant.ts';
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    bundled: { type: 'boolean' },
+    from: { type: 'string', default: '0' },
+    law: { type: 'string', multiple: true },
+    'no-reruns': { type: 'boolean' },
+    keep: { type: 'string' },
+    keys: { type: 'boolean' },
+  },
+});
+const hasFiles = positionals[0]?.endsWith('.yaml') === true;
+const [seed = NaN, count = NaN] = positionals.map(Number);
+const isDrawn = [seed, count, Number(values.from)].every(Number.isInteger) && count > 0;
+if (!(hasFiles || isDrawn) || values.law?.some((name) => !Object.hasOwn(answerLaws, name))) {
+  stderr.write(`Give SEED COUNT or FILE... The laws are: ${Object.keys(answerLaws).join(', ')}.\n`);
+  process.exit(2);
+}
+const draw = values.bundled === true ? drawVariant : drawIncident;
+const indexes = Array.from({ length: isDrawn ? count : 0 }, (_, nth) => Number(values.from) + nth);
+
+function tryLaws(text: string): LawFindings {
+  try {
+    return applyLaws(
+      new AnswerTrial(text, { isSampled: isDrawn, withoutReruns: values['no-reruns'] }),
+      values.law,
+    );
+  } catch (error) {
+    const problem = error instanceof Error ? String(error.stack) : String(error);
+    return { applied: [], violations: [{ law: 'run', kind: 'error', claim: 'the run', problem }] };
+  }
+}
+
+function judge({ name, text }: { readonly name: string; readonly text: string }): LawFindings {
+  const findings = tryLaws(text);
+  for (const { law, kind, claim, problem } of findings.violations)
+    stdout.write(`${name} [${law}: ${kind}] ${claim}; ${problem}\n`);
+  if (values.keep !== undefined && findings.violations.length > 0) {
+    mkdirSync(values.keep, { recursive: true });
+    writeFileSync(join(values.keep, `${name}.yaml`), text);
+  }
+  return findings;
+}
+
+function judgeAll(): boolean {
+  prepareForManyRuns();
+  const outcomes = hasFiles
+    ? positionals.map((file) => judge({ name: basename(file, '.yaml'), text: readFileSync(file, 'utf8') }))
+    : indexes.map((index) => judge(draw(seed, index)));
+  for (const [name, { length }] of groupBy(
+    outcomes.flatMap(({ applied }) => applied),
+    (law) => law,
+  )) {
+    const broken = outcomes.filter(({ violations }) => violations.some(({ law }) => law === name)).length;
+    stdout.write(`${name}: broken by ${broken} of ${length}\n`);
+  }
+  const violated = outcomes.filter(({ violations }) => violations.length > 0).length;
+  stdout.write(`${violated} of ${outcomes.length} answers break a law.\n`);
+  return violated === 0;
+}
+
+if (values.keys === true)
+  stdout.write(`${listUndrawnKeys(indexes.map((index) => draw(seed, index).data)).join('\n')}\n`);
+else if (!judgeAll()) process.exitCode = 1;

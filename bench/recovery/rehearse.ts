@@ -1,0 +1,18 @@
+/** Recoveries without the search for a fix. */
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import { tryIfValid } from '../../sim/core/fixes/edits/change.ts';
+import { createReader } from '../../sim/core/fixes/edits/reread.ts';
+import { prepareRehearsals, type Rehearsals } from '../../sim/core/fixes/recovery/rehearsal.ts';
+import { type Steps, Trials } from '../../sim/core/fixes/trials/trials.ts';
+import type { Scenario } from '../../sim/core/scenario/model.ts';
+
+export function performTrials<Result>(steps: Steps<Result>): Result {
+  let step = steps.next();
+  while (step.done !== true)
+    step = steps.next(step.value.scenarios.map((each) => tryIfValid(() => simulate(each))));
+  return step.value;
+}
+
+export function openRehearsals(scenario: Scenario): Rehearsals {
+  return performTrials(prepareRehearsals(new Trials(scenario, simulate(scenario), createReader(scenario))))!;
+}
