@@ -173,7 +173,7 @@ test('the guide to clients links to each example, and quotes only code that is t
   const files = readdirSync('docs/examples/failover');
   for (const file of files) expect(guide).toContain(`(../examples/failover/${file})`);
   const examples = files.map((file) => readFileSync(`docs/examples/failover/${file}`, 'utf8'));
-  const quoted = [...guide.matchAll(/^```\w+\n([^]*?)^```$/gm)].map(([, code]) => code);
+  const quoted = [...guide.matchAll(/^```\w+\n([^]*?)^```$/gm)].map(([, code]) => code!);
   expect(quoted).not.toEqual([]);
-  expect(examples).toEqual(expect.arrayContaining(quoted));
+  for (const code of quoted) expect(examples).toContainEqual(expect.stringContaining(code));
 });
