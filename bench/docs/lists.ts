@@ -3,7 +3,6 @@ import { modelledSettings } from '../../sim/core/scenario/build/config.ts';
 import { policyKeyNames, queueArguments } from '../../sim/core/scenario/checks/arguments.ts';
 import { notModelledYet } from '../../sim/core/scenario/checks/not-modelled.ts';
 import { advancedConfigSettings } from '../../sim/core/scenario/settings/conf-keys.ts';
-import { hazards } from '../../sim/model/catalog/rules/registry.ts';
 import { formatOutcomes, formatSpecificLabels } from './labels.ts';
 
 const LISTS: Readonly<Record<string, () => readonly string[]>> = {
@@ -13,11 +12,6 @@ const LISTS: Readonly<Record<string, () => readonly string[]>> = {
   'advanced.config': () => formatKeys(Object.keys(advancedConfigSettings)),
   'queue arguments': () => formatKeys(queueArguments),
   'policy keys': () => formatKeys(policyKeyNames),
-  hazards: () => [
-    '| Hazard | Description |',
-    '|---|---|',
-    ...hazards.map(({ id, title }) => `| ${id} | ${title} |`),
-  ],
 };
 
 function formatKeys(keys: readonly string[]): readonly string[] {
