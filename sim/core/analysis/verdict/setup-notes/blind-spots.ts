@@ -36,6 +36,7 @@ const BLIND_SPOTS: ReadonlySet<string> = new Set([
   'policy_matches_nothing',
   'policy_refused',
   'policy_overridden',
+  'policy_displaced',
   'priority_without_effect',
   'never_starts',
   // Steps without effect.

@@ -85,6 +85,8 @@ const sentences: NoteFormatters = {
     'must come back before anything is confirmed or delivered',
   client_cut_off: ({ workload, node, sinceUs, step, stepLine }) =>
     `Client "${workload}" lost its connection to ${node} at ${formatMomentUs(sinceUs)} and never reconnected. The cause is the step on line ${stepLine} (${step})`,
+  policy_displaced: ({ policy, queues, by, keys, timeUs }) =>
+    `At ${formatMomentUs(timeUs)}, policy "${by}" displaced "${policy}" on ${formatNounWithNames('queue', queues)}, and does not set ${list(keys)}`,
   policy_overruled: ({ policy, over, queues, values }) =>
     `Operator policy "${policy}" overrides policy "${over}" for ${formatNounWithNames('queue', queues)}: ` +
     list(values.map(({ key, asked, holds }) => `${key} is ${holds}, not ${asked}`)),
@@ -191,7 +193,7 @@ const sentences: NoteFormatters = {
     `Consumer "${workload}" started at the end of stream "${queue}", which already held ${formatCounted(messages, 'message')}. Without x-stream-offset, ` +
     'a consumer receives only new messages',
   dead_letters_lead_nowhere: ({ queue, exchange, key, why }) =>
-    `Messages dead-lettered from queue "${queue}" are dropped: ` +
+    `Messages dead-lettered from queue "${queue}" have no route: ` +
     {
       no_exchange: `exchange "${exchange}" does not exist`,
       no_binding: `exchange "${exchange}" has no binding${key && ` for routing key "${key}"`}`,

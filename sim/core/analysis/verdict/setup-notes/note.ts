@@ -183,6 +183,15 @@ interface FactsOfRun {
     /** Keys with the value that the user's policy asks for and the value that holds. */
     values: readonly { readonly key: string; readonly asked: string; readonly holds: string }[];
   };
+  /** A step set the policy `by`, which has a higher priority and lacks these keys. */
+  policy_displaced: {
+    line: number;
+    policy: string;
+    queues: readonly string[];
+    by: string;
+    keys: readonly string[];
+    timeUs: number;
+  };
   /** A client lost its connection because a step changed links, and is not connected at the end. */
   client_cut_off: {
     line: number;

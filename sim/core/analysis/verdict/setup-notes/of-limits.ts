@@ -49,7 +49,8 @@ function noteOverLimit(
   const { deadLetters } = ages.get(queue)!;
   const messages = byQueue.get(queue)?.drained_deliveries ?? 0;
   const refuses = overflow === 'reject-publish' || overflow === 'reject-publish-dlx';
-  if (limit === null || !refuses) return [];
+  // Other queues exceed their limit through requeues, or through a backlog that is older than the limit.
+  if (limit === null || !refuses || type !== 'quorum' || limit.sinceUs > 0) return [];
   if (messages <= Math.ceil(limit.value * TOLERANCE)) return [];
   const by = { messages, limit: limit.value, deadLetters: Math.min(deadLetters, messages) };
   return [{ kind: 'over_limit', line: limit.line, queue, type, ...by }];
@@ -156,8 +157,6 @@ function noteKeptByStream(
 ): readonly Note[] {
   const age = settings.of(queue, 'max-age').at(-1);
   const size = settings.smallest(queue, 'max-length-bytes');
-  const limit = age ?? size;
-  if (limit === undefined || limit === null) return [];
   const publishers = workloads.filter(isPublisher);
   const published = byQueue.get(queue)?.published ?? 0;
   if (published === 0 || publishers.length === 0) return [];
@@ -168,6 +167,7 @@ function noteKeptByStream(
   const isTooOld = age !== undefined && oldestUs > (parseAgeUs(age.value) ?? Infinity);
   const isTooLarge = size !== null && bytes > size.value;
   if (bytes >= segmentBytes || (!isTooOld && !isTooLarge)) return [];
+  const limit = isTooOld ? age : size!;
   const key = isTooOld ? 'max-age' : 'max-length-bytes';
   const value = typeof limit.value === 'string' ? limit.value : JSON.stringify(limit.value);
   return [{ kind: 'stream_keeps_messages', line: limit.line, queue, key, value, segmentBytes }];

@@ -22,7 +22,7 @@ import { listConsumerNotes, findLongestFreezeUs } from './of-consumers.ts';
 import type { Note, NoteOf } from './note.ts';
 import { listFileNotes } from './of-file.ts';
 import { noteExpiredBehindUrgent, noteLateExpiries, listLimitNotes } from './of-limits.ts';
-import { noteOverruledPolicies } from './policies.ts';
+import { noteDisplacedPolicies, noteOverruledPolicies } from './policies.ts';
 import { listFew, QUEUES_NAMED_MAX } from '../../words/phrases.ts';
 import { matches } from '../../../../model/world/rabbitmq/broker/amqp/pattern.ts';
 import { parseQueueKey } from '../../../../model/world/records/queue-key.ts';
@@ -79,6 +79,7 @@ export function listRunNotes(
     ...noteQuorumChurn(history),
     ...noteStandIns(scenario, metrics),
     ...noteOverruledPolicies(scenario),
+    ...noteDisplacedPolicies(scenario, performed.steps),
     ...late,
     ...noteUnenforcedTimeouts(scenario, ofFile, metrics, history),
     ...noteExpiredBehindUrgent(scenario, metrics),

@@ -13,6 +13,9 @@ import {
 } from '../../../scenario/queries/policies-in-force.ts';
 import type { Note, NoteOf, NoteOfFile } from './note.ts';
 import { listStepPolicies } from '../../../scenario/queries/step-policies.ts';
+import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
+
+const POLICY_COMMANDS: ReadonlySet<string> = new Set(['set_policy', 'clear_policy', 'import_definitions']);
 
 export function listPolicyNotes(
   { topology, matrix, rabbitmq }: Scenario,
@@ -49,6 +52,28 @@ export function listStepPolicyNotes(scenario: Scenario, declared: Declarations):
     const policies = [...topology.policies.filter((each) => !isInStep(each)), policy];
     const notes = listPolicyNotes({ ...scenario, topology: { ...topology, policies } }, declared);
     return notes.filter((note) => 'policy' in note && note.policy === policy.name);
+  });
+}
+
+/** The declared policies that the first change of policies displaced. After that, others may be in force. */
+export function noteDisplacedPolicies(scenario: Scenario, steps: readonly PerformedStep[]): readonly Note[] {
+  const step = steps.find(({ action }) => 'words' in action && POLICY_COMMANDS.has(action.words[0]!));
+  if (step?.report.outcome !== 'took_effect') return [];
+  const added = listStepPolicies(scenario, 'set_policy').find(({ index }) => index === step.row.index);
+  if (added === undefined) return [];
+  const { topology, rabbitmq } = scenario;
+  const before = findPoliciesInForce(topology.policies, collectDeclarations(scenario).queues, rabbitmq);
+  const kept = topology.policies.filter(({ name }) => name !== added.name);
+  const matchesOf = createPolicyMatcher([...kept, added], [...before.keys()], rabbitmq);
+  return kept.flatMap((policy): readonly Note[] => {
+    const lost = matchesOf(policy).filter(
+      ({ queue, inForce }) => before.get(queue) === policy && inForce === added,
+    );
+    const keys = lost[0] === undefined ? [] : listMissedKeys(policy, lost[0]);
+    if (keys.length === 0 || added.priority <= policy.priority) return [];
+    const queues = listNames(lost.map(({ queue }) => queue));
+    const { line, name: by } = added;
+    return [{ kind: 'policy_displaced', line, policy: policy.name, queues, by, keys, timeUs: step.timeUs }];
   });
 }
 

@@ -1,4 +1,6 @@
 /** Finds the cause and the chain behind one thing that went wrong. Among several causes, that of most messages wins. */
+import { handlerFailed } from '../../../../model/world/records/applications.ts';
+import { deadLetterRouted } from '../../../../model/world/records/messages.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import type { Chain } from '../../result/chain.ts';
@@ -78,6 +80,7 @@ function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedIm
   // Such a chain follows the largest series of records, which need not be the first.
   const isLate = (findImpactLink(chain.links)!.time - part.group.from) * SECOND_US > BURST_GAP_US;
   if (shares.length === 0 && part.group.state !== 'refused' && isLate) return { ...traced, messages, chain };
+  if (shares.length === 0 && hasMixedOrigins(facts, part.group, chain)) return { ...traced, chain };
   const hasRecurred =
     countBursts(facts, part.group) > 1 &&
     shares.some((each) => each.hasRecurred || each.cause.fault?.line !== lines[0]);
@@ -214,6 +217,27 @@ function hasOneOrigin(facts: TracingFacts, group: JobGroup): boolean {
     group.state === 'gone' &&
     (facts.explainer?.history.steps.all.length === 0 || countBursts(facts, group) === 1)
   );
+}
+
+/** The chain follows the most frequent failure or dead-lettering, and no record says which messages had another. */
+function hasMixedOrigins(facts: TracingFacts, group: JobGroup, { links }: Chain): boolean {
+  if (group.state !== 'parked' && group.state !== 'gone') return false;
+  const { records } = facts.explainer!.history;
+  const routes = records
+    .listSeries(deadLetterRouted)
+    .map((record) => records.read(record, deadLetterRouted))
+    .filter(({ queue }) => group.state === 'parked' && queue === group.queue);
+  if (new Set(routes.map(({ from, reason }) => `${from} ${reason}`)).size > 1) return true;
+  const failure = links.find(({ kind }) => kind === handlerFailed.name);
+  if (failure === undefined) return links.some(({ fault }) => fault) && countBursts(facts, group) > 1;
+  const failures = records.listSeries(handlerFailed).map((record) => records.read(record, handlerFailed));
+  const queues = new Set(
+    failures.flatMap(({ workload, queue }) => (workload === failure.actor ? queue : [])),
+  );
+  const origins = failures
+    .filter(({ queue }) => queues.has(queue))
+    .map(({ poison, because }) => `${poison} ${because}`);
+  return new Set(origins).size > 1;
 }
 
 /** Separate bursts may have different events behind them. */

@@ -334,7 +334,7 @@ export class PartitionTracer {
     const { kind } = scenario.partitionHandling;
     const hasStrategy = kind !== 'ignore' && scenario.nodes[0]!.config.ignoresPartitions !== true;
     const how = untilUs - step.untilUs > SLACK_US ? 'TCP retransmission succeeded' : 'Traffic resumed';
-    const sentence = `${how} before net_ticktime expired${hasStrategy ? `, so ${kind} never acted` : ''}`;
+    const sentence = `${how} before any net tick timeout${hasStrategy ? `, so ${kind} never acted` : ''}`;
     return [
       {
         kind: 'undetected',

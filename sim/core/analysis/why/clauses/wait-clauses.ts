@@ -53,7 +53,7 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
     if (!isDelayOver(context) || isFollowedByFailure(context, client, 'server'))
       return { text: `Client "${client}" waited to reconnect` };
     return {
-      text: `Client "${client}" was offline for ${formatDelay(context)} before it reconnected`,
+      text: `Client "${client}" waited ${formatDelay(context)} to reconnect`,
       identity: formatDelay(context),
       timeUs: record.untilUs,
     };

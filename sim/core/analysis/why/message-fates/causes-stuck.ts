@@ -38,7 +38,7 @@ const words = indexByKind({
     identity: ['queue'],
     hazard: 'HAZ-62',
     rule: 'QQ-3',
-    text: ({ queue }) => `${capitalise(queue)} lost quorum because a majority of its replicas is unavailable`,
+    text: ({ queue }) => `${capitalise(queue)} lost quorum: too few of its replicas are available`,
   },
   members_too_old: {
     identity: ['queue'],

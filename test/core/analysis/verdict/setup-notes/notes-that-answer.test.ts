@@ -147,7 +147,7 @@ workloads:
   [
     'the exchange for dead letters does not exist',
     'dead_letters_lead_nowhere',
-    /dead-lettered from queue "tasks" are dropped: exchange "dlx" does not exist/,
+    /dead-lettered from queue "tasks" have no route: exchange "dlx" does not exist/,
     `queues: [{ name: tasks, arguments: { x-dead-letter-exchange: dlx } }]
 workloads:
   - { name: site, publish: { routing_key: tasks, rate: 5/s, stop: 2s } }

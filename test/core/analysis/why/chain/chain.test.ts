@@ -54,7 +54,7 @@ describe('a stall', () => {
         },
         {
           "moment": "0:54",
-          "text": "Client "worker" was offline for 40 s before it reconnected.",
+          "text": "Client "worker" waited 40 s to reconnect.",
         },
         {
           "moment": "",

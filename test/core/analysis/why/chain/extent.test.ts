@@ -115,6 +115,24 @@ describe('the last line', () => {
     ).toHaveLength(1);
   });
 
+  const OUTAGE = '{ at: 1s, dependency_down: mailer, for: 20s }';
+  const RESTART = '{ at: 1s, restart_client: mailer, downtime: 20s }';
+  const LATER_RESTART = '{ at: 40s, restart_client: mailer, downtime: 8s }';
+
+  test.each([
+    [OUTAGE, '', true],
+    [RESTART, '', true],
+    [OUTAGE, 'fail: 10%', false],
+    [`${OUTAGE}, { at: 40s, dependency_down: mailer, for: 5s }`, '', false],
+    [`${OUTAGE}, ${LATER_RESTART}`, '', false],
+    [`${RESTART}, ${LATER_RESTART}`, '', false],
+  ])('counts parked messages only if they have one origin: %s %s', (chaos, failures, isCounted) => {
+    const queue =
+      'arguments: { x-message-ttl: 3000, x-dead-letter-exchange: "", x-dead-letter-routing-key: dead } }, { name: dead';
+    const { chain } = explain({ queue, consume: `requeue: false, ${failures}`, chaos });
+    expect(chain!.share?.reason).toBe(isCounted ? 'set_aside' : undefined);
+  });
+
   test.each([
     ['{ at: 10s, rolling_restart: [a] }', undefined],
     ['{ at: 10s, rolling_restart: [a, b] }', true],
@@ -187,4 +205,17 @@ workloads:
 chaos: [{ at: 4s, restart_client: screen, downtime: 6s }]`;
   const { chain } = simulate(loadText('news.yaml', text)[0]!).result.answer;
   expect(chain!.links.at(-1)!.text).toContain('missed queue "ticker"');
+});
+
+test.each([
+  ['--priority 9 cap mails', true],
+  ['--priority 1 cap mails', false],
+  ['--priority 9 cap other', false],
+  ['--priority 9 ttl mails', false],
+])('set_policy %s is said to displace another policy: %s', (words, isDisplaced) => {
+  const scenario = load({
+    chaos: JSON.stringify({ at: '5s', rabbitmqctl: `set_policy ${words} '{"max-length":9}'` }),
+    rest: 'policies: [{ name: ttl, pattern: mails, priority: 5, definition: { message-ttl: 9000 } }]',
+  });
+  expect(simulate(scenario).result.notes.some(({ kind }) => kind === 'policy_displaced')).toBe(isDisplaced);
 });
