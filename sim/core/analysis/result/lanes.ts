@@ -33,8 +33,11 @@ export interface CountLane {
   readonly counts: readonly number[];
 }
 
-/** Each counts a message once, however often it is sent or delivered. `declared` counts answered requests. */
-export type TrafficMeasure = 'published' | 'confirmed' | 'received' | 'declared';
+/**
+ * Each counts a message once, however often it is sent, retried or delivered. `answered` counts the calls that got
+ * their reply in time, and `declared` the declarations that got theirs.
+ */
+export type TrafficMeasure = 'published' | 'confirmed' | 'received' | 'answered' | 'declared';
 
 export interface LaneWait extends LanePeriod, Pick<LongestOutage, 'end'> {}
 

@@ -167,6 +167,8 @@ export interface WorstClients {
   readonly blocked?: ClientOutage;
   /** The longest time in which a queue had messages and delivered none to its consumers. Absent below a second. */
   readonly with_backlog?: ClientOutage;
+  /** The same including the time in which consumers were busy, as `conform` measures it. Absent unless longer. */
+  readonly backlog_gap?: ClientOutage;
 }
 
 /**

@@ -96,12 +96,13 @@ export function hasOpenWait({ worst_clients: worst, standstills: stalls }: Waite
   return worst.without_confirm?.cut_short === true || stalls.some(({ until }) => until === null);
 }
 
-/** The result without the waits of queues, which real recordings and baselines before 2.3.0 have not measured. */
+/** Real recordings and baselines before 2.3.0 have measured neither the waits of queues nor when consumers were busy. */
 export function omitQueueWaits<Result extends WaitedResult>(result: Result): Result {
   const isOfQueue = ({ kind, from, until, longest_wait: longest }: Stall): boolean =>
     kind === 'long_wait' &&
     until !== null &&
     result.queue_waits?.some((wait) => Math.abs(measureWait(wait) - (longest ?? until - from)) < 1e-6) ===
       true;
-  return { ...result, queue_waits: [], standstills: result.standstills.filter((stall) => !isOfQueue(stall)) };
+  const { backlog_gap: gap, ...worst } = result.worst_clients;
+  return { ...result, worst_clients: { ...worst, ...(gap && { with_backlog: gap }) }, queue_waits: [], standstills: result.standstills.filter((stall) => !isOfQueue(stall)) };
 }

@@ -47,6 +47,7 @@ import { Traffic } from '../facts/messages/traffic.ts';
 import { Stays } from '../facts/messages/stays.ts';
 import { watchReplicas } from '../facts/messages/replicas.ts';
 import type { StallScenario } from './clauses/create-reason.ts';
+import { SECOND_US } from '../../../model/time.ts';
 import { Reasons } from './stalls/reasons.ts';
 import type { StallFacts } from './stalls/facts.ts';
 import type { Shortage } from '../facts/cluster/fact.ts';
@@ -66,7 +67,8 @@ import type {
 } from '../result/result.ts';
 import { resolveRuleId } from '../../../model/catalog/rules/registry.ts';
 import type { BrokerVersion } from '../../../model/catalog/versions/versions.ts';
-import { getConfirmWaitSeconds } from '../result/waits.ts';
+import { getConfirmWaitSeconds, measureWait } from '../result/waits.ts';
+import { BusyPeriods } from '../facts/waits/busy-periods.ts';
 import { QueueWaits } from '../facts/waits/queue-waits.ts';
 import { describeQueueWaits } from './stalls/overdue.ts';
 import type { OutboxWait, QueueWait } from '../result/outage.ts';
@@ -160,6 +162,7 @@ export class Ledger {
   private readonly applications: Applications;
   readonly reasons: Reasons | null;
   private readonly stays: Stays;
+  private readonly busy: BusyPeriods;
   private readonly consumers: Consumers;
   private readonly urgency: Urgency;
   private readonly series: MessageSeries;
@@ -182,7 +185,8 @@ export class Ledger {
     this.history = new History(journal);
     this.blocks = new BlockedPeriods(journal);
     this.stays = new Stays(this.history, scenario);
-    this.consumers = new Consumers(this.stays, scenario.chaos);
+    this.busy = new BusyPeriods(journal);
+    this.consumers = new Consumers(this.stays, this.busy, scenario.chaos);
     this.reasons = isWhole(scenario)
       ? new Reasons(this.history, scenario, {
           listConsumers: (queue, timeUs) => this.consumers.of(queue, timeUs),
@@ -198,7 +202,7 @@ export class Ledger {
     this.traffic = new Traffic(journal, new Map(owners));
     this.accounts = new Accounts(journal, this.history, this.traffic);
     this.jobs = new JobLedger(journal, this.accounts, this.history, scenario);
-    this.queueWaits = new QueueWaits(journal, this.jobs.jobs, this.stays, this.jobs.roles, scenario);
+    this.queueWaits = new QueueWaits(journal, this.jobs.jobs, this.stays, this.jobs.roles, this.busy, scenario);
     this.series = new MessageSeries(
       journal,
       this.accounts,
@@ -237,6 +241,7 @@ export class Ledger {
         this.availability.handled(copies.publisher, client, latencyUs);
         this.urgency.handled(copies, sequence, latencyUs);
       },
+      repeatsDelivery: (copies, sequence) => this.jobs.jobs.repeatsDelivery(copies, sequence),
       tellsEndOfWork: (client) => autoAcked.has(client),
     });
     this.jobs.watch();
@@ -308,6 +313,7 @@ export class Ledger {
     const blocked = this.blocks.longest(endUs);
     const deliveryWaits = consumers.listAllWaits(queues);
     const [backlog] = deliveryWaits;
+    const [gap] = consumers.listAllWaits(queues, { includesWork: true });
     const { queueWaits: measured, outboxWaits } = this.queueWaits.close(
       endUs,
       work.missedJobs,
@@ -326,9 +332,7 @@ export class Ledger {
       work.countUnsent,
     );
     const queueWaits = describeQueueWaits(measured, stalls, endUs);
-    const ofConsumers = queueWaits.flatMap(({ consumers: names, from, until }) =>
-      names.map((client) => ({ client, from, until })),
-    );
+    const ofConsumers = queueWaits.flatMap((wait) => this.listOwnWaits(wait));
     this.metrics = {
       ...outages,
       ...series,
@@ -340,6 +344,7 @@ export class Ledger {
         ...outages.worstClients,
         ...(blocked && { blocked }),
         ...(backlog && { with_backlog: backlog }),
+        ...(gap && measureWait(gap) > measureWait(backlog) && { backlog_gap: gap }),
       },
       messages: accounts.totals(),
       shortages: this.history.shortages.all,
@@ -431,6 +436,21 @@ export class Ledger {
       getConfirmWaitSeconds(byClient.get(client)) * 1_000_000 >= LONG_WAIT_US;
     const workloads = new Set(stalled.flatMap(({ clients }) => clients));
     return accountForClients({ scenario, reasons, endUs }, workloads, hasWaited);
+  }
+
+  /** A workload that shares a queue can be busy while the others wait. */
+  private listOwnWaits({ consumers, from, until, ongoing }: QueueWait): readonly ClientOutage[] {
+    if (ongoing || consumers.length === 1) return consumers.map((client) => ({ client, from, until }));
+    const wait = { fromUs: Math.round(from * SECOND_US), untilUs: Math.round(until * SECOND_US) };
+    return this.scenario.workloads
+      .filter(({ name }) => consumers.includes(name))
+      .flatMap((workload) =>
+        this.busy.listIdleParts([workload], wait).map(({ fromUs, untilUs }) => ({
+          client: workload.name,
+          from: fromUs / SECOND_US,
+          until: untilUs / SECOND_US,
+        })),
+      );
   }
 
   private listAbsences(endUs: number): readonly ClientOutage[] {

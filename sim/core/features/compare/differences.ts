@@ -123,7 +123,7 @@ function flattenMetrics(result: StoredResult, absent: ReadonlySet<string>): Read
   // Earlier releases did not measure these waits, and a result does not show whether they were measured.
   for (const name of leaves.keys())
     if (
-      /^worst_clients\.(?:blocked|with_backlog)\b/.test(name) ||
+      /^worst_clients\.(?:blocked|with_backlog|backlog_gap)\b/.test(name) ||
       (absent.has('work') && name.endsWith('.cut_short'))
     )
       leaves.delete(name);

@@ -11,6 +11,7 @@ import { type FailurePolicy, giveUp } from './failure-policy.ts';
 import type { Attempt, HandlerFailure, Handler, Handling, HandlingContext } from './handler.ts';
 import { InjectedFailures, TRANSIENT } from './injected-failures.ts';
 import { type HandlerTask, type Job, type Lane, NO_WORK } from './lane.ts';
+import { HandlerOccupancy } from './occupancy.ts';
 import type { JobEnding, Settler } from './settler.ts';
 import type { ConsumeOptions } from './workload-options.ts';
 
@@ -39,6 +40,7 @@ export class HandlerAttempts implements HandlingContext {
   private readonly detachedFailures: InjectedFailures;
   /** The planned time of all tasks so far. */
   private occupiedUs = 0;
+  private readonly occupancy: HandlerOccupancy;
 
   constructor(
     private readonly owner: ConsumerHost,
@@ -52,6 +54,7 @@ export class HandlerAttempts implements HandlingContext {
     this.failures = new InjectedFailures(spec, random.stream(`client/${owner.name}/fail`));
     this.detachedFailures = new InjectedFailures(spec, random.stream(`client/${owner.name}/fail_detached`));
     this.concurrency = spec.concurrency === 0 ? Infinity : (spec.concurrency ?? 1);
+    this.occupancy = new HandlerOccupancy(owner, lanes, spec, this.concurrency);
   }
 
   findFailure(attempt: Attempt): HandlerFailure | null {
@@ -112,6 +115,7 @@ export class HandlerAttempts implements HandlingContext {
     );
     this.occupiedUs += durationUs;
     task.endUs = this.owner.simulation.nowUs + durationUs;
+    this.occupancy.update();
     task.isBlocking = blocks && durationUs >= SHORTEST_HEARTBEAT_US;
     if (task.isBlocking) this.owner.blockHeartbeats(durationUs);
     task.timer = this.owner.after(durationUs, () => this.resume(lane, task));

@@ -30,3 +30,5 @@ export const connectionChanged = record(
 export const mirrorCaughtUp = record('mirror_caught_up', 'queue node');
 /** A mirror has learnt who leads after the death of a replica. */
 export const mirrorRedirected = record('mirror_redirected', 'queue node leader');
+/** All handlers of a consumer have been at work for `elapsed`, and will be for `duration` unless one is interrupted. */
+export const handlersOccupied = record('handlers_occupied', 'client elapsed duration');

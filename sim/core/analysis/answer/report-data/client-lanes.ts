@@ -1,11 +1,12 @@
 /** The lanes of clients, shovels and federation links: where they were connected, and when they could not work. */
-import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { isFinalConsumer, isPublisher } from '../../../scenario/workload-roles.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { listClientNames } from '../../facts/messages/availability.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
+import type { RunResult } from '../../result/result.ts';
+import { listWorkloadWaits, type WorkloadWait } from '../../why/stalls/workload-waits.ts';
 import { boundSpans, selectSpans } from './lanes/spans.ts';
 import type { ClientLane, ClientWaitSpan, ReportSpan } from './format/run-report.ts';
 import { listClientStates, listLinkStates } from '../../facts/cluster/states.ts';
@@ -16,12 +17,6 @@ const WAIT_MIN_US = 500_000;
 interface OpenSpan {
   readonly fromUs: number;
   toUs: number;
-}
-
-type StallSpan = ReportSpan & Partial<Pick<ClientWaitSpan, 'kind'>>;
-
-function isOpen({ toUs }: ReportSpan): boolean {
-  return toUs === Infinity;
 }
 
 export class ClientLanes {
@@ -38,8 +33,8 @@ export class ClientLanes {
   }
 
   /** `endUs` is the time at which the workloads ended. */
-  take(metrics: LedgerMetrics, endUs: number): readonly ClientLane[] {
-    const stallsOf = this.stallsByWorkload(metrics);
+  take(metrics: LedgerMetrics, result: RunResult, endUs: number): readonly ClientLane[] {
+    const measured = listWorkloadWaits(this.workloads, this.history, metrics, result);
     const ofWorkloads = this.workloads.map((workload): ClientLane => {
       const { name, startUs, stopUs } = workload;
       const clients = listClientNames(workload).map((client) => listClientStates(this.history, client));
@@ -61,10 +56,7 @@ export class ClientLanes {
         [
           ...clipSpans([...unconnected, ...select('disconnected')], Math.min(endUs, stopUs ?? Infinity)),
           ...select('blocked'),
-          ...clipSpans(stallsOf(workload), endUs).map((span) => ({
-            kind: 'stalled' as const,
-            ...span,
-          })),
+          ...clipSpans(selectStalls(workload, measured.get(name) ?? [], endUs), endUs),
         ],
         workload.count,
       );
@@ -86,55 +78,18 @@ export class ClientLanes {
     });
     return [...ofWorkloads, ...ofLinks];
   }
-
-  /** Returns a function that finds the stalls of a workload without a search through those of all others. */
-  private stallsByWorkload(metrics: LedgerMetrics): (workload: Workload) => readonly StallSpan[] {
-    const findOwner = (client: string): string => this.workloadOf.get(client) ?? client;
-    const confirmGaps = groupBy(metrics.confirmGaps, ({ client }) => findOwner(client));
-    const backlogs = groupBy(metrics.deliveryWaits ?? [], ({ client }) => client);
-    const shares = groupBy(
-      metrics.stalls.flatMap((stall) =>
-        [...new Set(stall.clients.map(findOwner))].map((owner) => ({ owner, stall })),
-      ),
-      ({ owner }) => owner,
-    );
-    return (workload) =>
-      this.listStalls(workload, {
-        confirmGaps: confirmGaps.get(workload.name) ?? [],
-        deliveryWaits: backlogs.get(workload.name) ?? [],
-        stalls: (shares.get(workload.name) ?? []).map(({ stall }) => stall),
-      });
-  }
-
-  /** A stall of the result spans the waits of all its clients, so a client's own measurements come first. */
-  private listStalls(
-    workload: Workload,
-    {
-      confirmGaps,
-      deliveryWaits = [],
-      stalls,
-    }: Pick<LedgerMetrics, 'confirmGaps' | 'deliveryWaits' | 'stalls'>,
-  ): readonly StallSpan[] {
-    if (isPublisher(workload) && workload.confirms)
-      return confirmGaps.map((gap) => ({
-        ...toSpan(gap),
-        ...(gap.isAfterStop && { kind: 'awaiting confirms' }),
-      }));
-    const measured = deliveryWaits.map(toSpanOfSeconds);
-    const isMeasured = (stall: ReportSpan): boolean =>
-      !isOpen(stall) && measured.some(({ fromUs, toUs }) => fromUs < stall.toUs && stall.fromUs < toUs);
-    return [...measured, ...stalls.map(toSpanOfSeconds).filter((stall) => !isMeasured(stall))];
-  }
 }
 
-function toSpanOfSeconds({
-  from,
-  until,
-}: {
-  readonly from: number;
-  readonly until: number | null;
-}): ReportSpan {
-  return { fromUs: Math.round(from * SECOND_US), toUs: Math.round((until ?? Infinity) * SECOND_US) };
+/** The states of single clients have the blocks. A publisher's own confirms show when an endless outage reached it. */
+function selectStalls(workload: Workload, waits: readonly WorkloadWait[], endUs: number): ClientWaitSpan[] {
+  const hasConfirms = isPublisher(workload) && workload.confirms;
+  return waits
+    .filter(({ kind, end }) => kind !== 'blocked' && !(hasConfirms && end === 'never'))
+    .map(({ kind, from, until, end }) => ({
+      kind,
+      fromUs: Math.round(from * SECOND_US),
+      toUs: end === 'never' ? endUs : Math.round(until * SECOND_US),
+    }));
 }
 
 function buildLane(
@@ -156,10 +111,6 @@ function buildLane(
 function classifyWorkload(workload: Workload): ClientLane['kind'] {
   if (isPublisher(workload)) return 'publisher';
   return isFinalConsumer(workload) ? 'consumer' : 'client';
-}
-
-function toSpan({ fromUs, untilUs }: { readonly fromUs: number; readonly untilUs: number }): ReportSpan {
-  return { fromUs, toUs: untilUs };
 }
 
 function clipSpans<S extends ReportSpan>(spans: readonly S[], endUs: number): S[] {

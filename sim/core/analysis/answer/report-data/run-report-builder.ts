@@ -100,7 +100,7 @@ export class RunReportBuilder {
     const version = getVersion(scenario.rabbitmq).name;
     const source = redactSource(scenario.source);
     const faults = buildFaultSpans(history, endUs, parts.chaos);
-    const clientLanes = this.clients.take(metrics, drainFromUs ?? endUs);
+    const clientLanes = this.clients.take(metrics, result, drainFromUs ?? endUs);
     const timelines = buildMessageTimelines(metrics, this.clients.workloadOf, (rule) =>
       resolveRuleId(version, rule),
     );

@@ -3,7 +3,8 @@
  * its first delivery costs one bit.
  */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
-import type { Accounts, CopyAccount, PublisherAccount } from '../messages/accounts.ts';
+import type { Accounts, CopyAccount, PublisherAccount, QueueAccount } from '../messages/accounts.ts';
+import { CopyFlag } from '../messages/message-flags.ts';
 import { type PagePool, StateTable } from '../messages/state-table.ts';
 import type { LoggedRecord } from '../cluster/record-log.ts';
 import { OpenOutputs, type ServiceInput } from './open-outputs.ts';
@@ -264,6 +265,20 @@ export class JobAccounts {
     }
   }
 
+  /**
+   * True if the queue has delivered this message under another id: before it was republished for a retry, or as a
+   * service's other output for the same input.
+   */
+  repeatsDelivery({ publisher, queue }: CopyAccount, sequence: number): boolean {
+    const copy = this.getPublisherJobs(publisher).continuations.get(sequence);
+    if (copy?.followsSuccess === false) return copy.source.queue === queue || wasDelivered(copy.cause, queue);
+    const outputs = this.repeatedOutputs.findAll(publisher, sequence);
+    if (outputs === undefined) return false;
+    const own = outputs.findIndex((each) => each.publisher === publisher && each.sequence === sequence);
+    // Another reader of a stream may already have got the later ones.
+    return (queue.isStream ? outputs.slice(0, own) : outputs).some((each) => wasDelivered(each, queue));
+  }
+
   getSubscription(queue: number): Subscription {
     return getOrInsert(this.subscriptions, queue, () => new Subscription());
   }
@@ -321,4 +336,8 @@ export class JobAccounts {
   listTargets(copies: CopyAccount, sequence: number): readonly CopyAccount[] {
     return this.targetSets[this.getCopyJobs(copies).targets.get(sequence)]!;
   }
+}
+
+function wasDelivered({ publisher, sequence }: MessageKey, { nameId }: QueueAccount): boolean {
+  return ((publisher.copies[nameId]?.flags.get(sequence) ?? 0) & CopyFlag.deliveries) !== 0;
 }

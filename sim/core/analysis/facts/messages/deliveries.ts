@@ -38,6 +38,8 @@ interface DeliveryListeners {
   readonly series: RedeliveryListener;
   readonly onLate: LateListener;
   readonly onHandled: HandledListener;
+  /** True if the queue has delivered the message under another id. */
+  readonly repeatsDelivery: (copies: CopyAccount, sequence: number) => boolean;
   /** True for clients with automatic acknowledgement that write `worked`. */
   readonly tellsEndOfWork: (client: string) => boolean;
 }
@@ -132,7 +134,7 @@ class Deliveries {
   /** Counts a delivery from a stream. Deliveries to other consumers do not make it a repeat. */
   private read(timeUs: number, client: number, copies: CopyAccount, sequence: number, word: number): void {
     const { isRepeat, isAfterAck, isLate, decision } = this.readers.delivered(client, copies, sequence);
-    if (!isRepeat) this.accounts.traffic.getClient(client).received.add(timeUs, 1);
+    if (!isRepeat) this.receive(timeUs, client, copies, sequence);
     if (isAfterAck) this.count(client, copies, 'delivered_after_ack');
     if (isLate) {
       this.count(client, copies, 'out_of_order');
@@ -151,7 +153,7 @@ class Deliveries {
   private first(timeUs: number, client: number, copies: CopyAccount, sequence: number, word: number): void {
     this.accounts.workload(client).counts.delivered_unique += 1;
     copies.queue.counts.delivered_unique += 1;
-    this.accounts.traffic.getClient(client).received.add(timeUs, 1);
+    this.receive(timeUs, client, copies, sequence);
     this.hand(copies.publisher, sequence);
     // With automatic acknowledgement the leader finished the copy before the delivery. The copy has now arrived, so
     // `finished` is not its end.
@@ -172,6 +174,11 @@ class Deliveries {
     if (isRefill) return;
     this.count(client, copies, 'out_of_order');
     this.listeners.onLate(timeUs, copies, sequence, word);
+  }
+
+  private receive(timeUs: number, client: number, copies: CopyAccount, sequence: number): void {
+    if (!this.listeners.repeatsDelivery(copies, sequence))
+      this.accounts.traffic.getClient(client).received.add(timeUs, 1);
   }
 
   private second(timeUs: number, client: number, copies: CopyAccount, sequence: number): void {

@@ -2,7 +2,7 @@
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { SECOND_US } from '../../../../model/time.ts';
-import { declarationAnswered } from '../../../../model/world/records/applications.ts';
+import { callAnswered, declarationAnswered } from '../../../../model/world/records/applications.ts';
 import type { TrafficMeasure } from '../../result/lanes.ts';
 
 /** Each divides the next, so that wider bins are unions of narrower ones. */
@@ -58,6 +58,7 @@ export class Traffic {
     readonly workloadOf: ReadonlyMap<string, string>,
   ) {
     for (const workload of workloadOf.values()) this.getWorkload(workload);
+    journal.on(callAnswered, ({ timeUs, workload }) => this.getClient(workload).answered.add(timeUs, 1));
     journal.on(declarationAnswered, ({ timeUs, workload }) =>
       this.getClient(workload).declared.add(timeUs, 1),
     );
@@ -84,6 +85,7 @@ export class Traffic {
       published: new CountsOverTime(),
       confirmed: new CountsOverTime(),
       received: new CountsOverTime(),
+      answered: new CountsOverTime(),
       declared: new CountsOverTime(),
     }));
   }

@@ -35,6 +35,7 @@ import { computeTurnUs } from '../messages/availability.ts';
 import { compareByLength, type GapSpan, mergeWindows } from '../messages/gap-meter.ts';
 import { CopyFlag, IdFlag } from '../messages/message-flags.ts';
 import type { Stays } from '../messages/stays.ts';
+import type { BusyPeriods } from './busy-periods.ts';
 import { type DeliveryGap, DeliveryGaps } from './delivery-gaps.ts';
 import { DueTimes } from './due-times.ts';
 import { PublisherPace } from './publisher-pace.ts';
@@ -84,6 +85,7 @@ export class QueueWaits {
     private readonly jobs: JobAccounts,
     private readonly stays: Stays,
     private readonly roles: Roles,
+    private readonly busy: BusyPeriods,
     private readonly scenario: WorkScenario & Partial<Pick<Scenario, 'chaos'>>,
   ) {
     const { accounts } = jobs;
@@ -96,7 +98,7 @@ export class QueueWaits {
     journal.on(delivered, ({ timeUs, workload, publisher, sequence, queue }) => {
       const copies = accounts.copies(publisher, sequence, queue, 'delivered');
       const word = copies.flags.get(sequence);
-      if (this.isNew(copies, sequence, word))
+      if ((word & CopyFlag.deliveries) === 0 && !jobs.repeatsDelivery(copies, sequence))
         return findGaps(queue)?.deliverNew(timeUs, this.findFirstDueUs(copies, sequence, word));
       findGaps(queue)?.deliverAgain(timeUs);
       const { spec, repeatsOutputs } = roles.get(workload);
@@ -143,20 +145,6 @@ export class QueueWaits {
     );
     journal.on(forgotten, (record) => add(record, record.timeUs));
     journal.on(handlerInterrupted, (record) => add(record));
-  }
-
-  /** A copy for a retry, and a service's second output for one input, are duplicates with an id of their own. */
-  private isNew(copies: CopyAccount, sequence: number, word: number): boolean {
-    if ((word & CopyFlag.deliveries) !== 0) return false;
-    const { publisher, queue } = copies;
-    const copy = this.jobs.getPublisherJobs(publisher).continuations.get(sequence);
-    if (copy?.followsSuccess === false && copy.source.queue === queue) return false;
-    return !this.jobs.repeatedOutputs
-      .findAll(publisher, sequence)
-      ?.some(
-        (each) =>
-          ((each.publisher.copies[queue.nameId]?.flags.get(each.sequence) ?? 0) & CopyFlag.deliveries) !== 0,
-      );
   }
 
   /** An output that replaces a lost one was due when that one was. */
@@ -232,6 +220,8 @@ export class QueueWaits {
     const gaps = queue.gaps
       .close(sources.endUs)
       .map((gap) => (gap.fromUs === 0 ? { ...gap, fromUs: sources.linksUpUs } : gap));
+    const listPresent = (span: GapSpan): readonly Workload[] =>
+      queue.consumers.filter((each) => measureOverlapUs(findLifetime(each), span) > 0);
     queue.waits = gaps.flatMap((gap) =>
       listOverdue(gap)
         .flatMap((span) => intersect((presence ??= this.listPresence(queue.name)), span))
@@ -239,11 +229,12 @@ export class QueueWaits {
           ...span,
           fromUs: skipStaging(this.scenario.chaos ?? [], queue.consumers, span.fromUs),
         }))
+        .flatMap((span) => this.busy.listIdleParts(listPresent(span), span))
         .filter(({ fromUs, untilUs }) => untilUs - fromUs >= SHORT_WAIT_US + queue.gaps.pollUs)
         .map((span) => ({
           ...span,
           queue: queue.name,
-          consumers: queue.consumers.filter((each) => measureOverlapUs(findLifetime(each), span) > 0),
+          consumers: this.busy.sortByIdleness(listPresent(span), span),
           isLast: gap.untilUs === sources.endUs,
         })),
     );

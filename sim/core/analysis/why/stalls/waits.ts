@@ -17,6 +17,7 @@ import type { CauseGroup } from '../message-fates/cause-tally.ts';
 import type { Cause } from '../message-fates/cause.ts';
 import type { ClientOutage } from '../../result/result.ts';
 import { SECOND_US } from '../../../../model/time.ts';
+import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
 import { skipStaging } from '../../facts/waits/staging.ts';
 
 /** A queue with messages that its consumers wait for, although the queue should hand them out. */
@@ -116,6 +117,7 @@ export class Consumers {
 
   constructor(
     private readonly stays: Stays,
+    private readonly busy: BusyPeriods,
     private readonly chaos: readonly ChaosRow[] = [],
   ) {}
 
@@ -174,25 +176,36 @@ export class Consumers {
     });
   }
 
-  /** For each queue, the longest long period in which it had messages and consumers and handed out nothing. */
+  /** For each queue, the longest long period in which it had messages and idle consumers and handed out nothing. */
   waits(queues: readonly Pick<ServedQueue, 'name' | 'waits'>[]): readonly ClientWait[] {
     return queues.flatMap(({ name, waits }) =>
-      this.toClientWaits(name, waits, LONG_WAIT_US).toSorted(compareByLength).slice(0, 1),
+      this.toClientWaits(name, waits, LONG_WAIT_US).flatMap((wait) => this.omitWork(wait, LONG_WAIT_US)).toSorted(compareByLength).slice(0, 1),
     );
   }
 
   /** All such periods, including those that are too short for a stall. The longest comes first. */
-  listAllWaits(queues: readonly ServedQueue[]): readonly ClientOutage[] {
+  listAllWaits(queues: readonly ServedQueue[], { includesWork = false } = {}): readonly ClientOutage[] {
     return queues
       .flatMap(({ name, waits, shortWaits }) =>
         this.toClientWaits(name, [...waits, ...shortWaits], SHORT_WAIT_US),
       )
+      .flatMap((wait) => (includesWork ? wait : this.omitWork(wait, SHORT_WAIT_US)))
       .toSorted(compareByLength)
       .map(({ workload, fromUs, untilUs }) => ({
         client: workload.name,
         from: fromUs / SECOND_US,
         until: untilUs / SECOND_US,
       }));
+  }
+
+  private omitWork(wait: ClientWait, leastUs: number): readonly ClientWait[] {
+    return this.busy
+      .listIdleParts(wait.consumers!, wait)
+      .filter(({ fromUs, untilUs }) => untilUs - fromUs >= leastUs)
+      .map((part) => {
+        const consumers = this.busy.sortByIdleness(wait.consumers!, part);
+        return { ...wait, ...part, consumers, workload: consumers[0]! };
+      });
   }
 
   private toClientWaits(name: string, waits: ServedQueue['waits'], leastUs: number): readonly ClientWait[] {

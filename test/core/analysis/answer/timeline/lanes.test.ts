@@ -72,6 +72,30 @@ describe('the timeline', () => {
     expect(screen).toMatch(/^redelivered +1 +·+█·+$/m);
   });
 
+  test('counts a message as received once, however often it is republished for a retry', () => {
+    const back = { 'x-message-ttl': 500, 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'mail' };
+    const { result, lanes } = answer({
+      queues: [{ name: 'mail' }, { name: 'later', arguments: back }],
+      workloads: [
+        { name: 'desk', publish: { routing_key: 'mail', messages: 20 } },
+        { name: 'van', consume: { queue: 'mail', fail: '50%', retry: { queue: 'later', attempts: 3 } } },
+      ],
+    });
+    expect(result.messages.delivered_unique).toBeGreaterThan(20);
+    expect(lanes.traffic[1]).toMatchObject({ measure: 'received', total: 20 });
+  });
+
+  test('does not count a late reply as an answer', () => {
+    const { result, lanes } = answer({
+      workloads: [
+        { name: 'desk', rpc: { queue: 'mail', rate: '1/s', messages: 6, timeout: '3500ms' } },
+        { name: 'van', rpc: { role: 'server', queue: 'mail', processing_time: '2s' } },
+      ],
+    });
+    expect(result.by_workload['desk']).toMatchObject({ late_replies: 4 });
+    expect(lanes.traffic[0]).toMatchObject({ measure: 'answered', total: 2 });
+  });
+
   test('shows the most affected of many queues and clients, and counts the rest', () => {
     const names = Array.from({ length: 30 }, (_, nth) => `q${nth}`);
     const { lanes } = answer({

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { measureWait } from '../../../../../sim/core/analysis/result/waits.ts';
 import { run } from '../jobs/run-jobs.ts';
 
 describe('a publisher with a message every 20 s', () => {
@@ -71,4 +72,47 @@ chaos:
   );
   expect(work.processed_once).toBe(messages);
   expect(unsettled).toBeUndefined();
+});
+
+describe('a consumer with slow handlers', () => {
+  const measureWaits = (keys: string, rest = 'chaos: [{ at: 5s, freeze: oak, for: 45s }]') => {
+    const { scorecard, lanes } = run(`nodes: [oak]
+queues: [{ name: films }]
+workloads:
+  - { name: studio, publish: { routing_key: films, messages: 8, confirms: true } }
+  - { name: cutter, consume: { queue: films, processing_time: 20s, ${keys} } }
+${rest}`);
+    const waits = lanes!.traffic.slice(1).map(({ wait }) => Math.round(measureWait(wait)));
+    expect(Math.round(scorecard.outage.seconds)).toBe(Math.max(...waits));
+    return waits;
+  };
+
+  test.each([
+    ['prefetch: 1', 30],
+    ['prefetch: 2', 10],
+    ['prefetch: 3', 0],
+    ['prefetch: 2, concurrency: 2', 30],
+    ['prefetch: 2, concurrency: 5', 30],
+    ['prefetch: 3, concurrency: 2', 30],
+    ['prefetch: 2, count: 2', 10],
+  ])('and %s waits for a frozen node once a handler is free', (keys, seconds) => {
+    expect(measureWaits(keys)).toEqual([seconds]);
+  });
+
+  test('that block its heartbeats only waits to reconnect', () => {
+    expect(measureWaits('prefetch: 1, client: pika, heartbeat: 4s, reconnect: 3s', 'settle: 80s')).toEqual([3]);
+  });
+
+  test.each([
+    ['kill_client', 40],
+    ['freeze_client', 25],
+  ])('is not busy through %s', (verb, seconds) => {
+    expect(measureWaits('prefetch: 1', `chaos: [{ at: 5s, ${verb}: cutter, for: 40s }]`)).toEqual([seconds]);
+  });
+
+  test('neither hides nor shares the wait of a quicker one', () => {
+    const rest = `  - { name: helper, consume: { queue: films, prefetch: 1, processing_time: 10s } }
+chaos: [{ at: 5s, freeze: oak, for: 45s }]`;
+    expect(measureWaits('prefetch: 3', rest)).toEqual([0, 40]);
+  });
 });
