@@ -2,39 +2,27 @@
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { teardownBegan } from '../../../../model/world/records/announcements.ts';
-import { answeredStale, handlerFailed } from '../../../../model/world/records/applications.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
 import { linkRouted, linkRunning, linkTerminated } from '../../../../model/world/records/links.ts';
 import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
 import { rules } from '../../../../model/catalog/rules/registry.ts';
-import type { Fact, FactBase, FactLog, Leadership, DecisionMoment, QueueGone } from './fact.ts';
+import type { Fact, FactBase, FactLog, Leadership, QueueGone } from './fact.ts';
 import type { WaitHistory } from './wait-history.ts';
 import type { LostPeers } from './lost-peers.ts';
 import type { NodeHistories } from './node-history.ts';
-import { type OnQueueChange, QueueHistory } from './queue-history.ts';
-import type { Replicas } from './replicas.ts';
-import type { Span } from './spans.ts';
+import { type OnQueueChange, QueueHistory, type QueueLookup } from './queue-history.ts';
 import { QueueMembers } from './members.ts';
-import {
-  leaderListed,
-  memberEnded,
-  membersChanged,
-  memberStarted,
-  mirrorCaughtUp,
-  mirrorRedirected,
-} from '../../../../model/world/records/announcements.ts';
+import { watchHeldDeliveries, watchMishaps, watchSynchronisations } from './watch-queue-troubles.ts';
+import { watchMembers, watchReplicaRoles } from './watch-replicas.ts';
 
 /** Reasons for which a queue ends when nobody uses it anymore. */
 const NOT_WANTED = new Set(['auto_delete', 'expired', 'exclusive_owner_down']);
 
-const HELD_LONG_US = 10_000_000;
 const PROMOTIONS_MAX = 10_000;
 const DELETIONS_MAX = 100;
 const OUTAGES_MAX = 100;
-const CONSUMERS_LOST_MAX = 1_000;
-const CAUSE_CHANGES_MAX = 1_000;
 
-export class QueueHistories {
+export class QueueHistories implements QueueLookup {
   private readonly byName = new Map<string, QueueHistory>();
   private readonly listeners: OnQueueChange[] = [];
   private isTearingDown = false;
@@ -49,21 +37,29 @@ export class QueueHistories {
     private readonly waits: WaitHistory,
   ) {
     journal.on(teardownBegan, () => void (this.isTearingDown = true));
-    this.watchReplicas();
-    this.watchMembers();
-    this.watchSynchronisations();
+    watchReplicaRoles(journal, this, nodes);
+    watchMembers(journal, this);
+    watchSynchronisations(journal, this, log);
     this.watchLeaders();
     this.watchEndsOfReplicas();
-    this.watchMishaps();
+    watchMishaps(journal, this, log);
     this.watchQueues();
-    this.watchHeldDeliveries();
+    watchHeldDeliveries(journal, this);
   }
 
   get(name: string): QueueHistory {
     return getOrInsert(this.byName, name, () => new QueueHistory(name, this.changed, this.getMembers(name)));
   }
 
-  private getMembers(name: string): QueueMembers {
+  find(name: string): QueueHistory | undefined {
+    return this.byName.get(name);
+  }
+
+  get known(): Iterable<QueueHistory> {
+    return this.byName.values();
+  }
+
+  getMembers(name: string): QueueMembers {
     return getOrInsert(this.members, name, () => new QueueMembers());
   }
 
@@ -302,223 +298,6 @@ export class QueueHistories {
     });
   }
 
-  private watchReplicas(): void {
-    const { journal } = this;
-    const text = (name: number): string => journal.text(name);
-    const getReplicas = (queue: number): Replicas => this.get(text(queue)).replicas;
-    journal.on(records.nodeState, ({ timeUs, node, state }) => {
-      const isRunning = text(state) === 'running';
-      if (text(state) === 'frozen') return;
-      for (const { replicas } of this.byName.values()) {
-        if (isRunning) replicas.comeBack(timeUs, text(node));
-        else replicas.leave(timeUs, text(node));
-      }
-    });
-    journal.on(records.queueDeclared, ({ timeUs, queue, node, type }) => {
-      getReplicas(queue).type = text(type) as QueueTypeName;
-      getReplicas(queue).lead(timeUs, text(node));
-    });
-    journal.on(records.queueRecovered, ({ timeUs, queue, node }) =>
-      getReplicas(queue).lead(timeUs, text(node)),
-    );
-    // Another leader may go on at its own side of a partition. The span of that leader ends with its own record or with
-    // its node.
-    journal.on(records.queuePromoted, ({ timeUs, queue, node, mirrors }) => {
-      if (getReplicas(queue).type === 'classic') return getReplicas(queue).lead(timeUs, text(node));
-      // The new leader still counts on a node that lost its power, until the net tick times out.
-      const alive = parseNodes(text(mirrors)).filter((mirror) => this.nodes.get(mirror).isUp);
-      getReplicas(queue).elect(timeUs, text(node), alive);
-    });
-    journal.on(records.queueDeleted, ({ timeUs, queue, node }) =>
-      getReplicas(queue).delete(timeUs, text(node)),
-    );
-    for (const type of [records.mirrorAdded, records.mirrorSynchronised, records.followerOnline])
-      journal.on(type, ({ timeUs, queue, node, leader }) => {
-        const { isUp, states } = this.nodes.get(text(node));
-        // A node starts its mirrors while it boots.
-        if (!isUp && (type === records.followerOnline || states.latest?.state !== 'booting')) return;
-        getReplicas(queue).mirror(timeUs, text(node), text(leader), type !== records.mirrorAdded);
-      });
-    journal.on(mirrorCaughtUp, ({ timeUs, queue, node }) =>
-      getReplicas(queue).changeMirror(timeUs, text(node), { synchronised: true }),
-    );
-    journal.on(mirrorRedirected, ({ timeUs, queue, node, leader }) =>
-      getReplicas(queue).changeMirror(timeUs, text(node), { leader: text(leader) }),
-    );
-    // A writer that the coordinator stops for a new epoch leaves no record.
-    journal.on(memberEnded, ({ timeUs, queue, node }) => {
-      const history = this.byName.get(text(queue));
-      if (history?.type === 'stream' && history.isLedBy(text(node)))
-        history.replicas.leave(timeUs, text(node));
-    });
-    journal.on(records.memberRemoved, ({ queue, node }) => getReplicas(queue).forget(text(node)));
-    journal.on(records.mirrorRemoved, ({ queue, node, why, by }) => {
-      // The mirror is unreachable if its node is up and the mirror did not report its own end.
-      const isCutOff = by !== node && text(why) === 'failure' && this.nodes.get(text(node)).isUp;
-      const { droppedMirrors } = this.get(text(queue));
-      if (isCutOff && !droppedMirrors.has(text(node))) droppedMirrors.set(text(node), '');
-    });
-    journal.on(records.mirrorAdded, ({ queue, node }) =>
-      this.get(text(queue)).crashedMirrors.delete(text(node)),
-    );
-    journal.on(records.ringCrashed, ({ queue, node }) => {
-      const { droppedMirrors, crashedMirrors } = this.get(text(queue));
-      crashedMirrors.add(text(node));
-      for (const dropped of droppedMirrors.keys())
-        if (dropped !== text(node)) droppedMirrors.set(dropped, text(node));
-    });
-    journal.on(records.queueDown, ({ timeUs, queue, node, why }) => {
-      const replicas = getReplicas(queue);
-      // A node that lost the leader's node takes the queue for down. A leader that is up serves its own side.
-      if (
-        text(why) === 'node_down' &&
-        this.nodes.get(text(node)).isUp &&
-        replicas.leading().includes(text(node))
-      )
-        return;
-      replicas.leave(timeUs, text(node));
-      if (replicas.leading().length === 0) replicas.enter(timeUs, text(why) === 'crash' ? 'crashed' : 'down');
-    });
-    journal.on(records.replicaEnded, ({ timeUs, queue, node }) =>
-      getReplicas(queue).leave(timeUs, text(node)),
-    );
-    journal.on(records.queueUp, ({ timeUs, queue }) => getReplicas(queue).enter(timeUs, 'running'));
-  }
-
-  private watchMembers(): void {
-    const { journal } = this;
-    const text = (name: number): string => journal.text(name);
-    const getMembers = (queue: number): QueueMembers => this.getMembers(text(queue));
-    journal.on(membersChanged, ({ timeUs, queue, node, type, term, members, voters }) =>
-      getMembers(queue).change(timeUs, {
-        type: text(type),
-        leader: text(node),
-        term,
-        members: parseNodes(text(members)).toSorted(),
-        voters: parseNodes(text(voters)).toSorted(),
-      }),
-    );
-    journal.on(memberStarted, ({ timeUs, queue, node }) => getMembers(queue).start(timeUs, text(node)));
-    journal.on(memberEnded, ({ timeUs, queue, node }) => getMembers(queue).end(timeUs, text(node)));
-    journal.on(records.queueDeclared, ({ timeUs, queue, type }) => {
-      if (text(type) === 'classic') getMembers(queue).dissolve(timeUs);
-    });
-    journal.on(leaderListed, ({ timeUs, queue, node, leader }) =>
-      this.byName.get(text(queue))?.replicas.noteListing(timeUs, text(node), text(leader)),
-    );
-  }
-
-  private watchHeldDeliveries(): void {
-    const { journal } = this;
-    const open = new Map<number, { readonly span: Span; readonly before: Span | null }>();
-    journal.on(records.queueDepth, ({ timeUs, queue, unacknowledged }) => {
-      const known = open.get(queue);
-      if (unacknowledged > 0 === (known !== undefined)) return;
-      const history = this.get(journal.text(queue));
-      if (known === undefined) {
-        open.set(queue, {
-          before: history.held,
-          span: (history.held = { fromUs: timeUs, untilUs: Infinity }),
-        });
-        return;
-      }
-      open.delete(queue);
-      known.span.untilUs = timeUs;
-      if (timeUs - known.span.fromUs < HELD_LONG_US) history.held = known.before;
-    });
-  }
-
-  private watchSynchronisations(): void {
-    const { journal } = this;
-    journal.on(records.syncStarted, ({ number, timeUs, queue, node, because }) => {
-      const { replicas, synchronisations, refilled } = this.get(journal.text(queue));
-      // Without a command, a mirror is filled because it replaces one that has ended.
-      if (because === 0) this.log.records.inferCause(number, refilled?.number ?? 0);
-      replicas.enter(timeUs, 'syncing');
-      synchronisations.begin({
-        record: number,
-        node: journal.text(node),
-        fromUs: timeUs,
-        untilUs: Infinity,
-        isFinished: false,
-        awaited: [],
-      });
-    });
-    const end = (timeUs: number, queue: number, isFinished: boolean): void => {
-      const { replicas, synchronisations } = this.get(journal.text(queue));
-      replicas.enter(timeUs, 'running');
-      const { latest } = synchronisations;
-      if (latest?.untilUs !== Infinity) return;
-      latest.untilUs = timeUs;
-      latest.isFinished = isFinished;
-      latest.awaited = isFinished ? replicas.unsynchronised(latest.node) : [];
-    };
-    journal.on(records.syncFinished, ({ timeUs, queue }) => end(timeUs, queue, true));
-    journal.on(records.syncCancelled, ({ timeUs, queue }) => end(timeUs, queue, false));
-    journal.on(records.mirrorSynchronised, ({ timeUs, queue, node }) => {
-      const { latest } = this.get(journal.text(queue)).synchronisations;
-      if (latest?.awaited.includes(journal.text(node)) !== true) return;
-      latest.awaited = latest.awaited.filter((name) => name !== journal.text(node));
-      latest.untilUs = timeUs;
-    });
-  }
-
-  /** Rare events that explain later losses and stalls. */
-  private watchMishaps(): void {
-    const { journal } = this;
-    const getQueue = (name: number): QueueHistory => this.get(journal.text(name));
-    journal.on(records.consumerLost, ({ timeUs, queue, node, because }) => {
-      const { consumersLost } = getQueue(queue);
-      if (consumersLost.length >= CONSUMERS_LOST_MAX) return;
-      consumersLost.push(this.log.add('consumer_lost', timeUs, node, because));
-    });
-    const noteCause = (moments: DecisionMoment[], { timeUs, because }: DecisionMoment): void => {
-      if (because !== (moments.at(-1)?.because ?? 0)) moments.push({ timeUs, because });
-      if (moments.length > CAUSE_CHANGES_MAX) moments.shift();
-    };
-    journal.on(handlerFailed, (record) => noteCause(getQueue(record.queue).failedAttempts, record));
-    journal.on(answeredStale, (record) => noteCause(getQueue(record.queue).staleAnswers, record));
-    const noted = [
-      [records.forcedToOneMember, 'forcedToOne', 'forced_boot'],
-      [records.streamWedged, 'wedged', 'wedged'],
-      [records.memberStopped, 'memberStopped', 'member_stopped'],
-      [records.replicaRevived, 'revived', 'revived'],
-    ] as const;
-    for (const [type, field, kind] of noted)
-      journal.on(type, ({ timeUs, queue, node, because }) => {
-        getQueue(queue)[field] = this.log.add(kind, timeUs, node, because);
-      });
-    journal.on(records.chosenByRevived, ({ timeUs, queue, node }) => {
-      const history = getQueue(queue);
-      history.chosenByRevived = this.log.add('revived', timeUs, node, history.revived?.number ?? 0);
-    });
-    journal.on(records.resendRenumbered, ({ timeUs, queue, node }) => {
-      const { renumberings, promotions } = getQueue(queue);
-      renumberings.push(this.log.add('renumbered', timeUs, node, promotions.at(-1)?.number ?? 0));
-    });
-    journal.on(records.consumersLeftOut, ({ timeUs, queue, node, rule, because }) => {
-      getQueue(queue).leftOut = this.log.add('left_out', timeUs, node, because, rule);
-    });
-    journal.on(records.queuePrioritised, ({ queue }) => {
-      getQueue(queue).prioritised = true;
-    });
-    journal.on(records.formerMemberJoined, ({ timeUs, queue }) => {
-      getQueue(queue).formerBackUs ??= timeUs;
-    });
-    journal.on(records.memberWentAstray, ({ timeUs, queue, because }) => {
-      getQueue(queue).astray ??= { timeUs, because };
-    });
-    journal.on(records.leaderAskedOnce, ({ timeUs, queue, because }) => {
-      getQueue(queue).leaderAskedOnce ??= { timeUs, because };
-    });
-    journal.on(records.memberBroken, ({ timeUs, queue }) => {
-      getQueue(queue).brokenSinceUs ??= timeUs;
-    });
-    journal.on(records.memberOutdated, ({ timeUs, queue, node }) => {
-      getQueue(queue).outdated.set(journal.text(node), timeUs);
-    });
-  }
-
   /** Deletions and outages of queues, their mirrors and their links. */
   private watchQueues(): void {
     const { journal } = this;
@@ -597,8 +376,4 @@ export class QueueHistories {
 /** The fact with the highest number; null if there is none. */
 function findLatest(facts: readonly (Fact | null)[]): Fact | null {
   return facts.reduce((last, fact) => ((fact?.number ?? 0) > (last?.number ?? 0) ? fact : last), null);
-}
-
-function parseNodes(list: string): string[] {
-  return list.split(' ').filter((name) => name !== '');
 }

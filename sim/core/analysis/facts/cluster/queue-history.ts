@@ -28,6 +28,15 @@ export interface Synchronisation extends Span {
 /** Called when other nodes lead a queue than before, and when the state of the queue changes. */
 export type OnQueueChange = (timeUs: number, queue: QueueHistory) => void;
 
+export interface QueueLookup {
+  /** Also the queues that were only asked for. */
+  readonly known: Iterable<QueueHistory>;
+  /** Begins a history if there is none, which `find` does not. */
+  get(name: string): QueueHistory;
+  find(name: string): QueueHistory | undefined;
+  getMembers(name: string): QueueMembers;
+}
+
 /** The present state of a queue, and the records that explain it. */
 export class QueueHistory {
   /** The leaders and mirrors over time: `replicas.leaders.at(timeUs)`. */
