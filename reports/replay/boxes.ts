@@ -2,7 +2,7 @@
  * Chooses the boxes of the picture. Up to five nodes have a box each. Of more nodes, those of one cluster on one side
  * of the cut are one box; a single leader has a box of its own.
  */
-import type { LinkCut, QueueLane, RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { QueueLane, RunReport } from '../../sim/core/analysis/answer/index.ts';
 import { formatShortList } from '../../sim/core/analysis/words/phrases.ts';
 
 /** A box of the picture, with the nodes that it stands for. */
@@ -60,8 +60,8 @@ function groupName(nodes: readonly string[]): string {
 
 /** The nodes on the left: the smaller side of the widest cut, or else the nodes that failed. */
 function chooseLeftSide(report: RunReport, losing: ReadonlySet<string>): ReadonlySet<string> {
-  const { nodes, linkCuts, nodeLanes, queueLanes } = report;
-  const parts = findWidestPartition(nodes, linkCuts);
+  const { nodes, partitions, nodeLanes, queueLanes } = report;
+  const [parts = []] = partitions.map(({ sides }) => sides).toSorted((a, b) => b.length - a.length);
   if (parts.length > 1) {
     const bySize = parts.toSorted((a, b) => a.length - b.length);
     return new Set(bySize.find((part) => part.some((node) => losing.has(node))) ?? bySize[0]!);
@@ -73,48 +73,4 @@ function chooseLeftSide(report: RunReport, losing: ReadonlySet<string>): Readonl
   if (losing.size > 0 && losing.size < nodes.length) return losing;
   const [leader = nodes[0]!] = queueLanes.flatMap(({ leaders }) => leaders.map(({ node }) => node));
   return new Set([leader]);
-}
-
-/** The parts of the network while it was in most parts; a single part if it never broke in two. */
-function findWidestPartition(
-  nodes: readonly string[],
-  cuts: readonly LinkCut[],
-): readonly (readonly string[])[] {
-  let widest: readonly (readonly string[])[] = [nodes];
-  for (const us of new Set(cuts.map(({ fromUs }) => fromUs))) {
-    const parts = findNetworkParts(nodes, cuts, us);
-    if (parts.length > widest.length) widest = parts;
-  }
-  return widest;
-}
-
-/** The groups of nodes that reach each other at this moment. */
-export function findNetworkParts(
-  nodes: readonly string[],
-  cuts: readonly LinkCut[],
-  us: number,
-): readonly (readonly string[])[] {
-  const present = cuts.filter(({ fromUs, toUs }) => fromUs <= us && us < toUs);
-  return groupConnectedNodes(
-    nodes,
-    present.map(({ between }) => between),
-  );
-}
-
-/** The groups of nodes that reach each other, directly or through others. `cuts` are the pairs without a link. */
-export function groupConnectedNodes(
-  nodes: readonly string[],
-  cuts: readonly (readonly [string, string])[],
-): readonly (readonly string[])[] {
-  const isCut = (a: string, b: string): boolean => cuts.some((pair) => pair.includes(a) && pair.includes(b));
-  const left = new Set(nodes);
-  const parts: string[][] = [];
-  for (const first of nodes) {
-    if (!left.delete(first)) continue;
-    const part = [first];
-    for (const node of part)
-      for (const other of [...left]) if (!isCut(node, other) && left.delete(other)) part.push(other);
-    parts.push(part.toSorted((a, b) => nodes.indexOf(a) - nodes.indexOf(b)));
-  }
-  return parts;
 }

@@ -1,18 +1,17 @@
 /** Makes the replay of a run from the data of its report. */
 import type { NodeState } from '../../sim/core/analysis/result/result.ts';
-import type { LinkCut, QueueLane, RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { QueueLane, RunReport } from '../../sim/core/analysis/answer/index.ts';
 import { formatMoment, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { listNodeConditions } from './node-conditions.ts';
 import { REPLICA_WORDS } from '../data/replica-words.ts';
 import { buildClients } from './clients.ts';
-import { type NodeBox, arrangeBoxes, haveSameQueue, findNetworkParts } from './boxes.ts';
+import { type NodeBox, arrangeBoxes, haveSameQueue } from './boxes.ts';
 import type { Replay, ReplayLoss, ReplayNode, ReplaySpan, PileEntry } from './replay.ts';
 import { type Affected, listAffectedMessages } from './affected.ts';
 import { planParts, chooseStills } from './moments.ts';
 import { NodePiles } from './piles.ts';
 import { buildProxies } from './proxies.ts';
 import { traceRoles } from './roles.ts';
-import { findSplits } from './splits.ts';
 import { covers, joinSpans, findPeriods } from './periods.ts';
 import { cutBursts, isInstant } from '../../sim/core/analysis/result/bursts.ts';
 import { stripCodes } from '../../sim/core/analysis/words/without-codes.ts';
@@ -44,7 +43,6 @@ export function buildReplay(whole: RunReport): Replay {
     ...buildReplayNode(box, report, lanes, piles, affected),
     conditions: conditions.filter(({ node }) => box.nodes.includes(node)),
   }));
-  const splits = findSplits(report);
   const stalls = selectStalls(report);
   const queues = lanes.map(({ queue }) => queue);
   const [type = 'stream', otherType] = new Set(lanes.map((lane) => lane.type));
@@ -54,7 +52,7 @@ export function buildReplay(whole: RunReport): Replay {
     subject: describeSubject(queues, report.queueLanes.length),
     replicaWord: otherType === undefined ? REPLICA_WORDS[type] : 'replica',
     nodes,
-    links: buildLinks(boxes, report.nodes, [...report.linkCuts, ...splits]),
+    links: buildLinks(boxes, report.partitions),
     clients: buildClients(report, boxes),
     proxies: buildProxies(report),
     waits: splitWaits(stalls, report),
@@ -230,13 +228,12 @@ function computeFallUs(atUs: number, pile: readonly PileEntry[]): number {
 
 function buildLinks(
   boxes: readonly NodeBox[],
-  nodes: readonly string[],
-  linkCuts: readonly LinkCut[],
+  partitions: RunReport['partitions'],
 ): Replay['links'] {
   return boxes.flatMap((a, first) =>
     boxes.slice(first + 1).map((b, nth) => ({
       between: [first, first + 1 + nth] as const,
-      cuts: findCuts(a, b, nodes, linkCuts),
+      cuts: findCuts(a, b, partitions),
     })),
   );
 }
@@ -245,22 +242,12 @@ function buildLinks(
 function findCuts(
   a: NodeBox,
   b: NodeBox,
-  nodes: readonly string[],
-  linkCuts: readonly LinkCut[],
+  partitions: RunReport['partitions'],
 ): readonly ReplaySpan[] {
-  const times = [...new Set(linkCuts.flatMap(({ fromUs, toUs }) => [fromUs, toUs]))].toSorted(
-    (x, y) => x - y,
-  );
   const hasBoth = (names: readonly string[]): boolean =>
     names.includes(a.nodes[0]!) && names.includes(b.nodes[0]!);
   const areSingle = a.nodes.length === 1 && b.nodes.length === 1;
-  const isApart = (us: number): boolean =>
-    areSingle
-      ? linkCuts.some(({ between, fromUs, toUs }) => fromUs <= us && us < toUs && hasBoth(between))
-      : !findNetworkParts(nodes, linkCuts, us).some(hasBoth);
-  return joinSpans(
-    times.flatMap((fromUs, at) => (isApart(fromUs) ? [{ fromUs, toUs: times[at + 1] ?? fromUs }] : [])),
-  );
+  return joinSpans(partitions.filter(({ apart, sides }) => (areSingle ? apart.some(hasBoth) : !sides.some(hasBoth))));
 }
 
 /** Each entry that differs from the one before. */

@@ -56,11 +56,12 @@ export function checkLiveStates({
 
 /** Regular moments, and those on both sides of each drawn change. Each has a twin that tells if a difference lasts. */
 function chooseMoments(
-  { nodeLanes, queueLanes, clientLanes, linkCuts, alarms, stops = [] }: RunReport,
+  { nodeLanes, queueLanes, clientLanes, linkCuts, partitions, alarms, stops = [] }: RunReport,
   endUs: number,
 ): readonly number[] {
   const edges = [
     ...linkCuts,
+    ...partitions,
     ...alarms,
     ...stops,
     ...nodeLanes.flatMap(({ spans }) => spans),
@@ -90,6 +91,11 @@ function readLanes(report: RunReport, history: History, us: number): StateSheet 
     sheet.add(`cut links of ${between[0]}`, between[1]);
     sheet.add(`cut links of ${between[1]}`, between[0]);
   }
+  // The replay also keeps two nodes apart from the end of their cut until they reconnect.
+  const apart = select(report.partitions).flatMap((span) => span.apart);
+  for (const { between } of history.partitions.listings.at(us))
+    if (apart.some((pair) => pair.every((node) => between.includes(node))))
+      sheet.add(`partitions listed by ${between[0]}`, between[1]);
   for (const { queue, leaders, mirrors, majorities } of report.queueLanes) {
     for (const { node, isStale, view } of select(leaders))
       if (view?.length !== 0) sheet.add(`${isStale ? 'superseded ' : ''}leaders of ${queue}`, node);

@@ -90,6 +90,7 @@ export class ModelReader {
   }
 
   private readNode({ name, state, isStopping, application }: RabbitNode): void {
+    this.sheet.add(`partitions listed by ${name}`, ...(application?.partitions ?? []));
     for (const resource of ['memory', 'disk'] as const)
       if (application?.broker.alarms.isSet(resource)) this.sheet.add(`alarms of ${name}`, resource);
     this.sheet.add(`state of ${name}`, isStopping && state !== 'frozen' ? 'stopping' : state);

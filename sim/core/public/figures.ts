@@ -13,7 +13,7 @@ export { renderTableHead } from '../../../reports/page/table.ts';
 
 // The picture of a cluster
 export { renderReplayBox } from '../../../reports/replay/box.ts';
-export { groupConnectedNodes } from '../../../reports/replay/boxes.ts';
+export { groupConnectedNodes } from '../analysis/facts/index.ts';
 export { renderClusterFigure } from '../../../reports/replay/cluster-picture.ts';
 export type {
   Badge,

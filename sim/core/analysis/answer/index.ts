@@ -37,7 +37,6 @@ export {
   LIFE_STEPS_MAX,
   type LifeCause,
   type LifeStep,
-  type LinkCut,
   MESSAGE_LIVES_MAX,
   type MessageFlow,
   type MessageLife,

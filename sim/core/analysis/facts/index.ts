@@ -2,6 +2,7 @@
 export { History, type OnStep } from './cluster/history.ts';
 export type { BootFailure } from './cluster/node-history.ts';
 export { PodHistories } from './cluster/pod-history.ts';
+export { groupConnectedNodes } from './cluster/sides.ts';
 export type { Span } from './cluster/spans.ts';
 export type { EndedRun } from './ended-run.ts';
 export { gatherFacts } from './gather-facts.ts';

@@ -32,3 +32,5 @@ export const mirrorCaughtUp = record('mirror_caught_up', 'queue node');
 export const mirrorRedirected = record('mirror_redirected', 'queue node leader');
 /** All handlers of a consumer have been at work for `elapsed`, and will be for `duration` unless one is interrupted. */
 export const handlersOccupied = record('handlers_occupied', 'client elapsed duration');
+/** The node lists these peers as partitioned, separated by spaces, until the next list or the end of its application. */
+export const partitionsListed = record('partitions_listed', 'node members');

@@ -3,10 +3,13 @@
  * records that cannot name their cause, because the process that writes them does not know it.
  */
 import type { Journal } from '../../../../model/kernel/journal.ts';
+import { partitionsListed } from '../../../../model/world/records/announcements.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
 import type { FactLog, LostPeer, OutageFact } from './fact.ts';
 import type { LostPeers } from './lost-peers.ts';
 import type { NodeHistories } from './node-history.ts';
+import type { NodeSeparation } from './separations.ts';
+import { Spans } from './spans.ts';
 import type { WaitHistory } from './wait-history.ts';
 
 const ROUNDS_MAX = 1_000;
@@ -32,6 +35,8 @@ export interface PartialPartition {
 export class PartitionHistory {
   /** The first detections, in order of time. */
   readonly partial: PartialPartition[] = [];
+  /** The periods in which the first node of a pair listed the second as partitioned. */
+  readonly listings = new Spans<NodeSeparation>();
   readonly rounds: AutohealRound[] = [];
   /** The latest record in which autoheal was aborted or refused to start, unless a round has begun since; else 0. */
   gaveUp = 0;
@@ -48,6 +53,7 @@ export class PartitionHistory {
     private readonly peers: LostPeers,
     private readonly waits: WaitHistory,
   ) {
+    this.watchListings();
     this.watchAutoheal();
     this.linkMirrors();
     journal.on(records.partialPartitionDetected, ({ timeUs, node, peer, proxy }) => {
@@ -80,6 +86,22 @@ export class PartitionHistory {
   /** The round that restarted a node; undefined for other outages. */
   findRound({ number }: OutageFact): AutohealRound | undefined {
     return this.roundsOfRestarts.get(number);
+  }
+
+  private watchListings(): void {
+    const { journal, listings } = this;
+    const list = (timeUs: number, node: string, peers: readonly string[]): void => {
+      const added = new Set(peers);
+      for (const span of listings.lasting())
+        if (span.between[0] === node && !added.delete(span.between[1])) span.untilUs = timeUs;
+      for (const peer of added) listings.begin({ between: [node, peer], fromUs: timeUs, untilUs: Infinity });
+    };
+    journal.on(partitionsListed, ({ timeUs, node, members }) =>
+      list(timeUs, journal.text(node), journal.text(members).split(' ').filter(Boolean)),
+    );
+    journal.on(records.nodeState, ({ timeUs, node, state }) => {
+      if (!['running', 'frozen', 'booting'].includes(journal.text(state))) list(timeUs, journal.text(node), []);
+    });
   }
 
   private watchAutoheal(): void {

@@ -119,3 +119,14 @@ test('a classic queue that its record outlives is unavailable from the end of it
   const [scenario] = loadFile(bundledPaths.find((path) => path.includes('HAZ4-11-'))!);
   expect(simulate(scenario!).result.scorecard.outage.seconds).toBeGreaterThan(100);
 });
+
+test('the sides of a partition outlast its cut, until one of them restarts', () => {
+  const { report } = simulateJudged(`rabbitmq: "3.13"
+nodes: [a, b, c]
+net_ticktime: 8s
+chaos: [{ at: 2s, partition: [b], for: 20s }, { at: 50s, kill: b, for: 5s }]
+settle: 20s`);
+  expect(report.partitions[0]).toMatchObject({ fromUs: 2 * S, sides: [['a', 'c'], ['b']], partitioned: ['b'] });
+  expect(report.partitions[0]!.toUs).toBeGreaterThanOrEqual(50 * S);
+  expect(report.partitions.at(-1)!.toUs).toBeLessThan(51 * S);
+});

@@ -10,6 +10,7 @@
  * The size of a report follows from the limits below, and not from the number of messages. The producer keeps to the
  * limits. The views shorten longer lists, to be safe.
  */
+import type { PartitionState } from '../../../facts/cluster/sides.ts';
 import type { ResourceSeries } from '../../../../../model/world/records/resource-metrics.ts';
 import type { CheckedExpectation } from '../../../result/checked-expectation.ts';
 import type { MessageOutcome, NodeState, QueueState, RunResult, SeriesKind } from '../../../result/result.ts';
@@ -471,6 +472,7 @@ export interface RunReport {
   readonly depth: readonly DepthSeries[];
   readonly piles: readonly Pile[];
   readonly linkCuts: readonly LinkCut[];
+  readonly partitions: readonly (ReportSpan & PartitionState)[];
   /** The times at which no client could reach a node. */
   readonly clientCuts: readonly NodeSpan[];
   readonly workloadCuts: readonly WorkloadCut[];

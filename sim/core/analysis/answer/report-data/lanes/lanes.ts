@@ -1,6 +1,7 @@
 /** The lanes of the report: the states of each node and each queue over time, as the history has them. */
 import type { History } from '../../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../../facts/cluster/queue-history.ts';
+import { listPartitionStates } from '../../../facts/cluster/sides.ts';
 import type { Span as Period } from '../../../facts/cluster/spans.ts';
 import type { Scenario } from '../../../../scenario/model.ts';
 import type {
@@ -91,6 +92,15 @@ function describeLeader(
 export function buildLinkCuts(history: History, endUs: number): LinkCut[] {
   const cuts = history.separations.all.filter(({ fromUs, untilUs }) => fromUs < Math.min(untilUs, endUs));
   return toLaneSpans(cuts.slice(0, CUTS_MAX), endUs, ({ between }) => ({ between }));
+}
+
+export function buildPartitionSpans(
+  history: History,
+  clusters: readonly (readonly string[])[],
+  endUs: number,
+): RunReport['partitions'] {
+  const states = listPartitionStates(history, clusters).filter(({ fromUs }) => fromUs < endUs);
+  return toLaneSpans(states.slice(0, CUTS_MAX), endUs, ({ apart, sides, partitioned }) => ({ apart, sides, partitioned }));
 }
 
 export function buildAlarmSpans(history: History, endUs: number): AlarmSpan[] {

@@ -18,6 +18,7 @@ import type {
 } from '../../../erlang/message.ts';
 import type { Journal } from '../../../../kernel/journal.ts';
 import { perform, wait, type Task } from '../../../../kernel/task.ts';
+import { partitionsListed } from '../../../records/announcements.ts';
 import * as records from '../../../records/cluster.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { listAliveMembers, allMembersAlive, findWhoRuns, letOthersDialFirst, pingAll } from './alive.ts';
@@ -257,8 +258,13 @@ export class NodeMonitor extends ErlangProcess<MonitorMailbox, StatusCall> {
     const isGone = (node: string): boolean =>
       !this.monitored.has(node) && node !== leaving && !running.includes(node);
     if (!this.partitions.every(isGone)) return;
-    this.partitions = [];
+    this.setPartitions([]);
     this.vm.why.now.partition = 0;
+  }
+
+  private setPartitions(peers: readonly string[]): void {
+    this.partitions = peers;
+    this.journal.announce(partitionsListed, { node: this.vm.node, members: peers.join(' ') });
   }
 
   // --- connections -----------------------------------------------------------------------------------------
@@ -358,7 +364,7 @@ export class NodeMonitor extends ErlangProcess<MonitorMailbox, StatusCall> {
       .lognormalUs(RETURNED_PEER_MEDIAN_US, RETURNED_PEER_P99_US);
     yield* wait((over) => this.sleep(costUs, over));
     yield* wait((told) => this.port.liveRabbit(this, peer, told));
-    if (!this.partitions.includes(peer)) this.partitions = [...this.partitions, peer].toSorted();
+    if (!this.partitions.includes(peer)) this.setPartitions([...this.partitions, peer].toSorted());
     this.maybeAutoheal();
   }
 
