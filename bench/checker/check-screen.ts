@@ -50,7 +50,8 @@ export function listScreenFaults(result: RunResult): readonly string[] {
   for (const { workload, measure, total } of lanes.traffic)
     if (measure === 'published' || measure === 'confirmed')
       compare(workload, total, result.by_workload[workload]![measure]!);
-    else if (measure === 'answered') compare(workload, total, result.by_workload[workload]!['calls_answered']!);
+    else if (measure === 'answered')
+      compare(workload, total, result.by_workload[workload]!['calls_answered']!);
   const unrecovered = conditions.find(({ kind }) => kind === 'not_recovered');
   compare('not recovered', unrecovered?.subjects.length ?? 0, scorecard.not_recovered);
   for (const ending of scorecard.ends)

@@ -31,11 +31,7 @@ function countUnsent(recording: RunRecording): AllowedRange {
   const specs = [...recording.clients.values()];
   const rates = specs.map((spec) => ('ratePerSecond' in spec ? (spec.ratePerSecond ?? 0) : 0));
   const whileConnecting = rates.reduce((sum, rate) => sum + Math.ceil(rate), 0);
-  const calls = specs.reduce(
-    (sum, spec, index) => sum + ('role' in spec ? Math.ceil((rates[index]! * recording.endUs) / 1e6) : 0),
-    0,
-  );
-  return { min: Math.max(0, min - whileConnecting), max: max + calls };
+  return { min: Math.max(0, min - whileConnecting), max };
 }
 
 export function checkWork(work: Work, recording: RunRecording): readonly Violation[] {

@@ -1,6 +1,7 @@
 /** Counts messages by what happened to them, for the whole run or for the clients and queues that a sentence names. */
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import type { Workload } from '../../sim/core/scenario/model.ts';
+import { computeLongestWorkUs, isCaller, isOriginator } from '../../sim/core/scenario/workload-roles.ts';
 import { type Fate, fatesOf, streamsOf } from './fates.ts';
 import { jobsOf } from './jobs.ts';
 import type { TrackedCopy, TrackedMessage, RunRecording } from './recording.ts';
@@ -94,18 +95,26 @@ export function duplicated({ copies, recording }: Scope): AllowedRange {
  * its first publish, while it connected.
  */
 function planned(workload: Workload, endUs: number, firstUs = workload.startUs): AllowedRange {
-  // A caller without a rate has no schedule.
-  if (workload.kind === 'rpc' && workload.ratePerSecond === null)
-    return { min: 0, max: workload.messages ?? 0 };
-  if (workload.kind !== 'publish') return exactly(0);
+  if (!isOriginator(workload)) return exactly(0);
   const { ratePerSecond, messages, startUs, stopUs } = workload;
   if (ratePerSecond === null) return exactly(messages ?? 0);
   const countTurns = (fromUs: number): number =>
     (Math.max(0, Math.min(stopUs ?? endUs, endUs) - fromUs) * ratePerSecond) / 1_000_000;
   const bounded = (count: number): number => Math.max(0, Math.min(count, messages ?? count));
   // A buffer also keeps the turn at the start.
-  const round = workload.buffer === undefined ? Math.floor : Math.ceil;
+  const round = workload.kind === 'publish' && workload.buffer !== undefined ? Math.ceil : Math.floor;
   return { min: bounded(Math.ceil(countTurns(firstUs)) - 1), max: bounded(round(countTurns(startUs))) };
+}
+
+/** A caller that has made no call for so long, beyond the time that a reply may take, has ceased to make any. */
+const CEASED_US = 10_000_000;
+
+/** A caller without a rate has no schedule: it owes all its remaining calls, or none. */
+function isStillCalling({ clients, endUs }: RunRecording, spec: Workload, lastUs = spec.startUs): boolean {
+  if (!isCaller(spec) || spec.ratePerSecond !== null) return false;
+  const all = [...clients.values()];
+  const replyUs = spec.timeoutUs ?? all.filter(isCaller).length * Math.max(...all.map(computeLongestWorkUs));
+  return Math.min(spec.stopUs ?? endUs, endUs) < lastUs + replyUs + CEASED_US;
 }
 
 function plannedAndUnsent({ recording, clients, messages }: Scope): {
@@ -115,12 +124,12 @@ function plannedAndUnsent({ recording, clients, messages }: Scope): {
   const byClient = groupBy(messages, ({ client }) => client);
   const total = { planned: { min: 0, max: 0 }, unsent: { min: 0, max: 0 } };
   for (const client of clients) {
-    const sent = byClient.get(client)?.length ?? 0;
-    const plan = planned(
-      recording.clients.get(client)!,
-      recording.endUs,
-      byClient.get(client)?.[0]?.publishedUs,
-    );
+    const own = byClient.get(client) ?? [];
+    const sent = own.length;
+    const spec = recording.clients.get(client)!;
+    const plan = isStillCalling(recording, spec, own.at(-1)?.publishedUs)
+      ? exactly(sent)
+      : planned(spec, recording.endUs, own[0]?.publishedUs);
     for (const bound of ['min', 'max'] as const) {
       total.planned[bound] += Math.max(sent, plan[bound]);
       total.unsent[bound] += Math.max(0, plan[bound] - sent);

@@ -226,10 +226,7 @@ function computeFallUs(atUs: number, pile: readonly PileEntry[]): number {
   return Math.max(1_000, Math.min(FALL_US, (nextUs ?? Infinity) - atUs - 1));
 }
 
-function buildLinks(
-  boxes: readonly NodeBox[],
-  partitions: RunReport['partitions'],
-): Replay['links'] {
+function buildLinks(boxes: readonly NodeBox[], partitions: RunReport['partitions']): Replay['links'] {
   return boxes.flatMap((a, first) =>
     boxes.slice(first + 1).map((b, nth) => ({
       between: [first, first + 1 + nth] as const,
@@ -239,15 +236,13 @@ function buildLinks(
 }
 
 /** The ranges in which two boxes do not reach each other. */
-function findCuts(
-  a: NodeBox,
-  b: NodeBox,
-  partitions: RunReport['partitions'],
-): readonly ReplaySpan[] {
+function findCuts(a: NodeBox, b: NodeBox, partitions: RunReport['partitions']): readonly ReplaySpan[] {
   const hasBoth = (names: readonly string[]): boolean =>
     names.includes(a.nodes[0]!) && names.includes(b.nodes[0]!);
   const areSingle = a.nodes.length === 1 && b.nodes.length === 1;
-  return joinSpans(partitions.filter(({ apart, sides }) => (areSingle ? apart.some(hasBoth) : !sides.some(hasBoth))));
+  return joinSpans(
+    partitions.filter(({ apart, sides }) => (areSingle ? apart.some(hasBoth) : !sides.some(hasBoth))),
+  );
 }
 
 /** Each entry that differs from the one before. */

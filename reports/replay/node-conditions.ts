@@ -25,7 +25,11 @@ export function listNodeConditions(report: RunReport): readonly NodeCondition[] 
       kind: `${resource} alarm` as const,
     })),
     ...nodes.flatMap((node) =>
-      joinSpans(partitions.filter(({ partitioned }) => partitioned.includes(node))).map((span) => ({ ...span, node, kind: 'partitioned' as const })),
+      joinSpans(partitions.filter(({ partitioned }) => partitioned.includes(node))).map((span) => ({
+        ...span,
+        node,
+        kind: 'partitioned' as const,
+      })),
     ),
     ...clientCuts.map((cut) => ({ ...cut, kind: 'unreachable' as const })),
     ...nodes.flatMap((node) =>

@@ -403,7 +403,18 @@ export function sampleReport(): RunReport {
       fromUs: us(8),
       toUs: us(28),
     })),
-    partitions: [{ fromUs: us(8), toUs: us(28), apart: [['rabbit1', 'rabbit2'], ['rabbit1', 'rabbit3']], sides: [['rabbit1'], ['rabbit2', 'rabbit3']], partitioned: ['rabbit1'] }],
+    partitions: [
+      {
+        fromUs: us(8),
+        toUs: us(28),
+        apart: [
+          ['rabbit1', 'rabbit2'],
+          ['rabbit1', 'rabbit3'],
+        ],
+        sides: [['rabbit1'], ['rabbit2', 'rabbit3']],
+        partitioned: ['rabbit1'],
+      },
+    ],
     clientCuts: [],
     workloadCuts: [],
     alarms: [],

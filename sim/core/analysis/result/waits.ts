@@ -104,5 +104,10 @@ export function omitQueueWaits<Result extends WaitedResult>(result: Result): Res
     result.queue_waits?.some((wait) => Math.abs(measureWait(wait) - (longest ?? until - from)) < 1e-6) ===
       true;
   const { backlog_gap: gap, ...worst } = result.worst_clients;
-  return { ...result, worst_clients: { ...worst, ...(gap && { with_backlog: gap }) }, queue_waits: [], standstills: result.standstills.filter((stall) => !isOfQueue(stall)) };
+  return {
+    ...result,
+    worst_clients: { ...worst, ...(gap && { with_backlog: gap }) },
+    queue_waits: [],
+    standstills: result.standstills.filter((stall) => !isOfQueue(stall)),
+  };
 }

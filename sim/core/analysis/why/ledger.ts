@@ -202,7 +202,14 @@ export class Ledger {
     this.traffic = new Traffic(journal, new Map(owners));
     this.accounts = new Accounts(journal, this.history, this.traffic);
     this.jobs = new JobLedger(journal, this.accounts, this.history, scenario);
-    this.queueWaits = new QueueWaits(journal, this.jobs.jobs, this.stays, this.jobs.roles, this.busy, scenario);
+    this.queueWaits = new QueueWaits(
+      journal,
+      this.jobs.jobs,
+      this.stays,
+      this.jobs.roles,
+      this.busy,
+      scenario,
+    );
     this.series = new MessageSeries(
       journal,
       this.accounts,

@@ -69,6 +69,17 @@ export interface ClientMove extends DecisionMoment {
 const KEPT_MAX = 200;
 const STATES_MAX = 4_000;
 
+/** A client in a crash loop forgets its shortest states, for which no lane has room, and never its first. */
+class ClientStates extends StateSpans<ClientPeriod> {
+  protected override forget(count: number): void {
+    const later = this.kept.splice(1);
+    const shortest = new Set(
+      later.toSorted((a, b) => a.untilUs - a.fromUs - (b.untilUs - b.fromUs)).slice(0, count),
+    );
+    this.kept.push(...later.filter((span) => !shortest.has(span)));
+  }
+}
+
 export class ClientHistory {
   readonly troubles = new Spans<ClientDisruption>(KEPT_MAX);
   readonly connections = new Spans<ConnectionSpan>(KEPT_MAX);
@@ -154,7 +165,7 @@ export class ClientHistories {
     journal.on(connectionChanged, ({ timeUs, client, node, state: phase }) => {
       if (isOver) return;
       const name = journal.text(client);
-      const own = getOrInsert(this.states, name, () => new StateSpans<ClientPeriod>(STATES_MAX));
+      const own = getOrInsert(this.states, name, () => new ClientStates(STATES_MAX));
       const state = journal.text(phase) as ConnectionPhase;
       if (state === 'closed') return own.leave(timeUs);
       const server = sessions.latest(node, `client-${name}`);

@@ -100,7 +100,8 @@ export class PartitionHistory {
       list(timeUs, journal.text(node), journal.text(members).split(' ').filter(Boolean)),
     );
     journal.on(records.nodeState, ({ timeUs, node, state }) => {
-      if (!['running', 'frozen', 'booting'].includes(journal.text(state))) list(timeUs, journal.text(node), []);
+      if (!['running', 'frozen', 'booting'].includes(journal.text(state)))
+        list(timeUs, journal.text(node), []);
     });
   }
 

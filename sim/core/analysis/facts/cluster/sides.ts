@@ -22,7 +22,10 @@ export function listPartitionStates(
 ): readonly (Span & PartitionState)[] {
   const nodes = clusters.flat();
   const pairs = nodes.flatMap((a, nth) => nodes.slice(nth + 1).map((b) => [a, b] as const));
-  const splits = history.partitions.listings.all.map((each) => ({ ...each, fromUs: findSplitUs(history, each) }));
+  const splits = history.partitions.listings.all.map((each) => ({
+    ...each,
+    fromUs: findSplitUs(history, each),
+  }));
   return deriveSpans({ cuts: [...history.separations.all, ...splits] }, ({ cuts }) => {
     const apart = pairs.filter((pair) => cuts.some((cut) => separates(cut, ...pair)));
     if (apart.length === 0) return null;

@@ -11,7 +11,7 @@ const SPANS_MAX = 10_000;
 
 /** Spans in order of their beginning. They may overlap. */
 export class Spans<S extends Span> {
-  private readonly kept: S[] = [];
+  protected readonly kept: S[] = [];
 
   constructor(private readonly most = SPANS_MAX) {}
 
@@ -25,9 +25,13 @@ export class Spans<S extends Span> {
 
   begin(span: S): S {
     // Half of the spans are forgotten at a time, because moving all others for each new span would be slow.
-    if (this.kept.length >= this.most) this.kept.splice(0, this.most / 2);
+    if (this.kept.length >= this.most) this.forget(this.most / 2);
     this.kept.push(span);
     return span;
+  }
+
+  protected forget(count: number): void {
+    this.kept.splice(0, count);
   }
 
   remove(span: S): void {

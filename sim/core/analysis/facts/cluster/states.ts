@@ -218,7 +218,7 @@ export function listReplicaStates(history: History, queue: QueueHistory): readon
   });
 }
 
-/** Covers the time from the client's first connection until it closes for good. */
+/** Covers the time from the client's first connection until it closes for good, bar the shortest of thousands. */
 export function listClientStates(history: History, client: string): readonly ClientPeriod[] {
   return history.clients.states.get(client)?.all ?? [];
 }

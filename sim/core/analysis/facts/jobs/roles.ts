@@ -22,7 +22,7 @@ export interface ClientRole {
   readonly retriesOutputs: boolean;
   /** A service that publishes one output each time it processes an input, so that a later one replaces a lost one. */
   readonly repeatsOutputs: boolean;
-  /** The number of routing keys that it uses in rotation; null if the route of a message is not known. */
+  /** After so many messages its routing keys and headers repeat; null if the route of a message is not known. */
   readonly routes: number | null;
   /** It publishes to whoever has subscribed, rather than to a queue by name. */
   readonly usesExchange: boolean;
@@ -71,9 +71,12 @@ export class Roles {
 
 function countRoutes(spec: Workload): number | null {
   const { publishes, originates } = describeRole(spec);
-  if (publishes === null || ('headers' in spec && spec.headers.length > 1)) return null;
-  const { length } = publishes.routingKeys;
-  return originates || length === 1 ? length : null;
+  if (publishes === null) return null;
+  const keys = publishes.routingKeys.length;
+  const headers = 'headers' in spec ? Math.max(1, spec.headers.length) : 1;
+  let routes = keys;
+  while (routes % headers !== 0) routes += keys;
+  return originates || routes === 1 ? routes : null;
 }
 
 const UNKNOWN_ROLE = {

@@ -51,13 +51,22 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
     const hasMovedOn = job.state === 'gone' && isMove(job.mark, own);
     traced.push(hasMovedOn ? judge(context, home, [...stops], successes) : job);
   }
-  // The queue that a subscriber has replaced may stay bound for a while.
-  const isReplaced = ({ state, queue }: TracedJob, index: number): boolean =>
-    state === 'gone' &&
-    traced.some(
-      (other, nth) => (other.state !== 'gone' || nth < index) && haveOneOwner(context, queue, other.queue),
-    );
-  return traced.filter((job, index) => !isServerNamed(job.queue) || !isReplaced(job, index));
+  return omitReplaced(context, traced);
+}
+
+/** The queue that a subscriber has replaced may stay bound for a while. What it loses is no further job. */
+function omitReplaced({ subscribers }: TraceContext, traced: readonly TracedJob[]): readonly TracedJob[] {
+  if (traced.length < 2) return traced;
+  const listOwners = ({ queue }: TracedJob): readonly string[] =>
+    isServerNamed(queue) ? subscribers.get(queue).clients : [];
+  const counted = new Set(traced.filter(({ state }) => state !== 'gone').flatMap(listOwners));
+  return traced.filter((job) => {
+    if (job.state !== 'gone') return true;
+    const owners = listOwners(job);
+    const isReplaced = owners.some((owner) => counted.has(owner));
+    for (const owner of owners) counted.add(owner);
+    return !isReplaced;
+  });
 }
 
 /** What a stream lacks is not lost while a queue on the way still has it, and may send it again. */

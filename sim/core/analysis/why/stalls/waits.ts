@@ -179,7 +179,10 @@ export class Consumers {
   /** For each queue, the longest long period in which it had messages and idle consumers and handed out nothing. */
   waits(queues: readonly Pick<ServedQueue, 'name' | 'waits'>[]): readonly ClientWait[] {
     return queues.flatMap(({ name, waits }) =>
-      this.toClientWaits(name, waits, LONG_WAIT_US).flatMap((wait) => this.omitWork(wait, LONG_WAIT_US)).toSorted(compareByLength).slice(0, 1),
+      this.toClientWaits(name, waits, LONG_WAIT_US)
+        .flatMap((wait) => this.omitWork(wait, LONG_WAIT_US))
+        .toSorted(compareByLength)
+        .slice(0, 1),
     );
   }
 

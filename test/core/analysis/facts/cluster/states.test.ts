@@ -126,7 +126,26 @@ nodes: [a, b, c]
 net_ticktime: 8s
 chaos: [{ at: 2s, partition: [b], for: 20s }, { at: 50s, kill: b, for: 5s }]
 settle: 20s`);
-  expect(report.partitions[0]).toMatchObject({ fromUs: 2 * S, sides: [['a', 'c'], ['b']], partitioned: ['b'] });
+  expect(report.partitions[0]).toMatchObject({
+    fromUs: 2 * S,
+    sides: [['a', 'c'], ['b']],
+    partitioned: ['b'],
+  });
   expect(report.partitions[0]!.toUs).toBeGreaterThanOrEqual(50 * S);
   expect(report.partitions.at(-1)!.toUs).toBeLessThan(51 * S);
+});
+
+test('thousands of reconnects do not change the earlier part of a lane', () => {
+  const { report, recording } = new AnswerTrial(`name: crash-loop
+rabbitmq: "3.13"
+nodes: [a]
+queues: [{ name: mails }]
+workloads:
+  - { name: web, publish: { routing_key: mails, messages: 1, start: 30s } }
+  - { name: mailer, consume: { queue: mails, poison: 100%, refuse_with: crash, reconnect: 10ms } }
+settle: 60s`);
+  expect(recording.events('consumer_died').length).toBeGreaterThan(2_000);
+  const { connections, waits } = report.clientLanes[1]!;
+  expect(connections[0]!.fromUs).toBeLessThan(S);
+  expect(waits.filter(({ fromUs }) => fromUs < 30 * S)).toEqual([]);
 });

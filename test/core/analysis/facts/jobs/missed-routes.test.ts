@@ -38,3 +38,28 @@ ${rest}`;
   expect(result.scorecard.lost).toBe(missed);
   expect(checkClientCounts(recording)).toEqual([]);
 });
+
+test.each([
+  ['fanout', 'a', 1],
+  ['headers', 'a', 2],
+  ['headers', '[a, b, c]', 2],
+])(
+  'with rotating headers, a %s exchange and keys %s, a subscriber loses only its own share',
+  (type, keys, nth) => {
+    const text = `name: desks
+rabbitmq: "3.13"
+nodes: [oak]
+exchanges: [{ name: news, type: ${type} }]
+queues: [{ name: all }, { name: sport, auto_delete: true }]
+bindings: [{ source: news, destination: all }, { source: news, destination: sport, arguments: { desk: sport } }]
+workloads:
+  - name: editor
+    publish: { exchange: news, routing_key: ${keys}, headers: [{ desk: sport }, { desk: arts }], rate: 1/s, messages: 36 }
+  - { name: archive, consume: { queue: all } }
+  - { name: fan, consume: { queue: sport } }
+chaos: [{ at: 11500ms, kill_client: fan }]`;
+    const recording = new RunRecording(loadText('desks.yaml', text)[0]!);
+    expect(recording.run.result.scorecard.lost).toBe(24 / nth);
+    expect(checkClientCounts(recording)).toEqual([]);
+  },
+);

@@ -94,20 +94,22 @@ ${rest}`);
     ['prefetch: 2, concurrency: 2', 30],
     ['prefetch: 2, concurrency: 5', 30],
     ['prefetch: 3, concurrency: 2', 30],
-    ['prefetch: 2, count: 2', 10],
+    ['prefetch: 2, channels: 2', 10],
   ])('and %s waits for a frozen node once a handler is free', (keys, seconds) => {
     expect(measureWaits(keys)).toEqual([seconds]);
   });
 
   test('that block its heartbeats only waits to reconnect', () => {
-    expect(measureWaits('prefetch: 1, client: pika, heartbeat: 4s, reconnect: 3s', 'settle: 80s')).toEqual([3]);
+    expect(measureWaits('prefetch: 1, client: pika, heartbeat: 4s, reconnect: 3s', 'settle: 80s')).toEqual([
+      3,
+    ]);
   });
 
   test.each([
-    ['kill_client', 40],
-    ['freeze_client', 25],
-  ])('is not busy through %s', (verb, seconds) => {
-    expect(measureWaits('prefetch: 1', `chaos: [{ at: 5s, ${verb}: cutter, for: 40s }]`)).toEqual([seconds]);
+    ['restart_client: cutter, grace: 0s, downtime: 40s', 40],
+    ['freeze_client: cutter, for: 40s', 25],
+  ])('is not busy through %s', (step, seconds) => {
+    expect(measureWaits('prefetch: 1', `chaos: [{ at: 5s, ${step} }]`)).toEqual([seconds]);
   });
 
   test('neither hides nor shares the wait of a quicker one', () => {

@@ -100,7 +100,11 @@ export function buildPartitionSpans(
   endUs: number,
 ): RunReport['partitions'] {
   const states = listPartitionStates(history, clusters).filter(({ fromUs }) => fromUs < endUs);
-  return toLaneSpans(states.slice(0, CUTS_MAX), endUs, ({ apart, sides, partitioned }) => ({ apart, sides, partitioned }));
+  return toLaneSpans(states.slice(0, CUTS_MAX), endUs, ({ apart, sides, partitioned }) => ({
+    apart,
+    sides,
+    partitioned,
+  }));
 }
 
 export function buildAlarmSpans(history: History, endUs: number): AlarmSpan[] {
