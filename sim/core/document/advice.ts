@@ -152,13 +152,3 @@ function describeMigrations({ migrations = [] }: Advice): Blocks {
       : list(quoted);
   return migrations.length > 0 && field('Note', `On a real broker, drain, delete and redeclare ${names}.`);
 }
-
-const ADVICE_LABELS: Partial<Record<NonNullable<Advice['kind']>, string>> = {
-  mitigation: 'Mitigate',
-  choice: 'Decide',
-};
-
-/** For advice without its table, which would show that it is no cure. */
-export function labelAdvice(kind: Advice['kind']): string {
-  return (kind && ADVICE_LABELS[kind]) ?? 'Do this';
-}

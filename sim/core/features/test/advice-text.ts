@@ -41,7 +41,7 @@ function leavesFailure(advice: Advice, failed: readonly ScorecardColumn[]): bool
   );
 }
 
-/** Marks advice that is shown although it is no fix, so that it gets the same label as in `run`. */
+/** Marks advice that is shown although it is no fix. */
 export function classifyAdvice(
   advice: Advice | null,
   failed: readonly ScorecardColumn[] = [],

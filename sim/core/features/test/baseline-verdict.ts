@@ -302,6 +302,10 @@ export function toMovedMetric({ name, column, was, is }: GridMove, seed: number)
   return { seed, figure: `${column} (${name})`, was: was ?? 'no end', is: is ?? 'no end', allowed: null };
 }
 
+export function findGridMove(moved: MovedMetric, grid: readonly GridMove[] = []): GridMove | undefined {
+  return grid.find((move) => toMovedMetric(move, moved.seed).figure === moved.figure);
+}
+
 /** Describes a deviation: `duplicated changed from 10 to 12 (allowed: 9 to 11)`. */
 export function describeMoved({ figure: metric, was, is, allowed }: MovedMetric): string {
   const unit = isTimeMetric(metric) ? ' s' : '';

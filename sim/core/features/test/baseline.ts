@@ -29,6 +29,7 @@ import {
   describeVerdict,
   measureMove,
   toMovedMetric,
+  findGridMove,
 } from './baseline-verdict.ts';
 import { lacksBursts, findMovedBursts } from './bursts.ts';
 import { isOnlyRenamed } from './fingerprint.ts';
@@ -430,7 +431,7 @@ function toFindings(
     impacts.includes(metric) ? impacts.indexOf(metric) : impacts.length;
   for (const each of moved.toSorted((a, b) => rank(a) - rank(b) || measureMove(b) - measureMove(a))) {
     const { figure: metric, seed } = each;
-    const cell = grid.find((move) => toMovedMetric(move, seed).figure === metric)?.cell;
+    const cell = findGridMove(each, grid)?.cell;
     const details = {
       message: describeMoved(each),
       seed: cell ? null : seed,

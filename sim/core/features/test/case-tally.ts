@@ -84,7 +84,7 @@ import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import { buildCorrectionsField } from './corrections.ts';
 import { checkBlame } from '../run/index.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
-import { collectSettings } from './settings.ts';
+import { collectSettings, locateChangedSettings } from './settings.ts';
 import { listLeadingGuesses } from './guessed-failure.ts';
 import { listOldReleaseCaveats } from '../../analysis/answer/index.ts';
 
@@ -246,6 +246,13 @@ export class CaseTally {
       ...(causes.length > 0 && { column_causes: causes }),
       ...(isEmpty(expect) && this.worstRun && { headline: toHeadline(this.worstRun) }),
     });
+  }
+
+  /** Adds their lines to the edits since the baseline. */
+  locateEdits(report: CaseReport): CaseReport {
+    const { changed_settings: changes } = report;
+    const { source } = this.planned.plan.scenario;
+    return changes ? { ...report, changed_settings: locateChangedSettings(source, changes) } : report;
   }
 
   /** The parts of the report that depend on which cell is the worst. */

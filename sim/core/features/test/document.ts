@@ -1,7 +1,6 @@
 /** A test run for a terminal: a line for each case as it ends, then everything that failed, then the sums. */
 import { toExcerpt } from '../../analysis/words/printable.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { labelAdvice } from '../../document/advice.ts';
 import { chooseTone } from '../../document/answer.ts';
 import {
   type Blocks,
@@ -19,7 +18,7 @@ import {
 } from '../../document/blocks.ts';
 import type { Inline, TextTone } from '../../document/document.ts';
 import type { Problem } from '../../scenario/problem.ts';
-import { describeMoved, describeVerdict } from './baseline-verdict.ts';
+import { describeMoved, describeVerdict, findGridMove } from './baseline-verdict.ts';
 import type { CaseReport, Durations, FileReport, RunSummary, TestFinding, TestReport } from './report.ts';
 import { describeSurvival } from './survival-report.ts';
 import {
@@ -39,6 +38,7 @@ import {
   statuses,
   summariseCase,
   sumReport,
+  formatReportedAdvice,
 } from './wording.ts';
 import { listAssumedLines } from '../../analysis/words/assumed.ts';
 import { describeAssumed } from '../../document/assumed.ts';
@@ -99,7 +99,10 @@ export function describeTestRun(report: TestReport, durations: Durations, bugNot
         .map((own) => describeFailure(each.file, own, isAlone, bugNotice)),
     ]),
     files.map(({ file, cases }) => cases.map((own) => keepInDetails(!isAlone, describePass(file, own)))),
-    group(only('brief', describeNotes(report, !isAlone)), only('full', describeNotes(report, false))),
+    group(
+      only('brief', describeNotes(report, { statesGuesses: !isAlone })),
+      only('full', describeNotes(report, { suggestsChecks: true })),
+    ),
     describeSums(report, durations),
   ];
 }
@@ -116,11 +119,14 @@ function describePass(file: string, report: CaseReport): Blocks {
 
 const NAMES_MAX = 2;
 
-/** Each note once, with the cases that have it. `isQuiet`: passes have no sections, which would state their guesses. */
-function describeNotes({ files, notes }: TestReport, isQuiet: boolean): Blocks {
+/** Each note once, with the cases that have it. A pass without a section of its own states its guesses here. */
+function describeNotes(
+  { files, notes }: TestReport,
+  { statesGuesses = false, suggestsChecks = false },
+): Blocks {
   const listNotes = (report: CaseReport): readonly string[] => [
-    ...(isQuiet && findShownStatus(report) === 'passed' ? listAssumedLines(report) : []),
-    ...report.notes.filter((note) => note !== report.suggestion || (isGood(report) && !isQuiet)),
+    ...(statesGuesses && findShownStatus(report) === 'passed' ? listAssumedLines(report) : []),
+    ...report.notes.filter((note) => note !== report.suggestion || (isGood(report) && suggestsChecks)),
   ];
   const all = files.flatMap(({ file, cases }) =>
     cases.flatMap((own) => listNotes(own).map((note) => ({ name: nameCase(file, own), note }))),
@@ -194,8 +200,11 @@ function listShownReplays(report: CaseReport): readonly string[] {
   return replays.slice(0, report.story?.replay === undefined ? COMMANDS_MAX : 1);
 }
 
-export function listDeviations({ moved }: CaseReport): readonly string[] {
-  return (moved ?? []).map((each) => `  seed ${each.seed}  ${describeMoved(each)}`);
+/** The moves of the grid belong to no seed, and `Moved` lists them. */
+export function listDeviations({ moved, comparison }: CaseReport): readonly string[] {
+  return (moved ?? [])
+    .filter((each) => findGridMove(each, comparison?.grid) === undefined)
+    .map((each) => `  seed ${each.seed}  ${describeMoved(each)}`);
 }
 
 const VERDICT_TONES = { worse: 'bad', better: 'good', changed: 'unsure' } as const;
@@ -226,7 +235,8 @@ export function describeRunSummary(
   const { answer } = summary;
   if (answer === undefined)
     return formatExplanationLines(summary).map((text) => paragraph(toExcerpt(text, SENTENCE_CHARACTERS_MAX)));
-  const { verdict, label = verdict, in_short: text, do_this: advice } = answer;
+  const { verdict, label = verdict, in_short: text } = answer;
+  const advice = formatReportedAdvice(answer);
   return [
     // Under the heading of a failed expectation, a second verdict would draw the eye away.
     keepInDetails(
@@ -236,7 +246,7 @@ export function describeRunSummary(
         : { kind: 'verdict', label, text, tone: chooseTone({ ...answer, gravity: 'good' }) },
     ),
     field('Why', answer.why),
-    field(labelAdvice(answer.advice_kind), asFields ? stressFirstSentence(advice) : advice),
+    field('Do this', asFields ? stressFirstSentence(advice) : advice),
     listRemarks(summary).map(paragraph),
   ];
 }

@@ -218,6 +218,8 @@ const changedSetting = z.strictObject({
   path: z.string(),
   was: z.string().nullable(),
   is: z.string().nullable(),
+  /** In the scenario file; for a removed setting, that of its parent. Absent if the file has neither. */
+  line: z.int().optional(),
 });
 
 const leadingRisk = z.strictObject({

@@ -196,7 +196,9 @@ class TestSession {
       const report = file.cases[nth];
       if (report?.status !== 'failed') continue;
       const repeated = yield* tally!.addRepeats(report);
-      file.cases[nth] = this.options.baseline?.addChanges(file.file, repeated) ?? repeated;
+      file.cases[nth] = tally!.locateEdits(
+        this.options.baseline?.addChanges(file.file, repeated) ?? repeated,
+      );
     }
   }
 
@@ -228,7 +230,9 @@ class TestSession {
       return reporters?.fileInvalid(file);
     }
     const whole = skipped ? tally.skipped() : tally.report();
-    const report = baseline?.judge(file.file, whole, (seed) => tally.replay(seed)) ?? whole;
+    const report = tally.locateEdits(
+      baseline?.judge(file.file, whole, (seed) => tally.replay(seed)) ?? whole,
+    );
     if (!skipped) this.durations.set(file.file, report.nth, tally.elapsedMs);
     if (report.status !== 'passed' && report.status !== 'skipped') this.bad += 1;
     file.cases.push(report);

@@ -7,9 +7,11 @@ import type { Scenario } from '../../scenario/model.ts';
 import { isSecretPath, maskPasswords, maskSetting } from '../../scenario/redaction/passwords.ts';
 import { isSecretName } from '../../scenario/redaction/secret-mask.ts';
 import { WITHHELD } from '../../scenario/redaction/values.ts';
-import { type Data, toMap } from '../../scenario/text/document.ts';
+import { type Data, toMap, locatePath, type Path, toData } from '../../scenario/text/document.ts';
 import { ANCHOR_HOLDER } from '../../scenario/values/spellings.ts';
 import type { ChangedSetting } from './report.ts';
+import { readScenarioDocument } from '../../scenario/spelling/normalise.ts';
+import { tryIfValid } from '../../fixes/edits/change.ts';
 
 type StoredSettings = Readonly<Record<string, string>>;
 type StoredSetting = readonly [path: string, value: string];
@@ -165,9 +167,55 @@ function listMissing(
   });
 }
 
-/** `net_ticktime: 60s → 300s`, `queues.orders.type: quorum (removed)`. */
-export function formatChangedSetting({ path, was, is }: ChangedSetting): string {
-  if (was !== null && is !== null) return `${path}: ${was} → ${is}`;
+interface WrittenSetting {
+  readonly path: string;
+  readonly value: Data;
+  readonly keys: Path;
+}
+
+/** The setting and all below it, by the paths that a baseline gives them. */
+function listWritten(path: string, value: Data, keys: Path): readonly WrittenSetting[] {
+  const below = Array.isArray(value)
+    ? value.flatMap((row: Data, nth) => {
+        const name = nameRow(row);
+        return listWritten(name === null ? `${path}: ${formatBounded(row)}` : `${path}.${name}`, row, [
+          ...keys,
+          nth,
+        ]);
+      })
+    : Object.entries(toMap(value)).flatMap(([key, each]) =>
+        listWritten(`${path}.${key}`, each, [...keys, key]),
+      );
+  return [{ path, value, keys }, ...below];
+}
+
+/** A value from an imported file, a matrix or `--set` gets no line. */
+export function locateChangedSettings(
+  { file, text }: Pick<Scenario['source'], 'file' | 'text'>,
+  changes: readonly ChangedSetting[],
+): readonly ChangedSetting[] {
+  const document = tryIfValid(() => readScenarioDocument(file, text));
+  if (document === null) return changes;
+  const written = Object.entries(toMap(toData(document))).flatMap(([key, value]) =>
+    listWritten(key, value, [key]),
+  );
+  return changes.map((change) => {
+    const { was, is } = change;
+    const nearest = written.findLast(({ path }) => `${change.path}.`.startsWith(`${path}.`));
+    if (nearest === undefined) return change;
+    const { path, value, keys } = nearest;
+    const isInFile =
+      path === change.path
+        ? formatBounded(value) === is || (was === null && typeof value === 'object')
+        : is === null && !Array.isArray(value);
+    return isInFile ? { ...change, line: locatePath(document, keys, 'key').line } : change;
+  });
+}
+
+/** `line 4: net_ticktime: 60s → 300s`, `queues.orders.type: quorum (removed)`. */
+export function formatChangedSetting({ path, was, is, line }: ChangedSetting): string {
+  const name = line === undefined ? path : `line ${line}: ${path}`;
+  if (was !== null && is !== null) return `${name}: ${was} → ${is}`;
   const value = was ?? is;
-  return `${path}${value === PRESENT ? '' : `: ${value}`} (${was === null ? 'added' : 'removed'})`;
+  return `${name}${value === PRESENT ? '' : `: ${value}`} (${was === null ? 'added' : 'removed'})`;
 }

@@ -50,6 +50,7 @@ import {
 import { describeAssumed } from '../../document/assumed.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
 import { describeMoves, describeOpening, listFurtherFindings } from './failure-opening.ts';
+import { formatGridMove } from './grid-moves.ts';
 
 export interface SuiteCase {
   readonly file: string;
@@ -264,7 +265,10 @@ function describeFailure(entry: SuiteEntry): Blocks {
       field('Warning', report.story?.accept_warning ?? ''),
       command('Accept', report.accept ?? ''),
     ),
-    details({ title: 'Metrics that differ from the baseline' }, bullets(listDeviations(report))),
+    details(
+      { title: 'Metrics that differ from the baseline' },
+      bullets([...listDeviations(report), ...(report.comparison?.grid ?? []).map(formatGridMove)]),
+    ),
   );
 }
 

@@ -99,7 +99,12 @@ interface TestedCase {
     | undefined;
   /** For a failure: the settings that differ from those of the baseline. Null stands for an absent one. */
   readonly changed_settings?:
-    | readonly { readonly path: string; readonly was: string | null; readonly is: string | null }[]
+    | readonly {
+        readonly path: string;
+        readonly was: string | null;
+        readonly is: string | null;
+        readonly line?: number | undefined;
+      }[]
     | undefined;
   /** Under `survives`: each added fault, with the command that reruns it. */
   readonly survival?:

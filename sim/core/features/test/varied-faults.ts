@@ -138,5 +138,5 @@ export function describeOneSample({ scenario, seeds }: PlannedSet): string | nul
   if (race === undefined || seeds > 1) return null;
   const { verb } = race.action;
   const fault = verb === 'freeze' || verb === 'nemesis' ? verb : 'partition';
-  return `the ${fault} was tried with one seed, but its outcome depends on timing. Use --seeds 20, or --vary-faults to also try other lengths.`;
+  return `The ${fault} ran with one seed; --vary-faults tries more.`;
 }

@@ -27,8 +27,8 @@ import type {
   RunSummary,
   TestReport,
   VariedRunReport,
+  ReportedAnswer,
 } from './report.ts';
-import { labelAdvice } from '../../document/advice.ts';
 
 export function formatCaseTitle(report: CaseReport): string {
   const cell = formatCellName(report);
@@ -80,15 +80,20 @@ export function showFindings(file: FileReport, details: boolean): FileReport {
   };
 }
 
+/** No table shows here what a mitigation leaves. */
+export function formatReportedAdvice({ do_this: advice, advice_kind: kind }: ReportedAnswer): string {
+  return kind === 'mitigation' ? `${advice} The change leaves the cause in place.` : advice;
+}
+
 /** The summary for reporters that have no blocks: what happened, why, and what to do. */
 export function formatExplanationLines(summary: RunSummary): readonly string[] {
   const { answer, sentence, causes, remarks = [] } = summary;
   if (answer === undefined) return [sentence, ...causes.slice(0, 1), ...remarks];
-  const { verdict, label = verdict, in_short: inShort, why, do_this: advice } = answer;
+  const { verdict, label = verdict, in_short: inShort, why } = answer;
   const parts = Object.entries({
     [label]: inShort,
     Why: why,
-    [labelAdvice(answer.advice_kind)]: advice,
+    'Do this': formatReportedAdvice(answer),
     Accept: summary.accept ?? '',
     Warning: summary.accept_warning ?? '',
   }).filter(([, text]) => text !== '');

@@ -41,11 +41,11 @@ test('what remains follows the figures', () => {
 });
 
 test.each([
-  ['fix', 'lost', 'Do this'],
-  ['mitigation', 'lost', 'Mitigate'],
-  ['choice', 'lost', 'Decide'],
-  ['mitigation', 'parked', 'Do this'],
-] as const)('a %s of losses, where "%s" failed, has the label "%s"', (kind, column, label) => {
+  ['fix', 'lost', ''],
+  ['mitigation', 'lost', ' The change leaves the cause in place.'],
+  ['choice', 'lost', ''],
+  ['mitigation', 'parked', ''],
+] as const)('a %s of losses, where "%s" failed, has the remark "%s"', (kind, column, remark) => {
   const answer = {
     verdict: 'Lost',
     in_short: '',
@@ -56,6 +56,6 @@ test.each([
     ...classifyAdvice({ ...advice, kind }, [column]),
   };
   expect(formatExplanationLines({ seed: 1, answer, sentence: '', causes: [], lines: [] })).toEqual([
-    `${label}: A change.`,
+    `Do this: A change.${remark}`,
   ]);
 });

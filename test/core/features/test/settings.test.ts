@@ -4,6 +4,7 @@ import {
   collectSettings,
   formatChangedSetting,
   listChangedSettings,
+  locateChangedSettings,
 } from '../../../../sim/core/features/test/settings.ts';
 import { loadFile } from '../../../../sim/core/scenario/load.ts';
 import { fileWith } from '../../../app/cli/captured.ts';
@@ -59,4 +60,20 @@ test.each([
   const stored = JSON.stringify(collect(text));
   expect(stored).toContain('***');
   expect(stored).not.toContain('86420975');
+});
+
+test('an edit has its line, unless its value comes from elsewhere', () => {
+  const before = 'net_ticktime: 60s\nsettle: 5s\nqueues: [{ name: a, type: quorum }, { name: gone }]';
+  const text = `net_ticktime: 30s\nsettle: 5s\nqueues:\n- name: a.b\n- name: a\nbindings:\n- ${bind('x')}`;
+  const changes = listChangedSettings(collect(before), collect(text.replace('5s', '9s')));
+  expect(
+    locateChangedSettings({ file: 'a.yaml', text }, changes).map(({ path, line }) => [path, line]),
+  ).toEqual([
+    ['net_ticktime', 1],
+    ['settle', undefined],
+    ['queues.a.type', 5],
+    ['queues.gone', undefined],
+    ['queues."a.b"', 4],
+    [`bindings: ${bind('x')}`, 7],
+  ]);
 });
