@@ -16,14 +16,12 @@ import type { TableBlock, TextSpan } from './document.ts';
 
 /** Wider figures leave too little of 80 columns for the steps, which then get lines of their own. */
 const FIGURE_COLUMNS_MAX = 44;
+/** Still wider ones do not fit beside the label, so they follow the steps, with a row for each measure. */
+const ROW_COLUMNS_MAX = 70;
 
 export function describeSteps(steps: StepTable, title = steps.title, start = 'as written'): Blocks {
   const { as_written: asWritten, rows } = steps;
-  // The last run is the only evidence for the advice, so it is marked instead.
-  const runs = [
-    asWritten,
-    ...rows.map(({ run }, nth) => (run?.is_unsettled && nth < rows.length - 1 ? undefined : run)),
-  ];
+  const runs = [asWritten, ...rows.map(({ run }) => (run?.is_unsettled ? undefined : run))];
   const cards = runs.flatMap((run) => run?.scorecard ?? []);
   const keys = chooseColumns(cards, steps);
   const metric = asWritten.other_metric?.name;
@@ -39,7 +37,7 @@ export function describeSteps(steps: StepTable, title = steps.title, start = 'as
     ...rows.map(({ instruction, other_gain: gain, run }) => [
       instruction.slice(0, -1),
       ...(gain === undefined ? [] : [tint('muted', `. With ${gain}`)]),
-      ...(run?.is_unsettled ? [tint('muted', ' (this run had not settled)')] : []),
+      ...(run?.is_unsettled ? [tint('muted', ' (its run ended before it had settled)')] : []),
     ]),
   ];
   const columns = [column('prose', title), ...headings.map((heading) => column('number', heading))];
@@ -61,10 +59,25 @@ export function describeSteps(steps: StepTable, title = steps.title, start = 'as
     const texts = [...heading.split(' '), ...figures.map((row) => row[nth]!.text)];
     return sum + 2 + Math.max(...texts.map(({ length }) => length));
   }, 0);
-  return [
-    only(TERMINAL, width > FIGURE_COLUMNS_MAX ? stacked : numbered),
-    only(['markdown', 'page'], stacked),
+  const byStep = width > FIGURE_COLUMNS_MAX ? stacked : numbered;
+  const byMeasure = [
+    table(
+      [column('number'), column('prose', title)],
+      names.slice(1).map((name, nth) => [`${nth + 1}.`, name]),
+    ),
+    {
+      ...table(
+        [
+          column('text'),
+          column('number', start),
+          ...rows.map((_, nth) => column('number', `step ${nth + 1}`)),
+        ],
+        headings.map((heading, nth) => [heading, ...cells.map((row) => row[nth]!)]),
+      ),
+      isByMeasure: true,
+    },
   ];
+  return [only(TERMINAL, width > ROW_COLUMNS_MAX ? byMeasure : byStep), only(['markdown', 'page'], stacked)];
 }
 
 /** Refusals and duplicates follow any failover, so they are left out if they vanish without being a step's purpose. */

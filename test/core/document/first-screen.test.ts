@@ -215,9 +215,23 @@ test.each(countColumns)('%s is shown if only a step in between makes it worse', 
   expect(show({ do_this: { ...advice, step_table: steps } })).toMatch(/quorum queue +77/);
 });
 
-test('a step whose run had not settled has no figures', () => {
-  const steps = createSteps(STEPS, STEP_RUNS, [{}, { is_unsettled: true }]);
-  expect(show({ do_this: { ...advice, step_table: steps } })).not.toContain('unconfirmed');
+test('a table with every column fits the terminal', () => {
+  const counts = Object.fromEntries(countColumns.map((column, nth) => [column, 10_000 + nth]));
+  const steps = createSteps(STEPS, createRuns({ ...wait(130), ends: ['partitioned'] }, counts, {}));
+  const { text, overflows } = measureScreen(createRun({ do_this: { ...advice, step_table: steps } }));
+  expect([overflows, text.match(/10,00\d/g)?.length]).toEqual([false, countColumns.length]);
+});
+
+test.each([
+  [1, 'unconfirmed'],
+  [2, '11 s'],
+])('step %i has no figures if its run had not settled', (step, text) => {
+  const steps = createSteps(
+    STEPS,
+    STEP_RUNS,
+    STEP_RUNS.map((_, nth) => (nth === step ? { is_unsettled: true } : {})),
+  );
+  expect(show({ do_this: { ...advice, step_table: steps } })).not.toContain(text);
 });
 
 test('the comparison does not depend on the wording of titles, headings or endings', () => {

@@ -53,6 +53,32 @@ bindings: [{ source: amq.direct, destination: failed, routing_key: failed }]`;
   );
 });
 
+test.each([
+  [
+    '[{ source: amq.direct, destination: later, routing_key: later }]',
+    'queues.q.arguments.x-dead-letter-routing-key=later',
+  ],
+  ['[]', ''],
+])('a broken retry route with the bindings %s is not bypassed', (bindings, change) => {
+  const setup = `nodes: 1
+queues:
+  - { name: q, arguments: { x-dead-letter-exchange: amq.direct } }
+  - { name: later, arguments: { x-message-ttl: 4000, x-dead-letter-exchange: "", x-dead-letter-routing-key: q } }
+bindings: ${bindings}
+chaos: [{ at: 3s, dependency_down: depot, for: 6s }]`;
+  expect(advise(pair('rate: 1/s, stop: 15s', 'requeue: false, processing_time: 200ms', setup))).toBe(change);
+});
+
+test('an MQTT subscriber that restarts gets a persistent session', () => {
+  const set = advise(`rabbitmq: "4.1"
+nodes: 1
+workloads:
+  - { name: meter, publish: { protocol: mqtt, topic: power, qos: 1, rate: 1/s, start: 2s, stop: 20s } }
+  - { name: board, consume: { protocol: mqtt, topic: power, qos: 1, clean_session: true } }
+chaos: [{ at: 5s, restart_client: board, downtime: 8s }]`);
+  expect(set).toContain('board.consume.clean_session=false');
+});
+
 test('a retry queue without a TTL is not bypassed by requeueing', () => {
   const setup = `nodes: 1
 queues:

@@ -24,6 +24,8 @@ import { isSubscriber } from '../../scenario/workload-roles.ts';
 export interface StagedFailure {
   /** A noun phrase: `a lost disk`. */
   readonly name: string;
+  /** Without "short" or "long", for where the length follows. */
+  readonly plainName?: string;
   readonly listSteps: (scenario: Scenario) => readonly Data[];
   readonly publishUntilS: number;
   /** Consumers start only then, so that the failure meets a backlog. */
@@ -67,6 +69,7 @@ export function selectFixFaults(original: Scenario, fixed: Scenario, node: strin
   const cutOff = (name: string, lastsS: number): OtherFailure => ({
     kind: 'partition',
     name,
+    plainName: 'a partition',
     lastsS,
     listSteps: (scenario) =>
       listPeers(scenario).flatMap((peer) => writeSteps(cutLink(node, peer, lastsS * SECOND_US))),
@@ -84,6 +87,7 @@ export function selectFixFaults(original: Scenario, fixed: Scenario, node: strin
   const freeze = (name: string, lastsS: number, frozen = node): OtherFailure => ({
     ...cutOff(name, lastsS),
     kind: 'freeze',
+    plainName: `a freeze of ${frozen}`,
     isRace: lastsS > noticedS,
     listSteps: () => writeSteps(freezeNode(frozen, lastsS * SECOND_US)),
   });
@@ -93,6 +97,7 @@ export function selectFixFaults(original: Scenario, fixed: Scenario, node: strin
   ];
   const partial: OtherFailure = {
     ...cutOff('a partial partition', noticedS + RESTART_S),
+    plainName: 'a partial partition',
     isPartial: true,
     listSteps: () => writeSteps(cutLink(node, peers[0]!, (noticedS + RESTART_S) * SECOND_US)),
   };
@@ -147,7 +152,7 @@ export function selectStepFaults(scenario: Scenario, nodes: readonly string[]): 
   };
   return [
     ...nodes.flatMap((node) => [
-      stage(`${node} without power`, powerOffNode(node, forUs)),
+      stage(`${node} powered off`, powerOffNode(node, forUs)),
       stage(`${node} down`, killNode(node, forUs)),
       ...(all.length > 1 ? [stage(`${node} isolated`, isolateNode(node, all, forUs))] : []),
     ]),

@@ -23,6 +23,7 @@ import {
 import { alignWithPublish, findBlamedLine, listVariations, moveToOtherNodes } from '../trials/variations.ts';
 import { relabelsLoss } from './moved-messages.ts';
 import { findStepGain } from './step-gain.ts';
+import { waitsForSavedMessages } from './saved-waits.ts';
 
 const CASES = {
   variationsMax: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,
@@ -242,7 +243,10 @@ export class Judge {
     });
     const measured = pairs.map(({ before, after }) => ({
       before: measureScorecard(before.run.result),
-      after: measureScorecard(after.run.result),
+      after: {
+        ...measureScorecard(after.run.result),
+        ...(waitsForSavedMessages(before, after) && { outage: before.run.result.scorecard.outage }),
+      },
     }));
     const { before, after } = pairs[0]!;
     const isRace = [before, after].every(
@@ -281,8 +285,16 @@ export class Judge {
   }
 
   private penalise(trial: Trial, asWritten: Trial): Penalty {
+    const { result } = asWritten.run;
+    const penalty = measurePenalty(trial.run.result, result);
+    const { outage, confirmWait } = waitsForSavedMessages(asWritten, trial)
+      ? measurePenalty(result, result)
+      : penalty;
     return {
-      ...measurePenalty(trial.run.result, asWritten.run.result),
+      ...penalty,
+      outage,
+      confirmWait,
+      latency: penalty.latency - (penalty.outage - outage),
       ...(trial.scenario.partitionHandling.kind === this.bestStrategy && { split: 0 }),
       // Expectations are written for the fault as it is.
       ...(this.trials.baseline.run.result.failures.length === 0 && { expectations: 0 }),

@@ -46,6 +46,7 @@ import {
 import { isSilentFault } from '../../scenario/chaos/traits.ts';
 import { type PlannedFix, StepPlanner } from '../steps/step-planner.ts';
 import { movesMessages } from '../acceptance/moved-messages.ts';
+import { omitIdleEdits } from '../steps/idle-edits.ts';
 
 const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.';
 const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
@@ -206,7 +207,7 @@ export class Advisor {
   }
 
   private planSteps(edits: Edits): Steps<PlannedFix> {
-    return new StepPlanner(this.judge, this.gate, this.found, edits).plan();
+    return new StepPlanner(this.judge, this.gate, this.found, omitIdleEdits(this.judge.trials, edits)).plan();
   }
 
   private *describeFix(fix: PlannedFix, makeshift?: SecondChoice['kind']): Steps<AdviceParts> {

@@ -12,6 +12,7 @@ import type { ScenarioRunner, Trial } from '../trials/trials.ts';
 import { formatChanges } from './alternatives.ts';
 import { recordTrial } from './evidence.ts';
 import { findReason } from './step-reasons.ts';
+import { countColumns } from '../../analysis/result/scorecard-columns.ts';
 
 export function tabulateSteps(
   judge: Judge,
@@ -72,9 +73,17 @@ function compareOtherwise(before: Trial, after: Trial, isTie = false): OtherMetr
   return findOtherMetric(before.run.result, after.run.result, isTie);
 }
 
-function describeGain({ fault, measure, before, after }: StepNeed): string {
-  if (measure !== 'at_stake' && measure !== 'expectations' && measure !== 'other_metric')
-    return `${fault}: ${contrastScorecards([before.run.result.scorecard], [after.run.result.scorecard], [measure])}`;
+function describeGain({ fault, each, measure, before, after }: StepNeed): string {
+  // A count grows with the rate.
+  const isOfOtherRate = each.isLight === true && countColumns.some((column) => column === measure);
+  if (measure !== 'at_stake' && measure !== 'expectations' && measure !== 'other_metric') {
+    const contrast = contrastScorecards(
+      [before.run.result.scorecard],
+      [after.run.result.scorecard],
+      [measure],
+    );
+    return `${fault}: ${contrast}${isOfOtherRate ? ' in light traffic' : ''}`;
+  }
   const [from, to] = compareOtherwise(before, after, true).remarks;
-  return `${fault}: ${from.remark} → ${to.other_metric?.text ?? ''}`;
+  return to.other_metric === undefined ? fault : `${fault}: ${from.remark} → ${to.other_metric.text}`;
 }

@@ -11,6 +11,7 @@ import { realisePreventions } from './preventions.ts';
 import { listEdits } from './setting-edits.ts';
 import { classifySite, listSites, type SettingSite } from '../edits/sites.ts';
 import type { TriedRun } from '../trials/trials.ts';
+import { isBypass } from './bypasses.ts';
 
 /** Each candidate makes the same edit wherever that applies. */
 export interface Candidates {
@@ -63,7 +64,8 @@ export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
   const edits = [...cited, ...others].filter(({ isFirstChoice }) => isFirstChoice).map(({ edit }) => edit);
   // More room only hides a leak, or moves messages out of the reach of a purge.
   const mayNeedRoom = !hasLeak(run.result) && !run.result.answer.effects?.[0]?.reasons?.includes('purged');
-  const isRemedy = ([edit]: Edits): boolean => mayNeedRoom || edit!.purpose !== 'room';
+  const isRemedy = ([edit]: Edits): boolean =>
+    (mayNeedRoom || edit!.purpose !== 'room') && !isBypass(scenario, run, edit!);
   return {
     preventions: realisePreventions(
       { scenario, run, affected, edits },

@@ -33,7 +33,7 @@ import { findRelease } from '../../scenario/series.ts';
 
 /** The boldest step is tried first, because it shows whether the setting matters at all. */
 const STEPS_UP = {
-  usual: [2, 5, 10, 100],
+  usual: [1.5, 2, 3, 5, 10, 20, 50, 100],
   deadline: [2, 4, 10, 100],
   costly: [2, 4, 10],
   instances: [2, 3, 4, 5, 7, 10],
@@ -62,7 +62,6 @@ export function listEdits(site: SettingSite): SiteEdits {
   const isSound = setting.recommended !== undefined && !entersRange;
   const needsHeadroom = setting.cost !== 'high';
   const ofCostly = present === 1 ? 'instances' : 'costly';
-
   const ofCheap = isDeadline([site.path, ...(setting.standsFor ?? [])]) ? 'deadline' : 'usual';
   const steps =
     direction === 'up' || direction === 'both' ? STEPS_UP[setting.cost === 'high' ? ofCostly : ofCheap] : [];

@@ -27,7 +27,7 @@ export function listUpgrades(scenario: Scenario): Edits {
   const own = getVersion(scenario.rabbitmq);
   // A scenario that rehearses an upgrade starts from the version that the cluster has.
   if (rehearsesUpgrade(scenario) || compareVersions(own.name, ADVISED_SERIES) >= 0) return [];
-  // The path from there is long, so the search is for what helps until then.
+  // The path from there is long, so only a feature that the cure needs is a reason (`listLaterFeatures`).
   if (isUncompared(scenario.rabbitmq)) return [];
   const migration = own.mirrorsQueues ? migrateMirroredQueues(scenario) : [];
   const migrated = quoteFew([...new Set(migration.map(({ entryName }) => entryName))], 'queues');

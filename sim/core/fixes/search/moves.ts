@@ -75,6 +75,7 @@ export class Moves {
     private readonly completer: Completer,
     private readonly baseline: Trial,
     private readonly proposed: Plan,
+    private readonly laterFeatures: Plan,
   ) {}
 
   classify(move: Edits): MoveKind {
@@ -160,9 +161,9 @@ export class Moves {
     const timeouts = tier === 'causes' ? this.listTimeouts(judged) : [];
     // An earlier move may hide the value that made messages fail.
     const trials = tier === 'intents' ? new Set([trial, this.baseline]) : [trial];
-    const moves = [...trials]
-      .flatMap((each) => this.listMoves(each))
-      .filter((move) => this.findTier(move, judged) === tier);
+    const moves = [...[...trials].flatMap((each) => this.listMoves(each)), ...this.laterFeatures].filter(
+      (move) => this.findTier(move, judged) === tier,
+    );
     const weigh = (offer: Plan): readonly number[] => {
       const edits = offer.flat();
       const { isWritten, prevention, cost, entryName } = edits[0]!;

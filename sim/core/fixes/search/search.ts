@@ -22,6 +22,7 @@ import { addCombinations, listOffers } from './offers.ts';
 import type { SafetyGate } from './safety-gate.ts';
 import { cures, findCure } from './single-cure.ts';
 import { chooseStrategy } from './strategy.ts';
+import { listLaterFeatures } from '../candidates/later-features.ts';
 
 export interface RefusedFix {
   readonly edits: Edits;
@@ -70,7 +71,7 @@ export function* searchFix(judge: Judge, gate: SafetyGate, proposed: Plan = []):
   }
   const strategy = judge.bestStrategy === null ? [] : switchStrategy(scenario, judge.bestStrategy);
   const completer = createCompleter(strategy);
-  const moves = new Moves(completer, baseline, proposed);
+  const moves = new Moves(completer, baseline, proposed, listLaterFeatures(trials));
   const settled = yield* new FixSearch(judge, gate, completer, moves).settle();
   return { ...settled, completer, races, raced: [...needed, ...strategy] };
 }
@@ -132,7 +133,6 @@ class FixSearch {
       plan: dropChoices(plan),
       choices: listChoices(plan),
       untested: this.untested,
-
       isSettled: !this.isCutShort && !this.judge.trials.hasSkippedRuns,
       refused: this.refused,
     };

@@ -14,13 +14,22 @@ export function* shrinkPlan(
   suffices: (smaller: Plan, move: Edits, isDropped: boolean) => Steps<boolean>,
 ): Steps<Plan> {
   let smallest = plan;
-  for (const move of doubtful.toReversed())
-    for (const form of [[], ...listMilderForms(scenario, move)]) {
-      const tight = form.map((edit) => edit.withoutHeadroom ?? edit);
-      if (!(yield* suffices(replaceMove(smallest, move, tight), move, form.length === 0))) continue;
-      smallest = replaceMove(smallest, move, form);
-      break;
+  for (const move of doubtful.toReversed()) {
+    if (yield* suffices(replaceMove(smallest, move, []), move, true)) {
+      smallest = replaceMove(smallest, move, []);
+      continue;
     }
+    // A bisection, since a bolder value does what a milder one does.
+    const forms = [...listMilderForms(scenario, move), move];
+    let [low, high] = [0, forms.length - 1];
+    while (low < high) {
+      const middle = Math.floor((low + high - 1) / 2);
+      const tight = forms[middle]!.map((edit) => edit.withoutHeadroom ?? edit);
+      if (yield* suffices(replaceMove(smallest, move, tight), move, false)) high = middle;
+      else low = middle + 1;
+    }
+    smallest = replaceMove(smallest, move, forms[high]!);
+  }
   return smallest;
 }
 

@@ -165,7 +165,6 @@ export class StepPlanner {
       const after = yield* judge.trials.test(whole, each);
       if (after === null) continue;
       const [from, to] = [before.run.result, after.run.result];
-
       const isLuck = reshufflesRace(step, before, after);
       if (isOther && (isLuck || !isQuotable(from) || !isQuotable(to) || !judge.keepsSteps(after))) continue;
       const measure = isOther ? findClearGain(from, to) : findStepGain(from, to, shown.goal, isLuck);
@@ -188,7 +187,7 @@ export class StepPlanner {
     const curing = yield* this.orderByGain(omit(parts, elsewhere), elsewhere, shown);
     const rows = [
       ...curing.map((row) => (row.length === 1 ? row[0]! : row.flat())),
-      ...omit(elsewhere, curing.flat()),
+      ...(yield* this.joinByFault(omit(elsewhere, curing.flat()), parts, shown)),
     ];
     const makingUp = omit(parts, [...curing.flat(), ...elsewhere]).flat();
     // These gain nothing over the rows above, but undo what a step for another fault costs in this run.
@@ -204,6 +203,21 @@ export class StepPlanner {
       });
     }
     return steps;
+  }
+
+  /** Parts that one figure of one run needs only reach it together, so they share a row. */
+  private *joinByFault(elsewhere: Plan, all: Plan, shown: ShownCase): Steps<Plan> {
+    const needs = new Map<Edits, StepNeed>();
+    for (const part of elsewhere) needs.set(part, (yield* this.findNeed(part, all, shown))!);
+    const rows: Edits[] = [];
+    for (const group of groupBy(needs, ([, { fault, measure }]) => `${fault} ${measure}`).values()) {
+      const parts = group.map(([part]) => part);
+      const row = parts.flat();
+      this.lastNeeded.set(row, group[0]![1]);
+      const need = yield* this.findNeed(row, [...omit(all, parts), row], shown);
+      rows.push(...(need === null ? parts : [row]));
+    }
+    return rows;
   }
 
   /** Rows of parts, of which each improves the run of the table. The parts of the cure come first. */

@@ -7,7 +7,7 @@ import { describeOwnRun, type FaultVariation } from '../../experiments/fault-len
 export function nameVariedFault(variation: FaultVariation): string {
   const { delaySeconds, changes, seed } = variation;
   if (delaySeconds !== undefined) return `${nameLength(variation)} during a publish`;
-  return nameLength(variation) + (changes.length === 0 ? ` with seed ${seed}` : '');
+  return nameLength(variation) + (changes.length === 0 ? ` (seed ${seed})` : '');
 }
 
 /** `the same fault on mq2` becomes `a freeze of 20 s on mq2`. */
@@ -15,8 +15,8 @@ export function specifyFault(phrase: string, scenario: Scenario): string {
   return phrase.replace(/^the same fault/, nameLength(describeOwnRun(scenario)));
 }
 
-export function nameFailure({ name, lastsS }: StagedFailure): string {
-  return lastsS === undefined ? name : `${name} for ${formatLength(lastsS)}`;
+export function nameFailure({ name, plainName = name, lastsS }: StagedFailure): string {
+  return lastsS === undefined ? name : `${plainName} for ${formatLength(lastsS)}`;
 }
 
 function nameLength({ fault, faultSeconds }: FaultVariation): string {

@@ -4,7 +4,7 @@
  */
 import { measureScorecard, describeFaultLengths } from '../../analysis/verdict/index.ts';
 import { thinTraffic } from '../../experiments/aim-variations.ts';
-import { findMainFault, resizeFault } from '../../experiments/fault-lengths.ts';
+import { findMainFault, resizeFault, describeOwnRun } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import { setKeys } from '../edits/draft.ts';
@@ -45,7 +45,7 @@ export interface Races extends Readonly<Record<'written' | 'reacting' | 'long', 
 
 export function listRaces({ scenario }: Trials): Races {
   const main = findMainFault(scenario);
-  const noun = main?.row.action.verb === 'freeze' ? 'freeze' : 'partition';
+  const { fault: noun } = describeOwnRun(scenario);
   const toUs = ([ticktimes, plusSeconds]: RaceLength): number =>
     Math.round(ticktimes * scenario.netTicktimeUs) + plusSeconds * SECOND_US;
   let seed = CASE_SEED;
@@ -61,7 +61,7 @@ export function listRaces({ scenario }: Trials): Races {
     reacting: resize(RACES.reacting, stageRace),
     long: resize(RACES.long, dropClients),
     written: Array.from({ length: RACES.asWritten }, () => ({
-      fault: main === null ? `this ${noun}` : name(main.lastsUs),
+      fault: `${main === null ? 'the same fault' : name(main.lastsUs)} (another seed)`,
       changes: [],
       seed: seed++,
       stage: stageRace,

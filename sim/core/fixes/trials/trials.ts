@@ -339,7 +339,7 @@ function identify(changes: readonly Change[]): string {
 }
 
 /** Equal for scenarios that differ only in how they are written, such as a default that is spelt out. */
-function fingerprint(scenario: Scenario): string {
+export function fingerprint(scenario: Scenario | Scenario['workloads']): string {
   return hashText(
     JSON.stringify(scenario, (key: string, value: unknown) =>
       key === 'source' || key === 'line' ? undefined : value,

@@ -7,7 +7,7 @@ export const linkPreventions: Readonly<Record<string, readonly PreventionKind[]>
   found_queue_went_with_link: ['shovel_queue'],
   link_cleaned_up: ['keep_upstream_queue'],
   link_requeued: ['no_delivery_limit'],
-  queue_deleted: ['lasting_queue'],
+  queue_deleted: ['lasting_queue', 'lasting_session'],
   dead_letter_unrouted: ['dead_letter_route'],
   proxy_timed_out: ['longer_idle_timeout'],
   wait_no_reconnect: ['reconnect'],
@@ -51,3 +51,8 @@ export const leaks: ReadonlySet<string> = new Set([
 
 /** Only the instruction of such a link repairs it. Changing a setting would bypass what the user has built. */
 export const beyondSettings: ReadonlySet<string> = new Set(['found_retry_never_returns']);
+
+/** These settings would keep messages away from the broken route of such a link, and leave it broken. */
+export const bypasses: Readonly<Record<string, readonly string[]>> = {
+  dead_letter_unrouted: ['requeue', 'retry'],
+};

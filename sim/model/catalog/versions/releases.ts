@@ -99,3 +99,6 @@ export function describeRelease(release: string): ReleaseFacts {
     image: { usesConfD, refusedVariables: usesConfD ? RETIRED_VARIABLES : [] },
   };
 }
+
+/** The last series with mirrors, and so the one on which an old cluster migrates to quorum queues. */
+export const MIGRATION_SERIES = '3.13';

@@ -27,17 +27,20 @@ chaos: [{ at: 5s, rolling_restart: [n1], downtime: 50s }]
   expect(JSON.stringify(advice)).not.toMatch(/\bttl\b/i);
 });
 
-test('a publisher that drops events during a restart is told to keep it, before any redesign', () => {
-  const { sentence, set } = advise(`nodes: [n1]
+test.each([4, 20])(
+  'a publisher that drops an event during a restart of %i s is told to keep it, before any redesign',
+  (seconds) => {
+    const { sentence, set } = advise(`nodes: [n1]
 queues: [{ name: taps }]
 workloads:
-  - { name: gate, publish: { routing_key: taps, rate: 0.1/s, stop: 120s, heartbeat: 0s } }
+  - { name: gate, publish: { routing_key: taps, rate: 0.1/s, stop: 70s, heartbeat: 0s } }
   - { name: fares, consume: { queue: taps } }
-chaos: [{ at: 22s, rolling_restart: [n1], downtime: 50s }]
+chaos: [{ at: 22s, rolling_restart: [n1], downtime: ${seconds}s }]
 `).do_this!;
-  expect(set).toContain('workloads.gate.publish.buffer=outbox');
-  expect(sentence).not.toMatch(/heartbeat|three nodes/);
-});
+    expect(set).toContain('workloads.gate.publish.buffer=outbox');
+    expect(sentence).not.toMatch(/heartbeat|three nodes/);
+  },
+);
 
 test('a handler that never settles redeliveries gets no larger prefetch', async () => {
   fileWith(

@@ -67,7 +67,7 @@ matrix: { workloads.depot.consume.ack: [auto, manual] }
   const { out } = await perform(['run', fileWith('acks.yaml', text), '--report', 'none']);
   expect(out).toMatch(/^RECOMMENDED +ack manual \(nothing lost/m);
   expect(out).toMatch(/^Why +With ack auto, seed /m);
-  expect(out).toMatch(/^Varied +Each configuration has the same /m);
+  expect(out).toMatch(/^Checked +Each configuration has the same /m);
 });
 
 test('an operator who stops all nodes at once is told to stop one at a time', () => {
@@ -113,6 +113,17 @@ chaos: [{ at: 30s, kubectl: delete pod rabbitmq-1 }]
   const { set = [] } = findFix(scenario!, simulate(scenario!)).result.answer.do_this!;
   expect(set).toContain('nodes.replicas=3');
   expect(set.join()).toMatch(/preStop.*podDisruptionBudget/s);
+});
+
+test('an even split that leaves a majority of the replicas on one side is cured without pausing it', () => {
+  const text = cluster(
+    `cluster_partition_handling: pause_minority\n${QUORUM}`,
+    '{ at: 5s, partition: [[n1, n2], [n3, n4]], for: 30s }',
+  ).replace('nodes: [n1, n2, n3]', 'nodes: [n1, n2, n3, n4]');
+  const { before, after } = advise(text).do_this!.compared_runs![0]!;
+  expect(before.scorecard.outage.seconds).toBeGreaterThan(10);
+  expect(after.scorecard.outage.seconds).toBeLessThan(2);
+  expect(after.scorecard).toMatchObject({ lost: 0, refused: 0, ends: [] });
 });
 
 test('an even split of the replicas gets an odd number of nodes first', () => {
@@ -250,7 +261,7 @@ test('a matrix without a winner prefers the safer configuration, and explains th
     '[n1, n2]',
   ).replace('net_ticktime: 8s', 'matrix: { net_ticktime: [10s, 60s] }');
   const { out } = await perform(['run', fileWith('ticks.yaml', text), '--no-remedies']);
-  expect(out).toMatch(/^Also +Prefer net_ticktime 60s/m);
+  expect(out).toMatch(/^(?:Note)? +Prefer net_ticktime 60s/m);
   expect(out).toMatch(/^Why +With net_ticktime 10s, seed /m);
 });
 

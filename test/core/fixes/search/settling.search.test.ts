@@ -129,7 +129,9 @@ test('a recovery that settle cuts off is not said to need a restart', () => {
   const setup = `${QUORUM}\ncluster_partition_handling: autoheal\nsettle: 1s`;
   const remains = advise(cluster(setup, 'freeze: n1, for: 90s')).remains!.join(' ');
   expect(remains).toContain('"settle"');
-  expect(remains).not.toMatch(/freeze of .* leave (?:the cluster|a node|a queue)|seed \d+ can still leave/);
+  expect(remains).not.toMatch(
+    /freeze of .* leave (?:the cluster|a node|a queue)|seed(?: \d+)?\) can still leave/,
+  );
 });
 
 test('a change is withdrawn if a later variation shows that it loses messages', () => {

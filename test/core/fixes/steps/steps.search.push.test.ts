@@ -56,3 +56,36 @@ workloads:
   - { name: depot, consume: { queue: q, prefetch: 30, concurrency: 4, processing_time: 1100ms } }`);
   expect(set).toEqual(['workloads.depot.consume.concurrency=8']);
 });
+
+test.each([
+  ['3.7.28', true],
+  ['3.9.29', false],
+])('on %s, a cure by a delivery limit shares its row with an upgrade: %s', (release, upgrades) => {
+  const { step_table: table } = adviseInSteps(`rabbitmq: "${release}"
+nodes: [n1, n2, n3]
+queues: [{ name: q }]
+workloads:
+  - { name: desk, publish: { routing_key: q, messages: 20, confirms: true } }
+  - { name: depot, consume: { queue: q, prefetch: 1, poison: 10%, refuse_with: crash } }`);
+  const { changes } = table!.rows[0]!;
+  expect(changes).toContain('queues.q.type=quorum');
+  expect(changes.includes('rabbitmq="3.13"')).toBe(upgrades);
+});
+
+test('a client that reconnects by default is not told to, and steps that one other run needs share a row', () => {
+  const { set, step_table: table } = adviseInSteps(`rabbitmq: "4.2"
+nodes: [n1, n2, n3]
+queues: [{ name: q, declare_on: n1 }]
+workloads:
+  - { name: desk, publish: { routing_key: q, via: n2, rate: 1/s, stop: 30s, confirms: true } }
+  - { name: depot, consume: { queue: q, via: n2, reconnect: never } }
+chaos: [{ at: 5s, kill: n2, for: 3s }]`);
+  expect(set!.filter((change) => change.includes('.reconnect='))).toEqual([
+    'workloads.depot.consume.reconnect=1s',
+  ]);
+  const needs = table!.rows.flatMap(({ other_gain: gain, needed_in: need }) =>
+    gain === undefined ? [] : `${need!.fault} ${need!.measure}`,
+  );
+  expect(needs).not.toEqual([]);
+  expect(needs).toEqual([...new Set(needs)]);
+});

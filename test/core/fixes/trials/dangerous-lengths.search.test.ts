@@ -52,6 +52,6 @@ test('a matrix says where its winner loses, on a map that fits a terminal', asyn
 test('run --seeds adds a losing length to its answer, and keeps its exit code', async () => {
   const { code, out } = await perform(['run', file, '--seeds', '2']);
   expect(code).toBe(0);
-  expect(out.match(/^(?:Varied|Worse|More)/gm)).toEqual(['Worse', 'More']);
+  expect(out.match(/^(?:Checked|Worse|Next)/gm)).toEqual(['Worse', 'Next']);
   expect(out).toMatch(/ s, seed \d+: \d+ messages lost/);
 });

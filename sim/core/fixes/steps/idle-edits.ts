@@ -1,0 +1,27 @@
+/** A change for all clients of a kind may give one the value that it has by default. Advice must not name that one. */
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { type Edit, type Edits, listChanges } from '../edits/edit.ts';
+import { fingerprint, type Trials } from '../trials/trials.ts';
+
+export function omitIdleEdits(trials: Trials, edits: Edits): Edits {
+  let kept = edits;
+  for (const group of groupBy(edits.filter(replacesClientDefault), ({ key }) => key).values()) {
+    // The planner judges a change that has only one client.
+    if (kept.filter(({ key }) => key === group[0]!.key).length === 1) continue;
+    const fixed = trials.apply(listChanges(kept));
+    const without = trials.apply(listChanges(kept.filter((edit) => !group.includes(edit))));
+    if (fixed === null || without === null) continue;
+    const isIdle = (edit: Edit): boolean => identifyClient(fixed, edit) === identifyClient(without, edit);
+    kept = kept.filter((edit) => !group.includes(edit) || !isIdle(edit));
+  }
+  return kept;
+}
+
+function replacesClientDefault({ isWritten, entryName, changes }: Edit): boolean {
+  return isWritten === false && changes.every(({ path }) => path.startsWith(`workloads.${entryName}.`));
+}
+
+function identifyClient({ workloads }: Scenario, { entryName }: Edit): string {
+  return fingerprint(workloads.filter(({ name }) => name === entryName));
+}
