@@ -131,6 +131,7 @@ export class Completer {
     const rank = (edit: Edit): number => {
       const part = this.findPart(edit);
       if (part !== undefined) return setupParts.indexOf(part);
+      if (edit.target === 'rabbitmq') return -3;
       // A dead-letter queue has to exist before consumers reject messages.
       if (edit.changes[0]?.path.endsWith('.+')) return -2;
       if (isCorrection(edit)) return -1;
