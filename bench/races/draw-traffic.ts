@@ -30,7 +30,11 @@ export function drawTraffic(seed: number, count: number) {
     const traits: TrafficTraits = { traffic, queue: deal('queues', QUEUES), fault: deal('faults', FAULTS) };
     const name = `t${seed}-${`${index + 1}`.padStart(2, '0')}-${traffic}-${traits.queue}-${traits.fault}`;
     const scenario = buildScenario(new ProgramDice(`traffic/${seed}/${index}`), name, traits);
-    return { name, traits, text: stringify(compact(scenario), { lineWidth: 120, aliasDuplicateObjects: false }) };
+    return {
+      name,
+      traits,
+      text: stringify(compact(scenario), { lineWidth: 120, aliasDuplicateObjects: false }),
+    };
   });
 }
 
@@ -59,14 +63,19 @@ function buildScenario(dice: ProgramDice, name: string, { traffic, queue, fault 
     heartbeat: drawHeartbeat(),
   });
   const backlog = { routing_key: 'orders', via: others[0], rate: '50/s', stop: '3s', confirms: true };
-  const mirroring = { name: 'ha', pattern: '^orders$', definition: { 'ha-mode': 'all', 'ha-sync-mode': 'automatic' } };
+  const mirroring = {
+    name: 'ha',
+    pattern: '^orders$',
+    definition: { 'ha-mode': 'all', 'ha-sync-mode': 'automatic' },
+  };
   return {
     name,
     description: `A ${queue} queue on ${release} with ${traffic} traffic; fault: ${fault} for ${lengthS} s.`,
     rabbitmq: release,
     nodes: NODES,
     net_ticktime: '10s',
-    cluster_partition_handling: release === '3.13.7' ? dice.pick(['pause_minority', 'autoheal', 'ignore']) : undefined,
+    cluster_partition_handling:
+      release === '3.13.7' ? dice.pick(['pause_minority', 'autoheal', 'ignore']) : undefined,
     policies: queue === 'mirrored' ? [mirroring] : undefined,
     queues: [
       {
@@ -86,8 +95,14 @@ function buildScenario(dice: ProgramDice, name: string, { traffic, queue, fault 
   };
 }
 
-function drawFault(dice: ProgramDice, fault: TrafficTraits['fault'], victim: string, others: readonly string[]) {
-  if (fault !== 'short-freeze' && fault !== 'short-isolate') return drawNodeFault(dice, fault, victim, others);
+function drawFault(
+  dice: ProgramDice,
+  fault: TrafficTraits['fault'],
+  victim: string,
+  others: readonly string[],
+) {
+  if (fault !== 'short-freeze' && fault !== 'short-isolate')
+    return drawNodeFault(dice, fault, victim, others);
   const { steps } = drawNodeFault(dice, fault === 'short-freeze' ? 'freeze' : 'isolate', victim, others);
   const lengthS = dice.between(4, 6);
   return { steps: [{ ...steps[0], for: `${lengthS}s` }], lengthS };

@@ -20,13 +20,20 @@ settle: 3s
 }
 
 describe('NET-28: republished messages that waited in the socket of a thawed node', () => {
-  const countWithDuplicates = (node: string, rabbitmq: string): number =>
-    runSeeds(4, `freeze: ${node}, for: 25s`, { rabbitmq, via: node }).filter(
+  const countWithDuplicates = (node: string, rabbitmq: string, seeds = 4): number =>
+    runSeeds(seeds, `freeze: ${node}, for: 25s`, { rabbitmq, via: node }).filter(
       ({ messages }) => messages.drained_deliveries > messages.published,
     ).length;
 
-  test.each(['3.13', '4.2'])('are rarely redirected by a deposed leader on %s', (rabbitmq) => {
-    expect(countWithDuplicates('mq1', rabbitmq)).toBeLessThanOrEqual(1);
+  test('are rarely redirected by a deposed leader on 3.13', () => {
+    expect(countWithDuplicates('mq1', '3.13')).toBeLessThanOrEqual(1);
+  });
+
+  test('are sometimes redirected on 4.2, as in three of eight real runs', () => {
+    const redirected = countWithDuplicates('mq1', '4.2', 12);
+    expect(redirected).toBeGreaterThan(0);
+    // The 95% interval of the real share ends at three quarters.
+    expect(redirected).toBeLessThanOrEqual(9);
   });
 
   test('reach a leader on another node', () => {

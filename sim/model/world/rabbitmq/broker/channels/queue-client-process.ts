@@ -48,6 +48,10 @@ export abstract class QueueClientProcess<Mailbox extends Message> extends Erlang
     return this.ports.some((port) => port.blocked);
   }
 
+  get usesClassicQueue(): boolean {
+    return this.ports.some(({ type }) => type.name === 'classic');
+  }
+
   // --- operations ---------------------------------------------------------------------------------------------
 
   /** Runs an operation until `end`. */

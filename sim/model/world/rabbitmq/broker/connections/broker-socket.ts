@@ -7,6 +7,7 @@ import { Priority } from '../../../../kernel/simulation.ts';
 import type { CloseReason, TcpEnd, TcpOwner } from '../../../network/tcp.ts';
 import type { Vm } from '../../../erlang/vm.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
+import { drawNoticeDelayUs, holdsPublish, takeOverflow } from './departed-publisher.ts';
 import { ReadBuffer } from './read-buffer.ts';
 import { PUBLISH_COST_US, SLICE_US } from '../channels/time-slice.ts';
 
@@ -15,6 +16,7 @@ const { NET_28 } = rulesByName;
 export interface SocketReader {
   /** True if the reader's buffer starts small. Otherwise one read returns all that the kernel holds. */
   readonly hasDynamicBuffer?: boolean;
+  readonly usesClassicQueue?: boolean;
   /** Processor time to parse a payload of a backlog, if that is not negligible. A close is only seen afterwards. */
   readonly parseCostUs?: number;
   read(payload: object): void;
@@ -30,6 +32,10 @@ export class BrokerSocket implements TcpOwner {
   private ending: CloseReason | undefined;
   private wasReset = false;
   private parsingUs = 0;
+  /** When the reader can learn that a publisher has left during a freeze. 0: none has. */
+  private noticeAtUs = 0;
+  /** What that publisher had written, but could no longer send. */
+  private overflow: object[] = [];
 
   constructor(
     private readonly vm: Vm,
@@ -48,9 +54,14 @@ export class BrokerSocket implements TcpOwner {
   private readWaiting(): void {
     if (!this.end.isOpen) {
       this.vm.markRule(NET_28);
+      const hasDynamicBuffer = this.reader?.hasDynamicBuffer === true;
+      if (holdsPublish(this.waiting)) {
+        this.overflow = takeOverflow(this.waiting);
+        const floodsClassicQueue = !hasDynamicBuffer && this.reader?.usesClassicQueue === true;
+        this.noticeAtUs = this.vm.simulation.nowUs + drawNoticeDelayUs(this.vm, floodsClassicQueue);
+      }
       // The size of a read only matters if the end of the connection can overtake the backlog.
-      if (this.reader?.hasDynamicBuffer === true && this.waiting.length > 0)
-        return this.readInTurns(new ReadBuffer(this.waiting));
+      if (hasDynamicBuffer && this.waiting.length > 0) return this.readInTurns(new ReadBuffer(this.waiting));
       this.parsingUs = this.waiting.length * (this.reader?.parseCostUs ?? 0);
     }
     for (let payload = this.waiting.shift(); payload !== undefined; payload = this.waiting.shift())
@@ -64,7 +75,22 @@ export class BrokerSocket implements TcpOwner {
     if (this.waiting.length > 0) {
       const turnUs = Math.min(methods.length * PUBLISH_COST_US, SLICE_US);
       this.after(turnUs, () => this.readInTurns(buffer));
-    } else if (this.ending !== undefined) this.reader?.socketClosed(this.ending);
+    } else if (this.ending !== undefined) {
+      const { ending } = this;
+      const leftUs = this.noticeAtUs - this.vm.simulation.nowUs;
+      if (leftUs > 0) this.after(leftUs, () => this.reportClose(ending));
+      else this.reportClose(ending);
+    }
+  }
+
+  /** A half-close comes behind the backlog, and discards none of it. */
+  private reportClose(reason: CloseReason): void {
+    this.reader?.socketClosed(this.noticeAtUs > 0 && this.end.isPeerHalfClosed ? 'fin' : reason);
+  }
+
+  /** True while no write reveals that the publisher has left. */
+  get hidesClose(): boolean {
+    return this.noticeAtUs > 0 && (this.end.isPeerHalfClosed || this.vm.simulation.nowUs < this.noticeAtUs);
   }
 
   private after(delayUs: number, action: () => void): void {
@@ -76,7 +102,7 @@ export class BrokerSocket implements TcpOwner {
    * one write with a reset, and the next one fails.
    */
   write(payload: object, bytes: number): boolean {
-    if (this.wasReset) return false;
+    if (this.wasReset) return this.hidesClose;
     this.wasReset = this.ending !== undefined && !this.end.isPeerHalfClosed;
     this.end.send(payload, bytes);
     return true;
@@ -86,6 +112,7 @@ export class BrokerSocket implements TcpOwner {
   *abandonWaiting(): IterableIterator<object> {
     for (let payload = this.waiting.shift(); payload !== undefined; payload = this.waiting.shift())
       yield payload;
+    yield* this.overflow.splice(0);
   }
 
   drained(): void {
@@ -95,8 +122,8 @@ export class BrokerSocket implements TcpOwner {
   closed(reason: CloseReason): void {
     this.vm.whenScheduled(() => {
       if (this.waiting.length > 0) this.ending = reason;
-      else if (this.parsingUs > 0) this.after(this.parsingUs, () => this.reader?.socketClosed(reason));
-      else this.reader?.socketClosed(reason);
+      else if (this.parsingUs > 0) this.after(this.parsingUs, () => this.reportClose(reason));
+      else this.reportClose(reason);
     });
   }
 }

@@ -124,6 +124,10 @@ export class Connection
     return this.node.context.config.hasDynamicReadBuffer;
   }
 
+  get usesClassicQueue(): boolean {
+    return this.livingChannels().some((channel) => channel.usesClassicQueue);
+  }
+
   socketClosed(reason: CloseReason): void {
     // While the connection does not read, it does not notice an orderly close behind the unread data. A reset discards
     // the unread data.
@@ -156,7 +160,7 @@ export class Connection
   }
 
   protected transmit(payload: object, bytes: number): void {
-    if (this.socketEnd !== undefined) {
+    if (this.socketEnd !== undefined && !this.socket.hidesClose) {
       // While the connection does not read, only a write shows that the client is gone.
       return this.deliverUrgent(() => this.stop('normal'));
     }
