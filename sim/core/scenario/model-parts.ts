@@ -61,7 +61,17 @@ export interface NodeSpec {
   readonly line: number;
 }
 
+/** Groups of hosts, which stand for every link from one group to another. */
+export interface LinkSides {
+  /** The nodes and proxies of each side. */
+  readonly groups: readonly (readonly string[])[];
+  /** The workloads and single clients of each side. Absent if no client is on a side. */
+  readonly clients?: readonly (readonly string[])[];
+}
+
 export interface LinkEnds {
+  /** Present if a step names more than one link. Its other fields then name only the first. */
+  readonly sides?: LinkSides;
   readonly between: NodePair;
   /** True if only the direction from the first host to the second is meant; absent otherwise. */
   readonly isOneWay?: true;

@@ -1114,8 +1114,8 @@ interface DefinedChaosOn {
 }
 
 interface DefinedChaosDelay {
-  /** two nodes or proxies, for both directions */
-  readonly between?: readonly [string | DefinedChaosOn, string | DefinedChaosOn];
+  /** two nodes or proxies, or groups as in `links`, for both directions */
+  readonly between?: 'all' | ReadonlyArray<string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | DefinedLinksBetween>;
   /** the sender, to affect one direction only; an alternative to `between` */
   readonly from?: string | DefinedChaosOn;
   /** with `from`: the receiver */
@@ -1127,8 +1127,8 @@ interface DefinedChaosDelay {
 }
 
 interface DefinedChaosDrop {
-  /** two nodes or proxies, for both directions */
-  readonly between?: readonly [string | DefinedChaosOn, string | DefinedChaosOn];
+  /** two nodes or proxies, or groups as in `links`, for both directions */
+  readonly between?: 'all' | ReadonlyArray<string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | DefinedLinksBetween>;
   /** the sender, to affect one direction only; an alternative to `between` */
   readonly from?: string | DefinedChaosOn;
   /** with `from`: the receiver */
@@ -1138,8 +1138,8 @@ interface DefinedChaosDrop {
 }
 
 interface DefinedChaosThrottle {
-  /** two nodes or proxies, for both directions */
-  readonly between?: readonly [string | DefinedChaosOn, string | DefinedChaosOn];
+  /** two nodes or proxies, or groups as in `links`, for both directions */
+  readonly between?: 'all' | ReadonlyArray<string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | DefinedLinksBetween>;
   /** the sender, to affect one direction only; an alternative to `between` */
   readonly from?: string | DefinedChaosOn;
   /** with `from`: the receiver */
@@ -1382,14 +1382,14 @@ interface DefinedChaos {
   readonly staging?: boolean;
   /** with `rabbitmqctl`: runs the command with another CLI tool instead */
   readonly tool?: string;
-  readonly partition?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | ReadonlyArray<ReadonlyArray<string | DefinedChaosOn>>;
-  readonly cut?: readonly [string | DefinedChaosOn, string | DefinedChaosOn];
-  readonly cut_one_way?: readonly [string | DefinedChaosOn, string | DefinedChaosOn];
+  readonly partition?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | ReadonlyArray<string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | DefinedLinksBetween>;
+  readonly cut?: 'all' | ReadonlyArray<string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | DefinedLinksBetween>;
+  readonly cut_one_way?: ReadonlyArray<string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | DefinedLinksBetween>;
   readonly delay?: DefinedChaosDelay;
   readonly drop?: DefinedChaosDrop;
   readonly throttle?: DefinedChaosThrottle;
   readonly heal?: 'all' | ReadonlyArray<readonly [string | DefinedChaosOn, string | DefinedChaosOn]>;
-  readonly reset?: readonly [string | DefinedChaosOn, string | DefinedChaosOn];
+  readonly reset?: 'all' | ReadonlyArray<string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | DefinedLinksBetween>;
   readonly cut_clients?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn>;
   readonly kill?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn>;
   readonly power_off?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | DefinedLinksBetween;
@@ -1415,7 +1415,7 @@ interface DefinedChaos {
   readonly slow_disk?: DefinedChaosSlowDisk;
   readonly fill_disk?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn>;
   readonly fill_memory?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn>;
-  readonly rolling_restart?: ReadonlyArray<string | DefinedChaosOn>;
+  readonly rolling_restart?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn>;
   readonly upgrade?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn>;
   readonly nemesis?: DefinedChaosNemesis;
   readonly kubectl?: string;

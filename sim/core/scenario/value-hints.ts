@@ -7,9 +7,6 @@ import { clusterEndings, countLabels } from './results.ts';
 import type { Path } from './text/document.ts';
 import { didYouMean } from './text/suggest.ts';
 
-const ONE_LINK =
-  'a step takes one link: write a step for each pair, or give the groups a permanent setting under links';
-
 export const VARYING_TIME =
   'there are no uniform ranges: a time that varies has a median and a 99th percentile, as in { median: 100ms, p99: 300ms }';
 
@@ -43,10 +40,10 @@ const otherValues: Readonly<Record<string, (value: unknown) => string | false>> 
   'expect.ends': (value) =>
     !(typeof value === 'string' && didYouMean(value, clusterEndings)) &&
     'for a cluster that has recovered, write healthy',
-  'chaos.cut': (value) => hasGroup(value) && 'to separate groups, use partition',
-  'chaos.delay.between': (value) => hasGroup(value) && ONE_LINK,
-  'chaos.drop.between': (value) => hasGroup(value) && ONE_LINK,
-  'chaos.throttle.between': (value) => hasGroup(value) && ONE_LINK,
+  'chaos.heal': (value) =>
+    Array.isArray(value) &&
+    value.some(Array.isArray) &&
+    'write heal: all, or list pairs of nodes, as in heal: [[a, c], [b, c]]',
 };
 
 function suggestProtocol(value: unknown): string | false {
@@ -85,10 +82,6 @@ function isEndless(value: unknown): boolean {
 
 function isRange(value: unknown): boolean {
   return Array.isArray(value) || (typeof value === 'string' && /\d.*(?:-|\.\.|±|~|, | to ).*\d/.test(value));
-}
-
-function hasGroup(value: unknown): boolean {
-  return Array.isArray(value) && value.some((each) => Array.isArray(each) && each.length > 1);
 }
 
 /** Hint for an invalid value at `path` that belongs to another key; undefined if there is none. */

@@ -7,6 +7,7 @@ import { parse } from 'yaml';
 import { generateJsonSchema } from '../../../sim/core/scenario/generators/json-schema.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
 import { ScenarioError } from '../../../sim/core/scenario/problem.ts';
+import { STEP_SPELLINGS } from '../../../sim/core/scenario/values/spellings.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const validate = new Ajv({ strictTypes: false, strictTuples: false, allowMatchingProperties: true }).compile(
@@ -53,6 +54,13 @@ test.each([
     'chaos.0.at: [1s, 2s]',
     'chaos.0.kill: [a, b]',
   ],
+  ...[...STEP_SPELLINGS.keys()].map((key) => [
+    `chaos: [{ at: 1s, ${key}: ${key.endsWith('client') ? 'w' : 'a'}, for: 1s }]`,
+    'for: 1s',
+    'freeze: b',
+  ]),
+  ['chaos: [{ at: 1s, restart: w, grace: 1s }]', 'restart: w', 'restart: []'],
+  ['chaos: [{ at: 1s, drop: { between: [[a], b], loss: 1% } }]', '[a]', '[]'],
   ['config: { heartbeat: 10 }', 'heartbeat', 'hearbeat'],
   ['config: { net_ticktime: 10 }', 'net_ticktime', 'net_tick'],
   ['nodes: 3', '3', '0'],

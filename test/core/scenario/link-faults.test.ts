@@ -7,6 +7,9 @@ import { reread } from '../../../sim/core/fixes/edits/reread.ts';
 import { listVariations } from '../../../sim/core/fixes/trials/variations.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
+import { fillRoles } from '../../../sim/core/scenario/chaos/action-nodes.ts';
+import type { ChaosTarget, DirectedLink, RunningStep } from '../../../sim/core/scenario/chaos/target.ts';
+import { getVerb } from '../../../sim/core/scenario/chaos/verbs.ts';
 import { loaded, reported } from './a-file.ts';
 
 const head = `name: t
@@ -159,4 +162,75 @@ test.each([
 
 test('a description may be empty', () => {
   expect(loaded(`${head}description:\n`).description).toBe('');
+});
+
+describe.each([
+  'partition: GROUPS',
+  'cut: GROUPS',
+  'cut_one_way: GROUPS',
+  'reset: GROUPS',
+  'delay: { between: GROUPS, latency: 1s }',
+  'drop: { between: GROUPS, loss: 5% }',
+  'throttle: { between: GROUPS, bandwidth: 1Mbit }',
+])('%s', (form) => {
+  const zoned = head
+    .replace('[a, b, c]', '{ a: { zone: x }, b: { zone: x }, c: { zone: y } }')
+    .replace('name: near,', 'name: near, zone: x,');
+  const write = (groups: string): string =>
+    `${zoned}chaos: [{ at: 1s, ${form.replace('GROUPS', groups)} }]\n`;
+  const findHit = ({ chaos: [row] }: Scenario): readonly string[] => {
+    const hit: DirectedLink[] = [];
+    const add = (links: readonly DirectedLink[]) => hit.push(...links);
+    const target = {
+      links: { cut: add, degrade: add },
+      node: (from: string) => ({ resetConnection: (to: string) => add([[from, to]]) }),
+      clients: (names: readonly string[]) => names.map((name) => ({ name })),
+    };
+    const action = fillRoles(
+      row!.action,
+      new Map(row!.text.includes('leader') ? [['leader of q', 'c']] : []),
+    )!;
+    getVerb(action).begin(
+      action,
+      target as unknown as ChaosTarget,
+      { report() {} } as unknown as RunningStep,
+    );
+    return hit.map(String).toSorted();
+  };
+
+  test.each([
+    '[[a, b], [c]]',
+    '[c, [a, b]]',
+    '[{ zone: x }, { zone: y }]',
+    '[c, { zone: x }]',
+    ...(form.startsWith('cut_one_way') ? [] : ['[[a], [b], [c]]']),
+    ...(/^(?:cut_one_way|partition)/.test(form) ? [] : ['all', '[a, b, c]']),
+  ])('hits the links that %s names under links', (groups) => {
+    const scenario = loaded(`${write(groups)}links: [{ between: ${groups}, latency: 1ms }]`);
+    const pairs = scenario.links
+      .at(-1)!
+      .pairs.filter((pair) => !form.startsWith('reset') || !pair.includes('client-near'));
+    const back = /^(?:cut_one_way|reset)/.test(form) ? [] : pairs.map((pair) => pair.toReversed());
+    expect(findHit(scenario)).toEqual([...pairs, ...back].map(String).toSorted());
+  });
+
+  test('takes a role out of the other group', () => {
+    expect(findHit(loaded(write('[{ leader_of: q }, [a, b, c]]')))).toEqual(
+      findHit(loaded(write('[c, [a, b]]'))),
+    );
+  });
+
+  test('keeps its groups when it is tried on another node', () => {
+    const scenario = loaded(write('[c, [a, b]]'));
+    const { changes } = listVariations(scenario, undefined).find(({ kind }) => kind === 'other_node')!;
+    expect(findHit(reread(scenario, changes))).toEqual(findHit(loaded(write('[a, [c, b]]'))));
+  });
+
+  test.each([
+    ['[a, [b, d]]', /unknown node.* "d"/],
+    ['[a, { zone: z }]', /unknown zone "z"/],
+    ['[a, { zone: x }]', /only one group|"a"/],
+  ])('refuses %s', (groups, problem) => {
+    expect(reported(write(groups))).toEqual([expect.stringMatching(problem)]);
+  });
 });

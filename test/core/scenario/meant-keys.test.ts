@@ -39,7 +39,7 @@ const cases: readonly (readonly [line: string, hint: string])[] = [
     'it needs its nodes: write cluster_partition_handling: { pause_if_all_down: { nodes: [NODE], recover: autoheal } }',
   ],
   [
-    'chaos: [{ at: 1s, crash: a }]',
+    'chaos: [{ at: 1s, fail: a }]',
     'write kill: a (the broker crashes), or power_off: a (its host goes down)',
   ],
   ['description: 12', 'add quotes to make it a string'],
@@ -48,25 +48,23 @@ const cases: readonly (readonly [line: string, hint: string])[] = [
   ['queues: orders', 'write queues: [{ name: orders }]'],
   ['clients: []', 'did you mean "workloads"?'],
   ['chaos: [{ at: 1s, partition: [a, b] }]', 'write [[a], [b]]'],
-  ['chaos: [{ at: 1s, partition: [[a, b], c] }]', 'write [[a, b], [c]]'],
   ['partition_strategy: autoheal', 'did you mean "cluster_partition_handling"?'],
   [
     'duration: 5m',
     'a run lasts as long as its clients and steps: set "stop" on the publishers, and "for" on faults',
   ],
-  ['chaos: [{ at: 1s, isolate: a }]', 'did you mean "partition" (creates a network partition)?'],
+  ['chaos: [{ at: 1s, netsplit: a }]', 'did you mean "partition" (creates a network partition)?'],
   [
     'chaos: [{ at: 1s, cut: [a, b], for: 1s, every: 5s, times: 3 }]',
     'did you mean "repeat" (with "every": how many times the step runs in all, up to 1,000)?',
   ],
   ['chaos: [{ at: 1s, heal: [a, b] }]', 'write [[a, b]]'],
-  ['chaos: [{ at: 1s, cut: [[a], b] }]', 'write a without brackets'],
   [
     'workloads: [{ name: w, get: { queue: "q-{n}", every: 1s } }]',
     '{n} stands for the client number, and is only valid in a workload with a count',
   ],
   ['queues: { orders: { durable: true } }', 'write queues: [{ name: orders, durable: true }]'],
-  ['chaos: [{ at: 1s, rolling_restart: "a, b" }]', 'write [a, b]'],
+  ['chaos: [{ at: 1s, cut_one_way: "a, b" }]', 'write [a, b]'],
   [
     'workloads: [{ name: p, publish: { rate: 1/s, queue: q } }]',
     'did you mean "routing_key" (with the default exchange, the name of the queue)?',
@@ -75,9 +73,9 @@ const cases: readonly (readonly [line: string, hint: string])[] = [
   ['queues: [{ name: q, type: quorum, replicas: 3 }]', 'write arguments: { x-quorum-initial-group-size: 3 }'],
   [
     'chaos: [{ at: 1s, stop: a }]',
-    'write rabbitmqctl: stop, on: a (a graceful stop), or rolling_restart: [a] (a graceful stop and start)',
+    'write rabbitmqctl: stop, on: a (a graceful stop), or rolling_restart: a (a graceful stop and start)',
   ],
-  ['chaos: [{ at: 1s, restart: a }]', 'write rolling_restart: [a] (a graceful stop and start)'],
+  ['chaos: [{ at: 1s, reboot: a }]', 'did you mean "rolling_restart" (a graceful stop and start)?'],
   [
     'queues: [{ name: q }]\nworkloads: [{ name: p, publish: { exchange: q, routing_key: q, via: a, rate: 1/s } }]',
     '"q" is a queue: omit the exchange and use it as the routing_key',

@@ -6,8 +6,9 @@ import { inspectText } from '../../../sim/core/scenario/load.ts';
 import { findTopLevelLine } from '../../../sim/core/scenario/queries/row-place.ts';
 import { parseOverride } from '../../../sim/core/scenario/settings/overrides.ts';
 import { LanguageSection } from '../../../sim/core/scenario/spelling/section.ts';
-import { KEY_SPELLINGS } from '../../../sim/core/scenario/values/spellings.ts';
-import { readYaml } from '../../../sim/core/scenario/text/document.ts';
+import { KEY_SPELLINGS, STEP_SPELLINGS } from '../../../sim/core/scenario/values/spellings.ts';
+import { readYaml, toMap } from '../../../sim/core/scenario/text/document.ts';
+import { buildManualStep } from '../../../sim/core/scenario/reading/manual-step.ts';
 import { loaded, reported } from './a-file.ts';
 import { redactScenarioText } from '../../../sim/core/scenario/redaction/scenario-text.ts';
 import { readScenarioYaml } from '../../../sim/core/scenario/spelling/normalise.ts';
@@ -21,6 +22,8 @@ function complete(lines: string): string {
 
 const publish = (keys: string): string => `workloads: [{ name: w, publish: { messages: 1, ${keys} } }]`;
 const consume = (keys: string): string => `workloads: [{ name: w, consume: { queue: q, ${keys} } }]`;
+const step = (keys: string): string =>
+  `workloads: [{ name: shop, count: 2, consume: { queue: q } }]\nchaos: [{ at: 1s, ${keys} }]`;
 
 function read(lines: string, ...set: readonly string[]) {
   const { problems, written } = inspectText('t.yaml', complete(lines), { overrides: set.map(parseOverride) });
@@ -76,6 +79,15 @@ test.each([
   [publish('delivery_mode: 3'), '4:63 "delivery_mode" must be 1 or 2'],
   ['links: [{ bandwidth: 10MBps }]', '4:22 expected a bandwidth'],
   ['limits: { <<: 5 }', '4:11 a merge key takes a map'],
+  [step('crash: shpo'), '5:26 unknown node "shpo" | did you mean "shop"?'],
+  [step('crahs: a'), '5:19 unknown key "crahs" | did you mean "crash"'],
+  [step('crash: [a, shop]'), '5:26 "crash" takes nodes or clients, but not both'],
+  [step('crash: a').replace('shop', 'a'), '5:26 "a" names both a host and a workload'],
+  [step('restart: [a, b]'), '5:28 "restart" has two meanings'],
+  [step('isolate: [a, b]') + '\nnodes: [a, b, c]', '4:28 "isolate" has two meanings'],
+  [step('restart: a, for: 9'), '5:36 expected a time'],
+  [step('restart: a, for: 1s, downtime: 2s'), '5:31 "for" means "downtime", which has another value'],
+  [step('crash: a, restart: b'), '5:29 a step has only one action'],
   ['x-max-length: 5', '4:1 unknown key'],
   ['nodes: 1000000000', '3:8 at most 64 nodes'],
   ['---\nname: other', '4:1 a scenario file must contain only one'],
@@ -120,6 +132,9 @@ test.each([
   [consume('auto_ack: yes'), 'workloads.w.consume.ack', 'early', consume('ack: early')],
   ['config: { net_ticktime: 5 }', 'net_ticktime', '60s', 'config: { net_ticktime: 60 }'],
   ['config: { net_ticktime: 5 }', 'config.heartbeat', 9, 'config: { net_ticktime: 5, heartbeat: 9 }'],
+  [step('crash: shop, for: 9s'), 'chaos.0.downtime', '2s', step('crash: shop, for: 2s')],
+  [step('restart: a'), 'chaos.0.rolling_restart', 'b', step('restart: b')],
+  [step('crash: shop'), 'seed', 2, `${step('crash: shop')}\nseed: 2`],
   ['nodes: 2', 'nodes.+', 'c', 'nodes: [rabbit1, rabbit2, c]'],
   ['nodes: 2', 'seed', 2, 'nodes: 2\nseed: 2'],
   ['nodes: [mq@a]', 'nodes.+', 'c', 'nodes: ["mq@a", c]'],
@@ -169,4 +184,44 @@ test.each([
   'bindings: [{ source: amq.headers, destination: q, arguments: { lights: "off" } }]',
 ])('a word for a flag stays text where text is valid: %s', (lines) => {
   expect(JSON.stringify(read(lines))).toContain(':"off"');
+});
+
+const STEPS = [
+  ['crash: a', 'kill: a'],
+  ['crash: [a, b], downtime: 9s', 'kill: [a, b], for: 9s'],
+  ['crash: { leader_of: q }, for: 9s', 'kill: { leader_of: q }, for: 9s'],
+  ['crash: shop.2, for: 9s', 'restart_client: shop.2, grace: 0s, downtime: 9s'],
+  ['crash_node: a', 'kill: a'],
+  ['kill_node: a', 'kill: a'],
+  ['crash_client: shop', 'restart_client: shop, grace: 0s'],
+  ['restart: a, for: 1m30s', 'rolling_restart: a, downtime: 90s'],
+  ['restart: shop, grace: 1s', 'restart_client: shop, grace: 1s'],
+  ['restart_node: a', 'rolling_restart: a'],
+  ['isolate: a, for: 9s', 'partition: a, for: 9s'],
+] as const;
+
+test.each(STEPS)('the step %s means %s, also in a served cluster', (written, usual) => {
+  expect(read(step(written))).toEqual(parse(step(usual)));
+  const scenario = loaded(complete(step(usual)));
+  const manual = buildManualStep(scenario, ['q'], toMap(readYaml('', `{ ${written} }`)));
+  expect(manual.action).toEqual(scenario.chaos[0]!.action);
+});
+
+test('every other word for an action is tried, and hides no key', () => {
+  const free = [...STEP_SPELLINGS.keys()].filter((key) => !LanguageSection.named('chaos').keys.has(key));
+  expect(new Set(STEPS.map(([written]) => written.split(':')[0]))).toEqual(new Set(free));
+});
+
+test.each([
+  ['crash: a, for: 9s', 'crash', 'shop', 'restart_client: shop, grace: 0s, downtime: 9s'],
+  ['crash: shop, for: 9s', 'crash', 'a', 'kill: a, for: 9s'],
+  ['crash: a', 'kill', 'b', 'kill: b'],
+  ['restart: a, for: 9s', 'for', '2s', 'rolling_restart: a, downtime: 2s'],
+])('--set and a matrix change %s with %s: %s', (written, key, value, usual) => {
+  expect(read(step(written), `chaos.0.${key}=${value}`)).toEqual(parse(step(usual)));
+  expect(read(`${step(written)}\nmatrix: { chaos.0.${key}: [${value}] }`)).toMatchObject(parse(step(usual)));
+});
+
+test('--set removes the length of a step by the key that the file has', () => {
+  expect(read(step('restart: a, for: 9s'), 'chaos.0.for=!unset')).toEqual(parse(step('rolling_restart: a')));
 });

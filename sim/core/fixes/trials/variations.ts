@@ -15,7 +15,7 @@ import {
   type TimeChange,
 } from '../../experiments/fault-lengths.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
-import { listSides } from '../../scenario/chaos/partition.ts';
+import { listSides } from '../../scenario/checks/link-ends.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { ChaosRow, FieldValue, Scenario, Workload } from '../../scenario/model.ts';
@@ -232,6 +232,8 @@ function swapNodes(scenario: Scenario, from: string, to: string): Variation {
 /** The nodes that a step hits. For a partition, these are the nodes of its smallest side. */
 function listHitNodes(action: ChaosAction): readonly string[] {
   if (action.verb === 'partition') return action.groups.toSorted((a, b) => a.length - b.length)[0] ?? [];
+  if ('sides' in action && action.sides)
+    return action.sides.clients ? [] : listHitNodes({ verb: 'partition', ...action.sides });
   if (action.verb === 'cut_one_way') return [action.from, action.to];
   if (action.verb === 'kubectl') return action.command.match(WORDS) ?? [];
   if ('node' in action) return [action.node];
@@ -252,6 +254,11 @@ function renameNodes(
 ): Readonly<Record<string, FieldValue>> {
   const all = (names: readonly string[]): readonly string[] => names.map(rename);
   const { verb } = action;
+  if ('sides' in action && action.sides) {
+    const key = ['cut', 'cut_one_way', 'reset'].includes(verb) ? verb : `${verb}.between`;
+    // Only a zone can name the clients of a side.
+    return action.sides.clients ? {} : { [key]: action.sides.groups.map(all) };
+  }
   switch (action.verb) {
     case 'partition':
       return { partition: listSides(action).map(all) };

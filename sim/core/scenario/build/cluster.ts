@@ -9,7 +9,7 @@ import type {
   Timings,
   Workload,
 } from '../model.ts';
-import type { NodePair, NodeSpec } from '../model-parts.ts';
+import type { LinkSides, NodePair, NodeSpec } from '../model-parts.ts';
 import type { Written } from '../schema/scenario.ts';
 import {
   onStore,
@@ -20,7 +20,7 @@ import {
 import { supportsStore } from '../../../model/catalog/versions/feature-flags.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import { listClusters } from '../clusters.ts';
-import { checkLinkEnds } from '../checks/link-ends.ts';
+import { checkLinkEnds, checkLinkGroups } from '../checks/link-ends.ts';
 import { chooseMetadataStore } from '../predictions/metadata-store.ts';
 import type { Checker } from '../checks/checker.ts';
 import { checkSizedNodes, buildHardware } from './hardware.ts';
@@ -37,7 +37,6 @@ import {
 } from './config.ts';
 import { DEFAULT_COOKIE } from '../values/default-cookie.ts';
 import { readImageRelease, findRelease } from '../series.ts';
-import type { Zone } from '../zones.ts';
 import { getWorkloadClients } from '../workload-clients.ts';
 import { applyFormerDefaults } from '../../../model/catalog/versions/old-releases/releases.ts';
 
@@ -288,7 +287,7 @@ export function buildLinks(
       const groups =
         between === 'all'
           ? null
-          : checkLinkGroups(at.in('between'), between, clients !== undefined, workloads);
+          : listSideHosts(checkLinkGroups(at.in('between'), between, clients !== undefined), workloads);
       if (!isEmpty)
         links.push({ pairs: groups === null ? everyPair : listPairsAcross(groups, nodes), ...properties });
       if (clients)
@@ -311,33 +310,11 @@ export function buildLinks(
   return { links, clientLinks };
 }
 
-/** `[a, b]` is two groups of one. */
-function checkLinkGroups(
-  at: Checker,
-  written: Exclude<WrittenLink['between'], 'all' | undefined>,
-  isOfClients: boolean,
-  workloads: readonly Workload[],
-): readonly (readonly string[])[] {
-  const groups = written.map((group, index) =>
-    'zone' in group ? listZoneEnds(at.in(index).findZone(group), workloads) : group,
-  );
-  const hosts = groups.flat();
-  if (groups.length < 2)
-    at.problem('expected two nodes, or groups of nodes', 'write [a, b], or [[a], [b, c]]');
-  else if (new Set(hosts).size < hosts.length)
-    at.problem(hosts.length === 2 ? 'expected two different nodes' : 'a node can be in only one group');
-  written.forEach((group, index) => {
-    if ('zone' in group) return;
-    if (isOfClients) at.in(index).eachKnown(group, 'node');
-    else at.in(index).hosts(...group);
+function listSideHosts({ groups, clients }: LinkSides, workloads: readonly Workload[]): LinkSides['groups'] {
+  return groups.map((group, side) => {
+    const own = workloads.filter(({ name }) => clients?.[side]!.includes(name)).flatMap(getWorkloadClients);
+    return [...group, ...own.map(({ name }) => `client-${name}`)];
   });
-  return groups;
-}
-
-function listZoneEnds(zone: Zone | undefined, workloads: readonly Workload[]): readonly string[] {
-  if (zone === undefined) return [];
-  const clients = workloads.filter(({ name }) => zone.workloads.includes(name)).flatMap(getWorkloadClients);
-  return [...zone.nodes, ...zone.proxies, ...clients.map(({ name }) => `client-${name}`)];
 }
 
 /** Clients have no links to each other. */

@@ -1,10 +1,15 @@
 /** The nodes that an action names, wherever its verb keeps them. */
-import type { NodePair } from '../model-parts.ts';
+import type { LinkSides, NodePair } from '../model-parts.ts';
 import { parseRole } from '../values/roles.ts';
 import type { ChaosAction } from './actions.ts';
 
 export function mapNodes(action: ChaosAction, map: (node: string) => string): ChaosAction {
   const mapPair = ([a, b]: NodePair): NodePair => [map(a), map(b)];
+  if ('sides' in action && action.sides) {
+    const { sides, ...link } = action;
+    const groups = sides.groups.map((group) => group.map(map));
+    return Object.assign(mapNodes(link, map), { sides: { ...sides, groups } });
+  }
   switch (action.verb) {
     case 'partition':
       return { ...action, groups: action.groups.map((group) => group.map(map)) };
@@ -46,20 +51,29 @@ export function listRoles(action: ChaosAction): readonly string[] {
 /** The action with a node in place of each role. Null if that leaves a link with one end, or a side without a host. */
 export function fillRoles(action: ChaosAction, holders: ReadonlyMap<string, string>): ChaosAction | null {
   const filled = mapNodes(action, (node) => holders.get(node) ?? node);
-  if (action.verb === 'partition') {
-    // A role takes its node out of the group that names it.
-    const taken = new Set(holders.values());
-    const groups = action.groups.map((group) => [
-      ...new Set(group.flatMap((node) => holders.get(node) ?? (taken.has(node) ? [] : node))),
-    ]);
-    const hosts = groups.flat();
-    const isEmpty = (group: readonly string[], side: number): boolean =>
-      group.length === 0 && (action.clients?.[side] ?? []).length === 0;
-    return new Set(hosts).size < hosts.length || groups.some(isEmpty) ? null : { ...action, groups };
+  if (action.verb === 'partition') return fillSides(action, holders);
+  if ('sides' in action && action.sides) {
+    const sides = fillSides(action.sides, holders);
+    return sides && Object.assign(filled, { sides });
   }
   if ('between' in filled || filled.verb === 'cut_one_way')
     return listActionNodes(filled).length === 2 ? filled : null;
   return 'nodes' in filled ? { ...filled, nodes: [...new Set(filled.nodes)] } : filled;
+}
+
+/** A role takes its node out of the group that names it. */
+function fillSides<Given extends LinkSides>(
+  sides: Given,
+  holders: ReadonlyMap<string, string>,
+): Given | null {
+  const taken = new Set(holders.values());
+  const groups = sides.groups.map((group) => [
+    ...new Set(group.flatMap((node) => holders.get(node) ?? (taken.has(node) ? [] : node))),
+  ]);
+  const hosts = groups.flat();
+  const isEmpty = (group: readonly string[], side: number): boolean =>
+    group.length === 0 && (sides.clients?.[side] ?? []).length === 0;
+  return new Set(hosts).size < hosts.length || groups.some(isEmpty) ? null : { ...sides, groups };
 }
 
 /** The zone that an action names; undefined if it names none. */

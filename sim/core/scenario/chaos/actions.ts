@@ -3,7 +3,7 @@
  */
 import type { AmqpCall } from '../../../model/world/rabbitmq/broker/amqp/amqp-call.ts';
 import type { ToolName } from '../../../model/world/rabbitmq/node/operator/tools.ts';
-import type { Duration, LinkEnds, NodePair } from '../model-parts.ts';
+import type { Duration, LinkEnds, LinkSides, NodePair } from '../model-parts.ts';
 import type { KubectlTask } from '../../../model/world/kubernetes/kubectl-task.ts';
 import type { WrittenSetChange } from '../../../model/world/kubernetes/written.ts';
 import type { CommandLine } from './target.ts';
@@ -18,10 +18,6 @@ export interface HostFields extends NodeListFields {
   readonly zone?: Zone;
 }
 
-interface LinkFields {
-  readonly between: NodePair;
-}
-
 interface QueueOnNode {
   readonly queue: string;
   readonly on: string;
@@ -32,22 +28,18 @@ interface Clients {
 }
 
 interface ActionFields {
-  readonly partition: {
-    /** The nodes and proxies of each side. */
-    readonly groups: readonly (readonly string[])[];
-    /** The workloads and single clients of each side. Absent if all clients reach all sides. */
-    readonly clients?: readonly (readonly string[])[];
+  readonly partition: LinkSides & {
     /** The nodes of the cluster that are in no group, and so stay connected to all of them. Absent if none is. */
     readonly bystanders?: readonly string[];
   };
-  readonly cut: LinkFields;
-  readonly cut_one_way: { readonly from: string; readonly to: string };
+  readonly cut: LinkEnds;
+  readonly cut_one_way: Pick<LinkEnds, 'sides'> & { readonly from: string; readonly to: string };
   readonly delay: LinkEnds & { readonly latency: Duration; readonly jitterUs?: number };
   readonly drop: LinkEnds & { readonly loss: number };
   readonly throttle: LinkEnds & { readonly bandwidthBitsPerSecond: number };
   /** Null heals every link. */
   readonly heal: { readonly pairs: readonly NodePair[] | null };
-  readonly reset: LinkFields;
+  readonly reset: LinkEnds;
   readonly cut_clients: NodeListFields;
   readonly kill: NodeListFields;
   readonly power_off: HostFields;

@@ -1,11 +1,16 @@
 /** Faults on links. `heal` ends all these faults. `reset` closes a connection, and the link keeps working. */
 import * as z from 'zod';
-import { checkLinkEnds, defineDirectionKeys, listDirections } from '../checks/link-ends.ts';
-import type { LinkEnds, NodePair } from '../model-parts.ts';
-import { stepNode, stepNodePair, stepNodes } from '../values/roles.ts';
+import {
+  checkBetween,
+  checkLinkEnds,
+  checkOccupied,
+  defineDirectionKeys,
+  listSides,
+} from '../checks/link-ends.ts';
+import type { LinkEnds, LinkSides, NodePair } from '../model-parts.ts';
+import { stepGroups, stepNode, stepNodePair, stepNodes } from '../values/roles.ts';
 import { bandwidth, duration, loss, time } from '../values/values.ts';
 import {
-  formatBetween,
   formatBitRate,
   formatDuration,
   joinNames,
@@ -22,14 +27,66 @@ import {
   type StepText,
   defineVerb,
 } from './verb.ts';
-import { toNoEffect } from '../../../model/world/records/step-report.ts';
+import { TOOK_EFFECT, toNoEffect } from '../../../model/world/records/step-report.ts';
 import { CUTS_LINKS, ON_LINKS, PLAIN_STEP } from './traits.ts';
+import { listLinksAcross, listSideKeys, listSideLinks } from './partition.ts';
+import { mergeReports } from './reports.ts';
+import type { ChaosAction } from './actions.ts';
+import type { ChaosTarget, DirectedLink } from './target.ts';
+
+const GROUPS_TITLE = '[node, node], or groups of nodes';
+const groupsOrAll = z.union([z.literal('all'), stepGroups]).meta({ title: `\`all\`, ${GROUPS_TITLE}` });
+
+function toSides({ between, sides }: LinkEnds): LinkSides {
+  return sides ?? { groups: between.map((host) => [host]) };
+}
+
+function listDirections(link: LinkEnds, target: ChaosTarget): readonly DirectedLink[] {
+  const sides = toSides(link);
+  const [senders = [], receivers = []] = sides.groups;
+  // Clients have no links to each other, so one end of each link is in a group.
+  return listSideLinks(sides, target).filter(
+    ([from, to]) => !link.isOneWay || senders.includes(from) || receivers.includes(to),
+  );
+}
+
+function listLinkKeys(link: LinkEnds): readonly string[] {
+  return listSideKeys(toSides(link));
+}
+
+function nameEnds(link: LinkEnds): readonly string[] {
+  return listSides(toSides(link)).map((side) => (side.length > 1 ? `[${joinWithCommas(side)}]` : side[0]!));
+}
+
+/** `between a and [b, c]`, or `from a to b`. */
+function formatEnds(link: LinkEnds): string {
+  const names = nameEnds(link);
+  if (link.isOneWay) return `from ${names.join(' to ')}`;
+  return `between ${joinWithCommas(names.slice(0, -1))} and ${names.at(-1)}`;
+}
+
+function formatBetween(between: NodePair): string {
+  return formatEnds({ between });
+}
+
+function formatLane(what: string, link: LinkEnds): string {
+  return `${what} ${nameEnds(link).join(link.isOneWay ? '→' : '–')}`;
+}
+
+/** `The link between a and b`, or `Each link between a and [b, c]`. */
+function formatSubject(link: LinkEnds, noun = 'link'): string {
+  return `${link.sides ? 'Each' : 'The'} ${noun} ${formatEnds(link)}`;
+}
+
+function toOneWay({ from, to, sides }: ChaosAction<'cut_one_way'>): LinkEnds {
+  return { between: [from, to], isOneWay: true, ...(sides && { sides }) };
+}
 
 const cut = defineVerb('cut', {
   traits: { ...CUTS_LINKS, fastForward: 'once_detected' },
   example: { value: '[NODE, PEER]', words: 'partial partition link down block blackhole' },
-  schema: stepNodePair.describe(
-    'drops all traffic between two nodes, in both directions (a partial partition)',
+  schema: groupsOrAll.describe(
+    'drops all traffic between nodes or groups, in both directions (a partial partition)',
   ),
   takesFor: true,
   onLink: {
@@ -39,48 +96,48 @@ const cut = defineVerb('cut', {
     label: (pair) => `the link ${formatBetween(pair)} goes down`,
   },
   notOnRealCluster: null,
-  check(pair: NodePair, { at }) {
-    at.hosts(...pair);
-    return { between: pair };
-  },
-  breaks: ({ between: pair }) => [toLinkKey(pair)],
-  describe({ between: pair }) {
-    const link = formatBetween(pair);
+  check: (written, { at }) => checkBetween(at, written),
+  breaks: listLinkKeys,
+  describe(link) {
+    const which = `${link.sides ? 'each' : 'the'} link ${formatEnds(link)}`;
     return {
-      began: `cut the link ${link}`,
-      lane: `cut ${pair.join('–')}`,
-      ended: `the link ${link} is back`,
-      past: `The link ${link} was down`,
+      began: `cut ${which}`,
+      lane: formatLane('cut', link),
+      ended: `${which} is back`,
+      past: `${formatSubject(link)} was down`,
     };
   },
-  begin: (link, { links }, step) => links.cut(listDirections(link), step),
+  begin: (link, target, step) => target.links.cut(listDirections(link, target), step),
 });
 
 const cutOneWay = defineVerb('cut_one_way', {
   traits: CUTS_LINKS,
   example: { value: '[NODE, PEER]', words: 'asymmetric oneway unidirectional partition' },
-  schema: stepNodePair.describe(
-    'drops traffic from the first node to the second, but not the reverse (an asymmetric partition)',
-  ),
+  schema: stepGroups
+    .meta({ title: GROUPS_TITLE })
+    .describe(
+      'drops traffic from the first node or group to the second, but not the reverse (an asymmetric partition)',
+    ),
   takesFor: true,
   notOnRealCluster: null,
-  check([from, to], { at }) {
-    at.hosts(from, to);
-    return { from, to };
+  check(written, { at }) {
+    if (written.length > 2) at.problem('expected a sender and a receiver', 'write [a, b], or [[a], [b, c]]');
+    const link = checkBetween(at, written);
+    return link && { from: link.between[0], to: link.between[1], ...(link.sides && { sides: link.sides }) };
   },
-  breaks: ({ from, to }) => [toLinkKey([from, to])],
-  describe({ from, to }) {
-    const way = `from ${from} to ${to}`;
+  breaks: (action) => listLinkKeys(toOneWay(action)),
+  describe(action) {
+    const way = formatEnds(toOneWay(action));
     return {
       began: `cut the way ${way}`,
-      lane: `cut ${from}→${to}`,
+      lane: formatLane('cut', toOneWay(action)),
       ended: `the way ${way} is back`,
       shown: { began: `block traffic ${way}`, ended: `traffic ${way} flows again` },
       past: `An asymmetric partition dropped all traffic ${way}`,
       now: `An asymmetric partition drops all traffic ${way}`,
     };
   },
-  begin: ({ from, to }, { links }, step) => links.cut([[from, to]], step),
+  begin: (action, target, step) => target.links.cut(listDirections(toOneWay(action), target), step),
 });
 
 const cutClients = defineVerb('cut_clients', {
@@ -106,11 +163,13 @@ const cutClients = defineVerb('cut_clients', {
 const degrading = {
   takesFor: true,
   kind: 'planned',
-  breaks: ({ between: pair }: { readonly between: NodePair }) => [toLinkKey(pair)],
+  breaks: listLinkKeys,
 } as const;
 
 const ends = {
-  between: stepNodePair.optional().describe('two nodes or proxies, for both directions'),
+  between: groupsOrAll
+    .optional()
+    .describe('two nodes or proxies, or groups as in `links`, for both directions'),
   ...defineDirectionKeys(stepNode),
 };
 
@@ -118,17 +177,16 @@ const ends = {
 function describeDegradation(
   what: string,
   amount: string,
-  { between, isOneWay }: LinkEnds,
+  link: LinkEnds,
   past: string,
   now: string,
 ): StepText {
-  const link = isOneWay ? `from ${between[0]} to ${between[1]}` : formatBetween(between);
   return {
-    began: `${what} of ${amount} ${link}`,
-    lane: `${what} ${between.join(isOneWay ? '→' : '–')}`,
-    ended: `the ${what} ${link} ends`,
-    past: `The link ${link} ${past}`,
-    now: `The link ${link} ${now}`,
+    began: `${what} of ${amount} ${formatEnds(link)}`,
+    lane: formatLane(what, link),
+    ended: `the ${what} ${formatEnds(link)} ends`,
+    past: `${formatSubject(link)} ${past}`,
+    now: `${formatSubject(link)} ${now}`,
   };
 }
 
@@ -142,7 +200,7 @@ const delay = defineVerb('delay', {
       latency: duration.describe('the one-way latency'),
       jitter: time.optional().describe('how far the latency of a packet may deviate, up or down'),
     })
-    .describe('sets the latency between two nodes, in each direction or in one'),
+    .describe('sets the latency between nodes or groups, in each direction or in one'),
   notOnRealCluster: 'changing the latency of a real link requires netem',
   check({ latency, jitter, ...written }, { at }) {
     const link = checkLinkEnds(at, written);
@@ -162,8 +220,12 @@ const delay = defineVerb('delay', {
       `has a latency of ${usual}${jitter}`,
     );
   },
-  begin: ({ latency, jitterUs, ...link }, { links }, step) =>
-    links.degrade(listDirections(link), { latency, ...(jitterUs !== undefined && { jitterUs }) }, step),
+  begin: ({ latency, jitterUs, ...link }, target, step) =>
+    target.links.degrade(
+      listDirections(link, target),
+      { latency, ...(jitterUs !== undefined && { jitterUs }) },
+      step,
+    ),
 });
 
 const drop = defineVerb('drop', {
@@ -173,7 +235,7 @@ const drop = defineVerb('drop', {
   schema: z
     .strictObject({ ...ends, loss: loss.describe('the packet loss rate') })
     .describe(
-      'adds packet loss between two nodes, in each direction or in one; TCP retransmits the lost packets',
+      'adds packet loss between nodes or groups, in each direction or in one; TCP retransmits the lost packets',
     ),
   notOnRealCluster: null,
   check(written, { at }) {
@@ -190,7 +252,8 @@ const drop = defineVerb('drop', {
       `has ${percent}% packet loss`,
     );
   },
-  begin: ({ loss, ...link }, { links }, step) => links.degrade(listDirections(link), { loss }, step),
+  begin: ({ loss, ...link }, target, step) =>
+    target.links.degrade(listDirections(link, target), { loss }, step),
 });
 
 const throttle = defineVerb('throttle', {
@@ -199,7 +262,7 @@ const throttle = defineVerb('throttle', {
   ...degrading,
   schema: z
     .strictObject({ ...ends, bandwidth: bandwidth.describe('the bandwidth limit') })
-    .describe('limits the bandwidth between two nodes, in each direction or in one'),
+    .describe('limits the bandwidth between nodes or groups, in each direction or in one'),
   notOnRealCluster: null,
   check(written, { at }) {
     const link = checkLinkEnds(at, written);
@@ -209,8 +272,8 @@ const throttle = defineVerb('throttle', {
     const rate = formatBitRate(bandwidthBitsPerSecond);
     return describeDegradation('limit', rate, link, `was throttled to ${rate}`, `is throttled to ${rate}`);
   },
-  begin: ({ bandwidthBitsPerSecond, ...link }, { links }, step) =>
-    links.degrade(listDirections(link), { bandwidthBitsPerSecond }, step),
+  begin: ({ bandwidthBitsPerSecond, ...link }, target, step) =>
+    target.links.degrade(listDirections(link, target), { bandwidthBitsPerSecond }, step),
 });
 
 const heal = defineVerb('heal', {
@@ -249,21 +312,32 @@ const heal = defineVerb('heal', {
 const reset = defineVerb('reset', {
   traits: { ...ON_LINKS, threat: 'partition' },
   example: { value: '[NODE, PEER]' },
-  schema: stepNodePair.describe(
-    'resets the TCP connection between two nodes, as a firewall might; they can reconnect immediately',
+  schema: groupsOrAll.describe(
+    'resets the TCP connections between nodes or groups, as a firewall might; they can reconnect immediately',
   ),
   notOnRealCluster: null,
-  check(pair: NodePair, { at }) {
-    at.eachKnown(pair, 'node');
-    return { between: pair };
+  check(written, { at }) {
+    if (written === 'all') return checkBetween(at, written);
+    // Only connections between nodes are reset, so a zone stands for its nodes.
+    const groups = written.map((group, index) =>
+      'zone' in group ? (at.in(index).findZone(group)?.nodes ?? []) : group,
+    );
+    return checkOccupied(at, written, groups) ? checkBetween(at, groups, true) : undefined;
   },
-  describe: ({ between: pair }) => ({
-    began: `reset the connection ${formatBetween(pair)}`,
-    lane: `reset link ${pair.join('–')}`,
-    past: `The connection ${formatBetween(pair)} was reset`,
+  describe: (link) => ({
+    began: `reset ${link.sides ? 'each' : 'the'} connection ${formatEnds(link)}`,
+    lane: formatLane('reset link', link),
+    past: `${formatSubject(link, 'connection')} was reset`,
   }),
-  begin({ between: [a, b] }, target, step) {
-    if (!target.node(a).resetConnection(b)) step.report(toNoEffect(`${a} had no connection to ${b}`));
+  begin(link, target, step) {
+    const { groups } = toSides(link);
+    const nodes = groups.flat();
+    const reports = listLinksAcross(groups)
+      .filter(([a, b]) => nodes.indexOf(a) < nodes.indexOf(b))
+      .map(([a, b]) =>
+        target.node(a).resetConnection(b) ? TOOK_EFFECT : toNoEffect(`${a} had no connection to ${b}`),
+      );
+    step.report(mergeReports(reports));
   },
 });
 

@@ -1,8 +1,9 @@
 /** `partition` and `cut_off`. A side holds nodes and proxies, and clients where a whole site is cut off. */
 import * as z from 'zod';
 import type { Checker } from '../checks/checker.ts';
+import { checkOccupied, listSides, type WrittenGroups } from '../checks/link-ends.ts';
 import { isClient, type ScenarioNames } from '../checks/names.ts';
-import { parseRole, stepNode, stepNodes } from '../values/roles.ts';
+import { parseRole, stepGroups, stepNodes } from '../values/roles.ts';
 import type { ChaosAction } from './actions.ts';
 import { joinNames } from './phrases.ts';
 import type { ChaosTarget, DirectedLink } from './target.ts';
@@ -15,24 +16,26 @@ type Sides = Omit<ChaosAction<'partition'>, 'verb'>;
 
 const MEMBER_KINDS = ['node', 'proxy', 'machine', 'workload'] as const;
 
-const listOfGroups = z
-  .array(z.array(stepNode).min(1, { error: 'a group needs at least one node' }))
-  .min(1, { error: 'the list must not be empty' });
-
 export const partition = defineVerb('partition', {
   traits: { ...CUTS_LINKS, fastForward: 'once_detected' },
   example: { value: '[NODE]', words: 'isolate split brain wan site' },
-  schema: z.union([stepNodes, listOfGroups]).meta({
+  schema: z.union([stepNodes, stepGroups]).meta({
     title: 'nodes, or groups of nodes',
     description:
-      'creates a network partition. `[a]` isolates these nodes from the others, and `[[a], [b, c]]` separates groups. A cluster stands for its nodes. Name clients or proxies beside nodes to cut off a whole site',
+      'creates a network partition. `[a]` isolates these nodes from the others, and `[[a], [b, c]]` separates groups. A cluster stands for its nodes, and `{ zone: a }` is a group. Name clients or proxies beside nodes to cut off a whole site',
   }),
   takesFor: true,
   notOnRealCluster: null,
-  check(written: readonly string[] | PartitionGroups, { at }): Sides | undefined {
+  check(written: readonly string[] | WrittenGroups, { at }): Sides | undefined {
     const { names } = at.file;
     const isFlat = typeof written[0] === 'string';
-    const named = (isFlat ? [written] : written) as PartitionGroups;
+    const listed = (isFlat ? [written] : written) as WrittenGroups;
+    const named = listed.map((group, index) => {
+      if (!('zone' in group)) return group;
+      const zone = at.in(index).findZone(group);
+      return zone ? [...zone.nodes, ...zone.proxies, ...zone.workloads] : [];
+    });
+    if (!checkOccupied(at, listed, named)) return undefined;
     checkMembers(at, named, isFlat);
     const given = expandClusters(at, named);
     const sides = given.length > 1 ? given : [given[0]!, listOthers(given[0]!, names)];
@@ -52,10 +55,7 @@ export const partition = defineVerb('partition', {
       ...(bystanders.length > 0 && { bystanders }),
     };
   },
-  breaks: ({ groups, clients }) => [
-    ...new Set(listLinksAcross(groups).map(toLinkKey)),
-    ...(clients === undefined ? [] : [LINKS_OF_CLIENTS]),
-  ],
+  breaks: listSideKeys,
   describe(action) {
     const sides = listSides(action)
       .map((side) => side.join(' '))
@@ -71,7 +71,7 @@ export const partition = defineVerb('partition', {
       ...describePartition(action),
     };
   },
-  begin: (action, target, step) => target.links.cut(listCutLinks(action, target), step),
+  begin: (action, target, step) => target.links.cut(listSideLinks(action, target), step),
 });
 
 function checkMembers(at: Checker, groups: PartitionGroups, isFlat: boolean): void {
@@ -155,12 +155,12 @@ function listOthers(side: readonly string[], names: ScenarioNames): readonly str
   return [...all].filter((name) => !side.includes(name));
 }
 
-/** The groups as a file would write them. */
-export function listSides({ groups, clients }: Sides): PartitionGroups {
-  return groups.map((group, index) => [...group, ...(clients?.[index] ?? [])]);
+export function listSideKeys({ groups, clients }: Sides): readonly string[] {
+  return [...new Set(listLinksAcross(groups).map(toLinkKey)), ...(clients ? [LINKS_OF_CLIENTS] : [])];
 }
 
-function listCutLinks({ groups, clients }: Sides, target: ChaosTarget): readonly DirectedLink[] {
+/** Both directions of every link from one side to another. */
+export function listSideLinks({ groups, clients }: Sides, target: ChaosTarget): readonly DirectedLink[] {
   const ofClients = (clients ?? []).flatMap((names, side) => {
     const others = groups.filter((_, index) => index !== side).flat();
     const hosts = target.clients(names).map(({ name }) => `client-${name}`);
@@ -199,7 +199,7 @@ function describePartition({ groups, clients, bystanders = [] }: Sides): Pick<St
   };
 }
 
-function listLinksAcross(groups: PartitionGroups): DirectedLink[] {
+export function listLinksAcross(groups: PartitionGroups): DirectedLink[] {
   return groups.flatMap((group) =>
     groups.filter((other) => other !== group).flatMap((other) => listLinks(group, other)),
   );

@@ -1,5 +1,5 @@
 /** Parts of the sentences that describe steps. */
-import type { Duration, NodePair } from '../model-parts.ts';
+import type { Duration } from '../model-parts.ts';
 
 export function joinWithCommas(names: readonly string[]): string {
   return names.join(', ');
@@ -23,10 +23,6 @@ export const NAMES_SHOWN_MAX = 3;
 /** Form of a verb after these names: `one` or `many`. */
 export function chooseVerbForm(names: readonly string[], one: string, many: string): string {
   return names.length === 1 ? one : many;
-}
-
-export function formatBetween([a, b]: NodePair): string {
-  return `between ${a} and ${b}`;
 }
 
 export function spreadText(duration: Duration): string {

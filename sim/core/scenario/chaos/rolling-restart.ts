@@ -1,7 +1,6 @@
 /** `rolling_restart`: an operator stops each node in order and starts it again, one node after the other. */
-import * as z from 'zod';
 import { perform, wait, type Task } from '../../../model/kernel/task.ts';
-import { stepNode } from '../values/roles.ts';
+import { stepNodes } from '../values/roles.ts';
 import { formatDuration, joinWithCommas, were, joinNames } from './phrases.ts';
 import type { ChaosAction } from './actions.ts';
 import type { ChaosTarget, RunningStep } from './target.ts';
@@ -26,17 +25,14 @@ const LOOK_US = 1_000_000;
 export const rollingRestart = defineVerb('rolling_restart', {
   traits: { ...PLAIN_STEP, noun: 'downtime', threat: 'node_failure', allowsGrouping: true },
   example: { value: '[NODES]', beside: 'downtime: 5s, pause: 30s' },
-  schema: z
-    .array(stepNode)
-    .min(1, { error: 'the list must not be empty' })
-    .describe(
-      'restarts these nodes gracefully, each once the previous one runs again; accepts `downtime`, `pause` and `give_up`',
-    ),
+  schema: stepNodes.describe(
+    'restarts these nodes gracefully, each once the previous one runs again; accepts `downtime`, `pause` and `give_up`',
+  ),
   takes: ['downtime', 'pause', 'give_up'],
   kind: 'planned',
   notOnRealCluster: null,
   check(nodes: readonly string[], { at, beside: { downtime, pause, give_up: giveUpUs } }) {
-    nodes.forEach((name, index) => at.in(index).known(name, 'node'));
+    at.eachKnown(nodes, 'node');
     return {
       nodes,
       downtimeUs: downtime ?? usualDowntimeUs,
@@ -48,7 +44,7 @@ export const rollingRestart = defineVerb('rolling_restart', {
   durationUs: ({ nodes, downtimeUs, pauseUs }) => nodes.length * (downtimeUs + pauseUs),
   describe: ({ nodes, downtimeUs }) => ({
     began: `rolling restart of ${joinWithCommas(nodes)}, each down for ${formatDuration(downtimeUs)}`,
-    lane: 'rolling restart',
+    lane: nodes.length === 1 ? `restart ${nodes[0]}` : 'rolling restart',
     ended: 'the rolling restart is done',
     shown: { ended: 'the rolling restart starts its last node' },
     past: `${were(nodes)} restarted${nodes.length === 1 ? '' : ' one at a time'}`,

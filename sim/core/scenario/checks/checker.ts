@@ -382,6 +382,9 @@ export class Checker {
     return reason === undefined
       ? (didYouMean(name, new Set(sets.flatMap((set) => [...set]))) ??
           (this.#takesRole(kinds) ? suggestRole(name, names) : undefined) ??
+          (this.path.some((key) => key === 'kill' || key === 'rolling_restart') && !names.workload.has(name)
+            ? didYouMean(name, names.workload)
+            : undefined) ??
           suggestDeclared(name, kinds, names))
       : `it is defined in ${imported?.file ?? 'the definitions file'}, but was skipped: ${reason}`;
   }

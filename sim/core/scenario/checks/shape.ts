@@ -157,8 +157,14 @@ function findMeantBranch(branches: readonly (readonly Issue[])[]): readonly Issu
   );
   if (fitting.length === 1) return fitting[0];
   if (branches.length === 1) return branches[0];
-  const deeper = fitting.filter((issues) => issues.some((issue) => issue.path.length > 0));
+  const deeper = fitting.filter((issues) => issues.flatMap(openUnion).some((issue) => issue.path.length > 0));
   return deeper.toSorted((a, b) => a.length - b.length)[0];
+}
+
+/** The problems of the branch that was meant, if the issue is that of an inner union. */
+function openUnion(issue: Issue): readonly Issue[] {
+  const isInner = issue.code === 'invalid_union' && issue.path.length === 0;
+  return (isInner && findMeantBranch(issue.errors)?.flatMap(openUnion)) || [issue];
 }
 
 /** Whether the value lacks the key by whose word a branch is recognised, such as `kind: StatefulSet`. */

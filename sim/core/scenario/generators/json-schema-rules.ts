@@ -12,7 +12,7 @@ import { suggestOtherPlace, listUnmodelledKeys } from '../settings/rabbitmq-conf
 import { isTimeMetric, metricLabels } from '../results.ts';
 import { workloadKinds } from '../schema/workloads/workload.ts';
 import { TIME_UNIT } from '../values/quantity-spellings.ts';
-import { KEY_SPELLINGS, PAUSE_LINE, VERSION_AFFIXES } from '../values/spellings.ts';
+import { KEY_SPELLINGS, PAUSE_LINE, STEP_SPELLINGS, VERSION_AFFIXES } from '../values/spellings.ts';
 import { timelineEvents } from '../events/event-table.ts';
 
 type SchemaRuleName = 'config' | 'node' | 'queue' | 'policy' | 'metrics' | 'expectations';
@@ -89,7 +89,7 @@ export function buildSchemaRules(): { readonly definitions: DataMap; readonly al
     allOf: [
       rules,
       requireInRows('chaos', ['at', 'after']),
-      requireInRows('chaos', Object.keys(verbs)),
+      requireInRows('chaos', [...Object.keys(verbs), ...STEP_SPELLINGS.keys()]),
       requireInRows('workloads', workloadKinds),
       unlessVaried(
         'workloads',
@@ -141,6 +141,10 @@ function buildStepRule(): DataMap {
     verb,
     allowKeys(['at', 'after', 'repeat', 'every', verb, ...(takesFor ? ['for'] : []), ...takes]),
   ]);
+  for (const [key, meanings] of STEP_SPELLINGS) {
+    const others = new Set(['for', 'downtime', ...meanings.flatMap(({ verb }) => verbs[verb].takes ?? [])]);
+    byVerb.push([key, allowKeys(['at', 'after', 'repeat', 'every', key, ...others])]);
+  }
   return {
     dependencies: { at: { propertyNames: { not: { const: 'after' } } }, ...Object.fromEntries(byVerb) },
     ...inKeys({

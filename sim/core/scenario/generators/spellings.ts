@@ -12,6 +12,7 @@ import {
   KEY_SPELLINGS,
   OTHER_NODE_NAME,
   PAUSE_LINE,
+  STEP_SPELLINGS,
   VALUE_SPELLINGS,
 } from '../values/spellings.ts';
 import type { Data } from '../text/document.ts';
@@ -37,6 +38,13 @@ export function allowSpellings(schema: z.core.$ZodType, part: SchemaPart): void 
   const { properties } = part;
   if (properties === undefined) return;
   if (isSection('')) allowTopLevelForms(part, properties);
+  if (isSection('chaos'))
+    part.patternProperties = Object.fromEntries(
+      [...STEP_SPELLINGS].map(([key, meanings]) => [
+        `^${key}$`,
+        { anyOf: meanings.map(({ verb }) => properties[verb] as SchemaPart) },
+      ]),
+    );
   for (const { sections, under, key, means, values, unit } of KEY_SPELLINGS) {
     if (under !== undefined || !sections.some(isSection)) continue;
     const usual =
@@ -85,6 +93,13 @@ export function listSpellingRows(): readonly (readonly string[])[] {
       code(sections),
       code([String(example)]),
       code([formatFlowValue(respell(example)!)]),
+    ]),
+    ...[...STEP_SPELLINGS].map(([key, meanings]) => [
+      '`chaos`',
+      code([key]),
+      meanings
+        .map(({ verb, grace }) => `\`${verb}\`${grace ? ` with \`grace: ${grace}\`` : ''}`)
+        .join('; for a client, '),
     ]),
     ...KEY_SPELLINGS.map((each) => [
       each.sections.includes('') ? 'the top level' : code(each.sections),

@@ -20,6 +20,7 @@ import {
 import { findMeantWord, findMisspelling, sameName } from '../text/suggest.ts';
 import type { Correction } from './edit.ts';
 import { EXAMPLES, fillNames, SAMPLE_VALUES } from './examples.ts';
+import { STEP_SPELLINGS } from '../values/spellings.ts';
 import { GUESSES } from './guesses.ts';
 import { listIdioms } from './idiom-search.ts';
 import { respellQuantity } from '../values/quantity-spellings.ts';
@@ -81,6 +82,7 @@ export function* listMeanings(mistake: MistakenKey): Generator<readonly KeyMeani
   if (section.keys.size === 0) return yield listConversions(mistake);
   if (section.keys.has(key)) return;
   const keys = [...section.keys, ...section.keySpellings.map((each) => each.key)];
+  if (section.name === 'chaos') keys.push(...STEP_SPELLINGS.keys());
   const rename = (meant: string | undefined): KeyMeaning[] => (meant ? [readGuess(mistake, meant)] : []);
   yield rename(keys.find((each) => sameName(each, key)));
   yield [...listMoves(mistake), ...listCommands(mistake)];

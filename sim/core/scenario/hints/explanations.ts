@@ -59,7 +59,7 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
       'the acknowledgement timeout is set on the broker, in milliseconds, as in config: { consumer_timeout: 60000 }',
     publish: 'for a consumer that publishes, rename "consume" to "service"',
     'crash crash_at crash_after':
-      'a crash is a step under "chaos", such as { at: 30s, restart_client: CLIENT, grace: 0s, downtime: 10s }',
+      'a crash is a step under "chaos", such as { at: 30s, crash: CLIENT, for: 10s }',
   },
   ...Object.fromEntries(
     ['mqtt', 'mqtt5'].map((protocol) => [

@@ -145,9 +145,8 @@ const RESTART_CLIENT =
   'restart_client | restart_client: $, downtime: $for # the client stops gracefully, and starts again after its downtime';
 const STOP_CLIENT =
   'restart_client | restart_client: $, downtime: $for ~ the client starts again; to stop it for good, give its workload a "stop" time';
-const RESTART_NODE = `${['$', '[$]']
-  .map((nodes) => `rolling_restart: ${nodes} | rolling_restart: ${nodes}, downtime: $for`)
-  .join(' | ')} | rolling_restart # a graceful stop and start`;
+const RESTART_NODE =
+  'rolling_restart: $ | rolling_restart: $, downtime: $for | rolling_restart # a graceful stop and start';
 
 const STEP: Guesses = {
   'duration lasting': ['for', 'downtime'],

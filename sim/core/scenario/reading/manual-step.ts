@@ -16,7 +16,7 @@ import { readScenarioDocument } from '../spelling/normalise.ts';
 import { listZones } from '../zones.ts';
 import { formatPodName } from '../../../model/world/kubernetes/stateful-set.ts';
 
-const schema = z.strictObject({
+const schema = z.object({
   chaos: z.array(chaosRow.omit({ at: true, after: true, repeat: true, every: true })),
 });
 
@@ -28,10 +28,13 @@ export function buildManualStep(
   queues: readonly string[],
   written: { readonly [key: string]: FieldValue },
 ): ChaosRow {
-  const document = readScenarioDocument(NOWHERE, JSON.stringify({ chaos: [written] }));
+  const names = collectNames(scenario, queues);
+  // The names decide what `crash` and `restart` mean.
+  const declared = { nodes: [...names.node], workloads: [...names.workload].map((name) => ({ name })) };
+  const document = readScenarioDocument(NOWHERE, JSON.stringify({ chaos: [written], ...declared }));
+  if (document.spelling.problems.length > 0) throw new ScenarioError(document.spelling.problems);
   const data = toData(document);
   const parsed = schema.safeParse(data, { jitless: true });
-  const names = collectNames(scenario, queues);
   const checker = Checker.of({
     document,
     names,

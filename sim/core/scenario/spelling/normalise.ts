@@ -19,11 +19,21 @@ import {
 import { formatFlowValue } from '../text/flow-text.ts';
 import { listNodeNames, mapNodeNames, replaceNodeNames } from './node-names.ts';
 import { LanguageSection } from './section.ts';
-import { ANCHOR_HOLDER, FLAG_SPELLINGS, KEY_SPELLINGS, type KeySpelling } from '../values/spellings.ts';
+import {
+  ANCHOR_HOLDER,
+  FLAG_SPELLINGS,
+  KEY_SPELLINGS,
+  type KeySpelling,
+  STEP_SPELLINGS,
+  type StepMeaning,
+} from '../values/spellings.ts';
 import { isHaproxyText, readHaproxyText } from './haproxy-text.ts';
 import { PauseLines } from './pause-lines.ts';
+import { chooseStepMeaning } from './step-meaning.ts';
 
 export type RenamedKey = Omit<KeySpelling, 'sections'>;
+
+type RespelledStep = StepMeaning & { readonly key: string };
 
 export interface ScenarioDocument extends SourceDocument {
   readonly spelling: Normaliser;
@@ -52,6 +62,8 @@ class Normaliser implements DocumentSpelling {
   readonly warnings: Warning[] = [];
   private readonly renamed = new Map<string, RenamedKey[]>();
   private readonly nodeNames = new Map<string, string>();
+  /** The steps whose action is written with another word. */
+  private readonly steps = new Map<unknown, RespelledStep>();
   private readonly pauseLines: PauseLines;
 
   constructor(
@@ -70,6 +82,9 @@ class Normaliser implements DocumentSpelling {
     this.visit(yaml.contents, LanguageSection.root, [], changed);
     if (this.pauseLines.fold(yaml.contents)) this.differsFromText = true;
     this.respellProxies(findPair(yaml.contents, 'proxies'));
+    const steps = (changed[0] ?? 'chaos') === 'chaos' && yaml.get('chaos');
+    for (const [index, step] of isSeq(steps) ? steps.items.entries() : [])
+      if (isMap(step)) this.respellStep(step, ['chaos', index], changed.length > 2);
   }
 
   respellPath(path: string): string {
@@ -79,7 +94,10 @@ class Normaliser implements DocumentSpelling {
       const map = path.slice(0, -key.length);
       if (spelling.sections.some((section) => leadsToSection(map, section))) return map + spelling.means;
     }
-    return path;
+    const [, index, last] = /^chaos\.(\d+)\.(\w+)$/.exec(path) ?? [];
+    const step = this.steps.get(index && this.document.yaml.getIn(['chaos', index]));
+    const renamed = step && listStepKeys(step).find(({ key }) => key === last);
+    return renamed ? `chaos.${index}.${renamed.means}` : path;
   }
 
   /** The keys of a map that the text spells differently. */
@@ -104,6 +122,30 @@ class Normaliser implements DocumentSpelling {
     }
     for (const spelling of section.keySpellings) this.respellKey(node, path, spelling, only !== undefined);
     return node;
+  }
+
+  private respellStep(step: YAMLMap, path: Path, overrides: boolean): void {
+    const [pair, second] = step.items.filter((each) => STEP_SPELLINGS.has(readKeyText(each) ?? ''));
+    if (second !== undefined) {
+      this.report(second.key, 'a step has only one action', 'move it to a separate step');
+      step.delete(second.key);
+    }
+    if (pair !== undefined) {
+      // `--set` may name a client where the file has a node.
+      const earlier = this.steps.get(step);
+      if (earlier) step.delete(earlier.verb);
+      if (earlier?.grace) step.delete('grace');
+      const key = readKeyText(pair)!;
+      const value = isNode(pair.value) ? (pair.value.toJSON() as Data) : null;
+      const meaning = chooseStepMeaning(this.document.yaml, key, value, (message, hint) =>
+        this.report(pair.value, message, hint),
+      );
+      this.steps.set(step, { ...meaning, key });
+      if (meaning.grace && !step.has('grace'))
+        step.set(this.replace(pair.key as Node, 'grace'), this.replace(pair.key as Node, meaning.grace));
+    }
+    const respelled = this.steps.get(step);
+    for (const key of respelled ? listStepKeys(respelled) : []) this.respellKey(step, path, key, overrides);
   }
 
   /** Sections of `haproxy.cfg` may stand for the whole list, or for one of its entries. */
@@ -148,7 +190,7 @@ class Normaliser implements DocumentSpelling {
   }
 
   /** `overrides` is true for a key that `--set` or a matrix has just added. */
-  private respellKey(map: YAMLMap, path: Path, spelling: KeySpelling, overrides: boolean): void {
+  private respellKey(map: YAMLMap, path: Path, spelling: RenamedKey, overrides: boolean): void {
     const { under, key, means } = spelling;
     const owner = under === undefined ? map : map.get(under);
     if (!isMap(owner)) return;
@@ -169,7 +211,7 @@ class Normaliser implements DocumentSpelling {
   }
 
   /** Returns false, and reports it, if the alternative key has no such value. */
-  private translateValue(pair: Pair, { key, values, unit }: KeySpelling): boolean {
+  private translateValue(pair: Pair, { key, values, unit }: RenamedKey): boolean {
     const value = isScalar(pair.value) ? pair.value.value : undefined;
     if (unit !== undefined && /^\d+$/.test(String(value)))
       pair.value = this.replace(pair.value as Node, `${String(value)}${unit}`);
@@ -198,6 +240,13 @@ class Normaliser implements DocumentSpelling {
   private report(node: unknown, message: string, hint?: string): void {
     this.problems.push({ kind: 'invalid', ...locateNode(this.document, node as Node), message, hint });
   }
+}
+
+function listStepKeys({ key, verb, lasts }: RespelledStep): readonly RenamedKey[] {
+  return [
+    { key, means: verb },
+    { key: lasts === 'for' ? 'downtime' : 'for', means: lasts },
+  ];
 }
 
 export function formatKeyPath({ under, key }: RenamedKey): string {

@@ -3,7 +3,15 @@
  * `leader of orders` until the step runs. No node can have such a name, and a file may also write the text.
  */
 import * as z from 'zod';
-import { describeInvalidNodeName, name, NODE_NAME, oneOrMore, toPair, toShortNodeName } from './values.ts';
+import {
+  describeInvalidNodeName,
+  name,
+  NODE_NAME,
+  oneOrMore,
+  toPair,
+  toShortNodeName,
+  zoneReference,
+} from './values.ts';
 
 const roleKinds = ['leader', 'follower', 'node'] as const;
 
@@ -50,3 +58,7 @@ const nameOrRoleText = z
 export const stepNode = z.union([nameOrRoleText, roleMap]).meta({ title: 'node' });
 export const stepNodes = oneOrMore(stepNode);
 export const stepNodePair = toPair(stepNode);
+/** As in `links`: each group is a node, a list of nodes or a zone. */
+export const stepGroups = z
+  .array(z.union([stepNodes, zoneReference]))
+  .min(1, { error: 'the list must not be empty' });

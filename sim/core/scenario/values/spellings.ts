@@ -61,6 +61,41 @@ export const KEY_SPELLINGS: readonly KeySpelling[] = [
   { sections: MQTT_CLIENTS, key: 'session_expiry_interval', means: 'session_expiry', unit: 's' },
 ];
 
+/** What another word for an action means for one kind of target. */
+export interface StepMeaning {
+  readonly verb: 'kill' | 'partition' | 'restart_client' | 'rolling_restart';
+  /** The verb's key for how long the fault lasts. The other of the two is accepted for it. */
+  readonly lasts: 'for' | 'downtime';
+  readonly grace?: string;
+  /** What to write for several targets, if the word does not say how they are combined. */
+  readonly forSeveral?: string;
+}
+
+const CRASH_NODE: StepMeaning = { verb: 'kill', lasts: 'for' };
+const RESTART_NODE: StepMeaning = {
+  verb: 'rolling_restart',
+  lasts: 'downtime',
+  forSeveral: 'write rolling_restart to restart them in turn, or a step for each to restart them at once',
+};
+const RESTART_CLIENT: StepMeaning = { verb: 'restart_client', lasts: 'downtime' };
+const CRASH_CLIENT: StepMeaning = { ...RESTART_CLIENT, grace: '0s' };
+const ISOLATE: StepMeaning = {
+  verb: 'partition',
+  lasts: 'for',
+  forSeveral: 'write partition to keep them connected to each other, or a step for each',
+};
+
+/** Other words for actions. With two meanings, the first is for nodes and the second for clients. */
+export const STEP_SPELLINGS = new Map<string, readonly [StepMeaning, ...StepMeaning[]]>([
+  ['crash', [CRASH_NODE, CRASH_CLIENT]],
+  ['crash_node', [CRASH_NODE]],
+  ['kill_node', [CRASH_NODE]],
+  ['crash_client', [CRASH_CLIENT]],
+  ['restart', [RESTART_NODE, RESTART_CLIENT]],
+  ['restart_node', [RESTART_NODE]],
+  ['isolate', [ISOLATE]],
+]);
+
 interface ValueSpelling {
   readonly sections: readonly string[];
   readonly example: string | number;

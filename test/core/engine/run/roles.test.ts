@@ -162,7 +162,7 @@ test('mistakes get a line and a hint', () => {
     'cut: [mq1, { leader_of: 5 }]',
     'kill: mq1, for: 30',
     'pause: mq1, for: 10s',
-    'delay: { between: [[mq1], [mq2, mq3]], latency: 1s }',
+    'delay: { between: [[mq1], [mq2, mq1]], latency: 1s }',
   ];
   const groups = ['[[mq1], [mq1, mq2]]', '[[mq1, mq2]]', '[[mq1], [mq2, mq4]]', '[[mq1], []]'];
   expect([
@@ -189,8 +189,7 @@ test('mistakes get a line and a hint', () => {
       "cut: [mq1, { leader_of: 5 }]  8: expected a string, not 5: add quotes to make it a string",
       "kill: mq1, for: 30  8: expected a time such as 250ms, 8s, 2m or 1h, but 30 has no unit: undefined",
       "pause: mq1, for: 10s  8: expected a time such as 250ms, 8s, 2m or 1h, not "mq1": did you mean "freeze" (freezes the process ("SIGSTOP"); its connections stay open)?",
-      "delay: { between: [[mq1], [mq2, mq3]], latency: 1s }  8: expected a string or a map, not a list: a step takes one link: write a step for each pair, or give the groups a permanent setting under links
-    8: expected a string or a map, not a list: a step takes one link: write a step for each pair, or give the groups a permanent setting under links",
+      "delay: { between: [[mq1], [mq2, mq1]], latency: 1s }  8: a node can be in only one group: undefined",
       "[[mq1], [mq1, mq2]]  7: a node can be in only one group: undefined",
       "[[mq1, mq2]]  7: expected two nodes, or groups of nodes: write [a, b], or [[a], [b, c]]",
       "[[mq1], [mq2, mq4]]  7: unknown node "mq4": did you mean "mq1"?",

@@ -33,7 +33,7 @@ export async function breakCluster(
 }
 
 /** Steps that take groups of nodes: `partition rabbit1 rabbit2,rabbit3`. */
-const grouped: ReadonlySet<string> = new Set(['partition', 'heal']);
+const grouped: ReadonlySet<string> = new Set(['partition', 'heal', 'cut', 'cut_one_way', 'reset']);
 
 /** Returns the step that was written: `kill rabbit1`, or a whole row of `chaos`. */
 function parseStep([verb = '', ...operands]: readonly string[], forTime: string | null): Data {
