@@ -94,6 +94,7 @@ function describeOutage(name: string, on: string): StepText['outage'] {
 }
 
 function describeEffect(name: string, on: string): string | undefined {
+  if (name === 'stop_app') return `${on} was stopped with stop_app`;
   if (STOPS.has(name)) return `${on} was shut down gracefully`;
   return name === 'start_app' ? `${on} was started` : undefined;
 }

@@ -91,7 +91,7 @@ test.each([
     what: 'the answer mentions a shutdown by an operator once',
     nodes: '[rabbit1]',
     step: 'rabbitmqctl: stop_app',
-    why: 'rabbit1 was shut down gracefully. rabbit1 was never restarted.',
+    why: 'rabbit1 was stopped with stop_app. rabbit1 was never restarted.',
   },
 ])('$what', ({ nodes, step, why }) => {
   expect(simulateResult(`nodes: ${nodes}\nchaos: [{ at: 1s, ${step} }]\nsettle: 20s`).answer.why).toBe(why);
