@@ -30,7 +30,7 @@ export function describeReleaseBugs(release: string, showsAll: boolean): Blocks 
     flagged.length > 0 &&
       section('Still present in an upgraded cluster that lacks a feature flag', flagged.map(describeBug)),
     showsAll && section('Fixed in later series, and possibly present in this one', later.map(describeBug)),
-    isOldRelease(release) &&
+    ADDITIONS.some(({ since }) => findArrival(since, release) !== undefined) &&
       section(
         `What RabbitMQ ${release} lacks`,
         [...groupBy(ADDITIONS, ({ since }) => findArrival(since, release))]

@@ -4,7 +4,7 @@ import {
   QUORUM_QUEUES,
   ROLLING_UPGRADES,
 } from '../../../model/catalog/versions/old-releases/additions.ts';
-import { isOldRelease } from '../../../model/catalog/versions/old-releases/releases.ts';
+import { isOldRelease, isPatchOfOldestModel } from '../../../model/catalog/versions/old-releases/releases.ts';
 import { compareVersions } from '../../../model/catalog/versions/versions.ts';
 import { readQueueType } from '../checks/arguments.ts';
 import type { Checker } from '../checks/checker.ts';
@@ -22,7 +22,7 @@ export function findOldRelease(written: Written, statedRelease: string | undefin
     findRelease({ rabbitmq: written.rabbitmq, statedRelease }, node ?? {}),
   );
   const newest = releases.toSorted(compareVersions).at(-1);
-  return isOldRelease(newest) ? newest : undefined;
+  return isOldRelease(newest) || isPatchOfOldestModel(newest) ? newest : undefined;
 }
 
 /** Steps may use the commands of the release that one of them installs. */

@@ -408,13 +408,9 @@ const ofOldReleases = [
     'a queue without a promotable mirror cannot be deleted',
   ),
   bug('partition', '3.7.10', '#1682', 'a node can fail an assertion after a partial partition'),
-  bug(
-    ['mirrored', 'node_failure'],
-    '3.8.10',
-    '#2449',
-    'a mirror can fail to start while the leader changes',
-    { since: '3.8.0' },
-  ),
+  bug(['mirrored', 'node_failure'], '3.8.9', '#2449', 'a mirror can fail to start while the leader changes', {
+    since: '3.8.0',
+  }),
   bug(
     ['quorum', 'dead_letter', 'node_failure'],
     '3.8.3',

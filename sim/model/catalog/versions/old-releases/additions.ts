@@ -182,7 +182,7 @@ const features: readonly Addition[] = [
   },
   {
     name: 'default_queue_type',
-    since: '3.10.0',
+    since: '3.10.8',
     parts: ['default_queue_type'],
     terms: /default[_-]queue[_-]type/,
   },

@@ -1,7 +1,13 @@
 /** The series that are older than any model. They run on the oldest one, with their own defaults and features. */
 import { OLD_SERIES } from '../names.ts';
 import { settingRows } from '../settings/rows.ts';
-import { compareReleases, compareVersions, parseMinorVersion, type Version } from '../versions.ts';
+import {
+  compareReleases,
+  compareVersions,
+  DEFAULT_VERSION,
+  parseMinorVersion,
+  type Version,
+} from '../versions.ts';
 
 /** The oldest series that has run beside the model. */
 const FIRST_COMPARED = '3.8';
@@ -9,6 +15,10 @@ const FIRST_COMPARED = '3.8';
 /** Here and below, `release` is a series or a patch release. */
 export function isOldRelease(release: string | undefined): boolean {
   return OLD_SERIES.has(parseMinorVersion(release ?? '') ?? '');
+}
+
+export function isPatchOfOldestModel(release: string | undefined = ''): boolean {
+  return release.startsWith(`${DEFAULT_VERSION}.`);
 }
 
 export function isUncompared(release: string | undefined = ''): boolean {
@@ -30,7 +40,8 @@ export function toFirstRelease(release: string): string {
  * with it, or one for each series that got it separately.
  */
 export function findArrival(since: string, release: string | undefined = ''): string | undefined {
-  if (!isOldRelease(release)) return undefined;
+  // A patch release of the oldest model lacks only what a later patch added to that model.
+  if (!isOldRelease(release) && ![release, since].every(isPatchOfOldestModel)) return undefined;
   const first = since.split(' ').find((each) => compareVersions(each, release) >= 0);
   return first !== undefined && compareReleases(toLastRelease(release), first) < 0
     ? first.replace(/\.0$/, '')
