@@ -264,6 +264,11 @@ describe('kubectl wait', () => {
       ['jsonpath=.status.readyReplicas=2 sts/mq', 'jsonpath=.status.readyReplicas=1 sts/mq'],
       ['condition=ClusterAvailable rmq/mq', 'condition=ClusterAvailable=false rmq/mq'],
       ['condition=AllReplicasReady rmq/mq', 'condition=Ready sts/mq'],
+      ['Create pod/mq-0', 'create=true pod/mq-0'],
+      ['condition=READY=TRUE pod/mq-0', 'Condition=Ready pod/mq-0'],
+      ['jsonpath=.status.phase pod/mq-0', 'jsonpath=.status.phase=running pod/mq-0'],
+      ['jsonpath=.status.readyReplicas sts/mq', 'jsonpath=.status.readyreplicas=2 sts/mq'],
+      ['condition=allreplicasready rmq/mq', 'condition=Ready rmq/mq'],
       ['condition=Ready pod/mq-0', 'Ready pod/mq-0'],
     ];
     expect(await tryCommands(...pairs.flat().map((text) => `wait --timeout=0 --for=${text}`))).toEqual(
@@ -287,6 +292,14 @@ describe('kubectl wait', () => {
     [
       ['rollout restart rabbitmqcluster/mq', 'wait --for=condition=DisruptionTarget pod/mq-1'],
       ['failed', expect.stringContaining('not modelled')],
+    ],
+    [
+      [
+        'wait --for=condition=NoWarnings rmq/mq',
+        'wait --for=condition=ReconcileSuccess rmq/mq',
+        'wait --for=delete --for=create pod/mq-0',
+      ],
+      ['not modelled', 'not modelled', 'only the last'].map((text) => expect.stringContaining(text)),
     ],
   ])('%j', async (commands, ends) => {
     expect(await tryCommands(...commands)).toEqual(ends);

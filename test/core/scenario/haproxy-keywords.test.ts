@@ -79,6 +79,9 @@ test.each([
   [`defaults; option redispatch; ${LISTEN}; no option redispatch`, { redispatch: false }],
   [`${BACKEND}; server b b:5672`, { warnings: [expect.stringContaining('no "balance"')] }],
   [`defaults; balance first; ${BACKEND}; server b b:5672`, { balance: 'first' }],
+  [`${LISTEN} guid x sni-auto; timeout client-hs 1s`, { clientUs: PLAIN.clientUs }],
+  [`${LISTEN}; balance static-rr`, { balance: 'roundrobin' }],
+  [`${LISTEN}; balance random(2)`, { balance: 'roundrobin', warnings: [expect.stringContaining('random')] }],
   [`${LISTEN} no-check`, { check: { isOff: true } }],
 ])('%s', (lines, proxy) => {
   expect(load(lines)).toMatchObject({ warnings: [], ...proxy });

@@ -47,6 +47,8 @@ function splitLine(words: readonly string[], known: readonly TableOption[]): Kub
       );
       continue;
     }
+    if (option.name === '--for' && options.has('--for'))
+      warnings.push('only the last --for counts in the run, but a recent kubectl waits for each in turn');
     options.set(option.name, value ?? (option.takesValue ? (words[++at] ?? '') : 'true'));
     if (option.support === 'not_modelled' && !TARGET_OPTIONS.includes(option.name))
       warnings.push(describeIgnored(option.name));

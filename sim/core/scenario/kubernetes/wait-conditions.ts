@@ -22,6 +22,11 @@ export const POD_CONDITIONS: ReadonlyMap<string, AwaitedStates> = new Map<string
   ['ready', ['ready']],
 ]);
 
+/** All that the operator reports for a RabbitmqCluster. A pod can have further ones, through readiness gates. */
+const CLUSTER_CONDITIONS = ['allreplicasready', 'clusteravailable', 'nowarnings', 'reconcilesuccess'];
+const PHASE = 'pod status.phase';
+const READY_REPLICAS = 'set status.readyReplicas';
+
 export const PODS_READY: WaitGoal = { kind: 'states', states: ['ready'] };
 const NEVER: WaitGoal = { kind: 'never' };
 
@@ -30,23 +35,23 @@ export function readWaitGoal(
   text: string,
   resource: 'pod' | 'set' | 'cluster',
 ): WaitGoal | 'invalid' | undefined {
-  const [form, name = '', value = 'true'] = text
-    .toLowerCase()
-    .replaceAll(/["'{}]/g, '')
-    .split('=');
-  switch (form) {
+  const [form = '', name = '', value] = text.replaceAll(/["'{}]/g, '').split('=');
+  // kubectl ignores case in `create`, `delete` and a condition's name and status, but nowhere else.
+  const status = value?.toLowerCase() ?? 'true';
+  switch (text.includes('=') ? `${form}=` : form.toLowerCase()) {
     case 'delete':
       return resource === 'pod' ? { kind: 'deleted' } : NEVER;
     case 'create':
       return resource === 'pod' ? toStates(EXISTING, true) : toReadyCount(0);
-    case 'condition':
+    case 'condition=':
       // A StatefulSet reports no conditions.
       if (resource === 'set') return NEVER;
-      if (value !== 'true' && value !== 'false') return undefined;
+      if (status !== 'true' && status !== 'false') return status === 'unknown' ? undefined : NEVER;
       return resource === 'pod'
-        ? toStates(POD_CONDITIONS.get(name), value === 'true')
-        : readClusterCondition(name, value === 'true');
-    case 'jsonpath':
+        ? toStates(POD_CONDITIONS.get(name.toLowerCase()), status === 'true')
+        : readClusterCondition(name.toLowerCase(), status === 'true');
+    case 'jsonpath=':
+      if (name === '' || text.endsWith('=')) return 'invalid';
       return readField(`${resource} ${name.replace(/^\./, '')}`, value);
     default:
       return 'invalid';
@@ -54,15 +59,23 @@ export function readWaitGoal(
 }
 
 function readClusterCondition(name: string, isTrue: boolean): WaitGoal | undefined {
+  if (!CLUSTER_CONDITIONS.includes(name)) return NEVER;
   if (name === 'clusteravailable') return isTrue ? toReadyCount(1) : toReadyCount(0, 0);
   return name === 'allreplicasready' && isTrue ? PODS_READY : undefined;
 }
 
-function readField(field: string, value: string): WaitGoal | undefined {
-  if (field === 'pod status.phase' && (value === 'running' || value === 'pending'))
-    return toStates(RUNNING, value === 'running');
-  if (field !== 'set status.readyreplicas' || !/^\d+$/.test(value)) return undefined;
+/** Without a value, the field only has to exist. */
+function readField(field: string, value: string | undefined): WaitGoal | undefined {
+  if (field === PHASE) {
+    if (value === undefined) return toStates(EXISTING, true);
+    if (value === 'Running' || value === 'Pending') return toStates(RUNNING, value === 'Running');
+    return ['Succeeded', 'Failed', 'Unknown'].includes(value) ? undefined : NEVER;
+  }
+  if (field !== READY_REPLICAS)
+    return [PHASE, READY_REPLICAS.toLowerCase()].includes(field.toLowerCase()) ? NEVER : undefined;
   // Kubernetes leaves the field out when no pod is ready.
+  if (value === undefined) return toReadyCount(1);
+  if (!/^\d+$/.test(value)) return undefined;
   return value === '0' ? NEVER : toReadyCount(Number(value), Number(value));
 }
 

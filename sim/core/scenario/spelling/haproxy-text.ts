@@ -152,7 +152,14 @@ function buildProxy(name: string, lines: readonly ConfigLine[], context: Haproxy
       'servers with different health checks or weights are not modelled',
       'give all servers the same options',
     );
-  const balance = findLine(lines, 'balance')?.[1];
+  const balancing = findLine(lines, 'balance');
+  const balance = balancing?.[1]?.replace(/^(?:static-rr|random(?:\(\d+\))?)$/, 'roundrobin');
+  if (balancing?.[1]?.startsWith('random'))
+    context.warn(
+      balancing,
+      '"balance random" is not modelled: the run uses roundrobin',
+      'real clients may reach other nodes',
+    );
   if (balance === undefined && servers.length > 1)
     context.warn(
       servers[0]!.line,
