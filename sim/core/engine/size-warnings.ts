@@ -20,7 +20,7 @@ export function listLimitWarnings(scenarios: readonly Scenario[]): readonly Warn
       ...each,
     }));
   });
-  return [...new Map(warnings.map((warning) => [warning.message, warning])).values()];
+  return [...new Map(warnings.map((warning) => [`${warning.file} ${warning.message}`, warning])).values()];
 }
 
 /** False if the file alone rules out that steady traffic is computed in bulk. */

@@ -33,6 +33,16 @@ test.each([
   expect(code).toBe(1);
 });
 
+test.each(['messages: 10', 'virtual_time: 10s'])(
+  '`run` first gives the warning of `check` about %s',
+  async (limit) => {
+    const file = publishing('rate: 1/s, stop: 1m', `limits: { ${limit} }`);
+    const { err } = await perform(['run', file], { runner: instant });
+    expect(err).toContain(`limits.${limit.split(':')[0]}`);
+    expect((await perform(['check', file])).err).toContain(err);
+  },
+);
+
 test('`check` counts only the messages that a publisher is allowed to send', async () => {
   const { code, err } = await perform([
     'check',

@@ -30,11 +30,13 @@ export function printValidationWarnings({ sets }: RunPlan, terminal: Terminal): 
 }
 
 export function printLongRunNotice({ sets, total }: RunPlan, terminal: Terminal): void {
-  const long = sets
-    .map(({ plan }) => plan.scenario)
-    .filter((each) => countPlannedMessages(each) >= LONG_RUN_MESSAGES && !isFastForwarded(each));
+  const scenarios = sets.map(({ plan }) => plan.scenario);
+  const warnings = listLimitWarnings(scenarios);
+  if (warnings.length > 0) terminal.err(printWarnings(warnings, { colour: wantsColour(terminal.paintErr) }));
+  const long = scenarios.filter(
+    (each) => countPlannedMessages(each) >= LONG_RUN_MESSAGES && !isFastForwarded(each),
+  );
   if (long.length === 0) return;
-  terminal.err(printWarnings(listLimitWarnings(long), { colour: wantsColour(terminal.paintErr) }));
   const messages = formatNumber(Math.max(...long.map(countPlannedMessages)));
   const subject = total > 1 ? 'The longest run' : 'This run';
   const hint = long.some(mayFastForward) ? ' To compute steady traffic in bulk, add --fast-forward.' : '';

@@ -1,5 +1,6 @@
 // `--update` loses no entry, and stores no secret.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { expect, test, vi } from 'vitest';
 import { workUnderLock } from '../../../../sim/app/shared/file-lock.ts';
 import { readBaseline } from '../../../../sim/core/features/test/baseline-file.ts';
@@ -52,4 +53,18 @@ test('a lock admits one at a time, and is released after an error', () => {
   expect(() => workUnderLock(lock, first)).toThrow('disk full');
   expect(workUnderLock(lock, second, 0)).toBe(true);
   expect(second).toHaveBeenCalledOnce();
+});
+
+test.each([
+  ['no holder', ''],
+  // No system gives out such a process number.
+  ['a dead holder', `${2 ** 31 - 1}@${hostname()}`],
+  ['a holder on another host', `${process.pid}@not-${hostname()}`],
+])('a lock with %s is taken over, also after a takeover was killed', (_, holder) => {
+  const locks = [inFolder('left.lock'), inFolder('left.lock.lock')] as const;
+  for (const lock of locks) writeFileSync(lock, holder);
+  const work = vi.fn<() => boolean>(() => workUnderLock(locks[0], () => {}, 0));
+  expect(workUnderLock(locks[0], work, 0)).toBe(true);
+  expect(work).toHaveReturnedWith(false);
+  expect(locks.filter(existsSync)).toEqual([]);
 });
