@@ -129,6 +129,12 @@ function buildDiagnosis(
   const clause = isBootFailure
     ? `${facts.node} failed to start: ${renderProse(signature.bootFailure ?? '', facts)}`
     : renderProse(signature.summary ?? '', facts);
+  // In one sentence, nodes that name each other would seem to name themselves.
+  const isMutual =
+    shortPeers.some((peer) => shortNodes.includes(peer)) &&
+    !isBootFailure &&
+    clause !== renderProse(signature.summary ?? '', { ...facts, peer: '' });
+  const byNode = isMutual ? groupByNode(matches) : [];
   const { minCount = 1 } = signature;
   const isProminent = count >= entries * excerptShare;
   const isMinor =
@@ -143,7 +149,10 @@ function buildDiagnosis(
     severity: isBootFailure ? 'critical' : severity,
     isBootFailure,
     isProminent,
-    summary: toSentence(clause, shortNodes),
+    summary:
+      byNode.length > 1
+        ? joinSummaries(byNode.map((own) => buildDiagnosis(own, ending, entries, naming)))
+        : toSentence(clause, shortNodes),
     ...explanation,
     meaning: `${describeUntold(facts, `${clause} ${explanation.meaning}`)} ${explanation.meaning}`.trim(),
     prevention: renderProse(signature.prevention ?? '', facts),
@@ -158,6 +167,17 @@ function buildDiagnosis(
       first.atMs === null || last.atMs === null ? [] : [[first.atMs, last.atMs] as const],
     ),
   };
+}
+
+const SUMMARIES_MAX = 3;
+
+function joinSummaries(ofNodes: readonly Diagnosis[]): string {
+  const shown = ofNodes
+    .map(({ summary }) => summary)
+    .toSorted()
+    .slice(0, SUMMARIES_MAX)
+    .join(' ');
+  return ofNodes.length > SUMMARIES_MAX ? `${shown} In all, ${ofNodes.length} nodes logged this.` : shown;
 }
 
 /** What the log says about the failed code, as far as `told` leaves it out. */

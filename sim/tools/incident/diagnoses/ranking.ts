@@ -113,7 +113,9 @@ function explains(cause: Diagnosis, effect: Diagnosis): boolean {
   // Only the problems with advice of their own are causes of each other, which keeps the relation free of cycles.
   const isListed =
     cause.signature.explains?.includes(effect.signature.kind) === true &&
-    (cause.signature.variant === undefined || effect.signature.isCrash === true);
+    (cause.signature.variant === undefined ||
+      cause.signature.reconstructed === true ||
+      effect.signature.isCrash === true);
   if (!isListed && !accompanies(effect, cause)) return false;
   if (cause.severity === 'warning' && cause.count * effectsPerWarning < effect.count) return false;
   const isApart =

@@ -1,5 +1,7 @@
 // A diagnosis follows what the process was doing, what the message names, and the state in which each node was left.
+import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { inFolder } from '../../../file-folder.ts';
 import { booting, diagnosed, entry, nodeLine, started } from './diagnosed.ts';
 
 const error = (text: string, time = '15:10:00'): string => entry(time, 'error', text);
@@ -161,5 +163,29 @@ test('the broker that cannot start is no plugin', async () => {
   const report = 'crasher:\n pid: <0.9.0>\n exception exit: {no_lease,{rabbit,start,[normal,[]]}}';
   expect(await summarise(error(report))).toEqual([
     'critical: RabbitMQ could not start on the node with no_lease.',
+  ]);
+});
+
+test('the restarts of autoheal are counted', async () => {
+  const line = 'Autoheal: we were selected to restart; winner is rabbit@acme2';
+  expect(await summarise([error(line), error(line, '15:14:00')])).toEqual([
+    expect.stringMatching(/Autoheal restarted .*2 restarts/),
+  ]);
+});
+
+test.each([
+  'mnesia_event got {inconsistent_database, running_partitioned_network, rabbit@PEER}',
+  '** Connection attempt from disallowed node rabbit@PEER **',
+  '** Node rabbit@PEER not responding **',
+])('nodes that name each other do not name themselves: %s', async (line) => {
+  const logs = [1, 2].map((nth) => {
+    const file = inFolder(`rabbit@acme${nth}.log`);
+    writeFileSync(file, error(line.replace('PEER', `acme${3 - nth}`)));
+    return file;
+  });
+  const { summary } = (await diagnosed('', { logs })).data.diagnoses[0]!;
+  expect(summary.split('. ').map((sentence) => sentence.match(/acme\d/g))).toEqual([
+    ['acme1', 'acme2'],
+    ['acme2', 'acme1'],
   ]);
 });

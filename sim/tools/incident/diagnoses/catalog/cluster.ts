@@ -4,6 +4,22 @@ import type { Signature } from '../signature.ts';
 import { components } from './components.ts';
 import { compileTemplate } from './patterns.ts';
 
+const splitBrain: Signature = {
+  kind: 'split_brain',
+  label: 'Split-brain',
+  severity: 'critical',
+  formats: [compileTemplate(/inconsistent_database, ?(?:running|starting)_partitioned_network ?, ?PEER/)],
+  summary: (f) => `${f.node} detected a network partition from ${f.peer}`,
+  meaning:
+    'Each side saw the other as down, so their metadata may differ. Mnesia does not merge them until one side restarts.',
+  fix: `Check whether "rabbitmqctl cluster_status" still lists partitions: autoheal and pause_minority usually end them. ${REHEARSE_RESTART}`,
+  prevention: 'Use quorum queues with "cluster_partition_handling = pause_minority", or move to Khepri.',
+  explains: ['queue_stuck', 'old_incarnation', 'queue_unavailable', 'queue_crashed', 'mirrors_stopped'],
+  reconstructed: true,
+  followsOutage: true,
+  events: ['autoheal_requested'],
+};
+
 export const clusterSignatures: readonly Signature[] = [
   {
     kind: 'waiting_for_tables',
@@ -191,20 +207,18 @@ export const clusterSignatures: readonly Signature[] = [
     prevention: 'Set "cluster_formation.node_cleanup.only_log_warning = true".',
     explains: ['inconsistent_cluster'],
   },
+  splitBrain,
   {
-    kind: 'split_brain',
-    label: 'Split-brain',
-    severity: 'critical',
-    formats: [compileTemplate(/inconsistent_database, ?(?:running|starting)_partitioned_network ?, ?PEER/)],
-    summary: (f) => `${f.node} detected a network partition from ${f.peer}`,
+    ...splitBrain,
+    variant: 'autoheal',
+    formats: [],
+    explains: [...splitBrain.explains!, 'node_stopping'],
+    events: ['node_restarting'],
+    summary: (f) =>
+      `autoheal restarted ${f.node} after a network partition${f.count > 1 ? ` (${f.count} restarts in all)` : ''}`,
     meaning:
-      'Each side saw the other as down, so their metadata may differ. Mnesia does not merge them until one side restarts.',
-    fix: `Check whether "rabbitmqctl cluster_status" still lists partitions: autoheal and pause_minority usually end them. ${REHEARSE_RESTART}`,
-    prevention: 'Use quorum queues with "cluster_partition_handling = pause_minority", or move to Khepri.',
-    explains: ['queue_stuck', 'old_incarnation', 'queue_unavailable', 'queue_crashed', 'mirrors_stopped'],
-    reconstructed: true,
-    followsOutage: true,
-    events: ['node_restarting', 'autoheal_requested'],
+      "Autoheal keeps one side of a partition and restarts the others, whose metadata and mirrored queues are replaced by the winner's.",
+    fix: 'Check with "rabbitmqctl cluster_status" that every node runs and no partition is left. Look for the cause in the logs before the first restart.',
   },
   {
     kind: 'autoheal_aborted',
