@@ -53,6 +53,7 @@ export function listQuestions(
     const open = clusters.filter(({ facts }) => facts?.[fact].origin === 'guessed');
     if (open[0] === undefined) return [];
     const [, question, line] = QUESTIONS[fact];
+    const mirrored = fact === 'queues' && open[0].facts!.queues.mirrored;
     return {
       fact,
       question,
@@ -61,6 +62,10 @@ export function listQuestions(
         fact === 'queues' && open.every(({ version }) => lacks(version ?? '', QUORUM_QUEUES))
           ? BEFORE_QUORUM_QUEUES
           : line,
+      ...(mirrored && {
+        question: 'Are the classic queues mirrored?',
+        line: `queues: ${mirrored} # or classic, if not`,
+      }),
       file,
       clusters: open.map(({ name }) => name),
     };

@@ -89,10 +89,10 @@ function listUnsimulatedRisks(cluster: ModelledCluster): readonly string[] {
     .map(({ title }) => title);
   const warnings = found
     .filter(({ kind, severity }) => severity === 'warning' && !known.has(kind))
-    .map(({ kind }) => kind);
+    .map(({ title }) => title);
   return [
     titles.length > 0 &&
       `that you deal with ${formatCounted(titles.length, 'critical finding')} of audit separately (${titles.length > 1 ? 'first: ' : ''}${titles[0]})`,
-    warnings.length > 0 && `no effect of what only audit warns of: ${list([...new Set(warnings)])}`,
+    warnings.length > 0 && `no effect of what only audit warns of (${[...new Set(warnings)].join('; ')})`,
   ].filter((entry) => entry !== false);
 }

@@ -6,13 +6,17 @@ import { type DecidingFact, toAnsweredFact, toGuessedFact } from '../readers/clu
 import { findNodeDoubt } from '../readers/project/node-count.ts';
 import { locate } from '../readers/value-origin.ts';
 import { type Cluster, type ClusterQueue, knows } from './cluster/cluster.ts';
+import { isLoneClassicQueue } from './cluster/from-files.ts';
 import { listNames } from './rule.ts';
 import { citeLine } from '../readers/cluster/guess.ts';
 
 export interface DecidingFacts extends Pick<ClientFailover, 'addresses' | 'reconnect'> {
   readonly nodes: DecidingFact<number>;
   /** The types that are known to be in use. */
-  readonly queues: DecidingFact<readonly string[]>;
+  readonly queues: DecidingFact<readonly string[]> & {
+    /** Present if only mirroring is in doubt: a value of `queues` that settles it and keeps the earlier answers. */
+    readonly mirrored?: string;
+  };
 }
 
 /** Undefined for a scenario, which states them all, and where no answer would allow a simulation. */
@@ -57,18 +61,32 @@ function nameType({ type, replicas }: ClusterQueue): string {
 }
 
 function findQueueTypes(cluster: Cluster): DecidingFacts['queues'] {
-  const { queues, answers, origins, runtime } = cluster;
+  const { queues, answers, origins, runtime, isClustered, version } = cluster;
   const value = [...new Set(queues.filter((queue) => !hasGuessedType(queue)).map(nameType))];
-  const doubt = runtime === null ? findQueueDoubt(cluster, value) : null;
+  const doubt = runtime === null ? findQueueDoubt(cluster) : null;
   if (doubt !== null) return toGuessedFact(value, doubt);
+  const mayBeMirrored = runtime === null && isClustered && version.mirrorsQueues && value.includes('classic');
+  if (mayBeMirrored && !knows(cluster, 'policies'))
+    return {
+      ...toGuessedFact(value, 'A policy that was not read may mirror the classic queues.'),
+      mirrored: formatMirroredAnswer(cluster),
+    };
   const [answer] = answers?.queues?.values() ?? [];
   return answer
     ? toAnsweredFact({ ...answer, value })
     : { value, origin: 'read', location: locate(origins.queues) };
 }
 
-function findQueueDoubt(cluster: Cluster, knownTypes: readonly string[]): string | null {
-  const { queues, application, isClustered, version, answers, deployment } = cluster;
+function formatMirroredAnswer({ queues, answers }: Cluster): string {
+  if (answers?.queues === undefined) return 'mirrored';
+  const types = new Map([...answers.queues].map(([name, { value }]) => [name, value]));
+  for (const { name } of queues.filter(isLoneClassicQueue))
+    if (types.get(name) !== 'classic') types.set(name, 'mirrored');
+  return `{ ${[...types].map(([name, type]) => `${JSON.stringify(name)}: ${type}`).join(', ')} }`;
+}
+
+function findQueueDoubt(cluster: Cluster): string | null {
+  const { queues, application, answers, deployment } = cluster;
   const mention = application?.quorumMentions?.[0]?.location.file;
   const hint = mention === undefined ? '' : `, but ${mention} mentions quorum queues`;
   if (!knows(cluster, 'queues')) return `No declaration of a lasting queue was read${hint}.`;
@@ -77,10 +95,7 @@ function findQueueDoubt(cluster: Cluster, knownTypes: readonly string[]): string
   const unread = application?.unread[0]?.location?.file;
   if (unread !== undefined && answers?.queues === undefined && deployment?.declared.queues.length === 0)
     return `Code that was not read may declare more queues (${unread}).`;
-  const mayBeMirrored = isClustered && version.mirrorsQueues && knownTypes.includes('classic');
-  return mayBeMirrored && !knows(cluster, 'policies')
-    ? 'A policy that was not read may mirror the classic queues.'
-    : null;
+  return null;
 }
 
 /** The answers that overrule the sources, each as a sentence. */

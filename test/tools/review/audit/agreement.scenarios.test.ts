@@ -65,7 +65,7 @@ spec:
 
 test('the scenario of init names the warnings that only audit can give', async () => {
   const root = repository(deploy('3.12', PAUSE));
-  expect((await init(root)).scenario).toMatch(/only audit warns of: .*end_of_life/);
+  expect((await init(root)).scenario).toMatch(/only audit warns of \(.*RabbitMQ 3\.12/);
 });
 
 test('a finding on a guess is not proven', async () => {

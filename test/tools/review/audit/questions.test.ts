@@ -354,3 +354,55 @@ test('no queue is invented for a type that a named queue has', async () => {
   expect(text).toContain('rye');
   expect(text).not.toContain('your-queue');
 });
+
+const SCRIPTED = {
+  ...deploy({}, 'rabbitmq:3.13'),
+  ...java(),
+  'oven.py': python('dough'),
+  'policy.sh': 'curl -XPUT -d @all.json \\\n  "$API/api/policies/%2f/all"',
+};
+
+test.each(QUEUE_TYPES)(
+  'beside a script with a policy, "queues: %s" settles only what it says',
+  async (type) => {
+    const { findings, questions } = await examine({ ...SCRIPTED, [FACTS_FILE]: `queues: ${type}` });
+    expect(findings.some(({ kind, severity }) => kind === 'unreplicated_queue' && severity !== 'info')).toBe(
+      type === 'classic',
+    );
+    expect(questions.some(({ fact }) => fact === 'queues')).toBe(type === 'quorum' || type === 'stream');
+  },
+);
+
+test('the line that settles mirroring keeps the earlier answer', async () => {
+  const { questions } = await examine({ ...SCRIPTED, [FACTS_FILE]: 'queues: quorum' });
+  const { clusters } = await examine({ ...SCRIPTED, [FACTS_FILE]: questions[0]!.line });
+  expect(clusters[0]!.facts!.queues).toMatchObject({ origin: 'answered', value: ['mirrored', 'quorum'] });
+});
+
+test.each([
+  ['Map.of("x-delivery-limit", limit(), "x-queue-type", "quorum")', ['quorum']],
+  ['java.util.Map.<String, Object>of("x-queue-type", "stream")', ['stream']],
+  ['ImmutableMap.of("x-queue-type", "quorum")', ['quorum']],
+  ['Map.ofEntries(Map.entry("x-queue-type", "quorum"))', ['quorum']],
+  ['Collections.singletonMap("x-queue-type", "quorum")', ['quorum']],
+  ['new HashMap<>(Map.of("x-queue-type", "quorum"))', ['quorum']],
+  ['Collections.emptyMap()', ['classic']],
+  ['Map.of(key(), "quorum")', []],
+  ['Map.ofEntries(entries)', []],
+  ['Defaults.of("x-max-length", 5)', []],
+])('%s shows the types %j', async (table, value) => {
+  const code = (java()['Mill.java'] as string).replace('null', table);
+  expect((await examine({ ...deploy(), 'Mill.java': code })).clusters[0]!.facts!.queues.value).toEqual(value);
+});
+
+test.each([
+  ['type: quorum', true],
+  ['about: we use quorum queues', true],
+  ['USE_QUORUM: true', true],
+  ['about: three nodes keep a quorum', false],
+  ['probe: /api/health/checks/node-is-quorum-critical', false],
+  ['kind: CustomResourceDefinition\nabout: waits for quorum queues', false],
+])('whether %j hints at quorum queues: %s', async (text, isHint) => {
+  const { findings } = await examine({ ...deploy(), 'mill.py': python(), 'other.yaml': text });
+  expect(findings.some(({ kind }) => kind === 'unreplicated_queue')).toBe(!isHint);
+});

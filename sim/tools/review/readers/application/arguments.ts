@@ -16,6 +16,8 @@ const ANY_FIELDS: FieldSet = { fields: new Map(), isOpen: true };
 /** Constructions that hold nothing but what they are given. */
 const CONTAINERS =
   /^(?:|dict|Table|Publishing|BasicProperties|CreateBasicProperties|Builder|(?:Linked)?HashMap|Dictionary)$/;
+/** Java's maps from keys and values in turn, or from entries. */
+const MAP_FACTORIES = /\b(?:(?:Immutable)?Map\.(?:of|ofEntries|entry)|Collections\.(?:singleton|empty)Map)$/;
 
 export function findField({ fields }: FieldSet, meaning: Meaning): Expression | undefined {
   const spellings: readonly string[] = SPELLINGS[meaning];
@@ -58,7 +60,24 @@ function readValue(
   if (value.kind === 'literal') return value.value === null ? NO_FIELDS : ANY_FIELDS;
   if (value.kind !== 'construction') return ANY_FIELDS;
   const { name, receiver, positional, fields, isOpen } = value;
-  if (CONTAINERS.test(name)) return { fields, isOpen: isOpen || positional.length > 0 };
+  if (CONTAINERS.test(name)) {
+    const copied = positional.map((each) =>
+      each.kind === 'construction' && name.endsWith('HashMap')
+        ? readValue(source, each, isHarmless)
+        : ANY_FIELDS,
+    );
+    return [...copied, { fields, isOpen }].reduce(mergeFields);
+  }
+  if (receiver?.kind === 'name' && MAP_FACTORIES.test(`${receiver.path}.${name}`))
+    return positional
+      .map((each, nth) => {
+        if (name === 'ofEntries')
+          return each.kind === 'construction' ? readValue(source, each, isHarmless) : ANY_FIELDS;
+        return nth % 2 === 0
+          ? readChange(source, { ...value, positional: positional.slice(nth) })
+          : NO_FIELDS;
+      })
+      .reduce(mergeFields, NO_FIELDS);
   // A builder's variable is left alone, because its calls are those that lead here.
   if (receiver?.kind !== 'construction') return ANY_FIELDS;
   return mergeFields(readFields(source, receiver, isHarmless), readChange(source, value));

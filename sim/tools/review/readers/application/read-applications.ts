@@ -6,6 +6,7 @@ import { groupBy } from '../../../../core/public/utilities.ts';
 import { formatCounted } from '../../../../core/public/wording.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 import { findRepository } from '../project/repository.ts';
+import { blankSchemas } from '../project/unread-parts.ts';
 import { projectLimits, walk } from '../project/walk.ts';
 import { type ReadContext, runInTime } from '../read-context.ts';
 import type { MissingEvidence } from '../value-origin.ts';
@@ -28,7 +29,8 @@ const NOT_SHIPPED =
 const LOCK_FILE = /[.-]lock\.ya?ml$/;
 /** Larger files are usually generated. */
 const FILE_BYTES_MAX = 500_000;
-const QUORUM = /quorum_?queue|(?<![a-z])quorum\b/i;
+/** As a value, in a name or before "queue". In a sentence, a quorum may be one of nodes. */
+const QUORUM = /quorum[ _-]?queue|(?:(?<![a-z] ?)|type |are |as )quorum\b(?![ -](?:of|critical|plus)\b)/i;
 /** Whatever the library is, code with these words uses RabbitMQ. */
 const USES_QUEUES = /\bx-queue-type\b|\bnew \\?AMQPQueue\b/;
 const TOO_MUCH_CODE =
@@ -61,7 +63,7 @@ export async function readApplications(
         ({ location }) => hasFacts(application) || mayUseClient(location!.file),
       );
       const quorumMentions = codebase.files
-        .filter(({ text }) => QUORUM.test(text))
+        .filter((source) => QUORUM.test(source.text) && QUORUM.test(blankSchemas(source).text))
         .toSorted((a, b) => Number(CODE.test(b.file)) - Number(CODE.test(a.file)))
         .map(({ file }) => ({ location: { file, line: 1 } }));
       applications.push({ ...application, unread: [...application.unread, ...unread], quorumMentions });

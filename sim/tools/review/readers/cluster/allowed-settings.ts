@@ -21,13 +21,17 @@ const named: readonly (readonly [key: RegExp, value: RegExp])[] = [
 const keywords =
   /^(?:auth_backends\.|quorum_queue\.continuous_membership_reconciliation\.|(?:default_queue_type|cluster_formation\.peer_discovery_backend|classic_queue\.default_version)$)/;
 
+/** A keyword in the wrong case, such as `AUTOHEAL` or `Pause_Minority`. */
+const CAPITALISED = /^(?:[A-Z_-]+|[A-Z][a-z]+(?:[_-][A-Z][a-z]+)+)$/;
+
 function isAllowed({ key, value }: ConfSetting): boolean {
   const name = named.find(([pattern]) => pattern.test(key));
   if (name !== undefined) return name[1].test(value);
-  if (keywords.test(key)) return isPlainValue(value);
+  const isPlain = isPlainValue(CAPITALISED.test(value) ? value.toLowerCase() : value);
+  if (keywords.test(key)) return isPlain;
   const known = classifySetting(key);
   if (known.kind === 'unknown') return false;
-  if (known.kind !== 'unmodelled') return isPlainValue(value);
+  if (known.kind !== 'unmodelled') return isPlain;
   if (known.isFreeText) return false;
   return isPlainValue(value) || (known.accepts(value) && /^[\w.:[\]<=!-]+$/.test(value));
 }

@@ -24,6 +24,7 @@ import {
 } from './definition-sources.ts';
 import { readClusterName, readTopologyRows } from './topology-objects.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
+import { listUnknownClusterFields } from '../kubernetes/manifests/misspelt-fields.ts';
 import { findMisspeltValues } from '../kubernetes/manifests/misspelt-values.ts';
 import { describeChart } from '../../../../core/public/kubernetes.ts';
 import { type Part, createOrigin, redactExcerpt, type Warning } from '../../../../core/public/parsing.ts';
@@ -78,7 +79,10 @@ export function readKubernetesCluster(found: KubernetesFiles, set: FoundSet | nu
     set,
     zones: set && readPodZones(found.resources, set),
     unused: [],
-    warnings: chart === undefined ? [] : findMisspeltValues(chart).map(redactExcerpt),
+    warnings: [
+      ...(chart === undefined ? [] : findMisspeltValues(chart)),
+      ...(set?.dialect === 'RabbitmqCluster' ? listUnknownClusterFields(set.home) : []),
+    ].map(redactExcerpt),
     others: others.map(({ name }) => name),
     definitions: joinDefinitions(
       findDefinitions(within, chart),

@@ -31,7 +31,7 @@ const SIGNS: readonly (readonly [UnreadPart['kind'], RegExp, describe: (word: st
   ],
   [
     'command',
-    /\b(?:PUT|POST)\b.{0,300}?(\/api\/(?:policies|queues|definitions|parameters))/g,
+    /\bX?(?:PUT|POST)\b(?:.|\\\r?\n){0,300}?(\/api\/(?:policies|queues|definitions|parameters))/g,
     (word) => `the request to ${word}`,
   ],
   [
@@ -108,7 +108,7 @@ export function assignUnreadParts(
 }
 
 /** A CustomResourceDefinition only describes what could be set. Line numbers stay. */
-function blankSchemas({ file, text }: TextFile): TextFile {
+export function blankSchemas({ file, text }: TextFile): TextFile {
   const documents = text
     .split(/^(?=---)/m)
     .map((each) =>

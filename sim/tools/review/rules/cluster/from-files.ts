@@ -146,14 +146,16 @@ function describeGenerated(generated: ScenarioOfCluster, scenario: Scenario): Cl
   };
 }
 
+export function isLoneClassicQueue({ type, durable, replicas }: ClusterQueue): boolean {
+  return type === 'classic' && durable && replicas.length === 1;
+}
+
 /** A policy that was not read matters only if it could mirror one of these queues. */
 function findPoliciesOrigin(files: ProjectCluster, queues: readonly ClusterQueue[]): ValueOrigin {
   const { mentions, declared, ownName, location, appliedScript, unreadParts } = files;
   const definitions = locateGaps(files, 'definitions');
   if (definitions.kind === 'unknown') return definitions;
-  const mayBeMirrored =
-    findFeaturesInUse(files)?.mirrorsQueues !== false &&
-    queues.some(({ type, durable, replicas }) => type === 'classic' && durable && replicas.length === 1);
+  const mayBeMirrored = findFeaturesInUse(files)?.mirrorsQueues !== false && queues.some(isLoneClassicQueue);
   const scripted =
     appliedScript === undefined
       ? (mentions.policies ?? findLiterals(files, 'mirroring')[0]?.location.file)

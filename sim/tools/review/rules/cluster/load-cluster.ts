@@ -4,7 +4,7 @@ import { type ClusterRequest, readCluster, type SettledGuesses } from '../../rea
 import type { SourceCluster } from '../../readers/sources.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { type Cluster, type ModelledCluster, requireModel } from './cluster.ts';
-import { describeFiles } from './from-files.ts';
+import { describeFiles, isLoneClassicQueue } from './from-files.ts';
 import { describeNamedFiles } from './from-named-files.ts';
 import { describeScenario } from './from-scenario.ts';
 import { describeRunning } from './from-snapshot.ts';
@@ -41,10 +41,16 @@ export function describeSource(
 /** The readers have applied the answers. What they settle is no longer unknown. */
 function addAnswers(cluster: Cluster, { answers }: SourceCluster): Cluster {
   if (answers === undefined) return cluster;
+  // `quorum` and `stream` say nothing about the policies of the classic queues beside them.
+  const isMirroringAnswered = cluster.queues.filter(isLoneClassicQueue).every(({ name }) => {
+    const type = (answers.queues?.get(name) ?? answers.queues?.get('*'))?.value;
+    return type === 'classic' || type === 'mirrored';
+  });
+  const knowsPolicies = cluster.deployment?.hasExport || (answers.queues && isMirroringAnswered);
   const origins = {
     ...cluster.origins,
     ...(answers.nodes?.value === cluster.nodes.length && { nodes: readAt(answers.nodes.location) }),
-    ...((answers.queues ?? cluster.deployment?.hasExport) && { policies: readAt(cluster.location) }),
+    ...(knowsPolicies && { policies: readAt(cluster.location) }),
   };
   return { ...cluster, answers, origins };
 }

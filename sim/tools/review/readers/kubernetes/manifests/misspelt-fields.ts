@@ -7,6 +7,7 @@ import {
   findMisspelling,
   type Problem,
   ScenarioError,
+  type Warning,
 } from '../../../../../core/public/parsing.ts';
 
 /** The fields of an object, and of the objects below. A field with a list stands for each element. */
@@ -88,21 +89,61 @@ export function refuseMisspeltFields(resources: readonly Part[]): void {
   const problems = resources.flatMap((resource) => {
     const known = specs.get(resource.textAt('kind'));
     const spec = resource.get('spec');
-    return known === undefined || spec === null ? [] : [...findProblems(spec, known)];
+    return known === undefined || spec === null ? [] : [...findUnknown(spec, known)].flatMap(toProblem);
   });
   if (problems.length > 0) throw new ScenarioError(problems);
 }
 
-function* findProblems(part: Part, { known, below = {} }: KnownFields): Generator<Problem> {
-  for (const item of part.items) yield* findProblems(item, { known, below });
+function toProblem({ key, value, meant }: UnknownField): readonly Problem[] {
+  const message = `unknown Kubernetes field "${key}"`;
+  return meant ? [{ kind: 'invalid', ...value.place, message, hint: `did you mean "${meant}"?` }] : [];
+}
+
+/** The rest of a RabbitmqCluster. A typo in these is not refused. */
+const OTHER_PARTS = {
+  service: fields('type annotations labels ipFamilyPolicy'),
+  tls: fields('secretName caSecretName disableNonTLSListeners'),
+  resources: fields('limits requests claims'),
+  affinity: pod.below!['affinity']!,
+  secretBackend: fields('vault externalSecret', {
+    vault: fields('role annotations defaultUserPath defaultUserUpdaterImage tls'),
+  }),
+};
+
+/** Only warnings, because a later operator may have more fields. */
+export function listUnknownClusterFields(spec: Part): readonly Warning[] {
+  // A cluster without `spec` stands in for it.
+  if (spec.has('kind')) return [];
+  const { known, below } = specs.get('RabbitmqCluster')!;
+  return [...findUnknown(spec, { known, below: { ...below, ...OTHER_PARTS } })].map(
+    ({ path, key, value, meant }) => {
+      const right = meant ?? (/^(?:extra)?config/i.test(key) && 'spec.rabbitmq.additionalConfig');
+      return {
+        ...value.place,
+        message: `a RabbitmqCluster has no field "${path}.${key}", so what it sets never applies`,
+        ...(right && { hint: `did you mean "${right}"?` }),
+        isOptIn: true,
+      };
+    },
+  );
+}
+
+interface UnknownField {
+  readonly path: string;
+  readonly key: string;
+  readonly value: Part;
+  readonly meant: string | undefined;
+}
+
+function* findUnknown(
+  part: Part,
+  { known, below = {} }: KnownFields,
+  path = 'spec',
+): Generator<UnknownField> {
+  for (const item of part.items) yield* findUnknown(item, { known, below }, path);
   const absent = known.filter((name) => !part.has(name));
   for (const [key, value] of part.entries) {
-    const inside = below[key];
-    if (inside !== undefined) yield* findProblems(value, inside);
-    if (known.includes(key)) continue;
-    const meant = findMisspelling(key, absent);
-    if (meant === undefined) continue;
-    const message = `unknown Kubernetes field "${key}"`;
-    yield { kind: 'invalid', ...value.place, message, hint: `did you mean "${meant}"?` };
+    if (!known.includes(key)) yield { path, key, value, meant: findMisspelling(key, absent) };
+    else if (below[key] !== undefined) yield* findUnknown(value, below[key], `${path}.${key}`);
   }
 }
