@@ -50,7 +50,10 @@ class JobReplay {
   /** Messages whose consumer reported a success, although it only sent them round again. */
   private readonly passedOn = new Map<TrackedMessage, Set<string>>();
   /** By reader, stream and publisher. */
-  private readonly positions = new Map<string, { readonly first: number; readonly lastProcessed: number }>();
+  private readonly positions = new Map<
+    string,
+    { readonly first: number; readonly last: number; readonly lastProcessed: number }
+  >();
   private readonly mostSubscribers = new Map<string, number>();
   private workQueues: ReadonlySet<string> | undefined;
 
@@ -339,7 +342,7 @@ class JobReplay {
         if (last.queue === queue) return { ...job, states: ['waiting', 'gone'] };
         return { ...job, states: this.locate(last).length === 0 ? ['gone'] : ['parked', 'waiting'] };
       }
-      const { first, lastProcessed } = getOrInsert(
+      const { first, last, lastProcessed } = getOrInsert(
         this.positions,
         `${client} ${queue} ${message.client}`,
         () => {
@@ -350,18 +353,25 @@ class JobReplay {
           const sequences = (copies: readonly TrackedCopy[]) =>
             copies.map((each) => each.message.sequence).toSorted((a, b) => a - b);
           const done = read.filter((each) => this.replay(each, client).successes.length > 0);
-          return { first: sequences(read)[0] ?? Infinity, lastProcessed: sequences(done).at(-1) ?? -1 };
+          return {
+            first: sequences(read)[0] ?? Infinity,
+            last: sequences(read).at(-1) ?? -1,
+            lastProcessed: sequences(done).at(-1) ?? -1,
+          };
         },
       );
       const isSettled = this.recording.attempts.steps
         .get(copy)
         ?.some((each) => each.client === client && each.step === 'idle');
       const receivedUs = copy.deliveries.findLast((each) => each.client === client)?.timeUs ?? Infinity;
+      const isJumpedOver = receivedUs === Infinity && first < message.sequence && message.sequence < last;
       const isAbandoned = this.recording
         .events('stream_resumed')
         .some(
           ({ fields, timeUs }) =>
-            fields['workload'] === client && fields['queue'] === queue && timeUs > receivedUs,
+            fields['workload'] === client &&
+            fields['queue'] === queue &&
+            (isJumpedOver || timeUs > receivedUs),
         );
       const isGone =
         this.locate(copy).length === 0 ||

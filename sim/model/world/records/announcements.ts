@@ -26,10 +26,17 @@ export const connectionChanged = record(
   'client node state',
   takes<{ state: ConnectionPhase }>(),
 );
-/** A mirror has all messages of its leader. `mirror_synchronised` follows once the metadata says so. */
-export const mirrorCaughtUp = record('mirror_caught_up', 'queue node');
-/** A mirror has learnt who leads after the death of a replica. */
-export const mirrorRedirected = record('mirror_redirected', 'queue node leader');
+/**
+ * A mirror has started, caught up, or learnt of another leader. A node can run an outdated replica beside a new one, so
+ * `explains` has the `mirror_added` record of this one.
+ */
+export const mirrorChanged = record(
+  'mirror_changed',
+  'queue node explains leader state',
+  takes<{ state: 'synchronised' | 'unsynchronised' }>(),
+);
+/** Precedes the promotion of that mirror, or directly its `replica_ended`. */
+export const mirrorEnded = record('mirror_ended', 'queue node explains');
 /** All handlers of a consumer have been at work for `elapsed`, and will be for `duration` unless one is interrupted. */
 export const handlersOccupied = record('handlers_occupied', 'client elapsed duration');
 /** The node lists these peers as partitioned, separated by spaces, until the next list or the end of its application. */

@@ -32,6 +32,10 @@ interface MirrorStatus {
   readonly synchronised: boolean;
 }
 
+interface RunningMirror extends MirrorStatus {
+  readonly node: string;
+}
+
 export class Replicas {
   type: QueueTypeName = 'classic';
   readonly leaders = new Spans<LeaderSpan>();
@@ -45,6 +49,8 @@ export class Replicas {
   /** The nodes that lead the queue now, in the order in which they began. */
   private led: readonly string[] = [];
   private readonly following = new Map<string, MirrorStatus>();
+  /** By the record that added each. The newest mirror on a node stands for it. */
+  private readonly running = new Map<number, RunningMirror>();
   /** The members of a quorum queue whose nodes are down. */
   private readonly away = new Set<string>();
 
@@ -106,14 +112,16 @@ export class Replicas {
     this.change(timeUs, () => this.following.set(node, { leader, synchronised }));
   }
 
-  changeMirror(timeUs: number, node: string, change: Partial<MirrorStatus>): void {
-    const known = this.following.get(node);
-    if (known !== undefined) this.change(timeUs, () => this.following.set(node, { ...known, ...change }));
+  changeMirror(timeUs: number, id: number, mirror: RunningMirror): void {
+    this.change(timeUs, () => this.running.set(id, mirror));
   }
 
-  /**
-   * Ends the replica on the node, leader or mirror. The mirrors of an ended leader stay.
-   */
+  endMirror(timeUs: number, id: number, node: string): void {
+    this.running.delete(id);
+    this.change(timeUs, () => this.following.delete(node));
+  }
+
+  /** Ends the leader or follower on the node. The mirrors of an ended leader stay. */
   leave(timeUs: number, node: string): void {
     this.endSurvivor(timeUs, node);
     const isMember = this.following.has(node) || this.leading().includes(node);
@@ -186,6 +194,9 @@ export class Replicas {
   private change(timeUs: number, make: () => void): void {
     const before = this.led;
     make();
+    // Records name only a node, where a mirror can outlive another replica or the deletion of its queue.
+    if (this.type === 'classic')
+      for (const mirror of this.running.values()) this.following.set(mirror.node, mirror);
     const leading = this.leaders.lasting();
     const isSplit = leading.length > 1;
     for (const span of leading) this.updateLeader(timeUs, span, isSplit);

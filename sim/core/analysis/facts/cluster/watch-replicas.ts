@@ -6,8 +6,8 @@ import {
   memberEnded,
   membersChanged,
   memberStarted,
-  mirrorCaughtUp,
-  mirrorRedirected,
+  mirrorChanged,
+  mirrorEnded,
 } from '../../../../model/world/records/announcements.ts';
 import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
 import type { QueueMembers } from './members.ts';
@@ -51,12 +51,18 @@ export function watchReplicaRoles(journal: Journal, queues: QueueLookup, nodes: 
       if (!isUp && (type === records.followerOnline || states.latest?.state !== 'booting')) return;
       getReplicas(queue).mirror(timeUs, text(node), text(leader), type !== records.mirrorAdded);
     });
-  journal.on(mirrorCaughtUp, ({ timeUs, queue, node }) =>
-    getReplicas(queue).changeMirror(timeUs, text(node), { synchronised: true }),
+  journal.on(mirrorChanged, ({ timeUs, queue, node, explains, leader, state }) =>
+    getReplicas(queue).changeMirror(timeUs, explains, {
+      node: text(node),
+      leader: text(leader),
+      synchronised: text(state) === 'synchronised',
+    }),
   );
-  journal.on(mirrorRedirected, ({ timeUs, queue, node, leader }) =>
-    getReplicas(queue).changeMirror(timeUs, text(node), { leader: text(leader) }),
-  );
+  let endOfMirror = 0;
+  journal.on(mirrorEnded, ({ timeUs, number, queue, node, explains }) => {
+    endOfMirror = number + 1;
+    getReplicas(queue).endMirror(timeUs, explains, text(node));
+  });
   // A writer that the coordinator stops for a new epoch leaves no record.
   journal.on(memberEnded, ({ timeUs, queue, node }) => {
     const history = queues.find(text(queue));
@@ -86,7 +92,9 @@ export function watchReplicaRoles(journal: Journal, queues: QueueLookup, nodes: 
     replicas.leave(timeUs, text(node));
     if (replicas.leading().length === 0) replicas.enter(timeUs, text(why) === 'crash' ? 'crashed' : 'down');
   });
-  journal.on(records.replicaEnded, ({ timeUs, queue, node }) => getReplicas(queue).leave(timeUs, text(node)));
+  journal.on(records.replicaEnded, ({ timeUs, number, queue, node }) => {
+    if (number !== endOfMirror) getReplicas(queue).leave(timeUs, text(node));
+  });
   journal.on(records.queueUp, ({ timeUs, queue }) => getReplicas(queue).enter(timeUs, 'running'));
 }
 

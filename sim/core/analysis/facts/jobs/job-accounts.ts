@@ -115,7 +115,7 @@ export class JobBook {
   highestSucceeded = -1;
   highestReceived = -1;
   /** The times at which a stream reader went on after all that it had received, whether processed or not. */
-  readonly resumptions: { readonly highestReceived: number; readonly mark: JobMark }[] = [];
+  readonly resumptions: { highestPassed: number; readonly mark: JobMark }[] = [];
 
   constructor(
     readonly subscription: Subscription,

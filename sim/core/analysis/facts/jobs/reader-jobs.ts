@@ -102,7 +102,7 @@ function judgeReading(
   if (stream.held === null)
     return { ...job, state: 'gone', reason: nameLoss(stream.mark), mark: stream.mark };
   if (own?.reason === 'discarded') return { ...job, state: 'gone', reason: 'discarded' };
-  const resumption = book?.resumptions.find(({ highestReceived }) => sequence <= highestReceived);
+  const resumption = book?.resumptions.find(({ highestPassed }) => sequence <= highestPassed);
   const isAbandoned = resumption !== undefined && (word & JobFlag.inHand) === 0;
   if (isAbandoned || sequence < (book?.highestSucceeded ?? -1))
     return { ...job, state: 'gone', reason: 'skipped', mark: resumption?.mark ?? own };

@@ -209,7 +209,7 @@ class PublisherSettlement {
       ...readers.flatMap(({ lowest, highestSucceeded, resumptions }) => [
         lowest,
         highestSucceeded,
-        ...resumptions.map(({ highestReceived }) => highestReceived),
+        ...resumptions.map(({ highestPassed }) => highestPassed),
       ]),
       this.blockedFrom,
       ...publisher.copyAccounts

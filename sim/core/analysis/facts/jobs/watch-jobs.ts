@@ -104,7 +104,11 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void
   const noteReader = (book: JobBook, client: number, sequence: number): void => {
     book.subscription.clients.add(client);
     if (sequence < book.lowest) book.lowest = sequence;
-    if (sequence > book.highestReceived) book.highestReceived = sequence;
+    if (sequence <= book.highestReceived) return;
+    // The first message after a resumption shows how far the reader has jumped.
+    const resumption = book.resumptions.at(-1);
+    if (resumption?.highestPassed === book.highestReceived) resumption.highestPassed = sequence - 1;
+    book.highestReceived = sequence;
   };
 
   journal.on(consumerStarted, ({ timeUs, workload, queue }) => {
@@ -271,8 +275,8 @@ function watchEnds(journal: Journal, jobs: JobAccounts, { records, removals }: H
     const mark = jobs.getMark(jobs.addMark('skipped', queue, timeUs, records.get(because)))!;
     for (const copies of jobs.accounts.publishers.flatMap(({ copyAccounts }) => copyAccounts)) {
       const book = copies.queue.nameId === queue ? jobs.getCopyJobs(copies).readers.get(workload) : undefined;
-      if (book !== undefined && book.highestReceived !== book.resumptions.at(-1)?.highestReceived)
-        book.resumptions.push({ highestReceived: book.highestReceived, mark });
+      if (book !== undefined && book.highestReceived !== book.resumptions.at(-1)?.highestPassed)
+        book.resumptions.push({ highestPassed: book.highestReceived, mark });
     }
   });
 

@@ -7,7 +7,7 @@ import { History } from '../../../../../sim/core/analysis/facts/cluster/history.
 import { buildQueueLanes } from '../../../../../sim/core/analysis/answer/report-data/lanes/lanes.ts';
 import * as cluster from '../../../../../sim/model/world/records/cluster.ts';
 import { Script } from '../../script.ts';
-import { mirrorRedirected } from '../../../../../sim/model/world/records/announcements.ts';
+import { mirrorChanged, mirrorEnded } from '../../../../../sim/model/world/records/announcements.ts';
 
 const S = 1_000_000;
 
@@ -27,7 +27,13 @@ function three(): { script: Script; history: History } {
 function split(script: Script): void {
   const listed = 'rabbit2 rabbit3';
   script.at(10).promote('q', 'rabbit3', true, 'failure', { listed, mirrors: 'rabbit2' });
-  script.write(mirrorRedirected, { queue: 'q', node: 'rabbit2', leader: 'rabbit3' });
+  script.write(mirrorChanged, {
+    explains: 1,
+    state: 'synchronised',
+    queue: 'q',
+    node: 'rabbit2',
+    leader: 'rabbit3',
+  });
   for (const node of ['rabbit2', 'rabbit3']) {
     script.at(11).write(cluster.mirrorRemoved, { queue: 'q', node, by: 'rabbit1', leader: 'rabbit1' });
   }
@@ -86,6 +92,7 @@ describe('a split brain', () => {
     split(script);
     const removal = { queue: 'q', node: 'rabbit2', by: 'rabbit3', leader: 'rabbit3' };
     script.at(14).write(cluster.mirrorRemoved, removal);
+    script.at(15).write(mirrorEnded, { queue: 'q', node: 'rabbit2', explains: 1 });
     script.at(15).write(cluster.replicaEnded, { queue: 'q', node: 'rabbit2', kind: 'dropped' });
     expect(buildQueueLanes(history, 20 * S)[0]?.mirrors.at(-1)).toMatchObject({
       node: 'rabbit2',

@@ -149,3 +149,21 @@ settle: 60s`);
   expect(connections[0]!.fromUs).toBeLessThan(S);
   expect(waits.filter(({ fromUs }) => fromUs < 30 * S)).toEqual([]);
 });
+
+test('a new mirror outlives the outdated one on its node', () => {
+  const { report } = simulateJudged(`rabbitmq: "3.10"
+nodes: [a, b, c]
+policies: [{ name: ha, pattern: mails, definition: { ha-mode: all, ha-promote-on-failure: when-synced } }]
+queues: [{ name: mails, declare_on: a }]
+workloads: [${WEB}]
+chaos:
+  - { at: 3s, rabbitmqctl: stop_app, on: b }
+  - { at: 3s, rabbitmqctl: stop_app, on: c }
+  - { at: 7s, rabbitmqctl: start_app, on: b }
+  - { at: 7s, rabbitmqctl: start_app, on: c }
+  - { at: 14s, kill: a, for: 8s }`);
+  const { mirrors } = report.queueLanes[0]!;
+  // One mirror is left over from before the kill.
+  expect(mirrors.filter(({ fromUs, toUs }) => fromUs < 14 * S && toUs > 22 * S)).toHaveLength(1);
+  expect(mirrors.filter(({ fromUs, toUs }) => fromUs < 40 * S && toUs > 40 * S)).toHaveLength(2);
+});

@@ -63,3 +63,18 @@ chaos: [{ at: 11500ms, kill_client: fan }]`;
     expect(checkClientCounts(recording)).toEqual([]);
   },
 );
+
+test('a reader has skipped what it jumped over, before it finishes any later message', () => {
+  const text = `name: ticker
+rabbitmq: "3.13"
+nodes: [oak]
+queues: [{ name: quotes, type: stream }]
+workloads:
+  - { name: feed, publish: { routing_key: quotes, start: 1s, rate: 1/s, messages: 10, confirms: true } }
+  - { name: chart, consume: { queue: quotes, prefetch: 10, processing_time: 1m } }
+chaos: [{ at: 2500ms, restart_client: chart, grace: 0s, downtime: 4s }]
+settle: 15s`;
+  const recording = new RunRecording(loadText('ticker.yaml', text)[0]!);
+  expect(recording.run.result.work).toMatchObject({ gone: 6, waiting: 4 });
+  expect(checkClientCounts(recording)).toEqual([]);
+});

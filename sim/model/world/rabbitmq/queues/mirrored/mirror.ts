@@ -45,7 +45,7 @@ import { listQueueLocks } from '../shared/queue-store.ts';
 import { listMirror, storeUpdatedMirrors, type Listing } from './queue-store.ts';
 import { recordRemoved } from './removal.ts';
 import { isListedMirror, getMirrors, copyWithMirrors } from '../classic/mirror-lists.ts';
-import { mirrorCaughtUp } from '../../../records/announcements.ts';
+import { mirrorChanged, mirrorEnded } from '../../../records/announcements.ts';
 
 const { BRK_23, MIR_8, MIR_11, MIR_22, MIR_23, MIR_26, MIR_27, MIR_50 } = rulesByName;
 
@@ -68,6 +68,8 @@ export class Mirror implements QueueBehaviour {
   /** True if the mirror deleted its messages for a synchronisation that is not complete. Only used for records. */
   isEmptied = false;
   private isStarted = false;
+  /** The number of its `mirror_added` record; 0 before, and once it is no mirror any more. */
+  private added = 0;
   private isContentAccountedFor = false;
   private joining: { readonly monitor: MonitorRef; readonly done: () => void } | undefined;
   private schedule!: SyncSchedule;
@@ -226,6 +228,7 @@ export class Mirror implements QueueBehaviour {
   }
 
   private ended(kind: ReplicaEnd): number {
+    this.announceEnd();
     return endReplica(this.context, this.process, this.queue, kind, getLeadership(this.leader));
   }
 
@@ -284,7 +287,8 @@ export class Mirror implements QueueBehaviour {
       () => this.settle(),
       storageVersions[1],
     );
-    this.recordMirror(mirrorAdded, record);
+    this.added = this.recordMirror(mirrorAdded, record);
+    this.announceState();
     process.send(this.gm.pid, { type: 'request_depth' });
     process.send(this.gm.pid, {
       type: 'validate_members',
@@ -367,8 +371,8 @@ export class Mirror implements QueueBehaviour {
   }
 
   recordSynchronised(then: () => void): void {
-    const { context, process, records } = this;
-    records.journal.announce(mirrorCaughtUp, { queue: records.queue, node: records.node });
+    const { context, process } = this;
+    this.announceState();
     context.database.transaction<QueueRecord | undefined>(
       process,
       { locks: listQueueLocks(this.queue) },
@@ -391,9 +395,28 @@ export class Mirror implements QueueBehaviour {
   }
 
   /** Writes a record about this mirror and the node of its leader. */
-  private recordMirror(type: typeof mirrorAdded, { pid }: QueueRecord): void {
+  private recordMirror(type: typeof mirrorAdded, { pid }: QueueRecord): number {
     const { journal, queue, node } = this.records;
-    journal.record(type, { queue, node, by: node, leader: pid?.node ?? '' });
+    return journal.record(type, { queue, node, by: node, leader: pid?.node ?? '' });
+  }
+
+  announceState(): void {
+    if (this.added === 0) return;
+    const { journal, queue, node } = this.records;
+    const state = this.depthDelta === 0 ? 'synchronised' : 'unsynchronised';
+    journal.announce(mirrorChanged, {
+      queue,
+      node,
+      explains: this.added,
+      leader: this.leader?.node ?? '',
+      state,
+    });
+  }
+
+  announceEnd(): void {
+    const { journal, queue, node } = this.records;
+    journal.announce(mirrorEnded, { queue, node, explains: this.added });
+    this.added = 0;
   }
 
   /** Ends the synchronisation in which this mirror took part. */

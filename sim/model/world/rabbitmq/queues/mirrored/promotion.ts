@@ -17,7 +17,6 @@ import { addMirrors, maybeAutoSync } from './mirror-set.ts';
 import { promoteOnFailure, recordRemoved, type Removal, removeFromQueue, classifyReason } from './removal.ts';
 import { getMirrors } from '../classic/mirror-lists.ts';
 import { cite } from '../../../records/reasons.ts';
-import { mirrorRedirected } from '../../../records/announcements.ts';
 
 const { MIR_14, MIR_17, MIR_33 } = rulesByName;
 
@@ -53,8 +52,7 @@ export function handleDeaths(mirror: Mirror, request: GmDeathsCall, from: CallFr
       context.vm.markRule(MIR_14);
       process.send(mirror.gm.pid, PROCESS_DEATH);
       mirror.leader = removal.leader;
-      const { journal, queue: id, node } = mirror.records;
-      journal.announce(mirrorRedirected, { queue: id, node, leader: removal.leader?.node ?? '' });
+      mirror.announceState();
     }
   });
 }
@@ -68,6 +66,7 @@ function notePromotion(
   const { context, content } = mirror;
   const { journal, queue, node } = mirror.records;
   const nodes = (pids: readonly Pid[]): string => pids.map(({ node }) => node).join(' ');
+  mirror.announceEnd();
   const lost = journal.record(leaderLost, {
     queue,
     node: found.pid?.node ?? '',
