@@ -23,8 +23,6 @@ export const ANSWER_STYLE = `
 .say>.fields>dd{margin:0 0 8px;font-size:16px;line-height:1.42;text-wrap:pretty;overflow-wrap:anywhere}
 .say>.fields>dd>:is(ol,ul).prose{display:flow-root;padding-left:1.5em}.say dd>.scroll{clear:left}.say dd .choices-tried{margin-top:0}.say>.fields>dt:empty{margin:0}
 .say b{font-weight:650}
-.inner:not([open]):has(+.how){display:inline-block;margin-right:16px}
-.how{border:0;background:none;padding:0;font-size:.9rem;color:var(--muted);text-decoration:underline;text-underline-offset:3px}
 [popover]{margin:auto;max-width:min(540px,calc(100vw - 32px));border:1px solid var(--hairline);border-radius:8px;padding:18px 22px;background:var(--page);color:var(--ink);font-size:16px;line-height:1.5;box-shadow:0 12px 40px #0004}
 [popover]>*{display:block}[popover]>*+*{margin-top:8px}.rule-card p{margin:8px 0 0}.rule-card h4{margin:0}.rule-card .source-of{font-size:13px}
 .alert{font-size:15px;margin:0 0 10px;padding:6px 12px;border-left:3px solid var(--bad);background:var(--badGround)}.alert>b:not(:empty){margin-right:.4em}
@@ -64,7 +62,7 @@ ${listChoices('.is-wide', 500)}${listChoices('.is-widest', 860)}
 .choices-tried th:first-child{min-width:6rem}
 .to-copy{grid-template-columns:minmax(0,1fr);gap:0}.to-copy dd+dt{margin-top:6px}
 }
-@media print{.fold>summary small{font-size:inherit}.fold:not([open]),.inner:not([open]){display:none!important}.how,#change-it,.to-copy button{display:none}}
+@media print{.fold>summary small{font-size:inherit}.fold:not([open]),.inner:not([open]){display:none!important}#change-it,.to-copy button{display:none}}
 `.replaceAll('\n', '');
 
 /** The layout and controls of the first screen. Its order on a phone: sentences, picture, time, table. */

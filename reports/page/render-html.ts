@@ -14,7 +14,6 @@ import type {
   TimelineBlockEvent,
   VerdictBlock,
 } from '../../sim/core/document/document.ts';
-import { renderHowCard } from './card.ts';
 import { type HtmlContent, type Html, html } from './markup.ts';
 import { markUpNames } from './mark-up-names.ts';
 import { chooseTextColour } from './palette.ts';
@@ -183,11 +182,10 @@ function renderDetails({ title, summary = '', id, blocks }: DetailsBlock, scope:
   </details>`;
 }
 
-function renderField({ label, text, blocks, cites }: FieldBlock, scope: HtmlScope): Html {
+function renderField({ label, text, blocks }: FieldBlock, scope: HtmlScope): Html {
   return html`<dt>${label}</dt>
     <dd>
       ${renderInline(text)}${renderHtml(blocks, { ...scope, isNested: true })}
-      ${cites && renderHowCard('how', cites)}
     </dd>`;
 }
 

@@ -1,7 +1,6 @@
 /** The blocks of an `Answer`, with which nearly every document begins. */
 import type { Answer } from '../analysis/result/answer.ts';
 import { listWhyLines } from '../analysis/words/why-lines.ts';
-import type { BrokerVersion } from '../../model/catalog/versions/versions.ts';
 import { type Blocks, caveat, field } from './blocks.ts';
 import type { Block, Tone, VerdictBlock } from './document.ts';
 import { describeAdvice } from './advice.ts';
@@ -40,16 +39,10 @@ export function chooseTone({
   return twice > 0 ? 'duplicated' : rating;
 }
 
-/** `version` is the one whose rules a page explains, and `release` the user's, if that is older. */
-export function describeWhy(
-  answer: Pick<Answer, 'why' | 'chain'> & Partial<Answer>,
-  version?: BrokerVersion,
-  release?: string,
-): Blocks {
-  const { why, chain, hazard = '', rule = '' } = answer;
+export function describeWhy(answer: Pick<Answer, 'why' | 'chain' | 'is_uneventful'>): Blocks {
+  const { why, chain } = answer;
   if (answer.is_uneventful) return null;
-  const cites = { hazard, rule, version, ...(release !== undefined && { release }) };
-  if (chain === undefined) return { ...field('Why', why), cites };
+  if (chain === undefined) return field('Why', why);
   const events = listWhyLines(chain).map(({ moment, text }) => ({ time: moment, text }));
-  return { ...field('Why', '', { kind: 'timeline', events }), cites };
+  return field('Why', '', { kind: 'timeline', events });
 }

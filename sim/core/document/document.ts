@@ -143,13 +143,6 @@ export interface FieldBlock extends BlockContainer {
   readonly tone?: TextTone;
   /** It qualifies the verdict, so a page keeps the two together. */
   readonly isCaveat?: boolean;
-  /** The hazard and the rule behind the text, which a page explains. Either may be empty. */
-  readonly cites?: {
-    readonly hazard: string;
-    readonly rule: string;
-    readonly version?: BrokerVersion;
-    readonly release?: string;
-  };
 }
 
 export interface ParagraphBlock {

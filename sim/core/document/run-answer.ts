@@ -22,11 +22,11 @@ const WORST_COLUMNS_MAX = 2;
 
 /** What no search for a fix changes: the headline, the timeline, why, the final state and the notes. */
 export function describeOutcome(result: RunResult): Blocks {
-  const { answer, lanes, rabbitmq, release } = result;
+  const { answer, lanes } = result;
   return [
     describeHeadline(result),
     lanes && { kind: 'lanes', lanes },
-    describeWhy(answer, rabbitmq, release),
+    describeWhy(answer),
     describeFinalState(answer),
     describeRunNotes(result),
   ];

@@ -104,7 +104,7 @@ export function describeAudit(data: AuditData, options: AuditDocumentOptions = {
         only(['markdown', 'page'], answer.caveats.map(caveat)),
         only(
           'page',
-          { ...field('Top risk', answer.why), cites: { hazard: answer.hazard, rule: answer.rule } },
+          field('Top risk', answer.why),
           { ...describeAdviceInWords(answer.do_this), label: 'Do first' },
           aside(figure('scorecard'), describeSimulatedFailures(data)),
         ),

@@ -207,8 +207,7 @@ function describeFix({
 function explainWinner({ cells }: SweepReport, taken: number | null): Blocks {
   const { name, worstAnswer, worstSeed } = cells[taken ?? -1] ?? {};
   if (!worstAnswer?.why) return null;
-  const { why, hazard, rule } = worstAnswer;
-  return { ...field('Why', `With ${name}, seed ${worstSeed}: ${why}`), cites: { hazard, rule } };
+  return field('Why', `With ${name}, seed ${worstSeed}: ${worstAnswer.why}`);
 }
 
 /** The worst run of the configuration that the winner beat, or that ties with more risks, or else the worst of all. */
@@ -221,11 +220,8 @@ function explainLoser(
   const loser = taken === null ? (riskier ?? worst[0]?.cell) : choice?.losers[0];
   if (loser === undefined) return null;
   const { name, worstAnswer, worstSeed } = cells[loser]!;
-  if (worstAnswer === null) return null;
-  const { why, hazard, rule } = worstAnswer;
-  return (
-    why !== '' && { ...field('Why', `With ${name}, seed ${worstSeed}: ${why}`), cites: { hazard, rule } }
-  );
+  if (!worstAnswer?.why) return null;
+  return field('Why', `With ${name}, seed ${worstSeed}: ${worstAnswer.why}`);
 }
 
 /** The seeds of a single configuration. `rerun` is the command that follows anyway, for a failed expectation. */
