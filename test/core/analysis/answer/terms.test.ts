@@ -36,7 +36,7 @@ describe('split-brain', () => {
   });
 });
 
-test('a lost quorum is reported as an unavailable queue, under the released verdict', () => {
+test('a lost quorum is reported as a stall, under the released verdict', () => {
   const { answer } = simulateResult(`rabbitmq: "4.2"
 nodes: [oak, elm, ash]
 queues: [{ name: jobs, type: quorum, declare_on: oak }]
@@ -44,9 +44,7 @@ workloads:
   - { name: site, publish: { routing_key: jobs, via: oak, rate: 1/s, stop: 60s, confirms: true } }
 chaos: [{ at: 5s, kill: [elm, ash] }, { at: 35s, start: [elm, ash] }]`);
   expect(answer).toMatchObject({ verdict: 'Stood still', label: 'Stalled' });
-  expect(answer.what_happened).toMatch(
-    /^Queue "jobs" was unavailable, which stalled publisher "site" for \d+ s\./,
-  );
+  expect(answer.what_happened).toMatch(/^Publisher "site" got no confirms for \d+ s\./);
   expect(answer.why).toMatchInlineSnapshot(
     `"elm and ash were killed. Queue "jobs" lost quorum: 2 of its 3 replicas (ash and elm) were down."`,
   );

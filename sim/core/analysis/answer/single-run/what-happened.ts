@@ -15,6 +15,7 @@ import {
   formatSubject,
   chooseVerb,
   joinClauses,
+  list,
 } from '../../words/phrases.ts';
 import { findPublisherWords, type WordedResult } from '../../words/vocabulary.ts';
 import type { Explainer } from '../../why/chain/explainer.ts';
@@ -29,7 +30,7 @@ import { type FoundImpact, formatImpact } from '../../verdict/impacts/impact.ts'
 import { type ImpactFacts, isUnsent } from '../../verdict/impacts/rank-impacts.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import { stateAll } from '../../words/headline.ts';
-import { FAN_OUT_REMARK, hasFanOut } from '../../words/job-table.ts';
+import { hasFanOut } from '../../words/job-table.ts';
 
 export interface SummaryFacts extends ImpactFacts {
   readonly headline: Headline;
@@ -177,15 +178,15 @@ function summariseSuccess(facts: SummaryFacts): AnswerSummary {
   const { outage, unroutable, messages } = facts;
   const none = { lost: 0, twice: 0, smaller_harms: describeDetails(facts) };
   if (messages.published === 0) return { ...none, ...stateAll([{ text: 'No messages were published.' }]) };
-  const { intended } = facts.work;
+  const { intended, total, end_to_end: stages } = facts.work;
   // The pauses between late confirms would understate the wait.
   const areConfirmsSlow =
     facts.serviceEffects?.some(({ kind }) => kind === 'slow_confirms' || kind === 'outbox') === true;
   const sentences = [
-    ...describeSuccess(facts),
-    intended === 0
-      ? ''
-      : `${formatCounted(intended, facts.work.end_to_end ? 'message' : 'other')} went unprocessed, as intended.`,
+    describeSuccess(facts),
+    intended > 0 && (total === 0 || stages)
+      ? `${formatCounted(intended, 'message')} went unprocessed, as intended.`
+      : '',
     outage.seconds < OUTAGE_MIN_SECONDS || areConfirmsSlow
       ? ''
       : `A client's longest wait was ${formatSeconds(outage.seconds)}.`,
@@ -196,22 +197,30 @@ function summariseSuccess(facts: SummaryFacts): AnswerSummary {
   return { ...none, ...stateAll(statements), what_happened: 'Nothing was lost.' };
 }
 
-/** What became of the jobs of a run without any adverse impact. */
-function describeSuccess({ work, messages }: SummaryFacts): readonly string[] {
-  const { total, processed_once: processed, waiting, parked } = work;
-  if (total === 0) return [];
+/** What became of the messages of a run without any adverse impact. */
+function describeSuccess({ work, messages }: SummaryFacts): string {
+  const { total, processed_once: processed, waiting, parked, intended } = work;
+  if (total === 0) return '';
   const noun = work.unroutable === undefined ? 'message' : 'routed message';
-  if (work.end_to_end) return [describeChainSuccess(work, work.end_to_end.entered, noun)];
-  const all = total === 1 ? `The only ${noun}` : `All ${formatCounted(total, noun)}`;
-  const fanOut = hasFanOut({ work, messages }) ? FAN_OUT_REMARK : '';
-  if (processed === total) return [`${all} ${total === 1 ? 'was' : 'were'} processed once.`, fanOut];
-  if (parked === total)
-    return [`${all} ${total === 1 ? 'is' : 'are'} still queued.`, fanOut, 'The scenario has no consumer.'];
-  const rest = waiting + parked;
-  return [
-    `Of ${formatCounted(total, noun)}, ${formatNumber(processed)} ${processed === 1 ? 'was' : 'were'} processed once and ${formatNumber(rest)} ${rest === 1 ? 'is' : 'are'} still queued.`,
-    fanOut,
-  ];
+  if (work.end_to_end) return describeChainSuccess(work, work.end_to_end.entered, noun);
+  // With fan-out, a count of jobs would not be one of messages.
+  const isFanOut = hasFanOut({ work, messages });
+  if (intended === 0) {
+    const all = total === 1 ? `The only ${noun}` : `All ${formatCounted(total, noun)}`;
+    if (processed === total)
+      return isFanOut
+        ? `Every ${noun} was processed once by each of its subscribers.`
+        : `${all} ${total === 1 ? 'was' : 'were'} processed once.`;
+    if (parked === total)
+      return `${isFanOut ? `All ${noun}s` : all} ${total === 1 ? 'is' : 'are'} still queued.`;
+  }
+  const queued = waiting + parked;
+  const parts = [
+    processed > 0 && `${formatNumber(processed)} ${processed === 1 ? 'was' : 'were'} processed once`,
+    queued > 0 && `${formatNumber(queued)} ${queued === 1 ? 'is' : 'are'} still queued`,
+    intended > 0 && `${formatNumber(intended)} went unprocessed, as intended`,
+  ].filter((part) => part !== false);
+  return `Of ${formatCounted(total + intended, noun)}${isFanOut ? ' across all subscribers' : ''}, ${list(parts)}.`;
 }
 
 function describeChainSuccess(work: Work, entered: number, noun: string): string {

@@ -77,6 +77,6 @@ function explainMissedSubscriber(history: History, { queue, consumers, from }: J
     text: `${subject} missed queue "${queue}" while it did not exist`,
     causes: findRecords(history, deletion.number),
     workloads: consumers,
-    keys: ['declare.exclusive', 'declare.auto_delete'],
+    keys: ['declare.exclusive', 'declare.auto_delete', 'clean_session'],
   };
 }

@@ -122,10 +122,7 @@ export function findClientWaits(
     })),
     ...groupByReason(late, findReason).map(({ reason, together }) => ({
       kind: 'long_wait' as const,
-      ...joinDetails(
-        ...texts.waited(together, heldUp(together, reason), reason?.unavailable),
-        texts.share(together),
-      ),
+      ...joinDetails(...texts.waited(together, heldUp(together, reason)), texts.share(together)),
       reason,
       clients: listWorkloadNames(together),
       ...mergeSpans(together),

@@ -171,14 +171,11 @@ export const stallTexts = {
     const { clients = 0, workload } = partial[0]!;
     return `Only ${formatNumber(clients)} of the ${formatNumber(workload.count)} clients of "${workload.name}" waited that long.`;
   },
-  /** Clients that waited for the same thing share a clause. `unavailable` is the queue behind all waits, if known. */
-  waited: (waits: readonly ClientWait[], how: HeldUp, unavailable?: string): readonly string[] => {
+  /** Clients that waited for the same thing share a sentence. The first can be a headline. */
+  waited: (waits: readonly ClientWait[], how: HeldUp): readonly string[] => {
     const groups = [...groupBy(waits.toSorted(compareByLength), ({ wants }) => wants).values()].map(
       toWaitingGroup,
     );
-    // One outage does not account for waits of very different lengths.
-    if (how === 'stalled' && unavailable !== undefined && areAlike(waits))
-      return [describeUnavailable(unavailable, groups)];
     if (how === 'stalled' && groups.length > 1 && areAlike(waits)) {
       const clients = groups.map(({ noun, names }) => formatNounWithNames(noun, names));
       return [
@@ -190,7 +187,7 @@ export const stallTexts = {
         ? `${describeHeldUp(names, how, words)} for ${length}`
         : `${formatNounWithNames(noun, names)} ${symptom} for ${length}`,
     );
-    return (how === 'stalled' ? [list(clauses)] : clauses).map((clause) => `${capitalise(clause)}.`);
+    return clauses.map((clause) => `${capitalise(clause)}.`);
   },
 } as const;
 
@@ -253,7 +250,8 @@ function toWaitingGroup(waits: readonly ClientWait[]): WaitingGroup {
   const longest = waits[0]!;
   const { wants, workload, queue } = longest;
   const words = findWords(waits);
-  const [noun, symptom] = listSymptoms(words)[wants];
+  const areCallers = wants === 'confirm' && waits.every((wait) => wait.workload.kind === 'rpc');
+  const [noun, symptom] = areCallers ? ['RPC client', 'got no reply in time'] : listSymptoms(words)[wants];
   const names = listWorkloadNames(waits);
   const namesQueue = wants === 'delivery' && names.length === 1 && getWorkloadQueues(workload).length > 1;
   return {
@@ -263,15 +261,6 @@ function toWaitingGroup(waits: readonly ClientWait[]): WaitingGroup {
     symptom: namesQueue ? `${symptom} from queue "${queue}"` : symptom,
     length: `${names.length === 1 ? '' : 'up to '}${formatLength(longest)}`,
   };
-}
-
-/** The durations are those of the clients, which may need longer to recover than the queue does. */
-function describeUnavailable(queue: string, groups: readonly WaitingGroup[]): string {
-  const stalled = [...groupBy(groups, ({ length }) => length)].map(
-    ([length, alike]) =>
-      `${list(alike.map(({ noun, names }) => formatNounWithNames(noun, names)))} for ${length}`,
-  );
-  return `${capitalise(queue)} was unavailable, which stalled ${list(stalled)}.`;
 }
 
 function listWorkloadNames(waits: readonly ClientWait[]): readonly string[] {
