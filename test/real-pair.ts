@@ -8,6 +8,8 @@ import { WatchedProcess } from '../bench/shared/processes.ts';
 import { freePort } from './real-broker.ts';
 
 const releases = process.env['WATERSHIP_BROKERS'];
+/** Schedulers that wait busily would take the cores from the other nodes. */
+const ERL_FLAGS = '+S 1 +sbwt none +sbwtdcpu none +sbwtdio none -start_epmd false';
 
 /** The note in the name of a skipped test; empty if it runs. In CI, a missing broker fails it. */
 export function noteMissing(release: string): string {
@@ -38,7 +40,9 @@ export async function preparePair(release: string) {
     LANG: 'C.UTF-8',
     ERL_EPMD_PORT: String(await freePort()),
     ERL_EPMD_ADDRESS: '127.0.0.1',
-    ERL_FLAGS: '+S 1 +sbwt none +sbwtdcpu none +sbwtdio none -start_epmd false',
+    ERL_FLAGS,
+    // The tools of newer releases replace ERL_FLAGS.
+    RABBITMQ_CTL_ERL_ARGS: ERL_FLAGS,
     RABBITMQ_MNESIA_BASE: folder,
     RABBITMQ_LOG_BASE: folder,
     RABBITMQ_ADVANCED_CONFIG_FILE: write(

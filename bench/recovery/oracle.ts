@@ -106,7 +106,7 @@ export function auditPlan(scenario: Scenario, written: RunResult, plan: Recovery
     unsaid: gone.filter((entry) =>
       messages.includes(entry) ? plan.lost! < messages.length : !named.includes(entry),
     ),
-    /** Named as discarded, but still there. */
-    kept: named.filter((entry) => after.has(entry)),
+    /** Named as discarded with every timing, but still there. */
+    kept: named.filter((entry, nth) => after.has(entry) && !plan.discards![nth]!.depends_on_timing),
   };
 }

@@ -26,15 +26,14 @@ export function describeRunbook(plan: FirstStep | undefined): Blocks {
     plan?.steps &&
     details(
       { title: 'Recovery, step by step', summary: 'the commands, and how to see that each has finished' },
-      plan.steps.map(
-        ({ sentence, notes = [], commands, done_when: doneWhen, check_commands: checks = [] }, nth) =>
-          field(
-            `Step ${nth + 1}`,
-            [sentence, ...notes].join(' '),
-            describeCommands(commands),
-            paragraph(`Done when ${doneWhen}${checks.length > 0 ? ':' : '.'}`),
-            describeCommands(checks),
-          ),
+      plan.steps.map(({ sentence, notes = [], commands, check_commands: checks = [], ...step }, nth) =>
+        field(
+          `Step ${nth + 1}`,
+          [sentence, ...notes].join(' '),
+          describeCommands(commands),
+          paragraph(`Done when ${step.check_outcome ?? step.done_when}${checks.length > 0 ? ':' : '.'}`),
+          describeCommands(checks),
+        ),
       ),
       field('Discards', plan.discards?.map(formatDefinition).join(', ') ?? ''),
       command('Rehearse', plan.command ?? ''),

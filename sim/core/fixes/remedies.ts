@@ -20,7 +20,7 @@ import { toRereadOptions, tryIfValid } from './edits/change.ts';
 import { createEdit, type Edit, findIntent, formatInstruction, listLines } from './edits/edit.ts';
 import { type AssessedFix, Judge } from './acceptance/judge.ts';
 import { hasMoreToTry, isWorthSearching } from './acceptance/needs-fix.ts';
-import { needsRecovery } from './recovery/end-state.ts';
+import { hasLostRoute, needsRecovery } from './recovery/end-state.ts';
 import { addRecovery, planRecovery, RECOVERY_EFFORT } from './recovery/recover.ts';
 import { SafetyGate } from './search/safety-gate.ts';
 import { searchFix } from './search/search.ts';
@@ -99,7 +99,7 @@ export function* searchWithRecovery(
   options: FixSearchOptions = {},
   search = (given: FixSearchOptions) => searchRemedies(scenario, run, runner, given),
 ): Pausing<Sought> {
-  if (options.onlyPrevention === true || !needsRecovery(run.result))
+  if (options.onlyPrevention === true || !(needsRecovery(run.result) || hasLostRoute(run.result)))
     return fitToScenario(yield* search(options), run);
   const { effort = 1, madeTrials } = options;
   const isAssumed = hasOwnGuesses(scenario);

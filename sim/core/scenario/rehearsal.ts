@@ -10,7 +10,7 @@ export type DoneWhen =
   | { readonly kind: 'external'; readonly text: string }
   | { readonly kind: 'running'; readonly nodes: readonly string[] }
   | { readonly kind: 'store_started'; readonly node: string }
-  | { readonly kind: 'joined'; readonly node: string; readonly peers: readonly string[] }
+  | { readonly kind: 'joined' | 'forgotten'; readonly node: string; readonly peers: readonly string[] }
   | { readonly kind: 'steady'; readonly nodes: readonly string[]; readonly forSeconds: number }
   | { readonly kind: 'no_alarm'; readonly nodes: readonly string[]; readonly resource: 'memory' | 'disk' }
   | {

@@ -17,8 +17,9 @@ export interface RecoveryStep {
   readonly commands: readonly RecoveryCommand[];
   /** How to see that the step has finished. It completes "Done when". */
   readonly done_when: string;
-  /** The commands that show it. Results of earlier releases have them within `done_when`. */
+  /** The parts of `done_when`: what to type, and what to look for. Absent from results of earlier releases. */
   readonly check_commands?: readonly RecoveryCommand[];
+  readonly check_outcome?: string;
   readonly is_irreversible: boolean;
 }
 
@@ -39,6 +40,8 @@ export interface DiscardedDefinition {
   readonly name: string;
   /** True if one with the same name and other content is kept. */
   readonly has_other_version: boolean;
+  /** Present if some runs of the plan kept it. */
+  readonly depends_on_timing?: true;
 }
 
 export interface RecoveryPlan extends RehearsedPlan {

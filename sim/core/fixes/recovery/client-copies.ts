@@ -22,20 +22,25 @@ export class ClientCopies {
   readonly all: readonly Workload[];
   /** Those that still have work when the run ends. */
   readonly live: readonly Workload[];
-  /** The others that a probe stands in for, by its name. */
+  /** Those that a probe stands in for, by its name: stopped clients, and publishers that have lost a route. */
   readonly probed: ReadonlyMap<string, Workload>;
   private readonly written: ReadonlyMap<unknown, Draft>;
 
-  constructor(scenario: Scenario, { duration, clients = {} }: RunResult) {
+  constructor(scenario: Scenario, { duration, work, clients = {} }: RunResult) {
     const rows = readRows(toWrittenForm(scenario), 'workloads').map(toMap);
     this.written = new Map(rows.map((row) => [row['name'], row]));
     this.all = scenario.workloads;
     this.live = this.all.filter((workload) => findEndUs(workload) > duration * SECOND_US);
     const hasFailed = (workload: Workload): boolean =>
       getWorkloadClients(workload).some(({ name }) => clients[name] === 'not_recovered');
+    const unrouted = work.groups.flatMap((group) => (group.had_route ? group.publishers : []));
     this.probed = new Map(
       this.all
-        .filter((each) => !this.live.includes(each) && (isPublisher(each) || hasFailed(each)))
+        .filter((each) =>
+          this.live.includes(each)
+            ? isOriginator(each) && unrouted.includes(each.name)
+            : isPublisher(each) || hasFailed(each),
+        )
         .map((each) => [`${each.name}-probe`, each]),
     );
   }

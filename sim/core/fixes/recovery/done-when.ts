@@ -9,14 +9,19 @@ import { formatPrintedLine, hasSyntax, selectLocalQueues } from './shell.ts';
 export function describeDoneWhen(
   condition: DoneWhen,
   state: EndState,
-): Required<Pick<RecoveryStep, 'done_when' | 'check_commands'>> {
+): Required<Pick<RecoveryStep, 'done_when' | 'check_commands' | 'check_outcome'>> {
   const nodes = 'nodes' in condition ? condition.nodes : [];
-  const show = (sight: string, ...lines: string[]) => ({
-    done_when: sight + ('forSeconds' in condition ? ` for ${condition.forSeconds} s` : ''),
-    check_commands: ('node' in condition ? [condition.node] : nodes).flatMap((node) =>
-      [...new Set(lines)].map((text) => ({ node, text })),
-    ),
-  });
+  const show = (sight: string, ...lines: string[]) => {
+    const places = 'node' in condition ? [condition.node] : nodes;
+    const checks = [...new Set(lines)];
+    const outcome = sight + ('forSeconds' in condition ? ` for ${condition.forSeconds} s` : '');
+    const quoted = list(checks.map((text) => `"${text}"`));
+    return {
+      done_when: checks.length === 0 ? outcome : `${outcome} (run ${quoted} on ${list(places)})`,
+      check_commands: places.flatMap((node) => checks.map((text) => ({ node, text }))),
+      check_outcome: outcome,
+    };
+  };
   const listQueues = (...words: string[]): string[] =>
     ('queues' in condition ? condition.queues : []).map(({ vhost }) =>
       formatPrintedLine('rabbitmqctl', 'list_queues', ...selectVhost(vhost), ...words),
@@ -35,6 +40,8 @@ export function describeDoneWhen(
         `the status has ${list([condition.node, ...condition.peers].toSorted())} running, and no partition`,
         'rabbitmqctl cluster_status',
       );
+    case 'forgotten':
+      return show(`the status no longer lists ${list(condition.peers)}`, 'rabbitmqctl cluster_status');
     case 'steady':
       return show('running nodes and partitions stay the same', 'rabbitmqctl cluster_status');
     case 'no_alarm':

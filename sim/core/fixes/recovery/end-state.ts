@@ -35,6 +35,11 @@ export function needsRecovery({ verdict, scorecard }: RunResult): boolean {
   return verdict !== 'unknown' && (ends.length > 0 || unrecovered > 0 || outage.end === 'never');
 }
 
+/** Nothing stalls without a binding, so only a probe shows whether it is still missing at the end. */
+export function hasLostRoute({ verdict, work }: RunResult): boolean {
+  return verdict !== 'unknown' && work.groups.some((group) => group.had_route);
+}
+
 export function listNodes({ result: { nodes } }: EndState, ...states: NodeState[]): readonly string[] {
   return Object.keys(nodes).filter((name) => states.includes(nodes[name]!.state));
 }

@@ -21,10 +21,13 @@ export function describePlanOutcome(
     most.clients.all.length > 0 && !isAssumed ? 'clients work' : '',
     most.lost === 0 && !isAssumed ? `no ${more && 'further '}message is lost` : '',
   ];
+  const losingQueues = [...new Set([most, ...runs].flatMap((run) => run.losingQueues))];
+  const loss = formatLoss({ ...most, losingQueues }, more);
+  const verb = discards.some((each) => each.depends_on_timing) ? 'can discard' : 'discards';
   const amount =
     least.lost < most.lost
-      ? `${formatNumber(least.lost)} to ${formatLoss(most, more)}, and another timing may lose more`
-      : `up to ${formatLoss(most, more)}`;
+      ? `${formatNumber(least.lost)} to ${loss}, and another timing may lose more`
+      : `up to ${loss}`;
   const [gap] = gaps;
   const replicas = gaps.length === 1 ? `${gap!.replicas} of ${gap!.wanted}` : 'too few';
   return [
@@ -32,7 +35,7 @@ export function describePlanOutcome(
     isAssumed
       ? 'The traffic is assumed, so messages may still be lost.'
       : most.lost > 0 && `The plan loses ${amount}.`,
-    discards.length > 0 && `The plan discards ${formatDefinitions(discards)}.`,
+    discards.length > 0 && `The plan ${verb} ${formatDefinitions(discards)}.`,
     gap &&
       `The plan leaves ${formatNounWithNames(
         'queue',

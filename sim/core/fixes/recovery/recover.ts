@@ -124,14 +124,18 @@ export function toRecoveryStep(move: RecoveryMove, state: EndState): Required<Re
 }
 
 /** What any of the runs has given up, besides messages. */
-function listSacrifices(runs: readonly PlanRun[]): Pick<RecoveryPlan, 'discards' | 'missing_replicas'> {
-  const discarded = runs.flatMap((run) => run.discarded);
+export function listSacrifices(
+  runs: readonly PlanRun[],
+): Pick<RecoveryPlan, 'discards' | 'missing_replicas'> {
+  const byRun = runs.map((run) => new Map(run.discarded.map((each) => [`${each.kind} ${each.name}`, each])));
   const gaps = runs
     .flatMap((run) => run.replicaGaps)
     .map(({ queue, replicas, wanted }) => ({ queue: queue.key, replicas, wanted }))
     .toSorted((a, b) => b.replicas - a.replicas);
   return {
-    discards: [...new Map(discarded.map((each) => [`${each.kind} ${each.name}`, each])).values()],
+    discards: [...new Map(byRun.flatMap((own) => [...own]))].map(([key, each]) =>
+      byRun.every((own) => own.has(key)) ? each : { ...each, depends_on_timing: true },
+    ),
     missing_replicas: [...new Map(gaps.map((gap) => [gap.queue, gap])).values()],
   };
 }

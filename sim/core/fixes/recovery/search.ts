@@ -4,6 +4,7 @@
  */
 import type { Steps } from '../trials/trials.ts';
 import { listPrerequisites, listRecoveryOffers } from './catalog.ts';
+import { needsRecovery } from './end-state.ts';
 import { identifyMoves, type RecoveryMove, type RecoveryOffer } from './move.ts';
 import { reverseCommands } from './moves/faults.ts';
 import { restoreReplicas } from './moves/replicas.ts';
@@ -49,7 +50,12 @@ export class RecoverySearch {
   ) {}
 
   *findPlan(): Steps<FoundRecovery | null> {
-    yield* this.extend([this.rehearsals.start]);
+    const { start } = this.rehearsals;
+    if (!needsRecovery(start.result)) {
+      const probed = yield* this.rehearsals.run([], 0);
+      if (probed === null || hasRecovered(probed)) return null;
+    }
+    yield* this.extend([start]);
     if (this.best !== null) yield* this.dropStages(this.best);
     return this.best;
   }

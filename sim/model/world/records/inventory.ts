@@ -40,6 +40,8 @@ export interface ClusterInventory extends NodeHoldings {
   readonly queues: readonly (HeldQueue & { readonly viewer: string; readonly seen: ObservedQueue })[];
   /** The nodes whose disk was erased, in the order of their last erasure. */
   readonly erasedNodes: readonly string[];
+  /** The nodes that stopped while they were partitioned from a running peer, and have not run since. */
+  readonly divergedNodes: readonly string[];
   /** The erasure, counted from 1, with which the data of each node began; 0 for the original data. */
   readonly dataGenerations: Readonly<Record<string, number>>;
 }

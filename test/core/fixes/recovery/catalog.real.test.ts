@@ -45,6 +45,14 @@ const RELEASES: Readonly<Record<string, readonly RecoveryMove['name'][]>> = {
   '3.13.7': ['force_standalone'],
   '4.2.5': ['force_boot', 'sync_queue'],
 };
+/** What a move only prints in some states, and a move that applies to the same releases. */
+const VARIANTS = [
+  ['force_reset', 'force_boot'],
+  ['delete_member', 'add_member'],
+  ['delete_replica', 'add_replica'],
+  ['watermark absolute', 'set_vm_memory_high_watermark'],
+  ['mem_relative', 'set_disk_free_limit'],
+] as const;
 /** Enough for a loop. */
 const CLASSIC = ['mail', "today's mail", '$mail', 'old mail'];
 const TIMEOUT_MS = 1_800_000;
@@ -136,6 +144,29 @@ function listDrills(release: string, applies: (name: RecoveryMove['name']) => bo
       'rabbitmq-upgrade': 'drain',
       on: 'b',
     }),
+    reverseOtherUnits: faults
+      .reverseCommands(
+        open(
+          limits.slice(0, 2).map((rabbitmqctl) => ({ rabbitmqctl, on: 'b' })),
+          {
+            config: { 'vm_memory_high_watermark.absolute': '2GB', 'disk_free_limit.relative': 0.01 },
+          },
+        ).start,
+      )
+      .at(-1)!.moves,
+    replaceReplicas: restoreReplicas({
+      ...split,
+      replicaGaps: split.inventory.queues
+        .filter(({ seen }) => seen.type !== 'classic')
+        .map((queue) => ({ queue, nodes: ['b'], replicas: 2, wanted: 3 })),
+    }).flatMap(({ moves }) => moves),
+    rejoinForgotten: applies('force_boot')
+      ? offer(
+          rejoinNode,
+          { partition: ['c'], for: '26s' },
+          { at: '50s', rabbitmqctl: 'forget_cluster_node rabbit@c' },
+        )
+      : [],
     restart: takeFirst(restartSide(split)),
     restartInTurn: takeFirst(restartSideInTurn(split)),
     synchronise: [
@@ -167,6 +198,7 @@ for (const [release, exempt] of Object.entries(RELEASES))
       const drills = listDrills(release, applies);
       const { type, watch, useChannel, ...hosts } = await prepareOperator(release);
       const typed = new Set<string>();
+      const lines: string[] = [];
       const follow = async (moves: readonly RecoveryMove[]): Promise<void> => {
         for (const move of listPlanSteps(moves)) {
           // It changes nothing, and its lines are always the same.
@@ -176,9 +208,12 @@ for (const [release, exempt] of Object.entries(RELEASES))
           for (const { node, text } of shareShells(step.commands)) output += await type(node, text);
           // The same check on further nodes would show nothing new.
           const checks = step.check_commands.filter(({ node }) => node === step.check_commands[0]!.node);
+          // Each look starts an Erlang VM, which slows down the boot that it waits for.
+          if (move.doneWhen.kind === 'running') await hosts.awaitBoot(checks[0]!.node);
           if (checks.length > 0) await watch(checks, (shown) => showsDone(move.doneWhen, shown));
           if (move.name === 'export_definitions') expect.soft(output).toMatch(/^old mail\tclassic\t1$/m);
           typed.add(move.name);
+          lines.push(...step.commands.map(({ text }) => text));
         }
       };
       const publish = (node: string, queues: readonly string[]) =>
@@ -191,6 +226,11 @@ for (const [release, exempt] of Object.entries(RELEASES))
         });
       const countMessages = (queue: string) =>
         useChannel('a', async (channel) => (await channel.checkQueue(queue)).messageCount);
+      const callForPeers = (calls: string) =>
+        type('c', evaluate(`[{${calls}} || N <- [rabbit@a, rabbit@b]]`));
+      // A wrong cookie keeps the nodes apart until Mnesia has noticed.
+      const isolateC = () => callForPeers('erlang:set_cookie(N, apart), erlang:disconnect_node(N)');
+      const reconnectC = () => callForPeers('erlang:set_cookie(N, erlang:get_cookie()), net_adm:ping(N)');
 
       await hosts.start('a');
       for (const node of ['b', 'c']) await hosts.start(node, 'a');
@@ -227,20 +267,23 @@ for (const [release, exempt] of Object.entries(RELEASES))
       expect
         .soft(await type('b', evaluate('vm_memory_monitor:get_vm_memory_high_watermark()')))
         .toContain('0.7');
+      await follow([...drills.reverseOtherUnits, ...drills.replaceReplicas]);
 
       await type('c', 'rabbitmqctl stop_app');
       await follow([...drills.start, ...drills.kill, ...drills.restartInTurn]);
       if (applies('sync_queue')) {
-        // A wrong cookie keeps the nodes apart until Mnesia has noticed.
-        const forPeers = (calls: string): string => evaluate(`[{${calls}} || N <- [rabbit@a, rabbit@b]]`);
-        await type('c', forPeers('erlang:set_cookie(N, apart), erlang:disconnect_node(N)'));
-        await type('c', forPeers('erlang:set_cookie(N, erlang:get_cookie()), net_adm:ping(N)'));
+        await isolateC();
+        await reconnectC();
         await watch([{ node: 'c', text: 'rabbitmqctl cluster_status' }], (shown) =>
           shown.includes('cannot communicate'),
         );
       }
       await follow(drills.restart);
       if (applies('sync_queue')) {
+        await isolateC();
+        await type('a', 'rabbitmqctl forget_cluster_node rabbit@c');
+        await reconnectC();
+        await follow(drills.rejoinForgotten);
         await type('a', `rabbitmqctl set_policy ${IN_VHOST} ha mail '{"ha-mode":"all"}'`);
         await follow(drills.synchronise);
       }
@@ -250,6 +293,7 @@ for (const [release, exempt] of Object.entries(RELEASES))
       if (applies('force_shrink'))
         expect.soft(await useChannel('a', (channel) => channel.get('jobs'))).toBeTruthy();
 
+      for (const [variant, move] of VARIANTS) if (applies(move)) expect.soft(lines.join()).toContain(variant);
       expect.soft(typed).toEqual(new Set(MOVE_NAMES.filter(applies)));
     },
   );

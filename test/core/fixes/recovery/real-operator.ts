@@ -36,6 +36,8 @@ export function showsDone(condition: DoneWhen, output: string): boolean {
         !output.includes('cannot communicate')
       );
     }
+    case 'forgotten':
+      return output.includes('Disk Nodes') && condition.peers.every((node) => !output.includes(`${node}@`));
     case 'no_alarm':
       return !output.toLowerCase().includes(condition.resource);
     case 'connected':
@@ -71,9 +73,12 @@ export async function prepareOperator(release: string) {
   for (const node of NODES) ports.set(node, await freePort());
   const brokers = new Map<string, WatchedProcess>();
   const findDataDirectory = (node: string): string => path.join(host.folder, `${node}@localhost`);
-  const launch = async (node: string, conf: readonly string[] = []): Promise<WatchedProcess> => {
+  const launch = async (node: string, conf: readonly string[] = []): Promise<void> => {
     brokers.set(node, await host.launch(node, [`listeners.tcp.1 = 127.0.0.1:${ports.get(node)}`, ...conf]));
-    return brokers.get(node)!;
+  };
+  const awaitBoot = (node: string): Promise<void> => {
+    const broker = brokers.get(node)!;
+    return broker.waitUntil(`the start of ${node}`, () => broker.stdout.includes('completed with'));
   };
   const kill = async (node: string): Promise<void> => {
     brokers.get(node)!.kill();
@@ -94,13 +99,14 @@ export async function prepareOperator(release: string) {
     folder: host.folder,
     type,
     kill,
+    awaitBoot,
     async start(node: string, seed?: string): Promise<void> {
       const members = seed === undefined ? [] : [seed, node];
-      const broker = await launch(
+      await launch(
         node,
         members.map((each, nth) => `cluster_formation.classic_config.nodes.${nth + 1} = rabbit@${each}`),
       );
-      await broker.waitUntil(`the start of ${node}`, () => broker.stdout.includes('completed with'));
+      await awaitBoot(node);
     },
     async erase(node: string): Promise<void> {
       await kill(node);

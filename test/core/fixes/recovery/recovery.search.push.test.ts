@@ -16,7 +16,7 @@ import { searchWithRecovery } from '../../../../sim/core/fixes/remedies.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../sim/core/scenario/model.ts';
 import { auditPlan, plantDefinitions } from '../../../../bench/recovery/oracle.ts';
-import { planRecovery } from '../../../../sim/core/fixes/recovery/recover.ts';
+import { listSacrifices, planRecovery } from '../../../../sim/core/fixes/recovery/recover.ts';
 import { Trials } from '../../../../sim/core/fixes/trials/trials.ts';
 import { openRehearsals, performTrials } from '../../../../bench/recovery/rehearse.ts';
 
@@ -313,6 +313,17 @@ test.each([false, true])(
   },
 );
 
+test('what only some timings discard is marked', () => {
+  const { start } = openRehearsals(read('nodes: [n1]'));
+  const [always, once] = start.inventory.definitions.map(({ kind, name }) => ({
+    kind,
+    name,
+    has_other_version: false,
+  }));
+  const runs = [[always!], [always!, once!]].map((discarded) => ({ ...start, discarded }));
+  expect(listSacrifices(runs).discards).toEqual([always, { ...once, depends_on_timing: true }]);
+});
+
 test('what was deleted while a node was down is not the loss of a plan', () => {
   const { plan } =
     recover(`nodes: [n1, n2]\nvhosts: [{ name: old }]\nqueues: [{ name: q, declare_on: n1, backlog: 1 }]
@@ -334,6 +345,9 @@ chaos:\n- { at: 3s, wipe_disk: [n2, n3] }\n- { at: 9s, start: [n2, n3] }`;
 
 test('the last replica keeps its messages when two emptied nodes join it', () => {
   const { scenario, plan } = recover(TWO_ERASED);
+  expect(listMoves(plan).filter((move) => move === 'join_cluster')).toHaveLength(1);
+  // Readers of the released field do not know `check_commands`.
+  expect(plan.steps.at(-1)!.done_when).toContain(plan.steps.at(-1)!.check_commands![0]!.text);
   const { scorecard, queues } = simulate(applyAdvice(scenario, plan.set)).result;
   expect(scorecard).toMatchObject({ lost: 0, stuck: 0, ends: [] });
   expect(queues['q']).toHaveProperty('online.length', 3);
@@ -427,14 +441,39 @@ test('many queues share a loop', () => {
   expect(plan.set.filter((change) => change.includes('set_parameter'))).toHaveLength(5);
 });
 
-test('a lost binding is not taken for a deleted exchange', () => {
-  const { plan } = recover(`nodes: [n1]
+const loseBinding = (publishing: string, consuming: string) => `nodes: [n1]
 exchanges: [{ name: sales, type: fanout }]
 queues: [{ name: q }]
 bindings: [{ source: sales, destination: q }]
-workloads: [${publish('shop', 'n1', 'exchange: sales, stop: 20s')}, ${consume('n1', 'resubscribe: false')}]
+workloads: [${publish('shop', 'n1', `exchange: sales, ${publishing}`)}, ${consume('n1', consuming)}]
 chaos:
   - { at: 3s, rabbitmqctl: delete_queue q }
-  - { at: 6s, amqp: { queue.declare: { queue: q, durable: true } } }`);
+  - { at: 6s, amqp: { queue.declare: { queue: q, durable: true } } }`;
+
+test.each([
+  ['stop: 20s', 'resubscribe: false'],
+  ['stop: 20s', 'resubscribe: true'],
+  ['', 'resubscribe: true'],
+])('a lost binding is restored, and not taken for a deleted exchange (%s, %s)', (publishing, consuming) => {
+  const { plan } = recover(loseBinding(publishing, consuming));
   expect(plan.steps.find(({ move }) => move === 'declare')!.sentence).toMatch(/^Restore the bindings/);
 });
+
+test('a binding that is back needs no plan', () => {
+  const bind = '{ at: 9s, amqp: { queue.bind: { queue: q, exchange: sales } } }';
+  const { run, plan } = recover(`${loseBinding('stop: 20s', 'resubscribe: true')}\n  - ${bind}`);
+  expect(run.result.scorecard.lost).toBeGreaterThan(0);
+  expect(plan).toBeUndefined();
+});
+
+test.each(['kill: n1', 'rabbitmqctl: stop_app, on: n1'])(
+  'after "%s", the data is copied before the start only if the node was partitioned',
+  (stop) => {
+    const copies = ['', '26s', '50s'].map((length) => {
+      const partition = length && `{ at: 4s, partition: [n1], for: ${length} },`;
+      const { start } = openRehearsals(read(`nodes: [n1, n2]\nchaos: [${partition} { at: 40s, ${stop} }]`));
+      return startHosts(start)[0]!.moves[0]!.precautions!.length;
+    });
+    expect(copies).toEqual([0, 1, 1]);
+  },
+);

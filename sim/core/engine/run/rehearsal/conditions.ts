@@ -23,6 +23,8 @@ export function countAwaited(condition: DoneWhen, world: World, clients: readonl
         (node) => !running.includes(node) || get(node).partitions().length > 0,
       ).length;
     }
+    case 'forgotten':
+      return condition.peers.filter((peer) => get(condition.node).members()?.includes(peer)).length;
     case 'no_alarm':
       return condition.nodes.filter((name) =>
         get(name)

@@ -12,6 +12,7 @@ interface StoppedNode {
   readonly definitions: readonly HeldDefinition[];
   /** The ids that each peer had at that time. The peer knows better whether they were deleted later. */
   readonly ofPeers: Map<string, ReadonlySet<string>>;
+  readonly wasPartitioned: boolean;
 }
 
 export class InventoryWatch {
@@ -58,6 +59,7 @@ export class InventoryWatch {
       definitions: [...new Map(definitions.map((each) => [each.id, each])).values()],
       queues: [...queues.values()],
       erasedNodes: [...this.erased],
+      divergedNodes: [...this.stopped].flatMap(([node, { wasPartitioned }]) => (wasPartitioned ? node : [])),
       dataGenerations: Object.fromEntries(this.generations),
     };
   }
@@ -73,7 +75,12 @@ export class InventoryWatch {
       this.readers.delete(node);
       const listIds = (peer: string) => new Set(this.read(peer).definitions.map(({ id }) => id));
       const ofPeers = new Map([...this.readers.keys()].map((peer) => [peer, listIds(peer)]));
-      this.stopped.set(node, { definitions, ofPeers });
+      const wasPartitioned = [...this.world.nodes.values()].some(
+        (peer) =>
+          peer.partitions().includes(node) ||
+          (peer.members()?.includes(node) === true && !peer.running()!.includes(node)),
+      );
+      this.stopped.set(node, { definitions, ofPeers, wasPartitioned });
     }
   }
 

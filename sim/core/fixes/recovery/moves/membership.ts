@@ -17,7 +17,6 @@ import {
   type OperatorAct,
   type RecoveryMove,
   type RecoveryOffer,
-  SUCCEEDED,
   typeCommand,
 } from '../move.ts';
 import { explainNames, formatPrintedLine, nameNode } from '../shell.ts';
@@ -100,14 +99,14 @@ function eraseAndJoin(
     acts: stale.map((node) =>
       typeCommand(peer, ['rabbitmqctl', 'forget_cluster_node', nameNode(state, node)]),
     ),
-    doneWhen: SUCCEEDED,
-    notes: explainNames(state),
+    doneWhen: { kind: 'forgotten', node: peer, peers: stale },
+    notes: [
+      'If a queue has lost quorum, the command can report "failed to shrink". The node is still removed.',
+      ...explainNames(state),
+    ],
     isIrreversible: true,
   };
-  const [first, ...rest] = [
-    ...(stale.length > 0 ? [forget] : []),
-    ...nodes.flatMap((node) => joinEmpty(state, node, peer)),
-  ];
+  const [first, ...rest] = [...(stale.length > 0 ? [forget] : []), ...joinEmpty(state, nodes, peer)];
   const precautions = [
     ...exportDefinitions(state, stale.length > 0 ? [...nodes, peer] : nodes),
     ...copyDataDirectories(
@@ -127,41 +126,44 @@ function resetBeforeJoin({ scenario, result }: EndState, node: string): readonly
   return chooseMetadataStore(scenario) === 'mnesia' ? [typeCommand(node, ['rabbitmqctl', 'reset'])] : [];
 }
 
-function joinEmpty(state: EndState, node: string, peer: string): readonly RecoveryMove[] {
-  const isDown = listNodes(state, 'down').includes(node);
+function joinEmpty(state: EndState, nodes: readonly string[], peer: string): readonly RecoveryMove[] {
+  const down = listNodes(state, 'down').filter((node) => nodes.includes(node));
   // Typed on the node that will join, this also tries the name, the network and the cookie.
-  const checkPeer = addStep(
-    { rabbitmqctl: 'list_vhosts', on: peer },
-    { node, text: formatPrintedLine('rabbitmqctl', '-n', nameNode(state, peer), 'list_vhosts') },
-  );
-  const empty: RecoveryMove = {
+  const checkPeer = (node: string): OperatorAct =>
+    addStep(
+      { rabbitmqctl: 'list_vhosts', on: peer },
+      { node, text: formatPrintedLine('rabbitmqctl', '-n', nameNode(state, peer), 'list_vhosts') },
+    );
+  const empty = (node: string): RecoveryMove => ({
     name: 'empty_data_directory',
     instruction: `Move the data directory of ${node} aside, and start it empty`,
     acts: chainActs(
       node,
-      checkPeer,
+      checkPeer(node),
       addStep({ wipe_disk: [node] }, { node, text: `mv ${DATA_AND_BACKUP}` }),
       startHost(state, node),
     ),
     doneWhen: { kind: 'running', nodes: [node] },
     notes: [DATA_DIR_NOTE],
-  };
+  });
   const join: RecoveryMove = {
     name: 'join_cluster',
-    instruction: `Join ${node} to ${peer}, which erases the data of ${node}`,
-    acts: chainActs(
-      node,
-      checkPeer,
-      ...(isDown ? [stopApp(node)] : []),
-      ...resetBeforeJoin(state, node),
-      typeCommand(node, ['rabbitmqctl', 'join_cluster', nameNode(state, peer)]),
-      startApp(node),
+    instruction: `Join ${nodes.join(', then ')} to ${peer}, which erases the data of ${list(nodes)}`,
+    acts: nodes.flatMap((node) =>
+      chainActs(
+        node,
+        checkPeer(node),
+        ...(down.includes(node) ? [stopApp(node)] : []),
+        ...resetBeforeJoin(state, node),
+        typeCommand(node, ['rabbitmqctl', 'join_cluster', nameNode(state, peer)]),
+        startApp(node),
+      ),
     ),
-    doneWhen: { kind: 'joined', node, peers: [peer] },
+    doneWhen: { kind: 'joined', node: nodes[0]!, peers: [peer, ...nodes.slice(1)] },
     notes: explainNames(state),
     isIrreversible: true,
   };
-  return isDown ? [empty, join] : [join];
+  return [...down.map(empty), join];
 }
 
 /** For a node that has left its cluster, or that fails to boot. It joins the nodes with the oldest data. */

@@ -22,7 +22,7 @@ import {
   typeCommand,
 } from '../move.ts';
 import { awaitSteadyCluster } from './faults.ts';
-import { exportDefinitions } from './precautions.ts';
+import { copyDataDirectories, exportDefinitions } from './precautions.ts';
 
 const WITHOUT_WAITING = ', without waiting for a boot to finish';
 
@@ -53,6 +53,18 @@ function listMissingHosts(state: EndState): readonly string[] {
   return [...nodes, ...proxies].toSorted((a, b) => findPlace(b) - findPlace(a));
 }
 
+/** A boot replaces what a node did during a partition with the Mnesia tables of its peers. */
+function copyDivergedData(state: EndState, nodes: readonly string[]): readonly RecoveryMove[] {
+  const { scenario, inventory } = state;
+  if (chooseMetadataStore(scenario) !== 'mnesia') return [];
+  // Nobody can type a command in a pod that is down.
+  const reachable = scenario.statefulSet === undefined ? nodes : listNodes(state, 'stopped');
+  return copyDataDirectories(
+    state,
+    inventory.divergedNodes.filter((node) => nodes.includes(node) && reachable.includes(node)),
+  );
+}
+
 function startInOrder(state: EndState, hosts: readonly string[]): RecoveryMove {
   const acts = hosts.map((host) =>
     state.result.nodes[host]?.state === 'stopped' ? startApp(host) : startHost(state, host),
@@ -61,6 +73,7 @@ function startInOrder(state: EndState, hosts: readonly string[]): RecoveryMove {
   return {
     name: 'start',
     instruction: `Start ${hosts.join(', then ')}${hosts.length > 1 ? WITHOUT_WAITING : ''}`,
+    precautions: copyDivergedData(state, nodes),
     acts: acts.map((act) => ({ ...act, isInBackground: true })),
     doneWhen:
       nodes.length > 0 ? { kind: 'running', nodes } : { kind: 'external', text: 'it accepts connections' },

@@ -26,7 +26,7 @@ export function exportDefinitions(state: EndState, endangered: readonly string[]
       doneWhen: SUCCEEDED,
       notes: [
         ...explainDefinitionsTool(state),
-        'If the list has a classic queue that the scenario lacks, empty it before you go on.',
+        'The export has no messages. Consume or shovel those of classic queues that the scenario lacks.',
       ],
     },
   ];

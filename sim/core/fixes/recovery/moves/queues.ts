@@ -7,7 +7,7 @@ import { formatNounWithNames, quoteFew } from '../../../analysis/words/phrases.t
 import { findClusterKey } from '../../../scenario/clusters.ts';
 import type { Binding, Exchange, FieldTable, Queue } from '../../../scenario/model.ts';
 import { formatShellCommand, selectVhost } from '../../../scenario/settings/shell-commands.ts';
-import { type EndState, listLastingStalls, listNodes } from '../end-state.ts';
+import { type EndState, hasLostRoute, listLastingStalls, listNodes } from '../end-state.ts';
 import {
   addStep,
   offerMove,
@@ -143,14 +143,14 @@ function declare(state: EndState, node: string, queues: readonly Queue[]): Recov
 
 export function declareAgain(state: EndState): readonly RecoveryOffer[] {
   const { scenario, result } = state;
-  const hasLostRoute =
-    result.work.groups.some((group) => group.had_route) ||
+  const mayLackRoute =
+    hasLostRoute(result) ||
     result.timeline.some(({ event, code }) => event === 'channel_closed' && code === NOT_FOUND);
   return chooseNodes(state).flatMap(([cluster, node]) => {
     const missing = scenario.topology.queues.filter(
       (queue) => (queue.cluster ?? '') === cluster && !(toKey(queue) in result.queues),
     );
-    return missing.length > 0 || hasLostRoute ? offerMove(declare(state, node, missing)) : [];
+    return missing.length > 0 || mayLackRoute ? offerMove(declare(state, node, missing)) : [];
   });
 }
 

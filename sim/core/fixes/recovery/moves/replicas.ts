@@ -22,7 +22,6 @@ import {
 } from '../move.ts';
 import { explainNames, nameNode } from '../shell.ts';
 import { awaitSteadyCluster } from './faults.ts';
-import { exportDefinitions } from './precautions.ts';
 
 const TOOLS = {
   quorum: { tool: 'rabbitmq-queues', add: 'add_member', remove: 'delete_member', noun: 'queue' },
@@ -150,13 +149,13 @@ export function shrinkToSurvivor(state: EndState): readonly RecoveryOffer[] {
       {
         name: 'force_shrink',
         instruction: `Force ${nameQueues(queues)} to run on ${node} alone`,
-        precautions: exportDefinitions(state, [node]),
         acts: typeForQueues(node, queues, ({ vhost, name }) => [
           'rabbitmqctl',
           'eval',
           `rabbit_quorum_queue:force_shrink_member_to_current_member(<<"${vhost}">>, <<"${name}">>).`,
         ]),
         doneWhen: SUCCEEDED,
+        notes: ['Repeat this for any other quorum queue whose only remaining replica is there.'],
         isIrreversible: true,
       },
     ];
