@@ -20,6 +20,6 @@
 
 - breaks: 'advises a larger step than needed'
   file: sim/core/fixes/search/shrink.ts
-  original: '[[], ...listMilderForms(scenario, move)]'
-  replacement: '[[]]'
-  noticed_by: { file: test/core/fixes/advice/advice.search.test.ts, test: 'a short TTL is raised by the smallest step' }
+  original: '[...listMilderForms(scenario, move), move]'
+  replacement: '[move]'
+  noticed_by: { file: test/core/fixes/advice/advice.search.test.ts, test: 'a short TTL is left to the user' }
