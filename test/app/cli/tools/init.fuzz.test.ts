@@ -73,7 +73,7 @@ describe('the export of a real cluster', () => {
     expect(await perform(['check', out])).toMatchObject({ code: 0, err: '' });
     const ran = await perform(['run', out, '--no-remedies', '--details']);
     expect([0, 1]).toContain(ran.code);
-    expect(ran.out).toContain('published');
+    expect(ran.out).toMatch(/^Messages +total .*\nall +[1-9]/m);
   });
 
   test('`init` keeps the default queue type of a 4.3 virtual host', async () => {
