@@ -89,8 +89,6 @@ export const FIRST_SCREEN = `
 .opening>.stack{margin-top:12px}.opening+.first-screen .say>.fields{margin-top:0}
 .tried .fields{display:block;margin:10px 0 0;font-size:15px}.has-time .tried .to-copy{margin-top:18px}
 .in-short{display:none;font-size:1.1rem;margin:2px 0 18px}html[data-view]:not([data-view=overview]) .in-short{display:block}
-.tally{list-style:none;margin:0;padding:0}.tally li{display:grid;grid-template-columns:minmax(0,1fr) auto;gap:2px 12px;padding:9px 0;border-top:1px solid var(--hairline)}.tally li:first-child{border-top:0}.tally svg{grid-column:1/-1;width:100%;display:block}.tally b{font-size:18px;line-height:1.3}
-.unit{color:var(--muted);font-size:14px;margin:8px 0 0}
 .replay-controls{margin-bottom:10px;display:flex;flex-wrap:wrap;gap:8px;align-items:center}
 .replay-controls input{flex:1 1 60px;min-width:0;padding:0;margin:0;accent-color:var(--accent)}
 .replay-controls button{font-size:14px;border-color:var(--hairline);border-radius:6px;padding:3px 10px;background:var(--page)}

@@ -85,8 +85,6 @@ function renderBlock(block: ContentBlock, scope: HtmlScope): HtmlContent {
     }
     case 'table':
       return renderTable(block, scope);
-    case 'metrics':
-      return block.items.map(({ name, value }) => html`<p><code>${name}</code> ${value}</p>`);
     case 'timeline':
       return html`<ol class="chain">
         ${block.events.map(renderEvent)}

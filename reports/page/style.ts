@@ -40,21 +40,14 @@ thead th{color:var(--muted);font-weight:500;font-size:.82rem}
 `;
 
 const HEAD = `
-.verdict{padding:14px 0 4px}
 .brand{margin:0;font-weight:700;letter-spacing:.01em}
 .brand::before{content:"";display:inline-block;width:.62em;height:.62em;border-radius:2px;background:var(--accent);margin-right:.5em}
-.brand span{font-weight:400;color:var(--muted);margin-left:.4em}
 nav{display:flex;flex-wrap:wrap;gap:.2rem 1.1rem}
 nav a{color:var(--muted);text-decoration:none}
 nav a:hover{color:var(--ink);text-decoration:underline}
 h1{font-size:clamp(1.25rem,2.3vw,1.82rem);line-height:1.25;letter-spacing:-.018em;margin:0 0 .45rem;display:flex;flex-wrap:wrap;align-items:baseline;gap:.2em .6em}
-.sentence{flex:1 1 18em;min-width:0;overflow-wrap:anywhere}.sentence small{font-size:.68em;font-weight:500;letter-spacing:0;color:inherit}
-.is-bad .is-good .is-unsure .causes{border-left:3px solid var(--bad);padding-left:.82rem;margin:.5rem 0 .6rem;max-width:112ch;overflow-wrap:anywhere}
-.is-good .causes{border-color:var(--muted)}
-.is-unsure .causes{border-color:var(--unsure)}
-#recommended{border-color:var(--accent)}.expected{margin:0 0 .5rem;display:flex;flex-wrap:wrap;gap:.1rem .6rem}.expected span{color:var(--muted)}.expected a{overflow-wrap:anywhere}
-.causes p,.notes p{margin:0 0 .2rem}
-.notes{border-left:3px solid var(--muted);padding-left:.82rem;margin:.5rem 0 .6rem;max-width:112ch;overflow-wrap:anywhere}
+.sentence{flex:1 1 18em;min-width:0;overflow-wrap:anywhere}
+.expected{margin:0 0 .5rem;display:flex;flex-wrap:wrap;gap:.1rem .6rem}.expected span{color:var(--muted)}.expected a{overflow-wrap:anywhere}
 .tiles dl{display:flex;flex-wrap:wrap;gap:1px;background:var(--hairline);border:1px solid var(--hairline);border-radius:6px;overflow:hidden;margin:0}
 .tiles{margin-bottom:.9rem}
 .tile{flex:1 1 8rem;background:var(--surface);padding:.5rem .82rem .55rem;display:flex;flex-direction:column;min-width:0}
@@ -154,10 +147,8 @@ label{font-size:.86rem}
 tr.disputed td{background:var(--unsureGround)}tr.now td{background:var(--unsureGround)}
 button,input,select{max-width:100%;font:inherit;font-size:.86rem;color:var(--ink);background:var(--surface);border:1px solid var(--muted);border-radius:4px;padding:.2rem .6rem}
 button{cursor:pointer}button:hover{background:var(--sunken)}button:disabled,button[aria-disabled=true]{color:var(--muted);border-color:var(--hairline);background:none;cursor:default}
-:focus-visible{outline:2px solid var(--accent);outline-offset:2px}
 @media screen{
 html[data-view] nav a[aria-current]{color:var(--ink);font-weight:650;border-bottom:2px solid var(--accent)}
-html[data-view]:not([data-view=overview]) .verdict>:not(h1){display:none}
 html[data-view]:not([data-view=overview]) h1{font-size:1rem;margin-bottom:1.1rem}
 .in-print{display:none}
 .term:hover::after,.term:focus::after{content:attr(data-means);position:fixed;z-index:5;left:50%;bottom:1rem;transform:translateX(-50%);width:min(36rem,calc(100vw - 1.6rem));padding:.6rem .9rem;border-radius:6px;background:var(--ink);color:var(--surface);font:400 .93rem/1.45 system-ui,sans-serif;letter-spacing:0;white-space:normal;text-align:left}

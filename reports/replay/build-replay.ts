@@ -153,7 +153,6 @@ function buildReplayNode(
   return {
     name,
     nodes,
-    isGroup: nodes.length > 1,
     side,
     states,
     leads,

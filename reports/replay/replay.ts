@@ -46,8 +46,6 @@ export type ShownRole =
 export interface ReplayNode {
   readonly name: string;
   readonly nodes: readonly string[];
-  /** True if the box stands for several nodes. */
-  readonly isGroup: boolean;
   /** The side of the picture: 0 is left. */
   readonly side: 0 | 1;
   readonly states: readonly (readonly [fromUs: number, state: NodeState])[];

@@ -18,9 +18,8 @@ interface EventPin {
   /** The first and the last line of the timeline that the pin stands for. */
   readonly first: number;
   readonly last: number;
-  /** The pixels of the moments of these lines. */
+  /** The pixel of the first line's moment. */
   readonly fromPx: number;
-  readonly toPx: number;
   readonly leftPx: number;
   readonly rightPx: number;
   readonly label: string;
@@ -74,7 +73,7 @@ function createPin(
   const label = first === last ? format(first) : `${format(first)}–${format(last)}`;
   const half = Math.max(PIN_PX, label.length * CHARACTER_PX + PIN_PX / 2) / 2;
   const centre = Math.min(Math.max((fromPx + toPx) / 2, half), plotPx - half);
-  return { first, last, fromPx, toPx, leftPx: centre - half, rightPx: centre + half, label };
+  return { first, last, fromPx, leftPx: centre - half, rightPx: centre + half, label };
 }
 
 /** The names of phases; `heightPx` is the height of the row. */

@@ -32,7 +32,7 @@ export function describeChange(
   answer: Pick<Answer, 'do_this'>,
   { followsTable = false, start, remains }: ChangeOptions = {},
 ): Blocks {
-  const { advice: whole } = splitCoverage(answer.do_this);
+  const whole = omitCoverage(answer.do_this);
   if (whole === null) return null;
   const advice = omitRecovery(whole);
   const { step_table: steps, lines, kind } = advice;
@@ -135,13 +135,9 @@ export function describeAdviceInWords(advice: Advice | null, ...below: readonly 
   return field('Do this', [{ text: sentence, style: 'lead' }, gap + rest], below);
 }
 
-/** Where room is scarce, remarks about the search are stated apart from the advice, or not at all. */
-function splitCoverage(advice: Advice | null): {
-  readonly advice: Advice | null;
-  readonly coverage: string;
-} {
-  if (advice?.tried === undefined) return { advice, coverage: '' };
-  return { advice: { ...advice, coverage: '' }, coverage: advice.coverage ?? '' };
+/** Leaves out the remarks about a search. */
+function omitCoverage(advice: Advice | null): Advice | null {
+  return advice?.tried === undefined ? advice : { ...advice, coverage: '' };
 }
 
 function describeMigrations({ migrations = [] }: Advice): Blocks {

@@ -27,7 +27,7 @@ export function describeVerdict(answer: Answer, tone = chooseTone(answer)): Verd
 
 /** What a clean result does not prove. */
 export function describeLimits({ not_covered: text = '' }: Pick<Answer, 'not_covered'>): Block {
-  return { ...field('Note', text), isCaveat: true };
+  return field('Note', text);
 }
 
 export function chooseTone({

@@ -4,5 +4,5 @@ import { type Blocks, field } from './blocks.ts';
 
 export function describeAssumed(source: WithGuesses): Blocks {
   const text = formatAssumed(source);
-  return text !== '' && { ...field('Assumed', text), tone: 'unsure', isCaveat: true };
+  return text !== '' && { ...field('Assumed', text), tone: 'unsure' };
 }

@@ -63,7 +63,7 @@ export function field(label: string, text: Inline, ...blocks: readonly Blocks[])
 }
 
 export function caveat(text: string): Block {
-  return { ...field('Caveat', text), tone: 'unsure', isCaveat: true };
+  return { ...field('Caveat', text), tone: 'unsure' };
 }
 
 export function note(text: string): Block {

@@ -62,7 +62,6 @@ export type ContentBlock =
   | ParagraphBlock
   | ListBlock
   | TableBlock
-  | MetricsBlock
   | TimelineBlock
   | LanesBlock
   | ChangesBlock
@@ -141,8 +140,6 @@ export interface FieldBlock extends BlockContainer {
   readonly label: string;
   readonly text: Inline;
   readonly tone?: TextTone;
-  /** It qualifies the verdict, so a page keeps the two together. */
-  readonly isCaveat?: boolean;
 }
 
 export interface ParagraphBlock {
@@ -187,11 +184,6 @@ export interface TableRow {
   readonly remark?: Inline;
   /** The arguments of `--set` that choose this row. */
   readonly set?: readonly string[];
-}
-
-export interface MetricsBlock {
-  readonly kind: 'metrics';
-  readonly items: readonly { readonly name: string; readonly value: string; readonly tone?: TextTone }[];
 }
 
 export interface TimelineBlock extends Abridged {

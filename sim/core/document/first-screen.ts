@@ -12,14 +12,14 @@ const COMMAND_CHARACTERS_MAX = 300;
 type VariedAnswer = Pick<Answer, 'variations' | 'do_this' | 'claims'>;
 
 /** Nothing unless a variation has a worse outcome. */
-export function describeWorseRun({ claims, variations = [] }: VariedAnswer, opening = ''): Blocks {
-  const claim = claims?.find(({ kind }) => kind === 'worse') ?? findWorseClaim(variations, opening);
+export function describeWorseRun({ claims, variations = [] }: VariedAnswer): Blocks {
+  const claim = claims?.find(({ kind }) => kind === 'worse') ?? findWorseClaim(variations);
   return claim && describeWorse(claim);
 }
 
 /** For a user who has asked for variations, so that they get an answer even if none is worse. */
-export function describeOtherLengths(answer: VariedAnswer, opening = ''): Blocks {
-  return describeWorseRun(answer, opening) ?? describeVariations(answer, opening);
+export function describeOtherLengths(answer: VariedAnswer): Blocks {
+  return describeWorseRun(answer) ?? describeVariations(answer);
 }
 
 function describeWorse({ text, runs }: Claim): Blocks {

@@ -7,9 +7,7 @@ import { type Blocks, field, only, paragraph } from './blocks.ts';
 
 type QueueClass = Pick<QueueRisk, 'label' | 'queues'>;
 
-const AT_RISK_LINES_MAX = 4;
 const PAGE_NAMES_MAX = 6;
-const EXPOSED_LINES_MAX = 3;
 /** What a terminal has room for beside a label. */
 const LINE_CHARACTERS_MAX = 72;
 
@@ -27,13 +25,13 @@ export function describeQueuesAtRisk(result: RunResult): Blocks {
     ...risks.as_written.risks,
     { label: 'untested', queues: risks.untested },
   ];
-  return describeQueueClasses('At risk', classes, AT_RISK_LINES_MAX);
+  return describeQueueClasses('At risk', classes);
 }
 
 /** What the rules still find with the advice applied. */
 export function describeExposedQueues({ queue_risks: risks }: RunResult): Blocks {
   if (risks?.with_advice === undefined) return null;
-  return describeQueueClasses('Exposed', splitByObstacle(risks.with_advice), EXPOSED_LINES_MAX);
+  return describeQueueClasses('Exposed', splitByObstacle(risks.with_advice));
 }
 
 /** Says why an unreplicated queue was not converted. */
@@ -49,20 +47,9 @@ export function splitByObstacle({ queues, risks }: QueueSurvey): readonly QueueR
   });
 }
 
-/** Without `--details`, the last of `linesMax` lines counts all the classes that have no room, and may wrap. */
-export function describeQueueClasses(label: string, all: readonly QueueClass[], linesMax = Infinity): Blocks {
+export function describeQueueClasses(label: string, all: readonly QueueClass[]): Blocks {
   const classes = all.filter(({ queues }) => queues.length > 0);
   const lines = classes.map((each) => fitLine(`${capitalise(formatCount(each))}: `, each.queues.map(quote)));
-  const brief =
-    lines.length <= linesMax
-      ? lines
-      : [
-          ...lines.slice(0, linesMax - 1),
-          `Also: ${classes
-            .slice(linesMax - 1)
-            .map(formatCount)
-            .join(', ')}`,
-        ];
   const full = classes.map(
     (each) => `${capitalise(formatCount(each))}: ${each.queues.map(quote).join(', ')}`,
   );
@@ -70,9 +57,8 @@ export function describeQueueClasses(label: string, all: readonly QueueClass[], 
     (each) => `${capitalise(formatCount(each))}: ${formatShortList(each.queues.map(quote), PAGE_NAMES_MAX)}`,
   );
   return [
-    only('brief', field(label, '', brief.map(paragraph))),
+    only('brief', field(label, '', lines.map(paragraph))),
     only('full', field(label, '', full.map(paragraph))),
-    only('markdown', field(label, '', { kind: 'list', items: lines })),
     only('page', field(label, '', { kind: 'list', items: onPage })),
   ];
 }

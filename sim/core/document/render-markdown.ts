@@ -37,8 +37,6 @@ function renderBlock(block: ContentBlock, level: number): string | readonly stri
       return renderList(block.items.map(renderInline), block.isNumbered);
     case 'table':
       return renderTable(block);
-    case 'metrics':
-      return renderList(block.items.map(({ name, value }) => escapeText(`${name}: ${value}`)));
     case 'timeline':
       return renderList(block.events.map(({ time, text }) => `${escapeText(time)} ${renderInline(text)}`));
     case 'lanes':

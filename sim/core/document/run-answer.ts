@@ -49,10 +49,10 @@ function describeFinalState({ at_end: conditions = [] }: Answer): Blocks {
  * How the runs with other seeds and fault lengths ended, and the command for one that is worse than this run. The
  * table of the advice has the figures of the worst, so a longer wait alone needs no mention beside it.
  */
-export function describeVariations(
-  { variations = [], do_this: advice }: Pick<Answer, 'variations' | 'do_this'>,
-  opening = '',
-): Blocks {
+export function describeVariations({
+  variations = [],
+  do_this: advice,
+}: Pick<Answer, 'variations' | 'do_this'>): Blocks {
   const [own, ...others] = variations;
   const worst = findWorstVariation(others);
   if (own === undefined || worst === undefined) return null;
@@ -71,7 +71,7 @@ export function describeVariations(
   const isWarning = isSerious(scorecard) && !isSerious(own.scorecard);
   return [
     {
-      ...field('Varied', capitalise(`${opening}${outcome}${ofWorst}.`)),
+      ...field('Varied', capitalise(`${outcome}${ofWorst}.`)),
       ...(isWarning && { tone: 'unsure' }),
     },
     isNews && only(IN_FULL, command('Worst', worst.command)),

@@ -95,21 +95,15 @@ test.each([
   expect(groupByKind(surveyQueues(findSetupRisks(scenario)))).toEqual({ [kind]: ['q'] });
 });
 
-test('only --details has every class and every name', () => {
+test('only --details has every name', () => {
   const queues = Array.from({ length: 1_200 }, (_, nth) => `queue-${nth}`);
   const blocks = describeQueueClasses(
     'At risk',
     ['a', 'b', 'c', 'd', 'e', 'f'].map((label) => ({ label, queues })),
-    4,
   );
-  expect(render(blocks).trim().split('\n')).toHaveLength(4);
+  expect(render(blocks).trim().split('\n')).toHaveLength(6);
   expect(render(blocks).match(/1,200/g)).toHaveLength(6);
   expect(render(blocks, true).match(/"queue-1199"/g)).toHaveLength(6);
-});
-
-test('no class is cut off, however long the labels are', () => {
-  const classes = ['a', 'b', 'c', 'd', 'e'].map((letter) => ({ label: letter.repeat(40), queues: ['q'] }));
-  expect(render(describeQueueClasses('Exposed', classes, 3)).match(/\(1\)/g)).toHaveLength(5);
 });
 
 test('the page clears no queue of a run that hit a limit', () => {

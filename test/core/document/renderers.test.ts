@@ -50,7 +50,6 @@ describe('text from users', () => {
       columns: [column('prose', text)],
       rows: [{ cells: [text], remark: text, mark: { text } }],
     },
-    { kind: 'metrics', items: [{ name: text, value: text }] },
     { kind: 'timeline', events: [{ day: text, time: text, text, source: text, remark: text }] },
     { kind: 'changes', items: [{ place: text, placeInWords: text, text, isProse: false }] },
   ];

@@ -1,6 +1,6 @@
-/** Lays out tables, metrics and timelines in columns. */
+/** Lays out tables and timelines in columns. */
 import { listSpans, stripStyles, tint } from '../blocks.ts';
-import type { Inline, MetricsBlock, TableBlock, TableRow, TimelineBlockEvent } from '../document.ts';
+import type { Inline, TableBlock, TableRow, TimelineBlockEvent } from '../document.ts';
 import {
   hang,
   layOutText,
@@ -145,19 +145,6 @@ function chooseWidths({ columns, rows }: TableBlock, space: TerminalSpace): read
   const longestWord = words.reduce((most, word) => Math.max(most, measureText(word)), COLUMNS_MIN);
   const least = Math.min(longestWord, COMFORTABLE_COLUMNS);
   return widths.with(flexible, Math.min(natural[flexible]!, Math.max(least, measureRoom(widths))));
-}
-
-/** Names and values, in two halves side by side. */
-export function layOutMetrics({ items }: MetricsBlock, paint: Paint): readonly string[] {
-  const height = Math.ceil(items.length / 2);
-  const [left = [], right = []] = [items.slice(0, height), items.slice(height)].map((half) => {
-    const nameWidth = Math.max(...half.map(({ name }) => name.length));
-    const valueWidth = Math.max(...half.map(({ value }) => value.length));
-    return half.map(({ name, value, tone }) =>
-      paintText([{ text: name.padEnd(nameWidth) + GAP + value.padStart(valueWidth), tone }], paint),
-    );
-  });
-  return left.map((text, nth) => `${text}     ${right[nth] ?? ''}`.trimEnd());
 }
 
 export function layOutTimeline(

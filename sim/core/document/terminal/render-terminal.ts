@@ -3,7 +3,7 @@ import { toPrintable } from '../../analysis/words/printable.ts';
 import { printScenarioError, ScenarioError } from '../../scenario/problem.ts';
 import { type Blocks, flatten, isEntry, listSpans, selectBlocks, stripStyles, tint } from '../blocks.ts';
 import type { Block, ContentBlock, FieldBlock, Inline, SectionBlock, TextSpan } from '../document.ts';
-import { layOutMetrics, layOutTable, layOutTimeline } from './columns.ts';
+import { layOutTable, layOutTimeline } from './columns.ts';
 import { drawLanes } from './draw-lanes.ts';
 import {
   hang,
@@ -109,8 +109,6 @@ function renderBlock(block: ContentBlock, scope: TerminalScope): readonly Termin
       ];
     case 'table':
       return layOutTable({ ...block, rows: block.rows.slice(0, limit) }, scope, ...countHidden(block.rows));
-    case 'metrics':
-      return layOutMetrics(block, paint);
     case 'timeline':
       return [...layOutTimeline(block.events.slice(0, limit), scope), ...countHidden(block.events)];
     case 'lanes':

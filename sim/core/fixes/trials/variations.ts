@@ -32,8 +32,6 @@ export interface Variation {
   /** The fault as a noun phrase: `a partition of 80 s`. */
   readonly fault: string;
   readonly changes: readonly Change[];
-  /** Virtual time that the variation adds to the run. */
-  readonly addedUs: number;
   /** How many times as long the fault or the traffic lasts. */
   readonly factor: number;
 }
@@ -123,9 +121,7 @@ function shiftFaults({ chaos, workloads }: Scenario, faults: readonly ChaosRow[]
   const shiftUs = comesEarlier ? earliestUs - firstUs : SHIFT_US;
   const changes = moveSteps(chaos, comesEarlier ? firstUs : 0, shiftUs);
   const fault = `the fault ${formatSeconds(Math.abs(shiftUs) / 1_000_000)} ${shiftUs < 0 ? 'earlier' : 'later'}`;
-  return changes.length === 0
-    ? []
-    : [{ kind: 'other_moment', fault, changes, addedUs: Math.max(0, shiftUs), factor: 1 }];
+  return changes.length === 0 ? [] : [{ kind: 'other_moment', fault, changes, factor: 1 }];
 }
 
 /** Doubles the time of the traffic. A backlog that keeps growing then uses up a larger limit, too. */
@@ -141,9 +137,7 @@ function prolongTraffic({ workloads }: Scenario): readonly Variation[] {
       ...(messages === null ? [] : [{ path: `workloads.${name}.${kind}.messages`, value: 2 * messages }]),
     ];
   });
-  return endUs === 0
-    ? []
-    : [{ kind: 'longer_run', fault: 'a run of twice the length', changes, addedUs: endUs, factor: 2 }];
+  return endUs === 0 ? [] : [{ kind: 'longer_run', fault: 'a run of twice the length', changes, factor: 2 }];
 }
 
 /** 0 for a client without a steady rate, and for one that goes on until the run ends. */
@@ -194,7 +188,7 @@ function listOtherZones(scenario: Scenario, row: ChaosRow): readonly Variation[]
         path: `chaos.${index}.${action.verb}.zone`,
         value: zone,
       }));
-      return { kind: 'other_node', fault: `the same fault in zone ${zone}`, changes, addedUs: 0, factor: 1 };
+      return { kind: 'other_node', fault: `the same fault in zone ${zone}`, changes, factor: 1 };
     });
 }
 
@@ -226,7 +220,7 @@ function swapNodes(scenario: Scenario, from: string, to: string): Variation {
       .filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(written[key]))
       .map(([key, value]) => ({ path: `chaos.${row.index}.${key}`, value }));
   });
-  return { kind: 'other_node', fault: `the same fault on ${to}`, changes, addedUs: 0, factor: 1 };
+  return { kind: 'other_node', fault: `the same fault on ${to}`, changes, factor: 1 };
 }
 
 /** The nodes that a step hits. For a partition, these are the nodes of its smallest side. */

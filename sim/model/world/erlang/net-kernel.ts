@@ -52,8 +52,6 @@ export interface NetKernelOptions {
   readonly tickPhaseUs: number;
   /** Called for every rule that the distribution uses. */
   readonly markRule: (rule: { readonly index: number }) => void;
-  /** Called when a connection attempt is refused because the cookies differ. */
-  readonly cookieRefused?: (peer: string) => void;
   /** Called when the output queue for a peer is full. Processes that send to that peer are suspended from now on. */
   readonly portBusy?: (peer: string) => void;
 }
@@ -351,7 +349,6 @@ export class NetKernel {
   private greet(end: TcpEnd, greeting: Extract<Handshake, { step: 'name' }>): Peer | undefined {
     if (greeting.cookie !== this.options.cookie) {
       this.options.markRule(NET_20);
-      this.options.cookieRefused?.(greeting.node);
       end.send({ kind: 'handshake', step: 'not_allowed' } satisfies Handshake, HANDSHAKE_BYTES);
       end.close('fin');
       return undefined;

@@ -124,10 +124,6 @@ export class HostResources implements ResourceView {
     return this.settings.sizes.total_memory_bytes;
   }
 
-  get usedDiskBytes(): number {
-    return this.usage.disk.bytes;
-  }
-
   get freeDiskBytes(): number {
     if (this.isFilled.disk) return 0;
     return this.diskMayFill ? Math.max(0, this.roomBytes('disk')) : UNLIMITED_DISK_BYTES;

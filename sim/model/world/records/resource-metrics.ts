@@ -7,7 +7,6 @@ export interface ResourceView {
   readonly usedMemoryBytes: number;
   /** The memory that the node believes it has (MEM-2). */
   readonly totalMemoryBytes: number;
-  readonly usedDiskBytes: number;
   readonly freeDiskBytes: number;
   /** The owners that hold any bytes, the largest first. They add up to the used bytes. */
   owners(resource: Resource): readonly OwnedBytes[];

@@ -78,11 +78,6 @@ export class LinkHistories {
     return this.rivals.get(unbinding);
   }
 
-  /** The links that have ever ended. */
-  get names(): readonly string[] {
-    return [...this.outages.keys()];
-  }
-
   listOutages(link: string): readonly LinkOutage[] {
     return this.outages.get(link)?.all ?? [];
   }

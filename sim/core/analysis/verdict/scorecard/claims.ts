@@ -44,20 +44,20 @@ export function findWorseKind(run: Scorecard, own: Scorecard): ScorecardColumn |
 }
 
 /** The worst variation with a worse kind of outcome than the first; null if there is none. */
-export function findWorseClaim([own, ...others]: readonly TriedVariation[], opening = ''): Claim | null {
+export function findWorseClaim([own, ...others]: readonly TriedVariation[]): Claim | null {
   if (own === undefined) return null;
   const worst = findWorstVariation(
     others.filter(({ scorecard, isUnsettled }) => !isUnsettled && findWorseKind(scorecard, own.scorecard)),
   );
-  return worst ? claimWorse(worst, findWorseKind(worst.scorecard, own.scorecard)!, opening) : null;
+  return worst ? claimWorse(worst, findWorseKind(worst.scorecard, own.scorecard)!) : null;
 }
 
-export function claimWorse(variation: TriedVariation, measure: ClaimedMeasure, opening = ''): Claim {
+export function claimWorse(variation: TriedVariation, measure: ClaimedMeasure): Claim {
   const isCount = measure !== 'ends' && measure !== 'outage' && measure !== 'not_recovered';
   const traffic = variation.hasMoreTraffic && isCount ? ', with traffic extended to match' : '';
   const { scorecard } = variation;
   const loss = measure !== 'lost' && scorecard.lost > 0 ? `${formatMeasure(scorecard, 'lost')}, ` : '';
-  const text = `${opening}${nameVariation(variation)}: ${loss}${formatMeasure(scorecard, measure)}${traffic}.`;
+  const text = `${nameVariation(variation)}: ${loss}${formatMeasure(scorecard, measure)}${traffic}.`;
   return createClaim('worse', capitalise(text), measure, [variation]);
 }
 

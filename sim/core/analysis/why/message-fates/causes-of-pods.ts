@@ -120,9 +120,9 @@ export function listUnreadyPods({ pods }: History, untilUs: number): readonly Po
     .toSorted((a, b) => a.troubledSinceUs! - b.troubledSinceUs!);
 }
 
-/** The reason why pods are not ready; null if all are. `only` limits the question to these pods. */
-export function findPodCause(history: History, untilUs: number, only?: readonly string[]): Cause | null {
-  const unreadyPods = listUnreadyPods(history, untilUs).filter(({ name }) => only?.includes(name) !== false);
+/** The reason why pods are not ready; null if all are. */
+export function findPodCause(history: History, untilUs: number): Cause | null {
+  const unreadyPods = listUnreadyPods(history, untilUs);
   if (unreadyPods.length === 0) return null;
   const crashed = findCrashCause(
     history,

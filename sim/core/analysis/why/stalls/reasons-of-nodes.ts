@@ -87,8 +87,8 @@ export class ReasonsOfNodes {
     return listUnreadyPods(this.history, endUs);
   }
 
-  explainPods(endUs: number, only?: readonly string[]): Reason | null {
-    return findPodCause(this.history, endUs, only);
+  explainPods(endUs: number): Reason | null {
+    return findPodCause(this.history, endUs);
   }
 
   explainLastOutage(node: string): Reason | null {

@@ -57,7 +57,7 @@ main.lab{max-width:1680px}.bench{display:grid;grid-template-columns:minmax(0,1fr
 .cluster [data-node]{cursor:pointer}.cluster [data-node]:hover>rect:first-child{stroke:var(--accent);stroke-width:2.5}.add-fault{margin:.4rem 0 0;font-size:14px}
 .lab small.is-bad{color:var(--bad)}.lab small.is-unsure{color:var(--unsure)}.lab small.is-good{color:var(--good)}
 .lab .row-faults .plot{cursor:crosshair}
-.lab .row-faults .plot{padding-top:19px}.lab .row-faults .gutter{height:auto!important}.lab .row-faults .lane{margin-top:19px}.lab .stack{--band:19px}
+.lab .row-faults .plot{padding-top:19px}.lab .row-faults .gutter{height:auto!important}.lab .row-faults .lane{margin-top:19px}
 .row-before{opacity:.55}.row-before .lane{font-size:.72rem}.row-before .lane::before{content:"before: "}
 .lab #story h2,.lab #story .mermaid{display:none}
 @media screen and (min-width:1000px){.lab .when .stack{max-height:max(27rem,56vh);overflow-y:auto;scrollbar-width:thin}}

@@ -38,7 +38,6 @@ export interface NodeFacts {
   readonly sockets: ReportedUsage | null;
   readonly processes: ReportedUsage | null;
   readonly netTicktimeSeconds: number | null;
-  readonly uptimeSeconds: number | null;
   readonly plugins: readonly string[];
 }
 

@@ -67,7 +67,6 @@ function readNodeFacts(fullName: string, row: DataMap, shortName: ShortName): No
   };
   const free = readNumber(row, 'disk_free');
   const diskLimit = readNumber(row, 'disk_free_limit');
-  const uptimeMs = readNumber(row, 'uptime');
   const application = toList(row['applications']).find((each) => readText(each, 'name') === 'rabbit');
   return {
     name: shortName(fullName),
@@ -87,7 +86,6 @@ function readNodeFacts(fullName: string, row: DataMap, shortName: ShortName): No
     sockets: usage('sockets_used', 'sockets_total'),
     processes: usage('proc_used', 'proc_total'),
     netTicktimeSeconds: readNumber(row, 'net_ticktime'),
-    uptimeSeconds: uptimeMs === null ? null : Math.round(uptimeMs / 1_000),
     plugins: readTexts(row, 'enabled_plugins'),
   };
 }
