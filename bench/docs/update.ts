@@ -1,6 +1,6 @@
 /**
  * `npm run docs:update [-- --no-screenshots] [-- NAME...]` regenerates whatever the documentation quotes from the
- * program: command output, lists, the table of partitions, the index of scenarios, screenshots and the animated replay.
+ * program: command output, lists, the table of partitions, the index of scenarios, screenshots and other images.
  * NAME selects pages by a part of their path. Exits with 1 if a page could not be followed; the other pages are still
  * updated.
  */
@@ -15,6 +15,7 @@ import { fillLists } from './lists.ts';
 import { manualPages } from './pages.ts';
 import { fillPartitionTable, PARTITION_GUIDE } from './partition-table.ts';
 import { program } from './program.ts';
+import { drawRecordedPicture, RECORDED_PICTURES } from './real-and-simulated.ts';
 import { REPLAY_IMAGE, replaySvg } from './replay.ts';
 import { formatScenarioIndex, SCENARIO_INDEX } from './scenario-index.ts';
 import { takeScreenshots } from './screenshots.ts';
@@ -38,6 +39,8 @@ if (isSelected(PARTITION_GUIDE))
   update(PARTITION_GUIDE, fillPartitionTable(readFileSync(PARTITION_GUIDE, 'utf8')));
 if (isSelected(SCENARIO_INDEX)) update(SCENARIO_INDEX, formatScenarioIndex());
 if (isSelected(REPLAY_IMAGE)) update(REPLAY_IMAGE, replaySvg());
+for (const { image, stem } of RECORDED_PICTURES)
+  if (isSelected(image)) update(image, await drawRecordedPicture(stem));
 
 const browser = values['no-screenshots'] ? null : await launchChromium();
 if (browser === null && !values['no-screenshots'])

@@ -3,7 +3,7 @@ import { PALETTE } from '../page/palette.ts';
 
 /** The picture with the colours of the reader's scheme. */
 export function addColourSchemes(svg: string): string {
-  const names = Object.keys(PALETTE).filter((name) => svg.includes(`var(--${name})`));
+  const names = Object.keys(PALETTE).filter((name) => new RegExp(`var\\(--${name}[,)]`).test(svg));
   const rule = (scheme: 'light' | 'dark'): string =>
     `svg{${names.map((name) => `--${name}:${PALETTE[name as keyof typeof PALETTE][scheme]}`).join(';')}}`;
   const style = `<style>${rule('light')}@media (prefers-color-scheme:dark){${rule('dark')}}</style>`;

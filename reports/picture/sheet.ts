@@ -116,8 +116,9 @@ export function drawSheet(
   words: SheetWords,
   legend: readonly LegendEntry[],
   drawBody: (widthPx: number) => readonly SheetPart[],
+  widthMin = WIDTH_MIN,
 ): string {
-  for (let width = WIDTH_MIN; ; width += WIDTH_STEP) {
+  for (let width = widthMin; ; width += WIDTH_STEP) {
     const height = (width * PICTURE_SIZE.height) / PICTURE_SIZE.width;
     const innerPx = width - 2 * MARGIN;
     const parts = [drawHeadline(words, innerPx), ...drawBody(innerPx)];

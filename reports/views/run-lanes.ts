@@ -13,7 +13,7 @@ import { SYNCHRONISED_FILL } from '../page/patterns.ts';
 import { renderDataTable } from '../page/table.ts';
 import { packBars } from './bars.ts';
 import type { TimeRange } from './chart-data.ts';
-import { drawArea, drawTexts } from './draw.ts';
+import { drawArea, drawTexts, type Point } from './draw.ts';
 import type { ChartScene } from './scene.ts';
 import {
   type ChartedFault,
@@ -21,11 +21,13 @@ import {
   chooseLabel,
   drawLaneMarks,
   renderTimeRow,
+  type TimeScale,
   toPixel,
 } from './time-row.ts';
 import { chooseColumnUs } from './traffic.ts';
 
-const LANE_HEIGHT = 26;
+export const LANE_HEIGHT = 26;
+export const BAR_BASE_Y = LANE_HEIGHT - 2;
 const STATE_HEIGHT = 18;
 const BAR_HEIGHT_MAX = 23;
 const BAR_HEIGHT_MIN = 2;
@@ -35,7 +37,7 @@ const BARS_MIN = 20;
 const DESCRIBED_MAX = 12;
 export const DISRUPTED_FILL = { fill: colour('stalled'), ink: colour('page') };
 
-function toRange({ from, until }: LanePeriod): TimeRange {
+export function toRange({ from, until }: LanePeriod): TimeRange {
   return { fromUs: Math.round(from * 1_000_000), toUs: Math.round(until * 1_000_000) };
 }
 
@@ -144,24 +146,36 @@ function formatRows(rows: readonly (readonly string[])[]): string {
     .join('; ');
 }
 
-function sumBins(counts: readonly number[], binsPerBar: number): readonly number[] {
+export function sumBins(counts: readonly number[], binsPerBar: number): readonly number[] {
   return Array.from({ length: Math.ceil(counts.length / binsPerBar) }, (_, nth) =>
     counts.slice(nth * binsPerBar, (nth + 1) * binsPerBar).reduce((sum, count) => sum + count),
   );
 }
 
 /** The usual rate has half the height, so that both a dip and a burst show. */
-function drawBars(scene: ChartScene, sums: readonly number[], barUs: number): string {
+export function chooseFullBar(sums: readonly number[]): number {
   const busy = sums.filter((sum) => sum > 0).toSorted((a, b) => a - b);
-  const full = 2 * (busy[busy.length >> 1] ?? 0);
-  const baseY = LANE_HEIGHT - 2;
-  const steps = [...sums, 0]
+  return 2 * (busy[busy.length >> 1] ?? 0);
+}
+
+/** The steps of the bars' upper edge. `full` is the sum that fills the lane. */
+export function traceBars(
+  scene: TimeScale,
+  sums: readonly number[],
+  barUs: number,
+  full: number,
+): readonly Point[] {
+  return [...sums, 0]
     .map((sum, nth) => ({
       x: Math.min(scene.plotPx, Math.max(0, toPixel(scene, nth * barUs))),
-      y: baseY - (sum && Math.max(BAR_HEIGHT_MIN, Math.min(1, sum / full) * BAR_HEIGHT_MAX)),
+      y: BAR_BASE_Y - (sum && Math.max(BAR_HEIGHT_MIN, Math.min(1, sum / full) * BAR_HEIGHT_MAX)),
     }))
     .filter(({ y }, nth, all) => y !== all[nth - 1]?.y);
-  return drawArea(steps, baseY, { fill: colour('mirrorLine'), 'fill-opacity': 0.65 }, true);
+}
+
+function drawBars(scene: ChartScene, sums: readonly number[], barUs: number): string {
+  const steps = traceBars(scene, sums, barUs, chooseFullBar(sums));
+  return drawArea(steps, BAR_BASE_Y, { fill: colour('mirrorLine'), 'fill-opacity': 0.65 }, true);
 }
 
 function nameWait(wait: LaneWait): string {

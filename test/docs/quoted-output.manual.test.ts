@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fillPartitionTable, PARTITION_GUIDE } from '../../bench/docs/partition-table.ts';
+import { drawRecordedPicture, RECORDED_PICTURES } from '../../bench/docs/real-and-simulated.ts';
 import { REPLAY_IMAGE, replaySvg } from '../../bench/docs/replay.ts';
 import { walkthroughs, Workspace } from '../../bench/docs/transcripts.ts';
 import { inFolder } from '../app/cli/captured.ts';
@@ -29,6 +30,11 @@ test('the table of partitions is current (npm run docs:update)', () => {
   const page = read(PARTITION_GUIDE);
   expect(page).toContain('<!-- partition table -->');
   expect(page).toBe(fillPartitionTable(page));
+});
+
+test.each(RECORDED_PICTURES)('$image is current (npm run docs:update)', async ({ image, stem }) => {
+  expect(read(image) === (await drawRecordedPicture(stem))).toBe(true);
+  expect(read(image)).toContain('dark){svg{--page:');
 });
 
 test('the animated replay is current (npm run docs:update)', () => {

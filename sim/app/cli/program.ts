@@ -27,8 +27,10 @@ export async function main(workerProgram: string): Promise<void> {
 
 export async function work(): Promise<void> {
   const worker = await import('../../core/experiments/work.ts');
-  // Loading the public API defines the probes of all features.
-  worker.work(() => import('../api/index.ts'));
+  // Loading the public API defines the probes of all features but `conform`, which is only a command.
+  worker.work(() =>
+    Promise.all([import('../api/index.ts'), import('../../tools/conform/simulate-seeds.ts')]),
+  );
 }
 
 export async function hostApplication(): Promise<void> {

@@ -204,6 +204,8 @@ export interface TimelineBlockEvent {
 export interface LanesBlock {
   readonly kind: 'lanes';
   readonly lanes: RunLanes;
+  /** Lanes with the same end and bins, whose columns and scale of damage these share. */
+  readonly beside?: RunLanes;
 }
 
 /** Lines to copy, each into its own place. */

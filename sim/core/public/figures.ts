@@ -28,6 +28,7 @@ export {
   renderUsageFigure,
   type TimelineLanes,
 } from '../../../reports/sections/timelines.ts';
+export type { ComparisonPicture } from '../../../reports/picture/comparison-picture.ts';
 export { renderSketchTimelines } from '../../../reports/sketch/draw-sketch.ts';
 export type { TimelineSketch } from '../../../reports/sketch/sketch.ts';
 

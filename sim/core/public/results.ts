@@ -21,6 +21,7 @@ export type {
   SeriesPoint,
   TimelineEvent,
 } from '../analysis/result/result.ts';
+export type { CountLane, RunLanes } from '../analysis/result/lanes.ts';
 export type { JobGroup, JobReason, WorkCounts } from '../analysis/result/work.ts';
 
 // Judging and ranking

@@ -73,8 +73,10 @@ export { BindingGraph } from '../scenario/queries/binding-graph.ts';
 export { ScenarioQueueSettings } from '../scenario/queries/queue-settings.ts';
 
 // Steps, and the end of a run
+export { listRoles } from '../scenario/chaos/action-nodes.ts';
 export { listWrittenRows } from '../scenario/chaos/repeats.ts';
 export { computeScheduledEndUs, fixEnd } from '../engine/run/schedule.ts';
+export { computePlannedEndUs } from '../scenario/queries/planned-size.ts';
 export { countMostReplicas } from '../scenario/predictions/zone-placement.ts';
 export { listZones } from '../scenario/zones.ts';
 export type { SurvivalScope } from '../scenario/results.ts';

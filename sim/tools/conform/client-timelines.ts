@@ -22,27 +22,23 @@ export function measureTimelines(
   tally: MessageTally,
   ending: Pick<ComparedMetrics, 'queue_down'>,
 ): ClientTimelines {
-  const { workloads, topology } = scenario;
+  const { workloads } = scenario;
   const unconfirming = new Set(workloads.filter(isFireAndForget).flatMap(listClientNames));
   const accepted = tally.listMessages().flatMap((message) => {
     const timeUs = unconfirming.has(message.publisher) ? message.firstPublishedUs : message.confirmedUs;
     return timeUs === null ? [] : { timeUs, client: message.publisher, message };
   });
-  const streams = new Set(
-    topology.queues.filter((queue) => queue.arguments['x-queue-type'] === 'stream').map(({ name }) => name),
-  );
-  // The drain does not read streams.
-  const showsLosses = showsOutcome(scenario) && ending.queue_down === 0 && streams.size === 0;
-  const histories = listDeliveryHistories(streams, tally);
+  const histories = listDeliveryHistories(findStreams(scenario), tally);
   const received = histories.map(([first]) => first!);
   return {
-    ...(showsLosses && {
-      lost: countBySecond(
-        accepted
-          .filter(({ message }) => !message.isReturned && !isSeen(message))
-          .map(({ message }) => ({ timeUs: message.firstPublishedUs })),
-      ),
-    }),
+    ...(showsLosses(scenario) &&
+      ending.queue_down === 0 && {
+        lost: countBySecond(
+          accepted
+            .filter(({ message }) => !message.isReturned && !isSeen(message))
+            .map(({ message }) => ({ timeUs: message.firstPublishedUs })),
+        ),
+      }),
     duplicated: countBySecond(
       histories.flatMap(([, second]) =>
         second && second.copy.deliveries - second.copy.dropped > 1 ? second : [],
@@ -57,6 +53,17 @@ export function measureTimelines(
       return { workload: workload.name, measure, series: countBySecond(own) };
     }),
   };
+}
+
+/** The drain does not read streams, so what they still hold is unknown. */
+export function showsLosses(scenario: Scenario): boolean {
+  return showsOutcome(scenario) && findStreams(scenario).size === 0;
+}
+
+function findStreams({ topology }: Scenario): ReadonlySet<string> {
+  return new Set(
+    topology.queues.filter((queue) => queue.arguments['x-queue-type'] === 'stream').map(({ name }) => name),
+  );
 }
 
 function chooseMeasure(workload: Workload): ClientTimelines['traffic'][number]['measure'] | null {

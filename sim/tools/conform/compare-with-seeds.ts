@@ -1,9 +1,9 @@
 /** The verdict of `conform`. A few seeds can show that the two sides agree, but not that they differ. */
-import type { ConformanceEvidence } from './conformance/evidence.ts';
 import { type ConformanceRow, judge, seedsOfAFullRange } from './conformance/judge.ts';
 import { MATCH_SEEDS, type MatchedRuns, matchRuns } from './conformance/match.ts';
 import { compareOutcomes, isUnreached, type ComparedShare } from './conformance/outcome.ts';
 import { type ConformanceRecording, FEW_REPEATS } from './conformance/recording.ts';
+import type { SimulatedSeed } from './simulate-seeds.ts';
 
 interface ConformanceRequest {
   readonly recording: ConformanceRecording;
@@ -14,7 +14,7 @@ interface ConformanceRequest {
 }
 
 export interface SeedsComparison {
-  readonly evidence: readonly ConformanceEvidence[];
+  readonly evidence: readonly SimulatedSeed[];
   readonly rows: readonly ConformanceRow[];
   /** Empty if the recording has no outcomes. */
   readonly shares: readonly ComparedShare[];
@@ -26,9 +26,9 @@ export interface SeedsComparison {
 /** `simulate` runs `seeds` seeds after the `skipped` ones that it has run before. */
 export async function compareWithSeeds(
   { recording, seeds, ratePerSecond, isStrict = false }: ConformanceRequest,
-  simulate: (more: { seeds: number; skipped: number }) => Promise<readonly ConformanceEvidence[]>,
+  simulate: (more: { seeds: number; skipped: number }) => Promise<readonly SimulatedSeed[]>,
 ): Promise<SeedsComparison> {
-  const compare = (evidence: readonly ConformanceEvidence[]): SeedsComparison => {
+  const compare = (evidence: readonly SimulatedSeed[]): SeedsComparison => {
     const rows = judge({ recording, note: FEW_REPEATS, evidence, ratePerSecond });
     const simulated = evidence.map(({ outcome }) => outcome);
     const shares = recording.outcomes === undefined ? [] : compareOutcomes(recording.outcomes, simulated);

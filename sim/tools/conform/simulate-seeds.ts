@@ -1,36 +1,79 @@
 /** The simulated side of `conform`. */
-import { type AsyncFeature, type FeatureOptions, runFeature } from '../../core/public/experiments.ts';
-import type { RunResult, ScenarioRun } from '../../core/public/results.ts';
-import type { Scenario } from '../../core/public/scenario.ts';
+import { watchRun } from '../../core/public/clients.ts';
+import {
+  type AsyncFeature,
+  defineProbe,
+  type FeatureOptions,
+  runFeature,
+} from '../../core/public/experiments.ts';
+import type { RunLanes } from '../../core/public/results.ts';
+import { computePlannedEndUs, fixEnd, type Scenario } from '../../core/public/scenario.ts';
+import { measureTimelines } from './client-timelines.ts';
 import { type ConformanceEvidence, collectEvidence } from './conformance/evidence.ts';
+import type { ClientTimelines } from './conformance/timelines.ts';
+import { MessageTally } from './tally.ts';
+
+export const DEFAULT_SEEDS = 50;
+/** Timelines are large, so those of later seeds are not kept. */
+const TIMELINE_SEEDS_MAX = 200;
+
+export interface SeedTimelines {
+  readonly seed: number;
+  readonly timelines: ClientTimelines;
+  /** The lanes of the run's own answer. */
+  readonly lanes: RunLanes;
+}
+
+export interface SimulatedSeed extends ConformanceEvidence {
+  readonly seen?: SeedTimelines;
+}
 
 interface SeedsToSimulate {
   readonly seeds: number;
   /** The number of seeds that have run before. */
   readonly skipped: number;
-  /** Replaces the plain run, for callers that also scrape its metrics. It runs in this process. */
-  readonly observe: ((seed: number) => RunResult) | null;
+  /** A further run of each seed, for callers that scrape its metrics. It runs in this process. */
+  readonly observe: ((seed: number) => void) | null;
+}
+
+const seedProbe = defineProbe<number, SimulatedSeed>('conform', async (scenario, seed, context) => {
+  const tally = new MessageTally();
+  const { result } = await watchRun(context, scenario, seed, (events) =>
+    events.onWorkloadEvent((event) => tally.add(event)),
+  );
+  const evidence = collectEvidence(result);
+  if (seed - scenario.seed >= TIMELINE_SEEDS_MAX) return evidence;
+  return {
+    ...evidence,
+    seen: { seed, timelines: measureTimelines(scenario, tally, evidence.compared!), lanes: result.lanes! },
+  };
+});
+
+/** A real cluster cannot be asked whether it is quiet, so both sides end at the planned time. */
+export function endAsPlanned(scenario: Scenario): Scenario {
+  return scenario.settlesUntilQuiet ? fixEnd(scenario, computePlannedEndUs(scenario)) : scenario;
 }
 
 export function simulateSeeds(
   scenario: Scenario,
   { seeds, skipped, observe }: SeedsToSimulate,
   options?: FeatureOptions,
-): Promise<readonly ConformanceEvidence[]> {
-  return runFeature(async function* ({ checkpoint }): AsyncFeature<readonly ConformanceEvidence[]> {
-    const evidence: ConformanceEvidence[] = [];
-    if (observe === null)
-      yield {
-        scenarios: Array.from({ length: seeds }, () => scenario),
-        getSeed: (nth) => scenario.seed + skipped + nth,
-        isRequired: true,
-        onRun: (_, run) => void evidence.push(collectEvidence((run as ScenarioRun).result)),
-      };
-    else
-      for (let nth = 0; nth < seeds; nth += 1) {
-        evidence.push(collectEvidence(observe(scenario.seed + skipped + nth)));
+): Promise<readonly SimulatedSeed[]> {
+  return runFeature(async function* ({ checkpoint }): AsyncFeature<readonly SimulatedSeed[]> {
+    const simulated: SimulatedSeed[] = [];
+    const getSeed = (nth: number): number => scenario.seed + skipped + nth;
+    yield {
+      scenarios: Array.from({ length: seeds }, () => scenario),
+      getSeed,
+      getProbe: (nth) => ({ name: seedProbe.name, input: getSeed(nth) }),
+      isRequired: true,
+      onRun: (_, output) => void simulated.push(output as SimulatedSeed),
+    };
+    if (observe !== null)
+      for (const { seed } of simulated) {
+        observe(seed);
         await checkpoint();
       }
-    return evidence;
+    return simulated;
   }, options);
 }

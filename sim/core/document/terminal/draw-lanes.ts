@@ -41,10 +41,12 @@ interface DrawnLane {
   readonly draw: (scale: ColumnScale) => readonly TextSpan[];
 }
 
-export function drawLanes(lanes: RunLanes, available = USUAL_COLUMNS): readonly Inline[] {
+export function drawLanes(lanes: RunLanes, available = USUAL_COLUMNS, beside = lanes): readonly Inline[] {
   const columns = Math.max(COLUMNS_MIN, Math.min(USUAL_COLUMNS, available));
-  const rows = listRows(lanes);
-  const wanted = rows.map((row) => measureWidth(toPrintable(row.name)) + measureFixedPart(row));
+  const rows = listRows(lanes, beside);
+  const wanted = [...rows, ...listRows(beside, lanes)].map(
+    (row) => measureWidth(toPrintable(row.name)) + measureFixedPart(row),
+  );
   const headColumns = Math.min(Math.floor(columns * HEAD_SHARE_MAX), Math.max(...wanted));
   const room = columns - headColumns - 2;
   // A remark beside a lane takes columns from all of them.
@@ -61,7 +63,10 @@ export function drawLanes(lanes: RunLanes, available = USUAL_COLUMNS): readonly 
   }
 }
 
-function listRows({ faults, nodes, leaders, traffic, damage }: RunLanes): readonly DrawnLane[] {
+function listRows(
+  { faults, nodes, leaders, traffic, damage }: RunLanes,
+  beside: RunLanes,
+): readonly DrawnLane[] {
   return [
     ...faults.map((lane): DrawnLane => ({ name: lane.name, draw: (scale) => drawFault(lane, scale) })),
     ...nodes.map((lane): DrawnLane => ({ name: lane.subject, draw: (scale) => drawStates(lane, scale) })),
@@ -81,7 +86,8 @@ function listRows({ faults, nodes, leaders, traffic, damage }: RunLanes): readon
       return {
         name: lane.name,
         total: { text: formatNumber(lane.total), tone },
-        draw: (scale) => drawBars(scale.sum(lane.counts), findPeak(damage, scale), tone),
+        draw: (scale) =>
+          drawBars(scale.sum(lane.counts), findPeak([...damage, ...beside.damage], scale), tone),
       };
     }),
   ];

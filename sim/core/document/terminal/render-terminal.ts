@@ -112,7 +112,11 @@ function renderBlock(block: ContentBlock, scope: TerminalScope): readonly Termin
     case 'timeline':
       return [...layOutTimeline(block.events.slice(0, limit), scope), ...countHidden(block.events)];
     case 'lanes':
-      return [BREAK, ...drawLanes(block.lanes, columns).map((line) => paintText(line, paint)), BREAK];
+      return [
+        BREAK,
+        ...drawLanes(block.lanes, columns, block.beside).map((line) => paintText(line, paint)),
+        BREAK,
+      ];
     case 'changes':
       return [
         ...block.items

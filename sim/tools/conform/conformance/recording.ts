@@ -11,7 +11,7 @@ import { clientTimelinesShape } from './timelines.ts';
 const perRepeat = z.array(z.number());
 const perRepeatText = z.array(z.string());
 
-const recordingShape = z.strictObject({
+export const recordingShape = z.strictObject({
   name: z.string(),
   description: z.string(),
   broker: z.string(),

@@ -41,7 +41,7 @@ const conform: Command = {
   usage: 'conform FILE',
   summary: 'Check the simulation against real brokers',
   epilogue:
-    "Requires Linux, root, ip, tc, nft, and rabbitmq-server in the scenario's version. Each broker runs in its own network namespace, which is removed afterwards. " +
+    "Without --recording, it requires Linux, root, ip, tc, nft, and rabbitmq-server in the scenario's version. Each broker runs in its own network namespace, which is removed afterwards. " +
     'Each repetition takes as long as the scenario, plus about 30 s to boot.',
   exitCodes: {
     0: 'the simulation agrees with the real cluster',
@@ -56,7 +56,11 @@ const conform: Command = {
     ),
     strict: flag('Also fail if no seed matches the scorecard of a real run; tries at least 60 seeds'),
     rules: text('Also compare which alerts in this rule file fire, and when'),
-    out: text('Save the real runs as a recording for the conformance suite'),
+    out: text('Save the real runs as a recording'),
+    recording: text('Compare with this recording from --out, which needs neither brokers nor root'),
+    picture: text(
+      'Write both timelines as a 16:9 picture to FILE.svg, or to FILE.png if a browser is installed',
+    ),
     ...scenarioOptions,
     json,
     jobs,

@@ -1,5 +1,4 @@
 /** Compares alert rules in `conform`: Prometheus evaluates the same rules on real scrapes and on simulated ones. */
-import type { RunResult } from '../../../../core/analysis/result/result.ts';
 import type { Blocks } from '../../../../core/document/blocks.ts';
 import type { Collection } from '../../../../core/engine/metrics/collect.ts';
 import { judgeName } from '../../../../core/engine/metrics/names.ts';
@@ -83,10 +82,9 @@ export class AlertsOfBoth {
     return { requests: this.watch.requests, intervalUs: INTERVAL_US, onScrape: (scrape) => book.add(scrape) };
   };
 
-  simulate(seed: number): RunResult {
-    const { result, book } = observe(this.scenario, { ...this.watch, seed });
+  simulate(seed: number): void {
+    const { book } = observe(this.scenario, { ...this.watch, seed });
     this.simulated.push(book);
-    return result;
   }
 
   /** The real metrics for a recording. */

@@ -4,6 +4,7 @@
  */
 import path from 'node:path';
 import { toPrintable } from '../../../../core/analysis/words/printable.ts';
+import { group } from '../../../../core/document/blocks.ts';
 import { compareWithSeeds } from '../../../../tools/conform/compare-with-seeds.ts';
 import type { ConformanceRecording } from '../../../../tools/conform/conformance/recording.ts';
 import { sumPublishingRate } from '../../../../tools/conform/conformance/tolerance.ts';
@@ -12,9 +13,18 @@ import { LaboratoryError } from '../../../../tools/conform/laboratory-error.ts';
 import { recordOnRealCluster, type LaboratoryProgress } from '../../../../tools/conform/laboratory.ts';
 import { describeMatches } from '../../../../tools/conform/match-table.ts';
 import { formatRecording } from '../../../../tools/conform/recording.ts';
-import { fixEnd } from '../../../../core/engine/run/schedule.ts';
-import { computePlannedEndUs } from '../../../../core/scenario/queries/planned-size.ts';
-import { simulateSeeds } from '../../../../tools/conform/simulate-seeds.ts';
+import { DEFAULT_SEEDS, endAsPlanned, simulateSeeds } from '../../../../tools/conform/simulate-seeds.ts';
+import { type ComparedTimelines, pairTimelines } from '../../../../tools/conform/compared-lanes.ts';
+import { readRecording } from '../../../../tools/conform/stored-recording.ts';
+import {
+  describeComparisonPicture,
+  describeTimelines,
+  summariseTimelines,
+} from '../../../../tools/conform/timelines-document.ts';
+import { readPackageVersion } from '../../../../core/engine/package.ts';
+import { inlineColours } from '../../../../../reports/picture/colours.ts';
+import { drawComparisonPicture } from '../../../../../reports/picture/comparison-picture.ts';
+import { checkPicture, writePicture } from '../../run/picture.ts';
 import { callFeature } from '../../call-feature.ts';
 import { type OutputOptions, readOutputOptions } from '../../presenter.ts';
 import type { Scenario } from '../../../../core/scenario/model.ts';
@@ -26,12 +36,22 @@ import { guardOutputs } from '../../../shared/output-file.ts';
 import { listInputFiles, loadOnlyScenario } from '../../../../core/inputs/scenario-files.ts';
 import { printOut } from '../../print-blocks.ts';
 
+const BROKER_OPTIONS = ['repeat', 'broker', 'rules', 'out'] as const;
+
 export async function conform(
   { operands: [file = ''], options }: ParsedArguments,
   context: CommandContext,
 ): Promise<ExitCode> {
   const repeats = readWholeNumber(options, 'repeat', 1, 100) ?? 3;
-  const seeds = readWholeNumber(options, 'seeds', 1, 10_000) ?? 50;
+  const seeds = readWholeNumber(options, 'seeds', 1, 10_000) ?? DEFAULT_SEEDS;
+  const pictureFile = checkPicture(readTextOption(options, 'picture'));
+  const storedFile = readTextOption(options, 'recording');
+  const idle = BROKER_OPTIONS.find((name) => options[name] !== undefined);
+  if (storedFile !== null && idle !== undefined)
+    throw new UsageError(
+      `--${idle} needs real brokers, but --recording starts none`,
+      'leave one of them out',
+    );
   const load = readLoadOptions(options);
   const flags = readOutputOptions(options);
   const written = loadOnlyScenario(
@@ -39,39 +59,54 @@ export async function conform(
     load,
     'conform takes a single scenario: copy one matrix cell to its own file',
   );
-  // A real cluster cannot be asked whether it is quiet, so both sides end at the planned time.
-  const scenario = written.settlesUntilQuiet ? fixEnd(written, computePlannedEndUs(written)) : written;
+  const scenario = endAsPlanned(written);
   const rules = readTextOption(options, 'rules');
   const alerts = rules === null ? null : await AlertsOfBoth.of(scenario, rules, context.terminal);
-  const inputs = [...listInputFiles([file], load.overrides), ...(rules === null ? [] : [rules])];
+  const inputs = [
+    ...listInputFiles([file], load.overrides),
+    ...[rules, storedFile].filter((each) => each !== null),
+  ];
   return guardOutputs(async (open) => {
     const output = open(readTextOption(options, 'out'), 'result', inputs);
-    const recording = await record(
+    const picture = open(pictureFile, 'result', inputs);
+    const recording = await obtainRecording(
       scenario,
-      { repeats, alerts, brokerFolder: readTextOption(options, 'broker') },
+      { repeats, alerts, storedFile, brokerFolder: readTextOption(options, 'broker') },
       flags,
       context,
     );
+    if (picture !== null && recording.timelines === undefined)
+      throw new UsageError(
+        `${storedFile} has no timelines to draw`,
+        'record the scenario again with --out, or leave out --picture',
+      );
     output?.write(formatRecording(recording));
     output?.commit();
-    return await compare(
+    const { passed, timelines } = await compare(
       scenario,
       { recording, seeds, alerts, isStrict: options.strict === true },
       flags,
       context,
     );
+    if (picture !== null) {
+      const svg = drawComparisonPicture(describeComparisonPicture(timelines!, readPackageVersion()));
+      await writePicture(picture, inlineColours(svg));
+    }
+    return passed ? ExitCode.held : ExitCode.failed;
   });
 }
 
-async function record(
+async function obtainRecording(
   scenario: Scenario,
   {
     repeats,
     alerts,
+    storedFile,
     brokerFolder,
   }: {
     readonly repeats: number;
     readonly alerts: AlertsOfBoth | null;
+    readonly storedFile: string | null;
     readonly brokerFolder: string | null;
   },
   { showsProgress }: OutputOptions,
@@ -82,11 +117,13 @@ async function record(
     const doing = phase === 'boots' ? 'booting' : 'running';
     terminal.err(`${toPrintable(scenario.name)}: repetition ${repeat} of ${of} is ${doing}\n`);
   };
+  const onWarning = (message: string): void => terminal.err(`warning: ${toPrintable(message)}\n`);
   try {
+    if (storedFile !== null) return readRecording(storedFile, scenario, onWarning);
     const recording = await recordOnRealCluster(scenario, {
       repeats,
       onProgress,
-      onWarning: (message) => terminal.err(`warning: ${toPrintable(message)}\n`),
+      onWarning,
       ...(brokerFolder !== null && { brokerFolder: path.resolve(brokerFolder) }),
       ...(alerts !== null && { metrics: alerts.collection }),
     });
@@ -112,16 +149,18 @@ async function compare(
   },
   flags: OutputOptions,
   context: CommandContext,
-): Promise<ExitCode> {
+): Promise<{ readonly passed: boolean; readonly timelines: ComparedTimelines | null }> {
   const { terminal } = context;
   const observe = alerts && ((seed: number) => alerts.simulate(seed));
   const { evidence, rows, shares, matches, agrees } = await compareWithSeeds(
     { recording, seeds, isStrict, ratePerSecond: sumPublishingRate(scenario.workloads) },
     (more) => callFeature((run) => simulateSeeds(scenario, { ...more, observe }, run), flags, context),
   );
+  const timelines = pairTimelines(scenario, recording, evidence);
   if (flags.isText) {
     printOut(terminal, describeExperiment(recording, evidence.length, rows, evidence, shares));
     if (matches !== null) printOut(terminal, describeMatches(matches), { continues: true });
+    printOut(terminal, group(describeTimelines(timelines)), { continues: true });
   }
   const compared = await alerts?.compare(recording.metrics ?? {});
   const passed = agrees && compared?.agrees !== false;
@@ -143,8 +182,9 @@ async function compare(
         .filter(({ verdict }) => verdict === 'unexplained')
         .map((row) => ({ kind: row.kind, name: row.name, real: row.real, simulated: row.simulated })),
       alerts_agree: compared?.agrees ?? null,
+      timelines: timelines && summariseTimelines(timelines),
     };
     terminal.out(`${JSON.stringify(data)}\n`);
   } else printOut(terminal, compared?.blocks, { continues: true });
-  return passed ? ExitCode.held : ExitCode.failed;
+  return { passed, timelines };
 }
