@@ -169,7 +169,7 @@ test('the broker that cannot start is no plugin', async () => {
 test('the restarts of autoheal are counted', async () => {
   const line = 'Autoheal: we were selected to restart; winner is rabbit@acme2';
   expect(await summarise([error(line), error(line, '15:14:00')])).toEqual([
-    expect.stringMatching(/Autoheal restarted .*2 restarts/),
+    expect.stringMatching(/Autoheal told .* to restart .*2 times/),
   ]);
 });
 

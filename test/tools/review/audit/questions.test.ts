@@ -398,6 +398,7 @@ test.each([
 test.each([
   ['type: quorum', true],
   ['about: we use quorum queues', true],
+  ['template: if quorum', true],
   ['USE_QUORUM: true', true],
   ['about: three nodes keep a quorum', false],
   ['probe: /api/health/checks/node-is-quorum-critical', false],

@@ -215,7 +215,7 @@ export const clusterSignatures: readonly Signature[] = [
     explains: [...splitBrain.explains!, 'node_stopping'],
     events: ['node_restarting'],
     summary: (f) =>
-      `autoheal restarted ${f.node} after a network partition${f.count > 1 ? ` (${f.count} restarts in all)` : ''}`,
+      `autoheal told ${f.node} to restart after a network partition${f.count > 1 ? ` (${f.count} times in all)` : ''}`,
     meaning:
       "Autoheal keeps one side of a partition and restarts the others, whose metadata and mirrored queues are replaced by the winner's.",
     fix: 'Check with "rabbitmqctl cluster_status" that every node runs and no partition is left. Look for the cause in the logs before the first restart.',

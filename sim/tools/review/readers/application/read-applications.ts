@@ -29,8 +29,9 @@ const NOT_SHIPPED =
 const LOCK_FILE = /[.-]lock\.ya?ml$/;
 /** Larger files are usually generated. */
 const FILE_BYTES_MAX = 500_000;
-/** As a value, in a name or before "queue". In a sentence, a quorum may be one of nodes. */
-const QUORUM = /quorum[ _-]?queue|(?:(?<![a-z] ?)|type |are |as )quorum\b(?![ -](?:of|critical|plus)\b)/i;
+/** "A quorum" and "quorum of" speak of a majority, and "quorum-critical" of a health check. */
+const QUORUM =
+  /quorum[ _-]?queue|(?<![a-z]|\b(?:an?|the|online|lost|loses?) )quorum\b(?![ -](?:of|critical|plus)\b)/i;
 /** Whatever the library is, code with these words uses RabbitMQ. */
 const USES_QUEUES = /\bx-queue-type\b|\bnew \\?AMQPQueue\b/;
 const TOO_MUCH_CODE =
