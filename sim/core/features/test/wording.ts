@@ -82,7 +82,7 @@ export function showFindings(file: FileReport, details: boolean): FileReport {
 
 /** No table shows here what a mitigation leaves. */
 export function formatReportedAdvice({ do_this: advice, advice_kind: kind }: ReportedAnswer): string {
-  return kind === 'mitigation' ? `${advice} The change leaves the cause in place.` : advice;
+  return kind === 'mitigation' ? `${advice} The change is only a mitigation.` : advice;
 }
 
 /** The summary for reporters that have no blocks: what happened, why, and what to do. */

@@ -2,7 +2,7 @@
 import type { AdviceStep, StepRun, StepTable } from '../../analysis/result/advice-steps.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { contrastScorecards, nameVariation } from '../../analysis/verdict/index.ts';
-import { capitalise, list } from '../../analysis/words/phrases.ts';
+import { capitalise, list, formatNumber } from '../../analysis/words/phrases.ts';
 import { findOtherMetric, type OtherMetric } from '../acceptance/beyond-scorecard.ts';
 import type { AssessedFix, Judge } from '../acceptance/judge.ts';
 import { formatInstruction, listChanges } from '../edits/edit.ts';
@@ -74,16 +74,16 @@ function compareOtherwise(before: Trial, after: Trial, isTie = false): OtherMetr
 }
 
 function describeGain({ fault, each, measure, before, after }: StepNeed): string {
-  // A count grows with the rate.
-  const isOfOtherRate = each.isLight === true && countColumns.some((column) => column === measure);
-  if (measure !== 'at_stake' && measure !== 'expectations' && measure !== 'other_metric') {
-    const contrast = contrastScorecards(
-      [before.run.result.scorecard],
-      [after.run.result.scorecard],
-      [measure],
-    );
-    return `${fault}: ${contrast}${isOfOtherRate ? ' in light traffic' : ''}`;
+  if (measure === 'expectations' || measure === 'other_metric') {
+    const [from, to] = compareOtherwise(before, after, true).remarks;
+    return `${fault}: ${from.remark} → ${to.other_metric!.text}`;
   }
-  const [from, to] = compareOtherwise(before, after, true).remarks;
-  return to.other_metric === undefined ? fault : `${fault}: ${from.remark} → ${to.other_metric.text}`;
+  const [from, to] = [before.run.result.scorecard, after.run.result.scorecard];
+  const contrast =
+    measure === 'at_stake'
+      ? `at stake in a split-brain ${formatNumber(from.atStake ?? 0)} → ${formatNumber(to.atStake ?? 0)}`
+      : contrastScorecards([from], [to], [measure]);
+  // A count grows with the rate.
+  const isOfOtherRate = each.isLight === true && [...countColumns, 'at_stake'].includes(measure);
+  return `${fault}: ${contrast}${isOfOtherRate ? ' in light traffic' : ''}`;
 }

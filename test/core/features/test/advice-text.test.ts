@@ -42,7 +42,7 @@ test('what remains follows the figures', () => {
 
 test.each([
   ['fix', 'lost', ''],
-  ['mitigation', 'lost', ' The change leaves the cause in place.'],
+  ['mitigation', 'lost', ' The change is only a mitigation.'],
   ['choice', 'lost', ''],
   ['mitigation', 'parked', ''],
 ] as const)('a %s of losses, where "%s" failed, has the remark "%s"', (kind, column, remark) => {

@@ -27,13 +27,16 @@ chaos: [{ at: 5s, rolling_restart: [n1], downtime: 50s }]
   expect(JSON.stringify(advice)).not.toMatch(/\bttl\b/i);
 });
 
-test.each([4, 20])(
+test.each([
+  [4, 70],
+  [50, 120],
+])(
   'a publisher that drops an event during a restart of %i s is told to keep it, before any redesign',
-  (seconds) => {
+  (seconds, stopS) => {
     const { sentence, set } = advise(`nodes: [n1]
 queues: [{ name: taps }]
 workloads:
-  - { name: gate, publish: { routing_key: taps, rate: 0.1/s, stop: 70s, heartbeat: 0s } }
+  - { name: gate, publish: { routing_key: taps, rate: 0.1/s, stop: ${stopS}s, heartbeat: 0s } }
   - { name: fares, consume: { queue: taps } }
 chaos: [{ at: 22s, rolling_restart: [n1], downtime: ${seconds}s }]
 `).do_this!;

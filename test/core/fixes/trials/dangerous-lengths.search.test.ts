@@ -34,18 +34,13 @@ test('--vary-faults fails a check that passes as written', async () => {
 });
 
 test('a matrix says where its winner loses, on a map that fits a terminal', async () => {
-  const { out } = await perform([
-    'run',
-    file,
-    '--set',
-    'matrix.cluster_partition_handling=[pause_minority, ignore]',
-  ]);
-  const { messages } = await repeat(/^Why [^]*?(npx .*)/m.exec(out)![1]!);
+  const words = ['run', file, '--set', 'matrix.cluster_partition_handling=[pause_minority, ignore]'];
+  const { out } = await perform(words);
+  const { out: details } = await perform([...words, '--details']);
+  const { messages } = await repeat(/^Why [^]*?(npx .*)/m.exec(details)![1]!);
   expect(messages.confirmed_lost).toBeGreaterThan(0);
-  expect(out).toMatch(
-    /^ *As written[^]*^LEAST BAD +Every configuration can lose[^]*^> pause_minority +·.* LOST/m,
-  );
-  expect(/^ {2}with the fix.*/m.exec(out)![0]).not.toContain('LOST');
+  expect(out).toMatch(/^LEAST BAD [^]*^> pause_minority +·.* \d+ lost/m);
+  expect(/^ {2}with the fix.*/m.exec(out)![0]).not.toContain('lost');
   expect(out.split('\n').filter((line) => line.length > 80 && !line.includes('npx'))).toEqual([]);
 });
 
