@@ -73,14 +73,12 @@ class OpenPile {
     if (points.length > POINTS_MAX) this.thin();
   }
 
+  /** Keeps the last point of each quantum, since its depth may hold for long. */
   private thin(): void {
     this.quantumUs *= 2;
-    const kept: PilePoint[] = [];
-    for (const point of this.points) {
-      const isLast = point === this.points.at(-1);
-      if (isLast || point[0] - (kept.at(-1)?.[0] ?? Number.NEGATIVE_INFINITY) >= this.quantumUs)
-        kept.push(point);
-    }
-    this.points = kept;
+    const toQuantum = (timeUs = Infinity): number => Math.floor(timeUs / this.quantumUs);
+    this.points = this.points.filter(
+      ([timeUs], nth, all) => nth === 0 || toQuantum(timeUs) !== toQuantum(all[nth + 1]?.[0]),
+    );
   }
 }
