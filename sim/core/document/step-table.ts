@@ -14,10 +14,8 @@ import {
 import { type Blocks, column, only, table, TERMINAL, tint } from './blocks.ts';
 import type { TableBlock, TextSpan } from './document.ts';
 
-/** Wider figures leave too little of 80 columns for the steps, which then get lines of their own. */
+/** Wider figures leave too little of 80 columns for the steps, so they follow them, with a row for each measure. */
 const FIGURE_COLUMNS_MAX = 44;
-/** Still wider ones do not fit beside the label, so they follow the steps, with a row for each measure. */
-const ROW_COLUMNS_MAX = 70;
 
 export function describeSteps(steps: StepTable, title = steps.title, start = 'as written'): Blocks {
   const { as_written: asWritten, rows } = steps;
@@ -59,7 +57,6 @@ export function describeSteps(steps: StepTable, title = steps.title, start = 'as
     const texts = [...heading.split(' '), ...figures.map((row) => row[nth]!.text)];
     return sum + 2 + Math.max(...texts.map(({ length }) => length));
   }, 0);
-  const byStep = width > FIGURE_COLUMNS_MAX ? stacked : numbered;
   const byMeasure = [
     table(
       [column('number'), column('prose', title)],
@@ -77,7 +74,10 @@ export function describeSteps(steps: StepTable, title = steps.title, start = 'as
       isByMeasure: true,
     },
   ];
-  return [only(TERMINAL, width > ROW_COLUMNS_MAX ? byMeasure : byStep), only(['markdown', 'page'], stacked)];
+  return [
+    only(TERMINAL, width > FIGURE_COLUMNS_MAX ? byMeasure : numbered),
+    only(['markdown', 'page'], stacked),
+  ];
 }
 
 /** Refusals and duplicates follow any failover, so they are left out if they vanish without being a step's purpose. */

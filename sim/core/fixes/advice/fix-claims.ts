@@ -131,7 +131,7 @@ export function claimRemains(
   const isNew = asWritten !== undefined && readMeasure(asWritten, measure) === 0;
   const text = isNew
     ? `With this change, ${subject} can ${outcome}. The same run without it does not.`
-    : `${capitalise(subject)} can still ${outcome}.`;
+    : `${capitalise(subject)} can ${measure === 'outage' ? '' : 'still '}${outcome}.`;
   const wayOut = worst.waysOut?.[measure];
   const claim = createClaim('remains', `${text} ${wayOut ?? ''}`.trim(), measure, [worst]);
   return isNew || wayOut === undefined ? claim : { ...claim, way_out: wayOut };
