@@ -13,7 +13,7 @@ import { describePicture } from './picture/picture-of-report.ts';
 import { buildReplay } from './replay/build-replay.ts';
 import { renderInline } from './page/render-html.ts';
 import { renderRiskMap, RISK_MAP_STYLE } from './risk/risk-map.ts';
-import { OVERVIEW_STYLE, renderExplanation, renderOverview } from './sections/answer.ts';
+import { OVERVIEW_STYLE, renderExplanation, renderMetricsFold, renderOverview } from './sections/answer.ts';
 import { renderReportBar } from './sections/bar.ts';
 import { renderClusterSection } from './sections/cluster.ts';
 import { renderMetrics } from './sections/metrics.ts';
@@ -68,7 +68,6 @@ export async function renderReport(
       renderExplanation(report),
     ),
     risk: renderRiskMap(answer.variations),
-    metrics: renderMetrics(report),
     queues: renderQueueTable(report.result),
     cluster: renderClusterSection(report),
     commands: listCommandOutputs(report, links),
@@ -91,8 +90,9 @@ export async function renderReport(
         ${renderReplaySection(replay, links.scripted)} ${renderStackSection(report, data)}
         ${renderKeyEvents(report, links)}
         ${links.scripted && [renderEmptyView('cluster-views', 'charts'), renderEmptyView('life', 'life')]}
-        ${renderMessagesSection(report, links)} ${links.scripted && renderEmptyView('explorer', 'explorer')}
-        ${renderScenarioSection(report)} ${renderRulesSection(report, links)} ${renderGlossary()}
+        ${renderMessagesSection(report, links)} ${renderMetricsFold(report, renderMetrics(report))}
+        ${links.scripted && renderEmptyView('explorer', 'explorer')} ${renderScenarioSection(report)}
+        ${renderRulesSection(report, links)} ${renderGlossary()}
       </main>
       ${renderProvenanceSection(report)}
       ${

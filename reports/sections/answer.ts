@@ -41,7 +41,7 @@ export const OVERVIEW_STYLE = `
 
 /**
  * The headline, then the timelines with their explanation, then the folds. `figures` has `timelines`, `risk`, `queues`,
- * `metrics`, `cluster`, `commands` and `events`.
+ * `cluster`, `commands` and `events`.
  */
 export function renderOverview(report: RunReport, isScripted: boolean, figures: HtmlScope['figures']): Html {
   const { answer } = report.result;
@@ -93,21 +93,11 @@ function describeHowToApply(advice: Advice): Blocks {
 
 function describeRest(report: RunReport, isScripted: boolean): Blocks {
   const { result } = report;
-  const { messages, expectations } = result;
   const commands = result.timeline.filter(({ event }) => event === 'operator');
   const failed = commands.filter(({ exit }) => exit !== 0).length;
-  const expected = report.expectations.length === 0 ? 'no expectations' : describeExpectations(expectations);
-  const counts = `${formatNumber(messages.published)} published, ${formatNumber(messages.delivered_unique)} delivered`;
   return flatten(
     describeQueueSection(result),
     describeSidelights(result),
-    details(
-      { title: 'All metrics', summary: `${counts}, ${expected}` },
-      describeChains(result.work)
-        .slice(0, CHAINS_MAX)
-        .map(({ text }) => paragraph(text)),
-      figure('metrics'),
-    ),
     details(
       { title: 'Final cluster state', summary: 'nodes and queues at the end of the run' },
       figure('cluster'),
@@ -130,6 +120,18 @@ function describeRest(report: RunReport, isScripted: boolean): Blocks {
       command('Rerun', report.replayCommand),
     ),
   );
+}
+
+/** These count deliveries, so they would seem to contradict the overview, which counts what was processed. */
+export function renderMetricsFold({ result, expectations }: RunReport, metrics: Html): Html {
+  const summary = expectations.length === 0 ? 'no expectations' : describeExpectations(result.expectations);
+  const chains = describeChains(result.work).slice(0, CHAINS_MAX);
+  const fold = details(
+    { title: 'All metrics', summary },
+    chains.map(({ text }) => paragraph(text)),
+    figure('metrics'),
+  );
+  return html`<section data-views="life">${renderHtml(flatten(fold), { figures: { metrics } })}</section>`;
 }
 
 export function describeFailedExpectations({ result, expectations }: RunReport): Blocks {

@@ -16,7 +16,7 @@ export function renderMessageWaits({ result }: RunReport): Html | false {
   if (rows.length === 0) return false;
   return html`<div class="columns">
     ${renderDataTable(
-      'End-to-end latency, from publish to processed',
+      'End-to-end latency, from publish to processed or acknowledged early',
       ['', '', { numbers: 'median' }, { numbers: 'p99' }, { numbers: 'max' }],
       rows.slice(0, ROWS_MAX).map(({ cells }) => cells),
     )}

@@ -45,14 +45,14 @@ const listGroups = ({
       ['confirmed', `answered by ${aSuccess}`],
       ['nacked', 'refused by the broker'],
       ['returned', 'returned as unroutable'],
-      ['unconfirmed_lost', `${nacked}, blocked or unconfirmed, and never delivered`],
+      ['unconfirmed_lost', `${nacked}, blocked or unconfirmed, and not in delivered_unique`],
     ],
   },
   {
     title: 'Delivered',
     metrics: [
       ['delivered', 'deliveries to consumers, including redeliveries'],
-      ['delivered_unique', 'distinct messages delivered'],
+      ['delivered_unique', 'distinct messages delivered, less those that a consumer lost'],
       ['redelivered', 'deliveries with the redelivered flag'],
       ['acked', 'acknowledgements sent by consumers'],
       ['duplicated', 'delivered more than once from a queue'],
@@ -67,9 +67,9 @@ const listGroups = ({
   {
     title: 'Lost or dropped',
     metrics: [
-      ['confirmed_lost', 'confirmed, and lost before any delivery'],
+      ['confirmed_lost', 'confirmed, destroyed or unreachable, and not in delivered_unique'],
       ['unreachable', 'left in an unavailable queue'],
-      ['unroutable', 'matched no binding'],
+      ['unroutable', 'meant for no queue'],
       ['expired', 'older than their TTL'],
       ['dead_lettered', 'routed to a dead letter exchange'],
       ['dropped_by_limit', 'over a length limit'],
@@ -87,9 +87,9 @@ const listGroups = ({
       ['longest_without_delivery', 'longest gap between deliveries'],
       ['confirm_latency_p50', `publish to ${confirm}, median`],
       ['confirm_latency_p99', `publish to ${confirm}, 99th percentile`],
-      ['end_to_end_latency_p50', 'publish to processed, median'],
-      ['end_to_end_latency_p99', 'publish to processed, 99th percentile'],
-      ['end_to_end_latency_max', 'publish to processed, longest'],
+      ['end_to_end_latency_p50', 'publish to processed or acknowledged early, median'],
+      ['end_to_end_latency_p99', 'publish to processed or acknowledged early, 99th percentile'],
+      ['end_to_end_latency_max', 'publish to processed or acknowledged early, longest'],
     ],
   },
 ];

@@ -10,7 +10,8 @@ const ofMessages = {
   returned: 'messages returned to the publisher as unroutable',
   rolled_back: 'messages published in a transaction that was rolled back',
   delivered: 'deliveries to consumers, including duplicates',
-  delivered_unique: 'distinct messages delivered to at least one consumer',
+  delivered_unique:
+    'distinct messages delivered to at least one consumer, less those that it acknowledged early and then lost',
   redelivered: 'deliveries with the `redelivered` flag',
   acked: 'acknowledgements sent by consumers',
   delivered_after_ack: 'deliveries of a message that a consumer of the queue had already acknowledged',
@@ -54,7 +55,7 @@ const ofAvailability = {
   confirm_latency_p50: 'the median time from publish to confirm, in seconds',
   confirm_latency_p99: 'the 99th percentile of the time from publish to confirm, in seconds',
   end_to_end_latency_p50:
-    'the median time from publish to the end of processing, in seconds, over all processed messages',
+    'the median time from publish to the end of processing, in seconds, over all processed messages. With `ack: early`, it ends at the acknowledgement',
   end_to_end_latency_p99: 'the 99th percentile of the time from publish to the end of processing, in seconds',
   end_to_end_latency_max: 'the maximum time from publish to the end of processing, in seconds',
 };
