@@ -30,7 +30,7 @@ esac`;
 
 /** A reader's project folder, in which `npx watership` starts the given program. */
 export class Workspace {
-  lastExitCode: number | string | null = null;
+  readonly exitCodes: (number | string | null)[] = [];
   private lastFile: string | null = null;
 
   /** With `keepsWallTimes`, a block that differs only in elapsed times is left as it is. */
@@ -115,7 +115,7 @@ export class Workspace {
       ...(!isTest && { deadlineMs: Infinity }),
     });
     const status = await shell.waitForExit();
-    this.lastExitCode = status;
+    this.exitCodes.push(status);
     const { stdout, stderr } = shell;
     // 1 reports a finding, and 141 means that `head` closed the pipe.
     if (status !== 0 && status !== 1 && status !== 141)
