@@ -96,7 +96,7 @@ export function hasOpenWait({ worst_clients: worst, standstills: stalls }: Waite
   return worst.without_confirm?.cut_short === true || stalls.some(({ until }) => until === null);
 }
 
-/** Real recordings and baselines before 2.3.0 have measured neither the waits of queues nor when consumers were busy. */
+/** Real recordings and baselines before 2.3.0 know neither the waits of queues nor when consumers were busy. */
 export function omitQueueWaits<Result extends WaitedResult>(result: Result): Result {
   const isOfQueue = ({ kind, from, until, longest_wait: longest }: Stall): boolean =>
     kind === 'long_wait' &&

@@ -39,5 +39,5 @@ export const mirrorChanged = record(
 export const mirrorEnded = record('mirror_ended', 'queue node explains');
 /** All handlers of a consumer have been at work for `elapsed`, and will be for `duration` unless one is interrupted. */
 export const handlersOccupied = record('handlers_occupied', 'client elapsed duration');
-/** The node lists these peers as partitioned, separated by spaces, until the next list or the end of its application. */
+/** The node lists these peers as partitioned, separated by spaces, until the next list or its stop. */
 export const partitionsListed = record('partitions_listed', 'node members');

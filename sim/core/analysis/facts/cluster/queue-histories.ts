@@ -12,7 +12,7 @@ import type { LostPeers } from './lost-peers.ts';
 import type { NodeHistories } from './node-history.ts';
 import { type OnQueueChange, QueueHistory, type QueueLookup } from './queue-history.ts';
 import { QueueMembers } from './members.ts';
-import { watchHeldDeliveries, watchMishaps, watchSynchronisations } from './watch-queue-troubles.ts';
+import { watchHeldDeliveries, watchMishaps, watchSynchronisations } from './watch-queue-disruptions.ts';
 import { watchMembers, watchReplicaRoles } from './watch-replicas.ts';
 
 /** Reasons for which a queue ends when nobody uses it anymore. */
