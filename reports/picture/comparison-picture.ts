@@ -1,5 +1,5 @@
 /** The picture of `conform`: the lanes of real runs above those of seeds, on one time axis and to the same scales. */
-import { toTimelineKind } from '../../sim/core/analysis/answer/report-data/result-lanes.ts';
+import { toTimelineKind } from '../../sim/core/analysis/answer/index.ts';
 import type { CountLane, RunLanes } from '../../sim/core/analysis/result/lanes.ts';
 import { describeOmittedLanes } from '../../sim/core/analysis/words/lane-names.ts';
 import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';

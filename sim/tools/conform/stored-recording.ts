@@ -8,9 +8,9 @@ import { hashScenario } from './scenario-hash.ts';
 
 /** With nothing to compare, the two sides would agree. */
 const completeShape = recordingShape.refine(
-  ({ repeats, figures, outcomes, runs, timelines }) =>
-    Object.keys(figures).length > 0 &&
-    [outcomes, runs, timelines, ...Object.values(figures)].every(
+  ({ repeats, figures: metrics, outcomes, runs, timelines }) =>
+    Object.keys(metrics).length > 0 &&
+    [outcomes, runs, timelines, ...Object.values(metrics)].every(
       (list) => list === undefined || list.length === repeats,
     ),
   'it does not have one result for each of its runs',
