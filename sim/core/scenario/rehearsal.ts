@@ -26,7 +26,13 @@ export type DoneWhen =
       readonly forSeconds: number;
     }
   | {
-      readonly kind: 'replicated' | 'synchronised';
+      readonly kind: 'replicated';
+      readonly node: string;
+      readonly type: 'quorum' | 'stream';
+      readonly queues: readonly (AwaitedQueue & { readonly name: string })[];
+    }
+  | {
+      readonly kind: 'synchronised';
       readonly node: string;
       readonly queues: readonly AwaitedQueue[];
     }

@@ -4,7 +4,13 @@ import { list, quoteFew } from '../../analysis/words/phrases.ts';
 import type { DoneWhen } from '../../scenario/rehearsal.ts';
 import { selectVhost } from '../../scenario/settings/shell-commands.ts';
 import { type EndState, nameQueues } from './end-state.ts';
+import { typeForQueues } from './move.ts';
 import { formatPrintedLine, hasSyntax, selectLocalQueues } from './shell.ts';
+
+const STATUS_COMMANDS = {
+  quorum: { tool: 'rabbitmq-queues', command: 'quorum_status', role: 'follower' },
+  stream: { tool: 'rabbitmq-streams', command: 'stream_status', role: 'replica' },
+} as const;
 
 export function describeDoneWhen(
   condition: DoneWhen,
@@ -59,11 +65,22 @@ export function describeDoneWhen(
         `the list shows 0 messages in ${nameQueues(condition.queues)}`,
         ...listQueues(...selectLocalQueues(state)),
       );
-    case 'replicated':
+    case 'replicated': {
+      const { node, type, queues } = condition;
+      if (hasSyntax(state, 'onlineMembers'))
+        return show(`${node} is online for ${nameQueues(queues)}`, ...listQueues('name', 'online'));
+      const { tool, command, role } = STATUS_COMMANDS[type];
+      const acts = typeForQueues(node, queues, ({ vhost, name }) => [
+        tool,
+        command,
+        ...selectVhost(vhost),
+        name,
+      ]);
       return show(
-        `${condition.node} is online for ${nameQueues(condition.queues)}`,
-        ...listQueues('name', 'online'),
+        `${node} is a ${role} of ${nameQueues(queues)}`,
+        ...acts.flatMap(({ commands }) => commands.map(({ text }) => text)),
       );
+    }
     case 'synchronised':
       return show(
         `both columns have the same mirrors for ${nameQueues(condition.queues)}`,

@@ -10,6 +10,8 @@ import { preparePair } from '../../../real-pair.ts';
 
 export const NODES = ['a', 'b', 'c'];
 export const VHOST = 'north shop';
+/** The tool has refused the command line, so waiting cannot help. */
+const USAGE_ERROR = 'argument validation';
 
 const omitVhost = (name: string): string => name.slice(VHOST.length + 1);
 
@@ -45,6 +47,7 @@ export function showsDone(condition: DoneWhen, output: string): boolean {
     case 'empty':
       return holdsForQueues((row) => row.at(-1) === '0');
     case 'replicated':
+      if (!output.includes('\tonline')) return new RegExp(`${condition.node}@.*follower`).test(output);
       return holdsForQueues(([, online]) => online!.includes(`${condition.node}@`));
     case 'synchronised':
       return holdsForQueues(([, all, inSync]) => countPids(all) > 0 && countPids(all) === countPids(inSync));
@@ -125,6 +128,7 @@ export async function prepareOperator(release: string) {
           return isDone(output);
         } catch (error) {
           output = String(error);
+          if (output.includes(USAGE_ERROR)) throw error;
           return false;
         }
       };

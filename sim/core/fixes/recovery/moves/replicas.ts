@@ -70,7 +70,12 @@ function addReplicas(
         ),
         ...(growsAll ? [typeCommand(node, [tool, 'grow', target, 'all'])] : change(add, queues)),
       ],
-      doneWhen: { kind: 'replicated', node, queues: queues.map(({ key, vhost }) => ({ key, vhost })) },
+      doneWhen: {
+        kind: 'replicated',
+        node,
+        type,
+        queues: queues.map(({ key, vhost, name }) => ({ key, vhost, name })),
+      },
       notes: explainNames(state),
     },
   ];

@@ -12,6 +12,8 @@ export const CLI_SYNTAX = {
   queueType: { since: '3.8.0' },
   /** `rabbitmqctl export_definitions` and `import_definitions`. */
   definitions: { since: '3.8.2' },
+  /** The column `online` of `list_queues`. Late patches of 3.9 have it too, but 3.8.19 does not. */
+  onlineMembers: { since: '3.10.0' },
 } as const;
 
 /** The oldest series on which `rabbit_quorum_queue:force_shrink_member_to_current_member/2` was tried. */
