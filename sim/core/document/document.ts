@@ -2,7 +2,6 @@
  * What a feature has to say, as plain data. Texts are never escaped, padded or coloured here: that is the job of the
  * renderers for the terminal, Markdown and HTML. Types only.
  */
-import type { BrokerVersion } from '../../model/catalog/versions/versions.ts';
 import type { RunLanes } from '../analysis/result/lanes.ts';
 import type { Problem } from '../scenario/problem.ts';
 

@@ -1505,7 +1505,7 @@ interface DefinedExpectMessages {
   readonly rolled_back?: number | string | DefinedExpectLost;
   /** deliveries to consumers, including duplicates */
   readonly delivered?: number | string | DefinedExpectLost;
-  /** distinct messages delivered to at least one consumer */
+  /** distinct messages delivered to at least one consumer, less those that it acknowledged early and then lost */
   readonly delivered_unique?: number | string | DefinedExpectLost;
   /** deliveries with the `redelivered` flag */
   readonly redelivered?: number | string | DefinedExpectLost;
@@ -1566,7 +1566,7 @@ interface DefinedExpectAvailability {
   readonly confirm_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to confirm, in seconds */
   readonly confirm_latency_p99?: number | string | DefinedExpectLost;
-  /** the median time from publish to the end of processing, in seconds, over all processed messages */
+  /** the median time from publish to the end of processing, in seconds, over all processed messages. With `ack: early`, it ends at the acknowledgement */
   readonly end_to_end_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to the end of processing, in seconds */
   readonly end_to_end_latency_p99?: number | string | DefinedExpectLost;
@@ -1591,7 +1591,7 @@ interface DefinedExpectWorkloads {
   readonly rolled_back?: number | string | DefinedExpectLost;
   /** deliveries to consumers, including duplicates */
   readonly delivered?: number | string | DefinedExpectLost;
-  /** distinct messages delivered to at least one consumer */
+  /** distinct messages delivered to at least one consumer, less those that it acknowledged early and then lost */
   readonly delivered_unique?: number | string | DefinedExpectLost;
   /** deliveries with the `redelivered` flag */
   readonly redelivered?: number | string | DefinedExpectLost;
@@ -1649,7 +1649,7 @@ interface DefinedExpectWorkloads {
   readonly confirm_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to confirm, in seconds */
   readonly confirm_latency_p99?: number | string | DefinedExpectLost;
-  /** the median time from publish to the end of processing, in seconds, over all processed messages */
+  /** the median time from publish to the end of processing, in seconds, over all processed messages. With `ack: early`, it ends at the acknowledgement */
   readonly end_to_end_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to the end of processing, in seconds */
   readonly end_to_end_latency_p99?: number | string | DefinedExpectLost;
@@ -1698,7 +1698,7 @@ interface DefinedExpectQueues {
   readonly rolled_back?: number | string | DefinedExpectLost;
   /** deliveries to consumers, including duplicates */
   readonly delivered?: number | string | DefinedExpectLost;
-  /** distinct messages delivered to at least one consumer */
+  /** distinct messages delivered to at least one consumer, less those that it acknowledged early and then lost */
   readonly delivered_unique?: number | string | DefinedExpectLost;
   /** deliveries with the `redelivered` flag */
   readonly redelivered?: number | string | DefinedExpectLost;
@@ -1756,7 +1756,7 @@ interface DefinedExpectQueues {
   readonly confirm_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to confirm, in seconds */
   readonly confirm_latency_p99?: number | string | DefinedExpectLost;
-  /** the median time from publish to the end of processing, in seconds, over all processed messages */
+  /** the median time from publish to the end of processing, in seconds, over all processed messages. With `ack: early`, it ends at the acknowledgement */
   readonly end_to_end_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to the end of processing, in seconds */
   readonly end_to_end_latency_p99?: number | string | DefinedExpectLost;
