@@ -89,3 +89,18 @@ chaos: [{ at: 5s, kill: n2, for: 3s }]`);
   expect(needs).not.toEqual([]);
   expect(needs).toEqual([...new Set(needs)]);
 });
+
+test('mirrors are replaced, although timeouts alone cure a fault beside their leader', () => {
+  const { set } = adviseInSteps(`rabbitmq: "3.12"
+seed: 35
+nodes: [mq1, mq2, mq3, mq4, mq5]
+cluster_partition_handling: autoheal
+net_ticktime: 10s
+queues: [{ name: payments, declare_on: mq1 }]
+policies: [{ name: ha, pattern: payments, definition: { ha-mode: all } }]
+workloads:
+  - { name: checkout, publish: { routing_key: payments, via: [mq4, mq3, mq1], rate: 2/s, stop: 60s, confirms: true, republish_unconfirmed: true } }
+  - { name: ledger, consume: { queue: payments, via: [mq4, mq3, mq1], prefetch: 10, processing_time: 50ms } }
+chaos: [{ at: 15s, freeze: mq4, for: 25s }]`);
+  expect(set).toContain('queues.payments.type=quorum');
+});
