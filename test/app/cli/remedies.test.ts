@@ -182,17 +182,19 @@ chaos: [{ at: 3s, kill: rabbit1 }]
 });
 
 describe('--patch', () => {
-  test('writes the fix for git apply, and leaves the scenario alone', async () => {
-    vi.spyOn(process, 'cwd').mockReturnValue(path.dirname(file));
-    onTestFinished(() => void vi.restoreAllMocks());
-    const text = readFileSync(file, 'utf8');
-    await perform(['run', file, '--patch', inFolder('fix.patch')], losing());
-    expect(readFileSync(inFolder('fix.patch'), 'utf8')).toMatch(
-      /^--- a\/healing.yaml\n[^]*^\+.*: pause_minority$/m,
-    );
-    expect((await perform(['run', file, '--patch', file], losing())).code).toBe(2);
-    expect(readFileSync(file, 'utf8')).toBe(text);
-  });
+  test.each([{ flags: [] }, { flags: ['--quiet'] }])(
+    'writes the fix for git apply, and leaves the scenario alone: $flags',
+    async ({ flags }) => {
+      const patch = inFolder(`fix${flags.join('')}.patch`);
+      vi.spyOn(process, 'cwd').mockReturnValue(path.dirname(file));
+      onTestFinished(() => void vi.restoreAllMocks());
+      const text = readFileSync(file, 'utf8');
+      await perform(['run', file, '--patch', patch, ...flags], losing());
+      expect(readFileSync(patch, 'utf8')).toMatch(/^--- a\/healing.yaml\n[^]*^\+.*: pause_minority$/m);
+      expect((await perform(['run', file, '--patch', file], losing())).code).toBe(2);
+      expect(readFileSync(file, 'utf8')).toBe(text);
+    },
+  );
 
   test('replaces its own patch, and backs up one that was edited', async () => {
     vi.spyOn(process, 'cwd').mockReturnValue(path.dirname(file));

@@ -61,8 +61,9 @@ export class RunPrinter {
 
   readonly listener: RunListener = {
     showsFix: ({ plan }, verdict) => {
-      const { json, quiet, report } = this.options;
-      return plan.seeds > 1 ? !json && !quiet : !quiet || json || report !== null || verdict !== 'passed';
+      const { json, quiet, report, patch } = this.options;
+      const isWritten = report !== null || patch !== null;
+      return plan.seeds > 1 ? !json && !quiet : !quiet || json || isWritten || verdict !== 'passed';
     },
     onSearchForFix: (set, run) => this.printHead(set, run),
     onRecovery: (plan, { result }) => {
