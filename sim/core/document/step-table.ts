@@ -80,15 +80,17 @@ export function describeSteps(steps: StepTable, title = steps.title, start = 'as
   ];
 }
 
-/** Refusals and duplicates follow any failover, so they are left out if they vanish without being a step's purpose. */
+/** A few refusals and duplicates follow any failover, so they are left out if they vanish as a side effect. */
 function chooseColumns(cards: readonly Scorecard[], { rows }: StepTable): readonly ScorecardColumn[] {
   const [first, last] = [cards[0]!, cards.at(-1)!];
   const changes = cards.slice(1).map((card, nth) => compareScorecards([cards[nth]!], [card]));
   const all = listShownColumns(cards);
+  const largest = Math.max(...all.map((key) => (key === 'outage' ? 0 : readMeasure(first, key))));
   const telling = all.filter(
     (key) =>
       (key !== 'refused' && key !== 'duplicates') ||
       hasImpact(last, key) ||
+      (key === 'refused' && first.refused === largest) ||
       cards.some((card) => readMeasure(card, key) > readMeasure(first, key)) ||
       rows.some(({ needed_in: need }) => need?.measure === key) ||
       changes.some(
