@@ -9,6 +9,7 @@ const cases: readonly (readonly [line: string, hint: string])[] = [
   ['netTicktime: 8s', 'did you mean "net_ticktime"?'],
   ['policy: []', 'did you mean "policies"?'],
   ['queue_master_locator: random', 'move it under config'],
+  ['consumer_timeout: 1m', 'write config: { consumer_timeout: 60000 }'],
   ['queues: [{ name: q, x-max-length: 5 }]', 'move it under arguments'],
   [
     'policies: [{ name: p, pattern: q, definition: { ha-mode: all }, ha-sync-mode: automatic }]',

@@ -122,14 +122,21 @@ export function findSampleValue(section: LanguageSection): string | undefined {
   );
 }
 
-function listMoves({ map, section, key, value, siblings }: MistakenKey): readonly KeyMeaning[] {
+function listMoves(mistake: MistakenKey): readonly KeyMeaning[] {
+  const { map, section, key, value, siblings } = mistake;
   const moveTo = (target: Path, inner?: string): KeyMeaning[] => {
     const to = LanguageSection.at(inner === undefined ? target : [...target, inner]);
     const keys = OPEN_MAPS[to.name] ?? [...to.keys, ...to.keySpellings.map((each) => each.key)];
     const name = keys.find((each) => sameName(each, key) || sameName(each, `x-${key}`));
     if (name === undefined) return [];
-    const adds = inner === undefined ? { [name]: value } : { [inner]: { [name]: value } };
-    return [{ forms: [{ removes: [[...map, key]], target, adds, isExample: false }], isRemote: true }];
+    const converted = listConversions({ ...mistake, section: to, key: name }).flatMap(({ forms }) => forms);
+    const forms = [{ [name]: value }, ...converted.map(({ adds }) => adds)].map((own) => ({
+      removes: [[...map, key]],
+      target,
+      adds: inner === undefined ? own : { [inner]: own },
+      isExample: false,
+    }));
+    return [{ forms, isRemote: true }];
   };
   const below = [...section.keys].filter((inner) => {
     const { name } = section.enter(inner);

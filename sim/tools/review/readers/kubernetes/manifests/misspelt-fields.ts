@@ -94,7 +94,7 @@ export function refuseMisspeltFields(resources: readonly Part[]): void {
   if (problems.length > 0) throw new ScenarioError(problems);
 }
 
-function toProblem({ key, value, meant }: UnknownField): readonly Problem[] {
+function toProblem({ key, value, meant }: StrayField): readonly Problem[] {
   const message = `unknown Kubernetes field "${key}"`;
   return meant ? [{ kind: 'invalid', ...value.place, message, hint: `did you mean "${meant}"?` }] : [];
 }
@@ -128,18 +128,14 @@ export function listUnknownClusterFields(spec: Part): readonly Warning[] {
   );
 }
 
-interface UnknownField {
+interface StrayField {
   readonly path: string;
   readonly key: string;
   readonly value: Part;
   readonly meant: string | undefined;
 }
 
-function* findUnknown(
-  part: Part,
-  { known, below = {} }: KnownFields,
-  path = 'spec',
-): Generator<UnknownField> {
+function* findUnknown(part: Part, { known, below = {} }: KnownFields, path = 'spec'): Generator<StrayField> {
   for (const item of part.items) yield* findUnknown(item, { known, below }, path);
   const absent = known.filter((name) => !part.has(name));
   for (const [key, value] of part.entries) {
