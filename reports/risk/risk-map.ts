@@ -24,6 +24,7 @@ import {
   RUN_MARKS_STYLE,
   sortWorstFirst,
 } from './run-marks.ts';
+import { nameFaultKind } from '../../sim/core/analysis/words/fault-nouns.ts';
 
 export const RISK_MAP_STYLE = `${RUN_MARKS_STYLE}
 .risk-map{margin:14px 0}.risk-map h2{font-size:15px;margin:0 0 4px}
@@ -71,7 +72,8 @@ export function renderRiskMap(variations: readonly TriedVariation[] = []): Html 
     const points = listTriedLengths(own, axis);
     const ranges = listRiskRanges(own).filter(({ outcome }) => outcome !== 'untried');
     const marks = points.map(({ seconds, percent, runs }, nth) => {
-      const title = `${name === '' ? capitalise(fault) : `${name}, ${fault}`} of ${formatLength(seconds)}`;
+      const noun = nameFaultKind(fault);
+      const title = `${name === '' ? capitalise(noun) : `${name}, ${noun}`} of ${formatLength(seconds)}`;
       const gaps = [points[nth - 1], points[nth + 1]].map((next) =>
         Math.abs((next?.percent ?? Infinity) - percent),
       );
@@ -99,7 +101,7 @@ export function renderRiskMap(variations: readonly TriedVariation[] = []): Html 
       >`,
   );
   return html`<div class="risk-map">
-    <h2>Outcome by the length of the ${fault}</h2>
+    <h2>Outcome by the length of the ${nameFaultKind(fault)}</h2>
     <div class="risk-strip" aria-hidden="true">
       <p></p>
       <div class="risk-axis">${ticks}</div>

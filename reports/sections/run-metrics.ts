@@ -138,7 +138,7 @@ function describeLoss(result: RunResult, { messages }: KeyMetrics): string {
     .filter((group) => group.confirmed && classifyGroup(group, counts) === 'lost')
     .reduce((sum, group) => sum + group.messages, 0);
   if (confirmed === messages.lost) return 'confirmed messages';
-  if (confirmed === 0) return 'unconfirmed messages';
+  if (confirmed === 0) return `of ${formatCounted(countEntered(result), 'message')}`;
   return `${formatNumber(confirmed)} confirmed, ${formatNumber(messages.lost - confirmed)} unconfirmed`;
 }
 

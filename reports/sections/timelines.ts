@@ -60,10 +60,10 @@ export function renderSummaryLegend(runs: readonly ChartData[]): Html {
     const { endUs } = frameWholeRun(run);
     return scenes[nth]!.endUs < endUs ? [run.drainFromUs ?? endUs] : [];
   });
-  const note =
-    ends.length === 0
-      ? ''
-      : `no further change until the run ends at ${formatMoment(toSeconds(Math.max(...ends)))}`;
+  // Several runs end at different times.
+  const until =
+    runs.length === 1 ? `the run ends at ${formatMoment(toSeconds(ends[0] ?? 0))}` : 'the runs end';
+  const note = ends.length === 0 ? '' : `no further change until ${until}`;
   return html`<div class="below-stack">
     ${renderLegend(listNodeEntries(scenes), listPhaseEntries(...scenes), note)}
   </div>`;

@@ -16,6 +16,7 @@ import {
 } from '../../sim/core/analysis/verdict/index.ts';
 import { MAP_TONES } from '../../sim/core/document/configurations.ts';
 import { colour, chooseTextColour, type ColourName } from '../page/palette.ts';
+import { nameFaultKind } from '../../sim/core/analysis/words/fault-nouns.ts';
 
 const COUNTED = impactOrder.filter((column) => column !== 'outage');
 const CHARACTER_EM = 0.62;
@@ -62,7 +63,7 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
   const longest = Math.max(...values.map(({ text }) => text.length));
   const isTight = hasLengths && longest * fontSize * CHARACTER_EM > frame.width / columns.length;
   const x = encodeColumns(columns.map(formatColumnHeading), {
-    title: hasLengths ? `Length of the ${fault}` : null,
+    title: hasLengths ? `Length of the ${nameFaultKind(fault)}` : null,
     labelFontSize: fontSize,
   });
   const stressed = JSON.stringify([...rows.keys()].filter((nth) => marks[nth] ?? rows[nth]!.isFix));

@@ -4,6 +4,7 @@ import type { RiskRange, Scorecard, TriedVariation } from '../../result/measured
 import { formatCounted } from '../../words/phrases.ts';
 import { countImpacts, formatLengths } from './scorecard-words.ts';
 import { isGrave } from './scorecard.ts';
+import { nameFaultKind } from '../../words/fault-nouns.ts';
 
 /** Safe lengths that are further apart than this factor say nothing about those between them. */
 const NEIGHBOUR_FACTOR = 1.1;
@@ -89,7 +90,7 @@ export function describeWorstRange(tried: readonly MappedRun[]): string | null {
     ranges.find(({ outcome }) => outcome === 'lost') ?? ranges.find(({ outcome }) => outcome === 'at_risk');
   if (worst === undefined) return null;
   const caution = worst.affectedRuns < tried.length ? ' (targeted runs, not a probability)' : '';
-  const window = `${worst.fault}s of ${describeRange(worst)}${caution}`;
+  const window = `${nameFaultKind(worst.fault)}s of ${describeRange(worst)}${caution}`;
   const others = tried.filter((run) => !isWithin(run, worst));
   if (others.length === 0) return window;
   const lengths = formatLengths(others.map(({ faultSeconds }) => faultSeconds!));

@@ -18,6 +18,7 @@ import {
   scorecardColumns,
 } from './scorecard.ts';
 import type { TriedVariation } from '../../result/measured-run.ts';
+import { nameFaultKind, nameOneFault } from '../../words/fault-nouns.ts';
 
 /** `3 lost`, `outage 81 s`, `ends partitioned in 2 of 5 runs`. */
 export function formatColumn(runs: readonly Scorecard[], column: ScorecardColumn): string {
@@ -103,7 +104,7 @@ function roundLength(seconds: number): number {
 
 /** `partitions of 55 to 80 s`, `an outage of 9 s`. */
 export function describeFaultLengths(fault: string, seconds: readonly number[]): string {
-  const subject = new Set(seconds).size > 1 ? `${fault}s` : `${/^[aeiou]/.test(fault) ? 'an' : 'a'} ${fault}`;
+  const subject = new Set(seconds).size > 1 ? `${nameFaultKind(fault)}s` : nameOneFault(fault);
   return `${subject} of ${formatLengths(seconds)}`;
 }
 

@@ -6,6 +6,7 @@ import { list, formatCounted, formatNumber } from '../../words/phrases.ts';
 import { formatOutage } from '../../words/key-metrics.ts';
 import { compareRunsByImpact } from '../scorecard/impact-order.ts';
 import { weighStake } from './measures.ts';
+import { nameOneFault } from '../../words/fault-nouns.ts';
 
 interface OutcomeEntry {
   readonly word: string;
@@ -185,7 +186,7 @@ export function describeMapRisk(
   outcome = listMapOutcomes([row])[0]!,
 ): string {
   const lengths = listStretches(map, row, outcome).join(' or ');
-  return `${/^[aeiou]/.test(map.fault) ? 'an' : 'a'} ${map.fault} of ${lengths} can still ${MAP_OUTCOMES[outcome].effect}`;
+  return `${nameOneFault(map.fault)} of ${lengths} can still ${MAP_OUTCOMES[outcome].effect}`;
 }
 
 function listStretches({ columns }: LengthMap, { cells }: LengthRow, outcome: MapOutcome): readonly string[] {

@@ -31,6 +31,7 @@ import {
 import { tabulateConfigurations, CONFIGURATIONS_MAX, MAP_TONES } from '../../../document/configurations.ts';
 import { capitalise } from '../../../analysis/words/phrases.ts';
 import { describeTable } from '../../../document/tried-changes.ts';
+import { nameFaultKind } from '../../../analysis/words/fault-nouns.ts';
 
 const LINE_COLUMNS = 80;
 /** More need a second table. */
@@ -95,7 +96,7 @@ function joinToFit(map: LengthMap, spans: readonly LengthSpan[]): readonly Lengt
 }
 
 function formatCorner({ fault }: LengthMap): string {
-  return `${capitalise(fault)} of`;
+  return `${capitalise(nameFaultKind(fault))} of`;
 }
 
 function tabulateMap(map: LengthMap, spans: readonly LengthSpan[], taken: number | null): Blocks {
