@@ -10,6 +10,7 @@ import { loadText } from '../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { comparedMetricsShape } from '../../sim/tools/conform/conformance/match.ts';
 import { CLUSTER_OUTCOMES } from '../../sim/tools/conform/conformance/outcome.ts';
+import { clientTimelinesShape } from '../../sim/tools/conform/conformance/timelines.ts';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
 import { type ImportedRun, readImportedRuns } from './imported.ts';
 
@@ -27,6 +28,8 @@ const runShape = z.strictObject({
   counts: z.record(z.string(), z.number()),
   /** What a seed must be near. Absent from older runs. */
   metrics: comparedMetricsShape.optional(),
+  /** When messages were lost, duplicated and redelivered. Absent from older runs. */
+  damage: clientTimelinesShape.omit({ traffic: true }).optional(),
   /** No seed matched the run when it was saved: a known difference. */
   unmatched: z.literal(true).optional(),
   /** Events with their times in seconds, and then each node's final view. */

@@ -6,7 +6,7 @@
  *   with `--streams` failures of a stream's writer. With `--advised`, it goes on until COUNT of them get advice, and
  *   writes those as `advise` does. The other steps also take scenarios that you put there. `--protocols` writes
  *   scenarios with MQTT, STOMP and AMQP 1.0 clients, which `record` cannot run. `--sites` writes two clusters with a
- *   shovel or federation between them.
+ *   shovel or federation between them. `--traffic` writes faults under light and heavy traffic.
  * - `advise FOLDER FILE...` writes each scenario as written, and with the change that `run` advises.
  * - `record FOLDER [NAME...]` runs each on real clusters until it has `--repeat` runs (10), with `--jobs` clusters at
  *   once (4). It needs what `watership conform` needs, and a `--broker FOLDER` for each broker outside the usual
@@ -16,6 +16,8 @@
  * - `compare FOLDER [NAME...]` simulates `--seeds` seeds (200) from `--first-seed` (1) on. A real run is likely if a
  *   tenth of the first 60 are near it, and matched if one is. It says which columns advice really improved. Exits with
  *   1 if no seed reaches a real loss, or another outcome that occurred twice.
+ * - `timelines FOLDER [NAME...]` compares the counts and times of lost, duplicated and redelivered messages with 20
+ *   seeds, and with the run's own repeats.
  * - `save FOLDER [NAME...]` copies the runs to a folder of the same name in `test/recordings/races/`. It marks those
  *   that no seed matches, and a test keeps the others matched.
  *
@@ -43,6 +45,7 @@ import { drawFailovers } from './draw-failovers.ts';
 import { drawProtocols } from './draw-protocols.ts';
 import { drawSites } from './draw-sites.ts';
 import { drawStreams } from './draw-streams.ts';
+import { drawTraffic } from './draw-traffic.ts';
 import { drawRaces } from './draw.ts';
 import {
   type RaceFile,
@@ -53,6 +56,7 @@ import {
   writeScenarios,
 } from './folder.ts';
 import { LABORATORIES_MAX, recordRaces } from './record.ts';
+import { reportTimelines } from './timelines.ts';
 
 const USAGE = 'see npm run bench -- races --help';
 const DRAWS_MAX = 999;
@@ -62,6 +66,7 @@ const DRAWERS = [
   ['streams', drawStreams],
   ['protocols', drawProtocols],
   ['sites', drawSites],
+  ['traffic', drawTraffic],
 ] as const;
 
 const OPTIONS = {
@@ -69,6 +74,7 @@ const OPTIONS = {
   streams: { type: 'boolean', default: false },
   protocols: { type: 'boolean', default: false },
   sites: { type: 'boolean', default: false },
+  traffic: { type: 'boolean', default: false },
   advised: { type: 'boolean', default: false },
   repeat: { type: 'string', default: '10' },
   jobs: { type: 'string', default: '4' },
@@ -94,7 +100,7 @@ async function runStep(): Promise<boolean> {
     case 'draw': {
       const chosen = DRAWERS.filter(([option]) => values[option]);
       if (chosen.length > 1)
-        throw new LaboratoryError('choose --failovers, --streams, --protocols or --sites', USAGE);
+        throw new LaboratoryError('choose --failovers, --streams, --protocols, --sites or --traffic', USAGE);
       const draw = chosen[0]?.[1] ?? drawRaces;
       const seed = readNumber('SEED', rest[0], 0, 1e9);
       const count = readNumber('COUNT', rest[1], 1, DRAWS_MAX);
@@ -126,6 +132,9 @@ async function runStep(): Promise<boolean> {
         readNumber('--seeds', values.seeds, 1, 10_000),
         readNumber('--first-seed', values['first-seed'], 1, 1e9),
       );
+    case 'timelines':
+      for (const line of reportTimelines(readRecorded(folder, rest))) stdout.write(`${line}\n`);
+      return true;
     case 'save': {
       const target = path.join(STORED_RACES, path.basename(path.resolve(folder)));
       const races = readRecorded(folder, rest);
@@ -139,7 +148,7 @@ async function runStep(): Promise<boolean> {
     default:
       throw new LaboratoryError(
         `there is no step "${step}"`,
-        'choose from draw, advise, record, compare, save',
+        'choose from draw, advise, record, compare, timelines, save',
       );
   }
 }

@@ -61,7 +61,8 @@ async function makeRun({ folder, name, brokerFolder, logFolder }: RaceOrder): Pr
     },
   };
   const { broker, observed } = await observeOnRealCluster(readRace(folder, name).scenario, options);
-  const { metrics, compared, views, timeline, wasBusy } = observed[0]!;
+  const { metrics, compared, views, timeline, timelines, wasBusy } = observed[0]!;
+  const { lost, duplicated, redelivered } = timelines;
   const events = [
     ...timeline.map(formatEvent),
     ...[...views].map(([node, view]) => `end ${node} ${formatFields(view)}`),
@@ -79,6 +80,7 @@ async function makeRun({ folder, name, brokerFolder, logFolder }: RaceOrder): Pr
     load: Number((os.loadavg()[0]! / os.availableParallelism()).toFixed(2)),
     counts: Object.fromEntries(Object.entries(metrics).filter(([, count]) => count > 0)),
     metrics: compared,
+    damage: { lost, duplicated, redelivered },
     timeline: events,
   };
 }

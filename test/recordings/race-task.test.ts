@@ -8,6 +8,7 @@ import { formatMatchSummary, formatRaceSummary, listRequiredOutcomes } from '../
 import { drawFailovers } from '../../bench/races/draw-failovers.ts';
 import { drawSites } from '../../bench/races/draw-sites.ts';
 import { drawStreams } from '../../bench/races/draw-streams.ts';
+import { drawTraffic } from '../../bench/races/draw-traffic.ts';
 import { drawRaces, type RaceTraits } from '../../bench/races/draw.ts';
 import { appendRun, readRaces, saveCompactly, writeScenarios } from '../../bench/races/folder.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
@@ -99,6 +100,13 @@ test.each([1, 2])('sites %i have each fault, and each link on each release', (se
   expect(new Set(sites.map(({ traits }) => `${traits.link} ${traits.release.name}`)).size).toBe(6);
   for (const { name, text } of sites) refuseUndoable(loadText(`${name}.yaml`, text)[0]!);
   expect(drawSites(seed, 12).slice(0, 6)).toEqual(sites);
+});
+
+test('traffic has each fault with light and heavy traffic, and a real cluster can run it', () => {
+  const drawn = drawTraffic(1, 14);
+  expect(new Set(drawn.map(({ traits }) => `${traits.traffic} ${traits.fault}`)).size).toBe(14);
+  for (const { name, text } of drawn) refuseUndoable(loadText(`${name}.yaml`, text)[0]!);
+  expect(drawTraffic(1, 20).slice(0, 14)).toEqual(drawn);
 });
 
 test('a folder can hold the metrics of another recorder, but none that is unknown', () => {

@@ -1,0 +1,52 @@
+name: t48271-10-heavy-classic-short-isolate
+description: "A classic queue on 4.2.5 with heavy traffic; fault: short-isolate for 6 s."
+rabbitmq: 4.2.5
+nodes:
+  - rabbit1
+  - rabbit2
+  - rabbit3
+net_ticktime: 10s
+queues:
+  - name: orders
+    declare_on: rabbit1
+workloads:
+  - name: shop
+    publish:
+      routing_key: orders
+      via:
+        - rabbit1
+        - rabbit2
+        - rabbit3
+      rate: 200/s
+      body: 1kB
+      stop: 24s
+      confirms: true
+      republish_unconfirmed: true
+      watchdog: 3s
+      heartbeat: 60s
+  - name: warehouse
+    consume:
+      queue: orders
+      via:
+        - rabbit1
+        - rabbit2
+        - rabbit3
+      prefetch: 50
+      heartbeat: 60s
+  - name: depot
+    consume:
+      queue: orders
+      via:
+        - rabbit2
+        - rabbit3
+        - rabbit1
+      prefetch: 50
+      heartbeat: 10s
+chaos:
+  - at: 5801ms
+    partition:
+      - - rabbit1
+      - - rabbit2
+        - rabbit3
+    for: 6s
+settle: 20s

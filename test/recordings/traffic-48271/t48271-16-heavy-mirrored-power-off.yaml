@@ -1,0 +1,57 @@
+name: t48271-16-heavy-mirrored-power-off
+description: "A mirrored queue on 3.13.7 with heavy traffic; fault: power-off for 22 s."
+rabbitmq: 3.13.7
+nodes:
+  - rabbit1
+  - rabbit2
+  - rabbit3
+net_ticktime: 10s
+cluster_partition_handling: autoheal
+policies:
+  - name: ha
+    pattern: ^orders$
+    definition:
+      ha-mode: all
+      ha-sync-mode: automatic
+queues:
+  - name: orders
+    declare_on: rabbit2
+workloads:
+  - name: shop
+    publish:
+      routing_key: orders
+      via:
+        - rabbit2
+        - rabbit3
+        - rabbit1
+      rate: 200/s
+      body: 1kB
+      stop: 40s
+      confirms: true
+      republish_unconfirmed: true
+      watchdog: 8s
+      heartbeat: 10s
+  - name: warehouse
+    consume:
+      queue: orders
+      via:
+        - rabbit2
+        - rabbit3
+        - rabbit1
+      prefetch: 20
+      heartbeat: 60s
+  - name: depot
+    consume:
+      queue: orders
+      via:
+        - rabbit3
+        - rabbit1
+        - rabbit2
+      prefetch: 20
+      heartbeat: 10s
+chaos:
+  - at: 5094ms
+    power_off: rabbit2
+  - at: 27094ms
+    start: rabbit2
+settle: 20s
