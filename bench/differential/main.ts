@@ -1,6 +1,13 @@
 /**
  * `npm run bench -- differential VERSION SEED COUNT` runs COUNT random client programs on a real broker and in the
- * simulator, and shrinks each divergence. docs/internals/validation.md explains the method and the options.
+ * simulator, and shrinks each divergence. docs/internals/validation.md explains the method.
+ *
+ * - `--broker FOLDER` uses this broker. One from docs/install-broker.sh needs root.
+ * - `--clusters` draws cluster experiments instead, and runs them as `conform` does.
+ * - `--keep FOLDER` stores the real runs, so that the same seeds can be compared again without the broker.
+ * - `--no-shrink` prints divergences as they were found.
+ * - `--save` adds each minimal program and its real trace to test/recordings/differential/corpus.jsonl. Rename it
+ *   after the rule that explains it.
  *
  * Exits with 1 if the two sides diverge, and with 2 for invalid arguments or a missing broker.
  */
