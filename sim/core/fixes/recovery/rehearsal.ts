@@ -176,6 +176,10 @@ export class Rehearsals {
     const state = { ...plan, ...losses, scenario, result, clients, stalledClients };
     const waiting = work.groups.filter(({ reason }) => reason === 'stalled' || reason === 'unreachable');
     const hasOtherOutage = scorecard.outage.end === 'never' && scorecard.not_recovered + waiting.length === 0;
+    // Nodes that restart in turn can load the tables of different sides. That ends the partition, and keeps neither.
+    const hasMixedTables = inventory.inconsistentIds.some(
+      (id) => !written.inventory.inconsistentIds.includes(id),
+    );
     return {
       ...state,
       changes: this.schedule(moves, timesUs, probes),
@@ -187,6 +191,7 @@ export class Rehearsals {
         ...stalledClients.map((name) => `client ${name}`),
         ...failedProbes.map(([name]) => `probe ${name}`),
         ...new Set(waiting.map(({ queue }) => `stuck ${queue}`)),
+        ...(hasMixedTables ? ['inconsistent'] : []),
         ...(hasOtherOutage ? ['outage'] : []),
       ],
       hasFailedStep: steps.some(

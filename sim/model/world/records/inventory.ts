@@ -38,6 +38,8 @@ export interface NodeHoldings {
 export interface ClusterInventory extends NodeHoldings {
   /** Those that a running node knows, with their messages and replicas as that `viewer` sees them. */
   readonly queues: readonly (HeldQueue & { readonly viewer: string; readonly seen: ObservedQueue })[];
+  /** The ids of definitions that a node has and its peer lacks, although neither reports a partition. */
+  readonly inconsistentIds: readonly string[];
   /** The nodes whose disk was erased, in the order of their last erasure. */
   readonly erasedNodes: readonly string[];
   /** The nodes that stopped while they were partitioned from a running peer, and have not run since. */

@@ -7,7 +7,11 @@ import { offerFixedRun } from '../../../../sim/core/features/run/fixed-run.ts';
 import { replaceResult } from '../../../../sim/core/features/run/known-answers.ts';
 import { createReader } from '../../../../sim/core/fixes/edits/reread.ts';
 import { forceBoot, rejoinNode } from '../../../../sim/core/fixes/recovery/moves/membership.ts';
-import { killHungNodes, startHosts } from '../../../../sim/core/fixes/recovery/moves/nodes.ts';
+import {
+  killHungNodes,
+  restartSideInTurn,
+  startHosts,
+} from '../../../../sim/core/fixes/recovery/moves/nodes.ts';
 import { listRescues } from '../../../../sim/core/fixes/recovery/moves/rescues.ts';
 import { identifyMoves, type RecoveryMove } from '../../../../sim/core/fixes/recovery/move.ts';
 import type { PlanRun } from '../../../../sim/core/fixes/recovery/rehearsal.ts';
@@ -312,6 +316,20 @@ test.each([false, true])(
     expect(auditPlan(scenario, run.result, { ...plan, discards: [], lost: 0 }).unsaid).toHaveLength(9);
   },
 );
+
+test('a restart that leaves the nodes with the tables of different sides is no recovery', () => {
+  const rehearsals = openRehearsals(
+    read(
+      `nodes: [mq1, mq2, mq3]\nseed: 96\nchaos:
+- { at: 4s, partition: [mq2], for: 26s }
+- { at: 40s, rabbitmqctl: add_vhost east, on: mq1 }
+- { at: 41s, rabbitmqctl: add_vhost west, on: mq2 }`,
+      '3.10',
+    ),
+  );
+  const { moves } = restartSideInTurn(rehearsals.start)[0]!;
+  expect(performTrials(rehearsals.run(moves, 0))!.problems).toContain('inconsistent');
+});
 
 test('what only some timings discard is marked', () => {
   const { start } = openRehearsals(read('nodes: [n1]'));

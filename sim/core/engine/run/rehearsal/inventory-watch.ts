@@ -46,9 +46,12 @@ export class InventoryWatch {
       own.filter(({ id }) => ![...ofPeers.values()].some((ids) => ids.has(id))),
     );
     const queues = new Map<string, ClusterInventory['queues'][number]>();
+    const idsByNode = new Map<string, ReadonlySet<string>>();
     for (const viewer of this.readers.keys()) {
       const [held, observed] = [this.read(viewer), this.world.nodes.get(viewer)!.queues()];
       for (const definition of held.definitions) definitions.push(definition);
+      if (this.world.nodes.get(viewer)!.partitions().length === 0)
+        idsByNode.set(viewer, new Set(held.definitions.map(({ id }) => id)));
       for (const queue of held.queues) {
         const seen = observed.get(queue.key);
         if (seen !== undefined && !queues.has(queue.key))
@@ -58,6 +61,10 @@ export class InventoryWatch {
     return {
       definitions: [...new Map(definitions.map((each) => [each.id, each])).values()],
       queues: [...queues.values()],
+      inconsistentIds: [...idsByNode].flatMap(([node, ids]) => {
+        const peers = this.world.nodes.get(node)!.running() ?? [];
+        return [...ids].filter((id) => peers.some((peer) => idsByNode.get(peer)?.has(id) === false));
+      }),
       erasedNodes: [...this.erased],
       divergedNodes: [...this.stopped].flatMap(([node, { wasPartitioned }]) => (wasPartitioned ? node : [])),
       dataGenerations: Object.fromEntries(this.generations),
