@@ -102,7 +102,11 @@ export function listEdits(site: SettingSite): SiteEdits {
     return { ...edit, drawback: setting.drawbackIfRaised, isStopgap: true };
   };
   const createMilder = (value: Data): Edit => {
-    const [tight] = needsHeadroom ? scale(value, (number) => number * (1 - HEADROOM)) : [];
+    // Rounding must not take the headroom from a small count.
+    const least = Number.isInteger(value) ? 1 : 0;
+    const [tight] = needsHeadroom
+      ? scale(value, (number) => number - Math.max(least, number * HEADROOM))
+      : [];
     return { ...createStep(value), ...(tight !== undefined && { withoutHeadroom: createStep(tight) }) };
   };
   const create = (value: Data): Edit => {

@@ -34,6 +34,8 @@ const after = (steps: readonly string[], text: string): CatalogInstructions =>
 export const REHEARSE_RESTART =
   'A restart discards the messages and changes that only its side has, so empty the classic queues there and rehearse it first: see the guide "Recover from a split-brain".';
 
+const ACCEPT_DEAD_LETTERS =
+  'Declare and bind a queue that accepts these dead letters, or give their exchange an alternate exchange';
 const SETTLE_EVERY_DELIVERY =
   'Make the handler acknowledge or reject every delivery, including those that it skips or fails';
 const SEPARATE_CONNECTIONS = 'Publish and consume on separate connections';
@@ -65,6 +67,7 @@ export const outcomeInstructions: Readonly<Record<string, CatalogInstructions>> 
 /** By the kind of the link, for causes that belong to no hazard. */
 export const linkInstructions: Readonly<Record<string, CatalogInstructions>> = {
   wait_prefetch: always(SETTLE_EVERY_DELIVERY),
+  dead_letter_unrouted: always(ACCEPT_DEAD_LETTERS),
   found_retry_never_returns: always(
     'Give the retry queue both a message TTL and a dead-letter route back to the original queue',
   ),
@@ -92,10 +95,7 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
     'Drain the unreplicated queues of a node before you remove it from the cluster',
   ),
   'HAZ-27': ['found_lettersUnwanted', 'dead_letter_unrouted'].flatMap((link) =>
-    provided(
-      { link },
-      'Declare and bind a queue that accepts these dead letters, or give their exchange an alternate exchange',
-    ),
+    provided({ link }, ACCEPT_DEAD_LETTERS),
   ),
   'HAZ-29': always('Stop the publishers and drain the queue before you delete or purge it'),
   'HAZ-40': numberMessages,

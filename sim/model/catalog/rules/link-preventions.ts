@@ -54,5 +54,5 @@ export const beyondSettings: ReadonlySet<string> = new Set(['found_retry_never_r
 
 /** These settings would keep messages away from the broken route of such a link, and leave it broken. */
 export const bypasses: Readonly<Record<string, readonly string[]>> = {
-  dead_letter_unrouted: ['requeue', 'retry'],
+  dead_letter_unrouted: ['requeue', 'retry', 'error_queue'],
 };

@@ -85,7 +85,7 @@ test('a short TTL is left to the user with the smallest step that would do, and 
   const text = restart('start: 8s', '', ', arguments: { x-message-ttl: 2000 }');
   const { set, diff, kind, choice } = findAdvice(text);
   expect([set, diff, kind]).toEqual([undefined, undefined, 'choice']);
-  expect(choice?.set).toEqual(['queues.q.arguments.x-message-ttl=20000']);
+  expect(choice?.set).toEqual(['queues.q.arguments.x-message-ttl=10000']);
 });
 
 test('two mistakes that each lose the same messages are both named, and only the TTL is not patched', () => {
@@ -157,7 +157,7 @@ test('a consumer that falls behind gets advice, although the headline is green',
     restart('concurrency: 1, processing_time: 1400ms'),
   );
   expect(rating).toBe('good');
-  expect(advice?.set).toEqual(['workloads.depot.consume.concurrency=10']);
+  expect(advice?.set).toEqual(['workloads.depot.consume.concurrency=3']);
 });
 
 test('a restart that costs a few unsent messages is no reason to add nodes to the fix of a loss', () => {
@@ -166,7 +166,7 @@ test('a restart that costs a few unsent messages is no reason to add nodes to th
     '{ at: 20s, rolling_restart: [n1], downtime: 10s }',
   );
   const { set, choice } = findAdvice(text);
-  expect([set, choice?.set]).toEqual([undefined, ['queues.q.arguments.x-max-length=40']]);
+  expect([set, choice?.set]).toEqual([undefined, ['queues.q.arguments.x-max-length=12']]);
 });
 
 test('a quorum queue on two nodes gets a third', () => {
@@ -475,7 +475,7 @@ test('a backlog gets its advice if the fault needs none', () => {
     '{ at: 5s, kill_client: depot }',
     '{ at: 10s, rolling_restart: [n1], downtime: 2s }',
   );
-  expect(findAdvice(text).set).toContain('workloads.depot.consume.concurrency=10');
+  expect(findAdvice(text).set).toContain('workloads.depot.consume.concurrency=3');
 });
 
 test('a wrong binding is named, although a second mistake then drops a few messages', () => {
@@ -485,5 +485,5 @@ test('a wrong binding is named, although a second mistake then drops a few messa
   );
   const { choice } = findAdvice(`${text}exchanges: [{ name: sales, type: direct }]
 bindings: [{ source: sales, destination: q, routing_key: Q }]`);
-  expect(choice?.set.toSorted()).toEqual(['bindings.0.routing_key=q', 'queues.q.arguments.x-max-length=20']);
+  expect(choice?.set.toSorted()).toEqual(['bindings.0.routing_key=q', 'queues.q.arguments.x-max-length=10']);
 });
