@@ -203,9 +203,9 @@ function showMetric(name: string, texts: readonly string[]) {
 test.each([
   ['latency', ['4 min', '3 min', '2 s']],
   ['effects', ['1 OOM kill and 2 alarms', '1 alarm', 'no alarm']],
-])('%s is a column, and a qualifier stays in the title', (name, texts) => {
+])('the table has %s at each step, and a qualifier stays in the title', (name, texts) => {
   const { text, ...size } = showMetric(name, texts);
-  for (const part of [name, ...texts]) expect(text).toContain(`${part}\n`);
+  expect(text).toMatch(new RegExp([name, ...texts].join('[^]+')));
   expect(text).toContain('With fast-forward');
   expect(size).toMatchObject({ wraps: false, overflows: false });
 });

@@ -154,6 +154,8 @@ export const stallTexts = {
     const period = longest.isLasting
       ? lasting
       : `for ${names.length > 1 ? 'up to ' : ''}${formatLength(longest)}`;
+    if (how === 'stalled' && areCallers(waits))
+      return `${formatSubject('RPC client', names)} stalled ${period}${unsent === undefined ? '' : `, and could not send ${unsent}`}.`;
     if (unsent === undefined)
       return `${how === 'stalled' ? `${formatSubject('publisher', names)} got no ${words.confirms}` : describeHeldUp(names, how, words)} ${period}.`;
     return `${describeHeldUp(names, how, words)} ${period}, and could not send ${unsent}.`;
@@ -190,6 +192,10 @@ export const stallTexts = {
     return clauses.map((clause) => `${capitalise(clause)}.`);
   },
 } as const;
+
+function areCallers(waits: readonly ClientWait[]): boolean {
+  return waits.every(({ workload }) => workload.kind === 'rpc');
+}
 
 function chooseClientNoun(workload: Workload): string {
   if (isPublisher(workload)) return 'publisher';
@@ -250,8 +256,10 @@ function toWaitingGroup(waits: readonly ClientWait[]): WaitingGroup {
   const longest = waits[0]!;
   const { wants, workload, queue } = longest;
   const words = findWords(waits);
-  const areCallers = wants === 'confirm' && waits.every((wait) => wait.workload.kind === 'rpc');
-  const [noun, symptom] = areCallers ? ['RPC client', 'got no reply in time'] : listSymptoms(words)[wants];
+  const [noun, symptom] =
+    wants === 'confirm' && areCallers(waits)
+      ? ['RPC client', 'got no reply in time']
+      : listSymptoms(words)[wants];
   const names = listWorkloadNames(waits);
   const namesQueue = wants === 'delivery' && names.length === 1 && getWorkloadQueues(workload).length > 1;
   return {
