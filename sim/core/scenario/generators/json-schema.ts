@@ -1,4 +1,5 @@
 /** JSON Schema of the scenario language. Editors use it to complete and check scenario files. */
+import stringify from 'json-stringify-pretty-compact';
 import * as z from 'zod';
 import { buildSchemaRules } from './json-schema-rules.ts';
 import { scenario } from '../schema/scenario.ts';
@@ -26,9 +27,7 @@ export function generateJsonSchema(): string {
     definitions: { ...(schema['definitions'] as object), ...rules.definitions },
     title: 'Watership scenario, version 1',
   };
-  // Indentation would bloat the package, so lists and maps of plain values take one line.
-  const text = JSON.stringify(whole, null, 1).replaceAll(/[[{]\n(?:.*[^[\]{}\n]\n)+? *[\]}]/g, (flat) =>
-    flat.replaceAll(/\n */g, ' '),
-  );
+  // A line for each value would bloat the package.
+  const text = stringify(whole, { indent: 1, maxLength: 120 });
   return `${text}\n`;
 }
