@@ -119,8 +119,9 @@ describe('the Mermaid export', () => {
         const lines = diagram.toString().split('\n');
         expect(lines).toHaveLength(5);
         for (const line of lines)
-          expect(line.replaceAll('<br/>', '')).not.toMatch(/[;<"%{}\r\u2028]|#(?!\w+;)/);
+          expect(line.replaceAll(/<br\/>|#\w+;/g, '')).not.toMatch(/[;<"%{}#\r\u2028]/);
       }),
+      { examples: [['#;<"', '%{}\r\n']] },
     );
   });
 });

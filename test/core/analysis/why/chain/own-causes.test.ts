@@ -104,7 +104,7 @@ chaos: [${steps}]`);
   });
 });
 
-test('a silent node without a role does not explain a wait that ends before its silence', () => {
+test('a consumer that is busy with its other queues has no outage to blame on a silent node', () => {
   const result = run(`
 nodes: [mq1, mq2, mq3]
 queues: [{ name: a, declare_on: mq1 }, { name: b, declare_on: mq1 }, { name: c, declare_on: mq1 }]
@@ -112,7 +112,8 @@ workloads:
   - { name: web, publish: { routing_key: [a, b, c], via: mq1, rate: 100/s, messages: 90, start: 1s } }
   - { name: worker, consume: { queue: [a, b, c], via: mq2, prefetch: 10, processing_time: 1s } }
 chaos: [{ at: 1s, power_off: mq3 }]`);
-  expect(findCause(result, 'outage')).toBeNull();
+  expect(result.work.processed_once).toBe(90);
+  expect(result.answer.columns).toEqual([]);
 });
 
 test('a client does not stay connected to a node that has paused', () => {
