@@ -30,9 +30,11 @@ import { statements } from '../clauses/statements.ts';
 const foundNoLeader = cites('QQ-10');
 const neverCommitted = all(isQuorum, neverArrived, not(isDeadLetter));
 
-/** A publish that was only held up ended with the queue. */
+/** A publish that was only held up, or whose end has no record, ended with the queue. */
 const atDeletionIfHeldUp: typeof atEnd = (message) =>
-  message.decision?.kind === 'held_up' && wasDeleted(message) ? atLastDeletion(message) : atEnd(message);
+  (message.decision === null || message.decision.kind === 'held_up') && wasDeleted(message)
+    ? atLastDeletion(message)
+    : atEnd(message);
 
 /** Words for causes that several rows have, here or in other tables. */
 export const quorumWords = indexByKind({
