@@ -1,6 +1,7 @@
 // Every signature has a log that shows it: a trimmed recording of a real broker, or a line written after its source.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { groupBy } from '../../../../sim/model/kernel/get-or-insert.ts';
 import { signatures } from '../../../../sim/tools/incident/diagnoses/catalog/catalog.ts';
 import { components } from '../../../../sim/tools/incident/diagnoses/catalog/components.ts';
 import type { BrokerComponent } from '../../../../sim/tools/incident/diagnoses/signature.ts';
@@ -64,17 +65,17 @@ test('every signature has a recording or a sample', async () => {
   expect(missing.map(({ kind }) => kind)).toEqual([]);
 });
 
-test('kinds are unique, and their relations name known kinds and form no cycle', () => {
-  const byKind = new Map(signatures.map((signature) => [signature.kind, signature]));
-  expect(byKind.size).toBe(signatures.length);
+test('the variants of each kind are unique, and their relations name known kinds and form no cycle', () => {
+  const byKind = groupBy(signatures, ({ kind }) => kind);
+  expect(new Set(signatures.map(({ kind, variant }) => `${kind} ${variant}`)).size).toBe(signatures.length);
   const ofCrashes = Object.values<BrokerComponent>(components).map(
     ({ crash }) => crash?.kind ?? 'process_crashed',
   );
   const related = signatures.flatMap(({ explains = [], refines = [] }) => [...explains, ...refines]);
   expect(related.filter((kind) => !byKind.has(kind) && !ofCrashes.includes(kind))).toEqual([]);
   const cyclesFrom = (path: readonly string[]): readonly string[] =>
-    (byKind.get(path.at(-1)!)?.explains ?? []).flatMap((next) =>
-      path.includes(next) ? [[...path, next].join(' > ')] : cyclesFrom([...path, next]),
-    );
+    (byKind.get(path.at(-1)!) ?? [])
+      .flatMap(({ explains = [] }) => explains)
+      .flatMap((next) => (path.includes(next) ? [[...path, next].join(' > ')] : cyclesFrom([...path, next])));
   expect(signatures.flatMap(({ kind }) => cyclesFrom([kind]))).toEqual([]);
 });
